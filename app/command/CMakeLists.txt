@@ -33,6 +33,7 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         lettertext.h
         listcommand.cpp
         listcommand.h
+        origin.h
         outputpipe.cpp
         outputpipe.h
         paceoptions.cpp

@@ -15,13 +15,13 @@ namespace dlo {
 
 namespace {
 
-QString nameOf(Environment environment)
+QString credentialName(Environment environment)
 {
     constexpr std::array names{"development"_L1, "staging"_L1, "production"_L1};
     return names[std::size_t(environment)];
 }
 
-QString nameOf(CredentialKind kind)
+QString credentialName(CredentialKind kind)
 {
     constexpr std::array names{"none"_L1, "token"_L1, "api-key"_L1, "user-login"_L1};
     return names[std::size_t(kind)];
@@ -55,18 +55,18 @@ QCoro::Task<ExitCode> ConnectionsCommand::run()
                              .text("name", profile.name)
                              .text("kind", profile.kind)
                              .text("address", address)
-                             .text("environment", nameOf(profile.environment))
+                             .text("environment", credentialName(profile.environment))
                              .flag("readOnly", profile.readOnly)
-                             .text("credential", nameOf(profile.credentialKind))
+                             .text("credential", credentialName(profile.credentialKind))
                              .text("user", profile.user)
                              .text("broker", brokerKey(profile))
                              .take());
             continue;
         }
-        out().line(nameOf(profile.environment).leftJustified(13)
+        out().line(credentialName(profile.environment).leftJustified(13)
                    + (profile.readOnly ? u"yes"_s : u"no"_s).leftJustified(11)
-                   + nameOf(profile.credentialKind).leftJustified(12) + profile.name + u"  "_s + address + u"  "_s
-                   + profile.id);
+                   + credentialName(profile.credentialKind).leftJustified(12) + profile.name + u"  "_s + address
+                   + u"  "_s + profile.id);
     }
     if (saved->empty())
         out().note(u"No connection is saved."_s);

@@ -5,7 +5,7 @@
 
 #include "redrive/canarylook.h"
 #include "redrive/journal.h"
-#include "session/brokerkey.h"
+#include "command/origin.h"
 
 #include <unistd.h>
 #include <utility>
@@ -13,15 +13,6 @@
 using namespace Qt::StringLiterals;
 
 namespace dlo {
-
-namespace {
-
-Redriver::Origin originOf(const ConnectionProfile &profile)
-{
-    return {.broker = brokerKey(profile), .connection = profile.id, .connectionName = profile.name};
-}
-
-} // namespace
 
 PlanRun::PlanRun(CommandContext &context, CommandConnection &connection, const SavedPlan &plan)
     : m_context(context)

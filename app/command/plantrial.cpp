@@ -4,20 +4,11 @@
 #include "command/plantrial.h"
 
 #include "redrive/journal.h"
-#include "session/brokerkey.h"
+#include "command/origin.h"
 
 #include <utility>
 
 namespace dlo {
-
-namespace {
-
-Redriver::Origin originOf(const ConnectionProfile &profile)
-{
-    return {.broker = brokerKey(profile), .connection = profile.id, .connectionName = profile.name};
-}
-
-} // namespace
 
 PlanTrial::PlanTrial(CommandContext &context, CommandConnection &connection, const SavedPlan &plan)
     : m_context(context)

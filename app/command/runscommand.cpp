@@ -13,7 +13,7 @@ namespace dlo {
 
 namespace {
 
-QString rowOf(const RunRecord &run)
+QString runRow(const RunRecord &run)
 {
     const auto &counts = run.counts;
     return QString::number(run.id).leftJustified(8) + sentences::utcTime(run.at) + u"  "_s
@@ -55,7 +55,7 @@ QCoro::Task<ExitCode> RunsCommand::run()
         if (out().isJson())
             out().record(redriverecord::ofRun(run));
         else
-            out().line(rowOf(run));
+            out().line(runRow(run));
     }
     co_return unfinished && !runs->empty() ? ExitCode::Incomplete : ExitCode::Done;
 }

@@ -12,7 +12,7 @@ namespace dlo::practice {
 
 namespace {
 
-const char *nameOf(JsonLexer::Token token)
+const char *tokenName(JsonLexer::Token token)
 {
     using Token = JsonLexer::Token;
     switch (token) {
@@ -311,9 +311,9 @@ JsonDoc::Failure JsonLexer::failure(Token expected, QByteArrayView context) cons
     if (m_token == Token::Error)
         message += m_error + "; last read: '" + lastRead() + '\'';
     else
-        message += QByteArrayLiteral("unexpected ") + nameOf(m_token);
+        message += QByteArrayLiteral("unexpected ") + tokenName(m_token);
     if (expected != Token::None)
-        message += QByteArrayLiteral("; expected ") + nameOf(expected);
+        message += QByteArrayLiteral("; expected ") + tokenName(expected);
     return {message, m_line + 1, m_column};
 }
 

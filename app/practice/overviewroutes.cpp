@@ -14,7 +14,7 @@ namespace dlo::practice {
 namespace {
 
 //! All queues added up.
-struct World
+struct Totals
 {
     State::Counts counts;
     qint64 partitions = 0;
@@ -33,7 +33,7 @@ qint64 firstUnread(const Partition &partition)
     return least;
 }
 
-void addPartition(World &world, const Context &context, const Partition &partition)
+void addPartition(Totals &world, const Context &context, const Partition &partition)
 {
     ++world.partitions;
     const State::Counts counts = State::counts(partition, context.us);
@@ -49,9 +49,9 @@ void addPartition(World &world, const Context &context, const Partition &partiti
     }
 }
 
-World worldOf(const Context &context)
+Totals worldOf(const Context &context)
 {
-    World world;
+    Totals world;
     for (const auto &queue : context.state.queues()) {
         const QueueSummary summary = summaryOf(context, *queue);
         world.counts.total += summary.counts.total;
@@ -75,7 +75,7 @@ QByteArray spread(const Context &context, qint64 average, qint64 median, qint64 
 
 //! Observed, section O: the average and the longest time stay 0 though messages had waited for 14 s, and so does the
 //! median of the offsets.
-QByteArray lagJson(const Context &context, World world)
+QByteArray lagJson(const Context &context, Totals world)
 {
     qint64 median = 0;
     if (!world.waits.empty()) {
@@ -90,7 +90,7 @@ QByteArray lagJson(const Context &context, World world)
     return out.raw("offset", spread(context, average, 0, world.mostPending)).take();
 }
 
-QByteArray throughputJson(const Context &context)
+QByteArray totalThroughputJson(const Context &context)
 {
     constexpr int minutes = 5;
     const Activity::Traffic traffic = context.state.activity.recent(context.us, minutes);
@@ -103,7 +103,7 @@ QByteArray throughputJson(const Context &context)
 
 Reply resourceOverview(Context &context)
 {
-    const World world = worldOf(context);
+    const Totals world = worldOf(context);
     const LetterIndex &letters = context.state.letters();
     const bool rust = context.rust();
     ObjectWriter messages = context.object();
@@ -121,7 +121,7 @@ Reply resourceOverview(Context &context)
     body.number("queues", std::ssize(context.state.queues())).number("partitions", world.partitions);
     if (!rust) {
         body.number("namespaces", world.namespaces.size()).number("tasks", world.tasks.size());
-        body.raw("lag", lagJson(context, world)).raw("throughput", throughputJson(context));
+        body.raw("lag", lagJson(context, world)).raw("throughput", totalThroughputJson(context));
         body.number("statsAge", Activity::ageSeconds(context.us));
     }
     return context.answer(200, body.raw("messages", messages.take()).text("timestamp", isoMillis(context.us)).take());

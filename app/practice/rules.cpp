@@ -14,7 +14,7 @@ namespace dlo::practice {
 
 namespace {
 
-constexpr std::array consumers{
+constexpr std::array consumerRules{
     Consumer{"orders", "billing"},  Consumer{"orders", "audit"},      Consumer{"emails", "sender"},
     Consumer{"payments", "ledger"}, Consumer{"shipments", "tracker"}, Consumer{"customers", "crm"},
 };
@@ -134,7 +134,7 @@ QByteArray crmProblem(Value customer)
 
 std::span<const Consumer> allConsumers()
 {
-    return consumers;
+    return consumerRules;
 }
 
 QByteArray problemOf(const QByteArray &queue, const QByteArray &group, const QByteArray &payload)

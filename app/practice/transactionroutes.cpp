@@ -15,7 +15,7 @@ namespace {
 
 using Step = std::variant<State::Push, State::Ack>;
 
-State::Ack ackOf(const Context &context, JsonDoc::Value operation)
+State::Ack ackOfOperation(const Context &context, JsonDoc::Value operation)
 {
     State::Ack ack{.transactionId = operation["transactionId"].text(),
                    .partitionId = operation["partitionId"].text(),
@@ -34,7 +34,7 @@ std::expected<std::vector<Step>, Reply> stepsOf(const Context &context, JsonDoc:
     std::vector<Step> steps;
     for (const JsonDoc::Value operation : operations.children()) {
         if (operation["type"].text() != "push") {
-            steps.emplace_back(ackOf(context, operation));
+            steps.emplace_back(ackOfOperation(context, operation));
             continue;
         }
         for (const JsonDoc::Value value : operation["items"].children()) {

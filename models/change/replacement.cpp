@@ -13,7 +13,7 @@ namespace dlo {
 
 namespace {
 
-using Find = ReplaceSpecification::Find;
+using FindBy = ReplaceSpecification::Find;
 using Part = ChangeError::Part;
 
 //! Half a surrogate pair would not survive the way to UTF-8.
@@ -61,14 +61,14 @@ std::expected<Replacement, ChangeError> Replacement::of(const ReplaceSpecificati
         }
         result.m_pointer = std::move(*pointer);
     }
-    if (result.m_find == Find::Text || result.m_find == Find::Expression) {
+    if (result.m_find == FindBy::Text || result.m_find == FindBy::Expression) {
         return TextReplacement::of(specification).transform([&](TextReplacement &&text) {
             result.m_text = std::move(text);
             return std::move(result);
         });
     }
     auto with = json(specification.with, Part::With);
-    auto what = result.m_find == Find::Value ? json(specification.what, Part::Find) : JsonIndex();
+    auto what = result.m_find == FindBy::Value ? json(specification.what, Part::Find) : JsonIndex();
     if (!with || !what) {
         return std::unexpected(!what ? what.error() : with.error());
     }
@@ -169,7 +169,7 @@ private:
         if (text) {
             return m_document.isString(place) ? replaceText(*text, place) : Outcome();
         }
-        if (m_replacement.m_find == Find::Value) {
+        if (m_replacement.m_find == FindBy::Value) {
             switch (jsonequal::compare(m_document, place, m_replacement.m_what, 0, m_work)) {
             case jsonequal::Answer::Equal:
                 break;

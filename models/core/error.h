@@ -50,4 +50,10 @@ struct Error
     static constexpr qsizetype maxServerText = 2000;
 };
 
+//! Of a call whose connection was closed before anything was sent.
+[[nodiscard]] inline Error closedError()
+{
+    return {.kind = ErrorKind::Cancelled, .code = QStringLiteral("closed")};
+}
+
 } // namespace dlo

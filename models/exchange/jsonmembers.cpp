@@ -7,7 +7,7 @@ namespace dlo {
 
 namespace {
 
-using Code = LineProblem::Code;
+using LineCode = LineProblem::Code;
 
 std::optional<QByteArray> fromBase64(QByteArrayView value)
 {
@@ -41,13 +41,13 @@ std::optional<T> oneOf(JsonMembers &members, QByteArrayView name, Read read, QBy
     auto result = other ? readOther(*other) : read(*value);
     if (result && !(value && other))
         return result;
-    members.note(Code::WrongMember, name);
+    members.note(LineCode::WrongMember, name);
     return std::nullopt;
 }
 
 } // namespace
 
-void JsonMembers::note(Code code, QByteArrayView name)
+void JsonMembers::note(LineCode code, QByteArrayView name)
 {
     if (!m_problem)
         m_problem = LineProblem{.code = code, .member = QString::fromUtf8(name)};
@@ -77,7 +77,7 @@ std::optional<qint64> JsonMembers::integer(QByteArrayView name, qint64 least, qi
     const auto number = jsonvalue::integer(*value);
     if (number && *number >= least && *number <= most)
         return number;
-    note(Code::WrongMember, name);
+    note(LineCode::WrongMember, name);
     return std::nullopt;
 }
 
@@ -90,7 +90,7 @@ std::optional<double> JsonMembers::real(QByteArrayView name, double least, doubl
     const double number = value->toDouble(&ok);
     if (ok && number >= least && number <= most)
         return number;
-    note(Code::WrongMember, name);
+    note(LineCode::WrongMember, name);
     return std::nullopt;
 }
 
@@ -101,14 +101,14 @@ std::optional<bool> JsonMembers::flag(QByteArrayView name)
         return std::nullopt;
     if (*value == "true" || *value == "false")
         return *value == "true";
-    note(Code::WrongMember, name);
+    note(LineCode::WrongMember, name);
     return std::nullopt;
 }
 
 void JsonMembers::require(QByteArrayView name, QByteArrayView other)
 {
     if (!m_object.find(name) && (other.isEmpty() || !m_object.find(other)))
-        note(Code::MissingMember, name);
+        note(LineCode::MissingMember, name);
 }
 
 } // namespace dlo

@@ -15,7 +15,7 @@ namespace dlo {
 
 namespace {
 
-using Code = LineProblem::Code;
+using LineCode = LineProblem::Code;
 
 constexpr size_t mostHeaders = 1'000'000;
 
@@ -30,7 +30,7 @@ Protection readProtection(JsonMembers &members)
     if (name == "decryptedHere"_L1)
         return Protection::DecryptedHere;
     if (name != "envelope"_L1)
-        members.note(Code::WrongMember, "protection");
+        members.note(LineCode::WrongMember, "protection");
     return Protection::Envelope;
 }
 
@@ -42,20 +42,20 @@ std::vector<Header> readHeaders(JsonMembers &members)
         return headers;
     const auto elements = jsonvalue::elements(*value, mostHeaders);
     if (!elements) {
-        members.note(Code::WrongMember, "headers");
+        members.note(LineCode::WrongMember, "headers");
         return headers;
     }
     headers.reserve(elements->size());
     for (const QByteArrayView element : *elements) {
         const auto object = JsonObject::within(element);
         if (!object) {
-            members.note(Code::WrongMember, "headers");
+            members.note(LineCode::WrongMember, "headers");
             return headers;
         }
         JsonMembers header(*object);
         headers.push_back({.name = header.text("name"), .type = header.text("type"), .value = header.bytes("value")});
         if (header.problem()) {
-            members.note(Code::WrongMember, "headers");
+            members.note(LineCode::WrongMember, "headers");
             return headers;
         }
     }
@@ -73,16 +73,16 @@ void readPayload(JsonMembers &members, ReadLetter &into)
     if (!payload) {
         into.payloadLeftOut = leftOut.has_value();
         if (sum) // there was one
-            members.note(Code::MissingMember, "payload");
+            members.note(LineCode::MissingMember, "payload");
         return;
     }
     if (leftOut)
-        return members.note(Code::WrongMember, "payloadLeftOut");
+        return members.note(LineCode::WrongMember, "payloadLeftOut");
     if (!sum)
-        return members.note(Code::ChecksumMissing, "payloadSha256");
+        return members.note(LineCode::ChecksumMissing, "payloadSha256");
     const auto told = jsonvalue::bytes(*sum);
     if (!told || told->toLower() != QCryptographicHash::hash(*payload, QCryptographicHash::Sha256).toHex())
-        return members.note(Code::ChecksumDiffers, "payloadSha256");
+        return members.note(LineCode::ChecksumDiffers, "payloadSha256");
     into.payloadSha256 = QByteArray::fromHex(*told);
     into.letter.payload = Slice::of(std::move(*payload));
 }
@@ -96,7 +96,7 @@ std::expected<ReadLetter, LineProblem> letterline::read(QByteArrayView line)
         return std::unexpected(object.error());
     JsonMembers members(*object);
     if (object->find("format") || object->find("end"))
-        members.note(Code::NotALetter, {});
+        members.note(LineCode::NotALetter, {});
     members.require("queue", "queueUtf16Base64");
     ReadLetter result;
     DeadLetter &letter = result.letter;

@@ -92,8 +92,6 @@ dlo_add_library(NAME payload ROOT ${PROJECT_SOURCE_DIR}/models
         schema/schemaguard.cpp
         schema/schemaguard.h
         schema/schemajson.h
-        sequencediff.cpp
-        sequencediff.h
         textdiff.cpp
         textdiff.h
         tokendiff.cpp
@@ -112,3 +110,5 @@ dlo_add_library(NAME payload ROOT ${PROJECT_SOURCE_DIR}/models
         tokenmerge.h
         utf8.h
     LINK dlo_core OpenSSL::Crypto ZLIB::ZLIB zstd::libzstd_shared LZ4::lz4_shared Snappy::snappy jsoncons)
+# jsoncons takes longer than all its neighbours together.
+set_source_files_properties(schema/jsonschemacheck.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

@@ -18,7 +18,7 @@ namespace {
 
 //! The work of a comparison grows with the square of this. Above, everything between the first and the last difference
 //! is new.
-constexpr int maxTokenEdits = 4000;
+constexpr int maxMergedEdits = 4000;
 
 //! Where a token of the edited text comes from.
 struct Origin
@@ -68,7 +68,7 @@ std::vector<Origin> kept(const TokenText &shown, const TokenText &edited)
     QHash<QByteArrayView, int> ids;
     const auto before = interned(shown, prefix, shown.count() - suffix, ids);
     const auto after = interned(edited, prefix, edited.count() - suffix, ids);
-    if (const auto match = matchSequences(before, after, maxTokenEdits)) {
+    if (const auto match = matchSequences(before, after, maxMergedEdits)) {
         for (size_t i = 0; i < match->size(); ++i) {
             if ((*match)[i] >= 0) {
                 origins[size_t(prefix) + i] = {int(prefix) + (*match)[i], true};

@@ -17,7 +17,7 @@ namespace dlo {
 
 namespace {
 
-std::unexpected<PlanFault> fault(ErrorKind kind, const QString &code, qint64 line = 0)
+std::unexpected<PlanFault> importFault(ErrorKind kind, const QString &code, qint64 line = 0)
 {
     return std::unexpected(PlanFault{.error = {.kind = kind, .code = code}, .line = line});
 }
@@ -44,12 +44,12 @@ std::expected<ImportedLetters, PlanFault> importLetters(const PlanOpening &what,
 {
     const QFileInfo there(what.file);
     if (there.isDir())
-        return fault(ErrorKind::Unavailable, u"file-is-folder"_s);
+        return importFault(ErrorKind::Unavailable, u"file-is-folder"_s);
     if (there.exists() && !there.isFile())
-        return fault(ErrorKind::Malformed, u"letters-other"_s);
+        return importFault(ErrorKind::Malformed, u"letters-other"_s);
     QFile file(what.file);
     if (!file.open(QIODevice::ReadOnly)) {
-        auto wrong = fault(ErrorKind::Unavailable, u"file-not-read"_s);
+        auto wrong = importFault(ErrorKind::Unavailable, u"file-not-read"_s);
         wrong.error().error.serverText = file.errorString().left(Error::maxServerText);
         return wrong;
     }
@@ -57,7 +57,7 @@ std::expected<ImportedLetters, PlanFault> importLetters(const PlanOpening &what,
     LettersReader reader(file, what.longestLine);
     const auto head = reader.begin();
     if (!head)
-        return isPlan(what.file) ? fault(ErrorKind::Malformed, u"plan-file"_s)
+        return isPlan(what.file) ? importFault(ErrorKind::Malformed, u"plan-file"_s)
                                  : std::unexpected(PlanFault{.error = head.error()});
     ImportedLetters result{.plan = {.head = headOf(*head)}};
     SavedPlan &plan = result.plan;
@@ -67,14 +67,14 @@ std::expected<ImportedLetters, PlanFault> importLetters(const PlanOpening &what,
     bool isSlim = false;
     while (auto item = reader.next()) {
         if (stop.stop_requested())
-            return fault(ErrorKind::Cancelled, u"stopped"_s);
+            return importFault(ErrorKind::Cancelled, u"stopped"_s);
         if (const auto *problem = std::get_if<LineProblem>(&*item)) {
             result.firstProblem = result.firstProblem.value_or(*problem);
             continue;
         }
         auto &read = std::get<ReadLetter>(*item);
         if (qint64(plan.letters.size()) >= what.mostLetters)
-            return fault(ErrorKind::TooLarge, u"plan-too-many-letters"_s);
+            return importFault(ErrorKind::TooLarge, u"plan-too-many-letters"_s);
         places.push_back(PlanLetters::place(read, read.offset, read.size));
         const auto payload = read.letter.payload.size();
         plan.payloadBytes += payload;
@@ -86,7 +86,7 @@ std::expected<ImportedLetters, PlanFault> importLetters(const PlanOpening &what,
         payloadsHeld += read.letter.payload.size();
         held += heldBytes(read.letter) - read.letter.payload.size();
         if (held > what.mostHeld)
-            return fault(ErrorKind::TooLarge, u"plan-too-large"_s, read.line);
+            return importFault(ErrorKind::TooLarge, u"plan-too-large"_s, read.line);
         if (done)
             *done = read.offset + read.size;
         plan.letters.push_back(std::move(read.letter));
@@ -94,7 +94,7 @@ std::expected<ImportedLetters, PlanFault> importLetters(const PlanOpening &what,
     if (reader.error())
         return std::unexpected(PlanFault{.error = *reader.error()});
     if (PlanLetters::Stamp::of(what.file) != stamp)
-        return fault(ErrorKind::Conflict, u"plan-file-changed"_s);
+        return importFault(ErrorKind::Conflict, u"plan-file-changed"_s);
     result.ending = reader.ending();
     if (isSlim) {
         plan.file = there.absoluteFilePath();

@@ -45,6 +45,7 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         redrivelanes.h
         redriveplan.cpp
         redriveplan.h
+        queuesteps.h
         redriver.cpp
         redriver.h
         redrivermove.cpp

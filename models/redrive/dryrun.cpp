@@ -26,7 +26,7 @@ constexpr std::size_t atOnce = 100;
 //! One reading of each list serves all letters.
 constexpr std::chrono::hours lookAge{24};
 
-Verdict refused(Verdict verdict, const QString &code, const std::optional<Error> &error = std::nullopt)
+Verdict wouldRefuse(Verdict verdict, const QString &code, const std::optional<Error> &error = std::nullopt)
 {
     verdict.outcome = Outcome::Refused;
     verdict.code = code;
@@ -34,7 +34,7 @@ Verdict refused(Verdict verdict, const QString &code, const std::optional<Error>
     return verdict;
 }
 
-bool isOfAll(const QString &code)
+bool holdsForAll(const QString &code)
 {
     return code == "plan-file-changed"_L1 || code == "plan-file-not-read"_L1;
 }
@@ -125,7 +125,7 @@ QCoro::Task<void> DryRun::run()
             co_return;
         const auto cases = std::make_shared<std::vector<Case>>();
         for (const Found &each : found) {
-            if (isOfAll(each.refusal))
+            if (holdsForAll(each.refusal))
                 co_return halt(each.refusal);
             cases->push_back(caseOf(each));
         }
@@ -196,7 +196,7 @@ DryRun::Case DryRun::caseOf(const Found &found) const
     if (code.isEmpty() && !plan.pushes() && !m_redriver.m_broker->addressable(letter))
         code = u"not-addressable"_s;
     if (!code.isEmpty()) {
-        close(result, refused(verdict, code));
+        close(result, wouldRefuse(verdict, code));
         return result;
     }
     const bool removes
@@ -230,7 +230,8 @@ QCoro::Task<bool> DryRun::askJournal(std::shared_ptr<std::vector<Case>> cases)
         const QString &why = *std::prev(code);
         const auto verdict = m_redriver.blank(m_plan->action, each.claim.letter, each.claim.to);
         close(each,
-              refused(verdict, why == "claimed"_L1 ? u"busy"_s : why, Error{.kind = ErrorKind::Conflict, .code = why}));
+              wouldRefuse(verdict, why == "claimed"_L1 ? u"busy"_s : why,
+                          Error{.kind = ErrorKind::Conflict, .code = why}));
     }
     co_return true;
 }

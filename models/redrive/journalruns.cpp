@@ -26,13 +26,13 @@ constexpr std::array countNames
        "duplicate"_L1,   "sent-not-removed"_L1, "unknown"_L1, "skipped"_L1};
 static_assert(countNames.size() == std::size_t(RowState::Repeated));
 
-QString nameOf(RunRecord::State state)
+QString runStateName(RunRecord::State state)
 {
     return stateNames[std::size_t(state)];
 }
 
 //! A state not known here is of a newer version and no business of this one's: never Open.
-RunRecord::State stateOf(QStringView name)
+RunRecord::State runStateOf(QStringView name)
 {
     return name == stateNames[0] ? RunRecord::State::Open
         : name == stateNames[2]  ? RunRecord::State::Stopped
@@ -74,7 +74,7 @@ RunRecord runOf(const QSqlQuery &query)
             .who = query.value(6).toString(),
             .name = query.value(7).toString(),
             .action = journalrow::actionOf(query.value(8).toString()),
-            .state = stateOf(query.value(9).toString()),
+            .state = runStateOf(query.value(9).toString()),
             .counts = countsOf(query.value(10).toString()),
             .planFile = query.value(11).toString()};
 }
@@ -100,7 +100,7 @@ Result<qint64> JournalStore::beginRun(const RunRecord &run)
     query.addBindValue(journalrow::userName());
     query.addBindValue(journalrow::text(run.name));
     query.addBindValue(journalrow::nameOf(run.action));
-    query.addBindValue(nameOf(RunRecord::State::Open));
+    query.addBindValue(runStateName(RunRecord::State::Open));
     query.addBindValue(journalrow::text(textOf(run.counts)));
     query.addBindValue(journalrow::text(run.planFile));
     query.addBindValue(m_lock->id());
@@ -123,7 +123,7 @@ Result<void> JournalStore::noteRun(qint64 id, RunRecord::State state, const Redr
     QSqlQuery query(m_db);
     query.prepare(u"UPDATE runs SET state=?, counts=?, changed_at=?, owner=CASE WHEN ? THEN owner ELSE NULL END "
                   "WHERE id=? AND owner=?"_s);
-    query.addBindValue(nameOf(state));
+    query.addBindValue(runStateName(state));
     query.addBindValue(journalrow::text(textOf(counts)));
     query.addBindValue(QDateTime::currentMSecsSinceEpoch());
     query.addBindValue(state == RunRecord::State::Open ? 1 : 0);
@@ -218,7 +218,7 @@ Result<std::vector<RunRecord>> JournalStore::interruptedRuns()
 {
     if (auto opened = open(); !opened)
         return fail(opened.error());
-    auto open = selectRuns(u"WHERE state=? ORDER BY id DESC"_s, {nameOf(RunRecord::State::Open)});
+    auto open = selectRuns(u"WHERE state=? ORDER BY id DESC"_s, {runStateName(RunRecord::State::Open)});
     if (open)
         std::erase_if(*open, [](const RunRecord &run) { return run.isWorkedOn; });
     return open;

@@ -5,6 +5,8 @@
 
 #include "redrive/redrivesteps.h"
 
+#include "redrive/queuesteps.h"
+
 #include <QDateTime>
 
 #include <algorithm>
@@ -12,22 +14,6 @@
 using namespace Qt::StringLiterals;
 
 namespace dlo {
-
-namespace {
-
-//! How far the broker's clock, by which a move begins, and ours may be apart.
-constexpr std::chrono::milliseconds clocksApart = std::chrono::minutes(5);
-
-Verdict ended(Verdict verdict, Outcome outcome, const QString &code = {},
-              const std::optional<Error> &error = std::nullopt)
-{
-    verdict.outcome = outcome;
-    verdict.code = code;
-    verdict.error = error;
-    return verdict;
-}
-
-} // namespace
 
 QCoro::Task<Verdict> Redriver::moveAll(MoveRequest request)
 {

@@ -5,6 +5,8 @@
 
 #include "redrive/redrivesteps.h"
 
+#include "redrive/queuesteps.h"
+
 #include <QDateTime>
 #include <QDeadlineTimer>
 
@@ -15,18 +17,6 @@ using namespace Qt::StringLiterals;
 namespace dlo {
 
 namespace {
-
-//! How far the broker's clock, by which letters fail, and ours, by which the purge began, may be apart.
-constexpr std::chrono::milliseconds clocksApart = std::chrono::minutes(5);
-
-Verdict ended(Verdict verdict, Outcome outcome, const QString &code = {},
-              const std::optional<Error> &error = std::nullopt)
-{
-    verdict.outcome = outcome;
-    verdict.code = code;
-    verdict.error = error;
-    return verdict;
-}
 
 std::optional<QString> groupOf(const LetterKey &all)
 {

@@ -22,7 +22,6 @@ namespace dlo {
 namespace {
 
 constexpr RedriveClock::Time rateStretch = std::chrono::seconds(5);
-constexpr RedriveClock::Time rateStep = std::chrono::milliseconds(250);
 
 RedrivePlan checked(RedrivePlan plan)
 {

@@ -118,6 +118,8 @@ Q_SIGNALS:
     void progressed(const QList<qsizetype> &rows);
 
 private:
+    static constexpr RedriveClock::Time rateStep = std::chrono::milliseconds(250);
+
     class Turn;
     using Row = RedriveLanes::Row;
     using Time = RedriveClock::Time;

@@ -18,7 +18,6 @@ namespace dlo {
 
 namespace {
 
-constexpr RedriveClock::Time rateStep = std::chrono::milliseconds(250);
 constexpr std::size_t rateSteps = 24;
 
 RedriveClock::Time backOff(int tries)

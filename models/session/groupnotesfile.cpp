@@ -21,7 +21,7 @@ namespace dlo {
 
 namespace {
 
-constexpr int formatVersion = 1;
+constexpr int notesVersion = 1;
 constexpr int lockWait = 5000; // ms; whoever has it writes a small file
 constexpr int mostAside = 1000;
 
@@ -137,7 +137,7 @@ Result<GroupNotesFile::Outcome> GroupNotesFile::put(const GroupNoteId &id, const
         return std::unexpected(content.error());
     change(content->entries, id, note);
     if (!content->document.contains("version"_L1))
-        content->document["version"_L1] = formatVersion;
+        content->document["version"_L1] = notesVersion;
     content->document["notes"_L1] = content->entries;
     QSaveFile file(m_file);
     const QByteArray bytes = QJsonDocument(content->document).toJson();

@@ -7,6 +7,9 @@ target_compile_definitions(tst_layering PRIVATE DLO_SOURCE_DIR="${PROJECT_SOURCE
 dlo_add_test(NAME tst_coroutines SOURCES tst_coroutines.cpp LINK Qt6::Core)
 target_compile_definitions(tst_coroutines PRIVATE DLO_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 
+dlo_add_test(NAME tst_localnames SOURCES tst_localnames.cpp LINK Qt6::Core)
+target_compile_definitions(tst_localnames PRIVATE DLO_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+
 dlo_add_test(NAME tst_translationtargets SOURCES tst_translationtargets.cpp LINK Qt6::Core)
 target_compile_definitions(tst_translationtargets PRIVATE DLO_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 

@@ -9,8 +9,7 @@
 #include "alerts/alertwebhook.h"
 #include "views/common/alertsentences.h"
 #include "views/common/visibletext.h"
-
-#include <QCoreApplication>
+#include "views/alerts/alertcontext.h"
 
 using namespace Qt::StringLiterals;
 
@@ -19,10 +18,6 @@ namespace dlo::alerttexts {
 namespace {
 
 // Where translators find the texts of this file.
-struct Tr
-{
-    Q_DECLARE_TR_FUNCTIONS(alerttexts)
-};
 
 QString ofCommand(std::optional<alertcommand::Fault> fault)
 {

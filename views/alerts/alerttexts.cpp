@@ -4,8 +4,8 @@
 #include "views/alerts/alerttexts.h"
 
 #include "views/common/visibletext.h"
+#include "views/alerts/alertcontext.h"
 
-#include <QCoreApplication>
 #include <QDateTime>
 #include <QLocale>
 
@@ -19,10 +19,6 @@ namespace dlo::alerttexts {
 namespace {
 
 // Where translators find the texts of this file.
-struct Tr
-{
-    Q_DECLARE_TR_FUNCTIONS(alerttexts)
-};
 
 constexpr qsizetype longestDetail = 300; //!< of an error that is one line of a table
 

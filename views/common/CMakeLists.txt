@@ -36,6 +36,7 @@ dlo_add_library(NAME views_common ROOT ${PROJECT_SOURCE_DIR}
         timerange.cpp
         timerange.h
         traycolours.h
+        sentencescontext.h
         verdicts.cpp
         verdictsdone.cpp
         visibledelegate.h

@@ -4,19 +4,11 @@
 #include "views/common/alertsentences.h"
 
 #include "views/common/visibletext.h"
-
-#include <QCoreApplication>
+#include "views/common/sentencescontext.h"
 
 using namespace Qt::StringLiterals;
 
 namespace dlo::sentences {
-
-namespace {
-struct Tr
-{
-    Q_DECLARE_TR_FUNCTIONS(sentences)
-};
-} // namespace
 
 std::optional<Message> ofAlertRules(const Error &error)
 {

@@ -4,8 +4,8 @@
 #include "views/common/brokersentences.h"
 
 #include "views/common/visibletext.h"
+#include "views/common/sentencescontext.h"
 
-#include <QCoreApplication>
 #include <QLocale>
 
 #include <cmath>
@@ -15,11 +15,6 @@ using namespace Qt::StringLiterals;
 namespace dlo::sentences {
 
 namespace {
-
-struct Tr
-{
-    Q_DECLARE_TR_FUNCTIONS(sentences)
-};
 
 //! \a ahead: seconds by which our clock is ahead of the broker's.
 Message ofSkew(double ahead)

@@ -4,8 +4,8 @@
 #include "views/common/sentences.h"
 
 #include "views/common/visibletext.h"
+#include "views/common/sentencescontext.h"
 
-#include <QCoreApplication>
 #include <QDateTime>
 #include <QLocale>
 #include <QTimeZone>
@@ -13,13 +13,6 @@
 using namespace Qt::StringLiterals;
 
 namespace dlo::sentences {
-
-namespace {
-struct Tr
-{
-    Q_DECLARE_TR_FUNCTIONS(sentences)
-};
-} // namespace
 
 QString generation(const BrokerInfo &info)
 {

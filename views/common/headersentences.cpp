@@ -5,8 +5,8 @@
 
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"
+#include "views/common/sentencescontext.h"
 
-#include <QCoreApplication>
 #include <QLocale>
 #include <QStringDecoder>
 
@@ -17,10 +17,6 @@ using namespace Qt::StringLiterals;
 namespace dlo::sentences {
 
 namespace {
-struct Tr
-{
-    Q_DECLARE_TR_FUNCTIONS(sentences)
-};
 
 constexpr qsizetype longestText = 120;
 constexpr qsizetype longestBytes = 24;

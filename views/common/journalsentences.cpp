@@ -3,7 +3,8 @@
 
 #include "views/common/sentences.h"
 
-#include <QCoreApplication>
+#include "views/common/sentencescontext.h"
+
 #include <QDir>
 
 using namespace Qt::StringLiterals;
@@ -11,10 +12,6 @@ using namespace Qt::StringLiterals;
 namespace dlo::sentences {
 
 namespace {
-struct Tr
-{
-    Q_DECLARE_TR_FUNCTIONS(sentences)
-};
 
 QString withReason(const QString &what, const QString &reason)
 {

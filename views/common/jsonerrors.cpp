@@ -3,15 +3,11 @@
 
 #include "views/common/sentences.h"
 
-#include <QCoreApplication>
+#include "views/common/sentencescontext.h"
 
 namespace dlo::sentences {
 
 namespace {
-struct Tr
-{
-    Q_DECLARE_TR_FUNCTIONS(sentences)
-};
 
 QString help(JsonError::Code code)
 {

@@ -4,19 +4,13 @@
 #include "redrive/verdict.h"
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"
-
-#include <QCoreApplication>
+#include "views/common/sentencescontext.h"
 
 using namespace Qt::StringLiterals;
 
 namespace dlo::sentences {
 
 namespace {
-
-struct Tr
-{
-    Q_DECLARE_TR_FUNCTIONS(sentences)
-};
 
 Message moveBegun(const Verdict &verdict)
 {

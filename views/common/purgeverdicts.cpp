@@ -4,8 +4,8 @@
 #include "redrive/journal.h"
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"
+#include "views/common/sentencescontext.h"
 
-#include <QCoreApplication>
 #include <QLocale>
 
 using namespace Qt::StringLiterals;
@@ -13,11 +13,6 @@ using namespace Qt::StringLiterals;
 namespace dlo::sentences {
 
 namespace {
-
-struct Tr
-{
-    Q_DECLARE_TR_FUNCTIONS(sentences)
-};
 
 //! "orders", "orders › billing".
 QString whose(const LetterKey &all)
@@ -45,7 +40,7 @@ Message done(const Verdict &verdict)
             {}};
 }
 
-Message refused(const Verdict &verdict)
+Message purgeRefused(const Verdict &verdict)
 {
     const auto &code = verdict.code;
     if (code == "read-only"_L1)
@@ -73,7 +68,7 @@ Message refused(const Verdict &verdict)
     return {Tr::tr("The purge was refused, nothing happened. %1").arg(why.what).trimmed(), why.next};
 }
 
-Message failed(const Verdict &verdict)
+Message purgeFailed(const Verdict &verdict)
 {
     if (verdict.code == "still-there"_L1)
         return {Tr::tr("Dead letters of %1 are left that failed before the purge, so it did not take place.")
@@ -86,7 +81,7 @@ Message failed(const Verdict &verdict)
             Tr::tr("It is safe to do it again.")};
 }
 
-Message unknown(const Verdict &verdict)
+Message purgeUnknown(const Verdict &verdict)
 {
     const auto settle = Tr::tr("Look at the list, then say under “Unfinished actions” how it ended.");
     if (verdict.code == "too-early"_L1)
@@ -114,16 +109,16 @@ Message ofPurge(const Verdict &verdict)
     case Outcome::Done:
         return done(verdict);
     case Outcome::Refused:
-        return refused(verdict);
+        return purgeRefused(verdict);
     case Outcome::Failed:
-        return failed(verdict);
+        return purgeFailed(verdict);
     case Outcome::Gone:
     case Outcome::Duplicate:
     case Outcome::SentNotRemoved:
     case Outcome::Unknown:
         break;
     }
-    return unknown(verdict);
+    return purgeUnknown(verdict);
 }
 
 } // namespace dlo::sentences

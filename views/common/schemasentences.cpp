@@ -4,18 +4,13 @@
 #include "views/common/sentences.h"
 
 #include "views/common/visibletext.h"
-
-#include <QCoreApplication>
+#include "views/common/sentencescontext.h"
 
 using namespace Qt::StringLiterals;
 
 namespace dlo::sentences {
 
 namespace {
-struct Tr
-{
-    Q_DECLARE_TR_FUNCTIONS(sentences)
-};
 
 //! A word of the schema or payload, in one line of bearable length.
 QString word(const QString &text)

@@ -4,17 +4,9 @@
 #include "views/common/searchsentences.h"
 
 #include "views/common/visibletext.h"
-
-#include <QCoreApplication>
+#include "views/common/sentencescontext.h"
 
 namespace dlo::sentences {
-
-namespace {
-struct Tr
-{
-    Q_DECLARE_TR_FUNCTIONS(sentences)
-};
-} // namespace
 
 QString ofSearchError(const SearchError &error)
 {

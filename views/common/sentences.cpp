@@ -7,18 +7,13 @@
 #include "views/common/alertsentences.h"
 #include "views/common/brokersentences.h"
 #include "views/common/visibletext.h"
-
-#include <QCoreApplication>
+#include "views/common/sentencescontext.h"
 
 using namespace Qt::StringLiterals;
 
 namespace dlo::sentences {
 
 namespace {
-struct Tr
-{
-    Q_DECLARE_TR_FUNCTIONS(sentences)
-};
 
 //! An answer that is of a broker, or may be, but cannot be used: its code says in which way.
 enum class Unusable : std::uint8_t

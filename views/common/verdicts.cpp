@@ -7,21 +7,13 @@
 #include "views/common/headersentences.h"
 #include "views/common/verdictparts.h"
 #include "views/common/visibletext.h"
-
-#include <QCoreApplication>
+#include "views/common/sentencescontext.h"
 
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
 
 namespace dlo::sentences {
-
-namespace {
-struct Tr
-{
-    Q_DECLARE_TR_FUNCTIONS(sentences)
-};
-} // namespace
 
 QString placeOf(const Verdict &verdict)
 {

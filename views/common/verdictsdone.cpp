@@ -6,8 +6,7 @@
 #include "views/common/verdictparts.h"
 
 #include "views/common/visibletext.h"
-
-#include <QCoreApplication>
+#include "views/common/sentencescontext.h"
 
 #include <algorithm>
 
@@ -16,10 +15,6 @@ using namespace Qt::StringLiterals;
 namespace dlo::sentences {
 
 namespace {
-struct Tr
-{
-    Q_DECLARE_TR_FUNCTIONS(sentences)
-};
 
 //! How many dead letters of other groups went along; nothing when the broker did not say.
 std::optional<qint64> othersTold(const Verdict &verdict)

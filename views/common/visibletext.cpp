@@ -96,4 +96,13 @@ bool hasHidden(const QString &text)
     return isBlank(text) || nextHidden(text, 0) < text.size();
 }
 
+QString actionText(const QString &text)
+{
+    constexpr qsizetype longest = 80;
+    QString shown = visible(text.left(longest)).simplified();
+    if (text.size() > longest)
+        shown += u'…';
+    return shown.replace(u'&', QStringLiteral("&&"));
+}
+
 } // namespace dlo

@@ -27,4 +27,7 @@ namespace dlo {
 //! Whether visible() would show anything differently.
 [[nodiscard]] bool hasHidden(const QString &text);
 
+//! For an entry of a menu: visible(), cut after 80 characters, and with no "&" that would mark a key.
+[[nodiscard]] QString actionText(const QString &text);
+
 } // namespace dlo

@@ -21,7 +21,7 @@ enum Column
 {
     Name,
     Value,
-    ColumnCount
+    LegendColumnCount
 };
 
 } // namespace
@@ -32,7 +32,7 @@ DepthLegend::DepthLegend(QWidget *parent)
     setObjectName(u"depthLegend"_s);
     setAccessibleName(tr("Lines of the depth chart"));
     setAccessibleDescription(tr("The space bar switches a line off and on"));
-    setColumnCount(ColumnCount);
+    setColumnCount(LegendColumnCount);
     setHeaderHidden(true);
     setRootIsDecorated(false);
     setUniformRowHeights(true);

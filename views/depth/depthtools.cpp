@@ -13,9 +13,9 @@ namespace {
 
 using namespace Qt::StringLiterals;
 
-constexpr EpochMs minute = 60'000;
-constexpr int hour = 60; //!< in minutes
-constexpr int day = 24 * hour;
+constexpr EpochMs msPerMinute = 60'000;
+constexpr int minutesPerHour = 60; //!< in minutes
+constexpr int minutesPerDay = 24 * minutesPerHour;
 
 constexpr auto windowKey = "depth/window"_L1;
 constexpr auto stackedKey = "depth/stacked"_L1;
@@ -32,12 +32,12 @@ DepthTools::DepthTools(QWidget *parent)
     setToolButtonStyle(Qt::ToolButtonTextOnly);
     m_windows->setExclusionPolicy(QActionGroup::ExclusionPolicy::ExclusiveOptional); // none fits after zooming
     addWindow(tr("15 min"), tr("Show the last 15 minutes"), 15);
-    addWindow(tr("1 h"), tr("Show the last hour"), hour);
-    addWindow(tr("6 h"), tr("Show the last 6 hours"), 6 * hour);
-    addWindow(tr("24 h"), tr("Show the last 24 hours"), day);
-    addWindow(tr("7 d"), tr("Show the last 7 days"), 7 * day);
-    addWindow(tr("30 d"), tr("Show the last 30 days"), 30 * day);
-    addWindow(tr("90 d"), tr("Show the last 90 days"), 90 * day);
+    addWindow(tr("1 h"), tr("Show the last hour"), minutesPerHour);
+    addWindow(tr("6 h"), tr("Show the last 6 hours"), 6 * minutesPerHour);
+    addWindow(tr("24 h"), tr("Show the last 24 hours"), minutesPerDay);
+    addWindow(tr("7 d"), tr("Show the last 7 days"), 7 * minutesPerDay);
+    addWindow(tr("30 d"), tr("Show the last 30 days"), 30 * minutesPerDay);
+    addWindow(tr("90 d"), tr("Show the last 90 days"), 90 * minutesPerDay);
     m_now = add(u"depthNow"_s, tr("Now"), tr("Follow the present again (End)"), true);
     addSeparator();
     m_stacked
@@ -76,7 +76,7 @@ QAction *DepthTools::add(const QString &name, const QString &text, const QString
 void DepthTools::addWindow(const QString &text, const QString &tip, int minutes)
 {
     QAction *action = add(u"depthWindow%1"_s.arg(minutes), text, tip, true);
-    const EpochMs length = minutes * minute;
+    const EpochMs length = minutes * msPerMinute;
     action->setData(length);
     m_windows->addAction(action);
     connect(action, &QAction::triggered, this, [this, length] {

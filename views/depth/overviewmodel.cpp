@@ -17,7 +17,7 @@ namespace dlo {
 
 namespace {
 
-using State = OverviewConnection::State;
+using ConnectionState = OverviewConnection::State;
 
 //! Since when nothing is known any more, and what was last known of a queue.
 struct LastKnown
@@ -53,40 +53,40 @@ EpochMs patience(Session &session)
                           : session.depth().series(keys.first().first, keys.first().second)->gapLimit();
 }
 
-State stateOf(Session *session, const std::optional<EpochMs> &knownAt, EpochMs now)
+ConnectionState stateOf(Session *session, const std::optional<EpochMs> &knownAt, EpochMs now)
 {
     if (session == nullptr)
-        return State::Closed;
+        return ConnectionState::Closed;
     switch (session->state()) {
     case Session::State::Closed:
-        return State::Closed;
+        return ConnectionState::Closed;
     case Session::State::Connecting:
-        return State::Connecting;
+        return ConnectionState::Connecting;
     case Session::State::Failed:
-        return State::Failed;
+        return ConnectionState::Failed;
     case Session::State::Ready:
         break;
     }
     if (session->isUnreachable())
-        return State::Unreachable;
-    return knownAt && now - *knownAt > patience(*session) ? State::Stale : State::Fresh;
+        return ConnectionState::Unreachable;
+    return knownAt && now - *knownAt > patience(*session) ? ConnectionState::Stale : ConnectionState::Fresh;
 }
 
 //! What a person in the room should see first has the smallest number.
 int rank(const OverviewConnection &connection)
 {
-    if (connection.state == State::Closed)
+    if (connection.state == ConnectionState::Closed)
         return 6;
     if (std::ranges::any_of(connection.entries, &OverviewEntry::isAlerting))
         return 0;
-    if (connection.state == State::Failed || connection.isOld())
+    if (connection.state == ConnectionState::Failed || connection.isOld())
         return 1;
     if (std::ranges::any_of(connection.entries,
                             [](const OverviewEntry &entry) { return entry.direction() == Forecast::Kind::Growing; }))
         return 2;
     if (!connection.entries.empty())
         return 3;
-    return connection.state == State::Connecting ? 4 : 5;
+    return connection.state == ConnectionState::Connecting ? 4 : 5;
 }
 
 bool comesFirst(const OverviewConnection &one, const OverviewConnection &other)
@@ -224,7 +224,7 @@ OverviewConnection OverviewModel::connectionOf(const ConnectionProfile &profile)
         return result;
     result.knownAt = lastKnown(*session).at;
     result.state = stateOf(session, result.knownAt, m_clock());
-    if (result.state == State::Closed || result.state == State::Failed)
+    if (result.state == ConnectionState::Closed || result.state == ConnectionState::Failed)
         return result;
     addQueues(result, *session);
     result.forecast = m_forecasts[profile.id].of(session->depth(), {}, m_clock());

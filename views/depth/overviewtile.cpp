@@ -17,7 +17,7 @@ namespace dlo {
 
 namespace {
 
-using State = OverviewConnection::State;
+using ConnectionState = OverviewConnection::State;
 
 QRect line(const QRect &body, int top, int height)
 {
@@ -51,7 +51,7 @@ void OverviewTile::show(const OverviewModel &model, const OverviewConnection &co
 {
     m_connection = connection;
     setGeometry(place);
-    const bool isClosed = connection.state == State::Closed;
+    const bool isClosed = connection.state == ConnectionState::Closed;
     m_now = model.now();
     const bool hasNotice = !overviewtexts::notice(connection, m_now).isEmpty();
     const auto parts = overviewlayout::tile(place.size(), whole, int(connection.entries.size()), hasNotice);
@@ -87,13 +87,14 @@ void OverviewTile::layOutTexts(EpochMs now)
 {
     m_texts.clear();
     m_mark = {};
-    if (m_connection.state == State::Closed)
+    if (m_connection.state == ConnectionState::Closed)
         return;
     const int inset = m_notice.height() / 2;
     if (!m_notice.isEmpty()) {
         QFont bold = font();
         bold.setWeight(QFont::DemiBold);
-        const auto state = m_connection.state == State::Connecting ? colours::State::Info : colours::State::Warning;
+        const auto state
+            = m_connection.state == ConnectionState::Connecting ? colours::State::Info : colours::State::Warning;
         m_texts.append(WallText::fitted(
             overviewtexts::notice(m_connection, now), bold, mirrored(m_notice.adjusted(inset, 0, -inset, 0)),
             overviewlayout::linePixels(m_notice.height()), colours::state(state, palette()).text,
@@ -143,13 +144,14 @@ void OverviewTile::changeEvent(QEvent *event)
 
 void OverviewTile::paintEvent(QPaintEvent * /*event*/)
 {
-    if (m_connection.state == State::Closed)
+    if (m_connection.state == ConnectionState::Closed)
         return;
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.fillRect(rect(), palette().color(QPalette::AlternateBase));
     if (!m_notice.isEmpty()) {
-        const auto state = m_connection.state == State::Connecting ? colours::State::Info : colours::State::Warning;
+        const auto state
+            = m_connection.state == ConnectionState::Connecting ? colours::State::Info : colours::State::Warning;
         painter.fillRect(mirrored(m_notice), colours::state(state, palette()).background);
     }
     for (const WallText &text : std::as_const(m_texts))

@@ -22,7 +22,6 @@ using namespace std::chrono_literals;
 namespace dlo {
 
 namespace {
-constexpr int margin = 4; // pixels left of the text
 constexpr int degreesPerStep = 120; // eighths, one notch of a wheel
 } // namespace
 

@@ -79,6 +79,8 @@ protected:
     bool focusNextPrevChild(bool next) override;
 
 private:
+    static constexpr int margin = 4; //!< pixels left of the text
+
     enum class Change : std::uint8_t
     {
         None,

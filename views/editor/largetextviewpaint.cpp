@@ -15,10 +15,6 @@
 
 namespace dlo {
 
-namespace {
-constexpr int margin = 4; // pixels left of the text
-} // namespace
-
 ShownRow LargeTextView::shown(const TextRow &row) const
 {
     return {m_buffer.read(row.from, row.to - row.from), m_standIns};

@@ -17,7 +17,7 @@ namespace dlo {
 namespace {
 
 //! Not the space, which everybody knows.
-bool isOddSpace(char32_t c)
+bool looksLikeSpace(char32_t c)
 {
     return c != U' ' && c != U'\u3000' && QChar::isSpace(c);
 }
@@ -43,7 +43,7 @@ QChar StandIns::of(char32_t c) const
 {
     if (c == U'\t')
         return m_tab;
-    if (isOddSpace(c) && !isHidden(c))
+    if (looksLikeSpace(c) && !isHidden(c))
         return m_space;
     if (c < 0x20)
         return m_hasPictures ? QChar(0x2400 + int(c)) : QChar(u'@' + int(c)); // as ^A is written
@@ -75,7 +75,7 @@ ShownRow::ShownRow(QByteArrayView bytes, const StandIns &standIns)
                 : pair                             ? QChar::surrogateToUcs4(character[0], character[1])
                                                    : char32_t(character[0].unicode());
             const bool joins = c == 0x200d && !m_text.isEmpty() && !m_text.back().isSpace(); // within an emoji
-            if ((isHidden(c) && !joins) || isOddSpace(c)) {
+            if ((isHidden(c) && !joins) || looksLikeSpace(c)) {
                 m_odd.push_back({.index = int(m_text.size()), .isWarning = isHidden(c) && c != U'\t'});
                 append(standIns.of(c));
             } else {

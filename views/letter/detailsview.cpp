@@ -23,7 +23,7 @@ using namespace Qt::StringLiterals;
 namespace dlo {
 
 namespace {
-constexpr qsizetype syncLimit = qsizetype(256) * 1024; // what is longer is hashed on a worker
+constexpr qsizetype hashedAtOnce = qsizetype(256) * 1024; // what is longer is hashed on a worker
 
 //! An id in a right-to-left script must not turn what stands around it (first strong isolate … pop).
 QString isolated(const QString &text)
@@ -179,7 +179,7 @@ void DetailsView::updateHash()
     }
     const auto sha256
         = [](const Slice &payload) { return QCryptographicHash::hash(payload.view(), QCryptographicHash::Sha256); };
-    if (m_payload.size() <= syncLimit)
+    if (m_payload.size() <= hashedAtOnce)
         return showHash(sha256(m_payload));
     set(u"sha256"_s, tr("being worked out…"), {});
     QtConcurrent::run([payload = m_payload, sha256] {

@@ -21,7 +21,7 @@ struct Tr
 };
 
 using Mark = DiffDisplayLine::Mark;
-using Kind = DiffCell::Kind;
+using CellKind = DiffCell::Kind;
 
 QString skippedText(qsizetype count)
 {
@@ -44,9 +44,11 @@ QString onOneLine(QString text)
 
 DiffDisplayLine lineOf(const DiffCell &cell, Mark changed)
 {
-    if (cell.kind == Kind::None)
+    if (cell.kind == CellKind::None)
         return {};
-    const auto mark = cell.kind == Kind::Same ? Mark::Same : cell.kind == Kind::Spacing ? Mark::Spacing : changed;
+    const auto mark = cell.kind == CellKind::Same ? Mark::Same
+        : cell.kind == CellKind::Spacing          ? Mark::Spacing
+                                                  : changed;
     return {.mark = mark, .number = cell.line, .text = onOneLine(cell.text), .emphasis = cell.emphasis};
 }
 
@@ -89,8 +91,8 @@ public:
                 m_lines.push_back({.mark = Mark::Skipped, .text = skippedText(row.skipped)});
                 continue;
             }
-            const bool same = row.before.kind == Kind::Same && row.after.kind == Kind::Same
-                && (!m_diff.hasStored || row.stored.kind == Kind::Same);
+            const bool same = row.before.kind == CellKind::Same && row.after.kind == CellKind::Same
+                && (!m_diff.hasStored || row.stored.kind == CellKind::Same);
             if (same || isStop(m_diff, row))
                 flush();
             if (same)
@@ -106,21 +108,21 @@ private:
     void gather(const DiffRow &row)
     {
         m_stop = m_stop || isStop(m_diff, row);
-        if (!row.isChange && row.after.kind == Kind::Same) {
+        if (!row.isChange && row.after.kind == CellKind::Same) {
             flush();
             m_came.push_back(lineOf(row.after, Mark::Same));
         } else {
-            const bool quietPair = row.before.kind == Kind::Spacing && row.after.kind == Kind::Spacing;
-            if (row.before.kind != Kind::None && !quietPair)
+            const bool quietPair = row.before.kind == CellKind::Spacing && row.after.kind == CellKind::Spacing;
+            if (row.before.kind != CellKind::None && !quietPair)
                 m_went.push_back(lineOf(row.before, Mark::Removed));
-            if (row.after.kind != Kind::None)
+            if (row.after.kind != CellKind::None)
                 m_came.push_back(lineOf(row.after, Mark::Added));
         }
-        if (!m_diff.hasStored || row.stored.kind == Kind::Same)
+        if (!m_diff.hasStored || row.stored.kind == CellKind::Same)
             return;
-        if (row.stored.kind != Kind::None)
+        if (row.stored.kind != CellKind::None)
             m_stored.push_back(lineOf(row.stored, Mark::Stored));
-        else if (row.after.kind != Kind::None)
+        else if (row.after.kind != CellKind::None)
             m_stored.push_back({.mark = Mark::NotStored, .number = row.after.line, .text = onOneLine(row.after.text)});
     }
 

@@ -36,7 +36,7 @@ QString inlineKey()
     return u"diff/inline"_s;
 }
 
-QToolButton *button(const QString &name, const QString &text, QWidget *parent)
+QToolButton *diffButton(const QString &name, const QString &text, QWidget *parent)
 {
     auto *result = new QToolButton(parent);
     result->setObjectName(name);
@@ -53,10 +53,10 @@ DiffView::DiffView(QSettings *settings, QWidget *parent)
     , m_settings(settings)
     , m_summary(new PlainLabel(PlainLabel::Fit::Elide, this))
     , m_why(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_previous(button(u"diffPrevious"_s, tr("Previous change"), this))
-    , m_next(button(u"diffNext"_s, tr("Next change"), this))
-    , m_sideBySide(button(u"diffSideBySide"_s, tr("Side by side"), this))
-    , m_inline(button(u"diffInline"_s, tr("Inline"), this))
+    , m_previous(diffButton(u"diffPrevious"_s, tr("Previous change"), this))
+    , m_next(diffButton(u"diffNext"_s, tr("Next change"), this))
+    , m_sideBySide(diffButton(u"diffSideBySide"_s, tr("Side by side"), this))
+    , m_inline(diffButton(u"diffInline"_s, tr("Inline"), this))
     , m_pages(new QStackedWidget(this))
     , m_columns(new QSplitter(this))
 {

@@ -27,7 +27,7 @@ namespace dlo {
 
 namespace {
 constexpr int barWidth = 3;
-constexpr int mostLines = 10; // of an editor
+constexpr int mostEditorLines = 10; // of an editor
 
 QString typedIn(const QWidget *editor)
 {
@@ -105,7 +105,7 @@ QWidget *HeaderDelegate::createValueEditor(QWidget *parent) const
     // It grows with what is typed.
     const auto fit = [editor, parent] {
         const int room = parent->height() - editor->y();
-        editor->resize(editor->width(), std::min(std::max(editor->heightFor(mostLines), editor->height()), room));
+        editor->resize(editor->width(), std::min(std::max(editor->heightFor(mostEditorLines), editor->height()), room));
     };
     connect(editor, &QPlainTextEdit::textChanged, editor, fit);
     QMetaObject::invokeMethod(editor, fit, Qt::QueuedConnection); // lines are broken only when it is shown
@@ -244,7 +244,7 @@ void HeaderDelegate::updateEditorGeometry(QWidget *editor, const QStyleOptionVie
         if (place.width() < leastWidth)
             place.setLeft(std::max(0, place.right() - leastWidth + 1));
         editor->resize(place.size()); // lines are broken at this width
-        place.setHeight(std::max(value->heightFor(mostLines), place.height()));
+        place.setHeight(std::max(value->heightFor(mostEditorLines), place.height()));
         if (place.bottom() > around->height())
             place.moveTop(std::max(0, around->height() - place.height()));
         place.setHeight(std::min(place.height(), around->height()));

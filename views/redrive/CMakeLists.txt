@@ -47,6 +47,7 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         runline.h
         runtablemodel.cpp
         runtablemodel.h
+        runcontext.h
         runtexts.cpp
         runtexts.h
         samplepreview.cpp

@@ -7,21 +7,11 @@
 
 #include "session/session.h"
 #include "views/common/visibletext.h"
-
-#include <QCoreApplication>
+#include "views/redrive/runcontext.h"
 
 using namespace Qt::StringLiterals;
 
 namespace dlo::runtexts {
-
-namespace {
-
-struct Tr
-{
-    Q_DECLARE_TR_FUNCTIONS(runtexts)
-};
-
-} // namespace
 
 QString state(const RunRecord &run)
 {

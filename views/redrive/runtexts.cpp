@@ -3,7 +3,8 @@
 
 #include "views/redrive/runtexts.h"
 
-#include <QCoreApplication>
+#include "views/redrive/runcontext.h"
+
 #include <QDateTime>
 #include <QLocale>
 
@@ -15,11 +16,6 @@ using namespace Qt::StringLiterals;
 namespace dlo::runtexts {
 
 namespace {
-
-struct Tr
-{
-    Q_DECLARE_TR_FUNCTIONS(runtexts)
-};
 
 QString number(qsizetype count)
 {

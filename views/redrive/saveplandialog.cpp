@@ -26,7 +26,7 @@ namespace dlo {
 
 namespace {
 
-constexpr int mostName = 200;
+constexpr int mostPlanName = 200;
 
 bool isDecrypted(const DeadLetter &letter)
 {
@@ -65,7 +65,7 @@ void SavePlanDialog::build(const QString &folder)
 {
     m_name->setObjectName("savePlanName"_L1);
     m_name->setPlaceholderText(tr("for example: new currency, ticket 4711"));
-    fieldlimit::guard(m_name, mostName);
+    fieldlimit::guard(m_name, mostPlanName);
     m_file->setObjectName("savePlanFile"_L1);
     m_file->setText(QDir::toNativeSeparators(
         QDir(folder).filePath(u"redrive-%1.plan.jsonl"_s.arg(QDate::currentDate().toString(Qt::ISODate)))));
@@ -119,8 +119,8 @@ void SavePlanDialog::browse()
 
 QString SavePlanDialog::whyNot() const
 {
-    if (fieldlimit::exceeds(m_name, mostName))
-        return fieldlimit::sentence(mostName);
+    if (fieldlimit::exceeds(m_name, mostPlanName))
+        return fieldlimit::sentence(mostPlanName);
     return m_file->text().trimmed().isEmpty() ? tr("Choose a file first.") : QString();
 }
 

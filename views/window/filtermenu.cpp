@@ -17,16 +17,6 @@ namespace {
 
 using namespace Qt::StringLiterals;
 
-//! Text from outside as the text of an action: one line, and "&" is no mnemonic.
-QString actionText(const QString &text)
-{
-    constexpr qsizetype longest = 80;
-    QString shown = visible(text.left(longest)).simplified();
-    if (text.size() > longest)
-        shown += u'…';
-    return shown.replace(u'&', u"&&"_s);
-}
-
 } // namespace
 
 FilterMenu::FilterMenu(SearchMemory &memory, QWidget *parent)

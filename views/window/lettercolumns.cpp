@@ -51,16 +51,6 @@ bool isTime(int column)
         || column == LetterTableModel::ExpiresAt;
 }
 
-//! Text from outside as the text of an action: "&" is no mnemonic.
-QString actionText(const QString &text)
-{
-    constexpr qsizetype longest = 60;
-    QString shown = visible(text.left(longest));
-    if (text.size() > longest)
-        shown += u'…';
-    return shown.replace(u'&', u"&&"_s);
-}
-
 } // namespace
 
 LetterColumns::LetterColumns(QTableView *view)

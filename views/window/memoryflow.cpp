@@ -19,9 +19,9 @@ namespace {
 
 using namespace Qt::StringLiterals;
 
-constexpr auto key = "letters/memoryMiB"_L1;
+constexpr auto memoryKey = "letters/memoryMiB"_L1;
 constexpr int least = 64;
-constexpr int most = 1024 * 1024;
+constexpr int mostMemory = 1024 * 1024;
 constexpr qint64 mebibyte = qint64(1024) * 1024;
 
 } // namespace
@@ -40,7 +40,7 @@ MemoryFlow::MemoryFlow(QAction *action, Workspace &workspace, QSettings &setting
 int MemoryFlow::mebibytes() const
 {
     const int usual = int(LetterLoader::usualMemoryLimit / mebibyte);
-    return std::clamp(m_settings.value(key, usual).toInt(), least, most);
+    return std::clamp(m_settings.value(memoryKey, usual).toInt(), least, mostMemory);
 }
 
 void MemoryFlow::give(Session *session) const
@@ -69,12 +69,12 @@ void MemoryFlow::ask()
            "temporary file that has no name and vanishes with the program.\nPayloads that came decrypted are never "
            "written to a disk: they stay in memory.\nThe new limit counts when a list is read the next time."));
     dialog->setInputMode(QInputDialog::IntInput);
-    dialog->setIntRange(least, most);
+    dialog->setIntRange(least, mostMemory);
     dialog->setIntStep(256);
     dialog->setIntValue(mebibytes());
     dialog->setOkButtonText(tr("Keep this limit"));
     connect(dialog, &QInputDialog::intValueSelected, this, [this](int value) {
-        m_settings.setValue(key, value);
+        m_settings.setValue(memoryKey, value);
         use();
     });
     dialog->open();

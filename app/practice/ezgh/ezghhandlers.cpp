@@ -23,7 +23,7 @@ constexpr qint64 longestHold = qint64(12) * 3600;
 constexpr int mostReceived = 10;
 constexpr int usualRows = 20; // 1.4
 
-std::unexpected<EzghRefusal> refused(int status, const char *code, const char *message)
+std::unexpected<EzghRefusal> refusedCall(int status, const char *code, const char *message)
 {
     return std::unexpected(EzghRefusal{.status = status, .code = code, .message = message});
 }
@@ -41,7 +41,7 @@ struct Asked
     {
         if (EzghQueue *found = world.queue(ids.value(0)))
             return found;
-        return refused(404, "queue_not_found", "there is no such queue");
+        return refusedCall(404, "queue_not_found", "there is no such queue");
     }
 };
 
@@ -107,7 +107,7 @@ Done<QByteArray> listQueues(Asked &asked)
 {
     const qint64 limit = asked.query.number("limit", EzghWorld::mostRows);
     if (limit < 1 || limit > EzghWorld::mostRows)
-        return refused(400, "invalid_argument", "limit must be from 1 to 100");
+        return refusedCall(400, "invalid_argument", "limit must be from 1 to 100");
     const auto &queues = asked.world.queues();
     const auto cursor = asked.query.nonEmpty("cursor");
     auto it = cursor ? queues.upper_bound(*cursor) : queues.begin();
@@ -131,7 +131,7 @@ Done<QByteArray> updateQueue(Asked &asked)
 {
     const JsonDoc::Value redrive = asked.body.root()["redrive"];
     if (!redrive.isObject() && !redrive.is(JsonDoc::Kind::Null))
-        return refused(400, "invalid_argument", "redrive must be an object or null");
+        return refusedCall(400, "invalid_argument", "redrive must be an object or null");
     std::optional<EzghPolicy> policy;
     if (redrive.isObject())
         policy = EzghPolicy{redrive["deadLetterQueue"].text(), int(redrive["maxReceiveCount"].integer().value_or(0))};
@@ -173,12 +173,13 @@ Done<QByteArray> sendMessage(Asked &asked)
     const JsonDoc::Value root = asked.body.root();
     EzghWorld::Sending sending{.body = root["body"].text(), .group = root["groupId"].text()};
     if (!root["body"].isString())
-        return refused(400, "invalid_argument", "body must be a string");
+        return refusedCall(400, "invalid_argument", "body must be a string");
     if ((*queue)->fifo == sending.group.isEmpty())
-        return refused(400, "invalid_argument", "groupId is for FIFO queues, and they need it");
+        return refusedCall(400, "invalid_argument", "groupId is for FIFO queues, and they need it");
     for (const auto &[name, value] : root["attributes"].members()) {
         if (!value.isString() || name.startsWith("ezgh."))
-            return refused(400, "invalid_argument", "attributes are strings whose names do not begin with \"ezgh.\"");
+            return refusedCall(400, "invalid_argument",
+                               "attributes are strings whose names do not begin with \"ezgh.\"");
         sending.attributes.emplace_back(name, value.text());
     }
     return ObjectWriter(false).text("messageId", asked.world.send(**queue, std::move(sending))).take();
@@ -193,7 +194,7 @@ Done<QByteArray> receiveMessages(Asked &asked)
     const qint64 most = root["maxMessages"].integer().value_or(1);
     const qint64 seconds = root["visibilityTimeoutSeconds"].integer().value_or(30);
     if (most < 1 || most > mostReceived || seconds < 0 || seconds > longestHold)
-        return refused(400, "invalid_argument", "maxMessages or visibilityTimeoutSeconds is out of range");
+        return refusedCall(400, "invalid_argument", "maxMessages or visibilityTimeoutSeconds is out of range");
     ArrayWriter out;
     for (const EzghMessage &message : asked.world.receive(**queue, int(most), seconds * 1000))
         out.add(messageJson(message, (*queue)->fifo, asked.world.now(), true));
@@ -251,7 +252,7 @@ Done<QByteArray> getRedrive(Asked &asked)
         if (redrive->id == asked.ids.value(1))
             return redriveJson(*redrive);
     }
-    return refused(404, "redrive_not_found", "there is no such redrive");
+    return refusedCall(404, "redrive_not_found", "there is no such redrive");
 }
 
 struct EzghRoute

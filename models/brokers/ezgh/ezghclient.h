@@ -97,11 +97,6 @@ private:
     SharedDirectory m_directory; //!< null: not read yet
 };
 
-[[nodiscard]] inline Error closedError()
-{
-    return {.kind = ErrorKind::Cancelled, .code = QStringLiteral("closed")};
-}
-
 //! Of a call that Capabilities says this connection has not.
 [[nodiscard]] inline Error noSuchCall()
 {

@@ -16,7 +16,7 @@ namespace dlo::ezgh {
 
 namespace {
 
-constexpr int rowsOfAList = 100;
+constexpr int movesOfAPage = 100;
 
 } // namespace
 
@@ -113,7 +113,7 @@ QCoro::Task<Result<std::vector<MoveTask>>> EzghClient::listMoves(QString queueId
 {
     const QPointer<EzghClient> alive(this);
     const auto response = co_await m_link.send(m_link.routes().listRedrives, {.queue = queueId},
-                                               {{m_link.routes().listLimitParameter, QString::number(rowsOfAList)}},
+                                               {{m_link.routes().listLimitParameter, QString::number(movesOfAPage)}},
                                                QByteArray(), Intent::Read);
     if (isGone(alive))
         co_return fail(closedError());

@@ -48,11 +48,6 @@ Error rejected(const QString &code, const QString &words = {})
     return {.kind = ErrorKind::Rejected, .code = code, .serverText = words};
 }
 
-Error closedError()
-{
-    return {.kind = ErrorKind::Cancelled, .code = u"closed"_s};
-}
-
 Error notAddressable(Permission permission)
 {
     return rejected(permission.reason == Reason::PartitionReclaimed ? u"partition-reclaimed"_s

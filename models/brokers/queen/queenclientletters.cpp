@@ -20,11 +20,6 @@ namespace {
 
 constexpr int serverError = 500; //!< HTTP
 
-Error closedError()
-{
-    return {.kind = ErrorKind::Cancelled, .code = u"closed"_s};
-}
-
 } // namespace
 
 //! One row that the broker cannot read spoils the answer to the whole page: then smaller and smaller pages are read up

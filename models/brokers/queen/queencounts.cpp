@@ -23,11 +23,6 @@ constexpr std::chrono::seconds optionsTimeout{15};
 //! Groups that are counted one by one in a reading of depths.
 constexpr int mostGroupsCounted = 200;
 
-Error closedError()
-{
-    return {.kind = ErrorKind::Cancelled, .code = u"closed"_s};
-}
-
 void takeCounts(std::vector<Queue> &queues, const QHash<QString, qint64> &counts, bool complete)
 {
     for (auto &queue : queues) {

@@ -18,7 +18,7 @@ namespace {
 //! Renewed when they end within this time, so that no request is under way when they do.
 constexpr EpochMs renewBefore = EpochMs(5) * 60 * 1000;
 constexpr std::chrono::seconds stsTimeout{20};
-constexpr qint64 longestAnswer = qint64(64) * 1024;
+constexpr qint64 longestCredentials = qint64(64) * 1024;
 
 Error authError(const QString &code, const QString &words = {})
 {
@@ -175,7 +175,7 @@ QCoro::Task<Result<ExpiringKeys>> AwsCredentials::fetch(std::shared_ptr<AwsCrede
 QCoro::Task<Result<ExpiringKeys>> AwsCredentials::ssoKeys(std::shared_ptr<AwsCredentials> self, AwsSso sso)
 {
     QFile file(self->m_environment.ssoCachePath(sso.cacheName));
-    const QByteArray text = file.open(QIODevice::ReadOnly) ? file.read(longestAnswer) : QByteArray();
+    const QByteArray text = file.open(QIODevice::ReadOnly) ? file.read(longestCredentials) : QByteArray();
     const auto token = tokens::readSsoToken(text, self->m_clock->now());
     if (!token)
         co_return fail(token.error());
@@ -203,7 +203,7 @@ QCoro::Task<Result<ExpiringKeys>> AwsCredentials::roleKeys(std::shared_ptr<AwsCr
                         .headers = {{"Content-Type", "application/x-www-form-urlencoded"}, {"X-Amz-Date", date}},
                         .body = body,
                         .timeout = stsTimeout,
-                        .maxBody = longestAnswer,
+                        .maxBody = longestCredentials,
                         .secretAnswer = true};
     SignedParts parts{.path = url.path(QUrl::FullyEncoded).toLatin1(), .headers = request.headers, .body = body};
     parts.headers.emplace_back("host", SigV4::hostOf(url));

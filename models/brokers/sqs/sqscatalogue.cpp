@@ -3,6 +3,8 @@
 
 #include "brokers/sqs/sqscatalogue.h"
 
+#include "brokers/sqs/sqserrors.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -23,11 +25,6 @@ bool isOfOneQueue(const Error &error)
     return error.kind == ErrorKind::NotFound || error.kind == ErrorKind::Forbidden
         || error.kind == ErrorKind::RateLimited || error.kind == ErrorKind::Unavailable
         || error.kind == ErrorKind::Rejected;
-}
-
-Error rejected(const QString &code, const QString &words = {})
-{
-    return {.kind = ErrorKind::Rejected, .code = code, .serverText = words};
 }
 
 } // namespace

@@ -6,6 +6,7 @@
 #include "brokers/sqs/sqsclient.h"
 
 #include "brokers/sqs/sqsmoves.h"
+#include "brokers/sqs/sqserrors.h"
 
 #include <QPointer>
 
@@ -20,11 +21,6 @@ namespace {
 
 constexpr int mostReceives = 1000; //!< of a policy
 constexpr int fastest = 500; //!< messages a second of a move
-
-Error rejected(const QString &code, const QString &words = {})
-{
-    return {.kind = ErrorKind::Rejected, .code = code, .serverText = words};
-}
 
 bool isUnderWay(const MoveTask &task)
 {

@@ -7,6 +7,7 @@
 
 #include "brokers/sqs/sqslimits.h"
 #include "core/offload.h"
+#include "brokers/sqs/sqserrors.h"
 
 #include <QPointer>
 #include <QUuid>
@@ -19,11 +20,6 @@ using namespace Qt::StringLiterals;
 namespace dlo::sqs {
 
 namespace {
-
-Error rejected(const QString &code, const QString &words = {})
-{
-    return {.kind = ErrorKind::Rejected, .code = code, .serverText = words};
-}
 
 //! The handle was good for a while only; nothing was deleted.
 bool isStaleHandle(const Error &error, bool fifo)

@@ -55,4 +55,10 @@ struct Complaint
    (negative: behind); the server's own words follow. */
 [[nodiscard]] Error clockSkew(Error error, qint64 serverAheadMs);
 
+//! What is refused here, before SQS is asked.
+[[nodiscard]] inline Error rejected(const QString &code, const QString &words = {})
+{
+    return {.kind = ErrorKind::Rejected, .code = code, .serverText = words};
+}
+
 } // namespace dlo::sqs

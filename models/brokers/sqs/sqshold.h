@@ -82,7 +82,7 @@ private:
     {
         QString rowId = {};
         Wakeup found = {};
-        Result<Found> result = {};
+        Result<Found> result = Found{};
     };
     [[nodiscard]] std::optional<QString> take(const QString &rowId);
     //! In flight because of us.

@@ -32,7 +32,7 @@ qsizetype lengthAt(QByteArrayView text, qsizetype at)
 }
 
 //! Of ASCII, what is no character that a message may have.
-bool isForbidden(uchar c)
+bool isForbiddenByte(uchar c)
 {
     return c < 0x20 && c != '\t' && c != '\n' && c != '\r';
 }
@@ -56,7 +56,7 @@ std::optional<Broker::Refusal> characterRefusal(QByteArrayView text)
             return Broker::Refusal{.code = u"invalid-utf8"_s, .offset = at};
         if (c == 0)
             return Broker::Refusal{.code = u"nul-character"_s, .offset = at};
-        if (isForbidden(c) || (length == 3 && isNonCharacter(text.sliced(at, length))))
+        if (isForbiddenByte(c) || (length == 3 && isNonCharacter(text.sliced(at, length))))
             return Broker::Refusal{.code = u"character-not-allowed"_s, .offset = at};
         at += length;
     }

@@ -37,11 +37,6 @@ bool isAboutTime(const Complaint &complaint)
 
 } // namespace
 
-Error closedError()
-{
-    return {.kind = ErrorKind::Cancelled, .code = u"closed"_s};
-}
-
 SqsLink::SqsLink(const BrokerEndpoint &endpoint, AwsEnvironment environment, AwsClock::Source clock)
     : m_clock(std::make_shared<AwsClock>(std::move(clock)))
     , m_credentials(std::make_shared<AwsCredentials>(&m_http, m_clock, endpoint.credential,

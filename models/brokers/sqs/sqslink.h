@@ -93,7 +93,4 @@ private:
     QHash<QByteArray, std::shared_ptr<SigV4>> m_signers; //!< by region
 };
 
-//! The error of whatever waits when the link is closed.
-[[nodiscard]] Error closedError();
-
 } // namespace dlo::sqs

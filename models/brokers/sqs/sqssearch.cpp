@@ -14,8 +14,8 @@ namespace dlo::sqs {
 namespace {
 
 //! A queue that answers so often in a row with nothing new has nothing more to give.
-constexpr int enoughEmpty = 2;
-constexpr int enoughStale = 10;
+constexpr int emptyEndsSearch = 2;
+constexpr int staleEndsSearch = 10;
 //! The end of the visibility time-out: what came first would come a second time.
 constexpr std::chrono::seconds endsBefore{5};
 
@@ -103,7 +103,7 @@ QCoro::Task<Result<SqsHold::Found>> SqsHold::sweep(std::shared_ptr<SqsHold> self
         self->serve();
         empty = caught->messages == 0 ? empty + 1 : 0;
         stale = caught->fresh == 0 ? stale + 1 : 0;
-        if (empty >= enoughEmpty || stale >= enoughStale)
+        if (empty >= emptyEndsSearch || stale >= staleEndsSearch)
             co_return co_await self->judge();
         if (budget.hasExpired())
             co_return fail(notHad(u"not-found-in-time"_s, self->m_facts));

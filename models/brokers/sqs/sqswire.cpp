@@ -64,7 +64,7 @@ bool matches(const QString &digest, const QByteArray &ours)
     return digest.isEmpty() || digest.compare(QLatin1StringView(ours), Qt::CaseInsensitive) == 0;
 }
 
-bool readAttributes(const JsonMembers &message, DeadLetter &letter)
+bool readMessageAttributes(const JsonMembers &message, DeadLetter &letter)
 {
     const auto *attributes = message.find("MessageAttributes");
     if (attributes && !attributes->isNull()) {
@@ -127,7 +127,7 @@ Received readMessage(const JsonAnswer &answer, const JsonValue &value, const Que
     const auto *body = message.find("Body");
     const auto payload = body ? payloadOf(answer, *body) : std::nullopt;
     const bool whole = value.isObject() && !letter.rowId.isEmpty() && !received.handle.isEmpty() && payload
-        && matches(textIn(message, "MD5OfBody"), md5OfBody(payload->view())) && readAttributes(message, letter);
+        && matches(textIn(message, "MD5OfBody"), md5OfBody(payload->view())) && readMessageAttributes(message, letter);
     if (whole) {
         letter.payload = *payload;
         readSystemAttributes(message, queue, letter);

@@ -14,9 +14,9 @@ namespace dlo {
 
 namespace {
 
-constexpr EpochMs noTime = std::numeric_limits<EpochMs>::min();
+constexpr EpochMs timeNotKnown = std::numeric_limits<EpochMs>::min();
 constexpr EpochMs furthest = 8'640'000'000'000'000; // what ECMAScript calls a time; beyond it is none
-constexpr size_t cancelEvery = 256; // letters
+constexpr size_t countsBetweenLooks = 256; // letters
 
 constexpr EpochMs second = 1000;
 constexpr EpochMs minute = 60 * second;
@@ -64,7 +64,7 @@ Times readTimes(const LetterSnapshot &snapshot, const Chunk &chunk, std::vector<
 {
     Times times;
     for (size_t row = chunk.from; row < chunk.to; ++row) {
-        if (row % cancelEvery == 0 && cancelled)
+        if (row % countsBetweenLooks == 0 && cancelled)
             return times;
         const LetterEntry &letter = (*snapshot.letters)[row];
         if (!snapshot.has(letter))
@@ -101,7 +101,7 @@ std::optional<FailureCounts> countFailures(const LetterSnapshot &snapshot, QThre
                                            const std::atomic_bool &cancelled)
 {
     const auto chunks = chunksOf(snapshot.letters->size(), pool);
-    std::vector<EpochMs> failedAt(snapshot.letters->size(), noTime);
+    std::vector<EpochMs> failedAt(snapshot.letters->size(), timeNotKnown);
     std::vector<Times> parts(chunks.size());
     forEachChunk(pool, chunks,
                  [&](const Chunk &chunk) { parts[chunk.number] = readTimes(snapshot, chunk, failedAt, cancelled); });
@@ -121,7 +121,7 @@ std::optional<FailureCounts> countFailures(const LetterSnapshot &snapshot, QThre
     result.from = floorDiv(all.first, result.width) * result.width;
     result.counts.resize(size_t(bucketsBetween(all.first, all.last, result.width)));
     for (const EpochMs at : failedAt) {
-        if (at != noTime)
+        if (at != timeNotKnown)
             ++result.counts[size_t((at - result.from) / result.width)];
     }
     return result;

@@ -10,14 +10,9 @@ namespace dlo {
 
 namespace {
 
-char lower(char c)
-{
-    return c >= 'A' && c <= 'Z' ? char(c - 'A' + 'a') : c;
-}
-
 bool isLetter(char c)
 {
-    return lower(c) >= 'a' && lower(c) <= 'z';
+    return asciiLower(c) >= 'a' && asciiLower(c) <= 'z';
 }
 
 //! How rare a byte is in payloads: the rarest are what is compared first.
@@ -60,7 +55,7 @@ bool Needle::isAt(const char *place) const
     if (!m_folds)
         return std::equal(m_text.begin(), m_text.end(), place);
     return std::equal(m_text.begin(), m_text.end(), place,
-                      [](char wanted, char there) { return wanted == lower(there); });
+                      [](char wanted, char there) { return wanted == asciiLower(there); });
 }
 
 bool Needle::isBetween(QByteArrayView bytes, qsizetype from, qsizetype to) const

@@ -44,4 +44,10 @@ private:
     Probe m_second;
 };
 
+//! Only A to Z: a byte of UTF-8 stays as it is.
+[[nodiscard]] inline char asciiLower(char c)
+{
+    return c >= 'A' && c <= 'Z' ? char(c - 'A' + 'a') : c;
+}
+
 } // namespace dlo

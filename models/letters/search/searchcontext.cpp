@@ -13,11 +13,6 @@ namespace {
 
 using Kind = SearchContext::Kind;
 
-bool isField(QStringView name)
-{
-    return searchFieldOf(name).has_value();
-}
-
 bool isLetters(QStringView text)
 {
     return std::ranges::all_of(text, [](QChar c) { return c.isLetter(); });

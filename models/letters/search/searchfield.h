@@ -57,4 +57,9 @@ inline constexpr std::array searchFieldNames{
     return std::nullopt;
 }
 
+[[nodiscard]] inline bool isField(QStringView name)
+{
+    return searchFieldOf(name).has_value();
+}
+
 } // namespace dlo

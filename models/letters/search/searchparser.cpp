@@ -18,11 +18,6 @@ namespace dlo {
 
 namespace {
 
-bool isField(QStringView name)
-{
-    return searchFieldOf(name).has_value();
-}
-
 bool isNumberField(SearchField field)
 {
     return field == SearchField::Size || field == SearchField::Retries;

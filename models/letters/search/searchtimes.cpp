@@ -14,12 +14,13 @@ namespace dlo {
 
 namespace {
 
-struct Unit
+struct TimeUnit
 {
     char16_t name;
     qint64 seconds;
 };
-constexpr std::array units{Unit{u's', 1}, Unit{u'm', 60}, Unit{u'h', 3600}, Unit{u'd', 86'400}, Unit{u'w', 604'800}};
+constexpr std::array timeUnits{TimeUnit{u's', 1}, TimeUnit{u'm', 60}, TimeUnit{u'h', 3600}, TimeUnit{u'd', 86'400},
+                               TimeUnit{u'w', 604'800}};
 constexpr qsizetype mostDigits = 6; //!< of a duration
 
 //! A point in time, and where what it names ends: of a day the next midnight.
@@ -51,8 +52,8 @@ bool isDigits(QStringView text)
 std::optional<Piece> readDuration(QStringView text, const Sense &sense)
 {
     const QStringView digits = text.chopped(1);
-    const auto unit = std::ranges::find(units, text.back().toLower().unicode(), &Unit::name);
-    if (unit == units.end() || !isDigits(digits) || digits.size() > mostDigits)
+    const auto unit = std::ranges::find(timeUnits, text.back().toLower().unicode(), &TimeUnit::name);
+    if (unit == timeUnits.end() || !isDigits(digits) || digits.size() > mostDigits)
         return std::nullopt;
     const EpochMs now = sense.now.toMSecsSinceEpoch();
     const qint64 duration = digits.toLongLong() * unit->seconds * 1000;
@@ -96,7 +97,7 @@ std::optional<Piece> readPiece(QStringView text, const Sense &sense)
     return readDuration(text, sense);
 }
 
-std::optional<SearchStretch> readRange(QStringView first, QStringView second, const Sense &sense)
+std::optional<SearchStretch> readTimeRange(QStringView first, QStringView second, const Sense &sense)
 {
     const auto from = readPiece(first, sense);
     const auto before = readPiece(second, sense);
@@ -116,7 +117,7 @@ std::optional<SearchStretch> readStretch(QStringView text, const QDateTime &now,
 {
     const Sense sense{now, timeSense == TimeSense::Ahead};
     if (const qsizetype dots = text.indexOf(".."_L1); dots >= 0)
-        return readRange(text.first(dots), text.sliced(dots + 2), sense);
+        return readTimeRange(text.first(dots), text.sliced(dots + 2), sense);
     const bool after = text.startsWith(u'>');
     const bool before = text.startsWith(u'<');
     const bool with = (after || before) && text.sliced(1).startsWith(u'=');

@@ -27,16 +27,11 @@ bool isAscii(QStringView text)
     return std::ranges::all_of(text, [](QChar c) { return c.unicode() < 0x80; });
 }
 
-char lower(char c)
-{
-    return c >= 'A' && c <= 'Z' ? char(c - 'A' + 'a') : c;
-}
-
 int hexDigit(char c)
 {
     if (c >= '0' && c <= '9')
         return c - '0';
-    const char folded = lower(c);
+    const char folded = asciiLower(c);
     return folded >= 'a' && folded <= 'f' ? folded - 'a' + 10 : -1;
 }
 

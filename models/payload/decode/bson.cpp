@@ -373,12 +373,12 @@ private:
     Code m_code = Code::Malformed;
 };
 
-DecodeResult toJson(QByteArrayView bytes, qsizetype limit)
+DecodeResult bsonToJson(QByteArrayView bytes, qsizetype limit)
 {
     return BsonReader(bytes, limit).run();
 }
 
-EncodeResult toBinary(QByteArrayView text, FloatForm /*form*/)
+EncodeResult jsonToBson(QByteArrayView text, FloatForm /*form*/)
 {
     const auto json = JsonValues::parse(text);
     if (!json) {
@@ -391,7 +391,7 @@ EncodeResult toBinary(QByteArrayView text, FloatForm /*form*/)
 
 const BinaryJson &bson()
 {
-    static constexpr BinaryJson format{.toJson = toJson, .toBinary = toBinary};
+    static constexpr BinaryJson format{.toJson = bsonToJson, .toBinary = jsonToBson};
     return format;
 }
 

@@ -272,12 +272,12 @@ private:
     Code m_code = Code::Malformed;
 };
 
-DecodeResult toJson(QByteArrayView bytes, qsizetype limit)
+DecodeResult cborToJson(QByteArrayView bytes, qsizetype limit)
 {
     return CborReader(bytes, limit).run();
 }
 
-EncodeResult toBinary(QByteArrayView text, FloatForm form)
+EncodeResult jsonToCbor(QByteArrayView text, FloatForm form)
 {
     const auto json = JsonValues::parse(text);
     return json ? writeCbor(*json, form) : std::unexpected(json.error());
@@ -287,7 +287,7 @@ EncodeResult toBinary(QByteArrayView text, FloatForm form)
 
 const BinaryJson &cbor()
 {
-    static constexpr BinaryJson format{.toJson = toJson, .toBinary = toBinary};
+    static constexpr BinaryJson format{.toJson = cborToJson, .toBinary = jsonToCbor};
     return format;
 }
 

@@ -266,12 +266,12 @@ private:
     Code m_code = Code::Malformed;
 };
 
-DecodeResult toJson(QByteArrayView bytes, qsizetype limit)
+DecodeResult messagePackToJson(QByteArrayView bytes, qsizetype limit)
 {
     return MessagePackReader(bytes, limit).run();
 }
 
-EncodeResult toBinary(QByteArrayView text, FloatForm form)
+EncodeResult jsonToMessagePack(QByteArrayView text, FloatForm form)
 {
     if (quint64(text.size()) > 0xffffffffU) {
         return problem(Code::LimitReached, 0);
@@ -284,7 +284,7 @@ EncodeResult toBinary(QByteArrayView text, FloatForm form)
 
 const BinaryJson &messagePack()
 {
-    static constexpr BinaryJson format{.toJson = toJson, .toBinary = toBinary};
+    static constexpr BinaryJson format{.toJson = messagePackToJson, .toBinary = jsonToMessagePack};
     return format;
 }
 

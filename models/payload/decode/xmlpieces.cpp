@@ -29,7 +29,7 @@ struct Token
     bool hasElements = false; //!< Open
 };
 
-bool isSpace(char c)
+bool isXmlSpace(char c)
 {
     return c == ' ' || c == '\n' || c == '\r' || c == '\t';
 }
@@ -42,7 +42,7 @@ bool isNameStart(char c)
 QByteArrayView nameOf(QByteArrayView tag)
 {
     const auto from = tag.sliced(tag.startsWith("</") ? 2 : 1);
-    const auto *end = std::ranges::find_if(from, [](char c) { return isSpace(c) || c == '/' || c == '>'; });
+    const auto *end = std::ranges::find_if(from, [](char c) { return isXmlSpace(c) || c == '/' || c == '>'; });
     return from.first(end - from.begin());
 }
 
@@ -93,7 +93,7 @@ private:
     {
         const auto found = m_xml.indexOf('<', m_at);
         const auto end = found < 0 ? m_xml.size() : found;
-        const bool blank = std::ranges::all_of(m_xml.sliced(m_at, end - m_at), isSpace);
+        const bool blank = std::ranges::all_of(m_xml.sliced(m_at, end - m_at), isXmlSpace);
         if (!blank && m_open.empty()) {
             fail(m_rootSeen ? Code::TrailingBytes : Code::NotThis, m_at);
             return;

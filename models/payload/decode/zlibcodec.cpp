@@ -14,7 +14,7 @@ namespace dlo::codec {
 
 namespace {
 
-constexpr qsizetype chunk = 64 * qsizetype(1024);
+constexpr qsizetype zlibStep = 64 * qsizetype(1024);
 
 int windowBits(ZlibForm form)
 {
@@ -79,7 +79,7 @@ GzipHeader gzipHeader(QByteArrayView bytes)
     return header;
 }
 
-std::vector<DecodedFact> factsOf(const GzipHeader &header)
+std::vector<DecodedFact> gzipFacts(const GzipHeader &header)
 {
     std::vector<DecodedFact> facts;
     if (header.name) {
@@ -131,7 +131,7 @@ private:
     //! One call of inflate; the sizes of zlib are 32 bits wide, ours are not.
     int step()
     {
-        const auto piece = m_bytes.sliced(m_at, std::min(m_bytes.size() - m_at, chunk * 16));
+        const auto piece = m_bytes.sliced(m_at, std::min(m_bytes.size() - m_at, zlibStep * 16));
         m_stream.next_in = in(piece);
         m_stream.avail_in = uInt(piece.size());
         m_stream.next_out = reinterpret_cast<Bytef *>(m_out.data());
@@ -173,7 +173,7 @@ private:
     void finish()
     {
         if (m_form == ZlibForm::Gzip) {
-            m_decoded.facts = factsOf(gzipHeader(m_bytes));
+            m_decoded.facts = gzipFacts(gzipHeader(m_bytes));
             if (m_members > 1) {
                 m_decoded.facts.push_back({Fact::Members, QByteArray::number(m_members)});
             }
@@ -201,7 +201,7 @@ private:
     qsizetype m_at = 0;
     int m_members = 1;
     Decoded m_decoded;
-    std::array<char, chunk> m_out;
+    std::array<char, zlibStep> m_out;
 };
 
 int levelOf(QByteArrayView original, ZlibForm form)
@@ -261,11 +261,11 @@ EncodeResult encodeZlib(QByteArrayView bytes, ZlibForm form, QByteArrayView orig
         deflateSetHeader(&stream, &header);
     }
     QByteArray encoded;
-    QByteArray out(chunk, Qt::Uninitialized);
+    QByteArray out(zlibStep, Qt::Uninitialized);
     qsizetype at = 0;
     int state = Z_OK;
     while (state == Z_OK) {
-        const auto piece = bytes.sliced(at, std::min(bytes.size() - at, chunk * 16));
+        const auto piece = bytes.sliced(at, std::min(bytes.size() - at, zlibStep * 16));
         stream.next_in = in(piece);
         stream.avail_in = uInt(piece.size());
         stream.next_out = reinterpret_cast<Bytef *>(out.data());

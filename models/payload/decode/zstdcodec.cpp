@@ -16,7 +16,7 @@ namespace {
 
 constexpr QByteArrayView magic("\x28\xb5\x2f\xfd", 4);
 
-Code faultCode(std::size_t result, bool atBegin)
+Code zstdFault(std::size_t result, bool atBegin)
 {
     switch (ZSTD_getErrorCode(result)) {
     case ZSTD_error_prefix_unknown:
@@ -34,7 +34,7 @@ Code faultCode(std::size_t result, bool atBegin)
     }
 }
 
-std::vector<DecodedFact> factsOf(QByteArrayView bytes, int frames)
+std::vector<DecodedFact> zstdFacts(QByteArrayView bytes, int frames)
 {
     std::vector<DecodedFact> facts;
     const auto size = ZSTD_getFrameContentSize(bytes.data(), std::size_t(bytes.size()));
@@ -51,7 +51,7 @@ std::vector<DecodedFact> factsOf(QByteArrayView bytes, int frames)
 }
 
 //! \a step: bytes handed over at once.
-DecodeResult decodeInSteps(QByteArrayView bytes, qsizetype limit, qsizetype step)
+DecodeResult decodeZstdInSteps(QByteArrayView bytes, qsizetype limit, qsizetype step)
 {
     const std::unique_ptr<ZSTD_DCtx, decltype(&ZSTD_freeDCtx)> context(ZSTD_createDCtx(), ZSTD_freeDCtx);
     Decoded decoded{.reversal = Reversal::SameContent};
@@ -72,7 +72,7 @@ DecodeResult decodeInSteps(QByteArrayView bytes, qsizetype limit, qsizetype step
             break;
         }
         if (ZSTD_isError(result) != 0) {
-            return problem(faultCode(result, frames == 0), qsizetype(input.pos), std::move(decoded.bytes));
+            return problem(zstdFault(result, frames == 0), qsizetype(input.pos), std::move(decoded.bytes));
         }
         inFrame = result != 0;
         frames += inFrame ? 0 : 1;
@@ -82,7 +82,7 @@ DecodeResult decodeInSteps(QByteArrayView bytes, qsizetype limit, qsizetype step
             return problem(foreign ? Code::NotThis : Code::Truncated, bytes.size(), std::move(decoded.bytes));
         }
     }
-    decoded.facts = factsOf(bytes, frames);
+    decoded.facts = zstdFacts(bytes, frames);
     return decoded;
 }
 
@@ -90,12 +90,12 @@ DecodeResult decodeInSteps(QByteArrayView bytes, qsizetype limit, qsizetype step
 
 DecodeResult decodeZstd(QByteArrayView bytes, qsizetype limit)
 {
-    auto decoded = decodeInSteps(bytes, limit, std::max<qsizetype>(bytes.size(), 1));
+    auto decoded = decodeZstdInSteps(bytes, limit, std::max<qsizetype>(bytes.size(), 1));
     if (decoded || decoded.error().code == Code::NotThis) {
         return decoded;
     }
     // At a fault the library keeps what it had of that call: small steps lose little of it.
-    return decodeInSteps(bytes, limit, bytes.size() / 65536 + 1);
+    return decodeZstdInSteps(bytes, limit, bytes.size() / 65536 + 1);
 }
 
 EncodeResult encodeZstd(QByteArrayView bytes, QByteArrayView original)

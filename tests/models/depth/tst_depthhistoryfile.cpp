@@ -383,7 +383,7 @@ void DepthHistoryFileTest::aClockSetBack()
     // By an hour and a half, into hours that are rolled up: from then on with the new time, and nothing is lost.
     for (EpochMs at = noon + depthHour + depthHour / 2 + 100; at < noon + 4 * depthHour; at += depthMinute)
         QVERIFY(history.keep({readingOf(at, 3)}));
-    const auto check = [&history, noon](size_t raw) {
+    const auto check = [&history](size_t raw) {
         QCOMPARE(allPoints(history).size(), raw);
         const auto hours = history.curves(someBroker, {}, noon, noon + 4 * depthHour - 1, 4).value();
         qint64 most = 0;

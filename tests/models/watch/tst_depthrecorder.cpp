@@ -166,12 +166,10 @@ void DepthRecorderTest::tellsWhatWasSentBack()
     QCOMPARE(removed.outcome, Outcome::Done);
     QTRY_VERIFY(m_broker->depths.count() >= 3);
     sample(session);
-    qint64 departed = 0;
     qint64 redriven = 0;
     qint64 arrived = 0;
     for (const DepthPoint &point : points(session, {u"orders"_s, u"billing"_s})) {
         arrived += point.arrived;
-        departed += point.departed;
         redriven += point.redriven;
     }
     QCOMPARE(arrived, 0);
