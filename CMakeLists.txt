@@ -8,13 +8,21 @@ project(dead-letter-office VERSION 0.1.0 LANGUAGES CXX
 option(DLO_WARNINGS_AS_ERRORS "Stop on any warning (the presets switch it on)" OFF)
 option(DLO_BUILD_TESTS "Build the tests" ON)
 option(DLO_BUILD_BENCHMARKS "Build the benchmarks (./dev bench)" OFF)
+option(DLO_UNITY_BUILD "Compile the files of a folder together" ON)
 option(DLO_FUZZ "Build the fuzz targets for libFuzzer; needs clang with its runtime library" OFF)
 set(DLO_SANITIZE "" CACHE STRING "Sanitizers for -fsanitize=, for example address,undefined")
 
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
-set(CMAKE_CXX_VISIBILITY_PRESET hidden)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF) # there are none, and the scan reads each file once more
+if(BUILD_SHARED_LIBS)
+    # For development: three hundred tests share one copy of the code, and are not linked again when it changes.
+    set(CMAKE_LINK_DEPENDS_NO_SHARED ON)
+    string(APPEND CMAKE_EXE_LINKER_FLAGS " -Wl,--no-allow-shlib-undefined") # else what is missing shows when it is called
+else()
+    set(CMAKE_CXX_VISIBILITY_PRESET hidden)
+endif()
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 
 find_package(Qt6 6.8 REQUIRED COMPONENTS Core Gui Widgets Network Charts Sql Concurrent Svg LinguistTools Test)
@@ -41,11 +49,13 @@ set_package_properties(lz4 PROPERTIES PURPOSE "Unpacks payloads")
 set_package_properties(Snappy PROPERTIES PURPOSE "Packs payloads again after an edit")
 
 qt_standard_project_setup()
-qcoro_enable_coroutines()
+set(CMAKE_AUTOMOC OFF) # who needs it says so
+set(CMAKE_AUTOUIC OFF)
 
 # Everything of ours links this: warnings, sanitizers, and the Qt switches that forbid silent conversions.
 add_library(dlo_options INTERFACE)
 target_compile_options(dlo_options INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual)
+add_compile_options(-fPIC) # the same for programs and libraries, so that one precompiled header serves both
 if(DLO_WARNINGS_AS_ERRORS)
     target_compile_options(dlo_options INTERFACE -Werror)
 endif()
@@ -57,7 +67,8 @@ if(DLO_SANITIZE)
     target_link_options(dlo_options INTERFACE -fsanitize=${DLO_SANITIZE})
     # Where UBSan would describe each check in the program, which makes it four times as large, it only stops: ASan then
     # tells where (handle_sigill).
-    target_compile_options(dlo_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:-fsanitize-trap=undefined>)
+    target_compile_options(dlo_options INTERFACE $<$<NOT:$<BOOL:${DLO_FUZZ}>>:-fsanitize-trap=undefined>)
+    target_compile_definitions(dlo_options INTERFACE DLO_SANITIZED)
 endif()
 target_compile_definitions(dlo_options INTERFACE
     QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_URL_CAST_FROM_STRING QT_NO_CAST_FROM_BYTEARRAY QT_NO_FOREACH QT_NO_KEYWORDS
@@ -68,34 +79,47 @@ if(DLO_MOLD)
     target_link_options(dlo_options INTERFACE -fuse-ld=mold $<$<CONFIG:Debug>:-Wl,--gdb-index>)
 endif()
 
-# What nearly every file includes, compiled once: a file takes a third less time. That a file includes what it needs itself is
-# seen by packaging/lint, which reads it without this.
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-    file(WRITE ${PROJECT_BINARY_DIR}/precompiled.cpp "")
+# The headers of Qt, compiled once and with their templates made: Clang then takes half the time for a file. GCC gains nothing
+# by so large a one. packaging/lint reads the sources without it, and tst_layering sees that no model knows a widget.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+    file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/precompiled.cpp CONTENT "")
     add_library(dlo_precompiled STATIC ${PROJECT_BINARY_DIR}/precompiled.cpp)
-    target_link_libraries(dlo_precompiled PRIVATE dlo_options Qt6::Core QCoro6::Core)
-    target_precompile_headers(dlo_precompiled PRIVATE <QCoreApplication> <QCoroTask> <QDateTime> <QDir> <QFile> <QHash> <QList>
-        <QObject> <QPointer> <QString> <QStringList> <QTimer> <QUrl> <QVariant> <algorithm> <chrono> <expected> <functional>
-        <map> <memory> <mutex> <optional> <ranges> <unordered_map> <vector>)
-    target_compile_options(dlo_precompiled PRIVATE -fpch-preprocess) # without it ccache keeps nothing
+    target_link_libraries(dlo_precompiled PRIVATE dlo_options Qt6::Concurrent Qt6::Network Qt6::Widgets QCoro6::Core)
+    target_precompile_headers(dlo_precompiled PRIVATE <QtCore> <QtWidgets> <QtConcurrentRun> <QTcpServer> <QTcpSocket>
+        <QtTest/QSignalSpy> <QtTest/QTest> <QCoroFuture> <QCoroTask> <deque> <expected> <mutex> <ranges> <span> <stop_token>)
+    target_compile_options(dlo_precompiled PRIVATE "SHELL:-Xclang -fno-pch-timestamp") # else ccache keeps nothing
 endif()
 function(dlo_use_precompiled target)
     if(TARGET dlo_precompiled)
         target_precompile_headers(${target} REUSE_FROM dlo_precompiled)
-        target_compile_options(${target} PRIVATE -fpch-preprocess)
     endif()
 endfunction()
 
-# A capability of the program: a static library that links only what it may know (design: app -> views -> models/... -> models/core),
+# With DLO_UNITY_BUILD, up to twelve files of one folder are compiled as one: most of a file's time goes into templates that
+# its neighbours use too. So a name that a file keeps to itself is unique in its folder (tst_localnames).
+function(dlo_compile_together target)
+    set_target_properties(${target} PROPERTIES UNITY_BUILD ${DLO_UNITY_BUILD} UNITY_BUILD_MODE GROUP)
+    list(FILTER ARGN INCLUDE REGEX "[.]cpp$")
+    foreach(source IN LISTS ARGN)
+        cmake_path(GET source PARENT_PATH folder)
+        list(LENGTH seen_${folder} before)
+        list(APPEND seen_${folder} ${source})
+        math(EXPR batch "${before} / 12")
+        set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${folder}part${batch})
+    endforeach()
+endfunction()
+
+# A capability of the program: a library that links only what it may know (design: app -> views -> models/... -> models/core),
 # so that a wrong include does not link. tests/house checks the include lines too.
 #   dlo_add_library(NAME name ROOT include-folder SOURCES files LINK libraries)
 function(dlo_add_library)
     cmake_parse_arguments(ARG "" "NAME;ROOT" "SOURCES;LINK" ${ARGN})
-    add_library(dlo_${ARG_NAME} STATIC ${ARG_SOURCES})
+    add_library(dlo_${ARG_NAME} ${ARG_SOURCES})
     target_include_directories(dlo_${ARG_NAME} PUBLIC ${ARG_ROOT})
-    set_target_properties(dlo_${ARG_NAME} PROPERTIES AUTOMOC ON AUTOUIC ON AUTORCC ON LINKER_LANGUAGE CXX)
+    set_target_properties(dlo_${ARG_NAME} PROPERTIES AUTOMOC ON)
     target_link_libraries(dlo_${ARG_NAME} PUBLIC ${ARG_LINK} PRIVATE dlo_options)
     dlo_use_precompiled(dlo_${ARG_NAME})
+    dlo_compile_together(dlo_${ARG_NAME} ${ARG_SOURCES})
 endfunction()
 
 add_subdirectory(models)

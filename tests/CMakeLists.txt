@@ -1,8 +1,3 @@
-# Who of the tests' own libraries needs it says so. A test needs one file of moc, which costs a hundredth of the scan of AUTOMOC
-# and the empty source that it would make for each of them.
-set(CMAKE_AUTOMOC OFF)
-set(CMAKE_AUTOUIC OFF)
-
 # A test is one executable of Qt Test: dlo_add_test(NAME tst_thing SOURCES files LINK libraries [SECONDS time-out])
 #   Windows are made on the offscreen platform;
 function(dlo_add_test)
@@ -15,7 +10,9 @@ function(dlo_add_test)
     endif()
     qt_add_executable(${ARG_NAME} ${ARG_SOURCES})
     list(GET ARG_SOURCES 0 source)
-    qt_generate_moc(${source} ${CMAKE_CURRENT_BINARY_DIR}/${ARG_NAME}.moc TARGET ${ARG_NAME})
+    # Told of no include folder, moc reads the one file instead of all of Qt; so no slot of a test may stand behind an #if.
+    add_custom_command(OUTPUT ${ARG_NAME}.moc DEPENDS ${source} VERBATIM
+        COMMAND Qt6::moc ${CMAKE_CURRENT_SOURCE_DIR}/${source} -o ${ARG_NAME}.moc)
     target_sources(${ARG_NAME} PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/${ARG_NAME}.moc)
     target_include_directories(${ARG_NAME} PRIVATE ${PROJECT_SOURCE_DIR}/tests ${CMAKE_CURRENT_BINARY_DIR})
     target_compile_definitions(${ARG_NAME} PRIVATE DLO_TEST_DATA="${PROJECT_SOURCE_DIR}/tests/data")
@@ -24,7 +21,7 @@ function(dlo_add_test)
     add_test(NAME ${ARG_NAME} COMMAND ${ARG_NAME})
     set_tests_properties(${ARG_NAME} PROPERTIES
         TIMEOUT ${ARG_SECONDS}
-        ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;ASAN_OPTIONS=handle_sigill=1;LSAN_OPTIONS=suppressions=${PROJECT_SOURCE_DIR}/tests/support/lsan.supp")
+        ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;ASAN_OPTIONS=handle_sigill=1:quarantine_size_mb=64;LSAN_OPTIONS=suppressions=${PROJECT_SOURCE_DIR}/tests/support/lsan.supp")
 endfunction()
 
 add_subdirectory(house)

@@ -10,6 +10,7 @@ function(dlo_add_fuzz_target name)
         set_tests_properties(fuzz_${name} PROPERTIES TIMEOUT 60)
     endif()
     target_link_libraries(fuzz_${name} PRIVATE ${ARGN} dlo_payload dlo_options)
+    dlo_use_precompiled(fuzz_${name})
 endfunction()
 
 foreach(name text textdiff xml compression binaryjson protobuf avro suggest jsontext editabletext schema)

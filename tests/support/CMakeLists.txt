@@ -1,6 +1,4 @@
 # What several tests share. Nothing outside of tests/ may link it.
-set(CMAKE_AUTOMOC OFF)
-set(CMAKE_AUTOUIC OFF)
 add_library(dlo_testsupport STATIC loopwatch.h loopwatch.cpp await.h rawserver.h rawserver.cpp)
 set_target_properties(dlo_testsupport PROPERTIES AUTOMOC ON)
 target_include_directories(dlo_testsupport PUBLIC ${PROJECT_SOURCE_DIR}/tests)
@@ -39,3 +37,8 @@ target_link_libraries(dlo_faultrun PUBLIC dlo_redriveclaims dlo_practice dlo_tes
 add_library(dlo_depthfixture STATIC depthfixture.h depthfixture.cpp)
 target_include_directories(dlo_depthfixture PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(dlo_depthfixture PUBLIC dlo_depth PRIVATE dlo_options)
+
+get_directory_property(targets BUILDSYSTEM_TARGETS)
+foreach(target IN LISTS targets)
+    dlo_use_precompiled(${target})
+endforeach()

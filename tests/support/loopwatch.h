@@ -10,7 +10,7 @@ namespace dlo::test {
 
 /*! The longest stand-still a test allows, in milliseconds. The promise is 50; what a compiler that was told not to
    optimise, or a sanitizer, adds is not the program's. */
-#if defined(__SANITIZE_ADDRESS__)
+#if defined(DLO_SANITIZED)
 inline constexpr qint64 stallLimitMs = 500;
 #elif defined(__OPTIMIZE__)
 inline constexpr qint64 stallLimitMs = 50;

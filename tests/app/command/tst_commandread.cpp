@@ -369,7 +369,7 @@ private Q_SLOTS:
         if (peak == 0)
             QSKIP("this system has no /proc");
         qInfo("peak %lld KiB", static_cast<long long>(peak));
-#if !defined(__SANITIZE_ADDRESS__) // it keeps what was freed
+#if !defined(DLO_SANITIZED) // it keeps what was freed
         QVERIFY(peak < 100LL * 1024);
 #endif
     }

@@ -15,7 +15,7 @@ class PatchGenerator
 {
 public:
     //! How many documents a property is tried on: a tenth where every access is checked.
-#ifdef __SANITIZE_ADDRESS__
+#ifdef DLO_SANITIZED
     static constexpr int documents = 2'000;
 #else
     static constexpr int documents = 20'000;

@@ -23,7 +23,7 @@ public:
     };
 
     //! How many documents a property is tried on: a tenth where every access is checked.
-#ifdef __SANITIZE_ADDRESS__
+#ifdef DLO_SANITIZED
     static constexpr int documents = 10'000;
 #else
     static constexpr int documents = 100'000;
