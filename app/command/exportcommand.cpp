@@ -53,11 +53,10 @@ CommandPage ExportCommand::page()
           "already is left alone without --overwrite. A payload that was decrypted is left out unless --decrypted is "
           "given.\n\n"
           "Exit code 6: some letters are not in the file. With --json a sum is written on standard error."_s,
-        .options = std::vector<CommandOption>{{u"group"_s, u"GROUP"_s, u"Only of this consumer group."_s},
-                                              {u"format"_s, u"FORMAT"_s, u"jsonl (as without it) or csv."_s},
+        .options = std::vector<CommandOption>{{u"format"_s, u"FORMAT"_s, u"jsonl (as without it) or csv."_s},
                                               {u"overwrite"_s, {}, u"Replace a file that is there."_s},
                                               {u"decrypted"_s, {}, u"Write payloads that were decrypted, too."_s}}
-            + connectionOptions()};
+            + queryOptions() + connectionOptions()};
 }
 
 ExitCode ExportCommand::notWritten(const QString &file, const QString &why)

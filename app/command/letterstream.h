@@ -24,7 +24,8 @@ public:
         , m_pages(query)
     { }
 
-    //! The next letters; none: the end was reached. Errors are the broker's, and Malformed "endless-pages".
+    //! The next letters; none: the end was reached. Errors are the broker's, Malformed "endless-pages", and Rejected
+    //! "live-queue" unless LetterQuery::whateverItDoes.
     QCoro::Task<Result<std::vector<DeadLetter>>> next();
     [[nodiscard]] qint64 read() const { return m_pages.read(); }
     //! Rows that the broker sent and that cannot be read.
@@ -34,6 +35,7 @@ private:
     Broker &m_broker;
     LetterQuery m_query;
     LetterPages m_pages;
+    bool m_begun = false;
     std::optional<LetterCursor> m_cursor = LetterCursor();
 };
 

@@ -26,10 +26,9 @@ CommandPage ListCommand::page()
           "in \"payload\", a string, or in \"payloadBase64\" where it is no UTF-8. A payload that was decrypted "
           "is left out unless --decrypted is given.\n\n"
           "Exit code 6: some rows of the broker's answer could not be read and are missing."_s,
-        .options = std::vector<CommandOption>{{u"group"_s, u"GROUP"_s, u"Only of this consumer group."_s},
-                                              {u"limit"_s, u"N"_s, u"Stop after so many."_s},
+        .options = std::vector<CommandOption>{{u"limit"_s, u"N"_s, u"Stop after so many."_s},
                                               {u"decrypted"_s, {}, u"With --json: decrypted payloads too."_s}}
-            + connectionOptions()};
+            + queryOptions() + connectionOptions()};
 }
 
 QCoro::Task<ExitCode> ListCommand::run()

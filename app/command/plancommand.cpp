@@ -78,7 +78,6 @@ CommandPage PlanCommand::page()
           "JSON: {\"plan\":{file, letters, bytes, payloadsLeftOut, ofSameMessage, copiesLeftOut}} on standard output."_s,
         .options
         = std::vector<CommandOption>{{u"action"_s, u"ACTION"_s, u"replay, republish, remove or push."_s},
-                                     {u"group"_s, u"GROUP"_s, u"Only of this consumer group."_s},
                                      {u"id"_s, u"ID"_s, u"Only letters with this id or transaction id."_s, true},
                                      {u"change"_s, u"FILE"_s, u"A change of the payload."_s},
                                      {u"json-patch"_s, u"FILE"_s, u"The same as a JSON Patch."_s},
@@ -91,7 +90,7 @@ CommandPage PlanCommand::page()
                                      {u"decrypted"_s, {}, u"Write payloads that were decrypted, too."_s},
                                      {u"overwrite"_s, {}, u"Replace a file that is there."_s},
                                      samemessage::option()}
-            + paceoptions::options() + connectionOptions()};
+            + paceoptions::options() + queryOptions() + connectionOptions()};
 }
 
 std::expected<Change, ExitCode> PlanCommand::change()

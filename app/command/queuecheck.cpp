@@ -21,6 +21,8 @@ ExitCode refuse(CommandContext &context, Permission why)
 ExitCode mayList(CommandContext &context, const CommandConnection &connection)
 {
     const Permission able = connection.broker->info().capabilities.can(Ability::ListLetters);
+    if (able && connection.broker->info().capabilities.reading == ReadEffect::Received)
+        context.out().note(u"Reading is a receive here: it hides messages for a moment and counts as a delivery."_s);
     return able ? ExitCode::Done : refuse(context, able);
 }
 
@@ -36,9 +38,18 @@ QCoro::Task<ExitCode> checkQueue(CommandContext *context, Broker *broker, QStrin
                                   {.code = u"no-queue"_s});
 }
 
+std::vector<CommandOption> queryOptions()
+{
+    return {
+        {u"group"_s, u"GROUP"_s, u"Only of this consumer group."_s},
+        {u"read-anyway"_s,
+         {},
+         u"Also read a queue that gets no dead letters from another, or whose own redrive policy may move on what is read."_s}};
+}
+
 LetterQuery queryOf(const CommandArguments &arguments)
 {
-    LetterQuery query{.queue = arguments.words.value(0)};
+    LetterQuery query{.queue = arguments.words.value(0), .whateverItDoes = arguments.has(u"read-anyway"_s)};
     if (arguments.has(u"group"_s))
         query.group = arguments.value(u"group"_s);
     return query;

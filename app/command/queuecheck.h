@@ -17,6 +17,7 @@ ExitCode refuse(CommandContext &context, Permission why);
    that is spelled wrong has no dead letters either. Done when it does, or when that cannot be found out. */
 QCoro::Task<ExitCode> checkQueue(CommandContext *context, Broker *broker, QString queue);
 
+[[nodiscard]] std::vector<CommandOption> queryOptions(); //!< what queryOf() reads
 //! By the arguments: the first word is a queue, --group a group.
 [[nodiscard]] LetterQuery queryOf(const CommandArguments &arguments);
 //! For the head of a file.

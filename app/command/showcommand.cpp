@@ -30,12 +30,11 @@ CommandPage ShowCommand::page()
           "named: --group chooses.\n\n"
           "JSON: one object, as in a letters file (models/exchange/FORMAT.md)."_s,
         .options
-        = std::vector<CommandOption>{{u"group"_s, u"GROUP"_s, u"Only of this consumer group."_s},
-                                     {u"payload"_s,
+        = std::vector<CommandOption>{{u"payload"_s,
                                       {},
                                       u"Write the bytes of the payload and nothing else, to a file or a pipe; not to "
                                       "a terminal, which they could steer."_s}}
-            + connectionOptions()};
+            + queryOptions() + connectionOptions()};
 }
 
 QCoro::Task<std::expected<DeadLetter, ExitCode>> ShowCommand::find(Broker *broker, QString queue, QString id)

@@ -26,6 +26,7 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         jsonwrite.cpp jsonwrite.h
         moves.h
         slice.h
+        queueroles.cpp queueroles.h
         values.cpp values.h
         queen/queenauth.cpp queen/queenauth.h
         queen/queenchange.cpp queen/queenchange.h

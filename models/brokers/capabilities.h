@@ -49,6 +49,7 @@ enum class Reason : std::uint8_t
     SelectOne, //!< works on one letter at a time (added by the session)
     CannotBeAddressed, //!< its id cannot be written into this broker's path without meaning something else
     PartitionReclaimed, //!< Queen 2.x: the row's partition is gone, the row can be read but not addressed
+    LiveQueue, //!< no queue sends its dead letters there (added by the session)
     NotDecryptable, //!< the payload is an envelope nobody here can open
     Busy, //!< an action on this letter is under way
     UnknownOutcome, //!< an earlier action on it has an unknown outcome, which is to be resolved first
@@ -110,6 +111,8 @@ struct Capabilities
     bool countsAreAudited = false;
     //! Dead letters lie in queues of their own (Queue::sources), not beside their queue.
     bool deadLetterQueues = false;
+    //! For so long a purge may go on after its answer (SQS: 60).
+    int purgeSeconds = 0;
     //! What the broker decrypted it marks so. False: a payload that looks plain may have been encrypted at rest.
     bool marksDecrypted = false;
 

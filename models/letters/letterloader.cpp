@@ -5,6 +5,7 @@
 
 #include "letters/lettertablemodel.h"
 #include "letters/spillfile.h"
+#include "brokers/queueroles.h"
 
 #include <QCoroFuture>
 #include <QDateTime>
@@ -72,6 +73,7 @@ void LetterLoader::load(const LetterQuery &query)
     }
     m_query = query;
     m_mayMove = query.whateverItDoes;
+    m_mayBeLive = query.whateverItDoes;
     m_loaded = true;
     m_readAt = 0;
     if (m_model) {
@@ -134,7 +136,9 @@ void LetterLoader::start(bool refreshing)
         return;
     }
     const auto effect = m_broker->info().capabilities.reading;
-    if (effect != ReadEffect::None && !m_mayRead) {
+    if (!m_mayBeLive && m_query.queue && isLiveQueue(m_broker->info().capabilities, m_queues, *m_query.queue)) {
+        hold(Held::Live);
+    } else if (effect != ReadEffect::None && !m_mayRead) {
         hold(effect == ReadEffect::Audited ? Held::Audited : Held::Received);
     } else {
         begin(refreshing);
@@ -162,7 +166,8 @@ void LetterLoader::readAllTheSame()
     if (m_state != State::Held) {
         return;
     }
-    m_mayRead = true;
+    m_mayRead = m_mayRead || m_held != Held::Live;
+    m_mayBeLive = m_mayBeLive || m_held == Held::Live;
     m_mayMove = m_mayMove || m_held == Held::MovesLetters;
     refresh();
 }

@@ -39,6 +39,7 @@ public:
     ~LetterLoader() override;
 
     void setBroker(Broker *broker); //!< null: none; supersedes what runs
+    void setQueues(std::vector<Queue> queues) { m_queues = std::move(queues); } //!< of the broker, as last read
     void load(const LetterQuery &query); //!< another query clears the table first, the same one refreshes
     void refresh();
     void stop(); //!< what was read stays shown
@@ -54,6 +55,7 @@ public:
         Audited, //!< each reading is written down (ReadEffect::Audited)
         Received, //!< it hides letters from others and counts as a delivery (ReadEffect::Received)
         MovesLetters, //!< besides, the broker would move some of them on (Broker::letters())
+        Live, //!< they may be no dead letters at all (isLiveQueue())
     };
     [[nodiscard]] Held held() const { return m_held; } //!< of State::Held
     //! The person wants it: what is held is read. Until setBroker() nothing is held any more for the first two reasons.
@@ -97,6 +99,7 @@ private:
 
     QPointer<LetterTableModel> m_model;
     QPointer<Broker> m_broker;
+    std::vector<Queue> m_queues;
     LetterQuery m_query;
     State m_state = State::Idle;
     Error m_error;
@@ -116,6 +119,7 @@ private:
     Held m_held = Held::Audited;
     bool m_mayRead = false; //!< at this broker, although reading has an effect
     bool m_mayMove = false; //!< this list
+    bool m_mayBeLive = false; //!< this list
     std::optional<qint64> m_unseen;
     bool m_loaded = false; //!< load() was called for this broker
 };

@@ -268,6 +268,7 @@ QCoro::Task<void> Session::readQueues(quint64 generation)
         co_return;
     }
     m_queues = std::move(*read);
+    m_loader.setQueues(m_queues);
     indexListedDepths();
     m_readAt = QDateTime::currentMSecsSinceEpoch();
     noteReadError(m_queuesError, std::nullopt);

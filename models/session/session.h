@@ -83,6 +83,8 @@ public:
 
     [[nodiscard]] const std::vector<Queue> &queues() const { return m_queues; }
     [[nodiscard]] const std::vector<ConsumerGroup> &groups() const { return m_groups; }
+    //! What is listed when \a queue is chosen: its dead-letter queue where it is a live one that has one, else itself.
+    [[nodiscard]] QString listedFor(const QString &queue) const;
     [[nodiscard]] EpochMs readAt() const { return m_readAt; } //!< when queues were last read, 0: never
 
     //! Dead letters of a queue, or of one group of it: the newest figure there is. Nothing when unknown.

@@ -8,6 +8,7 @@
 #include "redrive/redriverunner.h"
 
 #include "redrive/transactionid.h"
+#include "brokers/queueroles.h"
 
 #include <algorithm>
 
@@ -113,6 +114,12 @@ Permission Session::mayReplayElsewhere(const DeadLetter *letter) const
     return mayWith(Ability::ReplayElsewhere, letter);
 }
 
+QString Session::listedFor(const QString &queue) const
+{
+    const Capabilities &can = m_info.capabilities;
+    return isLiveQueue(can, m_queues, queue) ? deadLetterQueueOf(can, m_queues, queue).value_or(queue) : queue;
+}
+
 Permission Session::mayPurge(const QString &queue, const QString &group) const
 {
     return mayWithAll(Ability::Purge, queue, group);
@@ -158,6 +165,8 @@ Permission Session::mayWithAll(Ability ability, const QString &queue, const QStr
         return {Reason::ReadOnlyConnection};
     if (queue.isEmpty())
         return {Reason::NothingSelected};
+    if (isLiveQueue(m_info.capabilities, m_queues, queue))
+        return {Reason::LiveQueue};
     if (isBusy() || !openRuns().empty())
         return {Reason::Busy};
     const bool open = std::ranges::any_of(m_unresolved, [&](const JournalEntry &entry) {

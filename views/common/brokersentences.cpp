@@ -74,6 +74,8 @@ std::optional<Message> ofReceiving(const Error &error)
     if (error.code == "delayed"_L1 || error.code == "not-received"_L1 || error.code == "not-found-in-time"_L1)
         return Message{Tr::tr("It could not be got hold of: the broker did not hand it out. Nothing was deleted."),
                        later};
+    if (error.code == "live-queue"_L1)
+        return Message{whyNot(Reason::LiveQueue), {}};
     if (error.code == "reading-moves-letters"_L1)
         return Message{Tr::tr("This queue has a redrive policy of its own: reading it may move messages on to another "
                               "queue."),

@@ -98,6 +98,11 @@ void PurgeDialog::buildLayout()
             .arg(visible(m_queue)),
         PlainLabel::Fit::Wrap, this);
     what->setObjectName("purgeText"_L1);
+    if (const int seconds = m_session->info().capabilities.purgeSeconds; seconds > 0)
+        what->setText(
+            what->fullText() + u' '
+            + tr("It goes on for up to %1 seconds: what arrives in that time may go too, and no second purge is taken.")
+                  .arg(seconds));
     auto *kept = new PlainLabel(u"⚠ "_s
                                     + tr("Nothing of them is kept here: the journal only notes the purge itself. To "
                                          "have a copy, export them first, or delete them in the list instead."),

@@ -285,7 +285,7 @@ void ConnectionTreePane::showCurrent()
     m_workspace.setCurrent(session);
     LetterQuery query;
     if (const QString queue = index.data(QueueTreeModel::QueueRole).toString(); !queue.isEmpty())
-        query.queue = queue;
+        query.queue = session->listedFor(queue);
     if (const QString group = index.data(QueueTreeModel::GroupRole).toString(); !group.isEmpty())
         query.group = group;
     LetterLoader &loader = session->loader();

@@ -4,6 +4,7 @@
 #include "views/window/readnotice.h"
 
 #include "session/session.h"
+#include "views/common/sentences.h"
 
 #include <QAction>
 #include <QLocale>
@@ -63,6 +64,11 @@ void ReadNotice::reflect()
                         "consumers for a moment and counts as a delivery of each."),
                      tr("They are given back at once, read when you ask for it, and not again by themselves.")},
                     m_read);
+    case LetterLoader::Held::Live:
+        return show(
+            Kind::Warning,
+            {sentences::whyNot(Reason::LiveQueue), tr("Read them only if you know that they are dead letters.")},
+            m_read);
     case LetterLoader::Held::MovesLetters:
         return show(Kind::Warning,
                     {tr("This queue has a redrive policy of its own: a message that was received too often is moved on "
