@@ -90,6 +90,7 @@ QCoro::Task<ExitCode> ExportCommand::writeAll(CommandConnection *connection, Let
         }
     }
     m_unreadable = stream.unreadable();
+    m_unseen = stream.unseen();
     if (stream.read() == 0) {
         if (const auto known = co_await checkQueue(&context(), connection->broker.get(), arguments().words.at(0));
             known != ExitCode::Done)
@@ -124,7 +125,8 @@ ExitCode ExportCommand::tellWritten(const QString &file, const LetterSink &sink,
         out().warn(
             u"unreadable"_s,
             u"Rows of the broker's answer that could not be read and are not in the file: %1."_s.arg(unreadable));
-    return sink.tooLarge() + unreadable > 0 ? ExitCode::Incomplete : ExitCode::Done;
+    return warnOfUnseen(context(), m_unseen) || sink.tooLarge() + unreadable > 0 ? ExitCode::Incomplete
+                                                                                 : ExitCode::Done;
 }
 
 QCoro::Task<ExitCode> ExportCommand::run()

@@ -23,6 +23,7 @@ private:
     [[nodiscard]] ExitCode notWritten(const QString &file, const QString &why);
     [[nodiscard]] ExitCode tellWritten(const QString &file, const LetterSink &sink, qint64 unreadable);
     qint64 m_unreadable = 0;
+    qint64 m_unseen = 0;
 };
 
 } // namespace dlo

@@ -28,6 +28,7 @@ QCoro::Task<Result<std::vector<DeadLetter>>> LetterStream::next()
             co_return fail(page.error());
         if (!m_pages.take(*page))
             co_return fail({.kind = ErrorKind::Malformed, .code = u"endless-pages"_s});
+        m_unseen = page->unseen.value_or(0);
         m_cursor = std::move(page->next);
         if (!page->letters.empty())
             co_return std::move(page->letters);

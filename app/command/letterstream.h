@@ -30,11 +30,13 @@ public:
     [[nodiscard]] qint64 read() const { return m_pages.read(); }
     //! Rows that the broker sent and that cannot be read.
     [[nodiscard]] qint64 unreadable() const { return m_pages.unreadable(); }
+    [[nodiscard]] qint64 unseen() const { return m_unseen; } //!< LetterPage::unseen, at the end
 
 private:
     Broker &m_broker;
     LetterQuery m_query;
     LetterPages m_pages;
+    qint64 m_unseen = 0;
     bool m_begun = false;
     std::optional<LetterCursor> m_cursor = LetterCursor();
 };

@@ -25,7 +25,7 @@ CommandPage ListCommand::page()
           "JSON: one object a letter, as in a letters file (models/exchange/FORMAT.md): every byte of the payload is "
           "in \"payload\", a string, or in \"payloadBase64\" where it is no UTF-8. A payload that was decrypted "
           "is left out unless --decrypted is given.\n\n"
-          "Exit code 6: some rows of the broker's answer could not be read and are missing."_s,
+          "Exit code 6: some letters could not be read or seen and are missing."_s,
         .options = std::vector<CommandOption>{{u"limit"_s, u"N"_s, u"Stop after so many."_s},
                                               {u"decrypted"_s, {}, u"With --json: decrypted payloads too."_s}}
             + queryOptions() + connectionOptions()};
@@ -67,12 +67,15 @@ QCoro::Task<ExitCode> ListCommand::run()
         if (!out().drain()) // so that a reader who stops reading does not fill the memory
             co_return ExitCode::Output;
     }
+    const bool unseen = warnOfUnseen(context(), stream.unseen());
     if (stream.unreadable() > 0) {
         out().warn(
             u"unreadable"_s,
             u"Rows of the broker's answer that could not be read and are not listed: %1."_s.arg(stream.unreadable()));
         co_return ExitCode::Incomplete;
     }
+    if (unseen)
+        co_return ExitCode::Incomplete;
     if (listed == 0 && arguments().value(u"limit"_s) != "0"_L1)
         co_return co_await checkQueue(&context(), (*opened)->broker.get(), arguments().words.constFirst());
     co_return ExitCode::Done;

@@ -181,6 +181,7 @@ QCoro::Task<std::expected<std::vector<DeadLetter>, ExitCode>> PlanCommand::lette
             taken.push_back(std::move(letter));
         }
     }
+    warnOfUnseen(context(), stream.unseen());
     if (!missing.isEmpty())
         co_return std::unexpected(out().fail(
             ExitCode::NotFound, u"No dead letter of \"%1\" has the id \"%2\"."_s.arg(queue, *missing.begin()),

@@ -38,6 +38,16 @@ QCoro::Task<ExitCode> checkQueue(CommandContext *context, Broker *broker, QStrin
                                   {.code = u"no-queue"_s});
 }
 
+bool warnOfUnseen(CommandContext &context, qint64 unseen)
+{
+    if (unseen > 0)
+        context.out().warn(
+            u"unseen"_s,
+            u"Left out, because another consumer has them or they wait behind one of their group: about %1."_s.arg(
+                unseen));
+    return unseen > 0;
+}
+
 std::vector<CommandOption> queryOptions()
 {
     return {

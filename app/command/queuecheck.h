@@ -17,6 +17,9 @@ ExitCode refuse(CommandContext &context, Permission why);
    that is spelled wrong has no dead letters either. Done when it does, or when that cannot be found out. */
 QCoro::Task<ExitCode> checkQueue(CommandContext *context, Broker *broker, QString queue);
 
+//! Warns of letters that a list could not see (LetterPage::unseen); whether there are any.
+bool warnOfUnseen(CommandContext &context, qint64 unseen);
+
 [[nodiscard]] std::vector<CommandOption> queryOptions(); //!< what queryOf() reads
 //! By the arguments: the first word is a queue, --group a group.
 [[nodiscard]] LetterQuery queryOf(const CommandArguments &arguments);

@@ -61,6 +61,7 @@ QCoro::Task<std::expected<DeadLetter, ExitCode>> ShowCommand::find(Broker *broke
         co_return found.front();
     if (found.size() > 1)
         co_return std::unexpected(tellSeveral(found));
+    warnOfUnseen(context(), stream.unseen());
     if (stream.read() == 0) {
         if (const auto known = co_await checkQueue(&context(), broker, queue); known != ExitCode::Done)
             co_return std::unexpected(known);

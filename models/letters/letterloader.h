@@ -73,6 +73,11 @@ public:
     [[nodiscard]] EpochMs readAt() const { return m_readAt; } //!< when the list was last complete, 0: never
     //! About how many lie there that this reading could not see, see LetterPage::unseen.
     [[nodiscard]] std::optional<qint64> unseen() const { return m_unseen; }
+    //! A letter of the query that is not in the table was not there when the list was read.
+    [[nodiscard]] bool tellsAll() const
+    {
+        return m_state == State::Complete && m_unreadable == 0 && m_unseen.value_or(0) == 0;
+    }
     //! Places in the list, from 1, that the broker answered with an error; see LetterPage::holes.
     [[nodiscard]] const std::vector<qint64> &holes() const { return m_holes; }
 

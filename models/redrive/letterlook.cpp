@@ -38,6 +38,7 @@ struct LetterLook::Pass
     LetterCursor cursor = {};
     QSet<Mark> met = {};
     bool allRead = true;
+    bool someHidden = false;
     bool atEnd = false;
     std::optional<Error> error = std::nullopt;
     bool isReading = false;
@@ -123,6 +124,8 @@ QCoro::Task<Result<bool>> LetterLook::ask(PassPtr pass, DeadLetter letter)
             co_return fail(*pass->error);
         if (pass->atEnd && pass->allRead)
             co_return false;
+        if (pass->atEnd && pass->someHidden)
+            co_return fail({.kind = ErrorKind::Conflict, .code = u"not-seen"_s});
         if (pass->atEnd)
             co_return fail({.kind = ErrorKind::Malformed, .code = u"wrong-member"_s});
         const auto wakeup = std::make_shared<Wakeup>();
@@ -156,6 +159,7 @@ void LetterLook::take(Pass &pass, const Result<LetterPage> &page)
     for (const DeadLetter &row : page->letters)
         pass.met.insert(pass.markOf(row.key()));
     pass.allRead = pass.allRead && page->tellsAll();
+    pass.someHidden = page->unseen.value_or(0) > 0;
     pass.atEnd = !page->next;
     if (page->next)
         pass.cursor = *page->next;

@@ -99,7 +99,7 @@ QCoro::Task<void> AlertReader::summariseList(quint64 number)
 {
     const QPointer self(this);
     const auto covered = m_session.loader().query();
-    const bool whole = m_session.loader().unreadable() == 0;
+    const bool whole = m_session.loader().tellsAll();
     auto future = QtConcurrent::run([letters = m_session.letters().store().snapshot()] { return summarise(*letters); });
     const auto summary = co_await qCoro(future).takeResult();
     if (self && number == m_list)

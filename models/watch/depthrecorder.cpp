@@ -91,7 +91,7 @@ void DepthRecorder::Follower::onActed(const Verdict &verdict)
 void DepthRecorder::Follower::onList()
 {
     const LetterLoader &loader = m_session.loader();
-    if (loader.state() != LetterLoader::State::Complete || loader.unreadable() > 0 || loader.readAt() == m_listed)
+    if (!loader.tellsAll() || loader.readAt() == m_listed)
         return;
     m_listed = loader.readAt();
     // A list may be long: not on this thread.

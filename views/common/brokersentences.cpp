@@ -68,6 +68,11 @@ std::optional<Message> ofReceiving(const Error &error)
         return Message{Tr::tr("It could not be got hold of: another consumer has received messages of this queue and "
                               "may have this one. Nothing was deleted."),
                        later};
+    if (error.code == "not-seen"_L1)
+        return Message{
+            Tr::tr(
+                "Not all dead letters of the queue could be seen, so it is not known whether this one is among them."),
+            later};
     if (error.code == "behind-its-group"_L1)
         return Message{Tr::tr("It could not be got hold of: others of its FIFO group come first. Nothing was deleted."),
                        later};

@@ -184,9 +184,9 @@ QString PurgeDialog::whyNoExport() const
         return tr("The list does not show all of them. Choose the queue in the tree to export them.");
     if (loader.state() == LetterLoader::State::Loading)
         return tr("The list is still being read.");
-    if (loader.state() != LetterLoader::State::Complete)
+    if (!loader.tellsAll())
         return tr("The list could not be read to its end.");
-    if (!m_session->letters().filter().isEmpty())
+    if (!m_session->letters().filter().isEmpty() || m_session->letters().failedBetween())
         return tr("The list is filtered. Clear the filter to export all.");
     return m_session->letters().rowCount() == 0 ? tr("The list is empty.") : QString();
 }

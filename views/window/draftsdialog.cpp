@@ -155,8 +155,7 @@ DraftsDialog::Letter DraftsDialog::stateOf(const Row &row) const
     DeadLetter letter;
     letter.address.queue = row.letter.queue;
     letter.address.group = row.letter.group;
-    const bool tells
-        = loader.state() == LetterLoader::State::Complete && loader.unreadable() == 0 && loader.query().matches(letter);
+    const bool tells = loader.tellsAll() && loader.query().matches(letter);
     return tells ? Letter::Gone : Letter::Unknown;
 }
 

@@ -70,7 +70,7 @@ void ExportFlow::open(bool offerSelected)
         .shown = std::make_shared<const LetterList>(m_pane.table()->shownLetters()),
         .head = headOf(*m_session),
         .columns = columnsOf(m_pane),
-        .isComplete = loader.state() == LetterLoader::State::Complete,
+        .isComplete = loader.state() == LetterLoader::State::Complete && loader.unseen().value_or(0) == 0,
         .unreadable = loader.unreadable(),
     };
     m_dialog = new ExportDialog(std::move(offer), m_settings, m_window);

@@ -323,7 +323,8 @@ void LettersPane::reflectSummary()
     QStringList parts;
     const qint64 known = qMax<qint64>(m_session->letters().total(), loader.total().value_or(0));
     const bool isCounted = loader.total() || loader.state() == LetterLoader::State::Complete || !loader.canHaveMore();
-    parts << (isCounted ? tr("%1 of %2") : tr("%1 of at least %2")).arg(number(shown), number(known));
+    parts << (isCounted && loader.unseen().value_or(0) == 0 ? tr("%1 of %2") : tr("%1 of at least %2"))
+                 .arg(number(shown), number(known));
     if (m_session->letters().isPartial())
         parts << tr("looking for more…");
     if (const auto &holes = loader.holes(); !holes.empty())
@@ -369,6 +370,8 @@ QString LettersPane::emptyText() const
     case LetterLoader::State::Complete:
         if (m_session->loader().unreadable() > 0)
             return tr("The broker sent dead letters, but none of them could be read.");
+        if (!m_session->loader().tellsAll())
+            return tr("There are dead letters, but none of them could be seen just now.");
         return tr("No dead letters here. A message that a consumer gives up on will be listed in this place.");
     case LetterLoader::State::Failed:
         return tr("The dead letters could not be read.");

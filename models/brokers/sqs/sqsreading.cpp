@@ -121,7 +121,11 @@ QCoro::Task<Result<LetterPage>> LetterReading::next(qint64 rows)
         m_told.clear();
         m_begun = false;
         m_from = 0;
-        ++m_at;
+        // An error of the next queue would take along what is in the page, and this queue is not read again.
+        if (++m_at < m_queues.size() && (!page.letters.empty() || !page.unreadable.empty())) {
+            page.next = LetterCursor();
+            co_return page;
+        }
     }
     page.unseen = m_unseen;
     co_return page;
