@@ -27,6 +27,11 @@ struct Found
 {
     HistoryEntry entry;
     DeadLetter letter; //!< without its payload
+
+    [[nodiscard]] QString diedIn() const
+    {
+        return letter.sourceQueue.isEmpty() ? entry.entry.letter.queue : letter.sourceQueue;
+    }
 };
 
 //! A letter as far as a link to it needs it.
@@ -34,6 +39,7 @@ struct Letter
 {
     LetterKey key;
     QString messageId;
+    QString diedIn; //!< the queue, which need not be the one it lies in
 };
 
 bool failedAfter(const LetterKey &letter, const JournalEntry &sending)
@@ -81,7 +87,7 @@ public:
                 return fail(alike.error());
             for (const Found &each : *alike) {
                 if (each.entry.entry.letter.queue == letter.address.queue
-                    || wentTo(each.entry.entry, letter.address.queue))
+                    || wentTo(each.entry.entry, letter.home().queue))
                     add(each, Kinship::SameContent, KinshipBy::Content);
             }
         }
@@ -142,7 +148,8 @@ private:
             for (const Found &each : *noted) {
                 add(each, Kinship::Before, each.entry.entry.diedBy);
                 if (take(each.entry.entry.letter))
-                    further.push_back({.key = each.entry.entry.letter, .messageId = each.letter.messageId});
+                    further.push_back(
+                        {.key = each.entry.entry.letter, .messageId = each.letter.messageId, .diedIn = each.diedIn()});
             }
             for (const auto by : {KinshipBy::TransactionId, KinshipBy::MessageId}) {
                 const bool byTransaction = by == KinshipBy::TransactionId;
@@ -155,12 +162,13 @@ private:
                     return fail(found.error());
                 for (const Found &each : *found) {
                     const JournalEntry &sending = each.entry.entry;
-                    if (sending.letter == became.key || !wentTo(sending, became.key.queue)
+                    if (sending.letter == became.key || !wentTo(sending, became.diedIn)
                         || !failedAfter(became.key, sending))
                         continue;
                     add(each, Kinship::Before, by);
                     if (take(sending.letter))
-                        further.push_back({.key = sending.letter, .messageId = each.letter.messageId});
+                        further.push_back(
+                            {.key = sending.letter, .messageId = each.letter.messageId, .diedIn = each.diedIn()});
                 }
             }
             std::ranges::move(further, std::back_inserter(letters));
@@ -193,7 +201,7 @@ private:
                 return fail(found.error());
             for (const Found &each : *found) {
                 const JournalEntry &later = each.entry.entry;
-                if (later.letter == sending.letter || !wentTo(sending, later.letter.queue)
+                if (later.letter == sending.letter || !wentTo(sending, each.diedIn())
                     || !failedAfter(later.letter, sending) || m_ids.contains(later.id))
                     continue;
                 add(each, Kinship::After, KinshipBy::TransactionId);
@@ -226,7 +234,9 @@ Result<LetterHistory> read(const QSqlDatabase &db, const QString &broker, const 
 {
     LetterHistory history;
     Reader reader(db, journalrow::text(broker), history);
-    if (auto followed = reader.follow({.key = letter.key(), .messageId = letter.messageId}); !followed)
+    if (auto followed
+        = reader.follow({.key = letter.key(), .messageId = letter.messageId, .diedIn = letter.home().queue});
+        !followed)
         return fail(followed.error());
     if (auto alike = reader.addSameContent(letter, key); !alike)
         return fail(alike.error());

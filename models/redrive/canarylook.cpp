@@ -4,6 +4,7 @@
 #include "redrive/canarylook.h"
 
 #include "redrive/sentletters.h"
+#include "brokers/queueroles.h"
 
 #include <QDeadlineTimer>
 #include <QSet>
@@ -17,6 +18,26 @@ namespace dlo {
 namespace {
 
 constexpr std::chrono::minutes longestLook{5}; //!< a list that never ends
+
+//! The lists in which what dies in \a queues shows.
+// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<Result<QSet<QString>>> deadLetterListsOf(QPointer<Broker> broker, QSet<QString> queues)
+{
+    if (!broker || !broker->info().capabilities.deadLetterQueues)
+        co_return queues;
+    const Capabilities can = broker->info().capabilities;
+    const auto known = co_await broker->queues();
+    if (!known)
+        co_return fail(known.error());
+    QSet<QString> lists;
+    for (const QString &queue : std::as_const(queues)) {
+        const auto list = deadLetterQueueOf(can, *known, queue);
+        if (!list)
+            co_return fail({.kind = ErrorKind::NotFound, .code = u"no-dead-letter-queue"_s});
+        lists.insert(*list);
+    }
+    co_return lists;
+}
 
 } // namespace
 
@@ -36,9 +57,13 @@ QCoro::Task<Result<int>> countDiedAgain(QPointer<Broker> broker, std::vector<Ver
                       .from = verdict.letter});
         queues.insert(queue);
     }
+    const auto lists = co_await deadLetterListsOf(broker, queues);
+    if (!lists)
+        co_return fail(lists.error());
     const QDeadlineTimer limit(longestLook);
     QSet<qint64> died;
-    for (const QString &queue : std::as_const(queues)) {
+    bool sawAll = true;
+    for (const QString &queue : *lists) {
         LetterQuery query;
         query.queue = queue;
         for (std::optional<LetterCursor> cursor = LetterCursor(); cursor;) {
@@ -53,9 +78,12 @@ QCoro::Task<Result<int>> countDiedAgain(QPointer<Broker> broker, std::vector<Ver
             }
             if (limit.hasExpired())
                 co_return fail({.kind = ErrorKind::Timeout, .code = u"list-too-long"_s});
+            sawAll = sawAll && page->tellsAll();
             cursor = page->next;
         }
     }
+    if (died.isEmpty() && !sawAll)
+        co_return fail({.kind = ErrorKind::Conflict, .code = u"not-seen"_s});
     co_return int(died.size());
 }
 

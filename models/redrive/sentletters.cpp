@@ -90,7 +90,7 @@ std::optional<EpochMs> SentLetters::earliest(const QString &queue) const
 
 bool SentLetters::mayBe(const Sent &sent, const DeadLetter &letter)
 {
-    return sent.queue == letter.address.queue && sent.from != letter.key()
+    return sent.queue == letter.home().queue && sent.from != letter.key()
         && kinship::failedAfter(letter.failedAt.value_or(0), sent.at);
 }
 
@@ -120,13 +120,13 @@ std::optional<SentLetters::Found> SentLetters::find(const DeadLetter &letter) co
 
 bool SentLetters::needsContent(const DeadLetter &letter) const
 {
-    return m_untold.value(letter.address.queue) > 0 && letter.payload.isPresent() && letter.failedAt
-        && *letter.failedAt >= earliest(letter.address.queue).value_or(0);
+    return m_untold.value(letter.home().queue) > 0 && letter.payload.isPresent() && letter.failedAt
+        && *letter.failedAt >= earliest(letter.home().queue).value_or(0);
 }
 
 std::optional<SentLetters::Found> SentLetters::findByContent(const DeadLetter &letter, const QByteArray &content)
 {
-    const auto alike = m_byContent.find({letter.address.queue, content});
+    const auto alike = m_byContent.find({letter.home().queue, content});
     if (alike == m_byContent.end() || alike->sent.size() != 1)
         return std::nullopt;
     const Sent &sent = *m_sent.constFind(*alike->sent.cbegin());
