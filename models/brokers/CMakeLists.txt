@@ -63,5 +63,4 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         sqs/sqsreading.cpp sqs/sqsreading.h
         sqs/sqssigv4.cpp sqs/sqssigv4.h
         sqs/sqswire.cpp sqs/sqswire.h
-        sqs/turns.h
     LINK dlo_core Qt6::Concurrent simdjson::simdjson OpenSSL::Crypto)

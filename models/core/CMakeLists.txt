@@ -30,6 +30,7 @@ dlo_add_library(NAME core ROOT ${PROJECT_SOURCE_DIR}/models
         statements.h
         tlsfiles.cpp
         tlsfiles.h
+        turns.h
         uploaddevice.cpp
         uploaddevice.h
         wakeup.h

@@ -8,6 +8,7 @@
 #include "brokers/ezgh/ezghmessages.h"
 #include "brokers/ezgh/ezghpacer.h"
 #include "brokers/ezgh/ezghqueues.h"
+#include "core/turns.h"
 
 #include <QPointer>
 
@@ -83,6 +84,8 @@ private:
     QCoro::Task<Result<PushReceipt>> pushAsTold(PushItem item);
     QCoro::Task<Result<PurgeReceipt>> purgeAsTold(QString queue, std::optional<QString> group);
     QCoro::Task<Result<RemoveReceipt>> removeAsTold(DeadLetter letter);
+    QCoro::Task<Result<RemoveReceipt>> receiveAndDelete(QString queueId, QString messageId);
+    QCoro::Task<std::optional<Held>> heldAlready(QString queueId, QString messageId);
     QCoro::Task<Result<std::optional<Held>>> hold(QString queueId, QString messageId);
     QCoro::Task<Result<RemoveReceipt>> notHeld(QString queueId, QString messageId);
 
@@ -95,6 +98,15 @@ private:
     Pacer m_pacer;
     BrokerInfo m_info;
     SharedDirectory m_directory; //!< null: not read yet
+    //! Received while another one was looked for. Times are of the link's clock.
+    struct Spare
+    {
+        Held held;
+        std::chrono::milliseconds usableUntil;
+        std::chrono::milliseconds visibleAt; //!< at the latest
+    };
+    QHash<std::pair<QString, QString>, Spare> m_spares; //!< by the ids of queue and message
+    std::shared_ptr<Turns> m_removals = std::make_shared<Turns>();
 };
 
 //! Of a call that Capabilities says this connection has not.

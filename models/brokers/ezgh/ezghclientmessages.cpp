@@ -21,6 +21,8 @@ namespace {
 constexpr int mostOfABatch = 10;
 constexpr int mostBatches = 50;
 constexpr int heldSeconds = 20;
+//! A receipt is not used when it might run out on the way.
+constexpr std::chrono::seconds receiptLife{heldSeconds - 5};
 //! Of peeks that look whether a message is still there.
 constexpr int mostPages = 20;
 
@@ -103,7 +105,7 @@ QCoro::Task<Result<RemoveReceipt>> EzghClient::removeAsTold(DeadLetter letter)
     const auto &routes = m_link.routes();
     if (!routes.receiveConfirmed || !routes.deleteConfirmed)
         co_return fail(noSuchCall());
-    if (!addressable(letter))
+    if (addressable(letter).reason == Reason::CannotBeAddressed)
         co_return fail(rejected(u"cannot-be-addressed"_s));
     const QString queueId = letter.address.partitionId;
     const auto known = co_await readDirectory();
@@ -114,13 +116,26 @@ QCoro::Task<Result<RemoveReceipt>> EzghClient::removeAsTold(DeadLetter letter)
     // Each receive counts, and what was received too often would be moved on.
     if (const auto *row = (*known)->find(queueId); row && row->redrive)
         co_return fail(rejected(u"reading-moves-letters"_s));
-    const auto held = co_await hold(queueId, letter.messageId);
+    // One at a time: each would hide from the others what they look for.
+    const auto turns = m_removals;
+    co_await Turns::enter(turns);
+    Result<RemoveReceipt> removed = fail(closedError());
+    if (!isGone(alive))
+        removed = co_await receiveAndDelete(queueId, letter.messageId);
+    Turns::leave(turns);
+    co_return removed;
+}
+
+QCoro::Task<Result<RemoveReceipt>> EzghClient::receiveAndDelete(QString queueId, QString messageId)
+{
+    const QPointer<EzghClient> alive(this);
+    const auto held = co_await hold(queueId, messageId);
     if (isGone(alive))
         co_return fail(closedError());
     if (!held)
         co_return fail(nothingDeleted(held.error()));
     if (!*held)
-        co_return co_await notHeld(queueId, letter.messageId);
+        co_return co_await notHeld(queueId, messageId);
     const auto response = co_await m_link.send(m_link.routes().remove, {.queue = queueId, .receipt = (*held)->receipt},
                                                {}, QByteArray(), Intent::Change);
     if (!response && alive)
@@ -134,11 +149,31 @@ QCoro::Task<Result<RemoveReceipt>> EzghClient::removeAsTold(DeadLetter letter)
     co_return fail(error);
 }
 
+//! Nothing: it is not hidden because of us, or no longer.
+QCoro::Task<std::optional<Held>> EzghClient::heldAlready(QString queueId, QString messageId)
+{
+    const auto now = m_link.clock().now();
+    m_spares.removeIf([now](const auto &each) { return each.value().visibleAt <= now; });
+    if (!m_spares.contains({queueId, messageId}))
+        co_return std::nullopt;
+    const Spare spare = m_spares.take({queueId, messageId});
+    if (now < spare.usableUntil)
+        co_return spare.held;
+    co_await m_link.clock().wait(spare.visibleAt - now);
+    co_return std::nullopt;
+}
+
 //! Receives until the message is among what is held. The others are given back when their time is up.
 QCoro::Task<Result<std::optional<Held>>> EzghClient::hold(QString queueId, QString messageId)
 {
     const QPointer<EzghClient> alive(this);
+    const auto spare = co_await heldAlready(queueId, messageId);
+    if (isGone(alive))
+        co_return fail(closedError());
+    if (spare)
+        co_return spare;
     for (int batch = 0; batch < mostBatches; ++batch) {
+        const auto asked = m_link.clock().now();
         const auto response
             = co_await m_link.send(m_link.routes().receive, {.queue = queueId}, {},
                                    writeReceive(mostOfABatch, heldSeconds, m_link.routes()), Intent::Change);
@@ -151,6 +186,11 @@ QCoro::Task<Result<std::optional<Held>>> EzghClient::hold(QString queueId, QStri
         const auto received = readReceived(*response, m_link.routes());
         if (!received)
             co_return fail(received.error());
+        const auto visibleAt = m_link.clock().now() + std::chrono::seconds(heldSeconds);
+        for (const Held &each : *received) {
+            if (each.messageId != messageId && !each.receipt.isEmpty())
+                m_spares.insert({queueId, each.messageId}, {each, asked + receiptLife, visibleAt});
+        }
         const auto found = std::ranges::find(*received, messageId, &Held::messageId);
         if (found != received->end() && found->receipt.isEmpty())
             co_return fail({.kind = ErrorKind::Malformed, .code = u"wrong-member"_s});

@@ -5,7 +5,7 @@
 
 #include "brokers/sqs/sqscatalogue.h"
 #include "brokers/sqs/sqswire.h"
-#include "brokers/sqs/turns.h"
+#include "core/turns.h"
 
 #include <QDeadlineTimer>
 #include <QHash>

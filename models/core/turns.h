@@ -10,7 +10,7 @@
 #include <deque>
 #include <memory>
 
-namespace dlo::sqs {
+namespace dlo {
 
 //! Lets one coroutine at a time through; the others wait in the order in which they came. GUI thread.
 class Turns
@@ -45,4 +45,4 @@ private:
     std::deque<std::shared_ptr<Wakeup>> m_waiting;
 };
 
-} // namespace dlo::sqs
+} // namespace dlo
