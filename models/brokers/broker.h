@@ -90,7 +90,8 @@ public:
     //! Depth per queue, and per group where that is cheap.
     virtual QCoro::Task<Result<std::vector<DepthReading>>> depth() = 0;
 
-    //! May this letter be removed or replayed by address? CannotBeAddressed, PartitionReclaimed or None.
+    //! May this letter be removed or replayed by address? CannotBeAddressed, PartitionReclaimed, ReceivingMovesLetters
+    //! or None.
     [[nodiscard]] virtual Permission addressable(const DeadLetter &letter) const = 0;
 
     //! Why the broker would refuse, spoil or never store this payload, with the byte where it begins.

@@ -49,6 +49,7 @@ enum class Reason : std::uint8_t
     SelectOne, //!< works on one letter at a time (added by the session)
     CannotBeAddressed, //!< its id cannot be written into this broker's path without meaning something else
     PartitionReclaimed, //!< Queen 2.x: the row's partition is gone, the row can be read but not addressed
+    ReceivingMovesLetters, //!< to be removed it must be received, and its queue hands on what is received too often
     LiveQueue, //!< no queue sends its dead letters there (added by the session)
     NotDecryptable, //!< the payload is an envelope nobody here can open
     Busy, //!< an action on this letter is under way

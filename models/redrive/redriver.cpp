@@ -118,6 +118,10 @@ std::optional<Verdict> Redriver::sendRefusal(const Verdict &verdict, const DeadL
     auto no = removeOriginal ? refusal(verdict, {Ability::Push, Ability::Remove}) : refusal(verdict, {Ability::Push});
     if (!no && verdict.to.queue.isEmpty())
         no = refused(verdict, u"no-destination"_s);
+    // Without a source its home is the dead-letter queue itself, which would be no redrive.
+    if (!no && verdict.action == RedriveAction::Republish && m_broker->info().capabilities.deadLetterQueues
+        && letter.sourceQueue.isEmpty() && verdict.to.queue == letter.address.queue)
+        no = refused(verdict, u"no-source"_s);
     if (!no && removeOriginal && !m_broker->addressable(letter))
         no = refused(verdict, u"not-addressable"_s);
     return no;

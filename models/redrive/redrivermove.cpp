@@ -62,6 +62,11 @@ QCoro::Task<Verdict> Redriver::Steps::resolveMove(Steps steps, JournalEntry entr
     const auto found = std::ranges::find_if(*known, [&](const MoveTask &task) {
         return task.startedAt ? *task.startedAt >= entry.at - clocksApart.count() : !task.hasEnded();
     });
+    // One that began before and has ended, or goes elsewhere, may be an earlier one or somebody else's.
+    if (found != known->end()
+        && (found->destination.value_or(QString()) != entry.to.queue
+            || (found->hasEnded() && found->startedAt < entry.at)))
+        co_return co_await conclude(steps, entry.id, ended(verdict, Outcome::Unknown, u"other-move"_s));
     if (found != known->end()) {
         verdict.move = *found;
         co_return co_await conclude(steps, entry.id, ended(verdict, Outcome::Done, u"move-found"_s));

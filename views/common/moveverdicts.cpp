@@ -60,6 +60,9 @@ Message moveUnknown(const Verdict &verdict)
     if (verdict.code == "too-early"_L1)
         return {Tr::tr("The broker tells of no such move, but it was asked for so short ago that it may yet begin."),
                 Tr::tr("Wait a moment and find out again.")};
+    if (verdict.code == "other-move"_L1)
+        return {Tr::tr("The broker tells of a move at about that time, but it may be another one."),
+                Tr::tr("Look at the queue, then say under “Unfinished actions” how it ended.")};
     auto why = verdict.error ? *verdict.error : Error{};
     why.mayHaveHappened = false; // that is what the sentence says
     return {Tr::tr("It is not known whether the broker has begun to move the dead letters of %1. %2")

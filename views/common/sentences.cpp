@@ -270,6 +270,9 @@ QString whyNot(Reason reason)
             "Its id has characters that this broker would take for something else, so another message could be hit.");
     case Reason::PartitionReclaimed:
         return Tr::tr("The broker has given up the partition of this dead letter: it can be read, but not acted on.");
+    case Reason::ReceivingMovesLetters:
+        return Tr::tr("To remove it, messages of its queue must be received, and the queue's own redrive policy may "
+                      "then move them on.");
     case Reason::LiveQueue:
         return Tr::tr("No queue sends its dead letters to this one: its messages may be waiting for a consumer.");
     case Reason::NotDecryptable:

@@ -63,6 +63,9 @@ std::optional<Message> refusedHere(const QString &code)
                        Tr::tr("Open a connection to that broker and find out there.")};
     if (code == "no-destination"_L1)
         return Message{Tr::tr("Nothing was sent: no queue was named to send it to."), Tr::tr("Name a queue.")};
+    if (code == "no-source"_L1)
+        return Message{Tr::tr("Nothing was sent: the broker does not tell which queue it came from."),
+                       Tr::tr("Name a queue.")};
     if (code == "settled"_L1)
         return Message{Tr::tr("Nothing was done: that action has been settled meanwhile, nothing of it is open."), {}};
     if (code == "sent-before"_L1)

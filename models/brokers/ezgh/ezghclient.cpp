@@ -323,7 +323,10 @@ void EzghClient::setReason(Ability ability, Reason reason)
 Permission EzghClient::addressable(const DeadLetter &letter) const
 {
     const bool hasPlace = !letter.messageId.isEmpty() && !letter.address.partitionId.isEmpty();
-    return {hasPlace ? Reason::None : Reason::CannotBeAddressed};
+    if (!hasPlace)
+        return {Reason::CannotBeAddressed};
+    const auto *row = m_directory ? m_directory->find(letter.address.partitionId) : nullptr;
+    return {row && row->redrive ? Reason::ReceivingMovesLetters : Reason::None};
 }
 
 Broker::PayloadCheck EzghClient::payloadCheck() const

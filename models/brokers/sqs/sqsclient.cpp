@@ -203,9 +203,8 @@ QCoro::Task<std::optional<std::chrono::seconds>> SqsClient::dedupWindow(QString 
     constexpr std::chrono::seconds window{300};
     const auto catalogue = m_catalogue;
     const auto facts = co_await catalogue->knownFacts(queue);
-    if (!facts)
-        co_return std::nullopt;
-    co_return facts->fifo ? window : std::chrono::seconds(0);
+    // In doubt none: a standard queue would store a repeated push a second time.
+    co_return facts && facts->fifo ? window : std::chrono::seconds(0);
 }
 
 // NOLINTEND(performance-unnecessary-value-param)

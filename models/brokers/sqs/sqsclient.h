@@ -94,6 +94,8 @@ private:
     qint64 m_pageRows;
     QHash<QString, std::shared_ptr<SqsHold>> m_holds; //!< by queue
     QHash<qint64, std::shared_ptr<LetterReading>> m_readings; //!< by LetterCursor::offset
+    QSet<QString>
+        m_readAnyway; //!< queues of which the person accepted what a receive does (LetterQuery::whateverItDoes)
     qint64 m_lastReading = 0;
     //! Ids of messages that were there already: a FIFO queue that meets a deduplication id again answers with the old
     //! message's id and stores nothing (brokers-http.md section 2.5).

@@ -99,6 +99,11 @@ QCoro::Task<Result<LetterPage>> SqsClient::lettersAsTold(LetterQuery query, Lett
     // There are no groups: nothing of one can lie here, and nothing need be received to say so.
     if (query.group && !query.group->isEmpty())
         co_return LetterPage{.unseen = 0};
+    // Said once, it also holds for the looks and removals of what is then done with those letters.
+    if (query.queue && query.whateverItDoes)
+        m_readAnyway.insert(*query.queue);
+    else if (query.queue)
+        query.whateverItDoes = m_readAnyway.contains(*query.queue);
     auto reading = m_readings.value(cursor.offset);
     if (!reading) {
         const auto started = co_await startReading(query);

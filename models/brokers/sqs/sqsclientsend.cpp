@@ -111,6 +111,12 @@ QCoro::Task<Result<RemoveReceipt>> SqsClient::removeAsTold(DeadLetter letter)
         co_return fail(rejected(u"cannot-be-addressed"_s));
     const auto catalogue = m_catalogue;
     const auto hold = holdOf(letter.address.queue);
+    const bool mayMoveLetters = m_readAnyway.contains(letter.address.queue);
+    const auto queue = co_await catalogue->knownFacts(letter.address.queue);
+    if (!queue)
+        co_return fail(queue.error());
+    if (!queue->deadLetterArn.isEmpty() && !mayMoveLetters)
+        co_return fail(rejected(u"reading-moves-letters"_s));
     for (int attempt = 1;; ++attempt) {
         const auto found = co_await hold->find(letter.rowId);
         if (!found)

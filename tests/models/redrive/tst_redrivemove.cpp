@@ -123,7 +123,7 @@ private Q_SLOTS:
         QTest::addColumn<Outcome>("outcome");
         QTest::addColumn<QString>("code");
         QTest::newRow("that one") << QList<int>{0, -600} << 60 << Outcome::Done << u"move-found"_s;
-        QTest::newRow("clocks apart") << QList<int>{-4} << 60 << Outcome::Done << u"move-found"_s;
+        QTest::newRow("clocks apart, or the one before") << QList<int>{-4} << 60 << Outcome::Unknown << u"other-move"_s;
         QTest::newRow("one that runs") << QList<int>{1000} << 60 << Outcome::Done << u"move-found"_s;
         QTest::newRow("an older one") << QList<int>{-60} << 60 << Outcome::Failed << u"no-move"_s;
         QTest::newRow("none") << QList<int>{} << 60 << Outcome::Failed << u"no-move"_s;
