@@ -55,13 +55,14 @@ struct Kind
 {
     const char *name;
     Made (*make)(const BrokerEndpoint &endpoint);
+    bool sharesAddress = false;
 };
 
 //! One line for each kind of broker.
 constexpr std::array kinds{
-    Kind{"queen", makeQueen},
-    Kind{"ezgh", makeEzgh},
-    Kind{"sqs", makeSqs},
+    Kind{.name = "queen", .make = makeQueen},
+    Kind{.name = "ezgh", .make = makeEzgh, .sharesAddress = true},
+    Kind{.name = "sqs", .make = makeSqs, .sharesAddress = true},
 };
 
 } // namespace
@@ -72,6 +73,12 @@ QStringList brokerKinds()
     for (const auto &kind : kinds)
         names += QString::fromLatin1(kind.name);
     return names;
+}
+
+bool sharesAddress(const QString &kind)
+{
+    return std::ranges::any_of(
+        kinds, [&](const Kind &known) { return known.sharesAddress && kind == QLatin1StringView(known.name); });
 }
 
 Result<std::unique_ptr<Broker>> makeBroker(const BrokerEndpoint &endpoint)

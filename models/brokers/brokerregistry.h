@@ -29,6 +29,8 @@ struct BrokerEndpoint
 
 //! The kinds that can be connected to, in the order in which they are offered.
 [[nodiscard]] QStringList brokerKinds();
+//! One address serves many accounts, and the credential decides whose queues are seen.
+[[nodiscard]] bool sharesAddress(const QString &kind);
 //! Error Rejected ("unknown-kind", "bad-url", "bad-option") or Tls ("tls-file") when it cannot be made.
 [[nodiscard]] Result<std::unique_ptr<Broker>> makeBroker(const BrokerEndpoint &endpoint);
 

@@ -4,6 +4,7 @@
 #include "session/brokerkey.h"
 
 #include "session/connectionprofile.h"
+#include "brokers/brokerregistry.h"
 
 using namespace Qt::StringLiterals;
 
@@ -38,7 +39,9 @@ QString brokerKey(const QString &kind, const QUrl &url)
 
 QString brokerKey(const ConnectionProfile &profile)
 {
-    const QString key = brokerKey(profile.kind, profile.url);
+    QString key = brokerKey(profile.kind, profile.url);
+    if (sharesAddress(profile.kind))
+        key += u' ' + profile.id;
     return profile.instance.isEmpty() ? key : key + u' ' + profile.instance;
 }
 

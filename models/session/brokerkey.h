@@ -20,7 +20,8 @@ struct ConnectionProfile;
    be told without asking the broker for an identity, which Queen does not have. Pure, any thread. */
 [[nodiscard]] QString brokerKey(const QString &kind, const QUrl &url);
 
-//! The same of a connection; with ConnectionProfile::instance, when it has one.
+//! The same of a connection; with ConnectionProfile::instance, when it has one. Where accounts share an address
+//! (sharesAddress()), each connection is a broker of its own; by its id, because credentials are rotated.
 [[nodiscard]] QString brokerKey(const ConnectionProfile &profile);
 
 } // namespace dlo

@@ -21,6 +21,18 @@ private Q_SLOTS:
     void different_data();
     void different();
     void ofProfile();
+
+    void accountsAtOneAddressAreApart()
+    {
+        for (const auto &kind : {u"sqs"_s, u"ezgh"_s}) {
+            ConnectionProfile profile{.id = u"production"_s, .kind = kind, .url = QUrl(u"https://cloud.example"_s)};
+            const QString production = brokerKey(profile);
+            profile.user = u"rotated"_s;
+            QCOMPARE(brokerKey(profile), production);
+            profile.id = u"staging"_s;
+            QCOMPARE_NE(brokerKey(profile), production);
+        }
+    }
 };
 
 void BrokerKeyTest::form()
