@@ -14,3 +14,5 @@ dlo_add_test(NAME tst_movewatch SOURCES tst_movewatch.cpp LINK dlo_session dlo_t
 dlo_add_test(NAME tst_sessionruns SOURCES tst_sessionruns.cpp LINK dlo_session dlo_testsupport dlo_fakebroker)
 dlo_add_test(NAME tst_workspace SOURCES tst_workspace.cpp LINK dlo_session dlo_testsupport dlo_fakebroker)
 dlo_add_test(NAME tst_queuetreemodel SOURCES tst_queuetreemodel.cpp LINK dlo_session dlo_testsupport dlo_fakebroker)
+dlo_add_test(NAME tst_deadletterqueues SOURCES tst_deadletterqueues.cpp sessionfixture.h
+    LINK dlo_session dlo_practice dlo_sqsstub dlo_fakebroker)

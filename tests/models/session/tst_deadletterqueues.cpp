@@ -1,0 +1,153 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "sessionfixture.h"
+#include "models/brokers/ezgh/ezghpractice.h"
+#include "models/brokers/sqs/stubbedsqs.h"
+
+#include "redrive/redriverunner.h"
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+using namespace dlo;
+using namespace dlo::test;
+
+//! Brokers whose dead letters lie in queues of their own: their real clients under a session and its runs.
+class DeadLetterQueuesTest : public QObject, protected sessions::SessionFixture
+{
+    Q_OBJECT
+
+    void connectTo(std::unique_ptr<Broker> broker)
+    {
+        m_session->open(std::move(broker));
+        QTRY_VERIFY(!m_session->queues().empty());
+    }
+    RedriveRunner *republish(std::vector<DeadLetter> letters, const RedrivePace &pace = {})
+    {
+        auto *run
+            = m_session->makeRun({.action = RedriveAction::Republish, .letters = std::move(letters), .pace = pace});
+        run->start();
+        using State = RedriveRunner::State;
+        [&] { QTRY_VERIFY_WITH_TIMEOUT(run->state() == State::Finished || run->state() == State::Paused, 40'000); }();
+        return run;
+    }
+    static RedrivePace withCanary() { return {.canary = Canary{.letters = 1, .wait = 1ms}}; }
+
+private Q_SLOTS:
+    void init() { setUp(); }
+    void cleanup() { tearDown(); }
+
+    void aLiveQueueIsLeftAlone()
+    {
+        StubbedSqs sqs(1);
+        connectTo(std::move(sqs.client));
+        QCOMPARE(m_session->listedFor(u"orders"_s), u"orders-dlq"_s);
+        QVERIFY(m_session->mayPurge(u"orders-dlq"_s));
+        QCOMPARE(m_session->mayPurge(u"orders"_s).reason, Reason::LiveQueue);
+        QCOMPARE(m_session->mayMoveAll(u"orders"_s).reason, Reason::LiveQueue);
+        m_session->loader().load({.queue = u"orders"_s});
+        QCOMPARE(m_session->loader().held(), LetterLoader::Held::Live);
+        m_session->loader().readAllTheSame();
+        QCOMPARE(m_session->loader().held(), LetterLoader::Held::Received);
+    }
+
+    void aRunAtSqs_data()
+    {
+        QTest::addColumn<QString>("halt");
+        QTest::newRow("all is well") << QString();
+        QTest::newRow("the first dies again") << u"canary-died"_s;
+        QTest::newRow("one is hidden") << u"canary-unchecked"_s;
+    }
+    void aRunAtSqs()
+    {
+        QFETCH(const QString, halt);
+        StubbedSqs sqs(30);
+        const auto letters = sqs.all()->letters;
+        auto &dead = sqs.stub.queue(u"orders-dlq"_s).messages;
+        const auto &live = sqs.stub.queue(u"orders"_s).messages;
+        dead.back().elsewhere = halt == u"canary-unchecked";
+        sqs.stub.before = [&](const SqsStub::Request &request) {
+            if (halt == u"canary-died" && request.operation == u"DeleteMessage")
+                sqs.stub.put(u"orders-dlq"_s, live.front().id, live.front().body);
+        };
+        connectTo(std::move(sqs.client));
+        const auto *run = republish(letters, withCanary());
+        QCOMPARE(run->haltCode(), halt);
+        QCOMPARE(run->counts().of(RowState::Done), halt.isEmpty() ? 30 : 1);
+        QCOMPARE(std::ssize(live), run->counts().of(RowState::Done));
+        QCOMPARE(dead.empty(), halt.isEmpty());
+        QCOMPARE(live.front().received, 0);
+    }
+
+    void aRunAtEzgh()
+    {
+        EzghPractice ezgh({.options = everythingConfirmed});
+        auto letters = ezgh.all(QString::fromLatin1(practice::ezghnames::dead));
+        const auto before = letters.size();
+        std::erase_if(letters, [](const DeadLetter &letter) {
+            return letter.state == LetterState::InFlight || letter.sourceQueue != u"orders";
+        });
+        QVERIFY(letters.size() > 10); // more than one receive gives
+        connectTo(std::move(ezgh.client));
+        const auto *run = republish(letters, withCanary());
+        QCOMPARE(run->haltCode(), QString());
+        QCOMPARE(run->counts().of(RowState::Done), std::ssize(letters));
+        QCOMPARE(ezgh.lying(practice::ezghnames::dead).size(), before - letters.size());
+    }
+
+    void aReceiptOfEzghThatRunsOutIsRenewed()
+    {
+        EzghPractice ezgh({.letters = 8, .options = everythingConfirmed});
+        const auto letters = ezgh.all(QString::fromLatin1(practice::ezghnames::dead));
+        QVERIFY(await(ezgh.client->remove(letters.at(1))));
+        ezgh.pass(19s);
+        QVERIFY(await(ezgh.client->remove(letters.at(2))));
+        QVERIFY(ezgh.waitedFor() >= 1s);
+        QCOMPARE(ezgh.lying(practice::ezghnames::dead).size(), letters.size() - 2);
+    }
+
+    void withoutASourceItNeedsADestination()
+    {
+        StubbedSqs sqs(1);
+        sqs.stub.queue(u"orders-dlq"_s).messages.front().source.clear();
+        const auto letters = sqs.all()->letters;
+        connectTo(std::move(sqs.client));
+        QCOMPARE(republish(letters)->row(0).code, u"no-source"_s);
+        QCOMPARE(sqs.stub.count(u"SendMessage"_s), 0);
+    }
+
+    void aQueueWithAPolicyIsReceivedFromOnceThatWasAccepted()
+    {
+        StubbedSqs sqs;
+        sqs.stub.add(u"last"_s);
+        sqs.stub.add(u"orders-dlq"_s, u"last"_s);
+        sqs.stub.put(u"orders-dlq"_s, u"m"_s, u"{}"_s);
+        QVERIFY(!await(sqs.client->remove(StubbedSqs::letter(u"m"_s))));
+        QCOMPARE(sqs.stub.count(u"ReceiveMessage"_s), 0);
+        const auto letters = sqs.all({.queue = u"orders-dlq"_s, .whateverItDoes = true})->letters;
+        connectTo(std::move(sqs.client));
+        QCOMPARE(republish(letters)->counts().of(RowState::Done), 1);
+    }
+
+    void aQueueThatCannotBeAskedRemembersNoIds()
+    {
+        StubbedSqs sqs;
+        sqs.stub.fault(u"GetQueueAttributes"_s, SqsStub::error("AccessDenied", "403 Forbidden"));
+        QCOMPARE(await(sqs.client->dedupWindow(u"orders"_s)), std::optional(0s));
+    }
+
+    void anErrorOfOneQueueLosesNoneOfAnother()
+    {
+        StubbedSqs sqs(3);
+        sqs.stub.add(u"z"_s, u"z-dlq"_s);
+        sqs.stub.add(u"z-dlq"_s);
+        connectTo(std::move(sqs.client));
+        sqs.stub.removeQueue(u"z-dlq"_s);
+        m_session->loader().readAllTheSame();
+        QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Failed);
+        QCOMPARE(m_session->letters().total(), 3);
+    }
+};
+
+QTEST_GUILESS_MAIN(DeadLetterQueuesTest)
+#include "tst_deadletterqueues.moc"
