@@ -74,6 +74,7 @@ bool ManyFlow::isFree()
 void ManyFlow::openQuestion(PlanDialog *dialog)
 {
     m_question = dialog;
+    connect(dialog, &PlanDialog::moveRequested, this, &ManyFlow::moveRequested);
     connect(dialog, &PlanDialog::saveRequested, this, [this, dialog] { Q_EMIT saveRequested(dialog); });
     connect(dialog, &PlanDialog::dryRunRequested, this, [this, dialog] { Q_EMIT dryRunRequested(dialog); });
     connect(dialog, &CarefulDialog::confirmed, this, [this, dialog] { begin(dialog->plan(), dialog->startsAt()); });

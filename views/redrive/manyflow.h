@@ -48,6 +48,7 @@ public:
 
 Q_SIGNALS:
     void lineChanged();
+    void moveRequested(); //!< PlanDialog::moveRequested()
     //! By the open question, which lives on.
     void saveRequested(dlo::PlanDialog *question);
     void dryRunRequested(dlo::PlanDialog *question);

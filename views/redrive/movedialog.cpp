@@ -156,8 +156,15 @@ void MoveDialog::countExpiring()
     const auto fate = m_session->info().capabilities.replayed.of(Trait::EnqueuedAt).fate;
     const bool listed = m_session->loader().query().queue == m_queue && m_session->letters().total() > 0;
     m_expiry->hide();
-    if (fate != Fate::Kept || !listed)
+    if (fate != Fate::Kept)
         return;
+    if (!listed) {
+        m_expiry->setText(u"⚠ "_s
+                          + tr("Letters that are older than the queue keeps where they go are gone on arrival. Read "
+                               "the list first to have them counted."));
+        m_expiry->show();
+        return;
+    }
     const auto now = QDateTime::currentMSecsSinceEpoch();
     const auto count = [letters = m_session->letters().store().snapshot(), queues = m_session->queues(),
                         to = request().destination, now] {

@@ -177,6 +177,7 @@ QWidget *PlanDialog::buildBody()
     column->setSpacing(8);
     column->addWidget(m_notice);
     column->addWidget(m_summary);
+    column->addWidget(buildMoveOffer(), 0, Qt::AlignLeading);
     column->addWidget(m_same);
     column->addWidget(m_onlyFirst);
     column->addWidget(m_sentBefore);

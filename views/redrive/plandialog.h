@@ -55,11 +55,13 @@ public:
 Q_SIGNALS:
     void saveRequested();
     void dryRunRequested();
+    void moveRequested(); //!< the broker's own move of the listed queue, instead of this plan
 
 protected:
     void showEvent(QShowEvent *event) override;
 
 private:
+    QWidget *buildMoveOffer();
     using Letters = ChangeTrial::Letters;
     struct Looked;
     [[nodiscard]] static Looked lookedAt(const Letters &letters);

@@ -71,4 +71,20 @@ void PlanDialog::addFileButtons(QDialogButtonBox *buttons)
     connect(m_dryRun, &QPushButton::clicked, this, &PlanDialog::dryRunRequested);
 }
 
+QWidget *PlanDialog::buildMoveOffer()
+{
+    auto *offer = new QPushButton(tr("Let the broker move the whole queue instead…"), this);
+    offer->setObjectName("planMove"_L1);
+    offer->setToolTip(tr("All its dead letters, unchanged, and without passing through this computer"));
+    offer->setAutoDefault(false);
+    const QString queue = m_all->front().address.queue;
+    offer->setVisible(m_action == RedriveAction::Republish && m_session->info().capabilities.deadLetterQueues
+                      && m_session->loader().query().queue == queue && m_session->mayMoveAll(queue));
+    connect(offer, &QPushButton::clicked, this, [this] {
+        reject();
+        Q_EMIT moveRequested();
+    });
+    return offer;
+}
+
 } // namespace dlo

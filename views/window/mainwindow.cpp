@@ -219,6 +219,7 @@ void MainWindow::connectPanes()
     connect(m_letter->actions(), &LetterActions::severalRequested, this,
             [this](RedriveAction action) { m_many->ask(action, m_letters->table()->selectedLetters()); });
     statusBar()->addPermanentWidget(new RunLine(m_many, this));
+    statusBar()->addPermanentWidget(m_moves->line());
     new MemoryFlow(m_actions->memory, m_workspace, m_settings, this);
     new RunActions(*m_actions, *m_many, *m_runs, this);
     const auto *trash = new TrashFlow(m_workspace, m_settings, *m_letter, *m_many, this);

@@ -8,8 +8,10 @@
 #include "views/redrive/moveprogressdialog.h"
 #include "views/redrive/policydialog.h"
 #include "views/window/windowactions.h"
+#include "views/redrive/movetexts.h"
 
 #include <QAction>
+#include <QToolButton>
 
 namespace dlo {
 
@@ -18,7 +20,12 @@ MoveFlow::MoveFlow(const WindowActions &actions, QWidget *window)
     , m_move(actions.moveAll)
     , m_policy(actions.redrivePolicy)
     , m_window(window)
+    , m_line(new QToolButton(window))
 {
+    m_line->setObjectName(QStringLiteral("moveLine"));
+    m_line->setAutoRaise(true);
+    m_line->setToolTip(tr("Show how far the broker's move is"));
+    connect(m_line, &QToolButton::clicked, this, [this] { showProgress(queue()); });
     connect(m_move, &QAction::triggered, this, &MoveFlow::open);
     connect(m_policy, &QAction::triggered, this, &MoveFlow::openPolicy);
     reflect();
@@ -52,16 +59,23 @@ QString MoveFlow::queue() const
     return m_session ? m_session->loader().query().queue.value_or(QString()) : QString();
 }
 
+QWidget *MoveFlow::line() const
+{
+    return m_line;
+}
+
 void MoveFlow::reflect()
 {
+    const auto task = m_session ? m_session->moves().task(queue()) : std::nullopt;
+    m_line->setText(task ? movetexts::progress(*task) : QString());
+    m_line->setVisible(task.has_value());
     if (!m_session) {
         WindowActions::permit(m_move, tr("No connection is open."));
         WindowActions::permit(m_policy, tr("No connection is open."));
         return;
     }
     // One that is under way can be looked at, whatever may be begun.
-    const bool known = m_session->moves().task(queue()).has_value();
-    WindowActions::permit(m_move, known ? QString() : MoveDialog::whyNot(*m_session, queue()));
+    WindowActions::permit(m_move, task ? QString() : MoveDialog::whyNot(*m_session, queue()));
     const auto able = m_session->info().capabilities.can(Ability::SetPolicy);
     WindowActions::permit(m_policy, sentences::whyNot(able.reason));
 }

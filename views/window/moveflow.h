@@ -11,6 +11,7 @@
 #include <QPointer>
 
 class QAction;
+class QToolButton;
 class QWidget;
 
 namespace dlo {
@@ -30,6 +31,8 @@ public:
     MoveFlow(const WindowActions &actions, QWidget *window);
 
     void setSession(Session *session); //!< whose letters are shown; null: none
+    //! For the status bar, beside the line of a run: how far the move of the listed queue is. objectName "moveLine".
+    [[nodiscard]] QWidget *line() const;
 
 Q_SIGNALS:
     void told(dlo::Banner::Kind kind, const dlo::sentences::Message &message);
@@ -45,6 +48,7 @@ private:
     QAction *m_move;
     QAction *m_policy;
     QWidget *m_window;
+    QToolButton *m_line;
     QPointer<Session> m_session;
     QPointer<MoveDialog> m_dialog;
     QPointer<MoveProgressDialog> m_progress;

@@ -23,6 +23,7 @@ RunActions::RunActions(const WindowActions &actions, ManyFlow &flow, RunsFlow &r
     connect(actions.showRun, &QAction::triggered, &flow, &ManyFlow::showRun);
     connect(actions.listRuns, &QAction::triggered, &runs, &RunsFlow::open);
     connect(&runs, &RunsFlow::goOn, &flow, &ManyFlow::goOn);
+    connect(&flow, &ManyFlow::moveRequested, actions.moveAll, &QAction::trigger);
     connect(&flow, &ManyFlow::lineChanged, this, &RunActions::reflect);
     reflect();
 }

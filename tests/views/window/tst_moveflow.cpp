@@ -14,6 +14,8 @@
 #include <QProgressBar>
 #include <QPushButton>
 #include <QSpinBox>
+#include <QTableView>
+#include <QToolButton>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
@@ -281,6 +283,27 @@ private Q_SLOTS:
         m_session->refresh();
         QTRY_COMPARE(fake->pages.count(), 2);
         QTRY_VERIFY(!banner->isVisible());
+    }
+
+    void aPlanOffersItAndTheStatusBarFollows()
+    {
+        auto info = broker().info();
+        info.capabilities.deadLetterQueues = true;
+        broker().setInfo(info);
+        list(u"orders-dead"_s);
+        m_fixture->find<QTableView>("letterTable")->selectAll();
+        auto *republish = m_fixture->find<QAction>("actionRepublish");
+        QTRY_VERIFY2(republish->isEnabled(), qPrintable(republish->toolTip()));
+        republish->trigger();
+        auto *offer = m_fixture->find<QPushButton>("planMove");
+        QVERIFY(offer->isVisible());
+        offer->click();
+        QVERIFY(dialog());
+        const auto *line = m_fixture->find<QToolButton>("moveLine");
+        QVERIFY(!line->isVisible());
+        confirm();
+        QTRY_VERIFY(line->isVisible());
+        QCOMPARE(broker().pushes.count(), 0);
     }
 };
 
