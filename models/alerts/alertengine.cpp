@@ -121,7 +121,10 @@ AlertEngine::Outcome AlertEngine::restore(const std::vector<AlertRecord> &record
             continue;
         }
         state.alert = record;
-        state.told = true;
+        // The program may have ended before the quiet hours did: better twice than not at all.
+        state.told = !rule->quietHours || !rule->quietHours->contain(record.at, m_zone);
+        if (!state.told)
+            m_untold.insert(key);
     }
     return outcome;
 }
@@ -171,7 +174,8 @@ void AlertEngine::lookAtLimit(const AlertRule &rule, const Key &key, const Seen 
 {
     const auto value = valueOf(rule.kind, seen.reading, seen.now);
     auto *state = find(key);
-    if (!value || (!state && *value <= rule.limit))
+    const bool atLeast = rule.kind == AlertKind::Oldest && seen.reading.mayBeOlder && seen.reading.depth != 0;
+    if (!value || ((!state || atLeast) && *value <= rule.limit))
         return;
     if (!state)
         state = &m_states[key];

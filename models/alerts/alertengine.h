@@ -47,6 +47,7 @@ public:
         std::optional<qint64> depth = std::nullopt;
         std::optional<qint64> arrivalsPerMinute = std::nullopt;
         std::optional<EpochMs> oldest = std::nullopt; //!< failed at
+        bool mayBeOlder = false; //!< \c oldest is of a part of the list: it can raise an alert, but end none
         std::optional<std::vector<SeenError>> errors = std::nullopt;
         qint64 diedAgain = 0; //!< letters that did since the last reading
         QString diedAgainLetter = {}; //!< the last of them
@@ -66,7 +67,8 @@ public:
     [[nodiscard]] const std::vector<AlertRule> &rules() const { return m_rules; }
     [[nodiscard]] const AlertRule *rule(const QString &id) const;
     //! After setRules() of a new start: \a records as the journal kept them, in any order. Those that are open go on,
-    //! and were told; errors that were told are known. Those whose rule does not ask that any more end.
+    //! and were told unless they began in quiet hours; errors that were told are known. Those whose rule does not ask
+    //! that any more end.
     Outcome restore(const std::vector<AlertRecord> &records, EpochMs now);
     //! \a gapLimit: readings further apart tell nothing of the time between (ms).
     Outcome take(const Place &place, EpochMs now, const std::vector<Reading> &readings,

@@ -32,6 +32,8 @@ dlo_add_library(NAME watch ROOT ${PROJECT_SOURCE_DIR}/models
         oldestletters.h
         queuelooks.cpp
         queuelooks.h
+        tallyremoval.cpp
+        tallyremoval.h
         watchstart.cpp
         watchstart.h
         webhooksender.cpp

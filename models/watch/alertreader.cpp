@@ -3,6 +3,8 @@
 
 #include "watch/alertreader.h"
 
+#include "watch/tallyremoval.h"
+
 #include <QCoroFuture>
 #include <QtConcurrentRun>
 
@@ -24,6 +26,8 @@ AlertReader::AlertReader(Session &session, std::function<EpochMs()> clock, QObje
     m_next.setInterval(m_pace.betweenReadings);
     connect(&m_next, &QTimer::timeout, this, &AlertReader::lookNext);
     connect(&session.depth(), &DepthSampler::sampled, this, &AlertReader::takeDepths);
+    connect(&session, &Session::acted, this,
+            [this](const Verdict &verdict) { tallyRemoval(m_tally, verdict, m_clock()); });
     connect(&session.loader(), &LetterLoader::changed, this, &AlertReader::takeList);
 }
 
@@ -66,6 +70,10 @@ bool AlertReader::wants(AlertKind kind, const QString &queue) const
 void AlertReader::takeDepths()
 {
     const auto now = m_clock();
+    const DepthSampler &sampler = m_session.depth();
+    for (const auto &sample :
+         sampler.error() ? m_tally.takeNothing() : m_tally.take(now, sampler.readings(), gapLimit()))
+        m_looked[sample.key].arrived += sample.arrived;
     std::vector<AlertEngine::Reading> readings;
     for (const auto &key : m_session.depth().keys()) {
         const auto depth = m_session.depth().series(key.first, key.second)->last();
@@ -75,10 +83,13 @@ void AlertReader::takeDepths()
             looked.oldest.reset(); // it may be the one that went
         readings.push_back({.key = key,
                             .depth = depth,
-                            .arrivalsPerMinute = looked.arrivals.add(now, depth, gapLimit()),
-                            .oldest = looked.oldest});
+                            .arrivalsPerMinute = looked.arrivals.add(
+                                now, depth ? std::optional(looked.arrived) : std::nullopt, gapLimit()),
+                            .oldest = looked.oldest,
+                            .mayBeOlder = looked.mayBeOlder});
         const bool changed = depth && (!before || *depth > *before);
-        const bool lost = depth && *depth > 0 && !looked.oldest && wants(AlertKind::Oldest, key.first);
+        const bool lost
+            = depth && *depth > 0 && (!looked.oldest || looked.mayBeOlder) && wants(AlertKind::Oldest, key.first);
         if ((changed && *depth > 0 && wants(AlertKind::NewSignature, key.first)) || lost)
             wantLook(key.first);
     }
@@ -125,9 +136,12 @@ void AlertReader::takeSummary(const std::map<DepthKey, LetterSummary> &summary, 
         if (!tells)
             continue;
         auto &looked = m_looked[key];
-        if (whole)
+        if (whole || (each.oldest && (!looked.oldest || *each.oldest < *looked.oldest))) {
             looked.oldest = each.oldest;
-        readings.push_back({.key = key, .oldest = looked.oldest, .errors = each.errors});
+            looked.mayBeOlder = !whole;
+        }
+        readings.push_back(
+            {.key = key, .oldest = looked.oldest, .mayBeOlder = looked.mayBeOlder, .errors = each.errors});
     }
     Q_EMIT read(readings);
 }

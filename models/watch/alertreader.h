@@ -7,6 +7,7 @@
 #include "session/session.h"
 #include "watch/arrivalrate.h"
 #include "watch/lettersummary.h"
+#include "depth/depthtally.h"
 
 #include <QCoroTask>
 #include <QDeadlineTimer>
@@ -58,6 +59,8 @@ private:
     {
         std::optional<qint64> depth; //!< when it was last sampled
         std::optional<EpochMs> oldest; //!< until one goes
+        bool mayBeOlder = false;
+        qint64 arrived = 0; //!< since it is watched
         ArrivalRate arrivals;
     };
     void takeDepths();
@@ -74,6 +77,7 @@ private:
     std::function<EpochMs()> m_clock;
     Pace m_pace;
     std::vector<AlertRule> m_rules; //!< that are on, and may concern this connection
+    DepthTally m_tally;
     QHash<DepthKey, Looked> m_looked;
     std::deque<QString> m_queue; //!< to be looked at
     QHash<QString, QDeadlineTimer> m_lookedAt; //!< until when a queue is left alone

@@ -97,11 +97,14 @@ void AlertWatch::leave(Session *session)
 void AlertWatch::take(const AlertReader &reader, const std::vector<AlertEngine::Reading> &readings)
 {
     const auto place = reader.place();
-    if (!isOurs(place.broker))
+    // Of that only the process hears that wrote it into the journal.
+    const bool diedAgain
+        = std::ranges::any_of(readings, [](const AlertEngine::Reading &each) { return each.diedAgain > 0; });
+    if (!isOurs(place.broker) && !diedAgain)
         return;
     if (m_isReady)
         process(m_engine.take(place, m_clock(), readings, reader.gapLimit()));
-    else if (std::ranges::any_of(readings, [](const AlertEngine::Reading &each) { return each.diedAgain > 0; }))
+    else if (diedAgain)
         m_early.emplace_back(place, readings); // that is told once; depths come again
 }
 

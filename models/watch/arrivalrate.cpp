@@ -11,15 +11,15 @@ namespace {
 constexpr EpochMs minute = 60'000;
 }
 
-std::optional<qint64> ArrivalRate::add(EpochMs at, std::optional<qint64> depth, EpochMs gapLimit)
+std::optional<qint64> ArrivalRate::add(EpochMs at, std::optional<qint64> count, EpochMs gapLimit)
 {
-    if (!depth) {
+    if (!count) {
         m_samples.clear();
         return std::nullopt;
     }
     if (!m_samples.empty() && (at <= m_samples.back().at || at - m_samples.back().at > gapLimit))
         m_samples.clear();
-    m_samples.push_back({at, *depth});
+    m_samples.push_back({at, *count});
     while (m_samples.size() > 2 && at - m_samples[1].at >= minute)
         m_samples.pop_front();
     const auto span = at - m_samples.front().at;
@@ -27,7 +27,7 @@ std::optional<qint64> ArrivalRate::add(EpochMs at, std::optional<qint64> depth, 
         return std::nullopt;
     qint64 arrived = 0;
     for (std::size_t i = 1; i < m_samples.size(); ++i)
-        arrived += std::max<qint64>(0, m_samples[i].depth - m_samples[i - 1].depth);
+        arrived += std::max<qint64>(0, m_samples[i].count - m_samples[i - 1].count);
     return (arrived * minute + span - 1) / span;
 }
 

@@ -8,6 +8,7 @@
 #include "session/profilestore.h"
 #include "session/workspace.h"
 #include "watch/oldestletters.h"
+#include "watch/tallyremoval.h"
 
 #include <QFuture>
 #include <QtConcurrentRun>
@@ -25,14 +26,14 @@ public:
         , m_keeper(keeper)
     {
         connect(&session.depth(), &DepthSampler::sampled, this, &Follower::onSampled);
-        connect(&session, &Session::acted, this, &Follower::onActed);
+        connect(&session, &Session::acted, this,
+                [this](const Verdict &verdict) { tallyRemoval(m_tally, verdict, m_session.depth().now()); });
         connect(&session.loader(), &LetterLoader::changed, this, &Follower::onList);
         onList();
     }
 
 private:
     void onSampled();
-    void onActed(const Verdict &verdict);
     void onList();
 
     Session &m_session;
@@ -60,32 +61,6 @@ void DepthRecorder::Follower::onSampled()
     }
     const bool isPractice = !m_session.profile().instance.isEmpty();
     m_keeper.keep(m_broker, at, std::move(samples), isPractice, sampler.gapLimit());
-}
-
-void DepthRecorder::Follower::onActed(const Verdict &verdict)
-{
-    // Not every broker says of a replay that it took the row away.
-    const bool isReplayed = verdict.action == RedriveAction::Replay && verdict.outcome == Outcome::Done;
-    if (!verdict.removed && !(isReplayed && verdict.letterGone))
-        return;
-    const EpochMs now = m_session.depth().now();
-    const LetterKey &letter = verdict.letter;
-    if (verdict.action == RedriveAction::Purge) {
-        const qint64 rows = verdict.rowsRemoved.value_or(0);
-        m_tally.removed(now, {letter.queue, {}}, rows, 0);
-        if (!letter.group.isEmpty())
-            m_tally.removed(now, {letter.queue, letter.group}, rows, 0);
-        return;
-    }
-    // Letters of other groups that went with it were not sent back by themselves.
-    const qint64 redriven = verdict.action == RedriveAction::Remove ? 0 : 1;
-    const qint64 others = verdict.takesOthers ? verdict.otherGroups.size() : 0;
-    m_tally.removed(now, {letter.queue, {}}, verdict.rowsRemoved.value_or(1 + others), redriven);
-    m_tally.removed(now, {letter.queue, letter.group}, 1, redriven);
-    if (others > 0 && verdict.rowsRemoved.value_or(1 + others) > 1) {
-        for (const QString &group : verdict.otherGroups)
-            m_tally.removed(now, {letter.queue, group}, 1, 0);
-    }
 }
 
 void DepthRecorder::Follower::onList()

@@ -18,7 +18,9 @@ WatchStart::WatchStart(Workspace &workspace, const AlertRuleStore &rules, QObjec
     : QObject(parent)
     , m_workspace(workspace)
     , m_rules(rules)
-{ }
+{
+    connect(&m_retry, &QTimer::timeout, this, &WatchStart::retry);
+}
 
 std::vector<ConnectionProfile> WatchStart::wanted() const
 {
@@ -33,8 +35,20 @@ std::vector<ConnectionProfile> WatchStart::wanted() const
     return wanted;
 }
 
-void WatchStart::begin()
+//! Not with a credential that was refused: that may lock an account.
+void WatchStart::retry()
 {
+    for (const auto &profile : wanted()) {
+        auto *session = m_workspace.session(profile.id);
+        if (session && session->state() == Session::State::Failed && session->error()
+            && session->error()->kind != ErrorKind::Auth)
+            session->refresh();
+    }
+}
+
+void WatchStart::begin(std::chrono::milliseconds retryPace)
+{
+    m_retry.start(retryPace);
     QCoro::connect(openAll(), this, [] { });
 }
 

@@ -8,8 +8,10 @@
 #include <QCoroTask>
 #include <QObject>
 #include <QStringList>
+#include <QTimer>
 
 #include <vector>
+#include <chrono>
 
 namespace dlo {
 
@@ -24,7 +26,8 @@ class WatchStart : public QObject
 public:
     WatchStart(Workspace &workspace, const AlertRuleStore &rules, QObject *parent = nullptr);
 
-    void begin();
+    //! One that cannot be reached is tried again at this pace: at login the network may not be there yet.
+    void begin(std::chrono::milliseconds retryPace = std::chrono::seconds(30));
     //! Names of the connections that a rule wants watched and that are not open and answering now.
     [[nodiscard]] QStringList notWatched() const;
 
@@ -33,10 +36,12 @@ Q_SIGNALS:
 
 private:
     QCoro::Task<void> openAll();
+    void retry();
     [[nodiscard]] std::vector<ConnectionProfile> wanted() const;
 
     Workspace &m_workspace;
     const AlertRuleStore &m_rules;
+    QTimer m_retry;
 };
 
 } // namespace dlo

@@ -82,6 +82,18 @@ void offer(QComboBox *box, const QStringList &names)
     box->setEditText(typed);
 }
 
+//! It needs letters, of an open connection whose letters are not read unasked.
+bool waitsForAReader(const AlertRule &rule, Workspace &workspace)
+{
+    if (rule.kind == AlertKind::Depth || rule.kind == AlertKind::Arrivals)
+        return false;
+    return std::ranges::any_of(workspace.profiles().profiles(), [&](const ConnectionProfile &profile) {
+        const Session *session = workspace.session(profile.id);
+        return session && (rule.connection.isEmpty() || rule.connection == profile.id)
+            && session->info().capabilities.reading != ReadEffect::None;
+    });
+}
+
 } // namespace
 
 AlertRuleForm::AlertRuleForm(Workspace &workspace, QWidget *parent)
@@ -365,7 +377,11 @@ void AlertRuleForm::note()
 void AlertRuleForm::reflect()
 {
     const auto rule = this->rule();
-    m_sentence->setText(alerttexts::sentence(rule, connectionName()));
+    QString sentence = alerttexts::sentence(rule, connectionName());
+    if (waitsForAReader(rule, m_workspace))
+        sentence
+            += u' ' + tr("Where reading is audited or counts as a delivery, this is only seen when you read the list.");
+    m_sentence->setText(sentence);
     const bool limited = alertrules::hasLimit(rule.kind);
     const bool ofAge = rule.kind == AlertKind::Oldest;
     m_form->setRowVisible(m_limit->parentWidget(), limited);

@@ -350,6 +350,34 @@ private Q_SLOTS:
         QCOMPARE(engine.take(place, start, readings).raised.size(), size_t(250));
         QVERIFY(engine.take(place, start + 1, readings).raised.empty());
     }
+
+    void aPartOfAListRaisesAnAlertOfAgeAndEndsNone()
+    {
+        AlertEngine engine;
+        engine.setRules({{.id = u"r"_s, .kind = AlertKind::Oldest, .limit = 60}}, 0);
+        const auto take = [&](EpochMs oldest, bool part) {
+            return engine.take({}, 100'000,
+                               {{.key = {u"orders"_s, {}}, .depth = 5, .oldest = oldest, .mayBeOlder = part}});
+        };
+        QCOMPARE(take(0, true).raised.size(), size_t(1));
+        QVERIFY(take(99'000, true).ended.empty());
+        QCOMPARE(take(99'000, false).ended.size(), size_t(1));
+    }
+
+    void whatQuietHoursHeldIsToldAfterARestart()
+    {
+        constexpr EpochMs oneOClock = 3'600'000;
+        const AlertRule quiet{
+            .id = u"r"_s, .kind = AlertKind::Depth, .limit = 1, .quietHours = QuietHours{QTime(0, 0), QTime(6, 0)}};
+        AlertEngine before(QTimeZone::utc());
+        before.setRules({quiet}, 0);
+        const auto night = before.take({}, oneOClock, {{.key = {u"orders"_s, {}}, .depth = 5}});
+        QVERIFY(night.tell.empty());
+        AlertEngine after(QTimeZone::utc());
+        after.setRules({quiet}, 0);
+        after.restore(night.raised, 7 * oneOClock);
+        QCOMPARE(after.take({}, 7 * oneOClock, {}).tell.size(), size_t(1));
+    }
 };
 
 QTEST_GUILESS_MAIN(TestAlertEngine)

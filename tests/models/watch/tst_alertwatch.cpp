@@ -403,6 +403,21 @@ private Q_SLOTS:
         world.alerts->acknowledge(world.alerts->alerts().at(0).id, u"seen"_s);
         QCOMPARE(world.alerts->unacknowledged(), 0);
     }
+
+    void whatWeRemoveHidesNoArrivals()
+    {
+        QVERIFY(m_world->rules.put(ruleOf(AlertKind::Arrivals, 0)));
+        m_world->watch();
+        m_world->open(letters(1));
+        m_world->sample(1);
+        QCOMPARE(test::await(m_world->session->redriver().remove(letters(1).front(), u"test"_s)).outcome,
+                 Outcome::Done);
+        m_world->broker->setLetters({test::sampleLetter(2)});
+        m_world->sample(30);
+        m_world->sample(30);
+        m_world->sample(1);
+        QTRY_COMPARE(m_world->alerts->alerts().size(), size_t(1));
+    }
 };
 
 QTEST_GUILESS_MAIN(TestAlertWatch)

@@ -8,6 +8,7 @@
 #include "session/workspace.h"
 #include "support/await.h"
 #include "watch/watchstart.h"
+#include "support/fakebroker.h"
 
 #include <QSignalSpy>
 #include <QTemporaryDir>
@@ -118,6 +119,25 @@ private Q_SLOTS:
         QTRY_VERIFY(m_workspace->session(u"open"_s));
         QTRY_COMPARE(m_workspace->session(u"open"_s)->state(), Session::State::Failed);
         QCOMPARE(start.notWatched(), QStringList{u"open"_s});
+    }
+
+    void whatWasNotReachedIsTriedAgain()
+    {
+        const auto failing = [this](const QString &id, ErrorKind kind) {
+            addRule(id);
+            m_workspace->open(id, Credential{}, false);
+            auto broker = std::make_unique<test::FakeBroker>();
+            broker->probes.failNext({.kind = kind});
+            m_workspace->session(id)->open(std::move(broker));
+            return m_workspace->session(id);
+        };
+        const Session *refused = failing(u"kept"_s, ErrorKind::Auth);
+        const Session *away = failing(u"open"_s, ErrorKind::Network);
+        QTRY_VERIFY(away->state() == Session::State::Failed && refused->state() == Session::State::Failed);
+        WatchStart start(*m_workspace, *m_rules);
+        start.begin(std::chrono::milliseconds(1));
+        QTRY_COMPARE(away->state(), Session::State::Ready);
+        QCOMPARE(refused->state(), Session::State::Failed);
     }
 };
 
