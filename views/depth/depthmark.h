@@ -32,6 +32,7 @@ struct DepthThreshold
 {
     qint64 depth = 0;
     QString text = {}; //!< which rule; shown as plain text
+    QString queue = {}; //!< drawn only beside a line of this queue; empty: of any
 
     bool operator==(const DepthThreshold &) const = default;
 };

@@ -77,7 +77,11 @@ void DepthPane::compose()
     if (m_tools->hasArrivals())
         addBars(*drawing);
     drawing->marks = m_marks;
-    drawing->thresholds = m_thresholds;
+    std::ranges::copy_if(m_thresholds, std::back_inserter(drawing->thresholds), [&](const DepthThreshold &threshold) {
+        return threshold.queue.isEmpty() || std::ranges::any_of(curves, [&](const DepthCurve *curve) {
+                   return curve->key.first == threshold.queue;
+               });
+    });
     m_drawing = std::move(drawing);
     m_view->setDrawing(m_drawing);
     m_largest = 0;
@@ -111,7 +115,7 @@ qint64 DepthPane::largest() const
     for (const auto &line : m_drawing->lines)
         result = std::max(result, depthsums::largest(line.curve, m_span));
     const qint64 ofLines = result;
-    for (const DepthThreshold &threshold : m_thresholds) {
+    for (const DepthThreshold &threshold : m_drawing->thresholds) {
         if (threshold.depth <= 3 * ofLines) // one far above would press the lines flat
             result = std::max(result, threshold.depth);
     }

@@ -89,7 +89,7 @@ void DepthFlow::reflectLimits()
     if (m_alerts && session) {
         for (const AlertRule &rule : m_alerts->rules().rules()) {
             const bool concerns = rule.connection.isEmpty() || rule.connection == session->profile().id;
-            const DepthThreshold limit{.depth = rule.limit, .text = visible(rule.name)};
+            const DepthThreshold limit{.depth = rule.limit, .text = visible(rule.name), .queue = rule.queue};
             if (rule.enabled && concerns && rule.kind == AlertKind::Depth && !limits.contains(limit))
                 limits.append(limit);
         }

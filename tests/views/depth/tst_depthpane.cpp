@@ -274,6 +274,10 @@ private Q_SLOTS:
         QCOMPARE(view()->plot().axis.largest, 8);
         m_pane->setThresholds({{20, u"deep"_s}});
         QCOMPARE(view()->plot().axis.largest, 20);
+        m_pane->setThresholds({{20, u"not shown"_s, u"other"_s}});
+        QCOMPARE(view()->plot().axis.largest, 8);
+        m_pane->setThresholds({{20, u"shown"_s, u"queue-03"_s}});
+        QCOMPARE(view()->plot().axis.largest, 20);
         m_pane->setThresholds({{2000, u"far"_s}}); // it would press the lines flat
         QCOMPARE(view()->plot().axis.largest, 8);
         QVERIFY(!m_pane->grab().isNull());
