@@ -129,6 +129,7 @@ void LetterLoader::start(bool refreshing)
     m_showTimer.stop(); // the first page at once
     m_holes.clear();
     m_packed = 0;
+    m_keptBeyondLimit = false;
     // A file for each run: it goes with the last of the letters that are in it.
     m_spill = std::make_shared<SpillFile>(QStandardPaths::writableLocation(QStandardPaths::CacheLocation));
     if (!m_broker || !m_model) {
@@ -192,6 +193,18 @@ void LetterLoader::show()
     }
 }
 
+//! Where the broker does not mark what it decrypted, only letters of queues that are known not to be encrypted.
+bool LetterLoader::mayTouchADisk(const std::vector<DeadLetter> &letters) const
+{
+    if (m_broker && m_broker->info().capabilities.marksDecrypted) {
+        return true;
+    }
+    return std::ranges::all_of(letters, [this](const DeadLetter &letter) {
+        const auto queue = std::ranges::find(m_queues, letter.address.queue, &Queue::name);
+        return queue != m_queues.end() && queue->encrypted == false;
+    });
+}
+
 //! On a worker, but for a page that is small.
 QCoro::Task<std::vector<LetterEntry>> LetterLoader::pack(std::vector<DeadLetter> letters)
 {
@@ -200,8 +213,9 @@ QCoro::Task<std::vector<LetterEntry>> LetterLoader::pack(std::vector<DeadLetter>
     for (const auto &letter : letters) {
         bytes += letter.payload.size();
     }
-    const bool mayTouchADisk = m_broker && m_broker->info().capabilities.marksDecrypted;
-    const auto spill = m_packed > m_memoryLimit && mayTouchADisk ? m_spill : nullptr;
+    const bool isBeyond = m_packed > m_memoryLimit;
+    const auto spill = isBeyond && mayTouchADisk(letters) ? m_spill : nullptr;
+    m_keptBeyondLimit = m_keptBeyondLimit || (isBeyond && !spill);
     m_packed += spill ? 0 : bytes;
     if (bytes <= small && !spill) {
         co_return LetterEntry::ofAll(std::move(letters));

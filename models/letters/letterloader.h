@@ -86,6 +86,8 @@ public:
     static constexpr qint64 usualMemoryLimit = qint64(2048) * 1024 * 1024;
     void setMemoryLimit(qint64 bytes) { m_memoryLimit = bytes; }
     [[nodiscard]] qint64 spilled() const; //!< bytes in the file, of this run
+    //! Payloads beyond the limit stay in memory, because they may have been encrypted at the broker.
+    [[nodiscard]] bool keptBeyondLimit() const { return m_keptBeyondLimit; }
     //! Why that file could not take what it was given, as the system words it: it stays in memory then.
     [[nodiscard]] QString spillFailure() const;
 
@@ -99,6 +101,7 @@ private:
     void setState(State state);
     void fail(Error error);
     void show();
+    [[nodiscard]] bool mayTouchADisk(const std::vector<DeadLetter> &letters) const;
     QCoro::Task<std::vector<LetterEntry>> pack(std::vector<DeadLetter> letters);
     QCoro::Task<void> run(quint64 generation, bool refreshing);
 
@@ -119,6 +122,7 @@ private:
     std::optional<LetterCursor> m_interrupted; //!< where to go on
     qint64 m_memoryLimit = usualMemoryLimit;
     qint64 m_packed = 0; //!< bytes of payloads of this run that are in memory
+    bool m_keptBeyondLimit = false;
     std::shared_ptr<SpillFile> m_spill; //!< of this run; workers may have it longer
     quint64 m_generation = 0;
     Held m_held = Held::Audited;

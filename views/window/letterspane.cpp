@@ -344,6 +344,8 @@ void LettersPane::reflectSummary()
     }
     if (const QString why = loader.spillFailure(); !why.isEmpty())
         parts << tr("no room for the temporary file (%1): the letters stay in memory").arg(visible(why));
+    if (loader.keptBeyondLimit())
+        parts << tr("over the memory limit: payloads that may have been encrypted are not written to a disk");
     if (m_filter->isFilteringByTime())
         parts << tr("letters of which it is not known when they failed are not shown");
     if (m_filter->isTooLong())

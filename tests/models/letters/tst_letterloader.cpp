@@ -233,7 +233,7 @@ void LetterLoaderTest::spillsBeyondItsLimit()
     QCOMPARE(m_model->letter(0)->payload.bytes(), sampleLetter(25).payload.bytes());
 }
 
-//! Of a broker that does not say what it decrypted, nothing touches a disk.
+//! Of a broker that does not say what it decrypted, only queues that are not encrypted touch a disk.
 void LetterLoaderTest::keepsInMemoryWhatMayHaveBeenDecrypted()
 {
     auto info = m_broker->info();
@@ -245,6 +245,14 @@ void LetterLoaderTest::keepsInMemoryWhatMayHaveBeenDecrypted()
     QCOMPARE(m_model->rowCount(), 25);
     QCOMPARE(m_loader->spilled(), 0);
     QCOMPARE(m_model->letter(0)->payload.bytes(), sampleLetter(25).payload.bytes());
+    QVERIFY(m_loader->keptBeyondLimit());
+    for (const bool encrypted : {true, false}) {
+        m_loader->setQueues({{.name = u"orders"_s, .encrypted = encrypted}});
+        m_loader->refresh();
+        QTRY_COMPARE(m_loader->state(), State::Complete);
+        QCOMPARE(m_loader->spilled() == 0, encrypted);
+        QCOMPARE(m_loader->keptBeyondLimit(), encrypted);
+    }
 }
 
 void LetterLoaderTest::leavesOutWhatWasNotAsked()
