@@ -112,6 +112,8 @@ struct Capabilities
     bool countsAreAudited = false;
     //! Dead letters lie in queues of their own (Queue::sources), not beside their queue.
     bool deadLetterQueues = false;
+    //! A list begins with the newest failure, so that what is new is found without reading all.
+    bool newestFirst = false;
     //! For so long a purge may go on after its answer (SQS: 60).
     int purgeSeconds = 0;
     //! What the broker decrypted it marks so. False: a payload that looks plain may have been encrypted at rest.

@@ -292,6 +292,42 @@ QCoro::Task<void> LetterLoader::run(quint64 generation, bool refreshing)
     setState(State::Complete);
 }
 
+QCoro::Task<void> LetterLoader::catchUp()
+{
+    if (m_state != State::Complete || !m_model) {
+        co_return;
+    }
+    // A page may still have a letter that was taken out of the table meanwhile: then it is left to the next time.
+    const auto isLate = [self = QPointer(this), generation = ++m_generation, rows = m_model->total()] {
+        return !self || generation != self->m_generation || !self->m_broker || !self->m_model
+            || self->m_model->total() != rows;
+    };
+    const auto isKnown = [this](const DeadLetter &letter) { return m_model->store().find(letter.key()) >= 0; };
+    LetterPages pages(m_query);
+    std::vector<LetterEntry> fresh; // shown together: a part of them would hide the rest from the next time
+    for (std::optional cursor = LetterCursor(); cursor && !isLate();) {
+        auto page = co_await m_broker->letters(m_query, *cursor);
+        if (isLate()) {
+            co_return;
+        }
+        if (!page || !pages.take(*page)) {
+            co_return fail(page ? Error{.kind = ErrorKind::Malformed, .code = u"endless-pages"_s} : page.error());
+        }
+        cursor = !page->letters.empty() && isKnown(page->letters.back()) ? std::nullopt : page->next;
+        std::erase_if(page->letters, isKnown);
+        auto packed = co_await pack(std::move(page->letters));
+        std::ranges::move(packed, std::back_inserter(fresh));
+    }
+    if (isLate() || (fresh.empty() && pages.unreadable() <= m_unreadable)) {
+        co_return;
+    }
+    m_read += std::ssize(fresh);
+    m_unreadable = std::max(m_unreadable, pages.unreadable());
+    m_readAt = QDateTime::currentMSecsSinceEpoch();
+    m_model->append(fresh);
+    Q_EMIT changed();
+}
+
 void LetterLoader::fail(Error error)
 {
     // Cancelled: the connection was closed. Nothing went wrong.

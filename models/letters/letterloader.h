@@ -42,6 +42,9 @@ public:
     void setQueues(std::vector<Queue> queues) { m_queues = std::move(queues); } //!< of the broker, as last read
     void load(const LetterQuery &query); //!< another query clears the table first, the same one refreshes
     void refresh();
+    //! Adds what came since a Complete list was read, by reading only as far as the first page that ends with a known
+    //! letter (Capabilities::newestFirst). Finds none that went. The state stays, but for an error.
+    QCoro::Task<void> catchUp();
     void stop(); //!< what was read stays shown
     //! Goes on where stop() or an error interrupted the first reading of a list. What was read is not read again.
     void resume();

@@ -2,6 +2,8 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
     SOURCES
         activitymodel.cpp
         activitymodel.h
+        autorefresh.cpp
+        autorefresh.h
         brokerkey.cpp
         brokerkey.h
         connectionprofile.h

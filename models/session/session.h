@@ -13,6 +13,7 @@
 #include "session/groupcounts.h"
 #include "session/movewatch.h"
 #include "session/queuecensus.h"
+#include "session/autorefresh.h"
 
 #include <QDeadlineTimer>
 #include <QHash>
@@ -137,6 +138,9 @@ public:
     //! Dead letters that came into the shown list since it was read, by its depth. Told only once something was sent or
     //! deleted in this session; changed with dataChanged().
     [[nodiscard]] qint64 newLetters() const { return m_newLetters; }
+    //! How many the shown list should have by the newest figures; nothing when that is not known.
+    [[nodiscard]] std::optional<qint64> listDepth() const;
+    [[nodiscard]] AutoRefresh &autoRefresh() { return m_autoRefresh; }
     [[nodiscard]] QueueCensus &census() { return m_census; }
     //! A census is read again because a depth changed at most this often for a queue.
     static constexpr std::chrono::seconds censusPace{30};
@@ -255,6 +259,7 @@ private:
     DepthSampler m_depth;
     Redriver m_redriver;
     MoveWatch m_moves;
+    AutoRefresh m_autoRefresh{*this};
     std::vector<QPointer<RedriveRunner>> m_runs;
     QTimer m_lockTimer;
     QTimer m_countTimer;

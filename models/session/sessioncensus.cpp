@@ -110,11 +110,8 @@ void Session::onDepths()
         Q_EMIT dataChanged();
 }
 
-//! Dead letters that the list should show by its depth and does not; nothing when that is not known.
-std::optional<qint64> Session::surplus() const
+std::optional<qint64> Session::listDepth() const
 {
-    if (m_loader.state() != LetterLoader::State::Complete || m_depth.error() || m_depth.asked() <= m_newsAfter)
-        return std::nullopt;
     const LetterQuery &query = m_loader.query();
     std::optional<qint64> depth = 0;
     if (query.queue) {
@@ -125,6 +122,15 @@ std::optional<qint64> Session::surplus() const
             depth = depth && part ? std::optional(*depth + *part) : std::nullopt;
         }
     }
+    return depth;
+}
+
+//! Dead letters that the list should show by its depth and does not; nothing when that is not known.
+std::optional<qint64> Session::surplus() const
+{
+    if (m_loader.state() != LetterLoader::State::Complete || m_depth.error() || m_depth.asked() <= m_newsAfter)
+        return std::nullopt;
+    const auto depth = listDepth();
     return depth ? std::optional(std::max<qint64>(0, *depth - m_letters.total())) : std::nullopt;
 }
 

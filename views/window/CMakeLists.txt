@@ -18,6 +18,8 @@ dlo_add_library(NAME views_window ROOT ${PROJECT_SOURCE_DIR}
         connectioncontroller.h
         connectiondialog.cpp
         connectiondialog.h
+        autorefreshflow.cpp
+        autorefreshflow.h
         brokeroptions.cpp
         brokeroptions.h
         credentialtexts.cpp

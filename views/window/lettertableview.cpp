@@ -12,8 +12,11 @@
 
 #include <QHeaderView>
 #include <QKeyEvent>
+#include <QScrollBar>
+#include <QTimer>
 
 #include <algorithm>
+#include <utility>
 
 namespace dlo {
 
@@ -80,6 +83,7 @@ LetterTableView::LetterTableView(QWidget *parent)
     setAlternatingRowColors(true);
     setTabKeyNavigation(false);
     setHorizontalScrollMode(QAbstractItemView::ScrollPerPixel);
+    setVerticalScrollMode(QAbstractItemView::ScrollPerItem);
     setFrameShape(QFrame::NoFrame);
     setCornerButtonEnabled(false);
     verticalHeader()->hide();
@@ -110,6 +114,28 @@ void LetterTableView::setLetters(LetterTableModel *letters)
     connect(letters, &QAbstractItemModel::modelAboutToBeReset, this, &LetterTableView::rememberSelection);
     connect(letters, &QAbstractItemModel::modelReset, this, &LetterTableView::recallSelection);
     connect(letters, &QAbstractItemModel::rowsRemoved, this, &LetterTableView::selectSuccessor);
+    connect(letters, &QAbstractItemModel::rowsAboutToBeInserted, this, &LetterTableView::markTop);
+    connect(letters, &QAbstractItemModel::rowsAboutToBeRemoved, this, &LetterTableView::markTop);
+    connect(letters, &QAbstractItemModel::layoutAboutToBeChanged, this, &LetterTableView::markTop);
+    connect(letters, &LetterTableModel::totalChanged, this, &LetterTableView::keepTop);
+}
+
+//! Who has not scrolled sees new letters come in on top. The mark lasts for one turn of the event loop, so that another
+//! sort or filter is not followed.
+void LetterTableView::markTop()
+{
+    if (m_top.isValid() || verticalScrollBar()->value() == 0)
+        return;
+    m_top = m_letters->index(verticalScrollBar()->value(), 0);
+    QTimer::singleShot(0, this, [this] { m_top = QPersistentModelIndex(); });
+}
+
+void LetterTableView::keepTop()
+{
+    if (const auto top = std::exchange(m_top, {}); top.isValid()) {
+        updateGeometries(); // the range of the bar
+        verticalScrollBar()->setValue(top.row());
+    }
 }
 
 QByteArray LetterTableView::columnState() const

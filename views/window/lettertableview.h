@@ -58,6 +58,8 @@ private:
     void rememberSelection();
     void recallSelection();
     void selectSuccessor();
+    void markTop();
+    void keepTop();
     bool walk(int key, Qt::KeyboardModifiers modifiers);
 
     LetterColumns *m_columns;
@@ -66,6 +68,7 @@ private:
     QList<LetterKey> m_rememberedCurrent; //!< none or one
     int m_successor = -1; //!< the row that takes the place of a current one that is being removed
     bool m_vanished = false;
+    QPersistentModelIndex m_top; //!< the first row in sight, while rows come and go
 };
 
 } // namespace dlo

@@ -17,6 +17,7 @@
 #include "views/trash/trashflow.h"
 #include "views/window/activitypane.h"
 #include "views/window/alerttray.h"
+#include "views/window/autorefreshflow.h"
 #include "views/window/closingflow.h"
 #include "views/window/connectionband.h"
 #include "views/window/connectioncontroller.h"
@@ -220,6 +221,7 @@ void MainWindow::connectPanes()
             [this](RedriveAction action) { m_many->ask(action, m_letters->table()->selectedLetters()); });
     statusBar()->addPermanentWidget(new RunLine(m_many, this));
     statusBar()->addPermanentWidget(m_moves->line());
+    new AutoRefreshFlow(m_actions->autoRefresh, m_workspace, this);
     new MemoryFlow(m_actions->memory, m_workspace, m_settings, this);
     new RunActions(*m_actions, *m_many, *m_runs, this);
     const auto *trash = new TrashFlow(m_workspace, m_settings, *m_letter, *m_many, this);

@@ -56,7 +56,7 @@ void ReadNotice::reflect()
     case LetterLoader::Held::Audited:
         return show(Kind::Info,
                     {tr("This broker writes down who reads messages, and when. Reading changes nothing else."),
-                     tr("They are read when you ask for it, and not again by themselves.")},
+                     tr("They are read when you ask for it, and again only if you choose “Refresh automatically”.")},
                     m_read);
     case LetterLoader::Held::Received:
         return show(Kind::Warning,

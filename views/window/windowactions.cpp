@@ -47,6 +47,9 @@ WindowActions::WindowActions(QObject *parent)
                tr("Close the window and end the program")))
     , refresh(
           add("actionRefresh", "refresh", tr("&Refresh"), keys("F5"), tr("Read queues, groups and dead letters again")))
+    , autoRefresh(
+          add("actionAutoRefresh", "refresh", tr("Refresh a&utomatically"), keys("Ctrl+F5"),
+              tr("Keep the list of this connection up to date; a broker that audits readings writes down each one")))
     , showRun(add("actionShowRun", "run", tr("Show the r&un"), keys("Ctrl+Shift+G"),
                   tr("Show how far the run of this connection is and what becomes of each dead letter")))
     , listRuns(add("actionListRuns", "activity", tr("Ru&ns…"), keys("Ctrl+Shift+J"),

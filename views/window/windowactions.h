@@ -31,6 +31,7 @@ public:
     QAction *startPage;
     QAction *quit;
     QAction *refresh;
+    QAction *autoRefresh;
     QAction *showRun;
     QAction *listRuns;
     QAction *trash;

@@ -85,6 +85,7 @@ Capabilities capabilitiesOf(Generation generation)
     for (const auto ability : {Ability::MoveAll, Ability::MoveAllElsewhere, Ability::CancelMove, Ability::SetPolicy})
         can.set(ability, Reason::NotOfThisBroker);
     // 2.x hands out plain text without a word; the others say so when they decrypt, or do not in the list (section 9).
+    can.newestFirst = generation != Generation::Cpp015; // that one sends all in one answer
     can.marksDecrypted = generation != Generation::Raft;
     if (!moves)
         can.set(Ability::ReplayElsewhere, Reason::NotInThisVersion);

@@ -22,7 +22,7 @@ dlo_add_test(NAME tst_exportdialog SECONDS 180 SOURCES tst_exportdialog.cpp wind
     LINK dlo_views_window dlo_exchange dlo_fakebroker dlo_testsupport)
 # It measures how long the loop stands still; what else the machine does is not its doing.
 set_tests_properties(tst_exportdialog PROPERTIES RUN_SERIAL ON)
-foreach(name tst_tray tst_purge tst_moveflow tst_treerows tst_letterselection tst_groupsflow)
+foreach(name tst_tray tst_purge tst_moveflow tst_treerows tst_letterselection tst_groupsflow tst_autorefresh)
     dlo_add_test(NAME ${name} SOURCES ${name}.cpp windowfixture.h LINK dlo_views_window dlo_fakebroker dlo_testsupport)
 endforeach()
 dlo_add_test(NAME tst_alerttray SOURCES tst_alerttray.cpp windowfixture.h LINK dlo_views_window dlo_fakebroker dlo_testsupport)

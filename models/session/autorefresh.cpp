@@ -1,0 +1,68 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "session/autorefresh.h"
+
+#include "session/session.h"
+
+namespace dlo {
+
+AutoRefresh::AutoRefresh(Session &session)
+    : m_session(session)
+{
+    connect(&m_timer, &QTimer::timeout, this, [this] {
+        m_timer.setInterval(m_session.depth().interval());
+        QCoro::connect(look(), this, [] { });
+    });
+    connect(&session.loader(), &LetterLoader::changed, this, &AutoRefresh::timeReading);
+}
+
+bool AutoRefresh::isPossible() const
+{
+    return m_session.info().capabilities.reading != ReadEffect::Received;
+}
+
+void AutoRefresh::setOn(bool on)
+{
+    if (on)
+        m_timer.start(0);
+    else
+        m_timer.stop();
+}
+
+void AutoRefresh::timeReading()
+{
+    constexpr int restsPerReading = 9;
+    const bool reads = m_session.loader().state() == LetterLoader::State::Loading;
+    if (reads && !m_reading.isValid()) {
+        m_reading.start();
+    } else if (!reads && m_reading.isValid()) {
+        m_rest.setRemainingTime(m_reading.elapsed() * restsPerReading);
+        m_reading.invalidate();
+    }
+    if (const auto asked = m_session.loader().error().retryAfter)
+        m_rest = std::max(m_rest, QDeadlineTimer(*asked));
+}
+
+QCoro::Task<void> AutoRefresh::look()
+{
+    LetterLoader &loader = m_session.loader();
+    const bool failed = loader.state() == LetterLoader::State::Failed && loader.error().kind != ErrorKind::Auth;
+    const bool isFree = m_session.state() == Session::State::Ready && !m_session.isBusy() && !m_catchingUp;
+    if (!isPossible() || !isFree || (!failed && loader.state() != LetterLoader::State::Complete))
+        co_return;
+    const bool hasHead = m_session.info().capabilities.newestFirst;
+    const auto depth = m_session.listDepth();
+    const bool someMayHaveGone = !depth || *depth < m_session.letters().total() + loader.unreadable();
+    if ((failed || !hasHead || someMayHaveGone) && m_rest.hasExpired()) {
+        loader.refresh();
+    } else if (hasHead) {
+        const QPointer self(this);
+        m_catchingUp = true;
+        co_await loader.catchUp();
+        if (self)
+            m_catchingUp = false;
+    }
+}
+
+} // namespace dlo

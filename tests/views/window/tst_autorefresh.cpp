@@ -1,0 +1,112 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "windowfixture.h"
+
+#include "views/window/lettertableview.h"
+
+#include <QAction>
+#include <QScrollBar>
+
+using namespace Qt::StringLiterals;
+using namespace dlo;
+
+class AutoRefreshTest : public QObject
+{
+    Q_OBJECT
+
+    std::unique_ptr<test::WindowFixture> m_fixture;
+    Session *m_session = nullptr;
+
+    static std::vector<DeadLetter> upTo(int newest, const QList<int> &without = {})
+    {
+        std::vector<DeadLetter> letters;
+        for (int number = newest; number > 0; --number) {
+            if (!without.contains(number))
+                letters.push_back(test::sampleLetter(number));
+        }
+        return letters;
+    }
+    static void finish(const QCoro::Task<> &task) { QTRY_VERIFY(task.isReady()); }
+    test::FakeBroker &broker() { return *m_fixture->broker; }
+    QAction *action() { return m_fixture->find<QAction>("actionAutoRefresh"); }
+
+private Q_SLOTS:
+    void initTestCase() { QStandardPaths::setTestModeEnabled(true); }
+    void init()
+    {
+        m_fixture = std::make_unique<test::WindowFixture>();
+        m_fixture->window->show();
+        QVERIFY(QTest::qWaitForWindowExposed(m_fixture->window.get()));
+        m_session = m_fixture->open(m_fixture->addProfile(u"payments"_s), upTo(400));
+        auto info = broker().info();
+        info.capabilities.newestFirst = true;
+        broker().setInfo(info);
+        m_session->loader().load({.queue = u"orders"_s});
+        QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Complete);
+        QTRY_COMPARE(m_session->listDepth(), std::optional<qint64>(400));
+    }
+    void cleanup() { m_fixture.reset(); }
+
+    void newLettersCostOnlyTheirPages()
+    {
+        broker().setPageSize(100);
+        broker().setLetters(upTo(550));
+        const int before = broker().pages.count();
+        finish(m_session->autoRefresh().look());
+        QCOMPARE(m_session->letters().total(), 550);
+        QCOMPARE(broker().pages.count() - before, 2);
+    }
+
+    void whatIsInSightAndSelectedStays()
+    {
+        auto *table = m_fixture->find<LetterTableView>("letterTable");
+        table->selectRow(202);
+        QTRY_VERIFY(table->verticalScrollBar()->maximum() > 200);
+        table->verticalScrollBar()->setValue(200);
+        m_session->depth().setInterval(std::chrono::milliseconds(50));
+        action()->trigger();
+        for (const auto &letters : {upTo(430), upTo(430, {410, 300, 5})}) {
+            broker().setLetters(letters);
+            m_session->depth().sampleNow();
+            QTRY_COMPARE_WITH_TIMEOUT(m_session->letters().total(), int(letters.size()), 30'000);
+            QCOMPARE(m_session->letters().letter(table->rowAt(0))->rowId, u"row-200"_s);
+            QCOMPARE(table->selectedCount(), 1);
+            QCOMPARE(table->selectedLetters().front().key().rowId, u"row-198"_s);
+        }
+    }
+
+    void aLatePageBringsNothingBack()
+    {
+        broker().pages.hold();
+        auto looking = m_session->autoRefresh().look();
+        m_session->letters().removeLetter(test::sampleLetter(400).key());
+        broker().openAll();
+        finish(looking);
+        QCOMPARE(m_session->letters().total(), 399);
+    }
+
+    void anErrorIsShownAndPasses()
+    {
+        broker().pages.failNext({.kind = ErrorKind::Network});
+        finish(m_session->autoRefresh().look());
+        QCOMPARE(m_session->loader().state(), LetterLoader::State::Failed);
+        m_session->depth().setInterval(std::chrono::milliseconds(50));
+        action()->trigger();
+        QTRY_COMPARE_WITH_TIMEOUT(m_session->loader().state(), LetterLoader::State::Complete, 30'000);
+    }
+
+    void notWhereReadingIsADelivery()
+    {
+        auto info = broker().info();
+        info.capabilities.reading = ReadEffect::Received;
+        broker().setInfo(info);
+        QVERIFY(!action()->isEnabled());
+        const int before = broker().pages.count();
+        finish(m_session->autoRefresh().look());
+        QCOMPARE(broker().pages.count(), before);
+    }
+};
+
+QTEST_MAIN(AutoRefreshTest)
+#include "tst_autorefresh.moc"

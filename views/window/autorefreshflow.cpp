@@ -1,0 +1,48 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/window/autorefreshflow.h"
+
+#include "session/workspace.h"
+#include "views/window/windowactions.h"
+
+#include <QAction>
+
+namespace dlo {
+
+AutoRefreshFlow::AutoRefreshFlow(QAction *action, Workspace &workspace, QObject *parent)
+    : QObject(parent)
+    , m_action(action)
+{
+    action->setCheckable(true);
+    action->setIconVisibleInMenu(false); // it would stand in the place of the tick
+    connect(action, &QAction::triggered, this, [this](bool on) {
+        if (m_session)
+            m_session->autoRefresh().setOn(on);
+    });
+    connect(&workspace, &Workspace::currentChanged, this, &AutoRefreshFlow::follow);
+    follow(workspace.current());
+}
+
+void AutoRefreshFlow::follow(Session *session)
+{
+    if (m_session)
+        m_session->disconnect(this);
+    m_session = session;
+    if (session)
+        connect(session, &Session::stateChanged, this, &AutoRefreshFlow::reflect);
+    reflect();
+}
+
+void AutoRefreshFlow::reflect()
+{
+    QString whyNot;
+    if (!m_session)
+        whyNot = tr("No connection is open.");
+    else if (!m_session->autoRefresh().isPossible())
+        whyNot = tr("At this broker each reading counts as a delivery of every message.");
+    WindowActions::permit(m_action, whyNot);
+    m_action->setChecked(whyNot.isEmpty() && m_session->autoRefresh().isOn());
+}
+
+} // namespace dlo
