@@ -29,10 +29,13 @@ bool LetterPages::take(LetterPage &page)
         if (!m_query.matches(letter)) {
             return true;
         }
-        const auto before = m_seen.size();
-        m_seen.insert(digestOf(letter.key()));
-        return m_seen.size() == before;
+        const Digest digest = digestOf(letter.key());
+        auto &seen = m_seen[digest.second % m_seen.size()];
+        const auto before = seen.size();
+        seen.insert(digest);
+        return seen.size() == before;
     });
+    m_read += std::ssize(page.letters);
     const auto unreadableBefore = m_unreadable.size();
     m_unreadable += QSet<LetterKey>(page.unreadable.begin(), page.unreadable.end());
     const bool news = !page.letters.empty() || m_unreadable.size() > unreadableBefore;

@@ -7,6 +7,8 @@
 
 #include <QSet>
 
+#include <array>
+
 namespace dlo {
 
 /*! What has come of a list that is read page by page: each letter once, only those that were asked for, and an end.
@@ -20,7 +22,7 @@ public:
 
     //! Leaves in \a page the letters that are new. False: the broker goes on and on without any ("endless-pages").
     [[nodiscard]] bool take(LetterPage &page);
-    [[nodiscard]] qint64 read() const { return qint64(m_seen.size()); } //!< letters
+    [[nodiscard]] qint64 read() const { return m_read; } //!< letters
     [[nodiscard]] qint64 unreadable() const { return m_unreadable.size(); } //!< rows that cannot be read
 
 private:
@@ -37,7 +39,8 @@ private:
     [[nodiscard]] static Digest digestOf(const LetterKey &key);
 
     LetterQuery m_query;
-    QSet<Digest> m_seen;
+    std::array<QSet<Digest>, 256> m_seen; //!< in parts: one set of a million stops the window when it grows
+    qint64 m_read = 0;
     QSet<LetterKey> m_unreadable;
     int m_withoutNews = 0; //!< pages in a row
 };
