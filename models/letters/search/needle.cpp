@@ -73,6 +73,8 @@ bool Needle::isIn(QByteArrayView bytes) const
     if (m_text.isEmpty())
         return true;
     const qsizetype places = bytes.size() - m_text.size() + 1;
+    if (places <= 0)
+        return false;
     const auto *first = reinterpret_cast<const unsigned char *>(bytes.data()) + m_first.at;
     const auto *second = reinterpret_cast<const unsigned char *>(bytes.data()) + m_second.at;
     const Probe one = m_first;
