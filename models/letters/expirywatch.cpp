@@ -80,7 +80,7 @@ void ExpiryWatch::look()
 
 void ExpiryWatch::take(const Figures &figures)
 {
-    if (std::exchange(m_figures, figures) != figures)
+    if (std::exchange(m_figures, figures) != figures || figures.letters > 0)
         Q_EMIT changed();
 }
 

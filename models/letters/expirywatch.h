@@ -44,7 +44,7 @@ public:
     void look(); //!< now, instead of a moment later
 
 Q_SIGNALS:
-    void changed();
+    void changed(); //!< the figures, or the time that is left
 
 private:
     void take(const Figures &figures);

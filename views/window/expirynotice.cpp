@@ -3,6 +3,8 @@
 
 #include "views/window/expirynotice.h"
 
+#include "views/depth/forecasttexts.h"
+
 #include <QDateTime>
 #include <QLocale>
 
@@ -48,8 +50,11 @@ void ExpiryNotice::reflect()
         return dismiss();
     if (isHidden() && figures.letters <= told)
         return; // it was closed
+    const EpochMs left = *figures.first - m_watch->now();
     show(Kind::Warning,
-         {sentence(figures, m_watch->now()), tr("The broker drops them then; export or republish them in time.")});
+         {sentence(figures, m_watch->now()),
+          tr("That is in about %1. The broker drops them then; export or republish them in time.")
+              .arg(forecasttexts::duration({left, left, left}))});
 }
 
 } // namespace dlo
