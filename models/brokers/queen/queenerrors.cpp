@@ -204,6 +204,10 @@ Result<HttpResponse> accepted(Result<HttpResponse> response, Intent intent)
         return response;
     if (!isSuccess(response->status))
         return fail(errorOf(*response, intent));
+    // A long answer to a reading is a list. Its reader, on a worker, refuses whatever is none.
+    constexpr qsizetype longestOnThisThread = qsizetype(64) * 1024;
+    if (intent != Intent::Change && response->body.size() > longestOnThisThread && !isWebPage(response->body))
+        return response;
     if (auto error = errorInside(*response)) {
         if (error->kind == ErrorKind::Malformed)
             error->mayHaveHappened = intent == Intent::Change;
