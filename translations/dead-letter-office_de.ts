@@ -1480,6 +1480,10 @@
         <source>(a connection that was removed)</source>
         <translation>(eine Verbindung, die entfernt wurde)</translation>
     </message>
+    <message>
+        <source>Where reading is audited or counts as a delivery, this is only seen when you read the list.</source>
+        <translation>Wo das Lesen protokolliert wird oder als Zustellung zählt, fällt das nur auf, wenn Sie die Liste lesen.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::AlertRulesDialog</name>
@@ -1669,6 +1673,17 @@
     <message>
         <source>Practice</source>
         <translation>Üben</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::AutoRefreshFlow</name>
+    <message>
+        <source>No connection is open.</source>
+        <translation>Es ist keine Verbindung geöffnet.</translation>
+    </message>
+    <message>
+        <source>At this broker each reading counts as a delivery of every message.</source>
+        <translation>Bei diesem Broker zählt jedes Lesen als Zustellung jeder Nachricht.</translation>
     </message>
 </context>
 <context>
@@ -3394,8 +3409,8 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
         <translation>%1 Dead Letters verfallen binnen 24 Stunden, der erste um %2.</translation>
     </message>
     <message>
-        <source>The broker drops them then; export or republish them in time.</source>
-        <translation>Der Broker verwirft sie dann; exportieren oder veröffentlichen Sie sie rechtzeitig neu.</translation>
+        <source>That is in about %1. The broker drops them then; export or republish them in time.</source>
+        <translation>Das ist in etwa %1. Dann verwirft der Broker sie; exportieren oder senden Sie sie rechtzeitig neu.</translation>
     </message>
 </context>
 <context>
@@ -6067,6 +6082,14 @@ Nicht möglich: %2</translation>
         <source>The dead letters are not read yet. What reading does here is said above.</source>
         <translation>Die Dead Letters sind noch nicht gelesen. Was das Lesen hier bewirkt, steht oben.</translation>
     </message>
+    <message>
+        <source>over the memory limit: payloads that may have been encrypted are not written to a disk</source>
+        <translation>über der Speichergrenze: Payloads, die verschlüsselt gewesen sein können, kommen auf keinen Datenträger</translation>
+    </message>
+    <message>
+        <source>There are dead letters, but none of them could be seen just now.</source>
+        <translation>Es gibt Dead Letters, aber gerade war keiner davon zu sehen.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::MainWindow</name>
@@ -6264,12 +6287,20 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <source>Of %1 it is not known whether they would be.</source>
         <translation>Von %1 ist nicht bekannt, ob sie es wären.</translation>
     </message>
+    <message>
+        <source>Letters that are older than the queue keeps where they go are gone on arrival. Read the list first to have them counted.</source>
+        <translation>Was älter ist, als die Ziel-Queue aufbewahrt, ist bei der Ankunft verloren. Lesen Sie zuerst die Liste, damit es gezählt wird.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::MoveFlow</name>
     <message>
         <source>No connection is open.</source>
         <translation>Es ist keine Verbindung offen.</translation>
+    </message>
+    <message>
+        <source>Show how far the broker&apos;s move is</source>
+        <translation>Zeigen, wie weit der Broker mit dem Verschieben ist</translation>
     </message>
 </context>
 <context>
@@ -6883,6 +6914,14 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <source>Does everything but send, and tells what would become of each</source>
         <translation>Tut alles außer senden, und sagt, was aus jedem würde</translation>
     </message>
+    <message>
+        <source>Let the broker move the whole queue instead…</source>
+        <translation>Stattdessen die ganze Queue vom Broker verschieben lassen…</translation>
+    </message>
+    <message>
+        <source>All its dead letters, unchanged, and without passing through this computer</source>
+        <translation>Alle ihre Dead Letters, unverändert und ohne den Weg über diesen Rechner</translation>
+    </message>
 </context>
 <context>
     <name>dlo::PlanFlow</name>
@@ -7108,6 +7147,10 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <source>What is typed is not the name of the queue.</source>
         <translation>Was eingegeben ist, ist nicht der Name der Queue.</translation>
     </message>
+    <message>
+        <source>It goes on for up to %1 seconds: what arrives in that time may go too, and no second purge is taken.</source>
+        <translation>Es dauert bis zu %1 Sekunden: Was in dieser Zeit ankommt, kann mit verschwinden, und ein zweites Leeren wird nicht angenommen.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::PurgeFlow</name>
@@ -7151,10 +7194,6 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>Dieser Broker schreibt auf, wer wann Nachrichten liest. Sonst ändert das Lesen nichts.</translation>
     </message>
     <message>
-        <source>They are read when you ask for it, and not again by themselves.</source>
-        <translation>Gelesen wird, wenn Sie es verlangen, und nicht von selbst noch einmal.</translation>
-    </message>
-    <message>
         <source>This broker has no way to look without receiving: reading hides the messages from other consumers for a moment and counts as a delivery of each.</source>
         <translation>Dieser Broker lässt nicht hineinsehen, ohne zu empfangen: Lesen verbirgt die Nachrichten einen Moment vor anderen Verbrauchern und zählt als Zustellung einer jeden.</translation>
     </message>
@@ -7181,6 +7220,14 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
     <message>
         <source>They are hidden while another consumer has them, or they wait behind another one of their group. Refresh later.</source>
         <translation>Sie sind verborgen, solange ein anderer Verbraucher sie hat, oder sie warten hinter einer anderen ihrer Gruppe. Aktualisieren Sie später.</translation>
+    </message>
+    <message>
+        <source>They are read when you ask for it, and again only if you choose “Refresh automatically”.</source>
+        <translation>Gelesen wird, wenn Sie es verlangen, und erneut nur, wenn Sie „Automatisch auffrischen“ wählen.</translation>
+    </message>
+    <message>
+        <source>Read them only if you know that they are dead letters.</source>
+        <translation>Lesen Sie sie nur, wenn Sie wissen, dass es Dead Letters sind.</translation>
     </message>
 </context>
 <context>
@@ -8827,6 +8874,14 @@ Nicht möglich: %2</translation>
     <message>
         <source>Say where messages of a queue go once they were received too often</source>
         <translation>Sagen, wohin Nachrichten einer Queue gehen, wenn sie zu oft empfangen wurden</translation>
+    </message>
+    <message>
+        <source>Refresh a&amp;utomatically</source>
+        <translation>Aut&amp;omatisch auffrischen</translation>
+    </message>
+    <message>
+        <source>Keep the list of this connection up to date; a broker that audits readings writes down each one</source>
+        <translation>Die Liste dieser Verbindung aktuell halten; ein Broker, der das Lesen protokolliert, vermerkt jedes Mal</translation>
     </message>
 </context>
 <context>
@@ -11911,6 +11966,30 @@ Nicht möglich: %2</translation>
     <message>
         <source>Correct it in the connection.</source>
         <translation>Berichtigen Sie ihn in der Verbindung.</translation>
+    </message>
+    <message>
+        <source>Not all dead letters of the queue could be seen, so it is not known whether this one is among them.</source>
+        <translation>Nicht alle Dead Letters der Queue waren zu sehen; daher ist nicht bekannt, ob dieser darunter ist.</translation>
+    </message>
+    <message>
+        <source>To remove it, messages of its queue must be received, and the queue&apos;s own redrive policy may then move them on.</source>
+        <translation>Zum Entfernen müssen Nachrichten seiner Queue empfangen werden, und deren eigene Dead-Letter-Regel kann sie dann weiterwandern lassen.</translation>
+    </message>
+    <message>
+        <source>No queue sends its dead letters to this one: its messages may be waiting for a consumer.</source>
+        <translation>Keine Queue schickt ihre Dead Letters in diese: Ihre Nachrichten warten vielleicht auf einen Consumer.</translation>
+    </message>
+    <message>
+        <source>The broker tells of a move at about that time, but it may be another one.</source>
+        <translation>Der Broker nennt ein Verschieben zu etwa dieser Zeit, aber es kann ein anderes sein.</translation>
+    </message>
+    <message>
+        <source>Look at the queue, then say under “Unfinished actions” how it ended.</source>
+        <translation>Sehen Sie sich die Queue an, und geben Sie dann unter „Unerledigte Aktionen“ an, wie es ausging.</translation>
+    </message>
+    <message>
+        <source>Nothing was sent: the broker does not tell which queue it came from.</source>
+        <translation>Nichts wurde gesendet: Der Broker sagt nicht, aus welcher Queue die Nachricht kam.</translation>
     </message>
 </context>
 <context>
