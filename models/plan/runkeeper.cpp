@@ -81,10 +81,7 @@ void takeOut(RunKeeper::Rest &rest, const QHash<QString, Step> &steps)
         }
     }
     rest.plan.letters = std::move(left);
-    // A few were to be tried out first, and they have been.
-    auto &canary = rest.plan.head.pace.canary;
-    if (canary && rest.before.of(RowState::Done) >= canary->letters)
-        canary.reset();
+    // The canary stays: that some were sent does not tell that they lived.
 }
 
 Result<void> makeFolder(const QString &folder)

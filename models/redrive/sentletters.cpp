@@ -90,7 +90,10 @@ std::optional<EpochMs> SentLetters::earliest(const QString &queue) const
 
 bool SentLetters::mayBe(const Sent &sent, const DeadLetter &letter)
 {
-    return sent.queue == letter.home().queue && sent.from != letter.key()
+    // In a dead-letter queue that does not tell where a letter died, its message id has to do.
+    const bool byIdAlone = letter.sourceQueue.isEmpty() && letter.address.group.isEmpty() && !sent.messageId.isEmpty()
+        && sent.messageId == letter.messageId;
+    return (byIdAlone || sent.queue == letter.home().queue) && sent.from != letter.key()
         && kinship::failedAfter(letter.failedAt.value_or(0), sent.at);
 }
 

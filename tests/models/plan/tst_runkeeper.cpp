@@ -42,7 +42,7 @@ private Q_SLOTS:
     void ofALetterTwiceOneIsCounted();
     void isLeftWithItsSession();
     void decryptedTextIsNotWritten();
-    void aFewAreTriedOutOnce();
+    void aFewAreTriedOutAgain();
     void whatIsReadFromALargeFileIsNotCopied();
     void goesAwayInTheMiddle();
 
@@ -324,7 +324,7 @@ void RunKeeperTest::decryptedTextIsNotWritten()
     QVERIFY(!file.readAll().contains("orderId"));
 }
 
-void RunKeeperTest::aFewAreTriedOutOnce()
+void RunKeeperTest::aFewAreTriedOutAgain()
 {
     m_plan.pace.canary = Canary{.letters = 2, .wait = std::chrono::seconds(1)};
     auto canary = saved();
@@ -346,7 +346,7 @@ void RunKeeperTest::aFewAreTriedOutOnce()
     QTRY_COMPARE(await(m_journal->interruptedRuns())->size(), size_t(1));
     const auto rest = takeOnly();
     QVERIFY(rest);
-    QVERIFY(!rest->plan.head.pace.canary);
+    QVERIFY(rest->plan.head.pace.canary);
 }
 
 void RunKeeperTest::whatIsReadFromALargeFileIsNotCopied()

@@ -56,6 +56,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("halt");
         QTest::newRow("all is well") << QString();
         QTest::newRow("the first dies again") << u"canary-died"_s;
+        QTest::newRow("source not told") << u"canary-died"_s;
         QTest::newRow("one is hidden") << u"canary-unchecked"_s;
     }
     void aRunAtSqs()
@@ -69,6 +70,8 @@ private Q_SLOTS:
         sqs.stub.before = [&](const SqsStub::Request &request) {
             if (halt == u"canary-died" && request.operation == u"DeleteMessage")
                 sqs.stub.put(u"orders-dlq"_s, live.front().id, live.front().body);
+            if (qstrcmp(QTest::currentDataTag(), "source not told") == 0)
+                dead.back().source.clear();
         };
         connectTo(std::move(sqs.client));
         const auto *run = republish(letters, withCanary());
