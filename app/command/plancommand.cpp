@@ -9,6 +9,7 @@
 #include "command/queuecheck.h"
 #include "redrive/journalrow.h"
 #include "session/brokerkey.h"
+#include "brokers/queueroles.h"
 
 #include <QCoreApplication>
 #include <QCoroFuture>
@@ -241,6 +242,7 @@ QCoro::Task<ExitCode> PlanCommand::run()
     head->who = journalrow::userName();
     head->broker = brokerKey((*opened)->profile);
     head->source = sourceOf(**opened);
+    head->pace.keepOrder = head->pace.keepOrder || needOrder((*opened)->broker->info().capabilities, *letters);
     SavedPlan plan{.head = *std::move(head), .letters = *std::move(letters)};
     const auto same = samemessage::choose(context(), **opened, plan);
     PlanWriting writing{.file = arguments().words.at(1),

@@ -10,6 +10,7 @@
 #include "views/common/sentences.h"
 
 #include <algorithm>
+#include <ranges>
 
 using namespace Qt::StringLiterals;
 
@@ -108,7 +109,7 @@ QCoro::Task<std::expected<ResolveCommand::Entries, ExitCode>> ResolveCommand::wa
             co_return std::unexpected(out().fail(
                 ExitCode::NotFound, u"The journal has no unfinished entry %1."_s.arg(id), {.code = u"no-entry"_s}));
     }
-    for (const JournalEntry &entry : *unfinished) {
+    for (const JournalEntry &entry : std::views::reverse(*unfinished)) { // oldest first: what is sent keeps its order
         if (all ? only.isEmpty() || entry.broker == only : std::ranges::contains(*ids, entry.id))
             entries[entry.broker].push_back(entry);
     }

@@ -18,6 +18,7 @@
 #include "views/redrive/samplesview.h"
 #include "views/redrive/sentbeforeform.h"
 #include "views/redrive/startform.h"
+#include "brokers/queueroles.h"
 
 #include <QCheckBox>
 #include <QCoreApplication>
@@ -73,6 +74,11 @@ PlanDialog::PlanDialog(RedriveAction action, std::vector<DeadLetter> letters, Se
 {
     setObjectName("planDialog"_L1);
     setWindowTitle(runtexts::title(action, qsizetype(m_all->size())));
+    if (needOrder(session->info().capabilities, *m_all)) {
+        auto pace = m_pace->pace();
+        pace.keepOrder = true;
+        m_pace->setPace(pace);
+    }
     buildLayout();
     watch();
     lookForRefusals();
