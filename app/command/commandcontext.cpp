@@ -203,4 +203,12 @@ QCoro::Task<CommandContext::Opened> CommandContext::open()
     co_return co_await open(*profile);
 }
 
+QCoro::Task<> CommandContext::giveBack()
+{
+    for (const auto &connection : m_connections) {
+        if (connection->broker)
+            co_await connection->broker->giveBack();
+    }
+}
+
 } // namespace dlo

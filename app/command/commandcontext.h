@@ -70,6 +70,7 @@ public:
     QCoro::Task<Opened> open(ConnectionProfile profile, Credentials which = Credentials::OfEnvironment);
     //! The one that the arguments mean.
     QCoro::Task<Opened> open();
+    QCoro::Task<> giveBack(); //!< Broker::giveBack() of all that were opened
 
     //! A signal came. While something is sent (setSending()) the command sees to it by itself; otherwise its brokers
     //! are closed, so that what it waits for ends.

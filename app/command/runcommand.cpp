@@ -34,9 +34,11 @@ CommandFolders userFolders()
             .data = QStandardPaths::writableLocation(QStandardPaths::AppDataLocation)};
 }
 
-QCoro::Task<void> drive(Command *command)
+QCoro::Task<void> drive(Command *command, CommandContext *context)
 {
-    QCoreApplication::exit(int(co_await command->run()));
+    const ExitCode code = co_await command->run();
+    co_await context->giveBack();
+    QCoreApplication::exit(int(code));
 }
 
 //! What is unknown needs a person whatever else happened.
@@ -109,7 +111,7 @@ int runCommand(int argc, char **argv, const QStringList &words)
                                out);
         QObject::connect(&interruption, &Interruption::requested, &context, &CommandContext::interrupt);
         const auto command = entry->make(context);
-        QTimer::singleShot(0, &app, [&command] { drive(command.get()); });
+        QTimer::singleShot(0, &app, [&] { drive(command.get(), &context); });
         code = ExitCode(QCoreApplication::exec());
     }
     out.drain();

@@ -62,4 +62,9 @@ Broker::Normaliser Broker::normaliser() const
     return {};
 }
 
+QCoro::Task<> Broker::giveBack()
+{
+    co_return;
+}
+
 } // namespace dlo

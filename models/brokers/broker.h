@@ -134,6 +134,8 @@ public:
     };
     [[nodiscard]] virtual QString curl(CurlOf what, const DeadLetter &letter) const = 0;
 
+    //! Makes visible at once what reading or removing still hides from other consumers: before the program ends.
+    virtual QCoro::Task<> giveBack();
     virtual void close() = 0;
 
 Q_SIGNALS:

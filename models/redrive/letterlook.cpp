@@ -125,7 +125,7 @@ QCoro::Task<Result<bool>> LetterLook::ask(PassPtr pass, DeadLetter letter)
         if (pass->atEnd && pass->allRead)
             co_return false;
         if (pass->atEnd && pass->someHidden)
-            co_return fail({.kind = ErrorKind::Conflict, .code = u"not-seen"_s});
+            co_return fail({.kind = ErrorKind::Unavailable, .code = u"not-seen"_s});
         if (pass->atEnd)
             co_return fail({.kind = ErrorKind::Malformed, .code = u"wrong-member"_s});
         const auto wakeup = std::make_shared<Wakeup>();

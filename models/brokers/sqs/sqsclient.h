@@ -61,6 +61,7 @@ public:
     [[nodiscard]] PayloadCheck payloadCheck() const override;
     //! "$AWS_ACCESS_KEY_ID" and its kin stand for the credential, "$RECEIPT_HANDLE" for what a receive gives.
     [[nodiscard]] QString curl(CurlOf what, const DeadLetter &letter) const override;
+    QCoro::Task<> giveBack() override;
     void close() override;
 
 private:

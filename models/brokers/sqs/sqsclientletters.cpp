@@ -37,6 +37,13 @@ std::shared_ptr<SqsHold> SqsClient::holdOf(const QString &queue)
     return hold;
 }
 
+QCoro::Task<> SqsClient::giveBack()
+{
+    const auto holds = m_holds.values();
+    for (const auto &hold : holds)
+        co_await hold->giveBack();
+}
+
 void SqsClient::noteId(const QString &queue, const QString &messageId)
 {
     const QString id = queue + u'/' + messageId;

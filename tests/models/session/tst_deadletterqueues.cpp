@@ -150,6 +150,28 @@ private Q_SLOTS:
         QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Failed);
         QCOMPARE(m_session->letters().total(), 3);
     }
+
+    void whatARemovalHidIsGivenBack()
+    {
+        StubbedSqs sqs(5);
+        sqs.client->setPatience({.poll = 0s, .linger = 1h});
+        QVERIFY(await(sqs.client->remove(StubbedSqs::letter(u"m-0"_s))));
+        QCOMPARE(sqs.stub.hidden(u"orders-dlq"_s), 4);
+        const auto giving = sqs.client->giveBack();
+        QTRY_VERIFY(giving.isReady());
+        QCOMPARE(sqs.stub.hidden(u"orders-dlq"_s), 0);
+    }
+
+    void whatIsHiddenForAMomentCanBeTriedAgain()
+    {
+        StubbedSqs sqs(1);
+        const auto letter = sqs.all()->letters.front();
+        sqs.stub.queue(u"orders-dlq"_s).messages.front().elsewhere = true;
+        connectTo(std::move(sqs.client));
+        const auto verdict = await(m_session->redriver().republish(letter, "{}", letter.home(), true));
+        QCOMPARE(verdict.outcome, Outcome::Failed);
+        QCOMPARE(sqs.stub.count(u"SendMessage"_s), 0);
+    }
 };
 
 QTEST_GUILESS_MAIN(DeadLetterQueuesTest)
