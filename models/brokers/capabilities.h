@@ -99,6 +99,8 @@ struct Capabilities
     //! A transaction id once stored is never taken a second time, however much later. False: the broker forgets ids
     //! after a while that is set per queue and may be nothing at all.
     bool dedupForever = false;
+    //! A push that is dropped because its id is remembered says so. SQS answers as if it had stored it.
+    bool tellsDuplicates = true;
     //! Of a message that is pushed.
     HeaderRules headers = {};
     //! What becomes of a message that the broker's own replay puts back, and of one that is pushed again.

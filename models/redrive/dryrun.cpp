@@ -194,7 +194,7 @@ DryRun::Case DryRun::caseOf(const Found &found) const
         no = m_redriver.refusal(verdict, {Ability::Remove});
     QString code = no ? no->code : found.facts.refusal;
     if (code.isEmpty() && !plan.pushes() && !m_redriver.m_broker->addressable(letter))
-        code = u"not-addressable"_s;
+        code = unaddressableCode(m_redriver.m_broker->addressable(letter));
     if (!code.isEmpty()) {
         close(result, wouldRefuse(verdict, code));
         return result;
@@ -266,7 +266,7 @@ QCoro::Task<bool> DryRun::look(std::shared_ptr<std::vector<Case>> cases)
             co_return false;
         }
         // A run looks only before it pushes; of the others the broker would tell.
-        if (!listed && action != RedriveAction::Republish)
+        if (!listed && action != RedriveAction::Republish && listed.error().code != "reading-moves-letters"_L1)
             continue;
         if (verdict.outcome == Outcome::Gone) {
             const auto earlier = co_await earlierTaking(&m_journal, each.claim.broker, verdict.letter);

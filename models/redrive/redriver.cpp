@@ -123,7 +123,7 @@ std::optional<Verdict> Redriver::sendRefusal(const Verdict &verdict, const DeadL
         && letter.sourceQueue.isEmpty() && verdict.to.queue == letter.address.queue)
         no = refused(verdict, u"no-source"_s);
     if (!no && removeOriginal && !m_broker->addressable(letter))
-        no = refused(verdict, u"not-addressable"_s);
+        no = refused(verdict, unaddressableCode(m_broker->addressable(letter)));
     return no;
 }
 
@@ -166,7 +166,7 @@ QCoro::Task<Verdict> Redriver::replayOneOf(RedriveCourse course, DeadLetter lett
     if (const auto no = refusal(verdict, {to ? Ability::ReplayElsewhere : Ability::Replay}))
         co_return *no;
     if (!m_broker->addressable(letter))
-        co_return refused(verdict, u"not-addressable"_s);
+        co_return refused(verdict, unaddressableCode(m_broker->addressable(letter)));
     enter(verdict.letter);
     const Steps steps = this->steps(course);
     const JournalEntry entry = entryFor(verdict, true, course);
@@ -288,7 +288,7 @@ QCoro::Task<Verdict> Redriver::removeOneOf(RedriveCourse course, DeadLetter lett
     if (const auto no = refusal(verdict, {Ability::Remove}))
         co_return *no;
     if (!m_broker->addressable(letter))
-        co_return refused(verdict, u"not-addressable"_s);
+        co_return refused(verdict, unaddressableCode(m_broker->addressable(letter)));
     enter(verdict.letter);
     JournalEntry entry = entryFor(verdict, true, course);
     entry.note = reason;

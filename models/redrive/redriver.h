@@ -130,12 +130,13 @@ public:
     QCoro::Task<Verdict> moveAll(MoveRequest request);
     //! For an Unknown or SentNotRemoved entry: finds out what happened by harmless means (the same push again comes
     //! back as a duplicate; the row is looked for in the list) and finishes the removal. The verdict is what is then
-    //! known. Codes: "was-gone", "already-there", "sent-now" (the first push had not been stored); of a replay
-    //! "still-there", "too-early" (replaySettles), "replay-found" (the row is gone and the message it became is there),
-    //! "gone-unproven" (Outcome::Gone: the row is gone, by that replay or by somebody); "row-gone" (somebody removed
-    //! it), "too-late" (repeatWindow), "payload-not-kept", "settled" (nothing open any more); Refused
-    //! "other-broker": it was begun at another one. Of a purge the list is read: "was-gone" (nothing is left that
-    //! failed before it), "still-there", "too-early", "purge-unproven" (what is left failed at about the same time).
+    //! known. Codes: "was-gone", "already-there", "same-id" (one of these two, the broker does not tell), "sent-now"
+    //! (the first push had not been stored); of a replay "still-there", "too-early" (replaySettles), "replay-found"
+    //! (the row is gone and the message it became is there), "gone-unproven" (Outcome::Gone: the row is gone, by that
+    //! replay or by somebody); "row-gone" (somebody removed it), "too-late" (repeatWindow), "payload-not-kept",
+    //! "settled" (nothing open any more); Refused "other-broker": it was begun at another one. Of a purge the list is
+    //! read: "was-gone" (nothing is left that failed before it), "still-there", "too-early", "purge-unproven" (what is
+    //! left failed at about the same time).
     QCoro::Task<Verdict> resolve(JournalEntry entry);
     //! The person's own word where resolve() cannot find out: \a happened closes the entry as sent (a Republish that is
     //! to remove its original then awaits resolve()), otherwise as Failed, so that it can be tried again. Code

@@ -290,6 +290,7 @@ QCoro::Task<Verdict> Redriver::Steps::push(Steps steps, qint64 id, DeadLetter le
                                            bool removeOriginal, bool expected, Verdict verdict)
 {
     PushItem item{verdict.to, verdict.newTransactionId, std::move(message.payload), std::move(message.headers)};
+    const bool tellsDuplicates = steps.m_broker->info().capabilities.tellsDuplicates;
     const auto pushed = co_await steps.m_broker->push(std::move(item));
     steps.answered();
     if (!pushed) {
@@ -311,6 +312,9 @@ QCoro::Task<Verdict> Redriver::Steps::push(Steps steps, qint64 id, DeadLetter le
         if (!ours)
             co_return co_await conclude(steps, id, with(verdict, Outcome::Duplicate));
         verdict.code = u"already-there"_s;
+    } else if (!tellsDuplicates && !pushed->transactionId.isEmpty()) {
+        if (expected || (steps.m_journal && (co_await steps.m_journal->sentBefore(id)).value_or(false)))
+            verdict.code = u"same-id"_s;
     } else if (expected) {
         verdict.code = u"sent-now"_s;
     }

@@ -5,6 +5,7 @@
 
 #include "brokers/moves.h"
 #include "core/error.h"
+#include "brokers/capabilities.h"
 
 #include <QString>
 #include <QStringList>
@@ -83,5 +84,12 @@ struct Verdict
 
 //! Does this stand for all dead letters of a queue or group (isOfAll())?
 [[nodiscard]] bool isPurge(const LetterKey &key);
+
+//! Verdict::code of a letter that Broker::addressable() refuses.
+[[nodiscard]] inline QString unaddressableCode(Permission why)
+{
+    return why.reason == Reason::ReceivingMovesLetters ? QStringLiteral("receiving-moves-letters")
+                                                       : QStringLiteral("not-addressable");
+}
 
 } // namespace dlo

@@ -80,6 +80,8 @@ std::optional<Message> refusedHere(const QString &code)
     if (code == "unresolved"_L1)
         return Message{Tr::tr("Nothing was sent: an earlier action on this dead letter has an unknown outcome."),
                        Tr::tr("Find out first what happened.")};
+    if (code == "receiving-moves-letters"_L1)
+        return Message{Tr::tr("Nothing was sent. %1").arg(whyNot(Reason::ReceivingMovesLetters)), {}};
     if (code == "not-addressable"_L1)
         return Message{Tr::tr("Nothing was sent. %1").arg(whyNot(Reason::CannotBeAddressed)), {}};
     return std::nullopt;

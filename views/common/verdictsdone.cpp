@@ -140,6 +140,11 @@ Message ofDone(const Verdict &verdict)
         return {Tr::tr("The message was there already from an earlier attempt; no second copy was made. %1")
                     .arg(sentTo(verdict)),
                 again};
+    if (code == "same-id"_L1)
+        return {Tr::tr("%1 It has the id of an earlier attempt: if the broker still remembered that one, it stored no "
+                       "second copy. It does not tell.")
+                    .arg(sentTo(verdict)),
+                again};
     if (code == "sent-now"_L1)
         return {Tr::tr("The first attempt had not been stored, so the message was sent now. %1").arg(sentTo(verdict)),
                 again};

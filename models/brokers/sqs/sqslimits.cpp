@@ -167,6 +167,7 @@ Capabilities sqsCapabilities()
     can.reading = ReadEffect::Received;
     can.deadLetterQueues = true;
     // Queues encrypted at rest are decrypted without a word; the attributes tell which they are, a message does not.
+    can.tellsDuplicates = false;
     can.purgeSeconds = 60;
     can.marksDecrypted = false;
     return can;

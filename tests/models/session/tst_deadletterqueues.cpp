@@ -172,6 +172,21 @@ private Q_SLOTS:
         QCOMPARE(verdict.outcome, Outcome::Failed);
         QCOMPARE(sqs.stub.count(u"SendMessage"_s), 0);
     }
+
+    void aRepeatedPushToAFifoQueueIsNotCalledNew()
+    {
+        for (const auto &code : {QString(), u"same-id"_s}) {
+            StubbedSqs sqs(1); // each time another client, as after a restart
+            sqs.stub.add(u"to.fifo"_s).attributes["FifoQueue"_L1] = u"true"_s;
+            const auto letter = sqs.all()->letters.front();
+            makeSession();
+            connectTo(std::move(sqs.client));
+            const auto verdict
+                = await(m_session->redriver().republish(letter, "{}", {u"to.fifo"_s, u"g"_s}, false, true));
+            QCOMPARE(verdict.outcome, Outcome::Done);
+            QCOMPARE(verdict.code, code);
+        }
+    }
 };
 
 QTEST_GUILESS_MAIN(DeadLetterQueuesTest)
