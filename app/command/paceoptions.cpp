@@ -27,14 +27,15 @@ std::expected<std::optional<double>, QString> number(const CommandArguments &arg
 
 std::vector<CommandOption> options()
 {
-    return {{u"rate"_s, u"N"_s, u"Letters a second at most; 0: as fast as the broker takes them."_s},
-            {u"at-once"_s, u"N"_s, u"Requests under way at once, 1 to 64."_s},
-            {u"attempts"_s, u"N"_s, u"Tries of a letter to which certainly nothing happened."_s},
-            {u"keep-order"_s, {}, u"Letters of one partition one after the other."_s},
-            {u"stop-partition"_s, {}, u"After a letter that was not sent nothing more of its partition."_s},
-            {u"failure-limit"_s, u"PERCENT"_s, u"Stop when more of the last 20 were not sent; 0: never."_s},
-            {u"canary"_s, u"N"_s, u"Send so many first, wait, and stop if any of them died again; 0: none."_s},
-            {u"canary-wait"_s, u"SECONDS"_s, u"How long to wait (60)."_s}};
+    return {
+        {u"rate"_s, u"N"_s, u"Letters a second at most; 0: as fast as the broker takes them."_s},
+        {u"at-once"_s, u"N"_s, u"Requests under way at once, 1 to 64."_s},
+        {u"attempts"_s, u"N"_s, u"Tries of a letter to which certainly nothing happened."_s},
+        {u"keep-order"_s, {}, u"Letters of one partition one after the other, oldest first. FIFO groups always are."_s},
+        {u"stop-partition"_s, {}, u"After a letter that was not sent nothing more of its partition."_s},
+        {u"failure-limit"_s, u"PERCENT"_s, u"Stop when more of the last 20 were not sent; 0: never."_s},
+        {u"canary"_s, u"N"_s, u"Send so many first, wait, and stop if any of them died again; 0: none."_s},
+        {u"canary-wait"_s, u"SECONDS"_s, u"How long to wait (60)."_s}};
 }
 
 std::expected<RedrivePace, QString> apply(const CommandArguments &arguments, RedrivePace pace)

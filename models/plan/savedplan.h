@@ -61,7 +61,8 @@ struct SavedPlan
     qint64 payloadBytes = 0; //!< of all letters, here or in the file
     qint64 leftOut = 0; //!< letters whose decrypted payload was not written into the file
 
-    //! To be carried out; a canary's look is for the session to add.
+    //! To be carried out; a canary's look is for the session to add. With RedrivePace::keepOrder the oldest letter is
+    //! first.
     [[nodiscard]] RedrivePlan redrivePlan() const;
 };
 

@@ -1,0 +1,47 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "brokers/queueroles.h"
+#include "plan/savedplan.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace dlo;
+
+class PlanOrderTest : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void keptOrderIsThatOfTheQueue_data()
+    {
+        QTest::addColumn<DeadLetter>("older");
+        QTest::addColumn<DeadLetter>("newer");
+        QTest::newRow("failed") << DeadLetter{.failedAt = 1} << DeadLetter{.failedAt = 2};
+        QTest::newRow("failed together") << DeadLetter{.failedAt = 5, .enqueuedAt = 1}
+                                         << DeadLetter{.failedAt = 5, .enqueuedAt = 2};
+        QTest::newRow("sequence") << DeadLetter{.failedAt = 2, .sequence = u"9"_s}
+                                  << DeadLetter{.failedAt = 1, .sequence = u"10"_s};
+    }
+    void keptOrderIsThatOfTheQueue()
+    {
+        QFETCH(DeadLetter, older);
+        QFETCH(const DeadLetter, newer);
+        older.rowId = u"older"_s;
+        SavedPlan plan{.letters = {newer, older}};
+        QCOMPARE(plan.redrivePlan().letters.back().rowId, older.rowId);
+        plan.head.pace.keepOrder = true;
+        QCOMPARE(plan.redrivePlan().letters.front().rowId, older.rowId);
+    }
+
+    void fifoGroupsNeedIt()
+    {
+        const DeadLetter ofAGroup{.address = {.partition = u"g"_s}};
+        QVERIFY(needOrder({.deadLetterQueues = true}, {{}, ofAGroup}));
+        QVERIFY(!needOrder({.deadLetterQueues = true}, {DeadLetter()}));
+        QVERIFY(!needOrder({}, {ofAGroup}));
+    }
+};
+
+QTEST_GUILESS_MAIN(PlanOrderTest)
+#include "tst_planorder.moc"
