@@ -30,6 +30,8 @@
 #include <QTextStream>
 #include <QThreadPool>
 #include <QTimer>
+#include <QAction>
+#include <QTableView>
 
 #include <algorithm>
 #include <atomic>
@@ -352,6 +354,27 @@ void groups(Session &session)
     std::printf("group_ms: %.0f\n", slowest);
 }
 
+//! From selecting all until the question about them can be answered.
+bool plan(MainWindow &window)
+{
+    Stalls stalls;
+    QElapsedTimer timer;
+    timer.start();
+    stalls.begin("plan");
+    window.findChild<QTableView *>(u"letterTable"_s)->selectAll();
+    auto *replay = window.findChild<QAction *>(u"actionReplay"_s);
+    if (!waitUntil([&] { return replay->isEnabled(); }))
+        return false;
+    replay->trigger();
+    const bool asked = waitUntil([&] {
+        const auto *confirm = window.findChild<QWidget *>(u"planConfirm"_s);
+        return confirm && confirm->isEnabled();
+    });
+    stalls.end();
+    std::printf("plan_ms: %lld\nplan_stall_ms: %.0f\n", timer.elapsed(), stalls.longest());
+    return asked;
+}
+
 int run(const QString &program, int letters)
 {
     double tenth = 0;
@@ -392,7 +415,7 @@ int run(const QString &program, int letters)
     sorts(*session);
     stalls.end();
     std::printf("stall_ms: %.0f\nstall_cpu_ms: %.0f\n", stalls.longest(), stalls.longestCpu());
-    return wrong;
+    return plan(*window.window) ? wrong : 1;
 }
 
 } // namespace

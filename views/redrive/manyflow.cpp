@@ -13,6 +13,8 @@
 
 #include <QLocale>
 #include <QWidget>
+#include <QCoroFuture>
+#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -43,11 +45,31 @@ void ManyFlow::ask(RedriveAction action, const std::vector<LetterStore::Entry> &
 {
     if (letters.empty() || !isFree())
         return;
+    QCoro::connect(freezeAndAsk(action, letters), this, [] { });
+}
+
+QCoro::Task<void> ManyFlow::freezeAndAsk(RedriveAction action, std::vector<LetterStore::Entry> entries)
+{
+    constexpr size_t frozenOnTheSpot = 5'000;
+    const QPointer self(this);
+    const auto session = m_session;
+    const bool areFew = entries.size() <= frozenOnTheSpot;
+    auto freeze = [entries = std::move(entries)] {
+        std::vector<DeadLetter> letters;
+        letters.reserve(entries.size());
+        for (const auto &entry : entries)
+            letters.push_back(entry.letter());
+        return letters;
+    };
     std::vector<DeadLetter> frozen;
-    frozen.reserve(letters.size());
-    for (const auto &letter : letters)
-        frozen.push_back(letter.letter());
-    openQuestion(new PlanDialog(action, std::move(frozen), m_session, m_window));
+    if (areFew) {
+        frozen = freeze();
+    } else {
+        auto future = QtConcurrent::run(std::move(freeze));
+        frozen = co_await qCoro(future).takeResult();
+    }
+    if (self && session == m_session && isFree())
+        openQuestion(new PlanDialog(action, std::move(frozen), m_session, m_window));
 }
 
 void ManyFlow::askPlan(const SavedPlan &plan, const QString &notice)

@@ -56,6 +56,7 @@ Q_SIGNALS:
 private:
     //! True when a question can be opened now; otherwise what is in the way is shown.
     bool isFree();
+    QCoro::Task<void> freezeAndAsk(RedriveAction action, std::vector<LetterStore::Entry> entries);
     void openQuestion(PlanDialog *dialog);
     void askAgain(const SavedPlan &plan);
     //! Writes down what is to be done, then lets it start.

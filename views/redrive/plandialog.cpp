@@ -81,6 +81,7 @@ PlanDialog::PlanDialog(RedriveAction action, std::vector<DeadLetter> letters, Se
     }
     buildLayout();
     watch();
+    update();
     lookForRefusals();
     m_samples->setLetters(m_letters);
     lookForSentBefore();
@@ -317,6 +318,8 @@ void PlanDialog::update()
         why = sentences::whyNot(reason);
     else if (!m_changeError.isEmpty())
         why = m_changeError;
+    else if (!m_isCounted)
+        why = tr("Checking which of them would be refused…");
     else if (m_trying)
         why = tr("It is being tried to which of them the change applies…");
     else if (left == 0)

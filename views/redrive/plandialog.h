@@ -79,6 +79,7 @@ private:
     [[nodiscard]] std::optional<Destination> destination() const;
     [[nodiscard]] Reason forbids(const DeadLetter &letter) const;
     void lookForRefusals();
+    void countRefusals(quint64 counting, size_t from, QMap<QString, qsizetype> counts);
     void tryChange();
     void noteRefusals(const ChangeTrial::Refusals &refusals);
     void showRefusals();
@@ -97,6 +98,8 @@ private:
     qsizetype m_sameMessage = 0; //!< letters beyond the first of a message
     QPointer<Session> m_session;
     QMap<QString, qsizetype> m_forbidden; //!< reasons known beforehand, and how many
+    quint64 m_counting = 0; //!< of those; an earlier one ends
+    bool m_isCounted = false; //!< once at least
     QMap<QString, qsizetype> m_untouched; //!< why the change does not apply, and to how many
     std::optional<Change> m_change; //!< none: what was typed is none
     QString m_changeError;

@@ -19,6 +19,8 @@
 #include <QCheckBox>
 #include <QtConcurrentRun>
 
+#include <span>
+
 namespace dlo {
 
 struct PlanDialog::Looked
@@ -99,14 +101,27 @@ Reason PlanDialog::forbids(const DeadLetter &letter) const
 //! What is known beforehand to be refused, with the reasons.
 void PlanDialog::lookForRefusals()
 {
-    m_forbidden.clear();
-    for (const auto &letter : *m_letters) {
+    countRefusals(++m_counting, 0, {});
+}
+
+//! A slice in each turn of the event loop: the session, which is asked, lives on this thread.
+void PlanDialog::countRefusals(quint64 counting, size_t from, QMap<QString, qsizetype> counts)
+{
+    constexpr size_t slice = 2'000;
+    if (counting != m_counting)
+        return;
+    const size_t to = std::min(from + slice, m_letters->size());
+    for (const auto &letter : std::span(*m_letters).subspan(from, to - from)) {
         const auto reason = forbids(letter);
         if (reason != Reason::None)
-            ++m_forbidden[sentences::whyNot(reason)];
+            ++counts[sentences::whyNot(reason)];
         else if (pushes() && !letter.payload.isPresent() && !m_whole) // otherwise it is in the file
-            ++m_forbidden[runtexts::reason({.code = RedrivePlan::ownPayload(letter).error()})];
+            ++counts[runtexts::reason({.code = RedrivePlan::ownPayload(letter).error()})];
     }
+    if (to < m_letters->size())
+        return QTimer::singleShot(0, this, [this, counting, to, counts] { countRefusals(counting, to, counts); });
+    m_isCounted = true;
+    m_forbidden = std::move(counts);
     m_samples->recheck();
     showRefusals();
 }

@@ -75,7 +75,7 @@ protected:
     void confirm()
     {
         auto *button = find<QPushButton>("planConfirm");
-        QVERIFY(button->isEnabled());
+        QTRY_VERIFY(button->isEnabled());
         button->click();
     }
 
