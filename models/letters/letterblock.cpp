@@ -83,6 +83,7 @@ public:
         row.messageHash = messageHashOf(key);
         row.failedAt = letter.failedAt.value_or(notTold);
         row.queue = name(letter.address.queue);
+        row.sourceQueue = name(letter.sourceQueue);
         row.partitionId = name(letter.address.partitionId);
         row.group = name(letter.address.group);
         m_mayTouchADisk = m_mayTouchADisk && mayTouchADisk(letter);
@@ -133,7 +134,6 @@ private:
         row.protection = letter.protection;
         row.producer = name(letter.producer);
         row.keyName = name(letter.keyName);
-        row.sourceQueue = name(letter.sourceQueue);
         row.state = letter.state;
         if (letter.address.partition) {
             row.flags |= HasPartition;

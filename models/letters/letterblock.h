@@ -39,6 +39,7 @@ public:
 
     // Of one letter, without making it anew.
     [[nodiscard]] LetterKey key(quint32 at) const;
+    [[nodiscard]] const QString &sourceQueue(quint32 at) const { return m_names[m_rows[at].sourceQueue]; }
     [[nodiscard]] const QString &queue(quint32 at) const { return m_names[m_rows[at].queue]; }
     [[nodiscard]] const QString &group(quint32 at) const { return m_names[m_rows[at].group]; }
     [[nodiscard]] const QString &partitionId(quint32 at) const { return m_names[m_rows[at].partitionId]; }

@@ -56,9 +56,6 @@ QString text(const DeadLetter &letter, int column)
         return localTime(letter.enqueuedAt);
     case LetterTableModel::ExpiresAt:
         return localTime(letter.expiresAt);
-    case LetterTableModel::Queue:
-        return firstLine(letter.sourceQueue.isEmpty() ? letter.address.queue
-                                                      : letter.sourceQueue + u" → "_s + letter.address.queue);
     case LetterTableModel::Retries:
         return letter.retries ? QString::number(*letter.retries) : QString();
     case LetterTableModel::Size:
@@ -78,7 +75,8 @@ QVariant value(const DeadLetter &letter, int column)
     case LetterTableModel::Error:
         return textOrNothing(letter.error);
     case LetterTableModel::Queue:
-        return textOrNothing(letter.address.queue);
+        return textOrNothing(letter.sourceQueue.isEmpty() ? letter.address.queue
+                                                          : letter.sourceQueue + u" → "_s + letter.address.queue);
     case LetterTableModel::Group:
         return textOrNothing(letter.address.group);
     case LetterTableModel::Partition:

@@ -47,6 +47,7 @@ public:
     [[nodiscard]] DeadLetter letter() const { return m_block->letter(m_at); }
     [[nodiscard]] LetterKey key() const { return m_block->key(m_at); }
     //! Lives as long as the block, as do group() and partitionId().
+    [[nodiscard]] const QString &sourceQueue() const { return m_block->sourceQueue(m_at); }
     [[nodiscard]] const QString &queue() const { return m_block->queue(m_at); }
     [[nodiscard]] const QString &group() const { return m_block->group(m_at); }
     [[nodiscard]] const QString &partitionId() const { return m_block->partitionId(m_at); }

@@ -98,6 +98,8 @@ PlanTotals totalsOf(const std::vector<DeadLetter> &letters)
     for (const auto &letter : letters) {
         totals.bytes += letter.payload.size();
         ++totals.queues[letter.address.queue];
+        if (!letter.sourceQueue.isEmpty())
+            ++totals.sources[letter.sourceQueue];
         partitions.insert({letter.address.queue, letter.address.partition.value_or(QString())});
         groups.insert(letter.address.group);
         totals.ofSameMessage += messages.isFirst(letter) ? 0 : 1;

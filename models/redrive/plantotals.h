@@ -20,6 +20,7 @@ struct PlanTotals
     qsizetype letters = 0;
     qint64 bytes = 0; //!< of the payloads that the list told
     QHash<QString, qsizetype> queues = {}; //!< letters, by name
+    QHash<QString, qsizetype> sources = {}; //!< the same by DeadLetter::sourceQueue, where that is told
     qsizetype partitions = 0; //!< different ones, of all queues
     qsizetype groups = 0;
     std::optional<EpochMs> oldest = std::nullopt; //!< failures

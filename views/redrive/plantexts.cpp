@@ -48,7 +48,11 @@ QString summary(const PlanTotals &totals)
 {
     QStringList lines{Tr::tr("%1 dead letters of %2, together %3. What comes into the list later is not taken in.")
                           .arg(number(totals.letters), places(totals.queues), sentences::size(totals.bytes))};
-    lines.append(Tr::tr("Partitions: %1. Consumer groups: %2.").arg(number(totals.partitions), number(totals.groups)));
+    if (!totals.sources.isEmpty())
+        lines.append(Tr::tr("They came from %1.").arg(places(totals.sources)));
+    else
+        lines.append(
+            Tr::tr("Partitions: %1. Consumer groups: %2.").arg(number(totals.partitions), number(totals.groups)));
     if (totals.oldest && totals.newest)
         lines.append(Tr::tr("Oldest failure: %1, newest: %2.")
                          .arg(sentences::localTime(*totals.oldest), sentences::localTime(*totals.newest)));

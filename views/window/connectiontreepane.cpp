@@ -297,10 +297,12 @@ void ConnectionTreePane::showCurrent()
 void ConnectionTreePane::showSelectedDepths()
 {
     QList<DepthSampler::SeriesKey> keys;
+    const Session *session = m_workspace.session(currentProfileId());
     for (const QModelIndex &index : m_tree->selectionModel()->selectedRows()) {
         const QString queue = index.data(QueueTreeModel::QueueRole).toString();
         if (!queue.isEmpty() && index.data(QueueTreeModel::ProfileIdRole).toString() == currentProfileId())
-            keys.append({queue, index.data(QueueTreeModel::GroupRole).toString()});
+            keys.append(
+                {session ? session->listedFor(queue) : queue, index.data(QueueTreeModel::GroupRole).toString()});
     }
     Q_EMIT depthOf(keys);
 }

@@ -35,7 +35,8 @@ bool hasText(const LetterEntry &letter, SearchField field, const TextPattern &pa
 {
     switch (field) {
     case SearchField::Queue:
-        return pattern.matches(letter.queue());
+        return pattern.matches(letter.queue())
+            || (!letter.sourceQueue().isEmpty() && pattern.matches(letter.sourceQueue()));
     case SearchField::Group:
         return pattern.matches(letter.group());
     case SearchField::Partition:

@@ -305,6 +305,14 @@ private Q_SLOTS:
         QTRY_VERIFY(line->isVisible());
         QCOMPARE(broker().pushes.count(), 0);
     }
+
+    void aLetterIsFoundAndShownByItsSource()
+    {
+        m_session->letters().setFilter(u"queue:orders"_s);
+        QCOMPARE(m_session->letters().rowCount(), 3);
+        const auto cell = m_session->letters().index(0, LetterTableModel::Queue);
+        QCOMPARE(cell.data(LetterTableModel::SortRole).toString(), u"orders → orders-dead"_s);
+    }
 };
 
 QTEST_MAIN(TestMoveFlow)
