@@ -35,11 +35,12 @@ void addCopyEffects(std::vector<Effect> &effects, const DeadLetter &letter, cons
     const Destination home = letter.home();
     const Destination to = question.to.value_or(home);
     const bool moved = to != home || (question.to && !letter.address.partition);
-    effects.push_back(Effect::AllGroupsSeeCopy);
+    if (!capabilities.deadLetterQueues) // those brokers have no groups, and make no queue by a push
+        effects.push_back(Effect::AllGroupsSeeCopy);
     if (moved)
         effects.push_back(Effect::DestinationChanged);
     // No queue known: the list was not read, so nothing can be said.
-    if (!question.knownQueues.isEmpty() && !question.knownQueues.contains(to.queue))
+    if (!capabilities.deadLetterQueues && !question.knownQueues.isEmpty() && !question.knownQueues.contains(to.queue))
         effects.push_back(Effect::CreatesQueue);
     if (travelsInPlainText(letter, question, moved))
         effects.push_back(Effect::TravelsInPlainText);
@@ -94,6 +95,8 @@ Impact impactOf(const DeadLetter &letter, const ImpactQuestion &question, const 
         && (question.action != RedriveAction::Republish || question.removesOriginal);
     if (removes)
         addRemovalEffects(impact, letter, reachOf(question, capabilities), question, store);
+    if (removes && capabilities.deadLetterQueues)
+        impact.effects.push_back(Effect::ReceivesOthers);
     return impact;
 }
 

@@ -22,6 +22,7 @@ enum class Effect : std::uint8_t
     AllGroupsSeeCopy, //!< every consumer group of the destination receives it, also those that had succeeded
     OtherGroupsRowsGo, //!< dead letters of these groups for the same message are removed too
     LiveMessageGoes, //!< the stored message itself is removed, also for groups that have not read it
+    ReceivesOthers, //!< a removal needs a receipt, and gets others of the queue on its way
     NotAtomic, //!< push, then delete: two steps
     MayDuplicateOnRetry, //!< repeating after a lost answer may make a second copy
     TravelsInPlainText, //!< was encrypted at rest; the destination queue decides whether it is again

@@ -66,7 +66,7 @@ Session::Session(ConnectionProfile profile, Journal &journal, QThreadPool *pool,
     connect(&m_moves, &MoveWatch::changed, this, &Session::permissionsChanged);
     connect(&m_moves, &MoveWatch::ended, this, [this](const MoveTask &task) {
         m_depth.sampleNow();
-        if (m_loader.query().queue == task.queue && m_info.capabilities.reading == ReadEffect::None)
+        if (listCovers(task.queue))
             m_loader.refresh();
     });
     equip(m_redriver);

@@ -248,7 +248,7 @@ QString whyNot(Reason reason)
     case Reason::NotInThisVersion:
         return Tr::tr("This version of the broker cannot do that.");
     case Reason::NotOfThisBroker:
-        return Tr::tr("This kind of broker has nothing of that kind.");
+        return Tr::tr("This kind of broker cannot do that.");
     case Reason::NotDocumented:
         return Tr::tr(
             "How this broker does it is not documented. If you know that it works, switch it on in the settings "
@@ -311,6 +311,9 @@ QString effect(Effect effect, const Impact &impact)
     case Effect::LiveMessageGoes:
         return Tr::tr(
             "Removing deletes the stored message itself: consumer groups that have not read it yet will never get it.");
+    case Effect::ReceivesOthers:
+        return Tr::tr("To be removed, a dead letter is received. That hides others of its queue for a while and counts "
+                      "as a delivery of each.");
     case Effect::NotAtomic:
         return Tr::tr(
             "These are two steps, send and then remove: if the second fails, both exist until you finish it.");

@@ -241,7 +241,8 @@ QString GroupsPane::emptyText() const
         return tr("Grouping…");
     if (m_letters->total() > 0)
         return tr("No letter is in the list.");
-    return tr("No dead letters. When there are some, their causes are listed here, the most frequent first.");
+    return tr(
+        "No dead letters in the list. When there are some, their causes are listed here, the most frequent first.");
 }
 
 void GroupsPane::filterBy(bool select)

@@ -27,6 +27,7 @@ bool mayHarm(Effect effect)
     case Effect::TravelsInPlainText:
     case Effect::MovesEnvelope:
         return true;
+    case Effect::ReceivesOthers:
     case Effect::NotAtomic:
     case Effect::DestinationChanged:
         return false;

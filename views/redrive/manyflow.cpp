@@ -222,6 +222,8 @@ QString ManyFlow::line() const
             .arg(runtexts::state(*dialog->run()),
                  runtexts::title(dialog->run()->plan().action, dialog->run()->counts().matched()));
     const auto &counts = dialog->run()->counts();
+    if (!dialog->isOpen() && counts.of(RowState::Done) < counts.matched())
+        return runtexts::state(*dialog->run()) + QStringLiteral(" · ") + runtexts::counts(counts, 0);
     const QLocale locale;
     return tr("%1 %2 of %3", "what a run does, how many letters have ended, of how many")
         .arg(runtexts::state(*dialog->run()), locale.toString(counts.ended()), locale.toString(counts.matched()));

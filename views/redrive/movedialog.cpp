@@ -195,7 +195,8 @@ void MoveDialog::tellExpiring(const ArrivalCount &count)
                  "on arrival. Export them first, or send them again instead.")
                   .arg(locale.toString(count.expiring), locale.toString(count.letters)));
     if (count.unknown > 0)
-        lines.append(tr("Of %1 it is not known whether they would be.").arg(locale.toString(count.unknown)));
+        lines.append(
+            tr("For %1 it is not known whether they would expire on arrival.").arg(locale.toString(count.unknown)));
     m_expiry->setText(lines.join(u'\n'));
     m_expiry->setVisible(!lines.isEmpty());
 }

@@ -128,6 +128,7 @@ void PurgeDialog::buildLayout()
 
     auto *form = new QFormLayout;
     form->addRow(tr("&Whose:"), m_group);
+    form->setRowVisible(m_group, !m_session->info().capabilities.deadLetterQueues);
     form->addRow(tr("How many:"), m_count);
     auto *line = new QHBoxLayout;
     line->addWidget(m_export);

@@ -56,13 +56,14 @@ void ReadNotice::reflect()
     case LetterLoader::Held::Audited:
         return show(Kind::Info,
                     {tr("This broker writes down who reads messages, and when. Reading changes nothing else."),
-                     tr("They are read when you ask for it, and again only if you choose “Refresh automatically”.")},
+                     tr("Once you agree, a list is read when you choose it, refresh it, or act on its letters.")},
                     m_read);
     case LetterLoader::Held::Received:
         return show(Kind::Warning,
                     {tr("This broker has no way to look without receiving: reading hides the messages from other "
                         "consumers for a moment and counts as a delivery of each."),
-                     tr("They are given back at once, read when you ask for it, and not again by themselves.")},
+                     tr("They are given back at once. Once you agree, a list is read when you choose it, refresh it, "
+                        "or act on its letters.")},
                     m_read);
     case LetterLoader::Held::Live:
         return show(

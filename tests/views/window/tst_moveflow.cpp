@@ -146,7 +146,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("queue");
         QTest::addColumn<bool>("able");
         QTest::addColumn<QString>("why");
-        QTest::newRow("not this broker") << u"orders-dead"_s << false << u"nothing of that kind"_s;
+        QTest::newRow("not this broker") << u"orders-dead"_s << false << u"kind of broker cannot"_s;
         QTest::newRow("no sources") << u"nobodys"_s << true << u"does not know where they would go"_s;
     }
 
@@ -185,7 +185,7 @@ private Q_SLOTS:
         QTRY_VERIFY(action()->isEnabled());
         action()->trigger();
         QTRY_VERIFY(text("moveExpiry").contains(u"1 of the 3 letters"_s));
-        QVERIFY(text("moveExpiry").contains(u"Of 1 it is not known"_s));
+        QVERIFY(text("moveExpiry").contains(u"For 1 it is not known"_s));
     }
 
     //! Of letters that came from nowhere it is only said where they cannot go.
