@@ -23,6 +23,7 @@ dlo_add_library(NAME views_common ROOT ${PROJECT_SOURCE_DIR}
         headersentences.h
         jsonerrors.cpp
         journalsentences.cpp
+        growtofit.h
         plainlabel.cpp
         plainlabel.h
         schemasentences.cpp

@@ -10,6 +10,7 @@
 #include "views/common/sentences.h"
 #include "views/common/visibledelegate.h"
 #include "views/common/visibletext.h"
+#include "views/common/growtofit.h"
 
 #include <QComboBox>
 #include <QDateTime>
@@ -199,6 +200,7 @@ void MoveDialog::tellExpiring(const ArrivalCount &count)
             tr("For %1 it is not known whether they would expire on arrival.").arg(locale.toString(count.unknown)));
     m_expiry->setText(lines.join(u'\n'));
     m_expiry->setVisible(!lines.isEmpty());
+    growToFit(*this);
 }
 
 void MoveDialog::update()

@@ -8,6 +8,7 @@
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"
 #include "views/redrive/movetexts.h"
+#include "views/common/growtofit.h"
 
 #include <QDialogButtonBox>
 #include <QProgressBar>
@@ -90,6 +91,7 @@ void MoveProgressDialog::update()
     notes.removeAll(QString());
     m_note->setText(notes.join(u'\n'));
     m_note->setVisible(!notes.isEmpty());
+    growToFit(*this);
     const Permission able = m_session->info().capabilities.can(Ability::CancelMove);
     const bool lock = m_session->isReadOnly();
     m_stop->setEnabled(able && !lock && !task->hasEnded() && task->state != MoveState::Cancelling);
