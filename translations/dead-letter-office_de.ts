@@ -4333,10 +4333,6 @@ queue:  group:  partition:  error:  payload:  id:  trace:  size:&gt;1MB  retries
         <translation>Kein Dead Letter ist in der Liste.</translation>
     </message>
     <message>
-        <source>No dead letters. When there are some, their causes are listed here, the most frequent first.</source>
-        <translation>Keine Dead Letters. Gibt es welche, stehen hier ihre Ursachen, die häufigste zuerst.</translation>
-    </message>
-    <message>
         <source>The filter line has no words for this group.</source>
         <translation>Die Filterzeile kann diese Gruppe nicht ausdrücken.</translation>
     </message>
@@ -4388,6 +4384,10 @@ queue:  group:  partition:  error:  payload:  id:  trace:  size:&gt;1MB  retries
         <source>It is now %1</source>
         <comment>a file</comment>
         <translation>Sie ist jetzt %1</translation>
+    </message>
+    <message>
+        <source>No dead letters in the list. When there are some, their causes are listed here, the most frequent first.</source>
+        <translation>Keine Dead Letters in der Liste. Sobald es welche gibt, stehen hier ihre Ursachen, die häufigste zuerst.</translation>
     </message>
 </context>
 <context>
@@ -6284,12 +6284,12 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>%1 der %2 Dead Letters in der Liste sind älter, als die Ziel-Queue aufbewahrt: Sie sind bei der Ankunft weg. Exportieren Sie sie zuerst, oder senden Sie sie stattdessen neu.</translation>
     </message>
     <message>
-        <source>Of %1 it is not known whether they would be.</source>
-        <translation>Von %1 ist nicht bekannt, ob sie es wären.</translation>
-    </message>
-    <message>
         <source>Letters that are older than the queue keeps where they go are gone on arrival. Read the list first to have them counted.</source>
         <translation>Was älter ist, als die Ziel-Queue aufbewahrt, ist bei der Ankunft verloren. Lesen Sie zuerst die Liste, damit es gezählt wird.</translation>
+    </message>
+    <message>
+        <source>For %1 it is not known whether they would expire on arrival.</source>
+        <translation>Bei %1 ist nicht bekannt, ob sie bei der Ankunft verfallen würden.</translation>
     </message>
 </context>
 <context>
@@ -6922,6 +6922,10 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <source>All its dead letters, unchanged, and without passing through this computer</source>
         <translation>Alle ihre Dead Letters, unverändert und ohne den Weg über diesen Rechner</translation>
     </message>
+    <message>
+        <source>Checking which of them would be refused…</source>
+        <translation>Es wird geprüft, welche davon abgelehnt würden…</translation>
+    </message>
 </context>
 <context>
     <name>dlo::PlanFlow</name>
@@ -7198,10 +7202,6 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>Dieser Broker lässt nicht hineinsehen, ohne zu empfangen: Lesen verbirgt die Nachrichten einen Moment vor anderen Verbrauchern und zählt als Zustellung einer jeden.</translation>
     </message>
     <message>
-        <source>They are given back at once, read when you ask for it, and not again by themselves.</source>
-        <translation>Sie werden sofort zurückgegeben. Gelesen wird, wenn Sie es verlangen, und nicht von selbst noch einmal.</translation>
-    </message>
-    <message>
         <source>This queue has a redrive policy of its own: a message that was received too often is moved on to another queue, also by being read here.</source>
         <translation>Diese Queue hat selbst eine Dead-Letter-Regel: Eine Nachricht, die zu oft empfangen wurde, wandert in eine andere Queue weiter, auch dadurch, dass sie hier gelesen wird.</translation>
     </message>
@@ -7222,12 +7222,16 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>Sie sind verborgen, solange ein anderer Verbraucher sie hat, oder sie warten hinter einer anderen ihrer Gruppe. Aktualisieren Sie später.</translation>
     </message>
     <message>
-        <source>They are read when you ask for it, and again only if you choose “Refresh automatically”.</source>
-        <translation>Gelesen wird, wenn Sie es verlangen, und erneut nur, wenn Sie „Automatisch auffrischen“ wählen.</translation>
-    </message>
-    <message>
         <source>Read them only if you know that they are dead letters.</source>
         <translation>Lesen Sie sie nur, wenn Sie wissen, dass es Dead Letters sind.</translation>
+    </message>
+    <message>
+        <source>Once you agree, a list is read when you choose it, refresh it, or act on its letters.</source>
+        <translation>Sobald Sie zustimmen, wird eine Liste gelesen, wenn Sie sie wählen, auffrischen oder etwas mit ihren Dead Letters tun.</translation>
+    </message>
+    <message>
+        <source>They are given back at once. Once you agree, a list is read when you choose it, refresh it, or act on its letters.</source>
+        <translation>Sie werden sofort zurückgegeben. Sobald Sie zustimmen, wird eine Liste gelesen, wenn Sie sie wählen, auffrischen oder etwas mit ihren Dead Letters tun.</translation>
     </message>
 </context>
 <context>
@@ -9834,6 +9838,10 @@ Nicht möglich: %2</translation>
         <source>Of these letters some are refused, and stay as they are:</source>
         <translation>Von diesen Dead Letters werden einige abgelehnt und bleiben, wie sie sind:</translation>
     </message>
+    <message>
+        <source>They came from %1.</source>
+        <translation>Sie kamen aus %1.</translation>
+    </message>
 </context>
 <context>
     <name>runtexts</name>
@@ -11764,10 +11772,6 @@ Nicht möglich: %2</translation>
         <translation>Er geht mit einem anderen Dead Letter zu derselben Nachricht mit, dessen Entfernen ihn mitnimmt. Für ihn wird nichts gesendet.</translation>
     </message>
     <message>
-        <source>This kind of broker has nothing of that kind.</source>
-        <translation>Diese Art von Broker hat nichts dergleichen.</translation>
-    </message>
-    <message>
         <source>How this broker does it is not documented. If you know that it works, switch it on in the settings of this connection.</source>
         <translation>Wie dieser Broker das macht, ist nicht dokumentiert. Wenn Sie wissen, dass es geht, schalten Sie es in den Einstellungen dieser Verbindung ein.</translation>
     </message>
@@ -11990,6 +11994,18 @@ Nicht möglich: %2</translation>
     <message>
         <source>Nothing was sent: the broker does not tell which queue it came from.</source>
         <translation>Nichts wurde gesendet: Der Broker sagt nicht, aus welcher Queue die Nachricht kam.</translation>
+    </message>
+    <message>
+        <source>This kind of broker cannot do that.</source>
+        <translation>Diese Art von Broker kann das nicht.</translation>
+    </message>
+    <message>
+        <source>To be removed, a dead letter is received. That hides others of its queue for a while and counts as a delivery of each.</source>
+        <translation>Zum Entfernen wird ein Dead Letter empfangen. Das verbirgt andere seiner Queue für eine Weile und zählt für jeden als Zustellung.</translation>
+    </message>
+    <message>
+        <source>%1 It has the id of an earlier attempt: if the broker still remembered that one, it stored no second copy. It does not tell.</source>
+        <translation>%1 Die Nachricht hat die ID eines früheren Versuchs: Kannte der Broker ihn noch, hat er keine zweite Kopie gespeichert. Er sagt es nicht.</translation>
     </message>
 </context>
 <context>
