@@ -30,14 +30,13 @@ public:
     //! The next one runs at once, on the caller's stack.
     static void leave(const std::shared_ptr<Turns> &turns)
     {
-        const auto keep = turns; // whoever runs next may let go of it
-        if (keep->m_waiting.empty()) {
-            keep->m_taken = false;
+        if (turns->m_waiting.empty()) {
+            turns->m_taken = false;
             return;
         }
-        const auto next = keep->m_waiting.front();
-        keep->m_waiting.pop_front();
-        next->open();
+        const auto next = turns->m_waiting.front();
+        turns->m_waiting.pop_front();
+        next->open(); // last: whoever runs may let go of the turns
     }
 
 private:

@@ -20,7 +20,7 @@ RedrivePlan::PayloadFor RedrivePlan::prepared(QHash<LetterKey, QByteArray> paylo
 
 Destination RedrivePlan::destinationOf(const DeadLetter &letter) const
 {
-    const Destination home = letter.home();
+    Destination home = letter.home();
     if (!to)
         return home;
     return {to->queue, to->partition.isEmpty() ? home.partition : to->partition};

@@ -97,7 +97,7 @@ std::optional<Route> routeFrom(const QString &text, const Route &model, bool rea
     static constexpr std::array verbs{"GET", "POST", "PUT", "PATCH", "DELETE"};
     const auto bytes = text.trimmed().toUtf8();
     const auto space = bytes.indexOf(' ');
-    const Route route{bytes.first(std::max<qsizetype>(space, 0)), bytes.sliced(space + 1).trimmed()};
+    Route route{bytes.first(std::max<qsizetype>(space, 0)), bytes.sliced(space + 1).trimmed()};
     const bool isVerb = std::ranges::any_of(verbs, [&](const char *verb) { return route.verb == verb; });
     if (!isVerb || reads != (route.verb == "GET") || !isPathLike(route.path, model.path))
         return std::nullopt;

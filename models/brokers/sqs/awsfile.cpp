@@ -39,7 +39,7 @@ QString sectionName(const QByteArray &inside, AwsFile::Kind kind)
         return u"default"_s;
     const auto blank = text.indexOf(' ') >= 0 ? text.indexOf(' ') : text.indexOf('\t');
     const QByteArray type = text.left(blank);
-    const QString name = blank < 0 ? QString() : QString::fromUtf8(unquoted(text.mid(blank).trimmed()));
+    QString name = blank < 0 ? QString() : QString::fromUtf8(unquoted(text.mid(blank).trimmed()));
     if (name.isEmpty())
         return {};
     if (type == "profile")

@@ -97,7 +97,7 @@ Result<SsoToken> readSsoToken(const QByteArray &text, EpochMs now)
     jsonread::JsonMembers members(answer->root());
     const auto *token = members.find("accessToken");
     const auto bytes = token ? token->toBytes() : std::nullopt;
-    const SsoToken out{.token = Secret(bytes.value_or(QByteArray())), .expiresAt = members.time("expiresAt")};
+    SsoToken out{.token = Secret(bytes.value_or(QByteArray())), .expiresAt = members.time("expiresAt")};
     if (out.token.isEmpty() || (out.expiresAt && *out.expiresAt <= now))
         return fail(loginNeeded());
     return out;

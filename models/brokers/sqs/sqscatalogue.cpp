@@ -50,7 +50,8 @@ const QueueFacts *SqsCatalogue::known(const QString &name) const
 void SqsCatalogue::remember(QueueFacts facts)
 {
     m_urls.insert(facts.name, facts.url);
-    m_facts.insert(facts.name, std::move(facts));
+    QueueFacts &kept = m_facts[facts.name];
+    kept = std::move(facts);
 }
 
 void SqsCatalogue::forget(const QString &name)

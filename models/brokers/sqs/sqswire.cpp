@@ -265,7 +265,7 @@ Result<Sent> readSent(const QByteArray &body, const Outgoing &message)
     if (!answer->root().isObject())
         return fail(jsonread::wrongMember(u"MessageId"_s));
     const JsonMembers members(answer->root());
-    const Sent sent{.messageId = textIn(members, "MessageId"), .sequence = textIn(members, "SequenceNumber")};
+    Sent sent{.messageId = textIn(members, "MessageId"), .sequence = textIn(members, "SequenceNumber")};
     if (sent.messageId.isEmpty())
         return fail(jsonread::wrongMember(u"MessageId"_s));
     const bool same = matches(textIn(members, "MD5OfMessageBody"), md5OfBody(message.body))
