@@ -114,6 +114,10 @@ void DepthPane::build()
 void DepthPane::connectParts()
 {
     connect(&m_tick, &QTimer::timeout, this, &DepthPane::follow);
+    connect(&m_tick, &QTimer::timeout, this, [this] {
+        if (m_samplesWait)
+            onSamples();
+    });
     connect(&m_settle, &QTimer::timeout, this, &DepthPane::settle);
     connect(m_loader, &DepthLoader::changed, this, &DepthPane::onLoaded);
     connect(m_tools, &DepthTools::windowChosen, this, [this](EpochMs length) {
@@ -308,6 +312,7 @@ void DepthPane::onSamples()
     const EpochMs pixel = m_span.length() / std::max(1, m_view->width());
     const EpochMs since = m_clock() - m_readAt;
     const bool due = since < 0 || since >= std::clamp(pixel, fastest, slowest) || m_loader->loaded().isEmpty();
+    m_samplesWait = !due;
     if (due && (m_following || m_clock() < m_span.to + m_span.length()))
         read();
     else

@@ -112,6 +112,7 @@ private:
     QSet<DepthKey> m_hidden; //!< switched off; the others: a key without a queue
     QList<DepthMark> m_marks;
     QList<DepthThreshold> m_thresholds;
+    bool m_samplesWait = false; //!< came too soon after the last reading, and may be the last for long
     std::shared_ptr<const DepthDrawing> m_drawing;
     std::vector<DepthCurve> m_stack; //!< what is drawn when stacked
     qint64 m_largest = 0; //!< of the axis; grows at once and shrinks at rest
