@@ -10,6 +10,7 @@
 #include "redrive/journalrow.h"
 #include "session/brokerkey.h"
 #include "brokers/queueroles.h"
+#include "redrive/plantotals.h"
 
 #include <QCoreApplication>
 #include <QCoroFuture>

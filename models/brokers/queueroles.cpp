@@ -21,10 +21,4 @@ std::optional<QString> deadLetterQueueOf(const Capabilities &can, const std::vec
     return queue != queues.end() && queue->policy ? std::optional(queue->policy->deadLetterQueue) : std::nullopt;
 }
 
-bool needOrder(const Capabilities &can, const std::vector<DeadLetter> &letters)
-{
-    return can.deadLetterQueues
-        && std::ranges::any_of(letters, [](const DeadLetter &letter) { return !letter.home().partition.isEmpty(); });
-}
-
 } // namespace dlo

@@ -18,7 +18,4 @@ namespace dlo {
 [[nodiscard]] std::optional<QString> deadLetterQueueOf(const Capabilities &can, const std::vector<Queue> &queues,
                                                        const QString &name);
 
-//! Some of \a letters are of FIFO groups, whose consumers rely on their order.
-[[nodiscard]] bool needOrder(const Capabilities &can, const std::vector<DeadLetter> &letters);
-
 } // namespace dlo

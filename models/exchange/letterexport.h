@@ -8,6 +8,7 @@
 #include "exchange/lettercsv.h"
 #include "exchange/lettersfile.h"
 #include "letters/letterentry.h"
+#include "letters/letterlist.h"
 
 #include <QStringList>
 
@@ -24,9 +25,6 @@ enum class ExportFormat : std::uint8_t
     Letters, //!< lettersfile.h
     Csv //!< lettercsv.h
 };
-
-//! Letters that do not change any more, as LetterStore has them.
-using LetterList = std::vector<LetterEntry>;
 
 //! What a list holds, for the question before an export.
 struct ExportSurvey

@@ -45,6 +45,10 @@ dlo_add_library(NAME letters ROOT ${PROJECT_SOURCE_DIR}/models
         letterdifference.h
         entrylist.cpp entrylist.h
         letterentry.h
+        indexiterator.h
+        letterlist.cpp
+        letterlist.h
+        manyletters.h
         letterloader.cpp
         letterloader.h
         letterordering.cpp

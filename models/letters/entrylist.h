@@ -4,9 +4,8 @@
 #pragma once
 
 #include "letters/letterentry.h"
+#include "letters/indexiterator.h"
 
-#include <compare>
-#include <iterator>
 #include <memory>
 #include <vector>
 
@@ -18,7 +17,7 @@ namespace dlo {
 class EntryList
 {
 public:
-    class Iterator;
+    using Iterator = IndexIterator<EntryList, const LetterEntry &>;
     using value_type = LetterEntry;
     using const_iterator = Iterator;
 
@@ -30,8 +29,8 @@ public:
     [[nodiscard]] const LetterEntry &operator[](size_t at) const { return (*m_pieces[at / piece])[at % piece]; }
     [[nodiscard]] const LetterEntry &front() const { return (*this)[0]; }
     [[nodiscard]] const LetterEntry &back() const { return (*this)[m_size - 1]; }
-    [[nodiscard]] Iterator begin() const;
-    [[nodiscard]] Iterator end() const;
+    [[nodiscard]] Iterator begin() const { return {this, 0}; }
+    [[nodiscard]] Iterator end() const { return {this, std::ptrdiff_t(m_size)}; }
 
     void push_back(LetterEntry entry);
     void set(size_t at, LetterEntry entry);
@@ -49,66 +48,5 @@ private:
     std::vector<std::shared_ptr<Piece>> m_pieces;
     size_t m_size = 0;
 };
-
-class EntryList::Iterator
-{
-public:
-    using iterator_category = std::random_access_iterator_tag;
-    using iterator_concept = std::random_access_iterator_tag;
-    using value_type = LetterEntry;
-    using difference_type = std::ptrdiff_t;
-    using pointer = const LetterEntry *;
-    using reference = const LetterEntry &;
-
-    Iterator() = default;
-    Iterator(const EntryList *list, difference_type at)
-        : m_list(list)
-        , m_at(at)
-    { }
-
-    reference operator*() const { return (*m_list)[size_t(m_at)]; }
-    pointer operator->() const { return &**this; }
-    reference operator[](difference_type steps) const { return *(*this + steps); }
-    Iterator &operator+=(difference_type steps)
-    {
-        m_at += steps;
-        return *this;
-    }
-    Iterator &operator-=(difference_type steps) { return *this += -steps; }
-    Iterator &operator++() { return *this += 1; }
-    Iterator &operator--() { return *this += -1; }
-    Iterator operator++(int)
-    {
-        auto before = *this;
-        ++*this;
-        return before;
-    }
-    Iterator operator--(int)
-    {
-        auto before = *this;
-        --*this;
-        return before;
-    }
-    friend Iterator operator+(Iterator from, difference_type steps) { return from += steps; }
-    friend Iterator operator+(difference_type steps, Iterator from) { return from += steps; }
-    friend Iterator operator-(Iterator from, difference_type steps) { return from -= steps; }
-    friend difference_type operator-(const Iterator &a, const Iterator &b) { return a.m_at - b.m_at; }
-    friend bool operator==(const Iterator &a, const Iterator &b) { return a.m_at == b.m_at; }
-    friend auto operator<=>(const Iterator &a, const Iterator &b) { return a.m_at <=> b.m_at; }
-
-private:
-    const EntryList *m_list = nullptr;
-    difference_type m_at = 0;
-};
-
-inline EntryList::Iterator EntryList::begin() const
-{
-    return {this, 0};
-}
-
-inline EntryList::Iterator EntryList::end() const
-{
-    return {this, std::ptrdiff_t(m_size)};
-}
 
 } // namespace dlo

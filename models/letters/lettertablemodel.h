@@ -10,6 +10,7 @@
 #include <QAbstractTableModel>
 #include <QCoroTask>
 #include <QSet>
+#include <QItemSelection>
 
 #include <atomic>
 #include <cstdint>
@@ -73,11 +74,10 @@ public:
     //! The same, to be kept: it does not change any more. \a row is in range.
     [[nodiscard]] const LetterStore::Entry &entry(int row) const { return m_store.entry(m_order[size_t(row)]); }
     [[nodiscard]] int rowOf(const LetterKey &key) const; //!< -1: not here or filtered out
-    //! Rows of the store that are shown from \a first to \a last, both included and in range.
-    [[nodiscard]] std::vector<quint32> storeRows(int first, int last) const
-    {
-        return {m_order.begin() + first, m_order.begin() + last + 1};
-    }
+    //! For each row that is shown, its row in the store.
+    [[nodiscard]] const std::vector<quint32> &storeRows() const { return m_order; }
+    //! The same of the rows of \a selection, from the top down.
+    [[nodiscard]] std::vector<quint32> storeRows(QItemSelection selection) const;
 
     void append(const std::vector<LetterEntry> &letters);
     void append(std::vector<DeadLetter> letters) { append(LetterEntry::ofAll(std::move(letters))); }

@@ -28,6 +28,17 @@ std::vector<char> marked(const std::vector<quint32> &rows, qsizetype size)
 
 } // namespace
 
+std::vector<quint32> LetterTableModel::storeRows(QItemSelection selection) const
+{
+    std::ranges::sort(selection, {}, &QItemSelectionRange::top);
+    std::vector<quint32> rows;
+    for (const QItemSelectionRange &range : std::as_const(selection)) {
+        if (range.isValid() && range.left() == 0)
+            rows.insert(rows.end(), m_order.begin() + range.top(), m_order.begin() + range.bottom() + 1);
+    }
+    return rows;
+}
+
 void LetterTableModel::setOrder(std::vector<quint32> next)
 {
     leaveOut(next);

@@ -46,12 +46,8 @@ void SelectionTally::begin()
     m_rows.clear();
     m_next = 0;
     m_figures = {};
-    for (const QItemSelectionRange &range : std::as_const(m_selection)) {
-        if (!m_letters || !range.isValid() || range.left() != 0)
-            continue;
-        const auto rows = m_letters->storeRows(range.top(), range.bottom());
-        m_rows.insert(m_rows.end(), rows.begin(), rows.end());
-    }
+    if (m_letters)
+        m_rows = m_letters->storeRows(m_selection);
     m_figures.letters = qint64(m_rows.size());
     if (m_rows.empty())
         return;

@@ -62,6 +62,7 @@ std::expected<ImportedLetters, PlanFault> importLetters(const PlanOpening &what,
     ImportedLetters result{.plan = {.head = headOf(*head)}};
     SavedPlan &plan = result.plan;
     std::vector<PlanLetters::Place> places;
+    std::vector<DeadLetter> taken;
     qint64 payloadsHeld = 0;
     qint64 held = 0;
     bool isSlim = false;
@@ -73,7 +74,7 @@ std::expected<ImportedLetters, PlanFault> importLetters(const PlanOpening &what,
             continue;
         }
         auto &read = std::get<ReadLetter>(*item);
-        if (qint64(plan.letters.size()) >= what.mostLetters)
+        if (qint64(taken.size()) >= what.mostLetters)
             return importFault(ErrorKind::TooLarge, u"plan-too-many-letters"_s);
         places.push_back(PlanLetters::place(read, read.offset, read.size));
         const auto payload = read.letter.payload.size();
@@ -89,12 +90,13 @@ std::expected<ImportedLetters, PlanFault> importLetters(const PlanOpening &what,
             return importFault(ErrorKind::TooLarge, u"plan-too-large"_s, read.line);
         if (done)
             *done = read.offset + read.size;
-        plan.letters.push_back(std::move(read.letter));
+        taken.push_back(std::move(read.letter));
     }
     if (reader.error())
         return std::unexpected(PlanFault{.error = *reader.error()});
     if (PlanLetters::Stamp::of(what.file) != stamp)
         return importFault(ErrorKind::Conflict, u"plan-file-changed"_s);
+    plan.letters = std::move(taken);
     result.ending = reader.ending();
     if (isSlim) {
         plan.file = there.absoluteFilePath();

@@ -100,6 +100,7 @@ public:
             const auto letters = std::make_shared<const PlanLetters>(m_plan.file, stamp, std::move(m_places));
             m_plan.whole = [letters](const DeadLetter &letter) { return letters->whole(letter); };
         }
+        m_plan.letters = std::move(m_letters);
         return std::move(m_plan);
     }
 
@@ -152,13 +153,13 @@ private:
             return fault(ErrorKind::TooLarge, u"plan-line-too-long"_s, line.number);
         if (const auto end = letterline::readEnd(line.bytes)) {
             m_ended = true;
-            const bool same = end->sha256 == m_lines.sha256Before() && end->letters == qint64(m_plan.letters.size());
+            const bool same = end->sha256 == m_lines.sha256Before() && end->letters == qint64(m_letters.size());
             return same ? Wrong() : damaged();
         }
         auto letter = letterline::read(line.bytes);
         if (!letter)
             return damaged(line.number);
-        if (qint64(m_plan.letters.size()) >= m_what.mostLetters)
+        if (qint64(m_letters.size()) >= m_what.mostLetters)
             return fault(ErrorKind::TooLarge, u"plan-too-many-letters"_s);
         return take(std::move(*letter), line);
     }
@@ -179,7 +180,7 @@ private:
         m_held += heldBytes(letter) - letter.payload.size();
         if (m_held > m_what.mostHeld)
             return fault(ErrorKind::TooLarge, u"plan-too-large"_s, line.number);
-        m_plan.letters.push_back(std::move(letter));
+        m_letters.push_back(std::move(letter));
         return std::nullopt;
     }
 
@@ -189,6 +190,7 @@ private:
     std::atomic<qint64> *m_done;
     BoundedLines m_lines;
     SavedPlan m_plan;
+    std::vector<DeadLetter> m_letters;
     std::vector<PlanLetters::Place> m_places;
     Shared m_shared;
     qint64 m_payloadsHeld = 0;

@@ -70,7 +70,7 @@ void takeOut(RunKeeper::Rest &rest, const QHash<QString, Step> &steps)
 {
     std::vector<DeadLetter> left;
     QSet<QString> counted; // a letter may be in the plan twice
-    for (DeadLetter &letter : rest.plan.letters) {
+    for (DeadLetter letter : rest.plan.letters) {
         const QString key = letter.key().toString();
         const auto step = steps.constFind(key);
         if (step == steps.cend() || !stateOf(rest.run.action, *step)) {
@@ -101,8 +101,10 @@ Result<void> writeKept(const PlanWriting &what)
 }
 
 // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
-QCoro::Task<Result<void>> refuseWhilePurged(QPointer<Journal> journal, QString broker, planasks::Groups groups)
+QCoro::Task<Result<void>> refuseWhilePurged(QPointer<Journal> journal, QString broker, FrozenLetters letters)
 {
+    auto looking = QtConcurrent::run(planasks::groupsOf, std::move(letters));
+    const auto groups = co_await qCoro(looking).takeResult();
     const auto purged = co_await planasks::isBeingPurged(journal, broker, groups);
     if (!purged)
         co_return fail(purged.error());
@@ -131,7 +133,7 @@ QCoro::Task<Result<void>> RunKeeper::begin(SavedPlan plan)
     m_record.name = plan.head.name;
     m_record.counts = {};
     m_record.counts.add(qsizetype(plan.letters.size()));
-    if (const auto free = co_await refuseWhilePurged(journal, m_record.broker, planasks::groupsOf(plan.letters)); !free)
+    if (const auto free = co_await refuseWhilePurged(journal, m_record.broker, plan.letters); !free)
         co_return free;
     if (!self)
         co_return fail({.kind = ErrorKind::Cancelled, .code = u"stopped"_s});
@@ -169,7 +171,7 @@ QCoro::Task<Result<void>> RunKeeper::beginKept()
     const QPointer<RunKeeper> self(this);
     const auto &letters = m_run->plan().letters;
     const auto count = qsizetype(letters.size());
-    if (const auto free = co_await refuseWhilePurged(m_journal, m_record.broker, planasks::groupsOf(letters)); !free)
+    if (const auto free = co_await refuseWhilePurged(m_journal, m_record.broker, letters); !free)
         co_return free;
     if (!self || !m_journal)
         co_return fail({.kind = ErrorKind::Cancelled, .code = u"stopped"_s});

@@ -3,9 +3,6 @@
 
 #include "plan/savedplan.h"
 
-#include <algorithm>
-#include <tuple>
-
 using namespace Qt::StringLiterals;
 
 namespace dlo {
@@ -25,23 +22,10 @@ RedrivePlan::PayloadFor payloadByChange(const Change &change)
     };
 }
 
-namespace {
-
-//! A list begins with the newest, or as somebody sorted it. A sequence is a decimal number of any length.
-std::vector<DeadLetter> oldestFirst(std::vector<DeadLetter> letters)
-{
-    std::ranges::stable_sort(letters, {}, [](const DeadLetter &letter) {
-        return std::tuple(letter.sequence.size(), QStringView(letter.sequence), letter.failedAt, letter.enqueuedAt);
-    });
-    return letters;
-}
-
-} // namespace
-
 RedrivePlan SavedPlan::redrivePlan() const
 {
     return {.action = head.action,
-            .letters = head.pace.keepOrder ? oldestFirst(letters) : letters,
+            .letters = letters,
             .whole = whole,
             .to = head.to,
             .removeOriginal = head.removeOriginal,

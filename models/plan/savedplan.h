@@ -55,14 +55,13 @@ struct PlanHead
 struct SavedPlan
 {
     PlanHead head = {};
-    std::vector<DeadLetter> letters = {};
+    FrozenLetters letters = {};
     RedrivePlan::LetterFor whole = {}; //!< empty: all letters are here as they are in the file
     QString file = {}; //!< from which \c whole reads; empty: no file is needed
     qint64 payloadBytes = 0; //!< of all letters, here or in the file
     qint64 leftOut = 0; //!< letters whose decrypted payload was not written into the file
 
-    //! To be carried out; a canary's look is for the session to add. With RedrivePace::keepOrder the oldest letter is
-    //! first.
+    //! To be carried out; a canary's look is for the session to add.
     [[nodiscard]] RedrivePlan redrivePlan() const;
 };
 

@@ -10,6 +10,8 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         earliertaking.h
         fidelity.cpp
         fidelity.h
+        frozenletters.cpp
+        frozenletters.h
         impact.cpp
         impact.h
         instancelock.cpp
@@ -53,6 +55,7 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         redriveresolve.cpp
         redriveresult.cpp
         redriveresult.h
+        redriverows.h
         redriverunner.cpp
         redriverunner.h
         redriverunnersending.cpp

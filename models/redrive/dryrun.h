@@ -8,6 +8,7 @@
 #include "redrive/redriver.h"
 #include "redrive/redriveresult.h"
 #include "redrive/sendfacts.h"
+#include "redrive/redriverows.h"
 
 #include <QList>
 #include <QObject>
@@ -126,7 +127,7 @@ private:
     State m_state = State::Ready;
     QString m_haltCode;
     std::optional<Error> m_haltError;
-    std::vector<RedriveRow> m_rows;
+    RedriveRows m_rows;
     RedriveCounts m_counts;
     //! Where, and as which transaction id; only where a broker never forgets one.
     QSet<QStringList> m_pushed;

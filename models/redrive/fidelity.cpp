@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <array>
 #include <utility>
+#include <set>
 
 namespace dlo {
 
@@ -83,13 +84,7 @@ Fidelity fidelityOfMany(const std::vector<DeadLetter> &letters, const FidelityQu
                         const Capabilities &capabilities)
 {
     std::array<std::optional<Difference>, std::size_t(Trait::TraitCount)> worst;
-    std::array<bool, 4> seen = {}; // letters without headers differ in nothing else
     for (const auto &letter : letters) {
-        if (letter.headers.empty()) {
-            auto &known = seen[(letter.traceId.isEmpty() ? 0U : 1U) + (letter.producer.isEmpty() ? 0U : 2U)];
-            if (std::exchange(known, true))
-                continue;
-        }
         for (const auto &difference : fidelityOf(letter, question, capabilities)) {
             auto &known = worst[std::size_t(difference.what)];
             if (!known || badness(difference.fate) > badness(known->fate))
@@ -102,6 +97,19 @@ Fidelity fidelityOfMany(const std::vector<DeadLetter> &letters, const FidelityQu
             fidelity.push_back(*difference);
     }
     return fidelity;
+}
+
+std::vector<DeadLetter> unlikeInFidelity(const FrozenLetters &letters, const HeaderRules &rules)
+{
+    std::vector<DeadLetter> unlike;
+    std::set<std::array<bool, 4>> seen; // all that fidelityOf() asks of a letter
+    for (DeadLetter letter : letters) {
+        const bool leavesOut = headerrules::toSend(rules, letter.headers).size() < letter.headers.size();
+        if (seen.insert({letter.traceId.isEmpty(), letter.producer.isEmpty(), letter.headers.empty(), leavesOut})
+                .second)
+            unlike.push_back(std::move(letter));
+    }
+    return unlike;
 }
 
 } // namespace dlo

@@ -6,6 +6,7 @@
 #include "brokers/capabilities.h"
 #include "brokers/values.h"
 #include "redrive/verdict.h"
+#include "redrive/frozenletters.h"
 
 #include <optional>
 #include <vector>
@@ -49,5 +50,8 @@ struct FidelityQuestion
 //! Of the same done to each of \a letters: of each trait the worst, Lost before Changed, New, Unknown and Kept.
 [[nodiscard]] Fidelity fidelityOfMany(const std::vector<DeadLetter> &letters, const FidelityQuestion &question,
                                       const Capabilities &capabilities);
+
+//! A handful of \a letters, of which fidelityOfMany() says the same as of all, as long as no headers are edited.
+[[nodiscard]] std::vector<DeadLetter> unlikeInFidelity(const FrozenLetters &letters, const HeaderRules &rules);
 
 } // namespace dlo

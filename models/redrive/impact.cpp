@@ -100,8 +100,8 @@ Impact impactOf(const DeadLetter &letter, const ImpactQuestion &question, const 
     return impact;
 }
 
-Impact impactOfMany(const std::vector<DeadLetter> &letters, const ImpactQuestion &question,
-                    const Capabilities &capabilities, const LetterStore &store)
+Impact impactOfMany(const FrozenLetters &letters, const ImpactQuestion &question, const Capabilities &capabilities,
+                    const LetterStore &store)
 {
     Impact all;
     const auto looked = std::min(letters.size(), mostLookedAt);

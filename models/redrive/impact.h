@@ -6,6 +6,7 @@
 #include "brokers/capabilities.h"
 #include "brokers/values.h"
 #include "redrive/verdict.h"
+#include "redrive/frozenletters.h"
 
 #include <QStringList>
 
@@ -61,7 +62,7 @@ struct ImpactQuestion
 
 //! What is touched by the same done to each of \a letters, all of it together. Of many letters only the first
 //! mostLookedAt are looked at for the names of other groups, and there may be more.
-[[nodiscard]] Impact impactOfMany(const std::vector<DeadLetter> &letters, const ImpactQuestion &question,
+[[nodiscard]] Impact impactOfMany(const FrozenLetters &letters, const ImpactQuestion &question,
                                   const Capabilities &capabilities, const LetterStore &store);
 inline constexpr std::size_t mostLookedAt = 200;
 

@@ -27,16 +27,16 @@ Error trouble(const QSqlQuery &query)
     return {.kind = ErrorKind::Unavailable, .code = u"journal"_s, .serverText = query.lastError().databaseText()};
 }
 
-Result<void> countSent(const QSqlDatabase &db, const QString &broker, const Letters &letters, std::size_t from,
+Result<void> countSent(const QSqlDatabase &db, const QString &broker, const FrozenLetters &letters, std::size_t from,
                        qsizetype &count)
 {
     QSqlQuery query(db);
     query.setForwardOnly(true);
     query.prepare(u"SELECT 1 FROM entries WHERE broker=? AND letter_key=? AND may_have_been_sent AND action NOT IN "
                   "('remove','purge') LIMIT 1"_s);
-    for (std::size_t i = from; i < std::min(from + atOnce, letters->size()); ++i) {
+    for (std::size_t i = from; i < std::min(from + atOnce, letters.size()); ++i) {
         query.bindValue(0, journalrow::text(broker));
-        query.bindValue(1, (*letters)[i].key().toString());
+        query.bindValue(1, letters[i].key().toString());
         if (!query.exec())
             return fail(trouble(query));
         count += query.next() ? 1 : 0;
@@ -70,25 +70,19 @@ Result<void> lookForPurge(const QSqlDatabase &db, const QString &broker, const G
 
 } // namespace
 
-//! Those beside each other mostly have the same, and then share it.
-Groups groupsOf(const std::vector<DeadLetter> &letters)
+Groups groupsOf(const FrozenLetters &letters)
 {
     Groups groups;
-    const Address *last = nullptr;
-    for (const DeadLetter &letter : letters) {
-        const Address &at = letter.address;
-        if (!last || last->queue != at.queue || last->group != at.group)
-            groups.insert({at.queue, at.group});
-        last = &at;
-    }
+    for (const DeadLetter &letter : letters)
+        groups.insert({letter.address.queue, letter.address.group});
     return groups;
 }
 
 // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
-QCoro::Task<Result<qsizetype>> sentBefore(QPointer<Journal> journal, QString broker, Letters letters)
+QCoro::Task<Result<qsizetype>> sentBefore(QPointer<Journal> journal, QString broker, FrozenLetters letters)
 {
     const auto count = std::make_shared<qsizetype>(0);
-    for (std::size_t from = 0; from < letters->size() && journal; from += atOnce) {
+    for (std::size_t from = 0; from < letters.size() && journal; from += atOnce) {
         const auto counted = co_await journal->onFile([count, broker, letters, from](const QSqlDatabase &db) {
             return countSent(db, broker, letters, from, *count);
         });

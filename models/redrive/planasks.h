@@ -5,6 +5,7 @@
 
 #include "brokers/values.h"
 #include "core/result.h"
+#include "redrive/frozenletters.h"
 
 #include <QCoroTask>
 #include <QPointer>
@@ -23,12 +24,11 @@ class Journal;
 //! journal.
 namespace planasks {
 
-using Letters = std::shared_ptr<const std::vector<DeadLetter>>;
 using Groups = QSet<std::pair<QString, QString>>; //!< queue and group
-[[nodiscard]] Groups groupsOf(const std::vector<DeadLetter> &letters);
+[[nodiscard]] Groups groupsOf(const FrozenLetters &letters);
 
 //! How many of them were sent, or may have been, by whichever action and edited or not.
-QCoro::Task<Result<qsizetype>> sentBefore(QPointer<Journal> journal, QString broker, Letters letters);
+QCoro::Task<Result<qsizetype>> sentBefore(QPointer<Journal> journal, QString broker, FrozenLetters letters);
 
 //! True while a purge of one of \a groups is under way, here or in another process.
 QCoro::Task<Result<bool>> isBeingPurged(QPointer<Journal> journal, QString broker, Groups groups);

@@ -4,6 +4,7 @@
 #include "redrive/plantotals.h"
 
 #include "letters/errorsignature.h"
+#include "letters/serialindex.h"
 
 #include <QSet>
 
@@ -21,19 +22,33 @@ namespace {
 class Messages
 {
 public:
-    [[nodiscard]] bool isFirst(const DeadLetter &letter)
+    explicit Messages(FrozenLetters letters)
+        : m_letters(std::move(letters))
+    { }
+
+    //! \a letter is that of \a row.
+    [[nodiscard]] bool isFirst(const DeadLetter &letter, size_t row)
     {
         if (letter.transactionId.isEmpty())
             return true;
-        const auto before = m_seen.size();
-        m_seen.insert({.queue = letter.address.queue,
-                       .partitionId = letter.address.partitionId,
-                       .transactionId = letter.transactionId});
-        return m_seen.size() > before;
+        const LetterKey message = keyOf(letter);
+        const quint32 hash = LetterBlock::messageHashOf(message);
+        if (m_seen.find(hash, [&](quint64 other) { return keyOf(m_letters[other]) == message; }))
+            return false;
+        m_seen.insert(hash, row);
+        return true;
     }
 
 private:
-    QSet<LetterKey> m_seen;
+    static LetterKey keyOf(const DeadLetter &letter)
+    {
+        return {.queue = letter.address.queue,
+                .partitionId = letter.address.partitionId,
+                .transactionId = letter.transactionId};
+    }
+
+    FrozenLetters m_letters;
+    SerialIndex m_seen; //!< rows
 };
 
 //! Letters that look the same from afar.
@@ -58,7 +73,7 @@ private:
     QHash<QString, qsizetype> m_numbers;
 };
 
-std::vector<Kind> kindsOf(const std::vector<DeadLetter> &letters, qsizetype most)
+std::vector<Kind> kindsOf(const FrozenLetters &letters, qsizetype most)
 {
     Numbers errors;
     Numbers signatures;
@@ -67,7 +82,9 @@ std::vector<Kind> kindsOf(const std::vector<DeadLetter> &letters, qsizetype most
     QHash<qsizetype, qsizetype> signatureOf; // of an error text: folding it takes long
     std::map<std::array<qsizetype, 3>, qsizetype> places;
     std::vector<Kind> kinds;
-    for (qsizetype i = 0; i < std::ssize(letters); ++i) {
+    constexpr qsizetype enough = 100'000; // to meet every kind that is frequent
+    const qsizetype step = 1 + (std::ssize(letters) - 1) / enough;
+    for (qsizetype i = 0; i < std::ssize(letters); i += step) {
         const auto &letter = letters[std::size_t(i)];
         const auto error = errors.of(letter.error);
         auto signature = signatureOf.constFind(error);
@@ -89,20 +106,21 @@ std::vector<Kind> kindsOf(const std::vector<DeadLetter> &letters, qsizetype most
 
 } // namespace
 
-PlanTotals totalsOf(const std::vector<DeadLetter> &letters)
+PlanTotals totalsOf(const FrozenLetters &letters)
 {
     PlanTotals totals{.letters = std::ssize(letters)};
     QSet<std::pair<QString, QString>> partitions;
     QSet<QString> groups;
-    Messages messages;
-    for (const auto &letter : letters) {
+    Messages messages(letters);
+    for (size_t row = 0; row < letters.size(); ++row) {
+        const DeadLetter letter = letters[row];
         totals.bytes += letter.payload.size();
         ++totals.queues[letter.address.queue];
         if (!letter.sourceQueue.isEmpty())
             ++totals.sources[letter.sourceQueue];
         partitions.insert({letter.address.queue, letter.address.partition.value_or(QString())});
         groups.insert(letter.address.group);
-        totals.ofSameMessage += messages.isFirst(letter) ? 0 : 1;
+        totals.ofSameMessage += messages.isFirst(letter, row) ? 0 : 1;
         if (letter.failedAt) {
             totals.oldest = std::min(totals.oldest.value_or(*letter.failedAt), *letter.failedAt);
             totals.newest = std::max(totals.newest.value_or(*letter.failedAt), *letter.failedAt);
@@ -113,13 +131,15 @@ PlanTotals totalsOf(const std::vector<DeadLetter> &letters)
     return totals;
 }
 
-std::vector<DeadLetter> onePerMessage(const std::vector<DeadLetter> &letters)
+FrozenLetters onePerMessage(const FrozenLetters &letters)
 {
-    std::vector<DeadLetter> first;
-    Messages messages;
-    std::ranges::copy_if(letters, std::back_inserter(first),
-                         [&messages](const DeadLetter &letter) { return messages.isFirst(letter); });
-    return first;
+    std::vector<quint32> first;
+    Messages messages(letters);
+    for (quint32 row = 0; row < letters.size(); ++row) {
+        if (messages.isFirst(letters[row], row))
+            first.push_back(row);
+    }
+    return letters.only(std::move(first));
 }
 
 bool copiesEachLetter(RedriveAction action, bool removesOriginal, const Capabilities &capabilities)
@@ -140,7 +160,7 @@ bool copiesEachLetter(RedriveAction action, bool removesOriginal, const Capabili
     return false;
 }
 
-std::vector<qsizetype> spreadSamples(const std::vector<DeadLetter> &letters, qsizetype most)
+std::vector<qsizetype> spreadSamples(const FrozenLetters &letters, qsizetype most)
 {
     auto kinds = kindsOf(letters, most);
     std::ranges::stable_sort(kinds, std::ranges::greater(), &Kind::count);
@@ -173,6 +193,12 @@ std::vector<qsizetype> spreadSamples(const std::vector<DeadLetter> &letters, qsi
     }
     std::ranges::sort(samples);
     return samples;
+}
+
+bool needOrder(const Capabilities &can, const FrozenLetters &letters)
+{
+    return can.deadLetterQueues
+        && std::ranges::any_of(letters, [](const DeadLetter &letter) { return !letter.home().partition.isEmpty(); });
 }
 
 } // namespace dlo

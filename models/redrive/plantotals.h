@@ -6,6 +6,7 @@
 #include "brokers/capabilities.h"
 #include "brokers/values.h"
 #include "redrive/verdict.h"
+#include "redrive/frozenletters.h"
 
 #include <QHash>
 
@@ -29,10 +30,10 @@ struct PlanTotals
     qsizetype ofSameMessage = 0;
 };
 
-[[nodiscard]] PlanTotals totalsOf(const std::vector<DeadLetter> &letters);
+[[nodiscard]] PlanTotals totalsOf(const FrozenLetters &letters);
 
 //! The first of each message, in order. A letter without a transaction id is of a message of its own.
-[[nodiscard]] std::vector<DeadLetter> onePerMessage(const std::vector<DeadLetter> &letters);
+[[nodiscard]] FrozenLetters onePerMessage(const FrozenLetters &letters);
 
 /*! True when each letter makes a copy of its own, which every consumer group gets, also where letters are of one
    message. False when the first takes the others' dead letters along, so that they are gone (queen-http.md 3.1, 3.2
@@ -40,7 +41,11 @@ struct PlanTotals
 [[nodiscard]] bool copiesEachLetter(RedriveAction action, bool removesOriginal, const Capabilities &capabilities);
 
 /*! Which of \a letters to look at as examples, at most \a most, by index and in order: as many different errors, groups
-   and partitions as they can show, the frequent ones first. In proportion to the letters. */
-[[nodiscard]] std::vector<qsizetype> spreadSamples(const std::vector<DeadLetter> &letters, qsizetype most);
+   and partitions as they can show, the frequent ones first. Of more than 100,000 only so many are looked at, evenly
+   spread. */
+[[nodiscard]] std::vector<qsizetype> spreadSamples(const FrozenLetters &letters, qsizetype most);
+
+//! Some of \a letters are of FIFO groups, whose consumers rely on their order.
+[[nodiscard]] bool needOrder(const Capabilities &can, const FrozenLetters &letters);
 
 } // namespace dlo

@@ -6,6 +6,8 @@
 #include <QSet>
 
 #include <utility>
+#include <algorithm>
+#include <tuple>
 
 namespace dlo {
 
@@ -16,6 +18,22 @@ std::pair<QString, QString> partitionOf(const DeadLetter &letter)
 {
     const Address &at = letter.address;
     return {at.queue, at.partitionId.isEmpty() ? at.partition.value_or(QString()) : at.partitionId};
+}
+
+//! A list begins with the newest, or as somebody sorted it. A sequence is a decimal number of any length.
+auto placeInQueue(const DeadLetter &letter)
+{
+    return std::tuple(letter.sequence.size(), letter.sequence, letter.failedAt, letter.enqueuedAt);
+}
+
+void putOldestFirst(std::vector<RedriveLanes::Row> &rows, const FrozenLetters &letters)
+{
+    std::vector<std::pair<decltype(placeInQueue({})), RedriveLanes::Row>> placed;
+    placed.reserve(rows.size());
+    for (const auto row : rows)
+        placed.emplace_back(placeInQueue(letters[row]), row);
+    std::ranges::sort(placed);
+    std::ranges::transform(placed, rows.begin(), [](const auto &each) { return each.second; });
 }
 
 } // namespace
@@ -45,8 +63,11 @@ RedriveLanes::RedriveLanes(const RedrivePlan &plan)
         m_lanes[lane - 1].rows.push_back(row);
         ++m_left;
     }
-    for (std::uint32_t lane = 0; lane < m_lanes.size(); ++lane)
+    for (std::uint32_t lane = 0; lane < m_lanes.size(); ++lane) {
+        if (m_keepOrder)
+            putOldestFirst(m_lanes[lane].rows, plan.letters);
         offer(lane);
+    }
 }
 
 void RedriveLanes::offer(std::uint32_t lane)

@@ -12,8 +12,8 @@
 namespace dlo {
 
 /*! In which order the letters of a plan go: by their place in it, and where order is to be kept inside a partition, one
-   of each partition at a time. Rows are places in RedrivePlan::letters. Each call costs next to nothing, however many
-   there are; making it does not, so that is for a worker. */
+   of each partition at a time, the oldest first. Rows are places in RedrivePlan::letters. Each call costs next to
+   nothing, however many there are; making it does not, so that is for a worker. */
 class RedriveLanes
 {
 public:

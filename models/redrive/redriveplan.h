@@ -5,6 +5,7 @@
 
 #include "core/result.h"
 #include "redrive/verdict.h"
+#include "redrive/frozenletters.h"
 
 #include <QByteArray>
 #include <QCoroTask>
@@ -44,7 +45,7 @@ struct RedrivePace
     int atOnce = 8; //!< requests under way, 1 to mostAtOnce
     //! Letters a second; exact within 5 % over two seconds or longer, as long as the broker keeps up. Above 0.
     std::optional<double> perSecond = std::nullopt;
-    //! Letters of one partition go one after the other, in the plan's order.
+    //! Letters of one partition go one after the other, the oldest first.
     bool keepOrder = false;
     //! After a letter that was not sent nothing more of its partition begins: code "partition-stopped".
     bool stopPartition = false;
@@ -67,7 +68,7 @@ struct RedrivePlan
     using LetterFor = std::function<std::expected<DeadLetter, QString>(const DeadLetter &letter)>;
 
     RedriveAction action = RedriveAction::Replay;
-    std::vector<DeadLetter> letters = {};
+    FrozenLetters letters = {};
     //! For letters that are held without their payloads, as those of a large plan file are. Empty: they are as they
     //! are.
     LetterFor whole = {};

@@ -278,10 +278,12 @@ RedrivePlan RedriveRunner::planFor(const QList<RowState> &states) const
                      .reason = m_plan->reason,
                      .knowsSentBefore = m_plan->knowsSentBefore,
                      .pace = m_plan->pace};
+    std::vector<Row> rows;
     for (Row row = 0; row < m_rows.size(); ++row) {
         if (states.contains(m_rows[row].state))
-            plan.letters.push_back(m_plan->letters[row]);
+            rows.push_back(row);
     }
+    plan.letters = m_plan->letters.only(std::move(rows));
     return plan;
 }
 

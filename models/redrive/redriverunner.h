@@ -10,6 +10,7 @@
 #include "redrive/redriveresult.h"
 #include "redrive/sendpacer.h"
 #include "redrive/siblingline.h"
+#include "redrive/redriverows.h"
 
 #include <QList>
 #include <QObject>
@@ -194,7 +195,7 @@ private:
     QString m_haltCode;
     std::optional<Error> m_haltError;
 
-    std::vector<RedriveRow> m_rows;
+    RedriveRows m_rows;
     RedriveCounts m_counts;
     std::priority_queue<Again, std::vector<Again>, std::greater<>> m_again;
     std::deque<TurnPtr> m_writers; //!< wait for mayWrite()

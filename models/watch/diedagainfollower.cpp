@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <iterator>
 #include <utility>
+#include <numeric>
 
 using namespace std::chrono_literals;
 
@@ -195,16 +196,17 @@ void DiedAgainFollower::takeList(quint64 fromSerial)
         return;
     const auto first = std::ranges::lower_bound(serials, fromSerial) - serials.begin();
     m_taken = serials.back() + 1;
-    const auto &letters = store.entries();
-    take({letters.begin() + first, letters.end()});
+    std::vector<quint32> rows(serials.size() - size_t(first));
+    std::iota(rows.begin(), rows.end(), quint32(first));
+    take({store.entries(), std::move(rows)});
 }
 
 //! What was sent just now is to be known before.
-void DiedAgainFollower::take(std::vector<LetterStore::Entry> letters)
+void DiedAgainFollower::take(LetterList letters)
 {
     if (letters.empty() || (m_hasRead && !m_stale && m_followed.isEmpty()))
         return;
-    m_waiting.insert(m_waiting.end(), std::make_move_iterator(letters.begin()), std::make_move_iterator(letters.end()));
+    m_waiting.push_back(std::move(letters));
     if (m_stale)
         read();
     else if (!m_reading)
@@ -213,9 +215,10 @@ void DiedAgainFollower::take(std::vector<LetterStore::Entry> letters)
 
 void DiedAgainFollower::takeWaiting()
 {
-    auto letters = std::exchange(m_waiting, {});
-    if (!m_followed.isEmpty())
-        m_matcher.take(std::move(letters));
+    for (auto &letters : std::exchange(m_waiting, {})) {
+        if (!m_followed.isEmpty())
+            m_matcher.take(std::move(letters));
+    }
 }
 
 QCoro::Task<void> DiedAgainFollower::note()

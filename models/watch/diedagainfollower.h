@@ -57,7 +57,7 @@ private:
     void tick();
     void onList();
     void takeList(quint64 fromSerial);
-    void take(std::vector<LetterStore::Entry> letters);
+    void take(LetterList letters);
     void takeWaiting();
     QCoro::Task<void> note();
     QCoro::Task<std::vector<LetterMatcher::Match>> write(std::vector<LetterMatcher::Match> matches);
@@ -76,7 +76,7 @@ private:
     FollowedPlace m_place; //!< up to which the journal was read
     EpochMs m_tickedAt = 0; //!< m_place at the last tick
     QElapsedTimer m_lettingGo;
-    std::vector<LetterStore::Entry> m_waiting; //!< to be looked at when the journal has been read
+    std::vector<LetterList> m_waiting; //!< to be looked at when the journal has been read
     std::deque<LetterMatcher::Match> m_found; //!< to be written down
     quint64 m_taken = 0; //!< letters of the list with smaller serials were looked at
     bool m_refreshing = false;

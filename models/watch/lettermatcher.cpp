@@ -55,7 +55,7 @@ void LetterMatcher::forgetBefore(EpochMs at)
     });
 }
 
-void LetterMatcher::take(std::vector<LetterStore::Entry> letters)
+void LetterMatcher::take(LetterList letters)
 {
     if (letters.empty())
         return;

@@ -6,6 +6,7 @@
 #include "core/secret.h"
 #include "letters/letterstore.h"
 #include "redrive/sentletters.h"
+#include "letters/letterlist.h"
 
 #include <QCoroTask>
 #include <QObject>
@@ -41,7 +42,7 @@ public:
     //! Leaves those alone that were sent earlier.
     void forgetBefore(EpochMs at);
     //! What is found is told, and not looked for any more.
-    void take(std::vector<LetterStore::Entry> letters);
+    void take(LetterList letters);
     [[nodiscard]] bool isBusy() const { return m_working; }
 
 Q_SIGNALS:

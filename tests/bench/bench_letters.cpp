@@ -49,6 +49,7 @@ namespace {
 constexpr int payloadBytes = 1024;
 constexpr qint64 pageRows = 500; //!< as the client asks for them (queen::PageSize)
 constexpr qint64 pageStep = 475;
+constexpr double frame = 16; //!< ms
 
 double milliseconds(clockid_t clock)
 {
@@ -99,6 +100,8 @@ private:
         const double wall = milliseconds(CLOCK_MONOTONIC);
         const double cpu = milliseconds(CLOCK_THREAD_CPUTIME_ID);
         const double gap = wall - m_wall;
+        if (gap > frame && qEnvironmentVariableIsSet("DLO_BENCH_STALLS")) // as perf record -k mono tells the time
+            std::fprintf(stderr, "stall: %s %.4f %.4f\n", m_phase, m_wall / 1000, wall / 1000);
         if (gap > m_phaseLongest) {
             m_phaseLongest = gap;
             m_phaseCpu = cpu - m_cpu;
@@ -354,6 +357,22 @@ void groups(Session &session)
     std::printf("group_ms: %.0f\n", slowest);
 }
 
+//! As a run takes them out: one, and some that lie apart.
+void removals(LetterTableModel &model)
+{
+    for (const int count : {1, 100}) {
+        std::vector<LetterKey> keys;
+        for (int i = 0; i < count; ++i)
+            keys.push_back(model.entry(i * 7).key());
+        bool removed = false;
+        QTimer::singleShot(200, &model, [&] {
+            model.removeLetters(keys);
+            removed = true;
+        });
+        waitUntil([&] { return removed; });
+    }
+}
+
 //! From selecting all until the question about them can be answered.
 bool plan(MainWindow &window)
 {
@@ -413,6 +432,9 @@ int run(const QString &program, int letters)
     groups(*session);
     stalls.begin("sort");
     sorts(*session);
+    stalls.end();
+    stalls.begin("remove");
+    removals(session->letters());
     stalls.end();
     std::printf("stall_ms: %.0f\nstall_cpu_ms: %.0f\n", stalls.longest(), stalls.longestCpu());
     return plan(*window.window) ? wrong : 1;

@@ -282,7 +282,7 @@ void GroupsPane::askAboutGroup()
                grouptexts::value(by, group->value));
 }
 
-void GroupsPane::askAboutSelected(std::vector<LetterStore::Entry> letters)
+void GroupsPane::askAboutSelected(LetterList letters)
 {
     if (letters.empty()) {
         m_banner->show(Banner::Kind::Info,

@@ -6,6 +6,7 @@
 #include "core/error.h"
 #include "letters/groups/commonfields.h"
 #include "letters/lettertablemodel.h"
+#include "letters/letterlist.h"
 
 #include <QPointer>
 #include <QTimer>
@@ -38,7 +39,7 @@ public:
     void setLetters(LetterTableModel *letters); //!< null: none
     [[nodiscard]] GroupRows *rows() { return m_rows; }
     //! What \a letters, which were selected in the list, have in common.
-    void askAboutSelected(std::vector<LetterStore::Entry> letters);
+    void askAboutSelected(LetterList letters);
     void showNotesError(const Error &error);
     void showNotesAside(const QString &name);
 

@@ -10,6 +10,7 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         dryrundialog.h
         fileworkdialog.cpp
         fileworkdialog.h
+        lookthrough.h
         manyflow.cpp
         manyflow.h
         paceform.cpp

@@ -23,14 +23,14 @@ void ChangeTrial::drop()
     m_running = false;
 }
 
-void ChangeTrial::run(const Letters &letters, const Change &change)
+void ChangeTrial::run(const FrozenLetters &letters, const Change &change)
 {
     const auto number = ++*m_latest;
     m_running = true;
     // Whoever types on need not wait for those before.
     QtConcurrent::run([letters, change, number, latest = m_latest] {
         Refusals refusals;
-        for (const auto &letter : *letters) {
+        for (const auto &letter : letters) {
             if (number != *latest)
                 break;
             if (!letter.payload.isPresent() || letter.protection == Protection::Envelope)

@@ -5,6 +5,7 @@
 
 #include "brokers/values.h"
 #include "change/change.h"
+#include "redrive/frozenletters.h"
 
 #include <QMap>
 #include <QObject>
@@ -20,13 +21,12 @@ class ChangeTrial : public QObject
 {
     Q_OBJECT
 public:
-    using Letters = std::shared_ptr<const std::vector<DeadLetter>>;
     using Refusals = QMap<Refusal::Code, qsizetype>; //!< why, and of how many
     explicit ChangeTrial(QObject *parent);
     ~ChangeTrial() override; //!< what is under way stops
 
     //! Of the one before nothing is told any more.
-    void run(const Letters &letters, const Change &change);
+    void run(const FrozenLetters &letters, const Change &change);
     void drop();
     [[nodiscard]] bool isRunning() const { return m_running; }
 

@@ -13,8 +13,6 @@
 
 #include <QLocale>
 #include <QWidget>
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -41,35 +39,11 @@ Session *ManyFlow::session() const
     return m_session;
 }
 
-void ManyFlow::ask(RedriveAction action, const std::vector<LetterStore::Entry> &letters)
+void ManyFlow::ask(RedriveAction action, const LetterList &letters)
 {
     if (letters.empty() || !isFree())
         return;
-    QCoro::connect(freezeAndAsk(action, letters), this, [] { });
-}
-
-QCoro::Task<void> ManyFlow::freezeAndAsk(RedriveAction action, std::vector<LetterStore::Entry> entries)
-{
-    constexpr size_t frozenOnTheSpot = 5'000;
-    const QPointer self(this);
-    const auto session = m_session;
-    const bool areFew = entries.size() <= frozenOnTheSpot;
-    auto freeze = [entries = std::move(entries)] {
-        std::vector<DeadLetter> letters;
-        letters.reserve(entries.size());
-        for (const auto &entry : entries)
-            letters.push_back(entry.letter());
-        return letters;
-    };
-    std::vector<DeadLetter> frozen;
-    if (areFew) {
-        frozen = freeze();
-    } else {
-        auto future = QtConcurrent::run(std::move(freeze));
-        frozen = co_await qCoro(future).takeResult();
-    }
-    if (self && session == m_session && isFree())
-        openQuestion(new PlanDialog(action, std::move(frozen), m_session, m_window));
+    openQuestion(new PlanDialog(action, FrozenLetters::of(letters), m_session, m_window));
 }
 
 void ManyFlow::askPlan(const SavedPlan &plan, const QString &notice)
@@ -136,12 +110,10 @@ RunDialog *ManyFlow::openRun(const SavedPlan &plan)
     connect(dialog, &QObject::destroyed, run, &QObject::deleteLater);
     connect(dialog, &RunDialog::progressed, this, &ManyFlow::lineChanged);
     connect(dialog, &QObject::destroyed, this, &ManyFlow::lineChanged, Qt::QueuedConnection);
-    SavedPlan again = plan;
-    again.letters.clear();
-    connect(dialog, &RunDialog::againRequested, this, [this, dialog, again] {
+    connect(dialog, &RunDialog::againRequested, this, [this, dialog, plan] {
         if (!m_session || m_question || current() != dialog || !dialog->run())
             return;
-        SavedPlan failed = again;
+        SavedPlan failed = plan;
         failed.letters = dialog->run()->planFor({RowState::Failed}).letters;
         askAgain(failed);
     });

@@ -36,7 +36,7 @@ public:
     void setSession(Session *session);
     [[nodiscard]] Session *session() const;
     //! \a letters as they are listed.
-    void ask(RedriveAction action, const std::vector<LetterStore::Entry> &letters);
+    void ask(RedriveAction action, const LetterList &letters);
     //! A plan from a file, for the session that is set; \a notice: what is to be known of where it comes from.
     void askPlan(const SavedPlan &plan, const QString &notice);
     //! The run of the connection that is shown; or the one that is asked for is refused because of it.
@@ -56,7 +56,6 @@ Q_SIGNALS:
 private:
     //! True when a question can be opened now; otherwise what is in the way is shown.
     bool isFree();
-    QCoro::Task<void> freezeAndAsk(RedriveAction action, std::vector<LetterStore::Entry> entries);
     void openQuestion(PlanDialog *dialog);
     void askAgain(const SavedPlan &plan);
     //! Writes down what is to be done, then lets it start.

@@ -18,7 +18,6 @@
 #include "views/redrive/samplesview.h"
 #include "views/redrive/sentbeforeform.h"
 #include "views/redrive/startform.h"
-#include "brokers/queueroles.h"
 
 #include <QCheckBox>
 #include <QCoreApplication>
@@ -42,10 +41,10 @@ constexpr int mostReason = 500;
 constexpr int mostName = 300;
 } // namespace
 
-PlanDialog::PlanDialog(RedriveAction action, std::vector<DeadLetter> letters, Session *session, QWidget *parent)
+PlanDialog::PlanDialog(RedriveAction action, FrozenLetters letters, Session *session, QWidget *parent)
     : CarefulDialog(parent)
     , m_action(action)
-    , m_all(std::make_shared<const std::vector<DeadLetter>>(std::move(letters)))
+    , m_all(std::move(letters))
     , m_letters(m_all)
     , m_session(session)
     , m_trial(new ChangeTrial(this))
@@ -73,12 +72,7 @@ PlanDialog::PlanDialog(RedriveAction action, std::vector<DeadLetter> letters, Se
     , m_confirm(new QPushButton(this))
 {
     setObjectName("planDialog"_L1);
-    setWindowTitle(runtexts::title(action, qsizetype(m_all->size())));
-    if (needOrder(session->info().capabilities, *m_all)) {
-        auto pace = m_pace->pace();
-        pace.keepOrder = true;
-        m_pace->setPace(pace);
-    }
+    setWindowTitle(runtexts::title(action, qsizetype(m_all.size())));
     buildLayout();
     watch();
     update();
@@ -290,12 +284,12 @@ void PlanDialog::showEffects()
                                   .removesOriginal = m_remove->isChecked(),
                                   .to = to && to->queue.isEmpty() ? std::nullopt : to,
                                   .knownQueues = queues,
-                                  .listComplete = m_session->listTellsSiblings(m_letters->front())};
+                                  .listComplete = m_session->listTellsSiblings(m_letters.front())};
     m_effects->showImpact(
-        impactOfMany(*m_letters, question, m_session->info().capabilities, m_session->letters().store()));
+        impactOfMany(m_letters, question, m_session->info().capabilities, m_session->letters().store()));
     const bool edits = pushes() && !m_form->isNone();
     m_fidelity->showFidelity(
-        fidelityOfMany(*m_letters, {.action = m_action, .editsPayload = edits}, m_session->info().capabilities));
+        fidelityOfMany(m_unlike, {.action = m_action, .editsPayload = edits}, m_session->info().capabilities));
 }
 
 void PlanDialog::update()
@@ -309,7 +303,7 @@ void PlanDialog::update()
     for (const auto count : m_untouched)
         untouched += count;
     // A letter may be in both: then it is not known how many are left.
-    const auto left = std::ssize(*m_letters) - std::max(forbidden, untouched);
+    const auto left = std::ssize(m_letters) - std::max(forbidden, untouched);
     m_confirm->setText(forbidden > 0 && untouched > 0 ? runtexts::confirm(m_action)
                                                       : runtexts::confirm(m_action, left));
     m_confirm->setMinimumWidth(m_confirm->fontMetrics().horizontalAdvance(m_confirm->text()) + 32);
@@ -318,8 +312,11 @@ void PlanDialog::update()
         why = sentences::whyNot(reason);
     else if (!m_changeError.isEmpty())
         why = m_changeError;
-    else if (!m_isCounted)
+    else if (!m_isCounted || !m_isDescribed)
         why = tr("Checking which of them would be refused…");
+    else if (std::ssize(m_letters) > planfile::mostLetters)
+        why = tr("One plan takes at most %1 letters. Select fewer, and the rest afterwards.")
+                  .arg(QLocale().toString(planfile::mostLetters));
     else if (m_trying)
         why = tr("It is being tried to which of them the change applies…");
     else if (left == 0)
@@ -339,7 +336,7 @@ void PlanDialog::update()
     m_confirm->setEnabled(why.isEmpty());
     const auto place = destination();
     for (auto *button : {m_save, m_dryRun}) // also while nothing may be sent
-        button->setEnabled(!m_trying && m_changeError.isEmpty() && !(place && place->queue.isEmpty()));
+        button->setEnabled(m_isDescribed && !m_trying && m_changeError.isEmpty() && !(place && place->queue.isEmpty()));
 }
 
 std::optional<EpochMs> PlanDialog::startsAt() const
@@ -349,7 +346,7 @@ std::optional<EpochMs> PlanDialog::startsAt() const
 
 SavedPlan PlanDialog::plan() const
 {
-    SavedPlan plan{.letters = *m_letters, .whole = m_whole, .file = m_file};
+    SavedPlan plan{.letters = m_letters, .whole = m_whole, .file = m_file, .payloadBytes = m_payloadBytes};
     PlanHead &head = plan.head;
     head.name = m_name;
     head.program = QCoreApplication::applicationVersion();
@@ -371,10 +368,6 @@ SavedPlan PlanDialog::plan() const
     head.reason = m_reason->text().trimmed();
     head.knowsSentBefore = m_sentBefore->isWanted();
     head.pace = m_pace->pace();
-    for (const DeadLetter &letter : plan.letters)
-        plan.payloadBytes += letter.payload.size();
-    if (m_whole)
-        plan.payloadBytes = m_payloadBytes;
     return plan;
 }
 

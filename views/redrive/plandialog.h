@@ -42,7 +42,7 @@ class PlanDialog : public CarefulDialog
     Q_OBJECT
 public:
     //! \a letters as the broker listed them.
-    PlanDialog(RedriveAction action, std::vector<DeadLetter> letters, Session *session, QWidget *parent);
+    PlanDialog(RedriveAction action, FrozenLetters letters, Session *session, QWidget *parent);
     //! The fields are filled in as \a plan says, which has a letter.
     PlanDialog(const SavedPlan &plan, Session *session, QWidget *parent);
 
@@ -62,9 +62,7 @@ protected:
 
 private:
     QWidget *buildMoveOffer();
-    using Letters = ChangeTrial::Letters;
     struct Looked;
-    [[nodiscard]] static Looked lookedAt(const Letters &letters);
     void describe();
     void showTotals(const Looked &looked);
     void showSameMessage();
@@ -88,9 +86,12 @@ private:
     void update();
 
     RedriveAction m_action;
-    Letters m_all; //!< as they were handed over
-    Letters m_first; //!< the first of each message; null where that are all
-    Letters m_letters; //!< one of them
+    FrozenLetters m_all; //!< as they were handed over
+    FrozenLetters m_first; //!< the first of each message; empty where that are all
+    FrozenLetters m_letters; //!< one of them
+    std::vector<DeadLetter> m_unlike; //!< unlikeInFidelity()
+    bool m_isDescribed = false; //!< before that it is not known whether two are of one message, or need their order
+    bool m_isFromFile = false;
     RedrivePlan::LetterFor m_whole; //!< of letters that are held without payload
     QString m_file; //!< from which that reads
     qint64 m_payloadBytes = 0; //!< of them all

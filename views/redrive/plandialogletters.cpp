@@ -15,53 +15,63 @@
 #include "views/redrive/runtexts.h"
 #include "views/redrive/samplesview.h"
 #include "views/redrive/sentbeforeform.h"
+#include "views/redrive/lookthrough.h"
+#include "views/redrive/paceform.h"
+#include "redrive/fidelity.h"
 
 #include <QCheckBox>
-#include <QtConcurrentRun>
-
-#include <span>
+#include <QDeadlineTimer>
 
 namespace dlo {
 
 struct PlanDialog::Looked
 {
     PlanTotals totals;
-    Letters first; //!< null: no two are of one message
+    FrozenLetters first = {}; //!< empty: no two are of one message
+    std::vector<DeadLetter> unlike = {};
+    bool needOrder = false;
 };
 
-PlanDialog::Looked PlanDialog::lookedAt(const Letters &letters)
-{
-    Looked looked{.totals = totalsOf(*letters), .first = {}};
-    if (looked.totals.ofSameMessage > 0)
-        looked.first = std::make_shared<const std::vector<DeadLetter>>(onePerMessage(*letters));
-    return looked;
-}
-
-//! Of many letters on a worker.
 void PlanDialog::describe()
 {
-    constexpr qsizetype mostAtOnce = 2'000;
-    if (std::ssize(*m_all) <= mostAtOnce)
-        return showTotals(lookedAt(m_all));
-    m_summary->setText(runtexts::title(m_action, std::ssize(*m_all)));
-    QtConcurrent::run([letters = m_all] { return lookedAt(letters); }).then(this, [this](const Looked &looked) {
-        showTotals(looked);
-    });
+    m_summary->setText(runtexts::title(m_action, std::ssize(m_all)));
+    const auto look = [can = m_session->info().capabilities](const FrozenLetters &letters) {
+        Looked looked{.totals = totalsOf(letters),
+                      .unlike = unlikeInFidelity(letters, can.headers),
+                      .needOrder = needOrder(can, letters)};
+        if (looked.totals.ofSameMessage > 0)
+            looked.first = onePerMessage(letters);
+        return looked;
+    };
+    lookThrough(m_all, look, this, [this](const Looked &looked) { showTotals(looked); });
 }
 
 void PlanDialog::showTotals(const Looked &looked)
 {
+    if (looked.needOrder && !m_isFromFile) {
+        auto pace = m_pace->pace();
+        pace.keepOrder = true;
+        m_pace->setPace(pace);
+    }
+    if (!m_isFromFile)
+        m_payloadBytes = looked.totals.bytes;
+    m_unlike = looked.unlike;
+    m_isDescribed = true;
     m_summary->setText(plantexts::summary(looked.totals));
     m_sameMessage = looked.totals.ofSameMessage;
     m_first = looked.first;
     showSameMessage();
+    showEffects();
+    update();
+    if (m_isSeen)
+        grow();
 }
 
 //! Where each letter makes a copy, those of one message make several: the choice is offered.
 void PlanDialog::showSameMessage()
 {
-    const bool copies
-        = m_session && m_first && copiesEachLetter(m_action, m_remove->isChecked(), m_session->info().capabilities);
+    const bool copies = m_session && !m_first.empty()
+        && copiesEachLetter(m_action, m_remove->isChecked(), m_session->info().capabilities);
     m_same->setText(copies ? plantexts::sameMessage(m_sameMessage) : QString());
     m_same->setVisible(copies);
     m_onlyFirst->setVisible(copies);
@@ -72,7 +82,7 @@ void PlanDialog::chooseLetters()
 {
     const bool onlyFirst = m_onlyFirst->isVisibleTo(this) && m_onlyFirst->isChecked();
     const auto &letters = onlyFirst ? m_first : m_all;
-    if (m_letters == letters)
+    if (m_letters.size() == letters.size())
         return;
     m_letters = letters;
     m_samples->setLetters(m_letters);
@@ -107,18 +117,19 @@ void PlanDialog::lookForRefusals()
 //! A slice in each turn of the event loop: the session, which is asked, lives on this thread.
 void PlanDialog::countRefusals(quint64 counting, size_t from, QMap<QString, qsizetype> counts)
 {
-    constexpr size_t slice = 2'000;
     if (counting != m_counting)
         return;
-    const size_t to = std::min(from + slice, m_letters->size());
-    for (const auto &letter : std::span(*m_letters).subspan(from, to - from)) {
+    const QDeadlineTimer slice(std::chrono::milliseconds(4), Qt::PreciseTimer);
+    size_t to = from;
+    for (; to < m_letters.size() && (m_letters.size() <= fewLetters || !slice.hasExpired()); ++to) {
+        const DeadLetter letter = m_letters[to];
         const auto reason = forbids(letter);
         if (reason != Reason::None)
             ++counts[sentences::whyNot(reason)];
         else if (pushes() && !letter.payload.isPresent() && !m_whole) // otherwise it is in the file
             ++counts[runtexts::reason({.code = RedrivePlan::ownPayload(letter).error()})];
     }
-    if (to < m_letters->size())
+    if (to < m_letters.size())
         return QTimer::singleShot(0, this, [this, counting, to, counts] { countRefusals(counting, to, counts); });
     m_isCounted = true;
     m_forbidden = std::move(counts);

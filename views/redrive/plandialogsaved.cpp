@@ -26,6 +26,7 @@ PlanDialog::PlanDialog(const SavedPlan &plan, Session *session, QWidget *parent)
     : PlanDialog(plan.head.action, plan.letters, session, parent)
 {
     const PlanHead &head = plan.head;
+    m_isFromFile = true;
     m_whole = plan.whole;
     m_file = plan.file;
     m_payloadBytes = plan.payloadBytes;
@@ -77,7 +78,7 @@ QWidget *PlanDialog::buildMoveOffer()
     offer->setObjectName("planMove"_L1);
     offer->setToolTip(tr("All its dead letters, unchanged, and without passing through this computer"));
     offer->setAutoDefault(false);
-    const QString queue = m_all->front().address.queue;
+    const QString queue = m_all.front().address.queue;
     offer->setVisible(m_action == RedriveAction::Republish && m_session->info().capabilities.deadLetterQueues
                       && m_session->loader().query().queue == queue && m_session->mayMoveAll(queue));
     connect(offer, &QPushButton::clicked, this, [this] {

@@ -78,8 +78,8 @@ void RunTableModel::fill()
 
 bool RunTableModel::belongs(qsizetype letter) const
 {
-    return m_show == Show::DiedAgain ? m_died.contains(m_plan->letters[std::size_t(letter)].key())
-                                     : isTrouble(m_row(letter).state);
+    const RedriveRow &row = m_row(letter);
+    return m_show == Show::DiedAgain ? row.verdict && m_died.contains(row.verdict->letter) : isTrouble(row.state);
 }
 
 void RunTableModel::setDied(QSet<LetterKey> died)

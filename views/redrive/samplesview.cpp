@@ -11,6 +11,7 @@
 #include "views/letter/diffview.h"
 #include "views/redrive/changesentences.h"
 #include "views/redrive/samplepreview.h"
+#include "views/redrive/lookthrough.h"
 
 #include <QHeaderView>
 #include <QLocale>
@@ -27,7 +28,6 @@ namespace dlo {
 namespace {
 
 constexpr qsizetype mostText = 300; // characters of an error
-constexpr qsizetype mostAtOnce = 2'000; // letters that are looked through at once
 constexpr qsizetype mostBytesAtOnce = qsizetype(16) * 1024; // of a payload that is changed and compared at once
 constexpr int indexRole = Qt::UserRole;
 
@@ -70,17 +70,12 @@ SamplesView::SamplesView(bool showsPayload, WhyNot whyNot, Session *session, QWi
     connect(m_list, &QTreeWidget::currentItemChanged, this, &SamplesView::showChosen);
 }
 
-void SamplesView::setLetters(const Letters &letters)
+void SamplesView::setLetters(const FrozenLetters &letters)
 {
     m_letters = letters;
     const auto listing = ++m_listing;
-    if (std::ssize(*letters) <= mostAtOnce) {
-        fillList(spreadSamples(*letters, mostSamples));
-        return;
-    }
-    QtConcurrent::run([letters] {
-        return spreadSamples(*letters, mostSamples);
-    }).then(this, [this, listing](const std::vector<qsizetype> &samples) {
+    const auto choose = [](const FrozenLetters &all) { return spreadSamples(all, mostSamples); };
+    lookThrough(letters, choose, this, [this, listing](const std::vector<qsizetype> &samples) {
         if (listing == m_listing)
             fillList(samples);
     });
@@ -90,10 +85,10 @@ void SamplesView::fillList(const std::vector<qsizetype> &samples)
 {
     m_list->clear();
     for (const auto index : samples)
-        m_list->addTopLevelItem(itemOf((*m_letters)[std::size_t(index)], index));
+        m_list->addTopLevelItem(itemOf(m_letters[std::size_t(index)], index));
     const auto count = std::ssize(samples);
     m_list->setAccessibleName(tr("%n of them as examples", nullptr, int(count)));
-    if (const auto more = std::ssize(*m_letters) - count; more > 0) {
+    if (const auto more = std::ssize(m_letters) - count; more > 0) {
         auto *item = new QTreeWidgetItem({tr("and %1 more").arg(QLocale().toString(more))});
         item->setFlags(Qt::NoItemFlags);
         m_list->addTopLevelItem(item);
@@ -133,17 +128,17 @@ void SamplesView::setStale()
         m_words->setText(tr("This is how it was before your last change…"));
 }
 
-const DeadLetter *SamplesView::chosen() const
+std::optional<DeadLetter> SamplesView::chosen() const
 {
     const auto *item = m_list->currentItem();
     const auto index = item ? item->data(0, indexRole) : QVariant();
-    return index.isValid() ? &(*m_letters)[std::size_t(index.toLongLong())] : nullptr;
+    return index.isValid() ? std::optional(m_letters[std::size_t(index.toLongLong())]) : std::nullopt;
 }
 
 void SamplesView::showChosen()
 {
     const auto preview = ++m_preview;
-    const auto *letter = chosen();
+    const auto letter = chosen();
     if (!letter) {
         m_words->hide();
         m_diff->hide();

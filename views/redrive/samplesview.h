@@ -30,7 +30,6 @@ class SamplesView : public QWidget
 {
     Q_OBJECT
 public:
-    using Letters = std::shared_ptr<const std::vector<DeadLetter>>;
     //! Why a letter is refused whatever is done to its payload; empty: it is not.
     using WhyNot = std::function<QString(const DeadLetter &letter)>;
     static constexpr int mostSamples = 20;
@@ -38,7 +37,7 @@ public:
     //! \a showsPayload: what is sent is the payload as it is or as it is changed.
     SamplesView(bool showsPayload, WhyNot whyNot, Session *session, QWidget *parent);
 
-    void setLetters(const Letters &letters);
+    void setLetters(const FrozenLetters &letters);
     //! By which the payloads are had of letters that are held without, from their file.
     void setWhole(RedrivePlan::LetterFor whole);
     //! None: the payloads are sent as they are.
@@ -55,13 +54,13 @@ private:
     void fillList(const std::vector<qsizetype> &samples);
     void showChosen();
     void showPreview(const SamplePreview &preview, const QString &whyNot);
-    [[nodiscard]] const DeadLetter *chosen() const;
+    [[nodiscard]] std::optional<DeadLetter> chosen() const;
     [[nodiscard]] QString words(const SamplePreview &preview) const;
 
     bool m_showsPayload;
     WhyNot m_whyNot;
     Session *m_session; //!< outlives this: the dialog closes with it
-    Letters m_letters;
+    FrozenLetters m_letters;
     std::optional<Change> m_change;
     RedrivePlan::LetterFor m_whole;
     QTreeWidget *m_list;

@@ -7,6 +7,7 @@
 #include "views/common/fieldlimit.h"
 #include "views/common/plainlabel.h"
 #include "views/redrive/planfiletexts.h"
+#include "views/redrive/lookthrough.h"
 
 #include <QDateTime>
 #include <QDir>
@@ -38,7 +39,6 @@ bool isDecrypted(const DeadLetter &letter)
 SavePlanDialog::SavePlanDialog(SavedPlan plan, const QString &folder, QWidget *parent)
     : FileWorkDialog(tr("Save plan"), parent)
     , m_plan(std::move(plan))
-    , m_decryptedPayloads(std::ranges::count_if(m_plan.letters, isDecrypted))
     , m_name(new QLineEdit(m_plan.head.name, this))
     , m_file(new QLineEdit(this))
     , m_decrypted(new CheckBox(tr("&Write the decrypted payloads to the file"), this))
@@ -91,9 +91,15 @@ void SavePlanDialog::build(const QString &folder)
     note->setText(tr("The file holds the letters with their payloads and what is to be done to them. Only you may read "
                      "it on this computer."));
     auto *ofDecrypted = new PlainLabel(PlainLabel::Fit::Wrap, this);
-    ofDecrypted->setText(u"⚠ "_s + planfiletexts::ofDecrypted(m_decryptedPayloads));
-    for (QWidget *widget : std::initializer_list<QWidget *>{ofDecrypted, m_decrypted})
-        widget->setVisible(m_decryptedPayloads > 0);
+    const auto tell = [this, ofDecrypted](qint64 count) {
+        ofDecrypted->setText(u"⚠ "_s + planfiletexts::ofDecrypted(count));
+        ofDecrypted->setVisible(count > 0);
+        m_decrypted->setVisible(count > 0);
+    };
+    tell(0);
+    lookThrough(
+        m_plan.letters, [](const FrozenLetters &all) { return qint64(std::ranges::count_if(all, isDecrypted)); }, this,
+        tell);
     form()->addWidget(note);
     form()->addLayout(fields);
     form()->addWidget(ofDecrypted);

@@ -32,7 +32,6 @@ private:
     [[nodiscard]] QString whyNot() const;
 
     SavedPlan m_plan;
-    qint64 m_decryptedPayloads = 0;
     QLineEdit *m_name;
     QLineEdit *m_file;
     QCheckBox *m_decrypted;

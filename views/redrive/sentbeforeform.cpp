@@ -31,13 +31,13 @@ SentBeforeForm::SentBeforeForm(Journal &journal, QWidget *parent)
     reflect();
 }
 
-void SentBeforeForm::setLetters(const QString &broker, const planasks::Letters &letters)
+void SentBeforeForm::setLetters(const QString &broker, const FrozenLetters &letters)
 {
     count(broker, letters);
 }
 
 // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
-QCoro::Task<void> SentBeforeForm::count(QString broker, planasks::Letters letters)
+QCoro::Task<void> SentBeforeForm::count(QString broker, FrozenLetters letters)
 {
     const QPointer<SentBeforeForm> self(this);
     const auto number = ++m_count;

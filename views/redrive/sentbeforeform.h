@@ -22,7 +22,7 @@ public:
     SentBeforeForm(Journal &journal, QWidget *parent);
 
     //! Whose they are is counted when the journal has answered.
-    void setLetters(const QString &broker, const planasks::Letters &letters);
+    void setLetters(const QString &broker, const FrozenLetters &letters);
     //! They are sent all the same.
     [[nodiscard]] bool isWanted() const;
     void setWanted(bool wanted);
@@ -31,7 +31,7 @@ Q_SIGNALS:
     void shown(); //!< it has become larger
 
 private:
-    QCoro::Task<void> count(QString broker, planasks::Letters letters);
+    QCoro::Task<void> count(QString broker, FrozenLetters letters);
     void reflect();
 
     QPointer<Journal> m_journal;

@@ -95,7 +95,7 @@ ExportDialog::ExportDialog(Offer offer, QSettings &settings, QWidget *parent)
     connect(m_decrypted, &QCheckBox::toggled, this, &ExportDialog::reflect);
     connect(m_export, &QPushButton::clicked, this, &ExportDialog::start);
     connect(m_cancel, &QPushButton::clicked, this, &ExportDialog::reject);
-    const bool several = m_offer.selected->size() > 1;
+    const bool several = m_offer.selected.size() > 1;
     (several ? m_takeSelected : m_takeShown)->setChecked(true);
     m_asLetters->setChecked(true);
     m_file->setText(QDir(defaultFolder(settings))
@@ -138,7 +138,7 @@ void ExportDialog::keyPressEvent(QKeyEvent *event)
 void ExportDialog::surveyAll()
 {
     QtConcurrent::run([selected = m_offer.selected, shown = m_offer.shown] {
-        return std::pair(surveyLetters(*selected), surveyLetters(*shown));
+        return std::pair(surveyLetters(selected), surveyLetters(shown));
     }).then(this, [this](const std::pair<ExportSurvey, ExportSurvey> &surveys) {
         m_surveySelected = surveys.first;
         m_surveyShown = surveys.second;
@@ -151,7 +151,7 @@ ExportFormat ExportDialog::format() const
     return m_asCsv->isChecked() ? ExportFormat::Csv : ExportFormat::Letters;
 }
 
-const std::shared_ptr<const LetterList> &ExportDialog::letters() const
+const LetterList &ExportDialog::letters() const
 {
     return m_takeSelected->isChecked() ? m_offer.selected : m_offer.shown;
 }
@@ -248,12 +248,12 @@ void ExportDialog::start()
     what.head.exportedAt = QDateTime::currentMSecsSinceEpoch();
     m_mayReplace.clear();
     m_running = std::make_shared<Writing>();
-    m_running->target = {.file = what.file, .letters = qint64(letters()->size()), .replace = what.replace};
+    m_running->target = {.file = what.file, .letters = qint64(letters().size()), .replace = what.replace};
     m_since.start();
     m_progressTimer.start();
     reflectRunning();
-    QtConcurrent::run([what = std::move(what), list = letters(), writing = m_running]() mutable {
-        what.letters = *list;
+    what.letters = letters();
+    QtConcurrent::run([what = std::move(what), writing = m_running]() mutable {
         return exportLetters(what, writing->stop.get_token(), &writing->done);
     }).then(this, [this](const ExportOutcome &outcome) { finish(outcome); });
 }

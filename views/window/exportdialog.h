@@ -40,8 +40,8 @@ public:
     struct Offer
     {
         ConnectionProfile connection = {};
-        std::shared_ptr<const LetterList> selected = {};
-        std::shared_ptr<const LetterList> shown = {};
+        LetterList selected = {};
+        LetterList shown = {};
         LettersHead head = {}; //!< without the time
         std::shared_ptr<const CsvColumns> columns = {}; //!< of a table, besides its own
         bool isComplete = true; //!< the list was read to its end
@@ -84,7 +84,7 @@ private:
     [[nodiscard]] QString whyNot() const;
     [[nodiscard]] QString file() const;
     [[nodiscard]] ExportFormat format() const;
-    [[nodiscard]] const std::shared_ptr<const LetterList> &letters() const;
+    [[nodiscard]] const LetterList &letters() const;
     [[nodiscard]] const std::optional<ExportSurvey> &survey() const;
 
     Offer m_offer;

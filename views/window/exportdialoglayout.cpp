@@ -77,8 +77,8 @@ void ExportDialog::build()
 
 void ExportDialog::addChoices(QVBoxLayout *column)
 {
-    const auto selected = m_offer.selected->size();
-    const auto shown = m_offer.shown->size();
+    const auto selected = m_offer.selected.size();
+    const auto shown = m_offer.shown.size();
     m_takeSelected->setObjectName(u"exportSelected"_s);
     m_takeSelected->setText(selected == 0       ? tr("The &selected letters (none is selected)")
                                 : selected == 1 ? tr("The 1 &selected letter")

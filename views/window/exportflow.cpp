@@ -65,9 +65,8 @@ void ExportFlow::open(bool offerSelected)
     const LetterLoader &loader = m_session->loader();
     ExportDialog::Offer offer{
         .connection = m_session->profile(),
-        .selected
-        = std::make_shared<const LetterList>(offerSelected ? m_pane.table()->selectedLetters() : LetterList()),
-        .shown = std::make_shared<const LetterList>(m_pane.table()->shownLetters()),
+        .selected = offerSelected ? m_pane.table()->selectedLetters() : LetterList(),
+        .shown = m_pane.table()->shownLetters(),
         .head = headOf(*m_session),
         .columns = columnsOf(m_pane),
         .isComplete = loader.state() == LetterLoader::State::Complete && loader.unseen().value_or(0) == 0,

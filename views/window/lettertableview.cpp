@@ -158,28 +158,16 @@ int LetterTableView::selectedCount() const
     return count;
 }
 
-std::vector<LetterStore::Entry> LetterTableView::selectedLetters() const
+LetterList LetterTableView::selectedLetters() const
 {
-    std::vector<LetterStore::Entry> letters;
     if (!selectionModel() || !m_letters)
-        return letters;
-    QItemSelection selection = selectionModel()->selection();
-    std::ranges::sort(selection, {}, [](const QItemSelectionRange &range) { return range.top(); });
-    for (const QItemSelectionRange &range : std::as_const(selection)) {
-        for (int row = range.top(); range.left() == 0 && row <= range.bottom(); ++row)
-            letters.push_back(m_letters->entry(row));
-    }
-    return letters;
+        return {};
+    return {m_letters->store().entries(), m_letters->storeRows(selectionModel()->selection())};
 }
 
-std::vector<LetterStore::Entry> LetterTableView::shownLetters() const
+LetterList LetterTableView::shownLetters() const
 {
-    std::vector<LetterStore::Entry> letters;
-    const int rows = m_letters ? m_letters->rowCount() : 0;
-    letters.reserve(size_t(rows));
-    for (int row = 0; row < rows; ++row)
-        letters.push_back(m_letters->entry(row));
-    return letters;
+    return m_letters ? LetterList(m_letters->store().entries(), m_letters->storeRows()) : LetterList();
 }
 
 void LetterTableView::rememberSelection()

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "letters/letterstore.h"
+#include "letters/letterlist.h"
 
 #include <QByteArray>
 #include <QList>
@@ -26,9 +27,9 @@ public:
 
     void setLetters(LetterTableModel *letters); //!< null: none
     [[nodiscard]] int selectedCount() const;
-    //! In the order of the rows, as they are now; a million of them take some tens of milliseconds.
-    [[nodiscard]] std::vector<LetterStore::Entry> selectedLetters() const;
-    [[nodiscard]] std::vector<LetterStore::Entry> shownLetters() const;
+    //! In the order of the rows, as they are now; a million of them take a few milliseconds.
+    [[nodiscard]] LetterList selectedLetters() const;
+    [[nodiscard]] LetterList shownLetters() const;
     //! Order, widths and visibility of the columns; kept while no letters are set.
     [[nodiscard]] QByteArray columnState() const;
     void restoreColumns(const QByteArray &state);

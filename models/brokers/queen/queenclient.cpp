@@ -317,6 +317,14 @@ Permission QueenClient::addressable(const DeadLetter &letter) const
 {
     if (m_generation == Generation::Raft && !letter.address.partition)
         return {Reason::PartitionReclaimed};
+    // Asked of each of a million letters: most ids need no URL to be tried with.
+    const auto isPlain = [](const QString &id) {
+        return !id.isEmpty() && std::ranges::all_of(id, [](QChar c) {
+            return c == u'-' || c == u'_' || (c.unicode() < 0x80 && c.isLetterOrNumber());
+        });
+    };
+    if (isPlain(letter.address.partitionId) && isPlain(letter.transactionId))
+        return {Reason::None};
     return {m_link.paths().message(letter) ? Reason::None : Reason::CannotBeAddressed};
 }
 

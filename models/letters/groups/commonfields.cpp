@@ -35,8 +35,7 @@ Sides sidesOf(const std::vector<qint8> &isOfGroup)
     return sides;
 }
 
-std::optional<std::vector<qint8>> selectedLetters(const LetterSnapshot &snapshot,
-                                                  const std::vector<LetterStore::Entry> &selected,
+std::optional<std::vector<qint8>> selectedLetters(const LetterSnapshot &snapshot, const LetterList &selected,
                                                   const std::atomic_bool &cancelled)
 {
     using Place = std::pair<const LetterBlock *, quint32>;
@@ -103,9 +102,8 @@ std::optional<CommonFields> findCommonFields(const CommonQuestion &question, QTh
 {
     const LetterSnapshot &letters = question.letters;
     const auto *group = std::get_if<LettersOfGroup>(&question.group);
-    const auto isOfGroup = group
-        ? lettersOfGroup(letters, group->by, group->key, pool, cancelled)
-        : selectedLetters(letters, std::get<std::vector<LetterStore::Entry>>(question.group), cancelled);
+    const auto isOfGroup = group ? lettersOfGroup(letters, group->by, group->key, pool, cancelled)
+                                 : selectedLetters(letters, std::get<LetterList>(question.group), cancelled);
     if (!isOfGroup)
         return std::nullopt;
     const Sides sides = sidesOf(*isOfGroup);

@@ -6,6 +6,7 @@
 #include "letters/groups/groupby.h"
 #include "letters/groups/letterfields.h"
 #include "letters/groups/lettersnapshot.h"
+#include "letters/letterlist.h"
 
 #include <QByteArray>
 #include <QThreadPool>
@@ -46,7 +47,7 @@ struct CommonQuestion
 {
     LetterSnapshot letters = {};
     //! A group, or letters that were selected; the rest is all else in \c letters that counts.
-    std::variant<LettersOfGroup, std::vector<LetterStore::Entry>> group = {};
+    std::variant<LettersOfGroup, LetterList> group = {};
     quint32 seed = 1; //!< of the choice of those that are looked at
 };
 

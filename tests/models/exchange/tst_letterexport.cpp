@@ -25,7 +25,7 @@ namespace {
 
 LetterList listOf(const std::vector<DeadLetter> &letters)
 {
-    LetterList list;
+    std::vector<LetterEntry> list;
     for (const auto &letter : letters)
         list.push_back(LetterEntry::of(letter));
     return list;
@@ -125,7 +125,9 @@ private Q_SLOTS:
     {
         auto what = exportOf(mixed());
         what.format = ExportFormat::Csv;
-        what.letters.push_back(LetterEntry::of(DeadLetter{.rowId = u"long"_s, .error = QString(40'000, u'x')}));
+        std::vector<LetterEntry> letters(what.letters.begin(), what.letters.end());
+        letters.push_back(LetterEntry::of(DeadLetter{.rowId = u"long"_s, .error = QString(40'000, u'x')}));
+        what.letters = letters;
         const auto outcome = run(what);
         QVERIFY(!outcome.error);
         QCOMPARE(outcome.written.letters, 6);

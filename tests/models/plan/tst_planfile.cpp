@@ -4,6 +4,7 @@
 #include "plansamples.h"
 
 #include "models/exchange/lettersamples.h"
+#include "support/thawed.h"
 
 #include <QDir>
 #include <QFile>
@@ -46,8 +47,10 @@ private Q_SLOTS:
         QRandomGenerator random(11);
         for (int round = 0; round < 60; ++round) {
             SavedPlan plan{.head = test::randomHead(random)};
-            for (int i = int(random.bounded(12)); i > 0; --i)
-                plan.letters.push_back(test::randomLetter(random));
+            test::refreeze(plan.letters, [&](auto &list) {
+                for (int i = int(random.bounded(12)); i > 0; --i)
+                    list.push_back(test::randomLetter(random));
+            });
             const auto written = writePlan({.file = path(), .replace = true, .decrypted = true, .plan = plan});
             QVERIFY(!written.error);
             QCOMPARE(written.letters, qint64(plan.letters.size()));

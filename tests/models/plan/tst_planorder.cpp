@@ -1,8 +1,9 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "brokers/queueroles.h"
+#include "redrive/plantotals.h"
 #include "plan/savedplan.h"
+#include "redrive/redrivelanes.h"
 
 #include <QTest>
 
@@ -29,9 +30,9 @@ private Q_SLOTS:
         QFETCH(const DeadLetter, newer);
         older.rowId = u"older"_s;
         SavedPlan plan{.letters = {newer, older}};
-        QCOMPARE(plan.redrivePlan().letters.back().rowId, older.rowId);
+        QCOMPARE(RedriveLanes(plan.redrivePlan()).next(), 0U);
         plan.head.pace.keepOrder = true;
-        QCOMPARE(plan.redrivePlan().letters.front().rowId, older.rowId);
+        QCOMPARE(RedriveLanes(plan.redrivePlan()).next(), 1U);
     }
 
     void fifoGroupsNeedIt()

@@ -4,6 +4,7 @@
 #include "runnerfixture.h"
 
 #include "plan/runkeeper.h"
+#include "support/thawed.h"
 
 #include <QDir>
 #include <QFile>
@@ -287,7 +288,7 @@ void RunKeeperTest::nothingLeftIsAnEnd()
 
 void RunKeeperTest::ofALetterTwiceOneIsCounted()
 {
-    m_plan.letters.push_back(m_plan.letters.front());
+    test::refreeze(m_plan.letters, [&](auto &list) { list.push_back(list.front()); });
     dieAfter(3);
     const auto rest = takeOnly();
     QVERIFY(rest);
@@ -315,9 +316,11 @@ void RunKeeperTest::isLeftWithItsSession()
 
 void RunKeeperTest::decryptedTextIsNotWritten()
 {
-    m_plan.letters.front().protection = Protection::DecryptedByBroker;
-    m_plan.letters.front().payload = sampleLetter(1).payload;
-    m_plan.letters.resize(1);
+    test::refreeze(m_plan.letters, [&](auto &list) {
+        list.front().protection = Protection::DecryptedByBroker;
+        list.front().payload = sampleLetter(1).payload;
+        list.resize(1);
+    });
     QVERIFY(await(keep().begin(saved())));
     QFile file(QDir(folder()).filePath(files().value(0)));
     QVERIFY(file.open(QIODevice::ReadOnly));

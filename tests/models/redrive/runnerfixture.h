@@ -7,6 +7,7 @@
 
 #include "redrivefixture.h"
 #include "support/fastclock.h"
+#include "support/thawed.h"
 
 #include <QTest>
 
@@ -67,9 +68,11 @@ protected:
         m_journal = std::make_unique<Journal>(m_file);
         m_broker = std::make_unique<FakeBroker>();
         m_plan = {};
-        for (int number = 1; number <= letters; ++number)
-            m_plan.letters.push_back(sampleLetter(number));
-        m_broker->setLetters(m_plan.letters);
+        test::refreeze(m_plan.letters, [&](auto &list) {
+            for (int number = 1; number <= letters; ++number)
+                list.push_back(sampleLetter(number));
+        });
+        m_broker->setLetters(test::thawed(m_plan.letters));
         m_sumsUp = true;
     }
     void tearDown()

@@ -5,6 +5,7 @@
 
 #include "runnerfixture.h"
 #include "support/loopwatch.h"
+#include "support/thawed.h"
 
 #include <QSignalSpy>
 #include <QTest>
@@ -114,7 +115,7 @@ void DryRunTest::prepare(const QString &what)
 {
     const auto some = [this](const std::function<void(DeadLetter &)> &call) {
         for (std::size_t i = 3; i < 6; ++i)
-            call(m_plan.letters[i]);
+            test::refreeze(m_plan.letters, [&](auto &list) { call(list[i]); });
     };
     auto info = m_broker->info();
     if (what == u"gone")
@@ -133,8 +134,10 @@ void DryRunTest::prepare(const QString &what)
         some([](DeadLetter &letter) { letter.headers = {{.name = u"x\ny"_s, .value = QByteArray("v")}}; });
     m_broker->setInfo(info);
     if (what == u"twice") {
-        m_plan.letters.push_back(m_plan.letters[2]);
-        m_plan.letters.push_back(m_plan.letters[9]);
+        test::refreeze(m_plan.letters, [&](auto &list) {
+            list.push_back(list[2]);
+            list.push_back(list[9]);
+        });
     }
     if (what == u"unresolved" || what.contains(u"sent before")) {
         Redriver redriver(origin, *m_journal);
@@ -181,8 +184,10 @@ void DryRunTest::prepare(const QString &what)
             whole.payload = Slice::of(fixed);
             return whole;
         };
-        for (auto &letter : m_plan.letters)
-            letter.payload = {};
+        test::refreeze(m_plan.letters, [&](auto &list) {
+            for (auto &letter : list)
+                letter.payload = {};
+        });
     }
     if (what == u"unreadable rows") {
         m_broker->take(m_plan.letters[3].key());
@@ -240,8 +245,8 @@ void DryRunTest::sameMessageInTwoGroups()
     auto other = m_plan.letters[4];
     other.address.group = u"audit"_s;
     other.rowId += u"-audit"_s;
-    m_plan.letters.push_back(other);
-    m_broker->setLetters(m_plan.letters);
+    test::refreeze(m_plan.letters, [&](auto &list) { list.push_back(other); });
+    m_broker->setLetters(test::thawed(m_plan.letters));
     m_plan.action = RedriveAction::Remove;
     dryRun();
     QCOMPARE(dry(4), Told{RowState::Done});
@@ -258,12 +263,14 @@ void DryRunTest::sameMessageInTwoGroups()
 
 void DryRunTest::restOfPartition()
 {
-    for (std::size_t i = 0; i < m_plan.letters.size(); ++i)
-        m_plan.letters[i].address.partitionId = i % 2 == 0 ? u"even"_s : u"odd"_s;
-    m_broker->setLetters(m_plan.letters);
+    test::refreeze(m_plan.letters, [&](auto &list) {
+        for (std::size_t i = 0; i < list.size(); ++i)
+            list[i].address.partitionId = i % 2 == 0 ? u"even"_s : u"odd"_s;
+    });
+    m_broker->setLetters(test::thawed(m_plan.letters));
     m_plan.action = RedriveAction::Republish;
     m_plan.pace = {.atOnce = 1, .keepOrder = true, .stopPartition = true};
-    m_plan.letters[10].payload = {};
+    test::refreeze(m_plan.letters, [&](auto &list) { list[10].payload = {}; });
     m_broker->take(m_plan.letters[7].key()); // that stops nothing
     dryRun();
     make();
@@ -299,7 +306,7 @@ void DryRunTest::haltsWhereARunHalts()
         m_journal = std::make_unique<Journal>(m_dir->path()); // a folder
     if (code == u"plan-file-changed") {
         m_plan.whole = [code](const DeadLetter &) { return std::unexpected(code); };
-        m_plan.letters[0].payload = {};
+        test::refreeze(m_plan.letters, [&](auto &list) { list[0].payload = {}; });
     }
     m_dry = std::make_unique<DryRun>(m_plan, origin, *m_journal);
     m_dry->setBroker(m_broker.get());

@@ -188,7 +188,8 @@ void FidelityTest::headers()
 void FidelityTest::theWorstOfMany()
 {
     const std::vector<DeadLetter> letters{letterWith({}), letterWith(u"trace"_s), letterWith({})};
-    const auto fidelity = fidelityOfMany(letters, {.action = replay}, queen::capabilitiesOf(Generation::Rust16));
+    const auto fidelity
+        = fidelityOfMany(unlikeInFidelity(letters, {}), {.action = replay}, queen::capabilitiesOf(Generation::Rust16));
     QCOMPARE(find(fidelity, TraceId).value().fate, Lost);
     QVERIFY(fidelity == fidelityOf(letters[1], {.action = replay}, queen::capabilitiesOf(Generation::Rust16)));
     QVERIFY(fidelityOfMany({}, {.action = replay}, queen::capabilitiesOf(Generation::Rust16)).empty());

@@ -6,6 +6,7 @@
 #include "redrive/sendpacer.h"
 
 #include "support/fakebroker.h"
+#include "support/thawed.h"
 
 #include <QRandomGenerator>
 #include <QTest>
@@ -99,8 +100,10 @@ void RedrivePartsTest::withoutRate()
 void RedrivePartsTest::order()
 {
     RedrivePlan plan;
-    for (int number = 0; number < 20; ++number)
-        plan.letters.push_back(sampleLetter(number));
+    test::refreeze(plan.letters, [&](auto &list) {
+        for (int number = 0; number < 20; ++number)
+            list.push_back(sampleLetter(number));
+    });
     RedriveLanes lanes(plan);
     QCOMPARE(lanes.left(), size_t(20));
     for (RedriveLanes::Row row = 0; row < 20; ++row) {
@@ -116,8 +119,10 @@ void RedrivePartsTest::oneOfEachPartition()
 {
     RedrivePlan plan;
     plan.pace.keepOrder = true;
-    for (int number = 0; number < 21; ++number)
-        plan.letters.push_back(sampleLetter(number));
+    test::refreeze(plan.letters, [&](auto &list) {
+        for (int number = 0; number < 21; ++number)
+            list.push_back(sampleLetter(number));
+    });
     RedriveLanes lanes(plan);
     for (RedriveLanes::Row row = 0; row < 7; ++row)
         QCOMPARE(lanes.next(), row);
@@ -138,8 +143,10 @@ void RedrivePartsTest::stopping()
         RedrivePlan plan;
         plan.pace.keepOrder = keepOrder;
         plan.pace.stopPartition = true;
-        for (int number = 0; number < 21; ++number)
-            plan.letters.push_back(sampleLetter(number));
+        test::refreeze(plan.letters, [&](auto &list) {
+            for (int number = 0; number < 21; ++number)
+                list.push_back(sampleLetter(number));
+        });
         RedriveLanes lanes(plan);
         QCOMPARE(lanes.next(), RedriveLanes::Row(0));
         QCOMPARE(lanes.stop(0), (std::vector<RedriveLanes::Row>{7, 14}));

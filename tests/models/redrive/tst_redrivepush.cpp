@@ -3,6 +3,8 @@
 
 #include "runnerfixture.h"
 
+#include "support/thawed.h"
+
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -150,8 +152,10 @@ private Q_SLOTS:
     void aPlanOfMany()
     {
         RedrivePlan plan{.action = RedriveAction::Push};
-        for (int number = 1; number <= 50; ++number)
-            plan.letters.push_back(sampleLetter(number));
+        test::refreeze(plan.letters, [&](auto &list) {
+            for (int number = 1; number <= 50; ++number)
+                list.push_back(sampleLetter(number));
+        });
         RedriveRunner runner(plan, origin, *m_journal, std::make_unique<test::FastClock>(1000));
         runner.redriver().setBroker(m_broker.get());
         runner.start();

@@ -3,6 +3,8 @@
 
 #include "runnerfixture.h"
 
+#include "support/thawed.h"
+
 #include <QTest>
 #include <QtMath>
 
@@ -105,7 +107,7 @@ void RedriveRunnerTest::othersAreLeftAlone()
     m_broker->payloadCheckAnswer = [](QByteArrayView payload) -> std::optional<Broker::Refusal> {
         return payload == "{" ? std::optional(Broker::Refusal{.code = u"invalid-json"_s}) : std::nullopt;
     };
-    auto letters = m_plan.letters;
+    auto letters = test::thawed(m_plan.letters);
     letters.erase(letters.begin() + 41); // row-42
     m_broker->setLetters(letters);
     make();
@@ -126,7 +128,7 @@ void RedriveRunnerTest::sameMessageInTwoGroups()
     BrokerInfo info = m_broker->info();
     info.capabilities.removal = RemovalReach::AllGroupsRows;
     m_broker->setInfo(info);
-    auto letters = m_plan.letters;
+    auto letters = test::thawed(m_plan.letters);
     for (const auto &letter : m_plan.letters) {
         auto other = letter;
         other.address.group = u"audit"_s;
@@ -150,8 +152,10 @@ void RedriveRunnerTest::sameMessageInTwoGroups()
 
 void RedriveRunnerTest::sameLetterTwice()
 {
-    m_plan.letters.push_back(sampleLetter(5));
-    m_plan.letters.push_back(sampleLetter(5));
+    test::refreeze(m_plan.letters, [&](auto &list) {
+        list.push_back(sampleLetter(5));
+        list.push_back(sampleLetter(5));
+    });
     make();
     QVERIFY(runs());
     QCOMPARE(m_runner->counts().matched(), 100);

@@ -4,6 +4,7 @@
 #include "runnerfixture.h"
 
 #include "support/loopwatch.h"
+#include "support/thawed.h"
 
 #include <QSet>
 #include <QSignalSpy>
@@ -84,11 +85,13 @@ void RedriveRunnerManyTest::progressIsToldAtAPace()
 void RedriveRunnerManyTest::hundredThousand()
 {
     constexpr int many = 100'000;
-    m_plan.letters.clear();
-    for (int number = 0; number < many; ++number) {
-        m_plan.letters.push_back(sampleLetter(number));
-        m_plan.letters.back().payload = {};
-    }
+    test::refreeze(m_plan.letters, [&](auto &list) {
+        list.clear();
+        for (int number = 0; number < many; ++number) {
+            list.push_back(sampleLetter(number));
+            list.back().payload = {};
+        }
+    });
     m_plan.action = RedriveAction::Republish;
     m_plan.pace.keepOrder = true;
     make(std::make_unique<SystemRedriveClock>());

@@ -7,6 +7,7 @@
 #include "redrive/planasks.h"
 #include "support/await.h"
 #include "views/letter/diffview.h"
+#include "support/thawed.h"
 
 #include <QCheckBox>
 
@@ -87,9 +88,7 @@ private Q_SLOTS:
     {
         begin(3);
         QCOMPARE(await(m_session->redriver().remove(m_letters.back(), u"test"_s)).outcome, Outcome::Done);
-        QCOMPARE(*await(planasks::sentBefore(m_journal.get(), m_session->broker(),
-                                             std::make_shared<const std::vector<DeadLetter>>(m_letters))),
-                 0);
+        QCOMPARE(*await(planasks::sentBefore(m_journal.get(), m_session->broker(), FrozenLetters(m_letters))), 0);
         m_flow->ask(RedriveAction::Republish, entries());
         QTest::qWait(0);
         QVERIFY(!find<QCheckBox>("planSendAnyway")->isVisible());
@@ -104,7 +103,7 @@ private Q_SLOTS:
         plan.head.change = *Change::of({.kind = ChangeSpecification::Kind::MergePatch, .text = R"({"version":9})"});
         for (DeadLetter letter : m_letters) {
             letter.payload = {};
-            plan.letters.push_back(letter);
+            test::refreeze(plan.letters, [&](auto &list) { list.push_back(letter); });
         }
         int read = 0;
         plan.whole = [this, &read](const DeadLetter &letter) -> std::expected<DeadLetter, QString> {

@@ -8,6 +8,7 @@
 #include "views/letter/fidelityview.h"
 #include "views/redrive/samplesview.h"
 #include "views/redrive/startform.h"
+#include "letters/manyletters.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -363,6 +364,24 @@ private Q_SLOTS:
         QTest::keyClick(question(), Qt::Key_Escape);
         QTRY_VERIFY(!question());
         QVERIFY(m_broker->removes.calls().empty());
+    }
+
+    //! They are looked through on a worker: until then a second copy of a message could be confirmed unseen.
+    void manyAreNotConfirmedBeforeTheyAreKnown()
+    {
+        begin(3);
+        constexpr int many = int(fewLetters) + 1;
+        std::vector<DeadLetter> letters{test::sampleLetter(many, u"orders"_s, u"audit"_s)};
+        for (int number = 1; number <= many; ++number)
+            letters.push_back(test::sampleLetter(number));
+        auto info = m_broker->info();
+        info.capabilities.replay = ReplayKind::AtomicMove;
+        m_broker->setInfo(info);
+        m_flow->ask(RedriveAction::Replay, LetterEntry::ofAll(letters));
+        for (const char *button : {"planConfirm", "planSave", "planDryRun"})
+            QVERIFY(!find<QPushButton>(button)->isEnabled());
+        QTRY_VERIFY(find<QPushButton>("planConfirm")->isEnabled());
+        QCOMPARE(question()->plan().letters.size(), size_t(many));
     }
 };
 

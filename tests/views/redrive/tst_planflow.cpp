@@ -139,7 +139,7 @@ private Q_SLOTS:
     void lettersAreImported()
     {
         start(3);
-        LetterList list;
+        std::vector<LetterEntry> list;
         for (const auto &letter : m_letters)
             list.push_back(LetterEntry::of(letter));
         LettersExport what{.file = path(), .letters = list};

@@ -1,0 +1,29 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "letters/letterlist.h"
+
+#include "letters/manyletters.h"
+
+namespace dlo {
+
+LetterList::LetterList(std::vector<LetterEntry> entries)
+    : m_size(entries.size())
+    , m_all(sharedList(EntryList(std::move(entries))))
+{ }
+
+LetterList::LetterList(const EntryList &all, std::vector<quint32> rows)
+    : m_size(rows.size())
+{
+    if (m_size > fewLetters) {
+        m_all = sharedList(all);
+        m_rows = std::make_shared<const std::vector<quint32>>(std::move(rows));
+        return;
+    }
+    EntryList few; // two letters must not keep a million in memory
+    for (const quint32 row : rows)
+        few.push_back(all[row]);
+    m_all = sharedList(std::move(few));
+}
+
+} // namespace dlo

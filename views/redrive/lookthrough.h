@@ -1,0 +1,24 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "letters/manyletters.h"
+#include "redrive/frozenletters.h"
+
+#include <QtConcurrentRun>
+
+namespace dlo {
+
+//! Hands what \a look makes of \a letters to \a done: at once when they are few, else after a worker has looked, if \a
+//! context still lives.
+template <typename Look, typename Done>
+void lookThrough(const FrozenLetters &letters, Look look, QObject *context, Done done)
+{
+    if (letters.size() <= fewLetters)
+        done(look(letters));
+    else
+        QtConcurrent::run(std::move(look), letters).then(context, std::move(done));
+}
+
+} // namespace dlo
