@@ -5,6 +5,7 @@
 
 #include <atomic>
 #include <utility>
+#include <algorithm>
 
 namespace dlo {
 
@@ -44,30 +45,19 @@ void EntryList::set(size_t at, LetterEntry entry)
     own(at / piece)[at % piece] = std::move(entry);
 }
 
-//! The piece of \a at loses it, and each one after that gives its first letter to the one before.
-void EntryList::erase(size_t at)
+void EntryList::erase(const std::vector<qsizetype> &gone)
 {
-    for (size_t number = at / piece; number < m_pieces.size(); ++number) {
-        Piece &here = own(number);
-        here.erase(here.begin() + std::ptrdiff_t(number == at / piece ? at % piece : 0));
-        if (number + 1 < m_pieces.size())
-            here.push_back(m_pieces[number + 1]->front());
+    for (size_t i = 0; i < gone.size(); ++i) {
+        const size_t end = i + 1 < gone.size() ? size_t(gone[i + 1]) : m_size;
+        for (size_t from = size_t(gone[i]) + 1; from < end;) {
+            const size_t to = from - i - 1;
+            const size_t count = std::min({end - from, piece - from % piece, piece - to % piece});
+            LetterEntry *first = &own(from / piece)[from % piece];
+            std::move(first, first + count, &own(to / piece)[to % piece]);
+            from += count;
+        }
     }
-    shorten(m_size - 1);
-}
-
-void EntryList::eraseAll(const std::vector<bool> &gone)
-{
-    Q_ASSERT(gone.size() == m_size);
-    size_t to = 0;
-    for (size_t from = 0; from < m_size; ++from) {
-        if (gone[from])
-            continue;
-        if (to != from)
-            own(to / piece)[to % piece] = (*this)[from];
-        ++to;
-    }
-    shorten(to);
+    shorten(m_size - gone.size());
 }
 
 void EntryList::shorten(size_t size)

@@ -34,9 +34,7 @@ public:
 
     void push_back(LetterEntry entry);
     void set(size_t at, LetterEntry entry);
-    void erase(size_t at);
-    //! Leaves out those for which \a gone, which has one element for each, is true.
-    void eraseAll(const std::vector<bool> &gone);
+    void erase(const std::vector<qsizetype> &gone); //!< ascending, each once
 
 private:
     static constexpr size_t piece = 4096; //!< letters; of each but the last

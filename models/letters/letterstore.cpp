@@ -12,7 +12,8 @@ qsizetype LetterStore::append(const std::vector<Entry> &letters)
 {
     const auto before = m_letters.size();
     for (const auto &letter : letters) {
-        if (find(letter.key(), letter.keyHash()) >= 0) {
+        const bool mayBeHere = m_byKey.find(letter.keyHash(), [](quint64) { return true; }); // a key takes long to make
+        if (mayBeHere && find(letter.key(), letter.keyHash()) >= 0) {
             continue;
         }
         if (m_nextSerial - m_firstIndexed >= SerialIndex::most) {
@@ -21,6 +22,7 @@ qsizetype LetterStore::append(const std::vector<Entry> &letters)
         m_serials.push_back(m_nextSerial++);
         m_letters.push_back(letter);
         number(m_letters.size() - 1);
+        ++m_counts[{letter.queue(), letter.group()}];
     }
     return qsizetype(m_letters.size() - before);
 }
@@ -57,24 +59,22 @@ bool LetterStore::remove(const LetterKey &key)
     if (row < 0) {
         return false;
     }
-    forget(size_t(row));
-    m_letters.erase(size_t(row));
-    m_serials.erase(m_serials.begin() + row);
+    removeRows({row});
     return true;
 }
 
-void LetterStore::removeRows(const std::vector<bool> &gone)
+void LetterStore::removeRows(const std::vector<qsizetype> &gone)
 {
-    size_t to = 0;
-    for (size_t from = 0; from < gone.size(); ++from) {
-        if (gone[from]) {
-            forget(from);
-        } else {
-            m_serials[to++] = m_serials[from];
+    constexpr auto none = std::numeric_limits<quint64>::max();
+    for (const auto row : gone) {
+        forget(size_t(row));
+        if (const auto count = m_counts.find({entry(row).queue(), entry(row).group()}); --*count == 0) {
+            m_counts.erase(count);
         }
+        m_serials[size_t(row)] = none;
     }
-    m_letters.eraseAll(gone);
-    m_serials.resize(to);
+    std::erase(m_serials, none);
+    m_letters.erase(gone);
 }
 
 bool LetterStore::replace(const DeadLetter &letter)
@@ -111,6 +111,7 @@ void LetterStore::clear()
 {
     m_letters = {};
     m_serials = {};
+    m_counts.clear();
     m_byKey.clear();
     m_byMessage.clear();
     m_firstIndexed = m_nextSerial;

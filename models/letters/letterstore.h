@@ -6,6 +6,8 @@
 #include "letters/entrylist.h"
 #include "letters/serialindex.h"
 
+#include <QHash>
+
 #include <memory>
 #include <vector>
 
@@ -23,8 +25,7 @@ public:
     qsizetype append(const std::vector<Entry> &letters);
     qsizetype append(std::vector<DeadLetter> letters) { return append(Entry::ofAll(std::move(letters))); }
     bool remove(const LetterKey &key);
-    //! Removes the rows for which \a gone is true; it has one element for each row.
-    void removeRows(const std::vector<bool> &gone);
+    void removeRows(const std::vector<qsizetype> &gone); //!< ascending, each once
     bool replace(const DeadLetter &letter); //!< same key
     void replaceAt(qsizetype row, Entry letter); //!< same key
     //! For each of \a serials, which ascend, its row, or -1 when it is gone.
@@ -46,6 +47,9 @@ public:
     [[nodiscard]] Snapshot snapshot() const { return std::make_shared<const EntryList>(m_letters); }
     //! One number for each row, growing with it; a letter keeps its number while rows before it go.
     [[nodiscard]] const std::vector<quint64> &serials() const { return m_serials; }
+    //! Letters by queue and consumer group; none is 0.
+    using Counts = QHash<std::pair<QString, QString>, qint64>;
+    [[nodiscard]] const Counts &counts() const { return m_counts; }
 
 private:
     [[nodiscard]] qsizetype rowOf(quint64 serial) const;
@@ -55,6 +59,7 @@ private:
     void numberAnew();
 
     EntryList m_letters;
+    Counts m_counts;
     std::vector<quint64> m_serials;
     quint64 m_nextSerial = 0;
     quint64 m_firstIndexed = 0; //!< what the indexes call 0

@@ -32,12 +32,11 @@ struct LetterTableModel::Job
 {
     Job(LetterSorter sorter, const LetterStore &store, LetterOrdering::Early early, qsizetype from)
         : ordering(std::move(sorter), store.snapshot(), std::move(early), from)
-        , serials(store.serials())
         , isPart(from > 0)
     { }
 
     LetterOrdering ordering;
-    std::vector<quint64> serials;
+    std::vector<quint64> serials; //!< of its rows; empty: they are still those of the store
     bool isPart; //!< of the letters: those that came last
 };
 
@@ -200,6 +199,18 @@ void LetterTableModel::cancelJob()
     if (m_job) {
         letGoOfJob();
         Q_EMIT busyChanged();
+    }
+}
+
+//! Before rows of the store get other numbers.
+void LetterTableModel::outdateJob()
+{
+    if (!m_job) {
+        return;
+    }
+    m_outdated = true;
+    if (m_job->serials.empty()) {
+        m_job->serials = m_store.serials();
     }
 }
 

@@ -87,14 +87,8 @@ void LetterTableModel::apply(LetterDifference &difference)
                || std::ranges::any_of(changed, [&](qsizetype row) { return expires(m_store.entry(row)); }));
     emitRowsChanged(changed);
     const auto countBefore = m_store.size();
-    std::vector<bool> gone(size_t(countBefore), false);
-    for (const auto row : m_store.rowsOf(difference.gone)) {
-        if (row >= 0) {
-            gone[size_t(row)] = true;
-        }
-    }
     m_updating = true;
-    dropRows(gone);
+    dropRows(m_store.rowsOf(difference.gone));
     m_updating = false;
     const auto first = m_store.size();
     m_store.append(difference.added);
@@ -115,19 +109,13 @@ void LetterTableModel::removeLetter(const LetterKey &key)
 
 void LetterTableModel::removeLetters(const std::vector<LetterKey> &keys)
 {
-    std::vector<bool> gone(size_t(m_store.size()));
-    bool any = false;
-    for (const LetterKey &key : keys) {
-        if (const auto row = m_store.find(key); row >= 0) {
-            gone[size_t(row)] = true;
-            any = true;
-        }
+    const auto before = m_store.size();
+    std::vector<qsizetype> gone(keys.size());
+    std::ranges::transform(keys, gone.begin(), [this](const LetterKey &key) { return m_store.find(key); });
+    dropRows(std::move(gone));
+    if (m_store.size() != before) {
+        Q_EMIT totalChanged();
     }
-    if (!any) {
-        return;
-    }
-    dropRows(gone);
-    Q_EMIT totalChanged();
 }
 
 void LetterTableModel::replaceLetter(const DeadLetter &letter)

@@ -162,6 +162,7 @@ private:
     void showEarly();
     void finishJob();
     void cancelJob();
+    void outdateJob();
     void letGoOfJob();
     [[nodiscard]] std::optional<std::vector<quint32>> rowsKept() const;
     [[nodiscard]] std::vector<quint32> rowsNow(std::vector<quint32> rows, const std::vector<quint64> &serials) const;
@@ -170,10 +171,10 @@ private:
     void mergeSorted(const std::vector<quint32> &added);
     [[nodiscard]] const DeadLetter &shown(int row) const;
     void setOrder(std::vector<quint32> next);
-    void leaveOut(const std::vector<quint32> &next);
+    void leaveOut(const std::vector<char> &stays);
     void permute(std::vector<quint32> next);
-    void insertMissing(const std::vector<quint32> &next);
-    void dropRows(const std::vector<bool> &gone);
+    void insertMissing(std::vector<quint32> next);
+    void dropRows(std::vector<qsizetype> gone);
     //! Leaves in \a difference what was replaced.
     void apply(LetterDifference &difference);
     //! Puts newer letters in their rows, and tells which rows of the store those are.

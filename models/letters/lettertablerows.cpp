@@ -10,6 +10,7 @@
 #include "letters/lettersorter.h"
 
 #include <algorithm>
+#include <numeric>
 
 namespace dlo {
 
@@ -41,53 +42,47 @@ std::vector<quint32> LetterTableModel::storeRows(QItemSelection selection) const
 
 void LetterTableModel::setOrder(std::vector<quint32> next)
 {
-    leaveOut(next);
+    leaveOut(marked(next, m_store.size()));
     if (next.size() == m_order.size()) {
         permute(std::move(next));
     } else {
-        insertMissing(next);
+        insertMissing(std::move(next));
     }
 }
 
-//! Takes out the rows that are not in \a next, and puts the others into its order.
-void LetterTableModel::leaveOut(const std::vector<quint32> &next)
+//! \a stays: for each row of the store.
+void LetterTableModel::leaveOut(const std::vector<char> &stays)
 {
-    const auto stays = marked(next, m_store.size());
     const auto isGone = [&](quint32 row) { return stays[row] == 0; };
     const auto count = int(std::ranges::count_if(m_order, isGone));
     if (count == 0) {
         return;
     }
-    const auto first = int(std::ranges::find_if(m_order, isGone) - m_order.begin());
+    auto first = int(std::ranges::find_if(m_order, isGone) - m_order.begin());
     if (!std::ranges::all_of(m_order.begin() + first, m_order.begin() + first + count, isGone)) {
         // Scattered: to the end with them, so that they go in one piece.
-        auto gathered = m_order;
-        std::ranges::stable_partition(gathered, [&](quint32 row) { return stays[row] != 0; });
+        first = rowCount() - count;
+        std::vector<quint32> gathered(m_order.size());
+        std::ranges::partition_copy(m_order, gathered.begin() + first, gathered.begin(), isGone);
         permute(std::move(gathered));
-        leaveOut(next);
-        return;
     }
     beginRemoveRows({}, first, first + count - 1);
     m_order.erase(m_order.begin() + first, m_order.begin() + first + count);
     endRemoveRows();
 }
 
-void LetterTableModel::insertMissing(const std::vector<quint32> &next)
+//! Where they belong when they are of one piece; else at the end, from where they are moved.
+void LetterTableModel::insertMissing(std::vector<quint32> next)
 {
     const auto here = marked(m_order, m_store.size());
     const auto isNew = [&](quint32 row) { return here[row] == 0; };
-    std::vector<quint32> kept;
-    std::vector<quint32> added;
-    std::ranges::partition_copy(next, std::back_inserter(added), std::back_inserter(kept), isNew);
-    permute(kept);
-    auto first = int(std::ranges::find_if(next, isNew) - next.begin());
-    if (!std::ranges::all_of(next.begin() + first, next.begin() + first + qsizetype(added.size()), isNew)) {
-        first = int(m_order.size());
-    }
-    beginInsertRows({}, first, first + int(added.size()) - 1);
-    m_order.insert(m_order.begin() + first, added.begin(), added.end());
+    const auto count = int(next.size() - m_order.size());
+    const auto firstNew = std::ranges::find_if(next, isNew);
+    const int first = std::all_of(firstNew, firstNew + count, isNew) ? int(firstNew - next.begin()) : rowCount();
+    beginInsertRows({}, first, first + count - 1);
+    std::copy_if(firstNew, next.end(), m_order.insert(m_order.begin() + first, size_t(count), 0), isNew);
     endInsertRows();
-    permute(next);
+    permute(std::move(next));
 }
 
 void LetterTableModel::permute(std::vector<quint32> next)
@@ -96,11 +91,17 @@ void LetterTableModel::permute(std::vector<quint32> next)
         return;
     }
     Q_EMIT layoutAboutToBeChanged({}, VerticalSortHint);
-    std::vector<int> position(size_t(m_store.size()), -1);
-    for (size_t i = 0; i < next.size(); ++i) {
-        position[next[i]] = int(i);
-    }
     const auto from = persistentIndexList();
+    std::vector<char> isHeld(size_t(m_store.size()));
+    for (const auto &old : from) {
+        isHeld[m_order[size_t(old.row())]] = 1;
+    }
+    QHash<quint32, int> position;
+    for (size_t i = 0; i < next.size(); ++i) {
+        if (isHeld[next[i]] != 0) {
+            position.insert(next[i], int(i));
+        }
+    }
     QModelIndexList to;
     to.reserve(from.size());
     for (const auto &old : from) {
@@ -111,23 +112,24 @@ void LetterTableModel::permute(std::vector<quint32> next)
     Q_EMIT layoutChanged({}, VerticalSortHint);
 }
 
-//! Removes rows of the store.
-void LetterTableModel::dropRows(const std::vector<bool> &gone)
+//! Removes rows of the store, in any order; -1 is none.
+void LetterTableModel::dropRows(std::vector<qsizetype> gone)
 {
-    if (std::ranges::find(gone, true) == gone.end()) {
+    std::erase(gone, -1);
+    if (gone.empty()) {
         return;
     }
-    m_outdated = m_outdated || m_job != nullptr;
-    auto remaining = m_order;
-    std::erase_if(remaining, [&](quint32 row) { return gone[row]; });
-    leaveOut(remaining);
-    std::vector<quint32> newRow(gone.size());
-    quint32 next = 0;
-    for (size_t row = 0; row < gone.size(); ++row) {
-        newRow[row] = next;
-        next += gone[row] ? 0 : 1;
+    std::ranges::sort(gone);
+    gone.erase(std::ranges::unique(gone).begin(), gone.end());
+    std::vector<char> stays(size_t(m_store.size()), 1);
+    for (const auto row : gone) {
+        stays[size_t(row)] = 0;
     }
+    leaveOut(stays);
+    outdateJob();
     m_store.removeRows(gone);
+    std::vector<quint32> newRow(stays.size());
+    std::exclusive_scan(stays.begin(), stays.end(), newRow.begin(), quint32(0));
     std::ranges::transform(m_order, m_order.begin(), [&](quint32 row) { return newRow[row]; });
 }
 

@@ -16,25 +16,10 @@ bool GroupCounts::count(const LetterStore &list, const LetterQuery &query)
         m_queues.remove(*query.queue);
     else
         m_queues.clear();
-    // Neighbours mostly share their names, and then even the place where these are kept: a million letters are counted
-    // in some milliseconds.
-    const QString *queue = nullptr;
-    const QString *group = nullptr;
-    Counts *counts = nullptr;
-    qint64 *ofGroup = nullptr;
-    for (qsizetype row = 0; row < list.size(); ++row) {
-        const LetterEntry &letter = list.entry(row);
-        if (&letter.queue() != queue) {
-            queue = &letter.queue();
-            group = nullptr;
-            counts = &m_queues[*queue];
-        }
-        if (&letter.group() != group) {
-            group = &letter.group();
-            ofGroup = &counts->groups[*group];
-        }
-        ++*ofGroup;
-        ++counts->total;
+    for (const auto &[of, count] : list.counts().asKeyValueRange()) {
+        Counts &counts = m_queues[of.first];
+        counts.groups[of.second] += count;
+        counts.total += count;
     }
     return m_queues != before;
 }

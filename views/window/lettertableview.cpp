@@ -109,6 +109,9 @@ void LetterTableView::setLetters(LetterTableModel *letters)
     delete former; // setModel() leaves the former one behind; it belongs to this view alone
     if (!letters)
         return;
+    // All rows are equally high: the header need not go through a million of them to see which one went where.
+    disconnect(letters, &QAbstractItemModel::layoutAboutToBeChanged, verticalHeader(), nullptr);
+    disconnect(letters, &QAbstractItemModel::layoutChanged, verticalHeader(), nullptr);
     m_columns->apply();
     setSortingEnabled(true);
     connect(letters, &QAbstractItemModel::modelAboutToBeReset, this, &LetterTableView::rememberSelection);

@@ -96,16 +96,18 @@ private:
             break;
         case 2:
             expected.erase(expected.begin() + place);
-            list.erase(place);
+            list.erase({qsizetype(place)});
             break;
         default: {
-            std::vector<bool> gone(expected.size());
+            std::vector<qsizetype> gone;
             const int share = random.bounded(1, 101);
-            for (size_t at = 0; at < gone.size(); ++at)
-                gone[at] = random.bounded(100) < share;
-            size_t at = 0;
-            std::erase_if(expected, [&](const LetterEntry &) { return gone[at++]; });
-            list.eraseAll(gone);
+            for (qsizetype at = 0; at < std::ssize(expected); ++at) {
+                if (random.bounded(100) < share)
+                    gone.push_back(at);
+            }
+            qsizetype at = 0;
+            std::erase_if(expected, [&](const LetterEntry &) { return std::ranges::binary_search(gone, at++); });
+            list.erase(gone);
         }
         }
     }

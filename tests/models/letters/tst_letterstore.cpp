@@ -49,7 +49,8 @@ void LetterStoreTest::removesAndFinds()
     QCOMPARE(store.find(sampleLetter(2).key()), -1);
     QCOMPARE(store.find(sampleLetter(3).key()), 1);
     QCOMPARE(store.find(sampleLetter(4).key()), 2);
-    store.removeRows({true, false, true});
+    store.removeRows({0, 2});
+    QCOMPARE(store.counts().values(), QList<qint64>{1});
     QCOMPARE(store.size(), 1);
     QCOMPARE(store.find(sampleLetter(3).key()), 0);
     QCOMPARE(store.append({sampleLetter(1)}), 1);
@@ -110,9 +111,9 @@ void LetterStoreTest::findsSiblingsOfWhatIsThere()
             store.remove(all[all.size() / 2].key());
     }
     QVERIFY(check());
-    std::vector<bool> gone(size_t(store.size()));
-    for (size_t row = 0; row < gone.size(); row += 3)
-        gone[row] = true;
+    std::vector<qsizetype> gone;
+    for (qsizetype row = 0; row < store.size(); row += 3)
+        gone.push_back(row);
     store.removeRows(gone);
     QVERIFY(check());
     store.append(all); // those that went come again, at the end
