@@ -117,6 +117,8 @@ dlo_add_library(NAME views_window ROOT ${PROJECT_SOURCE_DIR}
         treerowdepths.h
         urlinput.cpp
         urlinput.h
+        wideselection.cpp
+        wideselection.h
         windowactions.cpp
         windowactions.h
         windownotice.cpp

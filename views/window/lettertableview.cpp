@@ -9,6 +9,7 @@
 #include "views/window/icons.h"
 #include "views/window/lettercolumns.h"
 #include "views/window/plaintextdelegate.h"
+#include "views/window/wideselection.h"
 
 #include <QHeaderView>
 #include <QKeyEvent>
@@ -105,6 +106,8 @@ void LetterTableView::setLetters(LetterTableModel *letters)
     setSortingEnabled(false);
     m_letters = letters;
     m_columns->setLetters(letters);
+    delete m_wide;
+    m_wide = letters ? new WideSelection(*letters, *this) : nullptr;
     setModel(letters);
     delete former; // setModel() leaves the former one behind; it belongs to this view alone
     if (!letters)
@@ -114,6 +117,10 @@ void LetterTableView::setLetters(LetterTableModel *letters)
     disconnect(letters, &QAbstractItemModel::layoutChanged, verticalHeader(), nullptr);
     m_columns->apply();
     setSortingEnabled(true);
+    connect(m_wide, &WideSelection::dropped, this, [this] {
+        selectionChanged({}, {});
+        Q_EMIT selectionDropped();
+    });
     connect(letters, &QAbstractItemModel::modelAboutToBeReset, this, &LetterTableView::rememberSelection);
     connect(letters, &QAbstractItemModel::modelReset, this, &LetterTableView::recallSelection);
     connect(letters, &QAbstractItemModel::rowsRemoved, this, &LetterTableView::selectSuccessor);

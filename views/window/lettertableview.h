@@ -14,6 +14,7 @@ namespace dlo {
 
 class LetterColumns;
 class LetterTableModel;
+class WideSelection;
 
 /*! The table of dead letters for the keyboard: j and k walk, Enter goes to the editor, / to the filter (r, e, x and u
    are added with the letter's actions). Which columns are shown, their order and widths are a state that can be saved.
@@ -42,6 +43,7 @@ public:
 
 Q_SIGNALS:
     void selectionMoved(); //!< the current letter or the selection is another
+    void selectionDropped(); //!< see WideSelection::dropped()
     void columnsChanged();
     void editRequested(); //!< double click or Enter: goes to the editor, never sends
     void filterRequested();
@@ -65,6 +67,7 @@ private:
 
     LetterColumns *m_columns;
     LetterTableModel *m_letters = nullptr;
+    WideSelection *m_wide = nullptr; //!< of m_letters
     QList<LetterKey> m_remembered;
     QList<LetterKey> m_rememberedCurrent; //!< none or one
     int m_successor = -1; //!< the row that takes the place of a current one that is being removed

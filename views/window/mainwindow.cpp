@@ -216,6 +216,10 @@ void MainWindow::connectPanes()
     connect(m_letter, &LetterPane::letterRequested, m_letters, &LettersPane::showLetter);
     connect(m_letters, &LettersPane::retryRequested, m_controller, &ConnectionController::reconnect);
     connect(m_letters, &LettersPane::editRequested, m_letter->actions()->edit(), &QAction::trigger);
+    connect(m_letters->table(), &LetterTableView::selectionDropped, this, [this] {
+        statusBar()->showMessage(
+            tr("Nothing is selected any more: the selected letters would lie in thousands of places now."), 15'000);
+    });
     m_letter->actions()->addTo(m_letters->table());
     connect(m_letter->actions(), &LetterActions::severalRequested, this,
             [this](RedriveAction action) { m_many->ask(action, m_letters->table()->selectedLetters()); });
