@@ -63,7 +63,7 @@ QString textOf(const LetterEntry &letter, int column)
     case LetterTableModel::Error:
         return letter.error();
     case LetterTableModel::Queue:
-        return letter.queue();
+        return letter.sourceQueue().isEmpty() ? letter.queue() : letter.sourceQueue(); // what the cell begins with
     case LetterTableModel::Group:
         return letter.group();
     case LetterTableModel::Partition:

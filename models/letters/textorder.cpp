@@ -15,7 +15,7 @@ namespace {
 
 constexpr size_t step = sizeof(quint64); //!< bytes of a key
 constexpr size_t longest = 128; //!< bytes that are folded of a text; all are filled up to whole keys
-constexpr size_t few = 16; //!< rows that are compared as whole texts at once
+constexpr size_t few = 16; //!< rows that are compared with each other at once
 constexpr size_t many = 50'000; //!< rows for which another thread is worth it
 constexpr char endOfText = 0;
 constexpr char beyondAscii = char(0xff);
@@ -37,11 +37,11 @@ void appendFolded(std::vector<char> &bytes, const QString &text)
 {
     const size_t begin = bytes.size();
     const auto length = std::min<qsizetype>(text.size(), longest);
-    for (qsizetype i = 0; i < length; ++i) {
-        bytes.push_back(byteOf(text[i].unicode()));
-        if (bytes.back() == beyondAscii)
-            break;
-    }
+    bytes.resize(begin + size_t(length));
+    const auto first = bytes.begin() + std::ptrdiff_t(begin);
+    std::transform(text.begin(), text.begin() + length, first, [](QChar unit) { return byteOf(unit.unicode()); });
+    if (const auto beyond = std::find(first, bytes.end(), beyondAscii); beyond != bytes.end())
+        bytes.erase(beyond + 1, bytes.end());
     if (text.size() > qsizetype(longest) && bytes.back() != beyondAscii)
         bytes.push_back(beyondAscii); // what comes then is not told either
     else if (bytes.size() == begin || bytes.back() != beyondAscii)
@@ -128,8 +128,14 @@ bool TextOrder::isBefore(const Item &a, const std::vector<char> &aBytes, const I
 
 void TextOrder::sortFrom(Items items, const std::vector<char> &bytes, size_t from) const
 {
-    if (items.size() <= few)
-        return sortWhole(items);
+    if (items.size() <= few) {
+        std::ranges::stable_sort(items, [&](const Item &a, const Item &b) { return isBefore(a, bytes, b, bytes); });
+        return;
+    }
+    // Errors mostly begin with the same words.
+    const quint64 firstKey = keyAt(bytes, items.front().text * step + from);
+    if (std::ranges::all_of(items, [&](const Item &item) { return keyAt(bytes, item.text * step + from) == firstKey; }))
+        return isLast(firstKey) ? sortWhole(items) : sortFrom(items, bytes, from + step);
     using Keyed = std::pair<quint64, Item>;
     std::vector<Keyed> keyed;
     keyed.reserve(items.size());
