@@ -6,8 +6,9 @@
 #include <simdjson.h>
 
 #include <QByteArray>
+#include <QtEndian>
 
-#include <cstring>
+#include <bit>
 
 namespace dlo::jsoncheck {
 
@@ -236,11 +237,12 @@ private:
         constexpr quint64 highs = ones << 7;
         const auto hasZero = [](quint64 bytes) { return (bytes - ones) & ~bytes & highs; };
         while (m_at + qsizetype(sizeof(quint64)) <= m_text.size()) {
-            quint64 bytes = 0;
-            std::memcpy(&bytes, m_text.data() + m_at, sizeof bytes);
+            const auto bytes = qFromLittleEndian<quint64>(m_text.data() + m_at);
             const quint64 control = (bytes - ones * 0x20) & ~bytes & highs;
-            if ((control | hasZero(bytes ^ (ones * '"')) | hasZero(bytes ^ (ones * '\\'))) != 0)
+            if (const quint64 found = control | hasZero(bytes ^ (ones * '"')) | hasZero(bytes ^ (ones * '\\'))) {
+                m_at += std::countr_zero(found) / 8; // the lowest mark is a true one
                 return;
+            }
             m_at += qsizetype(sizeof bytes);
         }
     }

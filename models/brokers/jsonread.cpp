@@ -208,6 +208,8 @@ JsonMembers::JsonMembers(const JsonValue &object)
     ondemand::object members;
     if (parser.iterate(object.raw()).get(document) || document.get_object().get(members))
         return;
+    constexpr size_t usual = 16;
+    m_members.reserve(usual);
     for (auto field : members) {
         std::string_view key;
         std::string_view raw;

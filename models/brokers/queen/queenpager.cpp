@@ -108,6 +108,8 @@ LetterCursor Pager::cursorAfter(const Keys &keys) const
 void Pager::fill(LetterPage &page, LetterRows &rows) const
 {
     QSet<LetterKey> seen(m_cursor.tail.begin(), m_cursor.tail.end());
+    seen.reserve(seen.size() + std::ssize(rows.letters));
+    page.letters.reserve(rows.letters.size());
     for (auto &letter : rows.letters) {
         const auto key = letter.key();
         const bool hides = hidesItsGroup(letter, m_query);
