@@ -17,6 +17,7 @@
 #include "session/secretstore.h"
 #include "session/workspace.h"
 #include "views/window/mainwindow.h"
+#include "views/window/lettertableview.h"
 
 #include <QApplication>
 #include <QElapsedTimer>
@@ -31,7 +32,7 @@
 #include <QThreadPool>
 #include <QTimer>
 #include <QAction>
-#include <QTableView>
+#include <QAbstractButton>
 
 #include <algorithm>
 #include <atomic>
@@ -360,10 +361,10 @@ void groups(Session &session)
 //! As a run takes them out: one, and some that lie apart.
 void removals(LetterTableModel &model)
 {
-    for (const int count : {1, 100}) {
+    for (const int count : {1, 1000}) {
         std::vector<LetterKey> keys;
         for (int i = 0; i < count; ++i)
-            keys.push_back(model.entry(i * 7).key());
+            keys.push_back(model.entry(i * 7 % model.rowCount()).key());
         bool removed = false;
         QTimer::singleShot(200, &model, [&] {
             model.removeLetters(keys);
@@ -373,25 +374,37 @@ void removals(LetterTableModel &model)
     }
 }
 
-//! From selecting all until the question about them can be answered.
-bool plan(MainWindow &window)
+//! From selecting all until the question about them can be answered, and on until the first of them have gone.
+bool plan(MainWindow &window, const LetterTableModel &model)
 {
+    constexpr int sent = 300;
     Stalls stalls;
     QElapsedTimer timer;
     timer.start();
     stalls.begin("plan");
-    window.findChild<QTableView *>(u"letterTable"_s)->selectAll();
+    auto *table = window.findChild<LetterTableView *>();
+    table->selectAll();
+    const auto frozen = table->selectedLetters();
+    std::printf("select_all_ms: %lld\n", timer.elapsed());
     auto *replay = window.findChild<QAction *>(u"actionReplay"_s);
-    if (!waitUntil([&] { return replay->isEnabled(); }))
+    QTimer::singleShot(20, replay, &QAction::trigger);
+    const auto confirm = [&window] { return window.findChild<QAbstractButton *>(u"planConfirm"_s); };
+    if (!waitUntil([&] { return confirm() && confirm()->isEnabled(); }))
         return false;
-    replay->trigger();
-    const bool asked = waitUntil([&] {
-        const auto *confirm = window.findChild<QWidget *>(u"planConfirm"_s);
-        return confirm && confirm->isEnabled();
-    });
     stalls.end();
-    std::printf("plan_ms: %lld\nplan_stall_ms: %.0f\n", timer.elapsed(), stalls.longest());
-    return asked;
+    std::printf("plan_ms: %lld\n", timer.restart());
+    stalls.begin("run");
+    waitUntil([&] { // the question takes no answer before there was time to read it
+        if (confirm())
+            confirm()->click();
+        return !confirm();
+    });
+    bool runs = waitUntil([&] { return model.total() < std::ssize(frozen); });
+    std::printf("run_start_ms: %lld\n", timer.elapsed());
+    runs = runs && waitUntil([&] { return model.total() < std::ssize(frozen) - sent; });
+    stalls.end();
+    std::printf("plan_stall_ms: %.0f\n", stalls.longest());
+    return runs;
 }
 
 int run(const QString &program, int letters)
@@ -437,7 +450,7 @@ int run(const QString &program, int letters)
     removals(session->letters());
     stalls.end();
     std::printf("stall_ms: %.0f\nstall_cpu_ms: %.0f\n", stalls.longest(), stalls.longestCpu());
-    return plan(*window.window) ? wrong : 1;
+    return plan(*window.window, session->letters()) ? wrong : 1;
 }
 
 } // namespace
