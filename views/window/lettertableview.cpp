@@ -115,6 +115,8 @@ void LetterTableView::setLetters(LetterTableModel *letters)
     // All rows are equally high: the header need not go through a million of them to see which one went where.
     disconnect(letters, &QAbstractItemModel::layoutAboutToBeChanged, verticalHeader(), nullptr);
     disconnect(letters, &QAbstractItemModel::layoutChanged, verticalHeader(), nullptr);
+    // With the table's selection, the header would ask every row whether a whole column is selected, at each painting.
+    horizontalHeader()->setSelectionModel(new QItemSelectionModel(letters, selectionModel()));
     m_columns->apply();
     setSortingEnabled(true);
     connect(m_wide, &WideSelection::dropped, this, [this] {

@@ -27,7 +27,7 @@ foreach(name tst_tray tst_purge tst_moveflow tst_treerows tst_letterselection ts
 endforeach()
 dlo_add_test(NAME tst_alerttray SOURCES tst_alerttray.cpp windowfixture.h LINK dlo_views_window dlo_fakebroker dlo_testsupport)
 dlo_add_test(NAME tst_alertsflow SOURCES tst_alertsflow.cpp windowfixture.h LINK dlo_views_window dlo_fakebroker dlo_testsupport)
-foreach(name tst_filterbar tst_lettercolumns tst_brokeroptions)
+foreach(name tst_filterbar tst_lettercolumns tst_brokeroptions tst_wideselection)
     dlo_add_test(NAME ${name} SOURCES ${name}.cpp LINK dlo_views_window dlo_fakebroker)
 endforeach()
 dlo_add_test(NAME tst_millionletters SECONDS 180 SOURCES tst_millionletters.cpp

@@ -11,6 +11,7 @@
 #include <QTest>
 #include <QThreadPool>
 #include <QTimer>
+#include <QAbstractItemModelTester>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
@@ -34,15 +35,40 @@ std::vector<std::vector<LetterEntry>> pages()
     return result;
 }
 
+//! A model tester goes through every cell whenever rows come: one column of a million is what there is time for.
+class NarrowModel : public LetterTableModel
+{
+public:
+    using LetterTableModel::LetterTableModel;
+    [[nodiscard]] int columnCount(const QModelIndex &parent) const override { return parent.isValid() ? 0 : 1; }
+};
+
 } // namespace
 
-//! A million rows in the table that the window has. Without a model tester, which looks at every cell each time that a
-//! page comes; the tests of the model have it, with fewer letters.
+//! A million rows in the table that the window has.
 class MillionLettersTest : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    void initTestCase() { QStandardPaths::setTestModeEnabled(true); }
+    void initTestCase()
+    {
+        QStandardPaths::setTestModeEnabled(true);
+        m_pages = pages();
+    }
+
+    void comeInChunksUnderAModelTester()
+    {
+        NarrowModel model(nullptr);
+        const QAbstractItemModelTester tester(&model);
+        size_t next = 0;
+        for (const size_t upTo : {size_t(1), size_t(2), size_t(20), m_pages.size()}) {
+            std::vector<LetterEntry> chunk;
+            for (; next < upTo; ++next)
+                chunk.insert(chunk.end(), m_pages[next].begin(), m_pages[next].end());
+            model.append(chunk);
+        }
+        QCOMPARE(model.rowCount(), million);
+    }
 
     void comeInPagesAndAreScrolledThrough()
     {
@@ -53,15 +79,14 @@ private Q_SLOTS:
         view.setLetters(&model);
         view.show();
         QVERIFY(QTest::qWaitForWindowExposed(&view));
-        auto waiting = pages();
         {
             // A page for each turn of the loop, as they come from a broker.
             test::LoopWatch watch;
             size_t next = 0;
             QTimer timer;
             connect(&timer, &QTimer::timeout, &view, [&] {
-                if (next < waiting.size())
-                    model.append(waiting[next++]);
+                if (next < m_pages.size())
+                    model.append(m_pages[next++]);
                 else
                     timer.stop();
             });
@@ -69,7 +94,6 @@ private Q_SLOTS:
             QTRY_VERIFY_WITH_TIMEOUT(!timer.isActive(), 300'000);
             QVERIFY2(watch.longestStallMs() < test::stallLimitMs, qPrintable(QString::number(watch.longestStallMs())));
         }
-        waiting = {};
         QCOMPARE(model.rowCount(), million);
         QCOMPARE(view.model()->rowCount(), million);
 
@@ -91,9 +115,12 @@ private Q_SLOTS:
         const auto chosen = view.selectedLetters();
         QCOMPARE(chosen.size(), size_t(million));
         model.removeLetter(test::sampleLetter(500'000).key());
-        QCOMPARE(chosen.size(), size_t(million));
+        QCOMPARE(chosen[500'000].transactionId(), u"tx-500000"_s);
         QCOMPARE(model.rowCount(), million - 1);
     }
+
+private:
+    std::vector<std::vector<LetterEntry>> m_pages;
 };
 
 QTEST_MAIN(MillionLettersTest)
