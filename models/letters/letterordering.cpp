@@ -5,6 +5,7 @@
 
 #include <QSemaphore>
 #include <QThreadPool>
+#include <QThread>
 
 #include <algorithm>
 #include <utility>
@@ -68,6 +69,7 @@ void LetterOrdering::searchPiece(size_t number)
             found.push_back(quint32(row));
     }
     m_done[number].store(true, std::memory_order_release);
+    QThread::yieldCurrentThread(); // all cores search: the window is not to wait for the end of a time slice
 }
 
 LetterOrdering::Rows LetterOrdering::foundSoFar() const
