@@ -165,7 +165,7 @@ void RunDialog::reflect()
     using State = RedriveRunner::State;
     const auto state = m_run->state();
     const auto &counts = m_run->counts();
-    m_bar->setMaximum(std::max(1, int(counts.matched())));
+    m_bar->setMaximum(state == State::Ready && !m_run->startsAt() ? 0 : std::max(1, int(counts.matched())));
     m_bar->setValue(int(counts.ended()));
     const auto pace = runtexts::pace(*m_run);
     m_state->setText(pace.isEmpty() ? runtexts::state(*m_run) : runtexts::state(*m_run) + u" · "_s + pace);
@@ -184,14 +184,21 @@ void RunDialog::reflect()
         if (const auto why = runtexts::halt(*m_run); state == State::Paused && !why.what.isEmpty())
             m_banner->show(Banner::Kind::Warning, why);
         else if (!isOpen())
-            m_banner->show(counts.of(RowState::Done) == counts.matched() ? Banner::Kind::Success
-                                                                         : Banner::Kind::Warning,
-                           runtexts::ending(*m_run));
+            showEnding();
         else
             m_banner->dismiss();
     }
     reflectTable();
     Q_EMIT progressed();
+}
+
+void RunDialog::showEnding()
+{
+    auto message = runtexts::ending(*m_run);
+    if (m_died > 0)
+        message.what += u' ' + tr("%1 died again since.").arg(QLocale().toString(m_died));
+    const bool isWell = m_run->counts().of(RowState::Done) == m_run->counts().matched() && m_died == 0;
+    m_banner->show(isWell ? Banner::Kind::Success : Banner::Kind::Warning, message);
 }
 
 void RunDialog::chooseShown()
@@ -220,7 +227,8 @@ QCoro::Task<void> RunDialog::readDied()
     const auto died = co_await m_journal->diedOfRun(m_run->run());
     if (!self || !died) // the journal tells of its trouble itself
         co_return;
-    m_died = died->size();
+    if (std::exchange(m_died, died->size()) != died->size() && m_run && !isOpen())
+        showEnding();
     m_rows->setDied({died->keyBegin(), died->keyEnd()});
     m_onlyDied->setVisible(m_died > 0);
     reflect();

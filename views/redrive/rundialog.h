@@ -47,6 +47,7 @@ private:
     void buildLayout(const QString &where);
     void reflect();
     void reflectTable();
+    void showEnding();
     void chooseShown();
     QCoro::Task<void> readDied();
     void toggle();

@@ -66,7 +66,8 @@ sentences::Message runError(const Error &error)
         return {Tr::tr("The plan of this run was too large to be kept. %1").arg(nothing),
                 Tr::tr("Open the plan file once more: what was sent already is known and not sent again.")};
     if (error.code.startsWith("plan-"_L1) || error.code.startsWith("file-"_L1))
-        return {Tr::tr("The plan of this run cannot be read any more (%1). %2").arg(error.code, nothing),
+        return {Tr::tr("The plan of this run cannot be read any more: its file is gone, locked or damaged. %1")
+                    .arg(nothing),
                 Tr::tr("Select what is left in the list of dead letters and begin a new run; then give this one up.")};
     auto message = sentences::ofError(error);
     message.what = Tr::tr("%1 %2").arg(nothing, message.what);

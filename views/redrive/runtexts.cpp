@@ -139,7 +139,7 @@ QString state(const RedriveRunner &run)
     case RedriveRunner::State::Ready:
         if (const auto at = run.startsAt())
             return Tr::tr("Starts at %1").arg(clockTime(*at));
-        return Tr::tr("Not begun");
+        return Tr::tr("Writing the plan to disk; nothing is sent before…");
     case RedriveRunner::State::Running:
         if (run.heldFor().count() > 0)
             return Tr::tr("Waiting for the broker");

@@ -114,6 +114,8 @@ private Q_SLOTS:
             QVERIFY(await(m_journal->noteDiedAgain(all[size_t(which)].id, again.key(), *again.failedAt)).value());
         }
         QTRY_COMPARE(find<QLabel>("runCounts")->text(), u"5 done · 2 died again"_s);
+        QVERIFY(std::ranges::any_of(find<QLabel>("runCounts")->window()->findChildren<QLabel *>(),
+                                    [](const QLabel *label) { return label->text().contains(u"2 died again since"); }));
         QTRY_COMPARE(cell(0, RunListModel::Outcome), u"5 done · 2 died again"_s);
         QTRY_VERIFY(find<QLabel>("runsDetails")->text().contains(u"2 of what it sent died again"_s));
         QVERIFY(only->isVisible());
