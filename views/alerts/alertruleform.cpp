@@ -370,6 +370,9 @@ void AlertRuleForm::note()
 {
     if (m_filling)
         return;
+    if (m_name->text() == alerttexts::usualName(m_rule)) // nobody gave it a name of their own
+        m_name->setText(alerttexts::usualName(rule()));
+    m_rule = rule();
     reflect();
     Q_EMIT edited();
 }

@@ -25,11 +25,9 @@ Message moveBegun(const Verdict &verdict)
         return {Tr::tr("Noted in the journal, as you said: the broker began to move the dead letters of %1.").arg(of),
                 {}};
     if (verdict.to.queue.isEmpty())
-        return {
-            Tr::tr("The broker has begun to move the dead letters of %1 back to the queues they came from.").arg(of),
-            look};
-    return {Tr::tr("The broker has begun to move the dead letters of %1 to %2.").arg(of, visible(verdict.to.queue)),
-            look};
+        return {Tr::tr("The broker began to move the dead letters of %1 back to the queues they came from.").arg(of),
+                look};
+    return {Tr::tr("The broker began to move the dead letters of %1 to %2.").arg(of, visible(verdict.to.queue)), look};
 }
 
 Message moveRefused(const Verdict &verdict)

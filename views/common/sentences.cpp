@@ -282,7 +282,8 @@ QString whyNot(Reason reason)
     case Reason::JournalUnusable:
         return Tr::tr("The journal cannot be used, and nothing is sent or deleted without it.");
     case Reason::UnknownOutcome:
-        return Tr::tr("An earlier action on this dead letter has an unknown outcome. Find out first what happened.");
+        return Tr::tr(
+            "An earlier action on this dead letter is unfinished. Settle it first under “Unfinished actions”.");
     }
     return {};
 }

@@ -93,9 +93,12 @@ void LetterHeading::showLetter(const DeadLetter &letter)
     const auto &address = letter.address;
     // Each part isolated: a name in a right-to-left script must not change the order of the three.
     const auto isolated = [](const QString &text) { return QChar(0x2068) + text + QChar(0x2069); };
-    m_address->setText(isolated(visible(address.queue)) + u" / "_s
-                       + isolated(address.partition ? visible(*address.partition) : tr("partition given up")) + u" / "_s
-                       + isolated(sentences::groupName(address.group)));
+    QStringList parts{isolated(visible(address.queue))};
+    if (address.partition != QString()) // a standard queue of SQS or EZGH has neither partitions nor groups
+        parts << isolated(address.partition ? visible(*address.partition) : tr("partition given up"));
+    if (!address.group.isEmpty())
+        parts << isolated(sentences::groupName(address.group));
+    m_address->setText(parts.join(u" / "_s));
     updateWhen();
 }
 

@@ -314,6 +314,18 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->rules.rules().at(0).group, u"billing"_s);
         QCOMPARE(m_fixture->rules.rules().at(0).connection, u"p1"_s);
     }
+
+    void theUsualNameFollowsTheLimit()
+    {
+        openDialog();
+        press("alertSuggest");
+        find<QListWidget>("alertRules")->setCurrentRow(0);
+        find<QSpinBox>("alertLimit")->setValue(7);
+        QCOMPARE(find<QLineEdit>("alertName")->text(), u"Depth over 7"_s);
+        type("alertName", u"Mine"_s);
+        find<QSpinBox>("alertLimit")->setValue(8);
+        QCOMPARE(find<QLineEdit>("alertName")->text(), u"Mine"_s);
+    }
 };
 
 QTEST_MAIN(TestAlertRulesDialog)

@@ -88,7 +88,7 @@ private Q_SLOTS:
         broker().moveReads.hold();
         confirm();
         QTRY_VERIFY(progress());
-        QVERIFY(notice().contains(u"has begun to move"_s));
+        QVERIFY(notice().contains(u"began to move"_s));
         const auto &[asked] = broker().moveStarts.calls().front();
         QCOMPARE(asked.queue, u"orders-dead"_s);
         QCOMPARE(asked.destination, std::optional(u"nobodys"_s));
