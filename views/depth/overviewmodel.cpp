@@ -155,6 +155,7 @@ OverviewModel::OverviewModel(Workspace &workspace, QObject *parent)
         session->disconnect(&m_soon);
         session->depth().disconnect(&m_soon);
         m_forecasts.erase(session->profile().id);
+        m_expiries.erase(session->profile().id);
         m_past.remove(session->profile().id);
         m_soon.start(); // it is still in the workspace
     });
@@ -166,6 +167,9 @@ OverviewModel::OverviewModel(Workspace &workspace, QObject *parent)
 
 void OverviewModel::watch(Session *session)
 {
+    ExpiryWatch &expiry = m_expiries[session->profile().id];
+    expiry.setLetters(&session->letters());
+    connect(&expiry, &ExpiryWatch::changed, &m_soon, qOverload<>(&QTimer::start));
     connect(session, &Session::stateChanged, &m_soon, qOverload<>(&QTimer::start));
     connect(session, &Session::dataChanged, &m_soon, qOverload<>(&QTimer::start));
     connect(&session->depth(), &DepthSampler::sampled, &m_soon, qOverload<>(&QTimer::start));
@@ -275,6 +279,9 @@ OverviewEntry OverviewModel::entryOf(const OverviewConnection &connection, Sessi
         return entry;
     entry.growth = session.growth(entry.key.first, entry.key.second);
     entry.forecast = m_forecasts[connection.profileId].of(session.depth(), entry.key, m_clock());
+    const auto first = m_expiries[connection.profileId].figures().first;
+    if (first && *first > m_clock() && session.loader().query().queue == queue)
+        entry.expiresIn = *first - m_clock();
     return entry;
 }
 

@@ -6,6 +6,7 @@
 #include "depth/depthpoint.h"
 #include "depth/forecastcache.h"
 #include "session/session.h"
+#include "letters/expirywatch.h"
 
 #include <QObject>
 #include <QPointF>
@@ -27,6 +28,9 @@ struct OverviewEntry
     Forecast forecast = {};
     std::optional<qint64> growth = std::nullopt; //!< Session::growth()
     bool isAlerting = false;
+    //! Milliseconds until the broker drops the first letter, within ExpiryWatch::soon. Only letters tell it: known of
+    //! the queue whose list is open.
+    std::optional<EpochMs> expiresIn = std::nullopt;
 
     //! By the forecast, or where there is none by the growth; Unknown when there is neither.
     [[nodiscard]] Forecast::Kind direction() const;
@@ -106,6 +110,7 @@ private:
     Workspace &m_workspace;
     std::vector<OverviewConnection> m_connections;
     std::map<QString, ForecastCache> m_forecasts; //!< of open sessions
+    std::map<QString, ExpiryWatch> m_expiries; //!< the same
     QHash<QString, QSet<DepthKey>> m_alerting;
     QHash<QString, QHash<DepthKey, Runs>> m_past;
     std::function<EpochMs()> m_clock;

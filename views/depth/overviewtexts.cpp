@@ -93,6 +93,10 @@ QStringList movement(const OverviewEntry &entry)
 {
     if (!entry.depth)
         return {Tr::tr("not known")};
+    if (const auto left = entry.expiresIn) { // what is about to be lost comes before how it grows
+        const QString time = forecasttexts::duration({*left, *left, *left});
+        return {Tr::tr("the first expires in about %1").arg(time), Tr::tr("expires in %1").arg(time)};
+    }
     if (entry.forecast.kind != Kind::Unknown) {
         // The arrow says the direction already.
         QStringList result{forecasttexts::sentence(entry.forecast), forecasttexts::ahead(entry.forecast),

@@ -312,6 +312,20 @@ private Q_SLOTS:
         QCOMPARE(overviewtexts::figure(123'456), (QStringList{u"123,456"_s, u"123 k"_s}));
         QCOMPARE(overviewtexts::figure(std::numeric_limits<qint64>::max()).last(), u"9.2 E"_s);
     }
+
+    void tellsWhenTheFirstLetterExpires()
+    {
+        const QString id = m_fixture->addProfile(u"cloud"_s);
+        Session *session = m_fixture->open(id, {{.queue = u"orders"_s, .depth = 2}, {.queue = u"mail"_s, .depth = 1}});
+        auto letter = test::sampleLetter(1);
+        letter.expiresAt = m_fixture->now + 40 * minute;
+        m_fixture->brokers[session]->setLetters({letter, test::sampleLetter(2)});
+        session->loader().load({.queue = u"orders"_s});
+        QTRY_VERIFY(m_model->find(id) && m_model->find(id)->entries.size() == 2);
+        QTRY_COMPARE(overviewtexts::movement(m_model->find(id)->entries.front()).value(0),
+                     u"the first expires in about 40 min"_s);
+        QVERIFY(!m_model->find(id)->entries.back().expiresIn);
+    }
 };
 
 QTEST_MAIN(TestOverviewModel)
