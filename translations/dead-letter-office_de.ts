@@ -350,10 +350,6 @@
         <translation>Öffnen Sie die Plandatei noch einmal: Was schon gesendet wurde, ist bekannt und wird nicht noch einmal gesendet.</translation>
     </message>
     <message>
-        <source>The plan of this run cannot be read any more (%1). %2</source>
-        <translation>Der Plan dieses Laufs kann nicht mehr gelesen werden (%1). %2</translation>
-    </message>
-    <message>
         <source>Select what is left in the list of dead letters and begin a new run; then give this one up.</source>
         <translation>Wählen Sie in der Liste der Dead Letters aus, was übrig ist, und beginnen Sie einen neuen Lauf; geben Sie dann diesen auf.</translation>
     </message>
@@ -542,6 +538,10 @@
     <message>
         <source>Test: %1</source>
         <translation>Probe: %1</translation>
+    </message>
+    <message>
+        <source>The plan of this run cannot be read any more: its file is gone, locked or damaged. %1</source>
+        <translation>Der Plan dieses Laufs kann nicht mehr gelesen werden: Seine Datei fehlt, ist gesperrt oder beschädigt. %1</translation>
     </message>
 </context>
 <context>
@@ -5842,16 +5842,16 @@ Nicht möglich: %2</translation>
         <comment>which dead letter, and what happened to it</comment>
         <translation>Ein anderer Dead Letter (%1): %2</translation>
     </message>
-    <message numerus="yes">
-        <source>%n dead letters are selected. Replay, republish or delete all of them, or select a single one to read or repair it.</source>
-        <translation>
-            <numerusform>%n Dead Letter ist ausgewählt. Stellen Sie ihn erneut zu, veröffentlichen Sie ihn neu oder löschen Sie ihn, oder wählen Sie einen einzelnen aus, um ihn zu lesen oder zu reparieren.</numerusform>
-            <numerusform>%n Dead Letters sind ausgewählt. Stellen Sie alle erneut zu, veröffentlichen Sie alle neu oder löschen Sie alle, oder wählen Sie einen einzelnen aus, um ihn zu lesen oder zu reparieren.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>H&amp;istory</source>
         <translation>Hist&amp;orie</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n dead letters are selected. Put back or delete all of them, or select a single one to read or repair it.</source>
+        <translation>
+            <numerusform>%n Dead Letter ist ausgewählt. Sie können ihn zurückbringen oder löschen.</numerusform>
+            <numerusform>%n Dead Letters sind ausgewählt. Bringen Sie alle zurück oder löschen Sie sie, oder wählen Sie einen einzelnen, um ihn zu lesen oder zu reparieren.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -6152,6 +6152,10 @@ Nicht möglich: %2</translation>
     <message>
         <source>Groups</source>
         <translation>Gruppen</translation>
+    </message>
+    <message>
+        <source>Nothing is selected any more: the selected letters would lie in thousands of places now.</source>
+        <translation>Nichts ist mehr ausgewählt: Die ausgewählten Dead Letters lägen jetzt an Tausenden von Stellen.</translation>
     </message>
 </context>
 <context>
@@ -6926,6 +6930,10 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <source>Checking which of them would be refused…</source>
         <translation>Es wird geprüft, welche davon abgelehnt würden…</translation>
     </message>
+    <message>
+        <source>One plan takes at most %1 letters. Select fewer, and the rest afterwards.</source>
+        <translation>Ein Plan fasst höchstens %1 Dead Letters. Wählen Sie weniger aus, und den Rest danach.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::PlanFlow</name>
@@ -7357,6 +7365,10 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
     <message>
         <source>There is none that died again, as far as is known.</source>
         <translation>Soweit bekannt, ist keiner wieder gescheitert.</translation>
+    </message>
+    <message>
+        <source>%1 died again since.</source>
+        <translation>Seither erneut gestorben: %1.</translation>
     </message>
 </context>
 <context>
@@ -9719,6 +9731,14 @@ Nicht möglich: %2</translation>
         <source>%1 · nothing is growing</source>
         <translation>%1 · nichts wächst</translation>
     </message>
+    <message>
+        <source>the first expires in about %1</source>
+        <translation>der erste verfällt in etwa %1</translation>
+    </message>
+    <message>
+        <source>expires in %1</source>
+        <translation>verfällt in %1</translation>
+    </message>
 </context>
 <context>
     <name>picturefile</name>
@@ -9988,10 +10008,6 @@ Nicht möglich: %2</translation>
         <translation>Die übrigen &amp;löschen</translation>
     </message>
     <message>
-        <source>Not begun</source>
-        <translation>Nicht begonnen</translation>
-    </message>
-    <message>
         <source>Waiting for the broker</source>
         <translation>Warten auf den Broker</translation>
     </message>
@@ -10183,6 +10199,10 @@ Nicht möglich: %2</translation>
             <numerusform>%n wieder gescheitert</numerusform>
             <numerusform>%n wieder gescheitert</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Writing the plan to disk; nothing is sent before…</source>
+        <translation>Der Plan wird gespeichert; vorher wird nichts gesendet …</translation>
     </message>
 </context>
 <context>
@@ -10540,10 +10560,6 @@ Nicht möglich: %2</translation>
     <message>
         <source>An action on this dead letter is under way.</source>
         <translation>Eine Aktion an diesem Dead Letter läuft.</translation>
-    </message>
-    <message>
-        <source>An earlier action on this dead letter has an unknown outcome. Find out first what happened.</source>
-        <translation>Eine frühere Aktion an diesem Dead Letter hat einen unbekannten Ausgang. Finden Sie zuerst heraus, was geschah.</translation>
     </message>
     <message>
         <source>Every consumer group of the destination receives the copy, also those that had succeeded.</source>
@@ -11788,14 +11804,6 @@ Nicht möglich: %2</translation>
         <translation>Im Journal vermerkt, wie Sie sagten: Der Broker begann, die Dead Letters von %1 zu bewegen.</translation>
     </message>
     <message>
-        <source>The broker has begun to move the dead letters of %1 back to the queues they came from.</source>
-        <translation>Der Broker hat begonnen, die Dead Letters von %1 in die Queues zurückzubringen, aus denen sie kamen.</translation>
-    </message>
-    <message>
-        <source>The broker has begun to move the dead letters of %1 to %2.</source>
-        <translation>Der Broker hat begonnen, die Dead Letters von %1 nach %2 zu bewegen.</translation>
-    </message>
-    <message>
         <source>Nothing was moved: this connection is read-only.</source>
         <translation>Nichts wurde bewegt: Diese Verbindung ist schreibgeschützt.</translation>
     </message>
@@ -12006,6 +12014,18 @@ Nicht möglich: %2</translation>
     <message>
         <source>%1 It has the id of an earlier attempt: if the broker still remembered that one, it stored no second copy. It does not tell.</source>
         <translation>%1 Die Nachricht hat die ID eines früheren Versuchs: Kannte der Broker ihn noch, hat er keine zweite Kopie gespeichert. Er sagt es nicht.</translation>
+    </message>
+    <message>
+        <source>An earlier action on this dead letter is unfinished. Settle it first under “Unfinished actions”.</source>
+        <translation>Eine frühere Aktion an diesem Dead Letter ist unerledigt. Klären Sie sie zuerst unter „Unerledigte Aktionen“.</translation>
+    </message>
+    <message>
+        <source>The broker began to move the dead letters of %1 back to the queues they came from.</source>
+        <translation>Der Broker hat begonnen, die Dead Letters von %1 in die Queues zurückzubringen, aus denen sie kamen.</translation>
+    </message>
+    <message>
+        <source>The broker began to move the dead letters of %1 to %2.</source>
+        <translation>Der Broker hat begonnen, die Dead Letters von %1 nach %2 zu bewegen.</translation>
     </message>
 </context>
 <context>
