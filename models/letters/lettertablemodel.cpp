@@ -11,6 +11,7 @@
 #include <QPointer>
 #include <QThreadPool>
 #include <QtConcurrent>
+#include <QTimer>
 
 #include <algorithm>
 #include <utility>
@@ -116,6 +117,17 @@ void LetterTableModel::removeLetters(const std::vector<LetterKey> &keys)
     if (m_store.size() != before) {
         Q_EMIT totalChanged();
     }
+}
+
+void LetterTableModel::removeLettersSoon(const std::vector<LetterKey> &keys)
+{
+    if (m_store.size() <= longList || keys.empty()) {
+        return removeLetters(keys);
+    }
+    if (m_leaving.empty()) {
+        QTimer::singleShot(std::chrono::seconds(1), this, [this] { removeLetters(std::exchange(m_leaving, {})); });
+    }
+    m_leaving.insert(m_leaving.end(), keys.begin(), keys.end());
 }
 
 void LetterTableModel::replaceLetter(const DeadLetter &letter)

@@ -90,6 +90,10 @@ public:
     QCoro::Task<void> update(std::vector<DeadLetter> letters) { return update(LetterEntry::ofAll(std::move(letters))); }
     void removeLetter(const LetterKey &key);
     void removeLetters(const std::vector<LetterKey> &keys); //!< in one go
+    //! The same for who calls many times a second. Each removal goes through all rows: out of a list longer than
+    //! longList they go together, within a second.
+    void removeLettersSoon(const std::vector<LetterKey> &keys);
+    static constexpr qsizetype longList = 100'000;
     //! The row stays where it is and shown, even if it no longer fits sort or filter, until the next sort, filter or
     //! update.
     void replaceLetter(const DeadLetter &letter);
@@ -184,6 +188,7 @@ private:
     LetterStore m_store;
     mutable std::pair<LetterEntry, DeadLetter> m_made; //!< the one that was shown last: a row has many cells
     QSet<LetterKey> m_drafts;
+    std::vector<LetterKey> m_leaving; //!< of removeLettersSoon()
     bool m_updating = false;
     std::vector<quint32> m_order; //!< rows of the store, as shown
     QString m_filter;

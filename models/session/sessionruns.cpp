@@ -137,7 +137,7 @@ void Session::onProgress(const RedriveRunner &run, const QList<qsizetype> &rows)
         m_groupCounts.remove(verdict->letter);
         m_census.remove(verdict->letter);
     }
-    m_letters.removeLetters(gone);
+    m_letters.removeLettersSoon(gone);
 }
 
 //! The list is read again when the run stands still: of other groups, whose dead letters went along, it knows nothing.

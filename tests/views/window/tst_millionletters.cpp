@@ -12,6 +12,7 @@
 #include <QThreadPool>
 #include <QTimer>
 #include <QAbstractItemModelTester>
+#include <QSignalSpy>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
@@ -117,6 +118,14 @@ private Q_SLOTS:
         model.removeLetter(test::sampleLetter(500'000).key());
         QCOMPARE(chosen[500'000].transactionId(), u"tx-500000"_s);
         QCOMPARE(model.rowCount(), million - 1);
+
+        // As a run takes them out.
+        const QSignalSpy removed(&model, &QAbstractItemModel::rowsRemoved);
+        model.removeLettersSoon({test::sampleLetter(10).key()});
+        model.removeLettersSoon({test::sampleLetter(20).key()});
+        QTRY_COMPARE(model.rowCount(), million - 3);
+        QCOMPARE(removed.size(), 1);
+        QCOMPARE(view.selectedCount(), million - 3);
     }
 
 private:
