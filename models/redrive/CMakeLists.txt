@@ -74,6 +74,8 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         sendpacer.h
         siblingline.cpp
         siblingline.h
+        siblingsent.cpp
+        siblingsent.h
         transactionid.cpp
         transactionid.h
         verdict.h

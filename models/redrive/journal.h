@@ -157,8 +157,8 @@ public:
     //! earlier action on it has an unknown outcome); both also for the same message's letter in another group when
     //! JournalEntry::removesSiblings, and for a Purge when any letter of its queue (and group) is. Conflict
     //! "sent-before" (an ended entry may have sent the same, or a copy with the letter kept; for a Push: anything of
-    //! it; see JournalEntry::knowsSentBefore); a Remove sends nothing and is not asked that. Unavailable "journal"
-    //! (cannot write: then nothing may be sent).
+    //! it; or its message for another group, in another run; see JournalEntry::knowsSentBefore); a Remove sends nothing
+    //! and is not asked that. Unavailable "journal" (cannot write: then nothing may be sent).
     QCoro::Task<Result<qint64>> claim(JournalEntry entry, DeadLetter letter);
     //! What claim() would say of each now, without writing anything: empty (it may begin), "claimed", "unresolved" or
     //! "sent-before".

@@ -7,6 +7,7 @@
 #include "redrive/journalstore.h"
 #include "redrive/journaltransaction.h"
 #include "core/sqlitefile.h"
+#include "redrive/siblingsent.h"
 
 #include <QDir>
 #include <QFile>
@@ -210,6 +211,8 @@ Result<void> JournalStore::configure()
     JournalTransaction transaction(*m_statements);
     if (auto begun = transaction.begin(); !begun)
         return begun;
+    if (!query.exec(siblingsent::createIndex()))
+        return fail(journalError(query.lastError()));
     return transaction.commit();
 }
 

@@ -6,6 +6,7 @@
 #include "redrive/journalrow.h"
 #include "redrive/journaltransaction.h"
 #include "redrive/letterrecord.h"
+#include "redrive/siblingsent.h"
 
 #include <QDateTime>
 #include <QSqlQuery>
@@ -158,7 +159,14 @@ Result<void> JournalStore::refuseSentBefore(const JournalEntry &entry, const QSt
     query->addBindValue(entry.action == RedriveAction::Push ? 1 : 0);
     if (!query->exec())
         return fail(journalError(query->lastError()));
-    return query->next() ? Result<void>(fail(conflict(u"sent-before"_s))) : Result<void>();
+    if (query->next())
+        return fail(conflict(u"sent-before"_s));
+    auto sibling = m_statements->use(siblingsent::select());
+    if (!siblingsent::bind(*sibling, entry.broker, entry.letter, entry.run))
+        return {};
+    if (!sibling->exec())
+        return fail(journalError(sibling->lastError()));
+    return sibling->next() ? Result<void>(fail(conflict(u"sent-before"_s))) : Result<void>();
 }
 
 Result<void> JournalStore::beginTogether()

@@ -6,6 +6,7 @@
 #include "redrive/journal.h"
 #include "redrive/journalrow.h"
 #include "redrive/letterrecord.h"
+#include "redrive/siblingsent.h"
 
 #include <QSqlError>
 #include <QSqlQuery>
@@ -34,12 +35,23 @@ Result<void> countSent(const QSqlDatabase &db, const QString &broker, const Froz
     query.setForwardOnly(true);
     query.prepare(u"SELECT 1 FROM entries WHERE broker=? AND letter_key=? AND may_have_been_sent AND action NOT IN "
                   "('remove','purge') LIMIT 1"_s);
+    QSqlQuery sibling(db);
+    sibling.setForwardOnly(true);
+    sibling.prepare(siblingsent::select());
     for (std::size_t i = from; i < std::min(from + atOnce, letters.size()); ++i) {
+        const LetterKey key = letters[i].key();
         query.bindValue(0, journalrow::text(broker));
-        query.bindValue(1, letters[i].key().toString());
+        query.bindValue(1, key.toString());
         if (!query.exec())
             return fail(trouble(query));
-        count += query.next() ? 1 : 0;
+        bool wasSent = query.next();
+        if (!wasSent && siblingsent::bind(sibling, broker, key, 0)) {
+            if (!sibling.exec())
+                return fail(trouble(sibling));
+            wasSent = sibling.next();
+            sibling.finish();
+        }
+        count += wasSent ? 1 : 0;
         query.finish();
     }
     return {};

@@ -115,7 +115,7 @@ void RedriveRunner::end(Row row, RowState state, const QString &code)
     ++m_ends.back().second;
     if (m_ends.size() > rateSteps)
         m_ends.pop_front();
-    if (m_rows[row].attempts == 0)
+    if (m_rows[row].attempts == 0 || m_rows[row].code == "sent-before"_L1)
         return; // nothing was tried
     noteCanary(row, state);
     if (state != RowState::Skipped)

@@ -69,7 +69,8 @@ std::optional<Message> refusedHere(const QString &code)
     if (code == "settled"_L1)
         return Message{Tr::tr("Nothing was done: that action has been settled meanwhile, nothing of it is open."), {}};
     if (code == "sent-before"_L1)
-        return Message{Tr::tr("Nothing was sent: the journal knows that this dead letter was sent before. Sending it "
+        return Message{Tr::tr("Nothing was sent: the journal knows that this message was sent before, for this or "
+                              "another consumer group. Sending it "
                               "again makes a second copy."),
                        Tr::tr("If you do want a second copy, send it again knowingly.")};
     if (code == "busy"_L1)

@@ -152,7 +152,10 @@ private Q_SLOTS:
         QCOMPARE(m_broker->deadLetters(u"refunds"_s), 1);
         QVERIFY(QDir(QFileInfo(m_program->journalFile()).path() + u"/plans"_s).isEmpty());
         QCOMPARE(plan(u"replay"_s, {u"--all-copies"_s}).code, 0);
-        QCOMPARE(sumOf(redrive({u"--all-copies"_s}))["done"_L1].toInt(), 1);
+        // The other group's letter is alone in this plan: only the journal knows that its message went.
+        QVERIFY(redrive().out.contains("sent-before"));
+        QCOMPARE(messages().size(), size_t(3));
+        QCOMPARE(sumOf(redrive({u"--yes-sent-before"_s}))["done"_L1].toInt(), 1);
         QCOMPARE(messages().size(), size_t(4));
     }
 

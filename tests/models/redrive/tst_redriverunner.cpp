@@ -144,6 +144,7 @@ void RedriveRunnerTest::sameMessageInTwoGroups()
         return RemoveReceipt{.status = first ? RemoveStatus::Removed : RemoveStatus::Gone};
     });
     make();
+    m_runner->setRun(1); // as every run has a number: what another one sent is "sent-before"
     QVERIFY(runs());
     QCOMPARE(m_broker->stored().size(), size_t(100));
     QCOMPARE(count(RowState::Done), 100);

@@ -152,6 +152,33 @@ private Q_SLOTS:
         QVERIFY(await(m_journal->release(*claimed, Step::Done)));
         QVERIFY(!*await(planasks::isBeingPurged(m_journal.get(), m_session->broker(), planasks::groupsOf(m_letters))));
     }
+
+    void aMessageSentForAnotherGroupWasSent_data()
+    {
+        QTest::addColumn<RedriveAction>("action");
+        QTest::newRow("replay") << RedriveAction::Replay;
+        QTest::newRow("republish") << RedriveAction::Republish;
+    }
+    //! As after a run that took one of each message: what it left is on top of the next plan, and stops nothing.
+    void aMessageSentForAnotherGroupWasSent()
+    {
+        QFETCH(const RedriveAction, action);
+        begin(32);
+        sendCopies(30);
+        for (DeadLetter &letter : m_letters) {
+            letter.rowId += u"-audit"_s;
+            letter.address.group = u"audit"_s;
+        }
+        m_broker->setLetters(m_letters);
+        QCOMPARE(await(m_session->redriver().replay(m_letters.front(), std::nullopt)).code, u"sent-before"_s);
+        m_flow->ask(action, LetterEntry::ofAll(m_letters));
+        QTRY_VERIFY(text("planSentBefore").contains(u"30 of them were sent before"_s));
+        confirm();
+        QTRY_VERIFY(shownRun() && shownRun()->run()->state() == RedriveRunner::State::Finished);
+        QCOMPARE(count(RowState::Refused), 30);
+        QCOMPARE(count(RowState::Done), 2);
+        QCOMPARE(await(m_session->redriver().replay(m_letters.front(), std::nullopt, true)).outcome, Outcome::Done);
+    }
 };
 
 QTEST_MAIN(TestPlanBefore)
