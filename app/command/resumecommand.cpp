@@ -18,7 +18,7 @@ CommandPage ResumeCommand::page()
         .arguments = u"RUN"_s,
         .least = 1,
         .most = 1,
-        .summary = u"Go on with a run that was stopped or whose process died."_s,
+        .summary = u"Go on with a run that was interrupted or whose process died."_s,
         .description
         = u"RUN is a number that `runs --unfinished` tells. Letters that came to an end are left alone; those to which "
           "certainly nothing happened have their turn again. Of which it is not known, nothing is sent: `resolve` "

@@ -16,11 +16,16 @@ namespace {
 QString runRow(const RunRecord &run)
 {
     const auto &counts = run.counts;
+    const auto unknown = counts.of(RowState::Unknown);
+    const auto others = counts.matched() - counts.of(RowState::Done) - counts.of(RowState::NotStarted) - unknown;
     return QString::number(run.id).leftJustified(8) + sentences::utcTime(run.at) + u"  "_s
         + redriverecord::nameOf(run).leftJustified(13) + journalrow::nameOf(run.action).leftJustified(11)
         + u"%1 of %2 done, %3 not started"_s.arg(QString::number(counts.of(RowState::Done)),
                                                  QString::number(counts.matched()),
                                                  QString::number(counts.of(RowState::NotStarted)))
+        + (unknown > 0 ? u", %1 unknown"_s.arg(unknown) : QString())
+        + (others > 0 ? u", %1 otherwise"_s.arg(others) : QString())
+        + (run.state == RunRecord::State::Open ? u" when last noted"_s : QString())
         + (run.diedAgain > 0 ? u", %1 died again"_s.arg(run.diedAgain) : QString()) + u"  "_s + run.connectionName
         + u"  "_s + run.name;
 }

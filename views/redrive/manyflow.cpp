@@ -96,7 +96,9 @@ void ManyFlow::goOn(const RunKeeper::Rest &rest)
         m_journal.leaveRun(rest.run.id);
         return showRun(); // that one first
     }
-    auto *run = openRun(rest.plan)->run();
+    auto *dialog = openRun(rest.plan);
+    dialog->setEarlier(rest.before);
+    auto *run = dialog->run();
     (new RunKeeper(run, m_journal, rest.run))->goOn(rest);
     run->start();
 }

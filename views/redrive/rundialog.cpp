@@ -195,9 +195,12 @@ void RunDialog::reflect()
 void RunDialog::showEnding()
 {
     auto message = runtexts::ending(*m_run);
+    if (m_earlier.matched() > 0)
+        message.what += u' ' + tr("Before it was interrupted: %1.").arg(runtexts::counts(m_earlier, 0));
     if (m_died > 0)
         message.what += u' ' + tr("%1 died again since.").arg(QLocale().toString(m_died));
-    const bool isWell = m_run->counts().of(RowState::Done) == m_run->counts().matched() && m_died == 0;
+    const bool isWell = m_run->counts().of(RowState::Done) == m_run->counts().matched() && m_died == 0
+        && m_earlier.of(RowState::Done) == m_earlier.matched();
     m_banner->show(isWell ? Banner::Kind::Success : Banner::Kind::Warning, message);
 }
 

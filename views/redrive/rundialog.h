@@ -36,6 +36,8 @@ public:
     //! Neither ended nor stopped.
     [[nodiscard]] bool isOpen() const;
     void say(const sentences::Message &message); //!< why it did not begin
+    //! Of a run that is gone on with: what had ended before, and is none of its rows.
+    void setEarlier(const RedriveCounts &counts) { m_earlier = counts; }
     //! Where it is written down which of what was sent died again. Must outlive this.
     void setJournal(Journal &journal);
 
@@ -67,6 +69,7 @@ private:
     QPushButton *m_again;
     QPointer<Journal> m_journal;
     QTimer m_later; //!< the journal changes often while a run goes on
+    RedriveCounts m_earlier;
     qsizetype m_died = 0;
     QTimer m_clock; //!< the time that is left changes also while nothing ends
     RedriveRunner::State m_shown = RedriveRunner::State::Ready;

@@ -34,7 +34,7 @@ ClosingQuestion::ClosingQuestion(bool hasTray, QWidget *parent)
         PlainLabel::Fit::Wrap, this);
     tray->setObjectName("closingOfTray"_L1);
     auto *stop = new PlainLabel(tr("If it is stopped, what is under way is brought to its end, and the rest is not "
-                                   "started. A file that is being written is not kept."),
+                                   "started: it needs a new plan. A file that is being written is not kept."),
                                 PlainLabel::Fit::Wrap, this);
     m_ends->setObjectName("closingEnds"_L1);
     m_ends->setChecked(true);

@@ -159,6 +159,9 @@ private Q_SLOTS:
         QTRY_VERIFY(shownRun());
         QTRY_COMPARE(shownRun()->run()->state(), RedriveRunner::State::Finished);
         QCOMPARE(m_broker->replays.count(), 6);
+        QVERIFY(std::ranges::any_of(shownRun()->findChildren<QLabel *>(), [](const QLabel *label) {
+            return label->text().contains(u"Before it was interrupted: ");
+        }));
         QCOMPARE(m_broker->lettersThere().size(), size_t(0));
         QCOMPARE(m_runs->interruptedRuns(), 0);
         const auto all = await(m_journal->runs());
