@@ -5847,10 +5847,10 @@ Nicht möglich: %2</translation>
         <translation>Hist&amp;orie</translation>
     </message>
     <message numerus="yes">
-        <source>%n dead letters are selected. Put back or delete all of them, or select a single one to read or repair it.</source>
+        <source>%Ln dead letters are selected. Put back or delete all of them, or select a single one to read or repair it.</source>
         <translation>
-            <numerusform>%n Dead Letter ist ausgewählt. Sie können ihn zurückbringen oder löschen.</numerusform>
-            <numerusform>%n Dead Letters sind ausgewählt. Bringen Sie alle zurück oder löschen Sie sie, oder wählen Sie einen einzelnen, um ihn zu lesen oder zu reparieren.</numerusform>
+            <numerusform>%Ln Dead Letter ist ausgewählt. Sie können ihn zurückbringen oder löschen.</numerusform>
+            <numerusform>%Ln Dead Letters sind ausgewählt. Bringen Sie alle zurück oder löschen Sie sie, oder wählen Sie einen einzelnen, um ihn zu lesen oder zu reparieren.</numerusform>
         </translation>
     </message>
 </context>
@@ -9934,10 +9934,10 @@ Nicht möglich: %2</translation>
         <translation>1 Dead Letter erneut zustellen</translation>
     </message>
     <message numerus="yes">
-        <source>Replay %n dead letters</source>
+        <source>Replay %Ln dead letters</source>
         <translation>
-            <numerusform>%n Dead Letter erneut zustellen</numerusform>
-            <numerusform>%n Dead Letters erneut zustellen</numerusform>
+            <numerusform>%Ln Dead Letter erneut zustellen</numerusform>
+            <numerusform>%Ln Dead Letters erneut zustellen</numerusform>
         </translation>
     </message>
     <message>
@@ -9945,10 +9945,10 @@ Nicht möglich: %2</translation>
         <translation>1 Dead Letter neu veröffentlichen</translation>
     </message>
     <message numerus="yes">
-        <source>Republish %n dead letters</source>
+        <source>Republish %Ln dead letters</source>
         <translation>
-            <numerusform>%n Dead Letter neu veröffentlichen</numerusform>
-            <numerusform>%n Dead Letters neu veröffentlichen</numerusform>
+            <numerusform>%Ln Dead Letter neu veröffentlichen</numerusform>
+            <numerusform>%Ln Dead Letters neu veröffentlichen</numerusform>
         </translation>
     </message>
     <message>
@@ -9956,10 +9956,10 @@ Nicht möglich: %2</translation>
         <translation>1 Dead Letter löschen</translation>
     </message>
     <message numerus="yes">
-        <source>Delete %n dead letters</source>
+        <source>Delete %Ln dead letters</source>
         <translation>
-            <numerusform>%n Dead Letter löschen</numerusform>
-            <numerusform>%n Dead Letters löschen</numerusform>
+            <numerusform>%Ln Dead Letter löschen</numerusform>
+            <numerusform>%Ln Dead Letters löschen</numerusform>
         </translation>
     </message>
     <message>
@@ -9967,10 +9967,10 @@ Nicht möglich: %2</translation>
         <translation>1 Dead Letter &amp;erneut zustellen</translation>
     </message>
     <message numerus="yes">
-        <source>&amp;Replay %n dead letters</source>
+        <source>&amp;Replay %Ln dead letters</source>
         <translation>
-            <numerusform>%n Dead Letter &amp;erneut zustellen</numerusform>
-            <numerusform>%n Dead Letters &amp;erneut zustellen</numerusform>
+            <numerusform>%Ln Dead Letter &amp;erneut zustellen</numerusform>
+            <numerusform>%Ln Dead Letters &amp;erneut zustellen</numerusform>
         </translation>
     </message>
     <message>
@@ -9978,10 +9978,10 @@ Nicht möglich: %2</translation>
         <translation>1 Dead Letter ne&amp;u veröffentlichen</translation>
     </message>
     <message numerus="yes">
-        <source>&amp;Republish %n dead letters</source>
+        <source>&amp;Republish %Ln dead letters</source>
         <translation>
-            <numerusform>%n Dead Letter ne&amp;u veröffentlichen</numerusform>
-            <numerusform>%n Dead Letters ne&amp;u veröffentlichen</numerusform>
+            <numerusform>%Ln Dead Letter ne&amp;u veröffentlichen</numerusform>
+            <numerusform>%Ln Dead Letters ne&amp;u veröffentlichen</numerusform>
         </translation>
     </message>
     <message>
@@ -9989,10 +9989,10 @@ Nicht möglich: %2</translation>
         <translation>1 Dead Letter &amp;löschen</translation>
     </message>
     <message numerus="yes">
-        <source>&amp;Delete %n dead letters</source>
+        <source>&amp;Delete %Ln dead letters</source>
         <translation>
-            <numerusform>%n Dead Letter &amp;löschen</numerusform>
-            <numerusform>%n Dead Letters &amp;löschen</numerusform>
+            <numerusform>%Ln Dead Letter &amp;löschen</numerusform>
+            <numerusform>%Ln Dead Letters &amp;löschen</numerusform>
         </translation>
     </message>
     <message>
@@ -10120,10 +10120,10 @@ Nicht möglich: %2</translation>
         <translation>1 Dead Letter zurücklegen</translation>
     </message>
     <message numerus="yes">
-        <source>Put back %n dead letters</source>
+        <source>Put back %Ln dead letters</source>
         <translation>
-            <numerusform>%n Dead Letter zurücklegen</numerusform>
-            <numerusform>%n Dead Letters zurücklegen</numerusform>
+            <numerusform>%Ln Dead Letter zurücklegen</numerusform>
+            <numerusform>%Ln Dead Letters zurücklegen</numerusform>
         </translation>
     </message>
     <message>
@@ -10131,10 +10131,10 @@ Nicht möglich: %2</translation>
         <translation>1 Dead Letter zurüc&amp;klegen</translation>
     </message>
     <message numerus="yes">
-        <source>&amp;Put back %n dead letters</source>
+        <source>&amp;Put back %Ln dead letters</source>
         <translation>
-            <numerusform>%n Dead Letter zurüc&amp;klegen</numerusform>
-            <numerusform>%n Dead Letters zurüc&amp;klegen</numerusform>
+            <numerusform>%Ln Dead Letter zurüc&amp;klegen</numerusform>
+            <numerusform>%Ln Dead Letters zurüc&amp;klegen</numerusform>
         </translation>
     </message>
     <message>

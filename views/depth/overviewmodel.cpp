@@ -5,6 +5,7 @@
 
 #include "session/profilestore.h"
 #include "session/workspace.h"
+#include "brokers/queueroles.h"
 
 #include <QDateTime>
 
@@ -239,8 +240,10 @@ void OverviewModel::addQueues(OverviewConnection &connection, Session &session)
 {
     connection.isListed = session.readAt() > 0;
     QSet<QString> names;
-    for (const Queue &queue : session.queues())
-        names.insert(queue.name);
+    for (const Queue &queue : session.queues()) {
+        if (!isLiveQueue(session.info().capabilities, session.queues(), queue.name))
+            names.insert(queue.name);
+    }
     if (session.readAt() == 0) { // no list of queues (yet, or for this credential): those heard of
         for (const DepthKey &key : session.depth().keys())
             names.insert(key.first);

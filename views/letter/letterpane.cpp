@@ -202,7 +202,7 @@ void LetterPane::showSeveral(qsizetype count)
 {
     showLetter(std::nullopt);
     m_empty->setText(
-        tr("%n dead letters are selected. Put back or delete all of them, or select a single one to read or "
+        tr("%Ln dead letters are selected. Put back or delete all of them, or select a single one to read or "
            "repair it.",
            nullptr, int(count)));
     m_actions->setSeveral(true);

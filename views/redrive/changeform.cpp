@@ -3,6 +3,8 @@
 
 #include "views/redrive/changeform.h"
 
+#include "views/common/checkbox.h"
+
 #include <QCheckBox>
 #include <QComboBox>
 #include <QFontDatabase>
@@ -20,7 +22,7 @@ ChangeForm::ChangeForm(QWidget *parent)
     , m_form(new QFormLayout(this))
     , m_place(new QLineEdit(this))
     , m_find(new QLineEdit(this))
-    , m_expression(new QCheckBox(tr("Regular e&xpression"), this))
+    , m_expression(new CheckBox(tr("Regular e&xpression"), this))
     , m_with(new QLineEdit(this))
     , m_patch(new QPlainTextEdit(this))
 {

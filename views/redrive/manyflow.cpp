@@ -43,7 +43,10 @@ void ManyFlow::ask(RedriveAction action, const LetterList &letters)
 {
     if (letters.empty() || !isFree())
         return;
-    openQuestion(new PlanDialog(action, FrozenLetters::of(letters), m_session, m_window));
+    auto *dialog = new PlanDialog(action, FrozenLetters::of(letters), m_session, m_window);
+    if (action != RedriveAction::Push && m_session->loader().canHaveMore())
+        dialog->setNotice(tr("The list is not read to its end: the broker may have more dead letters than these."));
+    openQuestion(dialog);
 }
 
 void ManyFlow::askPlan(const SavedPlan &plan, const QString &notice)

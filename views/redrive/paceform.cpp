@@ -3,6 +3,8 @@
 
 #include "views/redrive/paceform.h"
 
+#include "views/common/checkbox.h"
+
 #include <QCheckBox>
 #include <QHBoxLayout>
 #include <QLabel>
@@ -30,7 +32,7 @@ QSpinBox *spinBox(QWidget *parent, const char *name, int least, int most, int va
 
 QCheckBox *checkBox(QWidget *parent, const char *name, const QString &text)
 {
-    auto *box = new QCheckBox(text, parent);
+    auto *box = new CheckBox(text, parent);
     box->setObjectName(QLatin1StringView(name));
     return box;
 }

@@ -46,7 +46,7 @@ QString PlanFlow::folder() const
     if (!m_folder.isEmpty())
         return m_folder;
     const auto documents = QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation);
-    return documents.isEmpty() ? QDir::homePath() : documents;
+    return QFileInfo(documents).isDir() ? documents : QDir::homePath();
 }
 
 void PlanFlow::openPlan()

@@ -9,6 +9,7 @@
 #include "views/common/visibledelegate.h"
 #include "views/redrive/runtablemodel.h"
 #include "views/redrive/runtexts.h"
+#include "views/common/checkbox.h"
 
 #include <QCheckBox>
 #include <QDialogButtonBox>
@@ -34,8 +35,8 @@ RunDialog::RunDialog(RedriveRunner *run, const QString &where, QWidget *parent)
     , m_empty(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_bar(new QProgressBar(this))
     , m_table(new QTableView(this))
-    , m_trouble(new QCheckBox(tr("Only those that are &not done"), this))
-    , m_onlyDied(new QCheckBox(tr("Only those that &died again"), this))
+    , m_trouble(new CheckBox(tr("Only those that are &not done"), this))
+    , m_onlyDied(new CheckBox(tr("Only those that &died again"), this))
     , m_pause(new QPushButton(this))
     , m_stop(new QPushButton(tr("&Stop"), this))
     , m_again(new QPushButton(tr("&Try the failed ones again…"), this))

@@ -9,6 +9,7 @@
 #include "views/common/plainlabel.h"
 #include "views/redrive/runlistmodel.h"
 #include "views/redrive/runtexts.h"
+#include "views/common/checkbox.h"
 
 #include <QCheckBox>
 #include <QDialogButtonBox>
@@ -31,7 +32,7 @@ RunsDialog::RunsDialog(Journal &journal, Session *session, QWidget *parent)
     , m_table(new QTableView(this))
     , m_empty(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_details(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_onlyDied(new QCheckBox(tr("Only runs of which something &died again"), this))
+    , m_onlyDied(new CheckBox(tr("Only runs of which something &died again"), this))
     , m_goOn(new QPushButton(tr("&Go on…"), this))
     , m_giveUp(new QPushButton(tr("Give &up…"), this))
 {

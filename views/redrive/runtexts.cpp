@@ -81,19 +81,19 @@ QString title(RedriveAction action, qsizetype letters)
 {
     switch (action) {
     case RedriveAction::Replay:
-        return letters == 1 ? Tr::tr("Replay 1 dead letter") : Tr::tr("Replay %n dead letters", nullptr, int(letters));
+        return letters == 1 ? Tr::tr("Replay 1 dead letter") : Tr::tr("Replay %Ln dead letters", nullptr, int(letters));
     case RedriveAction::Republish:
         return letters == 1 ? Tr::tr("Republish 1 dead letter")
-                            : Tr::tr("Republish %n dead letters", nullptr, int(letters));
+                            : Tr::tr("Republish %Ln dead letters", nullptr, int(letters));
     case RedriveAction::Push:
         return letters == 1 ? Tr::tr("Put back 1 dead letter")
-                            : Tr::tr("Put back %n dead letters", nullptr, int(letters));
+                            : Tr::tr("Put back %Ln dead letters", nullptr, int(letters));
     case RedriveAction::Purge: // are no runs
     case RedriveAction::MoveAll:
     case RedriveAction::Remove:
         break;
     }
-    return letters == 1 ? Tr::tr("Delete 1 dead letter") : Tr::tr("Delete %n dead letters", nullptr, int(letters));
+    return letters == 1 ? Tr::tr("Delete 1 dead letter") : Tr::tr("Delete %Ln dead letters", nullptr, int(letters));
 }
 
 QString confirm(RedriveAction action, qsizetype letters)
@@ -101,19 +101,19 @@ QString confirm(RedriveAction action, qsizetype letters)
     switch (action) {
     case RedriveAction::Replay:
         return letters == 1 ? Tr::tr("&Replay 1 dead letter")
-                            : Tr::tr("&Replay %n dead letters", nullptr, int(letters));
+                            : Tr::tr("&Replay %Ln dead letters", nullptr, int(letters));
     case RedriveAction::Republish:
         return letters == 1 ? Tr::tr("&Republish 1 dead letter")
-                            : Tr::tr("&Republish %n dead letters", nullptr, int(letters));
+                            : Tr::tr("&Republish %Ln dead letters", nullptr, int(letters));
     case RedriveAction::Push:
         return letters == 1 ? Tr::tr("&Put back 1 dead letter")
-                            : Tr::tr("&Put back %n dead letters", nullptr, int(letters));
+                            : Tr::tr("&Put back %Ln dead letters", nullptr, int(letters));
     case RedriveAction::Purge: // are no runs
     case RedriveAction::MoveAll:
     case RedriveAction::Remove:
         break;
     }
-    return letters == 1 ? Tr::tr("&Delete 1 dead letter") : Tr::tr("&Delete %n dead letters", nullptr, int(letters));
+    return letters == 1 ? Tr::tr("&Delete 1 dead letter") : Tr::tr("&Delete %Ln dead letters", nullptr, int(letters));
 }
 
 QString confirm(RedriveAction action)

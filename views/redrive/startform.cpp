@@ -5,6 +5,7 @@
 
 #include "views/common/plainlabel.h"
 #include "views/redrive/runtexts.h"
+#include "views/common/checkbox.h"
 
 #include <QCheckBox>
 #include <QDateTimeEdit>
@@ -30,7 +31,7 @@ QDateTime proposal(EpochMs now)
 
 StartForm::StartForm(QWidget *parent)
     : QWidget(parent)
-    , m_later(new QCheckBox(tr("Start &later, at"), this))
+    , m_later(new CheckBox(tr("Start &later, at"), this))
     , m_at(new QDateTimeEdit(this))
     , m_away(new PlainLabel(PlainLabel::Fit::Elide, this))
     , m_clock(&QDateTime::currentMSecsSinceEpoch)

@@ -4,6 +4,7 @@
 #include "views/window/closingquestion.h"
 
 #include "views/common/plainlabel.h"
+#include "views/common/checkbox.h"
 
 #include <QCheckBox>
 #include <QDialogButtonBox>
@@ -17,7 +18,7 @@ namespace dlo {
 ClosingQuestion::ClosingQuestion(bool hasTray, QWidget *parent)
     : QDialog(parent)
     , m_lines(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_ends(new QCheckBox(tr("&End the program when all is done"), this))
+    , m_ends(new CheckBox(tr("&End the program when all is done"), this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName("closingQuestion"_L1);

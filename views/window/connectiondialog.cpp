@@ -48,7 +48,7 @@ QString abilityName(Ability ability)
     case Ability::GroupDepth:
         return ConnectionDialog::tr("count per consumer group");
     case Ability::DecryptOnRead:
-        return ConnectionDialog::tr("decrypt payloads");
+        return ConnectionDialog::tr("decrypt a single payload on request");
     case Ability::Purge:
         return ConnectionDialog::tr("purge queues");
     case Ability::MoveAll:
@@ -131,6 +131,11 @@ void ConnectionDialog::build()
     scroll->setWidgetResizable(true);
     scroll->setFrameShape(QFrame::NoFrame);
     scroll->setWidget(content);
+    // What the test found comes below the form, where it may be out of sight.
+    connect(scroll->verticalScrollBar(), &QScrollBar::rangeChanged, m_result, [this, scroll](int, int end) {
+        if (m_result->isVisible())
+            scroll->verticalScrollBar()->setValue(end);
+    });
 
     auto *buttons = new QDialogButtonBox(this);
     m_test = buttons->addButton(tr("&Test"), QDialogButtonBox::ActionRole);

@@ -86,7 +86,7 @@ void StartPage::build(QAction *newConnection, QAction *practice)
     column->addSpacing(14);
     column->addWidget(m_connections);
     column->addWidget(beginning(newConnection, u"startNewConnection"_s, tr("New connection…"),
-                                tr("Point the program at a Queen MQ broker of yours."), this));
+                                tr("Point the program at Queen MQ, EZGH Cloud or Amazon SQS."), this));
     column->addWidget(
         beginning(practice, u"startPractice"_s, tr("Practice"),
                   tr("Try everything on a broker with dead letters that runs inside this program. Nothing leaves "
