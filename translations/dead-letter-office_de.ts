@@ -1936,16 +1936,16 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
         <translation>Dieser Desktop hat keinen Infobereich, darum kann das Programm nicht ohne sein Fenster weiterlaufen.</translation>
     </message>
     <message>
-        <source>If it is stopped, what is under way is brought to its end, and the rest is not started. A file that is being written is not kept.</source>
-        <translation>Wird abgebrochen, kommt zu Ende, was schon läuft, und der Rest wird nicht begonnen. Eine Datei, die gerade geschrieben wird, wird nicht behalten.</translation>
-    </message>
-    <message>
         <source>Go on in the &amp;tray</source>
         <translation>Im &amp;Infobereich weiterlaufen</translation>
     </message>
     <message>
         <source>&amp;Stop and close</source>
         <translation>A&amp;bbrechen und schließen</translation>
+    </message>
+    <message>
+        <source>If it is stopped, what is under way is brought to its end, and the rest is not started: it needs a new plan. A file that is being written is not kept.</source>
+        <translation>Wird abgebrochen, kommt zu Ende, was schon läuft, und der Rest wird nicht begonnen: Er braucht einen neuen Plan. Eine Datei, die gerade geschrieben wird, wird nicht behalten.</translation>
     </message>
 </context>
 <context>
@@ -2160,10 +2160,6 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
         <translation>je Consumer-Gruppe zählen</translation>
     </message>
     <message>
-        <source>decrypt payloads</source>
-        <translation>Payloads entschlüsseln</translation>
-    </message>
-    <message>
         <source>New connection</source>
         <translation>Neue Verbindung</translation>
     </message>
@@ -2239,6 +2235,10 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
     <message>
         <source>set where a queue&apos;s dead letters go</source>
         <translation>festlegen, wohin die Dead Letters einer Queue gehen</translation>
+    </message>
+    <message>
+        <source>decrypt a single payload on request</source>
+        <translation>einzelne Payloads auf Anfrage entschlüsseln</translation>
     </message>
 </context>
 <context>
@@ -6174,6 +6174,10 @@ Nicht möglich: %2</translation>
         <comment>when a run starts, and what it does</comment>
         <translation>%1: %2</translation>
     </message>
+    <message>
+        <source>The list is not read to its end: the broker may have more dead letters than these.</source>
+        <translation>Die Liste ist nicht bis zum Ende gelesen: Der Broker kann mehr Dead Letters haben als diese.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::MemoryFlow</name>
@@ -7370,6 +7374,10 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <source>%1 died again since.</source>
         <translation>Seither erneut gestorben: %1.</translation>
     </message>
+    <message>
+        <source>Before it was interrupted: %1.</source>
+        <translation>Vor der Unterbrechung: %1.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::RunLine</name>
@@ -8083,10 +8091,6 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>Neue Verbindung…</translation>
     </message>
     <message>
-        <source>Point the program at a Queen MQ broker of yours.</source>
-        <translation>Das Programm auf einen Ihrer Queen-MQ-Broker richten.</translation>
-    </message>
-    <message>
         <source>Practice</source>
         <translation>Üben</translation>
     </message>
@@ -8097,6 +8101,10 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
     <message>
         <source>Connect to %1</source>
         <translation>Mit %1 verbinden</translation>
+    </message>
+    <message>
+        <source>Point the program at Queen MQ, EZGH Cloud or Amazon SQS.</source>
+        <translation>Das Programm auf Queen MQ, EZGH Cloud oder Amazon SQS richten.</translation>
     </message>
 </context>
 <context>
@@ -10786,10 +10794,6 @@ Nicht möglich: %2</translation>
         <translation>Nichts wurde getan: Diese Aktion wurde inzwischen abgeschlossen, nichts an ihr ist offen.</translation>
     </message>
     <message>
-        <source>Nothing was sent: the journal knows that this dead letter was sent before. Sending it again makes a second copy.</source>
-        <translation>Nichts wurde gesendet: Das Journal weiß, dass dieser Dead Letter schon früher gesendet wurde. Ihn noch einmal zu senden, macht eine zweite Kopie.</translation>
-    </message>
-    <message>
         <source>If you do want a second copy, send it again knowingly.</source>
         <translation>Wenn Sie wirklich eine zweite Kopie wollen, senden Sie ihn bewusst noch einmal.</translation>
     </message>
@@ -12026,6 +12030,10 @@ Nicht möglich: %2</translation>
     <message>
         <source>The broker began to move the dead letters of %1 to %2.</source>
         <translation>Der Broker hat begonnen, die Dead Letters von %1 nach %2 zu bewegen.</translation>
+    </message>
+    <message>
+        <source>Nothing was sent: the journal knows that this message was sent before, for this or another consumer group. Sending it again makes a second copy.</source>
+        <translation>Nichts wurde gesendet: Das Journal weiß, dass diese Nachricht schon früher gesendet wurde, für diese oder eine andere Consumer-Gruppe. Sie noch einmal zu senden, macht eine zweite Kopie.</translation>
     </message>
 </context>
 <context>
