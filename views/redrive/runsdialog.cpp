@@ -180,6 +180,8 @@ void RunsDialog::fill()
     if (row >= 0 && (!before || m_table->currentIndex().row() != row))
         m_table->selectRow(row);
     reflect();
+    if (!before && row >= 0) // while the table was hidden, the focus may have gone to Close
+        m_table->setFocus();
 }
 
 void RunsDialog::reflect()

@@ -269,6 +269,16 @@ private Q_SLOTS:
         QTRY_VERIFY(find<QPushButton>("goOnCancel"));
     }
 
+    void runsThatComeLateGetTheFocus()
+    {
+        open(1);
+        m_runs->open();
+        QVERIFY(QTest::qWaitForWindowActive(dialog()));
+        QVERIFY(await(m_journal->beginRun({.broker = m_session->broker()})));
+        QTRY_COMPARE(rows(), 1);
+        QCOMPARE(dialog()->focusWidget(), find<QTableView>("runsTable"));
+    }
+
 private:
     RunsFlow *m_runs = nullptr;
 };
