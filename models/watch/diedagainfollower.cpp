@@ -204,7 +204,7 @@ void DiedAgainFollower::takeList(quint64 fromSerial)
 //! What was sent just now is to be known before.
 void DiedAgainFollower::take(LetterList letters)
 {
-    if (letters.empty() || (m_hasRead && !m_stale && m_followed.isEmpty()))
+    if (letters.empty() || (m_hasRead && !m_stale && !m_reading && m_followed.isEmpty()))
         return;
     m_waiting.push_back(std::move(letters));
     if (m_stale)

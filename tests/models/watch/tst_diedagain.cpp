@@ -4,6 +4,7 @@
 #include "watchfixture.h"
 
 #include <QSignalSpy>
+#include <QSemaphore>
 
 using namespace dlo;
 using namespace dlo::test::watch;
@@ -28,6 +29,7 @@ private Q_SLOTS:
     void inSeveralGroups();
     void notWhatLayThereBefore();
     void whatIsSentWhileItIsOpen();
+    void whatIsListedWhileTheJournalIsRead();
     void afterARestart();
     void onceForTwoWindows();
     void whatAnotherProcessSent();
@@ -173,6 +175,28 @@ void DiedAgainTest::whatIsSentWhileItIsOpen()
     QVERIFY(sent(1, {.transactionId = u"dlq:1"_s}, RedriveAction::Republish) > 0);
     // At once: what the journal tells is read before the letters are compared.
     list({dead(5, u"dlq:1"_s)});
+    QTRY_COMPARE(m_told.size(), size_t(1));
+}
+
+void DiedAgainTest::whatIsListedWhileTheJournalIsRead()
+{
+    FollowPace pace = byListOnly;
+    pace.reading = pace.tick = std::chrono::hours(1);
+    begin(pace);
+    open();
+    settle();
+    m_session->loader().load({});
+    QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Complete);
+    QVERIFY(sent(1, {.transactionId = u"dlq:1"_s}) > 0);
+    const auto gate = std::make_shared<QSemaphore>();
+    auto held = m_journal->onFile([gate](const QSqlDatabase &) {
+        gate->acquire();
+        return Result<void>();
+    });
+    list({sampleLetter(7)}); // begins the reading, which waits at the gate
+    list({dead(5, u"dlq:1"_s)});
+    gate->release();
+    QVERIFY(await(std::move(held)));
     QTRY_COMPARE(m_told.size(), size_t(1));
 }
 
