@@ -151,7 +151,7 @@ struct DeadLetter
     //! The queue it failed in, where its dead letters lie in a queue of their own (Address::queue); empty: not told.
     QString sourceQueue = {};
     LetterState state = LetterState::NotTold; //!< of that moment: kept in no file
-    //! Its number in the order of its FIFO group, as the broker writes it; empty: not told. Kept in no file.
+    //! Its number in the order of its FIFO group, as the broker writes it; empty: not told.
     QString sequence = {};
     QString error = {};
     QString producer = {};

@@ -75,6 +75,8 @@ QByteArray letterline::write(const DeadLetter &letter, PayloadUse use)
     appendText(out, "error", letter.error);
     if (!letter.sourceQueue.isEmpty())
         appendText(out, "sourceQueue", letter.sourceQueue);
+    if (!letter.sequence.isEmpty())
+        appendText(out, "sequence", letter.sequence);
     appendText(out, "producer", letter.producer);
     appendText(out, "traceId", letter.traceId);
     appendHeaders(out, letter.headers);

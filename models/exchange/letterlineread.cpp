@@ -114,6 +114,7 @@ std::expected<ReadLetter, LineProblem> letterline::read(QByteArrayView line)
     letter.retries = retries ? std::optional(int(*retries)) : std::nullopt;
     letter.error = members.text("error");
     letter.sourceQueue = members.text("sourceQueue");
+    letter.sequence = members.text("sequence");
     letter.producer = members.text("producer");
     letter.traceId = members.text("traceId");
     letter.headers = readHeaders(members);

@@ -23,8 +23,8 @@ bool isSameButPayload(const DeadLetter &one, const DeadLetter &other)
     return one.rowId == other.rowId && one.messageId == other.messageId && one.transactionId == other.transactionId
         && one.address == other.address && one.failedAt == other.failedAt && one.enqueuedAt == other.enqueuedAt
         && one.retries == other.retries && one.error == other.error && one.producer == other.producer
-        && one.sourceQueue == other.sourceQueue && one.traceId == other.traceId && one.headers == other.headers
-        && one.protection == other.protection && one.keyName == other.keyName;
+        && one.sourceQueue == other.sourceQueue && one.sequence == other.sequence && one.traceId == other.traceId
+        && one.headers == other.headers && one.protection == other.protection && one.keyName == other.keyName;
 }
 
 std::array<char, 32> sumOf(const ReadLetter &letter)

@@ -39,8 +39,8 @@ qint64 heldBytes(const DeadLetter &letter)
 {
     qint64 units = 0;
     for (const auto *text : {&letter.rowId, &letter.messageId, &letter.transactionId, &letter.error, &letter.producer,
-                             &letter.traceId, &letter.keyName, &letter.sourceQueue, &letter.address.queue,
-                             &letter.address.partitionId, &letter.address.group})
+                             &letter.traceId, &letter.keyName, &letter.sourceQueue, &letter.sequence,
+                             &letter.address.queue, &letter.address.partitionId, &letter.address.group})
         units += text->size();
     units += letter.address.partition ? letter.address.partition->size() : 0;
     qint64 bytes = qint64(sizeof(DeadLetter)) + letter.payload.size();

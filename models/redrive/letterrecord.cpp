@@ -104,6 +104,8 @@ QByteArray writeLetterRecord(const DeadLetter &letter)
     // Earlier versions of the program do not look behind the protection.
     stream << letter.sourceQueue;
     writeOptional(stream, letter.expiresAt);
+    if (!letter.sequence.isEmpty())
+        stream << letter.sequence;
     return bytes;
 }
 
@@ -133,6 +135,8 @@ std::optional<DeadLetter> readLetterRecord(const QByteArray &bytes)
         return letter;
     stream >> letter.sourceQueue;
     readOptional(stream, letter.expiresAt);
+    if (!stream.atEnd())
+        stream >> letter.sequence;
     return stream.status() == QDataStream::Ok ? std::optional(std::move(letter)) : std::nullopt;
 }
 

@@ -85,6 +85,7 @@ DeadLetter fullLetter()
     letter.error = QString(QChar(0xd800)) + u"lone <b>and</b> \0 nul"_s;
     letter.producer = u"\ufeffsomeone"_s;
     letter.sourceQueue = u"orders\u2028"_s;
+    letter.sequence = u"18849496460467696128"_s;
     letter.traceId = u"trace"_s;
     letter.headers = {{u"a"_s, u"string"_s, QByteArray("1")},
                       {u"a"_s, u"string"_s, QByteArray("")},
@@ -110,7 +111,7 @@ DeadLetter randomLetter(QRandomGenerator &random)
     DeadLetter letter;
     for (QString *text : {&letter.rowId, &letter.messageId, &letter.transactionId, &letter.address.queue,
                           &letter.address.partitionId, &letter.address.group, &letter.error, &letter.producer,
-                          &letter.sourceQueue, &letter.traceId, &letter.keyName})
+                          &letter.sourceQueue, &letter.sequence, &letter.traceId, &letter.keyName})
         *text = randomText(random);
     if (random.bounded(3) != 0)
         letter.address.partition = randomText(random);
@@ -144,6 +145,7 @@ QString difference(const DeadLetter &a, const DeadLetter &b)
            {a.error == b.error, "error"_L1},
            {a.producer == b.producer, "producer"_L1},
            {a.sourceQueue == b.sourceQueue, "sourceQueue"_L1},
+           {a.sequence == b.sequence, "sequence"_L1},
            {a.traceId == b.traceId, "traceId"_L1},
            {a.headers == b.headers, "headers"_L1},
            {a.payload.isPresent() == b.payload.isPresent(), "payload-present"_L1},

@@ -53,7 +53,8 @@ qsizetype earlierSize(const QByteArray &record)
 
 void LetterRecordTest::everythingComesBack()
 {
-    const DeadLetter letter = full();
+    DeadLetter letter = full();
+    letter.sequence = u"18849496460467696128"_s;
     const auto back = readLetterRecord(writeLetterRecord(letter));
     QVERIFY(back);
     QCOMPARE(back->key(), letter.key());
@@ -67,6 +68,7 @@ void LetterRecordTest::everythingComesBack()
     QCOMPARE(back->traceId, letter.traceId);
     QCOMPARE(back->protection, letter.protection);
     QCOMPARE(back->sourceQueue, letter.sourceQueue);
+    QCOMPARE(back->sequence, letter.sequence);
     QCOMPARE(back->expiresAt, letter.expiresAt);
     QCOMPARE(back->headers.size(), size_t(3));
     QCOMPARE(back->headers[0].value, std::optional(QByteArray("1")));
