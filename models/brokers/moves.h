@@ -30,6 +30,7 @@ enum class MoveState : std::uint8_t
     Done,
     Cancelled, //!< what was moved stays moved
     Failed, //!< part way: what was moved stays moved
+    Lost, //!< the broker no longer knows it, or its queue: how it ended is not known
     Unknown, //!< a word this program does not know: it is asked again until there is an end
 };
 
@@ -52,7 +53,8 @@ struct MoveTask
 
     [[nodiscard]] bool hasEnded() const
     {
-        return state == MoveState::Done || state == MoveState::Cancelled || state == MoveState::Failed || finishedAt;
+        return state == MoveState::Done || state == MoveState::Cancelled || state == MoveState::Failed
+            || state == MoveState::Lost || finishedAt;
     }
 };
 

@@ -13,6 +13,13 @@ namespace dlo {
 namespace {
 
 constexpr int slowest = 32; //!< times the pace
+constexpr int mostMisses = 5; //!< one that has just begun may not be listed yet
+
+MoveTask lostMove(MoveTask task)
+{
+    task.state = MoveState::Lost;
+    return task;
+}
 
 } // namespace
 
@@ -32,12 +39,15 @@ void MoveWatch::setBroker(Broker *broker)
     schedule();
 }
 
-void MoveWatch::watch(MoveTask task)
+void MoveWatch::watch(const MoveTask &task)
 {
     std::erase_if(m_tasks, [&](const MoveTask &other) { return other.queue == task.queue; });
-    m_tasks.push_back(std::move(task));
+    m_tasks.push_back(task);
+    m_misses.remove(task.queue);
     schedule();
     Q_EMIT changed();
+    if (task.hasEnded()) // a few letters are moved before the start is answered
+        Q_EMIT ended(task);
 }
 
 void MoveWatch::look(const QString &queue)
@@ -94,8 +104,12 @@ QCoro::Task<void> MoveWatch::ask()
         const auto now = co_await m_broker->move(task);
         if (!self || generation != m_generation)
             co_return;
+        int &misses = m_misses[task.queue];
+        misses = !now && now.error().kind == ErrorKind::NotFound ? misses + 1 : 0;
         if (now)
             note(*now);
+        else if (misses >= mostMisses)
+            note(lostMove(task));
         else
             trouble = now.error();
         if (!self)

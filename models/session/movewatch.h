@@ -9,6 +9,7 @@
 #include <QObject>
 #include <QPointer>
 #include <QTimer>
+#include <QHash>
 
 #include <optional>
 #include <vector>
@@ -26,7 +27,7 @@ public:
 
     //! Another connection to the same broker, or none: what was watched is asked of it.
     void setBroker(Broker *broker);
-    void watch(MoveTask task);
+    void watch(const MoveTask &task);
     //! Asks the broker for moves out of \a queue and watches one that is under way, begun by whomever.
     void look(const QString &queue);
 
@@ -53,6 +54,7 @@ private:
 
     QPointer<Broker> m_broker;
     std::vector<MoveTask> m_tasks; //!< one a queue
+    QHash<QString, int> m_misses; //!< by queue: answers in a row that knew of no such move
     std::optional<Error> m_error;
     std::chrono::milliseconds m_pace = usualPace;
     int m_failures = 0; //!< one after the other

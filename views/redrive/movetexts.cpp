@@ -37,6 +37,8 @@ QString state(const MoveTask &task)
         return Tr::tr("Stopped");
     case MoveState::Failed:
         return Tr::tr("Failed part way");
+    case MoveState::Lost:
+        return Tr::tr("Outcome unknown");
     case MoveState::Unknown:
         break;
     }

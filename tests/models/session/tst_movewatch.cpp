@@ -144,6 +144,24 @@ private Q_SLOTS:
         QVERIFY(m_watch->isRunning(u"dead"_s));
     }
 
+    void oneThatTheBrokerHasForgottenEndsAsUnknown()
+    {
+        m_broker->moveReads.always(
+            [](const MoveTask &) -> Result<MoveTask> { return fail({.kind = ErrorKind::NotFound}); });
+        const QSignalSpy ended(m_watch.get(), &MoveWatch::ended);
+        m_watch->watch(running(u"dead"_s));
+        QTRY_COMPARE(ended.size(), 1);
+        QCOMPARE(m_watch->task(u"dead"_s)->state, MoveState::Lost);
+        QVERIFY(m_broker->moveReads.count() > 1);
+    }
+
+    void oneThatIsOverAtOnceHasEnded()
+    {
+        const QSignalSpy ended(m_watch.get(), &MoveWatch::ended);
+        m_watch->watch({.queue = u"dead"_s, .state = MoveState::Done});
+        QCOMPARE(ended.size(), 1);
+    }
+
 private:
     std::unique_ptr<FakeBroker> m_broker;
     std::unique_ptr<MoveWatch> m_watch;
