@@ -6312,7 +6312,7 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
     </message>
 </context>
 <context>
-    <name>dlo::MoveProgressDialog</name>
+    <name>dlo::MovePane</name>
     <message>
         <source>&amp;Stop the move</source>
         <translation>Bewegung &amp;anhalten</translation>
@@ -7329,7 +7329,7 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
     </message>
 </context>
 <context>
-    <name>dlo::RunDialog</name>
+    <name>dlo::RunPane</name>
     <message>
         <source>Only those that are &amp;not done</source>
         <translation>Nur die &amp;nicht erledigten</translation>

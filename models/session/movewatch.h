@@ -33,6 +33,7 @@ public:
 
     //! The newest of \a queue that is known.
     [[nodiscard]] std::optional<MoveTask> task(const QString &queue) const;
+    [[nodiscard]] const std::vector<MoveTask> &tasks() const { return m_tasks; } //!< one a queue
     [[nodiscard]] bool isRunning(const QString &queue) const;
     //! Why the last question went wrong; nothing once one was answered.
     [[nodiscard]] const std::optional<Error> &error() const { return m_error; }

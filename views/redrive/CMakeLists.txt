@@ -27,16 +27,20 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         plantexts.h
         movedialog.cpp
         movedialog.h
-        moveprogressdialog.cpp
-        moveprogressdialog.h
+        movepane.cpp
+        movepane.h
         movetexts.cpp
         movetexts.h
         policydialog.cpp
         policydialog.h
+        progressdialog.cpp
+        progressdialog.h
+        progresspane.cpp
+        progresspane.h
         purgedialog.cpp
         purgedialog.h
-        rundialog.cpp
-        rundialog.h
+        runpane.cpp
+        runpane.h
         runlistmodel.cpp
         runlistmodel.h
         runrecordtexts.cpp

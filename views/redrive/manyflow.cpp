@@ -8,10 +8,11 @@
 #include "views/common/sentences.h"
 #include "views/letter/questiondialog.h"
 #include "views/redrive/plandialog.h"
-#include "views/redrive/rundialog.h"
+#include "views/redrive/runpane.h"
 #include "views/redrive/runtexts.h"
+#include "views/redrive/progressdialog.h"
+#include "views/redrive/movepane.h"
 
-#include <QLocale>
 #include <QWidget>
 
 using namespace Qt::StringLiterals;
@@ -31,6 +32,9 @@ void ManyFlow::setSession(Session *session)
     if (m_question)
         m_question->reject();
     m_session = session;
+    if (session)
+        connect(&session->moves(), &MoveWatch::changed, this, &ManyFlow::followMoves, Qt::UniqueConnection);
+    followMoves();
     Q_EMIT lineChanged();
 }
 
@@ -84,12 +88,12 @@ void ManyFlow::begin(const SavedPlan &plan, std::optional<EpochMs> at)
 {
     if (!m_session)
         return;
-    auto *dialog = openRun(plan);
+    auto *pane = openRun(plan);
     const auto origin = m_session->origin();
     auto *keeper = new RunKeeper(
-        dialog->run(), m_journal,
+        pane->run(), m_journal,
         {.broker = origin.broker, .connection = origin.connection, .connectionName = origin.connectionName});
-    keep(dialog, keeper, plan, at);
+    keep(pane, keeper, plan, at);
 }
 
 void ManyFlow::goOn(const RunKeeper::Rest &rest)
@@ -99,43 +103,39 @@ void ManyFlow::goOn(const RunKeeper::Rest &rest)
         m_journal.leaveRun(rest.run.id);
         return showRun(); // that one first
     }
-    auto *dialog = openRun(rest.plan);
-    dialog->setEarlier(rest.before);
-    auto *run = dialog->run();
+    auto *pane = openRun(rest.plan);
+    pane->setEarlier(rest.before);
+    auto *run = pane->run();
     (new RunKeeper(run, m_journal, rest.run))->goOn(rest);
     run->start();
 }
 
-RunDialog *ManyFlow::openRun(const SavedPlan &plan)
+RunPane *ManyFlow::openRun(const SavedPlan &plan)
 {
-    delete current();
     auto *run = m_session->makeRun(plan.redrivePlan());
-    auto *dialog = new RunDialog(run, sentences::connection(m_session->profile()), m_window);
-    dialog->setJournal(m_journal);
-    connect(dialog, &QObject::destroyed, run, &QObject::deleteLater);
-    connect(dialog, &RunDialog::progressed, this, &ManyFlow::lineChanged);
-    connect(dialog, &QObject::destroyed, this, &ManyFlow::lineChanged, Qt::QueuedConnection);
-    connect(dialog, &RunDialog::againRequested, this, [this, dialog, plan] {
-        if (!m_session || m_question || current() != dialog || !dialog->run())
+    auto *pane = new RunPane(run, &ensureProgress());
+    pane->setJournal(m_journal);
+    connect(pane, &QObject::destroyed, run, &QObject::deleteLater);
+    connect(pane, &RunPane::againRequested, this, [this, pane, plan] {
+        if (!m_session || m_question || current() != pane || !pane->run())
             return;
         SavedPlan failed = plan;
-        failed.letters = dialog->run()->planFor({RowState::Failed}).letters;
+        failed.letters = pane->run()->planFor({RowState::Failed}).letters;
         askAgain(failed);
     });
-    std::erase_if(m_runs, [](const auto &each) { return !each.first || !each.second; });
-    m_runs.emplace_back(m_session, dialog);
-    dialog->show();
-    return dialog;
+    progress()->setRun(pane);
+    showRun();
+    return pane;
 }
 
 // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
-QCoro::Task<void> ManyFlow::keep(QPointer<RunDialog> dialog, QPointer<RunKeeper> keeper, SavedPlan plan,
+QCoro::Task<void> ManyFlow::keep(QPointer<RunPane> pane, QPointer<RunKeeper> keeper, SavedPlan plan,
                                  std::optional<EpochMs> at)
 {
     const auto begun = co_await keeper->begin(std::move(plan));
-    if (!dialog || !dialog->run())
+    if (!pane || !pane->run())
         co_return;
-    auto *run = dialog->run();
+    auto *run = pane->run();
     if (run->state() != RedriveRunner::State::Ready)
         co_return; // stopped meanwhile
     if (begun && at)
@@ -143,7 +143,7 @@ QCoro::Task<void> ManyFlow::keep(QPointer<RunDialog> dialog, QPointer<RunKeeper>
     if (begun)
         co_return run->start();
     run->cancel();
-    dialog->say(runtexts::notBegun(begun.error()));
+    pane->say(runtexts::notBegun(begun.error()));
 }
 
 //! With the change, the place and the pace of before.
@@ -171,39 +171,59 @@ void ManyFlow::askAgain(const SavedPlan &plan)
     dialog->open();
 }
 
-RunDialog *ManyFlow::current() const
+ProgressDialog *ManyFlow::progress() const
 {
-    for (const auto &[session, dialog] : m_runs) {
-        if (session && session == m_session && dialog)
+    for (const auto &dialog : m_progress) {
+        if (dialog && m_session && dialog->session() == m_session)
             return dialog;
     }
     return nullptr;
 }
 
+ProgressDialog &ManyFlow::ensureProgress()
+{
+    if (auto *dialog = progress())
+        return *dialog;
+    auto *dialog = new ProgressDialog(m_session, m_window);
+    connect(dialog, &ProgressDialog::lineChanged, this, &ManyFlow::lineChanged);
+    connect(dialog, &QObject::destroyed, this, &ManyFlow::lineChanged, Qt::QueuedConnection);
+    std::erase(m_progress, nullptr);
+    m_progress.emplace_back(dialog);
+    return *dialog;
+}
+
+RunPane *ManyFlow::current() const
+{
+    return progress() ? progress()->run() : nullptr;
+}
+
+void ManyFlow::followMoves()
+{
+    if (m_session && !m_session->moves().tasks().empty())
+        ensureProgress().addMoves();
+}
+
+void ManyFlow::showProgress()
+{
+    if (auto *dialog = progress())
+        dialog->present();
+}
+
 void ManyFlow::showRun()
 {
-    if (auto *dialog = current()) {
-        dialog->show();
-        dialog->raise();
-        dialog->activateWindow();
-    }
+    if (auto *pane = current())
+        progress()->present(pane);
+}
+
+void ManyFlow::showMove(const QString &queue)
+{
+    if (auto *dialog = progress())
+        dialog->present(dialog->moveOf(queue));
 }
 
 QString ManyFlow::line() const
 {
-    const auto *dialog = current();
-    if (!dialog || !dialog->run())
-        return {};
-    if (dialog->run()->startsAt())
-        return tr("%1: %2", "when a run starts, and what it does")
-            .arg(runtexts::state(*dialog->run()),
-                 runtexts::title(dialog->run()->plan().action, dialog->run()->counts().matched()));
-    const auto &counts = dialog->run()->counts();
-    if (!dialog->isOpen() && counts.of(RowState::Done) < counts.matched())
-        return runtexts::state(*dialog->run()) + QStringLiteral(" · ") + runtexts::counts(counts, 0);
-    const QLocale locale;
-    return tr("%1 %2 of %3", "what a run does, how many letters have ended, of how many")
-        .arg(runtexts::state(*dialog->run()), locale.toString(counts.ended()), locale.toString(counts.matched()));
+    return progress() ? progress()->line() : QString();
 }
 
 } // namespace dlo

@@ -19,12 +19,13 @@ namespace dlo {
 class CarefulDialog;
 class Journal;
 class PlanDialog;
-class RunDialog;
+class ProgressDialog;
+class RunPane;
 class Session;
 struct SavedPlan;
 
 /*! From "do this to all of them" to the run: asks in a PlanDialog, lets the session carry the plan out, and shows the
-   run. One run for each connection at a time. GUI thread. */
+   run, beside the moves of the broker. One run for each connection at a time. GUI thread. */
 class ManyFlow : public QObject
 {
     Q_OBJECT
@@ -39,11 +40,12 @@ public:
     void ask(RedriveAction action, const LetterList &letters);
     //! A plan from a file, for the session that is set; \a notice: what is to be known of where it comes from.
     void askPlan(const SavedPlan &plan, const QString &notice);
-    //! The run of the connection that is shown; or the one that is asked for is refused because of it.
-    void showRun();
+    //! The run and the moves of the connection that is shown.
+    void showProgress();
+    void showMove(const QString &queue); //!< the same, with the move out of \a queue in front
     //! Goes on with an interrupted run of the connection that is shown.
     void goOn(const RunKeeper::Rest &rest);
-    //! "Replaying… 340 of 12,000", of the connection that is shown; empty: there is no run.
+    //! "Replaying… 340 of 12,000", of the connection that is shown; empty: there is no run and no move.
     [[nodiscard]] QString line() const;
 
 Q_SIGNALS:
@@ -60,16 +62,21 @@ private:
     void askAgain(const SavedPlan &plan);
     //! Writes down what is to be done, then lets it start.
     void begin(const SavedPlan &plan, std::optional<EpochMs> at = std::nullopt);
-    RunDialog *openRun(const SavedPlan &plan);
-    static QCoro::Task<void> keep(QPointer<RunDialog> dialog, QPointer<RunKeeper> keeper, SavedPlan plan,
+    RunPane *openRun(const SavedPlan &plan);
+    static QCoro::Task<void> keep(QPointer<RunPane> pane, QPointer<RunKeeper> keeper, SavedPlan plan,
                                   std::optional<EpochMs> at);
-    [[nodiscard]] RunDialog *current() const;
+    void showRun();
+    void followMoves();
+    // Of the session that is set.
+    [[nodiscard]] RunPane *current() const;
+    [[nodiscard]] ProgressDialog *progress() const; //!< null: nothing was begun yet
+    ProgressDialog &ensureProgress();
 
     Journal &m_journal;
     QWidget *m_window;
     QPointer<Session> m_session;
     QPointer<CarefulDialog> m_question;
-    std::vector<std::pair<QPointer<Session>, QPointer<RunDialog>>> m_runs;
+    std::vector<QPointer<ProgressDialog>> m_progress; //!< one a session
 };
 
 } // namespace dlo

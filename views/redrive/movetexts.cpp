@@ -65,4 +65,16 @@ QString skipped(const MoveTask &task)
         : QString();
 }
 
+sentences::Message ending(const MoveTask &task)
+{
+    if (!task.hasEnded())
+        return {};
+    if (task.state == MoveState::Done && task.skipped.value_or(0) == 0)
+        return {Tr::tr("The broker has finished the move."), {}};
+    const bool isKnown = task.state != MoveState::Lost && task.state != MoveState::Unknown;
+    return {isKnown ? Tr::tr("Not all were moved. What was moved stays moved.")
+                    : Tr::tr("The broker does not tell how the move ended."),
+            Tr::tr("Look at the dead-letter queue to see what is left.")};
+}
+
 } // namespace dlo::movetexts

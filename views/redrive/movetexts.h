@@ -4,6 +4,7 @@
 #pragma once
 
 #include "brokers/moves.h"
+#include "views/common/sentences.h"
 
 #include <QString>
 
@@ -15,5 +16,8 @@ namespace dlo::movetexts {
 [[nodiscard]] QString state(const MoveTask &task);
 //! Why some were left behind; empty where none was.
 [[nodiscard]] QString skipped(const MoveTask &task);
+
+//! Empty while it goes on; with a next step unless all were moved.
+[[nodiscard]] sentences::Message ending(const MoveTask &task);
 
 } // namespace dlo::movetexts

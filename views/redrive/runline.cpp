@@ -14,9 +14,9 @@ RunLine::RunLine(ManyFlow *flow, QWidget *parent)
 {
     setObjectName("runLine"_L1);
     setAutoRaise(true);
-    setToolTip(tr("Show what becomes of each dead letter"));
+    setToolTip(tr("Show the progress"));
     hide();
-    connect(this, &QToolButton::clicked, flow, &ManyFlow::showRun);
+    connect(this, &QToolButton::clicked, flow, &ManyFlow::showProgress);
     connect(flow, &ManyFlow::lineChanged, this, [this, flow] {
         setText(flow->line());
         setVisible(!text().isEmpty());

@@ -9,8 +9,8 @@ namespace dlo {
 
 class ManyFlow;
 
-//! One line about the run of the connection that is shown, for the status bar: it goes on while its window is closed.
-//! A click shows that. Hidden while there is no run. objectName "runLine".
+//! One line about the run or move of the connection that is shown, for the status bar: it goes on while its window is
+//! closed. A click shows that. Hidden while there is none. objectName "runLine".
 class RunLine final : public QToolButton
 {
     Q_OBJECT

@@ -224,7 +224,6 @@ void MainWindow::connectPanes()
     connect(m_letter->actions(), &LetterActions::severalRequested, this,
             [this](RedriveAction action) { m_many->ask(action, m_letters->table()->selectedLetters()); });
     statusBar()->addPermanentWidget(new RunLine(m_many, this));
-    statusBar()->addPermanentWidget(m_moves->line());
     new AutoRefreshFlow(m_actions->autoRefresh, m_workspace, this);
     new MemoryFlow(m_actions->memory, m_workspace, m_settings, this);
     new RunActions(*m_actions, *m_many, *m_runs, this);
@@ -246,6 +245,8 @@ void MainWindow::connectActions()
 {
     connect(m_purge, &PurgeFlow::told, m_notice, &WindowNotice::showOutcome);
     connect(m_moves, &MoveFlow::told, m_notice, &WindowNotice::showOutcome);
+    connect(m_moves, &MoveFlow::progressRequested, m_many, &ManyFlow::showMove);
+    connect(m_moves, &MoveFlow::progressRequested, m_notice, &WindowNotice::forgetError);
     connect(m_copy, &LetterCopy::told, this,
             [this](const QString &sentence) { statusBar()->showMessage(sentence, 10'000); });
     connect(m_closing, &ClosingFlow::stopping, this, [this](bool underWay) {

@@ -42,7 +42,7 @@ void addRedriveMenu(QMainWindow &window, const WindowActions &actions, const Let
     const QList<QList<QAction *>> groups{
         {letter.replay(), letter.replayElsewhere(), letter.republish()},
         {letter.remove()},
-        {actions.showRun, actions.listRuns},
+        {actions.showProgress, actions.listRuns},
         {actions.openPlan, actions.importLetters},
         {letter.resolve(), letter.unfinished(), actions.trash},
         {actions.moveAll, actions.redrivePolicy},

@@ -5,13 +5,10 @@
 
 #include "session/session.h"
 #include "views/redrive/movedialog.h"
-#include "views/redrive/moveprogressdialog.h"
 #include "views/redrive/policydialog.h"
 #include "views/window/windowactions.h"
-#include "views/redrive/movetexts.h"
 
 #include <QAction>
-#include <QToolButton>
 
 namespace dlo {
 
@@ -20,12 +17,7 @@ MoveFlow::MoveFlow(const WindowActions &actions, QWidget *window)
     , m_move(actions.moveAll)
     , m_policy(actions.redrivePolicy)
     , m_window(window)
-    , m_line(new QToolButton(window))
 {
-    m_line->setObjectName(QStringLiteral("moveLine"));
-    m_line->setAutoRaise(true);
-    m_line->setToolTip(tr("Show how far the broker's move is"));
-    connect(m_line, &QToolButton::clicked, this, [this] { showProgress(queue()); });
     connect(m_move, &QAction::triggered, this, &MoveFlow::open);
     connect(m_policy, &QAction::triggered, this, &MoveFlow::openPolicy);
     reflect();
@@ -37,8 +29,6 @@ void MoveFlow::setSession(Session *session)
         return reflect();
     if (m_dialog)
         m_dialog->reject();
-    if (m_progress)
-        m_progress->reject();
     if (m_policyDialog)
         m_policyDialog->reject();
     if (m_session) {
@@ -59,23 +49,16 @@ QString MoveFlow::queue() const
     return m_session ? m_session->loader().query().queue.value_or(QString()) : QString();
 }
 
-QWidget *MoveFlow::line() const
-{
-    return m_line;
-}
-
 void MoveFlow::reflect()
 {
-    const auto task = m_session ? m_session->moves().task(queue()) : std::nullopt;
-    m_line->setText(task ? movetexts::progress(*task) : QString());
-    m_line->setVisible(task.has_value());
     if (!m_session) {
         WindowActions::permit(m_move, tr("No connection is open."));
         WindowActions::permit(m_policy, tr("No connection is open."));
         return;
     }
     // One that is under way can be looked at, whatever may be begun.
-    WindowActions::permit(m_move, task ? QString() : MoveDialog::whyNot(*m_session, queue()));
+    WindowActions::permit(m_move,
+                          m_session->moves().isRunning(queue()) ? QString() : MoveDialog::whyNot(*m_session, queue()));
     const auto able = m_session->info().capabilities.can(Ability::SetPolicy);
     WindowActions::permit(m_policy, sentences::whyNot(able.reason));
 }
@@ -84,25 +67,14 @@ void MoveFlow::open()
 {
     if (!m_session || m_dialog || queue().isEmpty())
         return;
-    if (m_session->moves().isRunning(queue()))
-        return showProgress(queue());
+    if (m_session->moves().isRunning(queue())) {
+        Q_EMIT progressRequested(queue());
+        return;
+    }
     m_session->moves().look(queue());
     m_dialog = new MoveDialog(queue(), m_session, m_window); // deletes itself when closed
     connect(m_dialog, &CarefulDialog::confirmed, this, [this, dialog = m_dialog.get()] { move(dialog->request()); });
     m_dialog->open();
-}
-
-void MoveFlow::showProgress(const QString &queue)
-{
-    if (m_progress && m_progress->queue() == queue) {
-        m_progress->raise();
-        m_progress->activateWindow();
-        return;
-    }
-    if (m_progress)
-        m_progress->reject();
-    m_progress = new MoveProgressDialog(queue, m_session, m_window);
-    m_progress->show();
 }
 
 void MoveFlow::openPolicy()
@@ -124,12 +96,14 @@ QCoro::Task<void> MoveFlow::move(MoveRequest request)
     if (!self)
         co_return;
     const bool done = verdict.outcome == Outcome::Done;
+    if (done && session == m_session) {
+        Q_EMIT progressRequested(from);
+        co_return;
+    }
     Q_EMIT told(done                                     ? Banner::Kind::Success
                     : verdict.outcome == Outcome::Failed ? Banner::Kind::Error
                                                          : Banner::Kind::Warning,
                 sentences::ofVerdict(verdict));
-    if (done && session == m_session)
-        showProgress(from);
 }
 
 } // namespace dlo

@@ -20,7 +20,7 @@ RunActions::RunActions(const WindowActions &actions, ManyFlow &flow, RunsFlow &r
 {
     connect(actions.openPlan, &QAction::triggered, m_plans, &PlanFlow::openPlan);
     connect(actions.importLetters, &QAction::triggered, m_plans, &PlanFlow::importLetters);
-    connect(actions.showRun, &QAction::triggered, &flow, &ManyFlow::showRun);
+    connect(actions.showProgress, &QAction::triggered, &flow, &ManyFlow::showProgress);
     connect(actions.listRuns, &QAction::triggered, &runs, &RunsFlow::open);
     connect(&runs, &RunsFlow::goOn, &flow, &ManyFlow::goOn);
     connect(&flow, &ManyFlow::moveRequested, actions.moveAll, &QAction::trigger);
@@ -31,8 +31,8 @@ RunActions::RunActions(const WindowActions &actions, ManyFlow &flow, RunsFlow &r
 void RunActions::reflect()
 {
     const bool has = !m_flow.line().isEmpty();
-    if (has != m_actions.showRun->isEnabled())
-        WindowActions::permit(m_actions.showRun, has ? QString() : tr("This connection has no run."));
+    if (has != m_actions.showProgress->isEnabled())
+        WindowActions::permit(m_actions.showProgress, has ? QString() : tr("This connection has no run and no move."));
     m_plans->setSession(m_flow.session());
     for (auto *action : {m_actions.openPlan, m_actions.importLetters})
         WindowActions::permit(action, m_flow.session() ? QString() : tr("No connection is open."));

@@ -50,8 +50,8 @@ WindowActions::WindowActions(QObject *parent)
     , autoRefresh(
           add("actionAutoRefresh", "refresh", tr("Refresh a&utomatically"), keys("Ctrl+F5"),
               tr("Keep the list of this connection up to date; a broker that audits readings writes down each one")))
-    , showRun(add("actionShowRun", "run", tr("Show the r&un"), keys("Ctrl+Shift+G"),
-                  tr("Show how far the run of this connection is and what becomes of each dead letter")))
+    , showProgress(add("actionShowRun", "run", tr("Show the r&un or move"), keys("Ctrl+Shift+G"),
+                       tr("Show how far the run and the broker's moves of this connection are")))
     , listRuns(add("actionListRuns", "activity", tr("Ru&ns…"), keys("Ctrl+Shift+J"),
                    tr("List all runs, and go on with one that was interrupted")))
     , trash(add("actionTrash", "delete", tr("&Trash and history…"), keys("Ctrl+Shift+H"),

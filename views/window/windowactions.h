@@ -32,7 +32,7 @@ public:
     QAction *quit;
     QAction *refresh;
     QAction *autoRefresh;
-    QAction *showRun;
+    QAction *showProgress;
     QAction *listRuns;
     QAction *trash;
     QAction *purge;

@@ -9,7 +9,7 @@
 #include "support/fakebroker.h"
 #include "views/redrive/manyflow.h"
 #include "views/redrive/plandialog.h"
-#include "views/redrive/rundialog.h"
+#include "views/redrive/runpane.h"
 
 #include <QLabel>
 #include <QPushButton>
@@ -70,7 +70,7 @@ protected:
         return m_window->findChild<T *>(QLatin1StringView(name));
     }
     PlanDialog *question() { return find<PlanDialog>("planDialog"); }
-    RunDialog *shownRun() { return find<RunDialog>("runDialog"); }
+    RunPane *shownRun() { return find<RunPane>("runPane"); }
     QString text(const char *name) { return find<QLabel>(name)->text(); }
     void confirm()
     {

@@ -216,7 +216,7 @@ private Q_SLOTS:
         m_broker->replays.hold();
         start(RedriveAction::Replay);
         QTRY_VERIFY(!m_broker->replays.calls().empty());
-        shownRun()->close();
+        shownRun()->window()->close();
         QVERIFY(!shownRun()->isVisible());
         QTRY_VERIFY2(line.isVisibleTo(m_window.get()) && line.text().contains(u"of 30"_s), qPrintable(line.text()));
         m_broker->openAll();

@@ -6,7 +6,7 @@
 #include "trashfixture.h"
 #include "views/redrive/manyflow.h"
 #include "views/redrive/plandialog.h"
-#include "views/redrive/rundialog.h"
+#include "views/redrive/runpane.h"
 #include "views/trash/trashmodel.h"
 
 #include <QFile>

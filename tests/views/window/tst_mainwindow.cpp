@@ -119,7 +119,8 @@ private Q_SLOTS:
         auto *action = m_fixture->find<QAction>("actionShowRun");
         QVERIFY(m_fixture->find<QMenu>("menuRedrive")->actions().contains(action));
         QVERIFY(!action->isEnabled());
-        QVERIFY2(action->toolTip().contains(u"This connection has no run."_s), qPrintable(action->toolTip()));
+        QVERIFY2(action->toolTip().contains(u"This connection has no run and no move."_s),
+                 qPrintable(action->toolTip()));
         auto *table = m_fixture->find<LetterTableView>("letterTable");
         QTRY_COMPARE(table->model()->rowCount(), 3);
         table->setFocus();
@@ -130,7 +131,7 @@ private Q_SLOTS:
         auto *confirm = m_fixture->find<QPushButton>("planConfirm");
         QTRY_VERIFY(confirm->isEnabled());
         confirm->click();
-        auto *run = m_fixture->find<QDialog>("runDialog");
+        auto *run = m_fixture->find<QDialog>("progressDialog");
         QTRY_VERIFY(m_fixture->broker->lettersThere().empty());
         run->close();
         QVERIFY(!run->isVisible());

@@ -3,9 +3,10 @@
 
 #include "views/letter/readingtime.h"
 #include "views/redrive/movedialog.h"
-#include "views/redrive/moveprogressdialog.h"
+#include "views/redrive/movepane.h"
 #include "views/redrive/policydialog.h"
 #include "windowfixture.h"
+#include "views/common/banner.h"
 
 #include <QAction>
 #include <QComboBox>
@@ -32,10 +33,9 @@ class TestMoveFlow : public QObject
     test::FakeBroker &broker() { return *m_fixture->broker; }
     QAction *action() { return m_fixture->find<QAction>("actionMoveAll"); }
     MoveDialog *dialog() { return window().findChild<MoveDialog *>(u"moveDialog"_s); }
-    MoveProgressDialog *progress() { return window().findChild<MoveProgressDialog *>(u"moveProgress"_s); }
+    MovePane *progress() { return window().findChild<MovePane *>(u"moveProgress"_s); }
     PolicyDialog *policy() { return window().findChild<PolicyDialog *>(u"policyDialog"_s); }
     QString text(const char *name) { return m_fixture->find<QLabel>(name)->text(); }
-    QString notice() { return m_fixture->find<QWidget>("windowNotice")->findChild<QLabel *>(u"bannerText"_s)->text(); }
 
     void list(const QString &queue)
     {
@@ -88,7 +88,7 @@ private Q_SLOTS:
         broker().moveReads.hold();
         confirm();
         QTRY_VERIFY(progress());
-        QVERIFY(notice().contains(u"began to move"_s));
+        QTRY_VERIFY(progress()->isVisible());
         const auto &[asked] = broker().moveStarts.calls().front();
         QCOMPARE(asked.queue, u"orders-dead"_s);
         QCOMPARE(asked.destination, std::optional(u"nobodys"_s));
@@ -136,7 +136,7 @@ private Q_SLOTS:
         m_session->moves().watch({.id = u"m"_s, .queue = u"orders-dead"_s, .state = MoveState::Running});
         QVERIFY(action()->isEnabled());
         action()->trigger();
-        QVERIFY(progress());
+        QVERIFY(progress()->isVisible());
         QVERIFY(!dialog());
         QCOMPARE(broker().moveStarts.count(), 0);
     }
@@ -299,7 +299,7 @@ private Q_SLOTS:
         QVERIFY(offer->isVisible());
         offer->click();
         QVERIFY(dialog());
-        const auto *line = m_fixture->find<QToolButton>("moveLine");
+        const auto *line = m_fixture->find<QToolButton>("runLine");
         QVERIFY(!line->isVisible());
         confirm();
         QTRY_VERIFY(line->isVisible());
@@ -312,6 +312,52 @@ private Q_SLOTS:
         QCOMPARE(m_session->letters().rowCount(), 3);
         const auto cell = m_session->letters().index(0, LetterTableModel::Queue);
         QCOMPARE(cell.data(LetterTableModel::SortRole).toString(), u"orders → orders-dead"_s);
+    }
+
+    void runAndMovesShareOnePanelAndOneLine()
+    {
+        const auto *line = m_fixture->find<QToolButton>("runLine");
+        m_session->moves().watch({.queue = u"nobodys"_s, .state = MoveState::Running, .moved = 7});
+        broker().replays.hold();
+        m_fixture->find<QTableView>("letterTable")->selectAll();
+        QTRY_VERIFY(m_fixture->find<QAction>("actionReplay")->isEnabled());
+        m_fixture->find<QAction>("actionReplay")->trigger();
+        QTRY_VERIFY(m_fixture->find<QPushButton>("planConfirm")->isEnabled());
+        m_fixture->find<QPushButton>("planConfirm")->click();
+        const auto *run = m_fixture->find<QWidget>("runPane");
+        QCOMPARE(run->window(), progress()->window());
+        QVERIFY(run->isVisible() && !progress()->isVisible());
+        QTRY_VERIFY2(line->text().endsWith(u"0 of 3 (and 1 more)"_s), qPrintable(line->text()));
+        broker().openAll();
+        QTRY_COMPARE(line->text(), u"Under way: 7 moved"_s);
+        run->window()->close();
+        m_fixture->find<QAction>("actionShowRun")->trigger();
+        QVERIFY(progress()->isVisible());
+        QCOMPARE(progress()->window()->windowTitle(), u"Move out of nobodys"_s);
+    }
+
+    void onlyAWholeMoveEndsGreen_data()
+    {
+        QTest::addColumn<MoveState>("state");
+        QTest::addColumn<int>("skipped");
+        QTest::addColumn<bool>("green");
+        QTest::newRow("done") << MoveState::Done << 0 << true;
+        QTest::newRow("some left") << MoveState::Done << 1 << false;
+        QTest::newRow("stopped") << MoveState::Cancelled << 0 << false;
+        QTest::newRow("failed") << MoveState::Failed << 0 << false;
+        QTest::newRow("forgotten") << MoveState::Lost << 0 << false;
+    }
+
+    void onlyAWholeMoveEndsGreen()
+    {
+        QFETCH(const MoveState, state);
+        QFETCH(const int, skipped);
+        m_session->moves().watch({.queue = u"orders-dead"_s, .state = state, .skipped = skipped});
+        const auto *banner = m_fixture->find<Banner>("moveBanner");
+        QVERIFY(!banner->isHidden());
+        QTEST(banner->kind() == Banner::Kind::Success, "green");
+        m_session->moves().watch({.queue = u"orders-dead"_s, .state = MoveState::Running});
+        QVERIFY(banner->isHidden());
     }
 };
 

@@ -213,7 +213,7 @@ private Q_SLOTS:
         QTRY_VERIFY(window().isVisible());
         QVERIFY(!flow()->isInTray());
         QVERIFY(QGuiApplication::quitOnLastWindowClosed());
-        QVERIFY(m_fixture->find<QDialog>("runDialog")->isVisible());
+        QVERIFY(m_fixture->find<QDialog>("progressDialog")->isVisible());
     }
 
     void haltIsToldAndResumed()

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/redrive/rundialog.h"
+#include "views/redrive/runpane.h"
 
 #include "redrive/journal.h"
 #include "views/common/banner.h"
@@ -12,7 +12,6 @@
 #include "views/common/checkbox.h"
 
 #include <QCheckBox>
-#include <QDialogButtonBox>
 #include <QHeaderView>
 #include <QProgressBar>
 #include <QPushButton>
@@ -25,8 +24,8 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-RunDialog::RunDialog(RedriveRunner *run, const QString &where, QWidget *parent)
-    : QDialog(parent)
+RunPane::RunPane(RedriveRunner *run, QWidget *parent)
+    : ProgressPane(parent)
     , m_run(run)
     , m_rows(new RunTableModel(run, this))
     , m_banner(new Banner(this))
@@ -41,15 +40,15 @@ RunDialog::RunDialog(RedriveRunner *run, const QString &where, QWidget *parent)
     , m_stop(new QPushButton(tr("&Stop"), this))
     , m_again(new QPushButton(tr("&Try the failed ones again…"), this))
 {
-    setObjectName("runDialog"_L1);
+    setObjectName("runPane"_L1);
     setWindowTitle(runtexts::title(run->plan().action, run->counts().matched()));
-    buildLayout(where);
-    connect(run, &RedriveRunner::progressed, this, &RunDialog::reflect);
-    connect(run, &RedriveRunner::stateChanged, this, &RunDialog::reflect);
+    buildLayout();
+    connect(run, &RedriveRunner::progressed, this, &RunPane::reflect);
+    connect(run, &RedriveRunner::stateChanged, this, &RunPane::reflect);
     connect(run, &QObject::destroyed, this, &QObject::deleteLater);
-    connect(m_pause, &QPushButton::clicked, this, &RunDialog::toggle);
+    connect(m_pause, &QPushButton::clicked, this, &RunPane::toggle);
     connect(m_stop, &QPushButton::clicked, run, &RedriveRunner::cancel);
-    connect(m_again, &QPushButton::clicked, this, &RunDialog::againRequested);
+    connect(m_again, &QPushButton::clicked, this, &RunPane::againRequested);
     connect(m_trouble, &QCheckBox::toggled, this, [this](bool on) {
         if (on)
             m_onlyDied->setChecked(false);
@@ -62,21 +61,14 @@ RunDialog::RunDialog(RedriveRunner *run, const QString &where, QWidget *parent)
     });
     m_later.setSingleShot(true);
     m_later.setInterval(500);
-    connect(&m_later, &QTimer::timeout, this, &RunDialog::readDied);
+    connect(&m_later, &QTimer::timeout, this, &RunPane::readDied);
     m_clock.setInterval(1000);
-    connect(&m_clock, &QTimer::timeout, this, &RunDialog::reflect);
+    connect(&m_clock, &QTimer::timeout, this, &RunPane::reflect);
     reflect();
-    resize(860, 520);
 }
 
-void RunDialog::buildLayout(const QString &where)
+void RunPane::buildLayout()
 {
-    auto *connection = new PlainLabel(PlainLabel::Fit::Elide, this);
-    connection->setObjectName("runConnection"_L1);
-    connection->setText(where);
-    auto bold = connection->font();
-    bold.setBold(true);
-    connection->setFont(bold);
     m_banner->setObjectName("runBanner"_L1);
     m_banner->setClosable(false);
     m_state->setObjectName("runState"_L1);
@@ -109,18 +101,10 @@ void RunDialog::buildLayout(const QString &where)
     m_pause->setObjectName("runPause"_L1);
     m_stop->setObjectName("runStop"_L1);
     m_again->setObjectName("runAgain"_L1);
-    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
-    buttons->button(QDialogButtonBox::Close)->setObjectName("runClose"_L1);
-    for (auto *button : {m_pause, m_stop, m_again}) {
-        button->setAutoDefault(false);
-        buttons->addButton(button, QDialogButtonBox::ActionRole);
-    }
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
 
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 16, 16, 16);
+    column->setContentsMargins(0, 8, 0, 0);
     column->setSpacing(8);
-    column->addWidget(connection);
     column->addWidget(m_banner);
     column->addWidget(m_bar);
     column->addWidget(m_state);
@@ -133,21 +117,36 @@ void RunDialog::buildLayout(const QString &where)
     column->addLayout(filters);
     column->addWidget(m_table, 1);
     column->addWidget(m_empty);
-    column->addWidget(buttons);
+    column->addWidget(buttonRow({m_pause, m_stop, m_again}));
 }
 
-bool RunDialog::isOpen() const
+bool RunPane::isOpen() const
 {
     return m_run && m_run->state() != RedriveRunner::State::Finished
         && m_run->state() != RedriveRunner::State::Cancelled;
 }
 
-void RunDialog::say(const sentences::Message &message)
+QString RunPane::line() const
+{
+    if (!m_run)
+        return {};
+    if (m_run->startsAt())
+        return tr("%1: %2", "when a run starts, and what it does")
+            .arg(runtexts::state(*m_run), runtexts::title(m_run->plan().action, m_run->counts().matched()));
+    const auto &counts = m_run->counts();
+    if (!isOpen() && counts.of(RowState::Done) < counts.matched())
+        return runtexts::state(*m_run) + QStringLiteral(" · ") + runtexts::counts(counts, 0);
+    const QLocale locale;
+    return tr("%1 %2 of %3", "what a run does, how many letters have ended, of how many")
+        .arg(runtexts::state(*m_run), locale.toString(counts.ended()), locale.toString(counts.matched()));
+}
+
+void RunPane::say(const sentences::Message &message)
 {
     m_banner->show(Banner::Kind::Error, message);
 }
 
-void RunDialog::toggle()
+void RunPane::toggle()
 {
     if (!m_run)
         return;
@@ -159,7 +158,7 @@ void RunDialog::toggle()
         m_run->pause();
 }
 
-void RunDialog::reflect()
+void RunPane::reflect()
 {
     if (!m_run)
         return;
@@ -193,7 +192,7 @@ void RunDialog::reflect()
     Q_EMIT progressed();
 }
 
-void RunDialog::showEnding()
+void RunPane::showEnding()
 {
     auto message = runtexts::ending(*m_run);
     if (m_earlier.matched() > 0)
@@ -205,7 +204,7 @@ void RunDialog::showEnding()
     m_banner->show(isWell ? Banner::Kind::Success : Banner::Kind::Warning, message);
 }
 
-void RunDialog::chooseShown()
+void RunPane::chooseShown()
 {
     m_rows->show(m_trouble->isChecked()        ? RunTableModel::Show::Trouble
                      : m_onlyDied->isChecked() ? RunTableModel::Show::DiedAgain
@@ -213,7 +212,7 @@ void RunDialog::chooseShown()
     reflectTable();
 }
 
-void RunDialog::setJournal(Journal &journal)
+void RunPane::setJournal(Journal &journal)
 {
     m_journal = &journal;
     connect(&journal, &Journal::changed, this, [this] {
@@ -223,7 +222,7 @@ void RunDialog::setJournal(Journal &journal)
     readDied();
 }
 
-QCoro::Task<void> RunDialog::readDied()
+QCoro::Task<void> RunPane::readDied()
 {
     if (!m_run || !m_journal || m_run->run() == 0)
         co_return;
@@ -238,7 +237,7 @@ QCoro::Task<void> RunDialog::readDied()
     reflect();
 }
 
-void RunDialog::reflectTable()
+void RunPane::reflectTable()
 {
     const bool nothing = m_rows->rowCount() == 0;
     m_empty->setText(m_onlyDied->isChecked() ? tr("There is none that died again, as far as is known.")

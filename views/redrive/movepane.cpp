@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/redrive/moveprogressdialog.h"
+#include "views/redrive/movepane.h"
 
 #include "session/session.h"
 #include "views/common/plainlabel.h"
@@ -9,40 +9,43 @@
 #include "views/common/visibletext.h"
 #include "views/redrive/movetexts.h"
 #include "views/common/growtofit.h"
+#include "views/common/banner.h"
 
-#include <QDialogButtonBox>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QVBoxLayout>
+
+#include <utility>
 
 using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-MoveProgressDialog::MoveProgressDialog(const QString &queue, Session *session, QWidget *parent)
-    : QDialog(parent)
+MovePane::MovePane(const QString &queue, Session *session, QWidget *parent)
+    : ProgressPane(parent)
     , m_queue(queue)
     , m_session(session)
+    , m_banner(new Banner(this))
     , m_what(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_bar(new QProgressBar(this))
     , m_text(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_note(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_stop(new QPushButton(tr("&Stop the move"), this))
 {
-    setAttribute(Qt::WA_DeleteOnClose);
     setObjectName("moveProgress"_L1);
-    setWindowTitle(tr("Move by the broker"));
+    setWindowTitle(tr("Move out of %1").arg(visible(queue)));
     buildLayout();
-    connect(&session->moves(), &MoveWatch::changed, this, &MoveProgressDialog::update);
-    connect(session, &Session::permissionsChanged, this, &MoveProgressDialog::update);
-    connect(session, &QObject::destroyed, this, &QDialog::reject);
-    connect(m_stop, &QPushButton::clicked, this, &MoveProgressDialog::stop);
-    update();
-    resize(480, sizeHint().height());
+    connect(&session->moves(), &MoveWatch::changed, this, &MovePane::reflect);
+    connect(session, &Session::permissionsChanged, this, &MovePane::reflect);
+    connect(m_stop, &QPushButton::clicked, this, &MovePane::stop);
+    reflect();
 }
 
-void MoveProgressDialog::buildLayout()
+void MovePane::buildLayout()
 {
+    m_banner->setObjectName("moveBanner"_L1);
+    m_banner->setClosable(false);
+    m_banner->hide();
     m_what->setObjectName("moveProgressWhat"_L1);
     m_bar->setObjectName("moveProgressBar"_L1);
     m_bar->setTextVisible(false);
@@ -50,24 +53,37 @@ void MoveProgressDialog::buildLayout()
     m_text->setObjectName("moveProgressText"_L1);
     m_note->setObjectName("moveProgressNote"_L1);
     m_stop->setObjectName("moveProgressStop"_L1);
-    m_stop->setAutoDefault(false);
-    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
-    buttons->addButton(m_stop, QDialogButtonBox::ActionRole);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 16, 16, 16);
+    column->setContentsMargins(0, 8, 0, 0);
     column->setSpacing(8);
+    column->addWidget(m_banner);
     column->addWidget(m_what);
     column->addWidget(m_bar);
     column->addWidget(m_text);
     column->addWidget(m_note);
     column->addStretch(1);
-    column->addWidget(buttons);
+    column->addWidget(buttonRow({m_stop}));
 }
 
-void MoveProgressDialog::update()
+std::optional<MoveTask> MovePane::task() const
 {
-    const auto task = m_session ? m_session->moves().task(m_queue) : std::nullopt;
+    return m_session ? m_session->moves().task(m_queue) : std::nullopt;
+}
+
+bool MovePane::isOpen() const
+{
+    return m_session && m_session->moves().isRunning(m_queue);
+}
+
+QString MovePane::line() const
+{
+    const auto known = task();
+    return known ? movetexts::progress(*known) : QString();
+}
+
+void MovePane::reflect()
+{
+    const auto task = this->task();
     if (!task)
         return;
     m_what->setText(task->destination ? tr("From %1 to %2").arg(visible(m_queue), visible(*task->destination))
@@ -81,26 +97,53 @@ void MoveProgressDialog::update()
                         : all > 0                                      ? int(double(moved) / double(all) * steps)
                                                                        : 0);
     m_text->setText(movetexts::progress(*task));
-    QStringList notes{movetexts::skipped(*task)};
-    if (!task->failure.isEmpty())
-        notes.append(tr("The broker says: %1").arg(visible(task->failure)));
-    if (const auto &error = m_session->moves().error(); error && !task->hasEnded())
-        notes.append(tr("The broker was asked and did not answer as it should: %1 It is asked again.")
-                         .arg(sentences::ofError(*error).what));
-    notes.append(m_stopTrouble);
-    notes.removeAll(QString());
-    m_note->setText(notes.join(u'\n'));
-    m_note->setVisible(!notes.isEmpty());
-    growToFit(*this);
+    reflectNotes(*task);
+    reflectEnding(*task);
+    growToFit(*window());
     const Permission able = m_session->info().capabilities.can(Ability::CancelMove);
     const bool lock = m_session->isReadOnly();
     m_stop->setEnabled(able && !lock && !task->hasEnded() && task->state != MoveState::Cancelling);
     m_stop->setToolTip(!able      ? sentences::whyNot(able.reason)
                            : lock ? sentences::whyNot(Reason::ReadOnlyConnection)
                                   : tr("What was moved until then stays moved"));
+    Q_EMIT progressed();
 }
 
-void MoveProgressDialog::stop()
+void MovePane::reflectNotes(const MoveTask &task)
+{
+    QStringList notes{movetexts::skipped(task)};
+    if (task.joined)
+        notes.append(tr("This move was under way already, and the broker has one at a time: yours was not begun."));
+    if (!task.failure.isEmpty())
+        notes.append(tr("The broker says: %1").arg(visible(task.failure)));
+    if (m_session->info().capabilities.replayed.of(Trait::EnqueuedAt).fate == Fate::Kept)
+        notes.append(tr("Letters that are too old for the queue they go to are gone on arrival. The broker does not "
+                        "tell how many."));
+    if (task.hasEnded())
+        m_stopTrouble.clear();
+    else if (const auto &error = m_session->moves().error())
+        notes.append(tr("The broker was asked and did not answer as it should: %1 It is asked again.")
+                         .arg(sentences::ofError(*error).what));
+    else
+        notes.append(tr("The broker goes on when this program is closed."));
+    notes.append(m_stopTrouble);
+    notes.removeAll(QString());
+    m_note->setText(notes.join(u'\n'));
+    m_note->setVisible(!notes.isEmpty());
+}
+
+void MovePane::reflectEnding(const MoveTask &task)
+{
+    const auto ending = movetexts::ending(task);
+    if (std::exchange(m_ending, ending.what) == ending.what)
+        return; // a screen reader would say it again
+    if (task.hasEnded())
+        m_banner->show(ending.next.isEmpty() ? Banner::Kind::Success : Banner::Kind::Warning, ending);
+    else
+        m_banner->dismiss();
+}
+
+void MovePane::stop()
 {
     if (!m_session)
         return;
@@ -109,7 +152,7 @@ void MoveProgressDialog::stop()
     QCoro::connect(m_session->moves().cancel(m_queue), this, [this](const Result<void> &result) {
         if (!result)
             m_stopTrouble = tr("It could not be stopped: %1").arg(sentences::ofError(result.error()).what);
-        update();
+        reflect();
     });
 }
 

@@ -5,9 +5,9 @@
 
 #include "redrive/redriverunner.h"
 #include "views/common/sentences.h"
+#include "views/redrive/progresspane.h"
 
 #include <QCoroTask>
-#include <QDialog>
 #include <QPointer>
 #include <QTimer>
 
@@ -23,18 +23,17 @@ class Journal;
 class PlainLabel;
 class RunTableModel;
 
-/*! A run while it goes on and after: how far it is, what became of each letter, and the ways to hold it up. Not modal;
-   closing it only hides it, the run goes on. objectName "runDialog". */
-class RunDialog : public QDialog
+/*! A run while it goes on and after: how far it is, what became of each letter, and the ways to hold it up. objectName
+ * "runPane". */
+class RunPane final : public ProgressPane
 {
     Q_OBJECT
 public:
-    //! \a where: the connection, in words.
-    RunDialog(RedriveRunner *run, const QString &where, QWidget *parent);
+    RunPane(RedriveRunner *run, QWidget *parent);
 
     [[nodiscard]] RedriveRunner *run() const { return m_run; }
-    //! Neither ended nor stopped.
-    [[nodiscard]] bool isOpen() const;
+    [[nodiscard]] bool isOpen() const override;
+    [[nodiscard]] QString line() const override;
     void say(const sentences::Message &message); //!< why it did not begin
     //! Of a run that is gone on with: what had ended before, and is none of its rows.
     void setEarlier(const RedriveCounts &counts) { m_earlier = counts; }
@@ -42,11 +41,10 @@ public:
     void setJournal(Journal &journal);
 
 Q_SIGNALS:
-    void progressed(); //!< what one line about it says is another
     void againRequested(); //!< those that failed, as a plan of their own
 
 private:
-    void buildLayout(const QString &where);
+    void buildLayout();
     void reflect();
     void reflectTable();
     void showEnding();

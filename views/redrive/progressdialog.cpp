@@ -1,0 +1,123 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/redrive/progressdialog.h"
+
+#include "session/session.h"
+#include "views/common/plainlabel.h"
+#include "views/common/visibletext.h"
+#include "views/redrive/movepane.h"
+#include "views/redrive/runpane.h"
+
+#include <QTabWidget>
+#include <QVBoxLayout>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+ProgressDialog::ProgressDialog(Session *session, QWidget *parent)
+    : QDialog(parent)
+    , m_session(session)
+    , m_tabs(new QTabWidget(this))
+{
+    setObjectName("progressDialog"_L1);
+    auto *connection = new PlainLabel(sentences::connection(session->profile()), PlainLabel::Fit::Elide, this);
+    connection->setObjectName("runConnection"_L1);
+    auto bold = connection->font();
+    bold.setBold(true);
+    connection->setFont(bold);
+    m_tabs->setAccessibleName(tr("Run and moves of this connection"));
+    m_tabs->setDocumentMode(true);
+    m_tabs->setTabBarAutoHide(true);
+    m_tabs->setElideMode(Qt::ElideMiddle);
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(16, 16, 16, 16);
+    column->setSpacing(4);
+    column->addWidget(connection);
+    column->addWidget(m_tabs, 1);
+    connect(m_tabs, &QTabWidget::currentChanged, this, [this] {
+        if (const QWidget *pane = m_tabs->currentWidget())
+            setWindowTitle(pane->windowTitle());
+        Q_EMIT lineChanged();
+    });
+    connect(session, &QObject::destroyed, this, &QObject::deleteLater);
+    resize(620, 260);
+}
+
+ProgressDialog::~ProgressDialog()
+{
+    m_tabs->disconnect(this); // its pages go after this has
+}
+
+Session *ProgressDialog::session() const
+{
+    return m_session;
+}
+
+RunPane *ProgressDialog::run() const
+{
+    return m_run;
+}
+
+void ProgressDialog::setRun(RunPane *pane)
+{
+    delete m_run;
+    m_run = pane;
+    add(pane);
+    resize(size().expandedTo({860, 520})); // for its table
+}
+
+void ProgressDialog::addMoves()
+{
+    for (const MoveTask &task : m_session->moves().tasks()) {
+        if (!m_moves.contains(task.queue))
+            add(*m_moves.insert(task.queue, new MovePane(task.queue, m_session, this)));
+    }
+}
+
+void ProgressDialog::add(ProgressPane *pane)
+{
+    connect(pane, &ProgressPane::progressed, this, &ProgressDialog::lineChanged);
+    connect(pane, &ProgressPane::closeRequested, this, &QDialog::reject);
+    m_tabs->addTab(pane, actionText(pane->windowTitle()));
+    Q_EMIT lineChanged();
+}
+
+void ProgressDialog::present(ProgressPane *pane)
+{
+    m_tabs->setCurrentWidget(pane ? pane : foremost());
+    show();
+    raise();
+    activateWindow();
+}
+
+QList<ProgressPane *> ProgressDialog::openPanes() const
+{
+    QList<ProgressPane *> panes;
+    for (int tab = 0; tab < m_tabs->count(); ++tab) {
+        if (auto *pane = qobject_cast<ProgressPane *>(m_tabs->widget(tab)); pane && pane->isOpen())
+            panes.append(pane);
+    }
+    return panes;
+}
+
+ProgressPane *ProgressDialog::foremost() const
+{
+    auto *inFront = qobject_cast<ProgressPane *>(m_tabs->currentWidget());
+    const auto panes = openPanes();
+    return panes.isEmpty() || panes.contains(inFront) ? inFront : panes.first();
+}
+
+QString ProgressDialog::line() const
+{
+    const ProgressPane *pane = foremost();
+    if (!pane)
+        return {};
+    const auto others = openPanes().size() - 1;
+    return others > 0 ? tr("%1 (and %2 more)", "how far one redrive is, and how many others go on")
+                            .arg(pane->line(), QLocale().toString(others))
+                      : pane->line();
+}
+
+} // namespace dlo
