@@ -55,7 +55,14 @@ QCoro::Task<Result<void>> Broker::setPolicy([[maybe_unused]] QString queue,
     co_return noSuchCall();
 }
 
+QCoro::Task<Result<bool>> Broker::reserve([[maybe_unused]] DeadLetter letter)
+{
+    co_return true;
+}
+
 // NOLINTEND(performance-unnecessary-value-param)
+
+void Broker::release([[maybe_unused]] const DeadLetter &letter) { }
 
 Broker::Normaliser Broker::normaliser() const
 {

@@ -56,6 +56,13 @@ public:
     //! Rejected without a request when payloadCheck() names a reason, or headers come that
     //! Capabilities::headers does not allow ("headers-not-carried" and others, see HeaderProblem).
     virtual QCoro::Task<Result<PushReceipt>> push(PushItem item) = 0;
+    //! With Capabilities::removesByReceipt: receives the letter and keeps it from other consumers for some seconds, so
+    //! that a remove() after the push of its replacement will reach it (brokers-http.md 1.6, 2.4). Asks nothing while
+    //! it is held. False: it is gone. Conflict: it cannot be had now. Never Error::mayHaveHappened. Other brokers say
+    //! true.
+    virtual QCoro::Task<Result<bool>> reserve(DeadLetter letter);
+    //! Ends reserve(), whether the letter was removed or not.
+    virtual void release(const DeadLetter &letter);
     //! Removes the dead letter; what goes with it is Capabilities::removal.
     virtual QCoro::Task<Result<RemoveReceipt>> remove(DeadLetter letter) = 0;
     //! The broker's own move; without \a to back to where it came from.

@@ -114,6 +114,8 @@ struct Capabilities
     bool countsAreAudited = false;
     //! Dead letters lie in queues of their own (Queue::sources), not beside their queue.
     bool deadLetterQueues = false;
+    //! Only what was received can be removed, and the oldest are received first: see Broker::reserve().
+    bool removesByReceipt = false;
     //! A list begins with the newest failure, so that what is new is found without reading all.
     bool newestFirst = false;
     //! For so long a purge may go on after its answer (SQS: 60).

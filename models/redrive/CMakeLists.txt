@@ -52,6 +52,7 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         redriver.h
         redrivermove.cpp
         redriverpurge.cpp
+        redrivereserve.cpp
         redriveresolve.cpp
         redriveresult.cpp
         redriveresult.h

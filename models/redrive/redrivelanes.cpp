@@ -21,24 +21,25 @@ std::pair<QString, QString> partitionOf(const DeadLetter &letter)
 }
 
 //! A list begins with the newest, or as somebody sorted it. A sequence is a decimal number of any length.
-auto placeInQueue(const DeadLetter &letter)
+auto placeInQueue(const DeadLetter &letter, bool byReceipt)
 {
-    return std::tuple(letter.sequence.size(), letter.sequence, letter.failedAt, letter.enqueuedAt);
+    const auto time = byReceipt ? letter.enqueuedAt : letter.failedAt; // brokers-http.md 1.4
+    return std::tuple(letter.sequence.size(), letter.sequence, time, letter.enqueuedAt);
 }
 
-void putOldestFirst(std::vector<RedriveLanes::Row> &rows, const FrozenLetters &letters)
+void putOldestFirst(std::vector<RedriveLanes::Row> &rows, const FrozenLetters &letters, bool byReceipt)
 {
-    std::vector<std::pair<decltype(placeInQueue({})), RedriveLanes::Row>> placed;
+    std::vector<std::pair<decltype(placeInQueue({}, false)), RedriveLanes::Row>> placed;
     placed.reserve(rows.size());
     for (const auto row : rows)
-        placed.emplace_back(placeInQueue(letters[row]), row);
+        placed.emplace_back(placeInQueue(letters[row], byReceipt), row);
     std::ranges::sort(placed);
     std::ranges::transform(placed, rows.begin(), [](const auto &each) { return each.second; });
 }
 
 } // namespace
 
-RedriveLanes::RedriveLanes(const RedrivePlan &plan)
+RedriveLanes::RedriveLanes(const RedrivePlan &plan, bool byReceipt)
     : m_keepOrder(plan.pace.keepOrder)
     , m_laneOf(plan.letters.size())
 {
@@ -64,8 +65,8 @@ RedriveLanes::RedriveLanes(const RedrivePlan &plan)
         ++m_left;
     }
     for (std::uint32_t lane = 0; lane < m_lanes.size(); ++lane) {
-        if (m_keepOrder)
-            putOldestFirst(m_lanes[lane].rows, plan.letters);
+        if (m_keepOrder || byReceipt)
+            putOldestFirst(m_lanes[lane].rows, plan.letters, byReceipt);
         offer(lane);
     }
 }

@@ -19,7 +19,8 @@ class RedriveLanes
 public:
     using Row = std::uint32_t;
     RedriveLanes() = default;
-    explicit RedriveLanes(const RedrivePlan &plan);
+    //! \a byReceipt (Capabilities::removesByReceipt): oldest first, as they are handed out, whatever the plan's order.
+    explicit RedriveLanes(const RedrivePlan &plan, bool byReceipt = false);
 
     //! Letters that are in the plan a second time, in order: they are left out.
     [[nodiscard]] const std::vector<Row> &repeated() const { return m_repeated; }

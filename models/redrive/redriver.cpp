@@ -258,14 +258,16 @@ QCoro::Task<Verdict> Redriver::send(RedriveCourse course, DeadLetter letter, Des
     const Steps steps = this->steps(course);
     // Whether it is still there is asked when it is claimed, unless a look that may be that old has seen it: then the
     // journal is told both at once.
-    const bool seen = action == RedriveAction::Push || m_look->hasSeen(m_broker, letter, course.lookAge);
+    const bool reserves = removeOriginal && m_broker->info().capabilities.removesByReceipt;
+    const bool seen = action == RedriveAction::Push || (!reserves && m_look->hasSeen(m_broker, letter, course.lookAge));
     const auto id
         = co_await (seen ? Steps::begin(steps, entry, letter, Step::Sending) : Steps::claim(steps, entry, letter));
     if (id) {
         if (self)
             m_unwritten->insert(*id, message);
-        verdict = co_await (seen ? Steps::pushSeen(steps, *id, letter, message, removeOriginal, verdict)
-                                 : Steps::pushListed(steps, *id, letter, message, removeOriginal, verdict));
+        verdict = co_await (seen           ? Steps::pushSeen(steps, *id, letter, message, removeOriginal, verdict)
+                                : reserves ? Steps::pushReserved(steps, *id, letter, message, verdict)
+                                           : Steps::pushListed(steps, *id, letter, message, removeOriginal, verdict));
         if (self && verdict.outcome != Outcome::Unknown)
             m_unwritten->remove(*id);
     } else {

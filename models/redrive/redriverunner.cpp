@@ -88,7 +88,8 @@ void RedriveRunner::startAt(EpochMs at)
 QCoro::Task<void> RedriveRunner::prepare()
 {
     const QPointer<RedriveRunner> self(this);
-    auto future = QtConcurrent::run([plan = m_plan] { return RedriveLanes(*plan); });
+    const bool byReceipt = m_redriver.m_broker && m_redriver.m_broker->info().capabilities.removesByReceipt;
+    auto future = QtConcurrent::run([plan = m_plan, byReceipt] { return RedriveLanes(*plan, byReceipt); });
     auto lanes = co_await qCoro(future).takeResult();
     if (!self)
         co_return;

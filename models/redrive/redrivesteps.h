@@ -41,6 +41,10 @@ public:
     //! that somebody has replayed since, and a push of one of those makes a second copy.
     static QCoro::Task<Verdict> pushListed(Steps steps, qint64 id, DeadLetter letter, Message message,
                                            bool removeOriginal, Verdict verdict);
+    //! The same with Capabilities::removesByReceipt, where to be listed is not enough: nothing is pushed unless the
+    //! letter is held for its removal.
+    static QCoro::Task<Verdict> pushReserved(Steps steps, qint64 id, DeadLetter letter, Message message,
+                                             Verdict verdict);
     //! Step Sending is on disk, and the letter was seen in the list before; or it is RedriveAction::Push, which is not
     //! looked for.
     static QCoro::Task<Verdict> pushSeen(Steps steps, qint64 id, DeadLetter letter, Message message,
@@ -73,6 +77,7 @@ private:
     //! True when the message that a replay of the letter makes is in its home partition.
     static QCoro::Task<bool> isReplayThere(Steps steps, DeadLetter letter);
     static QCoro::Task<Result<bool>> isListed(Steps steps, DeadLetter letter);
+    static QCoro::Task<Result<bool>> reserve(Steps steps, DeadLetter letter);
     static QCoro::Task<bool> isRemembered(Steps steps, JournalEntry entry);
     static QCoro::Task<Verdict> resolvePush(Steps steps, JournalEntry entry, DeadLetter letter, Verdict verdict);
     static QCoro::Task<Verdict> resolveReplay(Steps steps, JournalEntry entry, DeadLetter letter, Verdict verdict);

@@ -76,6 +76,10 @@ std::optional<Message> ofReceiving(const Error &error)
     if (error.code == "behind-its-group"_L1)
         return Message{Tr::tr("It could not be got hold of: others of its FIFO group come first. Nothing was deleted."),
                        later};
+    if (error.code == "not-reached"_L1)
+        return Message{
+            Tr::tr("It could not be got hold of: others in its queue or FIFO group come first. Nothing was deleted."),
+            Tr::tr("Deal with the older ones first.")};
     if (error.code == "delayed"_L1 || error.code == "not-received"_L1 || error.code == "not-found-in-time"_L1)
         return Message{Tr::tr("It could not be got hold of: the broker did not hand it out. Nothing was deleted."),
                        later};

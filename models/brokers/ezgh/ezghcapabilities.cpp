@@ -78,6 +78,7 @@ Capabilities capabilitiesOf(const EzghRoutes &routes)
     can.lettersExpire = true;
     can.reading = ReadEffect::Audited;
     can.deadLetterQueues = true;
+    can.removesByReceipt = true;
     return can;
 }
 

@@ -93,6 +93,11 @@ QCoro::Task<Result<PushReceipt>> EzghClient::push(PushItem item)
     return withoutSecrets(m_link.hidden(), pushAsTold(std::move(item)));
 }
 
+QCoro::Task<Result<bool>> EzghClient::reserve(DeadLetter letter)
+{
+    return withoutSecrets(m_link.hidden(), reserveAsTold(std::move(letter)));
+}
+
 QCoro::Task<Result<RemoveReceipt>> EzghClient::remove(DeadLetter letter)
 {
     return withoutSecrets(m_link.hidden(), removeAsTold(std::move(letter)));

@@ -42,6 +42,7 @@ public:
     QCoro::Task<Result<LetterPage>> letters(LetterQuery query, LetterCursor cursor) override;
     QCoro::Task<Result<DeadLetter>> details(DeadLetter letter) override;
     QCoro::Task<Result<PushReceipt>> push(PushItem item) override;
+    QCoro::Task<Result<bool>> reserve(DeadLetter letter) override;
     QCoro::Task<Result<RemoveReceipt>> remove(DeadLetter letter) override;
     QCoro::Task<Result<ReplayReceipt>> replay(DeadLetter letter, std::optional<Destination> to) override;
     QCoro::Task<Result<PurgeReceipt>> purge(QString queue, std::optional<QString> group) override;
@@ -83,11 +84,12 @@ private:
     // ezghclientmessages.cpp:
     QCoro::Task<Result<PushReceipt>> pushAsTold(PushItem item);
     QCoro::Task<Result<PurgeReceipt>> purgeAsTold(QString queue, std::optional<QString> group);
+    QCoro::Task<Result<bool>> reserveAsTold(DeadLetter letter);
     QCoro::Task<Result<RemoveReceipt>> removeAsTold(DeadLetter letter);
-    QCoro::Task<Result<RemoveReceipt>> receiveAndDelete(QString queueId, QString messageId);
-    QCoro::Task<std::optional<Held>> heldAlready(QString queueId, QString messageId);
-    QCoro::Task<Result<std::optional<Held>>> hold(QString queueId, QString messageId);
-    QCoro::Task<Result<RemoveReceipt>> notHeld(QString queueId, QString messageId);
+    [[nodiscard]] bool isHeld(const QString &queueId, const QString &messageId);
+    QCoro::Task<Result<bool>> hold(QString queueId, QString messageId);
+    QCoro::Task<Result<size_t>> receive(QString queueId);
+    QCoro::Task<Result<bool>> notHeld(QString queueId, QString messageId);
 
     [[nodiscard]] bool isGone(const QPointer<EzghClient> &alive) const;
     //! Corrects info() by what an answer to a request for \a ability taught; \a error is null for a good one.
@@ -98,15 +100,15 @@ private:
     Pacer m_pacer;
     BrokerInfo m_info;
     SharedDirectory m_directory; //!< null: not read yet
-    //! Received while another one was looked for. Times are of the link's clock.
-    struct Spare
+    //! Of a message that was received and not deleted. Times are of the link's clock.
+    struct Receipt
     {
-        Held held;
+        QString handle;
         std::chrono::milliseconds usableUntil;
         std::chrono::milliseconds visibleAt; //!< at the latest
     };
-    QHash<std::pair<QString, QString>, Spare> m_spares; //!< by the ids of queue and message
-    std::shared_ptr<Turns> m_removals = std::make_shared<Turns>();
+    QHash<std::pair<QString, QString>, Receipt> m_receipts; //!< by the ids of queue and message
+    std::shared_ptr<Turns> m_searches = std::make_shared<Turns>();
 };
 
 //! Of a call that Capabilities says this connection has not.

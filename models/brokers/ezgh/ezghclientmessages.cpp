@@ -19,7 +19,7 @@ namespace {
 
 //! So many messages are held while one of them is looked for, each for so long; then they are given back by themselves.
 constexpr int mostOfABatch = 10;
-constexpr int mostBatches = 50;
+constexpr int mostBatches = 1000;
 constexpr int heldSeconds = 20;
 //! A receipt is not used when it might run out on the way.
 constexpr std::chrono::seconds receiptLife{heldSeconds - 5};
@@ -99,7 +99,7 @@ QCoro::Task<Result<PurgeReceipt>> EzghClient::purgeAsTold(QString queue, std::op
     co_return PurgeReceipt();
 }
 
-QCoro::Task<Result<RemoveReceipt>> EzghClient::removeAsTold(DeadLetter letter)
+QCoro::Task<Result<bool>> EzghClient::reserveAsTold(DeadLetter letter)
 {
     const QPointer<EzghClient> alive(this);
     const auto &routes = m_link.routes();
@@ -108,36 +108,36 @@ QCoro::Task<Result<RemoveReceipt>> EzghClient::removeAsTold(DeadLetter letter)
     if (addressable(letter).reason == Reason::CannotBeAddressed)
         co_return fail(rejected(u"cannot-be-addressed"_s));
     const QString queueId = letter.address.partitionId;
-    const auto known = co_await readDirectory();
-    if (isGone(alive))
-        co_return fail(closedError());
-    if (!known)
-        co_return fail(nothingDeleted(known.error()));
-    // Each receive counts, and what was received too often would be moved on.
-    if (const auto *row = (*known)->find(queueId); row && row->redrive)
-        co_return fail(rejected(u"reading-moves-letters"_s));
+    if (isHeld(queueId, letter.messageId))
+        co_return true;
     // One at a time: each would hide from the others what they look for.
-    const auto turns = m_removals;
+    const auto turns = m_searches;
     co_await Turns::enter(turns);
-    Result<RemoveReceipt> removed = fail(closedError());
-    if (!isGone(alive))
-        removed = co_await receiveAndDelete(queueId, letter.messageId);
+    Result<bool> held = true;
+    if (isGone(alive))
+        held = fail(closedError());
+    else if (!isHeld(queueId, letter.messageId))
+        held = co_await hold(queueId, letter.messageId);
     Turns::leave(turns);
-    co_return removed;
+    co_return held.transform_error(nothingDeleted);
 }
 
-QCoro::Task<Result<RemoveReceipt>> EzghClient::receiveAndDelete(QString queueId, QString messageId)
+QCoro::Task<Result<RemoveReceipt>> EzghClient::removeAsTold(DeadLetter letter)
 {
     const QPointer<EzghClient> alive(this);
-    const auto held = co_await hold(queueId, messageId);
+    const auto held = co_await reserveAsTold(letter);
     if (isGone(alive))
         co_return fail(closedError());
     if (!held)
-        co_return fail(nothingDeleted(held.error()));
+        co_return fail(held.error());
     if (!*held)
-        co_return co_await notHeld(queueId, messageId);
-    const auto response = co_await m_link.send(m_link.routes().remove, {.queue = queueId, .receipt = (*held)->receipt},
-                                               {}, QByteArray(), Intent::Change);
+        co_return RemoveReceipt{.status = RemoveStatus::Gone};
+    const std::pair key(letter.address.partitionId, letter.messageId);
+    const auto response
+        = co_await m_link.send(m_link.routes().remove, {.queue = key.first, .receipt = m_receipts.value(key).handle},
+                               {}, QByteArray(), Intent::Change);
+    if (alive && (response || response.error().kind == ErrorKind::NotFound || response.error().mayHaveHappened))
+        m_receipts.remove(key);
     if (!response && alive)
         learn(Ability::Remove, &response.error());
     if (response)
@@ -149,61 +149,71 @@ QCoro::Task<Result<RemoveReceipt>> EzghClient::receiveAndDelete(QString queueId,
     co_return fail(error);
 }
 
-//! Nothing: it is not hidden because of us, or no longer.
-QCoro::Task<std::optional<Held>> EzghClient::heldAlready(QString queueId, QString messageId)
+bool EzghClient::isHeld(const QString &queueId, const QString &messageId)
 {
-    const auto now = m_link.clock().now();
-    m_spares.removeIf([now](const auto &each) { return each.value().visibleAt <= now; });
-    if (!m_spares.contains({queueId, messageId}))
-        co_return std::nullopt;
-    const Spare spare = m_spares.take({queueId, messageId});
-    if (now < spare.usableUntil)
-        co_return spare.held;
-    co_await m_link.clock().wait(spare.visibleAt - now);
-    co_return std::nullopt;
+    const auto found = m_receipts.constFind({queueId, messageId});
+    return found != m_receipts.cend() && m_link.clock().now() < found->usableUntil;
 }
 
 //! Receives until the message is among what is held. The others are given back when their time is up.
-QCoro::Task<Result<std::optional<Held>>> EzghClient::hold(QString queueId, QString messageId)
+QCoro::Task<Result<bool>> EzghClient::hold(QString queueId, QString messageId)
 {
     const QPointer<EzghClient> alive(this);
-    const auto spare = co_await heldAlready(queueId, messageId);
+    const auto known = co_await readDirectory();
     if (isGone(alive))
         co_return fail(closedError());
-    if (spare)
-        co_return spare;
-    for (int batch = 0; batch < mostBatches; ++batch) {
-        const auto asked = m_link.clock().now();
-        const auto response
-            = co_await m_link.send(m_link.routes().receive, {.queue = queueId}, {},
-                                   writeReceive(mostOfABatch, heldSeconds, m_link.routes()), Intent::Change);
-        if (isGone(alive))
-            co_return fail(closedError());
-        if (!response) {
-            learn(Ability::Remove, &response.error());
-            co_return fail(response.error());
-        }
-        const auto received = readReceived(*response, m_link.routes());
-        if (!received)
-            co_return fail(received.error());
-        const auto visibleAt = m_link.clock().now() + std::chrono::seconds(heldSeconds);
-        for (const Held &each : *received) {
-            if (each.messageId != messageId && !each.receipt.isEmpty())
-                m_spares.insert({queueId, each.messageId}, {each, asked + receiptLife, visibleAt});
-        }
-        const auto found = std::ranges::find(*received, messageId, &Held::messageId);
-        if (found != received->end() && found->receipt.isEmpty())
-            co_return fail({.kind = ErrorKind::Malformed, .code = u"wrong-member"_s});
-        if (found != received->end())
-            co_return *found;
-        if (received->empty())
-            co_return std::nullopt;
+    if (!known)
+        co_return fail(known.error());
+    // Each receive counts, and what was received too often would be moved on.
+    if (const auto *row = (*known)->find(queueId); row && row->redrive)
+        co_return fail(rejected(u"reading-moves-letters"_s));
+    const auto now = m_link.clock().now();
+    m_receipts.removeIf([now](const auto &each) { return each.value().visibleAt <= now; });
+    if (m_receipts.contains({queueId, messageId})) // too short to act on, but hidden still
+        co_await m_link.clock().wait(m_receipts.take({queueId, messageId}).visibleAt - now);
+    if (isGone(alive))
+        co_return fail(closedError());
+    const auto end = m_link.clock().now() + receiptLife; // soon after, the first would come again
+    for (int batch = 0; batch < mostBatches && m_link.clock().now() < end; ++batch) {
+        const auto count = co_await receive(queueId);
+        if (!count)
+            co_return fail(count.error());
+        if (isHeld(queueId, messageId))
+            co_return true;
+        if (*count == 0)
+            co_return co_await notHeld(queueId, messageId);
     }
     co_return fail({.kind = ErrorKind::Conflict, .code = u"not-reached"_s});
 }
 
+//! One batch; how many came.
+QCoro::Task<Result<size_t>> EzghClient::receive(QString queueId)
+{
+    const QPointer<EzghClient> alive(this);
+    const auto asked = m_link.clock().now();
+    const auto response
+        = co_await m_link.send(m_link.routes().receive, {.queue = queueId}, {},
+                               writeReceive(mostOfABatch, heldSeconds, m_link.routes()), Intent::Change);
+    if (isGone(alive))
+        co_return fail(closedError());
+    if (!response) {
+        learn(Ability::Remove, &response.error());
+        co_return fail(response.error());
+    }
+    const auto received = readReceived(*response, m_link.routes());
+    if (!received)
+        co_return fail(received.error());
+    const auto visibleAt = m_link.clock().now() + std::chrono::seconds(heldSeconds);
+    for (const Held &each : *received) {
+        if (each.receipt.isEmpty())
+            co_return fail({.kind = ErrorKind::Malformed, .code = u"wrong-member"_s});
+        m_receipts.insert({queueId, each.messageId}, {each.receipt, asked + receiptLife, visibleAt});
+    }
+    co_return received->size();
+}
+
 //! It was not to be had: gone, or with somebody else. A peek tells.
-QCoro::Task<Result<RemoveReceipt>> EzghClient::notHeld(QString queueId, QString messageId)
+QCoro::Task<Result<bool>> EzghClient::notHeld(QString queueId, QString messageId)
 {
     const QPointer<EzghClient> alive(this);
     QString at;
@@ -212,7 +222,7 @@ QCoro::Task<Result<RemoveReceipt>> EzghClient::notHeld(QString queueId, QString 
         if (isGone(alive))
             co_return fail(closedError());
         if (!page)
-            co_return fail(nothingDeleted(page.error()));
+            co_return fail(page.error());
         const auto there = std::ranges::find(page->letters, messageId, &DeadLetter::messageId);
         if (there != page->letters.end() && there->state == LetterState::InFlight)
             co_return fail({.kind = ErrorKind::Conflict, .code = u"held-by-another"_s});
@@ -223,7 +233,7 @@ QCoro::Task<Result<RemoveReceipt>> EzghClient::notHeld(QString queueId, QString 
         if (!page->unreadable.empty())
             co_return fail({.kind = ErrorKind::Conflict, .code = u"not-reached"_s});
         if (!page->next)
-            co_return RemoveReceipt{.status = RemoveStatus::Gone};
+            co_return false;
         at = page->next->token;
     }
     co_return fail({.kind = ErrorKind::Conflict, .code = u"not-reached"_s});

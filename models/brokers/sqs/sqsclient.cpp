@@ -73,6 +73,11 @@ QCoro::Task<Result<PushReceipt>> SqsClient::push(PushItem item)
     return withoutSecrets(hidden(), pushAsTold(std::move(item)));
 }
 
+QCoro::Task<Result<bool>> SqsClient::reserve(DeadLetter letter)
+{
+    return withoutSecrets(hidden(), reserveAsTold(std::move(letter)));
+}
+
 QCoro::Task<Result<RemoveReceipt>> SqsClient::remove(DeadLetter letter)
 {
     return withoutSecrets(hidden(), removeAsTold(std::move(letter)));

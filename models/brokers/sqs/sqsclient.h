@@ -45,6 +45,8 @@ public:
     //! "transaction-id-invalid", "partition-invalid"; Malformed "digest-mismatch" (mayHaveHappened).
     QCoro::Task<Result<PushReceipt>> push(PushItem item) override;
     //! Errors of SqsHold::find() too.
+    QCoro::Task<Result<bool>> reserve(DeadLetter letter) override;
+    void release(const DeadLetter &letter) override;
     QCoro::Task<Result<RemoveReceipt>> remove(DeadLetter letter) override;
     QCoro::Task<Result<ReplayReceipt>> replay(DeadLetter letter, std::optional<Destination> to) override;
     //! A second one within 60 s is RateLimited "PurgeQueueInProgress". Goes on for up to 60 s after the answer, and may
@@ -70,6 +72,8 @@ private:
     QCoro::Task<Result<std::vector<Queue>>> queuesAsTold();
     QCoro::Task<Result<LetterPage>> lettersAsTold(LetterQuery query, LetterCursor cursor);
     QCoro::Task<Result<PushReceipt>> pushAsTold(PushItem item);
+    QCoro::Task<Result<std::shared_ptr<SqsHold>>> holdFor(DeadLetter letter);
+    QCoro::Task<Result<bool>> reserveAsTold(DeadLetter letter);
     QCoro::Task<Result<RemoveReceipt>> removeAsTold(DeadLetter letter);
     QCoro::Task<Result<PurgeReceipt>> purgeAsTold(QString queue, std::optional<QString> group);
     QCoro::Task<Result<MoveTask>> startMoveAsTold(MoveRequest request);

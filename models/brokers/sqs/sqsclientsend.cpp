@@ -11,6 +11,7 @@
 
 #include <QPointer>
 #include <QUuid>
+#include <QScopeGuard>
 
 #include <algorithm>
 #include <utility>
@@ -101,12 +102,9 @@ QCoro::Task<Result<PushReceipt>> SqsClient::pushAsTold(PushItem item)
     co_return receiptOf(*sent, item, message);
 }
 
-/*! A handle is got by receiving, each time anew: one of an earlier receive may have been overtaken by another, and a
-   standard queue says yes to an old one without deleting (brokers-http.md section 2.4). */
-QCoro::Task<Result<RemoveReceipt>> SqsClient::removeAsTold(DeadLetter letter)
+//! That of the letter's queue, if it may be received from.
+QCoro::Task<Result<std::shared_ptr<SqsHold>>> SqsClient::holdFor(DeadLetter letter)
 {
-    constexpr int mostTries = 3;
-    const auto link = m_link;
     if (!addressable(letter))
         co_return fail(rejected(u"cannot-be-addressed"_s));
     const auto catalogue = m_catalogue;
@@ -117,6 +115,36 @@ QCoro::Task<Result<RemoveReceipt>> SqsClient::removeAsTold(DeadLetter letter)
         co_return fail(queue.error());
     if (!queue->deadLetterArn.isEmpty() && !mayMoveLetters)
         co_return fail(rejected(u"reading-moves-letters"_s));
+    co_return hold;
+}
+
+QCoro::Task<Result<bool>> SqsClient::reserveAsTold(DeadLetter letter)
+{
+    noteIds({letter}); // receiptOf() must know them also where no list was read
+    const auto hold = co_await holdFor(letter);
+    if (!hold)
+        co_return fail(hold.error());
+    const auto found = co_await (*hold)->find(letter.rowId);
+    co_return found.transform([](const SqsHold::Found &each) { return !each.gone; });
+}
+
+void SqsClient::release(const DeadLetter &letter)
+{
+    holdOf(letter.address.queue)->release(letter.rowId);
+}
+
+/*! A handle is got by receiving, each time anew: one of an earlier receive may have been overtaken by another, and a
+   standard queue says yes to an old one without deleting (brokers-http.md section 2.4). */
+QCoro::Task<Result<RemoveReceipt>> SqsClient::removeAsTold(DeadLetter letter)
+{
+    constexpr int mostTries = 3;
+    const auto link = m_link;
+    const auto catalogue = m_catalogue;
+    const auto allowed = co_await holdFor(letter);
+    if (!allowed)
+        co_return fail(allowed.error());
+    const auto &hold = *allowed;
+    const auto releasing = qScopeGuard([&] { hold->release(letter.rowId); });
     for (int attempt = 1;; ++attempt) {
         const auto found = co_await hold->find(letter.rowId);
         if (!found)
@@ -135,11 +163,12 @@ QCoro::Task<Result<RemoveReceipt>> SqsClient::removeAsTold(DeadLetter letter)
         const auto done = answer ? readNothing(*answer) : Result<void>();
         if (!done)
             co_return fail(unknownOutcome(done.error(), Intent::Change, 200));
-        if (answer) {
-            hold->deleted(letter.rowId);
+        const bool isStale = !answer && isStaleHandle(answer.error(), facts->fifo);
+        if (answer || isStale)
+            hold->forget(letter.rowId);
+        if (answer)
             co_return RemoveReceipt{};
-        }
-        if (attempt >= mostTries || !isStaleHandle(answer.error(), facts->fifo))
+        if (attempt >= mostTries || !isStale)
             co_return fail(answer.error());
     }
 }

@@ -90,8 +90,7 @@ std::vector<const Received *> SqsHold::held(quint64 from, quint64 *next) const
 
 qint64 SqsHold::ours() const
 {
-    return std::ranges::count_if(m_held, [](const Held &held) { return !held.until.hasExpired(); })
-        + std::ranges::count_if(m_taken, [](const QDeadlineTimer &until) { return !until.hasExpired(); });
+    return std::ranges::count_if(m_held, [](const Held &held) { return !held.until.hasExpired(); });
 }
 
 void SqsHold::giveBackLater()
@@ -104,20 +103,28 @@ void SqsHold::giveBackLater()
 QCoro::Task<> SqsHold::giveBackAfter(std::shared_ptr<SqsHold> self, quint64 use)
 {
     const bool open = co_await self->m_link->http().wait(self->m_link->patience().linger);
-    if (open && use == self->m_uses)
+    if (!open || use != self->m_uses)
+        co_return;
+    // A search would take what is on its way back for another consumer's.
+    co_await Turns::enter(self->m_turns);
+    if (use == self->m_uses && self->m_reserved.isEmpty())
         co_await self->giveBack();
+    Turns::leave(self->m_turns);
 }
 
 QCoro::Task<> SqsHold::giveBack()
 {
     const auto self = shared_from_this();
     std::vector<QString> handles;
-    for (const auto &held : std::as_const(m_held)) {
+    for (const auto &[number, rowId] : std::exchange(m_order, {})) {
+        if (m_reserved.contains(rowId)) {
+            m_order.emplace(number, rowId);
+            continue;
+        }
+        const Held held = m_held.take(rowId);
         if (!held.until.hasExpired() && !held.message.handle.isEmpty())
             handles.push_back(held.message.handle);
     }
-    m_held.clear();
-    m_order.clear();
     std::vector<std::vector<QString>> lots(std::min(batchesAtOnce, (handles.size() + perBatch - 1) / perBatch));
     // Whole batches to each of them, by turns.
     for (size_t at = 0; at < handles.size(); ++at)
@@ -160,11 +167,20 @@ std::optional<QString> SqsHold::take(const QString &rowId)
     const auto found = m_held.constFind(rowId);
     if (found == m_held.cend() || found->until.remainingTimeAsDuration() < margin || found->message.handle.isEmpty())
         return std::nullopt;
-    auto handle = found->message.handle;
-    m_taken.insert(rowId, found->until);
-    m_order.erase(found->number);
-    m_held.erase(found);
-    return handle;
+    m_reserved.insert(rowId);
+    return found->message.handle;
+}
+
+void SqsHold::forget(const QString &rowId)
+{
+    if (m_held.contains(rowId))
+        m_order.erase(m_held.take(rowId).number);
+}
+
+void SqsHold::release(const QString &rowId)
+{
+    if (m_reserved.remove(rowId))
+        giveBackLater();
 }
 
 } // namespace dlo::sqs

@@ -9,6 +9,7 @@
 
 #include <QDeadlineTimer>
 #include <QHash>
+#include <QSet>
 
 #include <map>
 #include <memory>
@@ -57,18 +58,20 @@ public:
         bool gone = false; //!< certainly not there any more
         QString handle = {};
     };
-    /*! Gets a handle of the message, with which it can be deleted within some seconds; it is not held any more then.
-       Errors of what it asks, and Conflict, with the counts of the broker as serverText: "held-by-another" (somebody
-       has received messages and not deleted them, and it may be among these), "delayed", "behind-its-group" (others of
-       its FIFO group come first), "not-received" (messages lie there that could not be received), "not-found-in-time".
+    /*! Gets a handle of the message, with which it can be deleted within some seconds; it is reserved then: not given
+       back until release(). Errors of what it asks, and Conflict, with the counts of the broker as serverText:
+       "held-by-another" (somebody has received messages and not deleted them, and it may be among these), "delayed",
+       "behind-its-group" (others of its FIFO group come first), "not-received" (messages lie there that could not be
+       received), "not-found-in-time".
      */
     [[nodiscard]] QCoro::Task<Result<Found>> find(QString rowId);
-    //! The message that find() gave a handle of is deleted.
-    void deleted(const QString &rowId) { m_taken.remove(rowId); }
+    //! The handle that find() gave is used up: the message is deleted, or the broker refused it.
+    void forget(const QString &rowId);
+    void release(const QString &rowId);
 
-    //! Gives back all that is held.
+    //! Gives back all that is held and not reserved.
     [[nodiscard]] QCoro::Task<> giveBack();
-    //! The same after a while, unless somebody uses this meanwhile.
+    //! The same after a while, unless somebody uses this meanwhile or has something reserved.
     void giveBackLater();
 
 private:
@@ -102,7 +105,7 @@ private:
     std::chrono::seconds m_visibility{30};
     std::shared_ptr<Turns> m_turns = std::make_shared<Turns>();
     QHash<QString, Held> m_held; //!< by row id
-    QHash<QString, QDeadlineTimer> m_taken; //!< handed out by find(): in flight because of us
+    QSet<QString> m_reserved; //!< row ids
     std::map<quint64, QString> m_order; //!< row ids of what is held, as it came
     quint64 m_received = 0;
     quint64 m_uses = 0;

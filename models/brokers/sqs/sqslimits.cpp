@@ -166,6 +166,7 @@ Capabilities sqsCapabilities()
     can.lettersExpire = true;
     can.reading = ReadEffect::Received;
     can.deadLetterQueues = true;
+    can.removesByReceipt = true;
     // Queues encrypted at rest are decrypted without a word; the attributes tell which they are, a message does not.
     can.tellsDuplicates = false;
     can.purgeSeconds = 60;

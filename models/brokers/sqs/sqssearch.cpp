@@ -36,9 +36,12 @@ Error notHad(const QString &code, const QueueFacts &facts)
 QCoro::Task<Result<SqsHold::Found>> SqsHold::find(QString rowId)
 {
     const auto self = shared_from_this();
-    if (auto handle = take(rowId)) {
-        giveBackLater();
+    if (auto handle = take(rowId))
         co_return Found{.handle = *std::move(handle)};
+    // Too short to act on, but hidden still: a search would not meet it and take it for gone.
+    if (const Held old = m_held.value(rowId); !old.until.hasExpired()) {
+        forget(rowId);
+        co_await giveBatch(self, std::vector(1, old.message.handle));
     }
     const auto wanted = std::make_shared<Wanted>();
     wanted->rowId = rowId;

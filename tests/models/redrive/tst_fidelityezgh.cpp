@@ -196,6 +196,7 @@ void FidelityEzghTest::unknownIsNotRepeated()
     Journal journal(dir.filePath(u"journal.sqlite"_s));
     Redriver redriver({.broker = u"practice"_s}, journal);
     redriver.setBroker(practice.client.get());
+    QVERIFY(await(practice.client->reserve(letter)).value_or(false)); // so that the next POST is the push
     practice.broker.arm(practice::Fault::CommitThenDrop, 1, 0, "POST");
     const auto verdict = await(redriver.republish(letter, letter.payload.bytes(), letter.home(), true));
     QCOMPARE(verdict.outcome, Outcome::Unknown);

@@ -187,6 +187,77 @@ private Q_SLOTS:
             QCOMPARE(verdict.code, code);
         }
     }
+
+    void whatEzghListsButDoesNotHandOutIsNotSent()
+    {
+        namespace names = practice::ezghnames;
+        EzghPractice ezgh({.letters = 100, .options = everythingConfirmed});
+        ezgh.broker.with([](practice::EzghWorld &world) {
+            for (int i = 0; i < 15; ++i)
+                world.send(*world.named(names::paymentsDead), {.body = "1", .group = "long"});
+        });
+        const auto behind = ezgh.all(QString::fromLatin1(names::paymentsDead)).back();
+        const auto letters = ezgh.all(QString::fromLatin1(names::dead));
+        const auto inFlight = std::ranges::find(letters, LetterState::InFlight, &DeadLetter::state);
+        QVERIFY(inFlight != letters.end());
+        connectTo(std::move(ezgh.client));
+        for (const auto &letter : {behind, *inFlight})
+            QCOMPARE(await(m_session->redriver().republish(letter, "{}", {u"orders"_s, {}}, true)).outcome,
+                     Outcome::Failed);
+        QVERIFY(ezgh.lying(names::orders).empty());
+    }
+
+    void aDeepLetterOfEzghIsReached()
+    {
+        EzghPractice ezgh({.letters = 1000, .options = everythingConfirmed});
+        auto letters = ezgh.all(QString::fromLatin1(practice::ezghnames::dead));
+        std::erase_if(letters, [](const DeadLetter &letter) { return letter.state != LetterState::Visible; });
+        QVERIFY(letters.size() > 600);
+        QVERIFY(await(ezgh.client->remove(letters.back())));
+    }
+
+    void aRunReceivesEachOnceAndBeforeItIsSent()
+    {
+        StubbedSqs sqs(40);
+        sqs.client->setPatience({.poll = 0s, .linger = 1h});
+        auto &dead = sqs.stub.queue(u"orders-dlq"_s).messages;
+        for (size_t at = 0; at < dead.size(); ++at)
+            dead[at].sentAt += qint64(at);
+        auto letters = sqs.all()->letters;
+        std::ranges::reverse(letters);
+        sqs.stub.forget();
+        int heldWhenSent = 0;
+        sqs.stub.before = [&](const SqsStub::Request &request) {
+            const auto original
+                = std::ranges::find(dead, request.body["MessageBody"_L1].toString(), &SqsStub::Message::body);
+            heldWhenSent += original != dead.end() && !original->hiddenUntil.hasExpired() ? 1 : 0;
+        };
+        connectTo(std::move(sqs.client));
+        QCOMPARE(republish(letters, {.atOnce = 1})->counts().of(RowState::Done), 40);
+        QCOMPARE(heldWhenSent, 40);
+        QCOMPARE(sqs.stub.count(u"ReceiveMessage"_s), 4);
+        QCOMPARE(sqs.stub.queue(u"orders"_s).messages.front().body, uR"({"n":0})"_s);
+    }
+
+    void aFailureNeitherHidesALetterNorCallsItGone_data()
+    {
+        QTest::addColumn<QString>("operation");
+        QTest::addColumn<Outcome>("outcome");
+        QTest::newRow("push") << u"SendMessage"_s << Outcome::Refused;
+        QTest::newRow("removal") << u"DeleteMessage"_s << Outcome::SentNotRemoved;
+    }
+    void aFailureNeitherHidesALetterNorCallsItGone()
+    {
+        QFETCH(const QString, operation);
+        StubbedSqs sqs(3);
+        const auto letter = sqs.all()->letters.front();
+        Broker &client = *sqs.client;
+        connectTo(std::move(sqs.client));
+        sqs.stub.fault(operation, SqsStub::error("InvalidParameterValue"));
+        QTEST(await(m_session->redriver().republish(letter, "{}", letter.home(), true)).outcome, "outcome");
+        QTRY_COMPARE(sqs.stub.hidden(u"orders-dlq"_s), 0);
+        QCOMPARE(await(client.remove(letter))->status, RemoveStatus::Removed);
+    }
 };
 
 QTEST_GUILESS_MAIN(DeadLetterQueuesTest)
