@@ -142,7 +142,12 @@ void SendDialog::addDestination(QFormLayout *form)
     if (m_plan.choosesDestination) {
         offerPlaces();
         form->addRow(tr("&Queue:"), m_queue);
-        form->addRow(tr("&Partition:"), m_partition);
+        const bool hasGroups = m_session->info().capabilities.deadLetterQueues;
+        form->addRow(hasGroups ? tr("&FIFO group:") : tr("&Partition:"), m_partition);
+        if (hasGroups) {
+            m_partition->setAccessibleName(tr("FIFO group"));
+            m_partition->lineEdit()->setPlaceholderText(tr("only a FIFO queue needs one"));
+        }
     } else {
         addFixedPlace(form);
     }
@@ -326,8 +331,13 @@ QString SendDialog::whyNotThere(const Destination &to) const
 {
     if (to.queue.trimmed().isEmpty())
         return tr("Name a queue.");
-    if (to.partition.trimmed().isEmpty())
-        return tr("Name a partition.");
+    if (to.partition.trimmed().isEmpty()) {
+        if (!m_session->info().capabilities.deadLetterQueues)
+            return tr("Name a partition.");
+        const auto queue = std::ranges::find(m_session->queues(), to.queue, &Queue::name);
+        if (queue != m_session->queues().end() && queue->fifo == true)
+            return tr("This is a FIFO queue: name a group.");
+    }
     // What a field cut is another name.
     if (fieldlimit::exceeds(to.queue))
         return tr("The name of the queue: %1").arg(fieldlimit::sentence());

@@ -241,14 +241,16 @@ QWidget *PlanDialog::buildDestination()
     m_elsewhere->setObjectName("planElsewhere"_L1);
     m_queue->setObjectName("planQueue"_L1);
     m_partition->setObjectName("planPartition"_L1);
-    m_partition->setPlaceholderText(tr("empty: the partition of the same name"));
+    const bool hasGroups = m_session->info().capabilities.deadLetterQueues;
+    m_partition->setPlaceholderText(hasGroups ? tr("empty: each keeps its own")
+                                              : tr("empty: the partition of the same name"));
     fieldlimit::guard(m_queue, mostName);
     fieldlimit::guard(m_partition, mostName);
     auto *fields = new QWidget(place);
     auto *form = new QFormLayout(fields);
     form->setContentsMargins(24, 0, 0, 0);
     form->addRow(tr("&Queue:"), m_queue);
-    form->addRow(tr("P&artition:"), m_partition);
+    form->addRow(hasGroups ? tr("FIFO group:") : tr("P&artition:"), m_partition);
     fields->setVisible(false);
     connect(m_elsewhere, &QCheckBox::toggled, fields, &QWidget::setVisible);
     connect(m_elsewhere, &QCheckBox::toggled, this, [this](bool on) {

@@ -95,8 +95,7 @@ void readSystemAttributes(const JsonMembers &message, const QueueFacts &queue, D
     letter.traceId = textIn(system, "AWSTraceHeader");
     letter.transactionId = textIn(system, "MessageDeduplicationId");
     letter.sequence = textIn(system, "SequenceNumber");
-    if (const auto group = textIn(system, "MessageGroupId"); !group.isEmpty())
-        letter.address.partition = group;
+    letter.address.partition = textIn(system, "MessageGroupId"); // none is not unknown
     if (const auto source = textIn(system, "DeadLetterQueueSourceArn"); !source.isEmpty())
         letter.sourceQueue = shownName(source, queue.parsedArn());
 }

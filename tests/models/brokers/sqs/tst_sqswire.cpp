@@ -221,7 +221,7 @@ void TestSqsWire::receivedMessages()
     QCOMPARE(letter.messageId, u"5fea7756-0ea4-451a-a703-a558b933e271"_s);
     QCOMPARE(letter.rowId, letter.messageId);
     QCOMPARE(letter.address.queue, u"orders-dlq"_s);
-    QVERIFY(!letter.address.partition);
+    QCOMPARE(letter.address.partition, std::optional(QString()));
     QCOMPARE(letter.sourceQueue, u"orders"_s);
     QCOMPARE(letter.home(), (Destination{u"orders"_s, {}}));
     QCOMPARE(letter.payload.bytes(), R"({"orderId":8812,"total":1.10})");
