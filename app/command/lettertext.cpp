@@ -68,6 +68,8 @@ void show(CommandOutput &out, const DeadLetter &letter)
     if (!letter.sourceQueue.isEmpty())
         field(out, u"Came from"_s, letter.sourceQueue);
     field(out, u"Partition"_s, letter.address.partition.value_or(u"(not known any more)"_s));
+    if (!letter.sequence.isEmpty())
+        field(out, u"Sequence"_s, letter.sequence);
     field(out, u"Group"_s, letter.address.group);
     field(out, u"Failed"_s, time(letter.failedAt));
     field(out, u"Enqueued"_s, time(letter.enqueuedAt));

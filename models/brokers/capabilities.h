@@ -124,6 +124,7 @@ struct Capabilities
     bool marksDecrypted = false;
 
     [[nodiscard]] Permission can(Ability ability) const { return abilities[size_t(ability)]; }
+    [[nodiscard]] bool hasConsumerGroups() const { return can(Ability::ListGroups).reason != Reason::NotOfThisBroker; }
     void set(Ability ability, Reason reason) { abilities[size_t(ability)] = {reason}; }
 };
 

@@ -9,6 +9,7 @@
 #include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
 #include "views/letter/effectsview.h"
+#include "views/common/visibletext.h"
 
 #include <QDialogButtonBox>
 #include <QLineEdit>
@@ -57,10 +58,10 @@ DeleteDialog::DeleteDialog(const DeadLetter &letter, const DeadLetter &row, Sess
     auto bold = connection->font();
     bold.setBold(true);
     connection->setFont(bold);
-    auto *which
-        = new PlainLabel(kept.arg(sentences::groupName(address.group),
-                                  sentences::destination({address.queue, address.partition.value_or(QString())})),
-                         PlainLabel::Fit::Wrap, this);
+    auto *which = new PlainLabel(
+        kept.arg(address.group.isEmpty() ? visible(letter.home().queue) : sentences::groupName(address.group),
+                 sentences::destination({address.queue, address.partition.value_or(QString())})),
+        PlainLabel::Fit::Wrap, this);
     which->setObjectName("deleteText"_L1);
     auto *warning = new PlainLabel(u"⚠ "_s + lost, PlainLabel::Fit::Wrap, this);
     warning->setObjectName("deleteNotKept"_L1);

@@ -47,6 +47,9 @@ DetailsView::DetailsView(QWidget *parent)
     addRow(grid, u"queue"_s, tr("Queue"));
     addRow(grid, u"sourceQueue"_s, tr("Came from queue"));
     addRow(grid, u"partition"_s, tr("Partition"));
+    addRow(grid, u"fifoGroup"_s, tr("FIFO group"));
+    addRow(grid, u"sequence"_s, tr("Sequence number"));
+    addRow(grid, u"state"_s, tr("State when read"));
     addRow(grid, u"partitionId"_s, tr("Partition id"));
     addRow(grid, u"group"_s, tr("Consumer group"));
     addRow(grid, u"transactionId"_s, tr("Transaction id"));
@@ -87,10 +90,10 @@ void DetailsView::addRow(QGridLayout *grid, const QString &id, const QString &ti
     grid->addWidget(name, row, 0);
     grid->addWidget(value, row, 1);
     grid->addWidget(copy, row, 2);
-    m_rows.push_back({id, value, copy, {}});
+    m_rows.push_back({id, name, value, copy, {}});
 }
 
-void DetailsView::showLetter(const DeadLetter &letter)
+void DetailsView::showPlace(const DeadLetter &letter)
 {
     const auto &address = letter.address;
     setOrNotTold(u"queue"_s, address.queue);
@@ -101,6 +104,39 @@ void DetailsView::showLetter(const DeadLetter &letter)
         set(u"partition"_s, tr("given up by the broker"), {});
     setOrNotTold(u"partitionId"_s, address.partitionId);
     set(u"group"_s, isolated(sentences::groupName(address.group)), address.group);
+    setOrNotTold(u"fifoGroup"_s, address.partition.value_or(QString()));
+    setOrNotTold(u"sequence"_s, letter.sequence);
+    const bool isFifo = !letter.sequence.isEmpty();
+    const bool hasPartition = !isFifo && (address.partition != QString() || !address.group.isEmpty());
+    setRowVisible(u"fifoGroup"_s, isFifo);
+    setRowVisible(u"sequence"_s, isFifo);
+    setRowVisible(u"partition"_s, hasPartition);
+    setRowVisible(u"partitionId"_s, hasPartition);
+    setRowVisible(u"group"_s, !address.group.isEmpty());
+}
+
+void DetailsView::showState(LetterState state)
+{
+    setOrNotTold(u"state"_s,
+                 state == LetterState::InFlight      ? tr("in flight: a consumer has received it")
+                     : state == LetterState::Delayed ? tr("delayed: nobody gets it yet")
+                     : state == LetterState::Visible ? tr("visible")
+                                                     : QString());
+    setRowVisible(u"state"_s, state != LetterState::NotTold);
+}
+
+void DetailsView::setRowVisible(const QString &id, bool shown)
+{
+    const auto row = std::ranges::find(m_rows, id, &Row::id);
+    row->name->setVisible(shown);
+    row->value->setVisible(shown);
+    row->copy->setVisible(shown);
+}
+
+void DetailsView::showLetter(const DeadLetter &letter)
+{
+    showPlace(letter);
+    showState(letter.state);
     setOrNotTold(u"transactionId"_s, letter.transactionId);
     setOrNotTold(u"messageId"_s, letter.messageId);
     setOrNotTold(u"rowId"_s, letter.rowId);

@@ -35,12 +35,16 @@ private:
     struct Row
     {
         QString id;
+        QWidget *name;
         PlainLabel *value;
         QToolButton *copy;
         QString copied;
     };
     void addRow(QGridLayout *grid, const QString &id, const QString &title);
     void set(const QString &id, const QString &shown, const QString &copied, const QString &toolTip = {});
+    void showPlace(const DeadLetter &letter);
+    void showState(LetterState state);
+    void setRowVisible(const QString &id, bool shown);
     void setOrNotTold(const QString &id, const QString &value);
     void setTime(const QString &id, const std::optional<EpochMs> &time);
     void updateHash();

@@ -51,6 +51,8 @@ QString letterName(const LetterKey &key)
             ? Tr::tr("all dead letters of %1").arg(visible(key.queue))
             : Tr::tr("all dead letters of %1 › %2").arg(visible(key.queue), sentences::groupName(key.group));
     const auto &id = key.transactionId.isEmpty() ? key.rowId : key.transactionId;
+    if (key.group.isEmpty())
+        return Tr::tr("%1, message %2").arg(visible(key.queue), visible(id));
     return Tr::tr("%1 › %2, transaction %3").arg(visible(key.queue), sentences::groupName(key.group), visible(id));
 }
 
@@ -62,6 +64,8 @@ QString letterInShort(const LetterKey &key)
     const bool today = failed.date() == QDate::currentDate();
     const auto when = today ? QLocale().toString(failed.time(), QLocale::ShortFormat)
                             : QLocale().toString(failed, QLocale::ShortFormat);
+    if (key.group.isEmpty())
+        return Tr::tr("%1, failed %2").arg(visible(key.queue), when);
     return Tr::tr("%1 › %2, failed %3").arg(visible(key.queue), sentences::groupName(key.group), when);
 }
 

@@ -53,7 +53,10 @@ SamplesView::SamplesView(bool showsPayload, WhyNot whyNot, Session *session, QWi
     , m_diff(new DiffView(nullptr, this))
 {
     m_list->setObjectName("planSamples"_L1);
-    m_list->setHeaderLabels({tr("Dead letter"), tr("Partition"), tr("Group"), tr("Size"), tr("Error")});
+    const Capabilities &can = session->info().capabilities;
+    m_list->setHeaderLabels({tr("Dead letter"), can.deadLetterQueues ? tr("FIFO group") : tr("Partition"), tr("Group"),
+                             tr("Size"), tr("Error")});
+    m_list->setColumnHidden(2, !can.hasConsumerGroups());
     m_list->setRootIsDecorated(false);
     m_list->setUniformRowHeights(true);
     m_list->setAllColumnsShowFocus(true);

@@ -113,7 +113,7 @@ void LetterColumns::setLetters(LetterTableModel *letters)
     if (!letters)
         return;
     letters->setPayloadPaths(m_paths);
-    connect(letters, &LetterTableModel::expiryKnown, this, &LetterColumns::reflectExpiry);
+    connect(letters, &LetterTableModel::expiryKnown, this, &LetterColumns::reflectKnown);
 }
 
 void LetterColumns::apply()
@@ -126,7 +126,7 @@ void LetterColumns::apply()
     if (m_header.isEmpty() || !header()->restoreState(m_header) || header()->hiddenSectionCount() >= header()->count())
         setDefaults();
     m_arranging = false;
-    reflectExpiry();
+    reflectKnown();
 }
 
 QByteArray LetterColumns::state() const
@@ -137,7 +137,7 @@ QByteArray LetterColumns::state() const
     QByteArray state;
     QDataStream out(&state, QIODevice::WriteOnly);
     out.setVersion(QDataStream::Qt_6_8);
-    out << stateMark << (m_letters ? header()->saveState() : m_header) << texts << m_expiryTaken;
+    out << stateMark << (m_letters ? header()->saveState() : m_header) << texts << m_expiryTaken << m_groupTaken;
     return state;
 }
 
@@ -147,9 +147,12 @@ void LetterColumns::restore(const QByteArray &state)
     QByteArray head;
     QStringList texts;
     bool expiryTaken = false;
+    bool groupTaken = false;
     QDataStream in(state);
     in.setVersion(QDataStream::Qt_6_8);
     in >> mark >> head >> texts >> expiryTaken;
+    if (!in.atEnd()) // earlier states end here
+        in >> groupTaken;
     const bool fine = in.status() == QDataStream::Ok && mark == stateMark;
     std::vector<PayloadPath> paths;
     for (const QString &text : fine ? texts.first(std::min(texts.size(), mostPaths)) : QStringList()) {
@@ -159,6 +162,7 @@ void LetterColumns::restore(const QByteArray &state)
     usePaths(std::move(paths));
     m_header = fine ? head : QByteArray();
     m_expiryTaken = fine && expiryTaken;
+    m_groupTaken = fine && groupTaken;
     apply();
 }
 
@@ -182,18 +186,26 @@ void LetterColumns::resetToDefaults()
     setDefaults();
     m_arranging = false;
     m_expiryTaken = false;
-    reflectExpiry();
+    m_groupTaken = false;
+    reflectKnown();
     Q_EMIT changed();
 }
 
-void LetterColumns::reflectExpiry()
+void LetterColumns::reflectKnown()
 {
     if (!m_letters || header()->count() <= LetterTableModel::ExpiresAt)
         return;
     m_arranging = true;
     header()->setSectionHidden(LetterTableModel::ExpiresAt, !showsExpiry());
+    header()->setSectionHidden(LetterTableModel::Group, !m_hasGroups || m_groupTaken);
     m_arranging = false;
     stretchError();
+}
+
+void LetterColumns::setHasGroups(bool has)
+{
+    if (std::exchange(m_hasGroups, has) != has)
+        reflectKnown();
 }
 
 bool LetterColumns::showsExpiry() const
@@ -280,11 +292,13 @@ void LetterColumns::addColumnAction(int column)
     action->setCheckable(true);
     action->setChecked(!header()->isSectionHidden(column));
     action->setEnabled(header()->isSectionHidden(column) || header()->count() - header()->hiddenSectionCount() > 1);
-    action->setVisible(!isExpiry || m_letters->knowsExpiry());
+    action->setVisible(isExpiry ? m_letters->knowsExpiry() : column != LetterTableModel::Group || m_hasGroups);
     connect(action, &QAction::toggled, this, [this, column, isExpiry](bool shown) {
         header()->setSectionHidden(column, !shown);
         if (isExpiry)
             m_expiryTaken = !shown;
+        if (column == LetterTableModel::Group)
+            m_groupTaken = !shown;
         if (shown && m_view->columnWidth(column) < header()->minimumSectionSize())
             m_view->setColumnWidth(column, 12 * m_view->fontMetrics().averageCharWidth());
         stretchError();

@@ -35,6 +35,8 @@ public:
     void apply(); //!< the view has them now
     [[nodiscard]] QByteArray state() const; //!< kept while there are no letters
     void restore(const QByteArray &state); //!< empty, or of another version: the defaults
+    //! Without consumer groups their column is away; what the person chose stays for brokers that have them.
+    void setHasGroups(bool has);
     void stretchError();
     [[nodiscard]] QAction *menuAction() const; //!< opens the menu of the columns
 
@@ -50,7 +52,7 @@ private:
     void note();
     void setDefaults();
     void resetToDefaults();
-    void reflectExpiry();
+    void reflectKnown();
     void usePaths(std::vector<PayloadPath> paths);
     void showMenu(const QPoint &at);
     void fillMenu();
@@ -65,6 +67,8 @@ private:
     std::vector<PayloadPath> m_paths;
     QByteArray m_header; //!< to be restored with the next letters; empty: the defaults
     bool m_expiryTaken = false; //!< away by the person
+    bool m_hasGroups = true;
+    bool m_groupTaken = false; //!< away by the person
     bool m_arranging = false;
 };
 

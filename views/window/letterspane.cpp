@@ -17,6 +17,7 @@
 #include "views/window/icons.h"
 #include "views/window/lettertableview.h"
 #include "views/window/selectiontexts.h"
+#include "views/window/lettercolumns.h"
 
 #include <QAction>
 #include <QDateTime>
@@ -197,6 +198,10 @@ void LettersPane::setSession(Session *session)
     m_reading->setSession(session);
     m_failures->setLetters(session ? &session->letters() : nullptr);
     if (session) {
+        const auto fitColumns
+            = [this] { m_table->columns().setHasGroups(m_session->info().capabilities.hasConsumerGroups()); };
+        connect(session, &Session::stateChanged, this, fitColumns);
+        fitColumns();
         connect(session, &Session::stateChanged, this, &LettersPane::reflectError);
         connect(session, &Session::dataChanged, this, &LettersPane::reflectError);
         connect(session, &Session::dataChanged, this, &LettersPane::reflectNews);
