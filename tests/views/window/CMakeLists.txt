@@ -34,3 +34,5 @@ dlo_add_test(NAME tst_millionletters SECONDS 180 SOURCES tst_millionletters.cpp
     LINK dlo_views_window dlo_fakebroker dlo_testsupport)
 # It measures how long the loop stands still; what else the machine does is not its doing.
 set_tests_properties(tst_millionletters PROPERTIES RUN_SERIAL ON)
+dlo_add_test(NAME tst_cloudrepair SOURCES tst_cloudrepair.cpp windowfixture.h
+    LINK dlo_views_window dlo_fakebroker dlo_testsupport dlo_sqsstub dlo_practice)
