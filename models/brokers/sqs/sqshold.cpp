@@ -6,16 +6,17 @@
 #include <algorithm>
 #include <utility>
 
+#include <QElapsedTimer>
+
 using namespace Qt::StringLiterals;
 
 namespace dlo::sqs {
 
 namespace {
 
-constexpr std::chrono::seconds shortestVisibility{30};
 constexpr std::chrono::seconds longestVisibility{300};
-//! A slow line brings about so many messages a second, ten at a time.
-constexpr qint64 messagesPerSecond = 100;
+//! A receive is reckoned to take at least so long.
+constexpr std::chrono::milliseconds usualReceive{100};
 //! What is handed out for deletion must be good until the request has arrived.
 constexpr std::chrono::milliseconds margin{5000};
 constexpr size_t batchesAtOnce = 4;
@@ -35,12 +36,18 @@ QCoro::Task<Result<QueueFacts>> SqsHold::begin()
 {
     const auto self = shared_from_this();
     ++m_uses;
+    QElapsedTimer asking;
+    asking.start();
     auto facts = co_await m_catalogue->facts(m_queue);
     if (!facts)
         co_return facts;
     m_facts = *facts;
-    m_visibility = std::min(shortestVisibility + std::chrono::seconds(facts->lying().value_or(0) / messagesPerSecond),
+    const auto each = std::max(usualReceive, std::chrono::milliseconds(asking.elapsed()));
+    const auto receives = std::min<qint64>(facts->lying().value_or(0) / mostPerCall, longestVisibility / usualReceive);
+    m_visibility = std::min(m_link->patience().visibility + std::chrono::floor<std::chrono::seconds>(each * receives),
                             longestVisibility);
+    m_held.removeIf([](const auto &held) { return held.value().until.hasExpired(); });
+    std::erase_if(m_order, [this](const auto &entry) { return !m_held.contains(entry.second); });
     co_return facts;
 }
 
@@ -65,6 +72,7 @@ QCoro::Task<Result<SqsHold::Catch>> SqsHold::receive(std::chrono::seconds wait)
         const auto id = message.letter.rowId;
         const auto known = m_held.constFind(id);
         const bool fresh = known == m_held.cend() || known->until.hasExpired();
+        caught.unmet += known == m_held.cend() ? 1 : 0;
         caught.fresh += fresh ? 1 : 0;
         if (fresh && known != m_held.cend())
             m_order.erase(known->number);

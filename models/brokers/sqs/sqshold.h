@@ -43,6 +43,7 @@ public:
     {
         qsizetype messages = 0;
         qsizetype fresh = 0; //!< not held before
+        qsizetype unmet = 0; //!< of these: nor come round again because their time was up
     };
     //! In one's turn, after begin().
     [[nodiscard]] QCoro::Task<Result<Catch>> receive(std::chrono::seconds wait);
@@ -90,6 +91,7 @@ private:
     [[nodiscard]] std::optional<QString> take(const QString &rowId);
     //! In flight because of us.
     [[nodiscard]] qint64 ours() const;
+    [[nodiscard]] QCoro::Task<> extend(QString rowId);
     void serve();
     void settle(const Result<Found> &result);
     [[nodiscard]] static QCoro::Task<> search(std::shared_ptr<SqsHold> self);

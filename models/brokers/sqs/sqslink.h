@@ -26,6 +26,7 @@ struct Patience
     std::chrono::seconds poll{1};
     //! What was received is kept from others no longer than this while nobody asks for more of it.
     std::chrono::milliseconds linger{1000};
+    std::chrono::seconds visibility{30}; //!< of what is received, at least
 };
 
 //! One call of the JSON protocol.

@@ -88,7 +88,7 @@ QCoro::Task<Result<LetterReading::Ended>> LetterReading::readQueue(LetterPage *p
         if (!caught)
             co_return fail(caught.error());
         empty = caught->messages == 0 ? empty + 1 : 0;
-        stale = caught->fresh == 0 ? stale + 1 : 0;
+        stale = caught->unmet == 0 ? stale + 1 : 0;
     }
 }
 

@@ -36,13 +36,11 @@ Error notHad(const QString &code, const QueueFacts &facts)
 QCoro::Task<Result<SqsHold::Found>> SqsHold::find(QString rowId)
 {
     const auto self = shared_from_this();
+    // Too short to act on, but hidden still: a search would not meet it and take it for gone.
+    if (!take(rowId) && !m_held.value(rowId).until.hasExpired())
+        co_await extend(rowId);
     if (auto handle = take(rowId))
         co_return Found{.handle = *std::move(handle)};
-    // Too short to act on, but hidden still: a search would not meet it and take it for gone.
-    if (const Held old = m_held.value(rowId); !old.until.hasExpired()) {
-        forget(rowId);
-        co_await giveBatch(self, std::vector(1, old.message.handle));
-    }
     const auto wanted = std::make_shared<Wanted>();
     wanted->rowId = rowId;
     m_wanted.push_back(wanted);
@@ -54,6 +52,25 @@ QCoro::Task<Result<SqsHold::Found>> SqsHold::find(QString rowId)
     }
     co_await wanted->found;
     co_return wanted->result;
+}
+
+//! Given back instead, it would not come again while others of its FIFO group are held.
+QCoro::Task<> SqsHold::extend(QString rowId)
+{
+    const auto self = shared_from_this();
+    const auto longer = m_link->patience().visibility;
+    const QDeadlineTimer until(longer);
+    const std::vector handles{m_held.value(rowId).message.handle};
+    m_reserved.insert(rowId);
+    const auto answer = co_await m_link->send({.operation = operation::changeMessageVisibilityBatch,
+                                               .body = writeVisibility(m_facts.url, handles, longer),
+                                               .queueUrl = m_facts.url});
+    m_reserved.remove(rowId);
+    const auto refused = answer ? readBatch(*answer, 1) : fail(answer.error());
+    if (refused && refused->empty() && m_held.contains(rowId))
+        m_held[rowId].until = until;
+    else
+        forget(rowId);
 }
 
 //! Those that are held now get them.
