@@ -5,6 +5,7 @@
 
 #include "redrive/earliertaking.h"
 #include "redrive/letterlook.h"
+#include "redrive/redriveresult.h"
 
 using namespace Qt::StringLiterals;
 
@@ -279,8 +280,11 @@ QCoro::Task<Verdict> Redriver::Steps::conclude(Steps steps, qint64 id, Verdict v
 {
     if (!steps.m_journal)
         co_return verdict;
-    const auto written = co_await steps.m_journal->release(id, stepOf(verdict.outcome), noteOf(verdict),
-                                                           {verdict.newTransactionId, verdict.newMessageId});
+    // A run puts back what met a credential that had run out, and so must whoever goes on with it from the journal.
+    const bool waits = steps.m_course.run != 0 && ruleOn(verdict).state == RowState::NotStarted;
+    const auto written
+        = co_await steps.m_journal->release(id, waits ? Step::Failed : stepOf(verdict.outcome), noteOf(verdict),
+                                            {verdict.newTransactionId, verdict.newMessageId});
     if (!written && verdict.code.isEmpty())
         verdict.code = u"journal"_s;
     co_return verdict;

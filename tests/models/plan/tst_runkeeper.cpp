@@ -33,6 +33,7 @@ private Q_SLOTS:
     void goesOnAfterADeath_data();
     void goesOnAfterADeath();
     void whatIsInDoubtIsNotTouched();
+    void whatMetAnExpiredCredentialWaits();
     void notWhileItIsPurged();
     void withoutAFileNothingIsBegun();
     void withoutAJournalNothingIsBegun();
@@ -177,6 +178,20 @@ void RunKeeperTest::whatIsInDoubtIsNotTouched()
         for (const JournalEntry &entry : *unfinished)
             QVERIFY(letter.key() != entry.letter);
     }
+}
+
+void RunKeeperTest::whatMetAnExpiredCredentialWaits()
+{
+    auto *keeper = new RunKeeper(&make(), *m_journal, {.broker = origin.broker}, RunKeeper::Attended::No);
+    QVERIFY(await(keeper->begin(saved())));
+    m_broker->replays.failNext({.kind = ErrorKind::Auth});
+    m_runner->start();
+    QTRY_COMPARE(m_runner->state(), RedriveRunner::State::Paused);
+    QVERIFY(await(keeper->settle()));
+    QVERIFY(await(m_journal->leaveRun(m_runner->run())));
+    const auto rest = takeOnly();
+    QVERIFY(rest);
+    QCOMPARE(std::ssize(rest->plan.letters), count(RowState::NotStarted));
 }
 
 void RunKeeperTest::notWhileItIsPurged()
