@@ -243,7 +243,8 @@ QCoro::Task<ExitCode> PlanCommand::run()
     head->who = journalrow::userName();
     head->broker = brokerKey((*opened)->profile);
     head->source = sourceOf(**opened);
-    head->pace.keepOrder = head->pace.keepOrder || needOrder((*opened)->broker->info().capabilities, *letters);
+    if (needOrder((*opened)->broker->info().capabilities, *letters))
+        head->pace.keepOrder = head->pace.stopPartition = true;
     SavedPlan plan{.head = *std::move(head), .letters = *std::move(letters)};
     const auto same = samemessage::choose(context(), **opened, plan);
     PlanWriting writing{.file = arguments().words.at(1),

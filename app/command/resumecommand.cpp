@@ -39,6 +39,12 @@ ExitCode ResumeCommand::notTaken(qint64 id, const Error &error)
                           error);
     if (error.code == "settled"_L1)
         return out().fail(ExitCode::NotFound, u"There is no unfinished run %1."_s.arg(id), error);
+    if (error.code == "order-in-doubt"_L1)
+        return out().fail(
+            ExitCode::Refused,
+            u"Letters of run %1 would overtake one whose outcome is unknown. Nothing was sent: `resolve` it first."_s
+                .arg(id),
+            error);
     if (error.code == "run-not-kept"_L1)
         return out().fail(ExitCode::File,
                           u"The plan of run %1 was not kept. It can be given up with --stop, and the plan file it came "

@@ -8,6 +8,7 @@
 #include "plan/planwriter.h"
 #include "redrive/planasks.h"
 #include "redrive/redriverunner.h"
+#include "redrive/redrivelanes.h"
 
 #include <QCoroFuture>
 #include <QDir>
@@ -65,11 +66,12 @@ void count(RedriveCounts &counts, RedriveAction action, Step step)
     counts.set(state, counts.of(state) + 1);
 }
 
-//! Leaves in \a rest what waits still, and counts the others.
-void takeOut(RunKeeper::Rest &rest, const QHash<QString, Step> &steps)
+//! Leaves in \a rest what waits still, and counts the others. False: some of it would overtake a letter in doubt.
+bool takeOut(RunKeeper::Rest &rest, const QHash<QString, Step> &steps)
 {
     std::vector<DeadLetter> left;
     QSet<QString> counted; // a letter may be in the plan twice
+    QHash<RedriveLanes::Partition, Step> stopped;
     for (DeadLetter letter : rest.plan.letters) {
         const QString key = letter.key().toString();
         const auto step = steps.constFind(key);
@@ -78,10 +80,21 @@ void takeOut(RunKeeper::Rest &rest, const QHash<QString, Step> &steps)
         } else if (!counted.contains(key)) {
             counted.insert(key);
             count(rest.before, rest.run.action, *step);
+            const auto state = stateOf(rest.run.action, *step);
+            if (rest.plan.head.pace.stopPartition && (state == RowState::Unknown || state == RowState::Refused))
+                stopped.insert(RedriveLanes::partitionOf(letter), *step);
         }
     }
+    bool overtakes = false;
+    const auto skipped = std::erase_if(left, [&](const DeadLetter &letter) {
+        const auto by = stopped.constFind(RedriveLanes::partitionOf(letter));
+        overtakes = overtakes || (by != stopped.cend() && *by != Step::Refused);
+        return by != stopped.cend();
+    });
+    rest.before.set(RowState::Skipped, qsizetype(skipped));
     rest.plan.letters = std::move(left);
     // The canary stays: that some were sent does not tell that they lived.
+    return !overtakes;
 }
 
 Result<void> makeFolder(const QString &folder)
@@ -283,7 +296,10 @@ QCoro::Task<Result<RunKeeper::Rest>> RunKeeper::take(QPointer<Journal> journal, 
         const auto steps = co_await journal->stepsOfRun(id);
         if (plan && steps && journal) {
             Rest rest{.run = *taken, .plan = *std::move(plan)};
-            takeOut(rest, *steps);
+            if (!takeOut(rest, *steps)) {
+                co_await journal->leaveRun(id);
+                co_return fail({.kind = ErrorKind::Conflict, .code = u"order-in-doubt"_s});
+            }
             if (rest.plan.letters.empty())
                 co_await close(journal, *taken, RunRecord::State::Ended, rest.before);
             co_return rest;

@@ -13,13 +13,6 @@ namespace dlo {
 
 namespace {
 
-//! Where the letter lies: what came from one partition is in one lane wherever it goes.
-std::pair<QString, QString> partitionOf(const DeadLetter &letter)
-{
-    const Address &at = letter.address;
-    return {at.queue, at.partitionId.isEmpty() ? at.partition.value_or(QString()) : at.partitionId};
-}
-
 //! A list begins with the newest, or as somebody sorted it. A sequence is a decimal number of any length.
 auto placeInQueue(const DeadLetter &letter, bool byReceipt)
 {
@@ -39,12 +32,19 @@ void putOldestFirst(std::vector<RedriveLanes::Row> &rows, const FrozenLetters &l
 
 } // namespace
 
+RedriveLanes::Partition RedriveLanes::partitionOf(const DeadLetter &letter)
+{
+    const Address &at = letter.address;
+    const bool byName = at.partitionId.isEmpty() || !letter.sequence.isEmpty(); // a FIFO group has no id
+    return {at.queue, byName ? at.partition.value_or(QString()) : at.partitionId};
+}
+
 RedriveLanes::RedriveLanes(const RedrivePlan &plan, bool byReceipt)
     : m_keepOrder(plan.pace.keepOrder)
     , m_laneOf(plan.letters.size())
 {
     const bool apart = plan.pace.keepOrder || plan.pace.stopPartition;
-    QHash<std::pair<QString, QString>, std::uint32_t> lanes;
+    QHash<Partition, std::uint32_t> lanes;
     QSet<LetterKey> met;
     met.reserve(qsizetype(plan.letters.size()));
     for (Row row = 0; row < plan.letters.size(); ++row) {
@@ -55,7 +55,7 @@ RedriveLanes::RedriveLanes(const RedrivePlan &plan, bool byReceipt)
             m_repeated.push_back(row);
             continue;
         }
-        auto &lane = lanes[apart ? partitionOf(letter) : std::pair<QString, QString>()];
+        auto &lane = lanes[apart ? partitionOf(letter) : Partition()];
         if (lane == 0) {
             m_lanes.emplace_back();
             lane = std::uint32_t(m_lanes.size()); // one more than its place

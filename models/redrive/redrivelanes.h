@@ -18,6 +18,10 @@ class RedriveLanes
 {
 public:
     using Row = std::uint32_t;
+    using Partition = std::pair<QString, QString>;
+    //! Where the letter lies: what came from one partition or FIFO group is in one lane wherever it goes.
+    [[nodiscard]] static Partition partitionOf(const DeadLetter &letter);
+
     RedriveLanes() = default;
     //! \a byReceipt (Capabilities::removesByReceipt): oldest first, as they are handed out, whatever the plan's order.
     explicit RedriveLanes(const RedrivePlan &plan, bool byReceipt = false);

@@ -51,6 +51,7 @@ void PlanDialog::showTotals(const Looked &looked)
     if (looked.needOrder && !m_isFromFile) {
         auto pace = m_pace->pace();
         pace.keepOrder = true;
+        pace.stopPartition = true;
         m_pace->setPace(pace);
     }
     if (!m_isFromFile)

@@ -62,6 +62,9 @@ sentences::Message runError(const Error &error)
         return {Tr::tr("Another window or process works on this run. %1").arg(nothing), {}};
     if (error.code == "settled"_L1)
         return {Tr::tr("Nothing of this run is left to be done. %1").arg(nothing), {}};
+    if (error.code == "order-in-doubt"_L1)
+        return {Tr::tr("Letters of this run would overtake one whose outcome is unknown. %1").arg(nothing),
+                Tr::tr("Find out first what happened, under “Unfinished actions”.")};
     if (error.code == "run-not-kept"_L1)
         return {Tr::tr("The plan of this run was too large to be kept. %1").arg(nothing),
                 Tr::tr("Open the plan file once more: what was sent already is known and not sent again.")};

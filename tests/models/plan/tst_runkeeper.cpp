@@ -34,6 +34,7 @@ private Q_SLOTS:
     void goesOnAfterADeath();
     void whatIsInDoubtIsNotTouched();
     void whatMetAnExpiredCredentialWaits();
+    void whatIsInDoubtIsNotOvertaken();
     void notWhileItIsPurged();
     void withoutAFileNothingIsBegun();
     void withoutAJournalNothingIsBegun();
@@ -192,6 +193,23 @@ void RunKeeperTest::whatMetAnExpiredCredentialWaits()
     const auto rest = takeOnly();
     QVERIFY(rest);
     QCOMPARE(std::ssize(rest->plan.letters), count(RowState::NotStarted));
+}
+
+void RunKeeperTest::whatIsInDoubtIsNotOvertaken()
+{
+    std::vector letters{sampleLetter(1), sampleLetter(2), sampleLetter(3)};
+    letters[1].address = letters[2].address = letters[0].address;
+    m_broker->setLetters(letters);
+    m_plan.letters = letters;
+    m_plan.pace.keepOrder = m_plan.pace.stopPartition = true;
+    dieAfter(1);
+    QCOMPARE(takeOnly().error_or(Error()).code, u"order-in-doubt"_s);
+    const auto id = await(m_journal->unfinished())->front().id;
+    QVERIFY(await(m_journal->takeOver(id)));
+    QVERIFY(await(m_journal->release(id, Step::Refused, {})));
+    const auto rest = takeOnly();
+    QVERIFY(rest && rest->plan.letters.empty());
+    QCOMPARE(rest->before.of(RowState::Skipped), 1);
 }
 
 void RunKeeperTest::notWhileItIsPurged()
