@@ -41,6 +41,10 @@ QString sentenceOf(const QString &halt)
         return u"Stopped: it could not be found out whether those sent first died again."_s;
     if (halt.startsWith("plan-file"_L1))
         return u"Stopped: the plan file was changed, or cannot be read any more."_s;
+    if (halt == "cannot-remove"_L1)
+        return u"Stopped: the broker takes the copies but refuses to remove the dead letters."_s;
+    if (halt == "held-by-another"_L1)
+        return u"Stopped: the letters are held by another consumer, or still by a run that was interrupted."_s;
     if (halt == "tls"_L1)
         return u"Stopped: no secure connection could be made."_s;
     return u"Stopped: the broker gives no answer, or asks to be left alone."_s;

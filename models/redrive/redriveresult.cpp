@@ -90,6 +90,9 @@ QString haltFor(const Verdict &verdict)
         return u"tls"_s;
     case ErrorKind::Cancelled:
         return u"not-connected"_s;
+    case ErrorKind::Forbidden:
+    case ErrorKind::RouteMissing: // to go on would copy the whole queue
+        return verdict.outcome == Outcome::SentNotRemoved ? u"cannot-remove"_s : QString();
     default:
         return {};
     }
@@ -106,6 +109,8 @@ QString troubleOf(const Error &error)
         return u"rate-limited"_s;
     case ErrorKind::Unavailable:
         return u"unavailable"_s;
+    case ErrorKind::Conflict: // passes with the visibility time-out; after a crash it is our own doing
+        return error.code == "held-by-another"_L1 ? error.code : QString();
     default:
         return {};
     }

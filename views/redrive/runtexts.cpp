@@ -335,6 +335,12 @@ sentences::Message halt(const RedriveRunner &run)
     if (code == "plan-file-not-read"_L1)
         return {Tr::tr("Paused: the file that the letters are read from cannot be read."),
                 Tr::tr("See to the file. %1").arg(resume)};
+    if (code == "cannot-remove"_L1)
+        return {Tr::tr("Paused: the broker takes the copies but refuses to remove the dead letters."),
+                Tr::tr("Check the rights of this credential. %1").arg(resume)};
+    if (code == "held-by-another"_L1)
+        return {Tr::tr("Paused: the letters are held by another consumer, or still by a run that was interrupted."),
+                Tr::tr("Wait until their visibility time-out has ended. %1").arg(resume)};
     if (code == "canary-unchecked"_L1)
         return {Tr::tr("Paused: it could not be found out whether those sent first died again."),
                 Tr::tr("Look in the list of dead letters yourself. %1").arg(resume)};

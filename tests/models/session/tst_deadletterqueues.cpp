@@ -258,6 +258,31 @@ private Q_SLOTS:
         QTRY_COMPARE(sqs.stub.hidden(u"orders-dlq"_s), 0);
         QCOMPARE(await(client.remove(letter))->status, RemoveStatus::Removed);
     }
+
+    void whoMayNotDeleteDoesNotCopyTheQueue()
+    {
+        StubbedSqs sqs(30);
+        const auto letters = sqs.all()->letters;
+        sqs.stub.fault(u"DeleteMessage"_s, SqsStub::error("AccessDenied", "403 Forbidden"), 30);
+        connectTo(std::move(sqs.client));
+        QCOMPARE(republish(letters, {.atOnce = 1})->haltCode(), u"cannot-remove"_s);
+        QVERIFY(sqs.stub.count(u"SendMessage"_s) < 10);
+    }
+
+    void aRunWaitsForWhatIsHeldForAMoment()
+    {
+        StubbedSqs sqs(1);
+        const auto letters = sqs.all()->letters;
+        sqs.stub.forget();
+        sqs.stub.before = [&](const SqsStub::Request &) {
+            for (auto &message : sqs.stub.queue(u"orders-dlq"_s).messages)
+                message.elsewhere = sqs.stub.count(u"ReceiveMessage"_s) < 3;
+        };
+        connectTo(std::move(sqs.client));
+        const auto *run = republish(letters);
+        QCOMPARE(run->row(0).state, RowState::Done);
+        QCOMPARE(run->row(0).attempts, 2);
+    }
 };
 
 QTEST_GUILESS_MAIN(DeadLetterQueuesTest)
