@@ -25,15 +25,25 @@ QCoro::Task<Result<bool>> Redriver::Steps::reserve(Steps steps, DeadLetter lette
     co_return co_await steps.m_broker->reserve(std::move(letter));
 }
 
+QCoro::Task<Result<bool>> Redriver::Steps::isThere(Steps steps, DeadLetter letter)
+{
+    const auto *can = steps.broker() ? &steps.m_broker->info().capabilities : nullptr;
+    return can && can->removesByReceipt && can->reading == ReadEffect::Received ? reserve(steps, letter)
+                                                                                : isListed(steps, letter);
+}
+
+void Redriver::Steps::release(const DeadLetter &letter) const
+{
+    if (m_broker)
+        m_broker->release(letter);
+}
+
 QCoro::Task<Verdict> Redriver::Steps::pushReserved(Steps steps, qint64 id, DeadLetter letter, Message message,
                                                    Verdict verdict)
 {
     if (const QString code = steps.notNow(); !code.isEmpty())
         co_return notStarted(verdict, co_await giveUp(steps, id, code, false));
-    const auto releasing = qScopeGuard([&] {
-        if (steps.m_broker)
-            steps.m_broker->release(letter);
-    });
+    const auto releasing = qScopeGuard([&] { steps.release(letter); });
     // Before the journal says "sending": a search takes long, and a crash in it must leave nothing in doubt.
     auto held = co_await reserve(steps, letter);
     if (held.value_or(false)) {

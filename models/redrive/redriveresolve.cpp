@@ -8,6 +8,7 @@
 #include "redrive/transactionid.h"
 
 #include <QDateTime>
+#include <QScopeGuard>
 
 using namespace Qt::StringLiterals;
 
@@ -90,6 +91,7 @@ QCoro::Task<Verdict> Redriver::Steps::resolve(Steps steps, JournalEntry entry, V
         const auto outcome = sent ? Outcome::SentNotRemoved : Outcome::Unknown;
         co_return co_await conclude(steps, entry.id, known(verdict, outcome, codeOf(letter.error()), letter.error()));
     }
+    const auto releasing = qScopeGuard([&] { steps.release(*letter); });
     if (sent || entry.action == RedriveAction::Remove)
         co_return co_await finishRemoval(steps, std::move(entry), *letter, std::move(verdict));
     if (entry.action == RedriveAction::Replay)
@@ -102,7 +104,7 @@ QCoro::Task<Verdict> Redriver::Steps::resolve(Steps steps, JournalEntry entry, V
 QCoro::Task<Verdict> Redriver::Steps::finishRemoval(Steps steps, JournalEntry entry, DeadLetter letter, Verdict verdict)
 {
     const bool only = entry.action == RedriveAction::Remove;
-    const auto listed = co_await isListed(steps, letter);
+    const auto listed = co_await isThere(steps, letter);
     if (!listed) {
         const auto outcome = only ? Outcome::Unknown : Outcome::SentNotRemoved;
         co_return co_await conclude(steps, entry.id, known(verdict, outcome, {}, listed.error()));
@@ -129,7 +131,7 @@ QCoro::Task<Verdict> Redriver::Steps::resolveReplay(Steps steps, JournalEntry en
 {
     if (entry.note == "buffered"_L1) // the row tells nothing: what was taken into a buffer need not ever be stored
         co_return co_await conclude(steps, entry.id, known(verdict, Outcome::Unknown, u"buffered"_s));
-    const auto listed = co_await isListed(steps, letter);
+    const auto listed = co_await isThere(steps, letter);
     if (!listed)
         co_return co_await conclude(steps, entry.id, known(verdict, Outcome::Unknown, {}, listed.error()));
     verdict.letterGone = !*listed;
@@ -180,7 +182,7 @@ QCoro::Task<bool> Redriver::Steps::isRemembered(Steps steps, JournalEntry entry)
 QCoro::Task<Verdict> Redriver::Steps::resolvePush(Steps steps, JournalEntry entry, DeadLetter letter, Verdict verdict)
 {
     if (entry.action != RedriveAction::Push) {
-        const auto listed = co_await isListed(steps, letter);
+        const auto listed = co_await isThere(steps, letter);
         if (!listed)
             co_return co_await conclude(steps, entry.id, known(verdict, Outcome::Unknown, {}, listed.error()));
         verdict.letterGone = !*listed;

@@ -78,6 +78,9 @@ private:
     static QCoro::Task<bool> isReplayThere(Steps steps, DeadLetter letter);
     static QCoro::Task<Result<bool>> isListed(Steps steps, DeadLetter letter);
     static QCoro::Task<Result<bool>> reserve(Steps steps, DeadLetter letter);
+    //! By the list, or by reserve() where a list would receive the whole queue; release() is to follow.
+    static QCoro::Task<Result<bool>> isThere(Steps steps, DeadLetter letter);
+    void release(const DeadLetter &letter) const;
     static QCoro::Task<bool> isRemembered(Steps steps, JournalEntry entry);
     static QCoro::Task<Verdict> resolvePush(Steps steps, JournalEntry entry, DeadLetter letter, Verdict verdict);
     static QCoro::Task<Verdict> resolveReplay(Steps steps, JournalEntry entry, DeadLetter letter, Verdict verdict);

@@ -283,6 +283,19 @@ private Q_SLOTS:
         QCOMPARE(run->row(0).state, RowState::Done);
         QCOMPARE(run->row(0).attempts, 2);
     }
+
+    void finishingARemovalDoesNotReceiveTheWholeQueue()
+    {
+        StubbedSqs sqs(30);
+        const auto letter = sqs.all()->letters.front();
+        connectTo(std::move(sqs.client));
+        sqs.stub.fault(u"DeleteMessage"_s, SqsStub::error("InvalidParameterValue"));
+        QCOMPARE(await(m_session->redriver().republish(letter, "{}", letter.home(), true)).outcome,
+                 Outcome::SentNotRemoved);
+        QTRY_COMPARE(m_session->unfinished().size(), 1);
+        QVERIFY(await(m_session->redriver().resolve(m_session->unfinished().front())).removed);
+        QCOMPARE(sqs.stub.queue(u"orders-dlq"_s).messages.back().received, 1);
+    }
 };
 
 QTEST_GUILESS_MAIN(DeadLetterQueuesTest)
