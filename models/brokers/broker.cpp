@@ -55,6 +55,11 @@ QCoro::Task<Result<void>> Broker::setPolicy([[maybe_unused]] QString queue,
     co_return noSuchCall();
 }
 
+QCoro::Task<Result<void>> Broker::accepts([[maybe_unused]] Destination to, [[maybe_unused]] qsizetype bytes)
+{
+    co_return Result<void>();
+}
+
 QCoro::Task<Result<bool>> Broker::reserve([[maybe_unused]] DeadLetter letter)
 {
     co_return true;

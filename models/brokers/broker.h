@@ -56,6 +56,9 @@ public:
     //! Rejected without a request when payloadCheck() names a reason, or headers come that
     //! Capabilities::headers does not allow ("headers-not-carried" and others, see HeaderProblem).
     virtual QCoro::Task<Result<PushReceipt>> push(PushItem item) = 0;
+    //! For a dry run: the error that push() would give, without sending, because of the queue \a to. \a bytes: of the
+    //! payload and of the names, types and values of the headers. Brokers that make queues as needed have none.
+    virtual QCoro::Task<Result<void>> accepts(Destination to, qsizetype bytes);
     //! With Capabilities::removesByReceipt: receives the letter and keeps it from other consumers for some seconds, so
     //! that a remove() after the push of its replacement will reach it (brokers-http.md 1.6, 2.4). Asks nothing while
     //! it is held. False: it is gone. Conflict: it cannot be had now. Never Error::mayHaveHappened. Other brokers say

@@ -129,7 +129,7 @@ QCoro::Task<void> DryRun::run()
                 co_return halt(each.refusal);
             cases->push_back(caseOf(each));
         }
-        if (!co_await askJournal(cases) || !co_await look(cases))
+        if (!co_await askJournal(cases) || !co_await look(cases) || !co_await askDestinations(cases))
             co_return; // it has ended
         settle(*cases);
         Q_EMIT progressed(std::exchange(m_changed, {}));
@@ -176,7 +176,7 @@ DryRun::Case DryRun::caseOf(const Found &found) const
 {
     const RedrivePlan &plan = *m_plan;
     const DeadLetter &letter = plan.letters[found.row];
-    Case result{.row = found.row};
+    Case result{.row = found.row, .bytes = found.facts.bytes};
     if (!found.refusal.isEmpty()) {
         result.ruling = {.state = RowState::Refused, .code = found.refusal};
         result.isOpen = false;
@@ -278,6 +278,29 @@ QCoro::Task<bool> DryRun::look(std::shared_ptr<std::vector<Case>> cases)
             }
         }
         close(each, verdict);
+    }
+    co_return true;
+}
+
+//! False: this has ended meanwhile.
+QCoro::Task<bool> DryRun::askDestinations(std::shared_ptr<std::vector<Case>> cases)
+{
+    const QPointer<DryRun> self(this);
+    for (Case &each : *cases) {
+        if (!each.isOpen || !m_plan->pushes() || !m_redriver.m_broker)
+            continue;
+        const auto accepted = co_await m_redriver.m_broker->accepts(each.claim.to, each.bytes);
+        if (!self || !isRunning())
+            co_return false;
+        if (accepted)
+            continue;
+        close(each,
+              wouldRefuse(m_redriver.blank(m_plan->action, each.claim.letter, each.claim.to), {}, accepted.error()));
+        if (const auto trouble = each.ruling.halt.isEmpty() ? each.ruling.trouble : each.ruling.halt;
+            !trouble.isEmpty()) {
+            halt(trouble, accepted.error());
+            co_return false;
+        }
     }
     co_return true;
 }

@@ -98,6 +98,7 @@ private:
         Row row = 0;
         RedriveRuling ruling = {};
         JournalEntry claim = {};
+        qsizetype bytes = 0; //!< SendFacts::bytes
         bool isOpen = true; //!< nothing is in its way so far
         std::shared_ptr<const Verdict> verdict = nullptr; //!< that a run would have of it, where it is not open
     };
@@ -108,6 +109,7 @@ private:
     [[nodiscard]] Case caseOf(const Found &found) const;
     QCoro::Task<bool> askJournal(std::shared_ptr<std::vector<Case>> cases);
     QCoro::Task<bool> look(std::shared_ptr<std::vector<Case>> cases);
+    QCoro::Task<bool> askDestinations(std::shared_ptr<std::vector<Case>> cases);
     void settle(const std::vector<Case> &cases);
     //! The same was to be pushed for a letter before: that of another group, where the broker numbers messages.
     [[nodiscard]] bool isPushedTwice(const Case &which);

@@ -20,6 +20,7 @@ struct SendFacts
     QString transactionId = {}; //!< derivedTransactionId(); null without a key
     QString formerTransactionId = {};
     QString refusal = {}; //!< code of Broker::Refusal or of a HeaderProblem; empty: there is none
+    qsizetype bytes = 0; //!< as Broker::accepts() counts them
 };
 
 //! Of \a payload in the place of \a letter, with its headers or \a edited ones. Any thread; a long payload takes its

@@ -42,6 +42,7 @@ public:
     QCoro::Task<Result<LetterPage>> letters(LetterQuery query, LetterCursor cursor) override;
     QCoro::Task<Result<DeadLetter>> details(DeadLetter letter) override;
     QCoro::Task<Result<PushReceipt>> push(PushItem item) override;
+    QCoro::Task<Result<void>> accepts(Destination to, qsizetype bytes) override;
     QCoro::Task<Result<bool>> reserve(DeadLetter letter) override;
     QCoro::Task<Result<RemoveReceipt>> remove(DeadLetter letter) override;
     QCoro::Task<Result<ReplayReceipt>> replay(DeadLetter letter, std::optional<Destination> to) override;

@@ -6,6 +6,7 @@
 
 #include "brokers/ezgh/ezghclient.h"
 #include "core/offload.h"
+#include "brokers/hiddensecrets.h"
 
 #include <QPointer>
 
@@ -41,6 +42,18 @@ Error nothingDeleted(Error error)
 } // namespace
 
 // NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<Result<void>> EzghClient::accepts(Destination to, [[maybe_unused]] qsizetype bytes)
+{
+    const QPointer<EzghClient> alive(this);
+    const auto queueId = co_await withoutSecrets(m_link.hidden(), idOf(to.queue));
+    if (isGone(alive) || !queueId)
+        co_return fail(queueId.error_or(closedError()));
+    const auto *row = m_directory ? m_directory->find(*queueId) : nullptr;
+    if (row && row->fifo == true && to.partition.isEmpty())
+        co_return fail(rejected(u"fifo-needs-group"_s));
+    co_return Result<void>();
+}
+
 QCoro::Task<Result<PushReceipt>> EzghClient::pushAsTold(PushItem item)
 {
     const QPointer<EzghClient> alive(this);
@@ -65,7 +78,7 @@ QCoro::Task<Result<PushReceipt>> EzghClient::pushAsTold(PushItem item)
     // A standard queue has no groups: what came from a FIFO queue loses its place there, as the copy rules say.
     const bool fifo = row && row->fifo ? *row->fifo : !item.to.partition.isEmpty();
     if (fifo && item.to.partition.isEmpty())
-        co_return fail(rejected(u"half-a-destination"_s));
+        co_return fail(rejected(u"fifo-needs-group"_s));
     const auto response = co_await m_link.send(m_link.routes().send, {.queue = *queueId}, {},
                                                writeSend(item, fifo, m_link.routes()), Intent::Change);
     if (!response && alive)

@@ -8,6 +8,7 @@
 #include "brokers/sqs/sqslimits.h"
 #include "core/offload.h"
 #include "brokers/sqs/sqserrors.h"
+#include "brokers/hiddensecrets.h"
 
 #include <QPointer>
 #include <QUuid>
@@ -65,6 +66,19 @@ PushReceipt SqsClient::receiptOf(const Sent &sent, const PushItem &item, const O
 }
 
 // NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
+
+QCoro::Task<Result<void>> SqsClient::accepts(Destination to, qsizetype bytes)
+{
+    const auto catalogue = m_catalogue;
+    const auto facts = co_await withoutSecrets(hidden(), catalogue->knownFacts(to.queue));
+    if (!facts)
+        co_return fail(facts.error());
+    if (const auto error = refusalOf({.to = to}, *facts))
+        co_return fail(*error);
+    if (const auto most = facts->longestMessage.value_or(longestMessage); bytes > most)
+        co_return fail(rejected(u"too-large"_s));
+    co_return Result<void>();
+}
 
 QCoro::Task<Result<PushReceipt>> SqsClient::pushAsTold(PushItem item)
 {

@@ -6,6 +6,7 @@
 #include "models/brokers/sqs/stubbedsqs.h"
 
 #include "redrive/redriverunner.h"
+#include "redrive/dryrun.h"
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -295,6 +296,31 @@ private Q_SLOTS:
         QTRY_COMPARE(m_session->unfinished().size(), 1);
         QVERIFY(await(m_session->redriver().resolve(m_session->unfinished().front())).removed);
         QCOMPARE(sqs.stub.queue(u"orders-dlq"_s).messages.back().received, 1);
+    }
+
+    void aDryRunKnowsWhatTheDestinationRefuses_data()
+    {
+        QTest::addColumn<QString>("queue");
+        for (const char *queue : {"missing", "to.fifo", "small"})
+            QTest::newRow(queue) << QString::fromLatin1(queue);
+    }
+    void aDryRunKnowsWhatTheDestinationRefuses()
+    {
+        QFETCH(const QString, queue);
+        StubbedSqs sqs;
+        sqs.stub.put(u"orders-dlq"_s, u"m"_s, QString(2000, u'x'));
+        sqs.stub.add(u"to.fifo"_s).attributes["FifoQueue"_L1] = u"true"_s;
+        sqs.stub.add(u"small"_s).attributes["MaximumMessageSize"_L1] = u"1024"_s;
+        RedrivePlan plan{.action = RedriveAction::Republish, .letters = sqs.all()->letters};
+        plan.to = Destination{queue, {}};
+        connectTo(std::move(sqs.client));
+        auto *dry = m_session->makeDryRun(plan, m_session.get());
+        dry->start();
+        QTRY_COMPARE(dry->counts().of(RowState::Refused), 1);
+        auto *run = m_session->makeRun(plan);
+        run->start();
+        QTRY_COMPARE(run->counts().of(RowState::Refused), 1);
+        QCOMPARE(dry->row(0).code, run->row(0).code);
     }
 };
 

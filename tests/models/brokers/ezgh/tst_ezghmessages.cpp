@@ -85,7 +85,7 @@ void TestEzghMessages::notPushed_data()
     QTest::newRow("half a pair") << PushItem{.to = to, .payload = "\xED\xA0\xBD"} << u"invalid-utf8"_s;
     QTest::newRow("no queue") << PushItem{.payload = "1"} << u"no-queue"_s;
     QTest::newRow("no such queue") << PushItem{.to = {u"nowhere"_s, {}}, .payload = "1"} << u"unknown-queue"_s;
-    QTest::newRow("no group") << PushItem{.to = {u"payments.fifo"_s, {}}, .payload = "1"} << u"half-a-destination"_s;
+    QTest::newRow("no group") << PushItem{.to = {u"payments.fifo"_s, {}}, .payload = "1"} << u"fifo-needs-group"_s;
     QTest::newRow("reserved") << PushItem{.to = to,
                                           .payload = "1",
                                           .headers = {{u"ezgh.sourceQueue"_s, u"string"_s, "x"}}}
