@@ -218,18 +218,22 @@ QCoro::Task<Result<std::vector<DepthReading>>> SqsClient::depthAsTold()
 {
     const QPointer<SqsClient> alive(this);
     const auto catalogue = m_catalogue;
+    QStringList unanswered; // what is known of these is of another time
     if (!catalogue->isComplete()) {
         const auto read = co_await catalogue->readAll();
         if (!read)
             co_return fail(read.error());
     } else {
-        const auto read = co_await catalogue->factsOf(catalogue->deadLetterQueues());
+        unanswered = catalogue->deadLetterQueues();
+        const auto read = co_await catalogue->factsOf(unanswered);
         if (!read)
             co_return fail(read.error());
+        for (const QueueFacts &facts : *read)
+            unanswered.removeOne(facts.name);
     }
     std::vector<DepthReading> readings;
     for (const auto &name : catalogue->deadLetterQueues()) {
-        const auto *facts = catalogue->known(name);
+        const auto *facts = unanswered.contains(name) ? nullptr : catalogue->known(name);
         readings.push_back({.queue = name, .depth = facts ? facts->lying() : std::nullopt});
     }
     if (alive)

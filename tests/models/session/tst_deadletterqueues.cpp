@@ -322,6 +322,14 @@ private Q_SLOTS:
         QTRY_COMPARE(run->counts().of(RowState::Refused), 1);
         QCOMPARE(dry->row(0).code, run->row(0).code);
     }
+
+    void aDepthThatWasNotToldIsNotTheOneBefore()
+    {
+        StubbedSqs sqs(3);
+        QCOMPARE(await(sqs.client->depth())->at(0).depth, std::optional<qint64>(3));
+        sqs.stub.fault(u"GetQueueAttributes"_s, SqsStub::error("AccessDenied", "403 Forbidden"));
+        QVERIFY(!await(sqs.client->depth())->at(0).depth);
+    }
 };
 
 QTEST_GUILESS_MAIN(DeadLetterQueuesTest)
