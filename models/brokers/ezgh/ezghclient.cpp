@@ -297,10 +297,8 @@ QCoro::Task<Result<void>> EzghClient::setPolicyAsTold(QString queue, std::option
     }
     const auto response
         = co_await m_link.send(documented::updateQueue, {.queue = row->id}, {}, writePolicy(redrive), Intent::Change);
-    if (alive) {
+    if (alive)
         m_directory.reset();
-        learn(Ability::SetPolicy, response ? nullptr : &response.error());
-    }
     if (!response)
         co_return fail(response.error());
     co_return Result<void>();

@@ -93,7 +93,8 @@ private:
     QCoro::Task<Result<bool>> notHeld(QString queueId, QString messageId);
 
     [[nodiscard]] bool isGone(const QPointer<EzghClient> &alive) const;
-    //! Corrects info() by what an answer to a request for \a ability taught; \a error is null for a good one.
+    //! Corrects info() by what an answer to a request for \a ability taught; \a error is null for a good one. Not for
+    //! calls about one queue: rights are per queue (brokers-http.md 1.5).
     void learn(Ability ability, const Error *error);
     void setReason(Ability ability, Reason reason);
 

@@ -148,7 +148,6 @@ QCoro::Task<Result<HttpResponse>> EzghClient::peek(QString queueId, QString at, 
         auto response = co_await m_link.send(documented::peek, {.queue = queueId}, query, QByteArray(), Intent::Read);
         if (isGone(alive))
             co_return fail(closedError());
-        learn(Ability::ListLetters, response ? nullptr : &response.error());
         if (response || response.error().kind != ErrorKind::RateLimited)
             co_return response;
         const auto asked = response.error().retryAfter.value_or(usualWait);

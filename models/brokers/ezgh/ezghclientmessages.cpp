@@ -81,8 +81,6 @@ QCoro::Task<Result<PushReceipt>> EzghClient::pushAsTold(PushItem item)
         co_return fail(rejected(u"fifo-needs-group"_s));
     const auto response = co_await m_link.send(m_link.routes().send, {.queue = *queueId}, {},
                                                writeSend(item, fifo, m_link.routes()), Intent::Change);
-    if (!response && alive)
-        learn(Ability::Push, &response.error());
     if (!response)
         co_return fail(response.error());
     co_return readSent(*response, item);
@@ -105,8 +103,6 @@ QCoro::Task<Result<PurgeReceipt>> EzghClient::purgeAsTold(QString queue, std::op
         co_return fail(queueId.error());
     const auto response
         = co_await m_link.send(m_link.routes().purge, {.queue = *queueId}, {}, QByteArray(), Intent::Change);
-    if (!response && alive)
-        learn(Ability::Purge, &response.error());
     if (!response)
         co_return fail(response.error());
     co_return PurgeReceipt();
@@ -151,8 +147,6 @@ QCoro::Task<Result<RemoveReceipt>> EzghClient::removeAsTold(DeadLetter letter)
                                {}, QByteArray(), Intent::Change);
     if (alive && (response || response.error().kind == ErrorKind::NotFound || response.error().mayHaveHappened))
         m_receipts.remove(key);
-    if (!response && alive)
-        learn(Ability::Remove, &response.error());
     if (response)
         co_return RemoveReceipt();
     Error error = response.error();
@@ -209,10 +203,8 @@ QCoro::Task<Result<size_t>> EzghClient::receive(QString queueId)
                                writeReceive(mostOfABatch, heldSeconds, m_link.routes()), Intent::Change);
     if (isGone(alive))
         co_return fail(closedError());
-    if (!response) {
-        learn(Ability::Remove, &response.error());
+    if (!response)
         co_return fail(response.error());
-    }
     const auto received = readReceived(*response, m_link.routes());
     if (!received)
         co_return fail(received.error());

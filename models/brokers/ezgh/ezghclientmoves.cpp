@@ -38,14 +38,12 @@ QCoro::Task<Result<MoveTask>> EzghClient::startMoveAsTold(MoveRequest request)
             co_return fail(id.error());
         destinationId = *id;
     }
-    const auto ability = destinationId ? Ability::MoveAllElsewhere : Ability::MoveAll;
     const auto response = co_await m_link.send(documented::startRedrive, {.queue = *queueId}, {},
                                                writeStart(destinationId), Intent::Change);
     if (!alive && response)
         co_return fail(unknownOutcome(closedError(), response->status));
     if (!alive)
         co_return fail(response.error());
-    learn(ability, response ? nullptr : &response.error());
     if (!response && response.error().kind == ErrorKind::Conflict && response.error().code == u"redrive_active")
         co_return co_await joinRunning(*queueId, response.error());
     if (!response)

@@ -387,18 +387,18 @@ void TestEzghPractice::keyRunsOut()
     QVERIFY(await(practice.client->letters({.queue = dead}, {})).has_value());
 }
 
-//! Who may only look sees it in the abilities after the first refusal.
+//! Rights are per queue: a refusal says nothing of the others.
 void TestEzghPractice::readers()
 {
     EzghPractice practice({.key = practice::ezghReadKey});
     QVERIFY(!practice.all().empty());
     const auto started = await(practice.client->startMove({.queue = dead}));
     QCOMPARE(started.error().kind, ErrorKind::Forbidden);
-    QCOMPARE(practice.client->info().capabilities.can(Ability::MoveAll).reason, Reason::CredentialMayNot);
+    QCOMPARE(practice.client->info().capabilities.can(Ability::MoveAll).reason, Reason::None);
     QVERIFY(practice.client->info().capabilities.can(Ability::MoveAllElsewhere));
     const auto set = await(practice.client->setPolicy(u"orders"_s, std::nullopt));
     QCOMPARE(set.error().kind, ErrorKind::Forbidden);
-    QCOMPARE(practice.client->info().capabilities.can(Ability::SetPolicy).reason, Reason::CredentialMayNot);
+    QCOMPARE(practice.client->info().capabilities.can(Ability::SetPolicy).reason, Reason::None);
     QVERIFY(await(practice.client->queues()).has_value());
 }
 
