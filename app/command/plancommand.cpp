@@ -183,7 +183,7 @@ QCoro::Task<std::expected<std::vector<DeadLetter>, ExitCode>> PlanCommand::lette
             taken.push_back(std::move(letter));
         }
     }
-    warnOfUnseen(context(), stream.unseen());
+    m_lacksSome = warnOfUnseen(context(), stream.unseen()) && ids.isEmpty();
     if (!missing.isEmpty())
         co_return std::unexpected(out().fail(
             ExitCode::NotFound, u"No dead letter of \"%1\" has the id \"%2\"."_s.arg(queue, *missing.begin()),
@@ -216,7 +216,7 @@ ExitCode PlanCommand::tellWritten(const PlanWritten &written, const samemessage:
         else
             out().note(u"%1 in the plan \"%2\"."_s.arg(
                 written.letters == 1 ? u"1 dead letter is"_s : u"%1 dead letters are"_s.arg(written.letters), file));
-        return ExitCode::Done;
+        return m_lacksSome ? ExitCode::Incomplete : ExitCode::Done;
     }
     if (written.error->code == "file-exists"_L1)
         return out().fail(ExitCode::Output, u"\"%1\" is there already; --overwrite replaces it."_s.arg(file),

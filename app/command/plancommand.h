@@ -22,6 +22,8 @@ private:
     [[nodiscard]] std::expected<Change, ExitCode> change();
     QCoro::Task<std::expected<std::vector<DeadLetter>, ExitCode>> letters(Broker *broker);
     [[nodiscard]] ExitCode tellWritten(const PlanWritten &written, const samemessage::Found &same);
+
+    bool m_lacksSome = false; //!< the broker did not hand out all that were asked for
 };
 
 } // namespace dlo

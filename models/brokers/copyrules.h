@@ -40,6 +40,7 @@ enum class FateReason : std::uint8_t
     BrokerMakesIt, //!< a new one each time
     FromRow, //!< the broker derives it from the dead letter: the same each time
     FromContent, //!< this program derives it from dead letter and content: the original would count as a duplicate
+    DeduplicationId, //!< the same, where the id has that name and only FIFO queues have one
     EndOfPartition,
     TimeOfArrival,
     CountedAnew,

@@ -97,6 +97,19 @@ std::optional<Message> ofReceiving(const Error &error)
     return std::nullopt;
 }
 
+std::optional<Message> ofSending(const Error &error)
+{
+    if (error.code == "fifo-needs-group"_L1)
+        return Message{Tr::tr("A FIFO queue takes a message only with a group."), Tr::tr("Name a FIFO group.")};
+    if (error.code == "too-large"_L1 && error.kind == ErrorKind::Rejected)
+        return Message{Tr::tr("Payload and attributes together are larger than this queue takes."),
+                       Tr::tr("Make it smaller, or choose another queue.")};
+    if (error.kind == ErrorKind::Forbidden && (error.code == "html"_L1 || error.code == "not-sqs"_L1))
+        return Message{Tr::tr("The request was refused, and the answer is not the broker's: perhaps a proxy's."),
+                       Tr::tr("Check the address and the proxy.")};
+    return std::nullopt;
+}
+
 std::optional<Message> ofPolicy(const Error &error)
 {
     if (error.code == "own-dead-letter-queue"_L1)
@@ -121,6 +134,8 @@ std::optional<Message> ofBroker(const Error &error)
     if (auto known = ofCredentials(error))
         return known;
     if (auto known = ofReceiving(error))
+        return known;
+    if (auto known = ofSending(error))
         return known;
     return ofPolicy(error);
 }

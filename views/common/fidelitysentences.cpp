@@ -119,6 +119,9 @@ QString fateReason(FateReason why)
         return FidelityTr::tr(
             "The broker makes it of the dead letter's own id. As long as it remembers it, doing the same "
             "again makes no second copy.");
+    case FateReason::DeduplicationId:
+        return FidelityTr::tr("A FIFO queue gets a new deduplication id: with the old one it might drop the message as "
+                              "a duplicate. Standard queues have none.");
     case FateReason::FromContent:
         return FidelityTr::tr(
             "This program makes it of the dead letter and what is sent: the broker would take the original "

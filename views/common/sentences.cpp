@@ -350,6 +350,10 @@ QString refusal(const Broker::Refusal &refusal)
         return Tr::tr("The number at byte %1 is too large: this broker refuses it.").arg(refusal.offset);
     if (refusal.code == "too-large"_L1)
         return Tr::tr("The payload is larger than this broker takes.");
+    if (refusal.code == "character-not-allowed"_L1)
+        return Tr::tr("This broker does not take the character at byte %1.").arg(refusal.offset);
+    if (refusal.code == "empty-payload"_L1)
+        return Tr::tr("This broker does not take an empty payload.");
     if (refusal.code == "too-deep"_L1)
         return Tr::tr("The payload is nested deeper than this broker takes, from byte %1 on.").arg(refusal.offset);
     return Tr::tr("This broker would not take the payload (%1).").arg(refusal.code);

@@ -203,7 +203,9 @@ void SendDialog::addFacts(QFormLayout *form)
 {
     const bool replay = m_plan.action == RedriveAction::Replay;
     const auto id = replay ? tr("chosen by the broker") : m_plan.transactionId;
-    form->addRow(tr("New transaction id:"), monospace(visible(id), u"sendTransactionId"_s, this));
+    form->addRow(m_session->info().capabilities.deadLetterQueues ? tr("New deduplication id (FIFO):")
+                                                                 : tr("New transaction id:"),
+                 monospace(visible(id), u"sendTransactionId"_s, this));
     const auto &payload = m_plan.letter.payload;
     const auto bytes = replay ? payload.size() : m_plan.payload.size();
     const auto size = replay && !payload.isPresent() ? tr("not told by this broker") : sentences::size(bytes);

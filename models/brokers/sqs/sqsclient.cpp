@@ -128,7 +128,8 @@ QCoro::Task<Result<BrokerInfo>> SqsClient::probeAsTold()
     const auto read = answer ? readUrls(*answer) : fail(answer.error());
     if (!alive || link->isClosed())
         co_return fail(closedError());
-    const bool mayNotList = !read && read.error().kind == ErrorKind::Forbidden && read.error().code != u"html";
+    const bool mayNotList = !read && read.error().kind == ErrorKind::Forbidden && read.error().code != u"html"
+        && read.error().code != u"not-sqs";
     if (!read && !mayNotList)
         co_return fail(read.error());
     m_info = BrokerInfo{.product = u"Amazon SQS"_s,

@@ -87,7 +87,7 @@ HeaderRules attributeRules()
 CopyRules rulesOfPushes()
 {
     CopyRules rules;
-    rules.set(Trait::TransactionId, Fate::New, FateReason::FromContent);
+    rules.set(Trait::TransactionId, Fate::New, FateReason::DeduplicationId);
     rules.set(Trait::MessageId, Fate::New, FateReason::BrokerMakesIt);
     rules.set(Trait::Payload, Fate::Kept, FateReason::BytesKept);
     rules.set(Trait::Headers, Fate::Kept, FateReason::BytesKept);

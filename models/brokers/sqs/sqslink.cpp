@@ -126,7 +126,7 @@ Error SqsLink::refusalOf(const HttpResponse &response, const Call &call) const
     const auto error = errorOf(response, call.intent);
     const auto complaint = readComplaint(response);
     const auto ahead = clockAhead(response, m_clock->here());
-    const bool skewed = ahead && std::abs(*ahead) > toleratedMs;
+    const bool skewed = ahead && std::abs(*ahead - m_clock->offset()) > toleratedMs;
     return mayBeSkew(complaint) && ahead && (isAboutTime(complaint) || skewed) ? clockSkew(error, *ahead) : error;
 }
 

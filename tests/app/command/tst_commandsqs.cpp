@@ -40,7 +40,7 @@ private Q_SLOTS:
         QTest::newRow("list") << u"list %1"_s << 6;
         QTest::newRow("export") << u"export %1 FILE"_s << 6;
         QTest::newRow("show") << u"show %1 m-0"_s << 10;
-        QTest::newRow("plan") << u"plan %1 FILE --action republish"_s << 0;
+        QTest::newRow("plan") << u"plan %1 FILE --action republish"_s << 6;
     }
 
     void aLiveQueueIsReadOnlyWhenThatIsSaid()
