@@ -543,6 +543,46 @@
         <source>The plan of this run cannot be read any more: its file is gone, locked or damaged. %1</source>
         <translation>Der Plan dieses Laufs kann nicht mehr gelesen werden: Seine Datei fehlt, ist gesperrt oder beschädigt. %1</translation>
     </message>
+    <message>
+        <source>The broker has finished the move.</source>
+        <translation>Der Broker hat das Verschieben beendet.</translation>
+    </message>
+    <message>
+        <source>Not all were moved. What was moved stays moved.</source>
+        <translation>Nicht alle wurden verschoben. Was verschoben wurde, bleibt verschoben.</translation>
+    </message>
+    <message>
+        <source>The broker does not tell how the move ended.</source>
+        <translation>Der Broker teilt nicht mit, wie das Verschieben endete.</translation>
+    </message>
+    <message>
+        <source>Look at the dead-letter queue to see what is left.</source>
+        <translation>Sehen Sie in der Dead-Letter-Queue nach, was übrig ist.</translation>
+    </message>
+    <message>
+        <source>Letters of this run would overtake one whose outcome is unknown. %1</source>
+        <translation>Dead Letters dieses Laufs würden einen überholen, dessen Ausgang unbekannt ist. %1</translation>
+    </message>
+    <message>
+        <source>Find out first what happened, under “Unfinished actions”.</source>
+        <translation>Klären Sie zuerst unter „Unerledigte Aktionen“, was geschehen ist.</translation>
+    </message>
+    <message>
+        <source>Paused: the broker takes the copies but refuses to remove the dead letters.</source>
+        <translation>Angehalten: Der Broker nimmt die Kopien an, lehnt aber das Entfernen der Dead Letters ab.</translation>
+    </message>
+    <message>
+        <source>Check the rights of this credential. %1</source>
+        <translation>Prüfen Sie die Rechte dieser Zugangsdaten. %1</translation>
+    </message>
+    <message>
+        <source>Paused: the letters are held by another consumer, or still by a run that was interrupted.</source>
+        <translation>Angehalten: Die Dead Letters hält ein anderer Consumer oder noch ein unterbrochener Lauf.</translation>
+    </message>
+    <message>
+        <source>Wait until their visibility time-out has ended. %1</source>
+        <translation>Warten Sie, bis ihr Sichtbarkeits-Timeout abgelaufen ist. %1</translation>
+    </message>
 </context>
 <context>
     <name>alerttexts</name>
@@ -2918,6 +2958,30 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
     <message>
         <source>Expires at</source>
         <translation>Verfällt am</translation>
+    </message>
+    <message>
+        <source>FIFO group</source>
+        <translation>FIFO-Gruppe</translation>
+    </message>
+    <message>
+        <source>Sequence number</source>
+        <translation>Sequenznummer</translation>
+    </message>
+    <message>
+        <source>State when read</source>
+        <translation>Zustand beim Lesen</translation>
+    </message>
+    <message>
+        <source>in flight: a consumer has received it</source>
+        <translation>in Bearbeitung: Ein Consumer hat ihn empfangen</translation>
+    </message>
+    <message>
+        <source>delayed: nobody gets it yet</source>
+        <translation>verzögert: Noch bekommt ihn niemand</translation>
+    </message>
+    <message>
+        <source>visible</source>
+        <translation>sichtbar</translation>
     </message>
 </context>
 <context>
@@ -6161,18 +6225,8 @@ Nicht möglich: %2</translation>
 <context>
     <name>dlo::ManyFlow</name>
     <message>
-        <source>%1 %2 of %3</source>
-        <comment>what a run does, how many letters have ended, of how many</comment>
-        <translation>%1 %2 von %3</translation>
-    </message>
-    <message>
         <source>To these nothing happened. The same is done once more, with the same change, place and pace.</source>
         <translation>Mit diesen ist nichts geschehen. Dasselbe wird noch einmal getan, mit derselben Änderung, an derselben Stelle und im selben Tempo.</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>when a run starts, and what it does</comment>
-        <translation>%1: %2</translation>
     </message>
     <message>
         <source>The list is not read to its end: the broker may have more dead letters than these.</source>
@@ -6306,20 +6360,12 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <source>No connection is open.</source>
         <translation>Es ist keine Verbindung offen.</translation>
     </message>
-    <message>
-        <source>Show how far the broker&apos;s move is</source>
-        <translation>Zeigen, wie weit der Broker mit dem Verschieben ist</translation>
-    </message>
 </context>
 <context>
     <name>dlo::MovePane</name>
     <message>
         <source>&amp;Stop the move</source>
         <translation>Bewegung &amp;anhalten</translation>
-    </message>
-    <message>
-        <source>Move by the broker</source>
-        <translation>Bewegung durch den Broker</translation>
     </message>
     <message>
         <source>How far the move is</source>
@@ -6348,6 +6394,22 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
     <message>
         <source>It could not be stopped: %1</source>
         <translation>Es ließ sich nicht anhalten: %1</translation>
+    </message>
+    <message>
+        <source>Move out of %1</source>
+        <translation>Verschieben aus %1</translation>
+    </message>
+    <message>
+        <source>This move was under way already, and the broker has one at a time: yours was not begun.</source>
+        <translation>Dieses Verschieben lief bereits, und der Broker führt nur eines zugleich aus: Ihres wurde nicht begonnen.</translation>
+    </message>
+    <message>
+        <source>Letters that are too old for the queue they go to are gone on arrival. The broker does not tell how many.</source>
+        <translation>Dead Letters, die für ihre Ziel-Queue zu alt sind, verfallen bei der Ankunft. Der Broker teilt nicht mit, wie viele.</translation>
+    </message>
+    <message>
+        <source>The broker goes on when this program is closed.</source>
+        <translation>Der Broker macht weiter, wenn dieses Programm geschlossen wird.</translation>
     </message>
 </context>
 <context>
@@ -6404,6 +6466,10 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
     <message>
         <source>Those left behind were being received by somebody just then, or the queue they came from is gone.</source>
         <translation>Die zurückgelassenen wurden gerade von jemandem empfangen, oder die Queue, aus der sie kamen, gibt es nicht mehr.</translation>
+    </message>
+    <message>
+        <source>Outcome unknown</source>
+        <translation>Ausgang unbekannt</translation>
     </message>
 </context>
 <context>
@@ -6938,6 +7004,14 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <source>One plan takes at most %1 letters. Select fewer, and the rest afterwards.</source>
         <translation>Ein Plan fasst höchstens %1 Dead Letters. Wählen Sie weniger aus, und den Rest danach.</translation>
     </message>
+    <message>
+        <source>empty: each keeps its own</source>
+        <translation>leer: Jeder behält seine</translation>
+    </message>
+    <message>
+        <source>FIFO group:</source>
+        <translation>FIFO-Gruppe:</translation>
+    </message>
 </context>
 <context>
     <name>dlo::PlanFlow</name>
@@ -7047,6 +7121,18 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
     <message>
         <source>Nothing was changed. %1</source>
         <translation>Nichts wurde geändert. %1</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::ProgressDialog</name>
+    <message>
+        <source>Run and moves of this connection</source>
+        <translation>Lauf und Verschiebungen dieser Verbindung</translation>
+    </message>
+    <message>
+        <source>%1 (and %2 more)</source>
+        <comment>how far one redrive is, and how many others go on</comment>
+        <translation>%1 (und %2 mehr)</translation>
     </message>
 </context>
 <context>
@@ -7320,12 +7406,68 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
 <context>
     <name>dlo::RunActions</name>
     <message>
-        <source>This connection has no run.</source>
-        <translation>Diese Verbindung hat keinen Lauf.</translation>
-    </message>
-    <message>
         <source>No connection is open.</source>
         <translation>Keine Verbindung ist offen.</translation>
+    </message>
+    <message>
+        <source>This connection has no run and no move.</source>
+        <translation>Diese Verbindung hat keinen Lauf und keine Verschiebung.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::RunLine</name>
+    <message>
+        <source>Show the progress</source>
+        <translation>Den Fortschritt zeigen</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::RunListModel</name>
+    <message>
+        <source>%1: %2</source>
+        <comment>name of a plan, what it does</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Begun</source>
+        <translation>Begonnen</translation>
+    </message>
+    <message>
+        <source>What</source>
+        <translation>Was</translation>
+    </message>
+    <message>
+        <source>Connection</source>
+        <translation>Verbindung</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Outcome</source>
+        <translation>Ausgang</translation>
+    </message>
+    <message>
+        <source>Who</source>
+        <translation>Wer</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::RunMarks</name>
+    <message numerus="yes">
+        <source>A run began: %n letters</source>
+        <translation>
+            <numerusform>Ein Lauf begann: %n Dead Letter</numerusform>
+            <numerusform>Ein Lauf begann: %n Dead Letters</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Run “%1” began: %n letters</source>
+        <translation>
+            <numerusform>Lauf „%1“ begann: %n Dead Letter</numerusform>
+            <numerusform>Lauf „%1“ begann: %n Dead Letters</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -7378,61 +7520,15 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <source>Before it was interrupted: %1.</source>
         <translation>Vor der Unterbrechung: %1.</translation>
     </message>
-</context>
-<context>
-    <name>dlo::RunLine</name>
-    <message>
-        <source>Show what becomes of each dead letter</source>
-        <translation>Zeigen, was aus jedem Dead Letter wird</translation>
-    </message>
-</context>
-<context>
-    <name>dlo::RunListModel</name>
     <message>
         <source>%1: %2</source>
-        <comment>name of a plan, what it does</comment>
+        <comment>when a run starts, and what it does</comment>
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>Begun</source>
-        <translation>Begonnen</translation>
-    </message>
-    <message>
-        <source>What</source>
-        <translation>Was</translation>
-    </message>
-    <message>
-        <source>Connection</source>
-        <translation>Verbindung</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>Zustand</translation>
-    </message>
-    <message>
-        <source>Outcome</source>
-        <translation>Ausgang</translation>
-    </message>
-    <message>
-        <source>Who</source>
-        <translation>Wer</translation>
-    </message>
-</context>
-<context>
-    <name>dlo::RunMarks</name>
-    <message numerus="yes">
-        <source>A run began: %n letters</source>
-        <translation>
-            <numerusform>Ein Lauf begann: %n Dead Letter</numerusform>
-            <numerusform>Ein Lauf begann: %n Dead Letters</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Run “%1” began: %n letters</source>
-        <translation>
-            <numerusform>Lauf „%1“ begann: %n Dead Letter</numerusform>
-            <numerusform>Lauf „%1“ begann: %n Dead Letters</numerusform>
-        </translation>
+        <source>%1 %2 of %3</source>
+        <comment>what a run does, how many letters have ended, of how many</comment>
+        <translation>%1 %2 von %3</translation>
     </message>
 </context>
 <context>
@@ -7608,6 +7704,10 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
     <message>
         <source>Its payload is in the plan&apos;s file, which cannot be read any more or was changed.</source>
         <translation>Die Payload steht in der Plandatei, die sich nicht mehr lesen lässt oder geändert wurde.</translation>
+    </message>
+    <message>
+        <source>FIFO group</source>
+        <translation>FIFO-Gruppe</translation>
     </message>
 </context>
 <context>
@@ -8021,6 +8121,26 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
     <message>
         <source>What would be sent has the form of an envelope, the broker&apos;s form of an encrypted payload. A consumer can only use it where the same key is known, and a queue that encrypts would encrypt it once more. Tick the box above if you mean it.</source>
         <translation>Was gesendet würde, hat die Form eines Umschlags, der Form des Brokers für eine verschlüsselte Payload. Ein Consumer kann es nur dort brauchen, wo derselbe Schlüssel bekannt ist, und eine Queue, die verschlüsselt, würde es noch einmal verschlüsseln. Setzen Sie oben das Häkchen, wenn Sie das wollen.</translation>
+    </message>
+    <message>
+        <source>&amp;FIFO group:</source>
+        <translation>&amp;FIFO-Gruppe:</translation>
+    </message>
+    <message>
+        <source>FIFO group</source>
+        <translation>FIFO-Gruppe</translation>
+    </message>
+    <message>
+        <source>only a FIFO queue needs one</source>
+        <translation>nur eine FIFO-Queue braucht eine</translation>
+    </message>
+    <message>
+        <source>New deduplication id (FIFO):</source>
+        <translation>Neue Deduplizierungs-ID (FIFO):</translation>
+    </message>
+    <message>
+        <source>This is a FIFO queue: name a group.</source>
+        <translation>Dies ist eine FIFO-Queue: Nennen Sie eine Gruppe.</translation>
     </message>
 </context>
 <context>
@@ -8782,14 +8902,6 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>Die ausgewählten Dead Letters, oder alle in der Liste, in eine Datei schreiben</translation>
     </message>
     <message>
-        <source>Show the r&amp;un</source>
-        <translation>Den Lauf zei&amp;gen</translation>
-    </message>
-    <message>
-        <source>Show how far the run of this connection is and what becomes of each dead letter</source>
-        <translation>Zeigen, wie weit der Lauf dieser Verbindung ist und was aus jedem Dead Letter wird</translation>
-    </message>
-    <message>
         <source>Ru&amp;ns…</source>
         <translation>Lä&amp;ufe …</translation>
     </message>
@@ -8906,6 +9018,14 @@ Nicht möglich: %2</translation>
     <message>
         <source>Keep the list of this connection up to date; a broker that audits readings writes down each one</source>
         <translation>Die Liste dieser Verbindung aktuell halten; ein Broker, der das Lesen protokolliert, vermerkt jedes Mal</translation>
+    </message>
+    <message>
+        <source>Show the r&amp;un or move</source>
+        <translation>Lauf oder Verschiebung zei&amp;gen</translation>
+    </message>
+    <message>
+        <source>Show how far the run and the broker&apos;s moves of this connection are</source>
+        <translation>Zeigen, wie weit der Lauf und die Verschiebungen des Brokers in dieser Verbindung sind</translation>
     </message>
 </context>
 <context>
@@ -9118,6 +9238,14 @@ Nicht möglich: %2</translation>
     <message>
         <source>You say that no move began, so it can be asked for again.</source>
         <translation>Sie sagen, dass keine Bewegung begann; sie lässt sich also wieder verlangen.</translation>
+    </message>
+    <message>
+        <source>%1, message %2</source>
+        <translation>%1, Nachricht %2</translation>
+    </message>
+    <message>
+        <source>%1, failed %2</source>
+        <translation>%1, gescheitert %2</translation>
     </message>
 </context>
 <context>
@@ -9393,6 +9521,10 @@ Nicht möglich: %2</translation>
     <message>
         <source>Those whose names only the broker gives are left out.</source>
         <translation>Diejenigen, deren Namen nur der Broker vergibt, werden weggelassen.</translation>
+    </message>
+    <message>
+        <source>A FIFO queue gets a new deduplication id: with the old one it might drop the message as a duplicate. Standard queues have none.</source>
+        <translation>Eine FIFO-Queue bekommt eine neue Deduplizierungs-ID: Mit der alten könnte sie die Nachricht als Duplikat verwerfen. Standard-Queues haben keine.</translation>
     </message>
 </context>
 <context>
@@ -12034,6 +12166,46 @@ Nicht möglich: %2</translation>
     <message>
         <source>Nothing was sent: the journal knows that this message was sent before, for this or another consumer group. Sending it again makes a second copy.</source>
         <translation>Nichts wurde gesendet: Das Journal weiß, dass diese Nachricht schon früher gesendet wurde, für diese oder eine andere Consumer-Gruppe. Sie noch einmal zu senden, macht eine zweite Kopie.</translation>
+    </message>
+    <message>
+        <source>It could not be got hold of: others in its queue or FIFO group come first. Nothing was deleted.</source>
+        <translation>Er war nicht zu bekommen: Andere in seiner Queue oder FIFO-Gruppe kommen zuerst. Nichts wurde gelöscht.</translation>
+    </message>
+    <message>
+        <source>Deal with the older ones first.</source>
+        <translation>Erledigen Sie zuerst die älteren.</translation>
+    </message>
+    <message>
+        <source>A FIFO queue takes a message only with a group.</source>
+        <translation>Eine FIFO-Queue nimmt eine Nachricht nur mit einer Gruppe an.</translation>
+    </message>
+    <message>
+        <source>Name a FIFO group.</source>
+        <translation>Nennen Sie eine FIFO-Gruppe.</translation>
+    </message>
+    <message>
+        <source>Payload and attributes together are larger than this queue takes.</source>
+        <translation>Payload und Attribute sind zusammen größer, als diese Queue annimmt.</translation>
+    </message>
+    <message>
+        <source>Make it smaller, or choose another queue.</source>
+        <translation>Verkleinern Sie sie, oder wählen Sie eine andere Queue.</translation>
+    </message>
+    <message>
+        <source>The request was refused, and the answer is not the broker&apos;s: perhaps a proxy&apos;s.</source>
+        <translation>Die Anfrage wurde abgelehnt, und die Antwort stammt nicht vom Broker: vielleicht von einem Proxy.</translation>
+    </message>
+    <message>
+        <source>Check the address and the proxy.</source>
+        <translation>Prüfen Sie die Adresse und den Proxy.</translation>
+    </message>
+    <message>
+        <source>This broker does not take the character at byte %1.</source>
+        <translation>Dieser Broker nimmt das Zeichen bei Byte %1 nicht an.</translation>
+    </message>
+    <message>
+        <source>This broker does not take an empty payload.</source>
+        <translation>Dieser Broker nimmt keine leere Payload an.</translation>
     </message>
 </context>
 <context>
