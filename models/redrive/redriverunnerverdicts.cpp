@@ -19,6 +19,8 @@ namespace dlo {
 namespace {
 
 constexpr std::size_t rateSteps = 24;
+//! For each try so far: together they outlast a usual visibility time-out.
+constexpr std::chrono::seconds heldBackOff{20};
 
 RedriveClock::Time backOff(int tries)
 {
@@ -92,8 +94,9 @@ void RedriveRunner::tryAgain(Row row, const RedriveRuling &ruling)
 {
     const int attempts = m_rows[row].attempts;
     put(row, RowState::NotStarted, ruling.code);
+    const Time wait = ruling.trouble == "held-by-another"_L1 ? heldBackOff * attempts : backOff(attempts);
     if (attempts < m_plan->pace.attempts)
-        m_again.emplace(m_clock->now() + backOff(attempts), row);
+        m_again.emplace(m_clock->now() + wait, row);
     else if (m_trouble > 0)
         m_troubled.push_back(row);
     else

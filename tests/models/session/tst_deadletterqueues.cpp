@@ -7,6 +7,7 @@
 
 #include "redrive/redriverunner.h"
 #include "redrive/dryrun.h"
+#include "support/fastclock.h"
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -274,15 +275,17 @@ private Q_SLOTS:
     {
         StubbedSqs sqs(1);
         const auto letters = sqs.all()->letters;
-        sqs.stub.forget();
-        sqs.stub.before = [&](const SqsStub::Request &) {
+        QVERIFY(await(sqs.client->probe()));
+        auto clock = std::make_unique<FastClock>(50);
+        sqs.stub.before = [&, time = clock.get(), end = clock->now() + 30s](const SqsStub::Request &) {
             for (auto &message : sqs.stub.queue(u"orders-dlq"_s).messages)
-                message.elsewhere = sqs.stub.count(u"ReceiveMessage"_s) < 3;
+                message.elsewhere = time->now() < end;
         };
-        connectTo(std::move(sqs.client));
-        const auto *run = republish(letters);
-        QCOMPARE(run->row(0).state, RowState::Done);
-        QCOMPARE(run->row(0).attempts, 2);
+        RedriveRunner run({.action = RedriveAction::Republish, .letters = letters}, {.broker = u"sqs"_s}, *m_journal,
+                          std::move(clock));
+        run.redriver().setBroker(sqs.client.get());
+        run.start();
+        QTRY_COMPARE_WITH_TIMEOUT(run.row(0).state, RowState::Done, 20'000);
     }
 
     void finishingARemovalDoesNotReceiveTheWholeQueue()
