@@ -89,7 +89,7 @@ private:
     QCoro::Task<Result<RemoveReceipt>> removeAsTold(DeadLetter letter);
     [[nodiscard]] bool isHeld(const QString &queueId, const QString &messageId);
     QCoro::Task<Result<bool>> hold(QString queueId, QString messageId);
-    QCoro::Task<Result<size_t>> receive(QString queueId);
+    QCoro::Task<Result<size_t>> receive(QString queueId, QString wanted);
     QCoro::Task<Result<bool>> notHeld(QString queueId, QString messageId);
 
     [[nodiscard]] bool isGone(const QPointer<EzghClient> &alive) const;

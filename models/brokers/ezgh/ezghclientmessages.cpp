@@ -182,7 +182,7 @@ QCoro::Task<Result<bool>> EzghClient::hold(QString queueId, QString messageId)
         co_return fail(closedError());
     const auto end = m_link.clock().now() + receiptLife; // soon after, the first would come again
     for (int batch = 0; batch < mostBatches && m_link.clock().now() < end; ++batch) {
-        const auto count = co_await receive(queueId);
+        const auto count = co_await receive(queueId, messageId);
         if (!count)
             co_return fail(count.error());
         if (isHeld(queueId, messageId))
@@ -194,7 +194,7 @@ QCoro::Task<Result<bool>> EzghClient::hold(QString queueId, QString messageId)
 }
 
 //! One batch; how many came.
-QCoro::Task<Result<size_t>> EzghClient::receive(QString queueId)
+QCoro::Task<Result<size_t>> EzghClient::receive(QString queueId, QString wanted)
 {
     const QPointer<EzghClient> alive(this);
     const auto asked = m_link.clock().now();
@@ -210,9 +210,10 @@ QCoro::Task<Result<size_t>> EzghClient::receive(QString queueId)
         co_return fail(received.error());
     const auto visibleAt = m_link.clock().now() + std::chrono::seconds(heldSeconds);
     for (const Held &each : *received) {
-        if (each.receipt.isEmpty())
+        if (each.receipt.isEmpty() && each.messageId == wanted)
             co_return fail({.kind = ErrorKind::Malformed, .code = u"wrong-member"_s});
-        m_receipts.insert({queueId, each.messageId}, {each.receipt, asked + receiptLife, visibleAt});
+        if (!each.receipt.isEmpty())
+            m_receipts.insert({queueId, each.messageId}, {each.receipt, asked + receiptLife, visibleAt});
     }
     co_return received->size();
 }
