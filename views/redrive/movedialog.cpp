@@ -11,6 +11,7 @@
 #include "views/common/visibledelegate.h"
 #include "views/common/visibletext.h"
 #include "views/common/growtofit.h"
+#include "views/common/checkbox.h"
 
 #include <QComboBox>
 #include <QDateTime>
@@ -22,6 +23,7 @@
 #include <QtConcurrentRun>
 
 #include <algorithm>
+#include <utility>
 
 using namespace Qt::StringLiterals;
 
@@ -34,6 +36,7 @@ MoveDialog::MoveDialog(const QString &queue, Session *session, QWidget *parent)
     , m_destination(new QComboBox(this))
     , m_count(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_expiry(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_acceptLoss(new CheckBox(tr("I &accept that letters which are too old are lost"), this))
     , m_why(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_confirm(new QPushButton(this))
 {
@@ -42,14 +45,21 @@ MoveDialog::MoveDialog(const QString &queue, Session *session, QWidget *parent)
     addDestinations();
     buildLayout();
     connect(m_destination, &QComboBox::currentIndexChanged, this, [this] {
-        update();
         countExpiring();
+        update();
     });
+    connect(&session->loader(), &LetterLoader::changed, this, [this, before = session->loader().state()]() mutable {
+        if (std::exchange(before, m_session->loader().state()) != m_session->loader().state()) {
+            countExpiring();
+            update();
+        }
+    });
+    connect(m_acceptLoss, &QCheckBox::toggled, this, &MoveDialog::update);
     connect(session, &Session::permissionsChanged, this, &MoveDialog::update);
     connect(session, &Session::dataChanged, this, &MoveDialog::update);
     connect(session, &QObject::destroyed, this, &QDialog::reject);
-    update();
     countExpiring();
+    update();
     resize(560, sizeHint().height());
 }
 
@@ -101,7 +111,7 @@ QString MoveDialog::whyNotBack(const Session &session, const QString &queue)
 QString MoveDialog::limits() const
 {
     const bool stops = bool(m_session->info().capabilities.can(Ability::CancelMove));
-    return tr("The broker takes all that are there, unchanged. It cannot leave some out, and of each single one there "
+    return tr("They go unchanged. You cannot pick among them, and of each single one there "
               "will be no line in the journal.")
         + u' '
         + (stops ? tr("It can be stopped; what was moved until then stays moved.")
@@ -128,6 +138,7 @@ void MoveDialog::buildLayout()
     auto own = m_expiry->palette();
     own.setColor(QPalette::WindowText, colours::accent(colours::State::Warning, palette()));
     m_expiry->setPalette(own);
+    m_acceptLoss->setObjectName("moveAcceptLoss"_L1);
     m_why->setObjectName("moveWhyNot"_L1);
     m_confirm->setObjectName("moveConfirm"_L1);
     auto *buttons = new QDialogButtonBox(this);
@@ -144,6 +155,7 @@ void MoveDialog::buildLayout()
     column->addWidget(what);
     column->addLayout(form);
     column->addWidget(m_expiry);
+    column->addWidget(m_acceptLoss);
     column->addStretch(1);
     column->addWidget(m_why);
     column->addWidget(buttons);
@@ -156,7 +168,11 @@ void MoveDialog::countExpiring()
 {
     const auto fate = m_session->info().capabilities.replayed.of(Trait::EnqueuedAt).fate;
     const bool listed = m_session->loader().query().queue == m_queue && m_session->letters().total() > 0;
+    const bool isWhole = m_session->loader().state() == LetterLoader::State::Complete;
+    const auto number = ++m_counting;
     m_expiry->hide();
+    m_acceptLoss->setChecked(false);
+    m_acceptLoss->setVisible(fate == Fate::Kept);
     if (fate != Fate::Kept)
         return;
     if (!listed) {
@@ -178,14 +194,13 @@ void MoveDialog::countExpiring()
         }
         return result;
     };
-    const auto number = ++m_counting;
-    QtConcurrent::run(count).then(this, [this, number](const ArrivalCount &result) {
+    QtConcurrent::run(count).then(this, [this, number, isWhole](const ArrivalCount &result) {
         if (number == m_counting)
-            tellExpiring(result);
+            tellExpiring(result, isWhole);
     });
 }
 
-void MoveDialog::tellExpiring(const ArrivalCount &count)
+void MoveDialog::tellExpiring(const ArrivalCount &count, bool isWhole)
 {
     const QLocale locale;
     QStringList lines;
@@ -198,8 +213,13 @@ void MoveDialog::tellExpiring(const ArrivalCount &count)
     if (count.unknown > 0)
         lines.append(
             tr("For %1 it is not known whether they would expire on arrival.").arg(locale.toString(count.unknown)));
+    if (!isWhole)
+        lines.append(u"⚠ "_s
+                     + tr("The list is not read to its end, so many more may be lost. They are counted when it is."));
+    m_acceptLoss->setVisible(!lines.isEmpty());
     m_expiry->setText(lines.join(u'\n'));
     m_expiry->setVisible(!lines.isEmpty());
+    update();
     growToFit(*this);
 }
 
@@ -216,7 +236,7 @@ void MoveDialog::update()
         why = whyNotBack(*m_session, m_queue);
     m_why->setText(why);
     m_why->setVisible(!why.isEmpty());
-    m_confirm->setEnabled(why.isEmpty());
+    m_confirm->setEnabled(why.isEmpty() && (m_acceptLoss->isHidden() || m_acceptLoss->isChecked()));
 }
 
 } // namespace dlo

@@ -8,6 +8,7 @@
 
 #include <QPointer>
 
+class QCheckBox;
 class QComboBox;
 class QSpinBox;
 
@@ -34,7 +35,7 @@ private:
     void addDestinations();
     void update();
     void countExpiring();
-    void tellExpiring(const ArrivalCount &count);
+    void tellExpiring(const ArrivalCount &count, bool isWhole);
     [[nodiscard]] static QString whyNotBack(const Session &session, const QString &queue);
     [[nodiscard]] QString limits() const;
 
@@ -43,6 +44,7 @@ private:
     QComboBox *m_destination;
     PlainLabel *m_count;
     PlainLabel *m_expiry;
+    QCheckBox *m_acceptLoss; //!< hidden where none would be lost
     quint64 m_counting = 0;
     PlainLabel *m_why;
     QPushButton *m_confirm;

@@ -17,6 +17,7 @@
 #include <QSpinBox>
 #include <QTableView>
 #include <QToolButton>
+#include <QCheckBox>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
@@ -186,6 +187,10 @@ private Q_SLOTS:
         action()->trigger();
         QTRY_VERIFY(text("moveExpiry").contains(u"1 of the 3 letters"_s));
         QVERIFY(text("moveExpiry").contains(u"For 1 it is not known"_s));
+        const auto *move = m_fixture->find<QPushButton>("moveConfirm");
+        QVERIFY(!move->isEnabled());
+        m_fixture->find<QCheckBox>("moveAcceptLoss")->click();
+        QVERIFY(move->isEnabled());
     }
 
     //! Of letters that came from nowhere it is only said where they cannot go.
@@ -358,6 +363,24 @@ private Q_SLOTS:
         QTEST(banner->kind() == Banner::Kind::Success, "green");
         m_session->moves().watch({.queue = u"orders-dead"_s, .state = MoveState::Running});
         QVERIFY(banner->isHidden());
+    }
+
+    void aHalfReadListIsNotTakenForAll()
+    {
+        auto info = broker().info();
+        info.capabilities.replayed.set(Trait::EnqueuedAt, Fate::Kept, FateReason::NotEstablished);
+        broker().setInfo(info);
+        list(u"nobodys"_s);
+        broker().setPageSize(2);
+        broker().pages.hold();
+        m_session->loader().load({.queue = u"orders-dead"_s});
+        QTRY_COMPARE(broker().pages.waiting(), 1);
+        broker().pages.release();
+        QTRY_COMPARE(m_session->letters().total(), 2);
+        action()->trigger();
+        QTRY_VERIFY(text("moveExpiry").contains(u"not read to its end"_s));
+        broker().openAll();
+        QTRY_COMPARE(text("moveExpiry"), u"For 3 it is not known whether they would expire on arrival."_s);
     }
 };
 
