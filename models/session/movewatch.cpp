@@ -128,7 +128,9 @@ void MoveWatch::note(const MoveTask &task)
     if (known == m_tasks.end())
         return; // another one is watched by now
     const bool joined = known->joined;
+    const auto toMove = task.toMove ? task.toMove : known->toMove;
     *known = task;
+    known->toMove = toMove;
     known->joined = joined;
     if (task.hasEnded())
         Q_EMIT ended(task);

@@ -317,8 +317,12 @@ void Session::onFinished(const Verdict &verdict)
         takeOut(verdict);
     if (verdict.outcome != Outcome::Refused && verdict.outcome != Outcome::Failed)
         onTouched(verdict);
-    if (verdict.action == RedriveAction::MoveAll && verdict.move)
-        m_moves.watch(*verdict.move);
+    if (verdict.action == RedriveAction::MoveAll && verdict.move) {
+        MoveTask task = *verdict.move;
+        if (!task.toMove && !task.joined) // EZGH tells no total
+            task.toMove = deadLetters(task.queue);
+        m_moves.watch(task);
+    }
     if (verdict.action == RedriveAction::Purge)
         m_loader.refresh(); // what went, and what came meanwhile, only the list tells
     readUnresolved();

@@ -115,7 +115,7 @@ QString ProgressDialog::line() const
     if (!pane)
         return {};
     const auto others = openPanes().size() - 1;
-    return others > 0 ? tr("%1 (and %2 more)", "how far one redrive is, and how many others go on")
+    return others > 0 ? tr("%1 · other redrives under way: %2", "how far one redrive is, and how many others go on")
                             .arg(pane->line(), QLocale().toString(others))
                       : pane->line();
 }

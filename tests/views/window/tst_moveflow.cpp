@@ -93,7 +93,7 @@ private Q_SLOTS:
         const auto &[asked] = broker().moveStarts.calls().front();
         QCOMPARE(asked.queue, u"orders-dead"_s);
         QCOMPARE(asked.destination, std::optional(u"nobodys"_s));
-        QTRY_COMPARE(text("moveProgressText"), u"Under way: 0 moved"_s);
+        QTRY_VERIFY(text("moveProgressText").startsWith(u"Under way: 0 "_s));
         broker().openAll();
     }
 
@@ -332,7 +332,7 @@ private Q_SLOTS:
         const auto *run = m_fixture->find<QWidget>("runPane");
         QCOMPARE(run->window(), progress()->window());
         QVERIFY(run->isVisible() && !progress()->isVisible());
-        QTRY_VERIFY2(line->text().endsWith(u"0 of 3 (and 1 more)"_s), qPrintable(line->text()));
+        QTRY_VERIFY2(line->text().endsWith(u"0 of 3 · other redrives under way: 1"_s), qPrintable(line->text()));
         broker().openAll();
         QTRY_COMPARE(line->text(), u"Under way: 7 moved"_s);
         run->window()->close();
