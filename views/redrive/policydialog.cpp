@@ -8,6 +8,8 @@
 #include "views/common/sentences.h"
 #include "views/common/visibledelegate.h"
 #include "views/common/visibletext.h"
+#include "views/letter/questiondialog.h"
+#include "views/common/growtofit.h"
 
 #include <QComboBox>
 #include <QDialogButtonBox>
@@ -31,7 +33,7 @@ PolicyDialog::PolicyDialog(const QString &queue, Session *session, QWidget *pare
     , m_now(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_note(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_set(new QPushButton(tr("&Set"), this))
-    , m_clear(new QPushButton(tr("&Remove the policy"), this))
+    , m_clear(new QPushButton(tr("&Remove the policy…"), this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName("policyDialog"_L1);
@@ -47,7 +49,7 @@ PolicyDialog::PolicyDialog(const QString &queue, Session *session, QWidget *pare
     connect(session, &Session::dataChanged, this, &PolicyDialog::update);
     connect(session, &QObject::destroyed, this, &QDialog::reject);
     connect(m_set, &QPushButton::clicked, this, [this] { set(typed()); });
-    connect(m_clear, &QPushButton::clicked, this, [this] { set(std::nullopt); });
+    connect(m_clear, &QPushButton::clicked, this, &PolicyDialog::askToClear);
     // Of a dead-letter queue that is shown, the first of those that feed it is what the person thinks of.
     const Queue *shown = this->queue(queue);
     const QString first = shown && !shown->policy && !shown->sources.isEmpty() ? shown->sources.first() : queue;
@@ -86,12 +88,13 @@ void PolicyDialog::buildLayout()
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     auto *form = new QFormLayout;
     form->addRow(tr("Messages of the &queue:"), m_queue);
-    form->addRow(QString(), m_now);
+    form->addRow(m_now);
     form->addRow(tr("go to the &dead-letter queue:"), m_deadLetters);
     form->addRow(tr("after so many d&eliveries:"), m_count);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(16, 16, 16, 16);
     column->setSpacing(8);
+    column->addWidget(new PlainLabel(sentences::connection(m_session->profile()), PlainLabel::Fit::Elide, this));
     column->addLayout(form);
     column->addWidget(m_note);
     column->addStretch(1);
@@ -150,6 +153,24 @@ void PolicyDialog::update()
     m_clear->setEnabled(has && m_session->maySetPolicy() && !m_busy);
     m_note->setText(why.isEmpty() ? m_result : why);
     m_note->setVisible(!m_note->text().isEmpty());
+    growToFit(*this);
+}
+
+void PolicyDialog::askToClear()
+{
+    auto *question = new QuestionDialog(
+        {.name = u"policyClear"_s,
+         .title = tr("Redrive policy"),
+         .subject = visible(m_queue->currentText()),
+         .lines = {tr("Without a policy, a message that fails is delivered again and again until it expires, and is "
+                      "lost then.")},
+         .confirm = tr("&Remove the policy"),
+         .whyNot
+         = [session
+            = m_session] { return sentences::whyNot(session ? session->maySetPolicy().reason : Reason::NotProbed); }},
+        m_session, this); // deletes itself when closed
+    connect(question, &CarefulDialog::confirmed, this, [this] { set(std::nullopt); });
+    question->open();
 }
 
 void PolicyDialog::set(const std::optional<RedrivePolicy> &policy)
@@ -160,7 +181,7 @@ void PolicyDialog::set(const std::optional<RedrivePolicy> &policy)
     QCoro::connect(m_session->setPolicy(m_queue->currentText(), policy), this, [this](const Result<void> &result) {
         m_busy = false;
         if (result) {
-            m_result = tr("The broker has taken it over.");
+            m_result = tr("Saved at the broker.");
         } else {
             const auto message = sentences::ofError(result.error());
             m_result = result.error().mayHaveHappened ? message.what : tr("Nothing was changed. %1").arg(message.what);

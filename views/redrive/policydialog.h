@@ -30,6 +30,7 @@ private:
     void addQueues();
     void show(const QString &queue);
     void update();
+    void askToClear();
     void set(const std::optional<RedrivePolicy> &policy);
     [[nodiscard]] const Queue *queue(const QString &name) const;
     [[nodiscard]] RedrivePolicy typed() const;

@@ -215,12 +215,14 @@ private Q_SLOTS:
         QVERIFY(text("policyNow").contains(u"orders-dead after 5 deliveries"_s));
         m_fixture->find<QSpinBox>("policyCount")->setValue(7);
         m_fixture->find<QPushButton>("policySet")->click();
-        QTRY_COMPARE(text("policyNote"), u"The broker has taken it over."_s);
+        QTRY_COMPARE(text("policyNote"), u"Saved at the broker."_s);
         const auto &[queue, set] = broker().policies.calls().back();
         QCOMPARE(queue, u"orders"_s);
         QCOMPARE(set, std::optional(RedrivePolicy{.deadLetterQueue = u"orders-dead"_s, .maxReceiveCount = 7}));
         broker().policies.failNext({.kind = ErrorKind::Forbidden});
         m_fixture->find<QPushButton>("policyClear")->click();
+        QCOMPARE(broker().policies.count(), 1);
+        m_fixture->find<QPushButton>("policyClearConfirm")->click();
         QTRY_VERIFY(text("policyNote").startsWith(u"Nothing was changed."_s));
         QCOMPARE(std::get<1>(broker().policies.calls().back()), std::nullopt);
     }
