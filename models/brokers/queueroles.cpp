@@ -21,4 +21,10 @@ std::optional<QString> deadLetterQueueOf(const Capabilities &can, const std::vec
     return queue != queues.end() && queue->policy ? std::optional(queue->policy->deadLetterQueue) : std::nullopt;
 }
 
+QString soleSourceOf(const std::vector<Queue> &queues, const QString &name)
+{
+    const auto found = std::ranges::find(queues, name, &Queue::name);
+    return found != queues.end() && found->sources.size() == 1 ? found->sources.first() : QString();
+}
+
 } // namespace dlo

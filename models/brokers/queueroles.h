@@ -18,4 +18,7 @@ namespace dlo {
 [[nodiscard]] std::optional<QString> deadLetterQueueOf(const Capabilities &can, const std::vector<Queue> &queues,
                                                        const QString &name);
 
+//! The one queue that sends its dead letters to \a name; empty where there are several or none.
+[[nodiscard]] QString soleSourceOf(const std::vector<Queue> &queues, const QString &name);
+
 } // namespace dlo

@@ -37,7 +37,7 @@ void addCopyEffects(std::vector<Effect> &effects, const DeadLetter &letter, cons
     const bool moved = to != home || (question.to && !letter.address.partition);
     if (!capabilities.deadLetterQueues) // those brokers have no groups, and make no queue by a push
         effects.push_back(Effect::AllGroupsSeeCopy);
-    if (moved)
+    if (moved && (!capabilities.deadLetterQueues || !letter.sourceQueue.isEmpty()))
         effects.push_back(Effect::DestinationChanged);
     // No queue known: the list was not read, so nothing can be said.
     if (!capabilities.deadLetterQueues && !question.knownQueues.isEmpty() && !question.knownQueues.contains(to.queue))

@@ -14,6 +14,7 @@
 #include "views/letter/diffview.h"
 #include "views/letter/effectsview.h"
 #include "views/letter/fidelityview.h"
+#include "brokers/queueroles.h"
 
 #include <QAbstractItemView>
 #include <QCheckBox>
@@ -185,7 +186,8 @@ void SendDialog::offerPlaces()
     names.sort();
     m_queue->addItems(names);
     m_queue->setCurrentIndex(-1);
-    m_queue->setEditText(m_plan.letter.home().queue);
+    const bool lacksSource = m_session->info().capabilities.deadLetterQueues && m_plan.letter.sourceQueue.isEmpty();
+    m_queue->setEditText(lacksSource ? soleSourceOf(m_session->queues(), origin().queue) : origin().queue);
     QStringList partitions;
     const auto &store = m_session->letters().store();
     constexpr qsizetype looked = 2000; // letters at hand, enough for suggestions

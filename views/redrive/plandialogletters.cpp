@@ -18,9 +18,11 @@
 #include "views/redrive/lookthrough.h"
 #include "views/redrive/paceform.h"
 #include "redrive/fidelity.h"
+#include "brokers/queueroles.h"
 
 #include <QCheckBox>
 #include <QDeadlineTimer>
+#include <QLineEdit>
 
 namespace dlo {
 
@@ -58,10 +60,18 @@ void PlanDialog::showTotals(const Looked &looked)
         m_payloadBytes = looked.totals.bytes;
     m_unlike = looked.unlike;
     m_isDescribed = true;
-    m_summary->setText(plantexts::summary(looked.totals));
+    const bool hasSources = m_session && m_session->info().capabilities.deadLetterQueues;
+    m_summary->setText(
+        plantexts::summary(looked.totals) + u'\n'
+        + (hasSources ? plantexts::sources(looked.totals, m_action) : plantexts::partitions(looked.totals)));
     m_sameMessage = looked.totals.ofSameMessage;
     m_first = looked.first;
     showSameMessage();
+    if (hasSources && looked.totals.sources.isEmpty() && m_action == RedriveAction::Republish && !m_isFromFile) {
+        if (looked.totals.queues.size() == 1)
+            m_queue->setText(soleSourceOf(m_session->queues(), *looked.totals.queues.keyBegin()));
+        m_elsewhere->setChecked(true);
+    }
     showEffects();
     update();
     if (m_isSeen)

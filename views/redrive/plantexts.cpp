@@ -10,6 +10,7 @@
 #include <QLocale>
 
 #include <algorithm>
+#include <numeric>
 
 using namespace Qt::StringLiterals;
 
@@ -48,15 +49,32 @@ QString summary(const PlanTotals &totals)
 {
     QStringList lines{Tr::tr("%1 dead letters of %2, together %3. What comes into the list later is not taken in.")
                           .arg(number(totals.letters), places(totals.queues), sentences::size(totals.bytes))};
-    if (!totals.sources.isEmpty())
-        lines.append(Tr::tr("They came from %1.").arg(places(totals.sources)));
-    else
-        lines.append(
-            Tr::tr("Partitions: %1. Consumer groups: %2.").arg(number(totals.partitions), number(totals.groups)));
     if (totals.oldest && totals.newest)
         lines.append(Tr::tr("Oldest failure: %1, newest: %2.")
                          .arg(sentences::localTime(*totals.oldest), sentences::localTime(*totals.newest)));
     return lines.join(u'\n');
+}
+
+QString partitions(const PlanTotals &totals)
+{
+    return Tr::tr("Partitions: %1. Consumer groups: %2.").arg(number(totals.partitions), number(totals.groups));
+}
+
+QString sources(const PlanTotals &totals, RedriveAction action)
+{
+    const auto untold = totals.letters - std::reduce(totals.sources.cbegin(), totals.sources.cend());
+    QStringList parts;
+    if (!totals.sources.isEmpty())
+        parts.append(Tr::tr("They came from %1.").arg(places(totals.sources)));
+    if (!totals.sources.isEmpty() && action != RedriveAction::Remove)
+        parts.append(Tr::tr("Unless you name a queue they go there, and consumers get them."));
+    if (untold > 0)
+        parts.append(Tr::tr("Of %1 the broker does not tell the source queue.").arg(number(untold)));
+    if (untold > 0 && action != RedriveAction::Remove)
+        parts.append(action == RedriveAction::Push
+                         ? Tr::tr("Unless you name a queue these go into their dead-letter queue.")
+                         : Tr::tr("Unless you name a queue these are refused."));
+    return parts.join(u' ');
 }
 
 QString sameMessage(qsizetype letters)

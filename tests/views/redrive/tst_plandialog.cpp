@@ -35,8 +35,8 @@ private Q_SLOTS:
         m_flow->ask(RedriveAction::Replay, entries());
         QVERIFY(question());
         QVERIFY2(text("planSummary").startsWith(u"30 dead letters of orders (30)"_s), qPrintable(text("planSummary")));
-        QVERIFY2(text("planSummary").contains(u"Consumer groups: 1.\nOldest failure: "_s),
-                 qPrintable(text("planSummary")));
+        QVERIFY(text("planSummary").endsWith(u"Consumer groups: 1."_s));
+        QVERIFY2(text("planSummary").contains(u"\nOldest failure: "_s), qPrintable(text("planSummary")));
         QVERIFY(find<QLabel>("planRefusals")->isHidden());
         QCOMPARE(find<QTreeWidget>("planSamples")->topLevelItemCount(), SamplesView::mostSamples + 1);
         QVERIFY(!find<EffectsView>("planEffects")->lines().isEmpty());

@@ -93,6 +93,22 @@ private Q_SLOTS:
         m_fixture->open(m_fixture->addProfile(u"queen"_s), sampleLetters(1));
         QVERIFY(!table()->isColumnHidden(LetterTableModel::Group));
     }
+
+    void theOnlySourceIsOfferedWhereNoneIsTold()
+    {
+        StubbedSqs sqs(2);
+        for (auto &message : sqs.stub.queue(u"orders-dlq"_s).messages)
+            message.source.clear();
+        askToRepublish(std::move(sqs.client), "orders-dlq");
+        QCOMPARE(m_fixture->find<QComboBox>("sendQueue")->currentText(), u"orders"_s);
+        m_fixture->find<QPushButton>("sendCancel")->click();
+        table()->selectAll();
+        QTRY_VERIFY(label("letterEmpty")->isVisible());
+        m_fixture->find<QAction>("actionRepublish")->trigger();
+        QTRY_VERIFY(m_fixture->find<QPushButton>("planConfirm")->isEnabled());
+        m_fixture->find<QPushButton>("planConfirm")->click();
+        QTRY_COMPARE(sqs.stub.queue(u"orders"_s).messages.size(), 2U);
+    }
 };
 
 QTEST_MAIN(TestCloudRepair)
