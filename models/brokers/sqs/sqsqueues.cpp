@@ -170,7 +170,7 @@ Result<QueueFacts> readAttributes(const QByteArray &body, const QString &url)
     facts.fifo = isFifoName(facts.name) || flagOf(attributes, "FifoQueue");
     if (attributes.has("ContentBasedDeduplication"))
         facts.contentDeduplication = flagOf(attributes, "ContentBasedDeduplication");
-    facts.encrypted = flagOf(attributes, "SqsManagedSseEnabled") || !textOf(attributes, "KmsMasterKeyId").isEmpty();
+    facts.encrypted = !textOf(attributes, "KmsMasterKeyId").isEmpty();
     facts.hasAllowPolicy = !textOf(attributes, "RedriveAllowPolicy").isEmpty();
     readPolicy(textOf(attributes, "RedrivePolicy"), facts);
     return facts;

@@ -46,7 +46,9 @@ struct QueueFacts
     std::optional<bool> contentDeduplication = std::nullopt;
     std::optional<qint64> retentionSeconds = std::nullopt;
     std::optional<qint64> longestMessage = std::nullopt; //!< bytes
-    bool encrypted = false; //!< at rest, by the broker
+    //! With a KMS key, which a reader needs a right to. Not SQS's own encryption of its disks, which every new queue
+    //! has.
+    bool encrypted = false;
 
     [[nodiscard]] std::optional<Arn> parsedArn() const { return Arn::parse(arn); }
     //! All that lie in it, also those that somebody has received and not deleted: about.

@@ -123,6 +123,7 @@ Received readMessage(const JsonAnswer &answer, const JsonValue &value, const Que
     letter.address.queue = queue.name;
     letter.messageId = textIn(message, "MessageId");
     letter.rowId = letter.messageId;
+    letter.protection = queue.encrypted ? Protection::DecryptedByBroker : Protection::Plain;
     const auto *body = message.find("Body");
     const auto payload = body ? payloadOf(answer, *body) : std::nullopt;
     const bool whole = value.isObject() && !letter.rowId.isEmpty() && !received.handle.isEmpty() && payload

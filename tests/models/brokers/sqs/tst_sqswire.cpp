@@ -188,7 +188,7 @@ void TestSqsWire::attributesOfQueues()
     QCOMPARE(source.deadLetterArn, arns + u"orders-dlq"_s);
     QCOMPARE(source.maxReceiveCount, 3);
     QCOMPARE(source.visible, 7);
-    QVERIFY(source.encrypted && !source.fifo && !source.hasAllowPolicy);
+    QVERIFY(!source.encrypted && !source.fifo && !source.hasAllowPolicy);
     const auto dlq = deadLetters();
     QCOMPARE(dlq.lying(), 6);
     QVERIFY(dlq.hasAllowPolicy && dlq.deadLetterArn.isEmpty());
@@ -199,6 +199,8 @@ void TestSqsWire::attributesOfQueues()
     QCOMPARE(next.maxReceiveCount, 5);
     const auto fifo = *readAttributes(sqsRecorded(u"attributes-fifo"_s).body, address + u"mail-dlq.fifo"_s);
     QVERIFY(fifo.fifo && fifo.encrypted);
+    QCOMPARE(readReceived(sqsRecorded(u"receive"_s).body, fifo)->at(0).letter.protection,
+             Protection::DecryptedByBroker);
     QCOMPARE(fifo.contentDeduplication, false);
     const auto bare = *readAttributes("{}", address + u"x"_s);
     QVERIFY(!bare.visible && !bare.lying() && !bare.retentionSeconds);
