@@ -45,6 +45,9 @@ constexpr std::array defaultColumns{
     DefaultColumn{LetterTableModel::RowId, 18, false},         DefaultColumn{LetterTableModel::ExpiresAt, 19, true},
 };
 
+constexpr std::array shownOfQueues{LetterTableModel::Queue, LetterTableModel::EnqueuedAt, LetterTableModel::Size,
+                                   LetterTableModel::MessageId};
+
 bool isTime(int column)
 {
     return column == LetterTableModel::FailedAt || column == LetterTableModel::EnqueuedAt
@@ -113,7 +116,7 @@ void LetterColumns::setLetters(LetterTableModel *letters)
     if (!letters)
         return;
     letters->setPayloadPaths(m_paths);
-    connect(letters, &LetterTableModel::expiryKnown, this, &LetterColumns::reflectKnown);
+    connect(letters, &LetterTableModel::expiryKnown, this, &LetterColumns::reflectExpiry);
 }
 
 void LetterColumns::apply()
@@ -126,7 +129,7 @@ void LetterColumns::apply()
     if (m_header.isEmpty() || !header()->restoreState(m_header) || header()->hiddenSectionCount() >= header()->count())
         setDefaults();
     m_arranging = false;
-    reflectKnown();
+    reflectExpiry();
 }
 
 QByteArray LetterColumns::state() const
@@ -137,7 +140,8 @@ QByteArray LetterColumns::state() const
     QByteArray state;
     QDataStream out(&state, QIODevice::WriteOnly);
     out.setVersion(QDataStream::Qt_6_8);
-    out << stateMark << (m_letters ? header()->saveState() : m_header) << texts << m_expiryTaken << m_groupTaken;
+    out << stateMark << (m_letters ? header()->saveState() : m_header) << texts << m_expiryTaken << m_ofQueues
+        << m_otherWidths;
     return state;
 }
 
@@ -147,12 +151,12 @@ void LetterColumns::restore(const QByteArray &state)
     QByteArray head;
     QStringList texts;
     bool expiryTaken = false;
-    bool groupTaken = false;
     QDataStream in(state);
     in.setVersion(QDataStream::Qt_6_8);
     in >> mark >> head >> texts >> expiryTaken;
-    if (!in.atEnd()) // earlier states end here
-        in >> groupTaken;
+    m_otherWidths.clear();
+    if (mark == stateMark && !in.atEnd()) // earlier states end here
+        in >> m_ofQueues >> m_otherWidths;
     const bool fine = in.status() == QDataStream::Ok && mark == stateMark;
     std::vector<PayloadPath> paths;
     for (const QString &text : fine ? texts.first(std::min(texts.size(), mostPaths)) : QStringList()) {
@@ -162,7 +166,6 @@ void LetterColumns::restore(const QByteArray &state)
     usePaths(std::move(paths));
     m_header = fine ? head : QByteArray();
     m_expiryTaken = fine && expiryTaken;
-    m_groupTaken = fine && groupTaken;
     apply();
 }
 
@@ -173,8 +176,27 @@ void LetterColumns::setDefaults()
         const int width = isTime(column.column) ? metrics.horizontalAdvance(u"2026-12-31 23:59:59"_s)
                                                 : column.characters * metrics.averageCharWidth();
         header()->resizeSection(column.column, width + 14);
-        header()->setSectionHidden(column.column, !column.shown);
+        header()->setSectionHidden(column.column,
+                                   m_ofQueues ? !std::ranges::contains(shownOfQueues, column.column) : !column.shown);
     }
+}
+
+void LetterColumns::setOfQueues(bool ofQueues)
+{
+    if (!m_letters || std::exchange(m_ofQueues, ofQueues) == ofQueues)
+        return;
+    const auto widths = std::exchange(m_otherWidths, {});
+    for (int column = 0; column < LetterTableModel::ColumnCount; ++column)
+        m_otherWidths.append(header()->sectionSize(column));
+    m_arranging = true;
+    setDefaults();
+    for (int column = 0; column < std::min(widths.size(), m_otherWidths.size()); ++column) {
+        header()->setSectionHidden(column, widths[column] <= 0);
+        if (widths[column] > 0)
+            header()->resizeSection(column, widths[column]);
+    }
+    m_arranging = false;
+    reflectExpiry();
 }
 
 void LetterColumns::resetToDefaults()
@@ -186,26 +208,18 @@ void LetterColumns::resetToDefaults()
     setDefaults();
     m_arranging = false;
     m_expiryTaken = false;
-    m_groupTaken = false;
-    reflectKnown();
+    reflectExpiry();
     Q_EMIT changed();
 }
 
-void LetterColumns::reflectKnown()
+void LetterColumns::reflectExpiry()
 {
     if (!m_letters || header()->count() <= LetterTableModel::ExpiresAt)
         return;
     m_arranging = true;
     header()->setSectionHidden(LetterTableModel::ExpiresAt, !showsExpiry());
-    header()->setSectionHidden(LetterTableModel::Group, !m_hasGroups || m_groupTaken);
     m_arranging = false;
     stretchError();
-}
-
-void LetterColumns::setHasGroups(bool has)
-{
-    if (std::exchange(m_hasGroups, has) != has)
-        reflectKnown();
 }
 
 bool LetterColumns::showsExpiry() const
@@ -292,13 +306,11 @@ void LetterColumns::addColumnAction(int column)
     action->setCheckable(true);
     action->setChecked(!header()->isSectionHidden(column));
     action->setEnabled(header()->isSectionHidden(column) || header()->count() - header()->hiddenSectionCount() > 1);
-    action->setVisible(isExpiry ? m_letters->knowsExpiry() : column != LetterTableModel::Group || m_hasGroups);
+    action->setVisible(!isExpiry || m_letters->knowsExpiry());
     connect(action, &QAction::toggled, this, [this, column, isExpiry](bool shown) {
         header()->setSectionHidden(column, !shown);
         if (isExpiry)
             m_expiryTaken = !shown;
-        if (column == LetterTableModel::Group)
-            m_groupTaken = !shown;
         if (shown && m_view->columnWidth(column) < header()->minimumSectionSize())
             m_view->setColumnWidth(column, 12 * m_view->fontMetrics().averageCharWidth());
         stretchError();

@@ -35,8 +35,9 @@ public:
     void apply(); //!< the view has them now
     [[nodiscard]] QByteArray state() const; //!< kept while there are no letters
     void restore(const QByteArray &state); //!< empty, or of another version: the defaults
-    //! Without consumer groups their column is away; what the person chose stays for brokers that have them.
-    void setHasGroups(bool has);
+    //! Capabilities::deadLetterQueues: such brokers tell neither an error nor a consumer group, so that their letters
+    //! have a choice of columns of their own.
+    void setOfQueues(bool ofQueues);
     void stretchError();
     [[nodiscard]] QAction *menuAction() const; //!< opens the menu of the columns
 
@@ -52,7 +53,7 @@ private:
     void note();
     void setDefaults();
     void resetToDefaults();
-    void reflectKnown();
+    void reflectExpiry();
     void usePaths(std::vector<PayloadPath> paths);
     void showMenu(const QPoint &at);
     void fillMenu();
@@ -67,8 +68,8 @@ private:
     std::vector<PayloadPath> m_paths;
     QByteArray m_header; //!< to be restored with the next letters; empty: the defaults
     bool m_expiryTaken = false; //!< away by the person
-    bool m_hasGroups = true;
-    bool m_groupTaken = false; //!< away by the person
+    bool m_ofQueues = false;
+    QList<int> m_otherWidths; //!< by column, of the choice that is not shown; 0: hidden. Empty: the defaults
     bool m_arranging = false;
 };
 

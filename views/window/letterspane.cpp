@@ -198,8 +198,10 @@ void LettersPane::setSession(Session *session)
     m_reading->setSession(session);
     m_failures->setLetters(session ? &session->letters() : nullptr);
     if (session) {
-        const auto fitColumns
-            = [this] { m_table->columns().setHasGroups(m_session->info().capabilities.hasConsumerGroups()); };
+        const auto fitColumns = [this] {
+            if (m_session->state() == Session::State::Ready)
+                m_table->columns().setOfQueues(m_session->info().capabilities.deadLetterQueues);
+        };
         connect(session, &Session::stateChanged, this, fitColumns);
         fitColumns();
         connect(session, &Session::stateChanged, this, &LettersPane::reflectError);

@@ -41,7 +41,10 @@ protected:
             return cell.data(LetterTableModel::SortRole).toString().left(longestName);
         };
         PlainTextDelegate::initStyleOption(option, index);
-        if (index.column() == LetterTableModel::Error && index.data(LetterTableModel::HasDraftRole).toBool()) {
+        const auto *table = qobject_cast<const QTableView *>(option->widget);
+        const int marked = table && table->isColumnHidden(LetterTableModel::Error) ? LetterTableModel::Queue
+                                                                                   : LetterTableModel::Error;
+        if (index.column() == marked && index.data(LetterTableModel::HasDraftRole).toBool()) {
             option->icon = m_draft;
             option->features |= QStyleOptionViewItem::HasDecoration;
             option->decorationSize = {option->fontMetrics.height(), option->fontMetrics.height()};

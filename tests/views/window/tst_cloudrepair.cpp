@@ -85,13 +85,16 @@ private Q_SLOTS:
         QCOMPARE(ezgh.lying(names::payments).at(0).group, group.toUtf8());
     }
 
-    void theColumnOfConsumerGroupsIsWhereThereAreAny()
+    void eachKindOfBrokerKeepsItsColumns()
     {
+        table()->setColumnWidth(LetterTableModel::Group, 123);
         StubbedSqs sqs;
         m_session->open(std::move(sqs.client));
         QTRY_VERIFY(table()->isColumnHidden(LetterTableModel::Group));
+        QVERIFY(!table()->isColumnHidden(LetterTableModel::MessageId));
         m_fixture->open(m_fixture->addProfile(u"queen"_s), sampleLetters(1));
-        QVERIFY(!table()->isColumnHidden(LetterTableModel::Group));
+        QCOMPARE(table()->columnWidth(LetterTableModel::Group), 123);
+        QVERIFY(table()->isColumnHidden(LetterTableModel::MessageId));
     }
 
     void theOnlySourceIsOfferedWhereNoneIsTold()
