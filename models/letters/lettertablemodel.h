@@ -128,6 +128,7 @@ public:
     [[nodiscard]] bool isBusy() const { return m_job != nullptr; }
     //! Those over whose payload something was typed that was not sent.
     void setDrafts(const QSet<LetterKey> &drafts);
+    [[nodiscard]] const QSet<LetterKey> &drafts() const { return m_drafts; }
     //! True while update() takes out rows: they vanished from the broker's list, nobody here removed them.
     [[nodiscard]] bool isUpdating() const { return m_updating; }
     //! Letters before the filter.

@@ -127,12 +127,12 @@ QString fateReason(FateReason why)
             "This program makes it of the dead letter and what is sent: the broker would take the original "
             "id for a duplicate.");
     case FateReason::EndOfPartition:
-        return FidelityTr::tr("It goes to the end of the partition: later messages stay ahead of it.");
+        return FidelityTr::tr("It goes to the end: where an order is kept, later messages stay ahead of it.");
     case FateReason::TimeOfArrival:
         return FidelityTr::tr(
             "It is the time at which the broker gets it. The queue's delay and retention begin anew.");
     case FateReason::CountedAnew:
-        return FidelityTr::tr("Every consumer group counts from zero.");
+        return FidelityTr::tr("They are counted from zero again.");
     case FateReason::CountedByPartition:
         return FidelityTr::tr(
             "This broker counts by partition and group, and a dead letter does not set the count back: the "

@@ -124,7 +124,8 @@ Message failed(const Verdict &verdict)
     if (verdict.code == "read-only"_L1)
         return {Tr::tr("The connection was locked before anything was sent."), Tr::tr("Unlock it and try again.")};
     return {Tr::tr("It did not work, and nothing happened: the dead letter was left alone.%1").arg(because(verdict)),
-            Tr::tr("It is safe to try again.")};
+            verdict.error && verdict.error->code == "not-reached"_L1 ? ofError(*verdict.error).next
+                                                                     : Tr::tr("It is safe to try again.")};
 }
 
 Message duplicate(const Verdict &verdict)

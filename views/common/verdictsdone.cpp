@@ -73,7 +73,9 @@ QString sentTo(const Verdict &verdict)
         if (!what.isEmpty())
             parts.append(what);
     }
-    if (!verdict.newTransactionId.isEmpty())
+    if (verdict.letter.group.isEmpty() && !verdict.newMessageId.isEmpty()) // SQS and EZGH know it by nothing else
+        parts.append(Tr::tr("The new message id is %1.").arg(visible(verdict.newMessageId)));
+    else if (!verdict.newTransactionId.isEmpty())
         parts.append(Tr::tr("The new transaction id is %1.").arg(visible(verdict.newTransactionId)));
     return parts.join(u' ');
 }

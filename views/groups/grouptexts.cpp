@@ -97,7 +97,7 @@ QString value(const GroupBy &by, const GroupValue &value)
     if (by.kind == GroupBy::Kind::Field)
         return ofPayload(value);
     if (value.kind == GroupValue::Kind::Unknown && by.kind == GroupBy::Kind::Signature)
-        return Groups::tr("(no message)");
+        return Groups::tr("(no error text)");
     if (!isText(value.kind))
         return inBrackets(value.kind);
     return by.kind == GroupBy::Kind::Group ? sentences::groupName(value.text) : visible(value.text);

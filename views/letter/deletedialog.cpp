@@ -58,10 +58,11 @@ DeleteDialog::DeleteDialog(const DeadLetter &letter, const DeadLetter &row, Sess
     auto bold = connection->font();
     bold.setBold(true);
     connection->setFont(bold);
-    auto *which = new PlainLabel(
-        kept.arg(address.group.isEmpty() ? visible(letter.home().queue) : sentences::groupName(address.group),
-                 sentences::destination({address.queue, address.partition.value_or(QString())})),
-        PlainLabel::Fit::Wrap, this);
+    auto *which
+        = new PlainLabel(kept.arg(address.group.isEmpty() ? tr("message %1").arg(visible(letter.rowId))
+                                                          : sentences::groupName(address.group),
+                                  sentences::destination({address.queue, address.partition.value_or(QString())})),
+                         PlainLabel::Fit::Wrap, this);
     which->setObjectName("deleteText"_L1);
     auto *warning = new PlainLabel(u"⚠ "_s + lost, PlainLabel::Fit::Wrap, this);
     warning->setObjectName("deleteNotKept"_L1);

@@ -15,6 +15,8 @@
 
 #include <QWidget>
 
+#include <algorithm>
+
 using namespace Qt::StringLiterals;
 
 namespace dlo {
@@ -48,8 +50,16 @@ void ManyFlow::ask(RedriveAction action, const LetterList &letters)
     if (letters.empty() || !isFree())
         return;
     auto *dialog = new PlanDialog(action, FrozenLetters::of(letters), m_session, m_window);
+    QStringList notices;
     if (action != RedriveAction::Push && m_session->loader().canHaveMore())
-        dialog->setNotice(tr("The list is not read to its end: the broker may have more dead letters than these."));
+        notices.append(tr("The list is not read to its end: the broker may have more dead letters than these."));
+    const auto &listed = m_session->letters();
+    if (action != RedriveAction::Remove
+        && std::ranges::any_of(listed.drafts(), [&](const LetterKey &key) { return listed.store().find(key) >= 0; }))
+        notices.append(
+            tr("Some letters of this list have drafts. A plan does not use them: send those letters one by one."));
+    if (!notices.isEmpty())
+        dialog->setNotice(notices.join(u' '));
     openQuestion(dialog);
 }
 

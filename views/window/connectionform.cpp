@@ -123,6 +123,7 @@ void ConnectionForm::build()
     m_form->addRow(QString(), m_readOnly);
     m_form->addRow(QString(), m_safetyNote);
     m_form->addRow(tr("Read &depths every:"), m_pace);
+    setTabOrder({m_broker, m_url, m_name, m_credential, m_user, m_secret, m_remember});
     auto *tls = new QGroupBox(tr("Own certificates"), this);
     tls->setLayout(buildTls());
     auto *column = new QVBoxLayout(this);

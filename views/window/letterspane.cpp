@@ -421,7 +421,7 @@ void LettersPane::chooseLetter()
     }
     const bool wereSeveral = m_selected > 1;
     // A letter that vanished stays in the pane beside, which says so and keeps what was typed.
-    const bool keeps = !chosen && m_table->hasVanished();
+    const bool keeps = !chosen && !wereSeveral && m_table->hasVanished();
     m_selected = selected;
     if (selected > 1)
         Q_EMIT severalChosen(selected);

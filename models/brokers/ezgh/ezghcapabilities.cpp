@@ -65,7 +65,7 @@ Capabilities capabilitiesOf(const EzghRoutes &routes)
     for (const auto ability :
          {Ability::ListGroups, Ability::GroupDepth, Ability::Replay, Ability::ReplayElsewhere, Ability::DecryptOnRead})
         can.set(ability, Reason::NotOfThisBroker);
-    can.set(Ability::CancelMove, Reason::NotDocumented);
+    can.set(Ability::CancelMove, Reason::NotOfThisBroker);
     can.set(Ability::Push, given(routes.sendConfirmed));
     // Only a receive gives a handle, and only a handle deletes.
     can.set(Ability::Remove, given(routes.receiveConfirmed && routes.deleteConfirmed));

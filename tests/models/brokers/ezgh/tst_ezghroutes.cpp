@@ -109,7 +109,7 @@ void TestEzghRoutes::confirmed()
     const auto reason = [](const QMap<QString, QString> &options, Ability ability) {
         return capabilitiesOf(*EzghRoutes::from(options)).can(ability).reason;
     };
-    for (const auto ability : {Ability::Push, Ability::Remove, Ability::Purge, Ability::CancelMove})
+    for (const auto ability : {Ability::Push, Ability::Remove, Ability::Purge})
         QCOMPARE(reason({}, ability), Reason::NotDocumented);
     QCOMPARE(reason({{u"confirmed.send"_s, u"yes"_s}}, Ability::Push), Reason::None);
     QCOMPARE(reason({{u"confirmed.send"_s, u"no"_s}}, Ability::Push), Reason::NotDocumented);
