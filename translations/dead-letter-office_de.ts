@@ -2613,6 +2613,10 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
         <source>The dead letter of %1 in %2 is deleted and not sent again. It is kept in the journal file, without its payload.</source>
         <translation>Der Dead Letter von %1 in %2 wird gelöscht und nicht noch einmal gesendet. Er wird in der Journaldatei aufbewahrt, ohne seine Payload.</translation>
     </message>
+    <message>
+        <source>message %1</source>
+        <translation>Nachricht %1</translation>
+    </message>
 </context>
 <context>
     <name>dlo::DepthLayer</name>
@@ -4240,10 +4244,6 @@ queue:  group:  partition:  error:  payload:  id:  trace:  size:&gt;1MB  retries
         <translation>Partition</translation>
     </message>
     <message>
-        <source>(no message)</source>
-        <translation>(keine Meldung)</translation>
-    </message>
-    <message>
         <source>Producer</source>
         <translation>Erzeuger</translation>
     </message>
@@ -4300,6 +4300,10 @@ queue:  group:  partition:  error:  payload:  id:  trace:  size:&gt;1MB  retries
     <message>
         <source>%1; the largest %2 are listed, the others have %3 letters</source>
         <translation>%1; die größten %2 sind aufgelistet, die anderen haben %3 Dead Letters</translation>
+    </message>
+    <message>
+        <source>(no error text)</source>
+        <translation>(kein Fehlertext)</translation>
     </message>
 </context>
 <context>
@@ -6232,6 +6236,10 @@ Nicht möglich: %2</translation>
         <source>The list is not read to its end: the broker may have more dead letters than these.</source>
         <translation>Die Liste ist nicht bis zum Ende gelesen: Der Broker kann mehr Dead Letters haben als diese.</translation>
     </message>
+    <message>
+        <source>Some letters of this list have drafts. A plan does not use them: send those letters one by one.</source>
+        <translation>Einige Dead Letters dieser Liste haben Entwürfe. Ein Plan verwendet sie nicht: Senden Sie diese einzeln.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::MemoryFlow</name>
@@ -6306,10 +6314,6 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>Keine Queue schickt ihre Dead Letters nach %1, daher weiß der Broker nicht, wohin sie zurückgingen.</translation>
     </message>
     <message>
-        <source>The broker takes all that are there, unchanged. It cannot leave some out, and of each single one there will be no line in the journal.</source>
-        <translation>Der Broker nimmt alle, die da sind, unverändert. Er kann keine auslassen, und zu jedem einzelnen wird keine Zeile im Journal stehen.</translation>
-    </message>
-    <message>
         <source>It can be stopped; what was moved until then stays moved.</source>
         <translation>Es lässt sich anhalten; was bis dahin bewegt ist, bleibt bewegt.</translation>
     </message>
@@ -6352,6 +6356,18 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
     <message>
         <source>For %1 it is not known whether they would expire on arrival.</source>
         <translation>Bei %1 ist nicht bekannt, ob sie bei der Ankunft verfallen würden.</translation>
+    </message>
+    <message>
+        <source>I &amp;accept that letters which are too old are lost</source>
+        <translation>Ich nehme &amp;hin, dass zu alte Dead Letters verloren gehen</translation>
+    </message>
+    <message>
+        <source>They go unchanged. You cannot pick among them, and of each single one there will be no line in the journal.</source>
+        <translation>Sie gehen unverändert. Sie können nicht unter ihnen auswählen, und für die einzelnen gibt es keine Zeile im Journal.</translation>
+    </message>
+    <message>
+        <source>The list is not read to its end, so many more may be lost. They are counted when it is.</source>
+        <translation>Die Liste ist nicht zu Ende gelesen, es können also viel mehr verloren gehen. Sie werden danach gezählt.</translation>
     </message>
 </context>
 <context>
@@ -7115,12 +7131,20 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>Der Broker wird gefragt …</translation>
     </message>
     <message>
-        <source>The broker has taken it over.</source>
-        <translation>Der Broker hat es übernommen.</translation>
-    </message>
-    <message>
         <source>Nothing was changed. %1</source>
         <translation>Nichts wurde geändert. %1</translation>
+    </message>
+    <message>
+        <source>&amp;Remove the policy…</source>
+        <translation>Regel &amp;entfernen…</translation>
+    </message>
+    <message>
+        <source>Without a policy, a message that fails is delivered again and again until it expires, and is lost then.</source>
+        <translation>Ohne Regel wird eine scheiternde Nachricht immer wieder zugestellt, bis sie verfällt, und ist dann verloren.</translation>
+    </message>
+    <message>
+        <source>Saved at the broker.</source>
+        <translation>Beim Broker gespeichert.</translation>
     </message>
 </context>
 <context>
@@ -7130,9 +7154,9 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>Lauf und Verschiebungen dieser Verbindung</translation>
     </message>
     <message>
-        <source>%1 (and %2 more)</source>
+        <source>%1 · other redrives under way: %2</source>
         <comment>how far one redrive is, and how many others go on</comment>
-        <translation>%1 (und %2 mehr)</translation>
+        <translation>%1 · weitere laufende Redrives: %2</translation>
     </message>
 </context>
 <context>
@@ -9479,16 +9503,8 @@ Nicht möglich: %2</translation>
         <translation>Dieses Programm bildet sie aus dem Dead Letter und dem, was gesendet wird: Die ursprüngliche ID hielte der Broker für ein Duplikat.</translation>
     </message>
     <message>
-        <source>It goes to the end of the partition: later messages stay ahead of it.</source>
-        <translation>Die Nachricht kommt ans Ende der Partition: Spätere Nachrichten bleiben vor ihr.</translation>
-    </message>
-    <message>
         <source>It is the time at which the broker gets it. The queue&apos;s delay and retention begin anew.</source>
         <translation>Es ist die Zeit, zu der der Broker die Nachricht bekommt. Verzögerung und Aufbewahrungsdauer der Queue beginnen neu.</translation>
-    </message>
-    <message>
-        <source>Every consumer group counts from zero.</source>
-        <translation>Jede Consumer-Gruppe zählt ab null.</translation>
     </message>
     <message>
         <source>This broker counts by partition and group, and a dead letter does not set the count back: the copy may die at its very first failure.</source>
@@ -9525,6 +9541,14 @@ Nicht möglich: %2</translation>
     <message>
         <source>A FIFO queue gets a new deduplication id: with the old one it might drop the message as a duplicate. Standard queues have none.</source>
         <translation>Eine FIFO-Queue bekommt eine neue Deduplizierungs-ID: Mit der alten könnte sie die Nachricht als Duplikat verwerfen. Standard-Queues haben keine.</translation>
+    </message>
+    <message>
+        <source>It goes to the end: where an order is kept, later messages stay ahead of it.</source>
+        <translation>Sie kommt ans Ende: Wo eine Reihenfolge gilt, bleiben spätere Nachrichten vor ihr.</translation>
+    </message>
+    <message>
+        <source>They are counted from zero again.</source>
+        <translation>Sie werden wieder von null an gezählt.</translation>
     </message>
 </context>
 <context>
@@ -10001,6 +10025,22 @@ Nicht möglich: %2</translation>
     <message>
         <source>They came from %1.</source>
         <translation>Sie kamen aus %1.</translation>
+    </message>
+    <message>
+        <source>Unless you name a queue they go there, and consumers get them.</source>
+        <translation>Wenn Sie keine Queue nennen, gehen sie dorthin, und Consumer bekommen sie.</translation>
+    </message>
+    <message>
+        <source>Of %1 the broker does not tell the source queue.</source>
+        <translation>Bei %1 nennt der Broker die Quell-Queue nicht.</translation>
+    </message>
+    <message>
+        <source>Unless you name a queue these go into their dead-letter queue.</source>
+        <translation>Wenn Sie keine Queue nennen, gehen diese in ihre Dead-Letter-Queue.</translation>
+    </message>
+    <message>
+        <source>Unless you name a queue these are refused.</source>
+        <translation>Wenn Sie keine Queue nennen, werden diese abgelehnt.</translation>
     </message>
 </context>
 <context>
@@ -12206,6 +12246,10 @@ Nicht möglich: %2</translation>
     <message>
         <source>This broker does not take an empty payload.</source>
         <translation>Dieser Broker nimmt keine leere Payload an.</translation>
+    </message>
+    <message>
+        <source>The new message id is %1.</source>
+        <translation>Die neue Nachrichten-ID ist %1.</translation>
     </message>
 </context>
 <context>
