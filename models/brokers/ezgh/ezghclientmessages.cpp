@@ -24,6 +24,8 @@ constexpr int mostBatches = 1000;
 constexpr int heldSeconds = 20;
 //! A receipt is not used when it might run out on the way.
 constexpr std::chrono::seconds receiptLife{heldSeconds - 5};
+//! Timers may end early, and clocks differ: who asks too soon takes their own hold for that of another.
+constexpr std::chrono::seconds surelyVisible{heldSeconds + 1};
 //! Of peeks that look whether a message is still there.
 constexpr int mostPages = 20;
 
@@ -208,7 +210,7 @@ QCoro::Task<Result<size_t>> EzghClient::receive(QString queueId, QString wanted)
     const auto received = readReceived(*response, m_link.routes());
     if (!received)
         co_return fail(received.error());
-    const auto visibleAt = m_link.clock().now() + std::chrono::seconds(heldSeconds);
+    const auto visibleAt = m_link.clock().now() + surelyVisible;
     for (const Held &each : *received) {
         if (each.receipt.isEmpty() && each.messageId == wanted)
             co_return fail({.kind = ErrorKind::Malformed, .code = u"wrong-member"_s});

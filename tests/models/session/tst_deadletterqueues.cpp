@@ -333,6 +333,19 @@ private Q_SLOTS:
         sqs.stub.fault(u"GetQueueAttributes"_s, SqsStub::error("AccessDenied", "403 Forbidden"));
         QVERIFY(!await(sqs.client->depth())->at(0).depth);
     }
+
+    void aTimerThatEndsEarlyDoesNotLoseTheLetter()
+    {
+        EzghPractice ezgh({.letters = 8, .options = everythingConfirmed});
+        const auto letter = ezgh.all(QString::fromLatin1(practice::ezghnames::dead)).at(1);
+        QVERIFY(await(ezgh.client->reserve(letter)).value_or(false));
+        ezgh.pass(15s);
+        ezgh.client->setClock({.wait = [&](std::chrono::milliseconds time) {
+            ezgh.pass(time - time / 20); // as Qt::CoarseTimer may
+            return []() -> QCoro::Task<bool> { co_return true; }();
+        }});
+        QVERIFY(await(ezgh.client->remove(letter)));
+    }
 };
 
 QTEST_GUILESS_MAIN(DeadLetterQueuesTest)
