@@ -8,7 +8,6 @@
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"
 #include "views/redrive/movetexts.h"
-#include "views/common/growtofit.h"
 #include "views/common/banner.h"
 
 #include <QProgressBar>
@@ -99,7 +98,8 @@ void MovePane::reflect()
     m_text->setText(movetexts::progress(*task));
     reflectNotes(*task);
     reflectEnding(*task);
-    growToFit(*window());
+    if (isVisible()) // the tabs do not pass on in time how high wrapped text is
+        setMinimumHeight(heightForWidth(width()));
     const Permission able = m_session->info().capabilities.can(Ability::CancelMove);
     const bool lock = m_session->isReadOnly();
     m_stop->setEnabled(able && !lock && !task->hasEnded() && task->state != MoveState::Cancelling);

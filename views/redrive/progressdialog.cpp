@@ -42,7 +42,7 @@ ProgressDialog::ProgressDialog(Session *session, QWidget *parent)
         Q_EMIT lineChanged();
     });
     connect(session, &QObject::destroyed, this, &QObject::deleteLater);
-    resize(620, 260);
+    resize(700, 320);
 }
 
 ProgressDialog::~ProgressDialog()

@@ -179,6 +179,8 @@ void LetterColumns::setDefaults()
         header()->setSectionHidden(column.column,
                                    m_ofQueues ? !std::ranges::contains(shownOfQueues, column.column) : !column.shown);
     }
+    if (m_ofQueues) // it names the source too
+        header()->resizeSection(LetterTableModel::Queue, 22 * metrics.averageCharWidth());
 }
 
 void LetterColumns::setOfQueues(bool ofQueues)

@@ -384,6 +384,17 @@ private Q_SLOTS:
         broker().openAll();
         QTRY_COMPARE(text("moveExpiry"), u"For 3 it is not known whether they would expire on arrival."_s);
     }
+
+    void aLongEndingIsNotCut()
+    {
+        m_session->moves().watch({.queue = u"orders-dead"_s, .state = MoveState::Running});
+        action()->trigger();
+        QVERIFY(QTest::qWaitForWindowExposed(progress()->window()));
+        m_session->moves().watch(
+            {.queue = u"orders-dead"_s, .state = MoveState::Failed, .failure = u"no right "_s.repeated(150)});
+        const auto *note = m_fixture->find<QLabel>("moveProgressNote");
+        QTRY_VERIFY(note->height() >= note->heightForWidth(note->width()));
+    }
 };
 
 QTEST_MAIN(TestMoveFlow)
