@@ -44,8 +44,8 @@ public:
     //! take none, and remember nothing. Besides what Broker says, Rejected: "fifo-needs-group",
     //! "transaction-id-invalid", "partition-invalid"; Malformed "digest-mismatch" (mayHaveHappened).
     QCoro::Task<Result<PushReceipt>> push(PushItem item) override;
-    //! Errors of SqsHold::find() too.
     QCoro::Task<Result<void>> accepts(Destination to, qsizetype bytes) override;
+    //! Errors of SqsHold::find() too; so of remove().
     QCoro::Task<Result<bool>> reserve(DeadLetter letter) override;
     void release(const DeadLetter &letter) override;
     QCoro::Task<Result<RemoveReceipt>> remove(DeadLetter letter) override;

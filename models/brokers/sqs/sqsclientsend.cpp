@@ -147,7 +147,7 @@ void SqsClient::release(const DeadLetter &letter)
     holdOf(letter.address.queue)->release(letter.rowId);
 }
 
-/*! A handle is got by receiving, each time anew: one of an earlier receive may have been overtaken by another, and a
+/*! Only the handle of what is held now is used: one of an earlier receive may have been overtaken by another, and a
    standard queue says yes to an old one without deleting (brokers-http.md section 2.4). */
 QCoro::Task<Result<RemoveReceipt>> SqsClient::removeAsTold(DeadLetter letter)
 {
@@ -175,11 +175,11 @@ QCoro::Task<Result<RemoveReceipt>> SqsClient::removeAsTold(DeadLetter letter)
                                                  .queueUrl = facts->url,
                                                  .intent = Intent::Change});
         const auto done = answer ? readNothing(*answer) : Result<void>();
+        const bool isStale = !answer && isStaleHandle(answer.error(), facts->fifo);
+        if (answer || isStale || answer.error().mayHaveHappened)
+            hold->forget(letter.rowId);
         if (!done)
             co_return fail(unknownOutcome(done.error(), Intent::Change, 200));
-        const bool isStale = !answer && isStaleHandle(answer.error(), facts->fifo);
-        if (answer || isStale)
-            hold->forget(letter.rowId);
         if (answer)
             co_return RemoveReceipt{};
         if (attempt >= mostTries || !isStale)

@@ -66,7 +66,7 @@ public:
        received), "not-found-in-time".
      */
     [[nodiscard]] QCoro::Task<Result<Found>> find(QString rowId);
-    //! The handle that find() gave is used up: the message is deleted, or the broker refused it.
+    //! The handle that find() gave is used up: the message is or may be deleted, or the broker refused it.
     void forget(const QString &rowId);
     void release(const QString &rowId);
 

@@ -37,6 +37,24 @@ private Q_SLOTS:
         QCOMPARE(page->unseen, std::optional<qint64>(9));
         QVERIFY(sqs.stub.count(u"ReceiveMessage"_s) < 20);
     }
+
+    void whatMayBeDeletedIsNotCountedAsHeld_data()
+    {
+        QTest::addColumn<QByteArray>("status");
+        QTest::newRow("error of a proxy") << QByteArray("502 Bad Gateway");
+        QTest::newRow("not understood") << QByteArray("200 OK");
+    }
+    void whatMayBeDeletedIsNotCountedAsHeld()
+    {
+        QFETCH(const QByteArray, status);
+        StubbedSqs sqs(2);
+        sqs.client->setPatience({.poll = 0s, .linger = 1h});
+        sqs.stub.fault(u"DeleteMessage"_s, {.status = status, .body = "<html>", .carriedOut = true});
+        const auto letter = StubbedSqs::letter(u"m-0"_s);
+        QVERIFY(await(sqs.client->remove(letter)).error_or(Error()).mayHaveHappened);
+        QVERIFY(!await(sqs.client->reserve(letter)).value_or(true));
+        QCOMPARE(sqs.all()->letters.size(), 1U);
+    }
 };
 
 QTEST_GUILESS_MAIN(TestSqsHolding)
