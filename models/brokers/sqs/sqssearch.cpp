@@ -115,6 +115,7 @@ QCoro::Task<Result<SqsHold::Found>> SqsHold::sweep(std::shared_ptr<SqsHold> self
     const QDeadlineTimer budget(self->m_visibility - endsBefore);
     int empty = 0;
     int stale = 0;
+    bool wasJudged = false;
     while (!self->m_wanted.empty()) {
         const auto caught
             = co_await self->receive(empty == 0 ? std::chrono::seconds(0) : self->m_link->patience().poll);
@@ -123,8 +124,14 @@ QCoro::Task<Result<SqsHold::Found>> SqsHold::sweep(std::shared_ptr<SqsHold> self
         self->serve();
         empty = caught->messages == 0 ? empty + 1 : 0;
         stale = caught->fresh == 0 ? stale + 1 : 0;
-        if (empty >= emptyEndsSearch || stale >= staleEndsSearch)
-            co_return co_await self->judge();
+        if (empty >= emptyEndsSearch || stale >= staleEndsSearch) {
+            auto end = co_await self->judge();
+            // What the count calls visible may have come back since the last receive.
+            const bool someLie
+                = !end && (end.error().code == u"not-received" || end.error().code == u"behind-its-group");
+            if (!someLie || std::exchange(wasJudged, true))
+                co_return end;
+        }
         if (budget.hasExpired())
             co_return fail(notHad(u"not-found-in-time"_s, self->m_facts));
     }

@@ -55,6 +55,18 @@ private Q_SLOTS:
         QVERIFY(!await(sqs.client->reserve(letter)).value_or(true));
         QCOMPARE(sqs.all()->letters.size(), 1U);
     }
+
+    void whatComesBackRightAfterTheLastReceiveIsFound()
+    {
+        StubbedSqs sqs(1);
+        auto &message = sqs.stub.queue(u"orders-dlq"_s).messages.front();
+        message.elsewhere = true;
+        sqs.stub.before = [&](const SqsStub::Request &request) {
+            if (request.operation == u"GetQueueAttributes" && sqs.stub.count(u"ReceiveMessage"_s) > 0)
+                message.elsewhere = false;
+        };
+        QVERIFY(await(sqs.client->reserve(StubbedSqs::letter(u"m-0"_s))).value_or(false));
+    }
 };
 
 QTEST_GUILESS_MAIN(TestSqsHolding)
