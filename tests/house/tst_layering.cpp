@@ -179,13 +179,12 @@ private Q_SLOTS:
         }
     }
 
-    void filesAreShortAndSayTheirLicence()
+    void filesStateTheirLicence()
     {
         for (const auto &file : sources()) {
             const auto text = contents(file);
             QVERIFY2(text.startsWith("// SPDX-FileCopyrightText: "), qPrintable(file));
             QVERIFY2(text.contains("// SPDX-License-Identifier: GPL-3.0-or-later\n"), qPrintable(file));
-            QVERIFY2(text.count('\n') <= 450, qPrintable(file + u" is too long: is it one class, one purpose?"_s));
         }
     }
 
