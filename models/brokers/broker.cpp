@@ -60,6 +60,11 @@ QCoro::Task<Result<void>> Broker::accepts([[maybe_unused]] Destination to, [[may
     co_return Result<void>();
 }
 
+QCoro::Task<Result<QueueRole>> Broker::role([[maybe_unused]] QString queue)
+{
+    co_return info().capabilities.deadLetterQueues ? QueueRole::Unknown : QueueRole::DeadLetter;
+}
+
 QCoro::Task<Result<bool>> Broker::reserve([[maybe_unused]] DeadLetter letter)
 {
     co_return true;

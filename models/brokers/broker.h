@@ -41,6 +41,8 @@ public:
 
     virtual QCoro::Task<Result<std::vector<Queue>>> queues() = 0;
     virtual QCoro::Task<Result<std::vector<ConsumerGroup>>> groups() = 0;
+    //! Whether \a queue holds dead letters. Always DeadLetter without Capabilities::deadLetterQueues.
+    virtual QCoro::Task<Result<QueueRole>> role(QString queue);
 
     //! One page, newest failure first where the broker has an order; start with a default cursor, go on with
     //! LetterPage::next until it is empty. A page may repeat letters of the one before (by key) but, as long as paging

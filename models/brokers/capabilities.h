@@ -134,6 +134,8 @@ struct BrokerInfo
     QString product = {}; //!< "Queen"
     QString generation = {}; //!< "C++ 0.15", "1.4", "1.6", "2.x": the name of the behaviour, not of the build
     QString version = {}; //!< what the server says of itself; empty when it says nothing trustworthy
+    //! The account that the credential belongs to, where accounts share an address. Empty: the broker has none.
+    QString account = {};
     bool throughProxy = false;
     Capabilities capabilities = {};
 };

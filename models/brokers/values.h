@@ -48,6 +48,13 @@ struct Queue
     std::optional<qint64> retentionSeconds = std::nullopt;
 };
 
+//! What a queue is used for, on brokers with Capabilities::deadLetterQueues.
+enum class QueueRole : std::uint8_t {
+    DeadLetter,
+    Live,    //!< no queue sends dead letters to it
+    Unknown, //!< could not be looked up; guards treat it as Live
+};
+
 enum class GroupState : std::uint8_t
 {
     Unknown,
@@ -158,6 +165,9 @@ struct DeadLetter
     QString traceId = {};
     //! Told by the list already, because whatever is pushed in the letter's place carries them along.
     std::vector<Header> headers = {};
+    //! Fields of the broker's row that this version does not know, and so cannot carry in a republish. Set by
+    //! Broker::letters() only; no store or file keeps them.
+    QStringList unknownFields = {};
     //! Exactly the bytes of the answer. Not present: the broker told none.
     Slice payload = {};
     Protection protection = Protection::Plain;
