@@ -1,5 +1,7 @@
 dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
     SOURCES
+        changeerrortext.cpp
+        changeerrortext.h
         command.h
         commandarguments.h
         commandcontext.cpp

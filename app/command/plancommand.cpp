@@ -11,6 +11,7 @@
 #include "session/brokerkey.h"
 #include "brokers/queueroles.h"
 #include "redrive/plantotals.h"
+#include "command/changeerrortext.h"
 
 #include <QCoreApplication>
 #include <QCoroFuture>
@@ -33,7 +34,7 @@ constexpr std::array changeOptions{"change"_L1, "json-patch"_L1, "merge-patch"_L
 std::expected<Change, ChangeError> changeOf(const QString &option, const QByteArray &text)
 {
     if (option == "change"_L1)
-        return Change::fromJson(text.trimmed());
+        return Change::fromJson(text).and_then([](const Change &saved) { return Change::of(saved.specification()); });
     const auto kind
         = option == "json-patch"_L1 ? ChangeSpecification::Kind::JsonPatch : ChangeSpecification::Kind::MergePatch;
     return Change::of({.kind = kind, .text = text});
@@ -113,12 +114,15 @@ std::expected<Change, ExitCode> PlanCommand::change()
         return std::unexpected(out().fail(ExitCode::File,
                                           u"\"%1\" cannot be read: %2"_s.arg(file.fileName(), file.errorString()),
                                           {.code = u"file-not-read"_s}));
-    const auto made = changeOf(given, file.read(Change::maxEditedPayload + 1));
+    const QByteArray text = file.read(Change::maxEditedPayload + 1);
+    const auto made = changeOf(given, text);
     if (!made)
-        return std::unexpected(out().fail(ExitCode::File,
-                                          u"\"%1\" is no such change; what is wrong begins at %2."_s.arg(
-                                              file.fileName(), QString::number(made.error().offset)),
-                                          {.code = u"change"_s}));
+        return std::unexpected(out().fail(
+            ExitCode::File,
+            u"\"%1\" cannot be used with --%2. %3"_s.arg(
+                file.fileName(), given,
+                changeErrorText(made.error(), text, given == "change"_L1 ? ChangeFile::Saved : ChangeFile::Patch)),
+            {.code = u"change"_s}));
     return *made;
 }
 

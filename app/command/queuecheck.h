@@ -4,6 +4,7 @@
 #pragma once
 
 #include "command/commandcontext.h"
+#include "command/commandpage.h"
 #include "exchange/lettersfile.h"
 
 namespace dlo {

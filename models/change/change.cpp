@@ -22,10 +22,22 @@ struct Change::Made
     std::optional<MergePatch> mergePatch = std::nullopt;
     std::optional<Replacement> replacement = std::nullopt;
 
+    [[nodiscard]] std::optional<ChangeError> discardsPayloads() const;
     [[nodiscard]] std::expected<Changed, Refusal> apply(const QByteArray &payload) const;
     template <typename Patch>
     [[nodiscard]] static std::expected<Changed, Refusal> edit(const Patch &patch, const JsonIndex &document);
 };
+
+std::optional<ChangeError> Change::Made::discardsPayloads() const
+{
+    if (patch) {
+        return patch->discardsPayloads();
+    }
+    if (mergePatch) {
+        return mergePatch->discardsPayloads();
+    }
+    return replacement ? replacement->discardsPayloads() : std::nullopt;
+}
 
 template <typename Patch>
 std::expected<Changed, Refusal> Change::Made::edit(const Patch &patch, const JsonIndex &document)
@@ -60,6 +72,9 @@ std::expected<Changed, Refusal> Change::Made::apply(const QByteArray &payload) c
         return std::unexpected(
             Refusal{.code = tooDeep ? Refusal::Code::TooDeep : Refusal::Code::NotJson, .json = document.error()});
     }
+    if (const auto error = discardsPayloads()) {
+        return std::unexpected(Refusal{.code = Refusal::Code::DiscardsPayload, .operation = error->operation});
+    }
     if (patch) {
         return edit(*patch, *document);
     }
@@ -77,6 +92,15 @@ Change::Change()
 { }
 
 std::expected<Change, ChangeError> Change::of(const ChangeSpecification &specification)
+{
+    auto change = parse(specification);
+    if (const auto error = change ? change->m_made->discardsPayloads() : std::nullopt) {
+        return std::unexpected(*error);
+    }
+    return change;
+}
+
+std::expected<Change, ChangeError> Change::parse(const ChangeSpecification &specification)
 {
     using Kind = ChangeSpecification::Kind;
     Made made{.specification = specification};
@@ -134,7 +158,7 @@ QByteArray Change::toJson() const
 
 std::expected<Change, ChangeError> Change::fromJson(QByteArrayView saved)
 {
-    return changejson::read(saved).and_then(of);
+    return changejson::read(saved).and_then(parse);
 }
 
 } // namespace dlo

@@ -36,6 +36,10 @@ struct Changed
    Never a guess: where an object on the way to a place has that name twice, the payload is refused. Numbers are
    compared as decimals of any length and exponent, strings by what their escapes mean, lone surrogates among them.
 
+   A payload is never discarded by accident. A patch or value that would replace every payload with a constant is
+   rejected by of(), and a payload that a merge patch or a text replacement would wipe out is refused. Kind Payload is
+   the explicit way to send one payload in place of all.
+
    JSONPath is read by our own reader (change/jsonpath), not by jsoncons, whose dialect has what RFC 9535 has not
    (parent
    "^", "@.length", arithmetic, its own functions, a filter's truth by value) and which keeps one of two members of the
@@ -65,13 +69,16 @@ public:
        "jsonPatch" and "mergePatch" with "text", "replace" with "where" (pointer, path), "place", "find" (anything,
        value, text, expression), "what", "ignoreCase", "with". Texts are strings, so that their spelling survives. */
     [[nodiscard]] QByteArray toJson() const;
-    //! Refuses what it does not know whole: another version, another member.
+    //! Refuses what it does not know whole: another version, another member. A change that of() rejects only
+    //! because it discards payloads is read, since release 0.1.0 saved such plans, and refuses every payload.
     [[nodiscard]] static std::expected<Change, ChangeError> fromJson(QByteArrayView saved);
 
     bool operator==(const Change &other) const { return specification() == other.specification(); }
 
 private:
     struct Made;
+    [[nodiscard]] static std::expected<Change, ChangeError> parse(const ChangeSpecification &specification);
+
     std::shared_ptr<const Made> m_made;
 };
 

@@ -77,6 +77,12 @@ struct ChangeError
         TooManyOperations,
         MovesIntoItself,
         RemovesWholePayload,
+        MergePatchAsJsonPatch, //!< an object that is not an operation
+        // changes that would discard every payload
+        MergePatchNotObject,
+        JsonPatchAsMergePatch, //!< an array of operations
+        PatchReplacesPayload, //!< "add" or "replace" at "", and no "test" at "" before it
+        ValueReplacesPayload, //!< a value is set at the root, whatever is there
         // places
         BadPointer,
         BadPath, //!< not as RFC 9535 says

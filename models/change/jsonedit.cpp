@@ -39,6 +39,12 @@ bool JsonEdit::isArray(const Slot &slot) const
     return content.source->isArray(content.value);
 }
 
+bool JsonEdit::isNull(const Slot &slot) const
+{
+    const auto &content = child(slot).content;
+    return content.source->isNull(content.value);
+}
+
 //! Takes a container apart, once.
 JsonEdit::Outcome<quint32> JsonEdit::open(Child &child)
 {

@@ -59,6 +59,7 @@ public:
     [[nodiscard]] Outcome<std::optional<Slot>> member(const Slot &object, QByteArrayView name);
     [[nodiscard]] bool isObject(const Slot &slot) const;
     [[nodiscard]] bool isArray(const Slot &slot) const;
+    [[nodiscard]] bool isNull(const Slot &slot) const;
     [[nodiscard]] Outcome<size_t> size(const Slot &container); //!< members or elements
 
     //! Keeps a text as long as this lives.

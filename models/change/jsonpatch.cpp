@@ -22,7 +22,8 @@ public:
     {
         using Code = ChangeError::Code;
         if (!m_index.isArray(0)) {
-            return std::unexpected(error(Code::NotAnArray, 0));
+            const bool isMergePatch = m_index.isObject(0) && !looksLikeOperation(m_index, 0);
+            return std::unexpected(error(isMergePatch ? Code::MergePatchAsJsonPatch : Code::NotAnArray, 0));
         }
         std::vector<Operation> result;
         m_index.forEach(0, [&](Token /*name*/, Token value) {
@@ -125,7 +126,7 @@ private:
 
     Operation operation(Token object)
     {
-        Operation result;
+        Operation result{.offset = m_index.begin(object)};
         const auto kindOfIt = kind(object);
         if (!kindOfIt) {
             return result;
@@ -342,6 +343,36 @@ std::expected<JsonPatch, ChangeError> JsonPatch::of(const QByteArray &text)
         result.m_operations = std::move(operations);
         return result;
     });
+}
+
+bool JsonPatch::looksLikeOperation(const JsonIndex &index, JsonIndex::Token value)
+{
+    bool found = false;
+    if (index.isObject(value)) {
+        index.forEach(value, [&](JsonIndex::Token name, JsonIndex::Token /*member*/) {
+            found = exactstring::means(index.token(name), "op");
+            return !found;
+        });
+    }
+    return found;
+}
+
+std::optional<ChangeError> JsonPatch::discardsPayloads() const
+{
+    for (size_t i = 0; i < m_operations.size(); ++i) {
+        const auto &operation = m_operations[i];
+        if (!operation.path.empty()) {
+            continue;
+        }
+        if (operation.kind == Kind::Test) {
+            break; // from here on the patch applies only to the one payload that it names
+        }
+        if (operation.kind == Kind::Add || operation.kind == Kind::Replace) {
+            return ChangeError{
+                .code = ChangeError::Code::PatchReplacesPayload, .offset = operation.offset, .operation = int(i)};
+        }
+    }
+    return std::nullopt;
 }
 
 std::expected<int, Refusal> JsonPatch::apply(JsonEdit &document) const

@@ -18,6 +18,12 @@ public:
 
     [[nodiscard]] static std::expected<JsonPatch, ChangeError> of(const QByteArray &text);
 
+    //! True for an object with a member "op".
+    [[nodiscard]] static bool looksLikeOperation(const JsonIndex &index, JsonIndex::Token value);
+
+    //! Set for a patch that puts a constant in place of a whole payload that it has not tested.
+    [[nodiscard]] std::optional<ChangeError> discardsPayloads() const;
+
     //! Number of operations that changed something. After a refusal \a document is of no use.
     [[nodiscard]] std::expected<int, Refusal> apply(JsonEdit &document) const;
 
@@ -37,6 +43,7 @@ private:
         pointerpath::Segments path = {};
         pointerpath::Segments from = {};
         JsonIndex value = {}; //!< a text of its own: what it is nested in does not count
+        qsizetype offset = 0; //!< bytes into the patch
     };
     class Reader;
     class Runner;

@@ -4,6 +4,7 @@
 #include "change/mergepatch.h"
 
 #include "change/exactstring.h"
+#include "change/jsonpatch.h"
 #include "change/pointerpath.h"
 #include "change/specificationtext.h"
 
@@ -75,6 +76,9 @@ public:
             return put(target, patch);
         }
         if (!m_document.isObject(target)) {
+            if (m_path.empty() || !m_document.isNull(target)) {
+                return std::unexpected(Refusal::Code::NotAnObject);
+            }
             return build(target, patch).and_then([&](const JsonEdit::Content &content) {
                 return counted(m_document.put(target, content));
             });
@@ -162,6 +166,17 @@ std::expected<MergePatch, ChangeError> MergePatch::of(const QByteArray &text)
     MergePatch result;
     result.m_patch = std::move(*index);
     return result;
+}
+
+std::optional<ChangeError> MergePatch::discardsPayloads() const
+{
+    using Code = ChangeError::Code;
+    if (m_patch.isObject(0)) {
+        return std::nullopt;
+    }
+    const bool isJsonPatch = m_patch.isArray(0) && JsonPatch::looksLikeOperation(m_patch, 1);
+    return ChangeError{.code = isJsonPatch ? Code::JsonPatchAsMergePatch : Code::MergePatchNotObject,
+                       .offset = m_patch.begin(0)};
 }
 
 std::expected<int, Refusal> MergePatch::apply(JsonEdit &document) const

@@ -27,7 +27,9 @@ struct Refusal
         Ambiguous, //!< an object on the way has the name twice, so that nobody knows which one is meant
         TooDeep, //!< more than jsontext::maxDepth levels, in the payload or in the result
         ResultTooLarge, //!< more than Change::maxPayload bytes, or as much was written on the way
-        TooExpensive //!< more work than is done for one payload, by a regular expression for example
+        TooExpensive, //!< more work than is done for one payload, by a regular expression for example
+        NotAnObject, //!< a merge patch would merge an object into an array or a scalar, and so replace it
+        DiscardsPayload //!< nothing of the payload would be left
     };
     Code code = Code::NotJson;
     int operation = -1; //!< of JSON Patch, from 0

@@ -77,6 +77,15 @@ std::expected<Replacement, ChangeError> Replacement::of(const ReplaceSpecificati
     return result;
 }
 
+std::optional<ChangeError> Replacement::discardsPayloads() const
+{
+    const bool atRoot = m_query ? m_query->segments.empty() : m_pointer.empty();
+    if (!atRoot || m_find != FindBy::Anything) {
+        return std::nullopt;
+    }
+    return ChangeError{.code = ChangeError::Code::ValueReplacesPayload, .part = Part::Place};
+}
+
 std::expected<JsonIndex::Token, Refusal> Replacement::atPointer(const JsonIndex &document, Work &work) const
 {
     const auto refused = [&](Refusal::Code code) {
@@ -208,6 +217,9 @@ private:
         if (*token) {
             m_found = true;
             if (**token != m_document.token(place)) {
+                if (place == 0 && **token == R"("")") {
+                    return std::unexpected(Refusal::Code::DiscardsPayload);
+                }
                 put(place, **token);
             }
         }

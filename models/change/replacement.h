@@ -22,6 +22,9 @@ class Replacement
 public:
     [[nodiscard]] static std::expected<Replacement, ChangeError> of(const ReplaceSpecification &specification);
 
+    //! Set when a value replaces the whole payload, whatever that is.
+    [[nodiscard]] std::optional<ChangeError> discardsPayloads() const;
+
     struct Result
     {
         QByteArray bytes = {};

@@ -8,6 +8,8 @@ dlo_add_library(NAME views_common ROOT ${PROJECT_SOURCE_DIR}
         badge.h
         banner.cpp
         banner.h
+        changesentences.cpp
+        changesentences.h
         checkbox.cpp
         checkbox.h
         colours.cpp

@@ -2,7 +2,6 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
         changeform.cpp
         changeform.h
-        changesentences.cpp
         changesentences.h
         changetrial.cpp
         changetrial.h

@@ -126,7 +126,8 @@ void ChangeForm::setChange(const Change &change)
     else if (replaces)
         kind = anything ? Value : Text;
     m_kind->setCurrentIndex(kind);
-    if (specification() == given)
+    // A saved change that could not be typed any more is kept as it is, so that its letters show as refused.
+    if (specification() == given && Change::of(given))
         return;
     m_given = change;
     if (m_kind->count() <= Given)

@@ -9,7 +9,7 @@
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"
 #include "views/letter/diffview.h"
-#include "views/redrive/changesentences.h"
+#include "views/common/changesentences.h"
 #include "views/redrive/samplepreview.h"
 #include "views/redrive/lookthrough.h"
 

@@ -6,3 +6,4 @@ dlo_add_test(NAME tst_replacement SOURCES tst_replacement.cpp changes.h LINK dlo
 dlo_add_test(NAME tst_change SOURCES tst_change.cpp changes.h LINK dlo_change)
 dlo_add_test(NAME tst_changeproperties SOURCES tst_changeproperties.cpp changes.h patchgenerator.h patchgenerator.cpp
     ../payload/jsongenerator.h ../payload/jsongenerator.cpp LINK dlo_change SECONDS 240)
+dlo_add_test(NAME tst_discardedpayload SOURCES tst_discardedpayload.cpp changes.h LINK dlo_change)

@@ -76,8 +76,8 @@ void TestChange::badPayloads_data()
 void TestChange::badPayloads()
 {
     QFETCH(QByteArray, payload);
-    for (const auto &change : {made(Kind::JsonPatch, "[]"), made(Kind::MergePatch, "1"),
-                               Change::of({.kind = Kind::Replace, .replace = {.with = u"1"_s}})}) {
+    for (const auto &change : {made(Kind::JsonPatch, "[]"), made(Kind::MergePatch, "{}"),
+                               Change::of({.kind = Kind::Replace, .replace = {.place = u"/a"_s, .with = u"1"_s}})}) {
         const auto result = change->apply(payload);
         QVERIFY(!result);
         QCOMPARE(result.error().code, Refusal::Code::NotJson);
@@ -101,7 +101,7 @@ void TestChange::deepPayloads()
     QCOMPARE(outcome(patched("[{\"op\":\"copy\",\"from\":\"\",\"path\":\"/-\"}]", nested(depth, {}))),
              refused(Refusal::Code::TooDeep));
     QCOMPARE(outcome(merged("{\"a\":1}", nested(depth + 1, {}))), refused(Refusal::Code::TooDeep));
-    QCOMPARE(outcome(merged("{\"a\":1}", nested(depth, {}))), "{\"a\":1}");
+    QCOMPARE(outcome(merged("{\"a\":1}", nested(depth, {}))), refused(Refusal::Code::NotAnObject));
     const auto indented = *jsontext::indent(nested(700, {}));
     QVERIFY(patched("[{\"op\":\"add\",\"path\":\"" + QByteArray("/0").repeated(699) + "/0\",\"value\":{\"a\":[1]}}]",
                     indented)
@@ -110,7 +110,7 @@ void TestChange::deepPayloads()
 
 void TestChange::tooLarge()
 {
-    QCOMPARE(outcome(merged("1", QByteArray(Change::maxPayload + 1, ' '))), refused(Refusal::Code::PayloadTooLarge));
+    QCOMPARE(outcome(merged("{}", QByteArray(Change::maxPayload + 1, ' '))), refused(Refusal::Code::PayloadTooLarge));
     // Each copy doubles it.
     QByteArray patch("[");
     for (int i = 0; i < 40; ++i)
@@ -135,11 +135,12 @@ void TestChange::saved_data()
     QTest::newRow("payload") << ChangeSpecification{.kind = Kind::Payload, .text = "{\"a\": 1.10}\n"}
                              << QByteArray(R"({"version":1,"kind":"payload","text":"{\"a\": 1.10}\n"})");
     QTest::newRow("patch")
-        << ChangeSpecification{.kind = Kind::JsonPatch, .text = " [{\"op\":\"add\",\"path\":\"\",\"value\":1.10}]"}
-        << QByteArray(R"({"version":1,"kind":"jsonPatch","text":" [{\"op\":\"add\",\"path\":\"\",\"value\":1.10}]"})");
-    QTest::newRow("merge") << ChangeSpecification{.kind = Kind::MergePatch, .text = "\"\\u0041\xc3\xa9\""}
+        << ChangeSpecification{.kind = Kind::JsonPatch, .text = " [{\"op\":\"add\",\"path\":\"/a\",\"value\":1.10}]"}
+        << QByteArray(
+               R"({"version":1,"kind":"jsonPatch","text":" [{\"op\":\"add\",\"path\":\"/a\",\"value\":1.10}]"})");
+    QTest::newRow("merge") << ChangeSpecification{.kind = Kind::MergePatch, .text = "{\"\\u0041\xc3\xa9\":1}"}
                            << QByteArray(
-                                  "{\"version\":1,\"kind\":\"mergePatch\",\"text\":\"\\\"\\\\u0041\xc3\xa9\\\"\"}");
+                                  "{\"version\":1,\"kind\":\"mergePatch\",\"text\":\"{\\\"\\\\u0041\xc3\xa9\\\":1}\"}");
     QTest::newRow("replace") << ChangeSpecification{.kind = Kind::Replace,
                                                     .replace = {.where = ReplaceSpecification::Where::Path,
                                                                 .place = u"$.é"_s,

@@ -37,6 +37,17 @@ QSet<QByteArray> spellings(const QByteArray &text)
     return result;
 }
 
+//! Whether RFC 7396 would replace an array or a scalar, other than a member that is null, by merging an object into it.
+bool mergesIntoValue(const jsoncons::json &target, const jsoncons::json &patch)
+{
+    if (!target.is_object())
+        return true;
+    return std::ranges::any_of(patch.object_range(), [&](const auto &member) {
+        return member.value().is_object() && target.contains(member.key()) && !target.at(member.key()).is_null()
+            && mergesIntoValue(target.at(member.key()), member.value());
+    });
+}
+
 QByteArray told(const QByteArray &document, const QByteArray &patch, const QByteArray &result)
 {
     return "document: " + document + "\npatch: " + patch + "\nresult: " + result;
@@ -88,11 +99,18 @@ void TestChangeProperties::patchesComeOutAsElsewhere()
 void TestChangeProperties::mergePatchesComeOutAsElsewhere()
 {
     PatchGenerator generator(20260402);
+    int applied = 0;
     for (int i = 0; i < PatchGenerator::documents; ++i) {
         const auto document = generator.document();
         const auto patch = generator.mergePatch(0);
         const auto result = merged(patch, document);
         auto reference = parsed(document);
+        if (mergesIntoValue(reference, parsed(patch))) {
+            QVERIFY2(outcome(result) == refused(Refusal::Code::NotAnObject),
+                     told(document, patch, outcome(result)).constData());
+            continue;
+        }
+        ++applied;
         jsoncons::mergepatch::apply_merge_patch(reference, parsed(patch));
         QVERIFY2(result.has_value(), told(document, patch, outcome(result)).constData());
         QVERIFY2(jsontext::validate(result->bytes).has_value(), told(document, patch, result->bytes).constData());
@@ -103,6 +121,7 @@ void TestChangeProperties::mergePatchesComeOutAsElsewhere()
         const auto again = merged(patch, result->bytes);
         QVERIFY2(again && again->unchanged, told(result->bytes, patch, outcome(again)).constData());
     }
+    QVERIFY2(applied > PatchGenerator::documents / 8, QByteArray::number(applied).constData());
 }
 
 //! Payloads as odd as can be: of a replaced value every byte before and behind it stays.
@@ -118,8 +137,11 @@ void TestChangeProperties::whatIsAroundStays()
         while (!index->beginsValue(token))
             --token;
         const auto with = values.value(generator.below(3));
-        const auto patch = R"([{"op":"replace","path":)" + exactstring::quoted(index->pointerOf(token).toUtf8())
-            + R"(,"value":)" + with + "}]";
+        // The whole payload is replaced only after a test of it.
+        const QByteArray guard
+            = token == 0 ? "{\"op\":\"test\",\"path\":\"\",\"value\":" + document + "}," : QByteArray();
+        const auto patch = '[' + guard + R"({"op":"replace","path":)"
+            + exactstring::quoted(index->pointerOf(token).toUtf8()) + R"(,"value":)" + with + "}]";
         const auto result = patched(patch, document);
         if (!result) { // a name twice, or one with a lone surrogate, which a QString does not tell
             QVERIFY(result.error().code == Refusal::Code::Ambiguous || jsontext::firstLoneSurrogate(document) >= 0);

@@ -79,8 +79,9 @@ void TestJsonPatch::operations_data()
     };
     row("nothing to do", "[1]", "[]", "[1]");
     row("add over a member", R"({"a":1})", R"([{"op":"add","path":"/a","value":2}])", R"({"a":2})");
-    row("add the whole", "1", R"([{"op":"add","path":"","value":[2]}])", "[2]");
-    row("replace the whole", "{}", R"([{"op":"replace","path":"","value":"x"}])", "\"x\"");
+    row("add the whole", "1", R"([{"op":"test","path":"","value":1},{"op":"add","path":"","value":[2]}])", "[2]");
+    row("replace the whole", "{}", R"([{"op":"test","path":"","value":{}},{"op":"replace","path":"","value":"x"}])",
+        "\"x\"");
     row("an empty name", R"({"":1})", R"([{"op":"replace","path":"/","value":2}])", R"({"":2})");
     row("add at the end by number", "[1]", R"([{"op":"add","path":"/1","value":2}])", "[1,2]");
     row("add behind the end", "[1]", R"([{"op":"add","path":"/2","value":2}])", refused(Code::PathNotFound));
@@ -181,7 +182,8 @@ void TestJsonPatch::exactText_data()
     row("moved to another depth", "{\n  \"a\": {\n    \"x\": 1.10\n  },\n  \"b\": {\n    \"c\": 0\n  }\n}",
         R"([{"op":"move","from":"/a","path":"/b/a"}])",
         "{\n  \"b\": {\n    \"c\": 0,\n    \"a\": {\n      \"x\": 1.10\n    }\n  }\n}");
-    row("the whole keeps what is around", " [1]\n", R"([{"op":"replace","path":"","value":{}}])", " {}\n");
+    row("the whole keeps what is around", " [1]\n",
+        R"([{"op":"test","path":"","value":[1]},{"op":"replace","path":"","value":{}}])", " {}\n");
     row("a long value is indented", "{\n \"a\": 0\n}", R"([{"op":"replace","path":"/a","value":{"b":1,"c":[]}}])",
         "{\n \"a\": {\n  \"b\": 1,\n  \"c\": []\n }\n}");
     row("a name is escaped", "{}", R"([{"op":"add","path":"/\"\u0001\\\u2028","value":1}])",
@@ -261,7 +263,7 @@ void TestJsonPatch::notAPatch_data()
     };
     row("empty", "", Error::NotJson, -1, 0);
     row("cut", "[{\"op\":", Error::NotJson, -1, 7);
-    row("an object", "{}", Error::NotAnArray, -1, 0);
+    row("an object", "{}", Error::MergePatchAsJsonPatch, -1, 0);
     row("no operation", "[1]", Error::OperationNotObject, 0, 1);
     row("no op", R"([{"path":"/a"}])", Error::MissingMember, 0, 1);
     row("no path", R"([{"op":"remove"}])", Error::MissingMember, 0, 1);

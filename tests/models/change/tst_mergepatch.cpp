@@ -18,7 +18,7 @@ private Q_SLOTS:
     void notAPatch();
 };
 
-// RFC 7396, appendix A; new members come last
+// RFC 7396, appendix A, without the rows that discard the payload (tst_discardedpayload); new members come last
 void TestMergePatch::tableOfTheRfc_data()
 {
     QTest::addColumn<QByteArray>("payload");
@@ -36,12 +36,7 @@ void TestMergePatch::tableOfTheRfc_data()
     row(R"({"a":"c"})", R"({"a":["b"]})", R"({"a":["b"]})");
     row(R"({"a":{"b":"c"}})", R"({"a":{"b":"d","c":null}})", R"({"a":{"b":"d"}})");
     row(R"({"a":[{"b":"c"}]})", R"({"a":[1]})", R"({"a":[1]})");
-    row(R"(["a","b"])", R"(["c","d"])", R"(["c","d"])");
-    row(R"({"a":"b"})", R"(["c"])", R"(["c"])");
-    row(R"({"a":"foo"})", "null", "null");
-    row(R"({"a":"foo"})", R"("bar")", R"("bar")");
     row(R"({"e":null})", R"({"a":1})", R"({"e":null,"a":1})");
-    row("[1,2]", R"({"a":"b","c":null})", R"({"a":"b"})");
     row("{}", R"({"a":{"bb":{"ccc":null}}})", R"({"a":{"bb":{}}})");
 }
 
@@ -71,7 +66,7 @@ void TestMergePatch::exactText_data()
         2);
     row("taken away", "{\n  \"a\": 1,\n  \"b\": 2\n}", R"({"b":null,"x":null})", "{\n  \"a\": 1\n}", 1);
     row("nothing to do", "{\"a\" : 1}", R"({"a":1,"b":null})", "{\"a\" : 1}", 0);
-    row("not an object", "{\"a\": 7}", R"({"a":{"b":null}})", "{\"a\": {}}", 1);
+    row("null gives way", "{\"a\": null}", R"({"a":{"b":null}})", "{\"a\": {}}", 1);
     row("nulls in arrays", "{}", R"({"a":[{"b":null}]})", R"({"a":[{"b":null}]})", 1);
 }
 

@@ -57,7 +57,7 @@ void TestReplacement::values_data()
              int places) { QTest::newRow(name) << QByteArray(payload) << replace << QByteArray(expected) << places; };
     row("anything at a pointer", "{ \"a\" : {\"x\":1} , \"b\":1.0}", at(u"/a"_s, Find::Anything, {}, u"1.10"_s),
         "{ \"a\" : 1.10 , \"b\":1.0}", 1);
-    row("the whole", " [1]\n", at({}, Find::Anything, {}, u"{\"a\":2}"_s), " {\"a\":2}\n", 1);
+    row("the whole", " [1]\n", at({}, Find::Value, u"[1]"_s, u"{\"a\":2}"_s), " {\"a\":2}\n", 1);
     row("a value by what it means", "[1.0,1,\"1\",10e-1,2]", at(u"$[*]"_s, Find::Value, u"1"_s, u"1.00"_s),
         "[1.00,1.00,\"1\",1.00,2]", 3);
     row("an object by what it means", "[{\"b\":2,\"a\":1},{\"a\":1}]",

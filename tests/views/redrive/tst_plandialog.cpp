@@ -6,6 +6,7 @@
 #include "views/letter/diffview.h"
 #include "views/letter/effectsview.h"
 #include "views/letter/fidelityview.h"
+#include "views/redrive/changeform.h"
 #include "views/redrive/samplesview.h"
 #include "views/redrive/startform.h"
 #include "letters/manyletters.h"
@@ -14,6 +15,7 @@
 #include <QComboBox>
 #include <QDateTimeEdit>
 #include <QLineEdit>
+#include <QPlainTextEdit>
 #include <QSpinBox>
 #include <QTableWidget>
 #include <QTreeWidget>
@@ -188,6 +190,31 @@ private Q_SLOTS:
         const auto plan = question()->plan().redrivePlan();
         QCOMPARE(plan.payloadOf(m_letters[0]).value(), QByteArray("{\"currency\":\"USD\",\"total\":1.10}"));
         QCOMPARE(plan.payloadOf(m_letters[5]).error(), u"does-not-apply"_s);
+    }
+
+    void aChangeThatWouldDiscardThePayloadsIsNotAccepted()
+    {
+        begin(3);
+        m_flow->ask(RedriveAction::Republish, entries());
+        auto *form = question()->findChild<ChangeForm *>();
+        auto *patch = form->findChild<QPlainTextEdit *>();
+        const auto says = [this](const QString &cause) {
+            QTRY_VERIFY2(text("planWhyNot").contains(cause), qPrintable(text("planWhyNot")));
+            QVERIFY(!find<QPushButton>("planConfirm")->isEnabled());
+        };
+        find<QComboBox>("changeKind")->setCurrentIndex(1); // one value
+        find<QLineEdit>("changeWith")->setText(u"3"_s);
+        says(u"Name the field to set"_s);
+        find<QComboBox>("changeKind")->setCurrentIndex(3); // merge patch
+        patch->setPlainText(uR"([{"op":"remove","path":"/a"}])"_s);
+        says(u"looks like a JSON Patch"_s);
+        find<QComboBox>("changeKind")->setCurrentIndex(4); // JSON Patch
+        patch->setPlainText(uR"({"a":1})"_s);
+        says(u"looks like a JSON Merge Patch"_s);
+
+        form->setChange(Change::fromJson(R"({"version":1,"kind":"mergePatch","text":"[1]"})").value());
+        QTRY_VERIFY2(text("planRefusals").contains(u"3 × The change would discard the whole payload."_s),
+                     qPrintable(text("planRefusals")));
     }
 
     //! Each error is among the examples, and the chosen one shows what becomes of it.
