@@ -5,6 +5,7 @@
 #include "command/exitcode.h"
 #include "command/runcommand.h"
 #include "commandline.h"
+#include "core/privatefiles.h"
 #include "practice/serve.h"
 #include "session/secretstore.h"
 #include "tour/tour.h"
@@ -12,9 +13,11 @@
 #include "views/window/mainwindow.h"
 
 #include <QApplication>
+#include <QFileInfo>
 #include <QIcon>
 #include <QLibraryInfo>
 #include <QLocale>
+#include <QStandardPaths>
 #include <QTranslator>
 
 #include <cerrno>
@@ -31,6 +34,19 @@ void setNames()
     QCoreApplication::setApplicationVersion(QStringLiteral(DLO_VERSION));
     QCoreApplication::setOrganizationDomain(u"deadletteroffice.github.io"_s);
     QCoreApplication::setOrganizationName(u"dead-letter-office"_s);
+}
+
+//! Release 0.1.0 left some of its files and folders readable by everybody.
+void keepFilesPrivate()
+{
+    dlo::privatefiles::restrictNewFiles();
+    for (const auto location :
+         {QStandardPaths::AppConfigLocation, QStandardPaths::AppDataLocation, QStandardPaths::CacheLocation}) {
+        const QString folder = QStandardPaths::writableLocation(location);
+        dlo::privatefiles::tightenAll(folder);
+        if (const QFileInfo parent(QFileInfo(folder).path()); parent.fileName() == QCoreApplication::organizationName())
+            dlo::privatefiles::tighten(parent.filePath());
+    }
 }
 
 //! False: it could not be written, which is known only when all of it has left.
@@ -98,9 +114,12 @@ int main(int argc, char **argv)
         return dlo::practice::serve(app, wanted->practice);
     }
     case CommandLine::Mode::Command:
+        keepFilesPrivate();
         return dlo::runCommand(argc, argv, wanted->command);
     case CommandLine::Mode::Window:
     case CommandLine::Mode::Practice:
+        keepFilesPrivate();
+        break;
     case CommandLine::Mode::Tour:
         break;
     }

@@ -5,6 +5,8 @@
 
 #include "alerts/alertcommand.h"
 
+#include "core/privatefiles.h"
+
 #include <QDir>
 #include <QProcess>
 #include <QTimer>
@@ -58,6 +60,7 @@ void CommandRunner::run(const Wanted &wanted)
         environment.insert(name, value);
     process->setProcessEnvironment(environment);
     process->setWorkingDirectory(QDir::homePath());
+    privatefiles::restoreUmaskFor(*process);
     process->setStandardInputFile(QProcess::nullDevice());
     process->setStandardOutputFile(QProcess::nullDevice());
     process->setStandardErrorFile(QProcess::nullDevice());
