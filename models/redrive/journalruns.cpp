@@ -8,6 +8,8 @@
 #include "redrive/journaltransaction.h"
 
 #include <QDateTime>
+#include <QDir>
+#include <QFileInfo>
 #include <QSqlQuery>
 #include <QVariant>
 
@@ -63,7 +65,16 @@ RedriveCounts countsOf(const QString &text)
     return counts;
 }
 
-RunRecord runOf(const QSqlQuery &query)
+//! A kept plan lies in the folder "plans" beside the journal, wherever both were when its path was stored.
+QString currentPlanFile(const QString &stored, const QString &journalFile)
+{
+    const QFileInfo plan(stored);
+    if (plan.dir().dirName() != "plans"_L1)
+        return stored;
+    return QFileInfo(journalFile).absoluteDir().filePath(u"plans/"_s + plan.fileName());
+}
+
+RunRecord runOf(const QSqlQuery &query, const QString &journalFile)
 {
     return {.id = query.value(0).toLongLong(),
             .at = query.value(1).toLongLong(),
@@ -76,7 +87,7 @@ RunRecord runOf(const QSqlQuery &query)
             .action = journalrow::actionOf(query.value(8).toString()),
             .state = runStateOf(query.value(9).toString()),
             .counts = countsOf(query.value(10).toString()),
-            .planFile = query.value(11).toString()};
+            .planFile = currentPlanFile(query.value(11).toString(), journalFile)};
 }
 
 } // namespace
@@ -199,7 +210,7 @@ Result<std::vector<RunRecord>> JournalStore::selectRuns(const QString &where, co
         return fail(journalError(query.lastError()));
     std::vector<RunRecord> found;
     while (query.next()) {
-        found.push_back(runOf(query));
+        found.push_back(runOf(query, m_file));
         found.back().diedAgain = query.value(13).toLongLong();
         const QString owner = query.value(12).toString();
         found.back().isWorkedOn = !owner.isEmpty() && (owner == m_lock->id() || m_lock->isAlive(owner));
