@@ -4,13 +4,14 @@
 #include "command/resolvecommand.h"
 
 #include "command/connectionchoice.h"
+#include "command/jsonrecord.h"
 #include "command/redriverecord.h"
 #include "redrive/redriver.h"
 #include "session/brokerkey.h"
 #include "views/common/sentences.h"
 
 #include <algorithm>
-#include <ranges>
+#include <limits>
 
 using namespace Qt::StringLiterals;
 
@@ -48,6 +49,24 @@ ExitCode codeFor(const Verdict &verdict)
     return ExitCode::Unknown;
 }
 
+ExitCode codeFor(const UnfinishedBatch::Report &report)
+{
+    const ExitCode code = codeFor(report.verdict);
+    // The outcome is known, but it could not be written down.
+    return code == ExitCode::Done && report.status != UnfinishedBatch::Status::Closed ? ExitCode::Journal : code;
+}
+
+std::optional<UnfinishedBatch::Mode> resolveModeOf(const CommandArguments &arguments)
+{
+    if (!arguments.has(u"as"_s))
+        return UnfinishedBatch::Mode::FindOut;
+    if (arguments.value(u"as"_s) == "sent"_L1)
+        return UnfinishedBatch::Mode::Sent;
+    if (arguments.value(u"as"_s) == "not-sent"_L1)
+        return UnfinishedBatch::Mode::NotSent;
+    return std::nullopt;
+}
+
 std::optional<std::vector<qint64>> idsOf(const QStringList &words)
 {
     std::vector<qint64> ids;
@@ -74,15 +93,44 @@ CommandPage ResolveCommand::page()
           "duplicate when it had arrived. ENTRY is a number that `journal --unfinished` tells. Each is resolved at the "
           "broker it was begun at, through the saved connection to it; --connection or --url names the way to one "
           "broker, and then --all means those of that broker.\n\n"
-          "It may send, so read-only connections are left alone and production wants --unlock.\n\n"
+          "Where the broker cannot tell, look in the destination and give the answer with --as. Nothing is sent "
+          "then.\n\n"
+          "--as sent: the messages arrived. The dead letter of a republish or delete is removed, and the entry stays "
+          "open until it is gone; any other entry is closed. If a message did not arrive, it is missing in the "
+          "destination and only the trash has it.\n\n"
+          "--as not-sent: they did not arrive. The entries are closed, and `resume` or a new `redrive` sends the "
+          "letters. If a message did arrive, that delivers it twice. An entry that the broker is known to have "
+          "accepted is refused (code known-sent) and stays open.\n\n"
+          "It may send or remove, so read-only connections are left alone and production wants --unlock.\n\n"
           "JSON: one object an entry with entry, outcome (done, failed: nothing had happened, gone, duplicate, "
           "refused, "
           "sent-not-removed, unknown), code, action, letter, to, newTransactionId, newMessageId, letterGone, and error "
-          "when there is one.\n\nExit code 7: something is still open."_s,
-        .options = std::vector<CommandOption>{{u"all"_s, {}, u"All that are unfinished."_s},
-                                              {u"unlock"_s, u"NAME"_s,
-                                               u"Allow a production connection, by its exact name."_s, true}}
+          "when there is one. With --as, {\"summary\":{closed, stillOpen, knownSent, notStarted}} follows on standard error.\n\nExit code 7: something is still open."_s,
+        .options
+        = std::vector<CommandOption>{{u"all"_s, {}, u"All that are unfinished."_s},
+                                     {u"run"_s, u"N"_s, u"Only entries of this run; `runs` lists the numbers."_s},
+                                     {u"as"_s, u"ANSWER"_s, u"sent or not-sent: settle them by your answer."_s},
+                                     {u"unlock"_s, u"NAME"_s, u"Allow a production connection, by its exact name."_s,
+                                      true}}
             + connectionOptions()};
+}
+
+QCoro::Task<std::expected<std::optional<qint64>, ExitCode>> ResolveCommand::wantedRun()
+{
+    if (!arguments().has(u"run"_s))
+        co_return std::nullopt;
+    bool isNumber = false;
+    const qint64 id = arguments().value(u"run"_s).toLongLong(&isNumber);
+    if (!isNumber)
+        co_return std::unexpected(
+            out().fail(ExitCode::Usage, u"--run takes the number of a run."_s, {.code = u"usage"_s}));
+    const auto runs = co_await context().journal().runs(std::numeric_limits<int>::max());
+    if (!runs)
+        co_return std::unexpected(out().fail(runs.error(), context().journalFile()));
+    if (!std::ranges::contains(*runs, id, &RunRecord::id))
+        co_return std::unexpected(
+            out().fail(ExitCode::NotFound, u"The journal has no run %1."_s.arg(id), {.code = u"no-run"_s}));
+    co_return id;
 }
 
 QCoro::Task<std::expected<ResolveCommand::Entries, ExitCode>> ResolveCommand::wanted()
@@ -92,9 +140,15 @@ QCoro::Task<std::expected<ResolveCommand::Entries, ExitCode>> ResolveCommand::wa
     if (all != arguments().words.isEmpty() || !ids)
         co_return std::unexpected(
             out().fail(ExitCode::Usage, u"Name the entries by their numbers, or give --all."_s, {.code = u"usage"_s}));
-    const auto unfinished = co_await context().journal().unfinished();
+    const auto run = co_await wantedRun();
+    if (!run)
+        co_return std::unexpected(run.error());
+    auto unfinished = co_await context().journal().unfinished();
     if (!unfinished)
         co_return std::unexpected(out().fail(unfinished.error(), context().journalFile()));
+    if (*run)
+        std::erase_if(*unfinished, [&run](const JournalEntry &entry) { return entry.run != **run; });
+    const QString scope = *run ? u"Run %1"_s.arg(**run) : u"The journal"_s;
     const bool named = arguments().has(u"connection"_s) || arguments().has(u"url"_s);
     QString only;
     if (named) {
@@ -107,9 +161,9 @@ QCoro::Task<std::expected<ResolveCommand::Entries, ExitCode>> ResolveCommand::wa
     for (const qint64 id : *ids) {
         if (!std::ranges::contains(*unfinished, id, &JournalEntry::id))
             co_return std::unexpected(out().fail(
-                ExitCode::NotFound, u"The journal has no unfinished entry %1."_s.arg(id), {.code = u"no-entry"_s}));
+                ExitCode::NotFound, u"%1 has no unfinished entry %2."_s.arg(scope).arg(id), {.code = u"no-entry"_s}));
     }
-    for (const JournalEntry &entry : std::views::reverse(*unfinished)) { // oldest first: what is sent keeps its order
+    for (const JournalEntry &entry : *unfinished) {
         if (all ? only.isEmpty() || entry.broker == only : std::ranges::contains(*ids, entry.id))
             entries[entry.broker].push_back(entry);
     }
@@ -134,19 +188,51 @@ QCoro::Task<CommandContext::Opened> ResolveCommand::connectionFor(QString broker
     co_return co_await context().open(*profile, which);
 }
 
-void ResolveCommand::tell(qint64 entry, const Verdict &verdict)
+void ResolveCommand::tell(const UnfinishedBatch::Report &report)
 {
+    const Verdict &verdict = report.verdict;
     if (out().isJson()) {
-        out().record(redriverecord::ofVerdict(verdict, entry));
+        out().record(redriverecord::ofVerdict(verdict, report.entry));
         return;
     }
-    out().line(QString::number(entry).leftJustified(8) + redriverecord::nameOf(verdict.outcome).leftJustified(18)
-               + verdict.letter.rowId + u"  "_s + sentences::ofVerdict(verdict).what);
+    const QString what = report.status == UnfinishedBatch::Status::KnownSent
+        ? u"The broker accepted this message, so it cannot be settled as not sent. `resolve %1` removes its dead letter."_s
+              .arg(report.entry)
+        : sentences::ofVerdict(verdict).what;
+    out().line(QString::number(report.entry).leftJustified(8) + redriverecord::nameOf(verdict.outcome).leftJustified(18)
+               + verdict.letter.rowId + u"  "_s + what);
+}
+
+void ResolveCommand::warnOfWrongAnswer()
+{
+    if (m_mode == UnfinishedBatch::Mode::Sent)
+        out().warn(
+            u"settled-as-sent"_s,
+            u"Your answer is not checked. A message that did not arrive is missing in the destination once its dead letter is removed; it can be put back from the trash."_s);
+    else if (m_mode == UnfinishedBatch::Mode::NotSent)
+        out().warn(
+            u"settled-as-not-sent"_s,
+            u"Your answer is not checked. A message that did arrive is delivered twice when `resume` or `redrive` sends it again."_s);
+}
+
+void ResolveCommand::tellSummary()
+{
+    const QByteArray counts = JsonRecord()
+                                  .number("closed", m_summary.closed)
+                                  .number("stillOpen", m_summary.stillOpen)
+                                  .number("knownSent", m_summary.knownSent)
+                                  .number("notStarted", m_summary.notStarted)
+                                  .take();
+    out().note(u"%1 closed, %2 still open, %3 refused as known to be sent, %4 not started."_s.arg(m_summary.closed)
+                   .arg(m_summary.stillOpen)
+                   .arg(m_summary.knownSent)
+                   .arg(m_summary.notStarted),
+               JsonRecord().raw("summary", counts).take());
 }
 
 QCoro::Task<ExitCode> ResolveCommand::resolveAt(QString broker, std::vector<JournalEntry> entries)
 {
-    const auto opened = co_await connectionFor(broker, entries.front().connection);
+    const auto opened = co_await connectionFor(broker, entries.back().connection);
     if (!opened)
         co_return opened.error();
     const CommandConnection &connection = **opened;
@@ -159,29 +245,47 @@ QCoro::Task<ExitCode> ResolveCommand::resolveAt(QString broker, std::vector<Jour
     redriver.setBroker(connection.broker.get());
     context().setSending(true);
     auto code = ExitCode::Done;
-    for (const JournalEntry &entry : entries) {
-        if (context().isInterrupted() || out().isBroken()) {
-            code = ExitCode::Unknown; // it is still open
-            break;
-        }
-        const auto verdict = co_await redriver.resolve(entry);
-        tell(entry.id, verdict);
-        code = worse(code, codeFor(verdict));
-    }
+    UnfinishedBatch batch(redriver, context().journal());
+    QObject::connect(&context(), &CommandContext::interrupted, &batch, &UnfinishedBatch::stop);
+    QObject::connect(&batch, &UnfinishedBatch::reported, &batch,
+                     [this, &batch, &code](const UnfinishedBatch::Report &report) {
+                         tell(report);
+                         code = worse(code, codeFor(report));
+                         if (context().isInterrupted() || out().isBroken())
+                             batch.stop();
+                     });
+    if (context().isInterrupted() || out().isBroken())
+        batch.stop();
+    const auto summary = co_await batch.run(std::move(entries), m_mode);
     context().setSending(false);
-    co_return code;
+    m_summary.closed += summary.closed;
+    m_summary.stillOpen += summary.stillOpen;
+    m_summary.knownSent += summary.knownSent;
+    m_summary.notStarted -= summary.closed + summary.stillOpen + summary.knownSent;
+    co_return summary.notStarted > 0 ? ExitCode::Unknown : code;
 }
 
 QCoro::Task<ExitCode> ResolveCommand::run()
 {
+    const auto mode = resolveModeOf(arguments());
+    if (!mode)
+        co_return out().fail(ExitCode::Usage, u"--as takes sent or not-sent."_s, {.code = u"usage"_s});
+    m_mode = *mode;
     const auto entries = co_await wanted();
     if (!entries)
         co_return entries.error();
-    auto code = ExitCode::Done;
-    for (const auto &[broker, those] : *entries)
-        code = worse(code, co_await resolveAt(broker, those));
-    if (entries->empty())
+    if (entries->empty()) {
         out().note(u"Nothing is unfinished."_s);
+        co_return ExitCode::Done;
+    }
+    warnOfWrongAnswer();
+    auto code = ExitCode::Done;
+    for (const auto &[broker, those] : *entries) {
+        m_summary.notStarted += qsizetype(those.size());
+        code = worse(code, co_await resolveAt(broker, those));
+    }
+    if (m_mode != UnfinishedBatch::Mode::FindOut)
+        tellSummary();
     co_return code;
 }
 

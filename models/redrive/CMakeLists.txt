@@ -79,5 +79,7 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         siblingsent.h
         transactionid.cpp
         transactionid.h
+        unfinishedbatch.cpp
+        unfinishedbatch.h
         verdict.h
     LINK dlo_brokers dlo_letters dlo_payload Qt6::Sql Qt6::Concurrent)

@@ -90,6 +90,8 @@ dlo_add_library(NAME views_letter ROOT ${PROJECT_SOURCE_DIR}
         sentbefore.h
         storedsentence.cpp
         storedsentence.h
+        unfinishedbatchpane.cpp
+        unfinishedbatchpane.h
         unfinisheddialog.cpp
         unfinisheddialog.h
         unlockdialog.cpp

@@ -231,6 +231,8 @@ void LetterPane::openUnfinished()
         connect(
             dialog, &UnfinishedDialog::settleRequested, m_flow,
             [this, dialog](const JournalEntry &entry, bool happened) { m_flow->askToSettle(entry, happened, dialog); });
+        connect(dialog, &UnfinishedDialog::batchEntryEnded, this,
+                [this, connection = m_connection](const Verdict &verdict) { onEnded(verdict, connection); });
         m_unfinished = dialog;
     }
     m_unfinished->show();

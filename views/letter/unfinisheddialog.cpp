@@ -8,11 +8,13 @@
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"
 #include "views/letter/entrytexts.h"
+#include "views/letter/unfinishedbatchpane.h"
 
 #include <QDialogButtonBox>
 #include <QLabel>
 #include <QListWidget>
 #include <QPushButton>
+#include <QSet>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -31,22 +33,27 @@ UnfinishedDialog::UnfinishedDialog(Session *session, QWidget *parent)
     , m_findOut(new QPushButton(tr("&Find out…"), this))
     , m_arrived(new QPushButton(this))
     , m_notArrived(new QPushButton(this))
+    , m_batch(new UnfinishedBatchPane(session, this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName("unfinishedDialog"_L1);
     setWindowTitle(tr("Unfinished actions"));
     buildLayout();
-    const auto ask = [this](bool happened) {
-        if (const auto entry = current())
-            Q_EMIT settleRequested(*entry, happened);
-    };
-    connect(m_findOut, &QPushButton::clicked, this, [this] {
-        if (const auto entry = current())
-            Q_EMIT findOutRequested(*entry);
+    connect(m_findOut, &QPushButton::clicked, this, [this] { request(UnfinishedBatch::Mode::FindOut); });
+    connect(m_arrived, &QPushButton::clicked, this, [this] { request(UnfinishedBatch::Mode::Sent); });
+    connect(m_notArrived, &QPushButton::clicked, this, [this] { request(UnfinishedBatch::Mode::NotSent); });
+    connect(m_batch, &UnfinishedBatchPane::started, this, [this] {
+        m_banner->dismiss();
+        updateButtons();
     });
-    connect(m_arrived, &QPushButton::clicked, this, [ask] { ask(true); });
-    connect(m_notArrived, &QPushButton::clicked, this, [ask] { ask(false); });
-    connect(m_list, &QListWidget::currentRowChanged, this, [this] {
+    connect(m_batch, &UnfinishedBatchPane::entryEnded, this, &UnfinishedDialog::batchEntryEnded);
+    connect(m_batch, &UnfinishedBatchPane::finished, this,
+            [this](Banner::Kind kind, const sentences::Message &summary) {
+                m_banner->show(kind, summary);
+                fill();
+                m_list->setFocus();
+            });
+    connect(m_list, &QListWidget::itemSelectionChanged, this, [this] {
         if (const auto entry = current())
             m_chosen = entry->id;
         showCurrent();
@@ -65,6 +72,7 @@ void UnfinishedDialog::buildLayout()
     m_banner->setObjectName("unfinishedVerdict"_L1);
     m_banner->hide();
     m_list->setObjectName("unfinishedList"_L1);
+    m_list->setSelectionMode(QAbstractItemView::ExtendedSelection);
     m_list->setAccessibleName(tr("Actions with an unknown outcome"));
     m_known->setObjectName("unfinishedKnown"_L1);
     m_reason->setObjectName("unfinishedReason"_L1);
@@ -92,19 +100,43 @@ void UnfinishedDialog::buildLayout()
     column->addWidget(label);
     column->addWidget(m_list, 1);
     column->addWidget(m_known);
+    column->addWidget(m_batch);
     column->addLayout(ways);
     column->addWidget(m_reason);
     column->addWidget(buttons);
 }
 
+std::vector<JournalEntry> UnfinishedDialog::selected() const
+{
+    std::vector<JournalEntry> entries;
+    for (const QModelIndex &index : m_list->selectionModel()->selectedIndexes())
+        entries.push_back(m_entries[index.row()]);
+    return entries;
+}
+
 std::optional<JournalEntry> UnfinishedDialog::current() const
 {
-    const int row = m_list->currentRow();
-    return row >= 0 && row < m_entries.size() ? std::optional(m_entries[row]) : std::nullopt;
+    const auto rows = m_list->selectionModel()->selectedIndexes();
+    return rows.size() == 1 ? std::optional(m_entries[rows.front().row()]) : std::nullopt;
+}
+
+void UnfinishedDialog::request(UnfinishedBatch::Mode mode)
+{
+    const auto entries = selected();
+    if (entries.empty())
+        return;
+    if (entries.size() > 1)
+        m_batch->ask(entries, mode);
+    else if (mode == UnfinishedBatch::Mode::FindOut)
+        Q_EMIT findOutRequested(entries.front());
+    else
+        Q_EMIT settleRequested(entries.front(), mode == UnfinishedBatch::Mode::Sent);
 }
 
 void UnfinishedDialog::showVerdict(Banner::Kind kind, const Verdict &verdict)
 {
+    if (m_batch->isRunning()) // its summary follows
+        return;
     auto message = sentences::ofVerdict(verdict);
     message.what = tr("%1: %2", "a dead letter, and what happened to it")
                        .arg(entrytexts::letterName(verdict.letter), message.what);
@@ -113,8 +145,9 @@ void UnfinishedDialog::showVerdict(Banner::Kind kind, const Verdict &verdict)
 
 void UnfinishedDialog::fill()
 {
-    if (!m_session)
+    if (!m_session || m_batch->isRunning())
         return;
+    const auto selectedBefore = selected();
     const auto before = current();
     const int row = m_list->currentRow();
     m_entries = m_session->unfinished();
@@ -132,18 +165,42 @@ void UnfinishedDialog::fill()
                                      entrytexts::letterName(entry.letter)));
         const auto same = std::ranges::find_if(m_entries, isChosen);
         const auto stay = same != m_entries.end() ? int(same - m_entries.begin()) : std::max(row, 0);
-        m_list->setCurrentRow(std::min(stay, int(m_entries.size()) - 1));
+        m_list->setCurrentRow(std::min(stay, int(m_entries.size()) - 1), QItemSelectionModel::ClearAndSelect);
+        if (selectedBefore.size() > 1)
+            reselect(selectedBefore);
     }
     if (const auto entry = current(); entry && m_chosen == 0)
         m_chosen = entry->id;
     showCurrent();
 }
 
+//! Selects those of \a entries that are still listed, if there are any.
+void UnfinishedDialog::reselect(const std::vector<JournalEntry> &entries)
+{
+    QSet<qint64> ids;
+    for (const auto &entry : entries)
+        ids.insert(entry.id);
+    QItemSelection selection;
+    for (int row = 0; row < m_entries.size(); ++row) {
+        if (!ids.contains(m_entries[row].id))
+            continue;
+        const int first = row;
+        while (row + 1 < m_entries.size() && ids.contains(m_entries[row + 1].id))
+            ++row;
+        selection.select(m_list->model()->index(first, 0), m_list->model()->index(row, 0));
+    }
+    if (!selection.isEmpty())
+        m_list->selectionModel()->select(selection, QItemSelectionModel::ClearAndSelect);
+}
+
 void UnfinishedDialog::showCurrent()
 {
     const auto entry = current();
     if (!entry) {
-        m_known->setText(tr("Nothing is unfinished."));
+        m_known->setText(m_entries.isEmpty() ? tr("Nothing is unfinished.")
+                                             : tr("Selected: %1 of %2.").arg(selected().size()).arg(m_entries.size()));
+        m_arrived->setText(tr("They &arrived…"));
+        m_notArrived->setText(tr("They did &not arrive…"));
         updateButtons();
         return;
     }
@@ -176,14 +233,20 @@ void UnfinishedDialog::updateButtons()
 {
     if (!m_session)
         return;
-    const auto entry = current();
-    const bool busy = entry && m_session->redriver().isBusy(entry->letter);
-    const bool sent = entry && entrytexts::isSent(*entry);
-    const auto why = entry ? entrytexts::whyNotFindOut(m_session, entry->letter) : QString();
-    m_findOut->setEnabled(entry && why.isEmpty());
+    const auto entries = m_batch->isRunning() ? std::vector<JournalEntry>() : selected();
+    const bool any = !entries.empty();
+    const bool several = entries.size() > 1;
+    const bool busy = entries.size() == 1 && m_session->redriver().isBusy(entries.front().letter);
+    const bool sent = any && std::ranges::all_of(entries, &entrytexts::isSent);
+    const auto why = several ? m_batch->whyNot(UnfinishedBatch::Mode::FindOut)
+        : any                ? entrytexts::whyNotFindOut(m_session, entries.front().letter)
+                             : QString();
+    const auto whyNotArrived = several ? m_batch->whyNot(UnfinishedBatch::Mode::Sent) : QString();
+    m_findOut->setEnabled(any && why.isEmpty());
     m_findOut->setToolTip(why);
-    m_arrived->setEnabled(entry && !busy);
-    m_notArrived->setEnabled(entry && !busy && !sent);
+    m_arrived->setEnabled(any && !busy && whyNotArrived.isEmpty());
+    m_arrived->setToolTip(whyNotArrived);
+    m_notArrived->setEnabled(any && !busy && !sent);
     m_notArrived->setToolTip(sent ? tr("The broker accepted the message; only the removal is open.") : QString());
     m_reason->setText(why.isEmpty() ? QString() : tr("Finding out is not possible: %1").arg(why));
     m_reason->setVisible(!why.isEmpty());

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "redrive/journal.h"
+#include "redrive/unfinishedbatch.h"
 #include "redrive/verdict.h"
 #include "views/common/banner.h"
 
@@ -20,16 +21,19 @@ namespace dlo {
 
 class PlainLabel;
 class Session;
+class UnfinishedBatchPane;
 
 /*! The actions at a broker, begun with this or another connection to it, whose outcome is not known, or that are half
    done, also those whose dead letter is no longer in the list: what is known of each, and the ways to bring it to an
-   end. Not modal; it carries out nothing itself. Deletes itself when closed. objectName "unfinishedDialog". */
+   end. Not modal. For one action it only emits a request; several selected ones go to its UnfinishedBatchPane. Deletes
+   itself when closed. objectName "unfinishedDialog". */
 class UnfinishedDialog final : public QDialog
 {
     Q_OBJECT
 public:
     UnfinishedDialog(Session *session, QWidget *parent);
 
+    //! The selected action; nothing when several or none are selected.
     [[nodiscard]] std::optional<JournalEntry> current() const;
     //! What became of one of them.
     void showVerdict(Banner::Kind kind, const Verdict &verdict);
@@ -37,10 +41,14 @@ public:
 Q_SIGNALS:
     void findOutRequested(const dlo::JournalEntry &entry);
     void settleRequested(const dlo::JournalEntry &entry, bool happened);
+    void batchEntryEnded(const dlo::Verdict &verdict);
 
 private:
     void buildLayout();
+    [[nodiscard]] std::vector<JournalEntry> selected() const;
+    void request(UnfinishedBatch::Mode mode);
     void fill();
+    void reselect(const std::vector<JournalEntry> &entries);
     void showCurrent();
     void updateButtons();
 
@@ -54,6 +62,7 @@ private:
     QPushButton *m_findOut;
     QPushButton *m_arrived;
     QPushButton *m_notArrived;
+    UnfinishedBatchPane *m_batch;
 };
 
 } // namespace dlo

@@ -16,6 +16,8 @@ foreach(topic pane confirming editing sending outcomes names keys schema without
     dlo_add_test(NAME tst_letter${topic} SOURCES tst_letter${topic}.cpp letterfixture.h
         LINK dlo_views_letter dlo_fakebroker dlo_testsupport)
 endforeach()
+dlo_add_test(NAME tst_unfinishedbatch SOURCES tst_unfinishedbatch.cpp letterfixture.h
+    LINK dlo_views_letter dlo_fakebroker dlo_testsupport)
 dlo_add_test(NAME tst_draftsecrets SOURCES tst_draftsecrets.cpp draftsfixture.h letterfixture.h
     LINK dlo_views_letter dlo_fakebroker dlo_testsupport)
 # They measure how long the window stands still with long payloads; what else the machine does is not its doing.

@@ -1,0 +1,148 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/unfinishedbatch.h"
+
+#include "redrive/journalrow.h"
+#include "redrive/redriver.h"
+
+#include <QSqlError>
+#include <QSqlQuery>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+namespace {
+
+using BatchMode = UnfinishedBatch::Mode;
+using BatchStatus = UnfinishedBatch::Status;
+
+//! Either may be destroyed while a step waits.
+struct BatchTools
+{
+    QPointer<Redriver> redriver;
+    QPointer<Journal> journal;
+
+    explicit operator bool() const { return redriver && journal; }
+};
+
+Verdict leftAlone(const JournalEntry &entry, QString code, std::optional<Error> error = std::nullopt)
+{
+    return {.action = entry.action,
+            .outcome = Outcome::Refused,
+            .letter = entry.letter,
+            .to = entry.to,
+            .newTransactionId = entry.newTransactionId,
+            .error = std::move(error),
+            .code = std::move(code)};
+}
+
+QCoro::Task<Verdict> settleAsSent(BatchTools tools, JournalEntry entry)
+{
+    // Redriver::settle() would close these without looking whether the dead letter is gone.
+    if (UnfinishedBatch::isKnownSent(entry) || entry.action == RedriveAction::Remove)
+        co_return co_await tools.redriver->resolve(entry);
+    const Verdict settled = co_await tools.redriver->settle(entry, true);
+    if (settled.outcome != Outcome::SentNotRemoved || !tools)
+        co_return settled;
+    // Unless "sent" is on disk, resolve() would push the message again.
+    const auto stored = co_await tools.journal->entry(entry.id);
+    if (!stored || !UnfinishedBatch::isKnownSent(*stored) || !tools)
+        co_return settled;
+    const Verdict removed = co_await tools.redriver->resolve(*stored);
+    co_return removed.outcome == Outcome::Refused ? settled : removed;
+}
+
+//! Otherwise the guard against sending twice would refuse the next attempt because of this entry.
+Result<void> clearMayHaveBeenSent(const QSqlDatabase &db, qint64 entry)
+{
+    QSqlQuery query(db);
+    query.prepare(u"UPDATE entries SET may_have_been_sent=0 WHERE id=? AND step=?"_s);
+    query.addBindValue(entry);
+    query.addBindValue(journalrow::nameOf(Step::Failed));
+    if (query.exec())
+        return {};
+    return fail({.kind = ErrorKind::Unavailable, .code = u"journal"_s, .serverText = query.lastError().databaseText()});
+}
+
+QCoro::Task<Verdict> settleAsNotSent(BatchTools tools, JournalEntry entry)
+{
+    Verdict verdict = co_await tools.redriver->settle(entry, false);
+    if (verdict.outcome != Outcome::Failed || !tools)
+        co_return verdict;
+    const auto cleared = co_await tools.journal->onFile(
+        [id = entry.id](const QSqlDatabase &db) { return clearMayHaveBeenSent(db, id); });
+    if (!cleared)
+        verdict.error = cleared.error();
+    co_return verdict;
+}
+
+QCoro::Task<UnfinishedBatch::Report> handleUnfinished(BatchTools tools, JournalEntry listed, BatchMode mode)
+{
+    UnfinishedBatch::Report report{.entry = listed.id};
+    // Another process may have got further with it since it was listed.
+    const auto entry = co_await tools.journal->entry(listed.id);
+    if (!entry || !tools) {
+        report.verdict = entry ? leftAlone(listed, u"not-connected"_s) : leftAlone(listed, u"journal"_s, entry.error());
+        co_return report;
+    }
+    if (mode == BatchMode::NotSent && UnfinishedBatch::isKnownSent(*entry)) {
+        report.status = BatchStatus::KnownSent;
+        report.verdict = leftAlone(*entry, u"known-sent"_s);
+        co_return report;
+    }
+    switch (mode) {
+    case BatchMode::FindOut:
+        report.verdict = co_await tools.redriver->resolve(*entry);
+        break;
+    case BatchMode::Sent:
+        report.verdict = co_await settleAsSent(tools, *entry);
+        break;
+    case BatchMode::NotSent:
+        report.verdict = co_await settleAsNotSent(tools, *entry);
+        break;
+    }
+    if (!tools.journal)
+        co_return report;
+    if (const auto after = co_await tools.journal->entry(listed.id); after && !isOpen(after->step))
+        report.status = BatchStatus::Closed;
+    co_return report;
+}
+
+} // namespace
+
+UnfinishedBatch::UnfinishedBatch(Redriver &redriver, Journal &journal, QObject *parent)
+    : QObject(parent)
+    , m_redriver(&redriver)
+    , m_journal(&journal)
+{ }
+
+bool UnfinishedBatch::isKnownSent(const JournalEntry &entry)
+{
+    return entry.action != RedriveAction::Remove && (entry.step == Step::Sent || entry.step == Step::Removing);
+}
+
+QCoro::Task<UnfinishedBatch::Summary> UnfinishedBatch::run(std::vector<JournalEntry> entries, Mode mode)
+{
+    const QPointer<UnfinishedBatch> self(this);
+    const BatchTools tools{.redriver = m_redriver, .journal = m_journal};
+    std::ranges::sort(entries, {}, &JournalEntry::id);
+    Summary summary{.notStarted = qsizetype(entries.size())};
+    for (const JournalEntry &entry : entries) {
+        if (!self || m_stopped || !tools)
+            break;
+        const Report report = co_await handleUnfinished(tools, entry, mode);
+        --summary.notStarted;
+        summary.closed += report.status == Status::Closed ? 1 : 0;
+        summary.stillOpen += report.status == Status::StillOpen ? 1 : 0;
+        summary.knownSent += report.status == Status::KnownSent ? 1 : 0;
+        if (self)
+            Q_EMIT reported(report);
+    }
+    co_return summary;
+}
+
+} // namespace dlo

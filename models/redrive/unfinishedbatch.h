@@ -1,0 +1,74 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "redrive/journal.h"
+#include "redrive/verdict.h"
+
+#include <QCoroTask>
+#include <QObject>
+#include <QPointer>
+
+#include <vector>
+
+namespace dlo {
+
+class Redriver;
+
+/*! Resolves or settles many unfinished journal entries of one broker, one at a time and oldest first, so that what is
+   sent keeps its order. Used by the window and the command line. GUI thread. */
+class UnfinishedBatch : public QObject
+{
+    Q_OBJECT
+public:
+    enum class Mode : std::uint8_t
+    {
+        FindOut, //!< Redriver::resolve()
+        //! The user says that the requests arrived. A removal that is still due is carried out, and its entry stays
+        //! open if that fails.
+        Sent,
+        //! The user says that they did not arrive, so that the letters can be sent again without another question.
+        NotSent,
+    };
+    //! What became of one entry, according to the journal afterwards.
+    enum class Status : std::uint8_t
+    {
+        Closed,
+        StillOpen,
+        KnownSent, //!< Mode::NotSent, but the broker had accepted the message: left open, untouched
+    };
+    struct Report
+    {
+        qint64 entry = 0;
+        Status status = Status::StillOpen;
+        Verdict verdict = {};
+    };
+    struct Summary
+    {
+        qsizetype closed = 0;
+        qsizetype stillOpen = 0;
+        qsizetype knownSent = 0;
+        qsizetype notStarted = 0; //!< after stop()
+    };
+
+    UnfinishedBatch(Redriver &redriver, Journal &journal, QObject *parent = nullptr);
+
+    //! Destroying the batch is the same as stop().
+    QCoro::Task<Summary> run(std::vector<JournalEntry> entries, Mode mode);
+    //! The entry in progress is finished; no other is started.
+    void stop() { m_stopped = true; }
+
+    //! The broker accepted the message, and only the removal of the dead letter is open.
+    [[nodiscard]] static bool isKnownSent(const JournalEntry &entry);
+
+Q_SIGNALS:
+    void reported(const dlo::UnfinishedBatch::Report &report);
+
+private:
+    QPointer<Redriver> m_redriver;
+    QPointer<Journal> m_journal;
+    bool m_stopped = false;
+};
+
+} // namespace dlo
