@@ -1,0 +1,83 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrivefixture.h"
+
+#include "plan/planreader.h"
+#include "plan/planwriter.h"
+
+using namespace Qt::StringLiterals;
+using namespace dlo;
+
+//! Changes given to `plan` that cannot be used, or that do not fit a payload.
+class TestCommandChange : public QObject, test::CommandRedriveFixture
+{
+    Q_OBJECT
+
+    [[nodiscard]] QString fileWith(const QByteArray &text) const
+    {
+        QFile file(m_program->path(u"change.json"_s));
+        [&] { QVERIFY(file.open(QIODevice::WriteOnly) && file.write(text) == text.size()); }();
+        return file.fileName();
+    }
+
+private Q_SLOTS:
+    void init()
+    {
+        serve();
+        bury(1);
+    }
+
+    void theCauseIsNamed_data()
+    {
+        QTest::addColumn<QString>("option");
+        QTest::addColumn<QByteArray>("text");
+        QTest::addColumn<QByteArray>("said");
+        const auto row = [](const char *name, const QString &option, const QByteArray &text, const QByteArray &said) {
+            QTest::newRow(name) << option << text << said;
+        };
+        row("JSON Patch as merge patch", u"--merge-patch"_s, R"([{"op":"remove","path":"/v"}])", "Use --json-patch.");
+        row("merge patch as JSON Patch", u"--json-patch"_s, R"({"v":3})", "Use --merge-patch.");
+        row("scalar", u"--merge-patch"_s, "\n 3", "Line 2, column 2: A JSON Merge Patch must be an object");
+        row("saved", u"--change"_s, R"({"version":1,"kind":"mergePatch","text":"3"})", "must be an object");
+        row("syntax", u"--merge-patch"_s, "{\"v\":3,\n}", "comma");
+        row("pointer", u"--json-patch"_s, "[\n{\"op\":\"remove\",\"path\":\"v\"}]", "Line 2, column 23: Operation 1");
+    }
+    void theCauseIsNamed()
+    {
+        QFETCH(const QString, option);
+        QFETCH(const QByteArray, text);
+        QFETCH(const QByteArray, said);
+        const auto ended = plan(u"republish"_s, {option, fileWith(text)});
+        QCOMPARE(ended.code, 8);
+        QVERIFY2(ended.error.contains(said), ended.error.constData());
+        QVERIFY(!QFile::exists(m_plan));
+    }
+
+    void aPayloadOfAnotherShapeStays()
+    {
+        m_broker->addDeadLetter(u"refunds"_s, u"9"_s, u"g"_s, u"pointer"_s, R"(["pointer",{"key":"k"}])", u"e"_s);
+        QCOMPARE(plan(u"republish"_s, {u"--merge-patch"_s, fileWith(R"({"v":3})")}).code, 0);
+        QCOMPARE(redrive().code, 6);
+        QCOMPARE(messages().size(), size_t(1));
+        QCOMPARE(messages().front().payload, R"({"n":0,"v":3})");
+        QCOMPARE(m_broker->deadPayloads(u"refunds"_s), std::vector{R"(["pointer",{"key":"k"}])"_ba});
+    }
+
+    void aStoredPlanThatWouldDiscardOpensAndRefuses()
+    {
+        QCOMPARE(plan(u"republish"_s).code, 0);
+        auto stored = openPlan({.file = m_plan});
+        QVERIFY(stored);
+        stored->head.change = Change::fromJson(R"({"version":1,"kind":"mergePatch","text":"[1]"})").value();
+        QVERIFY(!writePlan({.file = m_plan, .replace = true, .plan = *stored}).error);
+        const auto ended = redrive();
+        QCOMPARE(ended.code, 6);
+        QCOMPARE(sumOf(ended)["refused"_L1].toInt(), 1);
+        QVERIFY(messages().empty());
+        QCOMPARE(m_broker->deadLetters(u"refunds"_s), 1);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestCommandChange)
+#include "tst_commandchange.moc"

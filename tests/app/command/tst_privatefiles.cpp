@@ -1,0 +1,137 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrivefixture.h"
+
+#include "alerts/alertrulestore.h"
+#include "core/privatefiles.h"
+#include "session/groupnotesfile.h"
+#include "session/profilestore.h"
+#include "watch/commandrunner.h"
+
+#include <QLockFile>
+#include <QSettings>
+#include <QSignalSpy>
+
+#include <sys/stat.h>
+
+using namespace Qt::StringLiterals;
+using namespace dlo;
+
+//! Under umask 022, stored files are 0600 and folders 0700.
+class TestPrivateFiles : public QObject, test::CommandRedriveFixture
+{
+    Q_OBJECT
+
+    static mode_t modeOf(const QString &path)
+    {
+        struct stat status = {};
+        return ::stat(QFile::encodeName(path).constData(), &status) == 0 ? status.st_mode & 07777 : 0;
+    }
+    //! What lies in the configuration and data folders.
+    [[nodiscard]] QStringList stored() const
+    {
+        QStringList paths;
+        for (const QString &top : {u"config"_s, u"data"_s}) {
+            QDirIterator it(m_program->path(top),
+                            QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot | QDir::NoSymLinks,
+                            QDirIterator::Subdirectories);
+            while (it.hasNext())
+                paths.append(it.next());
+        }
+        return paths;
+    }
+    [[nodiscard]] QStringList notPrivate() const
+    {
+        auto paths = stored();
+        paths.removeIf([](const QString &path) { return modeOf(path) == (QFileInfo(path).isDir() ? 0700U : 0600U); });
+        return paths;
+    }
+    [[nodiscard]] QString own(const QString &top, const QString &name) const
+    {
+        return m_program->path(top + u"/dead-letter-office/dead-letter-office/"_s + name);
+    }
+    static void write(const QString &path, const QByteArray &text)
+    {
+        QVERIFY(QDir().mkpath(QFileInfo(path).path()));
+        QFile file(path);
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write(text) == text.size());
+    }
+
+private Q_SLOTS:
+    void init()
+    {
+        ::umask(022);
+        serve();
+        m_program->set(u"XDG_CACHE_HOME"_s, m_program->path(u"cache"_s));
+    }
+
+    void commands()
+    {
+        bury(2);
+        QCOMPARE(plan(u"replay"_s).code, 0);
+        QCOMPARE(redrive().code, 0);
+        QVERIFY(stored().contains(own(u"data"_s, u"plans"_s)));
+        QCOMPARE(notPrivate(), QStringList());
+    }
+
+    void window()
+    {
+        m_program->set(u"QT_QPA_PLATFORM"_s, u"offscreen"_s);
+        const auto process = m_program->start({u"--practice"_s});
+        QTRY_VERIFY_WITH_TIMEOUT(
+            !stored().filter(u"/alerts-"_s).isEmpty() && !stored().filter(u"/depth.sqlite"_s).isEmpty(), 60'000);
+        process->kill(); // so that lock files stay
+        QVERIFY(process->waitForFinished());
+        QCOMPARE(notPrivate(), QStringList());
+    }
+
+    void filesOfAnEarlierReleaseAreTightened()
+    {
+        m_program->save({{.id = u"id"_s, .name = u"shop"_s, .url = m_broker->url()}});
+        for (const QString &name : {u"alerts.json"_s, u"window.ini"_s, u"connections.json.unreadable-1"_s})
+            write(own(u"config"_s, name), "{}");
+        for (const QString &name : {u"group-notes.json"_s, u"plans/a.plan.jsonl"_s, u".hidden"_s})
+            write(own(u"data"_s, name), "{}");
+        const QString foreign = m_program->path(u"shared/file"_s);
+        write(foreign, "x");
+        QVERIFY(QFile::link(foreign, own(u"data"_s, u"file-link"_s)));
+        QVERIFY(QFile::link(m_program->path(u"shared"_s), own(u"data"_s, u"folder-link"_s)));
+        QCOMPARE(notPrivate(), stored());
+
+        QCOMPARE(m_program->run({u"connections"_s}).code, 0);
+        QCOMPARE(notPrivate(), QStringList());
+        QCOMPARE(modeOf(foreign), 0644U);
+        QCOMPARE(modeOf(m_program->path(u"shared"_s)), 0755U);
+        QCOMPARE(modeOf(m_program->path(u"data"_s)), 0755U); // XDG_DATA_HOME is not ours
+    }
+
+    //! Those that only the window writes.
+    void stores()
+    {
+        privatefiles::restrictNewFiles();
+        QVERIFY(ProfileStore(own(u"config"_s, u"connections.json"_s))
+                    .put({.id = u"id"_s, .name = u"shop"_s, .url = m_broker->url()}));
+        QVERIFY(AlertRuleStore(own(u"config"_s, u"alerts.json"_s)).put({.id = u"id"_s, .name = u"rule"_s}));
+        QVERIFY(GroupNotesFile(own(u"data"_s, u"group-notes.json"_s)).put({.connection = u"id"_s}, u"note"_s));
+        QSettings(own(u"config"_s, u"window.ini"_s), QSettings::IniFormat).setValue("window/zoom", 100);
+        QLockFile lock(own(u"config"_s, u"connections.json.lock"_s));
+        QVERIFY(lock.tryLock());
+        QCOMPARE(stored().size(), 9); // five files, four folders
+        QCOMPARE(notPrivate(), QStringList());
+    }
+
+    void anAlertCommandKeepsTheUsersUmask()
+    {
+        privatefiles::restrictNewFiles();
+        const QString file = m_program->path(u"touched"_s);
+        CommandRunner runner;
+        const QSignalSpy ended(&runner, &CommandRunner::ended);
+        runner.start({.enabled = true, .program = u"touch"_s, .arguments = {file}}, {});
+        QTRY_COMPARE(ended.size(), 1);
+        QCOMPARE(modeOf(file), 0644U);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestPrivateFiles)
+#include "tst_privatefiles.moc"
