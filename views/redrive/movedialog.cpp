@@ -12,6 +12,7 @@
 #include "views/common/visibletext.h"
 #include "views/common/growtofit.h"
 #include "views/common/checkbox.h"
+#include "views/redrive/purgedialog.h"
 
 #include <QComboBox>
 #include <QDateTime>
@@ -36,6 +37,11 @@ MoveDialog::MoveDialog(const QString &queue, Session *session, QWidget *parent)
     , m_destination(new QComboBox(this))
     , m_count(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_expiry(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_irreversible(
+          new PlainLabel(tr("This cannot be undone: messages that expire on arrival are not kept in the trash."),
+                         PlainLabel::Fit::Wrap, this))
+    , m_export(new QPushButton(tr("E&xport them first…"), this))
+    , m_whyNoExport(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_acceptLoss(new CheckBox(tr("I &accept that letters which are too old are lost"), this))
     , m_why(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_confirm(new QPushButton(this))
@@ -53,6 +59,10 @@ MoveDialog::MoveDialog(const QString &queue, Session *session, QWidget *parent)
             countExpiring();
             update();
         }
+    });
+    connect(m_export, &QPushButton::clicked, this, [this] {
+        reject();
+        Q_EMIT exportRequested();
     });
     connect(m_acceptLoss, &QCheckBox::toggled, this, &MoveDialog::update);
     connect(session, &Session::permissionsChanged, this, &MoveDialog::update);
@@ -138,6 +148,11 @@ void MoveDialog::buildLayout()
     auto own = m_expiry->palette();
     own.setColor(QPalette::WindowText, colours::accent(colours::State::Warning, palette()));
     m_expiry->setPalette(own);
+    m_irreversible->setObjectName("moveIrreversible"_L1);
+    m_irreversible->setPalette(own);
+    m_export->setObjectName("moveExport"_L1);
+    m_export->setAutoDefault(false);
+    m_whyNoExport->setObjectName("moveWhyNoExport"_L1);
     m_acceptLoss->setObjectName("moveAcceptLoss"_L1);
     m_why->setObjectName("moveWhyNot"_L1);
     m_confirm->setObjectName("moveConfirm"_L1);
@@ -155,6 +170,11 @@ void MoveDialog::buildLayout()
     column->addWidget(what);
     column->addLayout(form);
     column->addWidget(m_expiry);
+    column->addWidget(m_irreversible);
+    auto *exportRow = new QHBoxLayout;
+    exportRow->addWidget(m_export);
+    exportRow->addWidget(m_whyNoExport, 1);
+    column->addLayout(exportRow);
     column->addWidget(m_acceptLoss);
     column->addStretch(1);
     column->addWidget(m_why);
@@ -231,12 +251,19 @@ void MoveDialog::update()
     m_count->setText(known ? tr("About %1").arg(QLocale().toString(*known))
                            : tr("Not known: the broker did not tell it."));
     m_confirm->setText(tr("&Move all dead letters"));
+    const bool mayLose = !m_acceptLoss->isHidden();
+    const auto noExport = PurgeDialog::whyNoExport(*m_session, m_queue, {});
+    m_irreversible->setVisible(mayLose);
+    m_export->setVisible(mayLose);
+    m_export->setEnabled(noExport.isEmpty());
+    m_whyNoExport->setVisible(mayLose);
+    m_whyNoExport->setText(noExport);
     auto why = whyNot(*m_session, m_queue);
     if (why.isEmpty() && !request().destination)
         why = whyNotBack(*m_session, m_queue);
     m_why->setText(why);
     m_why->setVisible(!why.isEmpty());
-    m_confirm->setEnabled(why.isEmpty() && (m_acceptLoss->isHidden() || m_acceptLoss->isChecked()));
+    m_confirm->setEnabled(why.isEmpty() && (!mayLose || m_acceptLoss->isChecked()));
 }
 
 } // namespace dlo

@@ -30,6 +30,10 @@ public:
     //! Why there can be no move now, in the words of this dialog; empty: there can.
     [[nodiscard]] static QString whyNot(const Session &session, const QString &queue);
 
+Q_SIGNALS:
+    //! The letters in the list are to be exported first. The dialog has closed.
+    void exportRequested();
+
 private:
     void buildLayout();
     void addDestinations();
@@ -44,6 +48,9 @@ private:
     QComboBox *m_destination;
     PlainLabel *m_count;
     PlainLabel *m_expiry;
+    PlainLabel *m_irreversible;
+    QPushButton *m_export;
+    PlainLabel *m_whyNoExport;
     QCheckBox *m_acceptLoss; //!< hidden where none would be lost
     quint64 m_counting = 0;
     PlainLabel *m_why;

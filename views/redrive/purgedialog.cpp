@@ -103,7 +103,7 @@ void PurgeDialog::buildLayout()
             what->fullText() + u' '
             + tr("It goes on for up to %1 seconds: what arrives in that time may go too, and no second purge is taken.")
                   .arg(seconds));
-    auto *kept = new PlainLabel(u"⚠ "_s
+    auto *kept = new PlainLabel(u"⚠ "_s + tr("This cannot be undone.") + u' '
                                     + tr("Nothing of them is kept here: the journal only notes the purge itself. To "
                                          "have a copy, export them first, or delete them in the list instead."),
                                 PlainLabel::Fit::Wrap, this);
@@ -176,20 +176,20 @@ QString PurgeDialog::countText() const
 }
 
 //! The list that is shown is what can be exported.
-QString PurgeDialog::whyNoExport() const
+QString PurgeDialog::whyNoExport(Session &session, const QString &queue, const QString &group)
 {
-    const auto &loader = m_session->loader();
+    const auto &loader = session.loader();
     const auto &query = loader.query();
-    const bool covers = query.queue == m_queue && (!query.group || *query.group == group());
+    const bool covers = query.queue == queue && (!query.group || *query.group == group);
     if (!covers)
         return tr("The list does not show all of them. Choose the queue in the tree to export them.");
     if (loader.state() == LetterLoader::State::Loading)
         return tr("The list is still being read.");
     if (!loader.tellsAll())
         return tr("The list could not be read to its end.");
-    if (!m_session->letters().filter().isEmpty() || m_session->letters().failedBetween())
+    if (!session.letters().filter().isEmpty() || session.letters().failedBetween())
         return tr("The list is filtered. Clear the filter to export all.");
-    return m_session->letters().rowCount() == 0 ? tr("The list is empty.") : QString();
+    return session.letters().rowCount() == 0 ? tr("The list is empty.") : QString();
 }
 
 QString PurgeDialog::whyNot(const Session &session, const QString &queue, const QString &group)
@@ -214,7 +214,7 @@ void PurgeDialog::update()
     m_confirm->setText(known == 1                  ? tr("&Purge 1 dead letter")
                            : known.value_or(0) > 1 ? tr("&Purge %1 dead letters").arg(QLocale().toString(*known))
                                                    : tr("&Purge all dead letters"));
-    const auto noExport = whyNoExport();
+    const auto noExport = whyNoExport(*m_session, m_queue, group());
     m_export->setEnabled(noExport.isEmpty());
     m_ofExport->setText(noExport);
     auto why = whyNot(*m_session, m_queue, group());

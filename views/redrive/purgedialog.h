@@ -29,6 +29,8 @@ public:
     [[nodiscard]] QString group() const; //!< empty: all
     //! Why the purge cannot be now, in the words of this dialog; empty: it can.
     [[nodiscard]] static QString whyNot(const Session &session, const QString &queue, const QString &group);
+    //! Why an export of the list would not hold all of these dead letters; empty: it would.
+    [[nodiscard]] static QString whyNoExport(Session &session, const QString &queue, const QString &group);
 
 Q_SIGNALS:
     //! The letters in the list are to be exported first. The dialog has closed: it is opened again afterwards.
@@ -40,7 +42,6 @@ private:
     void count();
     void update();
     [[nodiscard]] QString countText() const;
-    [[nodiscard]] QString whyNoExport() const;
 
     QString m_queue;
     QPointer<Session> m_session;

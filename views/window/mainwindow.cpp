@@ -245,6 +245,7 @@ void MainWindow::connectActions()
 {
     connect(m_purge, &PurgeFlow::told, m_notice, &WindowNotice::showOutcome);
     connect(m_moves, &MoveFlow::told, m_notice, &WindowNotice::showOutcome);
+    connect(m_moves, &MoveFlow::exportRequested, m_export, &ExportFlow::openForAll);
     connect(m_moves, &MoveFlow::progressRequested, m_many, &ManyFlow::showMove);
     connect(m_moves, &MoveFlow::progressRequested, m_notice, &WindowNotice::forgetError);
     connect(m_copy, &LetterCopy::told, this,

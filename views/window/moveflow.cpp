@@ -73,6 +73,7 @@ void MoveFlow::open()
     }
     m_session->moves().look(queue());
     m_dialog = new MoveDialog(queue(), m_session, m_window); // deletes itself when closed
+    connect(m_dialog, &MoveDialog::exportRequested, this, &MoveFlow::exportRequested);
     connect(m_dialog, &CarefulDialog::confirmed, this, [this, dialog = m_dialog.get()] { move(dialog->request()); });
     m_dialog->open();
 }

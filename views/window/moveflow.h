@@ -32,6 +32,7 @@ public:
 
 Q_SIGNALS:
     void progressRequested(const QString &queue); //!< of a move that the session watches
+    void exportRequested(); //!< of all letters in the list, before a move that may lose some
     void told(dlo::Banner::Kind kind, const dlo::sentences::Message &message);
 
 private:

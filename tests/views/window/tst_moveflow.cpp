@@ -191,6 +191,13 @@ private Q_SLOTS:
         QVERIFY(!move->isEnabled());
         m_fixture->find<QCheckBox>("moveAcceptLoss")->click();
         QVERIFY(move->isEnabled());
+
+        QVERIFY(m_fixture->find<QLabel>("moveIrreversible")->isVisible());
+        QVERIFY(text("moveIrreversible").contains(u"cannot be undone"_s));
+        m_fixture->find<QPushButton>("moveExport")->click();
+        QTRY_VERIFY(!dialog());
+        QVERIFY(m_fixture->find<QDialog>("exportDialog")->isVisible());
+        QVERIFY(!m_session->moves().isRunning(u"orders-dead"_s));
     }
 
     //! Of letters that came from nowhere it is only said where they cannot go.

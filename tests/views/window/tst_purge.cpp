@@ -111,7 +111,7 @@ private Q_SLOTS:
             QVERIFY2(!confirm->isEnabled(), qPrintable(wrong));
             QCOMPARE(text("purgeWhyNot"), u"What is typed is not the name of the queue."_s);
         }
-        QVERIFY(text("purgeNotKept").contains(u"Nothing of them is kept here"_s));
+        QVERIFY(text("purgeNotKept").contains(u"This cannot be undone. Nothing of them is kept here"_s));
         type(u"orders"_s);
         QVERIFY(confirm->isEnabled());
         QVERIFY(broker().purges.calls().empty());
