@@ -3,6 +3,7 @@ add_subdirectory(command)
 
 dlo_add_test(NAME tst_commandline SOURCES tst_commandline.cpp LINK dlo_app)
 dlo_add_test(NAME tst_application SOURCES tst_application.cpp LINK dlo_app)
+dlo_add_test(NAME tst_storedrelease SOURCES tst_storedrelease.cpp LINK dlo_app dlo_testsupport)
 dlo_add_test(NAME tst_translations SOURCES tst_translations.cpp LINK dlo_translations)
 dlo_add_test(NAME tst_program SOURCES tst_program.cpp LINK Qt6::Core)
 dlo_add_test(NAME tst_tour SOURCES tst_tour.cpp LINK Qt6::Gui SECONDS 600)
