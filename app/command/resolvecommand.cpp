@@ -97,7 +97,7 @@ CommandPage ResolveCommand::page()
           "then.\n\n"
           "--as sent: the messages arrived. The dead letter of a republish or delete is removed, and the entry stays "
           "open until it is gone; any other entry is closed. If a message did not arrive, it is missing in the "
-          "destination and only the trash has it.\n\n"
+          "destination and only the trash has it, which keeps no decrypted payload.\n\n"
           "--as not-sent: they did not arrive. The entries are closed, and `resume` or a new `redrive` sends the "
           "letters. If a message did arrive, that delivers it twice. An entry that the broker is known to have "
           "accepted is refused (code known-sent) and stays open.\n\n"
@@ -208,7 +208,7 @@ void ResolveCommand::warnOfWrongAnswer()
     if (m_mode == UnfinishedBatch::Mode::Sent)
         out().warn(
             u"settled-as-sent"_s,
-            u"Your answer is not checked. A message that did not arrive is missing in the destination once its dead letter is removed; it can be put back from the trash."_s);
+            u"Your answer is not checked. A message that did not arrive is missing in the destination once its dead letter is removed; it can be put back from the trash, unless its payload was encrypted."_s);
     else if (m_mode == UnfinishedBatch::Mode::NotSent)
         out().warn(
             u"settled-as-not-sent"_s,

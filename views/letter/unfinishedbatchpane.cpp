@@ -60,7 +60,7 @@ CarefulQuestion UnfinishedBatchPane::question(const std::vector<JournalEntry> &e
         question.lines = {tr("Nothing is sent. The dead letters of republish and delete actions are removed now; other "
                              "actions are only closed."),
                           tr("If a message did not arrive, it will be missing in the destination and only the trash "
-                             "has it. Check the destination first.")};
+                             "has it, which keeps no decrypted payload. Check the destination first.")};
         question.confirm = tr("&Mark as arrived");
         break;
     case UnfinishedBatch::Mode::NotSent:

@@ -100,6 +100,20 @@ private Q_SLOTS:
         QCOMPARE(unfinished(), 0);
     }
 
+    //! As after a crash: the receive of the dead process still hides the message.
+    void aHiddenDeadLetterKeepsItsEntryOpen()
+    {
+        loseSqsResponses(true);
+        m_sqs->queue(u"orders-dlq"_s).messages.back().elsewhere = true;
+        QCOMPARE(command(u"resolve --all --as sent"_s).code, 7);
+        QCOMPARE(bodies(u"orders-dlq"_s).size(), 1);
+        QCOMPARE(unfinished(), 1);
+        m_sqs->queue(u"orders-dlq"_s).messages.back().elsewhere = false;
+        QCOMPARE(command(u"resolve --all"_s).code, 0);
+        QCOMPARE(bodies(u"orders-dlq"_s), QStringList());
+        QCOMPARE(bodies(u"orders"_s), allBodies());
+    }
+
     void notSentOnSqs()
     {
         loseSqsResponses(false);
