@@ -46,6 +46,8 @@ dlo_add_library(NAME practice ROOT ${PROJECT_SOURCE_DIR}/app
         letterkinds.cpp
         letterkinds.h
         lettersroutes.cpp
+        messageheaders.cpp
+        messageheaders.h
         messageroutes.cpp
         normalise.cpp
         normalise.h

@@ -39,6 +39,7 @@ QByteArray poppedMessage(const Context &context, const State::Popped::Taken &tak
     out.text("leaseId", leaseId).text("consumerGroup", group);
     if (movesAtomically(context.profile()))
         out.number("deliveryAttempt", taken.attempt).text("queue", taken.partition->queue->name);
+    addHeaders(out, message.headers);
     return out.take();
 }
 

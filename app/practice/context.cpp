@@ -93,7 +93,7 @@ Reply noSuchRoute(Profile profile, const Request &request)
         return withHeaders(profile, 200, "<!doctype html><title>Queen</title><div id=\"app\"></div>\n", "text/html",
                            true);
     ObjectWriter body(false);
-    if (profile == Profile::Raft2)
+    if (isRaft(profile))
         body.text("code", "no_such_route").text("error", "not found").text("path", request.path);
     else
         body.text("error", "Not Found").text("code", "no_such_route");

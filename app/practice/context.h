@@ -35,10 +35,7 @@ struct Context
     [[nodiscard]] ObjectWriter object() const { return ObjectWriter(!rust()); }
     [[nodiscard]] bool take(Fault fault) { return faults.take(fault, request).has_value(); }
     //! A time as this generation writes it in lists.
-    [[nodiscard]] QByteArray time(qint64 at) const
-    {
-        return options.profile == Profile::Raft2 ? isoMicros(at) : isoMillis(at);
-    }
+    [[nodiscard]] QByteArray time(qint64 at) const { return isRaft(options.profile) ? isoMicros(at) : isoMillis(at); }
 
     //! An answer of the database: C++ says 200 whatever happened (observed, Facts).
     [[nodiscard]] Reply answer(int status, QByteArray json) const;

@@ -51,6 +51,18 @@ Reply armReply(const Request &request, State &state, Faults &faults, const Optio
     return jsonReply(options.profile, 200, ObjectWriter(false).text("armed", nameOf(armed->fault).toUtf8()).take());
 }
 
+Reply budgetReply(const Request &request, State &state, const Options &options)
+{
+    if (options.profile != Profile::Raft27)
+        return refused(options, "this profile has no body budget");
+    const auto doc = JsonDoc::parse(request.body, JsonDoc::Rules::Verbatim);
+    const qint64 bytes = doc ? doc->root()["bytes"].integer().value_or(-1) : -1;
+    if (bytes < 0)
+        return refused(options, "bytes must be a non-negative integer");
+    state.bodyBudget = bytes;
+    return jsonReply(options.profile, 200, ObjectWriter(false).number("bytes", bytes).take());
+}
+
 } // namespace
 
 std::expected<Faults::Armed, QByteArray> faultFrom(const Request &request)
@@ -94,6 +106,8 @@ ControlReply controlRequest(const Request &request, State &state, Faults &faults
         clearAllFaults(state, faults, nowUs());
         return {.reply = jsonReply(options.profile, 200, R"({"cleared":true})")};
     }
+    if (request.path == "/_practice/body-budget" && request.verb == "POST")
+        return {.reply = budgetReply(request, state, options)};
     if (request.path == "/_practice/consume" && request.verb == "POST")
         return {.reply = jsonReply(options.profile, 200, R"({"consumed":true})"), .consume = true};
     return {.reply

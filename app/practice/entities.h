@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "practice/messageheaders.h"
 #include "practice/queueoptions.h"
 
 #include <QByteArray>
@@ -31,6 +32,7 @@ struct Message
     QByteArray producerSub; //!< null when there is none
     QByteArray pushed; //!< the payload as it came
     QByteArray stored; //!< as this generation keeps it, an envelope on an encrypted queue
+    MessageHeaders headers;
     qint64 createdUs = 0;
     qint64 offset = 0;
     quint64 serial = 0; //!< order of pushes over all partitions
@@ -71,6 +73,8 @@ struct DeadLetter
     QByteArray group;
     QByteArray transactionId;
     QByteArray payload; //!< snapshot on Rust brokers (an envelope on 1.x when encrypted)
+    MessageHeaders headers;
+    bool bodyDropped = false; //!< stored past the body budget: \c payload is empty
     QByteArray error;
     QByteArray producerSub;
     int retries = 0;

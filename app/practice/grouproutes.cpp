@@ -68,7 +68,7 @@ QByteArray groupJson(const Context &context, const QByteArray &group, const Memb
     out.textOrNull("subscriptionCreatedAt", known ? context.time(subscription->second.createdUs) : QByteArray());
     if (context.rust())
         out.number("partitionCursors", member.members).text("storage", "segments").flag("conflation", false);
-    if (context.profile() == Profile::Raft2)
+    if (isRaft(context.profile()))
         out.text("kind", "consumer");
     return out.take();
 }
@@ -79,7 +79,7 @@ Reply seekTo(Context &context, const std::vector<Partition *> &partitions, const
     const bool emptyBody = context.request.body.trimmed().isEmpty();
     const auto timestamp = doc ? timeFromIso(doc->root()["timestamp"].text()) : std::nullopt;
     const bool toEnd = doc && doc->root()["toEnd"].boolean().value_or(false);
-    const bool mayBeEmpty = context.path.size() > 2 || context.profile() == Profile::Raft2;
+    const bool mayBeEmpty = context.path.size() > 2 || isRaft(context.profile());
     ObjectWriter body = context.object();
     if (!timestamp && !toEnd && !(emptyBody && mayBeEmpty))
         return context.direct(400, body.text("error", "Must specify toEnd=true or a timestamp").take());
@@ -158,7 +158,7 @@ Reply consumerGroup(Context &context)
         return context.answer(200, body.take());
     if (!context.rust())
         return context.answer(200, {});
-    if (context.profile() == Profile::Raft2)
+    if (isRaft(context.profile()))
         return context.answer(404, R"({"error":"Consumer group not found"})");
     return context.answer(200, "{}");
 }

@@ -11,6 +11,7 @@ DeadLetter &LetterIndex::add(DeadLetter letter)
 {
     letter.serial = ++m_serial;
     ++m_ever;
+    m_bodyBytes += letter.payload.size();
     auto owned = std::make_unique<DeadLetter>(std::move(letter));
     DeadLetter &added = *owned;
     Slot slot{added.failedUs, added.serial, added.partition->queue, qHash(added.group), std::move(owned)};
@@ -34,6 +35,7 @@ void LetterIndex::remove(DeadLetter *letter)
     std::erase(rows.value(), letter);
     if (rows.value().empty())
         partition.dead.erase(rows);
+    m_bodyBytes -= letter->payload.size();
     --partition.deadNow;
     --partition.queue->deadByGroup[letter->group];
     m_byRow.remove(letter->rowId);

@@ -33,6 +33,7 @@ public:
     [[nodiscard]] int count(const Filter &filter) const;
     [[nodiscard]] int size() const { return int(m_byRow.size()); }
     [[nodiscard]] qint64 ever() const { return m_ever; }
+    [[nodiscard]] qint64 bodyBytes() const { return m_bodyBytes; } //!< of all payloads
 
 private:
     struct Slot
@@ -57,6 +58,7 @@ private:
     std::size_t m_gaps = 0;
     quint64 m_serial = 0;
     qint64 m_ever = 0;
+    qint64 m_bodyBytes = 0;
 };
 
 } // namespace dlo::practice

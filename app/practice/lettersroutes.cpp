@@ -23,6 +23,8 @@ constexpr auto functionContext
 //! What the list shows as data, and whether the broker opened it (queen-http.md sections 2 and 9; observed, section G).
 std::pair<QByteArray, bool> shownData(const Context &context, const DeadLetter &letter, bool foreign)
 {
+    if (letter.bodyDropped)
+        return {"null", false};
     if (!letter.encrypted)
         return {letter.payload, false};
     if (foreign) {
@@ -44,7 +46,7 @@ ObjectWriter rowOf(const Context &context, const DeadLetter &letter, bool foreig
     const Partition &partition = *letter.partition;
     const auto [data, opened] = shownData(context, letter, foreign);
     ObjectWriter row = context.object();
-    if (context.profile() == Profile::Raft2) {
+    if (isRaft(context.profile())) {
         row.text("id", letter.rowId).text("queue", partition.queue->name).text("partition", partition.name);
         row.text("partitionId", QByteArray::number(partition.number)).text("createdAt", isoMicros(letter.failedUs));
         row.text("consumerGroup", letter.group).number("offset", letter.offset).text("messageId", letter.messageId);
@@ -52,6 +54,7 @@ ObjectWriter rowOf(const Context &context, const DeadLetter &letter, bool foreig
         row.text("errorMessage", letter.error)
             .number("retryCount", letter.retries)
             .text("failedAt", isoMicros(letter.failedUs));
+        addHeaders(row, letter.headers);
         return row;
     }
     const bool rust = context.rust();
@@ -110,7 +113,7 @@ Reply listLetters(Context &context)
 {
     if (!context.rust())
         return listOfCpp(context);
-    const bool raft = context.profile() == Profile::Raft2;
+    const bool raft = isRaft(context.profile());
     const qint64 asked = context.query.number("limit", 100);
     const qint64 limit = raft ? std::clamp<qint64>(asked, 1, 1000) : asked;
     const qint64 offset = context.query.number("offset", 0);
@@ -148,8 +151,8 @@ Reply purgeLetters(Context &context)
     if (context.take(Fault::DeleteFails))
         return context.directError(500, "bulk dlq purge failed: connection closed");
     // 2.0: an empty group is a name that nothing has (queen-http.md section 3.5).
-    const auto group = context.profile() == Profile::Raft2 ? context.query.value("consumerGroup")
-                                                           : context.query.nonEmpty("consumerGroup");
+    const auto group
+        = isRaft(context.profile()) ? context.query.value("consumerGroup") : context.query.nonEmpty("consumerGroup");
     const auto letters = context.state.letters().list({queue, group});
     for (DeadLetter *letter : letters)
         context.state.letters().remove(letter);

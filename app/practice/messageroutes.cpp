@@ -84,9 +84,10 @@ QByteArray listItem(const Context &context, const Partition &partition, const Me
             .raw("payload", data)
             .flag("payloadAvailable", true)
             .flag("isEncrypted", message.encrypted);
-        if (context.profile() == Profile::Raft2)
+        if (isRaft(context.profile()))
             out.number("offset", message.offset);
     }
+    addHeaders(out, message.headers);
     return out.take();
 }
 
@@ -180,9 +181,8 @@ const Message *messageAt(const Context &context, const Partition *partition, con
 
 Reply listMessages(Context &context)
 {
-    const qint64 limit = context.profile() == Profile::Raft2
-        ? std::clamp<qint64>(context.query.number("limit", 200), 1, 1000)
-        : context.query.number("limit", 200);
+    const qint64 limit = isRaft(context.profile()) ? std::clamp<qint64>(context.query.number("limit", 200), 1, 1000)
+                                                   : context.query.number("limit", 200);
     const qint64 offset = std::max<qint64>(0, context.query.number("offset", 0));
     const auto from = timeFromIso(context.query.value("from").value_or(QByteArray()));
     const auto to = timeFromIso(context.query.value("to").value_or(QByteArray()));
@@ -236,6 +236,7 @@ Reply messageDetail(Context &context)
         body.null("retryCount");
     else
         body.number("retryCount", dead->retries);
+    addHeaders(body, message->headers);
     body.flag("isEncrypted", message->encrypted).null("leaseExpiresAt");
     body.raw("queueConfig", config.number("ttl", queue.options.ttl).take()).raw("mode", mode.take());
     return context.answer(200, body.raw("consumerGroups", groupsOf(context, *partition, *message)).take());

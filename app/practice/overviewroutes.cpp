@@ -116,7 +116,7 @@ Reply resourceOverview(Context &context)
                          : world.counts.total - world.counts.pending - world.counts.processing);
     messages.number("failed", rust ? 0 : context.state.activity.total().ackFailed);
     // C++ and 1.x blend in lifetime counters (queen-http.md section 6.3; observed, section O).
-    messages.number("deadLetter", context.profile() == Profile::Raft2 ? letters.size() : letters.ever());
+    messages.number("deadLetter", isRaft(context.profile()) ? letters.size() : letters.ever());
     ObjectWriter body = context.object();
     body.number("queues", std::ssize(context.state.queues())).number("partitions", world.partitions);
     if (!rust) {

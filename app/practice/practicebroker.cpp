@@ -114,7 +114,8 @@ std::vector<PracticeBroker::StoredMessage> PracticeBroker::messages(const QStrin
     std::ranges::sort(log, {}, [](const auto &entry) { return entry.second->serial; });
     for (const auto &[partition, message] : log) {
         found.push_back({QString::fromUtf8(wanted->name), QString::fromUtf8(partition->name),
-                         QString::fromUtf8(message->transactionId), message->pushed, message->stored});
+                         QString::fromUtf8(message->transactionId), message->pushed, message->stored,
+                         message->headers});
     }
     return found;
 }
@@ -158,15 +159,35 @@ void PracticeBroker::spoil(const QString &transactionId)
 }
 
 void PracticeBroker::addDeadLetter(const QString &queue, const QString &partition, const QString &group,
-                                   const QString &transactionId, const QByteArray &payload, const QString &error)
+                                   const QString &transactionId, const QByteArray &payload, const QString &error,
+                                   const Headers &headers)
 {
     const std::lock_guard lock(d->world.mutex);
     buryDirectly(d->world.state,
                  {.queue = queue.toUtf8(),
                   .partition = partition.toUtf8(),
                   .transactionId = transactionId.toUtf8(),
-                  .payload = payload},
+                  .payload = payload,
+                  .headers = headers},
                  group.toUtf8(), error.toUtf8(), nowUs());
+}
+
+void PracticeBroker::setBodyBudget(qint64 bytes)
+{
+    const std::lock_guard lock(d->world.mutex);
+    d->world.state.bodyBudget = bytes;
+}
+
+void PracticeBroker::expireMessages(const QString &queue)
+{
+    const std::lock_guard lock(d->world.mutex);
+    const Queue *found = d->world.state.queue(queue.toUtf8());
+    if (found == nullptr)
+        return;
+    for (const auto &partition : found->partitions) {
+        for (Message &message : partition->log)
+            d->world.state.expire(*partition, message);
+    }
 }
 
 } // namespace dlo::practice

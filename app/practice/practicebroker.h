@@ -8,6 +8,7 @@
 #include <QObject>
 #include <QUrl>
 
+#include <map>
 #include <memory>
 #include <vector>
 
@@ -36,11 +37,13 @@ public:
     void mend(); //!< no faults at all any more
 
     //! What a test wants to know; thread-safe snapshots.
+    using Headers = std::map<QByteArray, QByteArray>;
     struct StoredMessage
     {
         QString queue, partition, transactionId;
         QByteArray payload; //!< the bytes as pushed (before any rewriting the profile does)
         QByteArray stored; //!< as this generation stores them
+        Headers headers = {};
     };
     [[nodiscard]] std::vector<StoredMessage> messages(
         const QString &queue) const; //!< log of accepted pushes and replays, oldest first; without what was seeded or
@@ -55,7 +58,12 @@ public:
     void spoil(const QString &transactionId);
     //! Puts a message straight into the dead letters of \a group.
     void addDeadLetter(const QString &queue, const QString &partition, const QString &group,
-                       const QString &transactionId, const QByteArray &payload, const QString &error);
+                       const QString &transactionId, const QByteArray &payload, const QString &error,
+                       const Headers &headers = {});
+    //! Profile::Raft27: a dead letter whose body would take all bodies past \a bytes is stored without it. 0: no limit.
+    void setBodyBudget(qint64 bytes);
+    //! Removes the messages of \a queue, as retention does. On Rust brokers their dead letters stay.
+    void expireMessages(const QString &queue);
 
 private:
     class Private;

@@ -16,7 +16,8 @@ enum class Profile : std::uint8_t
     Cpp015,
     Pg14,
     Pg16,
-    Raft2
+    Raft2,
+    Raft27 //!< 2.x with message headers and a budget for the bodies of dead letters
 };
 
 //! Which broker is played. The EZGH ones differ in where an error has its code (brokers-http.md 1.6).

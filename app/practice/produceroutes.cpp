@@ -13,7 +13,7 @@ constexpr qsizetype longestTransactionId = 255; // observed, section F2: the col
 
 Reply badBody(const Context &context, QByteArrayView text)
 {
-    if (context.profile() == Profile::Raft2)
+    if (isRaft(context.profile()))
         return codedError(context.profile(), 400, text, "bad_body");
     return context.directError(400, "bad body: " + text.toByteArray());
 }
@@ -53,7 +53,7 @@ QByteArray failedItem(const Context &context, const State::Push &item, qint64 in
     }
     out.number("index", index).text("message_id", context.state.ids().timed(context.us));
     out.text("transaction_id", item.transactionId).text("queueName", item.queue);
-    out.text("status", context.profile() == Profile::Raft2 ? "error" : "failed");
+    out.text("status", isRaft(context.profile()) ? "error" : "failed");
     return out.text("error", "could not write the segment").take();
 }
 
@@ -118,6 +118,12 @@ std::expected<State::Push, QByteArray> itemOf(const Context &context, JsonDoc::V
         return std::unexpected(*bad);
     if (const auto bad = text("traceId", "TraceId must be a string", &item.traceId))
         return std::unexpected(*bad);
+    if (storesHeaders(context.profile())) {
+        auto headers = parseHeaders(value["headers"]);
+        if (!headers)
+            return std::unexpected(headers.error());
+        item.headers = std::move(*headers);
+    }
     const JsonDoc::Value payload = value["payload"];
     if (rust) {
         if (!payload.isValid())
@@ -187,7 +193,7 @@ Reply pushMessages(Context &context)
     if (items.empty())
         return context.direct(201, "[]");
     // 2.x has neither maintenance nor a buffer (queen-http.md, release timeline and section 4).
-    const bool buffers = context.profile() != Profile::Raft2;
+    const bool buffers = !isRaft(context.profile());
     if (buffers && context.state.maintenance) {
         context.state.buffered.insert(context.state.buffered.end(), items.begin(), items.end());
         return allBuffered(context, items, true);
@@ -234,8 +240,8 @@ Reply configureQueue(Context &context)
                 + "\"\nCONTEXT:  PL/pgSQL function queen.configure_queue_v1(text,jsonb) line 28 at assignment\n");
         }
         const QByteArray text = *wrong + " must be an integer";
-        return context.profile() == Profile::Raft2 ? codedError(context.profile(), 400, text, "bad_request")
-                                                   : context.directError(400, text);
+        return isRaft(context.profile()) ? codedError(context.profile(), 400, text, "bad_request")
+                                         : context.directError(400, text);
     }
     queue.options = changed;
     if (root["namespace"].isString())

@@ -11,7 +11,7 @@
 
 namespace dlo::practice {
 
-//! The names used on the command line: cpp-0.15, pg-1.4, pg-1.6, raft-2.
+//! The names used on the command line: cpp-0.15, pg-1.4, pg-1.6, raft-2, raft-2.7.
 [[nodiscard]] std::optional<Profile> profileFromName(QStringView name);
 [[nodiscard]] QString nameOf(Profile profile);
 
@@ -30,10 +30,21 @@ namespace dlo::practice {
     return profile != Profile::Cpp015;
 }
 
+[[nodiscard]] constexpr bool isRaft(Profile profile)
+{
+    return profile == Profile::Raft2 || profile == Profile::Raft27;
+}
+
+//! Messages have headers. The other profiles ignore them on a push, as those brokers do.
+[[nodiscard]] constexpr bool storesHeaders(Profile profile)
+{
+    return profile == Profile::Raft27;
+}
+
 //! Both replay routes are one atomic move (queen-http.md sections 3.2, 3.3).
 [[nodiscard]] constexpr bool movesAtomically(Profile profile)
 {
-    return profile == Profile::Pg16 || profile == Profile::Raft2;
+    return profile == Profile::Pg16 || isRaft(profile);
 }
 
 } // namespace dlo::practice

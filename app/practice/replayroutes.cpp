@@ -22,7 +22,7 @@ Reply gone(Context &context, const QByteArray &rowId)
 {
     ObjectWriter body = context.object();
     body.flag("success", false).text("result", "gone");
-    if (context.profile() == Profile::Raft2)
+    if (isRaft(context.profile()))
         return context.direct(404, body.text("error", "Message not found").take());
     body.text("dlqId", rowId).text("error", "Message not found");
     body.text("message", "No dead-letter row with this id — it was already replayed or purged");
@@ -110,13 +110,13 @@ std::expected<Destination, Reply> destinationOfRaft(Context &context)
 std::optional<Reply> moveFault(Context &context)
 {
     if (context.take(Fault::ReplayFailed)) {
-        if (context.profile() == Profile::Raft2)
+        if (isRaft(context.profile()))
             return codedError(context.profile(), 500, "the move could not be planned", "internal");
         ObjectWriter body = context.object();
         body.flag("success", false).text("error", "dlq move failed: connection closed").flag("dlqRowRemoved", false);
         return context.direct(500, body.text("message", nothingReplayed).take());
     }
-    if (context.profile() == Profile::Raft2 && context.take(Fault::Conflict)) {
+    if (isRaft(context.profile()) && context.take(Fault::Conflict)) {
         ObjectWriter body = context.object();
         body.flag("success", false).text("error", "the destination refuses writes").text("reason", "queue_sealed");
         return context.direct(409, body.flag("dlqRowRemoved", false).take());
@@ -142,6 +142,12 @@ Reply movedReply(Context &context, const DeadLetter &letter, const State::Moved 
 //! The atomic move of 1.6 and 2.x: push under "dlq:<row id>", then the row goes (queen-http.md section 3.2).
 Reply move(Context &context, DeadLetter *letter, const Destination &destination)
 {
+    // Queen documents the refusal but not its form; this is the form of its other refused moves.
+    if (letter->bodyDropped) {
+        ObjectWriter body = context.object();
+        body.flag("success", false).text("error", "this dead letter has no body").text("reason", "body_not_kept");
+        return context.direct(409, body.flag("dlqRowRemoved", false).take());
+    }
     if (auto fault = moveFault(context))
         return *fault;
     const QByteArray transactionId = "dlq:" + letter->rowId;
@@ -160,7 +166,7 @@ Reply move(Context &context, DeadLetter *letter, const Destination &destination)
         context.state.letters().remove(letter);
     if (!context.take(Fault::OutcomeUnknown))
         return reply;
-    if (context.profile() == Profile::Raft2) {
+    if (isRaft(context.profile())) {
         Reply unknown = codedError(context.profile(), 503, "the outcome of this write is unknown", "outcome_unknown");
         unknown.headers.emplace_back("Retry-After", "1");
         return unknown;
@@ -216,7 +222,7 @@ Reply retryIn14(Context &context, const std::vector<DeadLetter *> &rows)
 
 Reply replayLetter(Context &context)
 {
-    const bool raft = context.profile() == Profile::Raft2;
+    const bool raft = isRaft(context.profile());
     const auto destination = raft ? destinationOfRaft(context) : destinationOf16(context);
     if (!destination)
         return destination.error();
@@ -234,7 +240,7 @@ Reply replayLetter(Context &context)
 
 Reply retryMessage(Context &context)
 {
-    const bool raft = context.profile() == Profile::Raft2;
+    const bool raft = isRaft(context.profile());
     Destination destination;
     if (raft) {
         auto given = destinationOfRaft(context);
@@ -297,7 +303,7 @@ Reply deleteMessage(Context &context)
             "No dead-letter row for this address. Live messages live in immutable segments and cannot be deleted");
     }
     body.flag("success", deleted.has_value()).text("partitionId", echoed).text("transactionId", transactionId);
-    if (context.profile() == Profile::Raft2)
+    if (isRaft(context.profile()))
         return context.direct(200, body.number("deleted", deleted.value_or(0)).take());
     body.text("message", deleted ? "Message deleted successfully" : "Message not found");
     return context.answer(200, body.take());

@@ -41,7 +41,7 @@ QByteArray segmentsJson(const Context &context, const State::Counts &counts)
 QByteArray queueJson(const Context &context, const Queue &queue)
 {
     const QueueSummary summary = summaryOf(context, queue);
-    const bool raft = context.profile() == Profile::Raft2;
+    const bool raft = isRaft(context.profile());
     ObjectWriter out = context.object();
     out.text("id", queue.id).text("name", queue.name);
     if (raft)
@@ -103,7 +103,7 @@ Reply resourceQueues(Context &context)
         queues.add(queueJson(context, *queue));
     ObjectWriter body = context.object();
     body.raw("queues", queues.take());
-    if (context.profile() == Profile::Raft2)
+    if (isRaft(context.profile()))
         body.number("kvRows", 0).number("kvBytes", 0).number("timerRows", 0).number("timerBytes", 0);
     return context.answer(200, body.take());
 }

@@ -15,7 +15,7 @@ namespace {
 constexpr unsigned onCpp = 1U << unsigned(Profile::Cpp015);
 constexpr unsigned onPg14 = 1U << unsigned(Profile::Pg14);
 constexpr unsigned onPg16 = 1U << unsigned(Profile::Pg16);
-constexpr unsigned onRaft = 1U << unsigned(Profile::Raft2);
+constexpr unsigned onRaft = (1U << unsigned(Profile::Raft2)) | (1U << unsigned(Profile::Raft27));
 constexpr unsigned onRust = onPg14 | onPg16 | onRaft;
 constexpr unsigned onAll = onCpp | onRust;
 constexpr unsigned notRaft = onCpp | onPg14 | onPg16;

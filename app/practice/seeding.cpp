@@ -21,6 +21,13 @@ constexpr qint64 dayUs = qint64(24 * 60) * minuteUs;
 constexpr std::array consumedQueues{"orders", "emails", "payments", "shipments", "customers"};
 constexpr std::array waitingQueues{"newsletter", "analytics.clicks"};
 
+enum class SeededBody : std::uint8_t
+{
+    Kept,
+    Dropped, //!< the original message still has it
+    Lost //!< retention has removed the original message too
+};
+
 //! A message with its times, to be put in by order of creation.
 struct Planned
 {
@@ -28,6 +35,8 @@ struct Planned
     qint64 createdUs = 0;
     qint64 failedUs = 0;
     bool isDead = true;
+    MessageHeaders headers = {};
+    SeededBody body = SeededBody::Kept;
 };
 
 //! As a push over HTTP would store it.
@@ -67,6 +76,22 @@ std::vector<Planned> plan(const Options &options, qint64 us, QRandomGenerator &r
         planned.push_back(std::move(one));
     }
     return planned;
+}
+
+//! Two letters in three get headers, and one in twenty failed while the body budget was used up.
+void addCurrentFeatures(std::vector<Planned> &planned)
+{
+    for (int number = 0; Planned & one : planned) {
+        if (number % 3 != 2) {
+            const QByteArray span = QByteArray::number(number + 1, 16).rightJustified(16, '0');
+            one.headers = {{"content-type", "application/json"},
+                           {"traceparent", "00-5ca1ab1e5ca1ab1e" + span + '-' + span + "-01"},
+                           {"type", one.draft.queue + ".updated"}};
+        }
+        if (number % 20 == 15)
+            one.body = number % 40 == 15 ? SeededBody::Dropped : SeededBody::Lost;
+        ++number;
+    }
 }
 
 void addHealthy(std::vector<Planned> &planned, qint64 us, QRandomGenerator &random)
@@ -109,7 +134,8 @@ Partition *put(State &state, const Planned &planned, qint64 *offset)
     const State::Pushed pushed = state.push(prepared({.queue = draft.queue,
                                                       .partition = draft.partition,
                                                       .transactionId = draft.transactionId,
-                                                      .payload = draft.payload},
+                                                      .payload = draft.payload,
+                                                      .headers = planned.headers},
                                                      state.profile()),
                                             planned.createdUs);
     *offset = pushed.offset;
@@ -119,12 +145,18 @@ Partition *put(State &state, const Planned &planned, qint64 *offset)
 void bury(State &state, const Planned &planned, Partition &partition, qint64 offset)
 {
     const LetterDraft &draft = planned.draft;
+    const qint64 budget = state.bodyBudget;
+    if (planned.body != SeededBody::Kept)
+        state.bodyBudget = 1;
     for (qint64 i = 0; i < draft.groups.size(); ++i) {
         const QByteArray &group = draft.groups[i];
         const QByteArray error = draft.error.isEmpty() ? problemOf(draft.queue, group, draft.payload) : draft.error;
         state.bury(partition, offset, group, error, partition.queue->options.retryLimit,
                    planned.failedUs + i * secondUs);
     }
+    state.bodyBudget = budget;
+    if (planned.body == SeededBody::Lost)
+        state.expire(partition, partition.log[std::size_t(offset)]);
 }
 
 //! Messages go in by their creation, letters by their failure: each list is then appended to and never inserted into.
@@ -199,6 +231,8 @@ void seed(State &state, const Options &options, qint64 us)
     std::vector<Planned> planned = plan(options, us, random);
     for (Planned &each : planned)
         each.draft.payload = filledUp(std::move(each.draft.payload), options.payloadBytes, random);
+    if (options.profile == Profile::Raft27)
+        addCurrentFeatures(planned);
     addHealthy(planned, us, random);
     putAll(state, std::move(planned));
     moveCursors(state, us);

@@ -242,7 +242,7 @@ void Server::faultAfter(const Request &request, const RouteMatch &match, Reply &
     // back.
     if (faults.take(Fault::OutcomeUnknown, request)) {
         const Profile profile = m_world->options.profile;
-        if (profile == Profile::Raft2)
+        if (isRaft(profile))
             reply = retryLater(profile, 503, "the outcome of this write is unknown", "outcome_unknown");
         else if (isRust(profile))
             reply = jsonReply(profile, 500, R"({"error":"connection closed while waiting for the commit"})");

@@ -61,7 +61,7 @@ Partition *State::partition(const QByteArray &id) const
 {
     if (isUuid(id))
         return m_partitions.value(id.toLower(), nullptr);
-    if (m_profile != Profile::Raft2)
+    if (!isRaft(m_profile))
         return nullptr;
     bool valid = false;
     const int number = id.toInt(&valid);
@@ -119,6 +119,8 @@ State::Pushed State::push(const Push &item, qint64 us)
     message.transactionId = result.transactionId;
     message.traceId = item.traceId;
     message.producerSub = item.producerSub;
+    if (storesHeaders(m_profile))
+        message.headers = item.headers;
     message.pushed = item.payload;
     message.stored = item.stored.value_or(item.payload);
     message.encrypted = queue.options.encryptionEnabled;
@@ -180,19 +182,25 @@ void State::applyRetention(qint64 us)
             for (Message &message : partition->log) {
                 if (message.createdUs >= oldest)
                     break;
-                if (message.deleted)
-                    continue;
-                message.deleted = true;
-                ++partition->deletedCount;
-                partition->offsets.remove(message.transactionId);
-                // Observed, section T: there a dead letter hangs on its message.
-                if (isRust(m_profile))
-                    continue;
-                for (DeadLetter *letter : m_letters.at(*partition, message.transactionId))
-                    m_letters.remove(letter);
+                expire(*partition, message);
             }
         }
     }
+}
+
+void State::expire(Partition &partition, Message &message)
+{
+    if (message.deleted)
+        return;
+    message.deleted = true;
+    ++partition.deletedCount;
+    if (partition.offsets.value(message.transactionId, -1) == message.offset)
+        partition.offsets.remove(message.transactionId);
+    // Observed, section T: on the C++ broker a dead letter hangs on its message.
+    if (isRust(m_profile))
+        return;
+    for (DeadLetter *letter : m_letters.at(partition, message.transactionId))
+        m_letters.remove(letter);
 }
 
 } // namespace dlo::practice

@@ -45,6 +45,7 @@ public:
         QByteArray producerSub = {};
         QByteArray payload = {}; //!< as it came
         std::optional<QByteArray> stored = std::nullopt; //!< normalised already (C++); nothing: payload
+        MessageHeaders headers = {};
         bool seeded = false;
     };
     struct Pushed
@@ -132,6 +133,8 @@ public:
     [[nodiscard]] const LetterIndex &letters() const { return m_letters; }
     DeadLetter &bury(Partition &partition, qint64 offset, const QByteArray &group, const QByteArray &error, int retries,
                      qint64 us);
+    //! Profile::Raft27, QUEEN_DLQ_MAX_BYTES_TOTAL: bury() drops a body that would take all bodies past it. 0: no limit.
+    qint64 bodyBudget = qint64(512) * 1024 * 1024;
     //! Fault::Gone: somebody else removes these rows.
     void takeAway(const std::vector<DeadLetter *> &rows);
     //! Rust: removes all rows of the address. C++: the message too. The number of rows, nothing when there is nothing
@@ -162,6 +165,8 @@ public:
 
     //! Deletes what retention says must go; dead letters with it on C++ only.
     void applyRetention(qint64 us);
+    //! Deletes one message as retention does.
+    void expire(Partition &partition, Message &message);
 
     // Maintenance: pushes wait outside of the log (queen-http.md sections 3.2 and 4; observed, section Z).
     bool maintenance = false;

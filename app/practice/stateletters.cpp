@@ -20,11 +20,17 @@ DeadLetter &State::bury(Partition &partition, qint64 offset, const QByteArray &g
     letter.payload = message.stored;
     letter.encrypted = message.encrypted;
     // 2.x keeps a plain snapshot even of an encrypted queue's message (queen-http.md section 2).
-    if (m_profile == Profile::Raft2 && message.encrypted) {
+    if (isRaft(m_profile) && message.encrypted) {
         letter.payload = readable(message);
         letter.encrypted = false;
     }
+    letter.headers = message.headers;
     letter.error = error;
+    if (m_profile == Profile::Raft27 && bodyBudget > 0 && m_letters.bodyBytes() + letter.payload.size() > bodyBudget) {
+        letter.payload.clear();
+        letter.bodyDropped = true;
+        letter.error += " (body not kept: the dead letters held QUEEN_DLQ_MAX_BYTES_TOTAL)";
+    }
     letter.producerSub = message.producerSub;
     letter.retries = retries;
     letter.createdUs = message.createdUs;
@@ -67,7 +73,8 @@ State::Moved State::republish(const DeadLetter &letter, const QByteArray &queue,
     Push item{.queue = queue.isEmpty() ? letter.partition->queue->name : queue,
               .partition = partition.isEmpty() ? letter.partition->name : partition,
               .transactionId = transactionId,
-              .payload = letter.payload};
+              .payload = letter.payload,
+              .headers = letter.headers};
     // A payload that cannot be opened travels as the envelope it is (queen-http.md section 9).
     if (letter.encrypted)
         item.payload = opened(letter.payload).value_or(letter.payload);

@@ -52,7 +52,7 @@ QByteArray deadLetterBlock(const Context &context)
     const LetterIndex &letters = context.state.letters();
     ObjectWriter out = context.object();
     out.number("totalMessages", letters.ever());
-    if (context.profile() != Profile::Raft2)
+    if (!isRaft(context.profile()))
         return out.number("affectedPartitions", 0).raw("topErrors", "[]").take();
     std::set<const Partition *> affected;
     std::map<QByteArray, qint64> errors;
@@ -188,7 +188,7 @@ Reply systemStatus(Context &context)
     body.raw("queues", queues.take()).raw("messages", messagesBlock(context)).raw("leases", leasesJson(context));
     body.raw("deadLetterQueue", deadLetterBlock(context)).raw("workers", "[]").raw("errors", errors.take());
     body.number("statsAge", Activity::ageSeconds(context.us));
-    if (context.profile() == Profile::Raft2)
+    if (isRaft(context.profile()))
         body.text("engine", "raft");
     return context.answer(200, body.take());
 }
@@ -197,7 +197,7 @@ Reply statusQueues(Context &context)
 {
     const qint64 limit = context.query.number("limit", 100);
     const qint64 offset = context.query.number("offset", 0);
-    const bool raft = context.profile() == Profile::Raft2;
+    const bool raft = isRaft(context.profile());
     if (offset < 0 || limit < 0) {
         const QByteArray which = offset < 0 ? "OFFSET" : "LIMIT";
         return context.sqlError("ERROR:  " + which

@@ -34,18 +34,20 @@ Reply health(Context &context)
         body.text("status", "healthy").text("database", "connected").text("engine", "segments-rust");
         return context.direct(200, body.text("version", context.profile() == Profile::Pg14 ? "1.4.2" : "1.6.0").take());
     case Profile::Raft2:
+    case Profile::Raft27:
         break;
     }
+    const bool current = context.profile() == Profile::Raft27;
     ObjectWriter raft = context.object();
     raft.text("role", "leader").flag("leader", true).number("term", 5).number("applied", 112).number("commit", 112);
-    raft.number("lag", 0).flag("storageReady", true).number("clusterVersion", 5);
-    body.text("status", "healthy").text("engine", "raft").text("version", "2.2.0");
+    raft.number("lag", 0).flag("storageReady", true).number("clusterVersion", current ? 8 : 5);
+    body.text("status", "healthy").text("engine", "raft").text("version", current ? "2.7.0" : "2.2.0");
     return context.direct(200, body.raw("raft", raft.take()).take());
 }
 
 Reply shortStatus(Context &context)
 {
-    const bool raft = context.profile() == Profile::Raft2;
+    const bool raft = isRaft(context.profile());
     return context.direct(200,
                           context.object().text("status", "ok").text("engine", raft ? "raft" : "segments-rust").take());
 }
@@ -60,7 +62,7 @@ Reply metrics(Context &context)
 Reply prometheus(Context &context)
 {
     const LetterIndex &letters = context.state.letters();
-    const bool raft = context.profile() == Profile::Raft2;
+    const bool raft = isRaft(context.profile());
     QByteArray text = "# HELP queen_uptime_seconds Seconds since the queen process started.\n"
                       "# TYPE queen_uptime_seconds gauge\nqueen_uptime_seconds 1\n";
     if (!raft) {

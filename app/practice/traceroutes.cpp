@@ -13,7 +13,7 @@ QByteArray traceJson(const Context &context, const State::Trace &trace)
     out.text("id", trace.id).text("event_type", trace.eventType).raw("data", trace.data);
     out.textOrNull("consumer_group", trace.group).textOrNull("worker_id", trace.workerId);
     out.text("created_at", isoMillis(trace.createdUs)).raw("trace_names", trace.names);
-    if (context.profile() == Profile::Raft2) {
+    if (isRaft(context.profile())) {
         out.text("eventType", trace.eventType).textOrNull("consumerGroup", trace.group);
         out.text("createdAt", isoMicros(trace.createdUs)).raw("traceNames", trace.names);
     }
@@ -33,7 +33,7 @@ Reply messageTraces(Context &context)
         if (partition != nullptr && trace.partitionId == partition->id && trace.transactionId == context.path[1])
             found.push_back(&trace);
     }
-    const bool raft = context.profile() == Profile::Raft2;
+    const bool raft = isRaft(context.profile());
     ArrayWriter out;
     for (std::size_t i = 0; i < found.size(); ++i) // oldest first; 2.x newest first (queen-http.md section 7.3)
         out.add(traceJson(context, *found[raft ? found.size() - 1 - i : i]));

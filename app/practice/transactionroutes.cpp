@@ -58,7 +58,7 @@ QByteArray duplicateError(const Context &context, const State::Push &item)
 {
     if (!context.rust())
         return "duplicate key value violates unique constraint \"messages_partition_transaction_unique\"";
-    if (context.profile() == Profile::Raft2)
+    if (isRaft(context.profile()))
         return "QDUP duplicate transactionId; transaction rolled back";
     return "QDUP duplicate messages in queue \"" + item.queue + "\" partition \"" + item.partition
         + "\"; transaction rolled back";
