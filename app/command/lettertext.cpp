@@ -83,13 +83,15 @@ void show(CommandOutput &out, const DeadLetter &letter)
     field(out, u"Trace id"_s, letter.traceId);
     for (const Header &header : letter.headers)
         field(out, u"Header"_s, header.name + u": "_s + headerValue(header.value));
-    field(out, u"Protection"_s, sentences::protection(letter.protection, letter.keyName));
+    field(out, u"Protection"_s, sentences::protection(letter));
     out.line({});
     text(out, u"Error:"_s, letter.error);
     out.line({});
     const QByteArrayView payload = letter.payload.view();
+    if (letter.bodyNotKept && letter.payload.isPresent())
+        out.line(u"The broker did not keep the body. This payload was recovered from the original message."_s);
     if (!letter.payload.isPresent())
-        out.line(u"The broker told no payload."_s);
+        out.line(letter.bodyNotKept ? u"The broker did not keep the body."_s : u"The broker told no payload."_s);
     else if (!payload.isValidUtf8())
         out.line(u"Payload: %1 bytes that are no text; --payload and --json give them."_s.arg(payload.size()));
     else

@@ -88,7 +88,10 @@ ExitCode ShowCommand::tell(const DeadLetter &letter)
 {
     if (arguments().has(u"payload"_s)) {
         if (!letter.payload.isPresent())
-            return out().fail(ExitCode::NotFound, u"The broker told no payload."_s, {.code = u"no-payload"_s});
+            return out().fail(ExitCode::NotFound,
+                              letter.bodyNotKept ? u"The broker did not keep the body."_s
+                                                 : u"The broker told no payload."_s,
+                              {.code = u"no-payload"_s});
         out().raw(letter.payload.bytes());
     } else if (out().isJson()) {
         out().record(letterline::write(letter));

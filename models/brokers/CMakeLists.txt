@@ -32,8 +32,10 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         queen/queenchange.cpp queen/queenchange.h
         queen/queenclient.cpp queen/queenclient.h queen/queenclientletters.cpp
         queen/queencounts.cpp
+        queen/queenencryption.cpp queen/queenencryption.h
         queen/queenerrors.cpp queen/queenerrors.h
         queen/queengeneration.cpp queen/queengeneration.h
+        queen/queenheaders.cpp queen/queenheaders.h
         queen/queenhealth.cpp queen/queenhealth.h
         queen/queenjson.h
         queen/queenletters.cpp queen/queenletters.h

@@ -101,6 +101,27 @@ bool isAsciiDotted(const QString &name)
     return std::ranges::all_of(name, fits) && !name.startsWith(u'.') && !name.endsWith(u'.') && !name.contains(".."_L1);
 }
 
+bool isAsciiLowerCase(const QString &name)
+{
+    return std::ranges::all_of(name, [](QChar c) {
+        return (c >= u'a' && c <= u'z') || (c >= u'0' && c <= u'9') || c == u'_' || c == u'-' || c == u'.';
+    });
+}
+
+bool isValidName(HeaderNames names, const QString &name)
+{
+    switch (names) {
+    case HeaderNames::AsciiDotted:
+        return isAsciiDotted(name);
+    case HeaderNames::AsciiLowerCase:
+        return isAsciiLowerCase(name);
+    case HeaderNames::Any:
+    case HeaderNames::NotEmpty:
+        break;
+    }
+    return name.isValidUtf16();
+}
+
 //! Looks at one row after the other.
 class Checker
 {
@@ -133,7 +154,7 @@ private:
             return {.code = u"header-name-reserved"_s};
         if (header.name.isEmpty() && (m_rules.names != HeaderNames::Any || isProperty))
             return {.code = u"header-name-empty"_s};
-        if (!header.name.isValidUtf16() || (m_rules.names == HeaderNames::AsciiDotted && !isAsciiDotted(header.name)))
+        if (!isValidName(m_rules.names, header.name))
             return {.code = u"header-name-invalid"_s};
         if (m_rules.longestName > 0 && header.name.toUtf8().size() > m_rules.longestName)
             return {.code = u"header-name-too-long"_s, .limit = m_rules.longestName};
@@ -155,7 +176,7 @@ private:
             return {.code = u"header-value-empty"_s};
         if (m_rules.longestValue > 0 && header.value->size() > m_rules.longestValue)
             return {.code = u"header-value-too-long"_s, .limit = m_rules.longestValue};
-        return {.code = type ? misformed(type->form, *header.value) : QString()};
+        return {.code = misformed(type ? type->form : m_rules.untypedForm, *header.value)};
     }
 
     const HeaderRules &m_rules;
@@ -193,9 +214,10 @@ namespace headerrules {
 std::vector<HeaderProblem> problems(const HeaderRules &rules, const std::vector<Header> &headers,
                                     const std::vector<Header> &own)
 {
-    if (!rules.carried)
-        return headers == own ? std::vector<HeaderProblem>()
-                              : std::vector<HeaderProblem>{{.code = u"headers-not-carried"_s}};
+    if (!rules.carried) {
+        const bool fine = rules.neverDropped ? headers.empty() : headers == own;
+        return fine ? std::vector<HeaderProblem>() : std::vector<HeaderProblem>{{.code = u"headers-not-carried"_s}};
+    }
     std::vector<HeaderProblem> found;
     Checker checker(rules, own);
     qsizetype count = 0;
@@ -211,15 +233,24 @@ std::vector<HeaderProblem> problems(const HeaderRules &rules, const std::vector<
         }
         ++row;
     }
-    if (rules.mostHeaders > 0 && count > rules.mostHeaders)
+    qsizetype ownCount = 0;
+    qsizetype ownBytes = 0;
+    if (rules.limitsAreDefaults) {
+        ownCount = std::ssize(own);
+        for (const auto &header : own)
+            ownBytes += sizeOf(header);
+    }
+    if (rules.mostHeaders > 0 && count > std::max(rules.mostHeaders, ownCount))
         found.push_back({.code = u"headers-too-many"_s, .limit = rules.mostHeaders});
-    if (rules.mostBytes > 0 && bytes > rules.mostBytes)
+    if (rules.mostBytes > 0 && bytes > std::max(rules.mostBytes, ownBytes))
         found.push_back({.code = u"headers-too-large"_s, .limit = rules.mostBytes});
     return found;
 }
 
 std::vector<Header> toSend(const HeaderRules &rules, const std::vector<Header> &headers)
 {
+    if (!rules.carried && rules.neverDropped)
+        return headers;
     std::vector<Header> sent;
     if (rules.carried)
         std::ranges::copy_if(headers, std::back_inserter(sent),

@@ -42,19 +42,23 @@ enum class HeaderNames : std::uint8_t
     Any, //!< also empty (Kafka)
     NotEmpty,
     AsciiDotted, //!< A-Z, a-z, 0-9, '_', '-', '.'; no '.' at either end, no two in a row (SQS)
+    AsciiLowerCase, //!< a-z, 0-9, '_', '-', '.' (Queen)
 };
 
 //! What a broker takes as the headers of a message that is pushed, and what it keeps of them. A limit of 0 is none.
 struct HeaderRules
 {
-    //! A push carries headers. False: it takes none, and the rest says nothing.
+    //! A push carries headers. False: it takes none, and only \c neverDropped applies.
     bool carried = false;
+    //! Where a push carries no headers, a letter that has some is refused instead of being sent without them.
+    bool neverDropped = false;
     bool ordered = true; //!< their order is kept
     bool duplicates = true; //!< a name may stand several times
     bool nulls = true; //!< null is a value, another one than empty
     bool empties = true; //!< a value may be empty
     HeaderNames names = HeaderNames::Any;
-    //! Empty: headers have no types, and a value is any bytes.
+    HeaderForm untypedForm = HeaderForm::Bytes; //!< of every value where there are no \c types
+    //! Empty: headers have no types.
     std::vector<HeaderType> types = {};
     //! Names that the broker itself gives a message, or their beginnings followed by '*'. It takes them from nobody, so
     //! a letter's own are not sent along.
@@ -64,6 +68,8 @@ struct HeaderRules
     qsizetype longestName = 0; //!< bytes of UTF-8
     qsizetype longestValue = 0; //!< bytes
     qsizetype mostBytes = 0; //!< names, types and values together
+    //! \c mostHeaders and \c mostBytes are defaults that a server can raise, so a letter's own headers always fit.
+    bool limitsAreDefaults = false;
 
     bool operator==(const HeaderRules &) const = default;
 
@@ -94,7 +100,8 @@ namespace headerrules {
 //! with a reserved name that is one of them as it stands is no problem, because it is left out.
 [[nodiscard]] std::vector<HeaderProblem> problems(const HeaderRules &rules, const std::vector<Header> &headers,
                                                   const std::vector<Header> &own);
-//! What a push is to carry: without those with reserved names, nothing at all where a push carries none.
+//! What a push is to carry: without those with reserved names. Where a push carries none: nothing, or with
+//! HeaderRules::neverDropped all of them, so that the push is refused.
 [[nodiscard]] std::vector<Header> toSend(const HeaderRules &rules, const std::vector<Header> &headers);
 //! Code of HeaderProblem.
 [[nodiscard]] bool isProblem(const QString &code);

@@ -238,6 +238,16 @@ std::vector<std::pair<QString, JsonValue>> JsonMembers::inOrder() const
     return out;
 }
 
+QStringList JsonMembers::namesNotIn(std::span<const QByteArrayView> known) const
+{
+    QStringList names;
+    for (const auto &member : m_members) {
+        if (std::ranges::find(known, member.key) == known.end())
+            names.append(unescaped(member.key));
+    }
+    return names;
+}
+
 const JsonValue *JsonMembers::given(QByteArrayView key) const
 {
     const auto *value = find(key);

@@ -10,6 +10,7 @@
 #include <QByteArrayView>
 
 #include <optional>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -56,6 +57,8 @@ public:
     [[nodiscard]] bool has(QByteArrayView key) const { return find(key) != nullptr; }
     //! All of them, names unescaped, as they stand there; of several with one name each.
     [[nodiscard]] std::vector<std::pair<QString, JsonValue>> inOrder() const;
+    //! Names of the members that are not in \a known. Allocates nothing when there are none.
+    [[nodiscard]] QStringList namesNotIn(std::span<const QByteArrayView> known) const;
     [[nodiscard]] std::optional<QString> text(QByteArrayView key);
     [[nodiscard]] std::optional<qint64> integer(QByteArrayView key);
     [[nodiscard]] std::optional<bool> flag(QByteArrayView key);

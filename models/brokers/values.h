@@ -49,9 +49,10 @@ struct Queue
 };
 
 //! What a queue is used for, on brokers with Capabilities::deadLetterQueues.
-enum class QueueRole : std::uint8_t {
+enum class QueueRole : std::uint8_t
+{
     DeadLetter,
-    Live,    //!< no queue sends dead letters to it
+    Live, //!< no queue sends dead letters to it
     Unknown, //!< could not be looked up; guards treat it as Live
 };
 
@@ -170,7 +171,12 @@ struct DeadLetter
     QStringList unknownFields = {};
     //! Exactly the bytes of the answer. Not present: the broker told none.
     Slice payload = {};
+    //! The broker stored the dead letter without its body and will not replay it. \c payload is absent unless
+    //! Broker::details() recovered it from the original message.
+    bool bodyNotKept = false;
     Protection protection = Protection::Plain;
+    //! \c protection is DecryptedByBroker only as a precaution: the queue's encryption setting could not be read.
+    bool protectionAssumed = false;
     QString keyName = {}; //!< of DecryptedHere: the person's name of the key. Kept nowhere but in exported files
 
     [[nodiscard]] LetterKey key() const;

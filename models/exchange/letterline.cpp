@@ -82,6 +82,10 @@ QByteArray letterline::write(const DeadLetter &letter, PayloadUse use)
     appendHeaders(out, letter.headers);
     appendName(out, "protection");
     appendString(out, protectionName(letter.protection));
+    if (letter.protectionAssumed)
+        out += R"(,"protectionAssumed":true)";
+    if (letter.bodyNotKept)
+        out += R"(,"bodyNotKept":true)";
     if (!letter.keyName.isEmpty())
         appendText(out, "keyName", letter.keyName);
     if (letter.payload.isPresent() && use == PayloadUse::Written) {

@@ -119,6 +119,8 @@ std::expected<ReadLetter, LineProblem> letterline::read(QByteArrayView line)
     letter.traceId = members.text("traceId");
     letter.headers = readHeaders(members);
     letter.protection = readProtection(members);
+    letter.protectionAssumed = members.flag("protectionAssumed").value_or(false);
+    letter.bodyNotKept = members.flag("bodyNotKept").value_or(false);
     letter.keyName = members.text("keyName");
     readPayload(members, result);
     if (members.problem())

@@ -38,8 +38,8 @@ bool fitsScheme(const DeadLetter &letter)
 {
     constexpr auto noTime = std::numeric_limits<EpochMs>::min(); // stands for what is not told, as does noRetries
     return letter.failedAt != noTime && letter.enqueuedAt != noTime && letter.expiresAt != noTime
-        && letter.retries != noRetries && letter.headers.empty() && letter.sequence.isEmpty()
-        && letter.payload.size() <= LetterBlock::largestPayload
+        && letter.retries != noRetries && letter.headers.empty() && !letter.bodyNotKept && !letter.protectionAssumed
+        && letter.sequence.isEmpty() && letter.payload.size() <= LetterBlock::largestPayload
         && std::ranges::all_of(ids, [&](const auto id) { return packedtext::fits(letter.*id); })
         && packedtext::fits(letter.error);
 }
@@ -287,6 +287,12 @@ Protection LetterBlock::protection(quint32 at) const
 {
     const DeadLetter *kept = whole(at);
     return kept ? kept->protection : m_rows[at].protection;
+}
+
+std::span<const Header> LetterBlock::headers(quint32 at) const
+{
+    const DeadLetter *kept = whole(at);
+    return kept ? std::span(kept->headers) : std::span<const Header>();
 }
 
 std::optional<QByteArrayView> LetterBlock::payload(quint32 at) const

@@ -10,6 +10,7 @@
 
 #include <limits>
 #include <memory>
+#include <span>
 #include <vector>
 
 namespace dlo {
@@ -54,6 +55,7 @@ public:
     [[nodiscard]] std::optional<EpochMs> expiresAt(quint32 at) const;
     [[nodiscard]] std::optional<int> retries(quint32 at) const;
     [[nodiscard]] Protection protection(quint32 at) const;
+    [[nodiscard]] std::span<const Header> headers(quint32 at) const;
     //! Nothing when the broker told no payload.
     [[nodiscard]] std::optional<QByteArrayView> payload(quint32 at) const;
     [[nodiscard]] quint32 keyHash(quint32 at) const { return m_rows[at].keyHash; } //!< see hashOf()

@@ -19,6 +19,7 @@ DeadLetter withKnown(DeadLetter letter, const DeadLetter &known)
     if (!letter.payload.isPresent() || (letter.protection == Protection::Envelope && decrypted)) {
         letter.payload = known.payload;
         letter.protection = known.protection;
+        letter.protectionAssumed = known.protectionAssumed;
     }
     letter.enqueuedAt = letter.enqueuedAt ? letter.enqueuedAt : known.enqueuedAt;
     letter.expiresAt = letter.expiresAt ? letter.expiresAt : known.expiresAt;
@@ -34,7 +35,7 @@ bool looksSame(const DeadLetter &a, const DeadLetter &b)
 {
     const auto view = [](const DeadLetter &l) {
         return std::tie(l.rowId, l.messageId, l.transactionId, l.address, l.failedAt, l.enqueuedAt, l.expiresAt,
-                        l.retries, l.error, l.producer, l.traceId, l.protection);
+                        l.retries, l.error, l.producer, l.traceId, l.protection, l.protectionAssumed);
     };
     return view(a) == view(b) && a.payload.isPresent() == b.payload.isPresent() && a.payload.view() == b.payload.view();
 }

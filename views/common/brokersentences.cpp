@@ -110,6 +110,24 @@ std::optional<Message> ofSending(const Error &error)
     return std::nullopt;
 }
 
+std::optional<Message> ofQueen(const Error &error)
+{
+    const auto checkName = Tr::tr("Check the destination.");
+    if (error.code == "body-not-kept"_L1)
+        return Message{Tr::tr("The broker did not keep the body of this dead letter and cannot replay it."),
+                       Tr::tr("Republish it while the original message still exists.")};
+    if (error.code == "cluster_version"_L1)
+        return Message{Tr::tr("The cluster refuses headers until all its nodes are upgraded. Nothing was sent."),
+                       Tr::tr("Try again after the upgrade.")};
+    if (error.code == "no-queue"_L1 || error.code == "blank-partition"_L1)
+        return Message{Tr::tr("The queue or partition name is blank."), checkName};
+    if (error.code == "invalid-destination-name"_L1)
+        return Message{Tr::tr("The queue or partition name contains control characters or invalid text."), checkName};
+    if (error.code == "name_too_long"_L1)
+        return Message{Tr::tr("The queue and partition names are too long for this broker."), checkName};
+    return std::nullopt;
+}
+
 std::optional<Message> ofPolicy(const Error &error)
 {
     if (error.code == "own-dead-letter-queue"_L1)
@@ -136,6 +154,8 @@ std::optional<Message> ofBroker(const Error &error)
     if (auto known = ofReceiving(error))
         return known;
     if (auto known = ofSending(error))
+        return known;
+    if (auto known = ofQueen(error))
         return known;
     return ofPolicy(error);
 }

@@ -72,6 +72,12 @@ QString protection(Protection protection, const QString &keyName)
     return {};
 }
 
+QString protection(const DeadLetter &letter)
+{
+    return letter.protectionAssumed ? Tr::tr("encryption unknown, treated as decrypted")
+                                    : protection(letter.protection, letter.keyName);
+}
+
 QString size(qint64 bytes)
 {
     const QLocale locale;

@@ -71,6 +71,8 @@ struct Message
 [[nodiscard]] QString utcTime(EpochMs time);
 //! How the payload at hand is protected, as a few words; \a keyName: of DecryptedHere.
 [[nodiscard]] QString protection(Protection protection, const QString &keyName = {});
+//! The same for a letter, whose protection may be only assumed.
+[[nodiscard]] QString protection(const DeadLetter &letter);
 
 } // namespace sentences
 

@@ -53,7 +53,9 @@ HeaderChangesView::HeaderChangesView(const std::vector<Header> &own, const std::
 
     const auto same = int(std::ranges::count_if(changes, &HeaderChange::isSame));
     QString summary;
-    if (!rules.carried)
+    if (!rules.carried && rules.neverDropped)
+        summary = tr("Headers that this broker does not support: %1").arg(listed(behind));
+    else if (!rules.carried)
         summary = tr("Headers: this broker takes none with a push, so these are not sent: %1").arg(listed(behind));
     else if (lines.isEmpty())
         summary = tr("Headers: as they came");

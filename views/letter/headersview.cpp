@@ -321,7 +321,9 @@ void HeadersView::reflectStatus()
     QStringList lines;
     if (any || isEdited)
         lines.append(summary());
-    if (any && !m_model->rules().carried)
+    if (any && !m_model->rules().carried && m_model->rules().neverDropped)
+        lines.append(tr("This broker does not support headers, so this message cannot be republished to it."));
+    else if (any && !m_model->rules().carried)
         lines.append(tr("What is pushed to this broker carries no headers: these can be looked at, and are not sent "
                         "along."));
     else if (m_model->rules().carried && !m_blocked.isEmpty())

@@ -178,14 +178,17 @@ void LetterActions::update()
         return m_several && m_session && reason == Reason::NothingSelected ? Reason::None : reason;
     };
     const auto say = [](Reason reason) { return sentences::whyNot(reason); };
-    setReason(m_replay, firstOf(m_state.blocked, say(ask(RedriveAction::Replay))));
+    const auto noBody = letter && letter->bodyNotKept
+        ? tr("The broker did not keep the body of this dead letter and cannot replay it.")
+        : QString();
+    setReason(m_replay, firstOf(m_state.blocked, firstOf(say(ask(RedriveAction::Replay)), noBody)));
     setReason(m_delete, firstOf(m_state.blocked, say(ask(RedriveAction::Remove))));
 
     // Of several, the question lets the destination be chosen.
     const auto elsewhere = m_several ? Reason::SelectOne
         : m_session                  ? m_session->mayReplayElsewhere(letter).reason
                                      : Reason::NothingSelected;
-    setReason(m_replayElsewhere, firstOf(m_state.blocked, say(elsewhere)));
+    setReason(m_replayElsewhere, firstOf(m_state.blocked, firstOf(say(elsewhere), noBody)));
 
     // An envelope can be sent as it is, but only after the person said so in the dialog.
     auto republish = ask(RedriveAction::Republish);

@@ -56,6 +56,7 @@ DeadLetter merged(DeadLetter row, const DeadLetter &details)
     if ((opened || !row.payload.isPresent()) && details.payload.isPresent()) {
         row.payload = details.payload;
         row.protection = details.protection;
+        row.protectionAssumed = details.protectionAssumed;
     }
     return row;
 }

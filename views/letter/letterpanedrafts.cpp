@@ -261,7 +261,7 @@ void LetterPane::putBack(const Draft &draft)
 {
     m_decrypting = false;
     m_hadDraft = true;
-    m_payload->showDraft(draft);
+    m_payload->showDraft(draft, m_shown->protectionAssumed);
     m_typedAt = draft.at;
     m_shown->payload = Slice::of(draft.document.payload());
     m_shown->protection = draft.protection;
@@ -429,7 +429,8 @@ void LetterPane::recallLook()
                                         .protection = protection,
                                         .keyName = m_shown->keyName,
                                         .view = look.view,
-                                        .charset = look.charset});
+                                        .charset = look.charset},
+                                       m_shown->protectionAssumed);
               });
 }
 

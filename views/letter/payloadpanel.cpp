@@ -135,6 +135,7 @@ void PayloadPanel::addBelow(QWidget *widget)
 void PayloadPanel::showPayload(const DeadLetter &letter, bool decrypting)
 {
     m_protection = letter.protection;
+    m_protectionAssumed = letter.protectionAssumed;
     m_keyName = letter.keyName;
     m_decrypting = decrypting;
     m_hasPayload = letter.payload.isPresent() && !decrypting;
@@ -148,8 +149,9 @@ bool PayloadPanel::isLoading() const
     return m_views->isLoading();
 }
 
-void PayloadPanel::showDraft(const Draft &draft)
+void PayloadPanel::showDraft(const Draft &draft, bool protectionAssumed)
 {
+    m_protectionAssumed = protectionAssumed;
     m_protection = draft.protection;
     m_keyName = draft.keyName;
     m_decrypting = false;
@@ -165,6 +167,7 @@ void PayloadPanel::showDraft(const Draft &draft)
 void PayloadPanel::clear()
 {
     m_protection = Protection::Plain;
+    m_protectionAssumed = false;
     m_keyName.clear();
     m_decrypting = false;
     m_hasPayload = false;
@@ -252,12 +255,18 @@ std::optional<Draft> PayloadPanel::draft() const
 void PayloadPanel::describe(const DeadLetter &letter, bool decrypting)
 {
     m_editor->setPlaceholderText({});
-    if (!letter.payload.isPresent()) {
+    if (!letter.payload.isPresent() && letter.bodyNotKept) {
+        m_shape = tr("The broker did not keep the body of this dead letter. It can be republished only while the "
+                     "original message still exists.");
+    } else if (!letter.payload.isPresent()) {
         m_shape = tr("The broker told no payload for this dead letter, which is not the same as an empty one.");
     } else if (decrypting) {
         m_shape = tr("The payload is encrypted. The broker is being asked for its plain text…");
     } else if (letter.protection == Protection::Envelope) {
         m_shape = tr("This is the envelope of an encrypted payload. It cannot be decrypted here.");
+    } else if (letter.bodyNotKept) {
+        m_shape = tr("The broker did not keep the body of this dead letter. This payload was recovered from the "
+                     "original message: it can be republished, but not replayed.");
     } else {
         m_shape = shapeOf(letter.payload.view());
         if (letter.payload.size() == 0)
@@ -308,7 +317,13 @@ void PayloadPanel::updateBadge()
         m_badge->hide();
         break;
     case Protection::DecryptedByBroker:
-        m_badge->show(State::Success, sentences::protection(m_protection));
+        if (m_protectionAssumed) {
+            m_badge->show(State::Warning, tr("encryption unknown"));
+            m_badge->setToolTip(tr("The queue's encryption setting could not be read, so the payload is treated as "
+                                   "decrypted and is not written to disk."));
+        } else {
+            m_badge->show(State::Success, sentences::protection(m_protection));
+        }
         break;
     case Protection::DecryptedHere:
         m_badge->show(State::Success,

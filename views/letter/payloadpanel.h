@@ -32,7 +32,7 @@ public:
 
     //! \a letter as it is to be shown; \a decrypting: its plain text is being asked for.
     void showPayload(const DeadLetter &letter, bool decrypting);
-    void showDraft(const Draft &draft);
+    void showDraft(const Draft &draft, bool protectionAssumed = false);
     [[nodiscard]] const PayloadViews *views() const { return m_views; }
     void clear();
     void setRevertAction(QAction *action);
@@ -94,6 +94,7 @@ private:
     QToolButton *m_revert;
     PlainLabel *m_status;
     Protection m_protection = Protection::Plain;
+    bool m_protectionAssumed = false; //!< see DeadLetter::protectionAssumed
     QString m_keyName;
     bool m_decrypting = false; //!< the broker is being asked
     QString m_shape;

@@ -6,6 +6,7 @@
 #include "brokers/curlcommand.h"
 #include "brokers/queen/queenchange.h"
 #include "brokers/queen/queenerrors.h"
+#include "brokers/queen/queenheaders.h"
 #include "brokers/queen/queenjson.h"
 #include "brokers/queen/queenprobe.h"
 #include "brokers/queen/queenpush.h"
@@ -46,6 +47,12 @@ HttpRequest changeRequest(const QByteArray &verb, const QUrl &url, QByteArray bo
 Error rejected(const QString &code, const QString &words = {})
 {
     return {.kind = ErrorKind::Rejected, .code = code, .serverText = words};
+}
+
+//! The payload was left out of a plan or the journal, and the broker's row should still have it.
+bool needsListedPayload(const DeadLetter &letter)
+{
+    return !letter.payload.isPresent() && !letter.bodyNotKept && !letter.rowId.isEmpty();
 }
 
 Error notAddressable(Permission permission)
@@ -189,11 +196,46 @@ QUrl QueenClient::listUrl(const LetterQuery &query, qint64 limit, qint64 offset)
     return m_link.paths().route("/api/v1/dlq", parameters);
 }
 
-void QueenClient::noteDecryption(DeadLetter &letter) const
+QCoro::Task<Result<std::vector<DeadLetter>>> QueenClient::markDecrypted(std::vector<DeadLetter> letters)
 {
-    const bool silent = m_generation == Generation::Raft && letter.protection == Protection::Plain;
-    if (silent && letter.payload.isPresent() && m_encrypted.contains(letter.address.queue))
-        letter.protection = Protection::DecryptedByBroker;
+    if (m_generation != Generation::Raft)
+        co_return letters;
+    const QPointer<QueenClient> alive(this);
+    if (const auto wanted = m_encryption.missingFor(letters); !wanted.isEmpty()) {
+        const auto settings = co_await fetchEncryption(&m_link, wanted.keys());
+        if (!alive || m_link.http().isClosed())
+            co_return fail(closedError());
+        for (const auto &[queue, encrypted] : settings.asKeyValueRange())
+            m_encryption.record(queue, encrypted, wanted.value(queue));
+    }
+    for (auto &letter : letters)
+        m_encryption.mark(letter);
+    co_return letters;
+}
+
+QCoro::Task<Result<DeadLetter>> QueenClient::withListedPayload(DeadLetter letter)
+{
+    const QPointer<QueenClient> alive(this);
+    LetterQuery query{.queue = letter.address.queue};
+    if (!letter.address.group.isEmpty())
+        query.group = letter.address.group;
+    const auto key = letter.key();
+    for (std::optional<LetterCursor> cursor = LetterCursor(); cursor;) {
+        auto page = co_await lettersAsTold(query, std::move(*cursor));
+        if (!page)
+            co_return fail(page.error());
+        if (!alive)
+            co_return fail(closedError());
+        if (const auto row = std::ranges::find(page->letters, key, &DeadLetter::key); row != page->letters.end()) {
+            letter.payload = row->payload.isPresent() ? Slice::of(row->payload.bytes()) : Slice();
+            letter.bodyNotKept = row->bodyNotKept;
+            letter.protection = row->protection;
+            letter.protectionAssumed = row->protectionAssumed;
+            break;
+        }
+        cursor = std::move(page->next);
+    }
+    co_return letter;
 }
 
 QCoro::Task<Result<DeadLetter>> QueenClient::detailsAsTold(DeadLetter letter)
@@ -202,20 +244,42 @@ QCoro::Task<Result<DeadLetter>> QueenClient::detailsAsTold(DeadLetter letter)
     const auto url = addressable(letter) ? m_link.paths().message(letter) : std::nullopt;
     if (!url)
         co_return letter;
+    // Rows of 1.x have no message id, so only the row itself can say which payload is this letter's.
+    const bool listFirst = needsListedPayload(letter) && letter.messageId.isEmpty();
+    if (listFirst) {
+        auto listed = co_await withListedPayload(std::move(letter));
+        if (!listed)
+            co_return listed;
+        letter = std::move(*listed);
+    }
     auto response = accepted(co_await m_link.send({.url = *url}), Intent::Read);
-    // A dead letter outlives its message in 1.x and 2.x: then the list row is all there is.
-    if (!response && (response.error().kind == ErrorKind::NotFound))
-        co_return letter;
-    if (!response)
+    if (!response && response.error().kind != ErrorKind::NotFound)
         co_return fail(response.error());
-    auto whole = co_await offload(std::move(response->body), [letter, generation = m_generation](QByteArray body) {
-        return readDetails(std::move(body), letter, generation);
-    });
+    // A dead letter outlives its message in 1.x and 2.x: then the list row is all there is.
+    Result<DeadLetter> whole = letter;
+    if (response) {
+        whole = co_await offload(std::move(response->body), [letter, generation = m_generation](QByteArray body) {
+            return readDetails(std::move(body), letter, generation);
+        });
+    }
     if (!alive || m_link.http().isClosed())
         co_return fail(closedError());
-    if (whole)
-        noteDecryption(*whole);
-    co_return whole;
+    if (!whole)
+        co_return whole;
+    if (!listFirst && needsListedPayload(*whole))
+        co_return co_await withListedPayload(std::move(*whole));
+    auto marked = co_await markDecrypted(std::vector(1, std::move(*whole)));
+    if (!marked)
+        co_return fail(marked.error());
+    co_return std::move(marked->front());
+}
+
+// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<Result<void>> QueenClient::accepts(Destination to, [[maybe_unused]] qsizetype bytes)
+{
+    if (const auto code = destinationRefusal(to, m_generation); !code.isEmpty())
+        co_return fail(rejected(code));
+    co_return Result<void>();
 }
 
 QCoro::Task<Result<PushReceipt>> QueenClient::pushAsTold(PushItem item)
@@ -223,9 +287,8 @@ QCoro::Task<Result<PushReceipt>> QueenClient::pushAsTold(PushItem item)
     const QPointer<QueenClient> alive(this);
     if (const auto code = nameRefusal(item, m_generation); !code.isEmpty())
         co_return fail(rejected(code));
-    // The item of a push has no place for them (queen-http.md section 4): they would be lost without a word.
-    if (!item.headers.empty())
-        co_return fail(rejected(u"headers-not-carried"_s));
+    if (const auto code = headerRefusal(m_info.capabilities.headers, item.headers); !code.isEmpty())
+        co_return fail(rejected(code));
     const auto refusal = co_await offload(item.payload, payloadCheck());
     if (!alive || m_link.http().isClosed())
         co_return fail(closedError());
@@ -260,6 +323,8 @@ Result<HttpRequest> QueenClient::replayRequest(const DeadLetter &letter, const s
         return fail(Error{.kind = ErrorKind::RouteMissing, .code = u"not-in-this-version"_s});
     if (m_generation == Generation::Raft && !letter.address.partition)
         return fail(rejected(u"partition-reclaimed"_s));
+    if (letter.bodyNotKept)
+        return fail(rejected(u"body-not-kept"_s));
     // The row id names one group's row; the address names the newest of several (queen-http.md 3.2).
     const bool byRow = kind == ReplayKind::AtomicMove && !letter.rowId.isEmpty();
     if (to && !byRow)
@@ -287,7 +352,11 @@ QCoro::Task<Result<ReplayReceipt>> QueenClient::replayAsTold(DeadLetter letter, 
     const auto response = co_await m_link.send(std::move(*request));
     if (!response)
         co_return fail(response.error());
-    co_return learned(to ? Ability::ReplayElsewhere : Ability::Replay, readReplay(*response, letter));
+    auto receipt = readReplay(*response, letter);
+    // The journal and plans of release 0.1.0 do not have DeadLetter::bodyNotKept.
+    if (!receipt && response->status == 409 && saysBodyNotKept(letter.error))
+        co_return fail(rejected(u"body-not-kept"_s, receipt.error().serverText));
+    co_return learned(to ? Ability::ReplayElsewhere : Ability::Replay, std::move(receipt));
 }
 
 // An empty name of a group would be the whole queue in 1.x, and one that nothing has in 2.x (queen-http.md 3.5); and
@@ -354,14 +423,17 @@ QString QueenClient::curl(CurlOf what, const DeadLetter &letter) const
         return {};
     case CurlOf::Remove:
         return addressable(letter) && message ? curlCommand("DELETE", *message, token) : QString();
-    case CurlOf::Push:
-        if (!letter.payload.isPresent())
+    case CurlOf::Push: {
+        const auto headers = headerrules::toSend(m_info.capabilities.headers, letter.headers);
+        if (!letter.payload.isPresent() || !headerRefusal(m_info.capabilities.headers, headers).isEmpty())
             return {};
         // Without a transaction id: its own is taken, and the answer would be "duplicate".
         return curlCommand(
             "POST", m_link.paths().route("/api/v1/push"), token,
             writePush({.to = {.queue = letter.address.queue, .partition = letter.address.partition.value_or(QString())},
-                       .payload = letter.payload.bytes()}));
+                       .payload = letter.payload.bytes(),
+                       .headers = headers}));
+    }
     }
     return {};
 }

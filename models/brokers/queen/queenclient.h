@@ -4,11 +4,10 @@
 #pragma once
 
 #include "brokers/broker.h"
+#include "brokers/queen/queenencryption.h"
 #include "brokers/queen/queenlink.h"
 #include "brokers/queen/queenlists.h"
 #include "brokers/queen/queenpager.h"
-
-#include <QSet>
 
 namespace dlo::queen {
 
@@ -34,6 +33,7 @@ public:
     QCoro::Task<Result<LetterPage>> letters(LetterQuery query, LetterCursor cursor) override;
     QCoro::Task<Result<DeadLetter>> details(DeadLetter letter) override;
     QCoro::Task<Result<PushReceipt>> push(PushItem item) override;
+    QCoro::Task<Result<void>> accepts(Destination to, qsizetype bytes) override;
     QCoro::Task<Result<RemoveReceipt>> remove(DeadLetter letter) override;
     QCoro::Task<Result<ReplayReceipt>> replay(DeadLetter letter, std::optional<Destination> to) override;
     QCoro::Task<Result<PurgeReceipt>> purge(QString queue, std::optional<QString> group) override;
@@ -54,6 +54,8 @@ private:
     QCoro::Task<Result<LetterPage>> readPage(LetterQuery query, LetterCursor cursor, PageSize size, qint64 *failedAt);
     QCoro::Task<Result<LetterPage>> pastHole(LetterQuery query, qint64 hole, Error error);
     QCoro::Task<Result<DeadLetter>> detailsAsTold(DeadLetter letter);
+    //! \a letter with the payload of its row in the list; unchanged when the row is gone.
+    QCoro::Task<Result<DeadLetter>> withListedPayload(DeadLetter letter);
     QCoro::Task<Result<PushReceipt>> pushAsTold(PushItem item);
     QCoro::Task<Result<RemoveReceipt>> removeAsTold(DeadLetter letter);
     QCoro::Task<Result<ReplayReceipt>> replayAsTold(DeadLetter letter, std::optional<Destination> to);
@@ -77,16 +79,14 @@ private:
     template <typename T>
     Result<T> learned(Ability ability, Result<T> result);
     void learn(Ability ability, const Error *error);
-    //! 2.x decrypts without a word; only the options of the queue tell (queen-http.md sections 2 and 9). What is not
-    //! known, because queues() was not read yet or the list has no options, stays Plain.
-    void noteDecryption(DeadLetter &letter) const;
+    //! See QueueEncryption. The only error is Cancelled, after which this object may be gone.
+    QCoro::Task<Result<std::vector<DeadLetter>>> markDecrypted(std::vector<DeadLetter> letters);
 
     QueenLink m_link;
     PageSize m_pageSize;
     BrokerInfo m_info;
     Generation m_generation = Generation::Rust16;
-    //! Queues that were encrypted when queues() was last read.
-    QSet<QString> m_encrypted;
+    QueueEncryption m_encryption;
 };
 
 } // namespace dlo::queen

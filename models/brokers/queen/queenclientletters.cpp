@@ -93,7 +93,10 @@ QCoro::Task<Result<LetterPage>> QueenClient::readPage(LetterQuery query, LetterC
         if (!rows)
             co_return fail(rows.error());
         if (auto page = pager.take(std::move(*rows))) {
-            std::ranges::for_each(page->letters, [this](DeadLetter &letter) { noteDecryption(letter); });
+            auto marked = co_await markDecrypted(std::move(page->letters));
+            if (!marked)
+                co_return fail(marked.error());
+            page->letters = std::move(*marked);
             co_return std::move(*page);
         }
     }

@@ -62,10 +62,9 @@ QCoro::Task<Result<std::vector<Queue>>> QueenClient::queuesAsTold()
     if (!read)
         co_return fail(read.error());
     Result<std::vector<Queue>> queues = std::move(read->queues);
-    m_encrypted.clear();
     for (const auto &queue : *queues) {
-        if (queue.encrypted == true)
-            m_encrypted.insert(queue.name);
+        if (queue.encrypted)
+            m_encryption.record(queue.name, *queue.encrypted);
     }
     const bool counted = std::ranges::all_of(*queues, [](const Queue &queue) { return queue.deadLetters.has_value(); });
     if (counted)

@@ -176,6 +176,12 @@ Error errorOf(const HttpResponse &response, Intent intent)
     error.retryAfter = response.retryAfter();
     error.mayHaveHappened = intent == Intent::Change && mayHaveBeenDone(response.status, complaint)
         && error.kind != ErrorKind::RouteMissing && error.code != u"maintenance";
+    // Headers sent to a cluster that is not fully upgraded: nothing was stored, and a retry does not help.
+    if (complaint.code == u"cluster_version" || complaint.reason == u"cluster_version") {
+        error.kind = ErrorKind::Rejected;
+        error.code = u"cluster_version"_s;
+        error.mayHaveHappened = false;
+    }
     return error;
 }
 

@@ -100,6 +100,7 @@ Capabilities capabilitiesOf(Generation generation)
     can.normalisesJson = cpp;
     can.dedupForever = cpp; // "unbounded, per partition" (queen-http.md section 4, "Dedup")
     can.lettersExpire = cpp;
+    can.headers.neverDropped = true;
     if (!cpp)
         can.replayed = rulesOfReplays(can.replay);
     can.pushed = rulesOfPushes(cpp);

@@ -61,7 +61,9 @@ Result<Health> readHealth(const HttpResponse &response)
     const auto engine = members.text("engine");
     const auto version = members.text("version").value_or(QString());
     if (engine == u"raft")
-        return Health{.generation = Generation::Raft, .version = version};
+        return Health{.generation = Generation::Raft,
+                      .version = version,
+                      .clusterVersion = members.object("raft").integer("clusterVersion").value_or(0)};
     if (engine && engine->startsWith(u"segments"))
         return Health{.generation = guessFromVersion(version), .version = version};
     const auto server = members.text("server");

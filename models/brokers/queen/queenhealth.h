@@ -18,6 +18,8 @@ struct Health
     std::optional<Generation> generation = std::nullopt;
     //! Empty where the number means nothing (the C++ broker says "1.0.0" whatever it is).
     QString version = {};
+    //! "raft.clusterVersion": the feature level that every node of a 2.x cluster has. 0: not reported.
+    qint64 clusterVersion = 0;
 };
 
 /*! Reads an answer of any status. Errors: Unavailable ("not-ready") with the server's words, Auth and Forbidden from a

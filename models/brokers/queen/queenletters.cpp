@@ -3,6 +3,7 @@
 
 #include "brokers/queen/queenletters.h"
 
+#include "brokers/queen/queenheaders.h"
 #include "brokers/queen/queenjson.h"
 
 #include <QCryptographicHash>
@@ -17,6 +18,11 @@ using namespace Qt::StringLiterals;
 namespace dlo::queen {
 
 namespace {
+
+//! The members of a dead-letter row in all known generations.
+constexpr auto knownRowFields = std::to_array<QByteArrayView>(
+    {"id", "queue", "partition", "partitionId", "createdAt", "consumerGroup", "offset", "messageId", "transactionId",
+     "data", "payload", "errorMessage", "retryCount", "failedAt", "producerSub", "isEncrypted", "traceId", "headers"});
 
 std::optional<int> retriesOf(std::optional<qint64> count)
 {
@@ -50,7 +56,9 @@ void readPayload(DeadLetter &letter, const JsonAnswer &answer, JsonMembers &memb
 {
     const bool decrypted = members.flag("isEncrypted").value_or(false);
     const auto *payload = payloadOf(members);
-    if (payload && isToldPayload(*payload, decrypted, generation)) {
+    // A dropped body is listed as null; only the error tells it from a payload that really is null.
+    letter.bodyNotKept = (!payload || payload->isNull()) && saysBodyNotKept(letter.error);
+    if (payload && !letter.bodyNotKept && isToldPayload(*payload, decrypted, generation)) {
         letter.payload = answer.slice(*payload);
         letter.protection = protectionOf(payload->raw(), decrypted);
     }
@@ -85,8 +93,27 @@ std::optional<DeadLetter> readRow(const JsonAnswer &answer, const JsonValue &row
     letter.error = members.text("errorMessage").value_or(QString());
     letter.producer = members.text("producerSub").value_or(QString());
     letter.traceId = members.text("traceId").value_or(QString());
+    // A letter whose headers cannot be read would be republished without them.
+    auto headers = readHeaders(members);
+    if (!headers)
+        return std::nullopt;
+    letter.headers = std::move(*headers);
+    letter.unknownFields = members.namesNotIn(knownRowFields);
     readPayload(letter, answer, members, generation);
     return letter;
+}
+
+//! Transaction ids are reused after the deduplication window, so the address may lead to another message.
+bool isMessageOf(const DeadLetter &letter, JsonMembers &message, const JsonValue *payload)
+{
+    if (!letter.messageId.isEmpty())
+        return message.text("id").value_or(QString()).compare(letter.messageId, Qt::CaseInsensitive) == 0;
+    if (letter.rowId.isEmpty() && !letter.failedAt) // a bare address, not a dead letter
+        return true;
+    const auto createdAt = message.time("createdAt");
+    if (!createdAt || !letter.failedAt || *createdAt > *letter.failedAt)
+        return false;
+    return payload && letter.payload.isPresent() && payload->raw() == letter.payload.view();
 }
 
 //! Names unreadable rows by their bytes; equal ones of an answer are numbered, so that each of them counts.
@@ -154,6 +181,18 @@ Result<DeadLetter> readDetails(QByteArray body, DeadLetter letter, Generation ge
     const bool decrypted = members.flag("isEncrypted").value_or(false);
     if (transactionId != letter.transactionId)
         return fail(wrongMember(u"transactionId"_s));
+    const auto *payload = members.find("payload");
+    if (!payload)
+        payload = members.find("data");
+    if (payload && !isToldPayload(*payload, decrypted, generation))
+        payload = nullptr;
+    if (!isMessageOf(letter, members, payload))
+        return letter;
+    auto headers = readHeaders(members);
+    if (!headers)
+        return fail(wrongMember(u"headers"_s));
+    if (letter.headers.empty())
+        letter.headers = std::move(*headers);
     // Error and retries stay those of the list row: with several groups this route tells those of any (pitfalls.md
     // Q11).
     if (createdAt)
@@ -164,17 +203,18 @@ Result<DeadLetter> readDetails(QByteArray body, DeadLetter letter, Generation ge
         letter.producer = *producer;
     if (letter.messageId.isEmpty() && generation != Generation::Cpp015)
         letter.messageId = messageId.value_or(QString());
-    const auto *payload = members.find("payload");
-    if (!payload)
-        payload = members.find("data");
-    if (payload && !isToldPayload(*payload, decrypted, generation))
-        payload = nullptr;
     const bool opens = letter.protection == Protection::Envelope && decrypted;
     if (payload && (opens || !letter.payload.isPresent()) && !(opens && looksLikeEnvelope(payload->raw()))) {
         letter.payload = answer->slice(*payload);
         letter.protection = protectionOf(payload->raw(), decrypted);
+        letter.protectionAssumed = false;
     }
     return letter;
+}
+
+bool saysBodyNotKept(const QString &error)
+{
+    return error.endsWith(u" (body not kept: the dead letters held QUEEN_DLQ_MAX_BYTES_TOTAL)");
 }
 
 bool looksLikeEnvelope(QByteArrayView payload)

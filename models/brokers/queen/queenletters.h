@@ -37,11 +37,18 @@ struct LetterRows
 /*! Reads the list (queen-http.md section 2). The payloads are slices of \a body. Error Malformed ("wrong-member", which
    names the member) when the list as such is not one. Within a row a member that is not of the type expected is
    unknown; a row that does not tell queue, partition id and a row id or transaction id, or whose partition is neither a
-   text nor null, is unreadable. Pure, any thread; takes about a second for 300 MB. */
+   text nor null, or whose headers are not an object of strings, is unreadable. Pure, any thread; takes about a second
+   for 300 MB. */
 [[nodiscard]] Result<LetterRows> readLetters(QByteArray body, Generation generation);
 
-//! What GET /api/v1/messages/:partition/:transaction adds to a letter (queen-http.md 7.2).
+/*! What GET /api/v1/messages/:partition/:transaction adds to a letter (queen-http.md 7.2). \a letter comes back
+   unchanged unless the message is provably its own: the same message id or, for rows that have none, the same payload
+   and an enqueue time before the failure. */
 [[nodiscard]] Result<DeadLetter> readDetails(QByteArray body, DeadLetter letter, Generation generation);
+
+//! True for the error of a dead letter that was stored without its body because all bodies together had reached
+//! QUEEN_DLQ_MAX_BYTES_TOTAL (after 2.6).
+[[nodiscard]] bool saysBodyNotKept(const QString &error);
 
 //! Is \a payload an object whose "encrypted", "iv" and "authTag" are all texts? (queen-http.md section 9, "Sniff rule")
 [[nodiscard]] bool looksLikeEnvelope(QByteArrayView payload);

@@ -171,6 +171,15 @@ std::optional<std::chrono::seconds> readDedupWindow(const QByteArray &body, cons
     return std::chrono::seconds(std::min<qint64>(*seconds, std::numeric_limits<qint32>::max()));
 }
 
+std::optional<bool> readEncryption(const QByteArray &body, const QString &queue)
+{
+    const auto answer = JsonAnswer::read(body);
+    if (!answer)
+        return std::nullopt;
+    JsonMembers members(answer->root());
+    return members.text("name") == queue ? members.object("options").flag("encryptionEnabled") : std::nullopt;
+}
+
 DepthExposition readExposition(QByteArrayView text)
 {
     DepthExposition out;

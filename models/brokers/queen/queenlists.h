@@ -35,6 +35,9 @@ struct QueueRows
    option keys; 7.1: default 3600, 0 is off). Empty when it is not told, not a count, or of another queue. */
 [[nodiscard]] std::optional<std::chrono::seconds> readDedupWindow(const QByteArray &body, const QString &queue);
 
+//! Reads "options.encryptionEnabled" of the same response. Empty when it is missing or of another queue.
+[[nodiscard]] std::optional<bool> readEncryption(const QByteArray &body, const QString &queue);
+
 //! What an exposition of Prometheus says of dead letters.
 struct DepthExposition
 {

@@ -5,6 +5,7 @@
 
 #include "brokers/queen/queenchange.h"
 #include "brokers/queen/queenerrors.h"
+#include "brokers/queen/queenheaders.h"
 #include "brokers/queen/queenhealth.h"
 #include "brokers/queen/queenletters.h"
 #include "brokers/queen/queenlists.h"
@@ -117,6 +118,13 @@ void forbidEarlyPurge(BrokerInfo &info, Generation generation)
         info.capabilities.set(Ability::Purge, Reason::NotInThisVersion);
 }
 
+void enableHeaders(Capabilities &can)
+{
+    can.headers = supportedHeaderRules();
+    can.pushed.set(Trait::Headers, Fate::Kept, FateReason::BytesKept);
+    can.replayed.set(Trait::Headers, Fate::Kept, FateReason::BytesKept);
+}
+
 void forbidReplay(BrokerInfo &info, Reason reason)
 {
     info.capabilities.set(Ability::Replay, reason);
@@ -183,6 +191,8 @@ QCoro::Task<Result<Probed>> probeQueen(QueenLink *link)
         link->paths().setGeneration(probed.generation);
     }
     forbidEarlyPurge(probed.info, probed.generation);
+    if (front->health.clusterVersion >= headersClusterVersion)
+        enableHeaders(probed.info.capabilities);
     if (const auto read = co_await tryReading(link, probed.generation, &probed.info); !read)
         co_return fail(read.error());
     if (readOnly)

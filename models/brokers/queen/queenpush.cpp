@@ -6,8 +6,11 @@
 #include "brokers/jsoncheck.h"
 #include "brokers/jsonwrite.h"
 #include "brokers/queen/queenerrors.h"
+#include "brokers/queen/queenheaders.h"
 #include "brokers/queen/queenjson.h"
 #include "brokers/queen/queenstored.h"
+
+#include <algorithm>
 
 using namespace Qt::StringLiterals;
 
@@ -18,6 +21,8 @@ namespace {
 //! What the request adds to the payload: names, ids and punctuation. More than enough.
 constexpr qsizetype roomForTheRest = qsizetype(16) * 1024;
 constexpr qsizetype longestTransactionId = 255;
+//! 2.x allows 447 bytes for tenant, queue and partition together (queen-http.md 5.5); the tenant is a UUID.
+constexpr qsizetype longestRaftNames = 447 - 36;
 
 QString errorText(const JsonMembers &item)
 {
@@ -84,6 +89,7 @@ QByteArray writePush(const PushItem &item)
         jsonwrite::appendMember(body, "partition", item.to.partition);
     if (!item.transactionId.isEmpty())
         jsonwrite::appendMember(body, "transactionId", item.transactionId);
+    appendHeaders(body, item.headers);
     body += R"(,"payload":)";
     body += item.payload;
     body += "}]}";
@@ -135,6 +141,23 @@ std::optional<Broker::Refusal> refusalOf(QByteArrayView payload, Generation gene
     if (const auto overflow = generation == Generation::Cpp015 ? firstOverflow(payload) : -1; overflow >= 0)
         return Broker::Refusal{.code = u"number-overflow"_s, .offset = overflow};
     return std::nullopt;
+}
+
+QString destinationRefusal(const Destination &to, Generation generation)
+{
+    if (to.queue.trimmed().isEmpty())
+        return u"no-queue"_s;
+    const QString partition = to.partition.isEmpty() ? u"Default"_s : to.partition;
+    if (partition.trimmed().isEmpty())
+        return u"blank-partition"_s;
+    for (const auto &name : {to.queue, partition}) {
+        const auto isControl = [](QChar c) { return c.category() == QChar::Other_Control; };
+        if (!name.isValidUtf16() || std::ranges::any_of(name, isControl))
+            return u"invalid-destination-name"_s;
+    }
+    if (generation == Generation::Raft && to.queue.toUtf8().size() + partition.toUtf8().size() > longestRaftNames)
+        return u"name_too_long"_s;
+    return {};
 }
 
 QString nameRefusal(const PushItem &item, Generation generation)

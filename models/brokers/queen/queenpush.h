@@ -18,6 +18,9 @@ namespace dlo::queen {
 
 //! Why this generation would refuse, spoil or never store the payload.
 [[nodiscard]] std::optional<Broker::Refusal> refusalOf(QByteArrayView payload, Generation generation);
+/*! Why \a to cannot be the intended destination: "no-queue", "blank-partition", "invalid-destination-name" (control
+   characters, broken UTF-16) or "name_too_long". Empty for any other name, since a push creates the queue. */
+[[nodiscard]] QString destinationRefusal(const Destination &to, Generation generation);
 /*! Why names and ids would not arrive as they are; a code, empty when they would. The C++ broker buffers a transaction
    id of more than 255 characters for ever (observed, F2). */
 [[nodiscard]] QString nameRefusal(const PushItem &item, Generation generation);

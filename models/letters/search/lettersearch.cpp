@@ -24,11 +24,19 @@ bool hasId(const LetterEntry &letter, const TextPattern &pattern)
         || pattern.matches(letter.rowId());
 }
 
+bool hasHeader(const LetterEntry &letter, const TextPattern &pattern)
+{
+    return std::ranges::any_of(letter.headers(), [&pattern](const Header &header) {
+        return pattern.matches(header.name) || (header.value && pattern.matches(QByteArrayView(*header.value)));
+    });
+}
+
 bool hasAnywhere(const LetterEntry &letter, const TextPattern &pattern)
 {
     return hasPayload(letter, pattern) || pattern.matches(letter.error()) || hasId(letter, pattern)
         || pattern.matches(letter.traceId()) || pattern.matches(letter.queue()) || pattern.matches(letter.group())
-        || pattern.matches(letter.partition().value_or(QString())) || pattern.matches(letter.partitionId());
+        || pattern.matches(letter.partition().value_or(QString())) || pattern.matches(letter.partitionId())
+        || hasHeader(letter, pattern);
 }
 
 bool hasText(const LetterEntry &letter, SearchField field, const TextPattern &pattern)

@@ -21,6 +21,8 @@ dlo_add_test(NAME tst_queenfaults SOURCES tst_queenfaults.cpp practicequeen.h
     LINK dlo_brokers dlo_practice dlo_testsupport SECONDS 180)
 dlo_add_test(NAME tst_queenpractice SOURCES tst_queenpractice.cpp practicequeen.h
     LINK dlo_brokers dlo_practice dlo_testsupport SECONDS 180)
+dlo_add_test(NAME tst_queenwholemessage SOURCES tst_queenwholemessage.cpp practicequeen.h probedqueen.h
+    LINK dlo_brokers dlo_practice dlo_testsupport SECONDS 120)
 dlo_add_test(NAME tst_expiry SOURCES tst_expiry.cpp LINK dlo_brokers)
 add_subdirectory(ezgh)
 add_subdirectory(sqs)

@@ -89,7 +89,9 @@ void TestQueenClient::details()
 {
     Queen queen(probe16);
     queen.then({u"rust-1.6/message"_s, u"rust-1.6/message-gone"_s, u"rust-1.6/no-such-route"_s});
-    const auto whole = await(queen.client().details(orderLetter()));
+    auto letter = orderLetter();
+    letter.messageId = u"0198cccc-0000-7000-8000-000000000001"_s;
+    const auto whole = await(queen.client().details(letter));
     QCOMPARE(whole->producer, u"svc-checkout"_s);
     QCOMPARE(queen.asked().constFirst(), u"GET /api/v1/messages/0198aaaa-0000-7000-8000-000000000009/order-4471"_s);
     const auto gone = await(queen.client().details(orderLetter()));

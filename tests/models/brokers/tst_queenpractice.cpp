@@ -44,6 +44,7 @@ void TestQueenPractice::everyFront_data()
     row("pg-1.4", Profile::Pg14, u"1.4"_s);
     row("pg-1.6", Profile::Pg16, u"1.6"_s);
     row("raft-2", Profile::Raft2, u"2.x"_s);
+    row("raft-2.7", Profile::Raft27, u"2.x"_s);
 }
 
 //! The whole way in each generation: list, count, repair, put back, remove.

@@ -29,27 +29,31 @@ void TestQueenQueues::encryptedQueuesOfRaft()
 {
     Queen queen(probeRaft);
     const QByteArray envelope = R"({"encrypted":"YQ==","iv":"YQ==","authTag":"YQ=="})";
-    const auto list = [&] {
+    const auto list = [&](const QStringList &lookups) {
         QByteArray rows;
         for (const auto *name : {"orders", "plain", "silent"})
             rows += QByteArray(R"({"id":"%1","queue":"%1","partitionId":"1","data":{"a":1}},)").replace("%1", name);
         rows += R"({"id":"old","queue":"orders","partitionId":"1","data":)" + envelope + '}';
-        queen.thenBytes("{\"messages\":[" + rows + "],\"total\":4}");
-        std::vector<Protection> found;
+        queen.thenBytes("{\"messages\":[" + rows + "],\"total\":4}").then(lookups);
+        std::vector<std::pair<Protection, bool>> found;
         const auto page = await(queen.client().letters({}, {})); // a range made of a part of a temporary would not last
         for (const auto &letter : page->letters)
-            found.push_back(letter.protection);
+            found.emplace_back(letter.protection, letter.protectionAssumed);
         return found;
     };
-    QCOMPARE(list(),
-             (std::vector{Protection::Plain, Protection::Plain, Protection::Plain, Protection::Envelope})); // not known
-    queen.then(u"raft-2/queues-encrypted"_s);
+    const std::pair decrypted{Protection::DecryptedByBroker, false};
+    const std::pair assumed{Protection::DecryptedByBroker, true};
+    const std::pair plain{Protection::Plain, false};
+    const std::pair sealed{Protection::Envelope, false};
+    const auto failure = u"raft-2/overloaded"_s;
+    QCOMPARE(list({failure, failure}), (std::vector{assumed, assumed, assumed, sealed}));
+    // "silent" has no such option in the list, and its own route fails.
+    QCOMPARE(list({u"raft-2/queues-encrypted"_s, failure}), (std::vector{decrypted, plain, assumed, sealed}));
+    QCOMPARE(queen.asked().constLast(), u"GET /api/v1/resources/queues/silent"_s);
+    queen.thenBytes(R"({"queues":[{"name":"orders","messages":{"deadLetter":2},"options":{"encryptionEnabled":false}},)"
+                    R"({"name":"silent","messages":{"deadLetter":1},"options":{"encryptionEnabled":true}}]})");
     QVERIFY(await(queen.client().queues()).has_value());
-    QCOMPARE(list(),
-             (std::vector{Protection::DecryptedByBroker, Protection::Plain, Protection::Plain, Protection::Envelope}));
-    queen.then(u"raft-2/queues"_s); // encryption was switched off
-    QVERIFY(await(queen.client().queues()).has_value());
-    QCOMPARE(list().front(), Protection::Plain);
+    QCOMPARE(list({}), (std::vector{plain, plain, decrypted, sealed}));
 }
 
 void TestQueenQueues::countsOfCpp()

@@ -237,6 +237,7 @@ void TestQueenWire::details()
     auto letter = orderLetter();
     letter.error = u"mine"_s;
     letter.retries = 3;
+    letter.failedAt = parseTime("2026-07-30T10:52:11.400Z");
     letter.payload = Slice::of(R"({"amount":41})");
     const auto whole = readDetails(recorded(u"rust-1.6/message"_s).body, letter, Generation::Rust16);
     QVERIFY(whole.has_value());

@@ -113,6 +113,8 @@ DeadLetter randomLetter(QRandomGenerator &random)
                           &letter.address.partitionId, &letter.address.group, &letter.error, &letter.producer,
                           &letter.sourceQueue, &letter.sequence, &letter.traceId, &letter.keyName})
         *text = randomText(random);
+    letter.bodyNotKept = random.bounded(4) == 0;
+    letter.protectionAssumed = random.bounded(4) == 0;
     if (random.bounded(3) != 0)
         letter.address.partition = randomText(random);
     letter.failedAt = randomTime(random);
@@ -151,6 +153,8 @@ QString difference(const DeadLetter &a, const DeadLetter &b)
            {a.payload.isPresent() == b.payload.isPresent(), "payload-present"_L1},
            {a.payload.view() == b.payload.view(), "payload"_L1},
            {a.protection == b.protection, "protection"_L1},
+           {a.protectionAssumed == b.protectionAssumed, "protectionAssumed"_L1},
+           {a.bodyNotKept == b.bodyNotKept, "bodyNotKept"_L1},
            {a.keyName == b.keyName, "keyName"_L1}};
     QStringList names;
     for (const auto &[same, name] : members) {

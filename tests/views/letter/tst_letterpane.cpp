@@ -41,6 +41,8 @@ private Q_SLOTS:
     void copying();
     void payloadShapesAreNamed_data();
     void payloadShapesAreNamed();
+    void aDroppedBodyIsExplained();
+    void assumedEncryptionIsNotStatedAsFact();
 };
 
 void TestLetterPane::emptyStatesSaySo()
@@ -239,6 +241,41 @@ void TestLetterPane::payloadShapesAreNamed()
     QCOMPARE(editor()->typedText(), shown);
     QCOMPARE(m_pane->actions()->republish()->isEnabled(), present);
     QCOMPARE(m_pane->actions()->copyPayload()->isEnabled(), present);
+}
+
+void TestLetterPane::aDroppedBodyIsExplained()
+{
+    for (auto &letter : m_letters) {
+        letter.payload = {};
+        letter.bodyNotKept = true;
+    }
+    open();
+    m_broker->detailReads.always([recoverable = m_letters[1].key()](DeadLetter asked) -> Result<DeadLetter> {
+        if (asked.key() == recoverable)
+            asked.payload = Slice::of("12");
+        return asked;
+    });
+    show(1);
+    QVERIFY(find<QLabel>(u"payloadNote"_s)->text().contains(u"did not keep the body"_s));
+    QVERIFY(!m_pane->actions()->republish()->isEnabled());
+    QVERIFY(!m_pane->actions()->replay()->isEnabled());
+    show(2);
+    QTRY_COMPARE(editor()->typedText(), u"12"_s);
+    QVERIFY(find<QLabel>(u"payloadNote"_s)->text().contains(u"recovered from the original message"_s));
+    QVERIFY(m_pane->actions()->republish()->isEnabled());
+    QVERIFY(!m_pane->actions()->replay()->isEnabled());
+}
+
+void TestLetterPane::assumedEncryptionIsNotStatedAsFact()
+{
+    m_letters[0].protection = m_letters[1].protection = Protection::DecryptedByBroker;
+    m_letters[0].protectionAssumed = true;
+    open();
+    m_broker->detailReads.always([](const DeadLetter &asked) -> Result<DeadLetter> { return asked; });
+    show(1);
+    QCOMPARE(find<QLabel>(u"payloadProtection"_s)->text(), u"encryption unknown"_s);
+    show(2);
+    QCOMPARE(find<QLabel>(u"payloadProtection"_s)->text(), u"decrypted by the broker"_s);
 }
 
 QTEST_MAIN(TestLetterPane)

@@ -36,6 +36,7 @@ DeadLetter letter()
     made.retries = 3;
     made.error = u"HTTP 503: unknown payload version 7"_s;
     made.traceId = u"trace-9"_s;
+    made.headers = {{.name = u"x-origin"_s, .value = "webshop"}, {.name = u"unset"_s}};
     made.payload
         = Slice::of(R"({"customer":{"id":17,"country":"IT","name":"Mar\u00eda"},"amount":100.50,)"
                     R"("big":9007199254740993,"note":null,"ok":true,"items":[{"sku":"A"},{"sku":"B"}],"a/b":1})"_ba);
@@ -97,6 +98,9 @@ private Q_SLOTS:
         yes("id:M-7");
         no("id:trace");
         yes("trace:trace-9");
+        yes("WebShop");
+        yes("x-origin");
+        no("payload:webshop");
         yes("signature:\"unknown payload version\"");
         yes("error:~\"^HTTP 5\\d\\d\"");
         no("error:~\"^\\d\"");
