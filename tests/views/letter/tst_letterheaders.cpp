@@ -7,6 +7,8 @@
 
 #include <QCheckBox>
 #include <QLineEdit>
+#include "brokers/queen/queenheaders.h"
+
 #include <QPlainTextEdit>
 #include <QSignalSpy>
 #include <QTabWidget>
@@ -50,6 +52,8 @@ private Q_SLOTS:
     void replayLeavesThemAlone();
     void sentAgainWithThem();
     void smallWindow();
+    void queenHeadersAreEditedAndValidated();
+    void headersThatWouldBeDroppedBlockTheSend();
 
 private:
     void carry()
@@ -337,6 +341,41 @@ void TestLetterHeaders::smallWindow()
     QTRY_VERIFY(dialog(u"sendDialog"_s));
     const auto *send = dialog(u"sendDialog"_s);
     QVERIFY2(send->minimumSizeHint().height() <= 640, qPrintable(QString::number(send->minimumSizeHint().height())));
+}
+
+void TestLetterHeaders::queenHeadersAreEditedAndValidated()
+{
+    m_letters[0].headers = {{.name = u"type"_s, .value = "paid"}, {.name = u"queen-hop"_s, .value = "1"}};
+    open();
+    auto info = m_broker->info();
+    info.capabilities.headers = queen::supportedHeaderRules();
+    m_broker->setInfo(info);
+    show(1);
+    const auto name = table()->model()->index(0, 0);
+    QVERIFY(table()->model()->setData(name, u"Type"_s, Qt::EditRole));
+    republish();
+    QVERIFY(!dialog(u"sendDialog"_s));
+    QVERIFY(table()->model()->setData(name, u"kind"_s, Qt::EditRole));
+    setValue(0, u"refunded"_s);
+    republish();
+    confirm();
+    QCOMPARE(sent(), (std::vector<Header>{{.name = u"kind"_s, .value = "refunded"}}));
+}
+
+void TestLetterHeaders::headersThatWouldBeDroppedBlockTheSend()
+{
+    open();
+    auto info = m_broker->info();
+    info.capabilities.headers = {.neverDropped = true};
+    m_broker->setInfo(info);
+    show(1);
+    republish();
+    QVERIFY(!dialog(u"sendDialog"_s));
+    QVERIFY(m_broker->stored().empty());
+    show(2); // has no headers
+    republish();
+    confirm();
+    QCOMPARE(m_broker->stored().size(), 1U);
 }
 
 QTEST_MAIN(TestLetterHeaders)
