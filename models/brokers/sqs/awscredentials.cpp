@@ -57,7 +57,10 @@ AwsCredentials::AwsCredentials(HttpClient *http, std::shared_ptr<AwsClock> clock
 
 QString AwsCredentials::profile() const
 {
-    return m_profile.isEmpty() ? m_environment.variable(u"AWS_PROFILE"_s) : m_profile;
+    if (!m_profile.isEmpty())
+        return m_profile;
+    const auto older = m_environment.variable(u"AWS_DEFAULT_PROFILE"_s);
+    return older.isEmpty() ? m_environment.variable(u"AWS_PROFILE"_s) : older;
 }
 
 QByteArray AwsCredentials::region(const QString &given) const
@@ -110,6 +113,33 @@ QCoro::Task<Result<AwsKeys>> AwsCredentials::keys()
     co_return AwsKeys(renewal->result->keys);
 }
 
+QUrl AwsCredentials::stsUrl(const QByteArray &region) const
+{
+    const auto own = m_environment.endpointOf(u"STS"_s);
+    return own.isValid() && !own.isEmpty() ? own : awsUrl(u"sts"_s, region);
+}
+
+HttpRequest AwsCredentials::stsRequest(const QUrl &url, const QByteArray &body, const AwsKeys &keys,
+                                       const QByteArray &region) const
+{
+    const auto date = SigV4::amzDate(QDateTime::fromMSecsSinceEpoch(m_clock->now(), QTimeZone::UTC));
+    HttpRequest request{.verb = "POST",
+                        .url = url,
+                        .headers = {{"Content-Type", "application/x-www-form-urlencoded"}, {"X-Amz-Date", date}},
+                        .body = body,
+                        .timeout = stsTimeout,
+                        .maxBody = longestCredentials,
+                        .secretAnswer = true};
+    SignedParts parts{.path = url.path(QUrl::FullyEncoded).toLatin1(), .headers = request.headers, .body = body};
+    parts.headers.emplace_back("host", SigV4::hostOf(url));
+    if (!keys.sessionToken.isEmpty()) {
+        parts.headers.emplace_back("x-amz-security-token", keys.sessionToken.reveal().toByteArray());
+        request.secretHeaders.emplace_back("X-Amz-Security-Token", keys.sessionToken);
+    }
+    request.secretHeaders.emplace_back("Authorization", Secret(SigV4(region, "sts").authorization(parts, keys, date)));
+    return request;
+}
+
 // NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 
 QCoro::Task<> AwsCredentials::run(std::shared_ptr<AwsCredentials> self, std::shared_ptr<Renewal> renewal)
@@ -138,9 +168,12 @@ Result<AwsSource> AwsCredentials::source() const
     if (m_credential.kind != CredentialKind::Ambient)
         return fail(authError(u"credential-kind"_s));
     const auto name = profile();
-    if (name.isEmpty()) {
+    if (m_profile.isEmpty()) {
         if (const auto keys = keysOf(m_environment); !keys.isEmpty())
             return AwsSource{.keys = keys};
+        // Falling back to a profile would sign as somebody else.
+        if (!m_environment.variable(u"AWS_ACCESS_KEY_ID"_s).isEmpty())
+            return fail(authError(u"environment-incomplete"_s));
     }
     const auto profiles = AwsProfiles::read(m_environment);
     if (!profiles)
@@ -194,24 +227,7 @@ QCoro::Task<Result<ExpiringKeys>> AwsCredentials::ssoKeys(std::shared_ptr<AwsCre
 QCoro::Task<Result<ExpiringKeys>> AwsCredentials::roleKeys(std::shared_ptr<AwsCredentials> self, AwsRole role,
                                                            AwsKeys with, QByteArray region)
 {
-    const auto own = self->m_environment.endpointOf(u"STS"_s);
-    const auto url = own.isValid() && !own.isEmpty() ? own : awsUrl(u"sts"_s, region);
-    const auto body = tokens::writeAssumeRole(role);
-    const auto date = SigV4::amzDate(QDateTime::fromMSecsSinceEpoch(self->m_clock->now(), QTimeZone::UTC));
-    HttpRequest request{.verb = "POST",
-                        .url = url,
-                        .headers = {{"Content-Type", "application/x-www-form-urlencoded"}, {"X-Amz-Date", date}},
-                        .body = body,
-                        .timeout = stsTimeout,
-                        .maxBody = longestCredentials,
-                        .secretAnswer = true};
-    SignedParts parts{.path = url.path(QUrl::FullyEncoded).toLatin1(), .headers = request.headers, .body = body};
-    parts.headers.emplace_back("host", SigV4::hostOf(url));
-    if (!with.sessionToken.isEmpty()) {
-        parts.headers.emplace_back("x-amz-security-token", with.sessionToken.reveal().toByteArray());
-        request.secretHeaders.emplace_back("X-Amz-Security-Token", with.sessionToken);
-    }
-    request.secretHeaders.emplace_back("Authorization", Secret(SigV4(region, "sts").authorization(parts, with, date)));
+    auto request = self->stsRequest(self->stsUrl(region), tokens::writeAssumeRole(role), with, region);
     if (!self->m_http)
         co_return fail({.kind = ErrorKind::Cancelled, .code = u"closed"_s});
     const auto response = harmless(co_await self->m_http->send(std::move(request)));

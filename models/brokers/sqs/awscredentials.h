@@ -22,13 +22,14 @@ namespace dlo::sqs {
 /*! The keys that requests are signed with, renewed before they end.
 
     Credential::AccessKey is an id (user) and its secret key, as they are. Credential::Ambient is what this machine has,
-   in this order (brokers-http.md section 2.9): with BrokerEndpoint::options["profile"] or AWS_PROFILE, that profile of
-   the shared files; else AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN; else the profile "default". A
+   in botocore's order: the profile named by BrokerEndpoint::options["profile"]; else AWS_ACCESS_KEY_ID,
+   AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN; else the profile AWS_DEFAULT_PROFILE, AWS_PROFILE or "default". A
    profile has keys, or an SSO session whose token lies in a file, or a role to take on with another profile's. Files
    are read again when the broker says that the keys have ended: another program may have written new ones.
     Credential::None signs nothing (servers for tests).
 
-    Errors of keys(): Auth "credential-kind" (a kind that AWS does not know), "no-credentials", those of AwsProfiles and
+    Errors of keys(): Auth "credential-kind" (a kind that AWS does not know), "no-credentials",
+   "environment-incomplete" (a key id without its secret), those of AwsProfiles and
    of tokens::, and those of HttpClient with mayHaveHappened false: nothing but a session was asked for. No error text
    has a secret in it.
 
@@ -50,6 +51,11 @@ public:
     [[nodiscard]] std::shared_ptr<const HiddenSecrets> hidden() const { return m_hidden; }
     //! Signs nothing.
     [[nodiscard]] bool isAnonymous() const { return m_credential.kind == CredentialKind::None; }
+    //! AWS's STS endpoint for \a region, or the one that the environment sets.
+    [[nodiscard]] QUrl stsUrl(const QByteArray &region) const;
+    //! A signed call in the query protocol of STS.
+    [[nodiscard]] HttpRequest stsRequest(const QUrl &url, const QByteArray &body, const AwsKeys &keys,
+                                         const QByteArray &region) const;
 
 private:
     struct Renewal

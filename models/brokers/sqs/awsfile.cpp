@@ -5,11 +5,17 @@
 
 #include <QFile>
 
+#include <algorithm>
+#include <utility>
+#include <vector>
+
 using namespace Qt::StringLiterals;
 
 namespace dlo::sqs {
 
 namespace {
+
+using NamedSection = std::pair<QByteArray, AwsSection>;
 
 //! A comment begins at the start of the line, or after white space.
 QByteArray withoutComment(const QByteArray &line)
@@ -22,29 +28,108 @@ QByteArray withoutComment(const QByteArray &line)
     return line;
 }
 
-QByteArray unquoted(const QByteArray &name)
+//! Splits at white space outside quotes, as a shell does. Empty if a quote is not closed.
+QByteArrayList shellWords(const QByteArray &text)
 {
-    const bool quoted
-        = name.size() >= 2 && (name.front() == '"' || name.front() == '\'') && name.back() == name.front();
-    return quoted ? name.mid(1, name.size() - 2) : name;
+    QByteArrayList words;
+    bool inWord = false;
+    bool escaped = false;
+    char quote = 0;
+    for (const char c : text) {
+        if (!escaped && quote == 0 && (c == ' ' || c == '\t')) {
+            inWord = false;
+            continue;
+        }
+        if (!std::exchange(inWord, true))
+            words.emplace_back();
+        if (std::exchange(escaped, false))
+            words.last() += c;
+        else if (c == '\\' && quote == 0)
+            escaped = true;
+        else if (quote == 0 ? c == '"' || c == '\'' : c == quote)
+            quote = quote == 0 ? c : '\0';
+        else
+            words.last() += c;
+    }
+    return quote == 0 ? words : QByteArrayList();
 }
 
-//! Null: the section is none that this kind of file has.
-QString sectionName(const QByteArray &inside, AwsFile::Kind kind)
+//! Empty: the section is none that this kind of file has.
+QString sectionName(const QByteArray &header, AwsFile::Kind kind)
 {
-    const QByteArray text = inside.trimmed();
-    if (kind == AwsFile::Kind::Credentials)
-        return QString::fromUtf8(unquoted(text));
-    if (text == "default")
-        return u"default"_s;
-    const auto blank = text.indexOf(' ') >= 0 ? text.indexOf(' ') : text.indexOf('\t');
-    const QByteArray type = text.left(blank);
-    QString name = blank < 0 ? QString() : QString::fromUtf8(unquoted(text.mid(blank).trimmed()));
-    if (name.isEmpty())
+    if (kind == AwsFile::Kind::Credentials || header == "default")
+        return QString::fromUtf8(header);
+    const auto words = shellWords(header);
+    if (words.size() != 2)
         return {};
-    if (type == "profile")
-        return name;
-    return type == "sso-session" || type == "services" ? QString::fromLatin1(type) + u' ' + name : QString();
+    if (words.first() == "profile")
+        return QString::fromUtf8(words.last());
+    const bool known = words.first() == "sso-session" || words.first() == "services";
+    return known ? QString::fromUtf8(words.join(' ')) : QString();
+}
+
+//! The INI dialect of Python's configparser, which botocore uses.
+class IniReader
+{
+public:
+    //! False if configparser would reject the line.
+    bool read(const QByteArray &raw)
+    {
+        const QByteArray line = withoutComment(raw).trimmed();
+        if (line.isEmpty())
+            return true;
+        const auto indent = raw.indexOf(line.front());
+        // Whatever is indented further than a key continues its value, even if it looks like a header.
+        if (!m_key.isEmpty() && indent > m_indent) {
+            m_sections.back().second[m_key] += '\n' + line;
+            return true;
+        }
+        m_indent = indent;
+        m_key.clear();
+        if (const auto end = line.lastIndexOf(']'); line.startsWith('[') && end > 1)
+            return beginSection(line.mid(1, end - 1));
+        return addValue(line);
+    }
+    [[nodiscard]] const std::vector<NamedSection> &sections() const { return m_sections; }
+
+private:
+    bool beginSection(const QByteArray &header)
+    {
+        const bool repeated = header != "DEFAULT" && std::ranges::contains(m_sections, header, &NamedSection::first);
+        m_sections.emplace_back(header, AwsSection());
+        return !repeated;
+    }
+    bool addValue(const QByteArray &line)
+    {
+        const auto at = std::ranges::find_if(line, [](char c) { return c == '=' || c == ':'; }) - line.begin();
+        if (m_sections.empty() || at == 0 || at == line.size())
+            return false;
+        m_key = QString::fromUtf8(line.left(at).trimmed()).toLower();
+        AwsSection &section = m_sections.back().second;
+        const bool repeated = section.contains(m_key);
+        section.insert(m_key, line.mid(at + 1).trimmed());
+        return !repeated;
+    }
+
+    std::vector<NamedSection> m_sections;
+    QString m_key; //!< whose value may be continued
+    qsizetype m_indent = 0;
+};
+
+//! A value that begins on the next line is a block of nested settings.
+AwsSection withNestedSettings(const AwsSection &section)
+{
+    AwsSection flat = section;
+    for (const auto &[key, value] : section.asKeyValueRange()) {
+        if (!value.startsWith('\n'))
+            continue;
+        flat[key].clear();
+        for (const auto &line : value.split('\n')) {
+            if (const auto at = line.indexOf('='); at > 0)
+                flat.insert(key + u'.' + QString::fromUtf8(line.left(at).trimmed()), line.mid(at + 1).trimmed());
+        }
+    }
+    return flat;
 }
 
 } // namespace
@@ -52,34 +137,27 @@ QString sectionName(const QByteArray &inside, AwsFile::Kind kind)
 AwsFile AwsFile::parse(QByteArrayView text, Kind kind)
 {
     AwsFile file;
-    QString section;
-    QString outer;
-    QByteArray all = text.toByteArray();
+    QByteArray all = text.toByteArray().replace("\r\n", "\n").replace('\r', '\n');
     if (all.startsWith("\xEF\xBB\xBF"))
         all.remove(0, 3);
-    for (const auto &raw : all.split('\n')) {
-        const bool indented = raw.startsWith(' ') || raw.startsWith('\t');
-        const QByteArray line = withoutComment(raw).trimmed();
-        if (line.isEmpty())
+    IniReader reader;
+    for (int number = 1; const auto &line : all.split('\n')) {
+        if (!reader.read(line) && file.badLine == 0)
+            file.badLine = number;
+        ++number;
+    }
+    AwsSection inherited;
+    for (const auto &[header, values] : reader.sections()) {
+        if (header == "DEFAULT")
+            inherited.insert(values);
+    }
+    for (const auto &[header, values] : reader.sections()) {
+        const QString name = sectionName(header, kind);
+        if (name.isEmpty() || header == "DEFAULT")
             continue;
-        if (line.startsWith('[') && !indented) {
-            section = line.endsWith(']') ? sectionName(line.mid(1, line.size() - 2), kind) : QString();
-            outer.clear();
-            if (!section.isNull())
-                file.sections[section]; // there, although perhaps empty
-            continue;
-        }
-        const auto equals = line.indexOf('=');
-        if (equals <= 0 || section.isNull())
-            continue;
-        const QString key = QString::fromUtf8(line.left(equals).trimmed()).toLower();
-        const QByteArray value = line.mid(equals + 1).trimmed();
-        if (indented && !outer.isEmpty()) {
-            file.sections[section].insert(outer + u'.' + key, value);
-            continue;
-        }
-        outer = value.isEmpty() ? key : QString();
-        file.sections[section].insert(key, value);
+        AwsSection section = inherited;
+        section.insert(values);
+        file.sections.insert(name, withNestedSettings(section));
     }
     return file;
 }
@@ -95,7 +173,12 @@ Result<AwsFile> AwsFile::read(const QString &path, Kind kind)
     const QByteArray text = file.read(largest + 1);
     if (text.size() > largest || file.error() != QFileDevice::NoError)
         return fail(unreadable);
-    return parse(text, kind);
+    AwsFile parsed = parse(text, kind);
+    if (parsed.badLine > 0)
+        return fail({.kind = ErrorKind::Auth,
+                     .code = u"credentials-file-syntax"_s,
+                     .serverText = path + u':' + QString::number(parsed.badLine)});
+    return parsed;
 }
 
 } // namespace dlo::sqs

@@ -15,10 +15,14 @@ namespace dlo::sqs {
 using AwsSection = QMap<QString, QByteArray>;
 
 /*! The shared files of AWS tools (brokers-http.md section 2.9). Sections are named as in the config file: "default",
-   "profile NAME" is NAME, "sso-session NAME" and "services NAME" stay whole. Nested blocks are "outer.inner". */
+   "profile NAME" is NAME, "sso-session NAME" and "services NAME" stay whole. Nested blocks are "outer.inner".
+
+    Read as botocore reads them, except that a byte order mark and a comment after a value are accepted. */
 struct AwsFile
 {
     QMap<QString, AwsSection> sections = {};
+    //! The first line, from 1, for which botocore rejects the file: no setting, or a repeated key or section. 0: none.
+    int badLine = 0;
 
     //! Which of the two files it is: in the credentials file a section is the bare name of a profile.
     enum class Kind : std::uint8_t
@@ -26,10 +30,10 @@ struct AwsFile
         Credentials,
         Config
     };
-    //! Lines that cannot be read are left out, as the other tools do. Pure; any thread.
+    //! Pure; any thread.
     [[nodiscard]] static AwsFile parse(QByteArrayView text, Kind kind);
     //! A file that is not there is an empty one. Error Auth "credentials-file" (serverText: its path) when it cannot
-    //! be read or is larger than largest bytes.
+    //! be read or is larger than largest bytes; "credentials-file-syntax" (serverText: "PATH:LINE") for a badLine.
     [[nodiscard]] static Result<AwsFile> read(const QString &path, Kind kind);
 
     static constexpr qint64 largest = qint64(1024) * 1024;

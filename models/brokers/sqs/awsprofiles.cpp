@@ -6,6 +6,7 @@
 #include <QCryptographicHash>
 #include <QDir>
 #include <QProcessEnvironment>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -29,6 +30,40 @@ int secondsOf(const QByteArray &text)
     return ok ? std::clamp(seconds, 900, 43'200) : 3600;
 }
 
+//! Replaces $NAME and ${NAME}; a variable that is not set stays as written.
+QString withVariables(const QString &path, const QProcessEnvironment &process)
+{
+    static const QRegularExpression reference(uR"(\$(?|(\w+)|\{([^}]*)\}))"_s);
+    QString expanded;
+    qsizetype done = 0;
+    for (const auto &match : reference.globalMatch(path)) {
+        expanded += path.mid(done, match.capturedStart() - done) + process.value(match.captured(1), match.captured());
+        done = match.capturedEnd();
+    }
+    return expanded + path.mid(done);
+}
+
+QString withHome(const QString &path, const QString &home)
+{
+    return path == u"~" || path.startsWith("~/"_L1) ? home + path.mid(1) : path;
+}
+
+bool hasKeys(const AwsSection &section)
+{
+    return !section.value(u"aws_access_key_id"_s).isEmpty() || !section.value(u"aws_secret_access_key"_s).isEmpty();
+}
+
+Result<AwsKeys> keysIn(const AwsSection &section, const QString &profile)
+{
+    const auto id = section.value(u"aws_access_key_id"_s);
+    const auto secret = section.value(u"aws_secret_access_key"_s);
+    const auto token = section.value(u"aws_security_token"_s, section.value(u"aws_session_token"_s));
+    // A line break means that indentation made the following lines a part of the value.
+    if (id.isEmpty() || secret.isEmpty() || id.contains('\n') || secret.contains('\n') || token.contains('\n'))
+        return fail(problem(u"profile-incomplete"_s, profile));
+    return AwsKeys{.accessKeyId = id, .secretKey = Secret(secret), .sessionToken = Secret(token)};
+}
+
 } // namespace
 
 AwsEnvironment AwsEnvironment::ofThisProcess()
@@ -39,19 +74,23 @@ AwsEnvironment AwsEnvironment::ofThisProcess()
         if (name.startsWith("AWS_"_L1))
             environment.variables.insert(name, process.value(name));
     }
+    for (const auto &name : {u"AWS_CONFIG_FILE"_s, u"AWS_SHARED_CREDENTIALS_FILE"_s}) {
+        if (process.contains(name))
+            environment.variables.insert(name, withVariables(process.value(name), process));
+    }
     return environment;
 }
 
 QString AwsEnvironment::configPath() const
 {
     const auto path = variable(u"AWS_CONFIG_FILE"_s);
-    return path.isEmpty() ? home + u"/.aws/config"_s : path;
+    return path.isEmpty() ? home + u"/.aws/config"_s : withHome(path, home);
 }
 
 QString AwsEnvironment::credentialsPath() const
 {
     const auto path = variable(u"AWS_SHARED_CREDENTIALS_FILE"_s);
-    return path.isEmpty() ? home + u"/.aws/credentials"_s : path;
+    return path.isEmpty() ? home + u"/.aws/credentials"_s : withHome(path, home);
 }
 
 QString AwsEnvironment::ssoCachePath(const QByteArray &session) const
@@ -70,9 +109,11 @@ QUrl AwsEnvironment::endpointOf(const QString &service) const
 
 AwsKeys keysOf(const AwsEnvironment &environment)
 {
+    const auto older = environment.variable(u"AWS_SECURITY_TOKEN"_s);
+    const auto token = older.isEmpty() ? environment.variable(u"AWS_SESSION_TOKEN"_s) : older;
     AwsKeys keys{.accessKeyId = environment.variable(u"AWS_ACCESS_KEY_ID"_s).toUtf8(),
                  .secretKey = Secret(environment.variable(u"AWS_SECRET_ACCESS_KEY"_s).toUtf8()),
-                 .sessionToken = Secret(environment.variable(u"AWS_SESSION_TOKEN"_s).toUtf8())};
+                 .sessionToken = Secret(token.toUtf8())};
     return keys.isEmpty() ? AwsKeys() : keys;
 }
 
@@ -92,6 +133,7 @@ Result<AwsProfiles> AwsProfiles::read(const AwsEnvironment &environment)
         else if (!it.key().startsWith("services "_L1))
             profiles.m_profiles.insert(it.key(), it.value());
     }
+    profiles.m_credentials = credentials->sections;
     for (auto it = credentials->sections.cbegin(); it != credentials->sections.cend(); ++it)
         profiles.m_profiles[it.key()].insert(it.value());
     return profiles;
@@ -117,25 +159,22 @@ Result<AwsSource> AwsProfiles::sourceAt(const QString &profile, const AwsEnviron
     if (visited.size() >= deepestChain || (again && visited.last() != profile))
         return fail(problem(u"profile-loop"_s, profile));
     visited += profile;
-    const auto id = value(profile, u"aws_access_key_id"_s);
-    const auto secret = value(profile, u"aws_secret_access_key"_s);
-    if (!value(profile, u"role_arn"_s).isEmpty() && !again)
+    const AwsSection settings = m_profiles.value(profile);
+    // As the source of another profile's role, keys count before a role of this one.
+    const bool keysFirst = visited.size() > 1 && hasKeys(settings);
+    if (!value(profile, u"role_arn"_s).isEmpty() && !again && !keysFirst)
         return roleSource(profile, environment, visited);
-    if (id.isEmpty() != secret.isEmpty())
-        return fail(problem(u"profile-incomplete"_s, profile));
-    if (!id.isEmpty()) {
-        return AwsSource{.keys = {.accessKeyId = id,
-                                  .secretKey = Secret(secret),
-                                  .sessionToken = Secret(value(profile, u"aws_session_token"_s))},
-                         .region = value(profile, u"region"_s)};
-    }
-    if (again)
-        return fail(problem(u"profile-loop"_s, profile));
-    if (!value(profile, u"sso_session"_s).isEmpty() || !value(profile, u"sso_start_url"_s).isEmpty())
+    if (settings.contains(u"sso_account_id"_s) || settings.contains(u"sso_role_name"_s))
         return ssoSource(profile);
-    if (!value(profile, u"credential_process"_s).isEmpty())
+    // Keys and session token come from one file, never from both.
+    const AwsSection shared = m_credentials.value(profile);
+    if (!hasKeys(shared) && !value(profile, u"credential_process"_s).isEmpty())
         return fail(problem(u"unsupported-source"_s, profile + u": credential_process"_s));
-    return fail(problem(u"no-credentials"_s, profile));
+    if (!hasKeys(settings))
+        return fail(problem(again ? u"profile-loop"_s : u"no-credentials"_s, profile));
+    return keysIn(hasKeys(shared) ? shared : settings, profile).transform([&](const AwsKeys &keys) {
+        return AwsSource{.keys = keys, .region = value(profile, u"region"_s)};
+    });
 }
 
 Result<AwsSource> AwsProfiles::roleSource(const QString &profile, const AwsEnvironment &environment,

@@ -64,12 +64,13 @@ struct AwsSource
 class AwsProfiles
 {
 public:
-    //! Error Auth "credentials-file".
+    //! Errors of AwsFile::read().
     [[nodiscard]] static Result<AwsProfiles> read(const AwsEnvironment &environment);
 
     [[nodiscard]] bool has(const QString &profile) const { return m_profiles.contains(profile); }
     [[nodiscard]] QByteArray value(const QString &profile, const QString &key) const;
-    /*! Where \a profile has its credentials from. Error Auth, serverText naming the profile: "no-such-profile",
+    /*! Where \a profile has its credentials from, in botocore's order: a role, SSO, keys in the credentials file,
+       credential_process, keys in the config file. Error Auth, serverText naming the profile: "no-such-profile",
        "no-credentials" (it has none), "profile-incomplete" (half of a pair, or of the members of SSO), "profile-loop",
        "unsupported-source" (credential_process, a web identity, a credential_source other than Environment, a role that
        wants a second factor; serverText names the key too). */
@@ -83,6 +84,7 @@ private:
     [[nodiscard]] Result<AwsSource> ssoSource(const QString &profile) const;
 
     QMap<QString, AwsSection> m_profiles;
+    QMap<QString, AwsSection> m_credentials; //!< of the credentials file alone
     QMap<QString, AwsSection> m_sessions; //!< by name
 };
 

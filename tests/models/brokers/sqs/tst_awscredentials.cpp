@@ -102,6 +102,7 @@ private Q_SLOTS:
     void files();
     void sources_data();
     void sources();
+    void keyIdWithoutSecretIsRefused();
     void refusals_data();
     void refusals();
     void regions();
@@ -155,6 +156,19 @@ void TestAwsCredentials::files_data()
     row("no equals sign", "[a]\nk\n", false, "a", "k", {});
     row("no name", "[profile ]\nk=v\n", true, "", "k", {});
     row("nothing", "", true, "a", "k", {});
+    row("colon", "[a]\nk: v=w\n", false, "a", "k", "v=w");
+    row("colon in a value", "[a]\nk = arn:aws\n", false, "a", "k", "arn:aws");
+    row("all indented", "  [a]\n  j=1\n  k=v\n", false, "a", "k", "v");
+    row("indented header ends a section", "[a]\n  k=1\n\n  [b]\n  k=2\n", false, "a", "k", "1");
+    row("indented header begins a section", "[a]\n  k=1\n\n  [b]\n  k=2\n", false, "b", "k", "2");
+    row("deeper header continues a value", "[a]\nk=1\n  [b]\n  k=2\n", false, "a", "k", "1\n[b]\nk=2");
+    row("nested key is not the profile's", "[default]\n  s3 =\n    k = x\n  j=v", true, "default", "k", {});
+    row("indented, after nested", "[default]\n  s3 =\n    k = x\n  j=v", true, "default", "j", "v");
+    row("DEFAULT is inherited", "[DEFAULT]\nk=v\n[a]\nj=1", false, "a", "k", "v");
+    row("DEFAULT is overridden", "[a]\nk=1\n[DEFAULT]\nk=v", false, "a", "k", "1");
+    row("profile default replaces default", "[default]\nk=v\n[profile default]\nj=1", true, "default", "k", {});
+    row("unquoted blank in a name", "[profile a b]\nk=v", true, "a b", "k", {});
+    row("single quotes", "[profile\t'a b']\nk=v", true, "a b", "k", "v");
 }
 
 void TestAwsCredentials::files()
@@ -185,12 +199,22 @@ void TestAwsCredentials::sources_data()
     QTest::newRow("with session token") << with(keys, u"AWS_SESSION_TOKEN"_s, u"env-token"_s) << QString()
                                         << QByteArray("ENV") << QByteArray("env-token");
     QTest::newRow("chosen profile before variables") << keys << u"both"_s << QByteArray("CREDENTIALS") << QByteArray();
-    QTest::newRow("AWS_PROFILE before variables")
-        << with(keys, u"AWS_PROFILE"_s, u"session"_s) << QString() << QByteArray("S") << QByteArray("s-token");
+    QTest::newRow("variables before AWS_PROFILE")
+        << with(keys, u"AWS_PROFILE"_s, u"session"_s) << QString() << QByteArray("ENV") << QByteArray();
+    QTest::newRow("variables and a profile with only a region")
+        << with(keys, u"AWS_PROFILE"_s, u"region"_s) << QString() << QByteArray("ENV") << QByteArray();
+    QTest::newRow("AWS_PROFILE") << Variables{{u"AWS_PROFILE"_s, u"session"_s}} << QString() << QByteArray("S")
+                                 << QByteArray("s-token");
+    QTest::newRow("AWS_DEFAULT_PROFILE before AWS_PROFILE")
+        << Variables{{u"AWS_DEFAULT_PROFILE"_s, u"config"_s}, {u"AWS_PROFILE"_s, u"session"_s}} << QString()
+        << QByteArray("CONFIG") << QByteArray();
+    QTest::newRow("SSO before old keys") << Variables() << u"sso"_s << QByteArray("SSO") << QByteArray("sso-token");
+    QTest::newRow("tilde") << Variables{{u"AWS_SHARED_CREDENTIALS_FILE"_s, u"~/.aws/credentials"_s}} << QString()
+                           << QByteArray("DEFAULT") << QByteArray();
     QTest::newRow("chosen profile before AWS_PROFILE")
         << Variables{{u"AWS_PROFILE"_s, u"session"_s}} << u"both"_s << QByteArray("CREDENTIALS") << QByteArray();
-    QTest::newRow("half of the variables")
-        << Variables{{u"AWS_ACCESS_KEY_ID"_s, u"ENV"_s}} << QString() << QByteArray("DEFAULT") << QByteArray();
+    QTest::newRow("secret without a key id") << Variables{{u"AWS_SECRET_ACCESS_KEY"_s, u"env-secret"_s}} << QString()
+                                             << QByteArray("DEFAULT") << QByteArray();
     QTest::newRow("default") << Variables() << QString() << QByteArray("DEFAULT") << QByteArray();
     QTest::newRow("of the config file alone") << Variables() << u"config"_s << QByteArray("CONFIG") << QByteArray();
 }
@@ -203,20 +227,33 @@ void TestAwsCredentials::sources()
     Machine machine;
     using Variables = QMap<QString, QString>;
     QFETCH(const Variables, variables);
-    machine.environment.variables = variables;
+    machine.environment.variables.insert(variables);
+    machine.write(cacheFile("https://sso.example"), R"({"accessToken":"login"})");
+    machine.answer(R"({"roleCredentials":{"accessKeyId":"SSO","secretAccessKey":"s","sessionToken":"sso-token"}})");
     machine.write(u"credentials"_s,
                   "[default]\naws_access_key_id=DEFAULT\naws_secret_access_key=d\n"
+                  "[sso]\naws_access_key_id=OLD\naws_secret_access_key=o\n"
                   "[both]\naws_access_key_id=CREDENTIALS\naws_secret_access_key=c\n"
                   "[session]\naws_access_key_id=S\naws_secret_access_key=s\naws_session_token=s-token\n");
     machine.write(u"config"_s,
                   "[profile both]\naws_access_key_id=NOT\naws_secret_access_key=not\nregion=eu-west-3\n"
+                  "aws_session_token=of-other-keys\n[profile region]\nregion=eu-west-3\n"
+                  "[profile sso]\nsso_start_url=https://sso.example\nsso_region=r\nsso_account_id=1\nsso_role_name=R\n"
                   "[profile config]\naws_access_key_id=CONFIG\naws_secret_access_key=x\n");
     const auto keys = await(machine.credentials(profile)->keys());
     QVERIFY(keys.has_value());
     QCOMPARE(keys->accessKeyId, id);
     QCOMPARE(text(keys->sessionToken), token);
     QVERIFY(!keys->secretKey.isEmpty());
-    QCOMPARE(machine.server.requests().size(), 0U);
+    QCOMPARE(machine.server.requests().size(), id == "SSO" ? 1U : 0U);
+}
+
+void TestAwsCredentials::keyIdWithoutSecretIsRefused()
+{
+    Machine machine;
+    machine.write(u"credentials"_s, "[default]\naws_access_key_id=DEFAULT\naws_secret_access_key=d\n");
+    machine.environment.variables.insert(u"AWS_ACCESS_KEY_ID"_s, u"ENV"_s);
+    QCOMPARE(await(machine.credentials()->keys()).error_or(Error()).code, u"environment-incomplete"_s);
 }
 
 void TestAwsCredentials::refusals_data()
@@ -233,6 +270,14 @@ void TestAwsCredentials::refusals_data()
     row("half", "[profile x]\naws_access_key_id=SECRETLOOKING", "x", "profile-incomplete");
     row("other half", "[profile x]\naws_secret_access_key=hush-hush", "x", "profile-incomplete");
     row("process", "[profile x]\ncredential_process=/bin/true", "x", "unsupported-source");
+    row("process before keys of the config file",
+        "[profile x]\ncredential_process=p\naws_access_key_id=A\naws_secret_access_key=hush", "x",
+        "unsupported-source");
+    row("secret swallows a section", "[profile x]\naws_access_key_id=A\naws_secret_access_key=hush\n [profile y]", "x",
+        "profile-incomplete");
+    row("repeated section", "[profile x]\nk=1\n[profile x]\nk=2", "x", "credentials-file-syntax");
+    row("repeated key", "[profile x]\nk=1\nk=2", "x", "credentials-file-syntax");
+    row("unclosed header", "[profile x]\n[profile y\naws_secret_access_key=hush", "x", "credentials-file-syntax");
     row("role without source", "[profile x]\nrole_arn=a", "x", "profile-incomplete");
     row("role with second factor", "[profile x]\nrole_arn=a\nmfa_serial=m\nsource_profile=x", "x",
         "unsupported-source");
