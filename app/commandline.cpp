@@ -33,7 +33,8 @@ struct Options
     QCommandLineOption profile{
         u"profile"_s,
         text("What the practice broker speaks: a Queen generation (cpp-0.15, pg-1.4, pg-1.6, raft-2 or raft-2.7) or, "
-             "served alone, EZGH Cloud Queues (ezgh, or ezgh-flat for the other form of errors)."),
+             "served alone, EZGH Cloud Queues (ezgh, ezgh-flat for the other form of errors, or ezgh-documented "
+             "for the documented routes only)."),
         u"NAME"_s, u"pg-1.6"_s};
     QCommandLineOption letters{u"letters"_s, text("How many dead letters the practice broker begins with."), u"N"_s,
                                u"300"_s};
@@ -67,7 +68,8 @@ std::expected<practice::Options, QString> practiceOptions(const QCommandLinePars
     practice::Options result;
     if (!practice::chooseProfile(parser.value(options.profile), result))
         return std::unexpected(
-            text("\"%1\" is not a profile; there are cpp-0.15, pg-1.4, pg-1.6, raft-2, raft-2.7, ezgh and ezgh-flat.")
+            text("\"%1\" is not a profile; there are cpp-0.15, pg-1.4, pg-1.6, raft-2, raft-2.7, ezgh, ezgh-flat and "
+                 "ezgh-documented.")
                 .arg(parser.value(options.profile)));
     if (result.service != practice::Service::Queen && !parser.isSet(options.serve))
         return std::unexpected(text("The profile %1 goes with --serve-practice.").arg(parser.value(options.profile)));

@@ -4,6 +4,7 @@
 #include "command/commandcontext.h"
 
 #include "brokers/brokerregistry.h"
+#include "brokers/endpointoptions.h"
 #include "command/connectionchoice.h"
 #include "core/wakeup.h"
 #include "redrive/journal.h"
@@ -54,6 +55,11 @@ BrokerEndpoint endpointOf(const ConnectionProfile &profile, const Credential &cr
             .options = profile.options};
 }
 
+QString profilesFile(const CommandFolders &folders)
+{
+    return folders.config + u"/connections.json"_s;
+}
+
 } // namespace
 
 CommandContext::CommandContext(CommandArguments arguments, const CommandFolders &folders,
@@ -101,7 +107,7 @@ Journal &CommandContext::journal()
 std::expected<std::vector<ConnectionProfile>, ExitCode> CommandContext::profiles()
 {
     if (!m_profiles) {
-        ProfileStore store(m_folders.config + u"/connections.json"_s);
+        ProfileStore store(profilesFile(m_folders));
         if (const auto loaded = store.load(); !loaded)
             return std::unexpected(m_out.fail(loaded.error()));
         m_profiles = store.profiles();
@@ -192,7 +198,25 @@ QCoro::Task<CommandContext::Opened> CommandContext::open(ConnectionProfile profi
     const auto info = co_await connection->broker->probe();
     if (!info)
         co_return std::unexpected(m_out.fail(info.error()));
+    if (const auto bound = bindAccount(connection->profile, info->account); !bound)
+        co_return std::unexpected(m_out.fail(bound.error()));
     co_return connection;
+}
+
+//! At the first successful connection. Fails only if another process has just bound it to a different account.
+Result<void> CommandContext::bindAccount(ConnectionProfile &profile, const QString &account)
+{
+    if (profile.temporary || account.isEmpty() || !profile.options.value(accountOption).isEmpty())
+        return {};
+    profile.options.insert(accountOption, account);
+    ProfileStore store(profilesFile(m_folders));
+    auto bound = store.load().and_then([&] { return store.bindAccount(profile.id, account); });
+    if (bound || isAccountError(bound.error()))
+        return bound;
+    m_out.warn(u"account-not-saved"_s,
+               u"The connection \"%1\" could not be bound to account %2, so a change of account will not be noticed. "
+               "The connections file could not be written: %3"_s.arg(profile.name, account, bound.error().serverText));
+    return {};
 }
 
 QCoro::Task<CommandContext::Opened> CommandContext::open()

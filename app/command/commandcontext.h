@@ -86,6 +86,7 @@ Q_SIGNALS:
 
 private:
     QCoro::Task<std::expected<Credential, ExitCode>> credentialFor(ConnectionProfile profile, Credentials which);
+    [[nodiscard]] Result<void> bindAccount(ConnectionProfile &profile, const QString &account);
     QCoro::Task<Result<Secret>> keptSecret(QString profileId);
 
     CommandArguments m_arguments;

@@ -3,6 +3,7 @@
 
 #include "command/connectionscommand.h"
 
+#include "brokers/endpointoptions.h"
 #include "command/jsonrecord.h"
 #include "exchange/letterline.h"
 #include "session/brokerkey.h"
@@ -23,7 +24,7 @@ QString credentialName(Environment environment)
 
 QString credentialName(CredentialKind kind)
 {
-    constexpr std::array names{"none"_L1, "token"_L1, "api-key"_L1, "user-login"_L1};
+    constexpr std::array names{"none"_L1, "token"_L1, "api-key"_L1, "user-login"_L1, "access-key"_L1, "ambient"_L1};
     return names[std::size_t(kind)];
 }
 
@@ -31,13 +32,14 @@ QString credentialName(CredentialKind kind)
 
 CommandPage ConnectionsCommand::page()
 {
-    return {.name = u"connections"_s,
-            .summary = u"List the saved connections."_s,
-            .description
-            = u"JSON: one object a connection with id, name, kind, address, environment (development, staging, "
-              "production), readOnly, credential (none, token, api-key, user-login), user, broker (how the "
-              "journal calls it). No broker is asked and no secret is read."_s,
-            .options = commonOptions()};
+    return {
+        .name = u"connections"_s,
+        .summary = u"List the saved connections."_s,
+        .description
+        = u"JSON: one object a connection with id, name, kind, address, environment (development, staging, "
+          "production), readOnly, credential (none, token, api-key, user-login, access-key, ambient), user, "
+          "broker (how the journal calls it), account (the AWS account it is bound to, or empty). No broker is asked and no secret is read."_s,
+        .options = commonOptions()};
 }
 
 QCoro::Task<ExitCode> ConnectionsCommand::run()
@@ -46,7 +48,7 @@ QCoro::Task<ExitCode> ConnectionsCommand::run()
     if (!saved)
         co_return saved.error();
     if (!out().isJson() && !saved->empty())
-        out().line(u"ENVIRONMENT  READ-ONLY  CREDENTIAL  NAME  ADDRESS  ID"_s);
+        out().line(u"ENVIRONMENT  READ-ONLY  CREDENTIAL  NAME  ADDRESS  ID  ACCOUNT"_s);
     for (const ConnectionProfile &profile : *saved) {
         const QString address = addressWithoutSecrets(profile.url);
         if (out().isJson()) {
@@ -60,13 +62,14 @@ QCoro::Task<ExitCode> ConnectionsCommand::run()
                              .text("credential", credentialName(profile.credentialKind))
                              .text("user", profile.user)
                              .text("broker", brokerKey(profile))
+                             .text("account", profile.options.value(accountOption))
                              .take());
             continue;
         }
         out().line(credentialName(profile.environment).leftJustified(13)
                    + (profile.readOnly ? u"yes"_s : u"no"_s).leftJustified(11)
                    + credentialName(profile.credentialKind).leftJustified(12) + profile.name + u"  "_s + address
-                   + u"  "_s + profile.id);
+                   + u"  "_s + profile.id + u"  "_s + profile.options.value(accountOption));
     }
     if (saved->empty())
         out().note(u"No connection is saved."_s);

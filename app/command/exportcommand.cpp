@@ -74,9 +74,8 @@ ExitCode ExportCommand::notWritten(const QString &file, const QString &why)
 QCoro::Task<ExitCode> ExportCommand::writeAll(CommandConnection *connection, LetterSink *sink)
 {
     const QString file = arguments().words.at(1);
-    const LetterQuery query = queryOf(arguments());
-    LetterStream stream(*connection->broker, query);
-    if (const auto begun = sink->begin(headOf(*connection, query)); !begun)
+    LetterStream stream(*connection->broker, queryOf(arguments()));
+    if (const auto begun = sink->begin(headOf(*connection, stream.query())); !begun)
         co_return notWritten(file, begun.error().serverText);
     while (true) {
         const auto letters = co_await stream.next();

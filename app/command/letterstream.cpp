@@ -3,24 +3,39 @@
 
 #include "command/letterstream.h"
 
-#include "brokers/queueroles.h"
-
 #include <utility>
 
 using namespace Qt::StringLiterals;
 
 namespace dlo {
 
+namespace {
+
+LetterQuery withCanonicalName(const Broker &broker, LetterQuery query)
+{
+    if (query.queue)
+        query.queue = broker.canonicalName(*query.queue).value_or(*query.queue);
+    return query;
+}
+
+} // namespace
+
+LetterStream::LetterStream(Broker &broker, const LetterQuery &query)
+    : m_broker(broker)
+    , m_query(withCanonicalName(broker, query))
+    , m_pages(m_query)
+{ }
+
 QCoro::Task<Result<std::vector<DeadLetter>>> LetterStream::next()
 {
-    const Capabilities can = m_broker.info().capabilities;
-    if (!std::exchange(m_begun, true) && can.deadLetterQueues && can.can(Ability::ListQueues)
-        && !m_query.whateverItDoes) {
-        const auto queues = co_await m_broker.queues();
-        if (!queues)
-            co_return fail(queues.error());
-        if (m_query.queue && isLiveQueue(can, *queues, *m_query.queue))
-            co_return fail({.kind = ErrorKind::Rejected, .code = u"live-queue"_s});
+    if (!m_mayRead && m_query.queue && !m_query.whateverItDoes) {
+        const auto role = co_await m_broker.role(*m_query.queue);
+        if (!role)
+            co_return fail(role.error());
+        if (*role != QueueRole::DeadLetter)
+            co_return fail({.kind = ErrorKind::Rejected,
+                            .code = *role == QueueRole::Live ? u"live-queue"_s : u"queue-role-unknown"_s});
+        m_mayRead = true;
     }
     while (m_cursor) {
         auto page = co_await m_broker.letters(m_query, *m_cursor);

@@ -18,14 +18,12 @@ namespace dlo {
 class LetterStream
 {
 public:
-    LetterStream(Broker &broker, const LetterQuery &query)
-        : m_broker(broker)
-        , m_query(query)
-        , m_pages(query)
-    { }
+    LetterStream(Broker &broker, const LetterQuery &query);
 
+    //! With the queue's canonical name.
+    [[nodiscard]] const LetterQuery &query() const { return m_query; }
     //! The next letters; none: the end was reached. Errors are the broker's, Malformed "endless-pages", and Rejected
-    //! "live-queue" unless LetterQuery::whateverItDoes.
+    //! "live-queue" or "queue-role-unknown" unless LetterQuery::whateverItDoes.
     QCoro::Task<Result<std::vector<DeadLetter>>> next();
     [[nodiscard]] qint64 read() const { return m_pages.read(); }
     //! Rows that the broker sent and that cannot be read.
@@ -37,7 +35,7 @@ private:
     LetterQuery m_query;
     LetterPages m_pages;
     qint64 m_unseen = 0;
-    bool m_begun = false;
+    bool m_mayRead = false;
     std::optional<LetterCursor> m_cursor = LetterCursor();
 };
 

@@ -26,17 +26,60 @@ ExitCode mayList(CommandContext &context, const CommandConnection &connection)
     return able ? ExitCode::Done : refuse(context, able);
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
+// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
+
+namespace {
+
+QCoro::Task<> warnOfUnknownGroup(CommandContext *context, Broker *broker, QString queue, QString group)
+{
+    const QString code = u"unknown-group"_s;
+    const Capabilities can = broker->info().capabilities;
+    if (!can.hasConsumerGroups()) {
+        context->out().warn(code, u"There is no consumer group \"%1\": this broker has none."_s.arg(group));
+        co_return;
+    }
+    std::optional<std::vector<ConsumerGroup>> groups;
+    if (can.can(Ability::ListGroups)) {
+        if (auto read = co_await broker->groups())
+            groups = *std::move(read);
+    }
+    if (!groups) {
+        context->out().warn(
+            u"group-not-checked"_s,
+            u"The consumer groups could not be listed, so it is not known whether \"%1\" exists."_s.arg(group));
+        co_return;
+    }
+    QStringList names;
+    for (const ConsumerGroup &each : *groups) {
+        if (each.queue == queue && each.name == group)
+            co_return;
+        if (each.queue == queue)
+            names += u'"' + each.name + u'"';
+    }
+    names.sort();
+    const QString known = names.isEmpty() ? u"It has no groups."_s : u"Its groups are: %1."_s.arg(names.join(u", "_s));
+    context->out().warn(code, u"The queue \"%1\" has no consumer group \"%2\". %3"_s.arg(queue, group, known));
+}
+
+} // namespace
+
 QCoro::Task<ExitCode> checkQueue(CommandContext *context, Broker *broker, QString queue)
 {
-    if (!broker->info().capabilities.can(Ability::ListQueues))
-        co_return ExitCode::Done;
-    const auto queues = co_await broker->queues();
-    if (!queues || std::ranges::contains(*queues, queue, &Queue::name))
-        co_return ExitCode::Done;
-    co_return context->out().fail(ExitCode::NotFound, u"The broker has no queue \"%1\"."_s.arg(queue),
-                                  {.code = u"no-queue"_s});
+    const auto name = broker->canonicalName(queue);
+    if (!name)
+        co_return context->out().fail(name.error());
+    if (broker->info().capabilities.can(Ability::ListQueues)) {
+        const auto queues = co_await broker->queues();
+        if (queues && !std::ranges::contains(*queues, *name, &Queue::name))
+            co_return context->out().fail(ExitCode::NotFound, u"The broker has no queue \"%1\"."_s.arg(queue),
+                                          {.code = u"no-queue"_s});
+    }
+    if (const QString group = context->arguments().value(u"group"_s); !group.isEmpty())
+        co_await warnOfUnknownGroup(context, broker, *name, group);
+    co_return ExitCode::Done;
 }
+
+// NOLINTEND(performance-unnecessary-value-param)
 
 bool warnOfUnseen(CommandContext &context, qint64 unseen)
 {
@@ -54,7 +97,7 @@ std::vector<CommandOption> queryOptions()
         {u"group"_s, u"GROUP"_s, u"Only of this consumer group."_s},
         {u"read-anyway"_s,
          {},
-         u"Also read a queue that gets no dead letters from another, or whose own redrive policy may move on what is read."_s}};
+         u"Also read a queue that is not known to be a dead-letter queue, or whose own redrive policy may move on what is read."_s}};
 }
 
 LetterQuery queryOf(const CommandArguments &arguments)

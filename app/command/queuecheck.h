@@ -15,7 +15,8 @@ ExitCode refuse(CommandContext &context, Permission why);
 [[nodiscard]] ExitCode mayList(CommandContext &context, const CommandConnection &connection);
 
 /*! For a list that came out empty: NotFound, and it has been said, when the broker knows no such queue, because a queue
-   that is spelled wrong has no dead letters either. Done when it does, or when that cannot be found out. */
+   that is spelled wrong has no dead letters either. Done when it does, or when that cannot be found out. Warns if
+   the queue has no group of the name given with --group. */
 QCoro::Task<ExitCode> checkQueue(CommandContext *context, Broker *broker, QString queue);
 
 //! Warns of letters that a list could not see (LetterPage::unseen); whether there are any.

@@ -3,6 +3,7 @@
 
 #include "command/queuescommand.h"
 
+#include "brokers/endpointoptions.h"
 #include "command/jsonrecord.h"
 #include "command/queuecheck.h"
 
@@ -74,7 +75,8 @@ QCoro::Task<ExitCode> QueuesCommand::run()
         co_return opened.error();
     Broker &broker = *(*opened)->broker;
     const Capabilities can = broker.info().capabilities;
-    if (const Permission able = can.can(Ability::ListQueues); !able)
+    if (const Permission able = can.can(Ability::ListQueues);
+        !able && !(*opened)->profile.options.contains(queuesOption))
         co_return refuse(context(), able);
     auto queues = co_await broker.queues();
     if (!queues)

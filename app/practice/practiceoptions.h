@@ -25,7 +25,8 @@ enum class Service : std::uint8_t
 {
     Queen,
     EzghNested,
-    EzghFlat
+    EzghFlat,
+    EzghDocumented //!< only peek, starting a redrive and setting a policy; every other route is 404
 };
 
 //! One-shot faults (queen-http.md section 12, and what the observed C++ broker does). Set in code or over POST

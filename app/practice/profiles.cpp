@@ -21,6 +21,7 @@ constexpr std::array profileNames{
 constexpr std::array serviceNames{
     std::pair{Service::EzghNested, "ezgh"},
     std::pair{Service::EzghFlat, "ezgh-flat"},
+    std::pair{Service::EzghDocumented, "ezgh-documented"},
 };
 
 constexpr std::array faultNames{

@@ -86,9 +86,10 @@ QString ezghCredentials()
         QLatin1StringView(ezghKey), QLatin1StringView(ezghReadKey), QLatin1StringView(ezghExpiredKey));
 }
 
-QString ezghCurlLine(const QString &url)
+QString ezghCurlLine(const Options &options, const QString &url)
 {
-    return u"curl -s -H 'Authorization: Bearer %1' '%2/queues'"_s.arg(QLatin1StringView(ezghReadKey), url);
+    const auto path = options.service == Service::EzghDocumented ? "/queues/ID/messages"_L1 : "/queues"_L1;
+    return u"curl -s -H 'Authorization: Bearer %1' '%2%3'"_s.arg(QLatin1StringView(ezghReadKey), url, path);
 }
 
 template <typename PracticeServer>
@@ -106,6 +107,14 @@ int serveBroker(QCoreApplication &application, const Options &options)
     }
     QTextStream out(stdout);
     out << serveText(options, broker.url().toString());
+    if constexpr (std::is_same_v<PracticeServer, PracticeEzgh>) {
+        if (options.service == Service::EzghDocumented) { // there is no other way to learn the ids
+            broker.with([&out](const EzghWorld &world) {
+                for (const auto &[id, queue] : world.queues())
+                    out << "queue      " << id << "  " << queue.name << '\n';
+            });
+        }
+    }
     out.flush();
     if (!quitOnSignals(application))
         return 1;
@@ -119,7 +128,7 @@ QString serveText(const Options &options, const QString &url)
     const bool queen = options.service == Service::Queen;
     return u"practice broker (%1) at %2\n%3dead       %4 letters\ntry        %5\n"_s.arg(
         profileName(options), url, queen ? credentials(options) : ezghCredentials(), QString::number(options.letters),
-        queen ? curlLine(options, url) : ezghCurlLine(url));
+        queen ? curlLine(options, url) : ezghCurlLine(options, url));
 }
 
 int serve(QCoreApplication &application, const Options &options)

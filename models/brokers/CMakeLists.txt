@@ -7,6 +7,7 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         copyrules.h
         credential.h
         curlcommand.cpp curlcommand.h
+        endpointoptions.cpp endpointoptions.h
         expiry.cpp expiry.h
         ezgh/ezghcapabilities.cpp ezgh/ezghcapabilities.h
         ezgh/ezghclient.cpp ezgh/ezghclient.h ezgh/ezghclientletters.cpp ezgh/ezghclientmessages.cpp ezgh/ezghclientmoves.cpp
@@ -19,6 +20,7 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         ezgh/ezghqueues.cpp ezgh/ezghqueues.h
         ezgh/ezghredrives.cpp ezgh/ezghredrives.h
         ezgh/ezghroutes.cpp ezgh/ezghroutes.h
+        ezgh/ezghunlisted.cpp ezgh/ezghunlisted.h
         headerrules.cpp headerrules.h
         hiddensecrets.cpp hiddensecrets.h
         jsoncheck.cpp jsoncheck.h

@@ -72,6 +72,11 @@ QCoro::Task<Result<bool>> Broker::reserve([[maybe_unused]] DeadLetter letter)
 
 // NOLINTEND(performance-unnecessary-value-param)
 
+Result<QString> Broker::canonicalName(const QString &queue) const
+{
+    return queue;
+}
+
 void Broker::release([[maybe_unused]] const DeadLetter &letter) { }
 
 Broker::Normaliser Broker::normaliser() const

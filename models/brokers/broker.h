@@ -43,6 +43,9 @@ public:
     virtual QCoro::Task<Result<std::vector<ConsumerGroup>>> groups() = 0;
     //! Whether \a queue holds dead letters. Always DeadLetter without Capabilities::deadLetterQueues.
     virtual QCoro::Task<Result<QueueRole>> role(QString queue);
+    //! The name under which this connection lists \a queue, which may be given by name, id, URL or ARN. Makes no
+    //! request and does not check that the queue exists. Rejected if it cannot be a queue of this connection.
+    [[nodiscard]] virtual Result<QString> canonicalName(const QString &queue) const;
 
     //! One page, newest failure first where the broker has an order; start with a default cursor, go on with
     //! LetterPage::next until it is empty. A page may repeat letters of the one before (by key) but, as long as paging

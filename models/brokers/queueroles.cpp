@@ -10,7 +10,7 @@ namespace dlo {
 bool isLiveQueue(const Capabilities &can, const std::vector<Queue> &queues, const QString &name)
 {
     const auto queue = std::ranges::find(queues, name, &Queue::name);
-    return can.deadLetterQueues && queue != queues.end() && queue->sources.isEmpty();
+    return can.deadLetterQueues && (queue == queues.end() || queue->sources.isEmpty());
 }
 
 std::optional<QString> deadLetterQueueOf(const Capabilities &can, const std::vector<Queue> &queues, const QString &name)

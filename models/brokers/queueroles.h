@@ -10,8 +10,8 @@
 // thread.
 namespace dlo {
 
-//! \a name is among \a queues and none of them sends it dead letters: as far as is known, its messages wait for a
-//! consumer.
+//! No queue is known to send dead letters to \a name, so its messages may be waiting for a consumer. Fails closed: a
+//! queue that is not among \a queues counts as live.
 [[nodiscard]] bool isLiveQueue(const Capabilities &can, const std::vector<Queue> &queues, const QString &name);
 
 //! Under which queue what dies in \a name is listed. Nothing: it has no redrive policy, or is not among \a queues.

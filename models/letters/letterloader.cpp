@@ -137,7 +137,9 @@ void LetterLoader::start(bool refreshing)
         return;
     }
     const auto effect = m_broker->info().capabilities.reading;
-    if (!m_mayBeLive && m_query.queue && isLiveQueue(m_broker->info().capabilities, m_queues, *m_query.queue)) {
+    // The role of a queue that the broker did not list is looked up by run().
+    if (mayBeLive() && m_broker->info().capabilities.can(Ability::ListQueues)
+        && std::ranges::contains(m_queues, m_query.queue, &Queue::name)) {
         hold(Held::Live);
     } else if (effect != ReadEffect::None && !m_mayRead) {
         hold(effect == ReadEffect::Audited ? Held::Audited : Held::Received);
@@ -162,13 +164,35 @@ void LetterLoader::hold(Held why)
     setState(State::Held);
 }
 
+bool LetterLoader::mayBeLive() const
+{
+    return !m_mayBeLive && m_query.queue && isLiveQueue(m_broker->info().capabilities, m_queues, *m_query.queue);
+}
+
+//! True if the queue is a DLQ and this run goes on. Otherwise the state says why not.
+QCoro::Task<bool> LetterLoader::confirmRole(quint64 generation)
+{
+    const QPointer<LetterLoader> self = this;
+    const auto role = co_await m_broker->role(m_query.queue.value_or(QString()));
+    if (!self || generation != m_generation) {
+        co_return false;
+    }
+    if (!role) {
+        fail(role.error());
+    } else if (*role != QueueRole::DeadLetter) {
+        hold(*role == QueueRole::Live ? Held::Live : Held::UnknownRole);
+    }
+    co_return role == QueueRole::DeadLetter;
+}
+
 void LetterLoader::readAllTheSame()
 {
     if (m_state != State::Held) {
         return;
     }
-    m_mayRead = m_mayRead || m_held != Held::Live;
-    m_mayBeLive = m_mayBeLive || m_held == Held::Live;
+    const bool forRole = m_held == Held::Live || m_held == Held::UnknownRole;
+    m_mayRead = m_mayRead || !forRole;
+    m_mayBeLive = m_mayBeLive || forRole;
     m_mayMove = m_mayMove || m_held == Held::MovesLetters;
     refresh();
 }
@@ -229,6 +253,12 @@ QCoro::Task<void> LetterLoader::run(quint64 generation, bool refreshing)
 {
     const QPointer<LetterLoader> self = this;
     const QPointer<Broker> broker = m_broker;
+    if (mayBeLive()) {
+        const bool confirmed = co_await confirmRole(generation);
+        if (!confirmed || !broker) {
+            co_return;
+        }
+    }
     auto query = m_query;
     query.whateverItDoes = m_mayMove;
     const auto pages = m_pages;

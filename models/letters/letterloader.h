@@ -59,6 +59,7 @@ public:
         Received, //!< it hides letters from others and counts as a delivery (ReadEffect::Received)
         MovesLetters, //!< besides, the broker would move some of them on (Broker::letters())
         Live, //!< they may be no dead letters at all (isLiveQueue())
+        UnknownRole, //!< the broker could not tell whether the queue is live (Broker::role())
     };
     [[nodiscard]] Held held() const { return m_held; } //!< of State::Held
     //! The person wants it: what is held is read. Until setBroker() nothing is held any more for the first two reasons.
@@ -101,6 +102,8 @@ private:
     void start(bool refreshing);
     void begin(bool refreshing);
     void hold(Held why);
+    [[nodiscard]] bool mayBeLive() const;
+    QCoro::Task<bool> confirmRole(quint64 generation);
     void setState(State state);
     void fail(Error error);
     void show();

@@ -3,6 +3,8 @@
 
 #include "session/profilestore.h"
 
+#include "brokers/endpointoptions.h"
+
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
@@ -161,8 +163,13 @@ Result<void> ProfileStore::put(const ConnectionProfile &profile)
         return fail(storeError(ErrorKind::Rejected, u"no-id"_s, {}));
     ConnectionProfile clean = profile;
     clean.url = withoutSecrets(profile.url);
-    const auto change = [this, clean] {
+    const auto change = [this, &clean] {
         const auto found = std::ranges::find(m_profiles, clean.id, &ConnectionProfile::id);
+        // A command may have bound the connection while it was being edited.
+        if (found != m_profiles.end() && found->kind == clean.kind && !clean.options.contains(accountOption))
+            clean.options.insert(accountOption, found->options.value(accountOption));
+        if (clean.options.value(accountOption).isEmpty())
+            clean.options.remove(accountOption);
         if (found == m_profiles.end())
             m_profiles.push_back(clean);
         else
@@ -174,6 +181,24 @@ Result<void> ProfileStore::put(const ConnectionProfile &profile)
         return saved;
     Q_EMIT changed();
     return {};
+}
+
+Result<void> ProfileStore::bindAccount(const QString &id, const QString &account)
+{
+    QString bound = account;
+    auto saved = update([&] {
+        const auto found = std::ranges::find(m_profiles, id, &ConnectionProfile::id);
+        if (found == m_profiles.end())
+            return;
+        if (found->options.value(accountOption).isEmpty())
+            found->options.insert(accountOption, account);
+        bound = found->options.value(accountOption);
+    });
+    if (saved)
+        Q_EMIT changed();
+    if (bound != account)
+        return fail(otherAccountError(bound, account));
+    return saved;
 }
 
 Result<void> ProfileStore::remove(const QString &id)

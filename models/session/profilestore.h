@@ -29,8 +29,12 @@ public:
     [[nodiscard]] const std::vector<ConnectionProfile> &profiles() const { return m_profiles; }
     [[nodiscard]] const ConnectionProfile *find(const QString &id) const;
     //! Adds, or replaces the one with the same id; a user name or password in the address is dropped. Temporary ones
-    //! are kept in memory only.
+    //! are kept in memory only. A stored account binding stays unless \a profile has its own accountOption; an empty
+    //! one removes it.
     [[nodiscard]] Result<void> put(const ConnectionProfile &profile);
+    //! Binds the connection to \a account and changes nothing else. Rejected "other-account" if another process has
+    //! bound it to a different one since the file was read.
+    [[nodiscard]] Result<void> bindAccount(const QString &id, const QString &account);
     [[nodiscard]] Result<void> remove(const QString &id);
 
 Q_SIGNALS:

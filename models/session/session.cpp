@@ -6,6 +6,7 @@
 #include "redrive/redriverunner.h"
 
 #include "brokers/brokerregistry.h"
+#include "brokers/endpointoptions.h"
 #include "session/brokerkey.h"
 
 #include <QDateTime>
@@ -52,6 +53,10 @@ Session::Session(ConnectionProfile profile, Journal &journal, QThreadPool *pool,
             noteError(m_loader.error());
         if (m_loader.state() == LetterLoader::State::Complete)
             noteSuccess();
+        // Without a list of queues, reading one is what shows that it is a DLQ.
+        if (m_loader.state() == LetterLoader::State::Complete && m_broker && m_profile.options.contains(queuesOption)
+            && !m_info.capabilities.can(Ability::ListQueues))
+            readQueues(m_generation);
         onList();
     });
     connect(&m_census, &QueueCensus::counted, this, &Session::onCensus);
@@ -248,7 +253,7 @@ void Session::readCounts()
     if (m_state != State::Ready || !m_broker)
         return;
     const quint64 generation = m_generation;
-    if (m_info.capabilities.can(Ability::ListQueues))
+    if (m_info.capabilities.can(Ability::ListQueues) || m_profile.options.contains(queuesOption))
         readQueues(generation);
     if (m_info.capabilities.can(Ability::ListGroups))
         readGroups(generation);

@@ -4,6 +4,7 @@
 #include "session/workspace.h"
 
 #include "brokers/brokerregistry.h"
+#include "brokers/endpointoptions.h"
 #include "session/brokerkey.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
@@ -54,9 +55,28 @@ Session *Workspace::sessionFor(const ConnectionProfile &profile)
     Session *opened = made.get();
     connect(opened, &Session::credentialNeeded, this,
             [this, opened] { Q_EMIT secretNeeded(opened->profile().id, opened->error()); });
+    connect(opened, &Session::stateChanged, this, [this, opened] { bindAccount(opened); });
     m_sessions.emplace(profile.id, std::move(made));
     Q_EMIT sessionOpened(opened);
     return session(profile.id);
+}
+
+//! At the first successful connection. If the file cannot be written, the binding still holds for this session.
+void Workspace::bindAccount(Session *session)
+{
+    const QString account = session->info().account;
+    if (session->state() != Session::State::Ready || account.isEmpty()
+        || !session->profile().options.value(accountOption).isEmpty())
+        return;
+    ConnectionProfile profile = session->profile();
+    profile.options.insert(accountOption, account);
+    const auto bound = profile.temporary ? m_profiles.put(profile) : m_profiles.bindAccount(profile.id, account);
+    if (!bound && isAccountError(bound.error()))
+        closeNow(profile.id);
+    else
+        session->setProfile(profile);
+    if (!bound)
+        Q_EMIT accountNotBound(bound.error());
 }
 
 void Workspace::open(const QString &profileId)

@@ -69,6 +69,8 @@ Q_SIGNALS:
     //! broker's 401.
     void secretNeeded(const QString &profileId, const std::optional<dlo::Error> &reason);
     void secretNotKept(const QString &profileId, const dlo::Error &error);
+    //! The account of a first connection could not be saved, see ProfileStore::bindAccount().
+    void accountNotBound(const dlo::Error &error);
 
 private:
     QCoro::Task<void> openWithKeptSecret(QString profileId, CredentialKind kind, QString user);
@@ -76,6 +78,7 @@ private:
     QCoro::Task<void> forgetSecret(QString profileId);
     [[nodiscard]] Result<void> refuseWhileBusy(const QString &profileId) const;
     Session *sessionFor(const ConnectionProfile &profile);
+    void bindAccount(Session *session);
     void closeNow(const QString &profileId);
 
     ProfileStore &m_profiles;

@@ -111,6 +111,10 @@ void SqsStub::read(QTcpSocket *socket, QByteArray *buffer)
             return;
         request.body = QJsonDocument::fromJson(buffer->mid(end + 4, length)).object();
         request.operation = QString::fromLatin1(request.headers.value("x-amz-target")).section(u'.', 1);
+        if (buffer->mid(end + 4, length).startsWith("Action=GetCallerIdentity&"))
+            request.operation = u"GetCallerIdentity"_s;
+        const auto key = request.headers.value("authorization").split('=').value(1).split('/').value(0);
+        request.account = accounts.value(key, u"111122223333"_s);
         buffer->remove(0, end + 4 + length);
         m_requests.push_back(request);
         serve(socket, request);
@@ -140,8 +144,12 @@ void SqsStub::serve(QTcpSocket *socket, const Request &request)
             socket->disconnectFromHost();
         return;
     }
-    const auto answer = carryOut(request);
-    const auto body = QJsonDocument(answer.body).toJson(QJsonDocument::Compact);
+    const bool isSts = hasSts && request.operation == u"GetCallerIdentity";
+    const auto answer = isSts ? Answer() : carryOut(request);
+    const QByteArray body = isSts
+        ? QByteArray("<GetCallerIdentityResponse><GetCallerIdentityResult><Account>" + request.account.toLatin1()
+                     + "</Account></GetCallerIdentityResult></GetCallerIdentityResponse>")
+        : QJsonDocument(answer.body).toJson(QJsonDocument::Compact);
     socket->write("HTTP/1.1 " + answer.status + "\r\nContent-Length: " + QByteArray::number(body.size()) + "\r\n\r\n"
                   + body);
 }
@@ -153,7 +161,9 @@ SqsStub::Answer SqsStub::refuse(const QString &type)
 
 SqsStub::Answer SqsStub::carryOut(const Request &request)
 {
-    const QString base = url().toString() + u"/111122223333/"_s;
+    if (denied.contains(request.operation))
+        return refuse(u"com.amazonaws.sqs#AccessDeniedException"_s);
+    const QString base = url().toString() + u'/' + request.account + u'/';
     if (request.operation == u"ListQueues") {
         QJsonArray urls;
         for (const auto &name : QStringList(m_queues.keys()))

@@ -53,6 +53,7 @@ public:
         QString operation;
         QJsonObject body;
         QHash<QByteArray, QByteArray> headers = {}; //!< names in lower case
+        QString account = {}; //!< of the key that signed it
     };
     //! What a fault does to the next request for an operation.
     struct Fault
@@ -83,6 +84,9 @@ public:
     //! Called before a request is carried out.
     std::function<void(const Request &)> before;
     QJsonObject moves = {}; //!< what ListMessageMoveTasks answers
+    QStringList denied = {}; //!< operations that are answered with AccessDenied
+    QHash<QByteArray, QString> accounts = {}; //!< by access key id; every other key belongs to 111122223333
+    bool hasSts = false; //!< answers GetCallerIdentity
 
     [[nodiscard]] const std::vector<Request> &requests() const { return m_requests; }
     [[nodiscard]] QStringList operations() const;

@@ -47,6 +47,12 @@ std::optional<Message> ofCredentials(const Error &error)
                        Tr::tr("Mend the profile, choose another one, or enter an access key.")};
     if (error.code == "credentials-file"_L1)
         return Message{Tr::tr("A file of the AWS tools cannot be read: %1").arg(said), Tr::tr("Check its rights.")};
+    if (error.code == "credentials-file-syntax"_L1)
+        return Message{Tr::tr("An AWS file has an invalid line, or repeats a section or key: %1").arg(said),
+                       Tr::tr("Correct that line, then connect again.")};
+    if (error.code == "environment-incomplete"_L1)
+        return Message{Tr::tr("AWS_ACCESS_KEY_ID is set, but AWS_SECRET_ACCESS_KEY is not."),
+                       Tr::tr("Set both variables or neither.")};
     if (error.code == "sso-login-needed"_L1)
         return Message{Tr::tr("The login of the AWS tools (SSO) has ended."),
                        Tr::tr("Log in again with “aws sso login”, then connect again.")};
@@ -58,6 +64,56 @@ std::optional<Message> ofCredentials(const Error &error)
     if (error.code == "no-region"_L1)
         return Message{Tr::tr("It is not known in which region the queues are."),
                        Tr::tr("Enter the region in the connection.")};
+    return std::nullopt;
+}
+
+std::optional<Message> ofAccount(const Error &error)
+{
+    const auto bound = visible(error.serverText.section(u'\n', 0, 0));
+    if (error.code == "other-account"_L1)
+        return Message{Tr::tr("This connection is bound to AWS account %1, but the credentials belong to account %2.")
+                           .arg(bound, visible(error.serverText.section(u'\n', 1))),
+                       Tr::tr("Switch back to credentials for that account, or edit the connection and rebind it.")};
+    if (error.code == "account-unknown"_L1)
+        return Message{Tr::tr("This connection is bound to AWS account %1, and the account of the credentials could "
+                              "not be determined.")
+                           .arg(bound),
+                       Tr::tr("Allow ListQueues or make STS reachable, or edit the connection and rebind it.")};
+    return std::nullopt;
+}
+
+//! Refusals by this program, which must not read as the broker's.
+std::optional<Message> ofQueueName(const Error &error)
+{
+    const auto said = visible(error.serverText);
+    const auto readAnyway = Tr::tr("Use --read-anyway to read it regardless."); // only commands get these two codes
+    if (error.code == "live-queue"_L1)
+        return Message{whyNot(Reason::LiveQueue) + u' ' + readAnyway, {}};
+    if (error.code == "queue-role-unknown"_L1)
+        return Message{Tr::tr("It could not be determined whether this is a dead-letter queue: its messages may be "
+                              "waiting for a consumer.")
+                           + u' ' + readAnyway,
+                       {}};
+    if (error.code == "queue-url-other-server"_L1)
+        return Message{Tr::tr("The queue URL points to %1, which is not part of this connection.").arg(said),
+                       Tr::tr("Use the queue's name, or choose the connection that it belongs to.")};
+    if (error.code == "queue-url-other-account"_L1)
+        return Message{Tr::tr("The queue URL belongs to AWS account %1, not to this connection's account. To use a "
+                              "queue in another account, give its ARN.")
+                           .arg(said),
+                       {}};
+    if (error.code == "cannot-be-addressed"_L1 || error.code == "empty-name"_L1)
+        return Message{Tr::tr("This name or ID is not valid for this kind of broker, so the request was not sent."),
+                       Tr::tr("Check the spelling.")};
+    if (error.code == "partition-invalid"_L1 || error.code == "transaction-id-invalid"_L1)
+        return Message{Tr::tr("The message was not sent: group and deduplication IDs must be 1 to 128 ASCII letters, "
+                              "digits or punctuation marks."),
+                       {}};
+    if (error.code == "no-queue-counts"_L1)
+        return Message{Tr::tr("Queue depths are not available, because this server does not list its queues."), {}};
+    if (error.code == "no-queue-list"_L1)
+        return Message{Tr::tr("The server at this address has no route for listing queues."),
+                       Tr::tr("Check the URL, or edit the connection and enter the queue IDs.")};
     return std::nullopt;
 }
 
@@ -83,8 +139,6 @@ std::optional<Message> ofReceiving(const Error &error)
     if (error.code == "delayed"_L1 || error.code == "not-received"_L1 || error.code == "not-found-in-time"_L1)
         return Message{Tr::tr("It could not be got hold of: the broker did not hand it out. Nothing was deleted."),
                        later};
-    if (error.code == "live-queue"_L1)
-        return Message{whyNot(Reason::LiveQueue), {}};
     if (error.code == "reading-moves-letters"_L1)
         return Message{Tr::tr("This queue has a redrive policy of its own: reading it may move messages on to another "
                               "queue."),
@@ -150,6 +204,10 @@ std::optional<Message> ofPolicy(const Error &error)
 std::optional<Message> ofBroker(const Error &error)
 {
     if (auto known = ofCredentials(error))
+        return known;
+    if (auto known = ofAccount(error))
+        return known;
+    if (auto known = ofQueueName(error))
         return known;
     if (auto known = ofReceiving(error))
         return known;

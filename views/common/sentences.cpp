@@ -274,7 +274,8 @@ QString whyNot(Reason reason)
         return Tr::tr("To remove it, messages of its queue must be received, and the queue's own redrive policy may "
                       "then move them on.");
     case Reason::LiveQueue:
-        return Tr::tr("No queue sends its dead letters to this one: its messages may be waiting for a consumer.");
+        return Tr::tr("No queue is known to send its dead letters to this one: its messages may be waiting for a "
+                      "consumer.");
     case Reason::NotDecryptable:
         return Tr::tr("The payload is encrypted and cannot be decrypted here.");
     case Reason::Busy:

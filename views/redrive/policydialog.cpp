@@ -148,9 +148,13 @@ void PolicyDialog::update()
     m_now->setText(has ? tr("Now: %1 after %n deliveries", nullptr, shown->policy->maxReceiveCount)
                              .arg(visible(shown->policy->deadLetterQueue))
                        : tr("Now: none. A message that fails is delivered again and again until it expires."));
+    // Without a list of queues, a queue may have a policy that cannot be read.
+    const bool unknown = shown && !has && !m_session->info().capabilities.can(Ability::ListQueues);
+    if (unknown)
+        m_now->setText(tr("Now: unknown. Setting a policy replaces the current one."));
     const QString why = problem();
     m_set->setEnabled(why.isEmpty() && !m_busy);
-    m_clear->setEnabled(has && m_session->maySetPolicy() && !m_busy);
+    m_clear->setEnabled((has || unknown) && m_session->maySetPolicy() && !m_busy);
     m_note->setText(why.isEmpty() ? m_result : why);
     m_note->setVisible(!m_note->text().isEmpty());
     growToFit(*this);

@@ -3,6 +3,7 @@
 
 #include "views/window/brokeroptions.h"
 
+#include "brokers/endpointoptions.h"
 #include "views/common/checkbox.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/plainlabel.h"
@@ -28,6 +29,12 @@ bool isRouteLine(const QString &line)
     return form.match(line).hasMatch();
 }
 
+void addQueues(BrokerOptions::Options &options, const QString &typed)
+{
+    if (const auto queues = enteredQueues({{queuesOption, typed}}); !queues.isEmpty())
+        options.insert(queuesOption, queues.join(u' '));
+}
+
 } // namespace
 
 BrokerOptions::BrokerOptions(QWidget *parent)
@@ -35,7 +42,11 @@ BrokerOptions::BrokerOptions(QWidget *parent)
     , m_sqs(new QWidget(this))
     , m_region(new QLineEdit(m_sqs))
     , m_awsProfile(new QLineEdit(m_sqs))
+    , m_accountText(new PlainLabel(PlainLabel::Fit::Wrap, m_sqs))
+    , m_rebind(new CheckBox(tr("Rebind to the account of the next login"), m_sqs))
+    , m_queueNames(new QLineEdit(m_sqs))
     , m_ezgh(new QWidget(this))
+    , m_queueIds(new QLineEdit(m_ezgh))
     , m_routes(new QPlainTextEdit(m_ezgh))
 {
     buildSqs();
@@ -45,6 +56,7 @@ BrokerOptions::BrokerOptions(QWidget *parent)
     column->addWidget(m_sqs);
     column->addWidget(m_ezgh);
     setKind({});
+    setOptions({});
 }
 
 void BrokerOptions::buildSqs()
@@ -60,7 +72,18 @@ void BrokerOptions::buildSqs()
     m_sqsForm->setContentsMargins(0, 0, 0, 0);
     m_sqsForm->addRow(tr("Re&gion:"), m_region);
     m_sqsForm->addRow(tr("Pro&file:"), m_awsProfile);
-    for (QLineEdit *edit : {m_region, m_awsProfile}) {
+    m_accountText->setObjectName(u"connectionAccount"_s);
+    m_accountText->setAccessibleName(tr("AWS account"));
+    m_sqsForm->addRow(tr("Account:"), m_accountText);
+    m_rebind->setObjectName(u"connectionRebind"_s);
+    m_sqsForm->addRow(QString(), m_rebind);
+    connect(m_rebind, &QCheckBox::toggled, this, &BrokerOptions::changed);
+    m_queueNames->setObjectName(u"connectionQueueNames"_s);
+    m_queueNames->setAccessibleName(tr("Queues"));
+    m_queueNames->setPlaceholderText(tr("Only needed if queues cannot be listed"));
+    m_queueNames->setToolTip(tr("Names, URLs or ARNs, separated by spaces or commas"));
+    m_sqsForm->addRow(tr("&Queues:"), m_queueNames);
+    for (QLineEdit *edit : {m_region, m_awsProfile, m_queueNames}) {
         fieldlimit::guard(edit);
         connect(edit, &QLineEdit::textChanged, this, &BrokerOptions::changed);
     }
@@ -69,11 +92,19 @@ void BrokerOptions::buildSqs()
 void BrokerOptions::buildEzgh()
 {
     auto *explanation = new PlainLabel(PlainLabel::Fit::Wrap, m_ezgh);
-    explanation->setText(
-        tr("Listing, reading and redriving are documented. How the following works here is not: switch "
-           "on only what you know to work."));
+    explanation->setText(tr("Reading and redriving are documented. How the following works here is not: switch "
+                            "on only what you know to work."));
     auto *column = new QVBoxLayout(m_ezgh);
     column->setContentsMargins(0, 0, 0, 0);
+    m_queueIds->setObjectName(u"connectionQueueIds"_s);
+    m_queueIds->setAccessibleName(tr("Queue IDs"));
+    m_queueIds->setPlaceholderText(tr("Only needed if queues cannot be listed"));
+    m_queueIds->setToolTip(tr("IDs of dead-letter queues and their source queues, separated by spaces or commas"));
+    fieldlimit::guard(m_queueIds);
+    connect(m_queueIds, &QLineEdit::textChanged, this, &BrokerOptions::changed);
+    auto *queues = new QFormLayout;
+    queues->addRow(tr("Queue &IDs:"), m_queueIds);
+    column->addLayout(queues);
     column->addWidget(explanation);
     const std::pair<QString, QString> choices[] = {{u"confirmed.send"_s, tr("Se&nd messages")},
                                                    {u"confirmed.receive"_s, tr("Recei&ve messages")},
@@ -109,10 +140,21 @@ void BrokerOptions::setAmbient(bool ambient)
     m_sqsForm->setRowVisible(m_awsProfile, ambient);
 }
 
+void BrokerOptions::focusQueues()
+{
+    (m_kind == "sqs"_L1 ? m_queueNames : m_queueIds)->setFocus();
+}
+
 void BrokerOptions::setOptions(const Options &options)
 {
     m_region->setText(options.value(u"region"_s));
     m_awsProfile->setText(options.value(u"profile"_s));
+    m_account = options.value(accountOption);
+    m_accountText->setText(m_account.isEmpty() ? tr("Remembered at the first connection") : m_account);
+    m_rebind->setChecked(false);
+    m_sqsForm->setRowVisible(m_rebind, !m_account.isEmpty());
+    for (QLineEdit *edit : {m_queueNames, m_queueIds})
+        edit->setText(enteredQueues(options).join(u' '));
     for (const auto &[option, box] : m_confirmed.asKeyValueRange())
         box->setChecked(options.value(option) == yes);
     QStringList lines;
@@ -131,7 +173,11 @@ BrokerOptions::Options BrokerOptions::options() const
             if (const QString text = edit->text().trimmed(); !text.isEmpty())
                 result.insert(name, text);
         }
+        if (!m_account.isEmpty())
+            result.insert(accountOption, m_rebind->isChecked() ? QString() : m_account);
+        addQueues(result, m_queueNames->text());
     } else if (m_kind == "ezgh"_L1) {
+        addQueues(result, m_queueIds->text());
         for (const auto &[option, box] : m_confirmed.asKeyValueRange()) {
             if (box->isChecked())
                 result.insert(option, yes);
@@ -147,6 +193,8 @@ BrokerOptions::Options BrokerOptions::options() const
 
 QString BrokerOptions::problem() const
 {
+    if (const QLineEdit *queues = m_kind == "sqs"_L1 ? m_queueNames : m_queueIds; fieldlimit::exceeds(queues))
+        return fieldlimit::sentence();
     if (m_kind == "sqs"_L1) {
         static const QRegularExpression form(u"^[a-z0-9-]{1,64}$"_s);
         const QString region = m_region->text().trimmed();

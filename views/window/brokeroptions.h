@@ -17,7 +17,8 @@ namespace dlo {
 class PlainLabel;
 
 /*! The fields that only one kind of broker has (BrokerEndpoint::options): region and profile of Amazon SQS; for EZGH
-   Cloud what may be done although nobody documented it, and other paths and names. Nothing for the others. */
+   Cloud what may be done although nobody documented it, and other paths and names. Both take queues for
+   when these cannot be listed. Nothing for the others. */
 class BrokerOptions final : public QWidget
 {
     Q_OBJECT
@@ -36,6 +37,7 @@ public:
     [[nodiscard]] QString problem() const;
     //! Where this kind is reached when no URL is typed; empty: it has to be typed.
     [[nodiscard]] QString usualUrl() const;
+    void focusQueues();
 
 Q_SIGNALS:
     void changed();
@@ -49,7 +51,12 @@ private:
     QFormLayout *m_sqsForm = nullptr;
     QLineEdit *m_region;
     QLineEdit *m_awsProfile;
+    QString m_account; //!< that the connection is bound to
+    PlainLabel *m_accountText;
+    QCheckBox *m_rebind;
+    QLineEdit *m_queueNames;
     QWidget *m_ezgh;
+    QLineEdit *m_queueIds;
     QMap<QString, QCheckBox *> m_confirmed; //!< by option
     QPlainTextEdit *m_routes;
 };

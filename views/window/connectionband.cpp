@@ -100,6 +100,8 @@ QString ConnectionBand::text() const
     case Session::State::Ready:
         if (const QString generation = sentences::generation(m_session->info()); !generation.isEmpty())
             parts << generation;
+        if (const QString &account = m_session->info().account; !account.isEmpty())
+            parts << tr("account %1").arg(visible(account));
         if (m_session->isUnreachable())
             parts << tr("not reachable at the moment");
         break;

@@ -70,6 +70,7 @@ ConnectionController::ConnectionController(Workspace &workspace, WindowActions &
     connect(&workspace, &Workspace::secretNeeded, this, &ConnectionController::noteSecretNeeded);
     connect(&workspace, &Workspace::secretNotKept, this,
             [this](const QString &, const Error &error) { Q_EMIT failed(error); });
+    connect(&workspace, &Workspace::accountNotBound, this, &ConnectionController::failed);
     connect(&workspace, &Workspace::sessionOpened, this, &ConnectionController::watch);
     connect(&workspace, &Workspace::currentChanged, this, &ConnectionController::reflect);
     // Later, when the window shows it.
@@ -145,7 +146,12 @@ void ConnectionController::reconnect()
         session->refresh();
 }
 
-void ConnectionController::openDialog(const QString &profileId)
+void ConnectionController::enterQueues(const QString &profileId)
+{
+    openDialog(profileId)->focusQueues();
+}
+
+ConnectionDialog *ConnectionController::openDialog(const QString &profileId)
 {
     const ConnectionProfile *existing = m_workspace.profiles().find(profileId);
     auto *dialog = new ConnectionDialog(m_workspace, existing ? *existing : ConnectionProfile{}, m_window);
@@ -159,6 +165,7 @@ void ConnectionController::openDialog(const QString &profileId)
                     m_workspace.open(id);
             });
     dialog->open();
+    return dialog;
 }
 
 //! A run that waits would end with its connection, without a word.

@@ -160,6 +160,11 @@ void ConnectionDialog::build()
     m_form->setFocus();
 }
 
+void ConnectionDialog::focusQueues()
+{
+    m_form->focusQueues();
+}
+
 void ConnectionDialog::reflect()
 {
     const QString problem = m_form->problem();
@@ -204,6 +209,8 @@ QString ConnectionDialog::findings(const BrokerInfo &info)
     QString text = tr("Found %1.").arg(sentences::generation(info));
     if (!info.version.isEmpty())
         text += u' ' + tr("It calls itself version %1.").arg(info.version);
+    if (!info.account.isEmpty())
+        text += u' ' + tr("The credentials belong to account %1.").arg(info.account);
     QStringList may;
     QStringList mayNot;
     for (size_t i = 0; i < size_t(Ability::AbilityCount); ++i) {

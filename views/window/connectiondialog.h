@@ -29,6 +29,7 @@ public:
 
     //! What the Test button says of a broker: product, version, and what this credential may and may not do.
     [[nodiscard]] static QString findings(const BrokerInfo &info);
+    void focusQueues();
 
 Q_SIGNALS:
     //! The profile is saved; \a credential is what was typed, if anything was, for opening it without asking again.

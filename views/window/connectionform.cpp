@@ -246,6 +246,11 @@ void ConnectionForm::clearSecret()
     m_secret->clear();
 }
 
+void ConnectionForm::focusQueues()
+{
+    m_options->focusQueues();
+}
+
 void ConnectionForm::urlEdited(const QString &text)
 {
     // More than a key stroke came at once: it was pasted, and a password in it is taken out of sight now.

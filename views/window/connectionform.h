@@ -38,6 +38,7 @@ public:
     //! Why it cannot be used as it is; empty when it can. Shown beside the fields.
     [[nodiscard]] QString problem() const;
     void clearSecret();
+    void focusQueues();
 
 Q_SIGNALS:
     void changed();

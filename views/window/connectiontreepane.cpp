@@ -13,6 +13,7 @@
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
+#include <QPushButton>
 #include <QRegularExpression>
 #include <QStackedLayout>
 #include <QToolButton>
@@ -57,6 +58,7 @@ ConnectionTreePane::ConnectionTreePane(Workspace &workspace, QWidget *parent)
     , m_find(new QLineEdit(this))
     , m_tree(new QTreeView(this))
     , m_stack(new QStackedLayout)
+    , m_unlisted(new QWidget(this))
 {
     m_find->setObjectName(u"findConnection"_s);
     m_find->setPlaceholderText(tr("Find a queue or group…"));
@@ -72,6 +74,8 @@ ConnectionTreePane::ConnectionTreePane(Workspace &workspace, QWidget *parent)
     column->addWidget(m_find);
     column->addLayout(m_stack, 1);
     m_stack->addWidget(m_tree);
+    buildUnlistedHint();
+    column->addWidget(m_unlisted);
 
     connect(&workspace, &Workspace::sessionOpened, this, [this](Session *session) {
         watch(session);
@@ -190,6 +194,31 @@ QWidget *ConnectionTreePane::buildEmptyState(QAction *newConnection, QAction *pr
     return page;
 }
 
+void ConnectionTreePane::buildUnlistedHint()
+{
+    m_unlisted->setObjectName(u"unlistedQueues"_s);
+    auto *words = new QLabel(tr("This connection cannot list its queues. It shows those that you enter."), m_unlisted);
+    words->setTextFormat(Qt::PlainText);
+    words->setWordWrap(true);
+    auto *enter = new QPushButton(tr("Enter queues…"), m_unlisted);
+    enter->setObjectName(u"enterQueues"_s);
+    connect(enter, &QPushButton::clicked, this, [this] { Q_EMIT enterQueuesRequested(currentProfileId()); });
+    auto *column = new QVBoxLayout(m_unlisted);
+    column->addWidget(words);
+    column->addWidget(enter, 0, Qt::AlignLeading);
+    m_unlisted->hide();
+    connect(this, &ConnectionTreePane::currentProfileChanged, this, &ConnectionTreePane::reflectUnlisted);
+    connect(&m_workspace, &Workspace::sessionClosing, this, &ConnectionTreePane::reflectUnlisted, Qt::QueuedConnection);
+}
+
+void ConnectionTreePane::reflectUnlisted()
+{
+    const Session *session = m_workspace.session(currentProfileId());
+    m_unlisted->setVisible(session && session->state() == Session::State::Ready && !session->profile().temporary
+                           && session->info().capabilities.deadLetterQueues
+                           && !session->info().capabilities.can(Ability::ListQueues));
+}
+
 void ConnectionTreePane::reflectEmptiness()
 {
     if (m_stack->count() > 1)
@@ -206,6 +235,7 @@ void ConnectionTreePane::watch(Session *session)
         if (currentProfileId() == session->profile().id)
             showCurrent();
     });
+    connect(session, &Session::stateChanged, this, &ConnectionTreePane::reflectUnlisted);
     connect(session, &Session::dataChanged, this, &ConnectionTreePane::expandReady);
     connect(&session->depth(), &DepthSampler::sampled, m_tree->viewport(), qOverload<>(&QWidget::update));
 }

@@ -48,6 +48,8 @@ public:
 Q_SIGNALS:
     void currentProfileChanged();
     void connectRequested(const QString &profileId);
+    //! The user wants to enter the queues of a connection that cannot list them.
+    void enterQueuesRequested(const QString &profileId);
     //! What the depth chart is to show: the selected queues and groups; empty: the connection as a whole.
     void depthOf(const QList<dlo::DepthSampler::SeriesKey> &keys);
 
@@ -60,6 +62,8 @@ private:
     void buildTree();
     void sizeColumns();
     QWidget *buildEmptyState(QAction *newConnection, QAction *practice);
+    void buildUnlistedHint();
+    void reflectUnlisted();
     void showCurrent();
     void showSelectedDepths();
     void watch(Session *session);
@@ -74,6 +78,7 @@ private:
     QLineEdit *m_find;
     QTreeView *m_tree;
     QStackedLayout *m_stack;
+    QWidget *m_unlisted; //!< shown for a connection that cannot list its queues
     QTimer m_sizing;
     QSet<QString> m_opened; //!< profile ids whose queues were opened out
 };

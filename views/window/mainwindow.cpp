@@ -210,6 +210,7 @@ void MainWindow::connectPanes()
     connect(m_tree, &ConnectionTreePane::currentProfileChanged, m_controller,
             [this] { m_controller->setSelected(m_tree->currentProfileId()); });
     connect(m_tree, &ConnectionTreePane::connectRequested, m_controller, &ConnectionController::connectTo);
+    connect(m_tree, &ConnectionTreePane::enterQueuesRequested, m_controller, &ConnectionController::enterQueues);
     connect(m_tree, &ConnectionTreePane::depthOf, m_depth, &DepthPane::setKeys);
     connect(m_letters, &LettersPane::letterChosen, m_letter, &LetterPane::showLetter);
     connect(m_letters, &LettersPane::severalChosen, m_letter, &LetterPane::showSeveral);

@@ -70,6 +70,12 @@ void ReadNotice::reflect()
             Kind::Warning,
             {sentences::whyNot(Reason::LiveQueue), tr("Read them only if you know that they are dead letters.")},
             m_read);
+    case LetterLoader::Held::UnknownRole:
+        return show(Kind::Warning,
+                    {tr("It could not be determined whether this is a dead-letter queue: its messages may be waiting "
+                        "for a consumer."),
+                     tr("Read them only if you know that they are dead letters.")},
+                    m_read);
     case LetterLoader::Held::MovesLetters:
         return show(Kind::Warning,
                     {tr("This queue has a redrive policy of its own: a message that was received too often is moved on "

@@ -16,6 +16,7 @@
 #include <QPainter>
 #include <QStyle>
 #include <QToolTip>
+#include <QUuid>
 
 namespace dlo {
 
@@ -63,6 +64,8 @@ void TreeRowDelegate::initStyleOption(QStyleOptionViewItem *option, const QModel
         option->textElideMode = Qt::ElideNone; // a cut figure is another figure
         return;
     }
+    if (!QUuid::fromString(option->text).isNull())
+        option->textElideMode = Qt::ElideLeft; // time-ordered ids differ at the end
     option->features |= QStyleOptionViewItem::HasDecoration;
     switch (index.data(QueueTreeModel::KindRole).value<QueueTreeModel::Kind>()) {
     case QueueTreeModel::Kind::Connection: {

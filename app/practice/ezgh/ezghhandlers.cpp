@@ -332,6 +332,14 @@ bool ezghIsChange(const Request &request)
     return route != nullptr && route->isChange;
 }
 
+bool ezghIsDocumented(const Request &request)
+{
+    QList<QByteArray> ids;
+    const EzghRoute *route = findRoute(request, ids);
+    return route != nullptr
+        && (route->handler == peekMessages || route->handler == startRedrive || route->handler == updateQueue);
+}
+
 std::optional<EzghRefusal> ezghAdmission(const Request &request)
 {
     const QByteArray given = request.header("Authorization");

@@ -26,6 +26,8 @@ inline constexpr char ezghExpiredKey[] = "ezgh-practice-expired";
 [[nodiscard]] Reply ezghError(EzghEnvelope envelope, const EzghRefusal &refusal);
 //! True for what changes something.
 [[nodiscard]] bool ezghIsChange(const Request &request);
+//! True for the routes that EZGH documents with their paths: peek, starting a redrive, and updating a queue.
+[[nodiscard]] bool ezghIsDocumented(const Request &request);
 //! Nothing when \a request may go on: the key is looked at (401), and whether it may change anything (403).
 [[nodiscard]] std::optional<EzghRefusal> ezghAdmission(const Request &request);
 

@@ -70,6 +70,8 @@ EzghServer::Outcome EzghServer::answer(const Request &request)
     }
     if (const auto refusal = ezghAdmission(request))
         outcome.reply = ezghError(envelope(), *refusal);
+    else if (m_shared->options.service == Service::EzghDocumented && !ezghIsDocumented(request))
+        outcome.reply = ezghReply(404, {});
     else
         outcome.reply = ezghAnswer(m_shared->world, request, envelope());
     faultAfter(request, outcome.reply);

@@ -4,6 +4,7 @@
 #include "brokers/ezgh/ezghclient.h"
 
 #include "brokers/curlcommand.h"
+#include "brokers/endpointoptions.h"
 #include "brokers/ezgh/ezghcapabilities.h"
 #include "brokers/ezgh/ezghletters.h"
 #include "brokers/ezgh/ezghredrives.h"
@@ -34,11 +35,20 @@ Error ruleBroken(const QString &code)
     return {.kind = ErrorKind::Rejected, .code = code};
 }
 
+QStringList enteredIds(const BrokerEndpoint &endpoint)
+{
+    QStringList ids = enteredQueues(endpoint.options);
+    for (QString &id : ids)
+        id = Paths(endpoint.url).queueIdOf(QUrl(id)).value_or(id);
+    return ids;
+}
+
 } // namespace
 
 EzghClient::EzghClient(const BrokerEndpoint &endpoint, EzghRoutes routes, QObject *parent)
     : Broker(parent)
     , m_link(endpoint, std::move(routes))
+    , m_unlisted(enteredIds(endpoint))
 {
     connect(&m_link.http(), &HttpClient::exchanged, this, &Broker::exchanged);
 }
@@ -81,6 +91,29 @@ QCoro::Task<Result<BrokerInfo>> EzghClient::probe()
 QCoro::Task<Result<std::vector<Queue>>> EzghClient::queues()
 {
     return withoutSecrets(m_link.hidden(), queuesAsTold());
+}
+
+QCoro::Task<Result<QueueRole>> EzghClient::role(QString queue)
+{
+    return withoutSecrets(m_link.hidden(), roleAsTold(std::move(queue)));
+}
+
+Result<QString> EzghClient::canonicalName(const QString &queue) const
+{
+    const auto shown = [this](const QString &nameOrId) {
+        const auto *row = m_directory ? m_directory->find(nameOrId) : nullptr;
+        return row ? std::optional(m_directory->nameOf(row->id)) : std::nullopt;
+    };
+    if (const auto name = shown(queue))
+        return *name;
+    if (!queue.contains("://"_L1))
+        return queue;
+    const QUrl url(queue);
+    if (const auto id = m_link.paths().queueIdOf(url))
+        return shown(*id).value_or(*id);
+    return fail({.kind = ErrorKind::Rejected,
+                 .code = u"queue-url-other-server"_s,
+                 .serverText = url.toString(QUrl::RemoveUserInfo | QUrl::RemoveQuery)});
 }
 
 QCoro::Task<Result<LetterPage>> EzghClient::letters(LetterQuery query, LetterCursor cursor)
@@ -167,16 +200,23 @@ QCoro::Task<Result<BrokerInfo>> EzghClient::probeAsTold()
 {
     const QPointer<EzghClient> alive(this);
     m_directory.reset();
+    if (lacksListRoute())
+        m_info.capabilities.set(Ability::ListQueues, Reason::NotProbed);
     const auto listed = co_await readDirectory();
     if (isGone(alive))
         co_return fail(closedError());
     // Who may not list may still peek into a queue whose id is known.
     const bool mayList = listed.has_value();
-    if (!mayList && listed.error().kind != ErrorKind::Forbidden)
+    const bool noRoute
+        = !mayList && (listed.error().kind == ErrorKind::RouteMissing || listed.error().kind == ErrorKind::NotFound);
+    if (!mayList && !noRoute && listed.error().kind != ErrorKind::Forbidden)
         co_return fail(listed.error());
+    if (noRoute)
+        m_directory = std::make_shared<const Directory>();
+    const Reason whyNot = noRoute ? Reason::NotInThisVersion : Reason::CredentialMayNot;
     BrokerInfo info{.product = u"EZGH Cloud Queues"_s, .capabilities = capabilitiesOf(m_link.routes())};
-    info.capabilities.set(Ability::ListQueues, mayList ? Reason::None : Reason::CredentialMayNot);
-    info.capabilities.set(Ability::Depth, mayList ? depthReason(**listed) : Reason::CredentialMayNot);
+    info.capabilities.set(Ability::ListQueues, mayList ? Reason::None : whyNot);
+    info.capabilities.set(Ability::Depth, mayList ? depthReason(**listed) : whyNot);
     m_info = info;
     co_return info;
 }
@@ -184,6 +224,9 @@ QCoro::Task<Result<BrokerInfo>> EzghClient::probeAsTold()
 QCoro::Task<Result<EzghClient::SharedDirectory>> EzghClient::readDirectory()
 {
     const QPointer<EzghClient> alive(this);
+    if (lacksListRoute())
+        co_return fail(m_link.isClosed() ? closedError()
+                                         : Error{.kind = ErrorKind::RouteMissing, .code = u"no-queue-list"_s});
     std::vector<QueueRow> rows;
     QString at;
     for (int page = 0; page < mostListPages; ++page) {
@@ -239,6 +282,10 @@ QCoro::Task<Result<QString>> EzghClient::idOf(QString queue)
     const QPointer<EzghClient> alive(this);
     if (queue.isEmpty())
         co_return fail(ruleBroken(u"empty-name"_s));
+    const auto name = canonicalName(queue);
+    if (!name)
+        co_return fail(name.error());
+    queue = *name;
     if (const auto *row = m_directory ? m_directory->find(queue) : nullptr)
         co_return row->id;
     if (m_directory && !m_info.capabilities.can(Ability::ListQueues))
@@ -257,15 +304,41 @@ QCoro::Task<Result<QString>> EzghClient::idOf(QString queue)
 
 QCoro::Task<Result<std::vector<Queue>>> EzghClient::queuesAsTold()
 {
+    const QPointer<EzghClient> alive(this);
     const auto listed = co_await readDirectory();
-    if (!listed)
+    if (listed)
+        co_return (*listed)->queues();
+    if (!isGone(alive) && isUnlisted(listed.error()) && !m_unlisted.enteredIds().isEmpty())
+        co_return m_unlisted.queues();
+    co_return fail(listed.error());
+}
+
+QCoro::Task<Result<QueueRole>> EzghClient::roleAsTold(QString queue)
+{
+    const QPointer<EzghClient> alive(this);
+    const auto listed = co_await readDirectory();
+    if (isGone(alive))
+        co_return fail(closedError());
+    if (!listed && !isUnlisted(listed.error()))
         co_return fail(listed.error());
-    co_return (*listed)->queues();
+    const auto id = co_await idOf(queue);
+    if (isGone(alive) || !id)
+        co_return fail(id.error_or(closedError()));
+    if (listed)
+        co_return (*listed)->deadLetterQueueIds().contains(*id) ? QueueRole::DeadLetter : QueueRole::Live;
+    if (!m_unlisted.isDeadLetterQueue(*id)) {
+        const auto page = co_await pageOf(*id, {}, 0);
+        if (isGone(alive) || !page)
+            co_return fail(page.error_or(closedError()));
+    }
+    co_return m_unlisted.isDeadLetterQueue(*id) ? QueueRole::DeadLetter : QueueRole::Unknown;
 }
 
 //! Of each dead-letter queue, where the list counts.
 QCoro::Task<Result<std::vector<DepthReading>>> EzghClient::depthAsTold()
 {
+    if (lacksListRoute() && !m_link.isClosed())
+        co_return fail({.kind = ErrorKind::RouteMissing, .code = u"no-queue-counts"_s});
     const auto listed = co_await readDirectory();
     if (!listed)
         co_return fail(listed.error());
@@ -284,26 +357,44 @@ QCoro::Task<Result<void>> EzghClient::setPolicyAsTold(QString queue, std::option
     const auto listed = co_await readDirectory();
     if (isGone(alive))
         co_return fail(closedError());
-    if (!listed)
+    if (!listed && !isUnlisted(listed.error()))
         co_return fail(listed.error());
-    const auto *row = (*listed)->find(queue);
+    const auto source = canonicalName(queue);
+    const auto target = policy ? canonicalName(policy->deadLetterQueue) : source;
+    if (!source || !target)
+        co_return fail(source ? target.error() : source.error());
+    // Without a list, the names are ids, and the broker checks that they exist and are of one type.
+    const Directory known = listed ? **listed : Directory({{.id = *source}, {.id = *target}});
+    const auto *row = known.find(*source);
     if (!row)
         co_return fail(ruleBroken(u"unknown-queue"_s));
     std::optional<QueueRow::Redrive> redrive;
     if (policy) {
-        if (const auto code = policyRefusal(**listed, queue, *policy); !code.isEmpty())
+        if (const auto code = policyRefusal(known, *source, {*target, policy->maxReceiveCount}); !code.isEmpty())
             co_return fail(ruleBroken(code));
-        redrive = QueueRow::Redrive{(*listed)->find(policy->deadLetterQueue)->id, policy->maxReceiveCount};
+        redrive = QueueRow::Redrive{known.find(*target)->id, policy->maxReceiveCount};
     }
     const auto response
         = co_await m_link.send(documented::updateQueue, {.queue = row->id}, {}, writePolicy(redrive), Intent::Change);
-    if (alive)
+    if (alive && listed)
         m_directory.reset();
+    if (alive && !listed)
+        m_unlisted.notePolicy(row->id, response ? redrive : std::nullopt);
     if (!response)
         co_return fail(response.error());
     co_return Result<void>();
 }
 // NOLINTEND(performance-unnecessary-value-param)
+
+bool EzghClient::lacksListRoute() const
+{
+    return m_info.capabilities.can(Ability::ListQueues).reason == Reason::NotInThisVersion;
+}
+
+bool EzghClient::isUnlisted(const Error &error) const
+{
+    return error.kind == ErrorKind::Forbidden || lacksListRoute();
+}
 
 void EzghClient::learn(Ability ability, const Error *error)
 {

@@ -8,6 +8,7 @@
 #include "brokers/ezgh/ezghmessages.h"
 #include "brokers/ezgh/ezghpacer.h"
 #include "brokers/ezgh/ezghqueues.h"
+#include "brokers/ezgh/ezghunlisted.h"
 #include "core/turns.h"
 
 #include <QPointer>
@@ -20,7 +21,9 @@ namespace dlo::ezgh {
    EzghRoutes, and what of it could do harm is off until the person vouches for it.
 
     Reading is peeking: it changes nothing, is written down by the broker's audit, and is paced by Pacer; a 429 is
-   waited out, a few times and not for long. Every call that names a queue takes its name or its id. */
+   waited out, a few times and not for long. Every call that names a queue takes its name, id or URL.
+
+    Where ListQueues is denied or does not exist, queues go by their ids, see UnlistedQueues. */
 class EzghClient final : public Broker
 {
     Q_OBJECT
@@ -39,6 +42,10 @@ public:
     [[nodiscard]] const BrokerInfo &info() const override { return m_info; }
     QCoro::Task<Result<std::vector<Queue>>> queues() override;
     QCoro::Task<Result<std::vector<ConsumerGroup>>> groups() override;
+    //! Without ListQueues this peeks; a queue in which no dead-lettered message is seen is Unknown.
+    QCoro::Task<Result<QueueRole>> role(QString queue) override;
+    //! Rejected "queue-url-other-server".
+    [[nodiscard]] Result<QString> canonicalName(const QString &queue) const override;
     QCoro::Task<Result<LetterPage>> letters(LetterQuery query, LetterCursor cursor) override;
     QCoro::Task<Result<DeadLetter>> details(DeadLetter letter) override;
     QCoro::Task<Result<PushReceipt>> push(PushItem item) override;
@@ -69,6 +76,7 @@ private:
     //! The id of a queue; reads the list again for a name that is not in it. Error NotFound "unknown-queue".
     QCoro::Task<Result<QString>> idOf(QString queue);
     QCoro::Task<Result<std::vector<Queue>>> queuesAsTold();
+    QCoro::Task<Result<QueueRole>> roleAsTold(QString queue);
     QCoro::Task<Result<std::vector<DepthReading>>> depthAsTold();
     QCoro::Task<Result<void>> setPolicyAsTold(QString queue, std::optional<RedrivePolicy> policy);
     // ezghclientletters.cpp:
@@ -93,6 +101,10 @@ private:
     QCoro::Task<Result<bool>> notHeld(QString queueId, QString messageId);
 
     [[nodiscard]] bool isGone(const QPointer<EzghClient> &alive) const;
+    //! \a error, of readDirectory(), means that this connection has to work without the list.
+    [[nodiscard]] bool isUnlisted(const Error &error) const;
+    //! The probe found that the server has no ListQueues.
+    [[nodiscard]] bool lacksListRoute() const;
     //! Corrects info() by what an answer to a request for \a ability taught; \a error is null for a good one. Not for
     //! calls about one queue: rights are per queue (brokers-http.md 1.5).
     void learn(Ability ability, const Error *error);
@@ -102,6 +114,7 @@ private:
     Pacer m_pacer;
     BrokerInfo m_info;
     SharedDirectory m_directory; //!< null: not read yet
+    UnlistedQueues m_unlisted;
     //! Of a message that was received and not deleted. Times are of the link's clock.
     struct Receipt
     {

@@ -80,9 +80,10 @@ QCoro::Task<Result<LetterPage>> EzghClient::pageOfAll(LetterCursor cursor)
         listed = co_await directory();
     if (isGone(alive))
         co_return fail(closedError());
-    if (!listed)
+    if (!listed && (!isUnlisted(listed.error()) || m_unlisted.enteredIds().isEmpty()))
         co_return fail(listed.error());
-    const auto ids = (*listed)->deadLetterQueueIds();
+    const bool unlisted = !listed || !m_info.capabilities.can(Ability::ListQueues);
+    const auto ids = unlisted ? m_unlisted.enteredIds() : (*listed)->deadLetterQueueIds();
     auto place = Place::from(cursor.token);
     if (place.queueId.isEmpty() && !ids.isEmpty())
         place.queueId = ids.first();
@@ -95,6 +96,8 @@ QCoro::Task<Result<LetterPage>> EzghClient::pageOfAll(LetterCursor cursor)
         page = LetterPage();
     if (!page)
         co_return page;
+    if (unlisted && !m_unlisted.isDeadLetterQueue(place.queueId))
+        page = LetterPage(); // it may be live
     if (page->next) {
         page->next = cursorTo(Place{place.queueId, page->next->token}.token());
     } else if (const auto next = std::ranges::upper_bound(ids, place.queueId); next != ids.end()) {
@@ -127,6 +130,8 @@ QCoro::Task<Result<LetterPage>> EzghClient::pageOf(QString queueId, QString at, 
     // It would be read for ever.
     if (!read->next.isEmpty() && read->next == at)
         co_return fail(jsonread::malformed(u"cursor-stands-still"_s));
+    if (!m_info.capabilities.can(Ability::ListQueues))
+        m_unlisted.notePeek(queueId, read->letters);
     LetterPage page{.letters = std::move(read->letters), .unreadable = std::move(read->unreadable)};
     if (!read->next.isEmpty())
         page.next = cursorTo(read->next);

@@ -83,6 +83,12 @@ QCoro::Task<Result<MoveTask>> EzghClient::moveAsTold(MoveTask task)
                                                QByteArray(), Intent::Read);
     if (isGone(alive))
         co_return fail(closedError());
+    // The route is inferred. A server without it will never report the end, so polling has to stop.
+    if (!response && response.error().kind == ErrorKind::RouteMissing
+        && !m_info.capabilities.can(Ability::ListQueues)) {
+        task.state = MoveState::Lost;
+        co_return task;
+    }
     if (!response)
         co_return fail(response.error());
     const auto known = m_directory ? m_directory : std::make_shared<const Directory>();

@@ -58,4 +58,10 @@ std::optional<QUrl> Paths::to(const Route &route, const Ids &ids, const Query &q
     return url;
 }
 
+std::optional<QString> Paths::queueIdOf(const QUrl &url) const
+{
+    const QString id = url.path().section(u'/', -1);
+    return to(documented::updateQueue, {.queue = id}) == url ? std::optional(id) : std::nullopt;
+}
+
 } // namespace dlo::ezgh

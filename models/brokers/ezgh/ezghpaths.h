@@ -35,6 +35,8 @@ public:
 
     //! Empty: with these ids the address would mean something else.
     [[nodiscard]] std::optional<QUrl> to(const Route &route, const Ids &ids = {}, const Query &query = {}) const;
+    //! The id in a queue's URL, BASE/queues/ID. Nothing: \a url is not of that form under this base.
+    [[nodiscard]] std::optional<QString> queueIdOf(const QUrl &url) const;
 
 private:
     QUrl m_base;

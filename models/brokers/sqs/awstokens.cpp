@@ -4,6 +4,7 @@
 #include "brokers/sqs/awstokens.h"
 
 #include "brokers/jsonread.h"
+#include "brokers/sqs/sqsnames.h"
 #include "core/httpstatus.h"
 
 #include <QUrlQuery>
@@ -87,6 +88,12 @@ Result<ExpiringKeys> readAssumeRole(const HttpResponse &response)
     if (out.keys.isEmpty() || out.keys.sessionToken.isEmpty())
         return fail(roleAnswer());
     return out;
+}
+
+QString readCallerAccount(const HttpResponse &response)
+{
+    const auto account = QString::fromUtf8(textsIn(response.body, {u"Account"_s}).value(u"Account"_s));
+    return response.status == 200 && isAccountId(account) ? account : QString();
 }
 
 Result<SsoToken> readSsoToken(const QByteArray &text, EpochMs now)

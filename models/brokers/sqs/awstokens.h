@@ -28,6 +28,11 @@ namespace tokens {
 //! Error Auth with the service's code ("AccessDenied") or "role-refused"; Unavailable; Malformed "role-answer".
 [[nodiscard]] Result<ExpiringKeys> readAssumeRole(const HttpResponse &response);
 
+//! Body of the STS call GetCallerIdentity, which needs no permission.
+inline constexpr auto getCallerIdentity = "Action=GetCallerIdentity&Version=2011-06-15";
+//! The account id in its response; empty for any other response.
+[[nodiscard]] QString readCallerAccount(const HttpResponse &response);
+
 //! What a login left in a file (AWS CLI, "sso/cache").
 struct SsoToken
 {

@@ -3,6 +3,7 @@
 
 #include "brokers/sqs/sqscatalogue.h"
 
+#include "brokers/endpointoptions.h"
 #include "brokers/sqs/sqserrors.h"
 
 #include <algorithm>
@@ -24,7 +25,13 @@ bool isOfOneQueue(const Error &error)
 {
     return error.kind == ErrorKind::NotFound || error.kind == ErrorKind::Forbidden
         || error.kind == ErrorKind::RateLimited || error.kind == ErrorKind::Unavailable
-        || error.kind == ErrorKind::Rejected;
+        || (error.kind == ErrorKind::Rejected && !isAccountError(error));
+}
+
+//! The credential may not make the call, or the server does not have it.
+bool isUnavailableCall(const Error &error)
+{
+    return error.kind == ErrorKind::Forbidden || error.kind == ErrorKind::RouteMissing;
 }
 
 } // namespace
@@ -94,15 +101,60 @@ QCoro::Task<Result<QStringList>> SqsCatalogue::pages(QByteArray operation, QStri
     co_return urls;
 }
 
-QCoro::Task<Result<void>> SqsCatalogue::readAll()
+//! By name.
+QCoro::Task<Result<QHash<QString, QString>>> SqsCatalogue::listUrls()
 {
     const auto self = shared_from_this();
     const auto urls = co_await pages(operation::listQueues, {});
+    if (!urls && (urls.error().kind != ErrorKind::Forbidden || m_link->enteredQueues().isEmpty()))
+        co_return fail(urls.error());
+    m_onlyEntered = !urls;
+    QHash<QString, QString> listed;
+    for (const auto &url : urls.value_or(QStringList()))
+        listed.insert(nameOfUrl(url), url);
+    for (const auto &entered : urls ? QStringList() : m_link->enteredQueues()) {
+        const auto name = canonicalQueueName(entered, m_link->scope());
+        if (!name)
+            co_return fail(name.error());
+        const auto url = co_await urlOf(*name);
+        if (url)
+            listed.insert(*name, *url);
+        else if (url.error().kind != ErrorKind::NotFound)
+            co_return fail(url.error());
+    }
+    co_return listed;
+}
+
+QCoro::Task<Result<QueueRole>> SqsCatalogue::role(QString name)
+{
+    const auto self = shared_from_this();
+    const auto canonical = canonicalQueueName(name, m_link->scope());
+    if (!canonical)
+        co_return fail(canonical.error());
+    const auto url = co_await urlOf(*canonical);
+    if (!url && !isUnavailableCall(url.error()))
+        co_return fail(url.error());
+    if (url) {
+        const auto sources = co_await pages(operation::listDeadLetterSourceQueues, *url);
+        if (sources)
+            co_return sources->isEmpty() ? QueueRole::Live : QueueRole::DeadLetter;
+        if (!isUnavailableCall(sources.error()))
+            co_return fail(sources.error());
+    }
+    const auto read = co_await readAll();
+    if (!read && !isUnavailableCall(read.error()))
+        co_return fail(read.error());
+    // Finding no source proves nothing: its attributes may be unreadable.
+    co_return read &&m_sources.contains(*canonical) ? QueueRole::DeadLetter : QueueRole::Unknown;
+}
+
+QCoro::Task<Result<void>> SqsCatalogue::readAll()
+{
+    const auto self = shared_from_this();
+    const auto urls = co_await listUrls();
     if (!urls)
         co_return fail(urls.error());
-    QHash<QString, QString> listed;
-    for (const auto &url : *urls)
-        listed.insert(nameOfUrl(url), url);
+    const auto &listed = *urls;
     m_urls = listed;
     m_facts.clear();
     const auto read = co_await factsOf(listed.keys());
@@ -126,7 +178,8 @@ QCoro::Task<Result<void>> SqsCatalogue::readSources()
 {
     const auto self = shared_from_this();
     for (const auto &facts : QHash(m_facts)) {
-        if (!m_sources.contains(facts.name) && !facts.hasAllowPolicy && !looksLikeDeadLetters(facts.name))
+        if (!m_onlyEntered && !m_sources.contains(facts.name) && !facts.hasAllowPolicy
+            && !looksLikeDeadLetters(facts.name))
             continue;
         const auto urls = co_await pages(operation::listDeadLetterSourceQueues, facts.url);
         if (!urls && !isOfOneQueue(urls.error()) && urls.error().kind != ErrorKind::RouteMissing)
@@ -140,6 +193,7 @@ QCoro::Task<Result<void>> SqsCatalogue::readSources()
     co_return Result<void>();
 }
 
+//! \a name is canonical.
 QCoro::Task<Result<QString>> SqsCatalogue::urlOf(QString name)
 {
     const auto self = shared_from_this();
@@ -147,10 +201,6 @@ QCoro::Task<Result<QString>> SqsCatalogue::urlOf(QString name)
         co_return *found;
     const auto arn = Arn::parse(name);
     const auto bare = arn ? arn->name : name;
-    if (!isQueueName(bare))
-        co_return fail(rejected(u"cannot-be-addressed"_s));
-    if (arn && arn->region != QLatin1StringView(m_link->region()))
-        co_return fail(rejected(u"other-region"_s, arn->region));
     const auto answer = co_await m_link->send(
         {.operation = operation::getQueueUrl, .body = writeGetQueueUrl(bare, arn ? arn->account : QString())});
     if (!answer)
@@ -164,6 +214,10 @@ QCoro::Task<Result<QString>> SqsCatalogue::urlOf(QString name)
 QCoro::Task<Result<QueueFacts>> SqsCatalogue::facts(QString name)
 {
     const auto self = shared_from_this();
+    const auto canonical = canonicalQueueName(name, m_link->scope());
+    if (!canonical)
+        co_return fail(canonical.error());
+    name = *canonical;
     const auto url = co_await urlOf(name);
     if (!url)
         co_return fail(url.error());
@@ -185,7 +239,8 @@ QCoro::Task<Result<QueueFacts>> SqsCatalogue::facts(QString name)
 QCoro::Task<Result<QueueFacts>> SqsCatalogue::knownFacts(QString name)
 {
     const auto self = shared_from_this();
-    if (const auto *known = this->known(name); known && !known->arn.isEmpty())
+    if (const auto *known = this->known(canonicalQueueName(name, m_link->scope()).value_or(name));
+        known && !known->arn.isEmpty())
         co_return *known;
     co_return co_await facts(name);
 }
@@ -233,7 +288,7 @@ std::vector<Queue> SqsCatalogue::queues() const
 {
     std::vector<Queue> queues;
     for (const auto &facts : m_facts) {
-        if (facts.name.startsWith("arn:"_L1))
+        if (facts.name.startsWith("arn:"_L1) && !m_onlyEntered)
             continue;
         Queue queue{.name = facts.name, .id = facts.url};
         queue.sources = m_sources.value(facts.name);

@@ -25,6 +25,10 @@ public:
        this credential may not read has a name only. */
     [[nodiscard]] QCoro::Task<Result<void>> readAll();
     [[nodiscard]] bool isComplete() const { return m_complete; }
+    //! The last readAll() was denied ListQueues and read the queues that the user entered (queuesOption) instead.
+    [[nodiscard]] bool hasOnlyEnteredQueues() const { return m_onlyEntered; }
+    //! By ListDeadLetterSourceQueues or, where that is not available, by the policies of the listed queues.
+    [[nodiscard]] QCoro::Task<Result<QueueRole>> role(QString name);
 
     //! In order of their names, as values of the interface.
     [[nodiscard]] std::vector<Queue> queues() const;
@@ -33,8 +37,7 @@ public:
     //! What was read last; null: nothing.
     [[nodiscard]] const QueueFacts *known(const QString &name) const;
 
-    /*! The attributes of \a name now. A name is the bare one of a queue of this account and region, or an ARN. Errors:
-       Rejected "other-region" (an ARN that this endpoint cannot serve; nothing is sent), "cannot-be-addressed";
+    /*! The attributes of \a name now. Errors: those of canonicalQueueName(), which gives QueueFacts::name;
        NotFound when there is no such queue (any more), which is forgotten then. */
     [[nodiscard]] QCoro::Task<Result<QueueFacts>> facts(QString name);
     //! The same, but as last read where that is known.
@@ -47,6 +50,7 @@ private:
     [[nodiscard]] static QCoro::Task<> work(std::shared_ptr<SqsCatalogue> self, std::shared_ptr<Batch> batch);
     [[nodiscard]] QCoro::Task<Result<QStringList>> pages(QByteArray operation, QString queueUrl);
     [[nodiscard]] QCoro::Task<Result<void>> readSources();
+    [[nodiscard]] QCoro::Task<Result<QHash<QString, QString>>> listUrls();
     [[nodiscard]] QCoro::Task<Result<QString>> urlOf(QString name);
     void remember(QueueFacts facts);
     void forget(const QString &name);
@@ -57,6 +61,7 @@ private:
     QHash<QString, QueueFacts> m_facts; //!< by name
     QHash<QString, QStringList> m_sources; //!< by name of the dead-letter queue
     bool m_complete = false;
+    bool m_onlyEntered = false;
 };
 
 } // namespace dlo::sqs

@@ -63,6 +63,16 @@ QCoro::Task<Result<std::vector<Queue>>> SqsClient::queues()
     return withoutSecrets(hidden(), queuesAsTold());
 }
 
+QCoro::Task<Result<QueueRole>> SqsClient::role(QString queue)
+{
+    return withoutSecrets(hidden(), m_catalogue->role(std::move(queue)));
+}
+
+Result<QString> SqsClient::canonicalName(const QString &queue) const
+{
+    return canonicalQueueName(queue, m_link->scope());
+}
+
 QCoro::Task<Result<LetterPage>> SqsClient::letters(LetterQuery query, LetterCursor cursor)
 {
     return withoutSecrets(hidden(), lettersAsTold(std::move(query), std::move(cursor)));
@@ -123,19 +133,16 @@ QCoro::Task<Result<BrokerInfo>> SqsClient::probeAsTold()
 {
     const QPointer<SqsClient> alive(this);
     const auto link = m_link;
-    const auto answer
-        = co_await link->send({.operation = operation::listQueues, .body = writeListQueues(1, QString())});
-    const auto read = answer ? readUrls(*answer) : fail(answer.error());
+    const auto identity = co_await link->identify();
     if (!alive || link->isClosed())
         co_return fail(closedError());
-    const bool mayNotList = !read && read.error().kind == ErrorKind::Forbidden && read.error().code != u"html"
-        && read.error().code != u"not-sqs";
-    if (!read && !mayNotList)
-        co_return fail(read.error());
+    if (!identity)
+        co_return fail(identity.error());
     m_info = BrokerInfo{.product = u"Amazon SQS"_s,
                         .generation = link->isAws() ? QString::fromLatin1(link->region()) : u"JSON 1.0"_s,
+                        .account = identity->account,
                         .capabilities = sqsCapabilities()};
-    if (mayNotList) {
+    if (!identity->mayListQueues) {
         for (const auto ability : {Ability::ListQueues, Ability::Depth})
             m_info.capabilities.set(ability, Reason::CredentialMayNot);
     }
@@ -176,7 +183,11 @@ QCoro::Task<Result<std::vector<Queue>>> SqsClient::queuesAsTold()
     const auto read = co_await catalogue->readAll();
     if (!alive)
         co_return fail(closedError());
-    learn(Ability::ListQueues, read ? nullptr : &read.error());
+    const Error denied{.kind = ErrorKind::Forbidden};
+    if (!read)
+        learn(Ability::ListQueues, &read.error());
+    else
+        learn(Ability::ListQueues, catalogue->hasOnlyEnteredQueues() ? &denied : nullptr);
     if (!read)
         co_return fail(read.error());
     co_return catalogue->queues();

@@ -38,6 +38,9 @@ public:
     [[nodiscard]] const BrokerInfo &info() const override { return m_info; }
     QCoro::Task<Result<std::vector<Queue>>> queues() override;
     QCoro::Task<Result<std::vector<ConsumerGroup>>> groups() override;
+    QCoro::Task<Result<QueueRole>> role(QString queue) override;
+    //! See canonicalQueueName().
+    [[nodiscard]] Result<QString> canonicalName(const QString &queue) const override;
     QCoro::Task<Result<LetterPage>> letters(LetterQuery query, LetterCursor cursor) override;
     QCoro::Task<Result<DeadLetter>> details(DeadLetter letter) override;
     //! For a FIFO queue PushItem::transactionId is the deduplication id; without one it gets a new one. Standard queues

@@ -103,6 +103,12 @@ QCoro::Task<Result<LetterPage>> SqsClient::lettersAsTold(LetterQuery query, Lett
     const QPointer<SqsClient> alive(this);
     if (m_link->isClosed())
         co_return fail(closedError());
+    if (query.queue) {
+        const auto name = canonicalName(*query.queue);
+        if (!name)
+            co_return fail(name.error());
+        query.queue = *name;
+    }
     // There are no groups: nothing of one can lie here, and nothing need be received to say so.
     if (query.group && !query.group->isEmpty())
         co_return LetterPage{.unseen = 0};

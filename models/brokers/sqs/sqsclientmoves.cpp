@@ -148,7 +148,9 @@ QCoro::Task<Result<void>> SqsClient::setPolicyAsTold(QString queue, std::optiona
 {
     const auto link = m_link;
     const auto catalogue = m_catalogue;
-    if (policy && policy->deadLetterQueue == queue)
+    if (policy
+        && canonicalName(policy->deadLetterQueue).value_or(policy->deadLetterQueue)
+            == canonicalName(queue).value_or(queue))
         co_return fail(rejected(u"own-dead-letter-queue"_s));
     if (policy && (policy->maxReceiveCount < 1 || policy->maxReceiveCount > mostReceives))
         co_return fail(rejected(u"receive-count"_s));

@@ -88,6 +88,7 @@ QCoro::Task<Result<PushReceipt>> SqsClient::pushAsTold(PushItem item)
     const auto facts = co_await catalogue->knownFacts(item.to.queue);
     if (!facts)
         co_return fail(facts.error());
+    item.to.queue = facts->name;
     if (const auto error = refusalOf(item, *facts))
         co_return fail(*error);
     const auto room = std::min(facts->longestMessage.value_or(longestMessage), longestMessage) - sizeOf(item.headers);
@@ -191,9 +192,8 @@ QCoro::Task<Result<PurgeReceipt>> SqsClient::purgeAsTold(QString queue, std::opt
 {
     if (queue.isEmpty() || (group && group->isEmpty()))
         co_return fail(rejected(u"empty-name"_s));
-    const auto arn = Arn::parse(queue);
-    if (!isQueueName(arn ? arn->name : queue))
-        co_return fail(rejected(u"cannot-be-addressed"_s));
+    if (const auto name = canonicalName(queue); !name)
+        co_return fail(name.error());
     if (group)
         co_return fail({.kind = ErrorKind::RouteMissing, .code = u"not-in-this-version"_s});
     const auto link = m_link;

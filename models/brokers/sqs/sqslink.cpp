@@ -3,7 +3,8 @@
 
 #include "brokers/sqs/sqslink.h"
 
-#include "brokers/sqs/sqsnames.h"
+#include "brokers/endpointoptions.h"
+#include "brokers/sqs/sqsqueues.h"
 
 #include <QPointer>
 #include <QRandomGenerator>
@@ -35,6 +36,12 @@ bool isAboutTime(const Complaint &complaint)
         || complaint.is(u"RequestInTheFuture");
 }
 
+//! Refused by SQS itself, not by something in front of it.
+bool isDeniedBySqs(const Error &error)
+{
+    return error.kind == ErrorKind::Forbidden && error.code != u"html" && error.code != u"not-sqs";
+}
+
 } // namespace
 
 SqsLink::SqsLink(const BrokerEndpoint &endpoint, AwsEnvironment environment, AwsClock::Source clock)
@@ -42,12 +49,16 @@ SqsLink::SqsLink(const BrokerEndpoint &endpoint, AwsEnvironment environment, Aws
     , m_credentials(std::make_shared<AwsCredentials>(&m_http, m_clock, endpoint.credential,
                                                      endpoint.options.value(u"profile"_s), std::move(environment)))
     , m_endpoint(endpoint.url)
+    , m_enteredQueues(dlo::enteredQueues(endpoint.options))
 {
     const auto ofHost = regionOfHost(m_endpoint.host());
     m_isAws = !ofHost.isEmpty();
     m_region = m_isAws ? ofHost : m_credentials->region(endpoint.options.value(u"region"_s));
     if (m_region.isEmpty() && !m_endpoint.host().endsWith(".amazonaws.com"_L1))
         m_region = "us-east-1";
+    m_scope = {.endpoint = m_endpoint,
+               .region = QString::fromLatin1(m_region),
+               .account = endpoint.options.value(accountOption)};
 }
 
 QUrl SqsLink::urlFor(const QString &queueUrl) const
@@ -89,14 +100,15 @@ HttpRequest SqsLink::signedRequest(const Call &call, const AwsKeys &keys)
     return request;
 }
 
-//! True when the request can be sent again because what made it be refused was put right.
-bool SqsLink::corrects(const HttpResponse &response, const AwsKeys &keys, Tries &tries)
+bool SqsLink::renews(const AwsKeys &keys, Tries &tries)
+{
+    return tries.expired && !std::exchange(tries.renewed, true) && m_credentials->renew(keys);
+}
+
+//! True when the request can be sent again because the time it is signed with was corrected.
+bool SqsLink::correctsClock(const HttpResponse &response, Tries &tries)
 {
     const auto complaint = readComplaint(response);
-    if (isExpiry(complaint) && !tries.renewed) {
-        tries.renewed = true;
-        return m_credentials->renew(keys);
-    }
     const auto ahead = clockAhead(response, m_clock->here());
     if (!mayBeSkew(complaint) || !ahead || tries.corrected || std::abs(*ahead - m_clock->offset()) <= toleratedMs)
         return false;
@@ -130,31 +142,132 @@ Error SqsLink::refusalOf(const HttpResponse &response, const Call &call) const
     return mayBeSkew(complaint) && ahead && (isAboutTime(complaint) || skewed) ? clockSkew(error, *ahead) : error;
 }
 
-QCoro::Task<Result<QByteArray>> SqsLink::send(Call call)
+QCoro::Task<Result<AwsKeys>> SqsLink::currentKeys()
 {
-    const auto self = shared_from_this();
     if (m_region.isEmpty())
         co_return fail({.kind = ErrorKind::Rejected, .code = u"no-region"_s});
-    Tries tries;
+    co_return co_await m_credentials->keys();
+}
+
+// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
+
+QCoro::Task<Result<QByteArray>> SqsLink::exchange(Call call, AwsKeys keys, Tries *tries)
+{
     for (;;) {
-        const auto keys = co_await m_credentials->keys();
-        if (!keys)
-            co_return fail(keys.error());
         if (isClosed())
             co_return fail(closedError());
-        auto response = co_await m_http.send(signedRequest(call, *keys));
+        auto response = co_await m_http.send(signedRequest(call, keys));
+        tries->expired = response && response->status != 200 && isExpiry(readComplaint(*response));
         if (!response)
             co_return fail(response.error());
         if (response->status == 200)
             co_return std::move(response->body);
-        if (corrects(*response, *keys, tries))
+        if (correctsClock(*response, *tries))
             continue;
-        const auto delay = delayBefore(*response, call, tries);
+        const auto delay = delayBefore(*response, call, *tries);
         if (!delay)
             co_return fail(refusalOf(*response, call));
         if (!co_await m_http.wait(*delay))
             co_return fail(closedError());
     }
 }
+
+//! For a credential that lists no queue. Empty: not found out.
+QCoro::Task<QString> SqsLink::askForAccount(AwsKeys keys, Tries *tries)
+{
+    if (!m_credentials->isAnonymous()) {
+        // Keys for a compatible server never go to AWS. Those that have STS serve it at the same address.
+        const auto url = m_isAws ? m_credentials->stsUrl(m_region) : urlFor({});
+        const auto response
+            = co_await m_http.send(m_credentials->stsRequest(url, tokens::getCallerIdentity, keys, m_region));
+        if (auto account = response ? tokens::readCallerAccount(*response) : QString(); !account.isEmpty())
+            co_return account;
+    }
+    // Without an owner, GetQueueUrl looks in the caller's account.
+    for (const auto &name : std::as_const(m_enteredQueues)) {
+        if (!isQueueName(name))
+            continue;
+        const auto answer
+            = co_await exchange({.operation = operation::getQueueUrl, .body = writeGetQueueUrl(name, {})}, keys, tries);
+        if (const auto url = answer.and_then(readQueueUrl))
+            co_return accountOfUrl(*url);
+    }
+    co_return QString();
+}
+
+//! ListQueues returns only the caller's own queues, and their URLs contain the account.
+QCoro::Task<Result<SqsLink::Identity>> SqsLink::identify(AwsKeys keys, Tries *tries)
+{
+    const auto answer
+        = co_await exchange({.operation = operation::listQueues, .body = writeListQueues(1, QString())}, keys, tries);
+    const auto listed = answer.and_then(readUrls);
+    if (!listed && !isDeniedBySqs(listed.error()))
+        co_return fail(listed.error());
+    const QString url = listed ? listed->urls.value(0) : QString();
+    QString account = accountOfUrl(url);
+    if (account.isEmpty() && m_checkedKey == keys.accessKeyId)
+        account = m_scope.account;
+    if (account.isEmpty())
+        account = co_await askForAccount(keys, tries);
+    if (isClosed())
+        co_return fail(closedError());
+    if (const QString bound = m_scope.account; !bound.isEmpty() && account != bound) {
+        std::ignore = m_credentials->renew(keys); // the next call reads the files again, which may be corrected by then
+        co_return fail(account.isEmpty() ? unknownAccountError(bound) : otherAccountError(bound, account));
+    }
+    m_scope.account = account;
+    if (!url.isEmpty())
+        m_scope.sampleUrl = QUrl(url);
+    m_checkedKey = keys.accessKeyId;
+    co_return Identity{.account = account, .mayListQueues = listed.has_value()};
+}
+
+QCoro::Task<Result<void>> SqsLink::checkAccount(AwsKeys keys, Tries *tries)
+{
+    Result<void> checked;
+    if (m_scope.account.isEmpty() || m_checkedKey == keys.accessKeyId)
+        co_return checked;
+    co_await Turns::enter(m_accountChecks); // concurrent calls share one check
+    if (m_checkedKey != keys.accessKeyId) {
+        if (const auto identity = co_await identify(keys, tries); !identity) {
+            checked = fail(identity.error());
+            checked.error().mayHaveHappened = false;
+        }
+    }
+    Turns::leave(m_accountChecks);
+    co_return checked;
+}
+
+QCoro::Task<Result<SqsLink::Identity>> SqsLink::identify()
+{
+    const auto self = shared_from_this();
+    for (Tries tries;;) {
+        const auto keys = co_await currentKeys();
+        if (!keys)
+            co_return fail(keys.error());
+        auto identity = co_await identify(*keys, &tries);
+        if (identity || !renews(*keys, tries))
+            co_return identity;
+    }
+}
+
+QCoro::Task<Result<QByteArray>> SqsLink::send(Call call)
+{
+    const auto self = shared_from_this();
+    for (Tries tries;;) {
+        const auto keys = co_await currentKeys();
+        if (!keys)
+            co_return fail(keys.error());
+        Result<QByteArray> answer;
+        if (const auto checked = co_await checkAccount(*keys, &tries); checked)
+            answer = co_await exchange(call, *keys, &tries);
+        else
+            answer = fail(checked.error());
+        if (answer || !renews(*keys, tries))
+            co_return answer;
+    }
+}
+
+// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo::sqs

@@ -6,7 +6,9 @@
 #include "brokers/brokerregistry.h"
 #include "brokers/sqs/awscredentials.h"
 #include "brokers/sqs/sqserrors.h"
+#include "brokers/sqs/sqsnames.h"
 #include "core/httpclient.h"
+#include "core/turns.h"
 
 #include <QHash>
 
@@ -49,6 +51,9 @@ struct Call
    refused; and reads that failed inside the broker. Error Rejected "no-region"; those of AwsCredentials; those of
    errorOf(); Auth "clock-skew".
 
+    The link is bound to one account: that of the option "account", else the first that identify() finds. From then on
+   the account of every new access key is checked before a call is signed with it (isAccountError()).
+
     GUI thread; made by std::make_shared: what runs keeps it alive. */
 class SqsLink : public std::enable_shared_from_this<SqsLink>
 {
@@ -68,12 +73,24 @@ public:
     [[nodiscard]] QUrl urlFor(const QString &queueUrl) const;
     [[nodiscard]] const AwsClock &clock() const { return *m_clock; }
 
+    [[nodiscard]] const QueueScope &scope() const { return m_scope; }
+    //! See queuesOption.
+    [[nodiscard]] const QStringList &enteredQueues() const { return m_enteredQueues; }
+
+    struct Identity
+    {
+        QString account = {}; //!< empty: the server does not tell
+        bool mayListQueues = true;
+    };
+    //! Checks that the server accepts the credential, and finds its account.
+    [[nodiscard]] QCoro::Task<Result<Identity>> identify();
     //! The body of an answer with status 200.
     [[nodiscard]] QCoro::Task<Result<QByteArray>> send(Call call);
 
 private:
     struct Tries
     {
+        bool expired = false; //!< the last response said that the keys have expired
         bool renewed = false;
         bool corrected = false;
         int repeated = 0;
@@ -81,7 +98,13 @@ private:
     [[nodiscard]] HttpRequest signedRequest(const Call &call, const AwsKeys &keys);
     [[nodiscard]] std::optional<std::chrono::milliseconds> delayBefore(const HttpResponse &response, const Call &call,
                                                                        Tries &tries) const;
-    [[nodiscard]] bool corrects(const HttpResponse &response, const AwsKeys &keys, Tries &tries);
+    [[nodiscard]] bool correctsClock(const HttpResponse &response, Tries &tries);
+    [[nodiscard]] bool renews(const AwsKeys &keys, Tries &tries);
+    [[nodiscard]] QCoro::Task<Result<AwsKeys>> currentKeys();
+    [[nodiscard]] QCoro::Task<Result<QByteArray>> exchange(Call call, AwsKeys keys, Tries *tries);
+    [[nodiscard]] QCoro::Task<Result<Identity>> identify(AwsKeys keys, Tries *tries);
+    [[nodiscard]] QCoro::Task<QString> askForAccount(AwsKeys keys, Tries *tries);
+    [[nodiscard]] QCoro::Task<Result<void>> checkAccount(AwsKeys keys, Tries *tries);
     [[nodiscard]] Error refusalOf(const HttpResponse &response, const Call &call) const;
 
     HttpClient m_http;
@@ -90,6 +113,10 @@ private:
     QUrl m_endpoint;
     bool m_isAws = false;
     QByteArray m_region;
+    QueueScope m_scope;
+    QStringList m_enteredQueues;
+    std::optional<QByteArray> m_checkedKey; //!< id of the access key whose account was checked last
+    std::shared_ptr<Turns> m_accountChecks = std::make_shared<Turns>();
     Patience m_patience;
     QHash<QByteArray, std::shared_ptr<SigV4>> m_signers; //!< by region
 };

@@ -3,6 +3,8 @@
 
 #include "brokers/sqs/sqsnames.h"
 
+#include "brokers/sqs/sqserrors.h"
+
 #include <QStringList>
 
 #include <algorithm>
@@ -15,6 +17,44 @@ namespace {
 
 constexpr auto fifoEnding = ".fifo"_L1;
 constexpr qsizetype longestName = 80;
+constexpr qsizetype accountDigits = 12;
+
+bool isSameServer(const QUrl &one, const QUrl &other)
+{
+    const auto portOf = [](const QUrl &url) { return url.port(url.scheme() == u"https" ? 443 : 80); };
+    return one.scheme() == other.scheme() && one.host() == other.host() && portOf(one) == portOf(other);
+}
+
+QString partitionOf(const QString &region)
+{
+    if (region.startsWith("cn-"_L1))
+        return u"aws-cn"_s;
+    return region.startsWith("us-gov-"_L1) ? u"aws-us-gov"_s : u"aws"_s;
+}
+
+Result<QString> nameOfQueueUrl(const QString &text, const QueueScope &scope)
+{
+    const QUrl url(text, QUrl::StrictMode);
+    const QString name = nameOfUrl(text);
+    const bool web = url.scheme() == u"http" || url.scheme() == u"https";
+    if (!web || url.hasQuery() || url.hasFragment() || !isQueueName(name))
+        return fail(rejected(u"cannot-be-addressed"_s));
+    if (!isSameServer(url, scope.endpoint) && !isSameServer(url, scope.sampleUrl)) {
+        // AWS has several host names for each region.
+        const auto region = QString::fromLatin1(regionOfHost(url.host()));
+        if (region.isEmpty() || regionOfHost(scope.endpoint.host()).isEmpty())
+            return fail(rejected(u"queue-url-other-server"_s, url.adjusted(QUrl::RemoveUserInfo).authority()));
+        if (region != scope.region)
+            return fail(rejected(u"other-region"_s, region));
+    }
+    const QString account = accountOfUrl(text);
+    if (account.isEmpty() || account == scope.account)
+        return name;
+    if (!scope.account.isEmpty())
+        return fail(rejected(u"queue-url-other-account"_s, account));
+    return Arn{.partition = partitionOf(scope.region), .region = scope.region, .account = account, .name = name}
+        .toString();
+}
 
 } // namespace
 
@@ -67,6 +107,31 @@ bool looksLikeDeadLetters(const QString &name)
 QString nameOfUrl(const QString &url)
 {
     return QUrl(url, QUrl::StrictMode).path(QUrl::FullyDecoded).section(u'/', -1);
+}
+
+bool isAccountId(const QString &text)
+{
+    return text.size() == accountDigits && std::ranges::all_of(text, [](QChar c) { return c >= u'0' && c <= u'9'; });
+}
+
+QString accountOfUrl(const QString &url)
+{
+    const auto account = QUrl(url, QUrl::StrictMode).path().section(u'/', -2, -2);
+    return isAccountId(account) ? account : QString();
+}
+
+Result<QString> canonicalQueueName(const QString &queue, const QueueScope &scope)
+{
+    if (isQueueName(queue))
+        return queue;
+    const auto arn = Arn::parse(queue);
+    if (!arn)
+        return nameOfQueueUrl(queue, scope);
+    if (!isQueueName(arn->name))
+        return fail(rejected(u"cannot-be-addressed"_s));
+    if (arn->region != scope.region)
+        return fail(rejected(u"other-region"_s, arn->region));
+    return !scope.account.isEmpty() && arn->account == scope.account ? arn->name : queue;
 }
 
 QByteArray regionOfHost(const QString &host)

@@ -3,6 +3,8 @@
 
 #pragma once
 
+#include "core/result.h"
+
 #include <QByteArray>
 #include <QString>
 #include <QUrl>
@@ -38,6 +40,25 @@ struct Arn
 [[nodiscard]] bool looksLikeDeadLetters(const QString &name);
 //! Last piece of the path of a queue's address.
 [[nodiscard]] QString nameOfUrl(const QString &url);
+//! Twelve digits.
+[[nodiscard]] bool isAccountId(const QString &text);
+//! The account id before the name in a queue's URL; empty if there is none.
+[[nodiscard]] QString accountOfUrl(const QString &url);
+
+//! Which queues a connection calls its own.
+struct QueueScope
+{
+    QUrl endpoint = {};
+    QString region = {};
+    QString account = {}; //!< empty: not known
+    //! A queue URL that the server returned. Compatible servers may use another host in them than the endpoint's.
+    QUrl sampleUrl = {};
+};
+
+/*! The bare name of a queue in \a scope that is given by name, URL or ARN. A queue that may belong to another account
+   is named by its ARN. Error Rejected, serverText naming what differs: "other-region", "queue-url-other-server",
+   "queue-url-other-account"; "cannot-be-addressed" for anything that is no name, URL or ARN of a queue. */
+[[nodiscard]] Result<QString> canonicalQueueName(const QString &queue, const QueueScope &scope);
 
 //! The region that a host of AWS itself stands for ("sqs.eu-west-1.amazonaws.com", "eu-west-1.queue.amazonaws.com");
 //! empty for any other host.

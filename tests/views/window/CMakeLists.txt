@@ -36,3 +36,5 @@ dlo_add_test(NAME tst_millionletters SECONDS 180 SOURCES tst_millionletters.cpp
 set_tests_properties(tst_millionletters PROPERTIES RUN_SERIAL ON)
 dlo_add_test(NAME tst_cloudrepair SOURCES tst_cloudrepair.cpp windowfixture.h
     LINK dlo_views_window dlo_fakebroker dlo_testsupport dlo_sqsstub dlo_practice)
+dlo_add_test(NAME tst_cloudconnection SOURCES tst_cloudconnection.cpp windowfixture.h
+    LINK dlo_views_window dlo_fakebroker dlo_testsupport dlo_sqsstub dlo_practice)

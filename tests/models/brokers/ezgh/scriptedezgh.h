@@ -23,9 +23,11 @@ public:
         const auto routes = ezgh::EzghRoutes::from(options);
         if (!routes)
             qFatal("no routes");
-        m_client = std::make_unique<ezgh::EzghClient>(
-            BrokerEndpoint{.kind = u"ezgh"_s, .url = m_server.url("/base"), .credential = std::move(credential)},
-            *routes);
+        m_client = std::make_unique<ezgh::EzghClient>(BrokerEndpoint{.kind = u"ezgh"_s,
+                                                                     .url = m_server.url("/base"),
+                                                                     .credential = std::move(credential),
+                                                                     .options = options},
+                                                      *routes);
         m_client->setClock(
             {.now = [now = m_now] { return *now; },
              .wait = [now = m_now](std::chrono::milliseconds duration) { return waited(now, duration); }});

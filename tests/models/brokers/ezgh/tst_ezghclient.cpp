@@ -17,6 +17,7 @@ private Q_SLOTS:
     void listOfSeveralPages();
     void cursorsThatStandStill();
     void mayNotList();
+    void enteredIdsReplaceAForbiddenList();
     void noCounts();
     void movesThatCannotBeJoined();
     void anotherRedrive();
@@ -159,6 +160,26 @@ void TestEzghClient::mayNotList()
     QVERIFY(ezgh.client().info().capabilities.can(Ability::ListQueues));
     QCOMPARE(await(ezgh.client().letters({.queue = u"q-77"_s}, {})).error().kind,
              ErrorKind::Network); // looked up again
+}
+
+void TestEzghClient::enteredIdsReplaceAForbiddenList()
+{
+    ScriptedEzgh ezgh({{u"queues"_s, u"dlq live"_s}});
+    const auto denied = [&ezgh]() -> ScriptedEzgh & { return ezgh.thenBytes("{}", "403 No"); };
+    denied();
+    QVERIFY(await(ezgh.client().probe()).has_value());
+    denied().then(u"peek"_s);
+    QCOMPARE(await(ezgh.client().role(u"dlq"_s)).value(), QueueRole::DeadLetter);
+    denied().thenBytes(R"({"messages":[{"messageId":"m","body":"x"}]})");
+    QCOMPARE(await(ezgh.client().role(u"live"_s)).value(), QueueRole::Unknown);
+    denied().thenBytes("{}");
+    QVERIFY(await(ezgh.client().setPolicy(u"live"_s, RedrivePolicy{u"dlq"_s, 4})).has_value());
+    QVERIFY(ezgh.asked().last().startsWith(u"PATCH /base/queues/live"_s));
+    denied();
+    const auto queues = await(ezgh.client().queues()).value();
+    QCOMPARE(queues.size(), 2U);
+    QVERIFY(queues.front().sources.contains(u"live"_s));
+    QVERIFY(queues.back().sources.isEmpty());
 }
 
 void TestEzghClient::noCounts()

@@ -8,3 +8,4 @@ dlo_add_test(NAME tst_sqsfaults SOURCES tst_sqsfaults.cpp stubbedsqs.h LINK dlo_
 dlo_add_test(NAME tst_sqslifetime SOURCES tst_sqslifetime.cpp stubbedsqs.h LINK dlo_brokers dlo_sqsstub SECONDS 120)
 dlo_add_test(NAME tst_sqsmoto SOURCES tst_sqsmoto.cpp LINK dlo_brokers dlo_motoserver SECONDS 180)
 dlo_add_test(NAME tst_sqsholding SOURCES tst_sqsholding.cpp stubbedsqs.h LINK dlo_brokers dlo_sqsstub)
+dlo_add_test(NAME tst_sqsguards SOURCES tst_sqsguards.cpp stubbedsqs.h LINK dlo_brokers dlo_sqsstub)

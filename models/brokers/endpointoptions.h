@@ -1,0 +1,29 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "core/error.h"
+
+#include <QMap>
+#include <QStringList>
+
+// The entries of BrokerEndpoint::options that several kinds of broker share. Pure; any thread.
+namespace dlo {
+
+//! The account that the connection is bound to (BrokerInfo::account). The broker refuses to work under another one.
+inline constexpr QLatin1StringView accountOption("account");
+//! Queues that the user entered, separated by spaces. Broker::queues() returns these when it cannot list.
+inline constexpr QLatin1StringView queuesOption("queues");
+
+//! The value of queuesOption, split at white space and commas, without duplicates.
+[[nodiscard]] QStringList enteredQueues(const QMap<QString, QString> &options);
+
+//! Rejected "other-account"; serverText has the two accounts, one per line.
+[[nodiscard]] Error otherAccountError(const QString &bound, const QString &actual);
+//! Rejected "account-unknown"; serverText is the account.
+[[nodiscard]] Error unknownAccountError(const QString &bound);
+//! One of these two. It affects every request of the connection, not one queue or message.
+[[nodiscard]] bool isAccountError(const Error &error);
+
+} // namespace dlo
