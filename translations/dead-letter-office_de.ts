@@ -583,6 +583,26 @@
         <source>Wait until their visibility time-out has ended. %1</source>
         <translation>Warten Sie, bis ihr Sichtbarkeits-Timeout abgelaufen ist. %1</translation>
     </message>
+    <message>
+        <source>Stopped: the plan was made for another account.</source>
+        <translation>Beendet: Der Plan wurde für ein anderes Konto erstellt.</translation>
+    </message>
+    <message>
+        <source>Paused: the connection is signed in to another account than the plan was made for.</source>
+        <translation>Angehalten: Die Verbindung ist bei einem anderen Konto angemeldet als dem, für das der Plan erstellt wurde.</translation>
+    </message>
+    <message>
+        <source>Connect to that account. %1</source>
+        <translation>Verbinden Sie sich mit diesem Konto. %1</translation>
+    </message>
+    <message>
+        <source>Paused: somebody else seems to be redriving the same dead letters.</source>
+        <translation>Angehalten: Offenbar sendet jemand anderes gerade dieselben Dead Letters zurück.</translation>
+    </message>
+    <message>
+        <source>Agree on who continues. %1</source>
+        <translation>Klären Sie, wer weitermacht. %1</translation>
+    </message>
 </context>
 <context>
     <name>alerttexts</name>
@@ -982,6 +1002,34 @@
     <message>
         <source>The change takes too long for this payload.</source>
         <translation>Die Änderung dauert bei dieser Payload zu lange.</translation>
+    </message>
+    <message>
+        <source>This looks like a JSON Merge Patch. A JSON Patch is an array of operations.</source>
+        <translation>Das sieht nach einem JSON Merge Patch aus. Ein JSON Patch ist ein Array von Operationen.</translation>
+    </message>
+    <message>
+        <source>A JSON Merge Patch must be an object. Anything else would replace the whole payload.</source>
+        <translation>Ein JSON Merge Patch muss ein Objekt sein. Alles andere würde die gesamte Payload ersetzen.</translation>
+    </message>
+    <message>
+        <source>This looks like a JSON Patch. As a JSON Merge Patch it would replace the whole payload.</source>
+        <translation>Das sieht nach einem JSON Patch aus. Als JSON Merge Patch würde er die gesamte Payload ersetzen.</translation>
+    </message>
+    <message>
+        <source>The empty path would replace the whole payload. Name a field, or put a “test” of the whole payload before it.</source>
+        <translation>Der leere Pfad würde die gesamte Payload ersetzen. Geben Sie ein Feld an oder stellen Sie einen „test“ der gesamten Payload voran.</translation>
+    </message>
+    <message>
+        <source>Name the field to set. Without one the value would replace the whole payload.</source>
+        <translation>Geben Sie das Feld an, das gesetzt werden soll. Sonst würde der Wert die gesamte Payload ersetzen.</translation>
+    </message>
+    <message>
+        <source>The merge patch expects an object where the payload has an array or a single value, which would be lost.</source>
+        <translation>Der Merge Patch erwartet ein Objekt, wo die Payload ein Array oder einen einzelnen Wert hat; diese Daten gingen verloren.</translation>
+    </message>
+    <message>
+        <source>The change would discard the whole payload.</source>
+        <translation>Die Änderung würde die gesamte Payload verwerfen.</translation>
     </message>
 </context>
 <context>
@@ -1756,10 +1804,6 @@
         <translation>Pro&amp;fil:</translation>
     </message>
     <message>
-        <source>Listing, reading and redriving are documented. How the following works here is not: switch on only what you know to work.</source>
-        <translation>Auflisten, Lesen und Zurückbringen sind dokumentiert. Wie das Folgende hier geht, ist es nicht: Schalten Sie nur ein, wovon Sie wissen, dass es geht.</translation>
-    </message>
-    <message>
         <source>Se&amp;nd messages</source>
         <translation>Nachrichten se&amp;nden</translation>
     </message>
@@ -1790,6 +1834,54 @@
     <message>
         <source>“%1” is not a path or a name: write route.NAME = PATH or field.NAME = NAME.</source>
         <translation>„%1“ ist weder Pfad noch Name: Schreiben Sie route.NAME = PFAD oder field.NAME = NAME.</translation>
+    </message>
+    <message>
+        <source>Rebind to the account of the next login</source>
+        <translation>An das Konto der nächsten Anmeldung neu binden</translation>
+    </message>
+    <message>
+        <source>AWS account</source>
+        <translation>AWS-Konto</translation>
+    </message>
+    <message>
+        <source>Account:</source>
+        <translation>Konto:</translation>
+    </message>
+    <message>
+        <source>Queues</source>
+        <translation>Queues</translation>
+    </message>
+    <message>
+        <source>Only needed if queues cannot be listed</source>
+        <translation>Nur nötig, wenn Queues nicht aufgelistet werden können</translation>
+    </message>
+    <message>
+        <source>Names, URLs or ARNs, separated by spaces or commas</source>
+        <translation>Namen, URLs oder ARNs, durch Leerzeichen oder Kommas getrennt</translation>
+    </message>
+    <message>
+        <source>&amp;Queues:</source>
+        <translation>&amp;Queues:</translation>
+    </message>
+    <message>
+        <source>Reading and redriving are documented. How the following works here is not: switch on only what you know to work.</source>
+        <translation>Lesen und Zurückbringen sind dokumentiert, das Folgende nicht: Schalten Sie nur ein, wovon Sie wissen, dass es funktioniert.</translation>
+    </message>
+    <message>
+        <source>Queue IDs</source>
+        <translation>Queue-IDs</translation>
+    </message>
+    <message>
+        <source>IDs of dead-letter queues and their source queues, separated by spaces or commas</source>
+        <translation>IDs von Dead-Letter-Queues und ihren Quell-Queues, durch Leerzeichen oder Kommas getrennt</translation>
+    </message>
+    <message>
+        <source>Queue &amp;IDs:</source>
+        <translation>Queue-&amp;IDs:</translation>
+    </message>
+    <message>
+        <source>Remembered at the first connection</source>
+        <translation>Wird bei der ersten Verbindung gespeichert</translation>
     </message>
 </context>
 <context>
@@ -2106,6 +2198,10 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
         <source>not reachable at the moment</source>
         <translation>zurzeit nicht erreichbar</translation>
     </message>
+    <message>
+        <source>account %1</source>
+        <translation>Konto %1</translation>
+    </message>
 </context>
 <context>
     <name>dlo::ConnectionController</name>
@@ -2279,6 +2375,10 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
     <message>
         <source>decrypt a single payload on request</source>
         <translation>einzelne Payloads auf Anfrage entschlüsseln</translation>
+    </message>
+    <message>
+        <source>The credentials belong to account %1.</source>
+        <translation>Die Zugangsdaten gehören zum Konto %1.</translation>
     </message>
 </context>
 <context>
@@ -2476,6 +2576,14 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
         <source>No connections yet. Add the broker whose dead letters you look after, or practise on one that runs inside this program.</source>
         <translation>Noch keine Verbindungen. Fügen Sie den Broker hinzu, um dessen Dead Letters Sie sich kümmern, oder üben Sie an einem, der in diesem Programm läuft.</translation>
     </message>
+    <message>
+        <source>This connection cannot list its queues. It shows those that you enter.</source>
+        <translation>Diese Verbindung kann ihre Queues nicht auflisten. Sie zeigt die, die Sie eingeben.</translation>
+    </message>
+    <message>
+        <source>Enter queues…</source>
+        <translation>Queues eingeben…</translation>
+    </message>
 </context>
 <context>
     <name>dlo::CredentialDialog</name>
@@ -2598,24 +2706,12 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
         <translation>Schreiben Sie zuerst einen Grund auf.</translation>
     </message>
     <message>
-        <source>The payload was encrypted and is not kept: after this it cannot be had again.</source>
-        <translation>Die Payload war verschlüsselt und wird nicht aufbewahrt: Danach ist sie nicht mehr zu bekommen.</translation>
-    </message>
-    <message>
-        <source>The broker&apos;s list told no payload, so none is kept: after this it cannot be had again.</source>
-        <translation>Die Liste des Brokers hat keine Payload genannt, darum wird keine aufbewahrt: Danach ist sie nicht mehr zu bekommen.</translation>
-    </message>
-    <message>
-        <source>The dead letter of %1 in %2 is deleted and not sent again. It is kept in the journal file.</source>
-        <translation>Der Dead Letter von %1 in %2 wird gelöscht und nicht noch einmal gesendet. Er wird in der Journaldatei aufbewahrt.</translation>
-    </message>
-    <message>
-        <source>The dead letter of %1 in %2 is deleted and not sent again. It is kept in the journal file, without its payload.</source>
-        <translation>Der Dead Letter von %1 in %2 wird gelöscht und nicht noch einmal gesendet. Er wird in der Journaldatei aufbewahrt, ohne seine Payload.</translation>
-    </message>
-    <message>
         <source>message %1</source>
         <translation>Nachricht %1</translation>
+    </message>
+    <message>
+        <source>The dead letter of %1 in %2 is deleted and not sent again. It goes to the trash.</source>
+        <translation>Der Dead Letter von %1 in %2 wird gelöscht und nicht erneut gesendet. Er kommt in den Papierkorb.</translation>
     </message>
 </context>
 <context>
@@ -4491,6 +4587,10 @@ queue:  group:  partition:  error:  payload:  id:  trace:  size:&gt;1MB  retries
         <source>Not sent along, because the broker itself writes them: %1</source>
         <translation>Nicht mitgesendet, weil der Broker sie selbst schreibt: %1</translation>
     </message>
+    <message>
+        <source>Headers that this broker does not support: %1</source>
+        <translation>Header, die dieser Broker nicht unterstützt: %1</translation>
+    </message>
 </context>
 <context>
     <name>dlo::HeaderDelegate</name>
@@ -4738,6 +4838,10 @@ queue:  group:  partition:  error:  payload:  id:  trace:  size:&gt;1MB  retries
     <message>
         <source>Edit as text</source>
         <translation>Als Text bearbeiten</translation>
+    </message>
+    <message>
+        <source>This broker does not support headers, so this message cannot be republished to it.</source>
+        <translation>Dieser Broker unterstützt keine Header, daher lässt sich diese Nachricht dort nicht neu veröffentlichen.</translation>
     </message>
 </context>
 <context>
@@ -5504,6 +5608,10 @@ Nicht möglich: %2</translation>
     <message>
         <source>No action of this connection has an unknown outcome.</source>
         <translation>Keine Aktion dieser Verbindung hat einen unbekannten Ausgang.</translation>
+    </message>
+    <message>
+        <source>The broker did not keep the body of this dead letter and cannot replay it.</source>
+        <translation>Der Broker hat den Inhalt dieses Dead Letters nicht gespeichert und kann ihn nicht erneut zustellen.</translation>
     </message>
 </context>
 <context>
@@ -6369,6 +6477,14 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <source>The list is not read to its end, so many more may be lost. They are counted when it is.</source>
         <translation>Die Liste ist nicht zu Ende gelesen, es können also viel mehr verloren gehen. Sie werden danach gezählt.</translation>
     </message>
+    <message>
+        <source>This cannot be undone: messages that expire on arrival are not kept in the trash.</source>
+        <translation>Das lässt sich nicht rückgängig machen: Nachrichten, die bei der Ankunft ablaufen, kommen nicht in den Papierkorb.</translation>
+    </message>
+    <message>
+        <source>E&amp;xport them first…</source>
+        <translation>Zuerst e&amp;xportieren …</translation>
+    </message>
 </context>
 <context>
     <name>dlo::MoveFlow</name>
@@ -6830,6 +6946,22 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <source>cannot be written at the moment</source>
         <translation>im Augenblick nicht zu schreiben</translation>
     </message>
+    <message>
+        <source>The broker did not keep the body of this dead letter. It can be republished only while the original message still exists.</source>
+        <translation>Der Broker hat den Inhalt dieses Dead Letters nicht gespeichert. Er lässt sich nur neu veröffentlichen, solange die ursprüngliche Nachricht noch existiert.</translation>
+    </message>
+    <message>
+        <source>The broker did not keep the body of this dead letter. This payload was recovered from the original message: it can be republished, but not replayed.</source>
+        <translation>Der Broker hat den Inhalt dieses Dead Letters nicht gespeichert. Diese Payload stammt aus der ursprünglichen Nachricht: Sie lässt sich neu veröffentlichen, aber nicht erneut zustellen.</translation>
+    </message>
+    <message>
+        <source>encryption unknown</source>
+        <translation>Verschlüsselung unbekannt</translation>
+    </message>
+    <message>
+        <source>The queue&apos;s encryption setting could not be read, so the payload is treated as decrypted and is not written to disk.</source>
+        <translation>Die Verschlüsselungseinstellung der Queue konnte nicht gelesen werden. Die Payload wird daher als entschlüsselt behandelt und nicht auf die Festplatte geschrieben.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::PayloadViews</name>
@@ -6969,10 +7101,6 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>P&amp;artition:</translation>
     </message>
     <message>
-        <source>It is being tried to which of them the change applies…</source>
-        <translation>Es wird geprüft, auf welche die Änderung passt …</translation>
-    </message>
-    <message>
         <source>There is nothing that could be done.</source>
         <translation>Es gibt nichts, was getan werden könnte.</translation>
     </message>
@@ -7011,10 +7139,6 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
     <message>
         <source>All its dead letters, unchanged, and without passing through this computer</source>
         <translation>Alle ihre Dead Letters, unverändert und ohne den Weg über diesen Rechner</translation>
-    </message>
-    <message>
-        <source>Checking which of them would be refused…</source>
-        <translation>Es wird geprüft, welche davon abgelehnt würden…</translation>
     </message>
     <message>
         <source>One plan takes at most %1 letters. Select fewer, and the rest afterwards.</source>
@@ -7145,6 +7269,65 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
     <message>
         <source>Saved at the broker.</source>
         <translation>Beim Broker gespeichert.</translation>
+    </message>
+    <message>
+        <source>Now: unknown. Setting a policy replaces the current one.</source>
+        <translation>Jetzt: unbekannt. Eine neue Regel ersetzt die bestehende.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::PreflightPanel</name>
+    <message>
+        <source>Skip the messages that have side effects</source>
+        <translation>Nachrichten mit Nebenwirkungen überspringen</translation>
+    </message>
+    <message>
+        <source>Force it, and remove whatever shares the transaction id</source>
+        <translation>Erzwingen und alles mit derselben Transaktions-ID entfernen</translation>
+    </message>
+    <message>
+        <source>Create the new queue</source>
+        <translation>Die neue Queue anlegen</translation>
+    </message>
+    <message>
+        <source>Delete payloads that cannot be restored</source>
+        <translation>Payloads löschen, die sich nicht wiederherstellen lassen</translation>
+    </message>
+    <message>
+        <source>Export first…</source>
+        <translation>Zuerst exportieren…</translation>
+    </message>
+    <message>
+        <source>Check again</source>
+        <translation>Erneut prüfen</translation>
+    </message>
+    <message>
+        <source>This dead letter is no longer in the queue.</source>
+        <translation>Dieser Dead Letter ist nicht mehr in der Queue.</translation>
+    </message>
+    <message>
+        <source>The plan was made for another account.</source>
+        <translation>Der Plan wurde für ein anderes Konto erstellt.</translation>
+    </message>
+    <message>
+        <source>The effects of this action could not be checked. %1</source>
+        <translation>Die Auswirkungen dieser Aktion ließen sich nicht prüfen. %1</translation>
+    </message>
+    <message>
+        <source>Checking the effects of this action…</source>
+        <translation>Die Auswirkungen dieser Aktion werden geprüft…</translation>
+    </message>
+    <message>
+        <source>There is nothing that could be done.</source>
+        <translation>Es gibt nichts, was getan werden könnte.</translation>
+    </message>
+    <message>
+        <source>Correct the name of the queue, or confirm that it is to be created.</source>
+        <translation>Korrigieren Sie den Namen der Queue oder bestätigen Sie, dass sie angelegt werden soll.</translation>
+    </message>
+    <message>
+        <source>Export the payloads first, or confirm that they cannot be restored.</source>
+        <translation>Exportieren Sie die Payloads zuerst oder bestätigen Sie, dass sie sich nicht wiederherstellen lassen.</translation>
     </message>
 </context>
 <context>
@@ -7277,6 +7460,10 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <source>It goes on for up to %1 seconds: what arrives in that time may go too, and no second purge is taken.</source>
         <translation>Es dauert bis zu %1 Sekunden: Was in dieser Zeit ankommt, kann mit verschwinden, und ein zweites Leeren wird nicht angenommen.</translation>
     </message>
+    <message>
+        <source>This cannot be undone.</source>
+        <translation>Das lässt sich nicht rückgängig machen.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::PurgeFlow</name>
@@ -7354,6 +7541,10 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
     <message>
         <source>They are given back at once. Once you agree, a list is read when you choose it, refresh it, or act on its letters.</source>
         <translation>Sie werden sofort zurückgegeben. Sobald Sie zustimmen, wird eine Liste gelesen, wenn Sie sie wählen, auffrischen oder etwas mit ihren Dead Letters tun.</translation>
+    </message>
+    <message>
+        <source>It could not be determined whether this is a dead-letter queue: its messages may be waiting for a consumer.</source>
+        <translation>Es ließ sich nicht ermitteln, ob dies eine Dead-Letter-Queue ist: Ihre Nachrichten warten vielleicht auf einen Consumer.</translation>
     </message>
 </context>
 <context>
@@ -8338,6 +8529,10 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <source>Payload</source>
         <translation>Payload</translation>
     </message>
+    <message>
+        <source>Removed together with another dead letter</source>
+        <translation>Zusammen mit einem anderen Dead Letter entfernt</translation>
+    </message>
 </context>
 <context>
     <name>dlo::TrashRuleDialog</name>
@@ -8617,6 +8812,93 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
     </message>
 </context>
 <context>
+    <name>dlo::UnfinishedBatchPane</name>
+    <message>
+        <source>&amp;Stop</source>
+        <translation>An&amp;halten</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>Fortschritt</translation>
+    </message>
+    <message>
+        <source>Unfinished actions</source>
+        <translation>Unerledigte Aktionen</translation>
+    </message>
+    <message>
+        <source>Find out what happened to %1 actions?</source>
+        <translation>Den Ausgang von %1 Aktionen ermitteln?</translation>
+    </message>
+    <message>
+        <source>Each dead letter is looked up at the broker, and removals that are still due are carried out.</source>
+        <translation>Jeder Dead Letter wird beim Broker gesucht, und ausstehende Löschungen werden ausgeführt.</translation>
+    </message>
+    <message>
+        <source>A message is pushed again under the same transaction id while the broker should still know that id. A queue without deduplication then gets a second copy.</source>
+        <translation>Eine Nachricht wird mit derselben Transaktions-ID erneut gesendet, solange der Broker diese ID noch kennen sollte. Eine Queue ohne Deduplizierung erhält dann eine zweite Kopie.</translation>
+    </message>
+    <message>
+        <source>&amp;Find out now</source>
+        <translation>Jetzt &amp;herausfinden</translation>
+    </message>
+    <message>
+        <source>Mark %1 actions as arrived?</source>
+        <translation>%1 Aktionen als angekommen markieren?</translation>
+    </message>
+    <message>
+        <source>Nothing is sent. The dead letters of republish and delete actions are removed now; other actions are only closed.</source>
+        <translation>Es wird nichts gesendet. Bei Neuveröffentlichungen und Löschungen werden die Dead Letters jetzt entfernt; andere Aktionen werden nur abgeschlossen.</translation>
+    </message>
+    <message>
+        <source>If a message did not arrive, it will be missing in the destination and only the trash has it, which keeps no decrypted payload. Check the destination first.</source>
+        <translation>Ist eine Nachricht nicht angekommen, fehlt sie im Ziel und liegt nur noch im Papierkorb, der keine entschlüsselte Payload aufbewahrt. Prüfen Sie zuerst das Ziel.</translation>
+    </message>
+    <message>
+        <source>&amp;Mark as arrived</source>
+        <translation>Als angekommen &amp;markieren</translation>
+    </message>
+    <message>
+        <source>Mark %1 actions as not arrived?</source>
+        <translation>%1 Aktionen als nicht angekommen markieren?</translation>
+    </message>
+    <message>
+        <source>The actions are closed and their dead letters can be sent again. Nothing is sent now.</source>
+        <translation>Die Aktionen werden abgeschlossen, und ihre Dead Letters können erneut gesendet werden. Jetzt wird nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>If a message did arrive, sending it again delivers it twice. Check the destination first.</source>
+        <translation>Ist eine Nachricht doch angekommen, wird sie beim erneuten Senden doppelt zugestellt. Prüfen Sie zuerst das Ziel.</translation>
+    </message>
+    <message>
+        <source>Known to have arrived, and left open: %1.</source>
+        <translation>Nachweislich angekommen und weiter offen: %1.</translation>
+    </message>
+    <message>
+        <source>&amp;Mark as not arrived</source>
+        <translation>Als nicht angekommen &amp;markieren</translation>
+    </message>
+    <message>
+        <source>Closed: %1 of %2.</source>
+        <translation>Abgeschlossen: %1 von %2.</translation>
+    </message>
+    <message>
+        <source>Still open: %1.</source>
+        <translation>Noch offen: %1.</translation>
+    </message>
+    <message>
+        <source>Not started: %1.</source>
+        <translation>Nicht begonnen: %1.</translation>
+    </message>
+    <message>
+        <source>Resume the run or send the dead letters again.</source>
+        <translation>Setzen Sie den Lauf fort oder senden Sie die Dead Letters erneut.</translation>
+    </message>
+    <message>
+        <source>Select an action to see why it is still open.</source>
+        <translation>Wählen Sie eine Aktion aus, um zu sehen, warum sie noch offen ist.</translation>
+    </message>
+</context>
+<context>
     <name>dlo::UnfinishedDialog</name>
     <message>
         <source>&amp;Find out…</source>
@@ -8715,6 +8997,18 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
     <message>
         <source>It did &amp;not begin…</source>
         <translation>Sie begann &amp;nicht …</translation>
+    </message>
+    <message>
+        <source>Selected: %1 of %2.</source>
+        <translation>Ausgewählt: %1 von %2.</translation>
+    </message>
+    <message>
+        <source>They &amp;arrived…</source>
+        <translation>Sie sind &amp;angekommen …</translation>
+    </message>
+    <message>
+        <source>They did &amp;not arrive…</source>
+        <translation>Sie sind &amp;nicht angekommen …</translation>
     </message>
 </context>
 <context>
@@ -9685,6 +9979,10 @@ Nicht möglich: %2</translation>
         <source>What was sent died again: %1</source>
         <translation>Was gesendet wurde, ist wieder gescheitert: %1</translation>
     </message>
+    <message>
+        <source>Removed together with another dead letter that had the same transaction id.</source>
+        <translation>Zusammen mit einem anderen Dead Letter mit derselben Transaktions-ID entfernt.</translation>
+    </message>
 </context>
 <context>
     <name>overviewtexts</name>
@@ -10086,28 +10384,12 @@ Nicht möglich: %2</translation>
         <translation>%1 ausgelassen</translation>
     </message>
     <message>
-        <source>Left alone: one before it in its partition was not done.</source>
-        <translation>Ausgelassen: Einer davor in seiner Partition gelang nicht.</translation>
-    </message>
-    <message>
         <source>Left alone: another window, run or program works on it.</source>
         <translation>Ausgelassen: Ein anderes Fenster, ein anderer Lauf oder ein anderes Programm arbeitet daran.</translation>
     </message>
     <message>
         <source>Left alone: an earlier action on it has an unknown outcome. Find out under “Unfinished actions”.</source>
         <translation>Ausgelassen: Der Ausgang einer früheren Aktion ist unbekannt. Klären Sie das unter „Unerledigte Aktionen“.</translation>
-    </message>
-    <message>
-        <source>The broker&apos;s list told no payload.</source>
-        <translation>Die Liste des Brokers nannte keine Payload.</translation>
-    </message>
-    <message>
-        <source>Its payload is encrypted: consumers would get the envelope.</source>
-        <translation>Die Payload ist verschlüsselt: Konsumenten bekämen den Umschlag.</translation>
-    </message>
-    <message>
-        <source>The change does not apply to its payload.</source>
-        <translation>Die Änderung passt nicht auf die Payload.</translation>
     </message>
     <message>
         <source>Replay 1 dead letter</source>
@@ -10174,18 +10456,6 @@ Nicht möglich: %2</translation>
             <numerusform>%Ln Dead Letter &amp;löschen</numerusform>
             <numerusform>%Ln Dead Letters &amp;löschen</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>&amp;Replay the others</source>
-        <translation>Die übrigen &amp;erneut zustellen</translation>
-    </message>
-    <message>
-        <source>&amp;Republish the others</source>
-        <translation>Die übrigen ne&amp;u veröffentlichen</translation>
-    </message>
-    <message>
-        <source>&amp;Delete the others</source>
-        <translation>Die übrigen &amp;löschen</translation>
     </message>
     <message>
         <source>Waiting for the broker</source>
@@ -10292,10 +10562,6 @@ Nicht möglich: %2</translation>
         <translation>Es wird noch einmal versucht. %1</translation>
     </message>
     <message>
-        <source>Its decrypted payload was left out of the file.</source>
-        <translation>Die entschlüsselte Payload wurde in der Datei weggelassen.</translation>
-    </message>
-    <message>
         <source>Put back 1 dead letter</source>
         <translation>1 Dead Letter zurücklegen</translation>
     </message>
@@ -10316,10 +10582,6 @@ Nicht möglich: %2</translation>
             <numerusform>%Ln Dead Letter zurüc&amp;klegen</numerusform>
             <numerusform>%Ln Dead Letters zurüc&amp;klegen</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>&amp;Put the others back</source>
-        <translation>Die übrigen zurüc&amp;klegen</translation>
     </message>
     <message>
         <source>Starts at %1</source>
@@ -10383,6 +10645,18 @@ Nicht möglich: %2</translation>
     <message>
         <source>Writing the plan to disk; nothing is sent before…</source>
         <translation>Der Plan wird gespeichert; vorher wird nichts gesendet …</translation>
+    </message>
+    <message>
+        <source>%1 removed as a side effect</source>
+        <translation>%1 als Nebenwirkung entfernt</translation>
+    </message>
+    <message>
+        <source>To %1.</source>
+        <translation>Nach %1.</translation>
+    </message>
+    <message>
+        <source>Also removes: %1.</source>
+        <translation>Entfernt außerdem: %1.</translation>
     </message>
 </context>
 <context>
@@ -10746,10 +11020,6 @@ Nicht möglich: %2</translation>
         <translation>Jede Consumer-Gruppe des Ziels bekommt die Kopie, auch jene, die erfolgreich waren.</translation>
     </message>
     <message>
-        <source>Dead letters of other consumer groups for the same message are removed too: %1.</source>
-        <translation>Dead Letters anderer Consumer-Gruppen zur selben Nachricht werden auch entfernt: %1.</translation>
-    </message>
-    <message>
         <source>Removing deletes the stored message itself: consumer groups that have not read it yet will never get it.</source>
         <translation>Das Entfernen löscht die gespeicherte Nachricht selbst: Consumer-Gruppen, die sie noch nicht gelesen haben, bekommen sie nie.</translation>
     </message>
@@ -10760,10 +11030,6 @@ Nicht möglich: %2</translation>
     <message>
         <source>If the answer gets lost, repeating it may make a second copy.</source>
         <translation>Geht die Antwort verloren, kann eine Wiederholung eine zweite Kopie machen.</translation>
-    </message>
-    <message>
-        <source>The destination is not among the known queues: sending creates it.</source>
-        <translation>Das Ziel ist nicht unter den bekannten Queues: Das Senden legt es an.</translation>
     </message>
     <message>
         <source>It goes to another place than the one it came from.</source>
@@ -11639,14 +11905,6 @@ Nicht möglich: %2</translation>
         <translation>Finden Sie heraus, was geschah, bevor Sie sonst etwas mit ihm tun.</translation>
     </message>
     <message>
-        <source>If other consumer groups have a dead letter of the same message, it is removed too. Whether there are any is not known, because only a part of this queue&apos;s dead letters is loaded. Choose the queue itself on the left to see those of all groups.</source>
-        <translation>Haben andere Consumer-Gruppen einen Dead Letter derselben Nachricht, wird auch er entfernt. Ob es solche gibt, ist nicht bekannt, denn nur ein Teil der Dead Letters dieser Queue ist geladen. Wählen Sie links die Queue selbst, um die aller Gruppen zu sehen.</translation>
-    </message>
-    <message>
-        <source>Dead letters of other consumer groups for the same message are removed too: %1, and perhaps more, because only a part of this queue&apos;s dead letters is loaded. Choose the queue itself on the left to see those of all groups.</source>
-        <translation>Auch Dead Letters anderer Consumer-Gruppen zu derselben Nachricht werden entfernt: %1, und vielleicht weitere, denn nur ein Teil der Dead Letters dieser Queue ist geladen. Wählen Sie links die Queue selbst, um die aller Gruppen zu sehen.</translation>
-    </message>
-    <message>
         <source>Dead letters of other consumer groups for the same message went with it: %1, and perhaps more.</source>
         <translation>Dead Letters anderer Consumer-Gruppen zu derselben Nachricht gingen mit: %1, und vielleicht weitere.</translation>
     </message>
@@ -11681,10 +11939,6 @@ Nicht möglich: %2</translation>
     <message>
         <source>The new transaction id is %1.</source>
         <translation>Die neue Transaktions-ID ist %1.</translation>
-    </message>
-    <message>
-        <source>Deleted. %1 Only the one you deleted is kept in the journal file; a payload that had been decrypted is not kept.</source>
-        <translation>Gelöscht. %1 Nur der, den Sie gelöscht haben, bleibt in der Journaldatei; ein entschlüsselter Payload bleibt nicht erhalten.</translation>
     </message>
     <message>
         <source>No dead letter of %1 is left that failed before the purge: they were purged, or somebody else removed them.</source>
@@ -11912,10 +12166,6 @@ Nicht möglich: %2</translation>
         <translation>%1 enthält die Nachricht dieser erneuten Zustellung schon%2, von einem früheren Versuch oder dem von jemand anderem. Es wurde keine zweite Kopie gemacht, und der Dead Letter wurde nicht angerührt.</translation>
     </message>
     <message>
-        <source>%1 holds this message once%2. This dead letter was not sent before, as the journal has it: another consumer group&apos;s of the same message was, or the request was repeated on its way, by a proxy for example. No second copy was made, and the dead letter was left alone.</source>
-        <translation>%1 enthält diese Nachricht einmal%2. Dieser Dead Letter wurde laut Journal noch nicht gesendet: Gesendet wurde der einer anderen Consumer-Gruppe zu derselben Nachricht, oder die Anfrage wurde unterwegs wiederholt, zum Beispiel von einem Proxy. Es wurde keine zweite Kopie gemacht, und der Dead Letter wurde nicht angerührt.</translation>
-    </message>
-    <message>
         <source>The message was there already from an earlier attempt; no second copy was made. The dead letter was not removed.%1</source>
         <translation>Die Nachricht war von einem früheren Versuch schon da; es wurde keine zweite Kopie gemacht. Der Dead Letter wurde nicht entfernt.%1</translation>
     </message>
@@ -11958,10 +12208,6 @@ Nicht möglich: %2</translation>
     <message>
         <source>This program republished and removed it on %1%2. Nothing was done now.</source>
         <translation>Dieses Programm hat ihn am %1%2 neu veröffentlicht und entfernt. Jetzt wurde nichts getan.</translation>
-    </message>
-    <message>
-        <source>It goes with another dead letter of the same message, whose removal takes it along. Nothing is sent for it.</source>
-        <translation>Er geht mit einem anderen Dead Letter zu derselben Nachricht mit, dessen Entfernen ihn mitnimmt. Für ihn wird nichts gesendet.</translation>
     </message>
     <message>
         <source>How this broker does it is not documented. If you know that it works, switch it on in the settings of this connection.</source>
@@ -12164,10 +12410,6 @@ Nicht möglich: %2</translation>
         <translation>Zum Entfernen müssen Nachrichten seiner Queue empfangen werden, und deren eigene Dead-Letter-Regel kann sie dann weiterwandern lassen.</translation>
     </message>
     <message>
-        <source>No queue sends its dead letters to this one: its messages may be waiting for a consumer.</source>
-        <translation>Keine Queue schickt ihre Dead Letters in diese: Ihre Nachrichten warten vielleicht auf einen Consumer.</translation>
-    </message>
-    <message>
         <source>The broker tells of a move at about that time, but it may be another one.</source>
         <translation>Der Broker nennt ein Verschieben zu etwa dieser Zeit, aber es kann ein anderes sein.</translation>
     </message>
@@ -12250,6 +12492,262 @@ Nicht möglich: %2</translation>
     <message>
         <source>The new message id is %1.</source>
         <translation>Die neue Nachrichten-ID ist %1.</translation>
+    </message>
+    <message>
+        <source>An AWS file has an invalid line, or repeats a section or key: %1</source>
+        <translation>Eine AWS-Datei enthält eine ungültige Zeile oder wiederholt einen Abschnitt oder Schlüssel: %1</translation>
+    </message>
+    <message>
+        <source>Correct that line, then connect again.</source>
+        <translation>Korrigieren Sie diese Zeile und verbinden Sie sich dann erneut.</translation>
+    </message>
+    <message>
+        <source>AWS_ACCESS_KEY_ID is set, but AWS_SECRET_ACCESS_KEY is not.</source>
+        <translation>AWS_ACCESS_KEY_ID ist gesetzt, AWS_SECRET_ACCESS_KEY aber nicht.</translation>
+    </message>
+    <message>
+        <source>Set both variables or neither.</source>
+        <translation>Setzen Sie beide Variablen oder keine.</translation>
+    </message>
+    <message>
+        <source>This connection is bound to AWS account %1, but the credentials belong to account %2.</source>
+        <translation>Diese Verbindung ist an das AWS-Konto %1 gebunden, die Zugangsdaten gehören aber zum Konto %2.</translation>
+    </message>
+    <message>
+        <source>Switch back to credentials for that account, or edit the connection and rebind it.</source>
+        <translation>Wechseln Sie zu Zugangsdaten dieses Kontos zurück, oder bearbeiten Sie die Verbindung und binden Sie sie neu.</translation>
+    </message>
+    <message>
+        <source>This connection is bound to AWS account %1, and the account of the credentials could not be determined.</source>
+        <translation>Diese Verbindung ist an das AWS-Konto %1 gebunden, und das Konto der Zugangsdaten ließ sich nicht ermitteln.</translation>
+    </message>
+    <message>
+        <source>Allow ListQueues or make STS reachable, or edit the connection and rebind it.</source>
+        <translation>Erlauben Sie ListQueues oder machen Sie STS erreichbar, oder bearbeiten Sie die Verbindung und binden Sie sie neu.</translation>
+    </message>
+    <message>
+        <source>Use --read-anyway to read it regardless.</source>
+        <translation>Mit --read-anyway wird sie trotzdem gelesen.</translation>
+    </message>
+    <message>
+        <source>It could not be determined whether this is a dead-letter queue: its messages may be waiting for a consumer.</source>
+        <translation>Es ließ sich nicht ermitteln, ob dies eine Dead-Letter-Queue ist: Ihre Nachrichten warten vielleicht auf einen Consumer.</translation>
+    </message>
+    <message>
+        <source>The queue URL points to %1, which is not part of this connection.</source>
+        <translation>Die Queue-URL verweist auf %1, was nicht zu dieser Verbindung gehört.</translation>
+    </message>
+    <message>
+        <source>Use the queue&apos;s name, or choose the connection that it belongs to.</source>
+        <translation>Verwenden Sie den Namen der Queue, oder wählen Sie die Verbindung, zu der sie gehört.</translation>
+    </message>
+    <message>
+        <source>The queue URL belongs to AWS account %1, not to this connection&apos;s account. To use a queue in another account, give its ARN.</source>
+        <translation>Die Queue-URL gehört zum AWS-Konto %1, nicht zum Konto dieser Verbindung. Geben Sie für eine Queue in einem anderen Konto ihren ARN an.</translation>
+    </message>
+    <message>
+        <source>This name or ID is not valid for this kind of broker, so the request was not sent.</source>
+        <translation>Dieser Name oder diese ID ist für diese Art von Broker ungültig; die Anfrage wurde nicht gesendet.</translation>
+    </message>
+    <message>
+        <source>Check the spelling.</source>
+        <translation>Prüfen Sie die Schreibweise.</translation>
+    </message>
+    <message>
+        <source>The message was not sent: group and deduplication IDs must be 1 to 128 ASCII letters, digits or punctuation marks.</source>
+        <translation>Die Nachricht wurde nicht gesendet: Gruppen- und Deduplizierungs-IDs müssen aus 1 bis 128 ASCII-Buchstaben, Ziffern oder Satzzeichen bestehen.</translation>
+    </message>
+    <message>
+        <source>Queue depths are not available, because this server does not list its queues.</source>
+        <translation>Queue-Tiefen sind nicht verfügbar, weil dieser Server seine Queues nicht auflistet.</translation>
+    </message>
+    <message>
+        <source>The server at this address has no route for listing queues.</source>
+        <translation>Der Server unter dieser Adresse hat keine Route zum Auflisten von Queues.</translation>
+    </message>
+    <message>
+        <source>Check the URL, or edit the connection and enter the queue IDs.</source>
+        <translation>Prüfen Sie die URL, oder bearbeiten Sie die Verbindung und geben Sie die Queue-IDs ein.</translation>
+    </message>
+    <message>
+        <source>Check the destination.</source>
+        <translation>Prüfen Sie das Ziel.</translation>
+    </message>
+    <message>
+        <source>The broker did not keep the body of this dead letter and cannot replay it.</source>
+        <translation>Der Broker hat den Inhalt dieses Dead Letters nicht gespeichert und kann ihn nicht erneut zustellen.</translation>
+    </message>
+    <message>
+        <source>Republish it while the original message still exists.</source>
+        <translation>Veröffentlichen Sie ihn neu, solange die ursprüngliche Nachricht noch existiert.</translation>
+    </message>
+    <message>
+        <source>The cluster refuses headers until all its nodes are upgraded. Nothing was sent.</source>
+        <translation>Der Cluster lehnt Header ab, bis alle Knoten aktualisiert sind. Es wurde nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>Try again after the upgrade.</source>
+        <translation>Versuchen Sie es nach der Aktualisierung erneut.</translation>
+    </message>
+    <message>
+        <source>The queue or partition name is blank.</source>
+        <translation>Der Name der Queue oder Partition ist leer.</translation>
+    </message>
+    <message>
+        <source>The queue or partition name contains control characters or invalid text.</source>
+        <translation>Der Name der Queue oder Partition enthält Steuerzeichen oder ungültigen Text.</translation>
+    </message>
+    <message>
+        <source>The queue and partition names are too long for this broker.</source>
+        <translation>Die Namen von Queue und Partition sind für diesen Broker zu lang.</translation>
+    </message>
+    <message>
+        <source>encryption unknown, treated as decrypted</source>
+        <translation>Verschlüsselung unbekannt, wird als entschlüsselt behandelt</translation>
+    </message>
+    <message>
+        <source>Destination: %1</source>
+        <translation>Ziel: %1</translation>
+    </message>
+    <message>
+        <source>Dead letters outside the selection that were also removed, and are in the trash: %1.</source>
+        <translation>Dead Letters außerhalb der Auswahl, die ebenfalls entfernt wurden und im Papierkorb liegen: %1.</translation>
+    </message>
+    <message>
+        <source>Messages that may have arrived twice, because somebody else redrove them too: %1.</source>
+        <translation>Nachrichten, die doppelt angekommen sein können, weil jemand anderes sie ebenfalls zurückgesendet hat: %1.</translation>
+    </message>
+    <message>
+        <source>No queue is known to send its dead letters here: these may be live messages.</source>
+        <translation>Es ist keine Queue bekannt, die ihre Dead Letters hierher sendet: Dies können aktive Nachrichten sein.</translation>
+    </message>
+    <message>
+        <source>Also removes dead letters that are not selected: %1. The broker deletes by transaction id, for all consumer groups. They go to the trash.</source>
+        <translation>Entfernt auch nicht ausgewählte Dead Letters: %1. Der Broker löscht nach Transaktions-ID, für alle Consumer-Gruppen. Sie kommen in den Papierkorb.</translation>
+    </message>
+    <message>
+        <source>Different messages among them, which only share the transaction id and are not sent: %1.</source>
+        <translation>Davon andere Nachrichten, die nur dieselbe Transaktions-ID haben und nicht gesendet werden: %1.</translation>
+    </message>
+    <message>
+        <source>The broker has no queue %1. Sending creates it, and no consumer may be reading it.</source>
+        <translation>Der Broker hat keine Queue %1. Das Senden legt sie an, und möglicherweise liest sie kein Consumer.</translation>
+    </message>
+    <message>
+        <source>The broker&apos;s rows have fields that this version does not know and a republish cannot carry: %1. Messages affected: %2. A replay keeps them.</source>
+        <translation>Die Zeilen des Brokers haben Felder, die diese Version nicht kennt und beim erneuten Veröffentlichen nicht mitsenden kann: %1. Betroffene Nachrichten: %2. Ein Replay behält sie.</translation>
+    </message>
+    <message>
+        <source>Order is not kept: within a partition an older message may arrive after a newer one.</source>
+        <translation>Die Reihenfolge bleibt nicht erhalten: In einer Partition kann eine ältere Nachricht nach einer neueren ankommen.</translation>
+    </message>
+    <message>
+        <source>Not checked: the queue has unreadable rows. Any of them may be removed too, and would not be in the trash.</source>
+        <translation>Nicht geprüft: Die Queue hat unlesbare Zeilen. Jede davon kann mit entfernt werden und wäre nicht im Papierkorb.</translation>
+    </message>
+    <message>
+        <source>Not checked: whether the destination exists. If it does not, sending creates it.</source>
+        <translation>Nicht geprüft: ob das Ziel existiert. Falls nicht, legt das Senden es an.</translation>
+    </message>
+    <message>
+        <source>Not checked: the plan does not say which account it was made for.</source>
+        <translation>Nicht geprüft: Der Plan nennt nicht das Konto, für das er erstellt wurde.</translation>
+    </message>
+    <message>
+        <source>Not checked: whether the dead letters are still in the queue.</source>
+        <translation>Nicht geprüft: ob die Dead Letters noch in der Queue sind.</translation>
+    </message>
+    <message>
+        <source>Left alone: one before it in its partition was not done.</source>
+        <translation>Ausgelassen: Einer davor in seiner Partition gelang nicht.</translation>
+    </message>
+    <message>
+        <source>The broker did not provide its payload.</source>
+        <translation>Der Broker hat die Payload nicht geliefert.</translation>
+    </message>
+    <message>
+        <source>The broker did not keep its body, and will not replay it.</source>
+        <translation>Der Broker hat den Inhalt nicht aufbewahrt und führt dafür kein Replay aus.</translation>
+    </message>
+    <message>
+        <source>The plan lacks its headers, or holds a body that the broker did not keep. Make a new plan.</source>
+        <translation>Dem Plan fehlen die Header, oder er enthält einen Inhalt, den der Broker nicht aufbewahrt hat. Erstellen Sie einen neuen Plan.</translation>
+    </message>
+    <message>
+        <source>Its payload is encrypted, and neither the broker nor one of your keys can decrypt it.</source>
+        <translation>Die Payload ist verschlüsselt, und weder der Broker noch einer Ihrer Schlüssel kann sie entschlüsseln.</translation>
+    </message>
+    <message>
+        <source>The change does not apply to its payload.</source>
+        <translation>Die Änderung passt nicht auf die Payload.</translation>
+    </message>
+    <message>
+        <source>Its decrypted payload was left out of the file.</source>
+        <translation>Die entschlüsselte Payload wurde in der Datei weggelassen.</translation>
+    </message>
+    <message>
+        <source>It belongs to another account than the one this connection is signed in to.</source>
+        <translation>Das gehört zu einem anderen Konto als dem, bei dem diese Verbindung angemeldet ist.</translation>
+    </message>
+    <message>
+        <source>The destination&apos;s name begins or ends with a blank, or has a control character.</source>
+        <translation>Der Name des Ziels beginnt oder endet mit einem Leerzeichen oder enthält ein Steuerzeichen.</translation>
+    </message>
+    <message>
+        <source>Skipped: removing it would also remove dead letters that are not selected.</source>
+        <translation>Übersprungen: Das Entfernen würde auch nicht ausgewählte Dead Letters entfernen.</translation>
+    </message>
+    <message>
+        <source>Its queue has unreadable rows, so it is not known what else its removal would delete.</source>
+        <translation>Die Queue hat unlesbare Zeilen; daher ist nicht bekannt, was das Entfernen außerdem löschen würde.</translation>
+    </message>
+    <message>
+        <source>A different message has the same transaction id, and the broker would delete both. Select both, and republish or delete them.</source>
+        <translation>Eine andere Nachricht hat dieselbe Transaktions-ID, und der Broker würde beide löschen. Wählen Sie beide aus und veröffentlichen Sie sie erneut oder löschen Sie sie.</translation>
+    </message>
+    <message>
+        <source>This broker or this credential does not allow it.</source>
+        <translation>Dieser Broker oder diese Zugangsdaten erlauben das nicht.</translation>
+    </message>
+    <message>
+        <source>The broker does not tell which queue it came from. Name a destination.</source>
+        <translation>Der Broker nennt die ursprüngliche Queue nicht. Geben Sie ein Ziel an.</translation>
+    </message>
+    <message>
+        <source>The journal says that it was sent before.</source>
+        <translation>Laut Journal wurde die Nachricht schon einmal gesendet.</translation>
+    </message>
+    <message>
+        <source>No queue is known to send its dead letters to this one: its messages may be waiting for a consumer.</source>
+        <translation>Es ist keine Queue bekannt, die ihre Dead Letters hierher sendet: Die Nachrichten warten vielleicht auf einen Consumer.</translation>
+    </message>
+    <message>
+        <source>Nothing was done. %1</source>
+        <translation>Es wurde nichts getan. %1</translation>
+    </message>
+    <message>
+        <source>Its message is sent once in this run, for another consumer group&apos;s dead letter. It is removed together with that one.</source>
+        <translation>Die Nachricht wird in diesem Lauf einmal gesendet, für den Dead Letter einer anderen Consumer-Gruppe. Dieser hier wird zusammen mit jenem entfernt.</translation>
+    </message>
+    <message>
+        <source>%1 holds this message once%2. This dead letter was not sent before, as the journal has it: another consumer group&apos;s of the same message was, somebody else sent the same repair, or a proxy repeated the request. No second copy was made, and the dead letter was left alone.</source>
+        <translation>%1 enthält diese Nachricht einmal%2. Laut Journal wurde dieser Dead Letter noch nicht gesendet: Entweder wurde der einer anderen Consumer-Gruppe gesendet, jemand anderes hat dieselbe Reparatur gesendet, oder ein Proxy hat die Anfrage wiederholt. Es entstand keine zweite Kopie, und der Dead Letter blieb unberührt.</translation>
+    </message>
+    <message>
+        <source>Deleted. %1 They are kept in the trash; a payload that had been decrypted is not.</source>
+        <translation>Gelöscht. %1 Sie liegen im Papierkorb; eine entschlüsselte Payload wird nicht aufbewahrt.</translation>
+    </message>
+    <message>
+        <source>Sent to %1. The dead letter shares its transaction id with another selected message, and is removed together with that one.</source>
+        <translation>Nach %1 gesendet. Der Dead Letter hat dieselbe Transaktions-ID wie eine andere ausgewählte Nachricht und wird zusammen mit ihr entfernt.</translation>
+    </message>
+    <message>
+        <source>It goes with another dead letter of the same transaction id, whose removal takes it along. Nothing is sent for it.</source>
+        <translation>Er wird zusammen mit einem anderen Dead Letter mit derselben Transaktions-ID entfernt. Für ihn wird nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>This cannot be undone. Payloads that the trash will not have, because they are or may be encrypted, or the broker did not provide them: %1.</source>
+        <translation>Das lässt sich nicht rückgängig machen. Payloads, die nicht in den Papierkorb kommen, weil sie (möglicherweise) verschlüsselt sind oder der Broker sie nicht geliefert hat: %1.</translation>
     </message>
 </context>
 <context>

@@ -50,6 +50,7 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         planrun.h
         plantrial.cpp
         plantrial.h
+        preflightoutput.cpp preflightoutput.h
         queuecheck.cpp
         queuecheck.h
         queuescommand.cpp

@@ -10,11 +10,13 @@
 #include "redrive/journal.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
+#include "session/decryptionkeys.h"
 
 #include <QDir>
 #include <QTimer>
 
 #include <utility>
+#include <QSettings>
 
 using namespace Qt::StringLiterals;
 
@@ -93,6 +95,18 @@ QString CommandContext::plansFolder() const
     const QString folder = m_folders.data + u"/plans"_s;
     QDir().mkpath(folder);
     return folder;
+}
+
+RedrivePlan CommandContext::withKeys(RedrivePlan plan)
+{
+    plan.keys = [this] {
+        if (!m_keys) {
+            m_settings = std::make_unique<QSettings>(m_folders.config + u"/window.ini"_s, QSettings::IniFormat);
+            m_keys = std::make_unique<DecryptionKeys>(*m_settings, *m_secrets);
+        }
+        return DecryptionKeys::values(m_keys.get());
+    };
+    return plan;
 }
 
 Journal &CommandContext::journal()

@@ -8,6 +8,7 @@
 #include "command/commandoutput.h"
 #include "command/environmentcredential.h"
 #include "session/connectionprofile.h"
+#include "redrive/redriveplan.h"
 
 #include <QCoroTask>
 #include <QObject>
@@ -17,8 +18,11 @@
 #include <optional>
 #include <vector>
 
+class QSettings;
+
 namespace dlo {
 
+class DecryptionKeys;
 class Journal;
 class SecretStore;
 
@@ -53,6 +57,8 @@ public:
     //! Made at the first call.
     [[nodiscard]] Journal &journal();
     [[nodiscard]] QString journalFile() const;
+    //! \a plan with the decryption keys that were entered in the window.
+    [[nodiscard]] RedrivePlan withKeys(RedrivePlan plan);
     //! Where plans are kept while they are carried out, to be gone on with after a crash; made when missing.
     [[nodiscard]] QString plansFolder() const;
 
@@ -95,6 +101,8 @@ private:
     std::unique_ptr<SecretStore> m_secrets;
     CommandOutput &m_out;
     std::unique_ptr<Journal> m_journal;
+    std::unique_ptr<QSettings> m_settings;
+    std::unique_ptr<DecryptionKeys> m_keys;
     std::optional<std::vector<ConnectionProfile>> m_profiles;
     std::vector<std::unique_ptr<CommandConnection>> m_connections;
     bool m_sending = false;

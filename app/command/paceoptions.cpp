@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "command/paceoptions.h"
+#include "plan/planhead.h"
 
 using namespace Qt::StringLiterals;
 
@@ -31,7 +32,10 @@ std::vector<CommandOption> options()
         {u"rate"_s, u"N"_s, u"Letters a second at most; 0: as fast as the broker takes them."_s},
         {u"at-once"_s, u"N"_s, u"Requests under way at once, 1 to 64."_s},
         {u"attempts"_s, u"N"_s, u"Tries of a letter to which certainly nothing happened."_s},
-        {u"keep-order"_s, {}, u"Letters of one partition one after the other, oldest first. FIFO groups always are."_s},
+        {u"keep-order"_s, {}, u"Letters of one partition one after the other, oldest first. New plans do."_s},
+        {u"any-order"_s, {}, u"Send letters of one partition concurrently. FIFO groups stay in order."_s},
+        {u"side-effects"_s, u"WORD"_s,
+         u"Where a removal takes dead letters outside the plan along: allow (other consumer groups' of the same message; the default), skip (leave that letter alone) or force (also different messages with the same transaction id)."_s},
         {u"stop-partition"_s, {}, u"After a letter that was not sent nothing more of its partition."_s},
         {u"failure-limit"_s, u"PERCENT"_s, u"Stop when more of the last 20 were not sent; 0: never."_s},
         {u"canary"_s, u"N"_s, u"Send so many first, wait, and stop if any of them died again; 0: none."_s},
@@ -57,6 +61,11 @@ std::expected<RedrivePace, QString> apply(const CommandArguments &arguments, Red
     if (*attempts)
         pace.attempts = int(**attempts);
     pace.stopPartition = pace.stopPartition || arguments.has(u"stop-partition"_s);
+    if (arguments.has(u"any-order"_s)) {
+        if (arguments.has(u"keep-order"_s) || arguments.has(u"stop-partition"_s))
+            return std::unexpected(u"--any-order goes with neither --keep-order nor --stop-partition."_s);
+        pace.keepOrder = false;
+    }
     // Of a partition that goes all at once nothing can be held back.
     pace.keepOrder = pace.keepOrder || arguments.has(u"keep-order"_s) || pace.stopPartition;
     if (*limit)
@@ -68,6 +77,21 @@ std::expected<RedrivePace, QString> apply(const CommandArguments &arguments, Red
     if (*wait)
         pace.canary->wait = std::chrono::milliseconds(qint64(**wait * 1000));
     return pace;
+}
+
+std::expected<void, QString> apply(const CommandArguments &arguments, PlanHead &head)
+{
+    const auto pace = apply(arguments, head.pace);
+    if (!pace)
+        return std::unexpected(pace.error());
+    head.pace = *pace;
+    if (!arguments.has(u"side-effects"_s))
+        return {};
+    const auto policy = planhead::sideEffectPolicyOf(arguments.value(u"side-effects"_s).toUtf8());
+    if (!policy)
+        return std::unexpected(u"--side-effects wants allow, skip or force."_s);
+    head.sideEffects = *policy;
+    return {};
 }
 
 } // namespace dlo::paceoptions

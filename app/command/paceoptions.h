@@ -4,15 +4,17 @@
 #pragma once
 
 #include "command/commandpage.h"
-#include "redrive/redriveplan.h"
+#include "plan/savedplan.h"
 
 #include <expected>
 
 namespace dlo::paceoptions {
 
-//! How fast, in which order and when to stop.
+//! How fast, in which order, when to stop, and what else may be removed.
 [[nodiscard]] std::vector<CommandOption> options();
 //! \a pace with what \a arguments say otherwise. The error is a sentence.
 [[nodiscard]] std::expected<RedrivePace, QString> apply(const CommandArguments &arguments, RedrivePace pace);
+//! The same for the pace and the side effect policy of \a head.
+[[nodiscard]] std::expected<void, QString> apply(const CommandArguments &arguments, PlanHead &head);
 
 } // namespace dlo::paceoptions

@@ -10,8 +10,9 @@
 #include "redrive/journalrow.h"
 #include "session/brokerkey.h"
 #include "brokers/queueroles.h"
-#include "redrive/plantotals.h"
 #include "command/changeerrortext.h"
+#include "plan/runlauncher.h"
+#include "views/common/preflightsentences.h"
 
 #include <QCoreApplication>
 #include <QCoroFuture>
@@ -158,10 +159,8 @@ std::expected<PlanHead, ExitCode> PlanCommand::head()
         return usage(u"remove sends nothing, so there is no --to-queue."_s);
     if (!to.queue.isEmpty())
         head.to = to;
-    const auto pace = paceoptions::apply(arguments(), {});
-    if (!pace)
-        return usage(pace.error());
-    head.pace = *pace;
+    if (const auto applied = paceoptions::apply(arguments(), head); !applied)
+        return usage(applied.error());
     head.name = arguments().value(u"name"_s);
     return head;
 }
@@ -242,14 +241,19 @@ QCoro::Task<ExitCode> PlanCommand::run()
     auto letters = co_await this->letters((*opened)->broker.get());
     if (!letters)
         co_return letters.error();
-    head->program = QCoreApplication::applicationVersion();
-    head->madeAt = QDateTime::currentMSecsSinceEpoch();
+    Broker &broker = *(*opened)->broker;
+    const ConnectionProfile &profile = (*opened)->profile;
+    stampPlan(*head, brokerKey(profile), broker.info(), profile.name, profile.url);
     head->who = journalrow::userName();
-    head->broker = brokerKey((*opened)->profile);
-    head->source = sourceOf(**opened);
-    if (needOrder((*opened)->broker->info().capabilities, *letters))
-        head->pace.keepOrder = head->pace.stopPartition = true;
     SavedPlan plan{.head = *std::move(head), .letters = *std::move(letters)};
+    const auto defaults = defaultPace(plan.head.action, broker.info().capabilities, plan.letters);
+    plan.head.pace = paceoptions::apply(arguments(), defaults).value_or(defaults); // head() has checked them
+    if (plan.head.to && !broker.info().capabilities.deadLetterQueues) {
+        const auto queues = co_await broker.queues();
+        if (queues && !std::ranges::contains(*queues, plan.head.to->queue, &Queue::name))
+            out().warn(codeName(Effect::CreatesQueue),
+                       sentences::effect(Effect::CreatesQueue, {.newQueues = {plan.head.to->queue}}));
+    }
     const auto same = samemessage::choose(context(), **opened, plan);
     PlanWriting writing{.file = arguments().words.at(1),
                         .replace = arguments().has(u"overwrite"_s),

@@ -6,6 +6,7 @@
 #include "command/connectionchoice.h"
 #include "command/queuecheck.h"
 #include "session/brokerkey.h"
+#include "redrive/preconditions.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>
@@ -59,16 +60,15 @@ QString planSentence(const QString &what, const PlanFault &fault)
 }
 
 // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
-QCoro::Task<std::expected<SavedPlan, ExitCode>> openPlanFile(CommandContext *context, QString file, QString named)
+QCoro::Task<std::expected<SavedPlan, ExitCode>> openPlanFile(CommandContext *context, QString file)
 {
     std::stop_source stop;
     QObject::connect(context, &CommandContext::interrupted, context, [stop]() mutable { stop.request_stop(); });
     auto future = QtConcurrent::run([file, token = stop.get_token()] { return openPlan({.file = file}, token); });
     auto plan = co_await qCoro(future).takeResult();
     if (!plan) {
-        co_return std::unexpected(context->out().fail(
-            ExitCode::File, planSentence(u"\"%1\""_s.arg(named.isEmpty() ? file : named), plan.error()),
-            plan.error().error));
+        co_return std::unexpected(
+            context->out().fail(ExitCode::File, planSentence(u"\"%1\""_s.arg(file), plan.error()), plan.error().error));
     }
     co_return *std::move(plan);
 }
@@ -106,34 +106,15 @@ QCoro::Task<CommandContext::Opened> openBrokerOf(CommandContext *context, PlanHe
 
 ExitCode mayCarryOut(CommandContext &context, const CommandConnection &connection, const PlanHead &plan)
 {
-    std::vector<Ability> needed;
-    switch (plan.action) {
-    case RedriveAction::Replay:
-        needed = {plan.to ? Ability::ReplayElsewhere : Ability::Replay};
-        break;
-    case RedriveAction::Republish:
-        needed = {Ability::Push};
-        if (plan.removeOriginal)
-            needed.push_back(Ability::Remove);
-        break;
-    case RedriveAction::Remove:
-        needed = {Ability::Remove};
-        break;
-    case RedriveAction::Push:
-        needed = {Ability::Push};
-        break;
-    case RedriveAction::Purge: // no parts of a plan
-        needed = {Ability::Purge};
-        break;
-    case RedriveAction::MoveAll:
-        needed = {Ability::MoveAll};
-        break;
-    }
-    for (const Ability each : needed) {
-        if (const Permission able = connection.broker->info().capabilities.can(each); !able)
-            return refuse(context, able);
-    }
-    return ExitCode::Done;
+    const BrokerInfo &info = connection.broker->info();
+    if (!plan.account.isEmpty() && plan.account != info.account)
+        return context.out().fail(
+            ExitCode::Refused,
+            u"The plan is for the account \"%1\", not for \"%2\": nothing was sent."_s.arg(plan.account, info.account),
+            {.code = codeName(VerdictCode::OtherAccount)});
+    const Permission able
+        = preconditions::ability(info.capabilities, plan.action, plan.to.has_value(), plan.removeOriginal);
+    return able ? ExitCode::Done : refuse(context, able);
 }
 
 } // namespace dlo

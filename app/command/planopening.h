@@ -8,9 +8,8 @@
 
 namespace dlo {
 
-//! Reads a plan file on a worker; what is wrong with it has been said (ExitCode::File), of \a named when it is known to
-//! the person under that name.
-QCoro::Task<std::expected<SavedPlan, ExitCode>> openPlanFile(CommandContext *context, QString file, QString named = {});
+//! Reads a plan file on a worker; what is wrong with it has been said (ExitCode::File).
+QCoro::Task<std::expected<SavedPlan, ExitCode>> openPlanFile(CommandContext *context, QString file);
 
 //! Why \a what, a file, cannot be used as a plan.
 [[nodiscard]] QString planSentence(const QString &what, const PlanFault &fault);

@@ -6,6 +6,8 @@
 #include "command/jsonrecord.h"
 #include "command/redriverecord.h"
 #include "views/common/sentences.h"
+#include "command/preflightoutput.h"
+#include "views/common/preflightsentences.h"
 
 #include <array>
 
@@ -25,82 +27,96 @@ bool hasEnded(RowState state)
 }
 
 //! Why it stopped by itself.
-QString sentenceOf(const QString &halt)
+QString sentenceOf(HaltReason halt)
 {
-    if (halt == "auth"_L1)
+    switch (halt) {
+    case HaltReason::Auth:
         return u"Stopped: the broker does not accept the credential any more."_s;
-    if (halt == "journal"_L1)
+    case HaltReason::Journal:
         return u"Stopped: the journal cannot be written, and nothing is sent without it."_s;
-    if (halt == "failure-limit"_L1)
+    case HaltReason::FailureLimit:
         return u"Stopped: too many of the last ones were not sent as asked."_s;
-    if (halt == "canary-died"_L1)
+    case HaltReason::CanaryDied:
         return u"Stopped: of those sent first some died again."_s;
-    if (halt == "canary-failed"_L1)
+    case HaltReason::CanaryFailed:
         return u"Stopped: those to be sent first could not all be sent."_s;
-    if (halt == "canary-unchecked"_L1)
+    case HaltReason::CanaryUnchecked:
         return u"Stopped: it could not be found out whether those sent first died again."_s;
-    if (halt.startsWith("plan-file"_L1))
+    case HaltReason::PlanFileChanged:
+    case HaltReason::PlanFileNotRead:
         return u"Stopped: the plan file was changed, or cannot be read any more."_s;
-    if (halt == "cannot-remove"_L1)
+    case HaltReason::CannotRemove:
         return u"Stopped: the broker takes the copies but refuses to remove the dead letters."_s;
-    if (halt == "held-by-another"_L1)
+    case HaltReason::HeldByAnother:
         return u"Stopped: the letters are held by another consumer, or still by a run that was interrupted."_s;
-    if (halt == "tls"_L1)
+    case HaltReason::Tls:
         return u"Stopped: no secure connection could be made."_s;
+    case HaltReason::ReadOnly:
+        return u"Stopped: the connection is read-only."_s;
+    case HaltReason::OtherAccount:
+        return u"Stopped: the plan was made for another account."_s;
+    case HaltReason::SecondOperator:
+        return u"Stopped: somebody else seems to be redriving the same dead letters. Agree on who continues."_s;
+    case HaltReason::None:
+    case HaltReason::NotConnected:
+    case HaltReason::Network:
+    case HaltReason::Unavailable:
+    case HaltReason::RateLimited:
+        break;
+    }
     return u"Stopped: the broker gives no answer, or asks to be left alone."_s;
 }
 
-//! Why a letter was not carried out that nothing was tried with.
-QString whyNotTried(const QString &code)
+QString sentenceOf(const RedriveRow &row, bool isDryRun)
 {
-    if (code == "partition-stopped"_L1)
-        return u"Left alone: one before it in its partition was not done."_s;
-    if (code == "no-payload"_L1)
-        return u"The broker's list told no payload."_s;
-    if (code == "not-decryptable"_L1)
-        return u"Its payload is encrypted: consumers would get the envelope."_s;
-    if (code == "payload-left-out"_L1)
-        return u"Its decrypted payload was left out of the file."_s;
-    if (code == "does-not-apply"_L1)
-        return u"The change does not apply to its payload."_s;
-    return code.isEmpty() ? QString() : u"Left alone (%1)."_s.arg(code);
+    if (!row.verdict || row.code == VerdictCode::PartitionStopped)
+        return sentences::ofRefusal({row.code, row.detail});
+    if (row.state != RowState::Done || (!isDryRun && row.code != VerdictCode::None))
+        return sentences::ofVerdict(*row.verdict).what;
+    QStringList parts;
+    if (isDryRun && row.verdict->action != RedriveAction::Remove)
+        parts << u"to "_s + sentences::destination(row.verdict->to);
+    if (!row.verdict->alsoRemoved.isEmpty())
+        parts << u"with the dead letter of "_s + row.verdict->alsoRemoved.join(u", "_s);
+    return parts.join(u", "_s);
 }
 
-QString sentenceOf(const RedriveRow &row)
+ExitCode codeOf(HaltReason halt)
 {
-    if (!row.verdict)
-        return whyNotTried(row.code);
-    if (row.state == RowState::Skipped && row.code == "partition-stopped"_L1) // tried before, in vain
-        return whyNotTried(row.code);
-    return row.state == RowState::Done && row.code.isEmpty() ? QString() : sentences::ofVerdict(*row.verdict).what;
-}
-
-ExitCode codeOf(const QString &halt)
-{
-    if (halt == "auth"_L1)
+    switch (halt) {
+    case HaltReason::Auth:
         return ExitCode::Credential;
-    if (halt == "journal"_L1)
+    case HaltReason::Journal:
         return ExitCode::Journal;
-    if (halt == "read-only"_L1)
+    case HaltReason::ReadOnly:
+    case HaltReason::OtherAccount:
         return ExitCode::Refused;
-    if (halt.startsWith("canary-"_L1) || halt == "failure-limit"_L1)
+    case HaltReason::CanaryDied:
+    case HaltReason::CanaryFailed:
+    case HaltReason::CanaryUnchecked:
+    case HaltReason::FailureLimit:
+    case HaltReason::SecondOperator:
         return ExitCode::Incomplete;
-    return halt.startsWith("plan-file"_L1) ? ExitCode::File : ExitCode::Broker;
+    case HaltReason::PlanFileChanged:
+    case HaltReason::PlanFileNotRead:
+        return ExitCode::File;
+    default:
+        return ExitCode::Broker;
+    }
 }
-
 } // namespace
 
-void PlanReport::row(qsizetype index, const DeadLetter &letter, const RedriveRow &row)
+void PlanReport::row(qsizetype index, const DeadLetter &letter, const RedriveRow &row, bool isDryRun)
 {
     if (m_told[std::size_t(index)] || !hasEnded(row.state))
         return;
     m_told[std::size_t(index)] = true;
-    m_unresolved = m_unresolved || (row.state == RowState::Skipped && row.code == "unresolved"_L1);
+    m_unresolved = m_unresolved || (row.state == RowState::Skipped && row.code == VerdictCode::Unresolved);
     if (m_out.isJson()) {
         m_out.record(redriverecord::ofRow(index, letter.key(), row));
         return;
     }
-    m_out.line(redriverecord::nameOf(row.state).leftJustified(18) + letter.rowId + u"  "_s + sentenceOf(row));
+    m_out.line(redriverecord::nameOf(row.state).leftJustified(18) + letter.rowId + u"  "_s + sentenceOf(row, isDryRun));
 }
 
 void PlanReport::progress(const RedriveCounts &counts, double perSecond, std::optional<std::chrono::seconds> left)
@@ -115,17 +131,35 @@ void PlanReport::progress(const RedriveCounts &counts, double perSecond, std::op
     m_out.note(text, JsonRecord().raw("progress", json.take()).take());
 }
 
-void PlanReport::sum(std::optional<qint64> run, const RedriveCounts &counts, const QString &halt)
+void PlanReport::sum(std::optional<qint64> run, const RedriveCounts &counts, HaltReason halt,
+                     const QMap<QString, qsizetype> &alsoRemoved, const PreflightReport *preflight)
 {
     if (m_out.isJson()) {
         JsonRecord sum;
         sum.number("run", run).number("matched", counts.matched());
         for (const RowState state : countedStates)
             sum.number(redriverecord::nameOf(state).toLatin1(), counts.of(state));
-        sum.text("halt", halt);
-        m_out.record(JsonRecord().raw("sum", sum.take()).take());
+        sum.text("halt", codeName(halt));
+        // Beside the sum, whose numbers add up.
+        JsonRecord last;
+        last.raw("sum", sum.take());
+        last.raw("sideEffects",
+                 JsonRecord()
+                     .number("alsoRemoved", counts.alsoRemoved)
+                     .raw("groups", preflightoutput::json(alsoRemoved))
+                     .number("possibleDuplicates", counts.possibleDuplicates)
+                     .take());
+        if (preflight)
+            last.raw("preflight", preflightoutput::json(*preflight));
+        m_out.record(last.take());
         return;
     }
+    if (preflight)
+        preflightoutput::print(m_out, *preflight);
+    if (preflight && counts.alsoRemoved > 0)
+        m_out.line(u"Would also remove: %1"_s.arg(sentences::groupCounts(alsoRemoved)));
+    else if (const QString besides = sentences::sideEffects(counts, alsoRemoved); !besides.isEmpty())
+        m_out.line(besides);
     QStringList parts;
     for (const RowState state : countedStates) {
         if (const auto count = counts.of(state); count > 0)
@@ -137,12 +171,13 @@ void PlanReport::sum(std::optional<qint64> run, const RedriveCounts &counts, con
                                        parts.isEmpty() ? u"0"_s : parts.join(u" + "_s)));
 }
 
-ExitCode PlanReport::result(const RedriveCounts &counts, const QString &halt, const std::optional<Error> &error)
+ExitCode PlanReport::result(const RedriveCounts &counts, HaltReason halt, const std::optional<Error> &error)
 {
-    auto code = counts.of(RowState::Done) == counts.matched() ? ExitCode::Done : ExitCode::Incomplete;
-    if (!halt.isEmpty()) {
+    auto code = counts.of(RowState::Done) == counts.matched() && counts.possibleDuplicates == 0 ? ExitCode::Done
+                                                                                                : ExitCode::Incomplete;
+    if (halt != HaltReason::None) {
         const QString why = error ? u' ' + sentences::ofError(*error).what : QString();
-        code = m_out.fail(codeOf(halt), sentenceOf(halt) + why, error.value_or(Error{.code = halt}));
+        code = m_out.fail(codeOf(halt), sentenceOf(halt) + why, error.value_or(Error{.code = codeName(halt)}));
     }
     const bool open = counts.of(RowState::Unknown) + counts.of(RowState::SentNotRemoved) > 0 || m_unresolved;
     if (open)

@@ -6,6 +6,7 @@
 #include "command/commandoutput.h"
 #include "redrive/redriveplan.h"
 #include "redrive/redriveresult.h"
+#include "redrive/preflightreport.h"
 
 #include <optional>
 #include <vector>
@@ -22,13 +23,14 @@ public:
     { }
 
     //! Where a letter stands; told when it has come to its end and was not told before.
-    void row(qsizetype index, const DeadLetter &letter, const RedriveRow &row);
+    void row(qsizetype index, const DeadLetter &letter, const RedriveRow &row, bool isDryRun = false);
     //! How many of how many, on standard error.
     void progress(const RedriveCounts &counts, double perSecond, std::optional<std::chrono::seconds> left);
     //! \a run: of the journal; none for one that only tries.
-    void sum(std::optional<qint64> run, const RedriveCounts &counts, const QString &halt);
+    void sum(std::optional<qint64> run, const RedriveCounts &counts, HaltReason halt,
+             const QMap<QString, qsizetype> &alsoRemoved = {}, const PreflightReport *preflight = nullptr);
     //! The exit code; says why it stopped by itself, when it did (\a halt, see RedriveRunner).
-    [[nodiscard]] ExitCode result(const RedriveCounts &counts, const QString &halt, const std::optional<Error> &error);
+    [[nodiscard]] ExitCode result(const RedriveCounts &counts, HaltReason halt, const std::optional<Error> &error);
 
 private:
     CommandOutput &m_out;

@@ -3,7 +3,6 @@
 
 #include "command/planrun.h"
 
-#include "redrive/canarylook.h"
 #include "redrive/journal.h"
 #include "command/origin.h"
 
@@ -17,78 +16,80 @@ namespace dlo {
 PlanRun::PlanRun(CommandContext &context, CommandConnection &connection, const SavedPlan &plan)
     : m_context(context)
     , m_connection(connection)
-    , m_name(plan.head.name)
+    , m_preflight(context, connection, plan)
     , m_report(context.out(), qsizetype(plan.letters.size()))
 {
-    RedrivePlan redrive = plan.redrivePlan();
-    const QPointer<Broker> broker(connection.broker.get());
-    if (redrive.pace.canary) {
-        redrive.pace.canary->look
-            = [broker](std::vector<Verdict> sent) { return countDiedAgain(broker, std::move(sent)); };
-    }
-    m_runner = std::make_unique<RedriveRunner>(std::move(redrive), originOf(connection.profile), context.journal());
-    m_runner->redriver().setBroker(broker);
-    m_runner->redriver().setLocked(connection.lock.has_value());
+    m_launcher = RunLauncher::create(plan, std::bind_front(&PlanRun::makeRunner, this), context.journal(),
+                                     RunKeeper::Attended::No);
+}
+
+PlanRun::PlanRun(CommandContext &context, CommandConnection &connection, const RunKeeper::Rest &rest)
+    : m_context(context)
+    , m_connection(connection)
+    , m_preflight(context, connection, rest.plan)
+    , m_report(context.out(), qsizetype(rest.plan.letters.size()))
+{
+    m_launcher = RunLauncher::create(rest, std::bind_front(&PlanRun::makeRunner, this), context.journal(),
+                                     RunKeeper::Attended::No);
+}
+
+RedriveRunner *PlanRun::makeRunner(RedrivePlan plan)
+{
+    m_runner = std::make_unique<RedriveRunner>(m_context.withKeys(std::move(plan)), originOf(m_connection.profile),
+                                               m_context.journal());
+    m_runner->redriver().setBroker(m_connection.broker.get());
+    m_runner->redriver().setLocked(m_connection.lock.has_value());
     connect(m_runner.get(), &RedriveRunner::progressed, this, &PlanRun::onProgress);
     connect(m_runner.get(), &RedriveRunner::stateChanged, this, &PlanRun::onState);
-    connect(&context, &CommandContext::interrupted, m_runner.get(), &RedriveRunner::cancel);
+    connect(&m_context, &CommandContext::interrupted, m_runner.get(), &RedriveRunner::cancel);
     // To a terminal more often than into the log of a night.
     m_progress.setInterval(::isatty(STDERR_FILENO) == 1 ? 1'000 : 10'000);
     connect(&m_progress, &QTimer::timeout, this,
             [this] { m_report.progress(counts(), m_runner->rate(), m_runner->timeLeft()); });
+    return m_runner.get();
 }
 
 PlanRun::~PlanRun() = default;
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
-QCoro::Task<ExitCode> PlanRun::run(QString file)
+ExitCode PlanRun::notLaunched(const Error &error)
 {
-    const auto origin = originOf(m_connection.profile);
-    m_keeper = new RunKeeper(m_runner.get(), m_context.journal(),
-                             {.broker = origin.broker,
-                              .connection = origin.connection,
-                              .connectionName = origin.connectionName,
-                              .name = m_name,
-                              .action = m_runner->plan().action,
-                              .planFile = file},
-                             RunKeeper::Attended::No);
-    const auto begun = co_await m_keeper->beginKept();
-    if (!begun && begun.error().code == "being-purged"_L1)
-        co_return m_context.out().fail(ExitCode::Refused,
-                                       u"Nothing was sent: the dead letters of this queue are being purged right now, "
-                                       "from another window or process."_s,
-                                       begun.error());
-    if (!begun)
-        co_return m_context.out().fail(begun.error(), m_context.journalFile());
-    co_return co_await carryOut();
+    if (error.code == "being-purged"_L1)
+        return m_context.out().fail(ExitCode::Refused,
+                                    u"Nothing was sent: the dead letters of this queue are being purged right now, "
+                                    "from another window or process."_s,
+                                    error);
+    if (isJournalTrouble(error.code))
+        return m_context.out().fail(error, m_context.journalFile());
+    return m_context.out().fail(
+        error.code.startsWith("plan-file"_L1) ? ExitCode::File : ExitCode::Journal,
+        u"Nothing was sent: the plan cannot be kept in \"%1\" for the time of the run: %2"_s.arg(
+            m_context.plansFolder(), error.serverText.isEmpty() ? error.code : error.serverText),
+        error);
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
-QCoro::Task<ExitCode> PlanRun::goOn(RunKeeper::Rest rest)
+QCoro::Task<ExitCode> PlanRun::run()
 {
-    m_keeper = new RunKeeper(m_runner.get(), m_context.journal(), rest.run, RunKeeper::Attended::No);
-    m_keeper->goOn(rest);
-    co_return co_await carryOut();
-}
-
-QCoro::Task<ExitCode> PlanRun::carryOut()
-{
+    if (!m_context.isInterrupted())
+        co_await m_preflight.warn();
     m_context.setSending(true);
-    if (!m_context.isInterrupted()) {
-        m_runner->start();
-        m_progress.start();
-        co_await m_over;
-        m_progress.stop();
+    if (m_context.isInterrupted())
+        m_runner->cancel();
+    if (const auto launched = co_await m_launcher->launch(); !launched) {
+        m_context.setSending(false);
+        co_return notLaunched(launched.error());
     }
+    m_progress.start();
+    co_await m_over;
+    m_progress.stop();
     m_context.setSending(false);
     // What waits still can be gone on with, whoever stopped it.
-    const auto noted = co_await m_keeper->settle();
+    const auto noted = co_await m_launcher->keeper().settle();
     if (!noted)
         m_context.out().warn(noted.error().code, u"How the run ended could not be written to the journal."_s);
-    m_report.sum(m_runner->run(), counts(), m_runner->haltCode());
+    m_report.sum(m_runner->run(), counts(), m_runner->haltReason(), m_runner->alsoRemoved());
     if (counts().of(RowState::NotStarted) > 0)
         m_context.out().note(u"Go on with: dead-letter-office resume %1"_s.arg(m_runner->run()));
-    co_return m_report.result(counts(), m_runner->haltCode(), m_runner->haltError());
+    co_return m_report.result(counts(), m_runner->haltReason(), m_runner->haltError());
 }
 
 void PlanRun::onState()

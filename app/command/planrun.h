@@ -6,8 +6,9 @@
 #include "command/commandcontext.h"
 #include "command/planreport.h"
 #include "core/wakeup.h"
-#include "plan/runkeeper.h"
+#include "plan/runlauncher.h"
 #include "redrive/redriverunner.h"
+#include "command/plantrial.h"
 
 #include <QTimer>
 
@@ -23,26 +24,24 @@ class PlanRun : public QObject
     Q_OBJECT
 public:
     PlanRun(CommandContext &context, CommandConnection &connection, const SavedPlan &plan);
+    //! What is left of a run, as RunKeeper::take() gave it.
+    PlanRun(CommandContext &context, CommandConnection &connection, const RunKeeper::Rest &rest);
     ~PlanRun() override;
 
-    //! A new one, of the plan that is kept in \a file (keptplan::keep).
-    QCoro::Task<ExitCode> run(QString file);
-    //! What is left of one, as RunKeeper::take() gave it; its plan is the one given to the constructor.
-    QCoro::Task<ExitCode> goOn(RunKeeper::Rest rest);
-    //! It has begun, and so its plan is its own affair.
-    [[nodiscard]] bool hasBegun() const { return m_runner->run() > 0; }
+    QCoro::Task<ExitCode> run();
 
 private:
-    QCoro::Task<ExitCode> carryOut();
+    RedriveRunner *makeRunner(RedrivePlan plan);
+    ExitCode notLaunched(const Error &error);
     void onProgress(const QList<qsizetype> &rows);
     void onState();
-    [[nodiscard]] RedriveCounts counts() const { return m_keeper->counts(); } //!< of the whole plan
+    [[nodiscard]] RedriveCounts counts() const { return m_launcher->keeper().counts(); } //!< of the whole plan
 
     CommandContext &m_context;
     CommandConnection &m_connection;
-    QString m_name; //!< of the plan
+    PlanTrial m_preflight;
     std::unique_ptr<RedriveRunner> m_runner;
-    QPointer<RunKeeper> m_keeper; //!< from the beginning on; the runner's
+    RunLauncher *m_launcher = nullptr; //!< the runner's
     PlanReport m_report;
     QTimer m_progress;
     Wakeup m_over;

@@ -5,36 +5,54 @@
 
 #include "redrive/journal.h"
 #include "command/origin.h"
+#include "command/preflightoutput.h"
 
 #include <utility>
+
+using namespace Qt::StringLiterals;
 
 namespace dlo {
 
 PlanTrial::PlanTrial(CommandContext &context, CommandConnection &connection, const SavedPlan &plan)
     : m_context(context)
     , m_report(context.out(), qsizetype(plan.letters.size()))
-    , m_trial(plan.redrivePlan(), originOf(connection.profile), context.journal())
+    , m_trial(context.withKeys(plan.redrivePlan()), originOf(connection.profile), context.journal())
 {
     m_trial.setBroker(connection.broker.get());
-    connect(&m_trial, &DryRun::progressed, this, &PlanTrial::onProgress);
-    connect(&m_trial, &DryRun::stateChanged, this, &PlanTrial::onState);
-    connect(&context, &CommandContext::interrupted, &m_trial, &DryRun::cancel);
+
+    connect(&m_trial, &Preflight::stateChanged, this, &PlanTrial::onState);
+    connect(&context, &CommandContext::interrupted, &m_trial, &Preflight::cancel);
 }
 
 PlanTrial::~PlanTrial() = default;
 
 QCoro::Task<ExitCode> PlanTrial::run()
 {
+    connect(&m_trial, &Preflight::progressed, this, &PlanTrial::onProgress);
     m_trial.start();
     co_await m_over;
-    m_report.sum(std::nullopt, m_trial.counts(), m_trial.haltCode());
-    co_return m_report.result(m_trial.counts(), m_trial.haltCode(), m_trial.haltError());
+    const PreflightReport &report = m_trial.report();
+    preflightoutput::warn(m_context.out(), report, m_trial.plan().action);
+    m_report.sum(std::nullopt, report.counts, m_trial.haltReason(), report.alsoRemoved, &report);
+    co_return m_report.result(report.counts, m_trial.haltReason(), m_trial.haltError());
+}
+
+QCoro::Task<void> PlanTrial::warn()
+{
+    m_trial.setMode(Preflight::Mode::Preview);
+    m_trial.start();
+    co_await m_over;
+    preflightoutput::warn(m_context.out(), m_trial.report(), m_trial.plan().action);
+    if (m_trial.haltReason() != HaltReason::None)
+        m_context.out().warn(
+            u"preflight-incomplete"_s,
+            u"The effects of the run could not all be checked beforehand (%1)."_s.arg(codeName(m_trial.haltReason())));
 }
 
 void PlanTrial::onState()
 {
     const auto state = m_trial.state();
-    const bool over = state == DryRun::State::Stopped || state == DryRun::State::Finished;
+    const bool over = state == Preflight::State::Stopped || state == Preflight::State::Finished;
     if (over && !std::exchange(m_isOver, true))
         QMetaObject::invokeMethod(this, [this] { m_over.open(); }, Qt::QueuedConnection);
 }
@@ -42,9 +60,9 @@ void PlanTrial::onState()
 void PlanTrial::onProgress(const QList<qsizetype> &rows)
 {
     for (const qsizetype row : rows)
-        m_report.row(row, m_trial.plan().letters[std::size_t(row)], m_trial.row(row));
+        m_report.row(row, m_trial.plan().letters[std::size_t(row)], m_trial.row(row), true);
     if (m_context.out().isBroken())
-        QMetaObject::invokeMethod(&m_trial, &DryRun::cancel, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(&m_trial, &Preflight::cancel, Qt::QueuedConnection);
 }
 
 } // namespace dlo

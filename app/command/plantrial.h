@@ -7,12 +7,12 @@
 #include "command/planreport.h"
 #include "core/wakeup.h"
 #include "plan/savedplan.h"
-#include "redrive/dryrun.h"
+#include "redrive/preflight.h"
 
 namespace dlo {
 
-/*! Says what carrying out a plan would come to, letter by letter, and sends nothing (DryRun). Read-only connections and
-   locked production do not matter. Once; lives until the event loop has ended. */
+/*! The preflight of a plan on the command line. Read-only connections and locked production do not matter. Once; lives
+    until the event loop has ended. */
 class PlanTrial : public QObject
 {
     Q_OBJECT
@@ -20,7 +20,10 @@ public:
     PlanTrial(CommandContext &context, CommandConnection &connection, const SavedPlan &plan);
     ~PlanTrial() override;
 
+    //! The dry run: a line for each letter, the report and the sum.
     QCoro::Task<ExitCode> run();
+    //! Before a run: only the warnings. Where it cannot finish, the run still checks each letter by itself.
+    QCoro::Task<void> warn();
 
 private:
     void onProgress(const QList<qsizetype> &rows);
@@ -28,7 +31,7 @@ private:
 
     CommandContext &m_context;
     PlanReport m_report;
-    DryRun m_trial;
+    Preflight m_trial;
     Wakeup m_over;
     bool m_isOver = false;
 };

@@ -20,15 +20,8 @@ public:
     QCoro::Task<ExitCode> run() override;
 
 private:
-    QCoro::Task<std::expected<SavedPlan, ExitCode>> plan(QString file, QString named);
-    QCoro::Task<ExitCode> tryOut();
-    QCoro::Task<ExitCode> carryOut(QString file);
-    ExitCode notKept(const Error &error);
-    //! Keeps \a plan in the place of the file it was read from, which held more letters; gives it as it is there.
-    QCoro::Task<std::expected<SavedPlan, ExitCode>> keepChosen(SavedPlan plan);
     std::unique_ptr<PlanTrial> m_trial;
     std::unique_ptr<PlanRun> m_run;
-    QString m_kept; //!< the file that the run is carried out from
 };
 
 } // namespace dlo

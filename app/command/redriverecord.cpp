@@ -23,7 +23,8 @@ void addVerdict(JsonRecord &record, const Verdict &verdict)
         .raw("to", ofDestination(verdict.to))
         .text("newTransactionId", verdict.newTransactionId)
         .text("newMessageId", verdict.newMessageId)
-        .flag("letterGone", verdict.letterGone);
+        .flag("letterGone", verdict.letterGone)
+        .texts("alsoRemoved", verdict.outcome == Outcome::Done ? verdict.alsoRemoved : QStringList());
     if (const auto &earlier = verdict.earlier) {
         record.raw("earlier",
                    JsonRecord()
@@ -133,6 +134,7 @@ QByteArray ofEntry(const JournalEntry &entry)
         .text("step", journalrow::nameOf(entry.step))
         .flag("open", isOpen(entry.step))
         .text("broker", entry.broker)
+        .text("account", entry.account)
         .text("connection", entry.connectionName)
         .text("connectionId", entry.connection)
         .raw("letter", ofKey(entry.letter))
@@ -156,7 +158,7 @@ QByteArray ofVerdict(const Verdict &verdict, qint64 entry)
     JsonRecord record;
     record.number("entry", entry)
         .text("outcome", nameOf(verdict.outcome))
-        .text("code", verdict.code)
+        .text("code", codeName(verdict))
         .raw("letter", ofKey(verdict.letter));
     addVerdict(record, verdict);
     return record.take();
@@ -167,7 +169,7 @@ QByteArray ofRow(qsizetype index, const LetterKey &letter, const RedriveRow &row
     JsonRecord record;
     record.number("row", index)
         .text("outcome", nameOf(row.state))
-        .text("code", row.code)
+        .text("code", codeName(row))
         .number("attempts", row.attempts)
         .raw("letter", ofKey(letter));
     if (row.verdict)
@@ -195,6 +197,8 @@ QByteArray ofRun(const RunRecord &run)
         .text("planFile", run.planFile)
         .raw("counts", counts.take())
         .number("diedAgain", run.diedAgain)
+        .number("alsoRemoved", run.counts.alsoRemoved)
+        .number("possibleDuplicates", run.counts.possibleDuplicates)
         .take();
 }
 

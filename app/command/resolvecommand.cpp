@@ -39,9 +39,9 @@ ExitCode codeFor(const Verdict &verdict)
     case Outcome::Gone:
     case Outcome::Duplicate:
     case Outcome::Failed: // found out: nothing had happened, it is safe to try again
-        return verdict.code == "journal"_L1 ? ExitCode::Journal : ExitCode::Done;
+        return verdict.code == VerdictCode::Journal ? ExitCode::Journal : ExitCode::Done;
     case Outcome::Refused:
-        return verdict.code == "settled"_L1 ? ExitCode::Done : ExitCode::Unknown;
+        return verdict.code == VerdictCode::Settled ? ExitCode::Done : ExitCode::Unknown;
     case Outcome::SentNotRemoved:
     case Outcome::Unknown:
         break;

@@ -71,13 +71,11 @@ QCoro::Task<ExitCode> ResumeCommand::goOn(qint64 id)
         co_return notTaken(id, rest.error());
     if (rest->plan.letters.empty()) { // it died between its last letter and its own line
         PlanReport report(out(), 0);
-        report.sum(id, rest->before, {});
-        co_return report.result(rest->before, {}, std::nullopt);
+        report.sum(id, rest->before, HaltReason::None);
+        co_return report.result(rest->before, HaltReason::None, std::nullopt);
     }
-    const auto pace = paceoptions::apply(arguments(), rest->plan.head.pace);
-    if (!pace)
-        co_return out().fail(ExitCode::Usage, pace.error(), {.code = u"usage"_s});
-    rest->plan.head.pace = *pace;
+    if (const auto applied = paceoptions::apply(arguments(), rest->plan.head); !applied)
+        co_return out().fail(ExitCode::Usage, applied.error(), {.code = u"usage"_s});
     const auto opened = co_await openBrokerOf(&context(), rest->plan.head);
     if (!opened)
         co_return opened.error();
@@ -85,8 +83,8 @@ QCoro::Task<ExitCode> ResumeCommand::goOn(qint64 id)
         co_return out().fail(ExitCode::Refused, *(*opened)->lock, {.code = u"read-only"_s});
     if (const auto may = mayCarryOut(context(), **opened, rest->plan.head); may != ExitCode::Done)
         co_return may;
-    m_run = std::make_unique<PlanRun>(context(), **opened, rest->plan);
-    co_return co_await m_run->goOn(*std::move(rest));
+    m_run = std::make_unique<PlanRun>(context(), **opened, *rest);
+    co_return co_await m_run->run();
 }
 
 QCoro::Task<ExitCode> ResumeCommand::run()

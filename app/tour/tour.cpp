@@ -157,6 +157,8 @@ QCoro::Task<bool> Tour::republish()
     if (!co_await until([this] { return named<QDialog>("sendDialog") != nullptr; },
                         u"the dialog asks before it sends"_s))
         co_return false;
+    if (!co_await readDialog())
+        co_return false;
     co_await picture(u"republish-dialog"_s);
     m_transactionId = named<QWidget>("sendTransactionId")->property("text").toString();
     if (!check(m_transactionId.startsWith(u"fix-"_s), u"the new transaction id is shown: "_s + m_transactionId))
@@ -199,9 +201,9 @@ QCoro::Task<bool> Tour::replay()
     if (!co_await until([this] { return named<QDialog>("sendDialog") != nullptr; },
                         u"the dialog asks before it sends"_s))
         co_return false;
-    co_await picture(u"replay-dialog"_s);
     if (!co_await readDialog())
         co_return false;
+    co_await picture(u"replay-dialog"_s);
     hand::click(*named<QPushButton>("sendConfirm"));
     if (!co_await until([this, before] { return m_office.practiceBroker()->deadLetters(u"payments"_s) == before - 1; },
                         u"the dead letter is back in its queue"_s)
@@ -252,8 +254,12 @@ QCoro::Task<bool> Tour::until(std::function<bool()> condition, QString what)
 
 QCoro::Task<bool> Tour::readDialog()
 {
-    co_return co_await until([this] { return named<CarefulDialog>("sendDialog")->readingTime()->isOver(); },
-                             u"there was time to read the dialog"_s);
+    co_return co_await until(
+        [this] {
+            return named<CarefulDialog>("sendDialog")->readingTime()->isOver()
+                && named<QPushButton>("sendConfirm")->isEnabled();
+        },
+        u"there was time to read the dialog"_s);
 }
 
 bool Tour::check(bool condition, const QString &what)

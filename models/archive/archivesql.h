@@ -19,6 +19,7 @@ namespace dlo::archivesql {
 //! Rows whose action removed the dead letter, or moved it, or may have (fateOf()).
 inline constexpr QLatin1StringView isTrash{
     "((action='remove' AND step IN ('removing','done','unknown'))"
+    " OR (step='gone' AND note='taken-along')"
     " OR (action='republish' AND removes_original AND step IN ('removing','done'))"
     " OR (action='replay' AND (step IN ('removing','done','unknown') OR (step='gone' AND note='gone-unproven'))))"};
 //! Rows of which more is kept than the facts. The condition of an index, too.

@@ -11,6 +11,8 @@ std::optional<TrashFate> fateOf(const JournalEntry &entry)
 {
     const bool open = entry.step == Step::Removing || entry.step == Step::Unknown;
     const bool done = entry.step == Step::Done;
+    if (wasTakenAlong(entry))
+        return TrashFate::Removed;
     switch (entry.action) {
     case RedriveAction::Remove:
         if (done || open)

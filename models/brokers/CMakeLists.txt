@@ -6,6 +6,7 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         capabilities.h
         copyrules.h
         credential.h
+        messageidentity.cpp messageidentity.h
         curlcommand.cpp curlcommand.h
         endpointoptions.cpp endpointoptions.h
         expiry.cpp expiry.h

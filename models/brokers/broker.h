@@ -99,7 +99,7 @@ public:
 
     //! For how long \a queue remembers transaction ids, so that a push repeated meanwhile is Duplicate: as it is set
     //! now; 0 for not at all. Empty: not known, because this broker does not tell it, or not this credential, or just
-    //! now. With Capabilities::dedupForever it has no end, and this is empty.
+    //! now. Recovery takes that for 0. With Capabilities::dedupForever it has no end, and this is empty.
     virtual QCoro::Task<std::optional<std::chrono::seconds>> dedupWindow(QString queue);
 
     //! Depth per queue, and per group where that is cheap.

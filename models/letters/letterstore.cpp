@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "letters/letterstore.h"
+#include "brokers/messageidentity.h"
 
 #include <algorithm>
 #include <utility>
@@ -147,8 +148,7 @@ std::vector<LetterEntry> LetterStore::siblings(const LetterKey &letter) const
     m_byMessage.find(LetterBlock::messageHashOf(letter), [&](quint64 serial) {
         const auto row = rowOf(serial + m_firstIndexed);
         const auto other = row < 0 ? LetterKey() : entry(row).key();
-        if (row >= 0 && other.transactionId == letter.transactionId && other.partitionId == letter.partitionId
-            && other.queue == letter.queue && other.group != letter.group) {
+        if (row >= 0 && shareAddress(other, letter) && other.group != letter.group) {
             rows.push_back(row);
         }
         return false;

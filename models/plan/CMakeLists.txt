@@ -8,5 +8,6 @@ dlo_add_library(NAME plan ROOT ${PROJECT_SOURCE_DIR}/models
         planreader.cpp planreader.h
         planwriter.cpp planwriter.h
         runkeeper.cpp runkeeper.h
+        runlauncher.cpp runlauncher.h
         savedplan.cpp savedplan.h
     LINK dlo_redrive dlo_change dlo_exchange dlo_brokers dlo_core Qt6::Concurrent)

@@ -26,27 +26,6 @@ QString newName(const QString &folder)
     return folder + u'/' + QUuid::createUuid().toString(QUuid::WithoutBraces) + u".plan.jsonl"_s;
 }
 
-Result<QString> keep(const QString &file, const QString &folder)
-{
-    QString kept = newName(folder);
-    QFile from(file);
-    if (QFileInfo(file).isDir())
-        return fail({.kind = ErrorKind::Unavailable, .code = u"file-is-folder"_s});
-    if (!from.open(QIODevice::ReadOnly))
-        return fail({.kind = ErrorKind::Unavailable, .code = u"file-not-read"_s, .serverText = from.errorString()});
-    QFile to(kept);
-    const auto ownerOnly = QFileDevice::ReadOwner | QFileDevice::WriteOwner;
-    bool copied = to.open(QIODevice::WriteOnly | QIODevice::NewOnly, ownerOnly);
-    for (QByteArray part = from.read(1 << 20); copied && !part.isEmpty(); part = from.read(1 << 20))
-        copied = to.write(part) == part.size();
-    if (!copied || !to.flush()) {
-        Error error{.kind = ErrorKind::Unavailable, .code = u"file-not-written"_s, .serverText = to.errorString()};
-        to.remove();
-        return fail(error);
-    }
-    return kept;
-}
-
 void forget(const QString &file, const QString &folder)
 {
     const QFileInfo info(file);

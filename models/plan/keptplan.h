@@ -21,9 +21,7 @@ namespace keptplan {
 [[nodiscard]] QString folderOf(const Journal &journal);
 [[nodiscard]] QString newName(const QString &folder); //!< with its path
 
-//! Keeps \a file in \a folder under a new name, which is the answer. Unavailable "file-not-read" or "file-not-written".
-[[nodiscard]] Result<QString> keep(const QString &file, const QString &folder);
-//! Forgets one that keep() gave for this \a folder; leaves any other file alone.
+//! Forgets one that lies in \a folder; leaves any other file alone.
 void forget(const QString &file, const QString &folder);
 
 //! Forgets those of a day ago and more that nobody needs: their process died before its run began. \a needed: those of

@@ -34,9 +34,13 @@ constexpr double fastest = 1'000'000; //!< a second
 constexpr qint64 mostOfCanary = planfile::mostLetters;
 constexpr std::chrono::milliseconds longestWait = std::chrono::days(30);
 
-constexpr std::array<QByteArrayView, 15> headNames{
-    "format", "version", "program", "name", "madeAtMs",        "who",           "brokerKey", "broker", "action",
-    "to",     "change",  "reason",  "pace", "knowsSentBefore", "removeOriginal"};
+constexpr std::array<QByteArrayView, 18> headNames{
+    "format",    "version",         "program",        "name",    "madeAtMs",    "who",
+    "brokerKey", "broker",          "action",         "to",      "change",      "reason",
+    "pace",      "knowsSentBefore", "removeOriginal", "account", "sideEffects", "ids"};
+//! In the order of SideEffectPolicy and IdScheme.
+constexpr std::array<QByteArrayView, 3> sideEffectWords{"skip", "allow", "force"};
+constexpr std::array<QByteArrayView, 2> idWords{"shared", "journal"};
 constexpr std::array<QByteArrayView, 2> placeNames{"queue", "partition"};
 constexpr std::array<QByteArrayView, 7> paceNames{"atOnce",   "perSecond",    "keepOrder", "stopPartition",
                                                   "attempts", "failureLimit", "canary"};
@@ -251,7 +255,19 @@ void readAction(JsonMembers &of, PlanHead &head)
         head.action = found->action;
 }
 
-void readHead(Reading &reading, JsonMembers &of, PlanHead &head)
+template <typename Enum>
+Enum readWord(JsonMembers &of, QByteArrayView name, std::span<const QByteArrayView> words)
+{
+    of.require(name);
+    const auto word = of.bytes(name);
+    const auto found = std::ranges::find_if(words, [&word](QByteArrayView each) { return each == word; });
+    if (found != words.end())
+        return Enum(found - words.begin());
+    of.note(Code::WrongMember, name);
+    return {};
+}
+
+void readHead(Reading &reading, JsonMembers &of, qint64 version, PlanHead &head)
 {
     for (const QByteArrayView name : {"action", "to", "change", "pace", "knowsSentBefore", "removeOriginal"})
         of.require(name);
@@ -264,6 +280,13 @@ void readHead(Reading &reading, JsonMembers &of, PlanHead &head)
     head.knowsSentBefore = of.flag("knowsSentBefore").value_or(false);
     head.removeOriginal = of.flag("removeOriginal").value_or(true);
     readAction(of, head);
+    if (version == 1) {
+        head.ids = IdScheme::PerJournal;
+    } else {
+        head.account = of.text("account");
+        head.sideEffects = readWord<SideEffectPolicy>(of, "sideEffects", sideEffectWords);
+        head.ids = readWord<IdScheme>(of, "ids", idWords);
+    }
     if (const auto source = of.given("broker"))
         head.source = readSource(reading, *source);
     if (const auto to = of.given("to"))
@@ -305,6 +328,7 @@ QByteArray write(const PlanHead &head)
     appendNumber(out, "madeAtMs", head.madeAt);
     appendText(out, "who", head.who);
     appendText(out, "brokerKey", head.broker);
+    appendText(out, "account", head.account);
     appendSource(out, head.source);
     appendName(out, "action");
     appendString(out, word == actionWords.end() ? QByteArrayView() : word->word);
@@ -314,6 +338,10 @@ QByteArray write(const PlanHead &head)
     out += head.change.toJson();
     appendText(out, "reason", head.reason);
     appendFlag(out, "knowsSentBefore", head.knowsSentBefore);
+    appendName(out, "sideEffects");
+    appendString(out, sideEffectWords[std::size_t(head.sideEffects)]);
+    appendName(out, "ids");
+    appendString(out, idWords[std::size_t(head.ids)]);
     appendName(out, "pace");
     out += paceText(head.pace);
     out += '}';
@@ -334,10 +362,20 @@ std::expected<PlanHead, PlanFault> read(QByteArrayView line)
         return std::unexpected(malformed(u"plan-newer"_s));
     PlanHead head;
     Reading reading;
-    reading.members(*object, headNames, [&](JsonMembers &of) { readHead(reading, of, head); });
+    constexpr std::size_t namesOfVersion1 = 15;
+    const auto names
+        = std::span<const QByteArrayView>(headNames).first(*version == 1 ? namesOfVersion1 : headNames.size());
+    reading.members(*object, names, [&](JsonMembers &of) { readHead(reading, of, *version, head); });
     if (reading.fault)
         return std::unexpected(std::move(*reading.fault));
     return head;
+}
+
+std::optional<SideEffectPolicy> sideEffectPolicyOf(QByteArrayView word)
+{
+    const auto *found = std::ranges::find(sideEffectWords, word);
+    return found == sideEffectWords.end() ? std::nullopt
+                                          : std::optional(SideEffectPolicy(found - sideEffectWords.begin()));
 }
 
 bool begins(QByteArrayView line)

@@ -56,10 +56,10 @@ PlanLetters::Place PlanLetters::place(const ReadLetter &letter, qint64 offset, q
     return {.hash = qHash(letter.letter.key()), .offset = offset, .size = size, .payloadSha256 = sumOf(letter)};
 }
 
-std::expected<DeadLetter, QString> PlanLetters::whole(const DeadLetter &letter) const
+std::expected<DeadLetter, LetterRefusal> PlanLetters::whole(const DeadLetter &letter) const
 {
-    const auto changed = std::unexpected(u"plan-file-changed"_s);
-    const auto notRead = std::unexpected(u"plan-file-not-read"_s);
+    const auto changed = std::unexpected(LetterRefusal{VerdictCode::PlanFileChanged});
+    const auto notRead = std::unexpected(LetterRefusal{VerdictCode::PlanFileNotRead});
     QFile file(m_file);
     if (!file.open(QIODevice::ReadOnly | QIODevice::Unbuffered))
         return QFileInfo::exists(m_file) ? notRead : changed;

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "exchange/lettersfile.h"
+#include "redrive/verdictcode.h"
 
 #include <QString>
 
@@ -42,7 +43,7 @@ public:
 
     [[nodiscard]] static Place place(const ReadLetter &letter, qint64 offset, qsizetype size);
     //! Codes "plan-file-changed" (also when it is not there any more), "plan-file-not-read".
-    [[nodiscard]] std::expected<DeadLetter, QString> whole(const DeadLetter &letter) const;
+    [[nodiscard]] std::expected<DeadLetter, LetterRefusal> whole(const DeadLetter &letter) const;
 
 private:
     QString m_file;

@@ -99,7 +99,7 @@ public:
         const bool leaveOut = isDecrypted && !m_what.decrypted;
         auto letter = wholeOf(held);
         if (!letter)
-            return fail(errorOf(ErrorKind::Unavailable, letter.error()));
+            return fail(errorOf(ErrorKind::Unavailable, codeName(letter.error())));
         const auto size = letter->payload.size();
         auto line = size > m_what.longestLine // do not even make the line
             ? QByteArray()
@@ -121,7 +121,7 @@ public:
     }
 
 private:
-    std::expected<DeadLetter, QString> wholeOf(const DeadLetter &held) const
+    std::expected<DeadLetter, LetterRefusal> wholeOf(const DeadLetter &held) const
     {
         if (!m_what.plan.whole || held.payload.isPresent())
             return held;

@@ -105,12 +105,19 @@ Result<void> makeFolder(const QString &folder)
     return {};
 }
 
-Result<void> writeKept(const PlanWriting &what)
+//! Gives what reads the payloads from the kept file, if the run is to read them from there: the file that the plan came
+//! from may be replaced meanwhile.
+Result<RedrivePlan::LetterFor> writeKept(const PlanWriting &what)
 {
     if (auto made = makeFolder(QFileInfo(what.file).absolutePath()); !made)
-        return made;
+        return fail(made.error());
     const auto written = writePlan(what);
-    return written.error ? Result<void>(fail(*written.error)) : Result<void>();
+    if (written.error)
+        return fail(*written.error);
+    if (!what.plan.whole || written.leftOut > 0)
+        return RedrivePlan::LetterFor();
+    const auto kept = openPlan({.file = what.file, .payloadsHeld = 0});
+    return kept ? kept->whole : RedrivePlan::LetterFor();
 }
 
 // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
@@ -150,17 +157,15 @@ QCoro::Task<Result<void>> RunKeeper::begin(SavedPlan plan)
         co_return free;
     if (!self)
         co_return fail({.kind = ErrorKind::Cancelled, .code = u"stopped"_s});
-    QString file;
-    if (!plan.whole || plan.payloadBytes <= mostCopied) {
-        file = keptplan::newName(keptplan::folderOf(*m_journal));
-        auto writing = QtConcurrent::run(writeKept, PlanWriting{.file = file, .plan = std::move(plan)});
-        const auto written = co_await qCoro(writing).takeResult();
-        if (!written)
-            co_return written;
-        if (self)
-            m_record.planFile = file;
-    }
+    const QString file = keptplan::newName(keptplan::folderOf(*m_journal));
+    auto writing = QtConcurrent::run(writeKept, PlanWriting{.file = file, .plan = std::move(plan)});
+    const auto written = co_await qCoro(writing).takeResult();
+    if (!written)
+        co_return fail(written.error());
     if (self && journal && m_run) {
+        m_record.planFile = file;
+        if (*written && m_run->state() == RedriveRunner::State::Ready)
+            m_run->setWhole(*written);
         const auto counts = m_record.counts;
         const auto id = co_await journal->beginRun(m_record);
         if (!id) {
@@ -177,27 +182,6 @@ QCoro::Task<Result<void>> RunKeeper::begin(SavedPlan plan)
     }
     QFile::remove(file);
     co_return fail({.kind = ErrorKind::Cancelled, .code = u"stopped"_s});
-}
-
-QCoro::Task<Result<void>> RunKeeper::beginKept()
-{
-    const QPointer<RunKeeper> self(this);
-    const auto &letters = m_run->plan().letters;
-    const auto count = qsizetype(letters.size());
-    if (const auto free = co_await refuseWhilePurged(m_journal, m_record.broker, letters); !free)
-        co_return free;
-    if (!self || !m_journal)
-        co_return fail({.kind = ErrorKind::Cancelled, .code = u"stopped"_s});
-    m_record.counts = {};
-    m_record.counts.add(count);
-    const auto id = co_await m_journal->beginRun(m_record);
-    if (!id)
-        co_return fail(id.error());
-    if (!self || !m_run)
-        co_return fail({.kind = ErrorKind::Cancelled, .code = u"stopped"_s});
-    m_record.id = *id;
-    follow();
-    co_return Result<void>();
 }
 
 void RunKeeper::goOn(const Rest &rest)
@@ -235,6 +219,8 @@ RedriveCounts RunKeeper::counts() const
     RedriveCounts all = m_run->counts();
     for (int state = 0; state < int(RowState::Repeated); ++state)
         all.set(RowState(state), all.of(RowState(state)) + m_before.of(RowState(state)));
+    all.alsoRemoved += m_before.alsoRemoved;
+    all.possibleDuplicates += m_before.possibleDuplicates;
     return all;
 }
 
@@ -296,6 +282,8 @@ QCoro::Task<Result<RunKeeper::Rest>> RunKeeper::take(QPointer<Journal> journal, 
         const auto steps = co_await journal->stepsOfRun(id);
         if (plan && steps && journal) {
             Rest rest{.run = *taken, .plan = *std::move(plan)};
+            rest.before.alsoRemoved = taken->counts.alsoRemoved;
+            rest.before.possibleDuplicates = taken->counts.possibleDuplicates;
             if (!takeOut(rest, *steps)) {
                 co_await journal->leaveRun(id);
                 co_return fail({.kind = ErrorKind::Conflict, .code = u"order-in-doubt"_s});

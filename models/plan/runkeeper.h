@@ -42,13 +42,8 @@ public:
 
     /*! Before the run is started. When it fails nothing was kept, and the run should not be started: what it did could
         not be told from what it did not after a crash. Codes of Journal::ready() and of writePlan(); Conflict
-       "being-purged": a purge of its letters is under way. A plan whose
-        letters are read from a file of more than mostCopied bytes of payload is not kept: it can be opened again from
-       there, and the journal knows what was sent. */
+       "being-purged": a purge of its letters is under way. The kept plan never holds decrypted payloads. */
     QCoro::Task<Result<void>> begin(SavedPlan plan);
-    //! The same for the run's plan where keptplan::keep() keeps it already: RunRecord::planFile, action and name are as
-    //! they were given. After an error it is still kept.
-    QCoro::Task<Result<void>> beginKept();
     //! The same for what goes on: \a rest as take() gave it.
     void goOn(const Rest &rest);
     //! For a run that nobody attends, when it is under way no more: writes down how it ended, or that something of it
@@ -58,7 +53,7 @@ public:
 
     /*! Takes over an interrupted run and reads what is left of it: no letters, when nothing is; then it is Ended now
         and not held any more. Conflict "claimed" (another process works on it), "settled" (it has ended before, or
-        there is none), "run-not-kept" (its plan was not kept), "order-in-doubt" (RedrivePace::stopPartition, and
+        there is none), "run-not-kept" (0.1.0 kept no large plans), "order-in-doubt" (RedrivePace::stopPartition, and
        letters wait behind one of unknown outcome); the codes of PlanFault when the plan's file cannot be read. After an
        error it is as it was. */
     static QCoro::Task<Result<Rest>> take(QPointer<Journal> journal, qint64 id);
@@ -69,7 +64,6 @@ public:
     //! read on a worker.
     static QCoro::Task<void> sweep(QPointer<Journal> journal);
 
-    static constexpr qint64 mostCopied = qint64(1024) * 1024 * 1024; //!< bytes
     static constexpr std::chrono::seconds notePace{5};
 
 private:

@@ -3,23 +3,28 @@
 
 #include "plan/savedplan.h"
 
-using namespace Qt::StringLiterals;
-
 namespace dlo {
 
 RedrivePlan::PayloadFor payloadByChange(const Change &change)
 {
     if (change.specification().kind == ChangeSpecification::Kind::None)
         return {};
-    return [change](const DeadLetter &letter) -> std::expected<QByteArray, QString> {
+    return [change](const DeadLetter &letter) -> std::expected<QByteArray, LetterRefusal> {
         const auto own = RedrivePlan::ownPayload(letter);
         if (!own)
             return own;
         auto changed = change.apply(*own);
         if (!changed)
-            return std::unexpected(u"does-not-apply"_s);
+            return std::unexpected(
+                LetterRefusal{VerdictCode::DoesNotApply, QString::number(int(changed.error().code))});
         return std::move(changed->bytes);
     };
+}
+
+std::optional<Refusal::Code> changeRefusalOf(const LetterRefusal &refusal)
+{
+    const bool isOfChange = refusal.code == VerdictCode::DoesNotApply && !refusal.detail.isEmpty();
+    return isOfChange ? std::optional(Refusal::Code(refusal.detail.toInt())) : std::nullopt;
 }
 
 RedrivePlan SavedPlan::redrivePlan() const
@@ -32,7 +37,10 @@ RedrivePlan SavedPlan::redrivePlan() const
             .payload = payloadByChange(head.change),
             .reason = head.reason,
             .knowsSentBefore = head.knowsSentBefore,
-            .pace = head.pace};
+            .pace = head.pace,
+            .sideEffects = head.sideEffects,
+            .ids = head.ids,
+            .account = head.account};
 }
 
 qint64 heldBytes(const DeadLetter &letter)

@@ -20,7 +20,7 @@ namespace dlo {
 namespace planfile {
 
 inline constexpr QByteArrayView format("dead-letter-office/plan");
-inline constexpr int version = 1;
+inline constexpr int version = 2;
 //! Bytes: a change may hold an edited payload (Change::maxEditedPayload).
 inline constexpr qsizetype longestHead = qsizetype(64) * 1024 * 1024;
 inline constexpr qint64 mostLetters = 1'000'000;
@@ -40,6 +40,7 @@ struct PlanHead
     QString who = {}; //!< user of the operating system; empty: writePlan() fills it in
     //! JournalEntry::broker: for which broker it was made. Another connection to the same broker has the same.
     QString broker = {};
+    QString account = {}; //!< BrokerInfo::account; it is refused at any other. Empty: not bound
     LettersSource source = {}; //!< the same in words for the person
     RedriveAction action = RedriveAction::Replay;
     std::optional<Destination> to = std::nullopt; //!< as RedrivePlan::to
@@ -47,6 +48,8 @@ struct PlanHead
     Change change = {}; //!< of what is pushed
     QString reason = {};
     bool knowsSentBefore = false;
+    SideEffectPolicy sideEffects = SideEffectPolicy::Allow;
+    IdScheme ids = IdScheme::Shared;
     RedrivePace pace = {}; //!< Canary::look is not kept
 };
 
@@ -61,13 +64,15 @@ struct SavedPlan
     qint64 payloadBytes = 0; //!< of all letters, here or in the file
     qint64 leftOut = 0; //!< letters whose decrypted payload was not written into the file
 
-    //! To be carried out; a canary's look is for the session to add.
+    //! To be carried out.
     [[nodiscard]] RedrivePlan redrivePlan() const;
 };
 
-//! What a change makes of a letter's payload, for RedrivePlan::payload; empty for no change. Codes: those of
-//! RedrivePlan::ownPayload() and "does-not-apply".
+//! What a change makes of a letter's payload, for RedrivePlan::payload; empty for no change. Refusals: those of
+//! RedrivePlan::ownPayload(), and DoesNotApply.
 [[nodiscard]] RedrivePlan::PayloadFor payloadByChange(const Change &change);
+//! Why the change did not apply, of a refusal of payloadByChange().
+[[nodiscard]] std::optional<Refusal::Code> changeRefusalOf(const LetterRefusal &refusal);
 
 //! Bytes that \a letter takes in memory, its payload among them, if it shared nothing with others.
 [[nodiscard]] qint64 heldBytes(const DeadLetter &letter);

@@ -4,16 +4,12 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         canarylook.cpp
         canarylook.h
         diedagain.h
-        dryrun.cpp
-        dryrun.h
         earliertaking.cpp
         earliertaking.h
         fidelity.cpp
         fidelity.h
         frozenletters.cpp
         frozenletters.h
-        impact.cpp
-        impact.h
         instancelock.cpp
         instancelock.h
         journal.cpp
@@ -41,6 +37,24 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         planasks.h
         plantotals.cpp
         plantotals.h
+        payloadrecovery.cpp
+        payloadrecovery.h
+        pendingremovals.cpp
+        pendingremovals.h
+        preconditions.cpp
+        preconditions.h
+        preflight.cpp
+        preflight.h
+        preflightreport.cpp
+        preflightreport.h
+        redriverequest.cpp
+        redriverequest.h
+        removalguard.cpp
+        removalguard.h
+        selection.cpp
+        selection.h
+        verdictcode.cpp
+        verdictcode.h
         redriveclock.cpp
         redriveclock.h
         redrivelanes.cpp

@@ -14,7 +14,7 @@
 namespace dlo {
 
 /*! The fidelity report (design.md section 6): in what the message that consumers get will differ from the dead letter,
-   and why. Who else is touched is the other half of it: impactOf(). As codes for a view to say; pure, any thread.
+   and why. Who else is touched is the other half of it: PreflightReport. As codes for a view to say; pure, any thread.
 
    What a broker does is in Capabilities::replayed and pushed; for Queen the facts are those of queen-http.md sections 3
    (replay), 4 (push), 8 (retries) and 11 (surprises), and of queen-cpp-0.15-observed.md ("Payload fidelity", "Push",

@@ -4,6 +4,7 @@
 #include "redrive/journal.h"
 
 #include "redrive/journalworker.h"
+#include "redrive/removalguard.h"
 
 #include <QCoroFuture>
 #include <QPointer>
@@ -86,6 +87,12 @@ QCoro::Task<Result<qint64>> Journal::claim(JournalEntry entry, DeadLetter letter
 QCoro::Task<Result<QStringList>> Journal::claimRefusals(std::vector<JournalEntry> entries)
 {
     return ask([entries = std::move(entries)](JournalStore &store) { return store.claimRefusals(entries); });
+}
+
+QCoro::Task<Result<void>> Journal::prepareRemoval(qint64 id, RemovalDecision decision)
+{
+    return ask([id, decision = std::move(decision)](JournalStore &store) { return store.prepareRemoval(id, decision); },
+               Writes::Together);
 }
 
 QCoro::Task<Result<void>> Journal::advance(qint64 id, Step step, QString note)

@@ -27,6 +27,7 @@ namespace dlo {
 
 class JournalStore;
 class JournalWorker;
+struct RemovalDecision;
 
 //! Where one action on one letter stands. On disk before each request, and after each answer (design.md section 6).
 enum class Step : std::uint8_t
@@ -52,6 +53,7 @@ struct JournalEntry
     //! Which broker, in words of the caller's that are the same for every connection to it: the guard against sending
     //! twice is within one broker.
     QString broker = {};
+    QString account = {}; //!< BrokerInfo::account when it was begun; empty in entries of 0.1.0
     QString connection = {}; //!< profile id; with its name only to tell the person
     QString connectionName = {};
     RedriveAction action = RedriveAction::Replay;
@@ -78,9 +80,9 @@ struct JournalEntry
     bool removesSiblings = false;
     //! For claim(), not kept: the person was told that this letter may have been sent before and wants it all the same.
     bool knowsSentBefore = false;
-    //! For claim(), not kept: the transaction id that an earlier version gave the same push (formerTransactionId()),
-    //! which counts as sent before too.
-    QString formerTransactionId = {};
+    //! For claim(), not kept: SendFacts::otherTransactionId, which counts as sent before too.
+    QString otherTransactionId = {};
+    QByteArray sentHash = {}; //!< journalrow::hashOf() of what was pushed; empty: not known
     //! For claim() of a Republish or Push: the bytes that will be pushed. Written only when the letter's own bytes may
     //! be written (see Journal); not filled in by entries() and unfinished(), see Journal::sentPayload().
     std::optional<QByteArray> payload = std::nullopt;
@@ -106,6 +108,12 @@ struct SentAs
 
 //! True for the codes with which the journal says that its file cannot be used, see Journal::ready().
 [[nodiscard]] bool isJournalTrouble(const QString &code);
+
+//! The broker removed its letter together with that of another entry.
+[[nodiscard]] inline bool wasTakenAlong(const JournalEntry &entry)
+{
+    return entry.step == Step::Gone && verdictCodeOf(entry.note) == VerdictCode::TakenAlong;
+}
 
 //! Neither ended nor given up: Planned, Sending, Sent, Removing, Unknown.
 [[nodiscard]] bool isOpen(Step step);
@@ -163,6 +171,10 @@ public:
     //! What claim() would say of each now, without writing anything: empty (it may begin), "claimed", "unresolved" or
     //! "sent-before".
     QCoro::Task<Result<QStringList>> claimRefusals(std::vector<JournalEntry> entries);
+    //! Before the first request of a claimed entry. The letters that its removal takes along are kept, and become
+    //! entries of the trash (wasTakenAlong()) in the transaction that closes it as removed. A deferred
+    //! removal clears JournalEntry::removesOriginal.
+    QCoro::Task<Result<void>> prepareRemoval(qint64 id, RemovalDecision decision);
     //! Writes a step; when it returns without error it is on disk.
     //! Conflict "claimed": the entry is not (any more) this instance's.
     QCoro::Task<Result<void>> advance(qint64 id, Step step, QString note = {});
@@ -172,7 +184,8 @@ public:
     //! Takes an open entry that nobody works on, in order to resolve it, and gives it as it stands. Conflict "claimed"
     //! or "settled".
     QCoro::Task<Result<JournalEntry>> takeOver(qint64 id);
-    //! True when an earlier entry for the same letter, destination and transaction id was sent, or may have been.
+    //! True when an earlier entry for the same letter, destination, transaction id and payload was sent, or may have
+    //! been.
     QCoro::Task<Result<bool>> sentBefore(qint64 id);
     //! The bytes pushed by a Republish or Push; nothing when they were not to be written.
     QCoro::Task<Result<std::optional<QByteArray>>> sentPayload(qint64 id);

@@ -8,6 +8,7 @@
 #include "redrive/journaltransaction.h"
 #include "core/sqlitefile.h"
 #include "redrive/siblingsent.h"
+#include "redrive/pendingremovals.h"
 
 #include <QDir>
 #include <QFile>
@@ -234,6 +235,8 @@ Result<void> JournalStore::upgrade()
         statements += journalrow::addStory();
     if (version < 5)
         statements += journalrow::addDeaths();
+    if (version < 6)
+        statements += journalrow::addAccountAndSideEffects() + pendingremovals::create();
     statements.append(u"PRAGMA user_version=%1"_s.arg(schemaVersion));
     for (const QString &statement : std::as_const(statements)) {
         if (!query.exec(statement))
@@ -264,7 +267,7 @@ Result<void> JournalStore::createSchema()
         u"CREATE INDEX by_letter ON entries(broker, letter_key, new_transaction_id)"_s,
         u"PRAGMA application_id=%1"_s.arg(applicationId),
         u"PRAGMA user_version=%1"_s.arg(schemaVersion),
-    } + journalrow::createRuns() + journalrow::createFollowing();
+    } + journalrow::createRuns() + journalrow::createFollowing() + pendingremovals::create();
     QSqlQuery query(m_db);
     // Another instance may have been quicker.
     if (!query.exec(u"SELECT 1 FROM sqlite_master"_s))

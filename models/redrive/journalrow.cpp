@@ -91,7 +91,7 @@ QString createTable()
            "sent_payload BLOB, sent_headers_kept INTEGER NOT NULL DEFAULT 0, sent_headers BLOB, "
            "who TEXT NOT NULL DEFAULT '', run INTEGER NOT NULL DEFAULT 0, new_message_id TEXT NOT NULL DEFAULT '', "
            "letter_hash BLOB, sent_hash BLOB, died_at INTEGER, died_as TEXT NOT NULL DEFAULT '', died_by TEXT NOT NULL "
-           "DEFAULT '')"_s;
+           "DEFAULT '', account TEXT NOT NULL DEFAULT '', side_effect INTEGER NOT NULL DEFAULT 0)"_s;
 }
 
 QStringList createRuns()
@@ -138,6 +138,19 @@ QStringList addDeaths()
                        u"ALTER TABLE entries ADD COLUMN died_as TEXT NOT NULL DEFAULT ''"_s,
                        u"ALTER TABLE entries ADD COLUMN died_by TEXT NOT NULL DEFAULT ''"_s}
     + createFollowing();
+}
+
+QStringList addAccountAndSideEffects()
+{
+    return {u"ALTER TABLE entries ADD COLUMN account TEXT NOT NULL DEFAULT ''"_s,
+            u"ALTER TABLE entries ADD COLUMN side_effect INTEGER NOT NULL DEFAULT 0"_s};
+}
+
+PayloadKept payloadKept(const DeadLetter &letter)
+{
+    if (!letter.payload.isPresent())
+        return letter.protection == Protection::Plain ? NoPayload : LeftOut;
+    return mayBeWritten(letter.protection) ? Kept : LeftOut;
 }
 
 QString nameOf(KinshipBy by)
@@ -198,13 +211,14 @@ QString insert()
 {
     return u"INSERT INTO entries (at, changed_at, broker, connection, connection_name, action, step, letter_key, "
            u"to_queue, to_partition, new_transaction_id, note, removes_original, owner, letter, payload_kept, payload, "
-           "sent_payload_kept, sent_payload, sent_headers_kept, sent_headers, who, run, letter_hash, sent_hash) "
-           "VALUES (?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)"_s;
+           "sent_payload_kept, sent_payload, sent_headers_kept, sent_headers, who, run, letter_hash, sent_hash, "
+           "account) "
+           "VALUES (?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)"_s;
 }
 
 void bindInsert(QSqlQuery &query, const JournalEntry &entry, const DeadLetter &letter, const Writer &writer)
 {
-    const bool keep = letter.payload.isPresent() && mayBeWritten(letter.protection);
+    const bool keep = payloadKept(letter) == Kept;
     const bool keepSent = mayBeWritten(letter, entry.payload);
     const bool keepHeaders = entry.headers && mayBeWritten(letter, *entry.headers);
     const EpochMs now = QDateTime::currentMSecsSinceEpoch();
@@ -223,7 +237,7 @@ void bindInsert(QSqlQuery &query, const JournalEntry &entry, const DeadLetter &l
     query.addBindValue(entry.removesOriginal ? 1 : 0);
     query.addBindValue(writer.owner);
     query.addBindValue(writeLetterRecord(letter));
-    query.addBindValue(int(keep ? Kept : letter.payload.isPresent() ? LeftOut : NoPayload));
+    query.addBindValue(int(payloadKept(letter)));
     query.addBindValue(keep ? QVariant(blob(letter.payload.bytes())) : QVariant());
     query.addBindValue(int(keepSent ? Kept : entry.payload ? LeftOut : NoPayload));
     query.addBindValue(keepSent ? QVariant(blob(*entry.payload)) : QVariant());
@@ -233,6 +247,7 @@ void bindInsert(QSqlQuery &query, const JournalEntry &entry, const DeadLetter &l
     query.addBindValue(entry.run);
     query.addBindValue(letter.payload.isPresent() ? QVariant(hashOf(letter.payload.view(), writer.key)) : QVariant());
     query.addBindValue(entry.payload ? QVariant(hashOf(*entry.payload, writer.key)) : QVariant());
+    query.addBindValue(text(entry.account));
 }
 
 JournalEntry entryOf(const QSqlQuery &query)
@@ -255,6 +270,8 @@ JournalEntry entryOf(const QSqlQuery &query)
     entry.who = query.value(14).toString();
     entry.run = query.value(15).toLongLong();
     entry.newMessageId = query.value(16).toString();
+    entry.account = query.value(20).toString();
+    entry.sentHash = query.value(21).toByteArray();
     if (const QVariant diedAt = query.value(17); !diedAt.isNull()) {
         entry.diedAgainAt = diedAt.toLongLong();
         entry.diedAs = readLetterKey(query.value(18).toString()).value_or(LetterKey());

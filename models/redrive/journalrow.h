@@ -18,7 +18,7 @@ inline constexpr QLatin1StringView openSteps{"('planned','sending','sent','remov
 inline constexpr QLatin1StringView columns{"id, at, changed_at, connection, connection_name, action, step, letter, "
                                            "to_queue, to_partition, new_transaction_id, note, "
                                            "removes_original, broker, who, run, new_message_id, died_at, died_as, "
-                                           "died_by"};
+                                           "died_by, account, sent_hash"};
 //! Of an entry that sent something, and of which it is not known that that died again. The condition of an index, too.
 inline constexpr QLatin1StringView isFollowed{"died_at IS NULL AND ((step IN ('sent','done') AND action IN "
                                               "('replay','republish','push')) OR (step='removing' AND "
@@ -42,6 +42,10 @@ enum PayloadKept
 [[nodiscard]] QStringList createFollowing();
 //! What version 5 has more than version 4.
 [[nodiscard]] QStringList addDeaths();
+//! The columns that version 6 has more than version 5.
+[[nodiscard]] QStringList addAccountAndSideEffects();
+//! What the journal keeps of the payload of \a letter.
+[[nodiscard]] PayloadKept payloadKept(const DeadLetter &letter);
 [[nodiscard]] QString nameOf(Step step);
 [[nodiscard]] QString nameOf(RedriveAction action);
 //! A step not known here is Unknown.

@@ -28,6 +28,8 @@ constexpr std::array countNames
        "duplicate"_L1,   "sent-not-removed"_L1, "unknown"_L1, "skipped"_L1};
 static_assert(countNames.size() == std::size_t(RowState::Repeated));
 
+constexpr auto possibleDuplicatesName = "possible-duplicates"_L1;
+
 QString runStateName(RunRecord::State state)
 {
     return stateNames[std::size_t(state)];
@@ -49,6 +51,8 @@ QString textOf(const RedriveCounts &counts)
         if (const auto letters = counts.of(RowState(i)); letters > 0)
             parts.append(u"%1=%2"_s.arg(countNames[i]).arg(letters));
     }
+    if (counts.possibleDuplicates > 0)
+        parts.append(u"%1=%2"_s.arg(possibleDuplicatesName).arg(counts.possibleDuplicates));
     return parts.join(u' ');
 }
 
@@ -57,6 +61,8 @@ RedriveCounts countsOf(const QString &text)
     RedriveCounts counts;
     for (const QString &part : text.split(u' ', Qt::SkipEmptyParts)) {
         const auto middle = part.indexOf(u'=');
+        if (middle > 0 && QStringView(part).first(middle) == possibleDuplicatesName)
+            counts.possibleDuplicates = QStringView(part).sliced(middle + 1).toLongLong();
         for (std::size_t i = 0; i < countNames.size(); ++i) {
             if (middle > 0 && QStringView(part).first(middle) == countNames[i])
                 counts.set(RowState(i), QStringView(part).sliced(middle + 1).toLongLong());
@@ -201,7 +207,8 @@ Result<std::vector<RunRecord>> JournalStore::selectRuns(const QString &where, co
     query.setForwardOnly(true);
     query.prepare(
         u"SELECT id, at, changed_at, broker, connection, connection_name, who, name, action, state, counts, "
-        "plan_file, owner, (SELECT count(*) FROM entries WHERE run=runs.id AND run<>0 AND died_at IS NOT NULL) "
+        "plan_file, owner, (SELECT count(*) FROM entries WHERE run=runs.id AND run<>0 AND died_at IS NOT NULL), "
+        "(SELECT count(*) FROM entries WHERE run=runs.id AND side_effect) "
         "FROM runs "_s
         + where);
     for (const QVariant &value : values)
@@ -212,6 +219,7 @@ Result<std::vector<RunRecord>> JournalStore::selectRuns(const QString &where, co
     while (query.next()) {
         found.push_back(runOf(query, m_file));
         found.back().diedAgain = query.value(13).toLongLong();
+        found.back().counts.alsoRemoved = query.value(14).toLongLong();
         const QString owner = query.value(12).toString();
         found.back().isWorkedOn = !owner.isEmpty() && (owner == m_lock->id() || m_lock->isAlive(owner));
     }
@@ -241,7 +249,7 @@ Result<QHash<QString, Step>> JournalStore::stepsOfRun(qint64 id)
         return fail(opened.error());
     QSqlQuery query(m_db);
     query.setForwardOnly(true);
-    query.prepare(u"SELECT letter_key, step FROM entries WHERE run=? AND run<>0 ORDER BY id"_s);
+    query.prepare(u"SELECT letter_key, step FROM entries WHERE run=? AND run<>0 AND NOT side_effect ORDER BY id"_s);
     query.addBindValue(id);
     if (!query.exec())
         return fail(journalError(query.lastError()));

@@ -7,6 +7,7 @@
 #include "redrive/journaltransaction.h"
 #include "redrive/letterrecord.h"
 #include "redrive/siblingsent.h"
+#include "redrive/pendingremovals.h"
 
 #include <QDateTime>
 #include <QSqlQuery>
@@ -42,12 +43,11 @@ QStringView part(QStringView key, KeyPart which)
     return key.first(std::max<qsizetype>(0, key.indexOf(u'/')));
 }
 
-//! Rows of several groups for one message (queen-http.md 3.4). Thousands of times a second: the keys are compared as
-//! they are written.
-bool isSameMessage(QStringView one, QStringView other)
+//! shareAddress() on keys as they are written: it is asked thousands of times a second.
+bool shareWrittenAddress(QStringView one, QStringView other)
 {
-    return part(one, TransactionId) == part(other, TransactionId) && part(one, QueueName) == part(other, QueueName)
-        && part(one, PartitionId) == part(other, PartitionId);
+    return !part(one, TransactionId).isEmpty() && part(one, TransactionId) == part(other, TransactionId)
+        && part(one, QueueName) == part(other, QueueName) && part(one, PartitionId) == part(other, PartitionId);
 }
 
 //! Would a purge or move of \a all, a queue or one group of it, take \a other along, or meet another one?
@@ -106,6 +106,8 @@ Result<void> JournalStore::settleAbandoned(const QString &broker, const QString 
         query->addBindValue(id);
         if (!query->exec())
             return fail(journalError(query->lastError()));
+        if (auto closed = isOpen(step) ? Result<void>() : pendingremovals::close(*m_statements, id, false); !closed)
+            return closed;
     }
     return {};
 }
@@ -124,7 +126,7 @@ Result<void> JournalStore::refuseClaimed(const JournalEntry &entry, const QStrin
     query->addBindValue(journalrow::text(entry.broker));
     if (!concernsOthers(entry))
         query->addBindValue(key);
-    const auto concerned = isOfAll(entry.action) ? isWithin : isSameMessage;
+    const auto concerned = isOfAll(entry.action) ? isWithin : shareWrittenAddress;
     if (!query->exec())
         return fail(journalError(query->lastError()));
     while (query->next()) {
@@ -154,7 +156,7 @@ Result<void> JournalStore::refuseSentBefore(const JournalEntry &entry, const QSt
     query->addBindValue(key);
     query->addBindValue(journalrow::nameOf(RedriveAction::Remove));
     query->addBindValue(journalrow::text(entry.newTransactionId));
-    query->addBindValue(journalrow::text(entry.formerTransactionId));
+    query->addBindValue(journalrow::text(entry.otherTransactionId));
     // What is put back was not to be there any more: every copy of it is a second one.
     query->addBindValue(entry.action == RedriveAction::Push ? 1 : 0);
     if (!query->exec())
@@ -240,6 +242,26 @@ Result<QStringList> JournalStore::claimRefusals(const std::vector<JournalEntry> 
     return codes;
 }
 
+Result<void> JournalStore::prepareRemoval(qint64 id, const RemovalDecision &decision)
+{
+    if (auto opened = open(); !opened)
+        return opened;
+    JournalTransaction transaction(*m_statements, together());
+    if (auto begun = transaction.begin(); !begun)
+        return begun;
+    if (decision.kind == RemovalDecision::Kind::Defer) {
+        auto query = m_statements->use(u"UPDATE entries SET removes_original=0 WHERE id=?"_s);
+        query->addBindValue(id);
+        if (!query->exec())
+            return fail(journalError(query->lastError()));
+    }
+    for (const TakenAlong &row : decision.takenAlong) {
+        if (auto added = pendingremovals::add(*m_statements, id, row, m_idKey); !added)
+            return added;
+    }
+    return transaction.commit();
+}
+
 Result<void> JournalStore::advance(qint64 id, Step step, const QString &note)
 {
     return write(id, {.step = step, .note = note});
@@ -273,7 +295,7 @@ Result<void> JournalStore::update(qint64 id, const Update &update)
     auto query = m_statements->use(
         u"UPDATE entries SET step=?, changed_at=?, "
         "note=CASE WHEN ?='' OR (action=? AND note<>'') THEN note ELSE ? END, "
-        "may_have_been_sent=max(may_have_been_sent, ?), owner=CASE WHEN ? THEN NULL ELSE owner END, "
+        "may_have_been_sent=max(may_have_been_sent AND ?, ?), owner=CASE WHEN ? THEN NULL ELSE owner END, "
         "new_transaction_id=CASE WHEN ?='' THEN new_transaction_id ELSE ? END, "
         "new_message_id=CASE WHEN ?='' THEN new_message_id ELSE ? END WHERE id=? AND owner=?"_s);
     query->addBindValue(journalrow::nameOf(step));
@@ -281,6 +303,8 @@ Result<void> JournalStore::update(qint64 id, const Update &update)
     query->addBindValue(journalrow::text(update.note));
     query->addBindValue(journalrow::nameOf(RedriveAction::Remove));
     query->addBindValue(journalrow::text(update.note));
+    // On the word of a person it may be sent again without another question.
+    query->addBindValue(step == Step::Failed && verdictCodeOf(update.note) == VerdictCode::SettledByHand ? 0 : 1);
     query->addBindValue(mayHaveBeenSent ? 1 : 0);
     query->addBindValue(ends ? 1 : 0);
     for (const QString &told : {update.sent.transactionId, update.sent.messageId}) {
@@ -293,6 +317,13 @@ Result<void> JournalStore::update(qint64 id, const Update &update)
         return fail(journalError(query->lastError()));
     if (query->numRowsAffected() != 1)
         return fail(conflict(u"claimed"_s));
+    if (!isOpen(step)) {
+        const VerdictCode code = verdictCodeOf(update.note);
+        const bool removed
+            = step == Step::Done ? code != VerdictCode::GoneMeanwhile : code == VerdictCode::GoneUnproven;
+        if (auto closed = pendingremovals::close(*m_statements, id, removed); !closed)
+            return closed;
+    }
     return transaction.commit();
 }
 
@@ -333,7 +364,9 @@ Result<bool> JournalStore::sentBefore(qint64 id)
     query.prepare(u"SELECT 1 FROM entries mine JOIN entries earlier ON earlier.broker=mine.broker AND "
                   "earlier.letter_key=mine.letter_key AND earlier.new_transaction_id=mine.new_transaction_id AND "
                   "earlier.to_queue=mine.to_queue AND earlier.to_partition=mine.to_partition AND earlier.id<mine.id "
-                  "WHERE mine.id=? AND mine.new_transaction_id<>'' AND earlier.may_have_been_sent LIMIT 1"_s);
+                  "AND ifnull(earlier.sent_hash=mine.sent_hash, 1) "
+                  "WHERE mine.id=? AND mine.new_transaction_id<>'' "
+                  "AND (earlier.may_have_been_sent OR earlier.note='settled-by-hand') LIMIT 1"_s);
     query.addBindValue(id);
     if (!query.exec())
         return fail(journalError(query.lastError()));

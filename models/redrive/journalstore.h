@@ -46,6 +46,7 @@ public:
 
     [[nodiscard]] Result<qint64> claim(const JournalEntry &entry, const DeadLetter &letter);
     [[nodiscard]] Result<QStringList> claimRefusals(const std::vector<JournalEntry> &entries);
+    [[nodiscard]] Result<void> prepareRemoval(qint64 id, const RemovalDecision &decision);
     [[nodiscard]] Result<void> advance(qint64 id, Step step, const QString &note);
     [[nodiscard]] Result<void> release(qint64 id, Step step, const QString &note, const SentAs &sent);
     [[nodiscard]] Result<JournalEntry> takeOver(qint64 id);
@@ -82,7 +83,7 @@ public:
     //! For what looks things up in ways of its own, see Journal::onFile(). Open after open().
     [[nodiscard]] const QSqlDatabase &database() const { return m_db; }
 
-    static constexpr int schemaVersion = 5;
+    static constexpr int schemaVersion = 6;
     static constexpr int oldestVersion = 2; //!< that is brought up to date
 
 private:

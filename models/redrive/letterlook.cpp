@@ -4,7 +4,7 @@
 #include "redrive/letterlook.h"
 
 #include "core/wakeup.h"
-#include "redrive/siblingline.h"
+#include "brokers/messageidentity.h"
 
 #include <QDateTime>
 #include <QDeadlineTimer>
@@ -14,6 +14,7 @@
 #include <optional>
 #include <utility>
 #include <vector>
+#include <QMultiHash>
 
 using namespace Qt::StringLiterals;
 
@@ -28,6 +29,52 @@ struct LetterLook::Pass
         return {qHash(key, seeds.first), qHash(key, seeds.second)};
     }
 
+    //! Why a letter that was not met may be there all the same.
+    [[nodiscard]] std::optional<Error> gap() const
+    {
+        if (allRead)
+            return std::nullopt;
+        return someHidden ? Error{.kind = ErrorKind::Unavailable, .code = u"not-seen"_s}
+                          : Error{.kind = ErrorKind::Malformed, .code = u"wrong-member"_s};
+    }
+
+    void keep(const DeadLetter &row)
+    {
+        const LetterKey key = row.key();
+        if (!row.unknownFields.isEmpty() && selection->contains(key)) {
+            withUnknownFields.insert(markOf(key));
+            unknownFields.append(row.unknownFields);
+            unknownFields.removeDuplicates();
+        }
+        if (!selection->needs(row))
+            return;
+        DeadLetter copy = row;
+        if (row.payload.isPresent()) // a slice would keep its whole page in memory
+            copy.payload = Slice::of(row.payload.view().toByteArray());
+        kept.insert(addressOf(key).value_or(key), std::move(copy));
+    }
+
+    [[nodiscard]] LetterLookup lookup(const LetterKey &letter) const
+    {
+        LetterLookup found{.isListed = met.contains(markOf(letter)), .isComplete = allRead};
+        if (withUnknownFields.contains(markOf(letter)))
+            found.unknownFields = unknownFields;
+        const auto [first, last] = kept.equal_range(addressOf(letter).value_or(letter));
+        for (auto row = first; row != last; ++row) {
+            if (row->key() == letter)
+                found.current = *row;
+            else
+                found.others.push_back({*row, selection->contains(row->key())});
+        }
+        return found;
+    }
+
+    std::shared_ptr<const Selection> selection = nullptr; //!< of a pass through a whole queue
+    QMultiHash<LetterKey, DeadLetter> kept = {}; //!< by address
+    QSet<Mark> withUnknownFields = {};
+    QStringList unknownFields = {};
+    Clock clock = {};
+    EpochMs ended = 0;
     QPointer<Broker> broker = nullptr;
     std::shared_ptr<bool> alive = nullptr;
     LetterQuery query = {};
@@ -81,12 +128,7 @@ LetterLook::PassPtr LetterLook::passFor(const QPointer<Broker> &broker, const De
     const bool shared = maxAge.count() > 0;
     if (auto pass = shared ? latest(broker, letter, maxAge) : nullptr)
         return pass;
-    auto pass = std::make_shared<Pass>();
-    pass->broker = broker;
-    pass->alive = m_alive;
-    pass->begun = m_clock();
-    pass->limit.setRemainingTime(limit);
-    pass->query.queue = letter.address.queue;
+    auto pass = begin(broker, {.queue = letter.address.queue}, limit);
     if (!letter.address.group.isEmpty())
         pass->query.group = letter.address.group;
     if (shared)
@@ -104,15 +146,84 @@ QCoro::Task<Result<bool>> LetterLook::isListed(const QPointer<Broker> &broker, D
     return ask(std::move(pass), std::move(letter));
 }
 
+LetterLook::PassPtr LetterLook::begin(const QPointer<Broker> &broker, LetterQuery query,
+                                      std::chrono::milliseconds limit) const
+{
+    auto pass = std::make_shared<Pass>();
+    pass->broker = broker;
+    pass->alive = m_alive;
+    pass->clock = m_clock;
+    pass->begun = m_clock();
+    pass->limit.setRemainingTime(limit);
+    pass->query = std::move(query);
+    return pass;
+}
+
+LetterLook::PassPtr LetterLook::latestOfQueue(const QPointer<Broker> &broker, const QString &queue,
+                                              std::chrono::milliseconds maxAge) const
+{
+    const PassPtr pass = maxAge.count() > 0 ? m_whole.value(queue) : nullptr;
+    if (!pass || pass->broker != broker || pass->error)
+        return nullptr;
+    const EpochMs age = m_clock() - pass->ended;
+    const bool fresh = age >= 0 && age <= std::max<EpochMs>(maxAge.count(), 3 * (pass->ended - pass->begun));
+    return !pass->atEnd || fresh ? pass : nullptr;
+}
+
+std::optional<LetterLookup> LetterLook::lookedUp(const QPointer<Broker> &broker, const DeadLetter &letter,
+                                                 std::chrono::milliseconds maxAge) const
+{
+    const PassPtr pass = latestOfQueue(broker, letter.address.queue, maxAge);
+    return pass && pass->atEnd ? std::optional(pass->lookup(letter.key())) : std::nullopt;
+}
+
+QCoro::Task<Result<LetterLookup>> LetterLook::lookUp(const QPointer<Broker> &broker, DeadLetter letter,
+                                                     std::chrono::milliseconds maxAge, std::chrono::milliseconds limit)
+{
+    const LetterKey key = letter.key();
+    PassPtr pass = latestOfQueue(broker, key.queue, maxAge);
+    if (!pass) {
+        pass = begin(broker, {.queue = key.queue}, limit);
+        pass->selection
+            = m_selection ? m_selection : std::make_shared<const Selection>(FrozenLetters{std::move(letter)});
+        if (m_selection && maxAge.count() > 0)
+            m_whole.insert(key.queue, pass);
+    }
+    return readToEnd(std::move(pass), key);
+}
+
+// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<Result<LetterLookup>> LetterLook::readToEnd(PassPtr pass, LetterKey letter)
+{
+    while (!pass->atEnd && !pass->error)
+        co_await nextPage(pass);
+    if (pass->error)
+        co_return fail(*pass->error);
+    LetterLookup found = pass->lookup(letter);
+    if (const auto gap = pass->gap(); gap && !found.isListed)
+        co_return fail(*gap);
+    co_return found;
+}
+
+// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<void> LetterLook::nextPage(PassPtr pass)
+{
+    const auto wakeup = std::make_shared<Wakeup>();
+    pass->waiting.push_back(wakeup);
+    if (!pass->isReading)
+        readOn(pass);
+    co_await *wakeup;
+}
+
 void LetterLook::noteRemoved(const LetterKey &letter)
 {
-    if (const auto message = SiblingLine::messageOf(letter))
+    if (const auto message = addressOf(letter))
         m_removed.insert(*message);
 }
 
 bool LetterLook::wasTakenAlong(const LetterKey &letter) const
 {
-    const auto message = SiblingLine::messageOf(letter);
+    const auto message = addressOf(letter);
     return message && m_removed.contains(*message);
 }
 
@@ -122,17 +233,9 @@ QCoro::Task<Result<bool>> LetterLook::ask(PassPtr pass, DeadLetter letter)
     while (!pass->met.contains(mark)) {
         if (pass->error)
             co_return fail(*pass->error);
-        if (pass->atEnd && pass->allRead)
-            co_return false;
-        if (pass->atEnd && pass->someHidden)
-            co_return fail({.kind = ErrorKind::Unavailable, .code = u"not-seen"_s});
-        if (pass->atEnd)
-            co_return fail({.kind = ErrorKind::Malformed, .code = u"wrong-member"_s});
-        const auto wakeup = std::make_shared<Wakeup>();
-        pass->waiting.push_back(wakeup);
-        if (!pass->isReading)
-            readOn(pass);
-        co_await *wakeup;
+        if (const auto gap = pass->gap(); pass->atEnd)
+            co_return gap ? Result<bool>(fail(*gap)) : false;
+        co_await nextPage(pass);
     }
     co_return true;
 }
@@ -156,8 +259,13 @@ void LetterLook::take(Pass &pass, const Result<LetterPage> &page)
         pass.error = page.error();
         return;
     }
-    for (const DeadLetter &row : page->letters)
+    for (const DeadLetter &row : page->letters) {
+        const auto before = pass.met.size();
         pass.met.insert(pass.markOf(row.key()));
+        if (pass.selection && pass.met.size() > before)
+            pass.keep(row);
+    }
+    pass.ended = pass.clock();
     pass.allRead = pass.allRead && page->tellsAll();
     pass.someHidden = page->unseen.value_or(0) > 0;
     pass.atEnd = !page->next;

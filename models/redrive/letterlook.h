@@ -4,6 +4,7 @@
 #pragma once
 
 #include "brokers/broker.h"
+#include "redrive/selection.h"
 
 #include <QCoroTask>
 #include <QHash>
@@ -15,6 +16,21 @@
 #include <memory>
 
 namespace dlo {
+
+//! What a reading of the whole queue, with all its consumer groups, says about one letter.
+struct LetterLookup
+{
+    struct Other
+    {
+        DeadLetter letter = {};
+        bool isSelected = false;
+    };
+    bool isListed = false;
+    bool isComplete = true; //!< every row of the queue could be read
+    std::optional<DeadLetter> current = std::nullopt; //!< its own row, where the Selection needs it
+    std::vector<Other> others = {}; //!< the other rows at its address
+    QStringList unknownFields = {}; //!< if its row has any: those of all selected rows
+};
 
 /*! Looks in the broker's list whether letters are still there. Not by their address: that a row is gone can only be
    read from the list (queen-http.md 3.2).
@@ -42,6 +58,16 @@ public:
     [[nodiscard]] bool hasSeen(const QPointer<Broker> &broker, const DeadLetter &letter,
                                std::chrono::milliseconds maxAge) const;
 
+    //! The letters that lookUp() will be asked about. Without it each is a selection of its own, with its own pass.
+    void setSelection(std::shared_ptr<const Selection> selection) { m_selection = std::move(selection); }
+    [[nodiscard]] bool hasSelection() const { return m_selection != nullptr; }
+    //! Reads the letter's queue to its end, unless a pass ended \a maxAge ago or later; a long pass may be three times
+    //! as old as it took. Errors as isListed().
+    QCoro::Task<Result<LetterLookup>> lookUp(const QPointer<Broker> &broker, DeadLetter letter,
+                                             std::chrono::milliseconds maxAge, std::chrono::milliseconds limit);
+    //! What lookUp() would say at once; nothing when it would have to read.
+    [[nodiscard]] std::optional<LetterLookup> lookedUp(const QPointer<Broker> &broker, const DeadLetter &letter,
+                                                       std::chrono::milliseconds maxAge) const;
     //! \a letter was removed by us, and with it the dead letters of all groups for the same message: a pass begun
     //! before would still tell of those.
     void noteRemoved(const LetterKey &letter);
@@ -56,6 +82,12 @@ private:
     [[nodiscard]] PassPtr passFor(const QPointer<Broker> &broker, const DeadLetter &letter,
                                   std::chrono::milliseconds maxAge, std::chrono::milliseconds limit);
     static QCoro::Task<Result<bool>> ask(PassPtr pass, DeadLetter letter);
+    [[nodiscard]] PassPtr begin(const QPointer<Broker> &broker, LetterQuery query,
+                                std::chrono::milliseconds limit) const;
+    [[nodiscard]] PassPtr latestOfQueue(const QPointer<Broker> &broker, const QString &queue,
+                                        std::chrono::milliseconds maxAge) const;
+    static QCoro::Task<Result<LetterLookup>> readToEnd(PassPtr pass, LetterKey letter);
+    static QCoro::Task<void> nextPage(PassPtr pass);
     static QCoro::Task<void> readOn(PassPtr pass);
     static void take(Pass &pass, const Result<LetterPage> &page);
 
@@ -63,6 +95,8 @@ private:
     Clock m_clock;
     std::shared_ptr<bool> m_alive; //!< false when this has gone
     QHash<std::pair<QString, QString>, PassPtr> m_latest; //!< by queue and group
+    std::shared_ptr<const Selection> m_selection;
+    QHash<QString, PassPtr> m_whole; //!< of lookUp(), by queue
 };
 
 } // namespace dlo

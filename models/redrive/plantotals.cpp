@@ -5,6 +5,8 @@
 
 #include "letters/errorsignature.h"
 #include "letters/serialindex.h"
+#include "brokers/messageidentity.h"
+#include "redrive/preconditions.h"
 
 #include <QSet>
 
@@ -18,7 +20,7 @@ namespace dlo {
 
 namespace {
 
-//! Queue, partition and transaction id name a message (queen-http.md 3.4). True for the first letter of each.
+//! Tells the first letter of each message.
 class Messages
 {
 public:
@@ -29,24 +31,20 @@ public:
     //! \a letter is that of \a row.
     [[nodiscard]] bool isFirst(const DeadLetter &letter, size_t row)
     {
-        if (letter.transactionId.isEmpty())
+        const auto address = addressOf(letter.key());
+        if (!address)
             return true;
-        const LetterKey message = keyOf(letter);
-        const quint32 hash = LetterBlock::messageHashOf(message);
-        if (m_seen.find(hash, [&](quint64 other) { return keyOf(m_letters[other]) == message; }))
+        const quint32 hash = LetterBlock::messageHashOf(*address);
+        if (m_seen.find(hash, [&](quint64 other) {
+                const DeadLetter earlier = m_letters[other];
+                return earlier.key() == letter.key() || isSameMessage(earlier, letter);
+            }))
             return false;
         m_seen.insert(hash, row);
         return true;
     }
 
 private:
-    static LetterKey keyOf(const DeadLetter &letter)
-    {
-        return {.queue = letter.address.queue,
-                .partitionId = letter.address.partitionId,
-                .transactionId = letter.transactionId};
-    }
-
     FrozenLetters m_letters;
     SerialIndex m_seen; //!< rows
 };
@@ -144,20 +142,8 @@ FrozenLetters onePerMessage(const FrozenLetters &letters)
 
 bool copiesEachLetter(RedriveAction action, bool removesOriginal, const Capabilities &capabilities)
 {
-    const bool alone = capabilities.removal == RemovalReach::RowOnly;
-    switch (action) {
-    case RedriveAction::Replay:
-        return alone || capabilities.replay != ReplayKind::PushThenDelete;
-    case RedriveAction::Republish:
-        return alone || !removesOriginal;
-    case RedriveAction::Push:
-        return true;
-    case RedriveAction::Purge: // no parts of a plan
-    case RedriveAction::MoveAll:
-    case RedriveAction::Remove:
-        break;
-    }
-    return false;
+    return action != RedriveAction::Remove && !isOfAll(action)
+        && preconditions::reach(capabilities, action, removesOriginal) == RemovalReach::RowOnly;
 }
 
 std::vector<qsizetype> spreadSamples(const FrozenLetters &letters, qsizetype most)

@@ -13,7 +13,7 @@ namespace dlo {
 //! How far the broker's clock, by which letters fail and moves begin, and ours may be apart.
 inline constexpr std::chrono::milliseconds clocksApart = std::chrono::minutes(5);
 
-[[nodiscard]] inline Verdict ended(Verdict verdict, Outcome outcome, const QString &code = {},
+[[nodiscard]] inline Verdict ended(Verdict verdict, Outcome outcome, VerdictCode code = {},
                                    const std::optional<Error> &error = std::nullopt)
 {
     verdict.outcome = outcome;

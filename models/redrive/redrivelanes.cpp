@@ -13,19 +13,32 @@ namespace dlo {
 
 namespace {
 
-//! A list begins with the newest, or as somebody sorted it. A sequence is a decimal number of any length.
-auto placeInQueue(const DeadLetter &letter, bool byReceipt)
+//! Queen's ids are UUIDs of version 7, which sort by time. Empty for any other id.
+QString timeOrdered(const QString &id)
 {
-    const auto time = byReceipt ? letter.enqueuedAt : letter.failedAt; // brokers-http.md 1.4
-    return std::tuple(letter.sequence.size(), letter.sequence, time, letter.enqueuedAt);
+    constexpr qsizetype length = 36;
+    constexpr qsizetype versionAt = 14;
+    return id.size() == length && id[versionAt] == u'7' && id[versionAt - 1] == u'-' ? id : QString();
+}
+
+//! A sequence is a decimal number of any length. Messages that were sent or failed in one batch have equal times: then
+//! their ids tell, and at last their place in a list that begins with the newest.
+auto placeInQueue(const DeadLetter &letter, RedriveLanes::Row row, bool byReceipt)
+{
+    constexpr qsizetype millisecondDigits = 13;
+    const QString message = timeOrdered(letter.messageId);
+    const bool newestFirst = !byReceipt && letter.failedAt; // brokers-http.md 1.4
+    return std::tuple(letter.sequence.size(), letter.sequence, letter.enqueuedAt, message.left(millisecondDigits),
+                      byReceipt ? std::nullopt : letter.failedAt, message, timeOrdered(letter.rowId),
+                      newestFirst ? -qint64(row) : qint64(row));
 }
 
 void putOldestFirst(std::vector<RedriveLanes::Row> &rows, const FrozenLetters &letters, bool byReceipt)
 {
-    std::vector<std::pair<decltype(placeInQueue({}, false)), RedriveLanes::Row>> placed;
+    std::vector<std::pair<decltype(placeInQueue({}, 0, false)), RedriveLanes::Row>> placed;
     placed.reserve(rows.size());
     for (const auto row : rows)
-        placed.emplace_back(placeInQueue(letters[row], byReceipt), row);
+        placed.emplace_back(placeInQueue(letters[row], row, byReceipt), row);
     std::ranges::sort(placed);
     std::ranges::transform(placed, rows.begin(), [](const auto &each) { return each.second; });
 }

@@ -2,20 +2,68 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "redrive/redriveplan.h"
-
-using namespace Qt::StringLiterals;
+#include "redrive/plantotals.h"
+#include "redrive/preconditions.h"
 
 namespace dlo {
 
-RedrivePlan::PayloadFor RedrivePlan::prepared(QHash<LetterKey, QByteArray> payloads, const QString &codeOfOthers)
+RedrivePlan::PayloadFor RedrivePlan::prepared(QHash<LetterKey, QByteArray> payloads, VerdictCode codeOfOthers)
 {
-    return
-        [payloads = std::move(payloads), codeOfOthers](const DeadLetter &letter) -> std::expected<QByteArray, QString> {
-            const auto found = payloads.constFind(letter.key());
-            if (found == payloads.cend())
-                return std::unexpected(codeOfOthers);
-            return *found;
-        };
+    return [payloads = std::move(payloads),
+            codeOfOthers](const DeadLetter &letter) -> std::expected<QByteArray, LetterRefusal> {
+        const auto found = payloads.constFind(letter.key());
+        if (found == payloads.cend())
+            return std::unexpected(LetterRefusal{codeOfOthers});
+        return *found;
+    };
+}
+
+RedrivePace defaultPace(RedriveAction action, const Capabilities &can, const FrozenLetters &letters)
+{
+    RedrivePace pace;
+    pace.stopPartition = needOrder(can, letters);
+    pace.keepOrder = pace.stopPartition || (action != RedriveAction::Remove && !can.deadLetterQueues);
+    if (!preconditions::isDoubtResolvable(can, action))
+        pace.atOnce /= 2;
+    return pace;
+}
+
+RedrivePlan RedrivePlan::of(const RedriveRequest &request)
+{
+    return {.action = request.action,
+            .letters = {request.letter},
+            .to = request.to,
+            .removeOriginal = request.removeOriginal,
+            .payload = [bytes = request.payload](const DeadLetter &) { return bytes; },
+            .reason = request.reason,
+            .knowsSentBefore = request.knowsSentBefore,
+            .headers = request.headers,
+            .sideEffects = request.sideEffects,
+            .ids = request.ids,
+            .account = request.account};
+}
+
+std::expected<RedriveRequest, LetterRefusal> RedrivePlan::requestFor(const DeadLetter &letter,
+                                                                     const std::optional<DeadLetter> &readable) const
+{
+    // An envelope stays one in the journal, from where it can be put back.
+    auto kept = readable && letter.protection != Protection::Envelope ? *readable : wholeOf(letter);
+    if (!kept)
+        return std::unexpected(kept.error());
+    auto bytes = pushes() ? payloadOf(readable ? *readable : *kept) : QByteArray();
+    if (!bytes)
+        return std::unexpected(bytes.error());
+    return RedriveRequest{.action = action,
+                          .letter = *std::move(kept),
+                          .to = to ? std::optional(destinationOf(letter)) : std::nullopt,
+                          .removeOriginal = removeOriginal,
+                          .payload = *std::move(bytes),
+                          .headers = headers,
+                          .reason = reason,
+                          .knowsSentBefore = knowsSentBefore,
+                          .sideEffects = sideEffects,
+                          .ids = ids,
+                          .account = account};
 }
 
 Destination RedrivePlan::destinationOf(const DeadLetter &letter) const
@@ -26,7 +74,7 @@ Destination RedrivePlan::destinationOf(const DeadLetter &letter) const
     return {to->queue, to->partition.isEmpty() ? home.partition : to->partition};
 }
 
-std::expected<DeadLetter, QString> RedrivePlan::wholeOf(const DeadLetter &letter) const
+std::expected<DeadLetter, LetterRefusal> RedrivePlan::wholeOf(const DeadLetter &letter) const
 {
     if (!whole || letter.payload.isPresent())
         return letter;
@@ -38,18 +86,18 @@ bool RedrivePlan::needsWorker(const DeadLetter &letter) const
     return (whole && !letter.payload.isPresent()) || (payload && pushes());
 }
 
-std::expected<QByteArray, QString> RedrivePlan::ownPayload(const DeadLetter &letter)
+std::expected<QByteArray, LetterRefusal> RedrivePlan::ownPayload(const DeadLetter &letter)
 {
     if (letter.protection == Protection::Envelope && letter.payload.isPresent())
-        return std::unexpected(u"not-decryptable"_s);
+        return std::unexpected(LetterRefusal{VerdictCode::NotDecryptable});
     if (letter.payload.isPresent())
         return letter.payload.bytes();
     const bool decrypted
         = letter.protection == Protection::DecryptedByBroker || letter.protection == Protection::DecryptedHere;
-    return std::unexpected(decrypted ? u"payload-left-out"_s : u"no-payload"_s);
+    return std::unexpected(LetterRefusal{decrypted ? VerdictCode::PayloadLeftOut : VerdictCode::NoPayload});
 }
 
-std::expected<QByteArray, QString> RedrivePlan::payloadOf(const DeadLetter &letter) const
+std::expected<QByteArray, LetterRefusal> RedrivePlan::payloadOf(const DeadLetter &letter) const
 {
     return payload ? payload(letter) : ownPayload(letter);
 }

@@ -6,6 +6,8 @@
 #include "core/result.h"
 #include "redrive/verdict.h"
 #include "redrive/frozenletters.h"
+#include "core/secret.h"
+#include "redrive/redriverequest.h"
 
 #include <QByteArray>
 #include <QCoroTask>
@@ -25,6 +27,7 @@ struct Canary
     int letters = 1; //!< that must have been sent, 1 or more
     std::chrono::milliseconds wait{std::chrono::minutes(1)};
     //! How many of those that were sent have died again, by whatever it can find out. Called once after the wait.
+    //! Empty: countDiedAgain().
     using Look = std::function<QCoro::Task<Result<int>>(std::vector<Verdict> sent)>;
     Look look = {};
 };
@@ -55,17 +58,24 @@ struct RedrivePace
     std::optional<Canary> canary = std::nullopt;
 };
 
+//! How a new plan starts out: partitions in order, FIFO groups stopping at a failure, and fewer requests in flight
+//! where a crash would leave them for a person to settle. Goes through all \a letters.
+[[nodiscard]] RedrivePace defaultPace(RedriveAction action, const Capabilities &can, const FrozenLetters &letters);
+
 /*! What is to be done to many letters: a value, and frozen. Nothing that arrives later is taken in. The letters share
    the bytes of the pages they came in. */
 struct RedrivePlan
 {
-    //! The bytes to push for a letter, or the code of why it is left alone ("does-not-apply"). Called on a worker,
+    //! The bytes to push for a letter, or why it is left alone. Called on a worker,
     //! several at a time.
-    using PayloadFor = std::function<std::expected<QByteArray, QString>(const DeadLetter &letter)>;
+    using PayloadFor = std::function<std::expected<QByteArray, LetterRefusal>(const DeadLetter &letter)>;
     //! The whole letter, with its payload, for one of \c letters that is held without; or the code of why it cannot be
     //! had. Called on a worker, several at a time. "plan-file-changed" and "plan-file-not-read" concern the others too:
     //! the run halts with them.
-    using LetterFor = std::function<std::expected<DeadLetter, QString>(const DeadLetter &letter)>;
+    using LetterFor = std::function<std::expected<DeadLetter, LetterRefusal>(const DeadLetter &letter)>;
+
+    //! The person's decryption keys. Called at the first envelope that the broker does not decrypt.
+    using KeySource = std::function<QCoro::Task<std::vector<Secret>>()>;
 
     RedriveAction action = RedriveAction::Replay;
     FrozenLetters letters = {};
@@ -80,23 +90,37 @@ struct RedrivePlan
     //! The person was told that some may have been sent before and wants them all the same.
     bool knowsSentBefore = false;
     RedrivePace pace = {};
+    // As in RedriveRequest:
+    std::optional<std::vector<Header>> headers = std::nullopt;
+    SideEffectPolicy sideEffects = SideEffectPolicy::Allow;
+    IdScheme ids = IdScheme::Shared;
+    QString account = {};
+    KeySource keys = {};
+
+    //! The plan whose only request is \a request.
+    [[nodiscard]] static RedrivePlan of(const RedriveRequest &request);
+    //! The request for one of \c letters. \a readable: the same letter with a payload that was recovered or decrypted.
+    //! For a worker when needsWorker().
+    [[nodiscard]] std::expected<RedriveRequest, LetterRefusal> requestFor(const DeadLetter &letter,
+                                                                          const std::optional<DeadLetter> &readable
+                                                                          = std::nullopt) const;
 
     //! Payloads made beforehand; a letter that has none is left alone with \a codeOfOthers.
-    [[nodiscard]] static PayloadFor prepared(QHash<LetterKey, QByteArray> payloads, const QString &codeOfOthers);
+    [[nodiscard]] static PayloadFor prepared(QHash<LetterKey, QByteArray> payloads, VerdictCode codeOfOthers);
     //! Messages that we make are sent, and payloadOf() is asked.
     [[nodiscard]] bool pushes() const { return action == RedriveAction::Republish || action == RedriveAction::Push; }
     //! Where \a letter goes.
     [[nodiscard]] Destination destinationOf(const DeadLetter &letter) const;
     //! The letter with all that there is of it: itself, or by \c whole, which is for a worker then (needsWorker()).
-    [[nodiscard]] std::expected<DeadLetter, QString> wholeOf(const DeadLetter &letter) const;
+    [[nodiscard]] std::expected<DeadLetter, LetterRefusal> wholeOf(const DeadLetter &letter) const;
     //! Getting this letter and its payload is for a worker.
     [[nodiscard]] bool needsWorker(const DeadLetter &letter) const;
     //! A letter's own bytes, as they are pushed when nothing changes them. Codes as payloadOf().
-    [[nodiscard]] static std::expected<QByteArray, QString> ownPayload(const DeadLetter &letter);
+    [[nodiscard]] static std::expected<QByteArray, LetterRefusal> ownPayload(const DeadLetter &letter);
     //! What would be pushed for the whole \a letter: code "no-payload" (the list told none), "payload-left-out" (it was
     //! decrypted, and was not written into the file that the plan comes from) or "not-decryptable" (an envelope would
     //! be taken for what is in it) without a PayloadFor. Any thread.
-    [[nodiscard]] std::expected<QByteArray, QString> payloadOf(const DeadLetter &letter) const;
+    [[nodiscard]] std::expected<QByteArray, LetterRefusal> payloadOf(const DeadLetter &letter) const;
 };
 
 } // namespace dlo

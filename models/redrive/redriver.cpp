@@ -7,6 +7,8 @@
 #include "redrive/letterlook.h"
 #include "redrive/redrivesteps.h"
 #include "redrive/sendfacts.h"
+#include "redrive/preconditions.h"
+#include "redrive/removalguard.h"
 
 #include <algorithm>
 
@@ -16,23 +18,11 @@ namespace dlo {
 
 namespace {
 
-Verdict refused(Verdict verdict, const QString &code)
+Verdict refused(Verdict verdict, VerdictCode code)
 {
     verdict.outcome = Outcome::Refused;
     verdict.code = code;
     return verdict;
-}
-
-//! Why the journal did not let an action begin.
-Verdict notBegun(Verdict verdict, const Error &error)
-{
-    verdict.error = error;
-    if (error.mayHaveHappened) { // nothing was sent, but the journal has it as begun and cannot be told otherwise
-        verdict.outcome = Outcome::Unknown;
-        verdict.code = u"journal-behind"_s;
-        return verdict;
-    }
-    return refused(std::move(verdict), error.code == "claimed"_L1 ? u"busy"_s : codeOf(error));
 }
 
 } // namespace
@@ -43,6 +33,7 @@ Redriver::Redriver(Origin origin, Journal &journal, QObject *parent)
     , m_journal(journal)
     , m_unwritten(std::make_shared<QHash<qint64, Message>>())
     , m_look(std::make_shared<LetterLook>())
+    , m_guard(std::make_shared<RemovalGuard>())
 { }
 
 Redriver::~Redriver() = default;
@@ -100,209 +91,100 @@ Verdict Redriver::blank(RedriveAction action, const LetterKey &key, const Destin
 std::optional<Verdict> Redriver::refusal(Verdict verdict, std::initializer_list<Ability> needed) const
 {
     if (isBusy(verdict.letter))
-        return refused(std::move(verdict), u"busy"_s);
+        return refused(std::move(verdict), VerdictCode::Busy);
     if (!m_broker)
-        return refused(std::move(verdict), u"not-connected"_s);
+        return refused(std::move(verdict), VerdictCode::NotConnected);
     if (isLocked())
-        return refused(std::move(verdict), u"read-only"_s);
+        return refused(std::move(verdict), VerdictCode::ReadOnly);
     for (const Ability ability : needed) {
         if (!m_broker->info().capabilities.can(ability))
-            return refused(std::move(verdict), u"not-permitted"_s);
+            return refused(std::move(verdict), VerdictCode::NotPermitted);
     }
     return std::nullopt;
 }
 
-std::optional<Verdict> Redriver::sendRefusal(const Verdict &verdict, const DeadLetter &letter,
-                                             bool removeOriginal) const
+std::optional<Verdict> Redriver::requestRefusal(const Verdict &verdict, const RedriveRequest &request) const
 {
-    auto no = removeOriginal ? refusal(verdict, {Ability::Push, Ability::Remove}) : refusal(verdict, {Ability::Push});
-    if (!no && verdict.to.queue.isEmpty())
-        no = refused(verdict, u"no-destination"_s);
-    // Without a source its home is the dead-letter queue itself, which would be no redrive.
-    if (!no && verdict.action == RedriveAction::Republish && m_broker->info().capabilities.deadLetterQueues
-        && letter.sourceQueue.isEmpty() && verdict.to.queue == letter.address.queue)
-        no = refused(verdict, u"no-source"_s);
-    if (!no && removeOriginal && !m_broker->addressable(letter))
-        no = refused(verdict, unaddressableCode(m_broker->addressable(letter)));
-    return no;
+    if (auto no = refusal(verdict, {}))
+        return no;
+    const VerdictCode code = preconditions::refusal(request, *m_broker);
+    return code == VerdictCode::None ? std::nullopt : std::optional(refused(verdict, code));
 }
 
-bool Redriver::takesSiblings(RedriveAction action, bool removes) const
+VerdictCode Redriver::foreign(const JournalEntry &entry) const
 {
-    if (!removes || !m_broker)
-        return false;
-    // A broker's move takes its own row only (queen-http.md 3.2).
-    const Capabilities &can = m_broker->info().capabilities;
-    const bool own = action == RedriveAction::Replay && can.replay == ReplayKind::AtomicMove;
-    return !own && can.removal != RemovalReach::RowOnly;
+    if (entry.broker != m_origin.broker)
+        return VerdictCode::OtherBroker;
+    const bool otherAccount = m_broker && !entry.account.isEmpty() && entry.account != m_broker->info().account;
+    return otherAccount ? VerdictCode::OtherAccount : VerdictCode::None;
 }
 
-JournalEntry Redriver::entryFor(const Verdict &verdict, bool removes, const RedriveCourse &course) const
+JournalEntry Redriver::entryFor(const Verdict &verdict) const
 {
-    JournalEntry entry;
-    entry.broker = m_origin.broker;
-    entry.connection = m_origin.connection;
-    entry.connectionName = m_origin.connectionName;
-    entry.action = verdict.action;
-    entry.letter = verdict.letter;
-    entry.to = verdict.to;
-    entry.newTransactionId = verdict.newTransactionId;
-    entry.knowsSentBefore = course.knowsSentBefore;
-    entry.run = course.run;
-    entry.removesSiblings = takesSiblings(verdict.action, removes);
+    return m_origin.stamp(
+        {.account = m_broker->info().account, .action = verdict.action, .letter = verdict.letter, .to = verdict.to});
+}
+
+JournalEntry Redriver::Origin::stamp(JournalEntry entry) const
+{
+    entry.broker = broker;
+    entry.connection = connection;
+    entry.connectionName = connectionName;
     return entry;
 }
 
-QCoro::Task<Verdict> Redriver::replay(DeadLetter letter, std::optional<Destination> to, bool knowsSentBefore)
-{
-    return replayOneOf({.knowsSentBefore = knowsSentBefore}, std::move(letter), std::move(to));
-}
-
-QCoro::Task<Verdict> Redriver::replayOneOf(RedriveCourse course, DeadLetter letter, std::optional<Destination> to)
+// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<Verdict> Redriver::execute(RedriveRequest request, RedriveCourse course)
 {
     const QPointer<Redriver> self(this);
-    const Destination home = letter.home();
-    Verdict verdict = blank(RedriveAction::Replay, letter.key(), to.value_or(home));
-    if (const auto no = refusal(verdict, {to ? Ability::ReplayElsewhere : Ability::Replay}))
+    Verdict verdict = request.verdict();
+    if (const auto no = requestRefusal(verdict, request))
         co_return *no;
-    if (!m_broker->addressable(letter))
-        co_return refused(verdict, unaddressableCode(m_broker->addressable(letter)));
-    enter(verdict.letter);
-    const Steps steps = this->steps(course);
-    const JournalEntry entry = entryFor(verdict, true, course);
-    // Where it takes no other along, no other takes it along: there is nothing to look at once it is claimed.
-    const bool alone = !entry.removesSiblings;
-    const auto id
-        = co_await (alone ? Steps::begin(steps, entry, letter, Step::Sending) : Steps::claim(steps, entry, letter));
-    if (id)
-        verdict = co_await (alone ? Steps::replay(steps, *id, letter, to, verdict)
-                                  : Steps::replayClaimed(steps, *id, letter, to, verdict));
-    else
-        verdict = notBegun(verdict, id.error());
-    if (self)
-        leave(verdict);
-    co_return verdict;
-}
-
-QCoro::Task<Verdict> Redriver::republish(DeadLetter letter, QByteArray payload, Destination to, bool removeOriginal,
-                                         bool knowsSentBefore, std::optional<std::vector<Header>> headers)
-{
-    return republishOneOf({.knowsSentBefore = knowsSentBefore}, std::move(letter), std::move(payload), std::move(to),
-                          removeOriginal, std::move(headers));
-}
-
-QCoro::Task<Verdict> Redriver::republishOneOf(RedriveCourse course, DeadLetter letter, QByteArray payload,
-                                              Destination to, bool removeOriginal,
-                                              std::optional<std::vector<Header>> headers)
-{
-    return send(std::move(course), std::move(letter), std::move(to),
-                {.payload = std::move(payload), .headers = std::move(headers), .removeOriginal = removeOriginal});
-}
-
-QCoro::Task<Verdict> Redriver::push(DeadLetter letter, QByteArray payload, Destination to, bool knowsSentBefore,
-                                    std::optional<std::vector<Header>> headers)
-{
-    return pushOneOf({.knowsSentBefore = knowsSentBefore}, std::move(letter), std::move(payload), std::move(to),
-                     std::move(headers));
-}
-
-QCoro::Task<Verdict> Redriver::pushOneOf(RedriveCourse course, DeadLetter letter, QByteArray payload, Destination to,
-                                         std::optional<std::vector<Header>> headers)
-{
-    return send(std::move(course), std::move(letter), std::move(to),
-                {.action = RedriveAction::Push, .payload = std::move(payload), .headers = std::move(headers)});
-}
-
-QCoro::Task<Verdict> Redriver::send(RedriveCourse course, DeadLetter letter, Destination to, Sending sending)
-{
-    const QPointer<Redriver> self(this);
-    const auto &[action, payload, headers, removeOriginal] = sending;
-    Verdict verdict = blank(action, letter.key(), to);
-    if (const auto no = sendRefusal(verdict, letter, removeOriginal))
-        co_return *no;
-    enter(verdict.letter);
-    const HeaderRules rules = m_broker->info().capabilities.headers;
+    const Capabilities can = m_broker->info().capabilities;
     const auto check = m_broker->payloadCheck();
-    if (m_journal.idKey().isEmpty()) {
-        const auto ready = co_await m_journal.ready();
+    enter(verdict.letter);
+
+    SendFacts facts;
+    if (request.pushes()) {
+        const auto ready = m_journal.idKey().isEmpty() ? co_await m_journal.ready() : Result<void>();
         if (!self)
-            co_return refused(verdict, u"not-connected"_s);
+            co_return refused(verdict, VerdictCode::NotConnected);
         if (!ready) {
             verdict = notBegun(verdict, ready.error());
             leave(verdict);
             co_return verdict;
         }
+        facts = co_await offload(request.payload, [request, can, check, key = m_journal.idKey()](const QByteArray &) {
+            return sendFacts(request, can, check, key);
+        });
+        if (!self)
+            co_return refused(verdict, VerdictCode::NotConnected);
+        verdict.newTransactionId = facts.transactionId;
     }
-    const auto work = [letter, edited = sending.headers, rules, check, key = m_journal.idKey()](
-                          const QByteArray &bytes) { return sendFacts(letter, bytes, edited, rules, check, key); };
-    const auto facts = co_await offload(payload, work);
-    if (!self)
-        co_return refused(verdict, u"not-connected"_s);
-    verdict.newTransactionId = facts.transactionId;
     m_busy.remove(verdict.letter); // meanwhile the connection may have gone or been locked
-    auto no = sendRefusal(verdict, letter, removeOriginal);
-    if (!no && !facts.refusal.isEmpty())
-        no = refused(verdict, facts.refusal);
+    auto no = requestRefusal(verdict, request);
+    if (!no && !facts.refusal.isEmpty()) {
+        no = refused(verdict, VerdictCode::BrokerRule);
+        no->detail = facts.refusal;
+    }
     if (no) {
         Q_EMIT busyChanged();
         co_return *no;
     }
     m_busy.insert(verdict.letter);
-    JournalEntry entry = entryFor(verdict, removeOriginal, course);
-    entry.removesOriginal = removeOriginal;
-    entry.formerTransactionId = facts.formerTransactionId;
-    entry.payload = payload;
-    const Message message{payload, headerrules::toSend(rules, headers.value_or(letter.headers))};
-    if (rules.carried)
-        entry.headers = message.headers;
-    const Steps steps = this->steps(course);
-    // Whether it is still there is asked when it is claimed, unless a look that may be that old has seen it: then the
-    // journal is told both at once.
-    const bool reserves = removeOriginal && m_broker->info().capabilities.removesByReceipt;
-    const bool seen = action == RedriveAction::Push || (!reserves && m_look->hasSeen(m_broker, letter, course.lookAge));
-    const auto id
-        = co_await (seen ? Steps::begin(steps, entry, letter, Step::Sending) : Steps::claim(steps, entry, letter));
-    if (id) {
-        if (self)
-            m_unwritten->insert(*id, message);
-        verdict = co_await (seen           ? Steps::pushSeen(steps, *id, letter, message, removeOriginal, verdict)
-                                : reserves ? Steps::pushReserved(steps, *id, letter, message, verdict)
-                                           : Steps::pushListed(steps, *id, letter, message, removeOriginal, verdict));
-        if (self && verdict.outcome != Outcome::Unknown)
-            m_unwritten->remove(*id);
-    } else {
-        verdict = notBegun(verdict, id.error());
+
+    JournalEntry entry = m_origin.stamp(preconditions::claim(request, m_broker->info()));
+    entry.run = course.run;
+    entry.newTransactionId = facts.transactionId;
+    entry.otherTransactionId = facts.otherTransactionId;
+    Message message;
+    if (request.pushes()) {
+        message = {request.payload, headerrules::toSend(can.headers, request.headers.value_or(request.letter.headers))};
+        entry.payload = message.payload;
+        if (can.headers.carried)
+            entry.headers = message.headers;
     }
-    if (self)
-        leave(verdict);
-    co_return verdict;
-}
-
-QCoro::Task<Verdict> Redriver::remove(DeadLetter letter, QString reason)
-{
-    return removeOneOf({}, std::move(letter), std::move(reason));
-}
-
-QCoro::Task<Verdict> Redriver::removeOneOf(RedriveCourse course, DeadLetter letter, QString reason)
-{
-    const QPointer<Redriver> self(this);
-    Verdict verdict = blank(RedriveAction::Remove, letter.key(), {});
-    if (const auto no = refusal(verdict, {Ability::Remove}))
-        co_return *no;
-    if (!m_broker->addressable(letter))
-        co_return refused(verdict, unaddressableCode(m_broker->addressable(letter)));
-    enter(verdict.letter);
-    JournalEntry entry = entryFor(verdict, true, course);
-    entry.note = reason;
-    const Steps steps = this->steps(course);
-    const bool alone = !entry.removesSiblings;
-    const auto id
-        = co_await (alone ? Steps::begin(steps, entry, letter, Step::Removing) : Steps::claim(steps, entry, letter));
-    if (id)
-        verdict = co_await (alone ? Steps::removeOnly(steps, *id, letter, verdict)
-                                  : Steps::removeClaimed(steps, *id, letter, verdict));
-    else
-        verdict = notBegun(verdict, id.error());
+    verdict = co_await Steps::execute(steps(course), std::move(entry), std::move(request), std::move(message), verdict);
     if (self)
         leave(verdict);
     co_return verdict;
@@ -315,8 +197,8 @@ QCoro::Task<Verdict> Redriver::resolve(JournalEntry entry)
     verdict.newTransactionId = entry.newTransactionId;
     if (const auto no = refusal(verdict, {}))
         co_return *no;
-    if (entry.broker != m_origin.broker)
-        co_return refused(verdict, u"other-broker"_s);
+    if (const auto code = foreign(entry); code != VerdictCode::None)
+        co_return refused(verdict, code);
     enter(verdict.letter);
     const Steps steps = this->steps();
     const auto taken = co_await m_journal.takeOver(entry.id);
@@ -338,14 +220,14 @@ QCoro::Task<Verdict> Redriver::settle(JournalEntry entry, bool happened)
     Verdict verdict = blank(entry.action, entry.letter, entry.to);
     verdict.newTransactionId = entry.newTransactionId;
     if (m_busy.contains(entry.letter))
-        co_return refused(verdict, u"busy"_s);
-    if (entry.broker != m_origin.broker)
-        co_return refused(verdict, u"other-broker"_s);
+        co_return refused(verdict, VerdictCode::Busy);
+    if (const auto code = foreign(entry); code != VerdictCode::None)
+        co_return refused(verdict, code);
     enter(verdict.letter);
     const Steps steps = this->steps();
     const auto taken = co_await m_journal.takeOver(entry.id);
     if (taken) {
-        verdict.code = u"settled-by-hand"_s;
+        verdict.code = VerdictCode::SettledByHand;
         const bool sent = taken->step == Step::Sent || taken->step == Step::Removing;
         if (sent && taken->action != RedriveAction::Remove)
             verdict.outcome = Outcome::Done; // it was sent for certain; the person says that the rest is seen to

@@ -6,6 +6,7 @@
 #include "brokers/broker.h"
 #include "redrive/journal.h"
 #include "redrive/verdict.h"
+#include "redrive/redriverequest.h"
 
 #include <QCoroTask>
 #include <QHash>
@@ -21,6 +22,7 @@
 namespace dlo {
 
 class LetterLook;
+class RemovalGuard;
 class SendGate;
 
 //! How one of many actions goes (RedriveRunner).
@@ -29,8 +31,6 @@ struct RedriveCourse
     std::shared_ptr<SendGate> gate = nullptr; //!< asked before each request; null: at once
     //! The list in which the letter is looked for may have been read so long ago; 0: it is read for this action.
     std::chrono::milliseconds lookAge{0};
-    //! The person was told that this letter may have been sent before and wants it all the same.
-    bool knowsSentBefore = false;
     qint64 run = 0; //!< JournalEntry::run
 };
 
@@ -46,32 +46,26 @@ public:
         QString broker = {};
         QString connection = {};
         QString connectionName = {};
+
+        [[nodiscard]] JournalEntry stamp(JournalEntry entry) const; //!< fills these three in
     };
     Redriver(Origin origin, Journal &journal, QObject *parent = nullptr);
     ~Redriver() override;
 
     void setBroker(Broker *broker);
+    [[nodiscard]] Broker *broker() const { return m_broker; }
+    [[nodiscard]] const Origin &origin() const { return m_origin; }
+    [[nodiscard]] std::shared_ptr<LetterLook> look() const { return m_look; }
     void setOrigin(const Origin &origin) { m_origin = origin; } //!< for what is begun from now on
     //! While locked everything is Refused "read-only" without a request; finishing what was begun (resolve()) too.
     void setLocked(bool locked) { m_locked = locked; }
     //! Asked besides, right before anything is sent: a lock that falls due while the machine sleeps, when timers stand
     //! still, holds at once. True: locked.
     void setLockCheck(std::function<bool()> isLocked) { m_lockCheck = std::move(isLocked); }
-    //! Other groups that have a dead letter of the same message.
-    struct Siblings
-    {
-        QStringList groups = {};
-        bool mayBeMore = true;
-    };
-    //! Asked right before a removal that takes theirs along, to be told in the verdict.
-    void setSiblings(std::function<Siblings(const LetterKey &)> siblings) { m_siblings = std::move(siblings); }
     [[nodiscard]] bool isLocked() const { return m_locked || (m_lockCheck && m_lockCheck()); }
 
-    //! How long after an action began a push may be repeated to find out what happened, where the broker's memory of
-    //! transaction ids ends (not Capabilities::dedupForever) and is not known to be shorter (Broker::dedupWindow(),
-    //! less replaySettles for the way). That memory is set per queue, 3600 s by default and 0 for none (queen-http.md
-    //! sections 4 "Dedup" and 7.1), and cannot be read from every broker and with every credential: later, the same
-    //! push could make a second copy. Five minutes is far below what is set where it is on.
+    //! How long after an action began a push may be repeated to find out what happened, unless
+    //! Capabilities::dedupForever. The queue's Broker::dedupWindow() must be known and cover that time too.
     static constexpr std::chrono::minutes repeatWindow{5};
     //! How long after a replay began a row that is still there tells nothing yet: the request may be under way still,
     //! in the broker or a proxy, although its answer was given up.
@@ -91,34 +85,14 @@ public:
     [[nodiscard]] static std::optional<std::vector<Header>> changedHeaders(
         const HeaderRules &rules, const DeadLetter &letter, const std::optional<std::vector<Header>> &edited);
 
-    // Gone "taken-along", of one of many: another letter of the same message was removed by the same Redriver before,
-    // and this one went with it; no request was made.
+    /*! Carries out \a request; \a course says when, if it is one of many.
 
-    //! Refused "sent-before", nothing sent: our own journal says that a copy of it may be there already
-    //! (Journal::claim);
-    //! \a knowsSentBefore: the person was told so and wants it.
-    QCoro::Task<Verdict> replay(DeadLetter letter, std::optional<Destination> to, bool knowsSentBefore = false);
-    //! Pushes \a payload, and only after the broker stored it removes the letter (when \a removeOriginal). The letter
-    //! is looked for in the list first: Gone, nothing sent, when somebody was quicker. Gone between the push and the
-    //! removal: Done "gone-meanwhile", there may be two copies. "sent-before" as in replay(). The letter's own headers
-    //! go along, or \a headers in their place, as far as Capabilities::headers lets them; Refused with the code of a
-    //! HeaderProblem when that allows them not.
-    QCoro::Task<Verdict> republish(DeadLetter letter, QByteArray payload, Destination to, bool removeOriginal,
-                                   bool knowsSentBefore = false,
-                                   std::optional<std::vector<Header>> headers = std::nullopt);
-    QCoro::Task<Verdict> remove(DeadLetter letter, QString reason);
-    //! Pushes \a payload for a letter that is not among the broker's dead letters (RedriveAction::Push): nothing is
-    //! looked for in the list, and nothing is removed. Otherwise as republish().
-    QCoro::Task<Verdict> push(DeadLetter letter, QByteArray payload, Destination to, bool knowsSentBefore = false,
-                              std::optional<std::vector<Header>> headers = std::nullopt);
-    //! The same for one of many: \a course says when. Refused with the code of the gate, nothing sent, when that says
-    //! so.
-    QCoro::Task<Verdict> replayOneOf(RedriveCourse course, DeadLetter letter, std::optional<Destination> to);
-    QCoro::Task<Verdict> republishOneOf(RedriveCourse course, DeadLetter letter, QByteArray payload, Destination to,
-                                        bool removeOriginal, std::optional<std::vector<Header>> headers = std::nullopt);
-    QCoro::Task<Verdict> removeOneOf(RedriveCourse course, DeadLetter letter, QString reason);
-    QCoro::Task<Verdict> pushOneOf(RedriveCourse course, DeadLetter letter, QByteArray payload, Destination to,
-                                   std::optional<std::vector<Header>> headers = std::nullopt);
+        Refused without a request for what preconditions::refusal() names, what the broker's payload and header rules
+        forbid, and SentBefore (Journal::claim). A republish looks for its letter first, and removes it only after the
+        broker has stored the copy. Where a removal reaches other dead letters, the whole queue is read first:
+        RemovalGuard decides, and all that goes along is written to the journal. Gone TakenAlong, of one of many: it
+        went with an earlier letter. */
+    QCoro::Task<Verdict> execute(RedriveRequest request, RedriveCourse course = {});
     //! Removes every dead letter of \a queue, or of one \a group of it, by the broker's own purge (Broker::purge). The
     //! journal is told before and after, and keeps nothing of the letters. Verdict::rowsRemoved: as the broker counted.
     //! Refused "busy" while an action on a letter of the queue is under way, here or in another process, and
@@ -151,8 +125,6 @@ Q_SIGNALS:
     void finished(const dlo::Verdict &verdict);
 
 private:
-    friend class DryRun; // asks what would be refused
-    friend class RedriveRunner; // asks which letters wait for each other
     class Steps;
     //! What is pushed.
     struct Message
@@ -160,22 +132,12 @@ private:
         QByteArray payload = {};
         std::vector<Header> headers = {};
     };
-    //! How something is pushed.
-    struct Sending
-    {
-        RedriveAction action = RedriveAction::Republish;
-        QByteArray payload = {};
-        std::optional<std::vector<Header>> headers = std::nullopt;
-        bool removeOriginal = false;
-    };
-    QCoro::Task<Verdict> send(RedriveCourse course, DeadLetter letter, Destination to, Sending sending);
     [[nodiscard]] Verdict blank(RedriveAction action, const LetterKey &key, const Destination &to) const;
     [[nodiscard]] std::optional<Verdict> refusal(Verdict verdict, std::initializer_list<Ability> needed) const;
-    [[nodiscard]] std::optional<Verdict> sendRefusal(const Verdict &verdict, const DeadLetter &letter,
-                                                     bool removeOriginal) const;
-    //! \a removes: it takes its letter out of the dead letters in the end.
-    [[nodiscard]] bool takesSiblings(RedriveAction action, bool removes) const;
-    [[nodiscard]] JournalEntry entryFor(const Verdict &verdict, bool removes, const RedriveCourse &course) const;
+    [[nodiscard]] std::optional<Verdict> requestRefusal(const Verdict &verdict, const RedriveRequest &request) const;
+    //! Why \a entry is not this connection's to resolve or settle.
+    [[nodiscard]] VerdictCode foreign(const JournalEntry &entry) const;
+    [[nodiscard]] JournalEntry entryFor(const Verdict &verdict) const;
     [[nodiscard]] Steps steps(const RedriveCourse &course = {});
     void enter(const LetterKey &key);
     void leave(const Verdict &verdict);
@@ -190,7 +152,7 @@ private:
     std::chrono::milliseconds m_lookLimit = lookLimit;
     bool m_locked = false;
     std::function<bool()> m_lockCheck;
-    std::function<Siblings(const LetterKey &)> m_siblings;
+    std::shared_ptr<RemovalGuard> m_guard;
 };
 
 } // namespace dlo

@@ -41,7 +41,7 @@ void Redriver::Steps::release(const DeadLetter &letter) const
 QCoro::Task<Verdict> Redriver::Steps::pushReserved(Steps steps, qint64 id, DeadLetter letter, Message message,
                                                    Verdict verdict)
 {
-    if (const QString code = steps.notNow(); !code.isEmpty())
+    if (const auto code = steps.notNow(); code != VerdictCode::None)
         co_return notStarted(verdict, co_await giveUp(steps, id, code, false));
     const auto releasing = qScopeGuard([&] { steps.release(letter); });
     // Before the journal says "sending": a search takes long, and a crash in it must leave nothing in doubt.
@@ -50,7 +50,7 @@ QCoro::Task<Verdict> Redriver::Steps::pushReserved(Steps steps, qint64 id, DeadL
         if (const auto started = co_await start(steps, id, Step::Sending); !started)
             co_return notStarted(verdict, started.error());
         held = co_await steps.m_broker->reserve(letter); // the wait for its turn may have outlasted the receipt
-        if (const QString code = steps.notNow(); !code.isEmpty())
+        if (const auto code = steps.notNow(); code != VerdictCode::None)
             co_return notStarted(verdict, co_await giveUp(steps, id, code, true));
     }
     if (!held) {

@@ -6,6 +6,7 @@
 #include "core/offload.h"
 #include "redrive/letterlook.h"
 #include "redrive/transactionid.h"
+#include "redrive/journalrow.h"
 
 #include <QDateTime>
 #include <QScopeGuard>
@@ -16,8 +17,7 @@ namespace dlo {
 
 namespace {
 
-Verdict known(Verdict verdict, Outcome outcome, const QString &code = {},
-              const std::optional<Error> &error = std::nullopt)
+Verdict known(Verdict verdict, Outcome outcome, VerdictCode code = {}, const std::optional<Error> &error = std::nullopt)
 {
     verdict.outcome = outcome;
     verdict.code = code;
@@ -57,7 +57,7 @@ QCoro::Task<std::optional<Redriver::Message>> Redriver::Steps::pushedMessage(Ste
         co_return steps.m_redriver->m_unwritten->value(entry.id);
     if (!headers || !*headers)
         co_return std::nullopt;
-    // A decrypted payload that was not edited can be had again; that it is the same shows in the id made of its hash.
+    // A decrypted payload that was not edited can be had again; its hash shows that it is the same.
     if (!steps.broker())
         co_return std::nullopt;
     const auto again = co_await steps.m_broker->details(letter);
@@ -66,12 +66,16 @@ QCoro::Task<std::optional<Redriver::Message>> Redriver::Steps::pushedMessage(Ste
     if (!steps.broker())
         co_return std::nullopt;
     const auto changed = changedHeaders(steps.m_broker->info().capabilities.headers, letter, *headers);
-    // An entry of before there was a key was begun under the former id.
     const Secret key = steps.m_journal ? steps.m_journal->idKey() : Secret();
-    const auto same = co_await offload(
-        again->payload.bytes(), [letter, key, changed, id = entry.newTransactionId](const QByteArray &bytes) {
-            return derivedTransactionId(letter, bytes, key, changed) == id || formerTransactionId(letter, bytes) == id;
-        });
+    const auto same = co_await offload(again->payload.bytes(), [letter, key, changed, entry](const QByteArray &bytes) {
+        if (!entry.sentHash.isEmpty())
+            return journalrow::hashOf(bytes, key) == entry.sentHash;
+        // Entries before version 4 have no hash, but an id that is made of one.
+        DeadLetter plain = letter;
+        plain.protection = Protection::Plain;
+        return derivedTransactionId(letter, bytes, key, changed) == entry.newTransactionId
+            || sharedTransactionId(plain, bytes) == entry.newTransactionId;
+    });
     co_return same ? std::optional(Message{again->payload.bytes(), **headers}) : std::nullopt;
 }
 
@@ -80,7 +84,7 @@ QCoro::Task<Verdict> Redriver::Steps::resolve(Steps steps, JournalEntry entry, V
     verdict.to = entry.to;
     verdict.newTransactionId = entry.newTransactionId;
     if (!steps.m_journal)
-        co_return known(verdict, Outcome::Unknown, u"journal"_s);
+        co_return known(verdict, Outcome::Unknown, VerdictCode::Journal);
     if (entry.action == RedriveAction::Purge)
         co_return co_await resolvePurge(steps, std::move(entry), std::move(verdict));
     if (entry.action == RedriveAction::MoveAll)
@@ -104,25 +108,39 @@ QCoro::Task<Verdict> Redriver::Steps::resolve(Steps steps, JournalEntry entry, V
 QCoro::Task<Verdict> Redriver::Steps::finishRemoval(Steps steps, JournalEntry entry, DeadLetter letter, Verdict verdict)
 {
     const bool only = entry.action == RedriveAction::Remove;
-    const auto listed = co_await isThere(steps, letter);
+    const bool reachesOthers = steps.broker() && steps.m_broker->info().capabilities.removal != RemovalReach::RowOnly;
+    Result<std::optional<RemovalDecision>> decision;
+    if (reachesOthers)
+        decision = co_await decideRemoval(steps, RedriveRequest::remove(letter, {}));
+    const auto listed = reachesOthers ? decision.transform([](const auto &made) { return made.has_value(); })
+                                      : co_await isThere(steps, letter);
     if (!listed) {
         const auto outcome = only ? Outcome::Unknown : Outcome::SentNotRemoved;
         co_return co_await conclude(steps, entry.id, known(verdict, outcome, {}, listed.error()));
     }
     verdict.letterGone = !*listed;
     if (!*listed)
-        co_return co_await conclude(steps, entry.id, known(verdict, Outcome::Done, u"was-gone"_s));
+        co_return co_await conclude(steps, entry.id, known(verdict, Outcome::Done, VerdictCode::WasGone));
     if (!steps.broker() || !steps.m_broker->info().capabilities.can(Ability::Remove)
         || !steps.m_broker->addressable(letter)) {
         const auto outcome = only ? Outcome::Failed : Outcome::SentNotRemoved; // it is still there
-        co_return co_await conclude(steps, entry.id, known(verdict, outcome, u"not-addressable"_s));
+        co_return co_await conclude(steps, entry.id, known(verdict, outcome, VerdictCode::NotAddressable));
+    }
+    if (reachesOthers) {
+        // Other dead letters may have come to this address since the first attempt.
+        const auto left = only ? Outcome::Failed : Outcome::SentNotRemoved;
+        if ((*decision)->kind != RemovalDecision::Kind::Proceed)
+            co_return co_await conclude(steps, entry.id, known(verdict, left, (*decision)->code));
+        if (const auto prepared = co_await prepareRemoval(steps, entry.id, **decision); !prepared)
+            co_return co_await conclude(steps, entry.id, known(verdict, left, VerdictCode::Journal, prepared.error()));
+        verdict = (*decision)->applyTo(verdict);
     }
     if (!only)
         co_return co_await removeSent(steps, entry.id, std::move(letter), true,
                                       known(verdict, Outcome::SentNotRemoved));
     const auto removing = co_await steps.m_journal->advance(entry.id, Step::Removing);
     if (!removing || !steps.broker())
-        co_return co_await conclude(steps, entry.id, known(verdict, Outcome::Unknown, u"journal"_s));
+        co_return co_await conclude(steps, entry.id, known(verdict, Outcome::Unknown, VerdictCode::Journal));
     co_return co_await removeOnly(steps, entry.id, std::move(letter), known(verdict, Outcome::Unknown));
 }
 
@@ -130,7 +148,7 @@ QCoro::Task<Verdict> Redriver::Steps::finishRemoval(Steps steps, JournalEntry en
 QCoro::Task<Verdict> Redriver::Steps::resolveReplay(Steps steps, JournalEntry entry, DeadLetter letter, Verdict verdict)
 {
     if (entry.note == "buffered"_L1) // the row tells nothing: what was taken into a buffer need not ever be stored
-        co_return co_await conclude(steps, entry.id, known(verdict, Outcome::Unknown, u"buffered"_s));
+        co_return co_await conclude(steps, entry.id, known(verdict, Outcome::Unknown, VerdictCode::Buffered));
     const auto listed = co_await isThere(steps, letter);
     if (!listed)
         co_return co_await conclude(steps, entry.id, known(verdict, Outcome::Unknown, {}, listed.error()));
@@ -139,28 +157,29 @@ QCoro::Task<Verdict> Redriver::Steps::resolveReplay(Steps steps, JournalEntry en
     if (!*listed) {
         // By that replay or by somebody's removal: only the message it became would tell them apart.
         const bool home = entry.to == letter.home();
-        const bool found = atomic && home && co_await isReplayThere(steps, std::move(letter));
+        // A broker's move gives the message the transaction id "dlq:<row id>" (queen-http.md 3.2), whoever asks for it.
+        const bool found = atomic && home && !letter.rowId.isEmpty()
+            && co_await isMessageThere(steps, letter, u"dlq:"_s + letter.rowId);
         co_return co_await conclude(steps, entry.id,
-                                    found ? known(verdict, Outcome::Done, u"replay-found"_s)
-                                          : known(verdict, Outcome::Gone, u"gone-unproven"_s));
+                                    found ? known(verdict, Outcome::Done, VerdictCode::ReplayFound)
+                                          : known(verdict, Outcome::Gone, VerdictCode::GoneUnproven));
     }
     if (!atomic)
-        co_return co_await conclude(steps, entry.id, known(verdict, Outcome::Unknown, u"still-there"_s));
+        co_return co_await conclude(steps, entry.id, known(verdict, Outcome::Unknown, VerdictCode::StillThere));
     // One transaction: a row that is still there was not moved, and the same replay again meets the same id.
     const bool settled = ageOf(entry) >= Redriver::replaySettles;
     co_return co_await conclude(steps, entry.id,
-                                settled ? known(verdict, Outcome::Failed, u"still-there"_s)
-                                        : known(verdict, Outcome::Unknown, u"too-early"_s));
+                                settled ? known(verdict, Outcome::Failed, VerdictCode::StillThere)
+                                        : known(verdict, Outcome::Unknown, VerdictCode::TooEarly));
 }
 
-/*! A broker's move gives the message the transaction id "dlq:<row id>" (queen-http.md 3.2), whoever asks for it.
-   Broker::details() hands back what it was given when the message is not there, so it is given as good as nothing. */
-QCoro::Task<bool> Redriver::Steps::isReplayThere(Steps steps, DeadLetter letter)
+//! Broker::details() hands back what it was given when the message is not there, so it is given as good as nothing.
+QCoro::Task<bool> Redriver::Steps::isMessageThere(Steps steps, DeadLetter letter, QString transactionId)
 {
-    if (!steps.broker() || letter.rowId.isEmpty())
+    if (!steps.broker() || transactionId.isEmpty() || letter.transactionId.isEmpty())
         co_return false;
     DeadLetter moved;
-    moved.transactionId = u"dlq:"_s + letter.rowId;
+    moved.transactionId = std::move(transactionId);
     moved.address = std::move(letter.address);
     const auto found = co_await steps.m_broker->details(std::move(moved));
     co_return found && (found->enqueuedAt.has_value() || found->payload.isPresent() || !found->messageId.isEmpty());
@@ -176,7 +195,7 @@ QCoro::Task<bool> Redriver::Steps::isRemembered(Steps steps, JournalEntry entry)
     const auto window = co_await steps.m_broker->dedupWindow(entry.to.queue);
     const auto age = ageOf(entry);
     // The push that follows takes its time too, and may be under way in a proxy for as long as a replay.
-    co_return age >= std::chrono::milliseconds(0) && age <= repeatWindow && (!window || age + replaySettles <= *window);
+    co_return age >= std::chrono::milliseconds(0) && age <= repeatWindow &&window &&age + replaySettles <= *window;
 }
 
 QCoro::Task<Verdict> Redriver::Steps::resolvePush(Steps steps, JournalEntry entry, DeadLetter letter, Verdict verdict)
@@ -188,19 +207,38 @@ QCoro::Task<Verdict> Redriver::Steps::resolvePush(Steps steps, JournalEntry entr
         verdict.letterGone = !*listed;
         // Whoever removed it may have replayed it: pushing now could make a second copy.
         if (!*listed)
-            co_return co_await conclude(steps, entry.id, known(verdict, Outcome::Unknown, u"row-gone"_s));
+            co_return co_await conclude(steps, entry.id, known(verdict, Outcome::Unknown, VerdictCode::RowGone));
     }
-    if (!co_await isRemembered(steps, entry))
-        co_return co_await conclude(steps, entry.id, known(verdict, Outcome::Unknown, u"too-late"_s));
-    const auto message = co_await pushedMessage(steps, entry, letter);
-    if (!message)
-        co_return co_await conclude(steps, entry.id, known(verdict, Outcome::Unknown, u"payload-not-kept"_s));
-    if (const QString code = steps.notNow(); !code.isEmpty() || !steps.m_journal)
+    const bool removes = entry.action == RedriveAction::Republish && entry.removesOriginal;
+    const bool remembered = co_await isRemembered(steps, entry);
+    const auto message = remembered ? co_await pushedMessage(steps, entry, letter) : std::nullopt;
+    if (!message) { // it cannot be pushed again, but it may be found
+        if (entry.to != letter.home() || !co_await isMessageThere(steps, letter, entry.newTransactionId)) {
+            const auto code = remembered ? VerdictCode::PayloadNotKept : VerdictCode::TooLate;
+            co_return co_await conclude(steps, entry.id, known(verdict, Outcome::Unknown, code));
+        }
+        if (!removes)
+            co_return co_await conclude(steps, entry.id, known(verdict, Outcome::Done, VerdictCode::AlreadyThere));
+        co_return co_await finishRemoval(steps, std::move(entry), std::move(letter), std::move(verdict));
+    }
+    if (const auto code = steps.notNow(); code != VerdictCode::None || !steps.m_journal)
         co_return co_await conclude(steps, entry.id, known(verdict, Outcome::Unknown, code));
+    if (removes && steps.m_broker->info().capabilities.removal != RemovalReach::RowOnly) {
+        // The removal follows the push at once, so what it would take along is checked now.
+        const auto decision = co_await decideRemoval(steps, RedriveRequest::remove(letter, {}));
+        if (!decision)
+            co_return co_await conclude(steps, entry.id, known(verdict, Outcome::Unknown, {}, decision.error()));
+        if (!*decision || (*decision)->kind != RemovalDecision::Kind::Proceed) {
+            const auto code = *decision ? (*decision)->code : VerdictCode::RowGone;
+            co_return co_await conclude(steps, entry.id, known(verdict, Outcome::Unknown, code));
+        }
+        if (!co_await prepareRemoval(steps, entry.id, **decision) || !steps.m_journal)
+            co_return co_await conclude(steps, entry.id, known(verdict, Outcome::Unknown, VerdictCode::Journal));
+        verdict = (*decision)->applyTo(verdict);
+    }
     const auto sending = co_await steps.m_journal->advance(entry.id, Step::Sending);
     if (!sending || !steps.broker())
-        co_return co_await conclude(steps, entry.id, known(verdict, Outcome::Unknown, u"journal"_s));
-    const bool removes = entry.action == RedriveAction::Republish && entry.removesOriginal;
+        co_return co_await conclude(steps, entry.id, known(verdict, Outcome::Unknown, VerdictCode::Journal));
     verdict
         = co_await push(steps, entry.id, std::move(letter), *message, removes, true, known(verdict, Outcome::Unknown));
     co_return verdict;

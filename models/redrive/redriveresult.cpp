@@ -4,6 +4,7 @@
 #include "redrive/redriveresult.h"
 
 #include "redrive/journal.h"
+#include "brokers/endpointoptions.h"
 
 using namespace Qt::StringLiterals;
 
@@ -67,79 +68,97 @@ QString nameOf(ErrorKind kind)
     return {};
 }
 
-QString codeFor(const Verdict &verdict)
+LetterRefusal codeFor(const Verdict &verdict)
 {
-    if (!verdict.code.isEmpty() || !verdict.error)
-        return verdict.code;
-    return verdict.error->code.isEmpty() ? nameOf(verdict.error->kind) : verdict.error->code;
+    if (verdict.code != VerdictCode::None || !verdict.error)
+        return {verdict.code, verdict.detail};
+    return {.detail = verdict.error->code.isEmpty() ? nameOf(verdict.error->kind) : verdict.error->code};
 }
 
-//! What the whole connection is in trouble with, as its error says.
-QString haltFor(const Verdict &verdict)
+//! What the whole run is in trouble with.
+HaltReason haltFor(const Verdict &verdict)
 {
-    if (verdict.code == "read-only"_L1 || verdict.code == "not-connected"_L1 || verdict.code == "journal"_L1)
-        return verdict.code;
+    switch (verdict.code) {
+    case VerdictCode::ReadOnly:
+        return HaltReason::ReadOnly;
+    case VerdictCode::NotConnected:
+        return HaltReason::NotConnected;
+    case VerdictCode::OtherAccount:
+        return HaltReason::OtherAccount;
+    case VerdictCode::Journal:
+        return HaltReason::Journal;
+    case VerdictCode::PlanFileChanged:
+        return HaltReason::PlanFileChanged;
+    case VerdictCode::PlanFileNotRead:
+        return HaltReason::PlanFileNotRead;
+    case VerdictCode::GoneMeanwhile:
+        return HaltReason::SecondOperator;
+    default:
+        break;
+    }
     if (!verdict.error)
-        return {};
+        return HaltReason::None;
     if (isJournalTrouble(verdict.error->code))
-        return u"journal"_s;
+        return HaltReason::Journal;
+    if (isAccountError(*verdict.error))
+        return HaltReason::OtherAccount;
     switch (verdict.error->kind) {
     case ErrorKind::Auth:
-        return u"auth"_s;
+        return HaltReason::Auth;
     case ErrorKind::Tls:
-        return u"tls"_s;
+        return HaltReason::Tls;
     case ErrorKind::Cancelled:
-        return u"not-connected"_s;
+        return HaltReason::NotConnected;
     case ErrorKind::Forbidden:
     case ErrorKind::RouteMissing: // to go on would copy the whole queue
-        return verdict.outcome == Outcome::SentNotRemoved ? u"cannot-remove"_s : QString();
+        return verdict.outcome == Outcome::SentNotRemoved ? HaltReason::CannotRemove : HaltReason::None;
     default:
-        return {};
+        return HaltReason::None;
     }
 }
 
-QString troubleOf(const Error &error)
+HaltReason troubleOf(const Error &error)
 {
     switch (error.kind) {
     case ErrorKind::Network:
     case ErrorKind::Timeout:
         // Of a list that is too long the broker knows nothing.
-        return error.code == "list-too-long"_L1 ? QString() : u"network"_s;
+        return error.code == "list-too-long"_L1 ? HaltReason::None : HaltReason::Network;
     case ErrorKind::RateLimited:
-        return u"rate-limited"_s;
+        return HaltReason::RateLimited;
     case ErrorKind::Unavailable:
-        return u"unavailable"_s;
+        return HaltReason::Unavailable;
     case ErrorKind::Conflict: // passes with the visibility time-out; after a crash it is our own doing
-        return error.code == "held-by-another"_L1 ? error.code : QString();
+        return error.code == "held-by-another"_L1 ? HaltReason::HeldByAnother : HaltReason::None;
     default:
-        return {};
+        return HaltReason::None;
     }
 }
-
 } // namespace
 
 RedriveRuling ruleOn(const Verdict &verdict)
 {
-    RedriveRuling ruling{.state = stateOf(verdict.outcome), .code = codeFor(verdict)};
+    RedriveRuling ruling{.state = stateOf(verdict.outcome), .why = codeFor(verdict)};
     const bool nothingHappened = verdict.outcome == Outcome::Refused || verdict.outcome == Outcome::Failed;
-    if (nothingHappened && verdict.code == "cancelled"_L1) {
+    if (nothingHappened && verdict.code == VerdictCode::Cancelled) {
         ruling.state = RowState::NotStarted;
         return ruling;
     }
-    const bool elsewhere = verdict.code == "busy"_L1 || verdict.code == "claimed"_L1 || verdict.code == "unresolved"_L1;
-    if (nothingHappened && elsewhere) {
+    const bool skipped = verdict.code == VerdictCode::Busy || verdict.code == VerdictCode::Claimed
+        || verdict.code == VerdictCode::Unresolved || verdict.code == VerdictCode::SideEffects;
+    if (nothingHappened && skipped) {
         ruling.state = RowState::Skipped;
         return ruling;
     }
     ruling.halt = haltFor(verdict);
-    if (nothingHappened && !ruling.halt.isEmpty()) {
+    if (nothingHappened && ruling.halt != HaltReason::None) {
         ruling.state = RowState::NotStarted;
         return ruling;
     }
     if (verdict.error) {
         ruling.trouble = troubleOf(*verdict.error);
-        ruling.mayTryAgain
-            = verdict.outcome == Outcome::Failed && !verdict.error->mayHaveHappened && !ruling.trouble.isEmpty();
+        ruling.mayTryAgain = verdict.outcome == Outcome::Failed && !verdict.error->mayHaveHappened
+            && ruling.trouble != HaltReason::None;
     }
     return ruling;
 }

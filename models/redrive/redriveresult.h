@@ -35,11 +35,16 @@ struct RedriveRow
 {
     RowState state = RowState::NotStarted;
     std::uint8_t attempts = 0; //!< begun, up to 255
-    //! Why, in kebab-case: the verdict's code or the one of its error, "partition-stopped", "busy", "unresolved", or
-    //! why there was no payload. Of one that waits to be tried again: why the last attempt failed.
-    QString code = {};
+    //! Why. Of one that waits to be tried again: why the last attempt failed.
+    VerdictCode code = VerdictCode::None;
+    QString detail = {}; //!< LetterRefusal::detail; without a code, that of the verdict's error
     std::shared_ptr<const Verdict> verdict = nullptr; //!< of the last attempt; null when none was asked for
 };
+
+[[nodiscard]] inline QString codeName(const RedriveRow &row)
+{
+    return codeName(LetterRefusal{row.code, row.detail});
+}
 
 /*! How many letters stand where. They always add up: matched() is how many different letters there are. */
 class RedriveCounts
@@ -68,6 +73,10 @@ public:
         m_matched -= to == RowState::Repeated ? 1 : 0;
     }
 
+    // Beside the sum:
+    qsizetype alsoRemoved = 0; //!< dead letters outside the selection that went along
+    qsizetype possibleDuplicates = 0; //!< done, but somebody else may have sent them too
+
 private:
     std::array<qsizetype, std::size_t(RowState::StateCount)> m_counts = {};
     qsizetype m_matched = 0;
@@ -78,12 +87,10 @@ struct RedriveRuling
 {
     //! NotStarted: it goes back, as if nothing had been tried. UnderWay never.
     RowState state = RowState::Done;
-    QString code = {};
+    LetterRefusal why = {}; //!< RedriveRow::code and detail
     bool mayTryAgain = false; //!< certainly nothing happened, and what was in the way may pass
-    //! The run halts with this code: "auth", "read-only", "not-connected", "journal", "tls".
-    QString halt = {};
-    //! The broker or the way to it is in trouble: "network", "unavailable", "rate-limited". Many in a row halt.
-    QString trouble = {};
+    HaltReason halt = HaltReason::None; //!< the run halts at once
+    HaltReason trouble = HaltReason::None; //!< the broker or the network is in trouble; many in a row halt the run
 };
 
 [[nodiscard]] RedriveRuling ruleOn(const Verdict &verdict);

@@ -25,17 +25,17 @@ QCoro::Task<Verdict> Redriver::moveAll(MoveRequest request)
     if (auto no = refusal(verdict, {ability}))
         co_return *std::move(no);
     if (request.queue.isEmpty() || (request.destination && request.destination->isEmpty()))
-        co_return ended(verdict, Outcome::Refused, u"no-destination"_s);
+        co_return ended(verdict, Outcome::Refused, VerdictCode::NoDestination);
     if (std::ranges::any_of(m_busy, [&](const LetterKey &key) { return key.queue == request.queue; }))
-        co_return ended(verdict, Outcome::Refused, u"busy"_s);
+        co_return ended(verdict, Outcome::Refused, VerdictCode::Busy);
     enter(verdict.letter);
     const Steps steps = this->steps();
-    const auto id = co_await Steps::begin(steps, entryFor(verdict, false, {}), all, Step::Sending);
+    const auto id = co_await Steps::begin(steps, entryFor(verdict), all, Step::Sending);
     if (id)
         verdict = co_await Steps::moveAll(steps, *id, std::move(request), verdict);
     else
-        verdict = ended(verdict, Outcome::Refused, id.error().code == "claimed"_L1 ? u"busy"_s : codeOf(id.error()),
-                        id.error());
+        verdict = ended(verdict, Outcome::Refused,
+                        id.error().code == "claimed"_L1 ? VerdictCode::Busy : codeOf(id.error()), id.error());
     if (self)
         leave(verdict);
     co_return verdict;
@@ -48,14 +48,15 @@ QCoro::Task<Verdict> Redriver::Steps::moveAll(Steps steps, qint64 id, MoveReques
         co_return co_await conclude(steps, id, ended(verdict, outcomeOf(begun.error()), {}, begun.error()));
     const bool joined = begun->joined;
     verdict.move = *std::move(begun);
-    co_return co_await conclude(steps, id, ended(verdict, Outcome::Done, joined ? u"move-joined"_s : QString()));
+    co_return co_await conclude(steps, id,
+                                ended(verdict, Outcome::Done, joined ? VerdictCode::MoveJoined : VerdictCode::None));
 }
 
 //! Never begun again: what has come since would be moved too.
 QCoro::Task<Verdict> Redriver::Steps::resolveMove(Steps steps, JournalEntry entry, Verdict verdict)
 {
     if (!steps.broker())
-        co_return co_await conclude(steps, entry.id, ended(verdict, Outcome::Unknown, u"not-connected"_s));
+        co_return co_await conclude(steps, entry.id, ended(verdict, Outcome::Unknown, VerdictCode::NotConnected));
     const auto known = co_await steps.m_broker->moves(entry.letter.queue);
     if (!known)
         co_return co_await conclude(steps, entry.id, ended(verdict, Outcome::Unknown, {}, known.error()));
@@ -66,15 +67,16 @@ QCoro::Task<Verdict> Redriver::Steps::resolveMove(Steps steps, JournalEntry entr
     if (found != known->end()
         && (found->destination.value_or(QString()) != entry.to.queue
             || (found->hasEnded() && found->startedAt < entry.at)))
-        co_return co_await conclude(steps, entry.id, ended(verdict, Outcome::Unknown, u"other-move"_s));
+        co_return co_await conclude(steps, entry.id, ended(verdict, Outcome::Unknown, VerdictCode::OtherMove));
     if (found != known->end()) {
         verdict.move = *found;
-        co_return co_await conclude(steps, entry.id, ended(verdict, Outcome::Done, u"move-found"_s));
+        co_return co_await conclude(steps, entry.id, ended(verdict, Outcome::Done, VerdictCode::MoveFound));
     }
     const std::chrono::milliseconds age(QDateTime::currentMSecsSinceEpoch() - entry.at);
     co_return co_await conclude(steps, entry.id,
-                                age >= Redriver::replaySettles ? ended(verdict, Outcome::Failed, u"no-move"_s)
-                                                               : ended(verdict, Outcome::Unknown, u"too-early"_s));
+                                age >= Redriver::replaySettles
+                                    ? ended(verdict, Outcome::Failed, VerdictCode::NoMove)
+                                    : ended(verdict, Outcome::Unknown, VerdictCode::TooEarly));
 }
 
 } // namespace dlo

@@ -60,19 +60,19 @@ QCoro::Task<Verdict> Redriver::purge(QString queue, QString group)
     if (auto no = refusal(verdict, {Ability::Purge}))
         co_return *std::move(no);
     if (all.address.queue.isEmpty())
-        co_return ended(verdict, Outcome::Refused, u"no-destination"_s);
+        co_return ended(verdict, Outcome::Refused, VerdictCode::NoDestination);
     const bool busy = std::ranges::any_of(m_busy, [&](const LetterKey &key) { return key.queue == all.address.queue; });
     if (busy)
-        co_return ended(verdict, Outcome::Refused, u"busy"_s);
+        co_return ended(verdict, Outcome::Refused, VerdictCode::Busy);
     enter(verdict.letter);
     const Steps steps = this->steps();
     // Sending, not Removing: of one whose process dies nothing is known.
-    const auto id = co_await Steps::begin(steps, entryFor(verdict, false, {}), all, Step::Sending);
+    const auto id = co_await Steps::begin(steps, entryFor(verdict), all, Step::Sending);
     if (id)
         verdict = co_await Steps::purge(steps, *id, verdict);
     else
-        verdict = ended(verdict, Outcome::Refused, id.error().code == "claimed"_L1 ? u"busy"_s : codeOf(id.error()),
-                        id.error());
+        verdict = ended(verdict, Outcome::Refused,
+                        id.error().code == "claimed"_L1 ? VerdictCode::Busy : codeOf(id.error()), id.error());
     if (self)
         leave(verdict);
     co_return verdict;
@@ -117,13 +117,14 @@ QCoro::Task<Verdict> Redriver::Steps::resolvePurge(Steps steps, JournalEntry ent
     if (error && left != Left::Older)
         co_return co_await conclude(steps, entry.id, ended(verdict, Outcome::Unknown, {}, error));
     if (left == Left::Nothing)
-        co_return co_await conclude(steps, entry.id, ended(verdict, Outcome::Done, u"was-gone"_s));
+        co_return co_await conclude(steps, entry.id, ended(verdict, Outcome::Done, VerdictCode::WasGone));
     if (left == Left::Unclear)
-        co_return co_await conclude(steps, entry.id, ended(verdict, Outcome::Unknown, u"purge-unproven"_s));
+        co_return co_await conclude(steps, entry.id, ended(verdict, Outcome::Unknown, VerdictCode::PurgeUnproven));
     const std::chrono::milliseconds age(QDateTime::currentMSecsSinceEpoch() - entry.at);
     co_return co_await conclude(steps, entry.id,
-                                age >= Redriver::replaySettles ? ended(verdict, Outcome::Failed, u"still-there"_s)
-                                                               : ended(verdict, Outcome::Unknown, u"too-early"_s));
+                                age >= Redriver::replaySettles
+                                    ? ended(verdict, Outcome::Failed, VerdictCode::StillThere)
+                                    : ended(verdict, Outcome::Unknown, VerdictCode::TooEarly));
 }
 
 } // namespace dlo

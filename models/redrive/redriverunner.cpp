@@ -6,6 +6,7 @@
 #include "redrive/redriverunner.h"
 
 #include "redrive/redriveturn.h"
+#include "redrive/letterlook.h"
 
 #include <QCoroFuture>
 #include <QPointer>
@@ -42,7 +43,7 @@ RedrivePlan checked(RedrivePlan plan)
 RedriveRunner::RedriveRunner(RedrivePlan plan, const Redriver::Origin &origin, Journal &journal,
                              std::unique_ptr<RedriveClock> clock, QObject *parent)
     : QObject(parent)
-    , m_plan(std::make_shared<const RedrivePlan>(checked(std::move(plan))))
+    , m_plan(std::make_shared<RedrivePlan>(checked(std::move(plan))))
     , m_clock(clock ? std::move(clock) : std::make_unique<SystemRedriveClock>())
     , m_redriver(origin, journal)
     , m_rows(m_plan->letters.size())
@@ -88,12 +89,16 @@ void RedriveRunner::startAt(EpochMs at)
 QCoro::Task<void> RedriveRunner::prepare()
 {
     const QPointer<RedriveRunner> self(this);
-    const bool byReceipt = m_redriver.m_broker && m_redriver.m_broker->info().capabilities.removesByReceipt;
-    auto future = QtConcurrent::run([plan = m_plan, byReceipt] { return RedriveLanes(*plan, byReceipt); });
-    auto lanes = co_await qCoro(future).takeResult();
+    const Broker *broker = m_redriver.broker();
+    const bool byReceipt = broker && broker->info().capabilities.removesByReceipt;
+    auto future = QtConcurrent::run([plan = m_plan, byReceipt] {
+        return std::pair(RedriveLanes(*plan, byReceipt), std::make_shared<const Selection>(plan->letters));
+    });
+    auto [lanes, selection] = co_await qCoro(future).takeResult();
     if (!self)
         co_return;
     m_lanes = std::move(lanes);
+    m_redriver.look()->setSelection(std::move(selection));
     for (const Row row : m_lanes.repeated())
         put(row, RowState::Repeated);
     m_prepared = true;
@@ -112,7 +117,8 @@ void RedriveRunner::resume()
 {
     if (m_state != State::Paused)
         return;
-    m_haltCode.clear();
+    m_toleratesDuplicates = m_toleratesDuplicates || m_haltReason == HaltReason::SecondOperator;
+    m_haltReason = HaltReason::None;
     m_haltError.reset();
     // It is not the letters that were at fault: they have all their tries again.
     for (const Row row : std::exchange(m_troubled, {})) {
@@ -145,12 +151,13 @@ void RedriveRunner::stopSending(State state)
     refuseWaiting();
 }
 
-void RedriveRunner::put(Row row, RowState state, const QString &code)
+void RedriveRunner::put(Row row, RowState state, const LetterRefusal &why)
 {
     RedriveRow &entry = m_rows[row];
     m_counts.move(entry.state, state);
     entry.state = state;
-    entry.code = code;
+    entry.code = why.code;
+    entry.detail = why.detail;
     if (!m_isChanged[row]) {
         m_isChanged[row] = true;
         m_changed.append(qsizetype(row));
@@ -165,6 +172,10 @@ void RedriveRunner::settle()
     if (m_state == State::Running && m_again.empty() && !m_lanes.hasNext())
         settleTroubled();
     settleCanary();
+    if (m_state == State::Pausing && m_haltReason == HaltReason::SecondOperator && !hasMore() && m_troubled.empty()) {
+        m_haltReason = HaltReason::None; // there is nothing left to hold back
+        m_state = State::Running;
+    }
     if (m_state == State::Pausing)
         m_state = State::Paused;
     else if (m_state == State::Cancelling)
@@ -213,7 +224,7 @@ std::optional<RedriveClock::Time> RedriveRunner::nextAlarm() const
     }
     if (!m_senders.empty() && m_requests < m_plan->pace.atOnce)
         consider(m_pacer.due(now));
-    if (!m_writers.empty() && m_written < m_plan->pace.atOnce)
+    if (!m_writers.empty() && mayWriteAhead())
         consider(m_pacer.due(now, m_written) - writeAhead);
     if (mayLaunch() && m_lanes.hasNext())
         consider(now);
@@ -270,15 +281,7 @@ std::chrono::milliseconds RedriveRunner::heldFor() const
 
 RedrivePlan RedriveRunner::planFor(const QList<RowState> &states) const
 {
-    RedrivePlan plan{.action = m_plan->action,
-                     .letters = {},
-                     .whole = m_plan->whole,
-                     .to = m_plan->to,
-                     .removeOriginal = m_plan->removeOriginal,
-                     .payload = m_plan->payload,
-                     .reason = m_plan->reason,
-                     .knowsSentBefore = m_plan->knowsSentBefore,
-                     .pace = m_plan->pace};
+    RedrivePlan plan = *m_plan;
     std::vector<Row> rows;
     for (Row row = 0; row < m_rows.size(); ++row) {
         if (states.contains(m_rows[row].state))

@@ -20,6 +20,7 @@
 #include <optional>
 #include <queue>
 #include <vector>
+#include <QMap>
 
 namespace dlo {
 
@@ -34,12 +35,9 @@ namespace dlo {
     Where the removal of a letter takes those of other groups for the same message along, these wait for it, and are
    Gone "taken-along" when it was removed.
 
-    It halts by itself, and the letters concerned count as not started again: "auth" (401: log in again, then
-   resume()), "not-connected", "read-only", "journal" (nothing is sent without it), "tls", "network", "unavailable",
-   "rate-limited" (troubleLimit tries in a row came to nothing), "failure-limit", "canary-died", "canary-failed" (as
-   many as were to be tried out were not sent), "canary-unchecked" (Canary::look did not tell),
-   "plan-file-changed" and "plan-file-not-read" (the letters cannot be had any more, RedrivePlan::whole). resume() goes
-   on; after the last of the canary's two without another trial.
+    It halts by itself for a HaltReason, and the letters concerned count as not started again. Network trouble halts it
+    after troubleLimit tries in a row. resume() continues; after a canary that died or was not checked, without another
+    trial.
 
     GUI thread. Nothing is done while the event loop waits; no call takes longer than a few milliseconds. */
 class RedriveRunner : public QObject
@@ -52,7 +50,7 @@ public:
         Running,
         Watching, //!< the canary was sent; until it is known whether it died again nothing more is
         Pausing, //!< nothing new is sent, some are under way still
-        Paused, //!< by pause(), or by itself: haltCode()
+        Paused, //!< by pause(), or by itself: haltReason()
         Cancelling, //!< the same as Pausing, for good
         Cancelled,
         Finished,
@@ -64,13 +62,17 @@ public:
     //! As cancel(). What was pushed is still removed, and all that is answered later is written to the journal.
     ~RedriveRunner() override;
 
-    //! For its broker, lock and siblings, as for the session's. Its own call of setBroker(nullptr) makes the run halt.
+    //! For its broker and lock, as for the session's. Its own call of setBroker(nullptr) makes the run halt.
     [[nodiscard]] Redriver &redriver() { return m_redriver; }
     [[nodiscard]] const RedrivePlan &plan() const { return *m_plan; }
 
     //! As what the journal knows the run (RunRecord::id), for each of its entries. Before start(); 0: it does not.
     void setRun(qint64 id) { m_run = id; }
     [[nodiscard]] qint64 run() const { return m_run; }
+    //! Before start(): where the payloads that are not in memory are read from now.
+    void setWhole(RedrivePlan::LetterFor whole) { m_plan->whole = std::move(whole); }
+    //! A message that the broker has already does not pause the run: the person has seen that sign and wants to go on.
+    void tolerateDuplicates() { m_toleratesDuplicates = true; }
     void start(); //!< when Ready
     //! When Ready: start() by itself as soon as the wall clock shows \a at or later. It is looked at each startCheck,
     //! so that neither a machine's sleep nor a clock that is set makes it miss that or start twice. Until then it is
@@ -83,11 +85,13 @@ public:
     void cancel(); //!< nothing is sent after this; what was pushed is still removed
 
     [[nodiscard]] State state() const { return m_state; }
-    //! Why it halted by itself; empty otherwise.
-    [[nodiscard]] QString haltCode() const { return m_haltCode; }
+    //! Why it halted by itself; None otherwise.
+    [[nodiscard]] HaltReason haltReason() const { return m_haltReason; }
     //! The error that came with it.
     [[nodiscard]] const std::optional<Error> &haltError() const { return m_haltError; }
     [[nodiscard]] const RedriveCounts &counts() const { return m_counts; }
+    //! RedriveCounts::alsoRemoved by consumer group.
+    [[nodiscard]] const QMap<QString, qsizetype> &alsoRemoved() const { return m_alsoRemoved; }
     //! \a index: of RedrivePlan::letters.
     [[nodiscard]] const RedriveRow &row(qsizetype index) const { return m_rows[std::size_t(index)]; }
     //! Letters a second that came to an end, over the last seconds; 0 while nothing does.
@@ -137,7 +141,7 @@ private:
 
     // redriverunner.cpp: what it is told, and what it tells
     QCoro::Task<void> prepare();
-    void put(Row row, RowState state, const QString &code = {});
+    void put(Row row, RowState state, const LetterRefusal &why = {});
     void stopSending(State state);
     void settle();
     void report();
@@ -150,14 +154,14 @@ private:
     // redriverunnersending.cpp: letters on their way out
     void pump();
     bool openNextGate();
-    void letThrough(std::deque<TurnPtr> &queue, const QString &code);
+    void letThrough(std::deque<TurnPtr> &queue, VerdictCode code);
     [[nodiscard]] bool mayLaunch() const;
     [[nodiscard]] std::optional<Row> nextRow();
     [[nodiscard]] bool mayBegin(Row row);
     void letSiblingsGo(Row row);
     void launch(Row row);
     QCoro::Task<void> carryOut(Row row, TurnPtr turn);
-    QCoro::Task<Verdict> act(TurnPtr turn, DeadLetter letter, QByteArray payload);
+    [[nodiscard]] bool mayWriteAhead() const;
     void refuseWaiting();
     void leave(Turn &turn);
     [[nodiscard]] bool isSending() const { return m_prepared && m_state == State::Running; }
@@ -167,21 +171,22 @@ private:
 
     // redriverunnerverdicts.cpp: what follows from how they ended
     void onVerdict(Row row, const TurnPtr &turn, const Verdict &verdict);
-    void onNotPrepared(Row row, const TurnPtr &turn, const QString &code);
+    void onNotPrepared(Row row, const TurnPtr &turn, const LetterRefusal &why);
     void putBack(Row row, const TurnPtr &turn);
     void tryAgain(Row row, const RedriveRuling &ruling);
-    void end(Row row, RowState state, const QString &code);
+    void end(Row row, RowState state, const LetterRefusal &why);
     void noteTrouble(const Turn &turn, const RedriveRuling &ruling, const Verdict &verdict);
     void endTroubled();
     void settleTroubled();
+    [[nodiscard]] bool noteSideEffects(const Verdict &verdict);
     void noteFailure(bool failed);
     void hold(Time until);
-    void halt(const QString &code, const std::optional<Error> &error = std::nullopt);
+    void halt(HaltReason reason, const std::optional<Error> &error = std::nullopt);
     void noteCanary(Row row, RowState state);
     void settleCanary();
     QCoro::Task<void> askCanary();
 
-    std::shared_ptr<const RedrivePlan> m_plan;
+    std::shared_ptr<RedrivePlan> m_plan; //!< shared with workers: not changed once started
     std::unique_ptr<RedriveClock> m_clock;
     Redriver m_redriver;
     SendPacer m_pacer;
@@ -192,11 +197,14 @@ private:
     State m_state = State::Ready;
     State m_told = State::Ready;
     std::optional<EpochMs> m_startsAt;
-    QString m_haltCode;
+    HaltReason m_haltReason = HaltReason::None;
     std::optional<Error> m_haltError;
 
     RedriveRows m_rows;
     RedriveCounts m_counts;
+    QMap<QString, qsizetype> m_alsoRemoved;
+    QSet<QString> m_sentIds; //!< where several letters of a plan can have one id
+    bool m_toleratesDuplicates = false;
     std::priority_queue<Again, std::vector<Again>, std::greater<>> m_again;
     std::deque<TurnPtr> m_writers; //!< wait for mayWrite()
     std::deque<TurnPtr> m_senders; //!< wait for maySend()

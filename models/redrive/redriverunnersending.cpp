@@ -6,6 +6,8 @@
 #include "redrive/redriverunner.h"
 
 #include "redrive/redriveturn.h"
+#include "redrive/payloadrecovery.h"
+#include "redrive/preconditions.h"
 
 #include <QCoroFuture>
 #include <QPointer>
@@ -14,41 +16,12 @@
 #include <algorithm>
 #include <utility>
 
-using namespace Qt::StringLiterals;
-
 namespace dlo {
 
 namespace {
 
 //! Begun before the event loop turns again.
 constexpr int mostLaunches = 16;
-
-//! What is needed to act on one letter.
-struct Prepared
-{
-    DeadLetter letter = {};
-    QByteArray payload = {}; //!< of what is pushed
-};
-
-std::expected<Prepared, QString> prepareRow(const RedrivePlan &plan, std::size_t row)
-{
-    auto letter = plan.wholeOf(plan.letters[row]);
-    if (!letter)
-        return std::unexpected(letter.error());
-    if (!plan.pushes())
-        return Prepared{.letter = std::move(*letter)};
-    auto payload = plan.payloadOf(*letter);
-    if (!payload)
-        return std::unexpected(payload.error());
-    return Prepared{.letter = std::move(*letter), .payload = std::move(*payload)};
-}
-
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
-QCoro::Task<Verdict> refusedOfAll(RedriveAction action, LetterKey letter)
-{
-    co_return Verdict{
-        .action = action, .outcome = Outcome::Refused, .letter = std::move(letter), .code = u"not-permitted"_s};
-}
 
 } // namespace
 
@@ -108,7 +81,7 @@ bool RedriveRunner::openNextGate()
         letThrough(m_senders, {});
         return true;
     }
-    if (!m_writers.empty() && m_written < pace.atOnce && m_pacer.due(now, m_written) <= now + writeAhead) {
+    if (!m_writers.empty() && mayWriteAhead() && m_pacer.due(now, m_written) <= now + writeAhead) {
         ++m_written;
         m_writers.front()->setPlace(Turn::Place::Written);
         letThrough(m_writers, {});
@@ -117,7 +90,16 @@ bool RedriveRunner::openNextGate()
     return false;
 }
 
-void RedriveRunner::letThrough(std::deque<TurnPtr> &queue, const QString &code)
+//! What the journal has as being sent is in doubt after a crash. Where only a person can settle that, no more is
+//! written than can be sent at once.
+bool RedriveRunner::mayWriteAhead() const
+{
+    const Broker *broker = m_redriver.broker();
+    const bool resolvable = !broker || preconditions::isDoubtResolvable(broker->info().capabilities, m_plan->action);
+    return m_written + (resolvable ? 0 : m_requests) < m_plan->pace.atOnce;
+}
+
+void RedriveRunner::letThrough(std::deque<TurnPtr> &queue, VerdictCode code)
 {
     const TurnPtr turn = std::move(queue.front());
     queue.pop_front();
@@ -144,7 +126,7 @@ std::optional<RedriveRunner::Row> RedriveRunner::nextRow()
         const Row row = m_again.top().second;
         m_again.pop();
         if (m_lanes.isStopped(row))
-            put(row, RowState::Skipped, u"partition-stopped"_s);
+            put(row, RowState::Skipped, {VerdictCode::PartitionStopped});
         else if (mayBegin(row))
             return row;
     }
@@ -158,12 +140,13 @@ std::optional<RedriveRunner::Row> RedriveRunner::nextRow()
 //! False: it has its turn after another one of the same message.
 bool RedriveRunner::mayBegin(Row row)
 {
-    const bool removes = m_plan->action == RedriveAction::Replay || m_plan->action == RedriveAction::Remove
-        || (m_plan->action == RedriveAction::Republish && m_plan->removeOriginal);
+    const Broker *broker = m_redriver.broker();
+    if (!broker)
+        return true;
+    const Capabilities &can = broker->info().capabilities;
     // Where rows are numbered as their messages, what is pushed for several groups is one message to the broker.
-    const auto *broker = m_redriver.m_broker.data();
-    const bool areOne = m_plan->pushes() && broker && broker->info().capabilities.dedupForever;
-    const bool together = areOne || m_redriver.takesSiblings(m_plan->action, removes);
+    const bool together = (m_plan->pushes() && can.dedupForever)
+        || preconditions::reach(can, m_plan->action, m_plan->removeOriginal) != RemovalReach::RowOnly;
     return !together || m_siblings.enter(m_plan->letters[row].key(), row);
 }
 
@@ -186,57 +169,48 @@ QCoro::Task<void> RedriveRunner::carryOut(Row row, TurnPtr turn)
 {
     const QPointer<RedriveRunner> self(this);
     const auto plan = m_plan;
-    std::expected<Prepared, QString> prepared;
-    if (plan->needsWorker(plan->letters[row])) {
-        auto future = QtConcurrent::run([plan, row] { return prepareRow(*plan, row); });
-        prepared = co_await qCoro(future).takeResult();
+    std::expected<RedriveRequest, LetterRefusal> request;
+    const DeadLetter letter = plan->letters[row];
+    if (plan->needsWorker(letter)) {
+        auto future = QtConcurrent::run([plan, letter] { return plan->requestFor(letter); });
+        request = co_await qCoro(future).takeResult();
         if (!self || m_closing)
             co_return;
     } else {
-        prepared = prepareRow(*plan, row);
+        request = plan->requestFor(letter);
     }
-    if (!prepared || !turn->refusal().isEmpty())
-        letSiblingsGo(row);
-    if (!prepared)
-        onNotPrepared(row, turn, prepared.error());
-    else if (!turn->refusal().isEmpty())
+    std::optional<Verdict> verdict;
+    if (!request && m_redriver.look()->wasTakenAlong(letter.key())) {
+        verdict = Verdict{.action = plan->action,
+                          .outcome = Outcome::Gone,
+                          .letter = letter.key(),
+                          .letterGone = true,
+                          .code = VerdictCode::TakenAlong};
+    } else if (!request && PayloadRecovery::mayHelp(request.error().code, letter)) {
+        auto recovered = co_await PayloadRecovery::request({plan, m_redriver.broker(), m_redriver.look()}, row);
+        if (!self || m_closing)
+            co_return;
+        if (recovered)
+            request = *std::move(recovered);
+        else if (recovered.error().code != VerdictCode::None)
+            request = std::unexpected(LetterRefusal{recovered.error().code, recovered.error().detail});
+        else
+            verdict = std::move(recovered).error();
+    }
+    if (request && turn->refusal() == VerdictCode::None) {
+        verdict = co_await m_redriver.execute(*std::move(request), {.gate = turn, .lookAge = listAge, .run = m_run});
+        if (!self || m_closing)
+            co_return;
+    }
+    letSiblingsGo(row);
+    if (verdict)
+        co_return onVerdict(row, turn, *verdict);
+    if (request)
         putBack(row, turn); // it was paused meanwhile: the journal need not know
-    else {
-        const Verdict verdict = co_await act(turn, std::move(prepared->letter), std::move(prepared->payload));
-        if (self && !m_closing) {
-            letSiblingsGo(row);
-            onVerdict(row, turn, verdict);
-        }
-        co_return;
-    }
+    else
+        onNotPrepared(row, turn, request.error());
     if (self)
         pump();
-}
-
-QCoro::Task<Verdict> RedriveRunner::act(TurnPtr turn, DeadLetter letter, QByteArray payload)
-{
-    const RedriveCourse course{
-        .gate = std::move(turn), .lookAge = listAge, .knowsSentBefore = m_plan->knowsSentBefore, .run = m_run};
-    switch (m_plan->action) {
-    case RedriveAction::Replay:
-        return m_redriver.replayOneOf(course, letter,
-                                      m_plan->to ? std::optional(m_plan->destinationOf(letter)) : std::nullopt);
-    case RedriveAction::Republish: {
-        auto to = m_plan->destinationOf(letter);
-        return m_redriver.republishOneOf(course, std::move(letter), std::move(payload), std::move(to),
-                                         m_plan->removeOriginal);
-    }
-    case RedriveAction::Push: {
-        auto to = m_plan->destinationOf(letter);
-        return m_redriver.pushOneOf(course, std::move(letter), std::move(payload), std::move(to));
-    }
-    case RedriveAction::Purge: // no parts of a plan
-    case RedriveAction::MoveAll:
-        return refusedOfAll(m_plan->action, letter.key());
-    case RedriveAction::Remove:
-        break;
-    }
-    return m_redriver.removeOneOf(course, std::move(letter), m_plan->reason);
 }
 
 //! What was pushed waits on: it is to be finished.
@@ -245,9 +219,9 @@ void RedriveRunner::refuseWaiting()
     const QPointer<RedriveRunner> self(this);
     const bool was = std::exchange(m_pumping, true);
     while (self && !m_senders.empty())
-        letThrough(m_senders, u"cancelled"_s);
+        letThrough(m_senders, VerdictCode::Cancelled);
     while (self && !m_writers.empty())
-        letThrough(m_writers, u"cancelled"_s);
+        letThrough(m_writers, VerdictCode::Cancelled);
     if (self)
         m_pumping = was;
 }

@@ -6,13 +6,12 @@
 #include "redrive/redriverunner.h"
 
 #include "redrive/redriveturn.h"
+#include "redrive/canarylook.h"
 
 #include <QPointer>
 
 #include <algorithm>
 #include <utility>
-
-using namespace Qt::StringLiterals;
 
 namespace dlo {
 
@@ -38,8 +37,8 @@ bool isFailure(RowState state)
 //! The broker said something about it.
 bool isAnswer(const Verdict &verdict, const RedriveRuling &ruling)
 {
-    return ruling.trouble.isEmpty() && ruling.state != RowState::NotStarted && ruling.state != RowState::Skipped
-        && (verdict.error || verdict.outcome != Outcome::Refused);
+    return ruling.trouble == HaltReason::None && ruling.state != RowState::NotStarted
+        && ruling.state != RowState::Skipped && (verdict.error || verdict.outcome != Outcome::Refused);
 }
 
 } // namespace
@@ -50,7 +49,8 @@ void RedriveRunner::onVerdict(Row row, const TurnPtr &turn, const Verdict &verdi
     const RedriveRuling ruling = ruleOn(verdict);
     if (ruling.state == RowState::NotStarted) {
         putBack(row, turn);
-        m_rows[row].code = ruling.code;
+        m_rows[row].code = ruling.why.code;
+        m_rows[row].detail = ruling.why.detail;
     } else {
         leave(*turn);
         m_rows[row].verdict = std::make_shared<const Verdict>(verdict);
@@ -58,27 +58,30 @@ void RedriveRunner::onVerdict(Row row, const TurnPtr &turn, const Verdict &verdi
         if (ruling.mayTryAgain)
             tryAgain(row, ruling);
         else
-            end(row, ruling.state, ruling.code);
+            end(row, ruling.state, ruling.why);
     }
-    if (self && !ruling.halt.isEmpty())
+    if (self && noteSideEffects(verdict))
+        halt(HaltReason::SecondOperator);
+    if (self && ruling.halt != HaltReason::None)
         halt(ruling.halt, verdict.error);
-    if (self && !ruling.trouble.isEmpty() && m_trouble >= troubleLimit) // others end meanwhile for another reason
+    if (self && ruling.trouble != HaltReason::None
+        && m_trouble >= troubleLimit) // others end meanwhile for another reason
         halt(ruling.trouble, verdict.error);
     if (self)
         pump();
 }
 
 //! It could not be had, or there is nothing to push for it.
-void RedriveRunner::onNotPrepared(Row row, const TurnPtr &turn, const QString &code)
+void RedriveRunner::onNotPrepared(Row row, const TurnPtr &turn, const LetterRefusal &why)
 {
-    if (code == "plan-file-changed"_L1 || code == "plan-file-not-read"_L1) {
+    if (const auto reason = ruleOn({.outcome = Outcome::Refused, .code = why.code}).halt; reason != HaltReason::None) {
         putBack(row, turn);
-        halt(code);
+        halt(reason);
         return;
     }
     leave(*turn);
     m_rows[row].attempts = 0;
-    end(row, RowState::Refused, code);
+    end(row, RowState::Refused, why);
 }
 
 //! As if it had not been tried: it is the first to go when the run goes on.
@@ -93,24 +96,24 @@ void RedriveRunner::putBack(Row row, const TurnPtr &turn)
 void RedriveRunner::tryAgain(Row row, const RedriveRuling &ruling)
 {
     const int attempts = m_rows[row].attempts;
-    put(row, RowState::NotStarted, ruling.code);
-    const Time wait = ruling.trouble == "held-by-another"_L1 ? heldBackOff * attempts : backOff(attempts);
+    put(row, RowState::NotStarted, ruling.why);
+    const Time wait = ruling.trouble == HaltReason::HeldByAnother ? heldBackOff * attempts : backOff(attempts);
     if (attempts < m_plan->pace.attempts)
         m_again.emplace(m_clock->now() + wait, row);
     else if (m_trouble > 0)
         m_troubled.push_back(row);
     else
-        end(row, RowState::Failed, ruling.code);
+        end(row, RowState::Failed, ruling.why);
 }
 
-void RedriveRunner::end(Row row, RowState state, const QString &code)
+void RedriveRunner::end(Row row, RowState state, const LetterRefusal &why)
 {
-    put(row, state, code);
+    put(row, state, why);
     m_lanes.ended(row);
     const bool notSent = state == RowState::Skipped || (isFailure(state) && state != RowState::SentNotRemoved);
     if (m_plan->pace.stopPartition && notSent) {
         for (const Row other : m_lanes.stop(row))
-            put(other, RowState::Skipped, u"partition-stopped"_s);
+            put(other, RowState::Skipped, {VerdictCode::PartitionStopped});
     }
     const Time step{m_clock->now().count() / rateStep.count() * rateStep.count()};
     if (m_ends.empty() || m_ends.back().first != step)
@@ -118,7 +121,7 @@ void RedriveRunner::end(Row row, RowState state, const QString &code)
     ++m_ends.back().second;
     if (m_ends.size() > rateSteps)
         m_ends.pop_front();
-    if (m_rows[row].attempts == 0 || m_rows[row].code == "sent-before"_L1)
+    if (m_rows[row].attempts == 0 || m_rows[row].code == VerdictCode::SentBefore)
         return; // nothing was tried
     noteCanary(row, state);
     if (state != RowState::Skipped)
@@ -134,19 +137,19 @@ void RedriveRunner::noteTrouble(const Turn &turn, const RedriveRuling &ruling, c
     if (verdict.error && verdict.error->retryAfter)
         hold(m_clock->now() + std::clamp<Time>(*verdict.error->retryAfter, Time(0), longestRetryAfter));
     // Those that were under way together fail together: that is once.
-    if (ruling.trouble.isEmpty() || turn.number() <= m_troubleTurn)
+    if (ruling.trouble == HaltReason::None || turn.number() <= m_troubleTurn)
         return;
     ++m_trouble;
     m_troubleTurn = m_turns;
     // One may be the letter's own; two in a row concern the others too.
-    if (m_trouble > 1 || ruling.trouble == "rate-limited"_L1)
+    if (m_trouble > 1 || ruling.trouble == HaltReason::RateLimited)
         hold(m_clock->now() + backOff(m_trouble));
 }
 
 void RedriveRunner::endTroubled()
 {
     for (const Row row : std::exchange(m_troubled, {}))
-        end(row, RowState::Failed, m_rows[row].code);
+        end(row, RowState::Failed, {m_rows[row].code, m_rows[row].detail});
 }
 
 //! Nothing else can go, by which to see whether the broker answers again.
@@ -168,6 +171,24 @@ void RedriveRunner::hold(Time until)
         refuseWaiting();
 }
 
+//! True when the broker already had a repair that this run did not send.
+bool RedriveRunner::noteSideEffects(const Verdict &verdict)
+{
+    if (verdict.removed) {
+        m_counts.alsoRemoved += verdict.alsoRemoved.size();
+        for (const QString &group : verdict.alsoRemoved)
+            ++m_alsoRemoved[group];
+    }
+    m_counts.possibleDuplicates += verdict.code == VerdictCode::GoneMeanwhile ? 1 : 0;
+    if (verdict.action != RedriveAction::Republish || m_toleratesDuplicates)
+        return false;
+    if (verdict.outcome == Outcome::Duplicate)
+        return verdict.code == VerdictCode::None && !m_sentIds.contains(verdict.newTransactionId);
+    if (const Broker *broker = m_redriver.broker(); broker && broker->info().capabilities.dedupForever)
+        m_sentIds.insert(verdict.newTransactionId);
+    return false;
+}
+
 void RedriveRunner::noteFailure(bool failed)
 {
     const auto &limit = m_plan->pace.failureLimit;
@@ -180,14 +201,14 @@ void RedriveRunner::noteFailure(bool failed)
         m_lastEnded.pop_front();
     }
     if (int(m_lastEnded.size()) == limit->among && m_lastFailed > limit->share * limit->among)
-        halt(u"failure-limit"_s);
+        halt(HaltReason::FailureLimit);
 }
 
-void RedriveRunner::halt(const QString &code, const std::optional<Error> &error)
+void RedriveRunner::halt(HaltReason reason, const std::optional<Error> &error)
 {
     if (m_state != State::Running && m_state != State::Watching)
         return;
-    m_haltCode = code;
+    m_haltReason = reason;
     m_haltError = error;
     stopSending(State::Pausing);
 }
@@ -209,7 +230,7 @@ void RedriveRunner::settleCanary()
         const Canary &canary = *m_plan->pace.canary;
         if (m_canaryBad >= canary.letters) {
             m_canaryBad = 0; // it is tried again when the run goes on
-            halt(u"canary-failed"_s);
+            halt(HaltReason::CanaryFailed);
         } else if (qsizetype(m_canarySent.size()) >= canary.letters) {
             m_canary = CanaryStep::Waiting;
             m_canaryDue = m_clock->now() + canary.wait;
@@ -225,17 +246,15 @@ QCoro::Task<void> RedriveRunner::askCanary()
     const QPointer<RedriveRunner> self(this);
     m_canary = CanaryStep::Asking;
     const auto look = m_plan->pace.canary->look;
-    Result<int> died = fail({.kind = ErrorKind::NotFound, .code = u"no-look"_s});
-    if (look)
-        died = co_await look(m_canarySent);
+    const auto died = co_await (look ? look(m_canarySent) : countDiedAgain(m_redriver.broker(), m_canarySent));
     if (!self || m_canary != CanaryStep::Asking)
         co_return; // stopped meanwhile
     m_canary = CanaryStep::None;
     m_canaryDied = died.value_or(0);
     if (!died)
-        halt(u"canary-unchecked"_s, died.error());
+        halt(HaltReason::CanaryUnchecked, died.error());
     else if (*died > 0)
-        halt(u"canary-died"_s);
+        halt(HaltReason::CanaryDied);
     else
         m_state = State::Running;
     m_runningSince = m_clock->now();

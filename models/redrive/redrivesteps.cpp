@@ -34,10 +34,15 @@ Step stepOf(Outcome outcome)
     return Step::Unknown;
 }
 
+Step firstStepOf(const RedriveRequest &request)
+{
+    return request.action == RedriveAction::Remove ? Step::Removing : Step::Sending;
+}
+
 QString noteOf(const Verdict &verdict)
 {
-    if (!verdict.code.isEmpty())
-        return verdict.code;
+    if (verdict.code != VerdictCode::None)
+        return codeName(verdict);
     if (verdict.action == RedriveAction::Purge && verdict.rowsRemoved)
         return QString::number(*verdict.rowsRemoved);
     if (!verdict.error)
@@ -45,11 +50,10 @@ QString noteOf(const Verdict &verdict)
     return verdict.error->serverText.isEmpty() ? verdict.error->code : verdict.error->serverText;
 }
 
-Verdict with(Verdict verdict, Outcome outcome, const QString &code = {},
-             const std::optional<Error> &error = std::nullopt)
+Verdict with(Verdict verdict, Outcome outcome, VerdictCode code = {}, const std::optional<Error> &error = std::nullopt)
 {
     verdict.outcome = outcome;
-    if (!code.isEmpty())
+    if (code != VerdictCode::None)
         verdict.code = code;
     if (error)
         verdict.error = error;
@@ -58,9 +62,17 @@ Verdict with(Verdict verdict, Outcome outcome, const QString &code = {},
 
 } // namespace
 
-QString codeOf(const Error &error)
+VerdictCode codeOf(const Error &error)
 {
-    return isJournalTrouble(error.code) ? u"journal"_s : error.code;
+    return isJournalTrouble(error.code) ? VerdictCode::Journal : verdictCodeOf(error.code);
+}
+
+Verdict notBegun(Verdict verdict, const Error &error)
+{
+    if (error.mayHaveHappened) // nothing was sent, but the journal has it as begun and cannot be told otherwise
+        return with(std::move(verdict), Outcome::Unknown, VerdictCode::JournalBehind, error);
+    const VerdictCode code = codeOf(error);
+    return with(std::move(verdict), Outcome::Refused, code == VerdictCode::Claimed ? VerdictCode::Busy : code, error);
 }
 
 Outcome outcomeOf(const Error &error)
@@ -99,55 +111,55 @@ QCoro::Task<Result<void>> Redriver::Steps::start(Steps steps, qint64 id, Step fi
 {
     const auto gate = steps.m_course.gate;
     bool begun = false;
-    QString code = steps.notNow();
-    if (code.isEmpty() && gate) {
+    VerdictCode code = steps.notNow();
+    if (code == VerdictCode::None && gate) {
         code = co_await gate->mayWrite();
-        if (code.isEmpty())
+        if (code == VerdictCode::None)
             code = steps.notNow();
     }
-    if (code.isEmpty() && steps.m_journal) {
+    if (code == VerdictCode::None && steps.m_journal) {
         const auto written = co_await steps.m_journal->advance(id, first);
         if (!written)
             co_return fail(written.error());
         begun = true;
         code = co_await maySend(steps);
-        if (code.isEmpty())
+        if (code == VerdictCode::None)
             co_return Result<void>();
     }
-    co_return fail(co_await giveUp(steps, id, code.isEmpty() ? u"journal"_s : code, begun));
+    co_return fail(co_await giveUp(steps, id, code == VerdictCode::None ? VerdictCode::Journal : code, begun));
 }
 
 //! Closed or locked while the intent was written: nothing was sent. That it was \a begun is on disk, and what the
 //! journal says holds when it cannot be told otherwise: after a crash it would be all that is known.
-QCoro::Task<Error> Redriver::Steps::giveUp(Steps steps, qint64 id, QString code, bool begun)
+QCoro::Task<Error> Redriver::Steps::giveUp(Steps steps, qint64 id, VerdictCode code, bool begun)
 {
     if (steps.m_journal) {
-        const auto released = co_await steps.m_journal->release(id, Step::Failed, code);
+        const auto released = co_await steps.m_journal->release(id, Step::Failed, codeName(code));
         if (!released && begun) {
             Error error = released.error();
             error.mayHaveHappened = true;
             co_return error;
         }
     }
-    co_return Error{.kind = ErrorKind::Cancelled, .code = std::move(code)};
+    co_return Error{.kind = ErrorKind::Cancelled, .code = codeName(code)};
 }
 
 Verdict Redriver::Steps::notStarted(Verdict verdict, const Error &error)
 {
     if (error.mayHaveHappened)
-        return with(std::move(verdict), Outcome::Unknown, u"journal-behind"_s, error);
+        return with(std::move(verdict), Outcome::Unknown, VerdictCode::JournalBehind, error);
     return with(std::move(verdict), Outcome::Refused, codeOf(error), error);
 }
 
-QCoro::Task<Verdict> Redriver::Steps::concludeGone(Steps steps, qint64 id, Verdict verdict, QString code)
+QCoro::Task<Verdict> Redriver::Steps::concludeGone(Steps steps, qint64 id, Verdict verdict, VerdictCode code)
 {
     verdict.letterGone = true;
-    if (code.isEmpty() && steps.m_redriver && steps.m_journal) {
+    if (code == VerdictCode::None && steps.m_redriver && steps.m_journal) {
         // Whose doing it was is told where it can be; without that it is gone all the same.
         const auto earlier = co_await earlierTaking(steps.m_journal, steps.m_redriver->m_origin.broker, verdict.letter);
         if (earlier && *earlier) {
             verdict.earlier = *earlier;
-            code = u"gone-by-us"_s;
+            code = VerdictCode::GoneByUs;
         }
     }
     co_return co_await conclude(steps, id, with(verdict, Outcome::Gone, code));
@@ -156,61 +168,45 @@ QCoro::Task<Verdict> Redriver::Steps::concludeGone(Steps steps, qint64 id, Verdi
 QCoro::Task<Result<qint64>> Redriver::Steps::begin(Steps steps, JournalEntry entry, DeadLetter letter, Step first)
 {
     const auto gate = steps.m_course.gate;
-    QString code = steps.notNow();
-    if (code.isEmpty() && gate) {
+    VerdictCode code = steps.notNow();
+    if (code == VerdictCode::None && gate) {
         code = co_await gate->mayWrite();
-        if (code.isEmpty())
+        if (code == VerdictCode::None)
             code = steps.notNow();
     }
-    if (!code.isEmpty())
-        co_return fail({.kind = ErrorKind::Cancelled, .code = code});
+    if (code != VerdictCode::None)
+        co_return fail({.kind = ErrorKind::Cancelled, .code = codeName(code)});
     entry.step = first;
     const auto id = co_await claim(steps, std::move(entry), std::move(letter));
     if (!id)
         co_return id;
     code = co_await maySend(steps);
-    if (!code.isEmpty())
+    if (code != VerdictCode::None)
         co_return fail(co_await giveUp(steps, *id, code, true));
     co_return *id;
 }
 
 //! Why the request may not go out now, although the journal has been told; empty: it may.
-QCoro::Task<QString> Redriver::Steps::maySend(Steps steps)
+QCoro::Task<VerdictCode> Redriver::Steps::maySend(Steps steps)
 {
     const auto gate = steps.m_course.gate;
-    QString code = steps.notNow();
-    if (code.isEmpty() && gate) {
+    VerdictCode code = steps.notNow();
+    if (code == VerdictCode::None && gate) {
         code = co_await gate->maySend();
-        if (code.isEmpty())
+        if (code == VerdictCode::None)
             code = steps.notNow();
     }
     co_return code;
 }
 
-QString Redriver::Steps::notNow() const
+VerdictCode Redriver::Steps::notNow() const
 {
     // The connection may be closed for this redriver while its broker lives on and answers what is under way.
     if (!broker() || m_redriver->m_broker != m_broker)
-        return u"not-connected"_s;
+        return VerdictCode::NotConnected;
     if (m_redriver->isLocked())
-        return u"read-only"_s;
-    return m_course.gate ? m_course.gate->refusal() : QString();
-}
-
-Verdict Redriver::Steps::withReach(Verdict verdict, const LetterKey &letter, bool ownMove) const
-{
-    if (!broker())
-        return verdict;
-    const Capabilities &can = m_broker->info().capabilities;
-    // A move takes its own row only (queen-http.md 3.2), the older replay ends with an ordinary delete (3.1).
-    const bool rowOnly = can.removal == RemovalReach::RowOnly || (ownMove && can.replay == ReplayKind::AtomicMove);
-    verdict.takesOthers = !rowOnly;
-    if (!rowOnly && m_redriver->m_siblings) {
-        const auto siblings = m_redriver->m_siblings(letter);
-        verdict.otherGroups = siblings.groups;
-        verdict.otherGroupsMayBeMore = siblings.mayBeMore;
-    }
-    return verdict;
+        return VerdictCode::ReadOnly;
+    return m_course.gate ? m_course.gate->refusal() : VerdictCode::None;
 }
 
 bool Redriver::Steps::isTakenAlong(const LetterKey &letter) const
@@ -224,57 +220,123 @@ void Redriver::Steps::noteRemoved(const Verdict &verdict) const
         m_redriver->m_look->noteRemoved(verdict.letter);
 }
 
-QCoro::Task<Verdict> Redriver::Steps::replayClaimed(Steps steps, qint64 id, DeadLetter letter,
-                                                    std::optional<Destination> to, Verdict verdict)
+bool Redriver::Steps::isChecked(const RedriveRequest &request, bool reachesOthers) const
 {
-    if (steps.isTakenAlong(letter.key()))
-        co_return co_await concludeGone(steps, id, verdict, u"taken-along"_s);
-    const auto started = co_await start(steps, id, Step::Sending);
-    if (!started)
-        co_return notStarted(verdict, started.error());
-    co_return co_await replay(steps, id, std::move(letter), std::move(to), verdict);
+    const LetterLook &look = *m_redriver->m_look;
+    if (!reachesOthers)
+        return request.action != RedriveAction::Republish || look.hasSeen(m_broker, request.letter, m_course.lookAge);
+    const auto found = look.lookedUp(m_broker, request.letter, m_course.lookAge);
+    return found && found->isListed && found->isComplete && found->others.empty() && !found->current;
 }
 
-QCoro::Task<Verdict> Redriver::Steps::removeClaimed(Steps steps, qint64 id, DeadLetter letter, Verdict verdict)
+// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<Verdict> Redriver::Steps::execute(Steps steps, JournalEntry entry, RedriveRequest request, Message message,
+                                              Verdict verdict)
 {
-    if (steps.isTakenAlong(letter.key()))
-        co_return co_await concludeGone(steps, id, verdict, u"taken-along"_s);
-    const auto started = co_await start(steps, id, Step::Removing);
-    if (!started)
-        co_return notStarted(verdict, started.error());
-    co_return co_await removeOnly(steps, id, std::move(letter), verdict);
-}
-
-QCoro::Task<Verdict> Redriver::Steps::pushListed(Steps steps, qint64 id, DeadLetter letter, Message message,
-                                                 bool removeOriginal, Verdict verdict)
-{
-    if (const QString code = steps.notNow(); !code.isEmpty()) {
-        const Error error = co_await giveUp(steps, id, code, false);
-        co_return with(verdict, Outcome::Refused, error.code, error);
+    const bool reachesOthers = entry.removesSiblings;
+    if (reachesOthers && steps.isTakenAlong(entry.letter)) { // the journal has it since that removal
+        verdict.letterGone = true;
+        co_return with(verdict, Outcome::Gone, VerdictCode::TakenAlong);
     }
-    const bool takenAlong = steps.isTakenAlong(letter.key());
-    const auto listed = co_await isListed(steps, letter);
-    if (!listed) {
-        Error error = listed.error();
+    const bool reserves = request.action == RedriveAction::Republish && request.removeOriginal
+        && steps.m_broker->info().capabilities.removesByReceipt;
+    // What needs no further look is claimed and begun in one write.
+    const bool checked = !reserves && steps.isChecked(request, reachesOthers);
+    const auto unwritten = steps.m_redriver->m_unwritten;
+    const auto id = co_await (checked ? begin(steps, std::move(entry), request.letter, firstStepOf(request))
+                                      : claim(steps, std::move(entry), request.letter));
+    if (!id)
+        co_return notBegun(verdict, id.error());
+    if (request.pushes())
+        unwritten->insert(*id, message);
+    verdict.takesOthers = checked && reachesOthers;
+    if (checked)
+        verdict = co_await perform(steps, *id, std::move(request), std::move(message), verdict);
+    else if (reserves)
+        verdict = co_await pushReserved(steps, *id, std::move(request.letter), std::move(message), verdict);
+    else
+        verdict = co_await checkAndPerform(steps, *id, std::move(request), std::move(message), reachesOthers, verdict);
+    if (verdict.outcome != Outcome::Unknown)
+        unwritten->remove(*id);
+    co_return verdict;
+}
+
+QCoro::Task<Result<std::optional<RemovalDecision>>> Redriver::Steps::decideRemoval(Steps steps, RedriveRequest request)
+{
+    if (!steps.broker())
+        co_return fail({.kind = ErrorKind::Cancelled, .code = codeName(VerdictCode::NotConnected)});
+    const Redriver &redriver = *steps.m_redriver;
+    const auto guard = redriver.m_guard;
+    const auto found = co_await redriver.m_look->lookUp(steps.m_broker, request.letter, steps.m_course.lookAge,
+                                                        redriver.m_lookLimit);
+    if (!found)
+        co_return fail(found.error());
+    co_return found->isListed ? std::optional(guard->decide(request, *found)) : std::nullopt;
+}
+
+QCoro::Task<Result<void>> Redriver::Steps::prepareRemoval(Steps steps, qint64 id, RemovalDecision decision)
+{
+    if (decision.kind == RemovalDecision::Kind::Proceed && decision.takenAlong.empty())
+        co_return Result<void>();
+    if (!steps.m_journal)
+        co_return fail({.kind = ErrorKind::Unavailable, .code = codeName(VerdictCode::Journal)});
+    co_return co_await steps.m_journal->prepareRemoval(id, std::move(decision));
+}
+
+QCoro::Task<Verdict> Redriver::Steps::checkAndPerform(Steps steps, qint64 id, RedriveRequest request, Message message,
+                                                      bool reachesOthers, Verdict verdict)
+{
+    using Kind = RemovalDecision::Kind;
+    if (const auto code = steps.notNow(); code != VerdictCode::None)
+        co_return notStarted(verdict, co_await giveUp(steps, id, code, false));
+    Result<std::optional<RemovalDecision>> decision;
+    if (reachesOthers)
+        decision = co_await decideRemoval(steps, request);
+    else
+        decision = (co_await isListed(steps, request.letter)).transform([](bool listed) {
+            return listed ? std::optional(RemovalDecision()) : std::nullopt;
+        });
+    if (!decision) {
+        Error error = decision.error();
         error.mayHaveHappened = false; // of a read: nothing was sent
         co_return co_await conclude(steps, id, with(verdict, outcomeOf(error), {}, error));
     }
-    if (!*listed)
-        co_return co_await concludeGone(steps, id, verdict, takenAlong ? u"taken-along"_s : QString());
-    const auto started = co_await start(steps, id, Step::Sending);
-    if (!started)
+    if (!*decision)
+        co_return co_await concludeGone(steps, id, verdict);
+    const Kind kind = (*decision)->kind;
+    if (kind == Kind::Refuse || kind == Kind::AlreadySent)
+        co_return co_await conclude(steps, id, (*decision)->applyTo(verdict));
+    if (const auto prepared = co_await prepareRemoval(steps, id, **decision); !prepared) {
+        co_await giveUp(steps, id, VerdictCode::Journal, false);
+        co_return notStarted(verdict, prepared.error());
+    }
+    if (const auto started = co_await start(steps, id, firstStepOf(request)); !started)
         co_return notStarted(verdict, started.error());
-    co_return co_await push(steps, id, std::move(letter), std::move(message), removeOriginal, false, verdict);
+    if (kind == Kind::Proceed) {
+        verdict = reachesOthers ? (*decision)->applyTo(verdict) : verdict;
+        co_return co_await perform(steps, id, std::move(request), std::move(message), verdict);
+    }
+    const auto guard = steps.m_redriver->m_guard;
+    verdict = co_await push(steps, id, request.letter, std::move(message), false, false, verdict);
+    if (verdict.outcome == Outcome::Done) {
+        guard->noteDeferred(request.letter);
+        verdict = verdict.code == VerdictCode::None ? (*decision)->applyTo(verdict) : verdict;
+    }
+    co_return verdict;
 }
 
-QCoro::Task<Verdict> Redriver::Steps::pushSeen(Steps steps, qint64 id, DeadLetter letter, Message message,
-                                               bool removeOriginal, Verdict verdict)
+QCoro::Task<Verdict> Redriver::Steps::perform(Steps steps, qint64 id, RedriveRequest request, Message message,
+                                              Verdict verdict)
 {
-    // While the claim waited, the removal of another letter of the message may have taken it along.
-    if (steps.isTakenAlong(letter.key()))
-        co_return co_await concludeGone(steps, id, verdict, u"taken-along"_s);
-    co_return co_await push(steps, id, std::move(letter), std::move(message), removeOriginal, false, verdict);
+    if (request.action == RedriveAction::Replay)
+        return replay(std::move(steps), id, std::move(request.letter), std::move(request.to), std::move(verdict));
+    if (request.action == RedriveAction::Remove)
+        return removeOnly(std::move(steps), id, std::move(request.letter), std::move(verdict));
+    const bool removes = request.removes();
+    return push(std::move(steps), id, std::move(request.letter), std::move(message), removes, false,
+                std::move(verdict));
 }
+// NOLINTEND(performance-unnecessary-value-param)
 
 QCoro::Task<Verdict> Redriver::Steps::conclude(Steps steps, qint64 id, Verdict verdict)
 {
@@ -285,8 +347,8 @@ QCoro::Task<Verdict> Redriver::Steps::conclude(Steps steps, qint64 id, Verdict v
     const auto written
         = co_await steps.m_journal->release(id, waits ? Step::Failed : stepOf(verdict.outcome), noteOf(verdict),
                                             {verdict.newTransactionId, verdict.newMessageId});
-    if (!written && verdict.code.isEmpty())
-        verdict.code = u"journal"_s;
+    if (!written && verdict.code == VerdictCode::None)
+        verdict.code = VerdictCode::Journal;
     co_return verdict;
 }
 
@@ -303,10 +365,10 @@ QCoro::Task<Verdict> Redriver::Steps::push(Steps steps, qint64 id, DeadLetter le
         co_return co_await conclude(steps, id, with(verdict, outcome, {}, pushed.error()));
     }
     if (!pushed->transactionId.isEmpty() && pushed->transactionId != verdict.newTransactionId)
-        co_return co_await conclude(steps, id, with(verdict, Outcome::Unknown, u"other-transaction"_s));
+        co_return co_await conclude(steps, id, with(verdict, Outcome::Unknown, VerdictCode::OtherTransaction));
     verdict.newMessageId = pushed->messageId;
     if (pushed->status == PushStatus::Buffered)
-        co_return co_await conclude(steps, id, with(verdict, Outcome::Unknown, u"buffered"_s));
+        co_return co_await conclude(steps, id, with(verdict, Outcome::Unknown, VerdictCode::Buffered));
     if (pushed->status == PushStatus::Duplicate) {
         bool ours = expected;
         if (!ours && steps.m_journal) {
@@ -315,12 +377,12 @@ QCoro::Task<Verdict> Redriver::Steps::push(Steps steps, qint64 id, DeadLetter le
         }
         if (!ours)
             co_return co_await conclude(steps, id, with(verdict, Outcome::Duplicate));
-        verdict.code = u"already-there"_s;
+        verdict.code = VerdictCode::AlreadyThere;
     } else if (!tellsDuplicates && !pushed->transactionId.isEmpty()) {
         if (expected || (steps.m_journal && (co_await steps.m_journal->sentBefore(id)).value_or(false)))
-            verdict.code = u"same-id"_s;
+            verdict.code = VerdictCode::SameId;
     } else if (expected) {
-        verdict.code = u"sent-now"_s;
+        verdict.code = VerdictCode::SentNow;
     }
     if (!removeOriginal)
         co_return co_await conclude(steps, id, with(verdict, Outcome::Done));
@@ -331,18 +393,18 @@ QCoro::Task<Verdict> Redriver::Steps::removeSent(Steps steps, qint64 id, DeadLet
                                                  Verdict verdict)
 {
     if (!steps.m_journal)
-        co_return with(verdict, Outcome::SentNotRemoved, u"journal"_s);
+        co_return with(verdict, Outcome::SentNotRemoved, VerdictCode::Journal);
     if (!steps.broker())
-        co_return co_await conclude(steps, id, with(verdict, Outcome::SentNotRemoved, u"not-connected"_s));
+        co_return co_await conclude(steps, id, with(verdict, Outcome::SentNotRemoved, VerdictCode::NotConnected));
     // That it was sent is in this step too: before the next request the disk is waited for once.
     const auto removing = co_await steps.m_journal->advance(id, Step::Removing);
     if (!removing)
-        co_return with(verdict, Outcome::SentNotRemoved, u"journal"_s, removing.error());
+        co_return with(verdict, Outcome::SentNotRemoved, VerdictCode::Journal, removing.error());
     if (const auto gate = steps.m_course.gate)
         co_await gate->mayFinish();
     if (!steps.broker())
-        co_return co_await conclude(steps, id, with(verdict, Outcome::SentNotRemoved, u"not-connected"_s));
-    verdict = steps.withReach(std::move(verdict), letter.key(), false);
+        co_return co_await conclude(steps, id, with(verdict, Outcome::SentNotRemoved, VerdictCode::NotConnected));
+
     const auto removed = co_await steps.m_broker->remove(std::move(letter));
     steps.answered();
     if (!removed)
@@ -354,14 +416,14 @@ QCoro::Task<Verdict> Redriver::Steps::removeSent(Steps steps, qint64 id, DeadLet
     // Of many letters, those of the same message must not be pushed a second time by a list that was read before.
     steps.noteRemoved(verdict);
     // It was there right before the push: whoever took it may have replayed it.
-    const QString code = resolving ? u"was-gone"_s : u"gone-meanwhile"_s;
-    co_return co_await conclude(steps, id, with(verdict, Outcome::Done, gone ? code : QString()));
+    const auto code = resolving ? VerdictCode::WasGone : VerdictCode::GoneMeanwhile;
+    co_return co_await conclude(steps, id, with(verdict, Outcome::Done, gone ? code : VerdictCode::None));
 }
 
 QCoro::Task<Verdict> Redriver::Steps::replay(Steps steps, qint64 id, DeadLetter letter, std::optional<Destination> to,
                                              Verdict verdict)
 {
-    verdict = steps.withReach(std::move(verdict), letter.key(), true);
+
     const auto moved = co_await steps.m_broker->replay(std::move(letter), std::move(to));
     steps.answered();
     if (!moved)
@@ -386,12 +448,12 @@ QCoro::Task<Verdict> Redriver::Steps::replay(Steps steps, qint64 id, DeadLetter 
     case ReplayStatus::Buffered:
         break;
     }
-    co_return co_await conclude(steps, id, with(verdict, Outcome::Unknown, u"buffered"_s));
+    co_return co_await conclude(steps, id, with(verdict, Outcome::Unknown, VerdictCode::Buffered));
 }
 
 QCoro::Task<Verdict> Redriver::Steps::removeOnly(Steps steps, qint64 id, DeadLetter letter, Verdict verdict)
 {
-    verdict = steps.withReach(std::move(verdict), letter.key(), false);
+
     const auto removed = co_await steps.m_broker->remove(std::move(letter));
     steps.answered();
     if (!removed)

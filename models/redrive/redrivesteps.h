@@ -5,6 +5,7 @@
 
 #include "redrive/redriver.h"
 #include "redrive/sendgate.h"
+#include "redrive/removalguard.h"
 
 namespace dlo {
 
@@ -23,6 +24,9 @@ public:
     // Each is a static coroutine with the state as a parameter: a member function's "this" would not outlive the first
     // wait.
 
+    //! From the claim to the verdict.
+    static QCoro::Task<Verdict> execute(Steps steps, JournalEntry entry, RedriveRequest request, Message message,
+                                        Verdict verdict);
     //! Claims the letter.
     static QCoro::Task<Result<qint64>> claim(Steps steps, JournalEntry entry, DeadLetter letter);
     //! Writes \a first for a claimed letter, or gives it up when nothing may be sent any more. Nothing was sent after
@@ -33,22 +37,17 @@ public:
     static QCoro::Task<Result<qint64>> begin(Steps steps, JournalEntry entry, DeadLetter letter, Step first);
     //! Writes how it ended and gives the entry up.
     static QCoro::Task<Verdict> conclude(Steps steps, qint64 id, Verdict verdict);
-    //! The letter is claimed.
-    static QCoro::Task<Verdict> replayClaimed(Steps steps, qint64 id, DeadLetter letter, std::optional<Destination> to,
-                                              Verdict verdict);
-    static QCoro::Task<Verdict> removeClaimed(Steps steps, qint64 id, DeadLetter letter, Verdict verdict);
-    //! The letter is claimed. Looks whether it is still listed, then pushes: a list shown for long may show letters
-    //! that somebody has replayed since, and a push of one of those makes a second copy.
-    static QCoro::Task<Verdict> pushListed(Steps steps, qint64 id, DeadLetter letter, Message message,
-                                           bool removeOriginal, Verdict verdict);
+    //! The letter is claimed. Looks whether it is still listed, then acts: a list shown for long may show letters that
+    //! somebody has replayed since. \a reachesOthers: JournalEntry::removesSiblings.
+    static QCoro::Task<Verdict> checkAndPerform(Steps steps, qint64 id, RedriveRequest request, Message message,
+                                                bool reachesOthers, Verdict verdict);
     //! The same with Capabilities::removesByReceipt, where to be listed is not enough: nothing is pushed unless the
     //! letter is held for its removal.
     static QCoro::Task<Verdict> pushReserved(Steps steps, qint64 id, DeadLetter letter, Message message,
                                              Verdict verdict);
-    //! Step Sending is on disk, and the letter was seen in the list before; or it is RedriveAction::Push, which is not
-    //! looked for.
-    static QCoro::Task<Verdict> pushSeen(Steps steps, qint64 id, DeadLetter letter, Message message,
-                                         bool removeOriginal, Verdict verdict);
+    //! The request's first step is on disk.
+    static QCoro::Task<Verdict> perform(Steps steps, qint64 id, RedriveRequest request, Message message,
+                                        Verdict verdict);
     //! Step Sending is on disk. \a expected: this repeats a push of unknown outcome, so a duplicate is that one.
     static QCoro::Task<Verdict> push(Steps steps, qint64 id, DeadLetter letter, Message message, bool removeOriginal,
                                      bool expected, Verdict verdict);
@@ -68,14 +67,19 @@ public:
     static QCoro::Task<Verdict> resolve(Steps steps, JournalEntry entry, Verdict verdict);
 
 private:
-    static QCoro::Task<QString> maySend(Steps steps);
-    static QCoro::Task<Error> giveUp(Steps steps, qint64 id, QString code, bool begun);
+    static QCoro::Task<VerdictCode> maySend(Steps steps);
+    static QCoro::Task<Error> giveUp(Steps steps, qint64 id, VerdictCode code, bool begun);
     //! What start() failed with.
     [[nodiscard]] static Verdict notStarted(Verdict verdict, const Error &error);
     //! \a code: why, where that is known.
-    static QCoro::Task<Verdict> concludeGone(Steps steps, qint64 id, Verdict verdict, QString code = {});
-    //! True when the message that a replay of the letter makes is in its home partition.
-    static QCoro::Task<bool> isReplayThere(Steps steps, DeadLetter letter);
+    static QCoro::Task<Verdict> concludeGone(Steps steps, qint64 id, Verdict verdict, VerdictCode code = {});
+    //! True when the letter's home partition has a message with \a transactionId.
+    static QCoro::Task<bool> isMessageThere(Steps steps, DeadLetter letter, QString transactionId);
+    //! Reads the letter's queue and asks the RemovalGuard. Nothing: the letter is gone.
+    static QCoro::Task<Result<std::optional<RemovalDecision>>> decideRemoval(Steps steps, RedriveRequest request);
+    static QCoro::Task<Result<void>> prepareRemoval(Steps steps, qint64 id, RemovalDecision decision);
+    //! A recent reading of the list says that the letter is there, and that its removal takes no other along.
+    [[nodiscard]] bool isChecked(const RedriveRequest &request, bool reachesOthers) const;
     static QCoro::Task<Result<bool>> isListed(Steps steps, DeadLetter letter);
     static QCoro::Task<Result<bool>> reserve(Steps steps, DeadLetter letter);
     //! By the list, or by reserve() where a list would receive the whole queue; release() is to follow.
@@ -93,16 +97,13 @@ private:
     //! Null when the connection was closed meanwhile.
     [[nodiscard]] Broker *broker() const { return m_redriver ? m_broker.data() : nullptr; }
 
-    //! What the removal of \a letter takes along, as known now. \a ownMove: the broker removes it in a replay.
-    [[nodiscard]] Verdict withReach(Verdict verdict, const LetterKey &letter, bool ownMove) const;
-
     //! One of many (RedriveCourse::lookAge), and it went with another letter of the same message: there is nothing left
     //! to ask for, and by its address a broker may find what came later.
     [[nodiscard]] bool isTakenAlong(const LetterKey &letter) const;
     void noteRemoved(const Verdict &verdict) const;
 
     //! Why nothing may be sent at this moment; empty: it may.
-    [[nodiscard]] QString notNow() const;
+    [[nodiscard]] VerdictCode notNow() const;
     void answered() const
     {
         if (m_course.gate)
@@ -116,8 +117,10 @@ private:
 };
 
 //! The code of a verdict for an error of the journal: "journal", whatever ails it.
-[[nodiscard]] QString codeOf(const Error &error);
+[[nodiscard]] VerdictCode codeOf(const Error &error);
 
+//! Why the journal did not let an action begin.
+[[nodiscard]] Verdict notBegun(Verdict verdict, const Error &error);
 //! What an error says about whether anything happened.
 [[nodiscard]] Outcome outcomeOf(const Error &error);
 

@@ -7,34 +7,34 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-QString RedriveRunner::Turn::refusal() const
+VerdictCode RedriveRunner::Turn::refusal() const
 {
     const bool goesOn = m_runner && !m_runner->m_closing && m_runner->isSending() && !m_runner->isHeldLong();
-    return goesOn ? QString() : u"cancelled"_s;
+    return goesOn ? VerdictCode::None : VerdictCode::Cancelled;
 }
 
-QCoro::Task<QString> RedriveRunner::Turn::mayWrite()
+QCoro::Task<VerdictCode> RedriveRunner::Turn::mayWrite()
 {
     const auto self = shared_from_this();
-    if (const QString code = refusal(); !code.isEmpty())
+    if (const auto code = refusal(); code != VerdictCode::None)
         co_return code;
     m_wakeup = Wakeup();
     m_runner->m_writers.push_back(self);
     m_runner->pump();
     co_await m_wakeup;
-    co_return QString(m_code);
+    co_return VerdictCode(m_code);
 }
 
-QCoro::Task<QString> RedriveRunner::Turn::maySend()
+QCoro::Task<VerdictCode> RedriveRunner::Turn::maySend()
 {
     const auto self = shared_from_this();
-    if (const QString code = refusal(); !code.isEmpty())
+    if (const auto code = refusal(); code != VerdictCode::None)
         co_return code;
     m_wakeup = Wakeup();
     m_runner->m_senders.push_back(self);
     m_runner->pump();
     co_await m_wakeup;
-    co_return QString(m_code);
+    co_return VerdictCode(m_code);
 }
 
 QCoro::Task<void> RedriveRunner::Turn::mayFinish()
@@ -57,7 +57,7 @@ void RedriveRunner::Turn::answered()
     m_runner->pump();
 }
 
-void RedriveRunner::Turn::open(const QString &code)
+void RedriveRunner::Turn::open(VerdictCode code)
 {
     const auto self = shared_from_this();
     m_code = code;

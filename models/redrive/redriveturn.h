@@ -27,9 +27,9 @@ public:
         , m_number(number)
     { }
 
-    [[nodiscard]] QString refusal() const override;
-    QCoro::Task<QString> mayWrite() override;
-    QCoro::Task<QString> maySend() override;
+    [[nodiscard]] VerdictCode refusal() const override;
+    QCoro::Task<VerdictCode> mayWrite() override;
+    QCoro::Task<VerdictCode> maySend() override;
     QCoro::Task<void> mayFinish() override;
     void answered() override;
 
@@ -39,14 +39,14 @@ public:
     [[nodiscard]] Place place() const { return m_place; }
     void setPlace(Place place) { m_place = place; }
     //! Ends the waiting; the action goes on, or gives up, before this returns.
-    void open(const QString &code);
+    void open(VerdictCode code);
 
 private:
     QPointer<RedriveRunner> m_runner;
     quint64 m_number;
     Place m_place = Place::Before;
     Wakeup m_wakeup;
-    QString m_code;
+    VerdictCode m_code = VerdictCode::None;
 };
 
 } // namespace dlo

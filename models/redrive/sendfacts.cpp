@@ -8,18 +8,28 @@
 
 namespace dlo {
 
-SendFacts sendFacts(const DeadLetter &letter, const QByteArray &payload,
-                    const std::optional<std::vector<Header>> &edited, const HeaderRules &rules,
-                    const Broker::PayloadCheck &check, const Secret &key)
+SendFacts sendFacts(const RedriveRequest &request, const Capabilities &can, const Broker::PayloadCheck &check,
+                    const Secret &key)
 {
+    const auto &letter = request.letter;
+    const auto &payload = request.payload;
+    const auto &edited = request.headers;
+    const HeaderRules &rules = can.headers;
     const auto refusal = check(payload);
     const auto problems = headerrules::problems(rules, edited.value_or(letter.headers), letter.headers);
     const auto changed = Redriver::changedHeaders(rules, letter, edited);
     qsizetype bytes = payload.size();
     for (const Header &header : edited ? *edited : letter.headers)
         bytes += header.name.size() + header.type.size() + (header.value ? header.value->size() : 0);
-    return {.transactionId = derivedTransactionId(letter, payload, key, changed),
-            .formerTransactionId = changed ? QString() : formerTransactionId(letter, payload),
+    // Two repairs of an encrypted letter have one shared id. That must not swallow a second one that is wanted, and the
+    // broker has to say when it drops one.
+    const bool mayShare = letter.protection == Protection::Plain || (can.tellsDuplicates && !request.knowsSentBefore);
+    QString id = sharedTransactionId(letter, payload, changed);
+    QString other = derivedTransactionId(letter, payload, key, changed);
+    if (request.ids == IdScheme::PerJournal || !mayShare)
+        std::swap(id, other);
+    return {.transactionId = id,
+            .otherTransactionId = other,
             .refusal = refusal     ? refusal->code
                 : problems.empty() ? QString()
                                    : problems.front().code,

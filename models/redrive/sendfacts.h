@@ -5,6 +5,7 @@
 
 #include "brokers/broker.h"
 #include "core/secret.h"
+#include "redrive/redriverequest.h"
 
 #include <QByteArray>
 #include <QString>
@@ -17,16 +18,14 @@ namespace dlo {
 //! What is known of a push before anything is asked.
 struct SendFacts
 {
-    QString transactionId = {}; //!< derivedTransactionId(); null without a key
-    QString formerTransactionId = {};
+    QString transactionId = {}; //!< see transactionid.h
+    QString otherTransactionId = {}; //!< of the same push under the other IdScheme
     QString refusal = {}; //!< code of Broker::Refusal or of a HeaderProblem; empty: there is none
     qsizetype bytes = 0; //!< as Broker::accepts() counts them
 };
 
-//! Of \a payload in the place of \a letter, with its headers or \a edited ones. Any thread; a long payload takes its
-//! time.
-[[nodiscard]] SendFacts sendFacts(const DeadLetter &letter, const QByteArray &payload,
-                                  const std::optional<std::vector<Header>> &edited, const HeaderRules &rules,
+//! Of a request that pushes. \a key: Journal::idKey(). Any thread; a long payload takes its time.
+[[nodiscard]] SendFacts sendFacts(const RedriveRequest &request, const Capabilities &can,
                                   const Broker::PayloadCheck &check, const Secret &key);
 
 } // namespace dlo

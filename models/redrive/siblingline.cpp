@@ -2,19 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "redrive/siblingline.h"
+#include "brokers/messageidentity.h"
 
 namespace dlo {
 
-std::optional<LetterKey> SiblingLine::messageOf(const LetterKey &letter)
-{
-    if (letter.transactionId.isEmpty())
-        return std::nullopt;
-    return LetterKey{.queue = letter.queue, .partitionId = letter.partitionId, .transactionId = letter.transactionId};
-}
-
 bool SiblingLine::enter(const LetterKey &letter, Row row)
 {
-    const auto message = messageOf(letter);
+    const auto message = addressOf(letter);
     if (!message)
         return true;
     const auto found = m_underWay.find(*message);
@@ -28,7 +22,7 @@ bool SiblingLine::enter(const LetterKey &letter, Row row)
 
 std::vector<SiblingLine::Row> SiblingLine::leave(const LetterKey &letter)
 {
-    const auto message = messageOf(letter);
+    const auto message = addressOf(letter);
     return message ? m_underWay.take(*message) : std::vector<Row>();
 }
 

@@ -25,9 +25,6 @@ public:
     //! A letter that entered is under way no more: gives those that waited for it, in order.
     [[nodiscard]] std::vector<Row> leave(const LetterKey &letter);
 
-    //! The same for all letters of one message; nothing when \a letter has no transaction id.
-    [[nodiscard]] static std::optional<LetterKey> messageOf(const LetterKey &letter);
-
 private:
     QHash<LetterKey, std::vector<Row>> m_underWay; //!< by message
 };

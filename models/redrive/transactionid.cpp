@@ -56,9 +56,15 @@ QString derivedTransactionId(const DeadLetter &letter, QByteArrayView payload, c
     return head + QString::fromLatin1(code.result().toHex().first(digestDigits));
 }
 
-QString formerTransactionId(const DeadLetter &letter, QByteArrayView payload)
+QString sharedTransactionId(const DeadLetter &letter, QByteArrayView payload,
+                            const std::optional<std::vector<Header>> &headers)
 {
-    return headOf(letter) + hexDigest(payload, digestDigits);
+    const QString head = headOf(letter);
+    if (letter.protection != Protection::Plain)
+        return head + hexDigest("\2" + head.toLatin1(), digestDigits);
+    if (!headers)
+        return head + hexDigest(payload, digestDigits);
+    return head + hexDigest(("\1" + writeHeadersRecord(*headers)).append(payload), digestDigits);
 }
 
 } // namespace dlo

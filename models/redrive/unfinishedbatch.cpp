@@ -3,15 +3,9 @@
 
 #include "redrive/unfinishedbatch.h"
 
-#include "redrive/journalrow.h"
 #include "redrive/redriver.h"
 
-#include <QSqlError>
-#include <QSqlQuery>
-
 #include <algorithm>
-
-using namespace Qt::StringLiterals;
 
 namespace dlo {
 
@@ -29,7 +23,7 @@ struct BatchTools
     explicit operator bool() const { return redriver && journal; }
 };
 
-Verdict leftAlone(const JournalEntry &entry, QString code, std::optional<Error> error = std::nullopt)
+Verdict leftAlone(const JournalEntry &entry, VerdictCode code, std::optional<Error> error = std::nullopt)
 {
     return {.action = entry.action,
             .outcome = Outcome::Refused,
@@ -37,7 +31,7 @@ Verdict leftAlone(const JournalEntry &entry, QString code, std::optional<Error> 
             .to = entry.to,
             .newTransactionId = entry.newTransactionId,
             .error = std::move(error),
-            .code = std::move(code)};
+            .code = code};
 }
 
 QCoro::Task<Verdict> settleAsSent(BatchTools tools, JournalEntry entry)
@@ -56,42 +50,19 @@ QCoro::Task<Verdict> settleAsSent(BatchTools tools, JournalEntry entry)
     co_return removed.outcome == Outcome::Refused ? settled : removed;
 }
 
-//! Otherwise the guard against sending twice would refuse the next attempt because of this entry.
-Result<void> clearMayHaveBeenSent(const QSqlDatabase &db, qint64 entry)
-{
-    QSqlQuery query(db);
-    query.prepare(u"UPDATE entries SET may_have_been_sent=0 WHERE id=? AND step=?"_s);
-    query.addBindValue(entry);
-    query.addBindValue(journalrow::nameOf(Step::Failed));
-    if (query.exec())
-        return {};
-    return fail({.kind = ErrorKind::Unavailable, .code = u"journal"_s, .serverText = query.lastError().databaseText()});
-}
-
-QCoro::Task<Verdict> settleAsNotSent(BatchTools tools, JournalEntry entry)
-{
-    Verdict verdict = co_await tools.redriver->settle(entry, false);
-    if (verdict.outcome != Outcome::Failed || !tools)
-        co_return verdict;
-    const auto cleared = co_await tools.journal->onFile(
-        [id = entry.id](const QSqlDatabase &db) { return clearMayHaveBeenSent(db, id); });
-    if (!cleared)
-        verdict.error = cleared.error();
-    co_return verdict;
-}
-
 QCoro::Task<UnfinishedBatch::Report> handleUnfinished(BatchTools tools, JournalEntry listed, BatchMode mode)
 {
     UnfinishedBatch::Report report{.entry = listed.id};
     // Another process may have got further with it since it was listed.
     const auto entry = co_await tools.journal->entry(listed.id);
     if (!entry || !tools) {
-        report.verdict = entry ? leftAlone(listed, u"not-connected"_s) : leftAlone(listed, u"journal"_s, entry.error());
+        report.verdict = entry ? leftAlone(listed, VerdictCode::NotConnected)
+                               : leftAlone(listed, VerdictCode::Journal, entry.error());
         co_return report;
     }
     if (mode == BatchMode::NotSent && UnfinishedBatch::isKnownSent(*entry)) {
         report.status = BatchStatus::KnownSent;
-        report.verdict = leftAlone(*entry, u"known-sent"_s);
+        report.verdict = leftAlone(*entry, VerdictCode::KnownSent);
         co_return report;
     }
     switch (mode) {
@@ -102,7 +73,7 @@ QCoro::Task<UnfinishedBatch::Report> handleUnfinished(BatchTools tools, JournalE
         report.verdict = co_await settleAsSent(tools, *entry);
         break;
     case BatchMode::NotSent:
-        report.verdict = co_await settleAsNotSent(tools, *entry);
+        report.verdict = co_await tools.redriver->settle(*entry, false);
         break;
     }
     if (!tools.journal)

@@ -6,6 +6,7 @@
 #include "brokers/moves.h"
 #include "core/error.h"
 #include "brokers/capabilities.h"
+#include "redrive/verdictcode.h"
 
 #include <QString>
 #include <QStringList>
@@ -33,6 +34,13 @@ enum class RedriveAction : std::uint8_t
 [[nodiscard]] constexpr bool isOfAll(RedriveAction action)
 {
     return action == RedriveAction::Purge || action == RedriveAction::MoveAll;
+}
+
+//! The action ends with the dead letter out of its list. \a removeOriginal: for Republish.
+[[nodiscard]] constexpr bool removesLetter(RedriveAction action, bool removeOriginal)
+{
+    return action == RedriveAction::Replay || action == RedriveAction::Remove
+        || (action == RedriveAction::Republish && removeOriginal);
 }
 
 //! How one action on one letter ended: the vocabulary of design.md section 6.
@@ -70,26 +78,24 @@ struct Verdict
     //! This action removed the dead letter, and the broker said so.
     bool removed = false;
     bool takesOthers = false; //!< such a removal takes other groups' dead letters of the same message along
-    QStringList otherGroups = {}; //!< those that had one right before, as far as that was known
-    bool otherGroupsMayBeMore = false; //!< not all dead letters of the queue were known
+    QStringList otherGroups = {}; //!< whose dead letters those are, one entry for each
+    QStringList alsoRemoved = {}; //!< the same of those that were not selected: the side effects
+    bool otherGroupsMayBeMore = false; //!< the queue has unreadable rows
     std::optional<qint64> rowsRemoved = std::nullopt; //!< in all, where the broker counts them
     std::optional<EarlierTaking> earlier = std::nullopt; //!< of one that is Gone "gone-by-us"
     std::optional<MoveTask> move = std::nullopt; //!< of a MoveAll that is Done
     std::optional<Error> error = std::nullopt; //!< why, when there is a why
-    //! A reason of ours in kebab-case ("busy", "invalid-json", "not-addressable", "journal", "buffered", "unresolved",
-    //! "sent-before", "gone-meanwhile", "taken-along", "gone-by-us", "journal-behind": nothing was sent, but the
-    //! journal has it as begun) besides error; those of Redriver::resolve() are told there.
-    QString code = {};
+    VerdictCode code = VerdictCode::None;
+    QString detail = {}; //!< LetterRefusal::detail
 };
+
+//! As the journal and the commands have it.
+[[nodiscard]] inline QString codeName(const Verdict &verdict)
+{
+    return codeName(LetterRefusal{verdict.code, verdict.detail});
+}
 
 //! Does this stand for all dead letters of a queue or group (isOfAll())?
 [[nodiscard]] bool isPurge(const LetterKey &key);
-
-//! Verdict::code of a letter that Broker::addressable() refuses.
-[[nodiscard]] inline QString unaddressableCode(Permission why)
-{
-    return why.reason == Reason::ReceivingMovesLetters ? QStringLiteral("receiving-moves-letters")
-                                                       : QStringLiteral("not-addressable");
-}
 
 } // namespace dlo

@@ -9,6 +9,7 @@
 #include <QUuid>
 
 #include <algorithm>
+#include <QCoroSignal>
 
 using namespace Qt::StringLiterals;
 
@@ -144,6 +145,18 @@ DecryptionKeys::Usable DecryptionKeys::usable() const
         usable.values.push_back(value->value);
     }
     return usable;
+}
+
+// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<std::vector<Secret>> DecryptionKeys::values(QPointer<DecryptionKeys> keys)
+{
+    using namespace std::chrono_literals;
+    if (keys)
+        keys->read();
+    const QDeadlineTimer limit(1min); // the keychain may ask somebody who is not there
+    while (keys && !keys->isRead() && !limit.hasExpired())
+        co_await qCoro(keys.data(), &DecryptionKeys::changed, 1s);
+    co_return keys ? keys->usable().values : std::vector<Secret>();
 }
 
 QString DecryptionKeys::problemOf(QByteArrayView value)

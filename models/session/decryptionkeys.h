@@ -63,6 +63,8 @@ public:
         std::vector<Secret> values = {};
     };
     [[nodiscard]] Usable usable() const;
+    //! Their values, once the keychain has answered. None when \a keys has gone.
+    static QCoro::Task<std::vector<Secret>> values(QPointer<DecryptionKeys> keys);
 
     /*! Why this cannot be a key: "key-empty", "key-line-break" (one at the end, too: the broker does not trim its
        QUEEN_ENCRYPTION_KEY, and with it encrypts nothing), "key-length" (other than 64), "key-not-hex". Null: it can.

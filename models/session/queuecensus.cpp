@@ -4,6 +4,7 @@
 #include "session/queuecensus.h"
 
 #include "letters/letterpages.h"
+#include "brokers/messageidentity.h"
 
 #include <utility>
 
@@ -93,8 +94,7 @@ QSet<LetterKey> QueueCensus::siblings(const LetterKey &letter) const
         return found;
     const auto [first, last] = count->ofMessage.equal_range(messageHash(letter));
     for (auto other = first; other != last; ++other) {
-        if (other->transactionId == letter.transactionId && other->partitionId == letter.partitionId
-            && other->group != letter.group && count->letters.contains(*other))
+        if (shareAddress(*other, letter) && other->group != letter.group && count->letters.contains(*other))
             found.insert(*other);
     }
     return found;

@@ -14,6 +14,7 @@
 #include "session/movewatch.h"
 #include "session/queuecensus.h"
 #include "session/autorefresh.h"
+#include "redrive/redriveplan.h"
 
 #include <QDeadlineTimer>
 #include <QHash>
@@ -33,9 +34,8 @@ class QThreadPool;
 
 namespace dlo {
 
-class DryRun;
+class Preflight;
 class RedriveRunner;
-struct RedrivePlan;
 
 /*! One open connection: the broker, what was read from it, and what may be done. Holds every rule about "may I, and if
    not, why not"; views connect to its signals and never ask the broker. GUI thread. */
@@ -102,12 +102,14 @@ public:
     [[nodiscard]] ActivityModel &activity() { return m_activity; }
 
     //! A run of \a plan at this broker, not started. It belongs to the session and may be deleted earlier, when it has
-    //! ended. Where its canary has nothing to look with, the lists of dead letters are looked through.
+    //! ended. For RunLauncher.
     [[nodiscard]] RedriveRunner *makeRun(RedrivePlan plan);
     //! Runs that have letters left and were not stopped: also those that are paused, or wait for their time.
     [[nodiscard]] std::vector<RedriveRunner *> openRuns() const;
     //! What that run would come to, sending nothing; not begun. Also while the connection is read-only.
-    [[nodiscard]] DryRun *makeDryRun(RedrivePlan plan, QObject *parent) const;
+    [[nodiscard]] Preflight *makePreflight(RedrivePlan plan, QObject *parent) const;
+    //! For the envelopes of both.
+    void setKeySource(RedrivePlan::KeySource keys) { m_keys = std::move(keys); }
     //! An action is under way, or a run that is not paused.
     [[nodiscard]] bool isBusy() const;
 
@@ -157,8 +159,7 @@ public:
     QCoro::Task<Result<void>> setPolicy(QString queue, std::optional<RedrivePolicy> policy);
     //! Tells why the broker would refuse a payload, see Broker::payloadCheck(); without a broker it names nothing.
     [[nodiscard]] Broker::PayloadCheck payloadCheck() const;
-    //! The id under which Redriver::republish() pushes a payload for a letter: derivedTransactionId() with the
-    //! journal's key. Null while the journal cannot be used. Any thread.
+    //! The id under which a single republish pushes a payload for a letter, see sendFacts(). Any thread.
     using TransactionIds
         = std::function<QString(const DeadLetter &, QByteArrayView, const std::optional<std::vector<Header>> &)>;
     [[nodiscard]] TransactionIds transactionIds() const;
@@ -216,9 +217,10 @@ private:
     [[nodiscard]] std::optional<qint64> surplus() const;
     void lookForNews();
     void setNewLetters(qint64 count);
-    [[nodiscard]] RemovalReach reachOf(RedriveAction action) const;
-    [[nodiscard]] Permission mayWith(Ability ability, const DeadLetter *letter) const;
-    [[nodiscard]] Permission mayWithAll(Ability ability, const QString &queue, const QString &group) const;
+
+    [[nodiscard]] Permission mayAtAll(RedriveAction action, bool elsewhere) const;
+    [[nodiscard]] Permission mayWith(RedriveAction action, bool elsewhere, const DeadLetter *letter) const;
+    [[nodiscard]] Permission mayWithAll(RedriveAction action, const QString &queue, const QString &group) const;
 
     ConnectionProfile m_profile;
     Journal &m_journal;
@@ -253,6 +255,7 @@ private:
     QDeadlineTimer m_unlockedUntil{0};
     EpochMs m_unlockedAt = 0;
     std::function<EpochMs()> m_clock;
+    RedrivePlan::KeySource m_keys;
     ActivityModel m_activity;
     LetterTableModel m_letters;
     LetterLoader m_loader;

@@ -5,6 +5,7 @@
 // came since the list was read.
 
 #include "session/session.h"
+#include "redrive/preconditions.h"
 
 #include <algorithm>
 #include <utility>
@@ -165,7 +166,8 @@ void Session::takeOut(const Verdict &verdict)
     }
     // Whether others went with it is in the list, or has to be read.
     const bool listTells = listCovers(verdict.letter.queue) && m_loader.state() == LetterLoader::State::Complete;
-    const bool mayTakeOthers = verdict.takesOthers || reachOf(verdict.action) != RemovalReach::RowOnly;
+    const bool mayTakeOthers = verdict.takesOthers
+        || preconditions::reach(m_info.capabilities, verdict.action, true) != RemovalReach::RowOnly;
     if (!others.isEmpty() || (mayTakeOthers && !listTells))
         m_loader.refresh();
 }

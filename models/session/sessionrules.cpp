@@ -7,8 +7,9 @@
 
 #include "redrive/redriverunner.h"
 
-#include "redrive/transactionid.h"
 #include "brokers/queueroles.h"
+#include "redrive/preconditions.h"
+#include "redrive/sendfacts.h"
 
 #include <algorithm>
 
@@ -67,17 +68,22 @@ void Session::lock()
     Q_EMIT permissionsChanged();
 }
 
-//! The connection first, then the selection, then the letter: the reason named is the one that would have to go first.
-Permission Session::mayWith(Ability ability, const DeadLetter *letter) const
+Permission Session::mayAtAll(RedriveAction action, bool elsewhere) const
 {
     if (m_state != State::Ready || !m_broker)
         return {Reason::NotProbed};
-    if (const Permission able = m_info.capabilities.can(ability); !able)
+    if (const Permission able = preconditions::ability(m_info.capabilities, action, elsewhere, false); !able)
         return able;
     if (m_journal.openError())
         return {Reason::JournalUnusable};
-    if (isReadOnly())
-        return {Reason::ReadOnlyConnection};
+    return {isReadOnly() ? Reason::ReadOnlyConnection : Reason::None};
+}
+
+//! The connection first, then the selection, then the letter: the reason named is the one that would have to go first.
+Permission Session::mayWith(RedriveAction action, bool elsewhere, const DeadLetter *letter) const
+{
+    if (const Permission able = mayAtAll(action, elsewhere); !able)
+        return able;
     if (letter == nullptr)
         return {Reason::NothingSelected};
     if (m_redriver.isBusy(letter->key()))
@@ -85,7 +91,7 @@ Permission Session::mayWith(Ability ability, const DeadLetter *letter) const
     if (m_unresolved.contains(letter->key()))
         return {Reason::UnknownOutcome};
     // A push does not need the row's address; whether the original may go with it, may(Remove) says.
-    if (ability != Ability::Push)
+    if (removesLetter(action, false))
         return m_broker->addressable(*letter);
     // Pushing an envelope would give consumers the envelope (queen-cpp-0.15-observed.md, "Encrypted queues").
     return {letter->protection == Protection::Envelope ? Reason::NotDecryptable : Reason::None};
@@ -93,25 +99,16 @@ Permission Session::mayWith(Ability ability, const DeadLetter *letter) const
 
 Permission Session::may(RedriveAction action, const DeadLetter *letter) const
 {
-    switch (action) {
-    case RedriveAction::Replay:
-        return mayWith(Ability::Replay, letter);
-    case RedriveAction::Republish:
-    case RedriveAction::Push:
-        return mayWith(Ability::Push, letter);
-    case RedriveAction::MoveAll:
+    if (action == RedriveAction::MoveAll)
         return letter ? mayMoveAll(letter->address.queue) : mayMoveAll({});
-    case RedriveAction::Purge:
+    if (action == RedriveAction::Purge)
         return letter ? mayPurge(letter->address.queue, letter->address.group) : mayPurge({});
-    case RedriveAction::Remove:
-        break;
-    }
-    return mayWith(Ability::Remove, letter);
+    return mayWith(action, false, letter);
 }
 
 Permission Session::mayReplayElsewhere(const DeadLetter *letter) const
 {
-    return mayWith(Ability::ReplayElsewhere, letter);
+    return mayWith(RedriveAction::Replay, true, letter);
 }
 
 QString Session::listedFor(const QString &queue) const
@@ -122,14 +119,14 @@ QString Session::listedFor(const QString &queue) const
 
 Permission Session::mayPurge(const QString &queue, const QString &group) const
 {
-    return mayWithAll(Ability::Purge, queue, group);
+    return mayWithAll(RedriveAction::Purge, queue, group);
 }
 
 Permission Session::mayMoveAll(const QString &queue) const
 {
     if (m_state == State::Ready && m_moves.isRunning(queue))
         return {Reason::Busy};
-    return mayWithAll(Ability::MoveAll, queue, {});
+    return mayWithAll(RedriveAction::MoveAll, queue, {});
 }
 
 Permission Session::maySetPolicy() const
@@ -153,16 +150,10 @@ QCoro::Task<Result<void>> Session::setPolicy(QString queue, std::optional<Redriv
 }
 
 //! Of what is done to all letters of a queue, or of one group of it, at once.
-Permission Session::mayWithAll(Ability ability, const QString &queue, const QString &group) const
+Permission Session::mayWithAll(RedriveAction action, const QString &queue, const QString &group) const
 {
-    if (m_state != State::Ready || !m_broker)
-        return {Reason::NotProbed};
-    if (const Permission able = m_info.capabilities.can(ability); !able)
+    if (const Permission able = mayAtAll(action, false); !able)
         return able;
-    if (m_journal.openError())
-        return {Reason::JournalUnusable};
-    if (isReadOnly())
-        return {Reason::ReadOnlyConnection};
     if (queue.isEmpty())
         return {Reason::NothingSelected};
     if (isLiveQueue(m_info.capabilities, m_queues, queue))
@@ -189,14 +180,6 @@ QList<JournalEntry> Session::unfinished() const
     return entries;
 }
 
-//! What goes with the dead letter. A broker's move takes its own row only (queen-http.md 3.2).
-RemovalReach Session::reachOf(RedriveAction action) const
-{
-    const Capabilities &can = m_info.capabilities;
-    return action == RedriveAction::Replay && can.replay == ReplayKind::AtomicMove ? RemovalReach::RowOnly
-                                                                                   : can.removal;
-}
-
 Broker::PayloadCheck Session::payloadCheck() const
 {
     if (m_broker)
@@ -206,9 +189,10 @@ Broker::PayloadCheck Session::payloadCheck() const
 
 Session::TransactionIds Session::transactionIds() const
 {
-    return [key = m_journal.idKey()](const DeadLetter &letter, QByteArrayView payload,
-                                     const std::optional<std::vector<Header>> &changedHeaders) {
-        return derivedTransactionId(letter, payload, key, changedHeaders);
+    return [key = m_journal.idKey(), can = m_info.capabilities](const DeadLetter &letter, QByteArrayView payload,
+                                                                const std::optional<std::vector<Header>> &headers) {
+        const auto request = RedriveRequest::republish(letter, payload.toByteArray(), {}, true, false, headers);
+        return sendFacts(request, can, [](QByteArrayView) { return std::nullopt; }, key).transactionId;
     };
 }
 

@@ -3,8 +3,7 @@
 
 // The part of Session that does something to many dead letters at once.
 
-#include "redrive/canarylook.h"
-#include "redrive/dryrun.h"
+#include "redrive/preflight.h"
 #include "redrive/redriverunner.h"
 #include "session/session.h"
 
@@ -60,9 +59,6 @@ bool isOpen(const RedriveRunner &run)
 void Session::equip(Redriver &redriver)
 {
     redriver.setLockCheck([this] { return isLockDue(); });
-    redriver.setSiblings([this](const LetterKey &letter) -> Redriver::Siblings {
-        return {.groups = siblingGroups(letter), .mayBeMore = !knowsSiblings(letter.queue)};
-    });
     redriver.setLocked(isReadOnly());
     connect(&redriver, &Redriver::finished, this, &Session::acted);
 }
@@ -78,11 +74,7 @@ void Session::eachRun(const std::function<void(RedriveRunner &)> &call)
 
 RedriveRunner *Session::makeRun(RedrivePlan plan)
 {
-    if (plan.pace.canary && !plan.pace.canary->look) {
-        plan.pace.canary->look = [session = QPointer<Session>(this)](std::vector<Verdict> sent) {
-            return countDiedAgain(session ? session->m_broker.get() : nullptr, std::move(sent));
-        };
-    }
+    plan.keys = m_keys;
     auto *run = new RedriveRunner(std::move(plan), origin(), m_journal, {}, this);
     equip(run->redriver());
     run->redriver().shareUnwritten(m_redriver);
@@ -107,9 +99,10 @@ std::vector<RedriveRunner *> Session::openRuns() const
     return open;
 }
 
-DryRun *Session::makeDryRun(RedrivePlan plan, QObject *parent) const
+Preflight *Session::makePreflight(RedrivePlan plan, QObject *parent) const
 {
-    auto *run = new DryRun(std::move(plan), origin(), m_journal, parent);
+    plan.keys = m_keys;
+    auto *run = new Preflight(std::move(plan), origin(), m_journal, parent);
     if (m_state == State::Ready)
         run->setBroker(m_broker.get());
     return run;

@@ -362,6 +362,10 @@ private Q_SLOTS:
         QTEST(head.name, "name");
         QCOMPARE(head.program, u"0.1.0"_s);
         QCOMPARE(head.who, u"nobody"_s);
+        // What it sent in 0.1.0 went under ids of that journal, and must meet them again.
+        QCOMPARE(head.ids, IdScheme::PerJournal);
+        QCOMPARE(head.sideEffects, SideEffectPolicy::Allow);
+        QVERIFY(head.account.isEmpty());
         QCOMPARE(head.broker, broker);
         QVERIFY(!head.to && head.removeOriginal && !head.knowsSentBefore);
         QCOMPARE(head.reason, head.action == RedriveAction::Remove ? u"fixture-reason"_s : QString());

@@ -133,7 +133,7 @@ std::vector<HttpRequest> requestsFor(const DeadLetter &letter, RedriveAction act
     if (action == RedriveAction::Replay)
         return {change("POST", paths.replay(letter.rowId).value_or(QUrl()), "{}")};
     const PushItem item{.to = {letter.address.queue, letter.address.partition.value_or(QString())},
-                        .transactionId = formerTransactionId(letter, letter.payload.view()),
+                        .transactionId = sharedTransactionId(letter, letter.payload.view()),
                         .payload = letter.payload.bytes()};
     return {change("POST", paths.route("/api/v1/push"), queen::writePush(item)),
             change("DELETE", paths.message(letter).value_or(QUrl()), {})};
@@ -209,7 +209,7 @@ std::optional<double> runnerSeconds(Letters letters, RedriveAction action, Broke
     if (runner.counts().of(RowState::Done) == many)
         return seconds;
     std::fprintf(stderr, "bench_redrive: of %lld letters %lld were done, halted: %s\n", qlonglong(many),
-                 qlonglong(runner.counts().of(RowState::Done)), qPrintable(runner.haltCode()));
+                 qlonglong(runner.counts().of(RowState::Done)), qPrintable(codeName(runner.haltReason())));
     return std::nullopt;
 }
 

@@ -70,6 +70,6 @@ class Program:
     def repair(self, queue, patch, connection, destination=()):
         """Applies a merge patch to the dead letters of a queue and republishes them."""
         (self.home / "fix.json").write_text(json.dumps(patch))
-        change = ("--action", "republish", "--merge-patch", "fix.json", "--keep-order")
+        change = ("--action", "republish", "--merge-patch", "fix.json")
         self.run("plan", queue, "fix.plan.jsonl", *change, *destination, *connection)
         self.run("redrive", "fix.plan.jsonl", "--run", *connection)

@@ -158,8 +158,7 @@ QCoro::Task<Result<void>> FakeBroker::setPolicy(QString queue, std::optional<Red
 
 QCoro::Task<std::optional<std::chrono::seconds>> FakeBroker::dedupWindow(QString queue)
 {
-    const auto it = dedupWindows.constFind(queue);
-    co_return !m_closed && it != dedupWindows.cend() ? std::optional(*it) : std::nullopt;
+    co_return m_closed ? std::nullopt : std::optional(dedupWindows.value(queue, std::chrono::hours(1)));
 }
 
 QCoro::Task<Result<std::vector<DepthReading>>> FakeBroker::depth()

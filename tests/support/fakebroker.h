@@ -53,7 +53,7 @@ public:
     PayloadCheck payloadCheckAnswer;
     std::function<QString(CurlOf, const DeadLetter &)> curlAnswer;
     Normaliser normaliserAnswer; //!< empty, as of a broker that keeps bytes
-    //! For dedupWindow(), which answers at once; not known where there is none.
+    //! For dedupWindow(), which answers at once; an hour where there is none.
     QHash<QString, std::chrono::seconds> dedupWindows;
 
     //! Every ability given, Queen 1.6 by name. setInfo() emits infoChanged().

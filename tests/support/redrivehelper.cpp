@@ -104,7 +104,8 @@ int main(int argc, char **argv)
             broker.setInfo(info);
             headers = {{.name = u"retry"_s, .value = "2"}, {.name = u"retry"_s}};
         }
-        redriver.republish(sampleLetter(1), payload, {u"orders"_s, u"1"_s}, true, false, headers);
+        redriver.execute(
+            RedriveRequest::republish(sampleLetter(1), payload, {u"orders"_s, u"1"_s}, true, false, headers));
         tellWaiting(script);
     } else if (mode == "planned"_L1 || mode == "sent"_L1) {
         stopAt(&journal, mode == "sent"_L1 ? Step::Sent : Step::Planned);

@@ -28,6 +28,7 @@ dlo_add_library(NAME views_common ROOT ${PROJECT_SOURCE_DIR}
         growtofit.h
         plainlabel.cpp
         plainlabel.h
+        preflightsentences.cpp preflightsentences.h
         schemasentences.cpp
         searchsentences.cpp
         searchsentences.h
@@ -46,4 +47,4 @@ dlo_add_library(NAME views_common ROOT ${PROJECT_SOURCE_DIR}
         visiblelines.h
         visibletext.cpp
         visibletext.h
-    LINK dlo_session Qt6::Widgets)
+    LINK dlo_plan dlo_session Qt6::Widgets)

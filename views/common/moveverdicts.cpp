@@ -16,12 +16,12 @@ Message moveBegun(const Verdict &verdict)
 {
     const auto of = visible(verdict.letter.queue);
     const auto look = Tr::tr("“Move all by the broker” shows how far it is.");
-    if (verdict.code == "move-joined"_L1)
+    if (verdict.code == VerdictCode::MoveJoined)
         return {Tr::tr("A move of the dead letters of %1 was under way already, and the broker has one at a time: that "
                        "one is shown. It may have another destination.")
                     .arg(of),
                 look};
-    if (verdict.code == "settled-by-hand"_L1)
+    if (verdict.code == VerdictCode::SettledByHand)
         return {Tr::tr("Noted in the journal, as you said: the broker began to move the dead letters of %1.").arg(of),
                 {}};
     if (verdict.to.queue.isEmpty())
@@ -33,20 +33,20 @@ Message moveBegun(const Verdict &verdict)
 Message moveRefused(const Verdict &verdict)
 {
     const auto &code = verdict.code;
-    if (code == "read-only"_L1)
+    if (code == VerdictCode::ReadOnly)
         return {Tr::tr("Nothing was moved: this connection is read-only."), Tr::tr("Unlock it, then do it again.")};
-    if (code == "not-connected"_L1)
+    if (code == VerdictCode::NotConnected)
         return {Tr::tr("Nothing was moved: there is no connection to the broker."), Tr::tr("Connect again.")};
-    if (code == "not-permitted"_L1)
+    if (code == VerdictCode::NotPermitted)
         return {Tr::tr("Nothing was moved: this broker or this credential does not allow it."), {}};
-    if (code == "busy"_L1 || code == "claimed"_L1)
+    if (code == VerdictCode::Busy || code == VerdictCode::Claimed)
         return {Tr::tr("Nothing was moved: an action on a dead letter of this queue is under way, here or in another "
                        "window or program."),
                 Tr::tr("Wait until that is done, then do it again.")};
-    if (code == "unresolved"_L1)
+    if (code == VerdictCode::Unresolved)
         return {Tr::tr("Nothing was moved: an earlier action on this queue has an unknown outcome."),
                 Tr::tr("Find out first what happened, under “Unfinished actions”.")};
-    if (code == "journal"_L1)
+    if (code == VerdictCode::Journal)
         return {Tr::tr("Nothing was moved: the journal cannot be used."),
                 Tr::tr("Check the free space and the rights of the program's data folder.")};
     const auto why = verdict.error ? ofError(*verdict.error) : Message{};
@@ -55,10 +55,10 @@ Message moveRefused(const Verdict &verdict)
 
 Message moveUnknown(const Verdict &verdict)
 {
-    if (verdict.code == "too-early"_L1)
+    if (verdict.code == VerdictCode::TooEarly)
         return {Tr::tr("The broker tells of no such move, but it was asked for so short ago that it may yet begin."),
                 Tr::tr("Wait a moment and find out again.")};
-    if (verdict.code == "other-move"_L1)
+    if (verdict.code == VerdictCode::OtherMove)
         return {Tr::tr("The broker tells of a move at about that time, but it may be another one."),
                 Tr::tr("Look at the queue, then say under “Unfinished actions” how it ended.")};
     auto why = verdict.error ? *verdict.error : Error{};

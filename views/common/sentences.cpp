@@ -210,18 +210,6 @@ std::optional<Message> ofProfiles(const Error &error)
                        .arg(said),
                    Tr::tr("Check the rights of the program's settings folder, then start the program again.")};
 }
-//! Of what was encrypted at rest: what becomes of it on the way and at the destination.
-QString plainText(const Impact &impact)
-{
-    if (!impact.destinationEncrypts)
-        return Tr::tr("The payload was encrypted at rest and travels in plain text; "
-                      "the destination queue decides whether it is encrypted at rest, which is not known here.");
-    return *impact.destinationEncrypts
-        ? Tr::tr("The payload was encrypted at rest and travels in plain text; the destination queue is set to encrypt "
-                 "it at rest again, which it does only while the broker has a key.")
-        : Tr::tr("The payload was encrypted at rest and travels in plain text; "
-                 "the destination queue does not encrypt, so it is stored in plain text.");
-}
 } // namespace
 
 Message ofError(const Error &error)
@@ -285,52 +273,6 @@ QString whyNot(Reason reason)
     case Reason::UnknownOutcome:
         return Tr::tr(
             "An earlier action on this dead letter is unfinished. Settle it first under “Unfinished actions”.");
-    }
-    return {};
-}
-
-QString effect(Effect effect, const Impact &impact)
-{
-    switch (effect) {
-    case Effect::AllGroupsSeeCopy:
-        return Tr::tr("Every consumer group of the destination receives the copy, also those that had succeeded.");
-    case Effect::OtherGroupsRowsGo: {
-        QStringList names;
-        for (const auto &group : impact.otherGroups)
-            names.append(groupName(group));
-        if (names.isEmpty())
-            return Tr::tr("If other consumer groups have a dead letter of the same message, it is removed too. Whether "
-                          "there are any is not known, because only a part of this queue's dead letters is loaded. "
-                          "Choose the queue itself on the left to see those of all groups.");
-        const auto list = names.join(u", "_s);
-        return impact.otherGroupsMayBeMore
-            ? Tr::tr("Dead letters of other consumer groups for the same message are removed too: %1, and perhaps "
-                     "more, because only a part of this queue's dead letters is loaded. Choose the queue itself on the "
-                     "left to see those of all groups.")
-                  .arg(list)
-            : Tr::tr("Dead letters of other consumer groups for the same message are removed too: %1.").arg(list);
-    }
-    case Effect::LiveMessageGoes:
-        return Tr::tr(
-            "Removing deletes the stored message itself: consumer groups that have not read it yet will never get it.");
-    case Effect::ReceivesOthers:
-        return Tr::tr("To be removed, a dead letter is received. That hides others of its queue for a while and counts "
-                      "as a delivery of each.");
-    case Effect::NotAtomic:
-        return Tr::tr(
-            "These are two steps, send and then remove: if the second fails, both exist until you finish it.");
-    case Effect::MayDuplicateOnRetry:
-        return Tr::tr("If the answer gets lost, repeating it may make a second copy.");
-    case Effect::TravelsInPlainText:
-        return plainText(impact);
-    case Effect::MovesEnvelope:
-        return Tr::tr("The broker has not decrypted the payload: it moves the envelope as it is. If its key is not the "
-                      "one it was encrypted with, consumers get the envelope, and a queue that encrypts wraps it once "
-                      "more.");
-    case Effect::CreatesQueue:
-        return Tr::tr("The destination is not among the known queues: sending creates it.");
-    case Effect::DestinationChanged:
-        return Tr::tr("It goes to another place than the one it came from.");
     }
     return {};
 }

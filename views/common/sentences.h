@@ -7,7 +7,6 @@
 #include "payload/jsontext.h"
 #include "payload/schema/jsonschemacheck.h"
 #include "payload/schema/learnschema.h"
-#include "redrive/impact.h"
 #include "redrive/verdict.h"
 #include "session/connectionprofile.h"
 
@@ -39,8 +38,6 @@ struct Message
 [[nodiscard]] Message ofPurge(const Verdict &verdict);
 //! The same of RedriveAction::MoveAll.
 [[nodiscard]] Message ofMoveAll(const Verdict &verdict);
-//! One line saying what else an action touches.
-[[nodiscard]] QString effect(Effect effect, const Impact &impact);
 //! "Line 3, column 5: a comma is missing before this value."
 [[nodiscard]] QString jsonError(const JsonError &error);
 //! What a schema does not allow at one place: "/total: must be at least 1."

@@ -83,21 +83,18 @@ QString sentTo(const Verdict &verdict)
 //! Two messages where one was meant: said of an action that otherwise went well.
 Message removed(const Verdict &verdict)
 {
-    if (verdict.code == "was-gone"_L1)
+    if (verdict.code == VerdictCode::WasGone)
         return {Tr::tr("The dead letter is no longer in the list: it is deleted, by this action or by somebody else."),
                 {}};
-    if (verdict.code == "settled-by-hand"_L1)
+    if (verdict.code == VerdictCode::SettledByHand)
         return {Tr::tr("Noted in the journal, as you said: the dead letter was deleted."), {}};
     const auto others = othersThatWent(verdict);
     if (others.isEmpty())
         return {Tr::tr("Deleted. The dead letter is kept in the journal file; a payload that had been decrypted is not "
                        "kept."),
                 {}};
-    return {
-        Tr::tr("Deleted. %1 Only the one you deleted is kept in the journal file; a payload that had been decrypted "
-               "is not kept.")
-            .arg(others),
-        {}};
+    return {Tr::tr("Deleted. %1 They are kept in the trash; a payload that had been decrypted is not.").arg(others),
+            {}};
 }
 
 } // namespace
@@ -127,30 +124,35 @@ Message goneUnproven(const Verdict &verdict)
 Message ofDone(const Verdict &verdict)
 {
     const auto &code = verdict.code;
-    if (code == "gone-meanwhile"_L1)
+    if (code == VerdictCode::GoneMeanwhile)
         return goneMeanwhile(verdict);
-    if (code == "gone-unproven"_L1)
+    if (code == VerdictCode::GoneUnproven)
         return goneUnproven(verdict);
     if (verdict.action == RedriveAction::Remove)
         return removed(verdict);
     const auto again = Tr::tr("If the consumer rejects it again, it comes back as a new dead letter.");
-    if (code == "settled-by-hand"_L1)
+    if (code == VerdictCode::SettledByHand)
         return {Tr::tr("Noted in the journal, as you said: the message arrived in %1.").arg(placeOf(verdict)), {}};
-    if (code == "replay-found"_L1)
+    if (code == VerdictCode::RemovalDeferred)
+        return {Tr::tr("Sent to %1. The dead letter shares its transaction id with another selected message, and is "
+                       "removed together with that one.")
+                    .arg(placeOf(verdict)),
+                again};
+    if (code == VerdictCode::ReplayFound)
         return {Tr::tr("The message that the replay made is there, so it took place. %1").arg(sentTo(verdict)), again};
-    if (code == "already-there"_L1)
+    if (code == VerdictCode::AlreadyThere)
         return {Tr::tr("The message was there already from an earlier attempt; no second copy was made. %1")
                     .arg(sentTo(verdict)),
                 again};
-    if (code == "same-id"_L1)
+    if (code == VerdictCode::SameId)
         return {Tr::tr("%1 It has the id of an earlier attempt: if the broker still remembered that one, it stored no "
                        "second copy. It does not tell.")
                     .arg(sentTo(verdict)),
                 again};
-    if (code == "sent-now"_L1)
+    if (code == VerdictCode::SentNow)
         return {Tr::tr("The first attempt had not been stored, so the message was sent now. %1").arg(sentTo(verdict)),
                 again};
-    if (code == "was-gone"_L1)
+    if (code == VerdictCode::WasGone)
         return {
             verdict.action == RedriveAction::Replay
                 ? Tr::tr("The dead letter is no longer in the list, as it is after a replay. %1").arg(sentTo(verdict))
@@ -190,14 +192,15 @@ Message ofGone(const Verdict &verdict)
 {
     if (verdict.earlier)
         return goneByUs(*verdict.earlier);
-    if (verdict.code == "gone-meanwhile"_L1)
+    if (verdict.code == VerdictCode::GoneMeanwhile)
         return goneMeanwhile(verdict);
-    if (verdict.code == "gone-unproven"_L1)
+    if (verdict.code == VerdictCode::GoneUnproven)
         return goneUnproven(verdict);
-    if (verdict.code == "taken-along"_L1)
-        return {Tr::tr("It goes with another dead letter of the same message, whose removal takes it along. Nothing "
-                       "is sent for it."),
-                {}};
+    if (verdict.code == VerdictCode::TakenAlong)
+        return {
+            Tr::tr("It goes with another dead letter of the same transaction id, whose removal takes it along. Nothing "
+                   "is sent for it."),
+            {}};
     return {Tr::tr("Someone else had already replayed or removed this dead letter. Nothing was done here."),
             Tr::tr("Refresh to see what is left.")};
 }

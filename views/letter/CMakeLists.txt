@@ -73,6 +73,7 @@ dlo_add_library(NAME views_letter ROOT ${PROJECT_SOURCE_DIR}
         payloadviews.h
         payloadviewslarge.cpp
         payloadviewsloading.cpp
+        preflightpanel.cpp preflightpanel.h
         questiondialog.cpp
         questiondialog.h
         readingtime.cpp
@@ -85,7 +86,6 @@ dlo_add_library(NAME views_letter ROOT ${PROJECT_SOURCE_DIR}
         senddialog.cpp
         senddialog.h
         senddialogheaders.cpp
-        senddialogimpact.cpp
         sentbefore.cpp
         sentbefore.h
         storedsentence.cpp

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "brokers/values.h"
+#include "redrive/redriverequest.h"
 #include "views/letter/carefuldialog.h"
 
 #include <QPointer>
@@ -12,8 +12,8 @@ class QLineEdit;
 
 namespace dlo {
 
-class EffectsView;
 class PlainLabel;
+class PreflightPanel;
 class Session;
 
 /*! Before a dead letter is deleted: what goes with it, what is kept of it, and why it is done (a reason is kept in the
@@ -25,14 +25,17 @@ public:
     //! \a letter as it is shown; \a row as the broker listed it, which is what the journal keeps.
     DeleteDialog(const DeadLetter &letter, const DeadLetter &row, Session *session, QWidget *parent);
     [[nodiscard]] QString reason() const;
+    [[nodiscard]] RedriveRequest request() const; //!< as the fields are now
+
+Q_SIGNALS:
+    void exportRequested(); //!< instead of deleting now
 
 private:
     void update();
-    void showEffects();
 
-    DeadLetter m_letter;
+    DeadLetter m_row;
     QPointer<Session> m_session;
-    EffectsView *m_effects;
+    PreflightPanel *m_preflight;
     QLineEdit *m_reason;
     PlainLabel *m_why;
     QPushButton *m_confirm;

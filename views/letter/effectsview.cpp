@@ -5,7 +5,7 @@
 
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
-#include "views/common/sentences.h"
+#include "views/common/preflightsentences.h"
 
 #include <QGridLayout>
 
@@ -18,21 +18,7 @@ namespace dlo {
 namespace {
 bool mayHarm(Effect effect)
 {
-    switch (effect) {
-    case Effect::LiveMessageGoes:
-    case Effect::OtherGroupsRowsGo:
-    case Effect::CreatesQueue:
-    case Effect::MayDuplicateOnRetry:
-    case Effect::AllGroupsSeeCopy:
-    case Effect::TravelsInPlainText:
-    case Effect::MovesEnvelope:
-        return true;
-    case Effect::ReceivesOthers:
-    case Effect::NotAtomic:
-    case Effect::DestinationChanged:
-        return false;
-    }
-    return false;
+    return isWarning(effect) || effect == Effect::AllGroupsSeeCopy || effect == Effect::MayDuplicateOnRetry;
 }
 } // namespace
 
@@ -43,14 +29,13 @@ EffectsView::EffectsView(QWidget *parent)
     m_grid->setContentsMargins(0, 0, 0, 0);
 }
 
-void EffectsView::showImpact(const Impact &impact)
+void EffectsView::showReport(const PreflightReport &report)
 {
-    auto effects = impact.effects;
-    std::ranges::stable_partition(effects, mayHarm);
+    const std::vector effects(report.effects.cbegin(), report.effects.cend());
     QStringList lines;
     for (const auto effect : effects)
-        lines.append(sentences::effect(effect, impact));
-    if (lines.isEmpty())
+        lines.append(sentences::effect(effect, report));
+    if (lines.isEmpty() && report.counts.of(RowState::Done) > 0)
         lines.append(tr("Nothing else is touched."));
     if (lines == m_lines)
         return;

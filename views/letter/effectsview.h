@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "redrive/impact.h"
+#include "redrive/preflightreport.h"
 
 #include <QWidget>
 
@@ -17,7 +17,7 @@ class EffectsView : public QWidget
     Q_OBJECT
 public:
     explicit EffectsView(QWidget *parent = nullptr);
-    void showImpact(const Impact &impact);
+    void showReport(const PreflightReport &report);
     //! The lines, as they are shown.
     [[nodiscard]] QStringList lines() const { return m_lines; }
 

@@ -39,7 +39,7 @@ QString said(const JournalEntry &entry, const QString &code)
     verdict.letter = entry.letter;
     verdict.to = entry.to;
     verdict.newTransactionId = entry.newTransactionId;
-    verdict.code = code;
+    verdict.code = verdictCodeOf(code);
     return sentences::ofVerdict(verdict).what;
 }
 } // namespace

@@ -51,7 +51,7 @@ QString said(const JournalEntry &entry, const QString &code)
     verdict.newMessageId = entry.newMessageId;
     verdict.removed = entry.removesOriginal && entry.step == Step::Done;
     verdict.letterGone = verdict.removed;
-    verdict.code = code;
+    verdict.code = verdictCodeOf(code);
     return sentences::ofVerdict(verdict).what;
 }
 
@@ -70,6 +70,8 @@ QString when(EpochMs at, const QString &who)
 
 QString action(const JournalEntry &entry)
 {
+    if (wasTakenAlong(entry))
+        return Tr::tr("Removed together with another dead letter that had the same transaction id.");
     QStringList parts;
     if (isOpen(entry.step)) {
         parts << Tr::tr("%1 was begun.", "the name of an action").arg(entrytexts::action(entry));

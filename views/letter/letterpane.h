@@ -85,6 +85,7 @@ public:
 
 Q_SIGNALS:
     void letterHandled(const dlo::Verdict &verdict);
+    void exportRequested(); //!< of the shown letter
     void draftsChanged(); //!< drafts()
     //! So many drafts were taken off the disk, because their payloads turned out to be encrypted at the broker.
     void draftsNotKeptAnyMore(int count);

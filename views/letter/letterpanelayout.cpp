@@ -58,13 +58,13 @@ QPushButton *buttonFor(QAction *action, const QString &text, const QString &name
 Banner::Kind kindOf(const Verdict &verdict)
 {
     // Ended well or not, these ask for somebody to look.
-    for (const auto warns : {"gone-meanwhile"_L1, "gone-unproven"_L1, "sent-before"_L1}) {
+    for (const auto warns : {VerdictCode::GoneMeanwhile, VerdictCode::GoneUnproven, VerdictCode::SentBefore}) {
         if (verdict.code == warns)
             return Banner::Kind::Warning;
     }
     switch (verdict.outcome) {
     case Outcome::Done:
-        return verdict.code == "journal"_L1 ? Banner::Kind::Warning : Banner::Kind::Success;
+        return verdict.code == VerdictCode::Journal ? Banner::Kind::Warning : Banner::Kind::Success;
     case Outcome::Gone:
     case Outcome::Duplicate:
         return Banner::Kind::Info;
@@ -74,8 +74,9 @@ Banner::Kind kindOf(const Verdict &verdict)
     case Outcome::Refused:
         return Banner::Kind::Error;
     case Outcome::Failed: // found out or said on purpose, these are no trouble
-        return verdict.code == "settled-by-hand"_L1 || verdict.code == "still-there"_L1 ? Banner::Kind::Info
-                                                                                        : Banner::Kind::Error;
+        return verdict.code == VerdictCode::SettledByHand || verdict.code == VerdictCode::StillThere
+            ? Banner::Kind::Info
+            : Banner::Kind::Error;
     }
     return Banner::Kind::Error;
 }
@@ -218,6 +219,7 @@ void LetterPane::connectFlow()
                 updateState();
             });
     connect(m_flow, &RedriveFlow::ended, this, &LetterPane::onEnded);
+    connect(m_flow, &RedriveFlow::exportRequested, this, &LetterPane::exportRequested);
 }
 
 void LetterPane::openUnfinished()
@@ -305,7 +307,7 @@ void LetterPane::showVerdict(const Verdict &verdict, Whose whose)
     if (verdict.outcome == Outcome::Unknown || verdict.outcome == Outcome::SentNotRemoved)
         action = elsewhere ? m_actions->unfinished() : m_actions->resolve();
     m_againKey.reset();
-    if (m_flow->canSendAgain(verdict.letter) && verdict.code == "sent-before"_L1) {
+    if (m_flow->canSendAgain(verdict.letter) && verdict.code == VerdictCode::SentBefore) {
         m_againKey = verdict.letter;
         action = m_sendAgain;
     }

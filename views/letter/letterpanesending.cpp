@@ -143,7 +143,7 @@ void LetterPane::stopPreparing()
 void LetterPane::forgetDraftThatWasSent(const Verdict &verdict, bool mine)
 {
     const auto sent = m_sent.constFind({m_connection, verdict.letter});
-    if (sent == m_sent.cend() || verdict.code == "journal"_L1)
+    if (sent == m_sent.cend() || verdict.code == VerdictCode::Journal)
         return; // the journal does not know of it: what was typed is all that is left to look at
     if (mine)
         forgetHeadersThatWereSent(*sent);

@@ -40,21 +40,14 @@ void RedriveFlow::open(QDialog *dialog)
     dialog->open();
 }
 
-void RedriveFlow::askToSend(const SendPlan &plan, const DeadLetter &row)
+void RedriveFlow::askToSend(SendPlan plan, const DeadLetter &row)
 {
     if (!m_session || isAsking())
         return;
+    plan.row = row;
     auto *dialog = new SendDialog(plan, m_session, m_settings, m_window); // deletes itself when closed
-    connect(dialog, &CarefulDialog::confirmed, this, [this, dialog, row] {
-        const auto &sent = dialog->plan();
-        Sending sending{.row = row, .action = sent.action, .payload = sent.payload, .headers = sent.headers};
-        sending.removesOriginal = dialog->removesOriginal();
-        if (sent.action == RedriveAction::Republish)
-            sending.to = dialog->destination();
-        else if (sent.choosesDestination)
-            sending.to = dialog->changedDestination();
-        send(sending, false);
-    });
+    connect(dialog, &CarefulDialog::confirmed, this, [this, dialog] { send(dialog->request()); });
+    connect(dialog, &SendDialog::exportRequested, this, &RedriveFlow::exportRequested);
     open(dialog);
 }
 
@@ -63,10 +56,8 @@ void RedriveFlow::askToDelete(const DeadLetter &shown, const DeadLetter &row)
     if (!m_session || isAsking())
         return;
     auto *dialog = new DeleteDialog(shown, row, m_session, m_window); // deletes itself when closed
-    connect(dialog, &CarefulDialog::confirmed, this, [this, dialog, row] {
-        if (m_session)
-            follow(m_session->redriver().remove(row, dialog->reason()), row.key());
-    });
+    connect(dialog, &CarefulDialog::confirmed, this, [this, dialog] { send(dialog->request()); });
+    connect(dialog, &DeleteDialog::exportRequested, this, &RedriveFlow::exportRequested);
     open(dialog);
 }
 
@@ -131,8 +122,9 @@ void RedriveFlow::askToSendAgain(const LetterKey &letter)
     const auto found = m_again.constFind(letter);
     if (!m_session || isAsking() || found == m_again.cend())
         return;
-    const auto &sending = *found;
-    const auto whyNot = [this, action = sending.action, row = sending.row] {
+    auto request = *found;
+    request.knowsSentBefore = true;
+    const auto whyNot = [this, action = request.action, row = request.letter] {
         return m_session ? sentences::whyNot(m_session->may(action, &row).reason) : QString();
     };
     const auto *dialog = ask({.name = u"sendAgain"_s,
@@ -144,24 +136,19 @@ void RedriveFlow::askToSendAgain(const LetterKey &letter)
                               .confirm = tr("&Send it again"),
                               .whyNot = whyNot},
                              nullptr);
-    connect(dialog, &CarefulDialog::confirmed, this, [this, sending] { send(sending, true); });
+    connect(dialog, &CarefulDialog::confirmed, this, [this, request] { send(request); });
 }
 
-void RedriveFlow::send(const Sending &sending, bool knowsSentBefore)
+void RedriveFlow::send(const RedriveRequest &request)
 {
     if (!m_session)
         return;
-    const auto key = sending.row.key();
+    const auto key = request.letter.key();
     auto &redriver = m_session->redriver();
     if (!redriver.isBusy(key))
-        m_underWay.insert(key, sending);
+        m_underWay.insert(key, request);
     m_again.remove(key);
-    if (sending.action == RedriveAction::Replay)
-        follow(redriver.replay(sending.row, sending.to, knowsSentBefore), key);
-    else
-        follow(redriver.republish(sending.row, sending.payload, sending.to.value_or(Destination{}),
-                                  sending.removesOriginal, knowsSentBefore, sending.headers),
-               key, sending.payload, sending.headers);
+    follow(redriver.execute(request), key, request.payload, request.headers);
 }
 
 void RedriveFlow::follow(QCoro::Task<Verdict> task, const LetterKey &letter, const QByteArray &payload,
@@ -181,7 +168,7 @@ QCoro::Task<void> RedriveFlow::awaitVerdict(QCoro::Task<Verdict> task, QString c
     const bool here = m_session && m_session->profile().id == connection;
     if (here && m_underWay.contains(verdict.letter)) {
         const auto sending = m_underWay.take(verdict.letter);
-        if (verdict.outcome == Outcome::Refused && verdict.code == "sent-before"_L1)
+        if (verdict.outcome == Outcome::Refused && verdict.code == VerdictCode::SentBefore)
             m_again.insert(verdict.letter, sending);
     }
     Q_EMIT ended(verdict, connection);

@@ -30,7 +30,7 @@ public:
     //! Remembers how comparisons are shown; must outlive this. Without it nothing is remembered.
     void setSettings(QSettings *settings) { m_settings = settings; }
 
-    void askToSend(const SendPlan &plan, const DeadLetter &row);
+    void askToSend(SendPlan plan, const DeadLetter &row);
     void askToDelete(const DeadLetter &shown, const DeadLetter &row);
     //! Says what finding out does (it may send and remove), then does it. \a over: the window that asks, when it is
     //! another one.
@@ -48,28 +48,19 @@ Q_SIGNALS:
                const std::optional<std::vector<dlo::Header>> &headers);
     //! \a connection: profile id of the session that was asked.
     void ended(const dlo::Verdict &verdict, const QString &connection);
+    void exportRequested(); //!< of the letter, before an action that cannot be undone
 
 private:
-    //! All that is needed to send.
-    struct Sending
-    {
-        DeadLetter row = {};
-        RedriveAction action = RedriveAction::Replay;
-        QByteArray payload = {};
-        std::optional<std::vector<Header>> headers = std::nullopt;
-        std::optional<Destination> to = std::nullopt;
-        bool removesOriginal = true;
-    };
     void open(QDialog *dialog);
     [[nodiscard]] CarefulDialog *ask(const CarefulQuestion &question, QWidget *over);
     void follow(QCoro::Task<Verdict> task, const LetterKey &letter, const QByteArray &payload = {},
                 const std::optional<std::vector<Header>> &headers = std::nullopt);
     QCoro::Task<void> awaitVerdict(QCoro::Task<Verdict> task, QString connection);
-    void send(const Sending &sending, bool knowsSentBefore);
+    void send(const RedriveRequest &request);
 
     QWidget *m_window;
-    QHash<LetterKey, Sending> m_again; //!< refused because they were sent before
-    QHash<LetterKey, Sending> m_underWay;
+    QHash<LetterKey, RedriveRequest> m_again; //!< refused because they were sent before
+    QHash<LetterKey, RedriveRequest> m_underWay;
     QPointer<Session> m_session;
     QSettings *m_settings = nullptr;
     QPointer<QDialog> m_dialog;

@@ -12,9 +12,10 @@
 #include "views/common/visibledelegate.h"
 #include "views/common/visibletext.h"
 #include "views/letter/diffview.h"
-#include "views/letter/effectsview.h"
+#include "views/letter/preflightpanel.h"
 #include "views/letter/fidelityview.h"
 #include "brokers/queueroles.h"
+#include "views/common/growtofit.h"
 
 #include <QAbstractItemView>
 #include <QCheckBox>
@@ -78,7 +79,7 @@ SendDialog::SendDialog(const SendPlan &plan, Session *session, QSettings *settin
     , m_queue(editableCombo(u"sendQueue"_s, tr("Queue"), this))
     , m_partition(editableCombo(u"sendPartition"_s, tr("Partition"), this))
     , m_hidden(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_effects(new EffectsView(this))
+    , m_preflight(new PreflightPanel(session, u"sendEffects"_s, this))
     , m_fidelity(new FidelityView(this))
     , m_keep(new CheckBox(tr("&Keep the dead letter (send a copy only)"), this))
     , m_envelope(new CheckBox(tr("Send the &envelope itself, still encrypted"), this))
@@ -87,7 +88,7 @@ SendDialog::SendDialog(const SendPlan &plan, Session *session, QSettings *settin
 {
     setObjectName("sendDialog"_L1);
     setWindowTitle(plan.action == RedriveAction::Replay ? tr("Replay a dead letter") : tr("Republish a dead letter"));
-    m_effects->setObjectName("sendEffects"_L1);
+
     m_keep->setObjectName("sendKeepOriginal"_L1);
     m_envelope->setObjectName("sendEnvelope"_L1);
     m_reason->setObjectName("sendReason"_L1);
@@ -116,17 +117,23 @@ SendDialog::SendDialog(const SendPlan &plan, Session *session, QSettings *settin
     setButtons(m_confirm, cancel);
     cancel->setFocus();
 
-    connect(m_queue, &QComboBox::currentTextChanged, this, &SendDialog::update);
-    connect(m_partition, &QComboBox::currentTextChanged, this, &SendDialog::update);
-    connect(m_keep, &QCheckBox::toggled, this, &SendDialog::update);
+    connect(m_queue, &QComboBox::currentTextChanged, this, &SendDialog::recheck);
+    connect(m_partition, &QComboBox::currentTextChanged, this, &SendDialog::recheck);
+    connect(m_keep, &QCheckBox::toggled, this, &SendDialog::recheck);
     connect(m_envelope, &QCheckBox::toggled, this, &SendDialog::update);
-    connect(session, &Session::permissionsChanged, this, &SendDialog::forgetImpact);
-    connect(session, &Session::stateChanged, this, &SendDialog::forgetImpact);
-    connect(session, &Session::dataChanged, this, &SendDialog::forgetImpact);
-    connect(&session->loader(), &LetterLoader::changed, this, &SendDialog::forgetImpact);
-    m_storedOtherwise = isStoredOtherwise();
+    connect(m_preflight, &PreflightPanel::changed, this, &SendDialog::update);
+    connect(m_preflight, &PreflightPanel::exportRequested, this, [this] {
+        reject();
+        Q_EMIT exportRequested();
+    });
+    connect(session, &Session::permissionsChanged, this, &SendDialog::update);
     connect(session, &QObject::destroyed, this, &QDialog::reject);
-    forgetImpact();
+    const FidelityQuestion question{.action = plan.action,
+                                    .editsPayload = plan.edited,
+                                    .headers = plan.headers,
+                                    .storedOtherwise = isStoredOtherwise()};
+    m_fidelity->showFidelity(fidelityOf(plan.letter, question, session->info().capabilities));
+    recheck();
     resize(plan.edited && plan.action != RedriveAction::Replay ? 860 : 640, sizeHint().height());
 }
 
@@ -265,7 +272,7 @@ void SendDialog::addChoices(QVBoxLayout *column, QSettings *settings)
     column->addSpacing(8);
     column->addWidget(heading(tr("What else happens"), this));
     column->addWidget(m_fidelity);
-    column->addWidget(m_effects);
+    column->addWidget(m_preflight);
 
     const bool mayRemove = bool(m_session->may(RedriveAction::Remove, &m_plan.letter));
     const bool takesLiveMessage = m_session->info().capabilities.removal == RemovalReach::LiveMessage;
@@ -310,6 +317,37 @@ bool SendDialog::removesOriginal() const
     return !m_keep->isChecked();
 }
 
+RedriveRequest SendDialog::request() const
+{
+    const DeadLetter &row = m_plan.row ? *m_plan.row : m_plan.letter;
+    auto request = m_plan.action == RedriveAction::Replay
+        ? RedriveRequest::replay(row, changedDestination())
+        : RedriveRequest::republish(row, m_plan.payload, destination(), removesOriginal(), false, m_plan.headers);
+    request.sideEffects = m_preflight->confirmedPolicy();
+    return request;
+}
+
+void SendDialog::recheck()
+{
+    if (!m_session)
+        return;
+    auto plan = RedrivePlan::of(request());
+    plan.account = m_session->info().account;
+    plan.knowsSentBefore = true; // that is asked separately, and what is shown here holds for it too
+    m_preflight->check(std::move(plan));
+}
+
+//! Of what is not too long to find out here and now.
+std::optional<bool> SendDialog::isStoredOtherwise() const
+{
+    constexpr qsizetype longest = qsizetype(64) * 1024; // bytes
+    const auto normaliser = m_session->normaliser();
+    if (!normaliser || m_plan.action == RedriveAction::Replay || m_plan.payload.size() > longest)
+        return std::nullopt;
+    const auto stored = normaliser(m_plan.payload);
+    return stored ? std::optional(stored->bytes != m_plan.payload) : std::nullopt;
+}
+
 QString SendDialog::whyNot() const
 {
     const auto &letter = m_plan.letter;
@@ -328,7 +366,7 @@ QString SendDialog::whyNot() const
         return tr("What would be sent has the form of an envelope, the broker's form of an encrypted payload. A "
                   "consumer can only use it where the same key is known, and a queue that encrypts would encrypt it "
                   "once more. Tick the box above if you mean it.");
-    return {};
+    return m_preflight->whyNot();
 }
 
 QString SendDialog::whyNotThere(const Destination &to) const
@@ -373,7 +411,6 @@ void SendDialog::update()
 {
     if (!m_session)
         return;
-    updateImpact();
     reflectHidden();
     const auto why = whyNot();
     m_reason->setText(why);
@@ -386,6 +423,8 @@ void SendDialog::update()
                                              : tr("&Republish a copy, keep the dead letter"));
     m_confirm->setMinimumWidth(m_confirm->fontMetrics().horizontalAdvance(m_confirm->text()) + 32);
     m_confirm->setToolTip(why.isEmpty() ? tr("Ctrl+Enter") : why);
+    if (isVisible())
+        growToFit(*this);
 }
 
 } // namespace dlo

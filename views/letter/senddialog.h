@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/values.h"
-#include "redrive/impact.h"
+#include "redrive/redriverequest.h"
 #include "payload/editabletext.h"
 #include "views/letter/carefuldialog.h"
 
@@ -21,9 +21,10 @@ namespace dlo {
 
 struct ConnectionProfile;
 class DiffView;
-class EffectsView;
+
 class FidelityView;
 class PlainLabel;
+class PreflightPanel;
 class Session;
 
 //! What is about to be sent. A value.
@@ -39,6 +40,7 @@ struct SendPlan
     bool edited = false; //!< the payload
     std::optional<std::vector<Header>> headers = std::nullopt; //!< for Republish: edited, in place of the letter's own
     bool isEnvelope = false; //!< payload has the form of the broker's envelope, whoever put it there
+    std::optional<DeadLetter> row = std::nullopt; //!< as the broker listed it, where that is not as shown
 };
 
 //! Before a replay or a republish: where to, under which id, what changes, and who else is affected.
@@ -55,9 +57,10 @@ public:
     [[nodiscard]] std::optional<Destination> changedDestination() const;
     [[nodiscard]] bool removesOriginal() const;
 
+    [[nodiscard]] RedriveRequest request() const; //!< as the fields are now
+
 Q_SIGNALS:
-    //! What else happens was worked out anew: that looks through all letters, so not for every keystroke.
-    void impactComputed();
+    void exportRequested(); //!< instead of sending now
 
 private:
     void addConnection(QFormLayout *form, const ConnectionProfile &profile);
@@ -69,41 +72,25 @@ private:
     void addWhatIsSent(QVBoxLayout *column, QSettings *settings);
     void addHeaders(QVBoxLayout *column);
     [[nodiscard]] Destination origin() const;
-    [[nodiscard]] ImpactQuestion question() const;
-    [[nodiscard]] std::optional<bool> destinationEncrypts() const;
     [[nodiscard]] std::optional<bool> isStoredOtherwise() const;
     [[nodiscard]] QString whyNot() const;
     [[nodiscard]] QString whyNotHeaders() const;
     [[nodiscard]] QString whyNotThere(const Destination &to) const;
     void reflectHidden();
     void update();
-    void updateImpact();
-    void forgetImpact();
-
-    //! All that impactOf() depends on and that can change here without a word of the session's.
-    struct ImpactInput
-    {
-        bool removesOriginal = false;
-        bool moved = false;
-        bool queueKnown = false;
-        std::optional<bool> encrypts = std::nullopt;
-        bool operator==(const ImpactInput &) const = default;
-    };
+    void recheck();
 
     SendPlan m_plan;
     QPointer<Session> m_session;
     QComboBox *m_queue;
     QComboBox *m_partition;
     PlainLabel *m_hidden; //!< what cannot be seen of the names
-    EffectsView *m_effects;
+    PreflightPanel *m_preflight;
     FidelityView *m_fidelity;
-    std::optional<bool> m_storedOtherwise; //!< see FidelityQuestion
     QCheckBox *m_keep;
     QCheckBox *m_envelope;
     PlainLabel *m_reason;
     QPushButton *m_confirm;
-    QSet<QString> m_knownQueues;
-    std::optional<ImpactInput> m_impactOf; //!< what is shown
 };
 
 } // namespace dlo

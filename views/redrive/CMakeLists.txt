@@ -2,9 +2,6 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
         changeform.cpp
         changeform.h
-        changesentences.h
-        changetrial.cpp
-        changetrial.h
         dryrundialog.cpp
         dryrundialog.h
         fileworkdialog.cpp

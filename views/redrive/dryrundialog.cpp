@@ -10,6 +10,10 @@
 #include "views/redrive/planfiletexts.h"
 #include "views/redrive/runtablemodel.h"
 #include "views/redrive/runtexts.h"
+#include "views/letter/diffview.h"
+#include "views/letter/effectsview.h"
+#include "views/letter/payloadtext.h"
+#include "views/common/preflightsentences.h"
 
 #include <QCheckBox>
 #include <QHBoxLayout>
@@ -21,12 +25,13 @@
 
 #include <algorithm>
 #include <utility>
+#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-DryRunDialog::DryRunDialog(DryRun *run, const QString &where, QString obstacle, QWidget *parent)
+DryRunDialog::DryRunDialog(Preflight *run, const QString &where, QString obstacle, QWidget *parent)
     : QDialog(parent)
     , m_run(run)
     , m_obstacle(std::move(obstacle))
@@ -34,6 +39,8 @@ DryRunDialog::DryRunDialog(DryRun *run, const QString &where, QString obstacle, 
     , m_banner(new Banner(this))
     , m_bar(new QProgressBar(this))
     , m_counts(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_effects(new EffectsView(this))
+    , m_diff(new DiffView(nullptr, this))
     , m_empty(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_table(new QTableView(this))
     , m_close(new QPushButton(this))
@@ -43,11 +50,11 @@ DryRunDialog::DryRunDialog(DryRun *run, const QString &where, QString obstacle, 
     setWindowTitle(tr("Dry run: %1").arg(runtexts::title(run->plan().action, run->counts().matched())));
     run->setParent(this);
     buildLayout(where);
-    connect(run, &DryRun::progressed, this, &DryRunDialog::reflect);
-    connect(run, &DryRun::stateChanged, this, &DryRunDialog::reflect);
+    connect(run, &Preflight::progressed, this, &DryRunDialog::reflect);
+    connect(run, &Preflight::stateChanged, this, &DryRunDialog::reflect);
     connect(m_close, &QPushButton::clicked, this, &DryRunDialog::reject);
     reflect();
-    resize(860, 520);
+    resize(860, 660);
 }
 
 void DryRunDialog::buildLayout(const QString &where)
@@ -99,10 +106,15 @@ void DryRunDialog::buildLayout(const QString &where)
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(16, 16, 16, 16);
     column->setSpacing(8);
-    for (QWidget *widget : std::initializer_list<QWidget *>{connection, note, m_banner, m_bar, m_counts, trouble})
+    for (QWidget *widget :
+         std::initializer_list<QWidget *>{connection, note, m_banner, m_bar, m_counts, m_effects, trouble})
         column->addWidget(widget);
     column->addWidget(m_table, 1);
     column->addWidget(m_empty);
+    m_effects->setObjectName("dryRunEffects"_L1);
+    m_diff->setObjectName("dryRunDiff"_L1);
+    m_diff->hide();
+    column->addWidget(m_diff, 1);
     auto *buttons = new QHBoxLayout;
     buttons->addStretch(1);
     buttons->addWidget(m_close);
@@ -112,7 +124,7 @@ void DryRunDialog::buildLayout(const QString &where)
 
 void DryRunDialog::reject()
 {
-    if (m_run->state() == DryRun::State::Running)
+    if (m_run->state() == Preflight::State::Running)
         m_run->cancel();
     else
         QDialog::reject();
@@ -124,7 +136,7 @@ void DryRunDialog::reflect()
     m_bar->setMaximum(std::max(1, int(counts.matched())));
     m_bar->setValue(int(counts.ended()));
     m_counts->setText(runtexts::prospects(counts));
-    const bool goesOn = m_run->state() == DryRun::State::Ready || m_run->state() == DryRun::State::Running;
+    const bool goesOn = m_run->state() == Preflight::State::Ready || m_run->state() == Preflight::State::Running;
     m_close->setText(goesOn ? tr("&Stop") : tr("&Close"));
     if (!goesOn)
         showEnding();
@@ -135,10 +147,28 @@ void DryRunDialog::showEnding()
 {
     const auto &counts = m_run->counts();
     auto message = planfiletexts::ofDryRun(*m_run);
-    const bool whole = m_run->state() == DryRun::State::Finished;
-    const bool good = whole && m_obstacle.isEmpty() && counts.of(RowState::Done) == counts.matched();
+    const bool whole = m_run->state() == Preflight::State::Finished;
+    const bool good = whole && m_obstacle.isEmpty() && counts.of(RowState::Done) == counts.matched()
+        && std::ranges::none_of(m_run->report().effects, isWarning);
     if (whole && !m_obstacle.isEmpty())
         message.next = tr("But nothing may be sent now: %1").arg(m_obstacle);
+    const PreflightReport &report = m_run->report();
+    if (whole) {
+        message.what = (message.what + u' ' + sentences::destinations(report)).trimmed();
+        m_effects->showReport(report);
+    }
+    if (const auto sample = std::ranges::find(report.samples, false, &PreflightReport::Sample::isEncrypted);
+        sample != report.samples.end()) {
+        QtConcurrent::run([one = *sample] {
+            return payloadtext::compare(one.before, one.after);
+        }).then(this, [this, sent = sample->after](const payloadtext::Comparison &comparison) {
+            m_diff->compare({.before = comparison.base.shown(),
+                             .after = comparison.after,
+                             .isJson = comparison.base.isJson(),
+                             .sent = sent});
+            m_diff->show();
+        });
+    }
     m_banner->show(good ? Banner::Kind::Success : Banner::Kind::Warning, message);
 }
 

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "redrive/dryrun.h"
+#include "redrive/preflight.h"
 
 #include <QDialog>
 
@@ -14,6 +14,8 @@ class QTableView;
 namespace dlo {
 
 class Banner;
+class DiffView;
+class EffectsView;
 class PlainLabel;
 class RunTableModel;
 
@@ -25,10 +27,10 @@ class DryRunDialog : public QDialog
 public:
     //! Takes \a run, which is not begun. \a where: the connection, in words. \a obstacle: why a run could not be begun
     //! now, a sentence; empty: it could.
-    DryRunDialog(DryRun *run, const QString &where, QString obstacle, QWidget *parent);
+    DryRunDialog(Preflight *run, const QString &where, QString obstacle, QWidget *parent);
 
     void start() { m_run->start(); }
-    [[nodiscard]] const DryRun &run() const { return *m_run; }
+    [[nodiscard]] const Preflight &run() const { return *m_run; }
     void reject() override;
 
 private:
@@ -37,12 +39,14 @@ private:
     void reflectTable();
     void showEnding();
 
-    DryRun *m_run;
+    Preflight *m_run;
     QString m_obstacle;
     RunTableModel *m_rows;
     Banner *m_banner;
     QProgressBar *m_bar;
     PlainLabel *m_counts;
+    EffectsView *m_effects;
+    DiffView *m_diff;
     PlainLabel *m_empty;
     QTableView *m_table;
     QPushButton *m_close;

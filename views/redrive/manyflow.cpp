@@ -88,9 +88,11 @@ void ManyFlow::openQuestion(PlanDialog *dialog)
 {
     m_question = dialog;
     connect(dialog, &PlanDialog::moveRequested, this, &ManyFlow::moveRequested);
+    connect(dialog, &PlanDialog::exportRequested, this, &ManyFlow::exportRequested);
     connect(dialog, &PlanDialog::saveRequested, this, [this, dialog] { Q_EMIT saveRequested(dialog); });
     connect(dialog, &PlanDialog::dryRunRequested, this, [this, dialog] { Q_EMIT dryRunRequested(dialog); });
-    connect(dialog, &CarefulDialog::confirmed, this, [this, dialog] { begin(dialog->plan(), dialog->startsAt()); });
+    connect(dialog, &CarefulDialog::confirmed, this,
+            [this, dialog] { begin(dialog->confirmedPlan(), dialog->startsAt()); });
     dialog->open();
 }
 
@@ -98,12 +100,13 @@ void ManyFlow::begin(const SavedPlan &plan, std::optional<EpochMs> at)
 {
     if (!m_session)
         return;
-    auto *pane = openRun(plan);
-    const auto origin = m_session->origin();
-    auto *keeper = new RunKeeper(
-        pane->run(), m_journal,
-        {.broker = origin.broker, .connection = origin.connection, .connectionName = origin.connectionName});
-    keep(pane, keeper, plan, at);
+    auto *launcher = RunLauncher::create(plan, runnerMaker(), m_journal, RunKeeper::Attended::Yes);
+    launch(openRun(&launcher->runner(), plan), launcher, at);
+}
+
+RunLauncher::MakeRunner ManyFlow::runnerMaker() const
+{
+    return std::bind_front(&Session::makeRun, m_session.data());
 }
 
 void ManyFlow::goOn(const RunKeeper::Rest &rest)
@@ -113,16 +116,14 @@ void ManyFlow::goOn(const RunKeeper::Rest &rest)
         m_journal.leaveRun(rest.run.id);
         return showRun(); // that one first
     }
-    auto *pane = openRun(rest.plan);
+    auto *launcher = RunLauncher::create(rest, runnerMaker(), m_journal, RunKeeper::Attended::Yes);
+    auto *pane = openRun(&launcher->runner(), rest.plan);
     pane->setEarlier(rest.before);
-    auto *run = pane->run();
-    (new RunKeeper(run, m_journal, rest.run))->goOn(rest);
-    run->start();
+    launch(pane, launcher, std::nullopt);
 }
 
-RunPane *ManyFlow::openRun(const SavedPlan &plan)
+RunPane *ManyFlow::openRun(RedriveRunner *run, const SavedPlan &plan)
 {
-    auto *run = m_session->makeRun(plan.redrivePlan());
     auto *pane = new RunPane(run, &ensureProgress());
     pane->setJournal(m_journal);
     connect(pane, &QObject::destroyed, run, &QObject::deleteLater);
@@ -139,21 +140,13 @@ RunPane *ManyFlow::openRun(const SavedPlan &plan)
 }
 
 // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
-QCoro::Task<void> ManyFlow::keep(QPointer<RunPane> pane, QPointer<RunKeeper> keeper, SavedPlan plan,
-                                 std::optional<EpochMs> at)
+QCoro::Task<void> ManyFlow::launch(QPointer<RunPane> pane, RunLauncher *launcher, std::optional<EpochMs> at)
 {
-    const auto begun = co_await keeper->begin(std::move(plan));
-    if (!pane || !pane->run())
+    const auto launched = co_await launcher->launch(at);
+    if (launched || !pane || !pane->run() || pane->run()->state() != RedriveRunner::State::Ready)
         co_return;
-    auto *run = pane->run();
-    if (run->state() != RedriveRunner::State::Ready)
-        co_return; // stopped meanwhile
-    if (begun && at)
-        co_return run->startAt(*at);
-    if (begun)
-        co_return run->start();
-    run->cancel();
-    pane->say(runtexts::notBegun(begun.error()));
+    pane->run()->cancel();
+    pane->say(runtexts::notBegun(launched.error()));
 }
 
 //! With the change, the place and the pace of before.

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "letters/letterstore.h"
-#include "plan/runkeeper.h"
+#include "plan/runlauncher.h"
 
 #include <QObject>
 #include <QPointer>
@@ -51,6 +51,7 @@ public:
 Q_SIGNALS:
     void lineChanged();
     void moveRequested(); //!< PlanDialog::moveRequested()
+    void exportRequested(); //!< PlanDialog::exportRequested()
     //! By the open question, which lives on.
     void saveRequested(dlo::PlanDialog *question);
     void dryRunRequested(dlo::PlanDialog *question);
@@ -62,9 +63,9 @@ private:
     void askAgain(const SavedPlan &plan);
     //! Writes down what is to be done, then lets it start.
     void begin(const SavedPlan &plan, std::optional<EpochMs> at = std::nullopt);
-    RunPane *openRun(const SavedPlan &plan);
-    static QCoro::Task<void> keep(QPointer<RunPane> pane, QPointer<RunKeeper> keeper, SavedPlan plan,
-                                  std::optional<EpochMs> at);
+    [[nodiscard]] RunLauncher::MakeRunner runnerMaker() const;
+    RunPane *openRun(RedriveRunner *run, const SavedPlan &plan);
+    static QCoro::Task<void> launch(QPointer<RunPane> pane, RunLauncher *launcher, std::optional<EpochMs> at);
     void showRun();
     void followMoves();
     // Of the session that is set.

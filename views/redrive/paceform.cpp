@@ -91,6 +91,8 @@ PaceForm::PaceForm(bool triesFirst, QWidget *parent)
             QObject::connect(box, &QCheckBox::toggled, field, &QWidget::setEnabled);
         }
     };
+    for (const auto *box : {m_order, m_stopPartition})
+        connect(box, &QCheckBox::toggled, this, &PaceForm::orderChanged);
     follow(m_limited, {m_perSecond});
     follow(m_order, {m_stopPartition});
     follow(m_failures, {m_share});

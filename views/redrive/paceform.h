@@ -25,6 +25,9 @@ public:
     //! Fills in the fields. What they cannot show exactly stays as it is given until its field is touched.
     void setPace(const RedrivePace &pace);
 
+Q_SIGNALS:
+    void orderChanged();
+
 private:
     [[nodiscard]] RedrivePace shown() const;
 

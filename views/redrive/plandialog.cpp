@@ -3,14 +3,13 @@
 
 #include "views/redrive/plandialog.h"
 
-#include "exchange/letterline.h"
-#include "plan/savedplan.h"
+#include "plan/runlauncher.h"
 #include "session/session.h"
 #include "views/common/checkbox.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
-#include "views/letter/effectsview.h"
+#include "views/letter/preflightpanel.h"
 #include "views/letter/fidelityview.h"
 #include "views/redrive/changeform.h"
 #include "views/redrive/paceform.h"
@@ -31,6 +30,7 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <numeric>
 
 using namespace Qt::StringLiterals;
 
@@ -47,11 +47,12 @@ PlanDialog::PlanDialog(RedriveAction action, FrozenLetters letters, Session *ses
     , m_all(std::move(letters))
     , m_letters(m_all)
     , m_session(session)
-    , m_trial(new ChangeTrial(this))
+    , m_account(session->info().account)
     , m_form(new ChangeForm(this))
     , m_connection(new PlainLabel(PlainLabel::Fit::Elide, this))
     , m_notice(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_summary(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_destinations(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_refusals(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_same(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_onlyFirst(new CheckBox(tr("Take &one of each message only; the others stay as they are"), this))
@@ -59,7 +60,7 @@ PlanDialog::PlanDialog(RedriveAction action, FrozenLetters letters, Session *ses
     , m_samples(new SamplesView(
           pushes(), [this](const DeadLetter &letter) { return sentences::whyNot(forbids(letter)); }, session, this))
     , m_body(new QScrollArea(this))
-    , m_effects(new EffectsView(this))
+    , m_preflight(new PreflightPanel(session, u"planEffects"_s, this))
     , m_fidelity(new FidelityView(this))
     , m_pace(new PaceForm(action != RedriveAction::Remove, this))
     , m_start(new StartForm(this))
@@ -76,11 +77,9 @@ PlanDialog::PlanDialog(RedriveAction action, FrozenLetters letters, Session *ses
     buildLayout();
     watch();
     update();
-    lookForRefusals();
     m_samples->setLetters(m_letters);
     lookForSentBefore();
     describe();
-    showEffects();
     if (action == RedriveAction::Remove)
         m_reason->setFocus();
     resize(680, sizeHint().height());
@@ -96,33 +95,32 @@ void PlanDialog::watch()
         m_trying = true; // what was found out is of another change
         m_changeError.clear();
         m_samples->setStale();
-        update();
+        m_preflight->invalidate();
         m_tryLater.start();
     });
     connect(m_samples, &SamplesView::shown, this, &PlanDialog::grow, Qt::QueuedConnection);
     connect(m_sentBefore, &SentBeforeForm::shown, this, &PlanDialog::grow, Qt::QueuedConnection);
-    connect(m_trial, &ChangeTrial::ended, this, &PlanDialog::noteRefusals);
-    // Of many letters that takes a moment, and it changes often.
-    m_look.setSingleShot(true);
-    m_look.setInterval(250);
-    connect(&m_look, &QTimer::timeout, this, &PlanDialog::lookForRefusals);
+    connect(m_preflight, &PreflightPanel::changed, this, &PlanDialog::showReport);
+    connect(m_preflight, &PreflightPanel::exportRequested, this, [this] {
+        reject();
+        Q_EMIT exportRequested();
+    });
+    connect(m_sentBefore, &SentBeforeForm::wantedChanged, this, &PlanDialog::recheck);
+    connect(m_pace, &PaceForm::orderChanged, this, &PlanDialog::recheck);
     connect(m_session, &Session::permissionsChanged, this, [this] {
+        m_samples->recheck();
         update();
-        if (!m_look.isActive())
-            m_look.start();
     });
     connect(m_session, &QObject::destroyed, this, &QDialog::reject);
-    for (auto *edit : {m_queue, m_partition, m_reason})
-        connect(edit, &QLineEdit::textChanged, this, &PlanDialog::update);
-    connect(m_elsewhere, &QCheckBox::toggled, this, &PlanDialog::update);
+    connect(m_reason, &QLineEdit::textChanged, this, &PlanDialog::update);
     connect(m_start, &StartForm::changed, this, &PlanDialog::update);
-    connect(m_remove, &QCheckBox::toggled, this, &PlanDialog::lookForRefusals);
+
     connect(m_remove, &QCheckBox::toggled, this, &PlanDialog::showSameMessage);
     connect(m_onlyFirst, &QCheckBox::toggled, this, &PlanDialog::chooseLetters);
     for (auto *edit : {m_queue, m_partition})
-        connect(edit, &QLineEdit::editingFinished, this, &PlanDialog::showEffects);
+        connect(edit, &QLineEdit::textChanged, this, &PlanDialog::recheck);
     for (auto *box : {m_elsewhere, m_remove})
-        connect(box, &QCheckBox::toggled, this, &PlanDialog::showEffects);
+        connect(box, &QCheckBox::toggled, this, &PlanDialog::recheck);
 }
 
 void PlanDialog::buildLayout()
@@ -139,7 +137,9 @@ void PlanDialog::buildLayout()
     m_onlyFirst->setObjectName("planOnlyFirst"_L1);
     m_onlyFirst->setChecked(true); // the safe one
     m_onlyFirst->hide();
-    m_effects->setObjectName("planEffects"_L1);
+    m_destinations->setObjectName("planDestinations"_L1);
+    m_destinations->hide();
+    m_refusals->hide();
     m_remove->setObjectName("planRemove"_L1);
     m_remove->setChecked(true);
     m_remove->setVisible(m_action == RedriveAction::Republish);
@@ -182,7 +182,9 @@ QWidget *PlanDialog::buildBody()
     column->addWidget(m_same);
     column->addWidget(m_onlyFirst);
     column->addWidget(m_sentBefore);
+    column->addWidget(m_destinations);
     column->addWidget(m_refusals);
+    column->addWidget(m_preflight);
     const bool hasDiff = m_action == RedriveAction::Republish; // that can use more room
     column->addWidget(m_samples, hasDiff ? 1 : 0);
     if (m_action == RedriveAction::Remove) {
@@ -198,7 +200,7 @@ QWidget *PlanDialog::buildBody()
     column->addWidget(buildDestination());
     column->addWidget(m_remove);
     column->addWidget(m_fidelity);
-    column->addWidget(m_effects);
+
     column->addWidget(m_pace);
     column->addWidget(m_start);
     column->addStretch(hasDiff ? 0 : 1);
@@ -274,21 +276,15 @@ std::optional<Destination> PlanDialog::destination() const
     return Destination{m_queue->text(), m_partition->text()};
 }
 
-void PlanDialog::showEffects()
+void PlanDialog::recheck()
 {
     if (!m_session)
         return;
-    QStringList queues;
-    for (const auto &queue : m_session->queues())
-        queues.append(queue.name);
     const auto to = destination();
-    const ImpactQuestion question{.action = m_action,
-                                  .removesOriginal = m_remove->isChecked(),
-                                  .to = to && to->queue.isEmpty() ? std::nullopt : to,
-                                  .knownQueues = queues,
-                                  .listComplete = m_session->listTellsSiblings(m_letters.front())};
-    m_effects->showImpact(
-        impactOfMany(m_letters, question, m_session->info().capabilities, m_session->letters().store()));
+    if (!m_isDescribed || m_trying || !m_changeError.isEmpty() || (to && to->queue.isEmpty()))
+        m_preflight->invalidate();
+    else
+        m_preflight->check(plan().redrivePlan());
     const bool edits = pushes() && !m_form->isNone();
     m_fidelity->showFidelity(
         fidelityOfMany(m_unlike, {.action = m_action, .editsPayload = edits}, m_session->info().capabilities));
@@ -298,29 +294,21 @@ void PlanDialog::update()
 {
     if (!m_session)
         return;
-    qsizetype forbidden = 0;
-    for (const auto count : m_forbidden)
-        forbidden += count;
-    qsizetype untouched = 0;
-    for (const auto count : m_untouched)
-        untouched += count;
-    // A letter may be in both: then it is not known how many are left.
-    const auto left = std::ssize(m_letters) - std::max(forbidden, untouched);
-    m_confirm->setText(forbidden > 0 && untouched > 0 ? runtexts::confirm(m_action)
-                                                      : runtexts::confirm(m_action, left));
+    const PreflightReport *report = m_preflight->report();
+    const auto left
+        = std::ssize(m_letters) - (report ? std::reduce(report->refusals.cbegin(), report->refusals.cend()) : 0);
+    m_confirm->setText(runtexts::confirm(m_action, left));
     m_confirm->setMinimumWidth(m_confirm->fontMetrics().horizontalAdvance(m_confirm->text()) + 32);
     QString why;
     if (const auto reason = m_session->may(m_action, nullptr).reason; reason != Reason::NothingSelected)
         why = sentences::whyNot(reason);
     else if (!m_changeError.isEmpty())
         why = m_changeError;
-    else if (!m_isCounted || !m_isDescribed)
-        why = tr("Checking which of them would be refused…");
+
     else if (std::ssize(m_letters) > planfile::mostLetters)
         why = tr("One plan takes at most %1 letters. Select fewer, and the rest afterwards.")
                   .arg(QLocale().toString(planfile::mostLetters));
-    else if (m_trying)
-        why = tr("It is being tried to which of them the change applies…");
+
     else if (left == 0)
         why = tr("There is nothing that could be done.");
     else if (m_action == RedriveAction::Remove && m_reason->text().trimmed().isEmpty())
@@ -332,7 +320,7 @@ void PlanDialog::update()
     else if (to && (fieldlimit::exceeds(m_queue, mostName) || fieldlimit::exceeds(m_partition, mostName)))
         why = fieldlimit::sentence(mostName);
     else
-        why = m_start->problem();
+        why = m_start->problem().isEmpty() ? m_preflight->whyNot() : m_start->problem();
     m_why->setText(why);
     m_why->setVisible(!why.isEmpty());
     m_confirm->setEnabled(why.isEmpty());
@@ -346,22 +334,23 @@ std::optional<EpochMs> PlanDialog::startsAt() const
     return m_start->at();
 }
 
+SavedPlan PlanDialog::confirmedPlan() const
+{
+    SavedPlan confirmed = plan();
+    confirmed.head.sideEffects = m_preflight->confirmedPolicy();
+    return confirmed;
+}
+
 SavedPlan PlanDialog::plan() const
 {
     SavedPlan plan{.letters = m_letters, .whole = m_whole, .file = m_file, .payloadBytes = m_payloadBytes};
     PlanHead &head = plan.head;
     head.name = m_name;
-    head.program = QCoreApplication::applicationVersion();
-    head.madeAt = QDateTime::currentMSecsSinceEpoch();
-    if (m_session) {
-        const auto &info = m_session->info();
-        head.broker = m_session->broker();
-        head.source = {.connection = m_session->profile().name,
-                       .address = addressWithoutSecrets(m_session->profile().url),
-                       .product = info.product,
-                       .generation = info.generation,
-                       .version = info.version};
-    }
+    if (m_session)
+        stampPlan(head, m_session->broker(), m_session->info(), m_session->profile().name, m_session->profile().url);
+    head.account = m_account;
+    head.ids = m_ids;
+    head.sideEffects = m_preflight->policy();
     head.action = m_action;
     head.to = destination();
     head.removeOriginal = m_remove->isChecked();

@@ -8,7 +8,6 @@
 #include "plan/savedplan.h"
 #include "redrive/redriveplan.h"
 #include "views/letter/carefuldialog.h"
-#include "views/redrive/changetrial.h"
 
 #include <QMap>
 #include <QPointer>
@@ -24,10 +23,11 @@ class QScrollArea;
 namespace dlo {
 
 class ChangeForm;
-class EffectsView;
+
 class FidelityView;
 class PaceForm;
 class PlainLabel;
+class PreflightPanel;
 class SamplesView;
 class SentBeforeForm;
 class Session;
@@ -48,6 +48,8 @@ public:
 
     //! As the fields are now.
     [[nodiscard]] SavedPlan plan() const;
+    //! The same to be run now: with no side effects but those that are shown.
+    [[nodiscard]] SavedPlan confirmedPlan() const;
     [[nodiscard]] std::optional<EpochMs> startsAt() const; //!< nothing: at once
     //! What is to be known of where the plan comes from, above all else. Plain text.
     void setNotice(const QString &text);
@@ -55,6 +57,7 @@ public:
 Q_SIGNALS:
     void saveRequested();
     void dryRunRequested();
+    void exportRequested(); //!< of the selection, instead of running now
     void moveRequested(); //!< the broker's own move of the listed queue, instead of this plan
 
 protected:
@@ -76,13 +79,11 @@ private:
     void addFileButtons(QDialogButtonBox *buttons);
     [[nodiscard]] std::optional<Destination> destination() const;
     [[nodiscard]] Reason forbids(const DeadLetter &letter) const;
-    void lookForRefusals();
-    void countRefusals(quint64 counting, size_t from, QMap<QString, qsizetype> counts);
+    void recheck();
     void tryChange();
-    void noteRefusals(const ChangeTrial::Refusals &refusals);
-    void showRefusals();
+    void showReport();
     void lookForSentBefore();
-    void showEffects();
+
     void update();
 
     RedriveAction m_action;
@@ -98,20 +99,17 @@ private:
     QString m_name; //!< of the plan
     qsizetype m_sameMessage = 0; //!< letters beyond the first of a message
     QPointer<Session> m_session;
-    QMap<QString, qsizetype> m_forbidden; //!< reasons known beforehand, and how many
-    quint64 m_counting = 0; //!< of those; an earlier one ends
-    bool m_isCounted = false; //!< once at least
-    QMap<QString, qsizetype> m_untouched; //!< why the change does not apply, and to how many
+    QString m_account; //!< that the plan is bound to
+    IdScheme m_ids = IdScheme::Shared;
     std::optional<Change> m_change; //!< none: what was typed is none
     QString m_changeError;
-    bool m_trying = false; //!< it is being found out to which it applies
-    ChangeTrial *m_trial;
-    QTimer m_look;
+    bool m_trying = false; //!< a change is being typed
     QTimer m_tryLater;
     ChangeForm *m_form;
     PlainLabel *m_connection;
     PlainLabel *m_notice;
     PlainLabel *m_summary;
+    PlainLabel *m_destinations;
     PlainLabel *m_refusals;
     PlainLabel *m_same;
     QCheckBox *m_onlyFirst;
@@ -119,7 +117,7 @@ private:
     SamplesView *m_samples;
     QScrollArea *m_body;
     bool m_isSeen = false;
-    EffectsView *m_effects;
+    PreflightPanel *m_preflight;
     FidelityView *m_fidelity;
     PaceForm *m_pace;
     StartForm *m_start;

@@ -10,7 +10,7 @@
 #include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
 #include "views/redrive/changeform.h"
-#include "views/redrive/changesentences.h"
+#include "views/common/changesentences.h"
 #include "views/redrive/plantexts.h"
 #include "views/redrive/runtexts.h"
 #include "views/redrive/samplesview.h"
@@ -19,6 +19,8 @@
 #include "views/redrive/paceform.h"
 #include "redrive/fidelity.h"
 #include "brokers/queueroles.h"
+#include "views/common/preflightsentences.h"
+#include "views/letter/preflightpanel.h"
 
 #include <QCheckBox>
 #include <QDeadlineTimer>
@@ -31,16 +33,16 @@ struct PlanDialog::Looked
     PlanTotals totals;
     FrozenLetters first = {}; //!< empty: no two are of one message
     std::vector<DeadLetter> unlike = {};
-    bool needOrder = false;
+    RedrivePace pace = {};
 };
 
 void PlanDialog::describe()
 {
     m_summary->setText(runtexts::title(m_action, std::ssize(m_all)));
-    const auto look = [can = m_session->info().capabilities](const FrozenLetters &letters) {
+    const auto look = [can = m_session->info().capabilities, action = m_action](const FrozenLetters &letters) {
         Looked looked{.totals = totalsOf(letters),
                       .unlike = unlikeInFidelity(letters, can.headers),
-                      .needOrder = needOrder(can, letters)};
+                      .pace = defaultPace(action, can, letters)};
         if (looked.totals.ofSameMessage > 0)
             looked.first = onePerMessage(letters);
         return looked;
@@ -50,10 +52,11 @@ void PlanDialog::describe()
 
 void PlanDialog::showTotals(const Looked &looked)
 {
-    if (looked.needOrder && !m_isFromFile) {
+    if (!m_isFromFile) {
         auto pace = m_pace->pace();
-        pace.keepOrder = true;
-        pace.stopPartition = true;
+        pace.keepOrder = looked.pace.keepOrder;
+        pace.stopPartition = looked.pace.stopPartition;
+        pace.atOnce = std::min(pace.atOnce, looked.pace.atOnce);
         m_pace->setPace(pace);
     }
     if (!m_isFromFile)
@@ -72,8 +75,7 @@ void PlanDialog::showTotals(const Looked &looked)
             m_queue->setText(soleSourceOf(m_session->queues(), *looked.totals.queues.keyBegin()));
         m_elsewhere->setChecked(true);
     }
-    showEffects();
-    update();
+    recheck();
     if (m_isSeen)
         grow();
 }
@@ -98,7 +100,7 @@ void PlanDialog::chooseLetters()
     m_letters = letters;
     m_samples->setLetters(m_letters);
     lookForSentBefore();
-    lookForRefusals();
+    m_preflight->forgetReadings();
     tryChange();
 }
 
@@ -114,69 +116,37 @@ Reason PlanDialog::forbids(const DeadLetter &letter) const
 {
     if (!m_session)
         return Reason::NotProbed;
-    const auto reason = m_session->may(m_action, &letter).reason;
+    auto reason = m_session->may(m_action, &letter).reason;
+    if (reason == Reason::NotDecryptable)
+        reason = Reason::None; // the preflight tries
     const bool removes = m_action == RedriveAction::Republish && m_remove->isChecked();
     return removes && reason == Reason::None ? m_session->may(RedriveAction::Remove, &letter).reason : reason;
 }
 
-//! What is known beforehand to be refused, with the reasons.
-void PlanDialog::lookForRefusals()
-{
-    countRefusals(++m_counting, 0, {});
-}
-
-//! A slice in each turn of the event loop: the session, which is asked, lives on this thread.
-void PlanDialog::countRefusals(quint64 counting, size_t from, QMap<QString, qsizetype> counts)
-{
-    if (counting != m_counting)
-        return;
-    const QDeadlineTimer slice(std::chrono::milliseconds(4), Qt::PreciseTimer);
-    size_t to = from;
-    for (; to < m_letters.size() && (m_letters.size() <= fewLetters || !slice.hasExpired()); ++to) {
-        const DeadLetter letter = m_letters[to];
-        const auto reason = forbids(letter);
-        if (reason != Reason::None)
-            ++counts[sentences::whyNot(reason)];
-        else if (pushes() && !letter.payload.isPresent() && !m_whole) // otherwise it is in the file
-            ++counts[runtexts::reason({.code = RedrivePlan::ownPayload(letter).error()})];
-    }
-    if (to < m_letters.size())
-        return QTimer::singleShot(0, this, [this, counting, to, counts] { countRefusals(counting, to, counts); });
-    m_isCounted = true;
-    m_forbidden = std::move(counts);
-    m_samples->recheck();
-    showRefusals();
-}
-
-//! To which payloads the change applies, and what it makes of the examples.
 void PlanDialog::tryChange()
 {
     m_tryLater.stop();
-    m_trial->drop();
-    m_untouched.clear();
     const auto made = m_form->change();
     m_changeError = made ? QString() : changesentences::ofError(made.error());
     m_change = made ? std::optional(*made) : std::nullopt;
-    m_trying = made && !m_form->isNone();
-    m_samples->setChange(m_trying ? m_change : std::nullopt);
-    showEffects();
-    showRefusals();
-    if (m_trying)
-        m_trial->run(m_letters, *made);
-}
-
-void PlanDialog::noteRefusals(const ChangeTrial::Refusals &refusals)
-{
     m_trying = false;
-    for (const auto &[code, count] : refusals.asKeyValueRange())
-        m_untouched.insert(changesentences::ofRefusal(code), count);
-    showRefusals();
+    m_samples->setChange(made && !m_form->isNone() ? m_change : std::nullopt);
+    recheck();
 }
 
-void PlanDialog::showRefusals()
+void PlanDialog::showReport()
 {
-    m_refusals->setText(plantexts::refusals(m_forbidden, m_untouched));
-    m_refusals->setVisible(!m_refusals->fullText().isEmpty());
+    if (const PreflightReport *report = m_preflight->report()) {
+        QMap<QString, qsizetype> reasons;
+        for (const auto &[refusal, count] : report->refusals.asKeyValueRange())
+            reasons[sentences::ofRefusal(refusal, *report)] += count;
+        m_refusals->setText(plantexts::refusals(reasons));
+        m_destinations->setText(sentences::destinations(*report));
+        for (auto *label : {m_refusals, m_destinations})
+            label->setVisible(!label->fullText().isEmpty());
+        m_samples->setRecovered(m_preflight->recovered());
+        QMetaObject::invokeMethod(this, &PlanDialog::grow, Qt::QueuedConnection);
+    }
     update();
 }
 

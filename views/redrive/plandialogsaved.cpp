@@ -12,6 +12,7 @@
 #include "views/redrive/paceform.h"
 #include "views/redrive/samplesview.h"
 #include "views/redrive/sentbeforeform.h"
+#include "views/letter/preflightpanel.h"
 
 #include <QCheckBox>
 #include <QDialogButtonBox>
@@ -31,6 +32,10 @@ PlanDialog::PlanDialog(const SavedPlan &plan, Session *session, QWidget *parent)
     m_file = plan.file;
     m_payloadBytes = plan.payloadBytes;
     m_name = head.name;
+    m_ids = head.ids;
+    if (head.broker == session->broker() && !head.account.isEmpty())
+        m_account = head.account;
+    m_preflight->setPolicy(head.sideEffects);
     m_sentBefore->setWanted(head.knowsSentBefore);
     m_samples->setWhole(plan.whole);
     m_queue->setText(head.to ? head.to->queue : QString());
@@ -41,7 +46,6 @@ PlanDialog::PlanDialog(const SavedPlan &plan, Session *session, QWidget *parent)
     m_pace->setPace(head.pace);
     if (pushes())
         m_form->setChange(head.change);
-    lookForRefusals();
     tryChange();
     grow();
 }

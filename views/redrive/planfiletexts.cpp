@@ -4,7 +4,7 @@
 #include "views/redrive/planfiletexts.h"
 
 #include "views/common/visibletext.h"
-#include "views/redrive/changesentences.h"
+#include "views/common/changesentences.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -144,26 +144,28 @@ QString ofDecrypted(qint64 payloads)
         .arg(number(payloads));
 }
 
-sentences::Message ofDryRun(const DryRun &run)
+sentences::Message ofDryRun(const Preflight &run)
 {
     const auto &counts = run.counts();
     const auto done = counts.of(RowState::Done);
-    if (run.state() == DryRun::State::Finished) {
+    if (run.state() == Preflight::State::Finished) {
         return {done == counts.matched()
                     ? Tr::tr("All %1 would be done. Nothing was sent.").arg(number(done))
                     : Tr::tr("%1 of %2 would be done. Nothing was sent.").arg(number(done), number(counts.matched())),
                 {}};
     }
-    const auto &code = run.haltCode();
-    if (code.isEmpty())
+    const auto code = run.haltReason();
+    if (code == HaltReason::None)
         return {Tr::tr("Stopped. Nothing was sent."), {}};
-    if (code == "plan-file-changed"_L1 || code == "plan-file-not-read"_L1)
+    if (code == HaltReason::PlanFileChanged || code == HaltReason::PlanFileNotRead)
         return {Tr::tr("Stopped: the file that the letters are read from is not the one that was opened any more."),
                 Tr::tr("Open the plan again.")};
-    if (code == "not-connected"_L1)
+    if (code == HaltReason::OtherAccount)
+        return {Tr::tr("Stopped: the plan was made for another account."), {}};
+    if (code == HaltReason::NotConnected)
         return {Tr::tr("Stopped: the connection was closed."), Tr::tr("Connect, and begin again.")};
     auto why = run.haltError() ? sentences::ofError(*run.haltError()) : sentences::Message{};
-    const auto what = code == "journal"_L1
+    const auto what = code == HaltReason::Journal
         ? Tr::tr("Stopped: the journal cannot be read, and nothing is sent without it.")
         : Tr::tr("Stopped: the broker's list could not be read.");
     return {why.what.isEmpty() ? what : what + u' ' + why.what, why.next};

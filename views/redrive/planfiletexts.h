@@ -6,7 +6,7 @@
 #include "plan/lettersimport.h"
 #include "plan/planfault.h"
 #include "plan/planwriter.h"
-#include "redrive/dryrun.h"
+#include "redrive/preflight.h"
 #include "views/common/sentences.h"
 
 #include <QString>
@@ -20,7 +20,7 @@ namespace dlo::planfiletexts {
 //! That decrypted payloads are left out unless asked for.
 [[nodiscard]] QString ofDecrypted(qint64 payloads);
 //! How a dry run ended, or why it stopped.
-[[nodiscard]] sentences::Message ofDryRun(const DryRun &run);
+[[nodiscard]] sentences::Message ofDryRun(const Preflight &run);
 
 //! "“new currency”, made by kim on 2026-11-30 for payments (https://queen.example:6632)."
 [[nodiscard]] QString origin(const PlanHead &head);

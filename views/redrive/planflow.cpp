@@ -154,7 +154,7 @@ void PlanFlow::dryRun(PlanDialog *question)
     auto plan = question->plan().redrivePlan();
     const auto reason = m_session->may(plan.action, nullptr).reason;
     const auto obstacle = reason == Reason::NothingSelected ? QString() : sentences::whyNot(reason);
-    auto *run = m_session->makeDryRun(std::move(plan), nullptr);
+    auto *run = m_session->makePreflight(std::move(plan), nullptr);
     auto *dialog = new DryRunDialog(run, sentences::connection(m_session->profile()), obstacle, question);
     dialog->open();
     dialog->start();

@@ -85,13 +85,11 @@ QString sameMessage(qsizetype letters)
               .arg(number(letters));
 }
 
-QString refusals(const QMap<QString, qsizetype> &forbidden, const QMap<QString, qsizetype> &untouched)
+QString refusals(const QMap<QString, qsizetype> &reasons)
 {
     QStringList lines;
-    for (const auto *reasons : {&forbidden, &untouched}) {
-        for (const auto &[reason, count] : reasons->asKeyValueRange())
-            lines.append(Tr::tr("%1 × %2").arg(number(count), reason));
-    }
+    for (const auto &[reason, count] : reasons.asKeyValueRange())
+        lines.append(Tr::tr("%1 × %2").arg(number(count), reason));
     if (lines.isEmpty())
         return {};
     return u"⚠ "_s + Tr::tr("Of these letters some are refused, and stay as they are:") + u'\n' + lines.join(u'\n');

@@ -21,6 +21,6 @@ namespace dlo::plantexts {
 //! Several copies of one message, and what taking one only would mean.
 [[nodiscard]] QString sameMessage(qsizetype letters);
 //! Why some are refused, one reason a line; empty: none is.
-[[nodiscard]] QString refusals(const QMap<QString, qsizetype> &forbidden, const QMap<QString, qsizetype> &untouched);
+[[nodiscard]] QString refusals(const QMap<QString, qsizetype> &reasons);
 
 } // namespace dlo::plantexts

@@ -24,14 +24,15 @@ RunTableModel::RunTableModel(RedriveRunner *run, QObject *parent)
     connect(run, &RedriveRunner::progressed, this, &RunTableModel::take);
 }
 
-RunTableModel::RunTableModel(DryRun *run, QObject *parent)
+RunTableModel::RunTableModel(Preflight *run, QObject *parent)
     : QAbstractTableModel(parent)
     , m_run(run)
     , m_plan(&run->plan())
     , m_row([run](qsizetype letter) -> const RedriveRow & { return run->row(letter); })
-    , m_outcome(runtexts::prospect)
+    , m_outcome(qOverload<RowState>(runtexts::prospect))
+    , m_isDryRun(true)
 {
-    connect(run, &DryRun::progressed, this, &RunTableModel::take);
+    connect(run, &Preflight::progressed, this, &RunTableModel::take);
 }
 
 bool RunTableModel::isTrouble(RowState state)
@@ -182,6 +183,8 @@ QString RunTableModel::text(qsizetype letter, int column) const
     default:
         break;
     }
+    if (m_isDryRun && row.state == RowState::Done && row.verdict)
+        return runtexts::prospect(*row.verdict);
     return runtexts::reason(row);
 }
 

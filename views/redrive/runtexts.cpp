@@ -4,6 +4,7 @@
 #include "views/redrive/runtexts.h"
 
 #include "views/redrive/runcontext.h"
+#include "views/common/preflightsentences.h"
 
 #include <QDateTime>
 #include <QLocale>
@@ -53,26 +54,19 @@ QString counted(RowState state)
     return {};
 }
 
-QString ofCode(const QString &code)
+QString ofCode(const RedriveRow &row)
 {
-    if (code == "partition-stopped"_L1)
-        return Tr::tr("Left alone: one before it in its partition was not done.");
-    if (code == "busy"_L1)
+    const auto code = row.code;
+    if (auto known = sentences::ofRefusal({code, row.detail}); !known.isEmpty())
+        return known;
+    if (code == VerdictCode::Busy)
         return Tr::tr("Left alone: another window, run or program works on it.");
-    if (code == "unresolved"_L1)
+    if (code == VerdictCode::Unresolved)
         return Tr::tr(
             "Left alone: an earlier action on it has an unknown outcome. Find out under “Unfinished actions”.");
-    if (code == "no-payload"_L1)
-        return Tr::tr("The broker's list told no payload.");
-    if (code == "not-decryptable"_L1)
-        return Tr::tr("Its payload is encrypted: consumers would get the envelope.");
-    if (code == "does-not-apply"_L1)
-        return Tr::tr("The change does not apply to its payload.");
-    if (code == "payload-left-out"_L1)
-        return Tr::tr("Its decrypted payload was left out of the file.");
-    if (code == "cancelled"_L1)
+    if (code == VerdictCode::Cancelled)
         return {};
-    return code;
+    return codeName(row);
 }
 
 } // namespace
@@ -114,23 +108,6 @@ QString confirm(RedriveAction action, qsizetype letters)
         break;
     }
     return letters == 1 ? Tr::tr("&Delete 1 dead letter") : Tr::tr("&Delete %Ln dead letters", nullptr, int(letters));
-}
-
-QString confirm(RedriveAction action)
-{
-    switch (action) {
-    case RedriveAction::Replay:
-        return Tr::tr("&Replay the others");
-    case RedriveAction::Republish:
-        return Tr::tr("&Republish the others");
-    case RedriveAction::Push:
-        return Tr::tr("&Put the others back");
-    case RedriveAction::Purge: // are no runs
-    case RedriveAction::MoveAll:
-    case RedriveAction::Remove:
-        break;
-    }
-    return Tr::tr("&Delete the others");
 }
 
 QString state(const RedriveRunner &run)
@@ -206,6 +183,8 @@ QString joined(const RedriveCounts &counts, QString (*words)(RowState))
         if (const auto count = counts.of(state); count > 0)
             parts.append(words(state).arg(number(count)));
     }
+    if (counts.alsoRemoved > 0)
+        parts.append(Tr::tr("%1 removed as a side effect").arg(number(counts.alsoRemoved)));
     return parts.join(u" · "_s);
 }
 } // namespace
@@ -229,6 +208,19 @@ QString prospect(RowState state)
     return state == RowState::Done      ? Tr::tr("Would be done")
         : state == RowState::NotStarted ? QString()
                                         : outcome(state);
+}
+
+QString prospect(const Verdict &verdict)
+{
+    QStringList parts;
+    if (verdict.action != RedriveAction::Remove)
+        parts.append(Tr::tr("To %1.").arg(sentences::destination(verdict.to)));
+    QMap<QString, qsizetype> groups;
+    for (const QString &group : verdict.alsoRemoved)
+        ++groups[group];
+    if (!groups.isEmpty())
+        parts.append(Tr::tr("Also removes: %1.").arg(sentences::groupCounts(groups)));
+    return parts.join(u' ');
 }
 
 QString diedAgain(qint64 letters)
@@ -298,10 +290,10 @@ QString outcome(RowState state)
 
 QString reason(const RedriveRow &row)
 {
-    if (row.state == RowState::NotStarted && !row.code.isEmpty() && row.attempts > 0)
-        return Tr::tr("It is tried again. %1").arg(ofCode(row.code)).trimmed();
+    if (row.state == RowState::NotStarted && !codeName(row).isEmpty() && row.attempts > 0)
+        return Tr::tr("It is tried again. %1").arg(ofCode(row)).trimmed();
     if (row.state == RowState::Skipped || !row.verdict)
-        return ofCode(row.code);
+        return ofCode(row);
     if (row.state == RowState::NotStarted || row.state == RowState::UnderWay)
         return {};
     return sentences::ofVerdict(*row.verdict).what;
@@ -309,46 +301,52 @@ QString reason(const RedriveRow &row)
 
 sentences::Message halt(const RedriveRunner &run)
 {
-    const auto &code = run.haltCode();
+    const auto code = run.haltReason();
     const auto resume = Tr::tr("Then choose Resume.");
-    if (code.isEmpty())
+    if (code == HaltReason::None)
         return {};
-    if (code == "auth"_L1)
+    if (code == HaltReason::Auth)
         return {Tr::tr("Paused: the broker wants you to log in again."), Tr::tr("Log in. %1").arg(resume)};
-    if (code == "not-connected"_L1)
+    if (code == HaltReason::NotConnected)
         return {Tr::tr("Paused: the connection was closed."), Tr::tr("Connect again. %1").arg(resume)};
-    if (code == "read-only"_L1)
+    if (code == HaltReason::ReadOnly)
         return {Tr::tr("Paused: the connection was locked."), Tr::tr("Unlock it. %1").arg(resume)};
-    if (code == "failure-limit"_L1)
+    if (code == HaltReason::OtherAccount)
+        return {Tr::tr("Paused: the connection is signed in to another account than the plan was made for."),
+                Tr::tr("Connect to that account. %1").arg(resume)};
+    if (code == HaltReason::SecondOperator)
+        return {Tr::tr("Paused: somebody else seems to be redriving the same dead letters."),
+                Tr::tr("Agree on who continues. %1").arg(resume)};
+    if (code == HaltReason::FailureLimit)
         return {Tr::tr("Paused: too many of the last ones were not done as asked."),
                 Tr::tr("Look below at why, and go on only if that is all right.")};
-    if (code == "canary-died"_L1)
+    if (code == HaltReason::CanaryDied)
         return {Tr::tr("Paused: of those sent first, %n died again.", nullptr, run.canaryDied()),
                 Tr::tr("Repair what is wrong before more are sent.")};
-    if (code == "canary-failed"_L1)
+    if (code == HaltReason::CanaryFailed)
         return {Tr::tr("Paused: those to be sent first could not all be sent."), Tr::tr("Look below at why.")};
-    if (code == "plan-file-changed"_L1)
+    if (code == HaltReason::PlanFileChanged)
         return {
             Tr::tr("Paused: the file that the letters are read from is not the one that was opened any more. Nothing "
                    "was sent for those that are not started."),
             Tr::tr("Stop this run and open the plan again.")};
-    if (code == "plan-file-not-read"_L1)
+    if (code == HaltReason::PlanFileNotRead)
         return {Tr::tr("Paused: the file that the letters are read from cannot be read."),
                 Tr::tr("See to the file. %1").arg(resume)};
-    if (code == "cannot-remove"_L1)
+    if (code == HaltReason::CannotRemove)
         return {Tr::tr("Paused: the broker takes the copies but refuses to remove the dead letters."),
                 Tr::tr("Check the rights of this credential. %1").arg(resume)};
-    if (code == "held-by-another"_L1)
+    if (code == HaltReason::HeldByAnother)
         return {Tr::tr("Paused: the letters are held by another consumer, or still by a run that was interrupted."),
                 Tr::tr("Wait until their visibility time-out has ended. %1").arg(resume)};
-    if (code == "canary-unchecked"_L1)
+    if (code == HaltReason::CanaryUnchecked)
         return {Tr::tr("Paused: it could not be found out whether those sent first died again."),
                 Tr::tr("Look in the list of dead letters yourself. %1").arg(resume)};
     auto why = run.haltError() ? sentences::ofError(*run.haltError()) : sentences::Message{};
-    const auto what = code == "journal"_L1
+    const auto what = code == HaltReason::Journal
         ? Tr::tr("Paused: the journal cannot be written, and nothing is sent without it.")
-        : code == "tls"_L1 ? Tr::tr("Paused: the broker's certificate was refused.")
-                           : Tr::tr("Paused: the broker gives no answer, or asks to be left alone.");
+        : code == HaltReason::Tls ? Tr::tr("Paused: the broker's certificate was refused.")
+                                  : Tr::tr("Paused: the broker gives no answer, or asks to be left alone.");
     return {why.what.isEmpty() ? what : what + u' ' + why.what, why.next.isEmpty() ? resume : why.next + u' ' + resume};
 }
 
@@ -361,6 +359,8 @@ sentences::Message ending(const RedriveRunner &run)
     auto what = run.state() == RedriveRunner::State::Cancelled ? Tr::tr("Stopped. ") : QString();
     what += done == counts.matched() ? Tr::tr("All %1 are done.").arg(number(done))
                                      : Tr::tr("%1 of %2 are done.").arg(number(done), number(counts.matched()));
+    if (const auto besides = sentences::sideEffects(counts, run.alsoRemoved()); !besides.isEmpty())
+        what += u' ' + besides;
     QStringList next;
     if (open > 0)
         next.append(Tr::tr("Find out under “Unfinished actions” what became of %1.").arg(number(open)));

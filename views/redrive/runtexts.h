@@ -23,8 +23,6 @@ namespace dlo::runtexts {
 [[nodiscard]] QString title(RedriveAction action, qsizetype letters);
 //! "&Replay 12 dead letters", on the button that does it.
 [[nodiscard]] QString confirm(RedriveAction action, qsizetype letters);
-//! The same when it is not known of how many.
-[[nodiscard]] QString confirm(RedriveAction action);
 //! "Replaying", "Paused", "Ended".
 [[nodiscard]] QString state(const RedriveRunner &run);
 //! "in 2 h 10 min", for what is more than nothing.
@@ -43,6 +41,8 @@ namespace dlo::runtexts {
 [[nodiscard]] QString outcome(RowState state);
 //! The same of a dry run: "Would be done".
 [[nodiscard]] QString prospect(RowState state);
+//! Where a letter that would be done goes, and what goes with it.
+[[nodiscard]] QString prospect(const Verdict &verdict);
 //! "9 would be done · 1 refused", of a dry run.
 [[nodiscard]] QString prospects(const RedriveCounts &counts);
 //! Why it stands there; empty when there is no more to say.

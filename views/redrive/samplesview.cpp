@@ -135,7 +135,16 @@ std::optional<DeadLetter> SamplesView::chosen() const
 {
     const auto *item = m_list->currentItem();
     const auto index = item ? item->data(0, indexRole) : QVariant();
-    return index.isValid() ? std::optional(m_letters[std::size_t(index.toLongLong())]) : std::nullopt;
+    if (!index.isValid())
+        return std::nullopt;
+    const DeadLetter letter = m_letters[std::size_t(index.toLongLong())];
+    return m_recovered.value(letter.key(), letter);
+}
+
+void SamplesView::setRecovered(const QHash<LetterKey, DeadLetter> &letters)
+{
+    if (std::exchange(m_recovered, letters).size() != letters.size())
+        showChosen();
 }
 
 void SamplesView::showChosen()

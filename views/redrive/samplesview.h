@@ -40,6 +40,8 @@ public:
     void setLetters(const FrozenLetters &letters);
     //! By which the payloads are had of letters that are held without, from their file.
     void setWhole(RedrivePlan::LetterFor whole);
+    //! Letters to show in place of those whose payloads are encrypted or missing.
+    void setRecovered(const QHash<LetterKey, DeadLetter> &letters);
     //! None: the payloads are sent as they are.
     void setChange(const std::optional<Change> &change);
     //! What \a WhyNot says may be another now.
@@ -63,6 +65,7 @@ private:
     FrozenLetters m_letters;
     std::optional<Change> m_change;
     RedrivePlan::LetterFor m_whole;
+    QHash<LetterKey, DeadLetter> m_recovered;
     QTreeWidget *m_list;
     PlainLabel *m_words;
     DiffView *m_diff;

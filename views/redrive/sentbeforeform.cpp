@@ -28,6 +28,7 @@ SentBeforeForm::SentBeforeForm(Journal &journal, QWidget *parent)
     column->addWidget(m_words);
     column->addWidget(m_anyway);
     connect(m_anyway, &QCheckBox::toggled, this, &SentBeforeForm::reflect);
+    connect(m_anyway, &QCheckBox::toggled, this, &SentBeforeForm::wantedChanged);
     reflect();
 }
 

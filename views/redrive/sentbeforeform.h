@@ -28,6 +28,7 @@ public:
     void setWanted(bool wanted);
 
 Q_SIGNALS:
+    void wantedChanged();
     void shown(); //!< it has become larger
 
 private:

@@ -159,6 +159,8 @@ QString TrashModel::text(const TrashedLetter &letter, int column) const
     case WhatError:
         return dead.error.left(PlainLabel::maxShown);
     case Reason:
+        if (wasTakenAlong(letter.entry))
+            return tr("Removed together with another dead letter");
         return letter.entry.action == RedriveAction::Remove ? letter.entry.note : QString();
     case Who:
         return letter.entry.who;

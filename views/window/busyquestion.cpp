@@ -86,7 +86,7 @@ void BusyQuestion::raise()
 
 void BusyQuestion::noteVerdict(const Verdict &verdict)
 {
-    const bool toBeRead = verdict.code == "gone-meanwhile"_L1 || verdict.code == "journal"_L1;
+    const bool toBeRead = verdict.code == VerdictCode::GoneMeanwhile || verdict.code == VerdictCode::Journal;
     if (verdict.outcome != Outcome::Done || toBeRead)
         m_endedWell = false;
 }

@@ -256,7 +256,7 @@ void ClosingFlow::lookAt(Watched &watched)
     const auto state = run.state();
     if (std::exchange(watched.told, state) == state)
         return;
-    if (state == State::Paused && !run.haltCode().isEmpty()) {
+    if (state == State::Paused && run.haltReason() != HaltReason::None) {
         m_tray->tell(tr("Halted: %1").arg(watched.name), said(runtexts::halt(run)));
     } else if (state == State::Finished || state == State::Cancelled) {
         watched.isOver = true;

@@ -106,6 +106,8 @@ MainWindow::MainWindow(Workspace &workspace, QSettings &settings, QWidget *paren
     m_letter->setSettings(&settings);
     giveLineIcons(*m_letter->actions());
     m_letter->setDecryptionKeys(m_keys);
+    connect(m_letter, &LetterPane::exportRequested, m_actions->exportLetters, &QAction::trigger);
+    connect(m_many, &ManyFlow::exportRequested, m_actions->exportLetters, &QAction::trigger);
     const QFileInfo journal(workspace.journal().file()); // the folder of what the program keeps
     m_letter->setSchemaStore(new SchemaStore(journal.absolutePath() + u"/schemas"_s, this));
     new GroupsFlow(workspace, *m_groups, *m_letters, journal.absolutePath() + u"/group-notes.json"_s, this);
@@ -293,6 +295,8 @@ bool MainWindow::onStartPage() const
 
 void MainWindow::showSession(Session *session)
 {
+    if (session)
+        session->setKeySource([keys = QPointer(m_keys)] { return DecryptionKeys::values(keys); });
     m_band->setSession(session);
     m_letters->setSession(session);
     m_many->setSession(session);

@@ -69,8 +69,8 @@ class TestCommandJournal : public QObject
         const DeadLetter &letter = page->letters.front();
         // The push is the first request that changes anything.
         m_broker->arm(Fault::CommitThenDrop);
-        const auto verdict
-            = await(redriver.republish(letter, R"({"a":2})", {.queue = u"refunds"_s, .partition = u"p"_s}, true));
+        const auto verdict = await(redriver.execute(
+            RedriveRequest::republish(letter, R"({"a":2})", {.queue = u"refunds"_s, .partition = u"p"_s}, true)));
         QCOMPARE(verdict.outcome, Outcome::Unknown);
         QCOMPARE(m_broker->messages(u"refunds"_s).size(), size_t(1));
         QCOMPARE(m_broker->deadLetters(u"refunds"_s), 1);

@@ -32,28 +32,19 @@ class TestKeptPlan : public QObject
     }
 
 private Q_SLOTS:
-    void keepsACopy()
+    void forgetsOnlyItsOwn()
     {
         const QTemporaryDir dir;
         const QString file = dir.filePath(u"a.plan.jsonl"_s);
-        const QByteArray text(3'000'000, 'x');
-        write(file, text);
+        write(file, "x");
         QVERIFY(QDir(dir.path()).mkdir(u"plans"_s));
         const QString folder = dir.filePath(u"plans"_s);
-        const auto kept = keptplan::keep(file, folder);
-        QVERIFY(kept);
-        write(file, "the next one");
-        QFile copy(*kept);
-        QVERIFY(copy.open(QIODevice::ReadOnly));
-        QVERIFY(copy.readAll() == text);
-        QCOMPARE(copy.permissions() & (QFile::ReadGroup | QFile::ReadOther), QFile::Permissions());
+        const QString kept = keptplan::newName(folder);
+        write(kept, "x");
         keptplan::forget(file, folder); // not one of ours
         QVERIFY(QFile::exists(file));
-        keptplan::forget(*kept, folder);
-        QVERIFY(!QFile::exists(*kept));
-        QCOMPARE(keptplan::keep(dir.filePath(u"none"_s), folder).error().code, u"file-not-read"_s);
-        QCOMPARE(keptplan::keep(dir.path(), folder).error().code, u"file-is-folder"_s);
-        QCOMPARE(keptplan::keep(file, dir.filePath(u"nowhere"_s)).error().code, u"file-not-written"_s);
+        keptplan::forget(kept, folder);
+        QVERIFY(!QFile::exists(kept));
     }
 
     void sweepsWhatNobodyNeeds()

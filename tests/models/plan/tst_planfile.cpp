@@ -82,11 +82,11 @@ private Q_SLOTS:
         QCOMPARE(plan.payloadOf(plan.letters[1]).value(), QByteArray(R"({"n":1,"version":8.0})"));
         auto other = plan.letters[1];
         other.payload = Slice::of("no JSON");
-        QCOMPARE(plan.payloadOf(other).error(), u"does-not-apply"_s);
+        QCOMPARE(codeName(plan.payloadOf(other).error()), u"does-not-apply"_s);
         other.payload = {};
-        QCOMPARE(plan.payloadOf(other).error(), u"no-payload"_s);
+        QCOMPARE(codeName(plan.payloadOf(other).error()), u"no-payload"_s);
         other.protection = Protection::DecryptedHere;
-        QCOMPARE(plan.payloadOf(other).error(), u"payload-left-out"_s);
+        QCOMPARE(codeName(plan.payloadOf(other).error()), u"payload-left-out"_s);
     }
 
     void decryptedTextIsWrittenOnlyWhenAskedFor()
@@ -100,7 +100,7 @@ private Q_SLOTS:
         QVERIFY(!test::contentOf(path()).contains("secret"));
         auto opened = openPlan({.file = path()});
         QCOMPARE(opened->leftOut, 1);
-        QCOMPARE(opened->redrivePlan().payloadOf(opened->letters[1]).error(), u"payload-left-out"_s);
+        QCOMPARE(codeName(opened->redrivePlan().payloadOf(opened->letters[1]).error()), u"payload-left-out"_s);
         QCOMPARE(RedrivePlan::ownPayload(opened->letters[0]).value(), QByteArray("{\"n\":0}"));
 
         written = writePlan({.file = path(), .replace = true, .decrypted = true, .plan = plan});

@@ -62,10 +62,14 @@ private Q_SLOTS:
             = [](const char *name, const char *from, const char *to, const QString &code, const QString &member = {}) {
                   QTest::newRow(name) << QByteArray(from) << QByteArray(to) << code << member;
               };
-        row("newer", "\"version\":1,\"program\"", "\"version\":2,\"program\"", u"plan-newer"_s);
-        row("much newer", "\"version\":1,\"program\"", "\"version\":2,\"x\":[],\"program\"", u"plan-newer"_s);
-        row("no version", "\"version\":1,\"program\"", "\"program\"", u"plan-foreign"_s);
-        row("version 0", "\"version\":1,\"program\"", "\"version\":0,\"program\"", u"plan-foreign"_s);
+        row("newer", "\"version\":2,\"program\"", "\"version\":3,\"program\"", u"plan-newer"_s);
+        row("much newer", "\"version\":2,\"program\"", "\"version\":3,\"x\":[],\"program\"", u"plan-newer"_s);
+        row("version 1 with members of 2", "\"version\":2,\"program\"", "\"version\":1,\"program\"",
+            u"plan-unknown-member"_s, u"account"_s);
+        row("other side effects", "\"sideEffects\":\"allow\"", "\"sideEffects\":\"all\"", u"plan-wrong-member"_s,
+            u"sideEffects"_s);
+        row("no version", "\"version\":2,\"program\"", "\"program\"", u"plan-foreign"_s);
+        row("version 0", "\"version\":2,\"program\"", "\"version\":0,\"program\"", u"plan-foreign"_s);
         row("other format", "office/plan", "office/plans", u"plan-foreign"_s);
         row("not json", "{", "[", u"plan-foreign"_s);
         row("in the head", "\"reason\"", "\"startAt\":1,\"reason\"", unknown, u"startAt"_s);

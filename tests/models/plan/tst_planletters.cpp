@@ -70,7 +70,7 @@ private Q_SLOTS:
         }
         QVERIFY(QFile::remove(path()));
         QVERIFY(plan.redrivePlan().wholeOf(plan.letters[2]));
-        QCOMPARE(plan.redrivePlan().wholeOf(plan.letters[3]).error(), u"plan-file-changed"_s);
+        QCOMPARE(codeName(plan.redrivePlan().wholeOf(plan.letters[3]).error()), u"plan-file-changed"_s);
     }
 
     //! 20 letters of 1 MB are held in less than one of them.
@@ -131,7 +131,7 @@ private Q_SLOTS:
         file.close();
         if (how == 5)
             QVERIFY(QFile::remove(path()));
-        QCOMPARE(plan.whole(plan.letters[1]).error(), u"plan-file-changed"_s);
+        QCOMPARE(codeName(plan.whole(plan.letters[1]).error()), u"plan-file-changed"_s);
     }
 
     void manyLines()

@@ -74,7 +74,7 @@ private Q_SLOTS:
         QVERIFY(QFile::remove(m_dir->filePath(u"plan.jsonl"_s)));
         runner.start();
         QVERIFY(reaches(State::Paused));
-        QCOMPARE(runner.haltCode(), u"plan-file-changed"_s);
+        QCOMPARE(codeName(runner.haltReason()), u"plan-file-changed"_s);
         QCOMPARE(count(RowState::NotStarted), 60);
         QVERIFY(m_broker->pushes.calls().empty());
         QCOMPARE(await(m_journal->entries())->size(), size_t(0));
@@ -95,14 +95,14 @@ private Q_SLOTS:
         });
         runner.start();
         QVERIFY(reaches(State::Paused));
-        QCOMPARE(runner.haltCode(), u"plan-file-changed"_s);
+        QCOMPARE(codeName(runner.haltReason()), u"plan-file-changed"_s);
         QVERIFY(count(RowState::Done) >= 10);
         QCOMPARE(count(RowState::Done) + count(RowState::NotStarted), 60);
         QCOMPARE(qsizetype(m_broker->stored().size()), count(RowState::Done));
         // What goes on with them reads from the same file.
         const auto rest = runner.planFor({RowState::NotStarted});
         QVERIFY(rest.whole);
-        QCOMPARE(rest.wholeOf(rest.letters.front()).error(), u"plan-file-changed"_s);
+        QCOMPARE(codeName(rest.wholeOf(rest.letters.front()).error()), u"plan-file-changed"_s);
     }
 
     void runnerDeletedWhileItReads()

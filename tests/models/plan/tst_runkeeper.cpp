@@ -46,7 +46,7 @@ private Q_SLOTS:
     void isLeftWithItsSession();
     void decryptedTextIsNotWritten();
     void aFewAreTriedOutAgain();
-    void whatIsReadFromALargeFileIsNotCopied();
+    void payloadsAreReadFromTheKeptPlan();
     void goesAwayInTheMiddle();
 
 private:
@@ -385,20 +385,23 @@ void RunKeeperTest::aFewAreTriedOutAgain()
     QVERIFY(rest->plan.head.pace.canary);
 }
 
-void RunKeeperTest::whatIsReadFromALargeFileIsNotCopied()
+void RunKeeperTest::payloadsAreReadFromTheKeptPlan()
 {
     auto plan = saved();
-    plan.whole = [](const DeadLetter &) { return std::unexpected(u"plan-file-changed"_s); };
-    plan.payloadBytes = RunKeeper::mostCopied + 1;
+    const DeadLetter first = plan.letters.front();
+    const auto isReplaced = std::make_shared<bool>(false);
+    plan.whole = [first, isReplaced](const DeadLetter &) -> std::expected<DeadLetter, LetterRefusal> {
+        if (*isReplaced)
+            return std::unexpected(LetterRefusal{VerdictCode::PlanFileChanged});
+        return first;
+    };
+    DeadLetter held = first;
+    held.payload = {};
+    plan.letters = {held};
     QVERIFY(await(keep().begin(plan)));
-    QCOMPARE(files(), QStringList());
-    QCOMPARE(record().planFile, QString());
-    const qint64 id = m_runner->run();
-    m_runner.reset();
-    QTRY_COMPARE(await(m_journal->interruptedRuns())->size(), size_t(1));
-    QCOMPARE(await(RunKeeper::take(m_journal.get(), id)).error().code, u"run-not-kept"_s);
-    QCOMPARE(await(m_journal->interruptedRuns())->size(), size_t(1));
-    QVERIFY(await(RunKeeper::giveUp(m_journal.get(), id)));
+    *isReplaced = true;
+    QCOMPARE(files().size(), 1);
+    QCOMPARE(m_runner->plan().wholeOf(held).value().payload.bytes(), first.payload.bytes());
 }
 
 //! The run is thrown away while its plan is written, or its row.

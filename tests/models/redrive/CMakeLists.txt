@@ -1,5 +1,5 @@
 # Tests of models/redrive
-dlo_add_test(NAME tst_impact SOURCES tst_impact.cpp LINK dlo_redrive)
+dlo_add_test(NAME tst_effects SOURCES tst_effects.cpp LINK dlo_redrive)
 dlo_add_test(NAME tst_plantotals SOURCES tst_plantotals.cpp LINK dlo_redrive dlo_fakebroker)
 dlo_add_test(NAME tst_fidelity SOURCES tst_fidelity.cpp LINK dlo_redrive)
 dlo_add_test(NAME tst_fidelitypractice SOURCES tst_fidelitypractice.cpp
@@ -9,7 +9,7 @@ dlo_add_test(NAME tst_fidelityezgh SOURCES tst_fidelityezgh.cpp
 dlo_add_test(NAME tst_redrivesiblings SOURCES tst_redrivesiblings.cpp
     LINK dlo_redrive dlo_practice dlo_testsupport SECONDS 120)
 dlo_add_test(NAME tst_redriveparts SOURCES tst_redriveparts.cpp LINK dlo_redrive dlo_testsupport dlo_fakebroker)
-foreach(name tst_dryrun tst_journalruns tst_redrivepush tst_redriverunner tst_redriverunnermany tst_redriverunnerstates
+foreach(name tst_preflight tst_journalruns tst_redrivepush tst_redriverunner tst_redriverunnermany tst_redriverunnerstates
         tst_redrivefaults tst_redrivescheduled)
     dlo_add_test(NAME ${name} SOURCES ${name}.cpp redrivefixture.h runnerfixture.h journalpeek.cpp journalpeek.h
         LINK dlo_redriveclaims dlo_testsupport dlo_fakebroker SECONDS 600)
@@ -41,4 +41,8 @@ dlo_add_test(NAME tst_journalupgrade SOURCES tst_journalupgrade.cpp journalfixtu
 foreach(name tst_redrivekill tst_redrivefaultrun tst_journalkey tst_journalupgrade tst_redrivepurge)
     target_compile_definitions(${name} PRIVATE REDRIVE_HELPER="$<TARGET_FILE:redrivehelper>")
     add_dependencies(${name} redrivehelper)
+endforeach()
+foreach(name tst_preflightproperty tst_sideeffects)
+    dlo_add_test(NAME ${name} SOURCES ${name}.cpp queenworld.h
+        LINK dlo_plan dlo_archive dlo_practice dlo_testsupport dlo_fakebroker dlo_sqsstub SECONDS 240)
 endforeach()

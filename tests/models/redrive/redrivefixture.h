@@ -88,11 +88,11 @@ protected:
     {
         switch (action) {
         case RedriveAction::Replay:
-            return await(m_redriver->replay(m_letter, std::nullopt));
+            return await(m_redriver->execute(RedriveRequest::replay(m_letter, std::nullopt)));
         case RedriveAction::Republish:
-            return await(m_redriver->republish(m_letter, fixed, home, true));
+            return await(m_redriver->execute(RedriveRequest::republish(m_letter, fixed, home, true)));
         case RedriveAction::Push:
-            return await(m_redriver->push(m_letter, fixed, home));
+            return await(m_redriver->execute(RedriveRequest::push(m_letter, fixed, home)));
         case RedriveAction::MoveAll:
             return await(m_redriver->moveAll({.queue = m_letter.address.queue}));
         case RedriveAction::Purge:
@@ -100,7 +100,7 @@ protected:
         case RedriveAction::Remove:
             break;
         }
-        return await(m_redriver->remove(m_letter, u"not needed"_s));
+        return await(m_redriver->execute(RedriveRequest::remove(m_letter, u"not needed"_s)));
     }
 
     //! The one unfinished entry.
@@ -113,7 +113,8 @@ protected:
     JournalEntry afterUnknownPush(bool removeOriginal = true)
     {
         m_broker->pushes.failNext(timeout);
-        const Verdict verdict = await(m_redriver->republish(m_letter, fixed, home, removeOriginal));
+        const Verdict verdict
+            = await(m_redriver->execute(RedriveRequest::republish(m_letter, fixed, home, removeOriginal)));
         return verdict.outcome == Outcome::Unknown ? open() : JournalEntry{};
     }
 

@@ -111,7 +111,7 @@ protected:
         return reaches(RedriveRunner::State::Finished);
     }
     [[nodiscard]] qsizetype count(RowState state) const { return m_runner->counts().of(state); }
-    [[nodiscard]] QString codeOf(int row) const { return m_runner->row(row).code; }
+    [[nodiscard]] QString codeOf(int row) const { return codeName(m_runner->row(row)); }
 
     //! The counts add up, and are those of the rows.
     void check()

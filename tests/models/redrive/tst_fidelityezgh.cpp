@@ -106,13 +106,16 @@ bool FidelityEzghTest::act(EzghPractice &practice, Way way, const DeadLetter &le
         return task && await(practice.client->move(*task))->moved == 1;
     }
     case Way::Republish:
-        return await(redriver.republish(letter, bytes, letter.home(), true)).outcome == Outcome::Done;
+        return await(redriver.execute(RedriveRequest::republish(letter, bytes, letter.home(), true))).outcome
+            == Outcome::Done;
     case Way::Edited:
-        return await(redriver.republish(letter, edited, letter.home(), true)).outcome == Outcome::Done;
+        return await(redriver.execute(RedriveRequest::republish(letter, edited, letter.home(), true))).outcome
+            == Outcome::Done;
     case Way::Copied:
-        return await(redriver.republish(letter, bytes, letter.home(), false)).outcome == Outcome::Done;
+        return await(redriver.execute(RedriveRequest::republish(letter, bytes, letter.home(), false))).outcome
+            == Outcome::Done;
     case Way::Push:
-        return await(redriver.push(letter, bytes, letter.home())).outcome == Outcome::Done;
+        return await(redriver.execute(RedriveRequest::push(letter, bytes, letter.home()))).outcome == Outcome::Done;
     }
     return false;
 }
@@ -198,7 +201,8 @@ void FidelityEzghTest::unknownIsNotRepeated()
     redriver.setBroker(practice.client.get());
     QVERIFY(await(practice.client->reserve(letter)).value_or(false)); // so that the next POST is the push
     practice.broker.arm(practice::Fault::CommitThenDrop, 1, 0, "POST");
-    const auto verdict = await(redriver.republish(letter, letter.payload.bytes(), letter.home(), true));
+    const auto verdict
+        = await(redriver.execute(RedriveRequest::republish(letter, letter.payload.bytes(), letter.home(), true)));
     QCOMPARE(verdict.outcome, Outcome::Unknown);
     QCOMPARE(practice.lying(names::orders).size(), 2U);
     QCOMPARE(practice.lying(names::dead).size(), 1U); // nothing is removed before its replacement was accepted
@@ -207,7 +211,7 @@ void FidelityEzghTest::unknownIsNotRepeated()
     QCOMPARE(open->size(), 1U);
     const auto resolved = await(redriver.resolve(open->front()));
     QVERIFY(resolved.outcome == Outcome::Unknown);
-    QCOMPARE(resolved.code, u"too-late"_s);
+    QCOMPARE(codeName(resolved), u"too-late"_s);
     QCOMPARE(practice.lying(names::orders).size(), 2U);
 }
 

@@ -5,12 +5,11 @@
 // against what the fidelity report and the impact said before.
 
 #include "redrive/fidelity.h"
-#include "redrive/impact.h"
+#include "redrive/preflight.h"
 #include "redrive/redriver.h"
 
 #include "app/practice/rawclient.h"
 #include "brokers/brokerregistry.h"
-#include "letters/letterstore.h"
 #include "practice/practicebroker.h"
 #include "support/await.h"
 
@@ -72,7 +71,7 @@ private:
     [[nodiscard]] std::vector<DeadLetter> listed() const;
     Verdict act(Way way, const DeadLetter &letter);
     void holdAgainst(const Fidelity &said, const Arrived &copy, const DeadLetter &letter, const QByteArray &sent);
-    void holdAgainst(const Impact &said, const QString &copyId, bool removes);
+    void holdAgainst(const PreflightReport &said, const QString &copyId, bool removes);
 
     std::unique_ptr<practice::PracticeBroker> m_practice;
     std::unique_ptr<Broker> m_broker;
@@ -162,19 +161,19 @@ Verdict FidelityPracticeTest::act(Way way, const DeadLetter &letter)
     const auto bytes = letter.payload.bytes();
     switch (way) {
     case Way::Replay:
-        return await(redriver.replay(letter, std::nullopt));
+        return await(redriver.execute(RedriveRequest::replay(letter, std::nullopt)));
     case Way::Republish:
-        return await(redriver.republish(letter, bytes, home, true));
+        return await(redriver.execute(RedriveRequest::republish(letter, bytes, home, true)));
     case Way::Edited:
-        return await(redriver.republish(letter, edited, home, true));
+        return await(redriver.execute(RedriveRequest::republish(letter, edited, home, true)));
     case Way::Copied:
-        return await(redriver.republish(letter, bytes, home, false));
+        return await(redriver.execute(RedriveRequest::republish(letter, bytes, home, false)));
     case Way::Push:
-        return await(redriver.push(letter, bytes, home));
+        return await(redriver.execute(RedriveRequest::push(letter, bytes, home)));
     case Way::Remove:
         break;
     }
-    return await(redriver.remove(letter, u"not needed"_s));
+    return await(redriver.execute(RedriveRequest::remove(letter, u"not needed"_s)));
 }
 
 void FidelityPracticeTest::isAsSaid_data()
@@ -220,13 +219,15 @@ void FidelityPracticeTest::isAsSaid()
         : way == Way::Push                 ? RedriveAction::Push
                                            : RedriveAction::Republish;
     const QByteArray sent = way == Way::Edited ? QByteArray(edited) : letter.payload.bytes();
-    LetterStore store;
-    store.append(all);
+
     const auto &capabilities = m_broker->info().capabilities;
     const bool removes = way != Way::Copied && way != Way::Push;
-    const auto impact = impactOf(
-        letter, {.action = action, .removesOriginal = removes, .knownQueues = {u"orders"_s}, .listComplete = true},
-        capabilities, store);
+    Preflight preflight(
+        RedrivePlan::of({.action = action, .letter = letter, .removeOriginal = removes, .payload = sent}), {},
+        *m_journal);
+    preflight.setBroker(m_broker.get());
+    preflight.start();
+    QTRY_COMPARE(preflight.state(), Preflight::State::Finished);
     FidelityQuestion question{.action = action, .editsPayload = way == Way::Edited};
     if (const auto normaliser = m_broker->normaliser())
         question.storedOtherwise = normaliser(sent)->bytes != sent;
@@ -246,7 +247,7 @@ void FidelityPracticeTest::isAsSaid()
     }
     if (QTest::currentTestFailed())
         return;
-    holdAgainst(impact, copyId, removes);
+    holdAgainst(preflight.report(), copyId, removes);
 }
 
 void FidelityPracticeTest::holdAgainst(const Fidelity &said, const Arrived &copy, const DeadLetter &letter,
@@ -316,7 +317,7 @@ void FidelityPracticeTest::holdAgainst(const Fidelity &said, const Arrived &copy
     }
 }
 
-void FidelityPracticeTest::holdAgainst(const Impact &said, const QString &copyId, bool removes)
+void FidelityPracticeTest::holdAgainst(const PreflightReport &said, const QString &copyId, bool removes)
 {
     const auto says = [&said](Effect effect) { return std::ranges::contains(said.effects, effect); };
     // Groups that had read it, or let it die.
@@ -340,7 +341,7 @@ void FidelityPracticeTest::holdAgainst(const Impact &said, const QString &copyId
     rows.sort();
     QStringList left = removes ? QStringList{u"search"_s} : deadIn;
     if (says(Effect::OtherGroupsRowsGo)) {
-        QCOMPARE(said.otherGroups, QStringList{u"search"_s});
+        QCOMPARE(said.alsoRemoved.keys(), QStringList{u"search"_s});
         left.removeAll(u"search"_s);
     }
     QCOMPARE(rows, left);

@@ -69,7 +69,7 @@ void JournalFileTest::settingsOfTheFile()
     Journal journal(m_file);
     QVERIFY(await(journal.ready()));
     QCOMPARE(peek(m_file, u"PRAGMA journal_mode"_s), QStringList{u"wal"_s});
-    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"5"_s});
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"6"_s});
 }
 
 //! A file of an earlier version is brought up to date and keeps what it remembers.
@@ -92,9 +92,11 @@ void JournalFileTest::upgrades()
         id = await(journal.claim(wanted, sampleLetter(1))).value_or(0);
         QVERIFY(await(journal.advance(id, Step::Unknown)));
     }
-    QStringList statements{u"DROP INDEX followed"_s, u"DROP INDEX died_of_run"_s, u"DROP INDEX died_as"_s,
-                           u"DROP INDEX died_sent_as"_s, u"DROP TABLE alerts"_s};
-    QStringList columns{u"died_at"_s, u"died_as"_s, u"died_by"_s};
+    QStringList statements{u"DROP INDEX followed"_s,        u"DROP INDEX died_of_run"_s,
+                           u"DROP INDEX died_as"_s,         u"DROP INDEX died_sent_as"_s,
+                           u"DROP TABLE alerts"_s,          u"DROP INDEX side_effects_of_run"_s,
+                           u"DROP TABLE pending_removals"_s};
+    QStringList columns{u"died_at"_s, u"died_as"_s, u"died_by"_s, u"account"_s, u"side_effect"_s};
     if (version < 4) {
         statements += QStringList{u"DROP INDEX by_run"_s, u"DROP TABLE runs"_s};
         columns += {u"who"_s, u"run"_s, u"new_message_id"_s, u"letter_hash"_s, u"sent_hash"_s};
@@ -122,7 +124,7 @@ void JournalFileTest::upgrades()
     QCOMPARE(await(journal.followed(entry().broker, 0))->size(), size_t(1));
     QCOMPARE(await(journal.noteDiedAgain(*next, sampleLetter(3).key(), 7)), true);
     QVERIFY(await(journal.addAlert({.queue = u"orders"_s})));
-    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"5"_s});
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"6"_s});
 }
 
 void JournalFileTest::survivesReopening()

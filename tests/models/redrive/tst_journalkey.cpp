@@ -73,7 +73,7 @@ void JournalKeyTest::makeFormer(const DeadLetter &letter, const QByteArray &payl
     {
         Journal made(m_file);
         JournalEntry one = entry();
-        one.newTransactionId = formerTransactionId(letter, payload);
+        one.newTransactionId = sharedTransactionId(sampleLetter(1), payload);
         const auto id = await(made.claim(one, letter));
         QVERIFY(id);
         QVERIFY(await(made.release(*id, Step::Unknown, u"timeout"_s)));
@@ -182,7 +182,7 @@ void JournalKeyTest::fileOfBeforeThereWasAKey()
     Journal journal(m_file);
     QVERIFY(await(journal.ready()));
     QCOMPARE(keyOf(journal).size(), 32);
-    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"5"_s});
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"6"_s});
     const auto unfinished = await(journal.unfinished());
     QCOMPARE(unfinished->size(), 1U);
     // What it sent is found out under the id it was sent under, with the payload read again.
@@ -195,14 +195,14 @@ void JournalKeyTest::fileOfBeforeThereWasAKey()
     QCOMPARE(verdict.outcome, Outcome::Done);
     QCOMPARE(broker.pushes.count(), 1);
     const PushItem item = std::get<0>(broker.pushes.calls()[0]);
-    QCOMPARE(item.transactionId, formerTransactionId(letter, payload));
+    QCOMPARE(item.transactionId, sharedTransactionId(sampleLetter(1), payload));
     QCOMPARE(item.payload, payload);
     // And it counts as sent before, should the letter still be listed.
-    const auto again = await(redriver.republish(letter, payload, entry().to, true));
+    const auto again = await(redriver.execute(RedriveRequest::republish(letter, payload, entry().to, true)));
     QCOMPARE(again.outcome, Outcome::Refused);
-    QCOMPARE(again.code, u"sent-before"_s);
+    QCOMPARE(codeName(again), u"sent-before"_s);
     QVERIFY(again.newTransactionId != item.transactionId);
-    const auto meant = await(redriver.republish(letter, payload, entry().to, true, true));
+    const auto meant = await(redriver.execute(RedriveRequest::republish(letter, payload, entry().to, true, true)));
     QVERIFY(meant.outcome != Outcome::Refused);
 }
 
@@ -257,7 +257,7 @@ void JournalKeyTest::goesOnAfterDamage()
         QVERIFY(!await(journal->claim(entry(), sampleLetter(201))));
     } else {
         journal.reset();
-        damage(qint64(16) * 4096);
+        damage(qint64(24) * 4096);
         journal = std::make_unique<Journal>(m_file);
         QVERIFY(!await(journal->ready()));
         QVERIFY(journal->idKey().isEmpty());
@@ -296,12 +296,13 @@ void JournalKeyTest::republishWaitsForTheKey()
     broker.setLetters({sampleLetter(1)});
     Redriver redriver({.broker = u"broker"_s}, journal);
     redriver.setBroker(&broker);
-    auto task = redriver.republish(sampleLetter(1), "{}", entry().to, true);
+    auto task = redriver.execute(RedriveRequest::republish(sampleLetter(1), "{}", entry().to, true));
     QVERIFY(redriver.isBusy(sampleLetter(1).key()));
-    QCOMPARE(await(redriver.republish(sampleLetter(1), "{}", entry().to, true)).code, u"busy"_s);
+    QCOMPARE(codeName(await(redriver.execute(RedriveRequest::republish(sampleLetter(1), "{}", entry().to, true)))),
+             u"busy"_s);
     const Verdict verdict = await(std::move(task));
     QCOMPARE(verdict.outcome, Outcome::Done);
-    QCOMPARE(verdict.newTransactionId, derivedTransactionId(sampleLetter(1), "{}", journal.idKey()));
+    QCOMPARE(verdict.newTransactionId, sharedTransactionId(sampleLetter(1), "{}"));
     QVERIFY(!verdict.newTransactionId.isEmpty());
 }
 
@@ -313,9 +314,9 @@ void JournalKeyTest::nothingIsSentWithoutAKey()
     broker.setLetters({sampleLetter(1)});
     Redriver redriver({.broker = u"broker"_s}, journal);
     redriver.setBroker(&broker);
-    const Verdict verdict = await(redriver.republish(sampleLetter(1), "{}", entry().to, true));
+    const Verdict verdict = await(redriver.execute(RedriveRequest::republish(sampleLetter(1), "{}", entry().to, true)));
     QCOMPARE(verdict.outcome, Outcome::Refused);
-    QCOMPARE(verdict.code, u"journal"_s);
+    QCOMPARE(codeName(verdict), u"journal"_s);
     QCOMPARE(broker.pushes.count(), 0);
     QVERIFY(!redriver.isBusy(sampleLetter(1).key()));
 }

@@ -78,7 +78,7 @@ void JournalUpgradeTest::verifyWhole()
     const auto entries = await(journal.entries());
     QVERIFY(entries);
     QCOMPARE(entries->size(), size_t(3));
-    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"5"_s});
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"6"_s});
     const JournalEntry &sent = entries->at(2);
     QCOMPARE(sent.id, 1);
     QCOMPARE(sent.letter, sampleLetter(1).key());
@@ -126,7 +126,7 @@ void JournalUpgradeTest::isTheSameAsANewOne()
         QVERIFY(await(upgraded.ready()));
         QVERIFY(await(made.ready()));
     }
-    for (const QString &table : {u"entries"_s, u"alerts"_s, u"runs"_s}) {
+    for (const QString &table : {u"entries"_s, u"alerts"_s, u"runs"_s, u"pending_removals"_s}) {
         const auto sql = u"SELECT name||' '||type||' '||\"notnull\"||' '||ifnull(dflt_value,'') FROM "
                          "pragma_table_info('%1') ORDER BY name"_s.arg(table);
         QVERIFY(peek(fresh, sql).size() > 5);

@@ -184,9 +184,10 @@ void RedriveFaultsTest::judge()
         const bool right = claims::agrees(said.state, {.copies = copies(id), .made = made, .isThere = isThere(row)});
         if (!right) {
             ++m_misreported;
-            m_words.append(u"%1: state %2 (%3), %4 copies, %5"_s.arg(id, QString::number(int(said.state)), said.code)
-                               .arg(copies(id))
-                               .arg(isThere(row) ? u"there"_s : u"not there"_s));
+            m_words.append(
+                u"%1: state %2 (%3), %4 copies, %5"_s.arg(id, QString::number(int(said.state)), codeName(said))
+                    .arg(copies(id))
+                    .arg(isThere(row) ? u"there"_s : u"not there"_s));
         }
     }
 }
@@ -197,7 +198,7 @@ void RedriveFaultsTest::judgeResolved(const Verdict &verdict)
     const bool right = claims::agrees(verdict, {.copies = copies(id), .isThere = m_broker->isThere(verdict.letter)});
     if (!right) {
         ++m_misreported;
-        m_words.append(u"%1 resolved as %2 (%3)"_s.arg(id, QString::number(int(verdict.outcome)), verdict.code));
+        m_words.append(u"%1 resolved as %2 (%3)"_s.arg(id, QString::number(int(verdict.outcome)), codeName(verdict)));
     }
 }
 

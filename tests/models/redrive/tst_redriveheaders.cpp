@@ -58,7 +58,7 @@ private:
     }
     Verdict republish(const std::optional<std::vector<Header>> &headers)
     {
-        return await(m_redriver->republish(m_letter, fixed, home, true, false, headers));
+        return await(m_redriver->execute(RedriveRequest::republish(m_letter, fixed, home, true, false, headers)));
     }
     PushItem pushedItem(size_t number) { return std::get<0>(m_broker->pushes.calls().at(number)); }
 };
@@ -76,9 +76,9 @@ void RedriveHeadersTest::ownGoAlong()
     QCOMPARE(republish(std::nullopt).outcome, Outcome::Done);
     QCOMPARE(pushedItem(0).headers, ownSent);
     // Nothing was changed, so it is the same message as it would be without any.
-    QCOMPARE(pushedItem(0).transactionId, derivedTransactionId(m_letter, fixed, m_journal->idKey()));
+    QCOMPARE(pushedItem(0).transactionId, sharedTransactionId(m_letter, fixed));
     m_broker->setLetters({m_letter});
-    QCOMPARE(republish(own).code, u"sent-before"_s); // what was handed over is what was there
+    QCOMPARE(codeName(republish(own)), u"sent-before"_s); // what was handed over is what was there
 }
 
 void RedriveHeadersTest::editedGoInTheirPlace()
@@ -88,7 +88,7 @@ void RedriveHeadersTest::editedGoInTheirPlace()
     QCOMPARE(pushedItem(0).headers, edited);
     QCOMPARE(pushedItem(0).payload, fixed);
     QCOMPARE(pushedItem(0).transactionId, verdict.newTransactionId);
-    QCOMPARE(verdict.newTransactionId, derivedTransactionId(m_letter, fixed, m_journal->idKey(), edited));
+    QCOMPARE(verdict.newTransactionId, sharedTransactionId(m_letter, fixed, edited));
     const auto entries = await(m_journal->entries());
     QCOMPARE(await(m_journal->sentHeaders(entries->front().id)).value(), std::optional(edited));
     QCOMPARE(await(m_journal->kept(entries->front().id))->headers, own); // the letter as it was
@@ -107,7 +107,7 @@ void RedriveHeadersTest::whatTheBrokerDoesNotTake()
     QFETCH(std::vector<Header>, headers);
     const auto verdict = republish(headers);
     QCOMPARE(verdict.outcome, Outcome::Refused);
-    QTEST(verdict.code, "code");
+    QTEST(codeName(verdict), "code");
     QCOMPARE(m_broker->pushes.count(), 0);
     QVERIFY(await(m_journal->entries())->empty());
     QVERIFY(!m_redriver->isBusy(m_letter.key()));
@@ -116,7 +116,7 @@ void RedriveHeadersTest::whatTheBrokerDoesNotTake()
 void RedriveHeadersTest::brokerWithoutHeaders()
 {
     carry(false);
-    QCOMPARE(republish(edited).code, u"headers-not-carried"_s);
+    QCOMPARE(codeName(republish(edited)), u"headers-not-carried"_s);
     QCOMPARE(m_broker->pushes.count(), 0);
     QCOMPARE(republish(std::nullopt).outcome, Outcome::Done);
     QVERIFY(pushedItem(0).headers.empty());
@@ -143,17 +143,16 @@ void RedriveHeadersTest::idTellsThemApart()
         own,
     };
     QVERIFY(await(m_journal->ready())); // it has the key
-    QSet<QString> ids{derivedTransactionId(m_letter, fixed, m_journal->idKey())};
+    QSet<QString> ids{sharedTransactionId(m_letter, fixed)};
     for (const auto &list : lists)
-        ids.insert(derivedTransactionId(m_letter, fixed, m_journal->idKey(), list));
+        ids.insert(sharedTransactionId(m_letter, fixed, list));
     QCOMPARE(ids.size(), qsizetype(lists.size()) + 1);
-    QVERIFY(!ids.contains(derivedTransactionId(m_letter, "{}", m_journal->idKey(), edited)));
+    QVERIFY(!ids.contains(sharedTransactionId(m_letter, "{}", edited)));
     // Equal lists, however they are held in memory.
     const std::vector<Header> null{{.name = QString(), .type = QString(), .value = QByteArray()}};
     const std::vector<Header> empty{{.name = u""_s, .type = u""_s, .value = QByteArray("")}};
     QCOMPARE(null, empty);
-    QCOMPARE(derivedTransactionId(m_letter, fixed, m_journal->idKey(), null),
-             derivedTransactionId(m_letter, fixed, m_journal->idKey(), empty));
+    QCOMPARE(sharedTransactionId(m_letter, fixed, null), sharedTransactionId(m_letter, fixed, empty));
     // A list that is sent as the letter's own is not a change.
     const auto rules = m_broker->info().capabilities.headers;
     QVERIFY(!Redriver::changedHeaders(rules, m_letter, std::nullopt));
@@ -166,7 +165,7 @@ void RedriveHeadersTest::anotherMessageForTheJournal()
 {
     QCOMPARE(republish(edited).outcome, Outcome::Done);
     m_broker->setLetters({m_letter}); // listed all the same
-    QCOMPARE(republish(edited).code, u"sent-before"_s);
+    QCOMPARE(codeName(republish(edited)), u"sent-before"_s);
     auto other = edited;
     other[0].value = "3";
     QCOMPARE(republish(other).outcome, Outcome::Done);
@@ -204,7 +203,9 @@ void RedriveHeadersTest::unknownOutcome()
     m_broker->pushes.failNext(timeout);
     const auto headers = changed ? std::optional(edited) : std::nullopt;
     const auto payload = m_letter.payload.bytes();
-    QCOMPARE(await(m_redriver->republish(m_letter, payload, home, true, false, headers)).outcome, Outcome::Unknown);
+    QCOMPARE(
+        await(m_redriver->execute(RedriveRequest::republish(m_letter, payload, home, true, false, headers))).outcome,
+        Outcome::Unknown);
     const auto entry = open();
     QCOMPARE(await(m_journal->sentHeaders(entry.id)).value().has_value(), protection == Protection::Plain || !changed);
     if (!sameProcess) {
@@ -214,7 +215,7 @@ void RedriveHeadersTest::unknownOutcome()
     }
     const auto verdict = await(m_redriver->resolve(entry));
     if (!pushedAgain) {
-        QCOMPARE(verdict.code, u"payload-not-kept"_s);
+        QCOMPARE(codeName(verdict), u"payload-not-kept"_s);
         QCOMPARE(m_broker->pushes.count(), 1);
         return;
     }

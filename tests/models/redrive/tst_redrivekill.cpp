@@ -128,7 +128,7 @@ void RedriveKillTest::headersOfTheKilled()
     QCOMPARE(broker.stored().size(), size_t(1));
     QCOMPARE(broker.stored().front().headers, expected);
     QCOMPARE(broker.stored().front().transactionId,
-             derivedTransactionId(sampleLetter(1), broker.stored().front().payload, journal.idKey(), expected));
+             sharedTransactionId(sampleLetter(1), broker.stored().front().payload, expected));
 }
 
 void RedriveKillTest::oneOfTwoProcessesClaims()

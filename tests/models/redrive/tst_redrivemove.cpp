@@ -57,7 +57,7 @@ private Q_SLOTS:
             MoveTask{.id = u"m"_s, .queue = u"orders-dead"_s, .state = MoveState::Running, .joined = true});
         const auto verdict = await(m_redriver->moveAll({.queue = u"orders-dead"_s}));
         QCOMPARE(verdict.outcome, Outcome::Done);
-        QCOMPARE(verdict.code, u"move-joined"_s);
+        QCOMPARE(codeName(verdict), u"move-joined"_s);
     }
 
     void refusedWithoutRequest_data()
@@ -87,7 +87,7 @@ private Q_SLOTS:
             m_redriver->moveAll({.queue = code == "no-destination"_L1 ? QString() : u"orders-dead"_s,
                                  .destination = destination.isEmpty() ? std::nullopt : std::optional(destination)}));
         QCOMPARE(verdict.outcome, Outcome::Refused);
-        QCOMPARE(verdict.code, code);
+        QCOMPARE(codeName(verdict), code);
         QCOMPARE(m_broker->moveStarts.count(), 0);
         QVERIFY(await(m_journal->entries())->empty());
     }
@@ -97,9 +97,9 @@ private Q_SLOTS:
         const auto letter = sampleLetter(1, u"orders-dead"_s);
         m_broker->setLetters({letter});
         m_broker->replays.hold();
-        auto replay = m_redriver->replay(letter, std::nullopt);
+        auto replay = m_redriver->execute(RedriveRequest::replay(letter, std::nullopt));
         QTRY_COMPARE(m_broker->replays.waiting(), 1);
-        QCOMPARE(await(m_redriver->moveAll({.queue = u"orders-dead"_s})).code, u"busy"_s);
+        QCOMPARE(codeName(await(m_redriver->moveAll({.queue = u"orders-dead"_s}))), u"busy"_s);
         QCOMPARE(await(m_redriver->moveAll({.queue = u"emails-dead"_s})).outcome, Outcome::Done);
         m_broker->openAll();
         QCOMPARE(await(std::move(replay)).outcome, Outcome::Done);
@@ -111,8 +111,8 @@ private Q_SLOTS:
         m_broker->moveStarts.failNext(timeout);
         QCOMPARE(await(m_redriver->moveAll({.queue = u"orders-dead"_s})).outcome, Outcome::Unknown);
         QCOMPARE(stepOnDisk(m_file), u"unknown"_s);
-        QCOMPARE(await(m_redriver->moveAll({.queue = u"orders-dead"_s})).code, u"unresolved"_s);
-        QCOMPARE(await(m_redriver->purge(u"orders-dead"_s)).code, u"unresolved"_s);
+        QCOMPARE(codeName(await(m_redriver->moveAll({.queue = u"orders-dead"_s}))), u"unresolved"_s);
+        QCOMPARE(codeName(await(m_redriver->purge(u"orders-dead"_s))), u"unresolved"_s);
         QCOMPARE(m_broker->moveStarts.count(), 1);
     }
 
@@ -154,7 +154,7 @@ private Q_SLOTS:
         m_broker->moveLists.alwaysAnswer(told);
         const auto verdict = await(m_redriver->resolve(open()));
         QTEST(verdict.outcome, "outcome");
-        QCOMPARE(verdict.code, code);
+        QCOMPARE(codeName(verdict), code);
         QCOMPARE(m_broker->moveStarts.count(), 0);
         QCOMPARE(await(m_journal->unfinished())->empty(), verdict.outcome != Outcome::Unknown);
     }

@@ -235,16 +235,17 @@ void RedrivePartsTest::ruling()
     QFETCH(const bool, mayHaveHappened);
     Verdict verdict;
     verdict.outcome = outcome;
-    verdict.code = code;
+    verdict.code = verdictCodeOf(code);
+    verdict.detail = code;
     if (kind >= 0)
         verdict.error = Error{.kind = ErrorKind(kind), .mayHaveHappened = mayHaveHappened};
     const RedriveRuling ruling = ruleOn(verdict);
     QTEST(ruling.state, "state");
     QTEST(ruling.mayTryAgain, "again");
-    QTEST(ruling.halt, "halt");
-    QTEST(ruling.trouble, "trouble");
+    QTEST(codeName(ruling.halt), "halt");
+    QTEST(codeName(ruling.trouble), "trouble");
     QVERIFY(ruling.state == RowState::Done || outcome == Outcome::Gone || outcome == Outcome::Duplicate
-            || !ruling.code.isEmpty());
+            || !codeName(ruling.why).isEmpty());
 }
 
 void RedrivePartsTest::prepared()
@@ -253,13 +254,13 @@ void RedrivePartsTest::prepared()
     QVERIFY(plan.payloadOf(sampleLetter(1)) == sampleLetter(1).payload.bytes());
     DeadLetter bare = sampleLetter(1);
     bare.payload = {};
-    QVERIFY(plan.payloadOf(bare) == std::unexpected(u"no-payload"_s));
+    QVERIFY(plan.payloadOf(bare) == std::unexpected(LetterRefusal{VerdictCode::NoPayload}));
     DeadLetter closed = sampleLetter(1);
     closed.protection = Protection::Envelope;
-    QVERIFY(plan.payloadOf(closed) == std::unexpected(u"not-decryptable"_s));
-    plan.payload = RedrivePlan::prepared({{sampleLetter(2).key(), "2"}}, u"does-not-apply"_s);
+    QVERIFY(plan.payloadOf(closed) == std::unexpected(LetterRefusal{VerdictCode::NotDecryptable}));
+    plan.payload = RedrivePlan::prepared({{sampleLetter(2).key(), "2"}}, VerdictCode::DoesNotApply);
     QVERIFY(plan.payloadOf(sampleLetter(2)) == QByteArray("2"));
-    QVERIFY(plan.payloadOf(sampleLetter(1)) == std::unexpected(u"does-not-apply"_s));
+    QVERIFY(plan.payloadOf(sampleLetter(1)) == std::unexpected(LetterRefusal{VerdictCode::DoesNotApply}));
     QVERIFY(plan.destinationOf(sampleLetter(9)) == (Destination{u"orders"_s, u"2"_s}));
     plan.to = Destination{u"elsewhere"_s, {}};
     QVERIFY(plan.destinationOf(sampleLetter(9)) == (Destination{u"elsewhere"_s, u"2"_s}));

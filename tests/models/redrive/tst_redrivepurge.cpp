@@ -107,7 +107,7 @@ void RedrivePurgeTest::refusedWithoutRequest()
     }
     const auto verdict = await(m_redriver->purge(code == "no-destination"_L1 ? QString() : u"orders"_s));
     QCOMPARE(verdict.outcome, Outcome::Refused);
-    QCOMPARE(verdict.code, code);
+    QCOMPARE(codeName(verdict), code);
     QCOMPARE(m_broker->purges.count(), 0);
     QVERIFY(entries().empty());
 }
@@ -138,15 +138,15 @@ void RedrivePurgeTest::answers()
     QCOMPARE(await(m_journal->unfinished())->size(), size_t(unknown ? 1 : 0));
     const auto again = await(m_redriver->purge(u"orders"_s, u"billing"_s));
     QCOMPARE(again.outcome, unknown ? Outcome::Refused : Outcome::Done);
-    QCOMPARE(again.code, unknown ? u"unresolved"_s : QString());
+    QCOMPARE(codeName(again), unknown ? u"unresolved"_s : QString());
 }
 
 void RedrivePurgeTest::notBesideAnotherAction()
 {
     m_broker->replays.hold();
-    auto replay = m_redriver->replay(letter(2, u"billing"_s), std::nullopt);
+    auto replay = m_redriver->execute(RedriveRequest::replay(letter(2, u"billing"_s), std::nullopt));
     QTRY_COMPARE(m_broker->replays.waiting(), 1);
-    QCOMPARE(await(m_redriver->purge(u"orders"_s)).code, u"busy"_s);
+    QCOMPARE(codeName(await(m_redriver->purge(u"orders"_s))), u"busy"_s);
     QCOMPARE(await(m_redriver->purge(u"emails"_s)).outcome, Outcome::Done);
     m_broker->openAll();
     QCOMPARE(await(std::move(replay)).outcome, Outcome::Done);
@@ -154,8 +154,8 @@ void RedrivePurgeTest::notBesideAnotherAction()
     auto purge = m_redriver->purge(u"orders"_s, u"nobody"_s);
     QTRY_COMPARE(m_broker->purges.waiting(), 1);
     QVERIFY(m_redriver->isBusy(letter(3, u"audit"_s).key()));
-    QCOMPARE(await(m_redriver->remove(letter(3, u"audit"_s), u"x"_s)).code, u"busy"_s);
-    QCOMPARE(await(m_redriver->purge(u"orders"_s)).code, u"busy"_s);
+    QCOMPARE(codeName(await(m_redriver->execute(RedriveRequest::remove(letter(3, u"audit"_s), u"x"_s)))), u"busy"_s);
+    QCOMPARE(codeName(await(m_redriver->purge(u"orders"_s))), u"busy"_s);
     m_broker->openAll();
     QCOMPARE(await(std::move(purge)).outcome, Outcome::Done);
     QCOMPARE(await(m_redriver->purge(u"orders"_s)).outcome, Outcome::Done);
@@ -170,13 +170,13 @@ void RedrivePurgeTest::notBesideAnotherProcess()
     for (const auto &group : {QString(), u"audit"_s}) {
         const auto verdict = await(m_redriver->purge(u"orders"_s, group));
         QCOMPARE(verdict.outcome, Outcome::Refused);
-        QCOMPARE(verdict.code, u"busy"_s);
+        QCOMPARE(codeName(verdict), u"busy"_s);
     }
     QCOMPARE(m_broker->purges.count(), 0);
     QCOMPARE(await(m_redriver->purge(u"orders"_s, u"billing"_s)).outcome, Outcome::Done);
     QCOMPARE(await(m_redriver->purge(u"emails"_s)).outcome, Outcome::Done);
     QVERIFY(await(other.release(*id, Step::Unknown)).has_value());
-    QCOMPARE(await(m_redriver->purge(u"orders"_s)).code, u"unresolved"_s);
+    QCOMPARE(codeName(await(m_redriver->purge(u"orders"_s))), u"unresolved"_s);
 }
 
 //! The power fails while the request is under way: nobody knows what became of it, and it is asked about.
@@ -188,13 +188,13 @@ void RedrivePurgeTest::killedWhilePurging()
     while (!process.canReadLine() && process.waitForReadyRead(20'000)) { }
     QCOMPARE(process.readLine().trimmed(), "stopped");
     QCOMPARE(stepOnDisk(m_file), u"sending"_s);
-    QCOMPARE(await(m_redriver->purge(u"orders"_s)).code, u"busy"_s); // it lives
+    QCOMPARE(codeName(await(m_redriver->purge(u"orders"_s))), u"busy"_s); // it lives
     process.kill();
     QVERIFY(process.waitForFinished());
     const JournalEntry entry = open();
     QCOMPARE(entry.action, RedriveAction::Purge);
     QCOMPARE(entry.step, Step::Unknown);
-    QCOMPARE(await(m_redriver->purge(u"orders"_s)).code, u"unresolved"_s);
+    QCOMPARE(codeName(await(m_redriver->purge(u"orders"_s))), u"unresolved"_s);
     QCOMPARE(m_broker->purges.count(), 0);
     m_broker->setLetters({});
     QCOMPARE(await(m_redriver->resolve(entry)).outcome, Outcome::Done);
@@ -237,7 +237,7 @@ void RedrivePurgeTest::findsOut()
     m_broker->setLetters(letters);
     const auto verdict = await(m_redriver->resolve(open()));
     QTEST(verdict.outcome, "outcome");
-    QCOMPARE(verdict.code, code);
+    QCOMPARE(codeName(verdict), code);
     QCOMPARE(m_broker->purges.count(), 0);
     QCOMPARE(m_broker->lettersThere().size(), letters.size());
     QCOMPARE(await(m_journal->unfinished())->empty(), verdict.outcome != Outcome::Unknown);
@@ -258,7 +258,7 @@ void RedrivePurgeTest::byHand()
     m_broker->purges.failNext(timeout);
     QCOMPARE(await(m_redriver->purge(u"orders"_s)).outcome, Outcome::Unknown);
     const auto verdict = await(m_redriver->settle(open(), happened));
-    QCOMPARE(verdict.code, u"settled-by-hand"_s);
+    QCOMPARE(codeName(verdict), u"settled-by-hand"_s);
     QCOMPARE(stepOnDisk(m_file), step);
     QCOMPARE(m_broker->purges.count(), 1);
 }

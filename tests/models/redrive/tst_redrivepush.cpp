@@ -33,7 +33,7 @@ private Q_SLOTS:
     void pushesTheBytesAndAsksForNothingElse()
     {
         m_broker->pages.hold();
-        const Verdict verdict = await(m_redriver->push(m_letter, kept, home));
+        const Verdict verdict = await(m_redriver->execute(RedriveRequest::push(m_letter, kept, home)));
         QCOMPARE(verdict.outcome, Outcome::Done);
         QCOMPARE(verdict.action, RedriveAction::Push);
         QCOMPARE(m_broker->stored().size(), size_t(1));
@@ -61,7 +61,7 @@ private Q_SLOTS:
         QFETCH(Outcome, outcome);
         QFETCH(QString, step);
         m_broker->pushes.answer(push.result);
-        QCOMPARE(await(m_redriver->push(m_letter, kept, home)).outcome, outcome);
+        QCOMPARE(await(m_redriver->execute(RedriveRequest::push(m_letter, kept, home))).outcome, outcome);
         QCOMPARE(stepOnDisk(m_file), step);
     }
 
@@ -79,11 +79,11 @@ private Q_SLOTS:
         QCOMPARE(act(RedriveAction(before)).outcome, Outcome::Done);
         const auto stored = m_broker->stored().size();
         // Edited: its id is another, so that the broker would take it.
-        const Verdict refused = await(m_redriver->push(m_letter, kept, home));
+        const Verdict refused = await(m_redriver->execute(RedriveRequest::push(m_letter, kept, home)));
         QCOMPARE(refused.outcome, Outcome::Refused);
-        QCOMPARE(refused.code, u"sent-before"_s);
+        QCOMPARE(codeName(refused), u"sent-before"_s);
         QCOMPARE(m_broker->stored().size(), stored);
-        QCOMPARE(await(m_redriver->push(m_letter, kept, home, true)).outcome, Outcome::Done);
+        QCOMPARE(await(m_redriver->execute(RedriveRequest::push(m_letter, kept, home, true))).outcome, Outcome::Done);
         QCOMPARE(m_broker->stored().size(), stored + 1);
     }
 
@@ -92,9 +92,11 @@ private Q_SLOTS:
     {
         m_broker->setLetters({m_letter});
         m_broker->pushes.answer(pushed(PushStatus::Duplicate).result);
-        QCOMPARE(await(m_redriver->republish(m_letter, fixed, home, true)).outcome, Outcome::Duplicate);
-        const Verdict again = await(m_redriver->republish(m_letter, "{\"other\":1}", home, true));
-        QCOMPARE(again.code, u"sent-before"_s);
+        QCOMPARE(await(m_redriver->execute(RedriveRequest::republish(m_letter, fixed, home, true))).outcome,
+                 Outcome::Duplicate);
+        const Verdict again
+            = await(m_redriver->execute(RedriveRequest::republish(m_letter, "{\"other\":1}", home, true)));
+        QCOMPARE(codeName(again), u"sent-before"_s);
         QVERIFY(m_broker->stored().empty());
     }
 
@@ -102,16 +104,16 @@ private Q_SLOTS:
     {
         m_broker->setLetters({m_letter});
         QCOMPARE(act(RedriveAction::Remove).outcome, Outcome::Done);
-        QCOMPARE(await(m_redriver->push(m_letter, kept, home)).outcome, Outcome::Done);
+        QCOMPARE(await(m_redriver->execute(RedriveRequest::push(m_letter, kept, home))).outcome, Outcome::Done);
     }
 
     //! A copy of a dead letter that is still there counts when that is acted on.
     void aDeadLetterThatWasPushedIsNotSentAgain()
     {
         m_broker->setLetters({m_letter});
-        QCOMPARE(await(m_redriver->push(m_letter, kept, home)).outcome, Outcome::Done);
-        const Verdict verdict = await(m_redriver->republish(m_letter, fixed, home, true));
-        QCOMPARE(verdict.code, u"sent-before"_s);
+        QCOMPARE(await(m_redriver->execute(RedriveRequest::push(m_letter, kept, home))).outcome, Outcome::Done);
+        const Verdict verdict = await(m_redriver->execute(RedriveRequest::republish(m_letter, fixed, home, true)));
+        QCOMPARE(codeName(verdict), u"sent-before"_s);
     }
 
     void resolves_data()
@@ -127,7 +129,7 @@ private Q_SLOTS:
         QFETCH(bool, stored);
         QFETCH(QString, code);
         m_broker->pushes.failNext(timeout);
-        QCOMPARE(await(m_redriver->push(m_letter, kept, home)).outcome, Outcome::Unknown);
+        QCOMPARE(await(m_redriver->execute(RedriveRequest::push(m_letter, kept, home))).outcome, Outcome::Unknown);
         const JournalEntry entry = open();
         QCOMPARE(entry.action, RedriveAction::Push);
         QVERIFY(!entry.removesOriginal);
@@ -135,7 +137,7 @@ private Q_SLOTS:
             m_broker->store({.to = home, .transactionId = entry.newTransactionId, .payload = kept});
         const Verdict verdict = await(m_redriver->resolve(entry));
         QCOMPARE(verdict.outcome, Outcome::Done);
-        QCOMPARE(verdict.code, code);
+        QCOMPARE(codeName(verdict), code);
         QCOMPARE(m_broker->stored().size(), size_t(1));
         QCOMPARE(m_broker->stored().front().payload, kept);
         QCOMPARE(m_broker->removes.count(), 0);
@@ -144,7 +146,7 @@ private Q_SLOTS:
     void locked()
     {
         m_redriver->setLocked(true);
-        QCOMPARE(await(m_redriver->push(m_letter, kept, home)).code, u"read-only"_s);
+        QCOMPARE(codeName(await(m_redriver->execute(RedriveRequest::push(m_letter, kept, home)))), u"read-only"_s);
         QCOMPARE(m_broker->pushes.count(), 0);
     }
 

@@ -82,16 +82,17 @@ void RedriverTest::republish()
     m_broker->pushes.alwaysAnswer(push.result);
     m_broker->removes.alwaysAnswer(remove.result);
     QSignalSpy finished(m_redriver.get(), &Redriver::finished);
-    const Verdict verdict = await(m_redriver->republish(m_letter, fixed, {u"orders"_s, u"1"_s}, removeOriginal));
+    const Verdict verdict
+        = await(m_redriver->execute(RedriveRequest::republish(m_letter, fixed, {u"orders"_s, u"1"_s}, removeOriginal)));
     QTEST(verdict.outcome, "outcome");
-    QTEST(verdict.code, "code");
+    QTEST(codeName(verdict), "code");
     QTEST(stepOnDisk(m_file), "step");
     QTEST(m_broker->removes.count(), "removals");
     QCOMPARE(m_broker->pushes.count(), 1);
     const PushItem item = std::get<0>(m_broker->pushes.calls().front());
     QCOMPARE(item.payload, fixed);
     QCOMPARE(item.to, (Destination{u"orders"_s, u"1"_s}));
-    QCOMPARE(item.transactionId, derivedTransactionId(m_letter, fixed, m_journal->idKey()));
+    QCOMPARE(item.transactionId, sharedTransactionId(m_letter, fixed));
     QCOMPARE(verdict.newTransactionId, item.transactionId);
     QCOMPARE(verdict.letter, m_letter.key());
     QCOMPARE(verdict.error.has_value(), !push.result || (m_broker->removes.count() > 0 && !remove.result));
@@ -183,7 +184,7 @@ void RedriverTest::eachStepIsOnDiskBeforeItsRequest()
 void RedriverTest::removalWaitsForAcceptance()
 {
     m_broker->pushes.hold();
-    auto task = m_redriver->republish(m_letter, fixed, {u"orders"_s, u"1"_s}, true);
+    auto task = m_redriver->execute(RedriveRequest::republish(m_letter, fixed, {u"orders"_s, u"1"_s}, true));
     QTRY_COMPARE(m_broker->pushes.waiting(), 1);
     QCOMPARE(stepOnDisk(m_file), u"sending"_s);
     QCOMPARE(m_broker->removes.count(), 0);
@@ -208,7 +209,7 @@ void RedriverTest::bufferedReplayTellsOfItsRow()
 void RedriverTest::busyIsTold()
 {
     QSignalSpy busy(m_redriver.get(), &Redriver::busyChanged);
-    auto task = m_redriver->remove(m_letter, {});
+    auto task = m_redriver->execute(RedriveRequest::remove(m_letter, {}));
     QVERIFY(m_redriver->isBusy(m_letter.key()));
     QVERIFY(!m_redriver->isBusy(sampleLetter(2).key()));
     QCOMPARE(busy.count(), 1);

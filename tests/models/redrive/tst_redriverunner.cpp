@@ -99,9 +99,9 @@ void RedriveRunnerTest::othersAreLeftAlone()
 {
     m_plan.action = RedriveAction::Republish;
     m_plan.to = home;
-    m_plan.payload = [](const DeadLetter &letter) -> std::expected<QByteArray, QString> {
+    m_plan.payload = [](const DeadLetter &letter) -> std::expected<QByteArray, LetterRefusal> {
         if (letter.rowId.endsWith(u'0'))
-            return std::unexpected(u"does-not-apply"_s);
+            return std::unexpected(LetterRefusal{VerdictCode::DoesNotApply});
         return letter.rowId.endsWith(u'1') ? QByteArray("{") : fixed;
     };
     m_broker->payloadCheckAnswer = [](QByteArrayView payload) -> std::optional<Broker::Refusal> {
@@ -390,7 +390,7 @@ void RedriveRunnerTest::twoRunnersOnOneFile()
         const auto &loser = one == RowState::Done ? second.row(row) : m_runner->row(row);
         QVERIFY(loser.state == RowState::Skipped || loser.state == RowState::Refused || loser.state == RowState::Gone);
         if (loser.state != RowState::Gone)
-            QCOMPARE(loser.code, loser.state == RowState::Skipped ? u"busy"_s : u"sent-before"_s);
+            QCOMPARE(codeName(loser), loser.state == RowState::Skipped ? u"busy"_s : u"sent-before"_s);
     }
 }
 

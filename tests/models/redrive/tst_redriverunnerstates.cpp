@@ -141,14 +141,14 @@ void RedriveRunnerStatesTest::haltsAndGoesOn()
     });
     make().start();
     QVERIFY(reaches(State::Paused));
-    QTEST(m_runner->haltCode(), "code");
+    QTEST(codeName(m_runner->haltReason()), "code");
     QVERIFY(m_runner->haltError());
     QCOMPARE(m_runner->haltError()->serverText, u"why"_s);
     QCOMPARE(count(RowState::Done), 20);
     QCOMPARE(count(RowState::NotStarted), 40);
     m_broker->replays.always([](const auto &...) { return ReplayReceipt{.rowRemoved = true}; });
     m_runner->resume();
-    QVERIFY(m_runner->haltCode().isEmpty());
+    QVERIFY(codeName(m_runner->haltReason()).isEmpty());
     QVERIFY(reaches(State::Finished));
     QCOMPARE(count(RowState::Done), 60);
     QCOMPARE(peek(m_file, u"SELECT count(*) FROM entries WHERE step='done'"_s), QStringList(u"60"_s));
@@ -161,7 +161,7 @@ void RedriveRunnerStatesTest::deadNetworkWithRequestsUnderWay()
     m_broker->replays.alwaysAnswer(fail(timeout));
     make().start();
     QVERIFY(reaches(State::Paused));
-    QCOMPARE(m_runner->haltCode(), u"network"_s);
+    QCOMPARE(codeName(m_runner->haltReason()), u"network"_s);
     QCOMPARE(count(RowState::Unknown) + count(RowState::NotStarted), 60);
     QVERIFY(count(RowState::Unknown) >= 5);
     QVERIFY(count(RowState::Unknown) <= 30);
@@ -192,7 +192,7 @@ void RedriveRunnerStatesTest::connectionClosedUnderWay()
     m_runner->redriver().setBroker(nullptr);
     m_broker->openAll(); // those were answered
     QVERIFY(reaches(State::Paused));
-    QCOMPARE(m_runner->haltCode(), u"not-connected"_s);
+    QCOMPARE(codeName(m_runner->haltReason()), u"not-connected"_s);
     QCOMPARE(count(RowState::Done), 8);
     m_runner->redriver().setBroker(m_broker.get());
     m_runner->resume();
@@ -209,7 +209,7 @@ void RedriveRunnerStatesTest::lockedUnderWay()
     m_runner->redriver().setLocked(true);
     m_broker->openAll();
     QVERIFY(reaches(State::Paused));
-    QCOMPARE(m_runner->haltCode(), u"read-only"_s);
+    QCOMPARE(codeName(m_runner->haltReason()), u"read-only"_s);
     QCOMPARE(sent(), 8);
     m_runner->redriver().setLocked(false);
     m_runner->resume();
@@ -226,7 +226,7 @@ void RedriveRunnerStatesTest::fullDisk()
         const FullDisk full;
         make().start();
         QVERIFY(reaches(State::Paused));
-        QCOMPARE(m_runner->haltCode(), u"journal"_s);
+        QCOMPARE(codeName(m_runner->haltReason()), u"journal"_s);
         QCOMPARE(count(RowState::NotStarted), 60);
         QCOMPARE(sent(), 0);
     }
@@ -260,7 +260,7 @@ void RedriveRunnerStatesTest::fullDiskWithSomeBegun()
     QSet<LetterKey> unknown;
     for (qsizetype row = 0; row < 60; ++row) {
         if (m_runner->row(row).state == RowState::Unknown) {
-            QCOMPARE(m_runner->row(row).code, u"journal-behind"_s);
+            QCOMPARE(codeName(m_runner->row(row)), u"journal-behind"_s);
             unknown.insert(m_plan.letters[std::size_t(row)].key());
         }
     }
@@ -295,7 +295,7 @@ void RedriveRunnerStatesTest::failureLimit()
     });
     make().start();
     QVERIFY(reaches(State::Paused));
-    QCOMPARE(m_runner->haltCode(), u"failure-limit"_s);
+    QCOMPARE(codeName(m_runner->haltReason()), u"failure-limit"_s);
     // Four of ten, and what went while that was written.
     QVERIFY(count(RowState::Refused) >= 4 && count(RowState::Refused) <= 5);
     const int before = sent();
@@ -328,14 +328,14 @@ void RedriveRunnerStatesTest::canary()
         m_broker->replays.alwaysAnswer(fail(refusal));
     make().start();
     QVERIFY(reaches(State::Paused));
-    QTEST(m_runner->haltCode(), "code");
+    QTEST(codeName(m_runner->haltReason()), "code");
     QCOMPARE(sent(), 3);
     QCOMPARE(m_runner->canaryDied(), std::max(0, died));
     if (died == -2) {
         m_broker->replays.always([](const auto &...) { return ReplayReceipt{.rowRemoved = true}; });
         m_runner->resume(); // they are tried out once more, with others
         QVERIFY(reaches(State::Paused));
-        QCOMPARE(m_runner->haltCode(), u"canary-unchecked"_s);
+        QCOMPARE(codeName(m_runner->haltReason()), u"canary-unchecked"_s);
         QCOMPARE(sent(), 6);
     }
     m_runner->resume();
@@ -404,7 +404,7 @@ void RedriveRunnerStatesTest::pauseLetsGo()
     QCOMPARE(m_runner->state(), State::Pausing);
     m_broker->openAll();
     QVERIFY(reaches(State::Paused));
-    QVERIFY(m_runner->haltCode().isEmpty());
+    QVERIFY(codeName(m_runner->haltReason()).isEmpty());
     QCOMPARE(count(RowState::Done), 8);
     m_runner->resume();
     QVERIFY(reaches(State::Finished));

@@ -162,7 +162,7 @@ void RedriveScheduledTest::haltsWhenNothingMayBeSent()
         m_runner->redriver().setBroker(nullptr);
     pass(5s);
     QVERIFY(reaches(State::Paused));
-    QCOMPARE(m_runner->haltCode(), code);
+    QCOMPARE(codeName(m_runner->haltReason()), code);
     QCOMPARE(sent(), 0);
     QCOMPARE(count(RowState::NotStarted), 40);
     m_runner->redriver().setLocked(false);
@@ -205,7 +205,7 @@ void RedriveScheduledTest::loginExpiredWhileAsleep()
     m_broker->replays.alwaysAnswer(fail({.kind = ErrorKind::Auth, .httpStatus = 401}));
     m_clock->advance(std::chrono::hours(9));
     QVERIFY(reaches(State::Paused));
-    QCOMPARE(m_runner->haltCode(), QStringLiteral("auth"));
+    QCOMPARE(codeName(m_runner->haltReason()), QStringLiteral("auth"));
     QVERIFY(sent() <= before + 4);
     QCOMPARE(count(RowState::Done), before);
     QCOMPARE(count(RowState::NotStarted), 40 - before);

@@ -5,7 +5,7 @@
 
 #include "brokers/brokerregistry.h"
 #include "practice/practicebroker.h"
-#include "redrive/dryrun.h"
+#include "redrive/preflight.h"
 #include "redrive/journal.h"
 #include "redrive/redriverunner.h"
 #include "redrive/siblingline.h"
@@ -146,18 +146,18 @@ void RedriveSiblingsTest::runSaysWhatTheDryRunSays()
     const RedrivePlan plan = planFor(way);
     QCOMPARE(qsizetype(plan.letters.size()), messages * 2);
 
-    DryRun dry(plan, {.broker = u"practice"_s}, *m_journal);
+    Preflight dry(plan, {.broker = u"practice"_s}, *m_journal);
     dry.setBroker(m_broker.get());
     dry.start();
-    QTRY_COMPARE(dry.state(), DryRun::State::Finished);
+    QTRY_COMPARE(dry.state(), Preflight::State::Finished);
     RedriveRunner run(plan, {.broker = u"practice"_s}, *m_journal);
     run.redriver().setBroker(m_broker.get());
     run.setRun(41);
     run.start();
     QTRY_COMPARE(run.state(), RedriveRunner::State::Finished);
     for (qsizetype row = 0; row < messages * 2; ++row) {
-        const Told said{run.row(row).state, run.row(row).code};
-        const Told foretold{dry.row(row).state, dry.row(row).code};
+        const Told said{run.row(row).state, codeName(run.row(row))};
+        const Told foretold{dry.row(row).state, codeName(dry.row(row))};
         QVERIFY2(said == foretold,
                  qPrintable(u"row %1: %2 \"%3\", foretold %4 \"%5\""_s.arg(
                      QString::number(row), QString::number(int(said.state)), said.code,
@@ -187,10 +187,10 @@ void RedriveSiblingsTest::runSaysWhatTheDryRunSays()
 void RedriveSiblingsTest::onceMore(RedrivePlan plan, const RedriveRunner &first)
 {
     plan.knowsSentBefore = true; // otherwise that is what is said
-    DryRun dry(plan, {.broker = u"practice"_s}, *m_journal);
+    Preflight dry(plan, {.broker = u"practice"_s}, *m_journal);
     dry.setBroker(m_broker.get());
     dry.start();
-    QTRY_COMPARE(dry.state(), DryRun::State::Finished);
+    QTRY_COMPARE(dry.state(), Preflight::State::Finished);
     RedriveRunner run(plan, {.broker = u"practice"_s}, *m_journal);
     run.redriver().setBroker(m_broker.get());
     run.start();
@@ -198,13 +198,13 @@ void RedriveSiblingsTest::onceMore(RedrivePlan plan, const RedriveRunner &first)
     for (qsizetype row = 0; row < messages * 2; ++row) {
         QCOMPARE(run.row(row).state, RowState::Gone);
         QCOMPARE(dry.row(row).state, RowState::Gone);
-        QCOMPARE(run.row(row).code, dry.row(row).code);
+        QCOMPARE(codeName(run.row(row)), codeName(dry.row(row)));
         const auto &earlier = run.row(row).verdict->earlier;
         const bool along = first.row(row).state == RowState::Gone;
         if (along && plan.action == RedriveAction::Remove)
             continue; // its entry keeps the person's reason
         QVERIFY(earlier);
-        QCOMPARE(run.row(row).code, u"gone-by-us"_s);
+        QCOMPARE(codeName(run.row(row)), u"gone-by-us"_s);
         QCOMPARE(earlier->action, plan.action);
         QCOMPARE(earlier->run, 41);
         QCOMPARE(earlier->alongWithAnother, along);

@@ -63,14 +63,14 @@ void RedriveTroubleTest::lockedWhileClaiming()
 {
     bool locked = false;
     m_redriver->setLockCheck([&locked] { return locked; });
-    auto republish = m_redriver->republish(m_letter, fixed, {u"orders"_s, u"1"_s}, true);
-    auto replay = m_redriver->replay(sampleLetter(2), std::nullopt);
+    auto republish = m_redriver->execute(RedriveRequest::republish(m_letter, fixed, {u"orders"_s, u"1"_s}, true));
+    auto replay = m_redriver->execute(RedriveRequest::replay(sampleLetter(2), std::nullopt));
     locked = true;
     const Verdict verdict = await(std::move(republish));
     QCOMPARE(verdict.outcome, Outcome::Refused);
-    QCOMPARE(verdict.code, u"read-only"_s);
-    QCOMPARE(await(std::move(replay)).code, u"read-only"_s);
-    QCOMPARE(act(RedriveAction::Remove).code, u"read-only"_s);
+    QCOMPARE(codeName(verdict), u"read-only"_s);
+    QCOMPARE(codeName(await(std::move(replay))), u"read-only"_s);
+    QCOMPARE(codeName(act(RedriveAction::Remove)), u"read-only"_s);
     QCOMPARE(m_broker->pushes.count() + m_broker->replays.count() + m_broker->removes.count(), 0);
     QVERIFY(await(m_journal->unfinished())->empty());
 }
@@ -106,9 +106,9 @@ void RedriveTroubleTest::refusedWithoutRequest()
         info.capabilities.set(Ability::Remove, Reason::CredentialMayNot);
         m_broker->setInfo(info);
     }
-    const Verdict verdict = await(m_redriver->republish(m_letter, fixed, to, true));
+    const Verdict verdict = await(m_redriver->execute(RedriveRequest::republish(m_letter, fixed, to, true)));
     QCOMPARE(verdict.outcome, Outcome::Refused);
-    QCOMPARE(verdict.code, code);
+    QCOMPARE(codeName(verdict), code);
     QCOMPARE(m_broker->pushes.count(), 0);
     QVERIFY(await(m_journal->entries())->empty());
 }
@@ -123,15 +123,15 @@ void RedriveTroubleTest::aLockWhileTheCheckRunsHolds()
     };
     const QByteArray large = '"' + QByteArray(2 * largestOnThisThread, 'x') + '"';
     const Destination to{u"orders"_s, u"1"_s};
-    auto first = m_redriver->republish(m_letter, large, to, true);
+    auto first = m_redriver->execute(RedriveRequest::republish(m_letter, large, to, true));
     QVERIFY(!first.isReady());
     QVERIFY(m_redriver->isBusy(m_letter.key()));
-    QCOMPARE(await(m_redriver->republish(m_letter, large, to, true)).code, u"busy"_s);
+    QCOMPARE(codeName(await(m_redriver->execute(RedriveRequest::republish(m_letter, large, to, true)))), u"busy"_s);
     m_redriver->setLocked(true);
     checks.release();
     const Verdict verdict = await(std::move(first));
     QCOMPARE(verdict.outcome, Outcome::Refused);
-    QCOMPARE(verdict.code, u"read-only"_s);
+    QCOMPARE(codeName(verdict), u"read-only"_s);
     QVERIFY(!m_redriver->isBusy(m_letter.key()));
     QCOMPARE(m_broker->pushes.count(), 0);
     QVERIFY(await(m_journal->entries())->empty());
@@ -144,12 +144,13 @@ void RedriveTroubleTest::noJournalNoRequest()
     Journal journal(m_dir->filePath(u"file/journal.sqlite"_s));
     Redriver redriver(origin, journal);
     redriver.setBroker(m_broker.get());
-    const Verdict verdict = await(redriver.republish(m_letter, fixed, {u"orders"_s, u"1"_s}, true));
+    const Verdict verdict
+        = await(redriver.execute(RedriveRequest::republish(m_letter, fixed, {u"orders"_s, u"1"_s}, true)));
     QCOMPARE(verdict.outcome, Outcome::Refused);
-    QCOMPARE(verdict.code, u"journal"_s);
+    QCOMPARE(codeName(verdict), u"journal"_s);
     QVERIFY(verdict.error);
-    QCOMPARE(await(redriver.replay(m_letter, std::nullopt)).code, u"journal"_s);
-    QCOMPARE(await(redriver.remove(m_letter, {})).code, u"journal"_s);
+    QCOMPARE(codeName(await(redriver.execute(RedriveRequest::replay(m_letter, std::nullopt)))), u"journal"_s);
+    QCOMPARE(codeName(await(redriver.execute(RedriveRequest::remove(m_letter, {})))), u"journal"_s);
     QCOMPARE(m_broker->pushes.count() + m_broker->removes.count() + m_broker->replays.count(), 0);
     QCOMPARE(redriver.busyCount(), 0);
 }
@@ -159,7 +160,7 @@ void RedriveTroubleTest::journalLostAfterSend()
     if (!test::FullDisk::isPossible())
         QSKIP("cannot be simulated here");
     m_broker->pushes.hold();
-    auto task = m_redriver->republish(m_letter, fixed, {u"orders"_s, u"1"_s}, true);
+    auto task = m_redriver->execute(RedriveRequest::republish(m_letter, fixed, {u"orders"_s, u"1"_s}, true));
     QTRY_COMPARE(m_broker->pushes.waiting(), 1);
     Verdict verdict;
     {
@@ -168,10 +169,10 @@ void RedriveTroubleTest::journalLostAfterSend()
         verdict = await(std::move(task));
     }
     QCOMPARE(verdict.outcome, Outcome::SentNotRemoved);
-    QCOMPARE(verdict.code, u"journal"_s);
+    QCOMPARE(codeName(verdict), u"journal"_s);
     QCOMPARE(m_broker->removes.count(), 0);
     // Space again: the letter is not forgotten, and can be finished by this very process.
-    QCOMPARE(act(RedriveAction::Republish).code, u"unresolved"_s);
+    QCOMPARE(codeName(act(RedriveAction::Republish)), u"unresolved"_s);
     const auto unfinished = await(m_journal->unfinished());
     QCOMPARE(unfinished->size(), size_t(1));
     QCOMPARE(await(m_redriver->resolve(unfinished->front())).outcome, Outcome::Done);
@@ -184,7 +185,7 @@ void RedriveTroubleTest::journalLostAfterRemoval()
     if (!test::FullDisk::isPossible())
         QSKIP("cannot be simulated here");
     m_broker->removes.hold();
-    auto task = m_redriver->republish(m_letter, fixed, {u"orders"_s, u"1"_s}, true);
+    auto task = m_redriver->execute(RedriveRequest::republish(m_letter, fixed, {u"orders"_s, u"1"_s}, true));
     QTRY_COMPARE(m_broker->removes.waiting(), 1);
     Verdict verdict;
     {
@@ -193,13 +194,13 @@ void RedriveTroubleTest::journalLostAfterRemoval()
         verdict = await(std::move(task));
     }
     QCOMPARE(verdict.outcome, Outcome::Done); // all of it happened
-    QCOMPARE(verdict.code, u"journal"_s);
+    QCOMPARE(codeName(verdict), u"journal"_s);
 }
 
 void RedriveTroubleTest::closedWhileSending()
 {
     m_broker->pushes.hold();
-    auto task = m_redriver->republish(m_letter, fixed, {u"orders"_s, u"1"_s}, true);
+    auto task = m_redriver->execute(RedriveRequest::republish(m_letter, fixed, {u"orders"_s, u"1"_s}, true));
     QTRY_COMPARE(m_broker->pushes.waiting(), 1);
     m_broker.reset(); // resumes the waiting call with Cancelled
     m_redriver.reset();
@@ -211,7 +212,7 @@ void RedriveTroubleTest::closedWhileSending()
 void RedriveTroubleTest::closedWhileClaiming()
 {
     QVERIFY(await(m_journal->ready()));
-    auto task = m_redriver->republish(m_letter, fixed, {u"orders"_s, u"1"_s}, true);
+    auto task = m_redriver->execute(RedriveRequest::republish(m_letter, fixed, {u"orders"_s, u"1"_s}, true));
     m_redriver.reset();
     const Verdict verdict = await(std::move(task));
     QCOMPARE(verdict.outcome, Outcome::Refused);
@@ -222,11 +223,11 @@ void RedriveTroubleTest::closedWhileClaiming()
 
 void RedriveTroubleTest::closedWhileTheJournalOpens()
 {
-    auto task = m_redriver->republish(m_letter, fixed, {u"orders"_s, u"1"_s}, true);
+    auto task = m_redriver->execute(RedriveRequest::republish(m_letter, fixed, {u"orders"_s, u"1"_s}, true));
     m_redriver.reset();
     const Verdict verdict = await(std::move(task));
     QCOMPARE(verdict.outcome, Outcome::Refused);
-    QCOMPARE(verdict.code, u"not-connected"_s);
+    QCOMPARE(codeName(verdict), u"not-connected"_s);
     QCOMPARE(m_broker->pushes.count(), 0);
     QVERIFY(await(m_journal->entries())->empty());
 }

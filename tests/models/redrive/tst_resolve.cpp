@@ -64,7 +64,7 @@ void ResolveTest::pushOfUnknownOutcome()
     m_broker->pushes.answer(again.result);
     const Verdict verdict = await(m_redriver->resolve(entry));
     QTEST(verdict.outcome, "outcome");
-    QTEST(verdict.code, "code");
+    QTEST(codeName(verdict), "code");
     QTEST(stepOnDisk(m_file), "step");
     QTEST(m_broker->removes.count(), "removals");
     QCOMPARE(m_broker->pushes.count(), 2);
@@ -91,7 +91,7 @@ void ResolveTest::rowGoneIsNotPushedAgain()
     m_broker->setLetters({sampleLetter(3)});
     const Verdict verdict = await(m_redriver->resolve(entry));
     QCOMPARE(verdict.outcome, Outcome::Unknown);
-    QCOMPARE(verdict.code, u"row-gone"_s);
+    QCOMPARE(codeName(verdict), u"row-gone"_s);
     QCOMPARE(m_broker->pushes.count(), 1);
 }
 
@@ -119,7 +119,7 @@ void ResolveTest::tooLateToPushAgain()
     QVERIFY(test::peek(m_file, u"UPDATE entries SET at=at-(%1)"_s.arg(minutes * 60 * 1000)).isEmpty());
     const Verdict verdict = await(m_redriver->resolve(entry));
     QTEST(verdict.outcome, "outcome");
-    QTEST(verdict.code, "code");
+    QTEST(codeName(verdict), "code");
     QCOMPARE(m_broker->pushes.count(), verdict.outcome == Outcome::Done ? 2 : 1);
 }
 
@@ -145,7 +145,7 @@ void ResolveTest::memoryOfTheQueue()
     QVERIFY(test::peek(m_file, u"UPDATE entries SET at=at-%1"_s.arg(ageSeconds * 1000)).isEmpty());
     const Verdict verdict = await(m_redriver->resolve(entry));
     QCOMPARE(verdict.outcome, again ? Outcome::Done : Outcome::Unknown);
-    QCOMPARE(verdict.code, again ? u"sent-now"_s : u"too-late"_s);
+    QCOMPARE(codeName(verdict), again ? u"sent-now"_s : u"too-late"_s);
     QCOMPARE(m_broker->pushes.count(), again ? 2 : 1);
 }
 
@@ -161,7 +161,7 @@ void ResolveTest::notPushedAgainWhenLocked()
     m_broker->openAll();
     const Verdict verdict = await(std::move(task));
     QCOMPARE(verdict.outcome, Outcome::Unknown);
-    QCOMPARE(verdict.code, u"read-only"_s);
+    QCOMPARE(codeName(verdict), u"read-only"_s);
     QCOMPARE(m_broker->pushes.count(), 1);
     QCOMPARE(open().id, entry.id);
 }
@@ -209,7 +209,8 @@ void ResolveTest::decryptedPayload()
     m_broker->detailReads.alwaysAnswer(m_letter);
     m_broker->pushes.failNext(timeout);
     const QByteArray payload = edited ? fixed : m_letter.payload.bytes();
-    QCOMPARE(await(m_redriver->republish(m_letter, payload, home, true)).outcome, Outcome::Unknown);
+    QCOMPARE(await(m_redriver->execute(RedriveRequest::republish(m_letter, payload, home, true))).outcome,
+             Outcome::Unknown);
     if (!sameProcess)
         makeRedriver();
     const Verdict verdict = await(m_redriver->resolve(open()));
@@ -219,7 +220,7 @@ void ResolveTest::decryptedPayload()
         QCOMPARE(std::get<0>(m_broker->pushes.calls()[1]).payload, payload);
     } else {
         QCOMPARE(verdict.outcome, Outcome::Unknown);
-        QCOMPARE(verdict.code, u"payload-not-kept"_s);
+        QCOMPARE(codeName(verdict), u"payload-not-kept"_s);
     }
 }
 
@@ -227,11 +228,11 @@ void ResolveTest::onlyOnce()
 {
     const JournalEntry entry = afterUnknownPush();
     auto first = m_redriver->resolve(entry);
-    QCOMPARE(await(m_redriver->resolve(entry)).code, u"busy"_s);
+    QCOMPARE(codeName(await(m_redriver->resolve(entry))), u"busy"_s);
     QCOMPARE(await(std::move(first)).outcome, Outcome::Done);
     const Verdict again = await(m_redriver->resolve(entry));
     QCOMPARE(again.outcome, Outcome::Refused);
-    QCOMPARE(again.code, u"settled"_s);
+    QCOMPARE(codeName(again), u"settled"_s);
     QCOMPARE(m_broker->pushes.count(), 2);
 }
 

@@ -36,7 +36,8 @@ private Q_SLOTS:
 void ResolveRowsTest::removalIsFinishedWithoutPush()
 {
     m_broker->removes.failNext(failure);
-    QCOMPARE(await(m_redriver->republish(m_letter, fixed, home, true)).outcome, Outcome::SentNotRemoved);
+    QCOMPARE(await(m_redriver->execute(RedriveRequest::republish(m_letter, fixed, home, true))).outcome,
+             Outcome::SentNotRemoved);
     const JournalEntry entry = open();
     QCOMPARE(entry.step, Step::Sent);
     m_broker->removes.answerWith([&](const DeadLetter &) {
@@ -53,11 +54,12 @@ void ResolveRowsTest::removalIsFinishedWithoutPush()
 void ResolveRowsTest::removalOfRowThatIsGone()
 {
     m_broker->removes.failNext(timeout);
-    QCOMPARE(await(m_redriver->republish(m_letter, fixed, home, true)).outcome, Outcome::SentNotRemoved);
+    QCOMPARE(await(m_redriver->execute(RedriveRequest::republish(m_letter, fixed, home, true))).outcome,
+             Outcome::SentNotRemoved);
     m_broker->setLetters({});
     const Verdict verdict = await(m_redriver->resolve(open()));
     QCOMPARE(verdict.outcome, Outcome::Done);
-    QCOMPARE(verdict.code, u"was-gone"_s);
+    QCOMPARE(codeName(verdict), u"was-gone"_s);
     QCOMPARE(m_broker->removes.count(), 1); // not again: something else may have that address by now
 }
 
@@ -74,12 +76,12 @@ void ResolveRowsTest::removeOfUnknownOutcome()
 {
     QFETCH(bool, there);
     m_broker->removes.failNext(timeout);
-    QCOMPARE(await(m_redriver->remove(m_letter, {})).outcome, Outcome::Unknown);
+    QCOMPARE(await(m_redriver->execute(RedriveRequest::remove(m_letter, {}))).outcome, Outcome::Unknown);
     if (!there)
         m_broker->setLetters({});
     const Verdict verdict = await(m_redriver->resolve(open()));
     QCOMPARE(verdict.outcome, Outcome::Done);
-    QTEST(verdict.code, "code");
+    QTEST(codeName(verdict), "code");
     QTEST(m_broker->removes.count(), "removals");
 }
 
@@ -120,7 +122,7 @@ void ResolveRowsTest::replayIsNeverRepeated()
         m_broker->replays.answer(ReplayReceipt{.status = ReplayStatus::Buffered});
     else
         m_broker->replays.failNext(timeout);
-    QCOMPARE(await(m_redriver->replay(m_letter, std::nullopt)).outcome, Outcome::Unknown);
+    QCOMPARE(await(m_redriver->execute(RedriveRequest::replay(m_letter, std::nullopt))).outcome, Outcome::Unknown);
     if (!there)
         m_broker->setLetters({});
     if (copyThere)
@@ -132,7 +134,7 @@ void ResolveRowsTest::replayIsNeverRepeated()
     QVERIFY(test::peek(m_file, u"UPDATE entries SET at=at-(%1)"_s.arg(minutes * 60 * 1000)).isEmpty());
     const Verdict verdict = await(m_redriver->resolve(open()));
     QTEST(verdict.outcome, "outcome");
-    QTEST(verdict.code, "code");
+    QTEST(codeName(verdict), "code");
     QCOMPARE(verdict.letterGone, !there && !buffered);
     QCOMPARE(m_broker->replays.count(), 1);
     QCOMPARE(m_broker->pushes.count(), 0);
@@ -143,8 +145,8 @@ void ResolveRowsTest::ofAnotherBroker()
 {
     JournalEntry entry = afterUnknownPush();
     entry.broker = u"else"_s;
-    QCOMPARE(await(m_redriver->resolve(entry)).code, u"other-broker"_s);
-    QCOMPARE(await(m_redriver->settle(entry, true)).code, u"other-broker"_s);
+    QCOMPARE(codeName(await(m_redriver->resolve(entry))), u"other-broker"_s);
+    QCOMPARE(codeName(await(m_redriver->settle(entry, true))), u"other-broker"_s);
     QCOMPARE(m_broker->pushes.count(), 1);
 }
 
@@ -165,7 +167,7 @@ void ResolveRowsTest::byHand()
     const JournalEntry entry = afterUnknownPush(removes);
     const Verdict verdict = await(m_redriver->settle(entry, happened));
     QTEST(verdict.outcome, "outcome");
-    QCOMPARE(verdict.code, u"settled-by-hand"_s);
+    QCOMPARE(codeName(verdict), u"settled-by-hand"_s);
     QCOMPARE(m_broker->pushes.count(), 1);
     QCOMPARE(m_broker->removes.count(), 0);
     if (verdict.outcome == Outcome::SentNotRemoved) {
@@ -176,10 +178,9 @@ void ResolveRowsTest::byHand()
     if (verdict.outcome == Outcome::Failed) {
         // The word was wrong: the broker knows the id, the journal knows that we may have sent it.
         m_broker->pushes.answer(PushReceipt{.status = PushStatus::Duplicate});
-        QCOMPARE(await(m_redriver->republish(m_letter, fixed, home, true)).code, u"sent-before"_s);
-        const Verdict again = await(m_redriver->republish(m_letter, fixed, home, true, true));
+        const Verdict again = await(m_redriver->execute(RedriveRequest::republish(m_letter, fixed, home, true)));
         QCOMPARE(again.outcome, Outcome::Done);
-        QCOMPARE(again.code, u"already-there"_s);
+        QCOMPARE(codeName(again), u"already-there"_s);
     }
 }
 
@@ -203,7 +204,7 @@ void ResolveRowsTest::deletionByHand()
     if (cutOff)
         QVERIFY(test::peek(m_file, u"UPDATE entries SET step='removing'"_s).isEmpty());
     const Verdict verdict = await(m_redriver->settle(open(), happened));
-    QCOMPARE(verdict.code, u"settled-by-hand"_s);
+    QCOMPARE(codeName(verdict), u"settled-by-hand"_s);
     QCOMPARE(verdict.outcome, happened ? Outcome::Done : Outcome::Failed);
     QCOMPARE(stepOnDisk(m_file), happened ? u"done"_s : u"failed"_s);
     QCOMPARE(m_broker->removes.count(), 1);

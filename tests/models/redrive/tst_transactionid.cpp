@@ -75,7 +75,7 @@ void TransactionIdTest::former()
     QFETCH(QString, head);
     DeadLetter letter = sampleLetter(1);
     letter.rowId = rowId;
-    const QString id = formerTransactionId(letter, "{}");
+    const QString id = sharedTransactionId(letter, "{}");
     QVERIFY(id.endsWith("-44136fa355b3678a"_L1)); // first 16 digits of SHA-256 of "{}"
     if (!head.isEmpty())
         QCOMPARE(id, head + u"44136fa355b3678a"_s);
@@ -105,10 +105,10 @@ void TransactionIdTest::aShortPayloadIsNotFoundByTrying()
     QSet<QString> tried;
     for (int pin = 0; pin < 10'000; ++pin) {
         const QByteArray guess = QByteArray::number(pin).rightJustified(4, '0');
-        tried.insert(formerTransactionId(letter, guess));
+        tried.insert(sharedTransactionId(letter, guess));
         tried.insert(derivedTransactionId(letter, guess, Secret(QByteArray(32, '\0'))));
     }
-    QVERIFY(tried.contains(formerTransactionId(letter, "4711"))); // what the former id gave away
+    QVERIFY(tried.contains(sharedTransactionId(letter, "4711"))); // what the former id gave away
     QVERIFY(!tried.contains(seen));
 }
 

@@ -6,7 +6,7 @@
 #include "models/brokers/sqs/stubbedsqs.h"
 
 #include "redrive/redriverunner.h"
-#include "redrive/dryrun.h"
+#include "redrive/preflight.h"
 #include "support/fastclock.h"
 
 using namespace Qt::StringLiterals;
@@ -77,7 +77,7 @@ private Q_SLOTS:
         };
         connectTo(std::move(sqs.client));
         const auto *run = republish(letters, withCanary());
-        QCOMPARE(run->haltCode(), halt);
+        QCOMPARE(codeName(run->haltReason()), halt);
         QCOMPARE(run->counts().of(RowState::Done), halt.isEmpty() ? 30 : 1);
         QCOMPARE(std::ssize(live), run->counts().of(RowState::Done));
         QCOMPARE(dead.empty(), halt.isEmpty());
@@ -95,7 +95,7 @@ private Q_SLOTS:
         QVERIFY(letters.size() > 10); // more than one receive gives
         connectTo(std::move(ezgh.client));
         const auto *run = republish(letters, withCanary());
-        QCOMPARE(run->haltCode(), QString());
+        QCOMPARE(codeName(run->haltReason()), QString());
         QCOMPARE(run->counts().of(RowState::Done), std::ssize(letters));
         QCOMPARE(ezgh.lying(practice::ezghnames::dead).size(), before - letters.size());
     }
@@ -117,7 +117,7 @@ private Q_SLOTS:
         sqs.stub.queue(u"orders-dlq"_s).messages.front().source.clear();
         const auto letters = sqs.all()->letters;
         connectTo(std::move(sqs.client));
-        QCOMPARE(republish(letters)->row(0).code, u"no-source"_s);
+        QCOMPARE(codeName(republish(letters)->row(0)), u"no-source"_s);
         QCOMPARE(sqs.stub.count(u"SendMessage"_s), 0);
     }
 
@@ -170,7 +170,8 @@ private Q_SLOTS:
         const auto letter = sqs.all()->letters.front();
         sqs.stub.queue(u"orders-dlq"_s).messages.front().elsewhere = true;
         connectTo(std::move(sqs.client));
-        const auto verdict = await(m_session->redriver().republish(letter, "{}", letter.home(), true));
+        const auto verdict
+            = await(m_session->redriver().execute(RedriveRequest::republish(letter, "{}", letter.home(), true)));
         QCOMPARE(verdict.outcome, Outcome::Failed);
         QCOMPARE(sqs.stub.count(u"SendMessage"_s), 0);
     }
@@ -183,10 +184,10 @@ private Q_SLOTS:
             const auto letter = sqs.all()->letters.front();
             makeSession();
             connectTo(std::move(sqs.client));
-            const auto verdict
-                = await(m_session->redriver().republish(letter, "{}", {u"to.fifo"_s, u"g"_s}, false, true));
+            const auto verdict = await(m_session->redriver().execute(
+                RedriveRequest::republish(letter, "{}", {u"to.fifo"_s, u"g"_s}, false, true)));
             QCOMPARE(verdict.outcome, Outcome::Done);
-            QCOMPARE(verdict.code, code);
+            QCOMPARE(codeName(verdict), code);
         }
     }
 
@@ -204,8 +205,10 @@ private Q_SLOTS:
         QVERIFY(inFlight != letters.end());
         connectTo(std::move(ezgh.client));
         for (const auto &letter : {behind, *inFlight})
-            QCOMPARE(await(m_session->redriver().republish(letter, "{}", {u"orders"_s, {}}, true)).outcome,
-                     Outcome::Failed);
+            QCOMPARE(
+                await(m_session->redriver().execute(RedriveRequest::republish(letter, "{}", {u"orders"_s, {}}, true)))
+                    .outcome,
+                Outcome::Failed);
         QVERIFY(ezgh.lying(names::orders).empty());
     }
 
@@ -256,7 +259,9 @@ private Q_SLOTS:
         Broker &client = *sqs.client;
         connectTo(std::move(sqs.client));
         sqs.stub.fault(operation, SqsStub::error("InvalidParameterValue"));
-        QTEST(await(m_session->redriver().republish(letter, "{}", letter.home(), true)).outcome, "outcome");
+        QTEST(
+            await(m_session->redriver().execute(RedriveRequest::republish(letter, "{}", letter.home(), true))).outcome,
+            "outcome");
         QTRY_COMPARE(sqs.stub.hidden(u"orders-dlq"_s), 0);
         QCOMPARE(await(client.remove(letter))->status, RemoveStatus::Removed);
     }
@@ -267,7 +272,7 @@ private Q_SLOTS:
         const auto letters = sqs.all()->letters;
         sqs.stub.fault(u"DeleteMessage"_s, SqsStub::error("AccessDenied", "403 Forbidden"), 30);
         connectTo(std::move(sqs.client));
-        QCOMPARE(republish(letters, {.atOnce = 1})->haltCode(), u"cannot-remove"_s);
+        QCOMPARE(codeName(republish(letters, {.atOnce = 1})->haltReason()), u"cannot-remove"_s);
         QVERIFY(sqs.stub.count(u"SendMessage"_s) < 10);
     }
 
@@ -294,8 +299,9 @@ private Q_SLOTS:
         const auto letter = sqs.all()->letters.front();
         connectTo(std::move(sqs.client));
         sqs.stub.fault(u"DeleteMessage"_s, SqsStub::error("InvalidParameterValue"));
-        QCOMPARE(await(m_session->redriver().republish(letter, "{}", letter.home(), true)).outcome,
-                 Outcome::SentNotRemoved);
+        QCOMPARE(
+            await(m_session->redriver().execute(RedriveRequest::republish(letter, "{}", letter.home(), true))).outcome,
+            Outcome::SentNotRemoved);
         QTRY_COMPARE(m_session->unfinished().size(), 1);
         QVERIFY(await(m_session->redriver().resolve(m_session->unfinished().front())).removed);
         QCOMPARE(sqs.stub.queue(u"orders-dlq"_s).messages.back().received, 1);
@@ -317,13 +323,13 @@ private Q_SLOTS:
         RedrivePlan plan{.action = RedriveAction::Republish, .letters = sqs.all()->letters};
         plan.to = Destination{queue, {}};
         connectTo(std::move(sqs.client));
-        auto *dry = m_session->makeDryRun(plan, m_session.get());
+        auto *dry = m_session->makePreflight(plan, m_session.get());
         dry->start();
         QTRY_COMPARE(dry->counts().of(RowState::Refused), 1);
         auto *run = m_session->makeRun(plan);
         run->start();
         QTRY_COMPARE(run->counts().of(RowState::Refused), 1);
-        QCOMPARE(dry->row(0).code, run->row(0).code);
+        QCOMPARE(codeName(dry->row(0)), codeName(run->row(0)));
     }
 
     void aDepthThatWasNotToldIsNotTheOneBefore()

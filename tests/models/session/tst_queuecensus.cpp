@@ -190,7 +190,7 @@ void QueueCensusTest::siblingsAreKnownBesideAListOfOneGroup()
     QTRY_VERIFY(m_session->listTellsSiblings(sampleLetter(1)));
     QCOMPARE(m_session->siblingGroups(sampleLetter(1).key()), QStringList{u"audit"_s});
     // In Activity, as every call is: by Broker::exchanged(), which a fake has no part in.
-    const Verdict verdict = await(m_session->redriver().remove(sampleLetter(1), {}));
+    const Verdict verdict = await(m_session->redriver().execute(RedriveRequest::remove(sampleLetter(1), {})));
     QCOMPARE(verdict.outcome, Outcome::Done);
     QVERIFY(verdict.removed && verdict.takesOthers && !verdict.otherGroupsMayBeMore);
     QCOMPARE(verdict.otherGroups, QStringList{u"audit"_s});
@@ -222,7 +222,9 @@ void QueueCensusTest::countsComeBackAfterARepair()
         broker->setLetters(pairOf(2)); // the sibling went too
         return RemoveReceipt{.status = RemoveStatus::Removed};
     });
-    QCOMPARE(await(m_session->redriver().republish(sampleLetter(1), "{}", {u"orders"_s, u"1"_s}, true)).outcome,
+    QCOMPARE(await(m_session->redriver().execute(
+                       RedriveRequest::republish(sampleLetter(1), "{}", {u"orders"_s, u"1"_s}, true)))
+                 .outcome,
              Outcome::Done);
     QTRY_COMPARE(m_session->deadLetters(u"orders"_s), 2);
     QTRY_COMPARE(m_session->deadLetters(u"orders"_s, u"billing"_s), 1);
@@ -286,7 +288,8 @@ void QueueCensusTest::newLettersAreTold()
     QCOMPARE(m_session->newLetters(), 0); // nobody did anything: what grows is in the tree and in the chart
     m_session->refresh();
     QTRY_COMPARE(m_session->letters().total(), 3);
-    QCOMPARE(await(m_session->redriver().replay(sampleLetter(1), std::nullopt)).outcome, Outcome::Done);
+    QCOMPARE(await(m_session->redriver().execute(RedriveRequest::replay(sampleLetter(1), std::nullopt))).outcome,
+             Outcome::Done);
     QTRY_COMPARE(m_session->letters().total(), 2);
     sample();
     QCOMPARE(m_session->newLetters(), 0);

@@ -134,7 +134,8 @@ void SessionTest::unauthorizedAsksOnce()
     else
         broker->detailReads.always(fails);
     if (where == "action"_L1)
-        QCOMPARE(await(m_session->redriver().replay(sampleLetter(1), std::nullopt)).outcome, Outcome::Refused);
+        QCOMPARE(await(m_session->redriver().execute(RedriveRequest::replay(sampleLetter(1), std::nullopt))).outcome,
+                 Outcome::Refused);
     else if (where == "details"_L1)
         QVERIFY(!await(m_session->details(sampleLetter(1))));
     else
@@ -185,7 +186,8 @@ void SessionTest::closeInTheMiddle()
             QTRY_COMPARE(there->queueLists.waiting(), 1);
         if (what == 2) {
             there->pushes.hold();
-            m_session->redriver().republish(sampleLetter(1), "{}", {u"orders"_s, u"1"_s}, true);
+            m_session->redriver().execute(
+                RedriveRequest::republish(sampleLetter(1), "{}", {u"orders"_s, u"1"_s}, true));
             QTRY_COMPARE(there->pushes.waiting(), 1);
         }
         if (what == 3)
@@ -198,7 +200,7 @@ void SessionTest::reopenWaitsForActions()
 {
     FakeBroker *first = open();
     first->replays.hold();
-    auto task = m_session->redriver().replay(sampleLetter(1), std::nullopt);
+    auto task = m_session->redriver().execute(RedriveRequest::replay(sampleLetter(1), std::nullopt));
     QTRY_COMPARE(first->replays.waiting(), 1);
     auto second = made();
     const FakeBroker *next = second.get();
@@ -216,21 +218,26 @@ void SessionTest::goneLetterLeavesTheTable()
 {
     FakeBroker *broker = open();
     QTRY_COMPARE(m_session->deadLetters(u"orders"_s), std::optional<qint64>(2));
-    QCOMPARE(await(m_session->redriver().republish(sampleLetter(1), "{}", {u"orders"_s, u"1"_s}, true)).outcome,
+    QCOMPARE(await(m_session->redriver().execute(
+                       RedriveRequest::republish(sampleLetter(1), "{}", {u"orders"_s, u"1"_s}, true)))
+                 .outcome,
              Outcome::Done);
     QCOMPARE(m_session->letters().rowOf(sampleLetter(1).key()), -1);
     QCOMPARE(m_session->letters().total(), 1);
     QTRY_COMPARE(m_session->deadLetters(u"orders"_s), std::optional<qint64>(1)); // counted again by itself
     // Somebody else was quicker.
     broker->setLetters({});
-    QCOMPARE(await(m_session->redriver().replay(sampleLetter(2), std::nullopt)).outcome, Outcome::Gone);
+    QCOMPARE(await(m_session->redriver().execute(RedriveRequest::replay(sampleLetter(2), std::nullopt))).outcome,
+             Outcome::Gone);
     QCOMPARE(m_session->letters().total(), 0);
 }
 
 void SessionTest::copyLeavesTheLetter()
 {
     open();
-    QCOMPARE(await(m_session->redriver().republish(sampleLetter(1), "{}", {u"orders"_s, u"1"_s}, false)).outcome,
+    QCOMPARE(await(m_session->redriver().execute(
+                       RedriveRequest::republish(sampleLetter(1), "{}", {u"orders"_s, u"1"_s}, false)))
+                 .outcome,
              Outcome::Done);
     QVERIFY(m_session->letters().rowOf(sampleLetter(1).key()) >= 0);
 }

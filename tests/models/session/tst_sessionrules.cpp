@@ -80,7 +80,7 @@ void SessionRulesTest::permissions()
     QVERIFY(changed.count() > 0);
     if (situation == "busy"_L1) {
         broker->replays.hold();
-        m_session->redriver().replay(letter, std::nullopt);
+        m_session->redriver().execute(RedriveRequest::replay(letter, std::nullopt));
     }
     const DeadLetter *selected = situation.contains("nothing"_L1) ? nullptr : &letter;
     QTEST(m_session->may(RedriveAction::Replay, selected).reason, "replay");
@@ -101,7 +101,7 @@ void SessionRulesTest::purge()
 
     broker->replays.hold();
     broker->replays.failNext(timeout);
-    auto replay = m_session->redriver().replay(letter, std::nullopt);
+    auto replay = m_session->redriver().execute(RedriveRequest::replay(letter, std::nullopt));
     QCOMPARE(reason(), Reason::Busy);
     broker->openAll();
     const auto verdict = await(std::move(replay));
@@ -186,10 +186,11 @@ void SessionRulesTest::lockedRedriverRefuses()
     m_profile.environment = Environment::Production;
     makeSession();
     FakeBroker *broker = open();
-    QCOMPARE(await(m_session->redriver().remove(sampleLetter(1), {})).code, u"read-only"_s);
+    QCOMPARE(codeName(await(m_session->redriver().execute(RedriveRequest::remove(sampleLetter(1), {})))),
+             u"read-only"_s);
     QCOMPARE(broker->removes.count(), 0);
     QVERIFY(m_session->unlock(u"payments"_s));
-    QCOMPARE(await(m_session->redriver().remove(sampleLetter(1), {})).outcome, Outcome::Done);
+    QCOMPARE(await(m_session->redriver().execute(RedriveRequest::remove(sampleLetter(1), {}))).outcome, Outcome::Done);
 }
 
 //! Timers stand still in sleep, the wall clock does not.
@@ -203,9 +204,9 @@ void SessionRulesTest::lockHoldsAfterSleep()
     QVERIFY(m_session->unlock(u"payments"_s));
     QSignalSpy changed(m_session.get(), &Session::permissionsChanged);
     now += 16 * 60 * 1000;
-    const Verdict verdict = await(m_session->redriver().replay(sampleLetter(1), std::nullopt));
+    const Verdict verdict = await(m_session->redriver().execute(RedriveRequest::replay(sampleLetter(1), std::nullopt)));
     QCOMPARE(verdict.outcome, Outcome::Refused);
-    QCOMPARE(verdict.code, u"read-only"_s);
+    QCOMPARE(codeName(verdict), u"read-only"_s);
     QCOMPARE(broker->replays.count(), 0);
     QTRY_VERIFY(changed.count() > 0);
     now -= 16 * 60 * 1000; // locked for good, not only by the clock
@@ -240,8 +241,9 @@ void SessionRulesTest::listTellsSiblings()
                                      [&](const auto &call) { return std::get<0>(call) == query; });
     };
     const auto before = readings();
-    QCOMPARE(await(m_session->redriver().remove(sampleLetter(1), {})).outcome, Outcome::Done);
-    QTRY_COMPARE(readings() - before, tells ? 0 : 1);
+    QCOMPARE(await(m_session->redriver().execute(RedriveRequest::remove(sampleLetter(1), {}))).outcome, Outcome::Done);
+    const int ofTheGuard = query == LetterQuery{.queue = u"orders"_s} ? 1 : 0;
+    QTRY_COMPARE(readings() - before - ofTheGuard, tells ? 0 : 1);
 }
 
 void SessionRulesTest::unfinishedNewestFirst()
@@ -249,7 +251,9 @@ void SessionRulesTest::unfinishedNewestFirst()
     FakeBroker *broker = open();
     for (const int number : {1, 2}) {
         broker->replays.failNext(timeout);
-        QCOMPARE(await(m_session->redriver().replay(sampleLetter(number), std::nullopt)).outcome, Outcome::Unknown);
+        QCOMPARE(
+            await(m_session->redriver().execute(RedriveRequest::replay(sampleLetter(number), std::nullopt))).outcome,
+            Outcome::Unknown);
     }
     QTRY_COMPARE(m_session->unfinished().size(), 2);
     QCOMPARE(m_session->unfinished().front().letter, sampleLetter(2).key());
@@ -262,7 +266,8 @@ void SessionRulesTest::unknownOutcomeUntilResolved()
     const DeadLetter letter = sampleLetter(1);
     const auto reason = [&] { return m_session->may(RedriveAction::Replay, &letter).reason; };
     broker->pushes.failNext(timeout);
-    QCOMPARE(await(m_session->redriver().republish(letter, "{}", {u"orders"_s, u"1"_s}, true)).outcome,
+    QCOMPARE(await(m_session->redriver().execute(RedriveRequest::republish(letter, "{}", {u"orders"_s, u"1"_s}, true)))
+                 .outcome,
              Outcome::Unknown);
     QTRY_COMPARE(reason(), Reason::UnknownOutcome);
     QVERIFY(m_session->letters().rowOf(letter.key()) >= 0);
@@ -308,7 +313,7 @@ void SessionRulesTest::unknownOutcomeOfAnotherConnection()
     QTRY_COMPARE(other.state(), Session::State::Ready);
     const DeadLetter letter = sampleLetter(1);
     there->replays.failNext(timeout);
-    QCOMPARE(await(other.redriver().replay(letter, std::nullopt)).outcome, Outcome::Unknown);
+    QCOMPARE(await(other.redriver().execute(RedriveRequest::replay(letter, std::nullopt))).outcome, Outcome::Unknown);
     QTRY_COMPARE(m_session->may(RedriveAction::Replay, &letter).reason, Reason::UnknownOutcome);
     QCOMPARE(m_session->unfinished().size(), 1);
     QCOMPARE(m_session->unfinished().front().connectionName, u"payments again"_s);

@@ -113,7 +113,7 @@ private Q_SLOTS:
         QTRY_VERIFY(broker->replays.waiting() > 0);
         m_session->close();
         QTRY_COMPARE(run->state(), State::Paused);
-        QCOMPARE(run->haltCode(), u"not-connected"_s);
+        QCOMPARE(codeName(run->haltReason()), u"not-connected"_s);
         QCOMPARE(m_session->state(), Session::State::Closed);
         QVERIFY(run->counts().of(RowState::NotStarted) > 0);
     }
@@ -162,7 +162,7 @@ private Q_SLOTS:
         run->start();
         if (dies) {
             QTRY_COMPARE(run->state(), State::Paused);
-            QCOMPARE(run->haltCode(), u"canary-died"_s);
+            QCOMPARE(codeName(run->haltReason()), u"canary-died"_s);
             QCOMPARE(run->canaryDied(), 1);
             QCOMPARE(broker->stored().size(), size_t(2));
         } else {

@@ -276,7 +276,7 @@ void WorkspaceTest::nothingIsClosedWhileBusy()
     test::FakeBroker *broker = openWithFake(u"1"_s);
     Session *session = m_workspace->session(u"1"_s);
     broker->replays.hold();
-    auto task = session->redriver().replay(test::sampleLetter(1), std::nullopt);
+    auto task = session->redriver().execute(RedriveRequest::replay(test::sampleLetter(1), std::nullopt));
     QTRY_COMPARE(broker->replays.waiting(), 1);
     profile.url = QUrl(u"http://127.0.0.1:2/"_s);
     const auto saved = m_workspace->save(profile, std::nullopt, false);
@@ -314,7 +314,8 @@ void WorkspaceTest::closedAnyway()
     test::FakeBroker *broker = openWithFake(u"1"_s);
     broker->replays.hold();
     broker->replays.answerWhenClosed({.kind = ErrorKind::Cancelled, .code = u"closed"_s, .mayHaveHappened = true});
-    auto task = m_workspace->session(u"1"_s)->redriver().replay(test::sampleLetter(1), std::nullopt);
+    auto task
+        = m_workspace->session(u"1"_s)->redriver().execute(RedriveRequest::replay(test::sampleLetter(1), std::nullopt));
     QTRY_COMPARE(broker->replays.waiting(), 1);
     QVERIFY(m_workspace->close(u"1"_s, Workspace::Closing::Anyway));
     QVERIFY(!m_workspace->session(u"1"_s));
@@ -337,7 +338,9 @@ void WorkspaceTest::countsWhatIsUnfinishedAtItsBroker()
     QVERIFY(m_profiles->put(elsewhere));
     test::FakeBroker *broker = openWithFake(u"1"_s);
     broker->replays.failNext({.kind = ErrorKind::Timeout, .mayHaveHappened = true});
-    QCOMPARE(await(m_workspace->session(u"1"_s)->redriver().replay(test::sampleLetter(1), std::nullopt)).outcome,
+    QCOMPARE(await(m_workspace->session(u"1"_s)->redriver().execute(
+                       RedriveRequest::replay(test::sampleLetter(1), std::nullopt)))
+                 .outcome,
              Outcome::Unknown);
     QCOMPARE(await(m_workspace->unfinished(u"1"_s)).value(), 1);
     QCOMPARE(await(m_workspace->unfinished(u"2"_s)).value(), 1);
@@ -351,7 +354,8 @@ void WorkspaceTest::journalIsNotMovedWhileBusy()
     put(u"1"_s, CredentialKind::None);
     test::FakeBroker *broker = openWithFake(u"1"_s);
     broker->replays.hold();
-    auto task = m_workspace->session(u"1"_s)->redriver().replay(test::sampleLetter(1), std::nullopt);
+    auto task
+        = m_workspace->session(u"1"_s)->redriver().execute(RedriveRequest::replay(test::sampleLetter(1), std::nullopt));
     QTRY_COMPARE(broker->replays.waiting(), 1);
     QCOMPARE(await(m_workspace->keepJournalAside()).error().code, u"busy"_s);
     broker->replays.release();

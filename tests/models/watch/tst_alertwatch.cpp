@@ -410,8 +410,10 @@ private Q_SLOTS:
         m_world->watch();
         m_world->open(letters(1));
         m_world->sample(1);
-        QCOMPARE(test::await(m_world->session->redriver().remove(letters(1).front(), u"test"_s)).outcome,
-                 Outcome::Done);
+        QCOMPARE(
+            test::await(m_world->session->redriver().execute(RedriveRequest::remove(letters(1).front(), u"test"_s)))
+                .outcome,
+            Outcome::Done);
         m_world->broker->setLetters({test::sampleLetter(2)});
         m_world->sample(30);
         m_world->sample(30);

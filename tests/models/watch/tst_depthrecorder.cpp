@@ -158,11 +158,11 @@ void DepthRecorderTest::tellsWhatWasSentBack()
     makeRecorder();
     Session *session = openFake();
     m_now += 10'000;
-    const auto verdict = await(session->redriver().replay(sampleLetter(1), std::nullopt));
+    const auto verdict = await(session->redriver().execute(RedriveRequest::replay(sampleLetter(1), std::nullopt)));
     QCOMPARE(verdict.outcome, Outcome::Done);
     QTRY_VERIFY(m_broker->depths.count() >= 2); // the session reads the counts again by itself
     m_now += 10'000;
-    const auto removed = await(session->redriver().remove(sampleLetter(3), u"test"_s));
+    const auto removed = await(session->redriver().execute(RedriveRequest::remove(sampleLetter(3), u"test"_s)));
     QCOMPARE(removed.outcome, Outcome::Done);
     QTRY_VERIFY(m_broker->depths.count() >= 3);
     sample(session);

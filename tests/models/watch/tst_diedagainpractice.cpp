@@ -136,8 +136,9 @@ void DiedAgainPracticeTest::act(Way way, const DeadLetter &letter, const QByteAr
     }
     Redriver &redriver = m_session->redriver();
     const Destination home{letter.address.queue, letter.address.partition.value_or(QString())};
-    const Verdict verdict = way == Way::Replay ? await(redriver.replay(letter, std::nullopt))
-                                               : await(redriver.republish(letter, payload, home, true));
+    const Verdict verdict = way == Way::Replay
+        ? await(redriver.execute(RedriveRequest::replay(letter, std::nullopt)))
+        : await(redriver.execute(RedriveRequest::republish(letter, payload, home, true)));
     QCOMPARE(verdict.outcome, Outcome::Done);
     QVERIFY(!verdict.newTransactionId.isEmpty());
 }

@@ -111,7 +111,8 @@ void TestHeaderSentences::verdict()
     Verdict verdict;
     verdict.action = RedriveAction::Republish;
     verdict.outcome = Outcome::Refused;
-    verdict.code = u"header-value-null"_s;
+    verdict.code = VerdictCode::BrokerRule;
+    verdict.detail = u"header-value-null"_s;
     const auto message = sentences::ofVerdict(verdict);
     QVERIFY2(message.what.contains(u"Nothing was sent"_s) && message.what.contains(u"null"_s),
              qPrintable(message.what));

@@ -54,7 +54,7 @@ private Q_SLOTS:
                         .outcome = outcome,
                         .letter = {.queue = u"orders"_s, .group = group},
                         .rowsRemoved = rows < 0 ? std::nullopt : std::optional(rows),
-                        .code = code};
+                        .code = verdictCodeOf(code)};
         if (outcome == Outcome::Unknown || outcome == Outcome::Failed)
             verdict.error = Error{.kind = ErrorKind::Timeout, .mayHaveHappened = outcome == Outcome::Unknown};
         const auto message = sentences::ofVerdict(verdict);

@@ -3,6 +3,7 @@
 
 #include "views/common/sentences.h"
 #include "views/common/fidelitysentences.h"
+#include "views/common/preflightsentences.h"
 
 #include <QLocale>
 #include <QSet>
@@ -154,13 +155,13 @@ private Q_SLOTS:
         QVERIFY2(what.contains(u"Whether the dead letter was removed is not known"_s), qPrintable(what));
         QVERIFY2(!what.contains(u"still there"_s) && !what.contains(u"not removed"_s), qPrintable(what));
         // The removal was asked for, and only its last line could not be written.
-        verdict.code = u"journal"_s;
+        verdict.code = VerdictCode::Journal;
         what = sentences::ofVerdict(verdict).what;
         QVERIFY2(what.contains(u"is not known"_s) && !what.contains(u"not begun"_s), qPrintable(what));
         verdict.error = Error{.kind = ErrorKind::Unavailable, .code = u"journal"_s};
         what = sentences::ofVerdict(verdict).what;
         QVERIFY2(what.contains(u"not begun"_s), qPrintable(what));
-        verdict.code.clear();
+        verdict.code = VerdictCode::None;
         verdict.outcome = Outcome::Refused;
         verdict.error = Error{.kind = ErrorKind::NotFound, .httpStatus = 404};
         what = sentences::ofVerdict(verdict).what;
@@ -173,9 +174,6 @@ private Q_SLOTS:
         QVERIFY2(!what.contains(u"whole"_s) && !what.contains(u"trash"_s), qPrintable(what));
         // C++ 0.15 rounds.
         QVERIFY(sentences::fateReason(FateReason::BrokerRewrites).contains(u"rounded"_s));
-        Impact few;
-        few.otherGroupsMayBeMore = true;
-        QVERIFY(sentences::effect(Effect::OtherGroupsRowsGo, few).contains(u"only a part of this queue"_s));
     }
 
     void everyEffectIsSaid()
@@ -186,11 +184,9 @@ private Q_SLOTS:
             QVERIFY(!text.isEmpty() && !seen.contains(text));
             seen.insert(text);
         }
-        Impact impact;
-        impact.otherGroups = {u"audit"_s, u"__QUEUE_MODE__"_s};
-        impact.otherGroupsMayBeMore = true;
-        const auto text = sentences::effect(Effect::OtherGroupsRowsGo, impact);
-        QVERIFY(text.contains(u"audit"_s) && text.contains(u"no group (queue mode)"_s) && text.contains(u"more"_s));
+        const PreflightReport report{.alsoRemoved = {{u"audit"_s, 24}, {u"__QUEUE_MODE__"_s, 1}}};
+        const auto text = sentences::effect(Effect::OtherGroupsRowsGo, report);
+        QVERIFY(text.contains(u"audit (24)"_s) && text.contains(u"no group (queue mode)"_s));
     }
 
     void everyDifferenceIsSaid()

@@ -37,7 +37,7 @@ private Q_SLOTS:
         row("refused", RedriveAction::Replay, Outcome::Refused, u"nothing happened"_s, false);
         row("failed", RedriveAction::Republish, Outcome::Failed, u"nothing happened"_s, true);
         row("gone", RedriveAction::Replay, Outcome::Gone, u"Someone else"_s, true);
-        row("duplicate", RedriveAction::Republish, Outcome::Duplicate, u"repeated on its way"_s, true);
+        row("duplicate", RedriveAction::Republish, Outcome::Duplicate, u"a proxy repeated the request"_s, true);
         row("duplicate replay", RedriveAction::Replay, Outcome::Duplicate, u"somebody else's"_s, true);
         row("half", RedriveAction::Republish, Outcome::SentNotRemoved, u"was not removed"_s, true);
         row("unknown send", RedriveAction::Replay, Outcome::Unknown, u"not known whether the message was sent"_s, true);
@@ -91,9 +91,8 @@ private Q_SLOTS:
         row("not known", {}, true, -1,
             u"If other consumer groups had a dead letter of the same message, it went with it. "_s);
         QTest::newRow("deleted") << int(RedriveAction::Remove) << one << false << qint64(-1)
-                                 << u"Deleted. The dead letter of audit for the same message went with it. Only the "
-                                    "one you deleted is kept in the journal file; a payload that had been decrypted "
-                                    "is not kept."_s;
+                                 << u"Deleted. The dead letter of audit for the same message went with it. They are "
+                                    "kept in the trash; a payload that had been decrypted is not."_s;
         QTest::newRow("replayed") << int(RedriveAction::Replay) << one << false << qint64(-1)
                                   << u"Replayed to orders, partition 8812. The dead letter was removed. The dead "
                                      "letter of audit for the same message went with it. The new transaction id is "
@@ -200,11 +199,11 @@ private Q_SLOTS:
         verdict.to = {u"orders"_s, u"8812"_s};
         verdict.newTransactionId = u"fix-1"_s;
         const auto plain = sentences::ofVerdict(verdict).what;
-        verdict.code = code;
+        verdict.code = verdictCodeOf(code);
         const auto what = sentences::ofVerdict(verdict).what;
         QVERIFY2(what.contains(says), qPrintable(what));
         QVERIFY2(what != plain && !what.contains(code + u')') && !what.contains(u'%'), qPrintable(what));
-        verdict.code = u"made-up"_s;
+        verdict.code = VerdictCode::NoEntry;
         QVERIFY(what != sentences::ofVerdict(verdict).what);
     }
 
@@ -224,7 +223,7 @@ private Q_SLOTS:
         QFETCH(const int, action);
         QFETCH(const QString, says);
         constexpr EpochMs at = 1'795'942'800'000;
-        Verdict verdict{.outcome = Outcome::Gone, .code = u"gone-by-us"_s};
+        Verdict verdict{.outcome = Outcome::Gone, .code = VerdictCode::GoneByUs};
         verdict.earlier = EarlierTaking{.entry = 7, .action = RedriveAction(action), .at = at, .run = 0};
         const QString single = sentences::ofVerdict(verdict).what;
         QVERIFY2(single.startsWith(says + sentences::localTime(at)), qPrintable(single));

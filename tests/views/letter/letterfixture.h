@@ -11,6 +11,7 @@
 #include "views/letter/letterpane.h"
 #include "views/letter/payloadeditor.h"
 #include "views/letter/readingtime.h"
+#include "support/preflightwait.h"
 
 #include <QAction>
 #include <QDialog>
@@ -77,6 +78,7 @@ protected:
     template <typename T>
     T *find(const QString &name)
     {
+        dlo::test::waitForPreflights(&*m_pane);
         auto *found = m_pane->findChild<T *>(name);
         if (!found)
             qWarning() << "there is no" << name;

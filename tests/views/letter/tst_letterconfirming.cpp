@@ -112,6 +112,7 @@ void TestLetterConfirming::aSecondPressDoesNotConfirm()
 {
     std::chrono::milliseconds now{0};
     auto *send = pressedOpen(&now);
+    QVERIFY(find<QPushButton>(u"sendConfirm"_s)->isEnabled());
     now += ReadingTime::quiet - 1ms;
     press(send, Qt::Key_Return, Qt::ControlModifier);
     now += ReadingTime::quiet - 1ms; // a hasty press begins the time anew

@@ -243,7 +243,7 @@ void TestLetterSchema::learnsFromWhatWasAccepted()
     const auto send = [&](int number, const QByteArray &payload) {
         const auto &letter = m_letters[size_t(number - 1)];
         QSignalSpy ended(&m_session->redriver(), &Redriver::finished);
-        m_session->redriver().republish(letter, payload, {u"orders"_s, u"1"_s}, false);
+        m_session->redriver().execute(RedriveRequest::republish(letter, payload, {u"orders"_s, u"1"_s}, false));
         QTRY_COMPARE(ended.count(), 1);
     };
     send(2, R"({"accepted":true})");

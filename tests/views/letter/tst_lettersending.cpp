@@ -151,6 +151,7 @@ void TestLetterSending::longNamesAreRefusedNotCut()
         const auto before = combo->currentText();
         combo->setEditText(most);
         QCOMPARE(combo->currentText(), most);
+        find<QCheckBox>(u"preflightCreate"_s)->setChecked(true);
         QVERIFY2(confirm->isEnabled(), name);
         for (const auto &tooLong : {most + u'q', most + u"qqqqqqqqq"_s}) {
             combo->setEditText(tooLong);
@@ -256,34 +257,26 @@ void TestLetterSending::otherGroupsAreNotHidden()
     auto info = m_broker->info();
     info.capabilities.removal = RemovalReach::LiveMessage;
     m_broker->setInfo(info);
-    m_session->census().setDelay(std::chrono::milliseconds(0));
-    m_broker->pages.answerWith([this](const LetterQuery &, const LetterCursor &) {
-        return LetterPage{.letters = m_letters}; // of the list; the census that follows waits
-    });
+    auto letters = m_letters;
+    letters.push_back(sampleLetter(1, u"orders"_s, u"audit"_s));
+    m_broker->setLetters(letters);
     m_session->loader().load({.queue = u"orders"_s, .group = u"billing"_s});
-    m_broker->pages.hold();
     QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Complete);
     show(1);
+    m_broker->pages.hold();
     m_pane->actions()->remove()->trigger();
+    m_pane->findChild<QLineEdit *>(u"deleteReason"_s)->setText(u"test"_s);
+    QVERIFY(!m_pane->findChild<QPushButton *>(u"deleteConfirm"_s)->isEnabled()); // until the queue has been read
+    m_broker->openAll();
     const auto deleting = find<EffectsView>(u"deleteEffects"_s)->lines().join(u'\n');
-    QVERIFY2(deleting.contains(u"only a part of this queue"_s), qPrintable(deleting));
+    QVERIFY2(deleting.contains(u"not selected: audit (1)"_s), qPrintable(deleting));
+    QVERIFY(find<QPushButton>(u"deleteConfirm"_s)->isEnabled());
     find<QPushButton>(u"deleteCancel"_s)->click();
     QTRY_VERIFY(!m_pane->findChild<QDialog *>(u"deleteDialog"_s));
     m_pane->actions()->republish()->trigger();
     find<QCheckBox>(u"sendKeepOriginal"_s)->setChecked(false);
     const auto sending = find<EffectsView>(u"sendEffects"_s)->lines().join(u'\n');
-    QVERIFY2(sending.contains(u"only a part of this queue"_s), qPrintable(sending));
-    // When it has been read, the dialog names the groups.
-    auto sibling = sampleLetter(1, u"orders"_s, u"audit"_s);
-    sibling.rowId += u"-audit"_s;
-    auto letters = m_letters;
-    letters.push_back(sibling);
-    m_broker->setLetters(letters);
-    m_session->depth().sampleNow();
-    m_broker->openAll();
-    QTRY_VERIFY(find<EffectsView>(u"sendEffects"_s)
-                    ->lines()
-                    .contains(u"Dead letters of other consumer groups for the same message are removed too: audit."_s));
+    QVERIFY2(sending.contains(u"not selected: audit (1)"_s), qPrintable(sending));
 }
 
 void TestLetterSending::whatIsNotKeptIsSaid()
@@ -294,14 +287,11 @@ void TestLetterSending::whatIsNotKeptIsSaid()
     const auto ask = [&](int number) {
         show(number);
         m_pane->actions()->remove()->trigger();
-        auto *warning = find<QLabel>(u"deleteNotKept"_s);
-        const auto text = warning->isVisible() ? warning->text() : QString();
-        QVERIFY(!find<QLabel>(u"deleteText"_s)->text().contains(u"trash"_s));
+        const auto text = find<EffectsView>(u"deleteEffects"_s)->lines().join(u'\n');
+        QCOMPARE(find<QPushButton>(u"preflightExport"_s)->isVisible(), number < 3);
         find<QPushButton>(u"deleteCancel"_s)->click();
         QTRY_VERIFY(!m_pane->findChild<QDialog *>(u"deleteDialog"_s));
-        QVERIFY2(number != 1 || text.contains(u"encrypted and is not kept"_s), qPrintable(text));
-        QVERIFY2(number != 2 || text.contains(u"told no payload"_s), qPrintable(text));
-        QVERIFY2(number != 3 || text.isEmpty(), qPrintable(text));
+        QCOMPARE(text.contains(u"cannot be undone"_s), number < 3);
     };
     ask(1);
     ask(2);
@@ -332,6 +322,7 @@ void TestLetterSending::namesAreSentAsTyped()
         QCOMPARE(queue->currentText(), typed);
     }
     auto *confirm = find<QPushButton>(u"sendConfirm"_s);
+    find<QCheckBox>(u"preflightCreate"_s)->setChecked(true);
     QVERIFY(confirm->isEnabled());
     queue->setEditText(u"emails "_s);
     QVERIFY(!confirm->isEnabled());
@@ -340,7 +331,7 @@ void TestLetterSending::namesAreSentAsTyped()
     partition->setEditText(u" 1"_s);
     QVERIFY(!confirm->isEnabled());
     partition->setEditText(u"1"_s);
-    QVERIFY(confirm->isEnabled());
+    QTRY_VERIFY(confirm->isEnabled());
 }
 
 void TestLetterSending::typingDoesNotScanTheList()
@@ -348,16 +339,14 @@ void TestLetterSending::typingDoesNotScanTheList()
     open();
     show(1);
     m_pane->actions()->republish()->trigger();
-    auto *send = m_pane->findChild<SendDialog *>(u"sendDialog"_s);
-    QSignalSpy computed(send, &SendDialog::impactComputed);
     auto *queue = find<QComboBox>(u"sendQueue"_s);
+    const int pages = m_broker->pages.count();
     queue->lineEdit()->selectAll();
     QTest::keyClicks(queue->lineEdit(), u"a quite long name of a queue"_s);
-    QCOMPARE(computed.count(), 1); // it became another place
+    QVERIFY(find<QCheckBox>(u"preflightCreate"_s)->isVisible());
     queue->setEditText(u"emails"_s);
-    QCOMPARE(computed.count(), 2); // one that exists
-    find<QCheckBox>(u"sendKeepOriginal"_s)->toggle();
-    QCOMPARE(computed.count(), 3);
+    QVERIFY(!find<QCheckBox>(u"preflightCreate"_s)->isVisible());
+    QCOMPARE(m_broker->pages.count(), pages);
 }
 
 void TestLetterSending::replayGoesWhereItWasSent()

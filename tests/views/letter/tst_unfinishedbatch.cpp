@@ -20,7 +20,9 @@ class TestUnfinishedBatch : public LetterFixture
     Outcome republish(size_t index)
     {
         const DeadLetter &letter = m_letters[index];
-        return await(m_session->redriver().republish(letter, R"({"v":3})", letter.home(), true)).outcome;
+        return await(
+                   m_session->redriver().execute(RedriveRequest::republish(letter, R"({"v":3})", letter.home(), true)))
+            .outcome;
     }
     //! All three letters get an unfinished republish; of the first \a knownSent only the removal failed.
     void selectThreeUnfinished(size_t knownSent = 0)

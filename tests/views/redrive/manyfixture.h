@@ -10,6 +10,7 @@
 #include "views/redrive/manyflow.h"
 #include "views/redrive/plandialog.h"
 #include "views/redrive/runpane.h"
+#include "support/preflightwait.h"
 
 #include <QLabel>
 #include <QPushButton>
@@ -67,6 +68,7 @@ protected:
     template <typename T>
     T *find(const char *name)
     {
+        dlo::test::waitForPreflights(m_window.get());
         return m_window->findChild<T *>(QLatin1StringView(name));
     }
     PlanDialog *question() { return find<PlanDialog>("planDialog"); }

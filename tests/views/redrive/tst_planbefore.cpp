@@ -25,8 +25,8 @@ class TestPlanBefore : public test::ManyFixture
     {
         for (int i = 0; i < letters; ++i) {
             const DeadLetter &letter = m_letters[std::size_t(i)];
-            const auto verdict
-                = await(m_session->redriver().republish(letter, letter.payload.bytes(), {u"orders"_s, {}}, false));
+            const auto verdict = await(m_session->redriver().execute(
+                RedriveRequest::republish(letter, letter.payload.bytes(), {u"orders"_s, {}}, false)));
             QCOMPARE(verdict.outcome, Outcome::Done);
         }
     }
@@ -74,7 +74,9 @@ private Q_SLOTS:
     {
         begin(2);
         const DeadLetter &letter = m_letters.front();
-        QCOMPARE(await(m_session->redriver().republish(letter, "{}", {u"orders"_s, {}}, true)).outcome, Outcome::Done);
+        QCOMPARE(await(m_session->redriver().execute(RedriveRequest::republish(letter, "{}", {u"orders"_s, {}}, true)))
+                     .outcome,
+                 Outcome::Done);
         m_flow->ask(RedriveAction::Push, {LetterEntry::of(letter)});
         auto *anyway = find<QCheckBox>("planSendAnyway");
         QTRY_VERIFY(anyway->isVisible());
@@ -87,7 +89,8 @@ private Q_SLOTS:
     void nothingWasSent()
     {
         begin(3);
-        QCOMPARE(await(m_session->redriver().remove(m_letters.back(), u"test"_s)).outcome, Outcome::Done);
+        QCOMPARE(await(m_session->redriver().execute(RedriveRequest::remove(m_letters.back(), u"test"_s))).outcome,
+                 Outcome::Done);
         QCOMPARE(*await(planasks::sentBefore(m_journal.get(), m_session->broker(), FrozenLetters(m_letters))), 0);
         m_flow->ask(RedriveAction::Republish, entries());
         QTest::qWait(0);
@@ -106,21 +109,21 @@ private Q_SLOTS:
             test::refreeze(plan.letters, [&](auto &list) { list.push_back(letter); });
         }
         int read = 0;
-        plan.whole = [this, &read](const DeadLetter &letter) -> std::expected<DeadLetter, QString> {
+        plan.whole = [this, &read](const DeadLetter &letter) -> std::expected<DeadLetter, LetterRefusal> {
             ++read;
             for (const DeadLetter &each : m_letters) {
                 if (each.key() == letter.key())
                     return each;
             }
-            return std::unexpected(u"plan-file-changed"_s);
+            return std::unexpected(LetterRefusal{VerdictCode::PlanFileChanged});
         };
         PlanDialog dialog(plan, m_session.get(), m_window.get());
         dialog.show();
         auto *diff = dialog.findChild<DiffView *>("planSampleDiff"_L1);
         QTRY_VERIFY(diff->isVisible());
         QVERIFY(read > 0);
-        plan.whole = [](const DeadLetter &) -> std::expected<DeadLetter, QString> {
-            return std::unexpected(u"plan-file-changed"_s);
+        plan.whole = [](const DeadLetter &) -> std::expected<DeadLetter, LetterRefusal> {
+            return std::unexpected(LetterRefusal{VerdictCode::PlanFileChanged});
         };
         PlanDialog changed(plan, m_session.get(), m_window.get());
         changed.show();
@@ -170,14 +173,18 @@ private Q_SLOTS:
             letter.address.group = u"audit"_s;
         }
         m_broker->setLetters(m_letters);
-        QCOMPARE(await(m_session->redriver().replay(m_letters.front(), std::nullopt)).code, u"sent-before"_s);
+        QCOMPARE(
+            codeName(await(m_session->redriver().execute(RedriveRequest::replay(m_letters.front(), std::nullopt)))),
+            u"sent-before"_s);
         m_flow->ask(action, LetterEntry::ofAll(m_letters));
         QTRY_VERIFY(text("planSentBefore").contains(u"30 of them were sent before"_s));
         confirm();
         QTRY_VERIFY(shownRun() && shownRun()->run()->state() == RedriveRunner::State::Finished);
         QCOMPARE(count(RowState::Refused), 30);
         QCOMPARE(count(RowState::Done), 2);
-        QCOMPARE(await(m_session->redriver().replay(m_letters.front(), std::nullopt, true)).outcome, Outcome::Done);
+        QCOMPARE(
+            await(m_session->redriver().execute(RedriveRequest::replay(m_letters.front(), std::nullopt, true))).outcome,
+            Outcome::Done);
     }
 };
 

@@ -143,6 +143,8 @@ private Q_SLOTS:
         QVERIFY(!find<QSpinBox>("pacePerSecond")->isEnabled());
         find<QCheckBox>("paceLimited")->click();
         find<QSpinBox>("pacePerSecond")->setValue(7);
+        QVERIFY(find<QCheckBox>("paceOrder")->isChecked());
+        find<QCheckBox>("paceOrder")->click();
         QVERIFY(!find<QCheckBox>("paceStopPartition")->isEnabled());
         find<QCheckBox>("paceOrder")->click();
         find<QCheckBox>("paceStopPartition")->click();
@@ -189,7 +191,7 @@ private Q_SLOTS:
                  qPrintable(text("planRefusals")));
         const auto plan = question()->plan().redrivePlan();
         QCOMPARE(plan.payloadOf(m_letters[0]).value(), QByteArray("{\"currency\":\"USD\",\"total\":1.10}"));
-        QCOMPARE(plan.payloadOf(m_letters[5]).error(), u"does-not-apply"_s);
+        QCOMPARE(codeName(plan.payloadOf(m_letters[5]).error()), u"does-not-apply"_s);
     }
 
     void aChangeThatWouldDiscardThePayloadsIsNotAccepted()

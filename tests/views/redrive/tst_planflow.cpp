@@ -60,7 +60,7 @@ private Q_SLOTS:
         QCOMPARE(plan.to->queue, u"fixed"_s);
         QVERIFY(!plan.removeOriginal);
         QCOMPARE(plan.pace.perSecond, 7.0);
-        QTRY_VERIFY(find<QPushButton>("planConfirm")->isEnabled());
+        find<QCheckBox>("preflightCreate")->click();
         confirm();
         QTRY_COMPARE(m_broker->stored().size(), size_t(5));
         QCOMPARE(m_broker->stored().front().to.queue, u"fixed"_s);
@@ -115,7 +115,7 @@ private Q_SLOTS:
         QTest::newRow("empty") << QByteArray() << u"it is empty"_s;
         QTest::newRow("text") << QByteArray("hello\n") << u"no plan of Dead Letter Office"_s;
         QTest::newRow("letters") << letterline::writeHead({}) + '\n' << u"Use “Import letters…”"_s;
-        QTest::newRow("newer") << QByteArray("{\"format\":\"dead-letter-office/plan\",\"version\":2}\n")
+        QTest::newRow("newer") << QByteArray("{\"format\":\"dead-letter-office/plan\",\"version\":3}\n")
                                << u"a newer version of the program wrote it"_s;
         QTest::newRow("cut") << QByteArray("{\"format\":\"dead-letter-office/plan\",\"vers") << u"it was cut"_s;
         QTest::newRow("member") << QByteArray("{\"format\":\"dead-letter-office/plan\",\"version\":1}\n")
@@ -171,7 +171,7 @@ private Q_SLOTS:
         auto *dialog = find<DryRunDialog>("dryRunDialog");
         QVERIFY(dialog);
         const QAbstractItemModelTester tester(find<QTableView>("dryRunTable")->model());
-        QTRY_COMPARE(dialog->run().state(), DryRun::State::Finished);
+        QTRY_COMPARE(dialog->run().state(), Preflight::State::Finished);
         QCOMPARE(text("dryRunCounts"), u"5 would be done · 1 gone"_s);
         QVERIFY2(banner("dryRunBanner").contains(u"5 of 6 would be done. Nothing was sent."_s),
                  qPrintable(banner("dryRunBanner")));
@@ -197,7 +197,7 @@ private Q_SLOTS:
         QTRY_COMPARE(m_broker->pages.waiting(), 1);
         auto *dialog = find<DryRunDialog>("dryRunDialog");
         QTest::keyClick(dialog, Qt::Key_Escape);
-        QCOMPARE(dialog->run().state(), DryRun::State::Stopped);
+        QCOMPARE(dialog->run().state(), Preflight::State::Stopped);
         QCOMPARE(find<QPushButton>("dryRunClose")->text(), u"&Close"_s);
         QVERIFY(banner("dryRunBanner").contains(u"Stopped. Nothing was sent."_s));
         m_broker->openAll();

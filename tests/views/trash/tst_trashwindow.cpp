@@ -135,11 +135,12 @@ void TrashWindowTest::putBackTwiceIsRefused()
     const auto letter = await(m_archive->letter(kept->letters.front().entry.id));
     QVERIFY(letter);
     const Destination to{u"orders"_s, letter->address.partition.value()};
-    const auto first = await(session()->redriver().push(*letter, letter->payload.bytes(), to));
+    const auto first = await(session()->redriver().execute(RedriveRequest::push(*letter, letter->payload.bytes(), to)));
     QCOMPARE(first.outcome, Outcome::Done);
-    const auto second = await(session()->redriver().push(*letter, letter->payload.bytes(), to));
+    const auto second
+        = await(session()->redriver().execute(RedriveRequest::push(*letter, letter->payload.bytes(), to)));
     QCOMPARE(second.outcome, Outcome::Refused);
-    QCOMPARE(second.code, u"sent-before"_s);
+    QCOMPARE(codeName(second), u"sent-before"_s);
     QCOMPARE(m_broker->stored().size(), size_t(1));
 }
 

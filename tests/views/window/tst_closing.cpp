@@ -33,7 +33,8 @@ class TestClosing : public QObject
     {
         m_fixture->broker->replays.hold();
         m_fixture->broker->replays.answerWhenClosed({.kind = ErrorKind::Cancelled, .mayHaveHappened = true});
-        m_action = m_fixture->workspace.session(m_id)->redriver().replay(test::sampleLetter(1), std::nullopt);
+        m_action = m_fixture->workspace.session(m_id)->redriver().execute(
+            RedriveRequest::replay(test::sampleLetter(1), std::nullopt));
         QTRY_COMPARE(m_fixture->broker->replays.waiting(), 1);
     }
     void click(const char *button)
@@ -227,10 +228,10 @@ private Q_SLOTS:
         QFETCH(QString, words);
         for (int number = 1; number <= unfinished; ++number) {
             m_fixture->broker->replays.failNext({.kind = ErrorKind::Timeout, .mayHaveHappened = true});
-            QCOMPARE(
-                await(m_fixture->workspace.session(m_id)->redriver().replay(test::sampleLetter(number), std::nullopt))
-                    .outcome,
-                Outcome::Unknown);
+            QCOMPARE(await(m_fixture->workspace.session(m_id)->redriver().execute(
+                               RedriveRequest::replay(test::sampleLetter(number), std::nullopt)))
+                         .outcome,
+                     Outcome::Unknown);
         }
         m_fixture->find<QAction>("actionRemoveConnection")->trigger();
         QTRY_VERIFY(window().findChild<QMessageBox *>(u"removeConnectionQuestion"_s));

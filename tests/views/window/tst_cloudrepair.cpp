@@ -27,7 +27,11 @@ class TestCloudRepair : public QObject
 
     QTableView *table() { return m_fixture->find<QTableView>("letterTable"); }
     QLabel *label(const char *name) { return m_fixture->find<QLabel>(name); }
-    QPushButton *confirm() { return m_fixture->window->findChild<QPushButton *>(u"sendConfirm"_s); }
+    QPushButton *confirm()
+    {
+        test::waitForPreflights(&*m_fixture->window);
+        return m_fixture->window->findChild<QPushButton *>(u"sendConfirm"_s);
+    }
 
     void askToRepublish(std::unique_ptr<Broker> client, const char *queue)
     {

@@ -334,8 +334,8 @@ private Q_SLOTS:
             broker->setLetters(left);
             return RemoveReceipt{.status = RemoveStatus::Removed};
         });
-        const auto verdict
-            = test::await(m_session->redriver().republish(letters[1], "{}", {u"orders"_s, u"1"_s}, true));
+        const auto verdict = test::await(
+            m_session->redriver().execute(RedriveRequest::republish(letters[1], "{}", {u"orders"_s, u"1"_s}, true)));
         QCOMPARE(verdict.outcome, Outcome::Done);
         QCOMPARE(verdict.otherGroups, QStringList{u"audit"_s});
         QTRY_COMPARE(m_session->letters().total(), 4);
@@ -351,7 +351,8 @@ private Q_SLOTS:
         openWith(test::sampleLetters(3));
         auto *news = m_fixture->find<QWidget>("lettersNews");
         const auto there = m_fixture->broker->lettersThere();
-        QCOMPARE(test::await(m_session->redriver().replay(there[0], std::nullopt)).outcome, Outcome::Done);
+        QCOMPARE(test::await(m_session->redriver().execute(RedriveRequest::replay(there[0], std::nullopt))).outcome,
+                 Outcome::Done);
         QTRY_COMPARE(m_session->letters().total(), 2);
         const auto sample = [this] {
             QSignalSpy sampled(&m_session->depth(), &DepthSampler::sampled);

@@ -9,6 +9,7 @@
 #include "session/workspace.h"
 #include "support/fakebroker.h"
 #include "views/window/mainwindow.h"
+#include "support/preflightwait.h"
 
 #include <QSettings>
 #include <QStandardPaths>
@@ -82,6 +83,7 @@ public:
     template <typename T>
     T *find(const char *name) const
     {
+        dlo::test::waitForPreflights(&*window);
         T *found = window->findChild<T *>(QString::fromLatin1(name));
         [&] { QVERIFY2(found, name); }();
         return found;

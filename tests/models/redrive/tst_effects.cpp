@@ -1,9 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "redrive/impact.h"
-
-#include "letters/letterstore.h"
+#include "redrive/preflightreport.h"
 
 #include <QTest>
 
@@ -15,15 +13,12 @@ using enum Effect;
 
 using Effects = QList<Effect>;
 
-class ImpactTest : public QObject
+class EffectsTest : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
     void effects_data();
     void effects();
-    void otherGroups_data();
-    void otherGroups();
-    void noQueueKnownSaysNothing();
 };
 
 namespace {
@@ -69,7 +64,7 @@ const auto copy = Effects{AllGroupsSeeCopy};
 
 } // namespace
 
-void ImpactTest::effects_data()
+void EffectsTest::effects_data()
 {
     QTest::addColumn<Generation>("generation");
     QTest::addColumn<RedriveAction>("action");
@@ -93,7 +88,7 @@ void ImpactTest::effects_data()
     QTest::newRow("1.6 replay of an encrypted one elsewhere")
         << Pg16 << replay << true << elsewhere << opened << copy + Effects{DestinationChanged, TravelsInPlainText};
     QTest::newRow("1.6 replay to a new queue")
-        << Pg16 << replay << true << other << plain << copy + Effects{DestinationChanged, CreatesQueue};
+        << Pg16 << replay << true << other << plain << copy + Effects{DestinationChanged};
     QTest::newRow("1.6 republish") << Pg16 << republish << true << home << plain << copy + Effects{NotAtomic};
     QTest::newRow("1.6 republish of an encrypted one")
         << Pg16 << republish << true << home << opened << copy + Effects{NotAtomic, TravelsInPlainText};
@@ -115,7 +110,7 @@ void ImpactTest::effects_data()
     QTest::newRow("1.6 delete of an encrypted one") << Pg16 << removal << true << home << opened << Effects{};
 }
 
-void ImpactTest::effects()
+void EffectsTest::effects()
 {
     QFETCH(Generation, generation);
     QFETCH(RedriveAction, action);
@@ -125,85 +120,18 @@ void ImpactTest::effects()
     QFETCH(Effects, expected);
     DeadLetter letter = letterOf(u"billing"_s);
     letter.protection = protection;
-    LetterStore store;
-    store.append({letter});
-    ImpactQuestion question{
-        .action = action, .removesOriginal = removes, .knownQueues = {u"orders"_s}, .listComplete = true};
+    RedriveRequest request{.action = action, .letter = letter, .removeOriginal = removes};
     if (to != Destination{})
-        question.to = to;
-    question.sendsEnvelope = protection == Protection::Envelope;
-    question.destinationEncrypts = true;
-    const Impact impact = impactOf(letter, question, capabilitiesOf(generation), store);
-    QCOMPARE(impact.destinationEncrypts, std::optional(true));
-    QCOMPARE(sorted(Effects(impact.effects.begin(), impact.effects.end())), sorted(expected));
-    QVERIFY(impact.otherGroups.isEmpty());
+        request.to = to;
+    request.payload = protection == Protection::Envelope ? R"({"encrypted":"","iv":"","authTag":""})" : "{}";
+    const auto effects = effectsOf(request, capabilitiesOf(generation));
+    QCOMPARE(Effects(effects.begin(), effects.end()), sorted(expected));
 
-    // Something readable typed in the place of an envelope.
-    question.sendsEnvelope = false;
-    const Impact typed = impactOf(letter, question, capabilitiesOf(generation), store);
+    request.payload = "{}"; // something readable typed in the place of an envelope
     if (action == republish)
-        QCOMPARE(std::ranges::count(typed.effects, TravelsInPlainText), protection == Protection::Plain ? 0 : 1);
+        QCOMPARE(effectsOf(request, capabilitiesOf(generation)).contains(TravelsInPlainText),
+                 protection != Protection::Plain);
 }
 
-void ImpactTest::otherGroups_data()
-{
-    QTest::addColumn<Generation>("generation");
-    QTest::addColumn<RedriveAction>("action");
-    QTest::addColumn<bool>("removes");
-    QTest::addColumn<bool>("complete");
-    QTest::addColumn<bool>("others"); // other groups' rows in the store
-    QTest::addColumn<QStringList>("groups");
-    QTest::addColumn<bool>("effect");
-    QTest::addColumn<bool>("maybeMore");
-    const QStringList both{u"audit"_s, u"search"_s};
-    QTest::newRow("1.6 delete") << Pg16 << removal << true << true << true << both << true << false;
-    QTest::newRow("1.6 delete, none") << Pg16 << removal << true << true << false << QStringList() << false << false;
-    QTest::newRow("1.6 delete, list not whole")
-        << Pg16 << removal << true << false << false << QStringList() << true << true;
-    QTest::newRow("1.6 replay: own row only")
-        << Pg16 << replay << true << true << true << QStringList() << false << false;
-    QTest::newRow("1.4 replay") << Pg14 << replay << true << true << true << both << true << false;
-    QTest::newRow("2.x republish") << Raft2 << republish << true << true << true << both << true << false;
-    QTest::newRow("2.x copy") << Raft2 << republish << false << false << true << QStringList() << false << false;
-    QTest::newRow("0.15 delete") << Cpp015 << removal << true << false << true << both << true << true;
-}
-
-void ImpactTest::otherGroups()
-{
-    QFETCH(Generation, generation);
-    QFETCH(RedriveAction, action);
-    QFETCH(bool, removes);
-    QFETCH(bool, complete);
-    QFETCH(bool, others);
-    LetterStore store;
-    const DeadLetter letter = letterOf(u"billing"_s);
-    store.append({letter});
-    if (others)
-        store.append({letterOf(u"search"_s), letterOf(u"audit"_s)});
-    const ImpactQuestion question{.action = action, .removesOriginal = removes, .listComplete = complete};
-    const Impact impact = impactOf(letter, question, capabilitiesOf(generation), store);
-    QTEST(impact.otherGroups, "groups");
-    QTEST(std::ranges::contains(impact.effects, OtherGroupsRowsGo), "effect");
-    QTEST(impact.otherGroupsMayBeMore, "maybeMore");
-    // Known beside the list: each group once.
-    ImpactQuestion known = question;
-    known.siblingGroups = {u"zeta"_s, u"audit"_s};
-    const Impact more = impactOf(letter, known, capabilitiesOf(generation), store);
-    const bool reaches = !impact.otherGroups.isEmpty() || impact.otherGroupsMayBeMore
-        || (action == removal && capabilitiesOf(generation).removal != RemovalReach::RowOnly);
-    const QStringList expected
-        = others ? QStringList{u"audit"_s, u"search"_s, u"zeta"_s} : QStringList{u"audit"_s, u"zeta"_s};
-    QCOMPARE(more.otherGroups, reaches ? expected : QStringList());
-}
-
-void ImpactTest::noQueueKnownSaysNothing()
-{
-    const LetterStore store;
-    const ImpactQuestion question{.action = replay, .to = Destination{u"typo"_s, {}}, .knownQueues = {}};
-    const Impact impact = impactOf(letterOf(u"billing"_s), question, capabilitiesOf(Pg16), store);
-    QVERIFY(!std::ranges::contains(impact.effects, CreatesQueue));
-    QVERIFY(std::ranges::contains(impact.effects, DestinationChanged));
-}
-
-QTEST_GUILESS_MAIN(ImpactTest)
-#include "tst_impact.moc"
+QTEST_GUILESS_MAIN(EffectsTest)
+#include "tst_effects.moc"

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "redrive/dryrun.h"
+#include "redrive/preflight.h"
 
 #include "runnerfixture.h"
 #include "support/loopwatch.h"
@@ -36,7 +36,7 @@ struct Told
 } // namespace
 
 //! A dry run says what a run says, and sends nothing.
-class DryRunTest : public QObject, protected RunnerFixture
+class PreflightTest : public QObject, protected RunnerFixture
 {
     Q_OBJECT
 private Q_SLOTS:
@@ -72,10 +72,10 @@ private:
     //! Carried out to its end, or stopped.
     void dryRun()
     {
-        m_dry = std::make_unique<DryRun>(m_plan, origin, *m_journal);
+        m_dry = std::make_unique<Preflight>(m_plan, origin, *m_journal);
         m_dry->setBroker(m_broker.get());
         m_dry->start();
-        QTRY_VERIFY(m_dry->state() == DryRun::State::Finished || m_dry->state() == DryRun::State::Stopped);
+        QTRY_VERIFY(m_dry->state() == Preflight::State::Finished || m_dry->state() == Preflight::State::Stopped);
         qsizetype sum = 0;
         for (auto state = 0; state < int(RowState::Repeated); ++state)
             sum += m_dry->counts().of(RowState(state));
@@ -86,14 +86,14 @@ private:
     {
         return m_broker->pushes.count() + m_broker->removes.count() + m_broker->replays.count();
     }
-    [[nodiscard]] Told dry(qsizetype row) const { return {m_dry->row(row).state, m_dry->row(row).code}; }
+    [[nodiscard]] Told dry(qsizetype row) const { return {m_dry->row(row).state, codeName(m_dry->row(row))}; }
 
-    std::unique_ptr<DryRun> m_dry;
+    std::unique_ptr<Preflight> m_dry;
     std::unique_ptr<Journal> m_other;
     int m_changesBefore = 0;
 };
 
-void DryRunTest::saysWhatTheRunSays_data()
+void PreflightTest::saysWhatTheRunSays_data()
 {
     QTest::addColumn<RedriveAction>("action");
     QTest::addColumn<QString>("what");
@@ -111,7 +111,7 @@ void DryRunTest::saysWhatTheRunSays_data()
 }
 
 //! Something is in the way of letters 3 to 5.
-void DryRunTest::prepare(const QString &what)
+void PreflightTest::prepare(const QString &what)
 {
     const auto some = [this](const std::function<void(DeadLetter &)> &call) {
         for (std::size_t i = 3; i < 6; ++i)
@@ -145,7 +145,7 @@ void DryRunTest::prepare(const QString &what)
         some([&](const DeadLetter &letter) {
             if (what == u"unresolved")
                 m_broker->pushes.failNext(timeout);
-            await(redriver.republish(letter, fixed, home, false));
+            await(redriver.execute(RedriveRequest::republish(letter, fixed, home, false)));
         });
         m_plan.knowsSentBefore = what.startsWith(u"knows");
     }
@@ -161,9 +161,9 @@ void DryRunTest::prepare(const QString &what)
     if (what == u"envelope")
         some([](DeadLetter &letter) { letter.protection = Protection::Envelope; });
     if (what == u"change") {
-        m_plan.payload = [](const DeadLetter &letter) -> std::expected<QByteArray, QString> {
-            return letter.rowId == u"row-7" ? std::unexpected(u"does-not-apply"_s)
-                                            : std::expected<QByteArray, QString>(fixed);
+        m_plan.payload = [](const DeadLetter &letter) -> std::expected<QByteArray, LetterRefusal> {
+            return letter.rowId == u"row-7" ? std::unexpected(LetterRefusal{VerdictCode::DoesNotApply})
+                                            : std::expected<QByteArray, LetterRefusal>(fixed);
         };
     }
     if (what == u"refused payload") {
@@ -177,9 +177,9 @@ void DryRunTest::prepare(const QString &what)
     if (what == u"elsewhere")
         m_plan.to = Destination{u"other"_s, {}};
     if (what == u"letter for") {
-        m_plan.whole = [](const DeadLetter &letter) -> std::expected<DeadLetter, QString> {
+        m_plan.whole = [](const DeadLetter &letter) -> std::expected<DeadLetter, LetterRefusal> {
             if (letter.rowId == u"row-4")
-                return std::unexpected(u"not-kept"_s);
+                return std::unexpected(LetterRefusal{VerdictCode::PayloadNotKept});
             auto whole = letter;
             whole.payload = Slice::of(fixed);
             return whole;
@@ -200,7 +200,7 @@ void DryRunTest::prepare(const QString &what)
     }
 }
 
-void DryRunTest::saysWhatTheRunSays()
+void PreflightTest::saysWhatTheRunSays()
 {
     QFETCH(const RedriveAction, action);
     QFETCH(const QString, what);
@@ -211,11 +211,11 @@ void DryRunTest::saysWhatTheRunSays()
     prepare(what);
     m_changesBefore = changes();
     dryRun();
-    QCOMPARE(m_dry->state(), DryRun::State::Finished);
+    QCOMPARE(m_dry->state(), Preflight::State::Finished);
     make();
     QVERIFY(runs());
     for (qsizetype row = 0; row < qsizetype(m_plan.letters.size()); ++row) {
-        const Told real{m_runner->row(row).state, m_runner->row(row).code};
+        const Told real{m_runner->row(row).state, codeName(m_runner->row(row))};
         const bool toldByBroker = what.contains(u"sent before") && real.code == u"already-there"_s;
         QVERIFY2(dry(row) == real || (toldByBroker && dry(row).state == real.state),
                  qPrintable(u"row %1: %2 '%3', but %4 '%5'"_s.arg(row)
@@ -226,7 +226,7 @@ void DryRunTest::saysWhatTheRunSays()
     }
 }
 
-void DryRunTest::movedElsewhere()
+void PreflightTest::movedElsewhere()
 {
     auto info = m_broker->info();
     info.capabilities.set(Ability::ReplayElsewhere, Reason::CredentialMayNot);
@@ -237,7 +237,7 @@ void DryRunTest::movedElsewhere()
     QCOMPARE(dry(0).code, u"not-permitted"_s);
 }
 
-void DryRunTest::sameMessageInTwoGroups()
+void PreflightTest::sameMessageInTwoGroups()
 {
     auto info = m_broker->info();
     info.capabilities.removal = RemovalReach::AllGroupsRows;
@@ -261,7 +261,7 @@ void DryRunTest::sameMessageInTwoGroups()
     QCOMPARE(m_dry->counts().of(RowState::Done), letters + 1);
 }
 
-void DryRunTest::restOfPartition()
+void PreflightTest::restOfPartition()
 {
     test::refreeze(m_plan.letters, [&](auto &list) {
         for (std::size_t i = 0; i < list.size(); ++i)
@@ -276,11 +276,11 @@ void DryRunTest::restOfPartition()
     make();
     QVERIFY(runs());
     for (qsizetype row = 0; row < letters; ++row)
-        QCOMPARE(dry(row), (Told{m_runner->row(row).state, m_runner->row(row).code}));
+        QCOMPARE(dry(row), (Told{m_runner->row(row).state, codeName(m_runner->row(row))}));
     QCOMPARE(m_dry->counts().of(RowState::Skipped), 2);
 }
 
-void DryRunTest::haltsWhereARunHalts_data()
+void PreflightTest::haltsWhereARunHalts_data()
 {
     QTest::addColumn<Error>("error");
     QTest::addColumn<QString>("code");
@@ -294,7 +294,7 @@ void DryRunTest::haltsWhereARunHalts_data()
     QTest::newRow("journal") << Error{} << u"journal"_s;
     QTest::newRow("file") << Error{} << u"plan-file-changed"_s;
 }
-void DryRunTest::haltsWhereARunHalts()
+void PreflightTest::haltsWhereARunHalts()
 {
     QFETCH(const Error, error);
     QFETCH(const QString, code);
@@ -305,20 +305,20 @@ void DryRunTest::haltsWhereARunHalts()
     if (code == u"journal")
         m_journal = std::make_unique<Journal>(m_dir->path()); // a folder
     if (code == u"plan-file-changed") {
-        m_plan.whole = [code](const DeadLetter &) { return std::unexpected(code); };
+        m_plan.whole = [code](const DeadLetter &) { return std::unexpected(LetterRefusal{verdictCodeOf(code)}); };
         test::refreeze(m_plan.letters, [&](auto &list) { list[0].payload = {}; });
     }
-    m_dry = std::make_unique<DryRun>(m_plan, origin, *m_journal);
+    m_dry = std::make_unique<Preflight>(m_plan, origin, *m_journal);
     m_dry->setBroker(m_broker.get());
     m_dry->start();
-    QTRY_COMPARE(m_dry->state(), DryRun::State::Stopped);
-    QCOMPARE(m_dry->haltCode(), code);
+    QTRY_COMPARE(m_dry->state(), Preflight::State::Stopped);
+    QCOMPARE(codeName(m_dry->haltReason()), code);
     QCOMPARE(m_dry->counts().of(RowState::NotStarted), letters);
     if (!m_broker)
         m_broker = std::make_unique<FakeBroker>();
 }
 
-void DryRunTest::journalStaysAsItIs()
+void PreflightTest::journalStaysAsItIs()
 {
     prepare(u"unresolved"_s);
     m_changesBefore = changes();
@@ -334,7 +334,7 @@ void DryRunTest::journalStaysAsItIs()
 }
 
 //! What a process that has died left behind is settled by the next claim; a dry run only counts it so.
-void DryRunTest::abandonedEntries()
+void PreflightTest::abandonedEntries()
 {
     for (const auto &[index, step] : {std::pair(1, u"planned"_s), {2, u"sending"_s}, {3, u"sent"_s}}) {
         const auto &letter = m_plan.letters[std::size_t(index)];
@@ -351,32 +351,32 @@ void DryRunTest::abandonedEntries()
     make();
     QVERIFY(runs());
     for (qsizetype row = 0; row < 5; ++row)
-        QCOMPARE(dry(row), (Told{m_runner->row(row).state, m_runner->row(row).code}));
+        QCOMPARE(dry(row), (Told{m_runner->row(row).state, codeName(m_runner->row(row))}));
 }
 
-void DryRunTest::cancelled()
+void PreflightTest::cancelled()
 {
     m_plan.action = RedriveAction::Republish;
     m_broker->pages.hold();
-    m_dry = std::make_unique<DryRun>(m_plan, origin, *m_journal);
+    m_dry = std::make_unique<Preflight>(m_plan, origin, *m_journal);
     m_dry->setBroker(m_broker.get());
-    const QSignalSpy changed(m_dry.get(), &DryRun::stateChanged);
+    const QSignalSpy changed(m_dry.get(), &Preflight::stateChanged);
     m_dry->start();
     QTRY_COMPARE(m_broker->pages.waiting(), 1);
     m_dry->cancel();
-    QCOMPARE(m_dry->state(), DryRun::State::Stopped);
-    QVERIFY(m_dry->haltCode().isEmpty());
+    QCOMPARE(m_dry->state(), Preflight::State::Stopped);
+    QVERIFY(codeName(m_dry->haltReason()).isEmpty());
     m_broker->openAll();
     QCoreApplication::processEvents();
     QCOMPARE(m_dry->counts().of(RowState::NotStarted), letters);
     QCOMPARE(changed.count(), 2);
 }
 
-void DryRunTest::deletedWhileItRuns()
+void PreflightTest::deletedWhileItRuns()
 {
     m_plan.action = RedriveAction::Republish;
     for (int turns = 0; turns < 12; ++turns) {
-        m_dry = std::make_unique<DryRun>(m_plan, origin, *m_journal);
+        m_dry = std::make_unique<Preflight>(m_plan, origin, *m_journal);
         m_dry->setBroker(m_broker.get());
         m_dry->start();
         for (int i = 0; i < turns; ++i)
@@ -384,15 +384,15 @@ void DryRunTest::deletedWhileItRuns()
         m_dry.reset();
     }
     // By whoever is told.
-    auto *dry = new DryRun(m_plan, origin, *m_journal);
+    auto *dry = new Preflight(m_plan, origin, *m_journal);
     dry->setBroker(m_broker.get());
-    const QPointer<DryRun> watched(dry);
-    connect(dry, &DryRun::progressed, dry, [dry] { delete dry; });
+    const QPointer<Preflight> watched(dry);
+    connect(dry, &Preflight::progressed, dry, [dry] { delete dry; });
     dry->start();
     QTRY_VERIFY(!watched);
 }
 
-void DryRunTest::manyDoNotHoldTheWindow()
+void PreflightTest::manyDoNotHoldTheWindow()
 {
     tearDown();
     setUp(5'000);
@@ -404,5 +404,5 @@ void DryRunTest::manyDoNotHoldTheWindow()
     QVERIFY2(watch.longestStallMs() < stallLimitMs, qPrintable(QString::number(watch.longestStallMs())));
 }
 
-QTEST_GUILESS_MAIN(DryRunTest)
-#include "tst_dryrun.moc"
+QTEST_GUILESS_MAIN(PreflightTest)
+#include "tst_preflight.moc"

@@ -1,0 +1,139 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "command/preflightoutput.h"
+
+#include "command/jsonrecord.h"
+#include "command/redriverecord.h"
+#include "payload/jsontext.h"
+#include "payload/linediff.h"
+#include "views/common/preflightsentences.h"
+
+#include <ranges>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo::preflightoutput {
+
+namespace {
+QString adviceOf(Effect effect)
+{
+    switch (effect) {
+    case Effect::OtherGroupsRowsGo:
+        return u" --side-effects skip leaves those messages alone."_s;
+    case Effect::Irreversible:
+        return u" `export --decrypted` saves them first."_s;
+    case Effect::Unordered:
+        return u" --keep-order keeps it."_s;
+    default:
+        return {};
+    }
+}
+
+//! The lines that differ, after "- " and "+ ". JSON is indented first.
+QStringList diffOf(const PreflightReport::Sample &sample)
+{
+    constexpr qsizetype mostLines = 20; // of each side of a change
+    constexpr qsizetype mostChanges = 20;
+    constexpr qsizetype longestLine = 400;
+    const QByteArray before = jsontext::indent(sample.before).value_or(sample.before);
+    const QByteArray after = jsontext::indent(sample.after).value_or(sample.after);
+    QStringList lines;
+    const auto add = [&](QLatin1StringView sign, const QByteArray &text, const LineRun &run) {
+        if (run.count == 0)
+            return;
+        const auto parts = text.sliced(run.offset, run.size).split('\n');
+        for (const QByteArray &line : parts.first(std::min(mostLines, parts.size())))
+            lines.append(sign + QString::fromUtf8(line.left(longestLine))
+                         + (line.size() > longestLine ? u"…"_s : QString()));
+        if (parts.size() > mostLines)
+            lines.append(sign + u"…"_s);
+    };
+    const auto changes = lineDiff(before, after).changes;
+    for (const LineChange &change : changes | std::views::take(mostChanges)) {
+        add("- "_L1, before, change.before);
+        add("+ "_L1, after, change.after);
+    }
+    if (std::ssize(changes) > mostChanges)
+        lines.append(u"…"_s);
+    return lines;
+}
+
+QByteArray arrayOf(const QByteArrayList &values)
+{
+    return '[' + values.join(',') + ']';
+}
+} // namespace
+
+void warn(CommandOutput &out, const PreflightReport &report, RedriveAction action)
+{
+    for (const Effect effect : report.effects) {
+        if (isWarning(effect))
+            out.warn(codeName(effect), sentences::effect(effect, report) + adviceOf(effect));
+    }
+    if (const auto count = report.forceable(action); count > 0)
+        out.warn(
+            u"needs-force"_s,
+            u"Refused because of what else their removal would delete: %1. --side-effects force carries them out."_s
+                .arg(count));
+}
+
+void print(CommandOutput &out, const PreflightReport &report)
+{
+    if (!report.destinations.isEmpty())
+        out.line(sentences::destinations(report));
+    if (report.changed > 0)
+        out.line(u"Payloads that change: %1. For example:"_s.arg(report.changed));
+    for (const PreflightReport::Sample &sample : report.samples) {
+        out.line(u"  "_s + sample.letter.rowId + (sample.isEncrypted ? u" (encrypted: not shown)"_s : QString()));
+        for (const QString &line : diffOf(sample))
+            out.line(u"    "_s + line);
+    }
+    for (const Effect effect : report.effects) {
+        if (!isWarning(effect))
+            out.line(sentences::effect(effect, report));
+    }
+}
+
+QByteArray json(const QMap<QString, qsizetype> &groups)
+{
+    QByteArrayList all;
+    for (const auto &[group, count] : groups.asKeyValueRange())
+        all.append(JsonRecord().text("group", group).number("letters", count).take());
+    return arrayOf(all);
+}
+
+QByteArray json(const PreflightReport &report)
+{
+    QByteArrayList destinations;
+    for (const auto &[to, count] : report.destinations.asKeyValueRange()) {
+        destinations.append(JsonRecord()
+                                .text("queue", to.first)
+                                .text("partition", to.second.isEmpty() ? std::nullopt : std::optional(to.second))
+                                .number("messages", count)
+                                .flag("new", report.newQueues.contains(to.first))
+                                .take());
+    }
+    QByteArrayList samples;
+    for (const PreflightReport::Sample &sample : report.samples) {
+        samples.append(JsonRecord()
+                           .raw("letter", redriverecord::ofKey(sample.letter))
+                           .flag("encrypted", sample.isEncrypted)
+                           .texts("diff", diffOf(sample))
+                           .take());
+    }
+    QStringList effects;
+    for (const Effect effect : report.effects)
+        effects.append(codeName(effect));
+    return JsonRecord()
+        .raw("destinations", arrayOf(destinations))
+        .number("changed", report.changed)
+        .raw("samples", arrayOf(samples))
+        .number("removed", report.removed)
+        .number("irreversible", report.irreversible)
+        .texts("unknownFields", report.unknownFields)
+        .texts("effects", effects)
+        .take();
+}
+
+} // namespace dlo::preflightoutput

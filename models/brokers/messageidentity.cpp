@@ -1,0 +1,36 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "brokers/messageidentity.h"
+
+namespace dlo {
+
+std::optional<LetterKey> addressOf(const LetterKey &letter)
+{
+    if (letter.transactionId.isEmpty())
+        return std::nullopt;
+    return LetterKey{.queue = letter.queue, .partitionId = letter.partitionId, .transactionId = letter.transactionId};
+}
+
+bool shareAddress(const LetterKey &one, const LetterKey &other)
+{
+    return !one.transactionId.isEmpty() && one.transactionId == other.transactionId
+        && one.partitionId == other.partitionId && one.queue == other.queue;
+}
+
+bool isSameMessage(const DeadLetter &one, const DeadLetter &other)
+{
+    if (!shareAddress(one.key(), other.key()))
+        return false;
+    const bool comparable = one.payload.isPresent() && other.payload.isPresent() && one.protection == other.protection
+        && one.protection != Protection::Envelope;
+    if (comparable && one.payload.view() != other.payload.view())
+        return false;
+    if (!one.messageId.isEmpty() && !other.messageId.isEmpty())
+        return one.messageId == other.messageId;
+    // A group gives up on a message once.
+    return one.address.group != other.address.group && one.headers == other.headers
+        && one.payload.isPresent() == other.payload.isPresent() && one.payload.view() == other.payload.view();
+}
+
+} // namespace dlo

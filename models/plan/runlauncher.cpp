@@ -1,0 +1,68 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "plan/runlauncher.h"
+
+#include "exchange/letterline.h"
+
+#include <QCoreApplication>
+#include <QDateTime>
+
+namespace dlo {
+
+void stampPlan(PlanHead &head, const QString &broker, const BrokerInfo &info, const QString &connection,
+               const QUrl &url)
+{
+    head.program = QCoreApplication::applicationVersion();
+    head.madeAt = QDateTime::currentMSecsSinceEpoch();
+    head.broker = broker;
+    head.account = info.account;
+    head.source = {.connection = connection,
+                   .address = addressWithoutSecrets(url),
+                   .product = info.product,
+                   .generation = info.generation,
+                   .version = info.version};
+}
+
+RunLauncher::RunLauncher(const SavedPlan &plan, const MakeRunner &make, Journal &journal, RunKeeper::Attended attended)
+    : m_runner(make(plan.redrivePlan()))
+{
+    setParent(m_runner);
+    const Redriver::Origin &origin = m_runner->redriver().origin();
+    m_keeper = new RunKeeper(
+        m_runner, journal,
+        {.broker = origin.broker, .connection = origin.connection, .connectionName = origin.connectionName}, attended);
+}
+
+RunLauncher *RunLauncher::create(const SavedPlan &plan, const MakeRunner &make, Journal &journal,
+                                 RunKeeper::Attended attended)
+{
+    auto *launcher = new RunLauncher(plan, make, journal, attended);
+    launcher->m_unwritten = plan;
+    return launcher;
+}
+
+RunLauncher *RunLauncher::create(const RunKeeper::Rest &rest, const MakeRunner &make, Journal &journal,
+                                 RunKeeper::Attended attended)
+{
+    auto *launcher = new RunLauncher(rest.plan, make, journal, attended);
+    launcher->m_keeper->goOn(rest);
+    launcher->m_runner->tolerateDuplicates();
+    return launcher;
+}
+
+QCoro::Task<Result<void>> RunLauncher::launch(std::optional<EpochMs> at)
+{
+    const QPointer<RunLauncher> self(this);
+    if (auto plan = std::exchange(m_unwritten, std::nullopt)) {
+        if (auto begun = co_await m_keeper->begin(*std::move(plan)); !begun || !self)
+            co_return begun;
+    }
+    if (at)
+        m_runner->startAt(*at);
+    else
+        m_runner->start();
+    co_return Result<void>();
+}
+
+} // namespace dlo

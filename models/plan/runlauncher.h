@@ -1,0 +1,48 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "plan/runkeeper.h"
+#include "redrive/redriverunner.h"
+
+namespace dlo {
+
+//! Binds \a head to the broker and account that it is made for, and says when and by which version.
+void stampPlan(PlanHead &head, const QString &broker, const BrokerInfo &info, const QString &connection,
+               const QUrl &url);
+
+/*! Starts and resumes runs, for the window and the command line alike: the plan and the run's row are on disk before
+    the first request. Belongs to its runner. GUI thread. */
+class RunLauncher : public QObject
+{
+    Q_OBJECT
+
+public:
+    //! Makes the runner of a plan, with its broker, lock and keys, not started.
+    using MakeRunner = std::function<RedriveRunner *(RedrivePlan)>;
+
+    //! A new run of \a plan, which launch() starts.
+    [[nodiscard]] static RunLauncher *create(const SavedPlan &plan, const MakeRunner &make, Journal &journal,
+                                             RunKeeper::Attended attended);
+    //! What is left of an interrupted run, which launch() resumes.
+    [[nodiscard]] static RunLauncher *create(const RunKeeper::Rest &rest, const MakeRunner &make, Journal &journal,
+                                             RunKeeper::Attended attended);
+
+    //! \a at: not before that time. After an error (those of RunKeeper::begin()) nothing was sent and the runner is
+    //! still Ready. A runner that was cancelled meanwhile is not started.
+    QCoro::Task<Result<void>> launch(std::optional<EpochMs> at = std::nullopt);
+
+    [[nodiscard]] RedriveRunner &runner() const { return *m_runner; }
+    [[nodiscard]] RunKeeper &keeper() const { return *m_keeper; }
+
+private:
+    RunLauncher(const SavedPlan &plan, const MakeRunner &make, Journal &journal, RunKeeper::Attended attended);
+
+    RedriveRunner *m_runner = nullptr;
+    RunKeeper *m_keeper = nullptr;
+
+    std::optional<SavedPlan> m_unwritten; //!< of a new run
+};
+
+} // namespace dlo

@@ -1,0 +1,118 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/payloadrecovery.h"
+
+#include "payload/envelope.h"
+#include "redrive/redrivesteps.h"
+
+#include <QCoroFuture>
+#include <QtConcurrentRun>
+
+namespace dlo {
+
+namespace {
+//! Payloads do not change, so any reading of the list will do.
+constexpr std::chrono::hours anyReading{24};
+
+//! Nothing: the letter is gone.
+using Fetched = Result<std::optional<DeadLetter>>;
+
+// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<Fetched> fetchFromBroker(PayloadRecovery from, DeadLetter letter)
+{
+    if (!letter.payload.isPresent() && letter.protection != Protection::Plain) {
+        const auto found = co_await from.look->lookUp(from.broker, letter, anyReading, Redriver::lookLimit);
+        if (!found)
+            co_return fail(found.error());
+        if (!found->isListed)
+            co_return std::nullopt;
+        // The queue may no longer be marked as encrypted; the payload still must not reach the disk.
+        const Protection protection = letter.protection;
+        letter = found->current.value_or(letter);
+        letter.protection = letter.protection == Protection::Plain ? protection : letter.protection;
+    }
+    if (!from.broker)
+        co_return fail({.kind = ErrorKind::Cancelled, .code = codeName(VerdictCode::NotConnected)});
+    const bool decrypts
+        = letter.protection == Protection::Envelope && from.broker->info().capabilities.can(Ability::DecryptOnRead);
+    if (letter.payload.isPresent() && !decrypts)
+        co_return letter;
+    const auto detailed = co_await from.broker->details(letter);
+    if (!detailed)
+        co_return fail(detailed.error());
+    letter.payload = detailed->payload;
+    letter.protection = detailed->protection;
+    co_return letter;
+}
+
+QCoro::Task<Fetched> fetchReadable(PayloadRecovery from, DeadLetter letter)
+{
+    Fetched fetched = letter;
+    if (from.plan->action != RedriveAction::Push) // those letters are not at the broker
+        fetched = co_await fetchFromBroker(from, letter);
+    if (!fetched || !*fetched || (*fetched)->protection != Protection::Envelope || !from.plan->keys)
+        co_return fetched;
+    const auto keys = co_await from.plan->keys();
+    auto opening = QtConcurrent::run([closed = **fetched, keys]() mutable {
+        if (auto opened = envelope::openWithAny(closed.payload.view(), keys)) {
+            closed.payload = Slice::of(std::move(opened->plain));
+            closed.protection = Protection::DecryptedHere;
+        }
+        return closed;
+    });
+    co_return co_await qCoro(opening).takeResult();
+}
+// NOLINTEND(performance-unnecessary-value-param)
+} // namespace
+
+bool PayloadRecovery::mayHelp(VerdictCode code, const DeadLetter &letter)
+{
+    return code == VerdictCode::PayloadLeftOut || code == VerdictCode::NotDecryptable
+        || (code == VerdictCode::NoPayload && letter.bodyNotKept);
+}
+
+// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<std::expected<RedriveRequest, Verdict>> PayloadRecovery::request(PayloadRecovery from, std::size_t row)
+{
+    const auto plan = from.plan;
+    const DeadLetter held = plan->letters[row];
+    Verdict verdict{
+        .action = plan->action, .outcome = Outcome::Refused, .letter = held.key(), .to = plan->destinationOf(held)};
+    const auto refuse = [&verdict](const LetterRefusal &why) {
+        verdict.code = why.code;
+        verdict.detail = why.detail;
+        return std::unexpected(verdict);
+    };
+
+    Fetched readable;
+    if (from.cache && from.cache->contains(verdict.letter)) {
+        readable = from.cache->value(verdict.letter);
+    } else {
+        auto reading = QtConcurrent::run([plan, held] { return plan->wholeOf(held); });
+        const auto whole = co_await qCoro(reading).takeResult();
+        if (!whole)
+            co_return refuse(whole.error());
+        readable = co_await fetchReadable(from, *whole);
+    }
+    if (!readable) {
+        verdict.error = readable.error();
+        verdict.error->mayHaveHappened = false; // of a read
+        verdict.outcome = outcomeOf(*verdict.error);
+        co_return std::unexpected(verdict);
+    }
+    if (!*readable) {
+        verdict.outcome = Outcome::Gone;
+        verdict.letterGone = true;
+        co_return std::unexpected(verdict);
+    }
+    if (from.cache)
+        from.cache->insert(verdict.letter, **readable);
+    auto making = QtConcurrent::run([plan, held, letter = *readable] { return plan->requestFor(held, letter); });
+    auto made = co_await qCoro(making).takeResult();
+    if (!made)
+        co_return refuse(made.error());
+    co_return *std::move(made);
+}
+
+} // namespace dlo

@@ -1,0 +1,101 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/preconditions.h"
+
+#include <algorithm>
+
+namespace dlo::preconditions {
+
+namespace {
+//! Such a name is a slip of the clipboard. Queen would create it, and no consumer would ever read it.
+bool isMistyped(const QString &name, const QString &own)
+{
+    const auto isControl = [](QChar c) { return c.category() == QChar::Other_Control; };
+    return name != own && (name != name.trimmed() || std::ranges::any_of(name, isControl));
+}
+
+VerdictCode destinationRefusal(const RedriveRequest &request, const Broker &broker)
+{
+    const Destination to = request.destination();
+    const Destination home = request.letter.home();
+    if (request.pushes() && to.queue.isEmpty())
+        return VerdictCode::NoDestination;
+    if (isMistyped(to.queue, home.queue) || isMistyped(to.partition, home.partition))
+        return VerdictCode::InvalidDestination;
+    // Without a source its home is the dead-letter queue itself, which would be no redrive.
+    if (request.action == RedriveAction::Republish && broker.info().capabilities.deadLetterQueues
+        && request.letter.sourceQueue.isEmpty()
+        && broker.canonicalName(to.queue).value_or(to.queue) == request.letter.address.queue)
+        return VerdictCode::NoSource;
+    return VerdictCode::None;
+}
+} // namespace
+
+Permission ability(const Capabilities &can, RedriveAction action, bool elsewhere, bool removeOriginal)
+{
+    switch (action) {
+    case RedriveAction::Replay:
+        return can.can(elsewhere ? Ability::ReplayElsewhere : Ability::Replay);
+    case RedriveAction::Republish:
+        return can.can(can.can(Ability::Push) && removeOriginal ? Ability::Remove : Ability::Push);
+    case RedriveAction::Push:
+        return can.can(Ability::Push);
+    case RedriveAction::Purge:
+        return can.can(Ability::Purge);
+    case RedriveAction::MoveAll:
+        return can.can(elsewhere ? Ability::MoveAllElsewhere : Ability::MoveAll);
+    case RedriveAction::Remove:
+        break;
+    }
+    return can.can(Ability::Remove);
+}
+
+VerdictCode refusal(const RedriveRequest &request, const Broker &broker)
+{
+    const BrokerInfo &info = broker.info();
+    if (!request.account.isEmpty() && request.account != info.account)
+        return VerdictCode::OtherAccount;
+    if (isOfAll(request.action)
+        || !ability(info.capabilities, request.action, request.to.has_value(), request.removeOriginal))
+        return VerdictCode::NotPermitted;
+    if (const auto code = destinationRefusal(request, broker); code != VerdictCode::None)
+        return code;
+    if (request.action == RedriveAction::Replay && request.letter.bodyNotKept)
+        return VerdictCode::BodyNotKept;
+    const Permission addressable = request.removes() ? broker.addressable(request.letter) : Permission{Reason::None};
+    if (addressable)
+        return VerdictCode::None;
+    return addressable.reason == Reason::ReceivingMovesLetters ? VerdictCode::ReceivingMovesLetters
+                                                               : VerdictCode::NotAddressable;
+}
+
+RemovalReach reach(const Capabilities &can, RedriveAction action, bool removeOriginal)
+{
+    // A move takes its own row only (queen-http.md 3.2); the older replay ends with an ordinary delete (3.1).
+    const bool moves = action == RedriveAction::Replay && can.replay != ReplayKind::PushThenDelete;
+    return moves || !removesLetter(action, removeOriginal) ? RemovalReach::RowOnly : can.removal;
+}
+
+bool isDoubtResolvable(const Capabilities &can, RedriveAction action)
+{
+    if (action == RedriveAction::Replay)
+        return can.replay != ReplayKind::PushThenDelete;
+    return action == RedriveAction::Remove || (can.tellsDuplicates && !can.removesByReceipt);
+}
+
+JournalEntry claim(const RedriveRequest &request, const BrokerInfo &info)
+{
+    JournalEntry entry;
+    entry.account = info.account;
+    entry.action = request.action;
+    entry.letter = request.letter.key();
+    entry.to = request.destination();
+    entry.note = request.action == RedriveAction::Remove ? request.reason : QString();
+    entry.removesOriginal = request.removes();
+    entry.removesSiblings = reach(info.capabilities, request.action, request.removeOriginal) != RemovalReach::RowOnly;
+    entry.knowsSentBefore = request.knowsSentBefore;
+    return entry;
+}
+
+} // namespace dlo::preconditions

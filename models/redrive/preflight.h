@@ -1,0 +1,131 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "redrive/payloadrecovery.h"
+#include "redrive/preflightreport.h"
+#include "redrive/redrivelanes.h"
+#include "redrive/redriver.h"
+#include "redrive/redriverows.h"
+#include "redrive/removalguard.h"
+#include "redrive/sendfacts.h"
+
+#include <QObject>
+#include <QSet>
+
+#include <memory>
+#include <stop_token>
+
+namespace dlo {
+
+/*! Works out what carrying out a plan would do, for every letter of it, and sends nothing. The previews of single
+    actions and runs, the dry run and the commands all use it. It makes the run's requests and applies the run's rules
+    (preconditions, sendFacts(), the journal's claim, RemovalGuard) in the run's order.
+
+    Rows have the states and codes of RedriveRunner; Done means *would be done*. Not predicted: what the broker refuses
+    by rules of its own, a duplicate that somebody else sent, the canary and the failure limit. Whether the connection
+   is read-only does not matter here. It stops by itself, with a HaltReason, where a run would halt before its first
+    letter. GUI thread; nothing takes longer than a few milliseconds. */
+class Preflight : public QObject
+{
+    Q_OBJECT
+
+public:
+    enum class State : std::uint8_t
+    {
+        Ready,
+        Running,
+        Stopped, //!< by cancel(), or by itself: haltReason()
+        Finished,
+    };
+    Q_ENUM(State)
+
+    enum class Mode : std::uint8_t
+    {
+        DryRun, //!< reads the queue whatever its ReadEffect; rows that would be done have a verdict too
+        Preview, //!< reads it only where that has no effect
+    };
+
+    //! What was read from the broker. Successive preflights of the same letters can share it.
+    struct Readings
+    {
+        std::shared_ptr<LetterLook> look = std::make_shared<LetterLook>();
+        std::shared_ptr<PayloadRecovery::Recovered> payloads = nullptr; //!< null: not kept
+        std::optional<std::vector<Queue>> queues = std::nullopt;
+        QHash<QString, QueueRole> roles = {};
+    };
+
+    //! \a origin: of whoever would run it; the journal is asked for its broker.
+    Preflight(RedrivePlan plan, Redriver::Origin origin, Journal &journal, QObject *parent = nullptr);
+    ~Preflight() override; //!< as cancel()
+
+    // Before start():
+    void setBroker(Broker *broker) { m_broker = broker; }
+    void setMode(Mode mode) { m_mode = mode; }
+    void setReadings(std::shared_ptr<Readings> readings) { m_readings = std::move(readings); }
+
+    void start(); //!< when Ready
+    void cancel();
+
+    [[nodiscard]] const RedrivePlan &plan() const { return *m_plan; }
+    [[nodiscard]] State state() const { return m_state; }
+    [[nodiscard]] HaltReason haltReason() const { return m_haltReason; }
+    [[nodiscard]] const std::optional<Error> &haltError() const { return m_haltError; }
+    //! Complete when Finished.
+    [[nodiscard]] const PreflightReport &report() const { return m_report; }
+    [[nodiscard]] const RedriveCounts &counts() const { return m_report.counts; }
+    [[nodiscard]] const RedriveRow &row(qsizetype index) const { return m_rows[std::size_t(index)]; }
+
+Q_SIGNALS:
+    void stateChanged();
+    void progressed(const QList<qsizetype> &rows);
+
+private:
+    using Row = RedriveLanes::Row;
+    struct Case;
+    struct Rules;
+    using Cases = std::shared_ptr<std::vector<Case>>;
+
+    // These give false when this has ended meanwhile.
+    QCoro::Task<bool> prepare();
+    QCoro::Task<bool> checkBatch();
+    QCoro::Task<bool> recoverPayloads(Cases cases, Rules rules);
+    QCoro::Task<bool> askJournal(Cases cases);
+    QCoro::Task<bool> lookUp(Case *letter);
+    QCoro::Task<bool> askDestination(Case *letter);
+
+    QCoro::Task<void> run();
+    [[nodiscard]] bool mayRead() const;
+    //! Halts when \a letter has met what would halt a run.
+    [[nodiscard]] bool haltsAt(const Case &letter);
+    void settle(Case &letter);
+    void countSending(const Case &letter);
+    void countRemoval(const Case &letter);
+    void put(Row row, RowState state, const LetterRefusal &why);
+    void halt(HaltReason reason, const std::optional<Error> &error = std::nullopt);
+    void end(State state);
+    [[nodiscard]] bool isRunning() const { return m_state == State::Running; }
+
+    std::shared_ptr<const RedrivePlan> m_plan;
+    Redriver::Origin m_origin;
+    Journal &m_journal;
+    QPointer<Broker> m_broker;
+    Mode m_mode = Mode::DryRun;
+    std::shared_ptr<Readings> m_readings;
+    Capabilities m_can;
+    std::stop_source m_stop;
+    RedriveLanes m_lanes;
+    RemovalGuard m_guard;
+    State m_state = State::Ready;
+    HaltReason m_haltReason = HaltReason::None;
+    std::optional<Error> m_haltError;
+    RedriveRows m_rows;
+    PreflightReport m_report;
+    QSet<QStringList> m_pushed; //!< destination and transaction id, where a broker never forgets one
+    QSet<LetterKey> m_removed; //!< addresses at which nothing would be left
+    QSet<RedriveLanes::Partition> m_partitions; //!< that something would be sent from, when their order is not kept
+    QList<qsizetype> m_changed;
+};
+
+} // namespace dlo

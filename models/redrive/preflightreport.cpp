@@ -1,0 +1,101 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/preflightreport.h"
+
+#include "payload/envelope.h"
+#include "redrive/preconditions.h"
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+namespace {
+void addCopyEffects(std::set<Effect> &effects, const RedriveRequest &request, const Capabilities &can)
+{
+    const DeadLetter &letter = request.letter;
+    const bool replay = request.action == RedriveAction::Replay;
+    const bool moved = request.destination() != letter.home() || (request.to && !letter.address.partition);
+    const auto add = [&effects](Effect effect, bool holds) {
+        if (holds)
+            effects.insert(effect);
+    };
+    add(Effect::AllGroupsSeeCopy, !can.deadLetterQueues); // the others have no groups
+    add(Effect::DestinationChanged, moved && (!can.deadLetterQueues || !letter.sourceQueue.isEmpty()));
+    // A broker that moves the message itself keeps it encrypted where the queue is (queen-http.md section 9).
+    add(Effect::TravelsInPlainText,
+        replay ? moved && letter.protection == Protection::DecryptedByBroker
+               : letter.protection != Protection::Plain && (moved || !letter.protectionAssumed)
+                && !envelope::looksLikeOne(request.payload));
+    add(Effect::MovesEnvelope,
+        replay && (letter.protection == Protection::Envelope || letter.protection == Protection::DecryptedHere));
+    add(Effect::NotAtomic, replay ? can.replay == ReplayKind::PushThenDelete : request.removes());
+    // Our own pushes carry an id that the broker knows again; its own old replay does not (3.1).
+    add(Effect::MayDuplicateOnRetry, replay && can.replay == ReplayKind::PushThenDelete);
+}
+} // namespace
+
+std::set<Effect> effectsOf(const RedriveRequest &request, const Capabilities &can)
+{
+    std::set<Effect> effects;
+    if (request.action != RedriveAction::Remove)
+        addCopyEffects(effects, request, can);
+    if (preconditions::reach(can, request.action, request.removeOriginal) == RemovalReach::LiveMessage)
+        effects.insert(Effect::LiveMessageGoes);
+    if (request.removes() && can.deadLetterQueues)
+        effects.insert(Effect::ReceivesOthers);
+    return effects;
+}
+
+qsizetype PreflightReport::forceable(RedriveAction action) const
+{
+    return refusals.value({VerdictCode::SideEffectsUnknown})
+        + (action == RedriveAction::Replay ? 0 : refusals.value({VerdictCode::SharedId}));
+}
+
+QString codeName(Effect effect)
+{
+    switch (effect) {
+    case Effect::LiveQueue:
+        return u"live-queue"_s;
+    case Effect::Irreversible:
+        return u"irreversible"_s;
+    case Effect::OtherGroupsRowsGo:
+        return u"side-effects"_s;
+    case Effect::OtherMessagesGo:
+        return u"other-messages"_s;
+    case Effect::LiveMessageGoes:
+        return u"live-message"_s;
+    case Effect::CreatesQueue:
+        return u"new-queue"_s;
+    case Effect::DropsFields:
+        return u"unknown-fields"_s;
+    case Effect::Unordered:
+        return u"unordered"_s;
+    case Effect::TravelsInPlainText:
+        return u"plain-text"_s;
+    case Effect::MovesEnvelope:
+        return u"moves-envelope"_s;
+    case Effect::SideEffectsUnchecked:
+        return u"side-effects-unchecked"_s;
+    case Effect::DestinationUnchecked:
+        return u"destination-unchecked"_s;
+    case Effect::AccountUnchecked:
+        return u"account-unchecked"_s;
+    case Effect::AllGroupsSeeCopy:
+        return u"all-groups"_s;
+    case Effect::MayDuplicateOnRetry:
+        return u"may-duplicate"_s;
+    case Effect::PresenceUnchecked:
+        return u"presence-unchecked"_s;
+    case Effect::ReceivesOthers:
+        return u"receives-others"_s;
+    case Effect::NotAtomic:
+        return u"not-atomic"_s;
+    case Effect::DestinationChanged:
+        return u"other-destination"_s;
+    }
+    return {};
+}
+
+} // namespace dlo

@@ -1,0 +1,87 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "redrive/redriverequest.h"
+#include "redrive/redriveresult.h"
+
+#include <QMap>
+#include <QStringList>
+
+#include <set>
+#include <vector>
+
+namespace dlo {
+
+//! What an action does besides the obvious, or what could not be checked. In the order in which they are shown. How the
+//! copy differs from the dead letter is said by fidelityOf().
+enum class Effect : std::uint8_t
+{
+    LiveQueue, //!< no queue is known to send dead letters to the one that is acted on
+    Irreversible, //!< PreflightReport::irreversible
+    OtherGroupsRowsGo, //!< PreflightReport::alsoRemoved
+    OtherMessagesGo, //!< PreflightReport::otherMessages
+    LiveMessageGoes, //!< the stored message itself is removed, also for groups that have not read it
+    CreatesQueue, //!< PreflightReport::newQueues
+    DropsFields, //!< PreflightReport::unknownFields
+    Unordered, //!< messages of one partition may arrive in another order
+    TravelsInPlainText, //!< was encrypted at rest; the destination queue decides whether it is again
+    MovesEnvelope, //!< the broker has not decrypted it, so a replay moves the envelope itself (queen-http.md section 9)
+    SideEffectsUnchecked, //!< the queue has unreadable rows, and the action is forced
+    DestinationUnchecked, //!< the list of queues could not be read
+    AccountUnchecked, //!< the plan does not say which account it was made for
+    AllGroupsSeeCopy, //!< every consumer group of the destination receives it, also those that had succeeded
+    MayDuplicateOnRetry, //!< repeating after a lost response may make a second copy
+    PresenceUnchecked, //!< the queue was not read, so some letters may be gone
+    ReceivesOthers, //!< a removal needs a receipt, and gets others of the queue on its way
+    NotAtomic, //!< push, then delete: two steps
+    DestinationChanged,
+};
+
+//! Particular to this action and possibly harmful, unlike what every such action does.
+[[nodiscard]] constexpr bool isWarning(Effect effect)
+{
+    return effect < Effect::AllGroupsSeeCopy;
+}
+//! In kebab-case, for the commands.
+[[nodiscard]] QString codeName(Effect effect);
+//! Those that follow from the request and the kind of broker alone. Any thread; a long payload takes its time.
+[[nodiscard]] std::set<Effect> effectsOf(const RedriveRequest &request, const Capabilities &can);
+
+//! What carrying out a plan would do, over all of its letters. Dialogs and commands render this and decide nothing.
+struct PreflightReport
+{
+    struct Sample
+    {
+        LetterKey letter = {};
+        bool isEncrypted = false; //!< then the payloads are left out
+        QByteArray before = {};
+        QByteArray after = {};
+    };
+    static constexpr std::size_t mostSamples = 3;
+
+    RedriveCounts counts = {}; //!< Done: would be done
+    QMap<LetterRefusal, qsizetype> refusals = {}; //!< why letters would be refused or skipped
+    QMap<LetterRefusal, Error> errors = {}; //!< of those that are the broker's words: an example
+    //! Messages that would be sent, by queue and, where the plan names one, partition.
+    QMap<std::pair<QString, QString>, qsizetype> destinations = {};
+    QStringList newQueues = {}; //!< destinations that sending would create
+    std::optional<bool> destinationEncrypts = std::nullopt; //!< empty: not known of all
+    qsizetype changed = 0; //!< payloads that would be sent with other bytes
+    std::vector<Sample> samples = {}; //!< the first of those
+
+    qsizetype removed = 0; //!< selected dead letters that would be gone afterwards
+    qsizetype withSideEffects = 0; //!< selected letters whose removal takes unselected ones along
+    QMap<QString, qsizetype> alsoRemoved = {}; //!< those unselected dead letters, by consumer group
+    qsizetype otherMessages = 0; //!< of them: different messages with the same transaction id
+    qsizetype irreversible = 0; //!< removed payloads that would be neither sent nor in the trash
+    qsizetype withUnknownFields = 0; //!< letters whose rows have fields that a republish cannot carry
+    QStringList unknownFields = {};
+    std::set<Effect> effects = {};
+
+    //! Letters that SideEffectPolicy::Force would carry out.
+    [[nodiscard]] qsizetype forceable(RedriveAction action) const;
+};
+
+} // namespace dlo

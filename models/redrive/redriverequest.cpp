@@ -1,0 +1,49 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/redriverequest.h"
+
+namespace dlo {
+
+RedriveRequest RedriveRequest::replay(DeadLetter letter, std::optional<Destination> to, bool knowsSentBefore)
+{
+    return {.letter = std::move(letter), .to = std::move(to), .knowsSentBefore = knowsSentBefore};
+}
+
+RedriveRequest RedriveRequest::republish(DeadLetter letter, QByteArray payload, Destination to, bool removeOriginal,
+                                         bool knowsSentBefore, std::optional<std::vector<Header>> headers)
+{
+    return {.action = RedriveAction::Republish,
+            .letter = std::move(letter),
+            .to = std::move(to),
+            .removeOriginal = removeOriginal,
+            .payload = std::move(payload),
+            .headers = std::move(headers),
+            .knowsSentBefore = knowsSentBefore};
+}
+
+RedriveRequest RedriveRequest::push(DeadLetter letter, QByteArray payload, Destination to, bool knowsSentBefore,
+                                    std::optional<std::vector<Header>> headers)
+{
+    auto request
+        = republish(std::move(letter), std::move(payload), std::move(to), false, knowsSentBefore, std::move(headers));
+    request.action = RedriveAction::Push;
+    return request;
+}
+
+RedriveRequest RedriveRequest::remove(DeadLetter letter, QString reason)
+{
+    return {.action = RedriveAction::Remove, .letter = std::move(letter), .reason = std::move(reason)};
+}
+
+Destination RedriveRequest::destination() const
+{
+    return action == RedriveAction::Remove ? Destination() : to.value_or(letter.home());
+}
+
+Verdict RedriveRequest::verdict() const
+{
+    return {.action = action, .letter = letter.key(), .to = destination()};
+}
+
+} // namespace dlo

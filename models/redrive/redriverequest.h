@@ -1,0 +1,60 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "redrive/verdict.h"
+
+#include <optional>
+#include <vector>
+
+namespace dlo {
+
+//! What to do when removing a letter would also remove dead letters that were not selected.
+enum class SideEffectPolicy : std::uint8_t
+{
+    Skip, //!< leave that letter alone
+    Allow, //!< remove other consumer groups' dead letters of the same message; refuse anything else
+    Force, //!< also remove different messages with the same transaction id, and ignore unreadable rows
+};
+
+//! How the transaction id of a push is made, see transactionid.h.
+enum class IdScheme : std::uint8_t
+{
+    Shared, //!< the same on every desktop
+    PerJournal, //!< of plans written by 0.1.0, which may have sent some of their letters under such ids
+};
+
+//! One action on one letter, complete. Single actions, runs, the preflight and the commands all make this value.
+struct RedriveRequest
+{
+    RedriveAction action = RedriveAction::Replay; //!< not Purge or MoveAll
+    DeadLetter letter = {}; //!< as the broker listed it: this is what the journal keeps
+    std::optional<Destination> to = std::nullopt; //!< nothing: where it came from
+    bool removeOriginal = true; //!< for Republish
+    QByteArray payload = {}; //!< for Republish and Push
+    std::optional<std::vector<Header>> headers = std::nullopt; //!< pushed in place of the letter's own
+    QString reason = {}; //!< for Remove
+    bool knowsSentBefore = false; //!< send it although the journal says that it may have been sent
+    SideEffectPolicy sideEffects = SideEffectPolicy::Allow;
+    IdScheme ids = IdScheme::Shared;
+    QString account = {}; //!< refused at any other BrokerInfo::account; empty: not bound
+
+    [[nodiscard]] static RedriveRequest replay(DeadLetter letter, std::optional<Destination> to,
+                                               bool knowsSentBefore = false);
+    [[nodiscard]] static RedriveRequest republish(DeadLetter letter, QByteArray payload, Destination to,
+                                                  bool removeOriginal, bool knowsSentBefore = false,
+                                                  std::optional<std::vector<Header>> headers = std::nullopt);
+    [[nodiscard]] static RedriveRequest push(DeadLetter letter, QByteArray payload, Destination to,
+                                             bool knowsSentBefore = false,
+                                             std::optional<std::vector<Header>> headers = std::nullopt);
+    [[nodiscard]] static RedriveRequest remove(DeadLetter letter, QString reason);
+
+    [[nodiscard]] bool pushes() const { return action == RedriveAction::Republish || action == RedriveAction::Push; }
+    [[nodiscard]] bool removes() const { return removesLetter(action, removeOriginal); }
+    [[nodiscard]] Destination destination() const; //!< empty for Remove
+    //! About this request, with no outcome yet.
+    [[nodiscard]] Verdict verdict() const;
+};
+
+} // namespace dlo

@@ -1,0 +1,56 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "redrive/letterlook.h"
+#include "redrive/redriverequest.h"
+
+#include <QMultiHash>
+
+namespace dlo {
+
+//! A dead letter that the removal of another one takes along.
+struct TakenAlong
+{
+    DeadLetter letter = {};
+    bool isSideEffect = true; //!< it was not selected
+    bool isOtherMessage = false; //!< nor was any other letter of its message: only by force
+};
+
+//! What may be done about one letter whose removal reaches others.
+struct RemovalDecision
+{
+    enum class Kind : std::uint8_t
+    {
+        Proceed,
+        Defer, //!< send it and keep it: the last selected message with this transaction id removes them all
+        AlreadySent, //!< for a letter of another consumer group, whose removal was deferred
+        Refuse,
+    };
+    Kind kind = Kind::Proceed;
+    VerdictCode code = VerdictCode::None; //!< of all but Proceed
+    std::vector<TakenAlong> takenAlong = {}; //!< of Proceed
+    bool mayBeMore = false; //!< of Proceed: the queue has unreadable rows
+
+    //! \a verdict with what this says: the outcome of AlreadySent and Refuse, otherwise who else is affected.
+    [[nodiscard]] Verdict applyTo(Verdict verdict) const;
+};
+
+/*! Queen deletes by queue, partition and transaction id, and so removes every dead letter that has them: those of other
+    consumer groups, and different messages that reused the id. This decides whether that may happen, for the letters of
+    one plan in the order in which they are carried out. The run and the preflight each have one. No request is made. */
+class RemovalGuard
+{
+public:
+    [[nodiscard]] RemovalDecision decide(const RedriveRequest &request, const LetterLookup &lookup) const;
+    //! \a letter was sent after a decision to Defer.
+    void noteDeferred(const DeadLetter &letter);
+
+private:
+    [[nodiscard]] bool wasSent(const DeadLetter &letter) const;
+
+    QMultiHash<LetterKey, DeadLetter> m_deferred; //!< by address
+};
+
+} // namespace dlo

@@ -1,0 +1,125 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include <QString>
+
+#include <cstdint>
+
+namespace dlo {
+
+//! Why an action ended as it did. The journal and the commands use codeName(), which must never change.
+enum class VerdictCode : std::uint8_t
+{
+    None,
+    BrokerRule, //!< the broker would refuse the payload or a header; the rule's own code is in the detail
+    // Nothing was sent.
+    Busy, //!< an action on this letter is under way
+    Claimed, //!< another process works on it
+    Unresolved, //!< an earlier action on it has an unknown outcome
+    NotConnected,
+    ReadOnly,
+    NotPermitted,
+    OtherBroker,
+    OtherAccount,
+    NoDestination,
+    InvalidDestination, //!< no queue or partition can have that name
+    NoSource,
+    NotAddressable,
+    ReceivingMovesLetters,
+    SentBefore,
+    Settled, //!< the journal entry is closed already
+    NoEntry,
+    Cancelled,
+    Journal, //!< the journal cannot be written
+    JournalBehind, //!< nothing was sent, but the journal has it as begun
+    PartitionStopped,
+    NoPayload,
+    PayloadLeftOut, //!< decrypted, and therefore not in the plan file
+    BodyNotKept, //!< the broker stored the dead letter without its body, and will not replay it
+    PlanOutdated, //!< the broker has more of the message than the plan
+    NotDecryptable,
+    DoesNotApply, //!< the change does not fit the payload
+    PlanFileChanged,
+    PlanFileNotRead,
+    // The removal would take other dead letters along.
+    SideEffects, //!< skipped, as asked
+    SideEffectsUnknown, //!< the queue has unreadable rows
+    SharedId, //!< a different message has the same transaction id
+    RemovalDeferred, //!< sent; removed together with a later letter that has its transaction id
+    SentWithOther, //!< its message was sent for another consumer group in this run
+    // The dead letter was gone.
+    TakenAlong, //!< removed together with another letter
+    GoneByUs,
+    GoneMeanwhile, //!< between our push and our removal: there may be two copies
+    GoneUnproven,
+    WasGone,
+    RowGone,
+    // From the broker's response.
+    Buffered,
+    OtherTransaction,
+    AlreadyThere,
+    SameId,
+    MoveJoined,
+    // From Redriver::resolve() and settle().
+    KnownSent, //!< so it cannot be settled as not sent
+    SentNow,
+    StillThere,
+    TooEarly,
+    TooLate, //!< the broker may not deduplicate a second push
+    PayloadNotKept,
+    ReplayFound,
+    PurgeUnproven,
+    MoveFound,
+    NoMove,
+    OtherMove,
+    SettledByHand,
+};
+
+//! Why a run or a preflight stopped by itself.
+enum class HaltReason : std::uint8_t
+{
+    None,
+    Auth,
+    ReadOnly,
+    NotConnected,
+    OtherAccount,
+    Journal,
+    Tls,
+    CannotRemove, //!< copies are accepted, removals are refused
+    Network,
+    Unavailable,
+    RateLimited,
+    HeldByAnother,
+    FailureLimit,
+    CanaryDied,
+    CanaryFailed,
+    CanaryUnchecked,
+    PlanFileChanged,
+    PlanFileNotRead,
+    SecondOperator, //!< somebody else seems to redrive the same letters
+};
+
+//! Why a letter is left alone before any request is made.
+struct LetterRefusal
+{
+    VerdictCode code = VerdictCode::None;
+    QString detail = {}; //!< the code of the broker's rule, or of the change that does not apply
+
+    bool operator==(const LetterRefusal &) const = default;
+    auto operator<=>(const LetterRefusal &other) const
+    {
+        return code != other.code ? code <=> other.code : detail.compare(other.detail) <=> 0;
+    }
+};
+
+//! In kebab-case. Empty for None and BrokerRule.
+[[nodiscard]] QString codeName(VerdictCode code);
+[[nodiscard]] QString codeName(HaltReason reason);
+//! The name of the code, or the detail where the code has none.
+[[nodiscard]] QString codeName(const LetterRefusal &refusal);
+//! None for a text that is no codeName().
+[[nodiscard]] VerdictCode verdictCodeOf(QStringView name);
+
+} // namespace dlo

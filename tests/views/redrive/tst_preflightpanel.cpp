@@ -1,0 +1,134 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+// What the bulk dialog says and asks about side effects, new queues and payloads that cannot be restored.
+
+#include "views/letter/effectsview.h"
+#include "views/redrive/manyfixture.h"
+#include "views/redrive/runtexts.h"
+
+#include <QCheckBox>
+#include <QLineEdit>
+#include <QSignalSpy>
+
+using namespace Qt::StringLiterals;
+using namespace dlo;
+using test::sampleLetter;
+
+class PreflightPanelTest : public test::ManyFixture
+{
+    Q_OBJECT
+
+    QString effects() { return find<EffectsView>("planEffects")->lines().join(u'\n'); }
+    bool mayConfirm() { return find<QPushButton>("planConfirm")->isEnabled(); }
+    //! At the broker, and not in the list that is shown.
+    void alsoFailInAudit(int number)
+    {
+        auto letters = m_broker->lettersThere();
+        letters.push_back(sampleLetter(number, u"orders"_s, u"audit"_s));
+        m_broker->setLetters(letters);
+    }
+    void askToDelete()
+    {
+        m_flow->ask(RedriveAction::Remove, entries());
+        find<QLineEdit>("planReason")->setText(u"test"_s);
+    }
+    void runToEnd()
+    {
+        confirm();
+        QTRY_COMPARE(shownRun()->run()->state(), RedriveRunner::State::Finished);
+    }
+
+private Q_SLOTS:
+    void cleanup() { end(); }
+
+    void sideEffectsAreCountedAndCanBeSkipped()
+    {
+        begin(250);
+        alsoFailInAudit(249);
+        alsoFailInAudit(250);
+        askToDelete();
+        QVERIFY2(effects().contains(u"audit (2)"_s), qPrintable(effects()));
+        QCOMPARE(find<QPushButton>("planConfirm")->text(), u"&Delete 250 dead letters"_s);
+        find<QCheckBox>("preflightSkip")->click();
+        QCOMPARE(effects(), u"Nothing else is touched."_s);
+        QCOMPARE(find<QPushButton>("planConfirm")->text(), u"&Delete 248 dead letters"_s);
+        runToEnd();
+        QCOMPARE(m_broker->lettersThere().size(), 4U);
+    }
+
+    void resultCountsSideEffects()
+    {
+        begin(3);
+        alsoFailInAudit(2);
+        askToDelete();
+        runToEnd();
+        QVERIFY(runtexts::ending(*shownRun()->run()).what.contains(u"audit (1)"_s));
+    }
+
+    void sideEffectThatWasNotShownDoesNotHappen()
+    {
+        begin(3);
+        askToDelete();
+        QCOMPARE(effects(), u"Nothing else is touched."_s);
+        alsoFailInAudit(2);
+        runToEnd();
+        QCOMPARE(m_broker->lettersThere().size(), 2U);
+    }
+
+    void nothingIsConfirmedUnchecked()
+    {
+        begin(3);
+        m_broker->pages.failNext({.kind = ErrorKind::Network});
+        askToDelete();
+        QVERIFY(!mayConfirm());
+        QVERIFY(text("planWhyNot").contains(u"could not be checked"_s));
+        find<QPushButton>("preflightRetry")->click();
+        QVERIFY(mayConfirm());
+    }
+
+    void newQueueIsAskedAbout()
+    {
+        begin(3);
+        m_flow->ask(RedriveAction::Republish, entries());
+        find<QCheckBox>("planElsewhere")->click();
+        find<QLineEdit>("planQueue")->setText(u"ordres"_s);
+        QVERIFY(effects().contains(u"ordres"_s));
+        QVERIFY(!mayConfirm());
+        find<QCheckBox>("preflightCreate")->click();
+        QVERIFY(mayConfirm());
+        find<QLineEdit>("planQueue")->setText(u"ordre"_s); // the answer was about another name
+        QVERIFY(!mayConfirm());
+        find<QLineEdit>("planQueue")->setText(u"emails"_s);
+        QVERIFY(mayConfirm());
+        QCOMPARE(text("planDestinations"), u"Destination: emails (3)"_s);
+    }
+
+    void irreversibleDeleteIsAcknowledgedOrExported()
+    {
+        begin(3);
+        for (DeadLetter &letter : m_letters)
+            letter.protection = Protection::DecryptedByBroker;
+        m_broker->setLetters(m_letters);
+        m_flow->askPlan({.head = {.action = RedriveAction::Remove, .reason = u"test"_s}, .letters = m_letters}, {});
+        QVERIFY(effects().contains(u"cannot be undone"_s));
+        QVERIFY(!mayConfirm());
+        find<QCheckBox>("preflightAccept")->click();
+        QVERIFY(mayConfirm());
+        const QSignalSpy exports(m_flow, &ManyFlow::exportRequested);
+        find<QPushButton>("preflightExport")->click();
+        QCOMPARE(exports.size(), 1);
+        QCOMPARE(m_broker->lettersThere().size(), 3U);
+    }
+
+    void planOfAnotherAccountIsNotRun()
+    {
+        begin(3);
+        m_flow->askPlan({.head = {.broker = m_session->broker(), .account = u"1111"_s}, .letters = m_letters}, {});
+        QVERIFY(!mayConfirm());
+        QVERIFY(text("planWhyNot").contains(u"another account"_s));
+    }
+};
+
+QTEST_MAIN(PreflightPanelTest)
+#include "tst_preflightpanel.moc"

@@ -1,0 +1,23 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "redrive/preflightreport.h"
+
+//! What a preflight found, in words. For the window and the commands; plain text, translated.
+namespace dlo::sentences {
+
+[[nodiscard]] QString effect(Effect effect, const PreflightReport &report);
+//! Why a letter is left alone, fit for before and after a run. Empty for a code that only a verdict can explain.
+[[nodiscard]] QString ofRefusal(const LetterRefusal &refusal);
+//! The same for one of PreflightReport::refusals; never empty.
+[[nodiscard]] QString ofRefusal(const LetterRefusal &refusal, const PreflightReport &report);
+//! "audit (24), search (3)"
+[[nodiscard]] QString groupCounts(const QMap<QString, qsizetype> &counts);
+//! "Destination: orders (68)"; empty when nothing is sent.
+[[nodiscard]] QString destinations(const PreflightReport &report);
+//! What a run did besides its letters; empty: nothing.
+[[nodiscard]] QString sideEffects(const RedriveCounts &counts, const QMap<QString, qsizetype> &alsoRemoved);
+
+} // namespace dlo::sentences

@@ -1,0 +1,72 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "redrive/preflight.h"
+
+#include <QPointer>
+#include <QWidget>
+
+class QCheckBox;
+class QPushButton;
+
+namespace dlo {
+
+class EffectsView;
+class PlainLabel;
+class Session;
+
+/*! The preflight of what a dialog is about to do: what else happens, and the questions that follow from it. The dialog
+    hands over its plan whenever a field changes, and may be confirmed only while whyNot() is empty. Object names:
+    preflightSkip, preflightForce, preflightCreate, preflightAccept, preflightExport, preflightRetry. GUI thread. */
+class PreflightPanel : public QWidget
+{
+    Q_OBJECT
+
+public:
+    //! \a effectsName: the object name of its EffectsView.
+    PreflightPanel(Session *session, const QString &effectsName, QWidget *parent);
+
+    //! Its side effect policy is replaced by the one chosen here.
+    void check(RedrivePlan plan);
+    //! The plan is being edited: what is shown is out of date until the next check().
+    void invalidate();
+    //! The next plan has other letters.
+    void forgetReadings();
+    void setPolicy(SideEffectPolicy policy);
+
+    //! Null while it is being worked out, and when that failed.
+    [[nodiscard]] const PreflightReport *report() const;
+    [[nodiscard]] QString whyNot() const;
+    [[nodiscard]] SideEffectPolicy policy() const; //!< as chosen
+    //! To act with: where none were shown, side effects that turn up later are skipped.
+    [[nodiscard]] SideEffectPolicy confirmedPolicy() const;
+    //! Payloads that were decrypted or fetched for the check.
+    [[nodiscard]] const PayloadRecovery::Recovered &recovered() const { return *m_readings->payloads; }
+
+Q_SIGNALS:
+    void changed(); //!< report() or whyNot()
+    void exportRequested();
+
+private:
+    void restart();
+    void showReport();
+
+    QPointer<Session> m_session;
+    std::optional<RedrivePlan> m_plan;
+    std::shared_ptr<Preflight::Readings> m_readings;
+    QPointer<Preflight> m_preflight;
+    QStringList m_newQueues; //!< that m_create asks about
+    qsizetype m_irreversible = 0; //!< that m_accept asks about
+    EffectsView *m_effects;
+    PlainLabel *m_outcome; //!< of a single letter that would not be done
+    QCheckBox *m_skip;
+    QCheckBox *m_force;
+    QCheckBox *m_create;
+    QCheckBox *m_accept;
+    QPushButton *m_export;
+    QPushButton *m_retry;
+};
+
+} // namespace dlo
