@@ -2710,8 +2710,8 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
         <translation>Nachricht %1</translation>
     </message>
     <message>
-        <source>The dead letter of %1 in %2 is deleted and not sent again. It goes to the trash.</source>
-        <translation>Der Dead Letter von %1 in %2 wird gelöscht und nicht erneut gesendet. Er kommt in den Papierkorb.</translation>
+        <source>The dead letter of %1 in %2 is deleted and not sent again. The trash keeps a record of it.</source>
+        <translation>Der Dead Letter von %1 in %2 wird gelöscht und nicht erneut gesendet. Der Papierkorb behält einen Eintrag dazu.</translation>
     </message>
 </context>
 <context>
@@ -3454,6 +3454,10 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
     <message>
         <source>But nothing may be sent now: %1</source>
         <translation>Aber jetzt darf nichts gesendet werden: %1</translation>
+    </message>
+    <message>
+        <source>Example of the change, in dead letter %1:</source>
+        <translation>Beispiel der Änderung, in Dead Letter %1:</translation>
     </message>
 </context>
 <context>
@@ -6692,10 +6696,6 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>&amp;Zuerst senden:</translation>
     </message>
     <message>
-        <source>Requests at the same &amp;time:</source>
-        <translation>Anfragen &amp;gleichzeitig:</translation>
-    </message>
-    <message>
         <source>a second</source>
         <translation>pro Sekunde</translation>
     </message>
@@ -6726,6 +6726,10 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
     <message>
         <source>Seconds to wait after those</source>
         <translation>Sekunden Wartezeit danach</translation>
+    </message>
+    <message>
+        <source>Co&amp;ncurrency:</source>
+        <translation>Paralleli&amp;tät:</translation>
     </message>
 </context>
 <context>
@@ -10657,6 +10661,10 @@ Nicht möglich: %2</translation>
     <message>
         <source>Also removes: %1.</source>
         <translation>Entfernt außerdem: %1.</translation>
+    </message>
+    <message>
+        <source>%1 would be removed as a side effect</source>
+        <translation>%1 würden als Nebenwirkung entfernt</translation>
     </message>
 </context>
 <context>

@@ -6,6 +6,7 @@
 #include "views/common/changesentences.h"
 
 #include <algorithm>
+#include <QList>
 
 using namespace Qt::StringLiterals;
 

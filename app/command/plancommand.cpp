@@ -13,6 +13,7 @@
 #include "command/changeerrortext.h"
 #include "plan/runlauncher.h"
 #include "views/common/preflightsentences.h"
+#include "redrive/preconditions.h"
 
 #include <QCoreApplication>
 #include <QCoroFuture>
@@ -248,7 +249,15 @@ QCoro::Task<ExitCode> PlanCommand::run()
     SavedPlan plan{.head = *std::move(head), .letters = *std::move(letters)};
     const auto defaults = defaultPace(plan.head.action, broker.info().capabilities, plan.letters);
     plan.head.pace = paceoptions::apply(arguments(), defaults).value_or(defaults); // head() has checked them
-    if (plan.head.to && !broker.info().capabilities.deadLetterQueues) {
+    const auto isMistyped = [&to = plan.head.to](const DeadLetter &letter) {
+        const Destination home = letter.home();
+        return preconditions::isMistyped(to->queue, home.queue)
+            || preconditions::isMistyped(to->partition, home.partition);
+    };
+    if (plan.head.to && std::ranges::any_of(plan.letters, isMistyped)) {
+        const LetterRefusal refusal{VerdictCode::InvalidDestination};
+        out().warn(codeName(refusal), sentences::ofRefusal(refusal) + u" The run will refuse it."_s);
+    } else if (plan.head.to && !broker.info().capabilities.deadLetterQueues) {
         const auto queues = co_await broker.queues();
         if (queues && !std::ranges::contains(*queues, plan.head.to->queue, &Queue::name))
             out().warn(codeName(Effect::CreatesQueue),

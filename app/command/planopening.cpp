@@ -64,7 +64,8 @@ QCoro::Task<std::expected<SavedPlan, ExitCode>> openPlanFile(CommandContext *con
 {
     std::stop_source stop;
     QObject::connect(context, &CommandContext::interrupted, context, [stop]() mutable { stop.request_stop(); });
-    auto future = QtConcurrent::run([file, token = stop.get_token()] { return openPlan({.file = file}, token); });
+    auto future = QtConcurrent::run(
+        [file, token = stop.get_token()] { return openPlan({.file = file, .acceptsPipe = true}, token); });
     auto plan = co_await qCoro(future).takeResult();
     if (!plan) {
         co_return std::unexpected(

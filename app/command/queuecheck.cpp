@@ -97,7 +97,7 @@ std::vector<CommandOption> queryOptions()
         {u"group"_s, u"GROUP"_s, u"Only of this consumer group."_s},
         {u"read-anyway"_s,
          {},
-         u"Also read a queue that is not known to be a dead-letter queue, or whose own redrive policy may move on what is read."_s}};
+         u"Also read a queue that is not known to be a dead-letter queue, or whose own redrive policy may move on what is read. A plan made of it may delete live messages."_s}};
 }
 
 LetterQuery queryOf(const CommandArguments &arguments)

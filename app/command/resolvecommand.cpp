@@ -196,7 +196,7 @@ void ResolveCommand::tell(const UnfinishedBatch::Report &report)
         return;
     }
     const QString what = report.status == UnfinishedBatch::Status::KnownSent
-        ? u"The broker accepted this message, so it cannot be settled as not sent. `resolve %1` removes its dead letter."_s
+        ? u"The journal records this message as sent, so it cannot be settled as not sent. `resolve %1` removes its dead letter."_s
               .arg(report.entry)
         : sentences::ofVerdict(verdict).what;
     out().line(QString::number(report.entry).leftJustified(8) + redriverecord::nameOf(verdict.outcome).leftJustified(18)

@@ -12,6 +12,7 @@
 #include <QFileInfo>
 #include <QSet>
 
+#include <filesystem>
 #include <memory>
 #include <utility>
 
@@ -93,7 +94,7 @@ public:
         if (auto wrong = readLines())
             return std::unexpected(std::move(*wrong));
         const QFileInfo now(m_file.fileName());
-        if (PlanLetters::Stamp::of(m_file.fileName()) != stamp || !now.exists())
+        if (!m_file.isSequential() && (PlanLetters::Stamp::of(m_file.fileName()) != stamp || !now.exists()))
             return std::unexpected(fault(ErrorKind::Conflict, u"plan-file-changed"_s));
         if (m_isSlim) {
             m_plan.file = now.absoluteFilePath();
@@ -171,7 +172,9 @@ private:
         const auto payload = letter.payload.size();
         m_plan.payloadBytes += payload;
         m_plan.leftOut += read.payloadLeftOut ? 1 : 0;
-        if (m_payloadsHeld + payload > m_what.payloadsHeld) {
+        if (m_file.isSequential()) { // a pipe cannot be read again, so every payload is held
+            m_held += payload;
+        } else if (m_payloadsHeld + payload > m_what.payloadsHeld) {
             letter.payload = {};
             m_isSlim = true;
         }
@@ -208,8 +211,9 @@ std::expected<SavedPlan, PlanFault> openPlan(const PlanOpening &what, const std:
     if (there.isDir())
         return std::unexpected(fault(ErrorKind::Unavailable, u"file-is-folder"_s));
     QFile file(what.file);
-    // A pipe has no place to come back to.
-    if (there.exists() && !there.isFile())
+    std::error_code ignored;
+    const bool isPipe = what.acceptsPipe && std::filesystem::is_fifo(there.filesystemFilePath(), ignored);
+    if (there.exists() && !there.isFile() && !isPipe)
         return std::unexpected(fault(ErrorKind::Malformed, u"plan-foreign"_s));
     if (!file.open(QIODevice::ReadOnly))
         return std::unexpected(notRead(file.errorString()));

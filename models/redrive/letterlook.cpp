@@ -14,7 +14,8 @@
 #include <optional>
 #include <utility>
 #include <vector>
-#include <QMultiHash>
+#include <QHash>
+#include <QList>
 
 using namespace Qt::StringLiterals;
 
@@ -51,7 +52,7 @@ struct LetterLook::Pass
         DeadLetter copy = row;
         if (row.payload.isPresent()) // a slice would keep its whole page in memory
             copy.payload = Slice::of(row.payload.view().toByteArray());
-        kept.insert(addressOf(key).value_or(key), std::move(copy));
+        kept[addressOf(key).value_or(key)].prepend(std::move(copy));
     }
 
     [[nodiscard]] LetterLookup lookup(const LetterKey &letter) const
@@ -59,18 +60,18 @@ struct LetterLook::Pass
         LetterLookup found{.isListed = met.contains(markOf(letter)), .isComplete = allRead};
         if (withUnknownFields.contains(markOf(letter)))
             found.unknownFields = unknownFields;
-        const auto [first, last] = kept.equal_range(addressOf(letter).value_or(letter));
-        for (auto row = first; row != last; ++row) {
-            if (row->key() == letter)
-                found.current = *row;
+        const auto rows = kept.value(addressOf(letter).value_or(letter));
+        for (const DeadLetter &row : rows) {
+            if (row.key() == letter)
+                found.current = row;
             else
-                found.others.push_back({*row, selection->contains(row->key())});
+                found.others.push_back({row, selection->contains(row.key())});
         }
         return found;
     }
 
     std::shared_ptr<const Selection> selection = nullptr; //!< of a pass through a whole queue
-    QMultiHash<LetterKey, DeadLetter> kept = {}; //!< by address
+    QHash<LetterKey, QList<DeadLetter>> kept = {}; //!< by address
     QSet<Mark> withUnknownFields = {};
     QStringList unknownFields = {};
     Clock clock = {};

@@ -8,13 +8,6 @@
 namespace dlo::preconditions {
 
 namespace {
-//! Such a name is a slip of the clipboard. Queen would create it, and no consumer would ever read it.
-bool isMistyped(const QString &name, const QString &own)
-{
-    const auto isControl = [](QChar c) { return c.category() == QChar::Other_Control; };
-    return name != own && (name != name.trimmed() || std::ranges::any_of(name, isControl));
-}
-
 VerdictCode destinationRefusal(const RedriveRequest &request, const Broker &broker)
 {
     const Destination to = request.destination();
@@ -31,6 +24,12 @@ VerdictCode destinationRefusal(const RedriveRequest &request, const Broker &brok
     return VerdictCode::None;
 }
 } // namespace
+
+bool isMistyped(const QString &name, const QString &own)
+{
+    const auto isControl = [](QChar c) { return c.category() == QChar::Other_Control; };
+    return name != own && (name != name.trimmed() || std::ranges::any_of(name, isControl));
+}
 
 Permission ability(const Capabilities &can, RedriveAction action, bool elsewhere, bool removeOriginal)
 {

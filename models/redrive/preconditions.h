@@ -22,4 +22,8 @@ namespace dlo::preconditions {
 //! What the journal is asked before the request is sent, without where it was begun and what is pushed.
 [[nodiscard]] JournalEntry claim(const RedriveRequest &request, const BrokerInfo &info);
 
+//! Whether \a name, which is not the letter's \a own, has blanks around it or a control character. Queen would create
+//! such a queue or partition, and no consumer would read it.
+[[nodiscard]] bool isMistyped(const QString &name, const QString &own);
+
 } // namespace dlo::preconditions

@@ -179,10 +179,11 @@ QCoro::Task<bool> Redriver::Steps::isMessageThere(Steps steps, DeadLetter letter
     if (!steps.broker() || transactionId.isEmpty() || letter.transactionId.isEmpty())
         co_return false;
     DeadLetter moved;
-    moved.transactionId = std::move(transactionId);
+    moved.transactionId = transactionId;
     moved.address = std::move(letter.address);
     const auto found = co_await steps.m_broker->details(std::move(moved));
-    co_return found && (found->enqueuedAt.has_value() || found->payload.isPresent() || !found->messageId.isEmpty());
+    co_return found && found->transactionId == transactionId
+        && (found->enqueuedAt.has_value() || found->payload.isPresent() || !found->messageId.isEmpty());
 }
 
 //! Whether the broker still knows the transaction id of the push, as far as can be told.
@@ -195,7 +196,8 @@ QCoro::Task<bool> Redriver::Steps::isRemembered(Steps steps, JournalEntry entry)
     const auto window = co_await steps.m_broker->dedupWindow(entry.to.queue);
     const auto age = ageOf(entry);
     // The push that follows takes its time too, and may be under way in a proxy for as long as a replay.
-    co_return age >= std::chrono::milliseconds(0) && age <= repeatWindow &&window &&age + replaySettles <= *window;
+    co_return window.has_value() && age >= std::chrono::milliseconds(0) && age <= repeatWindow
+        && (age + replaySettles <= *window);
 }
 
 QCoro::Task<Verdict> Redriver::Steps::resolvePush(Steps steps, JournalEntry entry, DeadLetter letter, Verdict verdict)

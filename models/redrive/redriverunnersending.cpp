@@ -198,7 +198,7 @@ QCoro::Task<void> RedriveRunner::carryOut(Row row, TurnPtr turn)
             verdict = std::move(recovered).error();
     }
     if (request && turn->refusal() == VerdictCode::None) {
-        verdict = co_await m_redriver.execute(*std::move(request), {.gate = turn, .lookAge = listAge, .run = m_run});
+        verdict = co_await m_redriver.execute(std::move(*request), {.gate = turn, .lookAge = listAge, .run = m_run});
         if (!self || m_closing)
             co_return;
     }

@@ -31,13 +31,13 @@ Verdict RemovalDecision::applyTo(Verdict verdict) const
 void RemovalGuard::noteDeferred(const DeadLetter &letter)
 {
     if (const auto address = addressOf(letter.key()))
-        m_deferred.insert(*address, letter);
+        m_deferred[*address].append(letter);
 }
 
 bool RemovalGuard::wasSent(const DeadLetter &letter) const
 {
-    const auto [first, last] = m_deferred.equal_range(addressOf(letter.key()).value_or(LetterKey()));
-    return std::any_of(first, last, [&letter](const DeadLetter &sent) {
+    const auto deferred = m_deferred.value(addressOf(letter.key()).value_or(LetterKey()));
+    return std::ranges::any_of(deferred, [&letter](const DeadLetter &sent) {
         return sent.key() == letter.key() || isSameMessage(sent, letter);
     });
 }

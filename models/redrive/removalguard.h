@@ -6,7 +6,8 @@
 #include "redrive/letterlook.h"
 #include "redrive/redriverequest.h"
 
-#include <QMultiHash>
+#include <QHash>
+#include <QList>
 
 namespace dlo {
 
@@ -50,7 +51,7 @@ public:
 private:
     [[nodiscard]] bool wasSent(const DeadLetter &letter) const;
 
-    QMultiHash<LetterKey, DeadLetter> m_deferred; //!< by address
+    QHash<LetterKey, QList<DeadLetter>> m_deferred; //!< by address
 };
 
 } // namespace dlo

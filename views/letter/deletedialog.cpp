@@ -37,7 +37,7 @@ DeleteDialog::DeleteDialog(const DeadLetter &letter, const DeadLetter &row, Sess
     setObjectName("deleteDialog"_L1);
     setWindowTitle(tr("Delete a dead letter"));
     const auto &address = letter.address;
-    const auto kept = tr("The dead letter of %1 in %2 is deleted and not sent again. It goes to the trash.");
+    const auto kept = tr("The dead letter of %1 in %2 is deleted and not sent again. The trash keeps a record of it.");
     auto *connection = new PlainLabel(PlainLabel::Fit::Elide, this);
     connection->setObjectName("deleteConnection"_L1);
     connection->setText(sentences::connection(session->profile()));

@@ -63,6 +63,9 @@ void EffectsView::showReport(const PreflightReport &report)
         grid->addWidget(new PlainLabel(lines.at(row), PlainLabel::Fit::Wrap, m_rows), row, 1);
     }
     m_grid->addWidget(m_rows, 0, 0);
+    // At once, so that a dialog can fit its height to the new lines.
+    m_rows->show();
+    m_grid->activate();
 }
 
 } // namespace dlo

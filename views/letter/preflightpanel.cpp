@@ -157,6 +157,7 @@ void PreflightPanel::showReport()
         m_accept->setChecked(false);
     m_accept->setVisible(m_irreversible > 0);
     m_export->setVisible(found->irreversible > 0);
+    layout()->activate();
     Q_EMIT changed();
 }
 

@@ -14,6 +14,7 @@
 #include "views/letter/effectsview.h"
 #include "views/letter/payloadtext.h"
 #include "views/common/preflightsentences.h"
+#include "views/common/visibletext.h"
 
 #include <QCheckBox>
 #include <QHBoxLayout>
@@ -40,6 +41,7 @@ DryRunDialog::DryRunDialog(Preflight *run, const QString &where, QString obstacl
     , m_bar(new QProgressBar(this))
     , m_counts(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_effects(new EffectsView(this))
+    , m_sample(new PlainLabel(PlainLabel::Fit::Elide, this))
     , m_diff(new DiffView(nullptr, this))
     , m_empty(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_table(new QTableView(this))
@@ -114,6 +116,9 @@ void DryRunDialog::buildLayout(const QString &where)
     m_effects->setObjectName("dryRunEffects"_L1);
     m_diff->setObjectName("dryRunDiff"_L1);
     m_diff->hide();
+    m_sample->setObjectName("dryRunSample"_L1);
+    m_sample->hide();
+    column->addWidget(m_sample);
     column->addWidget(m_diff, 1);
     auto *buttons = new QHBoxLayout;
     buttons->addStretch(1);
@@ -159,6 +164,7 @@ void DryRunDialog::showEnding()
     }
     if (const auto sample = std::ranges::find(report.samples, false, &PreflightReport::Sample::isEncrypted);
         sample != report.samples.end()) {
+        m_sample->setText(tr("Example of the change, in dead letter %1:").arg(visible(sample->letter.rowId)));
         QtConcurrent::run([one = *sample] {
             return payloadtext::compare(one.before, one.after);
         }).then(this, [this, sent = sample->after](const payloadtext::Comparison &comparison) {
@@ -166,6 +172,7 @@ void DryRunDialog::showEnding()
                              .after = comparison.after,
                              .isJson = comparison.base.isJson(),
                              .sent = sent});
+            m_sample->show();
             m_diff->show();
         });
     }

@@ -46,6 +46,7 @@ private:
     QProgressBar *m_bar;
     PlainLabel *m_counts;
     EffectsView *m_effects;
+    PlainLabel *m_sample;
     DiffView *m_diff;
     PlainLabel *m_empty;
     QTableView *m_table;

@@ -67,7 +67,7 @@ PaceForm::PaceForm(bool triesFirst, QWidget *parent)
     setObjectName("paceForm"_L1);
     m_failures->setChecked(true);
     m_share->setSuffix(u" %"_s);
-    auto *atOnce = new QLabel(tr("Requests at the same &time:"), this);
+    auto *atOnce = new QLabel(tr("Co&ncurrency:"), this);
     atOnce->setBuddy(m_atOnce);
     auto *column = new QVBoxLayout(this);
     column->setSpacing(6);

@@ -161,6 +161,7 @@ void PlanDialog::buildLayout()
     rows->setSpacing(8);
     rows->addWidget(m_connection);
     rows->addWidget(buildBody(), 1);
+    rows->addWidget(m_preflight); // outside the body, so that warnings do not scroll out of sight
     rows->addWidget(m_why);
     rows->addWidget(buttons);
     setButtons(m_confirm, cancel);
@@ -184,7 +185,7 @@ QWidget *PlanDialog::buildBody()
     column->addWidget(m_sentBefore);
     column->addWidget(m_destinations);
     column->addWidget(m_refusals);
-    column->addWidget(m_preflight);
+
     const bool hasDiff = m_action == RedriveAction::Republish; // that can use more room
     column->addWidget(m_samples, hasDiff ? 1 : 0);
     if (m_action == RedriveAction::Remove) {

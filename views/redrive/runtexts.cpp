@@ -173,7 +173,7 @@ QString clockTime(EpochMs at)
 }
 
 namespace {
-QString joined(const RedriveCounts &counts, QString (*words)(RowState))
+QString joined(const RedriveCounts &counts, QString (*words)(RowState), const QString &alsoRemoved)
 {
     constexpr std::array order{RowState::Done,     RowState::Gone,      RowState::Duplicate,      RowState::Skipped,
                                RowState::Refused,  RowState::Failed,    RowState::SentNotRemoved, RowState::Unknown,
@@ -184,23 +184,26 @@ QString joined(const RedriveCounts &counts, QString (*words)(RowState))
             parts.append(words(state).arg(number(count)));
     }
     if (counts.alsoRemoved > 0)
-        parts.append(Tr::tr("%1 removed as a side effect").arg(number(counts.alsoRemoved)));
+        parts.append(alsoRemoved.arg(number(counts.alsoRemoved)));
     return parts.join(u" · "_s);
 }
 } // namespace
 
 QString counts(const RedriveCounts &counts)
 {
-    return joined(counts, counted);
+    return joined(counts, counted, Tr::tr("%1 removed as a side effect"));
 }
 
 QString prospects(const RedriveCounts &counts)
 {
-    return joined(counts, [](RowState state) {
-        return state == RowState::Done      ? Tr::tr("%1 would be done")
-            : state == RowState::NotStarted ? Tr::tr("%1 not looked at")
-                                            : counted(state);
-    });
+    return joined(
+        counts,
+        [](RowState state) {
+            return state == RowState::Done      ? Tr::tr("%1 would be done")
+                : state == RowState::NotStarted ? Tr::tr("%1 not looked at")
+                                                : counted(state);
+        },
+        Tr::tr("%1 would be removed as a side effect"));
 }
 
 QString prospect(RowState state)

@@ -268,7 +268,7 @@ QCoro::Task<Result<DeadLetter>> QueenClient::detailsAsTold(DeadLetter letter)
         co_return whole;
     if (!listFirst && needsListedPayload(*whole))
         co_return co_await withListedPayload(std::move(*whole));
-    auto marked = co_await markDecrypted(std::vector(1, std::move(*whole)));
+    auto marked = co_await markDecrypted(std::vector(1, *whole));
     if (!marked)
         co_return fail(marked.error());
     co_return std::move(marked->front());

@@ -42,11 +42,10 @@ QByteArrayList shellWords(const QByteArray &text)
         }
         if (!std::exchange(inWord, true))
             words.emplace_back();
-        if (std::exchange(escaped, false))
-            words.last() += c;
-        else if (c == '\\' && quote == 0)
+        const bool isLiteral = std::exchange(escaped, false);
+        if (!isLiteral && c == '\\' && quote == 0)
             escaped = true;
-        else if (quote == 0 ? c == '"' || c == '\'' : c == quote)
+        else if (!isLiteral && (quote == 0 ? c == '"' || c == '\'' : c == quote))
             quote = quote == 0 ? c : '\0';
         else
             words.last() += c;

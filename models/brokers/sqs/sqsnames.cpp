@@ -35,7 +35,7 @@ QString partitionOf(const QString &region)
 Result<QString> nameOfQueueUrl(const QString &text, const QueueScope &scope)
 {
     const QUrl url(text, QUrl::StrictMode);
-    const QString name = nameOfUrl(text);
+    QString name = nameOfUrl(text);
     const bool web = url.scheme() == u"http" || url.scheme() == u"https";
     if (!web || url.hasQuery() || url.hasFragment() || !isQueueName(name))
         return fail(rejected(u"cannot-be-addressed"_s));

@@ -7,7 +7,10 @@
 #include "support/sqsstub.h"
 
 #include <QJsonArray>
+#include <QProcess>
 #include <QStandardPaths>
+
+#include <sys/stat.h>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
@@ -62,11 +65,27 @@ private Q_SLOTS:
         QVERIFY(messages().empty());
     }
 
+    void planIsReadFromPipe()
+    {
+        serve();
+        bury(2);
+        QCOMPARE(plan(u"republish"_s).code, 0);
+        const QString pipe = m_program->path(u"pipe"_s);
+        QCOMPARE(::mkfifo(qPrintable(pipe), S_IRUSR | S_IWUSR), 0);
+        QProcess writer;
+        writer.start(u"cp"_s, {m_plan, pipe});
+        QCOMPARE(run({u"redrive"_s, pipe, u"--run"_s}).code, 0);
+        QVERIFY(writer.waitForFinished());
+        QCOMPARE(messages().size(), 2U);
+    }
+
     void newDestinationIsNamedAndImpossibleOneRefused()
     {
         serve();
         bury(1);
-        QCOMPARE(plan(u"republish"_s, {u"--to-queue"_s, u"refunds "_s}).code, 0);
+        const Ended planned = plan(u"republish"_s, {u"--to-queue"_s, u"refunds "_s, u"--json"_s});
+        QCOMPARE(planned.code, 0);
+        QCOMPARE(warnings(planned), {u"invalid-destination"_s});
         const Ended refused = redrive();
         QCOMPARE(refused.code, 6);
         QCOMPARE(object(refused.lines().front())["code"_L1].toString(), u"invalid-destination"_s);

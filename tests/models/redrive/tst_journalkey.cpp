@@ -198,6 +198,7 @@ void JournalKeyTest::fileOfBeforeThereWasAKey()
     QCOMPARE(item.transactionId, sharedTransactionId(sampleLetter(1), payload));
     QCOMPARE(item.payload, payload);
     // And it counts as sent before, should the letter still be listed.
+    broker.setLetters({letter});
     const auto again = await(redriver.execute(RedriveRequest::republish(letter, payload, entry().to, true)));
     QCOMPARE(again.outcome, Outcome::Refused);
     QCOMPARE(codeName(again), u"sent-before"_s);

@@ -152,7 +152,7 @@ void TestLetterSending::longNamesAreRefusedNotCut()
         combo->setEditText(most);
         QCOMPARE(combo->currentText(), most);
         find<QCheckBox>(u"preflightCreate"_s)->setChecked(true);
-        QVERIFY2(confirm->isEnabled(), name);
+        QTRY_VERIFY2(confirm->isEnabled(), name);
         for (const auto &tooLong : {most + u'q', most + u"qqqqqqqqq"_s}) {
             combo->setEditText(tooLong);
             QVERIFY2(!confirm->isEnabled(), name);
@@ -163,7 +163,7 @@ void TestLetterSending::longNamesAreRefusedNotCut()
         combo->lineEdit()->paste();
         QVERIFY2(!confirm->isEnabled(), name);
         combo->setEditText(before);
-        QVERIFY2(confirm->isEnabled(), name);
+        QTRY_VERIFY2(confirm->isEnabled(), name);
     }
     find<QPushButton>(u"sendCancel"_s)->click();
     QTRY_VERIFY(!m_pane->findChild<QDialog *>(u"sendDialog"_s));
@@ -270,6 +270,8 @@ void TestLetterSending::otherGroupsAreNotHidden()
     m_broker->openAll();
     const auto deleting = find<EffectsView>(u"deleteEffects"_s)->lines().join(u'\n');
     QVERIFY2(deleting.contains(u"not selected: audit (1)"_s), qPrintable(deleting));
+    const auto *warnings = find<EffectsView>(u"deleteEffects"_s);
+    QTRY_VERIFY(warnings->height() >= warnings->heightForWidth(warnings->width())); // the dialog has grown
     QVERIFY(find<QPushButton>(u"deleteConfirm"_s)->isEnabled());
     find<QPushButton>(u"deleteCancel"_s)->click();
     QTRY_VERIFY(!m_pane->findChild<QDialog *>(u"deleteDialog"_s));
@@ -331,6 +333,7 @@ void TestLetterSending::namesAreSentAsTyped()
     partition->setEditText(u" 1"_s);
     QVERIFY(!confirm->isEnabled());
     partition->setEditText(u"1"_s);
+    find<QCheckBox>(u"preflightCreate"_s)->setChecked(true);
     QTRY_VERIFY(confirm->isEnabled());
 }
 

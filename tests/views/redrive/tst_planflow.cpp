@@ -191,9 +191,10 @@ private Q_SLOTS:
     void dryRunIsStopped()
     {
         start(3);
-        m_broker->pages.hold();
         m_flow->ask(RedriveAction::Remove, entries());
-        find<QPushButton>("planDryRun")->click();
+        auto *dryRun = find<QPushButton>("planDryRun"); // after the dialog's own preflight
+        m_broker->pages.hold();
+        dryRun->click();
         QTRY_COMPARE(m_broker->pages.waiting(), 1);
         auto *dialog = find<DryRunDialog>("dryRunDialog");
         QTest::keyClick(dialog, Qt::Key_Escape);
