@@ -80,8 +80,8 @@ struct JournalEntry
     bool removesSiblings = false;
     //! For claim(), not kept: the person was told that this letter may have been sent before and wants it all the same.
     bool knowsSentBefore = false;
-    //! For claim(), not kept: SendFacts::otherTransactionId, which counts as sent before too.
-    QString otherTransactionId = {};
+    //! For claim(), not kept: SendFacts::otherTransactionIds, which count as sent before too.
+    QStringList otherTransactionIds = {};
     QByteArray sentHash = {}; //!< journalrow::hashOf() of what was pushed; empty: not known
     //! For claim() of a Republish or Push: the bytes that will be pushed. Written only when the letter's own bytes may
     //! be written (see Journal); not filled in by entries() and unfinished(), see Journal::sentPayload().

@@ -151,12 +151,13 @@ Result<void> JournalStore::refuseSentBefore(const JournalEntry &entry, const QSt
         return {};
     auto query = m_statements->use(
         u"SELECT 1 FROM entries WHERE broker=? AND letter_key=? AND may_have_been_sent AND action<>? AND "
-        "((new_transaction_id<>'' AND new_transaction_id IN (?, ?)) OR NOT removes_original OR step='duplicate' OR ?) LIMIT 1"_s);
+        "((new_transaction_id<>'' AND new_transaction_id IN (?, ?, ?)) OR NOT removes_original OR step='duplicate' OR ?) LIMIT 1"_s);
     query->addBindValue(journalrow::text(entry.broker));
     query->addBindValue(key);
     query->addBindValue(journalrow::nameOf(RedriveAction::Remove));
     query->addBindValue(journalrow::text(entry.newTransactionId));
-    query->addBindValue(journalrow::text(entry.otherTransactionId));
+    query->addBindValue(journalrow::text(entry.otherTransactionIds.value(0)));
+    query->addBindValue(journalrow::text(entry.otherTransactionIds.value(1)));
     // What is put back was not to be there any more: every copy of it is a second one.
     query->addBindValue(entry.action == RedriveAction::Push ? 1 : 0);
     if (!query->exec())

@@ -296,7 +296,7 @@ QCoro::Task<bool> Preflight::askJournal(Cases cases)
         } else {
             claims.push_back(m_origin.stamp(preconditions::claim(each.request, m_broker->info())));
             claims.back().newTransactionId = each.facts.transactionId;
-            claims.back().otherTransactionId = each.facts.otherTransactionId;
+            claims.back().otherTransactionIds = each.facts.otherTransactionIds;
         }
     }
     const auto codes = co_await m_journal.claimRefusals(std::move(claims));

@@ -176,7 +176,7 @@ QCoro::Task<Verdict> Redriver::execute(RedriveRequest request, RedriveCourse cou
     JournalEntry entry = m_origin.stamp(preconditions::claim(request, m_broker->info()));
     entry.run = course.run;
     entry.newTransactionId = facts.transactionId;
-    entry.otherTransactionId = facts.otherTransactionId;
+    entry.otherTransactionIds = facts.otherTransactionIds;
     Message message;
     if (request.pushes()) {
         message = {request.payload, headerrules::toSend(can.headers, request.headers.value_or(request.letter.headers))};

@@ -71,10 +71,8 @@ QCoro::Task<std::optional<Redriver::Message>> Redriver::Steps::pushedMessage(Ste
         if (!entry.sentHash.isEmpty())
             return journalrow::hashOf(bytes, key) == entry.sentHash;
         // Entries before version 4 have no hash, but an id that is made of one.
-        DeadLetter plain = letter;
-        plain.protection = Protection::Plain;
         return derivedTransactionId(letter, bytes, key, changed) == entry.newTransactionId
-            || sharedTransactionId(plain, bytes) == entry.newTransactionId;
+            || legacyTransactionId(letter, bytes) == entry.newTransactionId;
     });
     co_return same ? std::optional(Message{again->payload.bytes(), **headers}) : std::nullopt;
 }

@@ -28,8 +28,11 @@ SendFacts sendFacts(const RedriveRequest &request, const Capabilities &can, cons
     QString other = derivedTransactionId(letter, payload, key, changed);
     if (request.ids == IdScheme::PerJournal || !mayShare)
         std::swap(id, other);
+    QStringList others{other};
+    if (letter.protection != Protection::Plain)
+        others.append(legacyTransactionId(letter, payload));
     return {.transactionId = id,
-            .otherTransactionId = other,
+            .otherTransactionIds = others,
             .refusal = refusal     ? refusal->code
                 : problems.empty() ? QString()
                                    : problems.front().code,

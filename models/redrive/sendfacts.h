@@ -12,6 +12,7 @@
 
 #include <optional>
 #include <vector>
+#include <QStringList>
 
 namespace dlo {
 
@@ -19,7 +20,7 @@ namespace dlo {
 struct SendFacts
 {
     QString transactionId = {}; //!< see transactionid.h
-    QString otherTransactionId = {}; //!< of the same push under the other IdScheme
+    QStringList otherTransactionIds = {}; //!< of the same push: under the other IdScheme, and before journal 4
     QString refusal = {}; //!< code of Broker::Refusal or of a HeaderProblem; empty: there is none
     qsizetype bytes = 0; //!< as Broker::accepts() counts them
 };

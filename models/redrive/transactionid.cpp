@@ -56,6 +56,11 @@ QString derivedTransactionId(const DeadLetter &letter, QByteArrayView payload, c
     return head + QString::fromLatin1(code.result().toHex().first(digestDigits));
 }
 
+QString legacyTransactionId(const DeadLetter &letter, QByteArrayView payload)
+{
+    return headOf(letter) + hexDigest(payload, digestDigits);
+}
+
 QString sharedTransactionId(const DeadLetter &letter, QByteArrayView payload,
                             const std::optional<std::vector<Header>> &headers)
 {

@@ -34,4 +34,7 @@ namespace dlo {
 [[nodiscard]] QString derivedTransactionId(const DeadLetter &letter, QByteArrayView payload, const Secret &key,
                                            const std::optional<std::vector<Header>> &headers = std::nullopt);
 
+//! What journals before version 4 hold, also of decrypted payloads. Only to compare: it would let a payload be guessed.
+[[nodiscard]] QString legacyTransactionId(const DeadLetter &letter, QByteArrayView payload);
+
 } // namespace dlo
