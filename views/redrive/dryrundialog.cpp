@@ -164,7 +164,9 @@ void DryRunDialog::showEnding()
     }
     if (const auto sample = std::ranges::find(report.samples, false, &PreflightReport::Sample::isEncrypted);
         sample != report.samples.end()) {
-        m_sample->setText(tr("Example of the change, in dead letter %1:").arg(visible(sample->letter.rowId)));
+        const LetterKey &key = sample->letter;
+        m_sample->setText(tr("Example of the change, in dead letter %1:")
+                              .arg(visible(key.transactionId.isEmpty() ? key.rowId : key.transactionId)));
         QtConcurrent::run([one = *sample] {
             return payloadtext::compare(one.before, one.after);
         }).then(this, [this, sent = sample->after](const payloadtext::Comparison &comparison) {
