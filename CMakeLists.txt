@@ -6,19 +6,25 @@ project(dead-letter-office VERSION 0.1.0 LANGUAGES CXX
         DESCRIPTION "Read, repair and redrive dead letters of message brokers")
 
 option(DLO_WARNINGS_AS_ERRORS "Stop on any warning (the presets switch it on)" OFF)
-option(DLO_BUILD_TESTS "Build the tests" ON)
+option(DLO_BUILD_TESTS "Build the tests (the presets switch it on)" OFF)
 option(DLO_BUILD_BENCHMARKS "Build the benchmarks (./dev bench)" OFF)
 option(DLO_UNITY_BUILD "Compile the files of a folder together" ON)
+set(DLO_UNITY_BATCH 32 CACHE STRING "Files compiled together: more is faster from scratch, fewer after an edit")
 option(DLO_FUZZ "Build the fuzz targets for libFuzzer; needs clang with its runtime library" OFF)
 set(DLO_SANITIZE "" CACHE STRING "Sanitizers for -fsanitize=, for example address,undefined")
+
+if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
+    set(CMAKE_BUILD_TYPE Release CACHE STRING "Build type" FORCE)
+endif()
 
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF) # there are none, and the scan reads each file once more
 if(BUILD_SHARED_LIBS)
-    # For development: three hundred tests share one copy of the code, and are not linked again when it changes.
+    # For development: the tests share one copy of the code, and are not linked again when it changes.
     set(CMAKE_LINK_DEPENDS_NO_SHARED ON)
+    string(APPEND CMAKE_SHARED_LINKER_FLAGS " -Wl,-Bsymbolic-functions") # fewer symbols to look up when a process starts
     string(APPEND CMAKE_EXE_LINKER_FLAGS " -Wl,--no-allow-shlib-undefined") # else what is missing shows when it is called
 else()
     set(CMAKE_CXX_VISIBILITY_PRESET hidden)
@@ -51,6 +57,7 @@ set_package_properties(Snappy PROPERTIES PURPOSE "Packs payloads again after an 
 qt_standard_project_setup()
 set(CMAKE_AUTOMOC OFF) # who needs it says so
 set(CMAKE_AUTOUIC OFF)
+set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF) # moc need not wait for the libraries that a target links
 
 # Everything of ours links this: warnings, sanitizers, and the Qt switches that forbid silent conversions.
 add_library(dlo_options INTERFACE)
@@ -95,16 +102,17 @@ function(dlo_use_precompiled target)
     endif()
 endfunction()
 
-# With DLO_UNITY_BUILD, up to twelve files of one folder are compiled as one: most of a file's time goes into templates that
+# With DLO_UNITY_BUILD, up to DLO_UNITY_BATCH files of one folder are compiled as one: most of a file's time goes into templates that
 # its neighbours use too. So a name that a file keeps to itself is unique in its folder (tst_localnames).
 function(dlo_compile_together target)
     set_target_properties(${target} PROPERTIES UNITY_BUILD ${DLO_UNITY_BUILD} UNITY_BUILD_MODE GROUP)
     list(FILTER ARGN INCLUDE REGEX "[.]cpp$")
+    set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/${target}_autogen/mocs_compilation.cpp PROPERTIES UNITY_GROUP part0)
     foreach(source IN LISTS ARGN)
         cmake_path(GET source PARENT_PATH folder)
         list(LENGTH seen_${folder} before)
         list(APPEND seen_${folder} ${source})
-        math(EXPR batch "${before} / 12")
+        math(EXPR batch "${before} / ${DLO_UNITY_BATCH}")
         set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${folder}part${batch})
     endforeach()
 endfunction()
