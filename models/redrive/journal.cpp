@@ -177,7 +177,7 @@ QCoro::Task<Result<void>> Journal::leaveRun(qint64 id)
 
 QCoro::Task<Result<RunRecord>> Journal::takeOverRun(qint64 id)
 {
-    return ask([id](JournalStore &store) { return store.takeOverRun(id); });
+    return ask([id](JournalStore &store) { return store.takeOverRun(id); }, Writes::Alone);
 }
 
 QCoro::Task<Result<std::vector<RunRecord>>> Journal::runs(int limit)
@@ -197,7 +197,7 @@ QCoro::Task<Result<QHash<QString, Step>>> Journal::stepsOfRun(qint64 id)
 
 QCoro::Task<Result<JournalEntry>> Journal::takeOver(qint64 id)
 {
-    return ask([id](JournalStore &store) { return store.takeOver(id); });
+    return ask([id](JournalStore &store) { return store.takeOver(id); }, Writes::Alone);
 }
 
 QCoro::Task<Result<bool>> Journal::sentBefore(qint64 id)

@@ -218,8 +218,10 @@ void JournalTest::takeOverOnlyWhatNobodyWorksOn()
     QCOMPARE(await(mine.takeOver(*id)).error().code, u"claimed"_s);
     QVERIFY(await(other.advance(*id, Step::Sending)));
     QVERIFY(await(other.release(*id, Step::Unknown, u"timeout"_s)));
+    const QSignalSpy changed(&mine, &Journal::changed);
     const auto taken = await(mine.takeOver(*id));
     QVERIFY(taken);
+    QCOMPARE(changed.size(), 1); // lists of unfinished entries depend on it
     QCOMPARE(taken->step, Step::Unknown);
     QCOMPARE(taken->note, u"timeout"_s);
     QCOMPARE(await(other.takeOver(*id)).error().code, u"claimed"_s);
