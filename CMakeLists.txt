@@ -7,6 +7,7 @@ project(dead-letter-office VERSION 0.1.0 LANGUAGES CXX
 
 option(DLO_WARNINGS_AS_ERRORS "Stop on any warning (the presets switch it on)" OFF)
 option(DLO_BUILD_TESTS "Build the tests (the presets switch it on)" OFF)
+option(DLO_SCALE_TESTS "Build only the tests that have large cases, at full size (./dev test --scale)" OFF)
 option(DLO_BUILD_BENCHMARKS "Build the benchmarks (./dev bench)" OFF)
 option(DLO_UNITY_BUILD "Compile the files of a folder together" ON)
 set(DLO_UNITY_BATCH 32 CACHE STRING "Files compiled together: more is faster from scratch, fewer after an edit")

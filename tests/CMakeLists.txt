@@ -1,32 +1,71 @@
-# A test is one executable of Qt Test: dlo_add_test(NAME tst_thing SOURCES files LINK libraries [SECONDS time-out])
-#   Windows are made on the offscreen platform;
-function(dlo_add_test)
-    cmake_parse_arguments(ARG "" "NAME;SECONDS" "SOURCES;LINK" ${ARGN})
-    if(NOT ARG_SECONDS)
-        set(ARG_SECONDS 60)
-    endif()
-    if(DLO_SANITIZE) # every access is checked: a payload of 16 MB takes ten times as long
-        math(EXPR ARG_SECONDS "${ARG_SECONDS} * 5")
-    endif()
-    qt_add_executable(${ARG_NAME} ${ARG_SOURCES})
-    list(GET ARG_SOURCES 0 source)
-    # Told of no include folder, moc reads the one file instead of all of Qt; so no slot of a test may stand behind an #if.
-    add_custom_command(OUTPUT ${ARG_NAME}.moc DEPENDS ${source} VERBATIM
-        COMMAND Qt6::moc ${CMAKE_CURRENT_SOURCE_DIR}/${source} -o ${ARG_NAME}.moc)
-    target_sources(${ARG_NAME} PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/${ARG_NAME}.moc)
-    target_include_directories(${ARG_NAME} PRIVATE ${PROJECT_SOURCE_DIR}/tests ${CMAKE_CURRENT_BINARY_DIR})
-    target_compile_definitions(${ARG_NAME} PRIVATE DLO_TEST_DATA="${PROJECT_SOURCE_DIR}/tests/data")
-    target_link_libraries(${ARG_NAME} PRIVATE ${ARG_LINK} Qt6::Test dlo_options)
-    dlo_use_precompiled(${ARG_NAME})
-    add_test(NAME ${ARG_NAME} COMMAND ${ARG_NAME})
-    set_tests_properties(${ARG_NAME} PROPERTIES
-        TIMEOUT ${ARG_SECONDS}
-        ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;ASAN_OPTIONS=handle_sigill=1:quarantine_size_mb=64;LSAN_OPTIONS=suppressions=${PROJECT_SOURCE_DIR}/tests/support/lsan.supp")
-endfunction()
+# SPDX-FileCopyrightText: The Dead Letter Office authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+#
+# One executable for each folder, and one process for each test class (docs/testing.md).
+include(support/suite.cmake)
 
-add_subdirectory(house)
-add_subdirectory(models)
-add_subdirectory(views)
-add_subdirectory(app)
-add_subdirectory(clients)
+find_package(PkgConfig REQUIRED)
+pkg_check_modules(AvroC REQUIRED IMPORTED_TARGET avro-c) # writes what our reader reads; the program does not use it
+
+# Fixtures that several folders use.
+dlo_add_fixture(jsongenerator SOURCES models/payload/jsongenerator.cpp LINK dlo_payload)
+dlo_add_fixture(lettersamples SOURCES models/exchange/lettersamples.cpp LINK dlo_exchange)
+dlo_add_fixture(journalpeek SOURCES models/redrive/journalpeek.cpp LINK dlo_redrive dlo_testsupport)
+dlo_add_fixture(program SOURCES app/command/program.cpp LINK dlo_session dlo_practice)
+target_compile_definitions(dlo_program PUBLIC DLO_PROGRAM="$<TARGET_FILE:dead-letter-office>")
+
+# A process of its own that saves drafts and waits to be killed.
+qt_add_executable(drafthelper models/drafts/drafthelper.cpp)
+target_link_libraries(drafthelper PRIVATE dlo_drafts dlo_testsupport dlo_options)
+dlo_use_precompiled(drafthelper)
+
+get_target_property(qt_widgets_folder Qt6::Widgets INTERFACE_INCLUDE_DIRECTORIES)
+list(FILTER qt_widgets_folder INCLUDE REGEX "/QtWidgets$")
+dlo_add_suite(house DEFINE DLO_SOURCE_DIR="${PROJECT_SOURCE_DIR}" DLO_WIDGETS_FOLDER="${qt_widgets_folder}")
+
+dlo_add_suite(models/core LINK dlo_core)
+dlo_add_suite(models/brokers LINK dlo_brokers dlo_practice dlo_jsongenerator)
+dlo_add_suite(models/brokers/ezgh LINK dlo_brokers dlo_practice)
+dlo_add_suite(models/brokers/sqs LINK dlo_brokers dlo_sqsstub dlo_motoserver LIVE tst_sqsmoto)
+dlo_add_suite(models/exchange LINK dlo_lettersamples Qt6::Concurrent)
+dlo_add_suite(models/payload LINK dlo_jsongenerator Qt6::Widgets)
+dlo_add_suite(models/payload/decode LINK dlo_payload PkgConfig::AvroC jsoncons)
+dlo_add_suite(models/change SOURCES patchgenerator.cpp LINK dlo_change dlo_jsongenerator)
+dlo_add_suite(models/letters WITH search groups LINK dlo_letters dlo_fakebroker)
+dlo_add_suite(models/redrive
+    LINK dlo_plan dlo_archive dlo_faultrun dlo_fakebroker dlo_sqsstub dlo_journalpeek
+    DEFINE REDRIVE_HELPER="$<TARGET_FILE:redrivehelper>" START redrivehelper)
+dlo_add_suite(models/archive LINK dlo_archive dlo_fakebroker dlo_journalpeek)
+dlo_add_suite(models/plan SOURCES plansamples.cpp LINK dlo_plan dlo_fakebroker dlo_lettersamples dlo_journalpeek)
+dlo_add_suite(models/drafts LINK dlo_drafts DEFINE DRAFT_HELPER="$<TARGET_FILE:drafthelper>" START drafthelper)
+dlo_add_suite(models/depth LINK dlo_depth dlo_fakebroker)
+dlo_add_suite(models/alerts LINK dlo_alerts)
+dlo_add_suite(models/session LINK dlo_session dlo_practice dlo_sqsstub dlo_fakebroker)
+dlo_add_suite(models/watch LINK dlo_watch dlo_practice dlo_fakebroker)
+
+dlo_add_suite(views/common LINK dlo_views_common)
+dlo_add_suite(views/depth LINK dlo_views_depth dlo_fakebroker)
+dlo_add_suite(views/editor LINK dlo_views_letter)
+dlo_add_suite(views/letter LINK dlo_views_letter dlo_fakebroker)
+dlo_add_suite(views/redrive LINK dlo_views_redrive dlo_fakebroker)
+dlo_add_suite(views/trash LINK dlo_views_trash dlo_fakebroker)
+dlo_add_suite(views/alerts LINK dlo_views_alerts dlo_fakebroker)
+dlo_add_suite(views/groups LINK dlo_views_groups dlo_fakebroker)
+dlo_add_suite(views/window LINK dlo_views_window dlo_practice dlo_fakebroker dlo_sqsstub dlo_translations)
+
+dlo_add_suite(app LINK dlo_app dlo_translations
+    DEFINE DLO_PROGRAM="$<TARGET_FILE:dead-letter-office>" START dead-letter-office)
+dlo_add_suite(app/practice LINK dlo_practice DEFINE PRACTICE_SOURCES="${PROJECT_SOURCE_DIR}/app/practice")
+dlo_add_suite(app/command LINK dlo_program dlo_command dlo_watch dlo_sqsstub START dead-letter-office)
+
 add_subdirectory(fuzz)
+if(NOT DLO_SCALE_TESTS)
+    add_subdirectory(clients)
+
+    find_program(DLO_DESKTOP_FILE_VALIDATE desktop-file-validate REQUIRED)
+    find_program(DLO_APPSTREAMCLI appstreamcli REQUIRED)
+    set(app_files ${PROJECT_SOURCE_DIR}/packaging/io.github.deadletteroffice.DeadLetterOffice)
+    add_test(NAME desktop_file COMMAND ${DLO_DESKTOP_FILE_VALIDATE} ${app_files}.desktop)
+    add_test(NAME appstream_metainfo
+        COMMAND ${DLO_APPSTREAMCLI} validate --no-net --override=url-homepage-missing=info ${app_files}.metainfo.xml)
+endif()

@@ -23,7 +23,7 @@ QByteArray formatted(quint64 high, quint64 low)
 }
 
 //! "2026-11-29T20:34:34" and the microseconds behind it.
-std::pair<QByteArray, int> isoSeconds(qint64 us)
+std::pair<QByteArray, int> secondsAndMicros(qint64 us)
 {
     const qint64 seconds = us / 1'000'000;
     const std::time_t time = seconds;
@@ -83,13 +83,13 @@ qint64 nowUs()
 
 QByteArray isoMillis(qint64 us)
 {
-    const auto [text, micros] = isoSeconds(us);
+    const auto [text, micros] = secondsAndMicros(us);
     return text + '.' + QByteArray::number(micros / 1000).rightJustified(3, '0') + 'Z';
 }
 
 QByteArray isoMicros(qint64 us)
 {
-    const auto [text, micros] = isoSeconds(us);
+    const auto [text, micros] = secondsAndMicros(us);
     return text + '.' + QByteArray::number(micros).rightJustified(6, '0') + 'Z';
 }
 

@@ -77,7 +77,7 @@ bool AlertWatch::isKnownBroker(const AlertRecord &alert) const
 
 void AlertWatch::follow(Session *session)
 {
-    auto reader = std::make_unique<AlertReader>(*session, [this] { return m_clock(); }, nullptr);
+    auto reader = std::make_unique<AlertReader>(*session, [this] { return m_clock(); }, this);
     connect(
         reader.get(), &AlertReader::read, this,
         [this, reader = reader.get()](const std::vector<AlertEngine::Reading> &readings) { take(*reader, readings); });

@@ -4,6 +4,11 @@ set_target_properties(dlo_testsupport PROPERTIES AUTOMOC ON)
 target_include_directories(dlo_testsupport PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(dlo_testsupport PUBLIC Qt6::Core Qt6::Network Qt6::Test QCoro6::Core PRIVATE dlo_options)
 
+# main() of every test executable.
+add_library(dlo_testmain STATIC testmain.h testmain.cpp)
+target_include_directories(dlo_testmain PUBLIC ${PROJECT_SOURCE_DIR}/tests)
+target_link_libraries(dlo_testmain PUBLIC Qt6::Test PRIVATE dlo_options)
+
 # An SQS of our own, for what no other server does on demand.
 add_library(dlo_sqsstub STATIC sqsstub.h sqsstub.cpp)
 set_target_properties(dlo_sqsstub PROPERTIES AUTOMOC ON)

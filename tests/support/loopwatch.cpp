@@ -3,6 +3,8 @@
 
 #include "support/loopwatch.h"
 
+#include <QTest>
+
 #include <algorithm>
 
 using namespace std::chrono_literals;
@@ -12,26 +14,16 @@ namespace dlo::test {
 LoopWatch::LoopWatch()
 {
     m_timer.setTimerType(Qt::PreciseTimer);
-    m_timer.setInterval(5ms);
-    QObject::connect(&m_timer, &QTimer::timeout, &m_timer, [this] { tick(); });
-    reset();
-    m_timer.start();
-}
-
-qint64 LoopWatch::longestStallMs() const
-{
-    return std::max(m_longest, m_since.elapsed());
-}
-
-void LoopWatch::reset()
-{
-    m_longest = 0;
+    m_timer.callOnTimeout(&m_timer, [this] { m_longest = std::max(m_longest, m_since.restart()); });
     m_since.start();
+    m_timer.start(5ms);
 }
 
-void LoopWatch::tick()
+void LoopWatch::report(const char *what)
 {
-    m_longest = std::max(m_longest, m_since.restart());
+    const QByteArrayList parts{QTest::currentTestFunction(), QTest::currentDataTag(), what};
+    const qint64 longest = std::max(std::exchange(m_longest, 0), m_since.restart());
+    qInfo("stall_ms_%s: %lld", parts.join(' ').simplified().replace(' ', '_').constData(), longest);
 }
 
 } // namespace dlo::test

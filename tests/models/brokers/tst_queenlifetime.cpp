@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "models/brokers/probedqueen.h"
-#include "support/loopwatch.h"
+#include "support/threadshare.h"
 
 #include <QCoreApplication>
 
@@ -178,23 +178,17 @@ void TestQueenLifetime::bigListDoesNotStopTheLoop()
 {
     Queen queen(probeCpp);
     QByteArray body = R"({"messages":[)";
-    for (int i = 0; i < 60'000; ++i)
+    for (int i = 0; i < scaled(10'000, 60'000); ++i)
         body += (i ? ",\n" : "") + QByteArray(R"({"id":")") + QByteArray::number(i)
             + R"(","queue":"q","partitionId":"1","transactionId":"t","errorMessage":"some text of an error","data":{"a":[1,2,{"b":null}]}})";
     body += "]}";
     queen.thenBytes(body);
-    LoopWatch watch;
-    QElapsedTimer whole;
-    whole.start();
+    const ThreadShare share;
     const auto page = await(queen.client().letters({}, {}), 30'000);
-    const auto stall = watch.longestStallMs();
-    const auto elapsed = whole.elapsed();
+    QCOMPARE_LT(share.value(), 0.7); // a worker parsed it
     QVERIFY(page.has_value());
-    QCOMPARE(page->letters.size(), 60'000U);
+    QCOMPARE(page->letters.size(), scaled(10'000U, 60'000U));
     QCOMPARE(page->letters.back().payload.bytes(), R"({"a":[1,2,{"b":null}]})");
-    // On this thread alone, reading would be one stall about as long as the whole; how long that is depends on the
-    // machine.
-    QVERIFY2(stall * 10 < elapsed * 7, qPrintable(u"a stall of %1 ms in %2 ms"_s.arg(stall).arg(elapsed)));
 }
 
 void TestQueenLifetime::bigAnswersDoNotStopTheLoop_data()
@@ -223,18 +217,14 @@ void TestQueenLifetime::bigAnswersDoNotStopTheLoop()
         QVERIFY(await(queen.client().probe()).has_value());
     for (const auto &answer : answers)
         queen.thenBytes(answer);
-    LoopWatch watch;
-    QElapsedTimer whole;
-    whole.start();
+    const ThreadShare share;
     if (probe)
         QVERIFY(await(queen.client().probe(), 60'000).has_value());
     else
         QVERIFY(await(queen.client().depth(), 60'000).has_value());
-    const auto stall = watch.longestStallMs();
-    const auto elapsed = whole.elapsed();
-    // As above: on this thread alone the stall would be about as long as the whole.
-    QVERIFY2(stall * 10 < elapsed * 7, qPrintable(u"a stall of %1 ms in %2 ms"_s.arg(stall).arg(elapsed)));
+    QCOMPARE_LT(share.value(), 0.7);
 }
 
 QTEST_GUILESS_MAIN(TestQueenLifetime)
 #include "tst_queenlifetime.moc"
+#include "support/scale.h"

@@ -8,6 +8,7 @@
 #include "practice/normalise.h"
 
 #include "models/payload/jsongenerator.h"
+#include "support/seed.h"
 
 #include <QRandomGenerator>
 #include <QTest>
@@ -119,7 +120,7 @@ void TestQueenStored::notStored()
 
 void TestQueenStored::asThePracticeBroker()
 {
-    const auto seed = QRandomGenerator::global()->generate();
+    const auto seed = dlo::test::seed();
     qInfo("seed %u", seed);
     JsonGenerator generator(seed);
     int compared = 0;
@@ -144,7 +145,7 @@ void TestQueenStored::asThePracticeBroker()
 
 void TestQueenStored::numbersAsThePracticeBroker()
 {
-    const auto seed = QRandomGenerator::global()->generate();
+    const auto seed = dlo::test::seed();
     qInfo("seed %u", seed);
     QRandomGenerator random(seed);
     const auto same = [](const QByteArray &token) {
@@ -192,7 +193,7 @@ void TestQueenStored::numbersAsThePracticeBroker()
 
 void TestQueenStored::onceIsEnough()
 {
-    JsonGenerator generator(QRandomGenerator::global()->generate());
+    JsonGenerator generator(dlo::test::seed());
     for (int i = 0; i < 2000; ++i) {
         if (const auto stored = storedByCpp(generator.document())) {
             const auto again = storedByCpp(stored->bytes);

@@ -153,5 +153,5 @@ void TestGzipInflater::roomIsKept()
     QVERIFY(!inflater.needsInput());
 }
 
-QTEST_APPLESS_MAIN(TestGzipInflater)
+QTEST_GUILESS_MAIN(TestGzipInflater)
 #include "tst_gzipinflater.moc"

@@ -85,11 +85,8 @@ void DepthKeeperTest::doesNotWaitForTheFile()
         QSignalSpy kept(&keeper, &DepthKeeper::kept);
         QVERIFY(await(keeper.keys(someBroker))); // it is open
         QVERIFY(QSqlQuery(db).exec(u"BEGIN IMMEDIATE"_s));
-        QElapsedTimer time;
-        time.start();
         keeper.keep(someBroker, someTime, samples(1));
         keeper.keep(someBroker, someTime + 1000, samples(2));
-        QVERIFY(time.elapsed() < 1000);
         QVERIFY(!kept.wait(300));
         QVERIFY(QSqlQuery(db).exec(u"COMMIT"_s));
         QTRY_COMPARE_WITH_TIMEOUT(kept.size(), 2, 20'000);

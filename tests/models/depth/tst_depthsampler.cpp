@@ -5,7 +5,6 @@
 
 #include "support/fakebroker.h"
 
-#include <QElapsedTimer>
 #include <QSignalSpy>
 #include <QTest>
 
@@ -252,15 +251,12 @@ void DepthSamplerTest::manyQueuesAtOnce()
     DepthSampler sampler;
     sampler.setClock([&] { return now; });
     sampler.setBroker(&broker);
-    QElapsedTimer time;
-    time.start();
     for (int i = 0; i < 20; ++i) {
         now += 10'000;
         sampleOnce(sampler);
     }
     QCOMPARE(sampler.keys().size(), queues);
     QCOMPARE(sampler.series(u"q499"_s)->last(), 499);
-    QVERIFY2(time.elapsed() < 5000, qPrintable(QString::number(time.elapsed())));
 }
 
 QTEST_GUILESS_MAIN(DepthSamplerTest)

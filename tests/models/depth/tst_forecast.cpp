@@ -15,8 +15,6 @@ using namespace dlo;
 using Kind = Forecast::Kind;
 using Run = std::vector<ForecastPoint>;
 
-Q_DECLARE_METATYPE(Run)
-
 namespace {
 
 constexpr int trials = 500;

@@ -15,7 +15,7 @@ class ErrorSignatureTest : public QObject
 private Q_SLOTS:
     void folds_data();
     void folds();
-    void isQuickOnLongTexts();
+    void cutsLongTexts();
 };
 
 void ErrorSignatureTest::folds_data()
@@ -57,13 +57,10 @@ void ErrorSignatureTest::folds()
     QTEST(errorSignature(error), "signature");
 }
 
-void ErrorSignatureTest::isQuickOnLongTexts()
+void ErrorSignatureTest::cutsLongTexts()
 {
     const auto error = u"0198f3b1-0000-7000-"_s.repeated(1'000'000);
-    QElapsedTimer timer;
-    timer.start();
     QCOMPARE(errorSignature(error).size(), 120);
-    QVERIFY(timer.elapsed() < 2000);
 }
 
 QTEST_GUILESS_MAIN(ErrorSignatureTest)

@@ -88,7 +88,7 @@ void TestHeaderDifference::difference()
 {
     QFETCH(QString, before);
     QFETCH(QString, after);
-    QTEST(::told(headers::difference(list(before), list(after))), "told");
+    QTEST(told(headers::difference(list(before), list(after))), "told");
 }
 
 //! Each row of both is told of exactly once, and no more is said to be the same than is.

@@ -5,6 +5,7 @@
 #include "letters/packedtext.h"
 #include "letters/serialindex.h"
 #include "letters/spillfile.h"
+#include "support/seed.h"
 
 #include <QDir>
 #include <QFile>
@@ -133,7 +134,7 @@ private Q_SLOTS:
 
 void LetterBlockTest::givesBackWhatWasPacked()
 {
-    const auto seed = QRandomGenerator::global()->generate();
+    const auto seed = dlo::test::seed();
     qInfo("seed %u", seed);
     Letters letters(seed);
     std::vector<DeadLetter> all;
@@ -152,7 +153,7 @@ void LetterBlockTest::givesBackWhatWasPacked()
 
 void LetterBlockTest::tellsWithoutMakingTheLetter()
 {
-    const auto seed = QRandomGenerator::global()->generate();
+    const auto seed = dlo::test::seed();
     qInfo("seed %u", seed);
     Letters letters(seed);
     for (int i = 0; i < 2'000; ++i) {
@@ -278,7 +279,7 @@ void LetterBlockTest::textsComeBack()
 
 void LetterBlockTest::findsSerials()
 {
-    const auto seed = QRandomGenerator::global()->generate();
+    const auto seed = dlo::test::seed();
     qInfo("seed %u", seed);
     QRandomGenerator random(seed);
     SerialIndex index;

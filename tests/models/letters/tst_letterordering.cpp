@@ -5,6 +5,7 @@
 
 #include "letters/lettertablemodel.h"
 #include "models/letters/lettertable.h"
+#include "support/seed.h"
 
 #include <QFutureWatcher>
 #include <QRandomGenerator>
@@ -135,7 +136,7 @@ private Q_SLOTS:
     //! By keys as by comparing letter with letter.
     void sortsAsItCompares()
     {
-        const auto seed = QRandomGenerator::global()->generate();
+        const auto seed = dlo::test::seed();
         qInfo("seed %u", seed);
         QRandomGenerator random(seed);
         auto list = letters(1, 400);

@@ -3,6 +3,7 @@
 
 #include "letters/payloadcells.h"
 #include "models/letters/lettertable.h"
+#include "support/seed.h"
 
 #include <QItemSelectionModel>
 #include <QRandomGenerator>
@@ -167,7 +168,7 @@ private Q_SLOTS:
 
     void randomChangesKeepTheProtocol()
     {
-        const auto seed = QRandomGenerator::global()->generate();
+        const auto seed = dlo::test::seed();
         qInfo("seed %u", seed);
         QRandomGenerator random(seed);
         const QStringList all{u"/orderId"_s, u"$.orderId"_s, u"/b"_s, u"/c"_s};

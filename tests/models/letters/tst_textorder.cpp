@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "letters/textorder.h"
+#include "support/seed.h"
 
 #include <QRandomGenerator>
 #include <QTest>
@@ -24,7 +25,7 @@ private Q_SLOTS:
 //! Against comparing all of them with each other.
 void TextOrderTest::isThatOfComparedTexts()
 {
-    const auto seed = QRandomGenerator::global()->generate();
+    const auto seed = dlo::test::seed();
     qInfo("seed %u", seed);
     QRandomGenerator random(seed);
     const QString characters = u"aAbBzZ09 -_\u00e4\u00c4\u00f6\u212a\u017f\u0130\u00df"_s + QChar(0)

@@ -4,6 +4,7 @@
 #include "payload/editabletext.h"
 
 #include "models/payload/jsongenerator.h"
+#include "support/seed.h"
 
 #include <QTest>
 
@@ -207,7 +208,7 @@ void EditableTextTest::repairsBrokenJson()
 
 void EditableTextTest::keepsUntouchedBytes()
 {
-    const auto seed = QRandomGenerator::global()->generate();
+    const auto seed = dlo::test::seed();
     qInfo("seed %u", seed);
     test::JsonGenerator generator(seed);
     for (int i = 0; i < test::JsonGenerator::documents; ++i) {

@@ -5,6 +5,7 @@
 #include "payload/jsontext.h"
 
 #include "models/payload/jsongenerator.h"
+#include "support/seed.h"
 
 #include <QTest>
 
@@ -258,7 +259,7 @@ void JsonTextTest::minifies()
 
 void JsonTextTest::changesWhiteSpaceOnly()
 {
-    const auto seed = QRandomGenerator::global()->generate();
+    const auto seed = dlo::test::seed();
     qInfo("seed %u", seed);
     test::JsonGenerator generator(seed);
     for (int i = 0; i < test::JsonGenerator::documents; ++i) {

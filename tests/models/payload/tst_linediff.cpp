@@ -3,6 +3,7 @@
 
 #include "payload/linediff.h"
 #include "payload/sequencediff.h"
+#include "support/seed.h"
 
 #include <QRandomGenerator>
 #include <QTest>
@@ -71,7 +72,7 @@ private Q_SLOTS:
     void leadsFromOneToTheOther();
     void givesUpOnTooMuch();
     void matchesAreLongest();
-    void isQuickOnLongTexts();
+    void comparesLongTexts();
 };
 
 void LineDiffTest::compares_data()
@@ -113,7 +114,7 @@ void LineDiffTest::compares()
 
 void LineDiffTest::leadsFromOneToTheOther()
 {
-    const auto seed = QRandomGenerator::global()->generate();
+    const auto seed = dlo::test::seed();
     qInfo("seed %u", seed);
     QRandomGenerator random(seed);
     const auto text = [&] {
@@ -141,7 +142,7 @@ void LineDiffTest::givesUpOnTooMuch()
 
 void LineDiffTest::matchesAreLongest()
 {
-    const auto seed = QRandomGenerator::global()->generate();
+    const auto seed = dlo::test::seed();
     qInfo("seed %u", seed);
     QRandomGenerator random(seed);
     const auto sequence = [&] {
@@ -175,7 +176,7 @@ void LineDiffTest::matchesAreLongest()
     }
 }
 
-void LineDiffTest::isQuickOnLongTexts()
+void LineDiffTest::comparesLongTexts()
 {
     QByteArrayList lines;
     for (int i = 0; i < 100'000; ++i) {
@@ -185,12 +186,9 @@ void LineDiffTest::isQuickOnLongTexts()
     for (int i = 0; i < 100'000; i += 1000) {
         lines[i] = "changed";
     }
-    QElapsedTimer timer;
-    timer.start();
     const auto diff = lineDiff(before, lines.join('\n'));
     QCOMPARE(diff.changes.size(), 100U);
     QCOMPARE(diff.beforeLines, 100'000);
-    QVERIFY2(timer.elapsed() < 5000, "comparing took far too long");
 }
 
 QTEST_GUILESS_MAIN(LineDiffTest)

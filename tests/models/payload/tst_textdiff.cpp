@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "payload/textdiff.h"
+#include "support/seed.h"
 
 #include <QHash>
 #include <QRandomGenerator>
@@ -11,8 +12,6 @@
 
 using namespace dlo;
 using namespace Qt::StringLiterals;
-
-Q_DECLARE_METATYPE(dlo::DiffLanguage)
 
 namespace {
 
@@ -170,7 +169,7 @@ void TextDiffTest::joinsChangesThatTouch()
 
 void TextDiffTest::showsEveryLineOnce()
 {
-    const auto seed = QRandomGenerator::global()->generate();
+    const auto seed = dlo::test::seed();
     qInfo("seed %u", seed);
     QRandomGenerator random(seed);
     const auto text = [&] {

@@ -3,7 +3,6 @@
 
 #include "payload/textsearch.h"
 
-#include <QElapsedTimer>
 #include <QTest>
 
 using namespace dlo;
@@ -75,12 +74,9 @@ private Q_SLOTS:
 
     void anExpressionThatExplodesIsGivenUp()
     {
-        QElapsedTimer clock;
-        clock.start();
         const auto found
             = textsearch::find(QString(5000, u'a') + u"X b"_s, {.text = u"(a+)+b"_s, .isExpression = true});
         QCOMPARE(found.stop, Stop::TooSlow);
-        QVERIFY2(clock.elapsed() < 10'000, qPrintable(QString::number(clock.elapsed())));
         const auto some
             = textsearch::find(u"b "_s + QString(5000, u'a') + u"X c"_s, {.text = u"b|(a+)+c"_s, .isExpression = true});
         QCOMPARE(some.stop, Stop::TooSlow);

@@ -4,7 +4,7 @@
 #include "plan/planreader.h"
 #include "plan/planwriter.h"
 
-#include "runnerfixture.h"
+#include "models/redrive/runnerfixture.h"
 
 #include <QFile>
 #include <QTest>

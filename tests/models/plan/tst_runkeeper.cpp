@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "runnerfixture.h"
+#include "models/redrive/runnerfixture.h"
 
 #include "plan/runkeeper.h"
 #include "support/thawed.h"

@@ -200,8 +200,6 @@ RedrivePlan randomPlan(World &world, const std::vector<DeadLetter> &dead, QRando
 }
 } // namespace
 
-Q_DECLARE_METATYPE(MakeWorld)
-
 class PreflightPropertyTest : public QObject
 {
     Q_OBJECT

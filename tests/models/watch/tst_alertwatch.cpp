@@ -76,6 +76,16 @@ class TestAlertWatch : public QObject
             broker->setLetters(letters);
             broker->setQueues({{.name = u"orders"_s}, {.name = u"mail"_s}});
             broker->setGroups({{.name = u"billing"_s, .queue = u"orders"_s}});
+            errorsRead.clear();
+            const auto readers = alerts ? alerts->findChildren<AlertReader *>() : QList<AlertReader *>();
+            for (const auto *reader : readers) {
+                QObject::connect(reader, &AlertReader::read, reader, [this](const auto &readings) {
+                    for (const AlertEngine::Reading &reading : readings) {
+                        if (reading.errors)
+                            errorsRead.insert(reading.key.first);
+                    }
+                });
+            }
             session->open(std::move(made));
             [this] { QTRY_COMPARE(session->state(), Session::State::Ready); }();
             [this] { QTRY_COMPARE(session->loader().state(), LetterLoader::State::Complete); }();
@@ -103,6 +113,7 @@ class TestAlertWatch : public QObject
         }
 
         EpochMs now = start;
+        QSet<QString> errorsRead; //!< queues whose letters the watch has looked through
         ProfileStore profiles;
         MemorySecretStore secrets;
         Journal journal;
@@ -252,8 +263,8 @@ private Q_SLOTS:
         world.session->loader().load({.queue = u"mail"_s});
         QTRY_COMPARE(world.session->loader().state(), LetterLoader::State::Complete);
         world.sample(10);
+        QTRY_VERIFY(world.errorsRead.contains(u"orders"_s)); // whatever is read first is no news
         QTRY_VERIFY(world.broker->pages.waiting() == 0);
-        QTest::qWait(50); // whatever is read first is no news
         QVERIFY(raised.isEmpty());
         if (!mayList) {
             auto info = world.broker->info();
@@ -281,7 +292,7 @@ private Q_SLOTS:
         world.watch();
         QSignalSpy raised(world.alerts.get(), &AlertWatch::raised);
         world.open(letters(3));
-        QTest::qWait(50);
+        QTRY_VERIFY(world.errorsRead.contains(u"orders"_s));
         QVERIFY(raised.isEmpty());
         auto more = letters(4, u"second error"_s);
         world.broker->setLetters(more);
@@ -300,7 +311,7 @@ private Q_SLOTS:
         QSignalSpy raised(world.alerts.get(), &AlertWatch::raised);
         world.open(all);
         world.sample(0);
-        QTest::qWait(50);
+        QTRY_VERIFY(world.errorsRead.contains(u"orders"_s));
         QVERIFY(raised.isEmpty());
         world.sample(1);
         QTRY_COMPARE(raised.size(), 1);

@@ -15,9 +15,6 @@ using namespace dlo;
 using State = OverviewConnection::State;
 using Kind = Forecast::Kind;
 
-Q_DECLARE_METATYPE(OverviewEntry)
-Q_DECLARE_METATYPE(Forecast)
-
 namespace {
 
 OverviewEntry entry(const QString &queue, std::optional<qint64> depth, double perHour = 0, bool isAlerting = false)

@@ -303,16 +303,16 @@ void TestDiffView::tenMegabytesDoNotStall()
         lines[i * 600] += i % 2 == 0 ? u" "_s : u" 1"_s;
     const auto after = lines.join(u'\n');
     QSignalSpy compared(m_view.get(), &DiffView::compared);
-    const test::LoopWatch watch;
+    test::LoopWatch watch;
     compare(before, after);
     QTRY_COMPARE_WITH_TIMEOUT(compared.count(), 1, 30'000);
     QTRY_VERIFY(find<DiffColumn>("diffAfter")->lines().size() > 4000);
     QTest::keyClick(find<DiffColumn>("diffAfter"), Qt::Key_F7);
-    qInfo("longest stall: %lld ms", watch.longestStallMs());
-    QVERIFY2(watch.longestStallMs() <= test::stallLimitMs, qPrintable(QString::number(watch.longestStallMs())));
+    watch.report();
     QVERIFY2(summary().startsWith(u"Change 2 of 1,000. 500 of them in white space only. The first "_s),
              qPrintable(summary()));
 }
 
 QTEST_MAIN(TestDiffView)
 #include "tst_diffview.moc"
+#include "support/scale.h"

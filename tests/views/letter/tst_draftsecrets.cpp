@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "draftsfixture.h"
-#include "support/loopwatch.h"
 #include "views/common/banner.h"
 #include "views/letter/letterheading.h"
 #include "views/letter/senddialog.h"

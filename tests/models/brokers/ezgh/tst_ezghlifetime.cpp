@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "models/brokers/ezgh/scriptedezgh.h"
-#include "support/loopwatch.h"
+#include "support/threadshare.h"
 
 #include <QCoreApplication>
 
@@ -204,17 +204,12 @@ void TestEzghLifetime::bigAnswersDoNotStopTheLoop()
     QFETCH(const QByteArray, body);
     ScriptedEzgh ezgh;
     ezgh.probed().thenBytes(body);
-    LoopWatch watch;
-    QElapsedTimer whole;
-    whole.start();
+    const ThreadShare share;
     if (letters)
         QCOMPARE(await(ezgh.client().letters({.queue = u"dead"_s}, {}), 60'000)->letters.size(), 60'000U);
     else
         QCOMPARE(await(ezgh.client().queues(), 60'000)->size(), 40'000U);
-    const auto stall = watch.longestStallMs();
-    const auto elapsed = whole.elapsed();
-    // On this thread alone, reading would be one stall about as long as the whole.
-    QVERIFY2(stall * 10 < elapsed * 7, qPrintable(u"a stall of %1 ms in %2 ms"_s.arg(stall).arg(elapsed)));
+    QCOMPARE_LT(share.value(), 0.7);
 }
 
 QTEST_GUILESS_MAIN(TestEzghLifetime)

@@ -105,8 +105,6 @@ struct AmbientSqs : StubbedSqs
 
 } // namespace
 
-Q_DECLARE_METATYPE(CallOf)
-
 //! Each call × each fault.
 class TestSqsFaults : public QObject
 {

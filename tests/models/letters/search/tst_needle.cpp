@@ -3,6 +3,7 @@
 
 #include "letters/search/needle.h"
 #include "letters/search/textpattern.h"
+#include "support/seed.h"
 
 #include <QRandomGenerator>
 #include <QTest>
@@ -30,7 +31,7 @@ class TestNeedle : public QObject
 private Q_SLOTS:
     void findsWhatASlowLookFinds()
     {
-        const auto seed = QRandomGenerator::global()->generate();
+        const auto seed = dlo::test::seed();
         qInfo("seed %u", seed);
         QRandomGenerator random(seed);
         int found = 0;
@@ -88,7 +89,7 @@ private Q_SLOTS:
     //! Payloads with escapes: what they mean is looked into only where that can make a difference, and it must not.
     void escapesAreSeenThrough()
     {
-        const auto seed = QRandomGenerator::global()->generate();
+        const auto seed = dlo::test::seed();
         qInfo("seed %u", seed);
         QRandomGenerator random(seed);
         for (int round = 0; round < 20'000; ++round) {

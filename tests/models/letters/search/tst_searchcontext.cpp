@@ -3,6 +3,7 @@
 
 #include "letters/search/lettersearch.h"
 #include "letters/search/searchcontext.h"
+#include "support/seed.h"
 
 #include <QRandomGenerator>
 #include <QTest>
@@ -88,7 +89,7 @@ private Q_SLOTS:
     //! Whatever is typed, and wherever: it ends, and the piece lies in the line and around the cursor.
     void anythingCanBeTyped()
     {
-        const auto seed = QRandomGenerator::global()->generate();
+        const auto seed = dlo::test::seed();
         qInfo("seed %u", seed);
         QRandomGenerator random(seed);
         const QStringList pieces{u"queue:"_s, u"\""_s,     u"\\"_s, u"("_s, u")"_s, u" "_s,

@@ -8,8 +8,6 @@
 using namespace dlo;
 using namespace dlo::test;
 
-Q_DECLARE_METATYPE(std::vector<dlo::DecoderId>)
-
 namespace {
 
 QByteArray encoded(DecoderId id, const QByteArray &plain, const QByteArray &like = {})

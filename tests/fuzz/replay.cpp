@@ -1,7 +1,10 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "fuzzinput.h"
+#include "fuzz/replay.h"
+
+#include "support/scale.h"
+#include "support/seed.h"
 
 #include <QByteArray>
 #include <QDir>
@@ -12,15 +15,17 @@
 #include <cstdio>
 #include <vector>
 
+namespace dlo::fuzz {
 namespace {
 
-constexpr int usualRounds = 1000; //!< changed copies of each input
+constexpr int usualRounds = test::scaled(50, 1000); //!< changed copies of each input
+constexpr qsizetype mostPrefixes = test::scaled(100, 1 << 20);
 
-void run(const QByteArray &bytes, qsizetype size)
+void run(Target target, const QByteArray &bytes, qsizetype size)
 {
     // Memory of the right size, so that a sanitizer sees each read beyond it.
     const std::vector<std::uint8_t> input(bytes.begin(), bytes.begin() + size);
-    LLVMFuzzerTestOneInput(input.data(), input.size());
+    target(input.data(), input.size());
 }
 
 //! A few bytes changed, left out or doubled.
@@ -48,18 +53,16 @@ QByteArray changed(QByteArray bytes, QRandomGenerator &random)
 
 } // namespace
 
-//! Runs the inputs of a folder, every beginning of each, and a thousand changed copies of each (always the same ones)
-//! through one fuzz target, without a fuzzer: so that the corpus is a test with any compiler.
-int main(int argc, char **argv)
+int replay(Target target, int argc, char **argv)
 {
     if (argc < 2) {
-        std::fputs("usage: fuzz target FOLDER [CHANGED COPIES OF EACH INPUT]\n", stderr);
+        std::fputs("usage: test_fuzz TARGET FOLDER [MUTATIONS OF EACH INPUT]\n", stderr);
         return 2;
     }
     const int rounds = argc > 2 ? QByteArray(argv[2]).toInt() : usualRounds;
     const QDir folder(QString::fromLocal8Bit(argv[1]));
     const auto names = folder.entryList(QDir::Files, QDir::Name);
-    QRandomGenerator random(8812);
+    QRandomGenerator random(test::seed());
     for (const auto &name : names) {
         QFile file(folder.filePath(name));
         if (!file.open(QFile::ReadOnly)) {
@@ -69,13 +72,15 @@ int main(int argc, char **argv)
         std::printf("%s\n", qPrintable(name));
         std::fflush(stdout);
         const auto bytes = file.readAll();
-        for (qsizetype size = 0; size <= bytes.size(); ++size) {
-            run(bytes, size);
+        for (qsizetype size = bytes.size(); size >= 0; size -= 1 + bytes.size() / mostPrefixes) {
+            run(target, bytes, size);
         }
         for (int i = 0; i < rounds; ++i) {
             const auto copy = changed(bytes, random);
-            run(copy, copy.size());
+            run(target, copy, copy.size());
         }
     }
     return names.isEmpty() ? 1 : 0;
 }
+
+} // namespace dlo::fuzz

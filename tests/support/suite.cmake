@@ -1,0 +1,102 @@
+# SPDX-FileCopyrightText: The Dead Letter Office authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+add_custom_target(test-suites)
+
+# What every test process gets. The timeout only ends a test that hangs.
+function(dlo_set_up_test name)
+    set_tests_properties(${name} PROPERTIES TIMEOUT 600 FAIL_REGULAR_EXPRESSION "QCRITICAL *:")
+    set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT QT_QPA_PLATFORM=offscreen LC_ALL=C.UTF-8
+        ASAN_OPTIONS=handle_sigill=1:quarantine_size_mb=64:malloc_context_size=12
+        LSAN_OPTIONS=suppressions=${PROJECT_SOURCE_DIR}/tests/support/lsan.supp)
+endfunction()
+
+# Test code that several executables link: dlo_add_fixture(name SOURCES files LINK libraries) makes dlo_<name>.
+function(dlo_add_fixture name)
+    cmake_parse_arguments(ARG "" "" "SOURCES;LINK" ${ARGN})
+    add_library(dlo_${name} STATIC ${ARG_SOURCES})
+    target_include_directories(dlo_${name} PUBLIC ${PROJECT_SOURCE_DIR}/tests)
+    target_link_libraries(dlo_${name} PUBLIC ${ARG_LINK} Qt6::Test PRIVATE dlo_options)
+    dlo_use_precompiled(dlo_${name})
+endfunction()
+
+# Adds test sources to an executable in batches of DLO_UNITY_BATCH, each source in a namespace of its own (batch.cmake).
+function(dlo_add_test_batches target)
+    set(folder ${CMAKE_CURRENT_BINARY_DIR}/${target}.batches)
+    set(script ${PROJECT_SOURCE_DIR}/tests/support/batch.cmake)
+    set(size 1)
+    if(DLO_UNITY_BUILD)
+        math(EXPR size "(${DLO_UNITY_BATCH} + 1) / 2") # a test file is about twice as long as a source file
+    endif()
+    list(LENGTH ARGN count)
+    math(EXPR last "${count} - 1")
+    foreach(first RANGE 0 ${last} ${size})
+        list(SUBLIST ARGN ${first} ${size} sources)
+        list(JOIN sources "|" joined)
+        add_custom_command(OUTPUT ${folder}/batch${first}.cpp DEPENDS ${sources} ${script} VERBATIM
+            COMMAND ${CMAKE_COMMAND} -DSOURCES=${joined} -DOUTPUT=${folder}/batch${first}.cpp
+                -DMOC=$<TARGET_FILE:Qt6::moc> -P ${script})
+        target_sources(${target} PRIVATE ${folder}/batch${first}.cpp)
+    endforeach()
+    target_include_directories(${target} PRIVATE ${folder})
+    target_link_libraries(${target} PRIVATE dlo_testmain dlo_testsupport dlo_options)
+    # The program is checked for undefined behaviour. Checking the tests too would double their compile time.
+    target_compile_options(${target} PRIVATE $<$<BOOL:${DLO_SANITIZE}>:-fno-sanitize=undefined>)
+    target_compile_definitions(${target} PRIVATE $<$<BOOL:${DLO_SCALE_TESTS}>:DLO_SCALE_TESTS>)
+    dlo_use_precompiled(${target})
+    add_dependencies(test-suites ${target})
+endfunction()
+
+# Every tst_*.cpp of a folder, as the executable test_<folder> and one CTest test each.
+#   WITH     subfolders whose tests belong to it     SOURCES  fixtures of this folder alone
+#   LINK     libraries                               DEFINE   preprocessor definitions
+#   START    programs that the tests start           LIVE     tests that need a server (./dev test --live)
+function(dlo_add_suite folder)
+    cmake_parse_arguments(ARG "" "" "WITH;SOURCES;LINK;DEFINE;START;LIVE" ${ARGN})
+    set(path ${CMAKE_CURRENT_SOURCE_DIR}/${folder})
+    list(TRANSFORM ARG_WITH PREPEND ${path}/)
+    list(TRANSFORM ARG_SOURCES PREPEND ${path}/)
+    set(folders ${path} ${ARG_WITH})
+    list(TRANSFORM folders APPEND /tst_*.cpp OUTPUT_VARIABLE patterns)
+    file(GLOB sources CONFIGURE_DEPENDS ${patterns})
+    set_property(GLOBAL APPEND PROPERTY DLO_TEST_SOURCES ${sources})
+    if(DLO_SCALE_TESTS)
+        foreach(source IN LISTS sources)
+            file(STRINGS ${source} uses REGEX "support/scale[.]h")
+            if(NOT uses)
+                list(REMOVE_ITEM sources ${source})
+            endif()
+        endforeach()
+        if(NOT sources)
+            return()
+        endif()
+    endif()
+
+    string(REPLACE / _ target test_${folder})
+    add_executable(${target} ${ARG_SOURCES})
+    target_compile_definitions(${target} PRIVATE DLO_TEST_DATA="${PROJECT_SOURCE_DIR}/tests/data" ${ARG_DEFINE})
+    target_link_libraries(${target} PRIVATE ${ARG_LINK})
+    dlo_add_test_batches(${target} ${sources})
+    if(ARG_START)
+        add_dependencies(${target} ${ARG_START})
+    endif()
+    foreach(source IN LISTS sources)
+        cmake_path(GET source STEM name)
+        add_test(NAME ${name} COMMAND ${target} ${name})
+        dlo_set_up_test(${name})
+        if(name IN_LIST ARG_LIVE)
+            set_tests_properties(${name} PROPERTIES LABELS live)
+        endif()
+    endforeach()
+endfunction()
+
+# A test in a folder without a suite would never run.
+function(dlo_check_suites)
+    file(GLOB_RECURSE forgotten CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/tst_*.cpp)
+    get_property(sources GLOBAL PROPERTY DLO_TEST_SOURCES)
+    list(REMOVE_ITEM forgotten ${sources})
+    if(forgotten)
+        message(FATAL_ERROR "No dlo_add_suite() in tests/CMakeLists.txt has these tests: ${forgotten}")
+    endif()
+endfunction()
+cmake_language(DEFER CALL dlo_check_suites)
