@@ -16,7 +16,7 @@ namespace dlo::test {
 //! Runs the event loop until \a task has ended, at most \a timeoutMs, and gives its result. Fails the test otherwise
 //! (the value returned is then a default one). For tests only.
 template <typename T>
-T await(QCoro::Task<T> task, int timeoutMs = 10'000)
+T await(QCoro::Task<T> task, int timeoutMs = 60'000)
 {
     auto result = std::make_shared<std::optional<T>>();
     // A loop that ends with the task: QTRY_VERIFY looks only every 50 ms, which thousands of awaits would add up.

@@ -8,6 +8,9 @@ string(REPLACE "|" ";" SOURCES "${SOURCES}")
 cmake_path(GET OUTPUT PARENT_PATH output_folder)
 file(MAKE_DIRECTORY ${output_folder})
 
+cmake_path(SET root NORMALIZE ${CMAKE_CURRENT_LIST_DIR}/../..)
+file(STRINGS ${root}packaging/tidy-exempt-tests.txt tidy_exempt)
+
 set(headers "")
 set(bodies "")
 foreach(source IN LISTS SOURCES)
@@ -37,12 +40,17 @@ foreach(source IN LISTS SOURCES)
         list(APPEND headers "\"fuzz/replay.h\"")
         set(entry "dlo::fuzz::replayMain<LLVMFuzzerTestOneInput>")
     endif()
-    string(APPEND bodies "namespace in_${name} {\n#include \"${source}\"\n"
+    string(CONCAT body "namespace in_${name} {\n#include \"${source}\"\n"
         "const bool registered = dlo::test::registerTest(\"${name}\", ${entry});\n}\n")
+    cmake_path(RELATIVE_PATH source BASE_DIRECTORY ${root})
+    if(source IN_LIST tidy_exempt)
+        set(body "#ifndef __clang_analyzer__\n${body}#endif\n") # clang-tidy need not read it
+    endif()
+    string(APPEND bodies "${body}")
 endforeach()
 
 list(REMOVE_DUPLICATES headers)
 # A header that is missing here is reported where the source includes it, unless it is one for another platform.
 list(TRANSFORM headers REPLACE "^(.+)$" "#if __has_include(\\1)\n#include \\1\n#endif\n")
 list(JOIN headers "" headers)
-file(WRITE ${OUTPUT} "${headers}#include \"support/testmain.h\"\n${bodies}")
+file(WRITE ${OUTPUT} "#include \"support/testmain.h\"\n${headers}${bodies}")

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 add_custom_target(test-suites)
+add_compile_definitions($<$<BOOL:${DLO_SCALE_TESTS}>:DLO_SCALE_TESTS>)
 
 # What every test process gets. The timeout only ends a test that hangs.
 function(dlo_set_up_test name)
@@ -42,7 +43,7 @@ function(dlo_add_test_batches target)
     target_link_libraries(${target} PRIVATE dlo_testmain dlo_testsupport dlo_options)
     # The program is checked for undefined behaviour. Checking the tests too would double their compile time.
     target_compile_options(${target} PRIVATE $<$<BOOL:${DLO_SANITIZE}>:-fno-sanitize=undefined>)
-    target_compile_definitions(${target} PRIVATE $<$<BOOL:${DLO_SCALE_TESTS}>:DLO_SCALE_TESTS>)
+    
     dlo_use_precompiled(${target})
     add_dependencies(test-suites ${target})
 endfunction()

@@ -21,10 +21,17 @@ std::map<std::string, TestMain> &registry()
 
 QtMessageHandler qtTestHandler = nullptr;
 
+bool isCausedByTheTestSetup(const QString &warning)
+{
+    // The offscreen platform has no window manager and no tray. QAbstractItemModelTester asks for a QPixmap even
+    // without QtGui.
+    return warning.startsWith("This plugin does not support"_L1) || warning.contains("::systemTrayWindowChanged"_L1)
+        || warning == "Trying to construct an instance of an invalid type, type id: 4097"_L1;
+}
+
 void failOnWarnings(QtMsgType type, const QMessageLogContext &context, const QString &text)
 {
-    // The offscreen platform has no window manager, and says so for each window.
-    if (type == QtWarningMsg && text.startsWith("This plugin does not support"_L1))
+    if (isCausedByTheTestSetup(text))
         return;
     static std::recursive_mutex mutex;
     const std::lock_guard lock(mutex);

@@ -38,3 +38,11 @@ int runTestClass(int argc, char **argv)
 #undef QTEST_APPLESS_MAIN
 #define QTEST_MAIN(Test) DLO_TEST_MAIN(Test, QApplication)
 #define QTEST_GUILESS_MAIN(Test) DLO_TEST_MAIN(Test, QCoreApplication)
+
+// A timeout only ends a wait that would never end. Qt's 5 s can pass on a loaded machine under sanitizers.
+#undef QTRY_VERIFY
+#undef QTRY_VERIFY2
+#undef QTRY_COMPARE
+#define QTRY_VERIFY(expression) QTRY_VERIFY_WITH_TIMEOUT(expression, 30'000)
+#define QTRY_VERIFY2(expression, message) QTRY_VERIFY2_WITH_TIMEOUT(expression, message, 30'000)
+#define QTRY_COMPARE(actual, expected) QTRY_COMPARE_WITH_TIMEOUT(actual, expected, 30'000)

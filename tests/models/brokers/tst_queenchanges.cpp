@@ -87,7 +87,7 @@ void TestQueenChanges::pushAnswers_data()
         row(g + u"pool"_s, u"fix-1"_s, u"server-error"_s);
         row(g + u"forbidden"_s, u"fix-1"_s, u"forbidden"_s);
     }
-    row(u"rust-1.6/push-queued"_s, u"fix-2"_s, u"unknown another-transaction"_s);
+    QTest::newRow("another transaction") << u"rust-1.6/push-queued"_s << u"fix-2"_s << u"unknown another-transaction"_s;
     row(u"raft-2/push-queued"_s, u"fix-1"_s, u"queued"_s);
     row(u"raft-2/push-error"_s, u"fix-1"_s, u"push-failed"_s);
     row(u"raft-2/overloaded"_s, u"fix-1"_s, u"overloaded"_s);

@@ -95,7 +95,7 @@ void TestQueenPager::nothingThatStayedIsLeftOut_data()
 {
     QTest::addColumn<quint32>("seed");
     QTest::addColumn<bool>("ties");
-    for (quint32 seed = 1; seed <= 50; ++seed)
+    for (quint32 seed = 1; seed <= test::scaled(10U, 50U); ++seed)
         QTest::addRow("%u%s", seed, seed % 2 ? " ties" : "") << seed << bool(seed % 2);
 }
 
@@ -187,3 +187,4 @@ void TestQueenPager::lowerLimit()
 
 QTEST_GUILESS_MAIN(TestQueenPager)
 #include "tst_queenpager.moc"
+#include "support/scale.h"

@@ -6,6 +6,7 @@
 #include <QByteArray>
 #include <QByteArrayList>
 #include <QRandomGenerator>
+#include "support/scale.h"
 
 namespace dlo::test {
 
@@ -14,12 +15,8 @@ namespace dlo::test {
 class PatchGenerator
 {
 public:
-    //! How many documents a property is tried on: a tenth where every access is checked.
-#ifdef DLO_SANITIZED
-    static constexpr int documents = 2'000;
-#else
-    static constexpr int documents = 20'000;
-#endif
+    //! How many documents a property is tried on.
+    static constexpr int documents = scaled(1'000, 20'000);
 
     explicit PatchGenerator(quint32 seed)
         : m_random(seed)

@@ -223,3 +223,4 @@ void TestChangeProperties::replacedThereAndBack()
 
 QTEST_GUILESS_MAIN(TestChangeProperties)
 #include "tst_changeproperties.moc"
+#include "support/scale.h"

@@ -59,7 +59,7 @@ void DepthHistoryTest::rolledUpAsAPlainList_data()
     QTest::addColumn<EpochMs>("pace");
     QTest::addColumn<EpochMs>("length");
     QTest::addColumn<int>("killedEach"); // readings
-    for (uint seed = 1; seed <= 3; ++seed) {
+    for (uint seed = 1; seed <= test::scaled(1U, 3U); ++seed) {
         QTest::addRow("half a day, seed %u", seed) << seed << EpochMs(10'000) << depthDay / 2 << 500;
         QTest::addRow("five days, seed %u", seed) << seed << EpochMs(60'000) << 5 * depthDay << 700;
         QTest::addRow("a hundred days, seed %u", seed) << seed << EpochMs(900'000) << 100 * depthDay << 3000;
@@ -111,7 +111,7 @@ void DepthHistoryTest::rolledUpAsAPlainList()
 void DepthHistoryTest::anyRangeKeepsItsExtremes_data()
 {
     QTest::addColumn<uint>("seed");
-    for (uint seed = 1; seed <= 3; ++seed)
+    for (uint seed = 1; seed <= test::scaled(1U, 3U); ++seed)
         QTest::addRow("seed %u", seed) << seed;
 }
 
@@ -132,7 +132,7 @@ void DepthHistoryTest::anyRangeKeepsItsExtremes()
             QVERIFY(history.keep(std::exchange(together, {})));
     }
     QVERIFY(history.keep(together));
-    for (int round = 0; round < 150; ++round) {
+    for (int round = 0; round < test::scaled(30, 150); ++round) {
         const EpochMs from = someTime - depthDay + EpochMs(random() % (31 * depthDay));
         const EpochMs to = from + EpochMs(random() % (1ULL << (12 + random() % 20)));
         const int most = 1 + int(random() % 400);
@@ -276,3 +276,4 @@ void DepthHistoryTest::onlyWhatIsAskedFor()
 
 QTEST_GUILESS_MAIN(DepthHistoryTest)
 #include "tst_depthhistory.moc"
+#include "support/scale.h"

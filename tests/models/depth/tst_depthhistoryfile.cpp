@@ -268,7 +268,7 @@ void DepthHistoryFileTest::staysWithinItsSize()
 void DepthHistoryFileTest::tiersEnd()
 {
     DepthHistory history(file());
-    constexpr EpochMs pace = 5 * depthMinute;
+    constexpr EpochMs pace = test::scaled(30, 5) * depthMinute;
     std::vector<DepthReadingOf> together;
     EpochMs at = someTime;
     for (const EpochMs end = at + 120 * depthDay; at < end; at += pace) {
@@ -459,3 +459,4 @@ void DepthHistoryFileTest::csvThatCannotBeWritten()
 
 QTEST_GUILESS_MAIN(DepthHistoryFileTest)
 #include "tst_depthhistoryfile.moc"
+#include "support/scale.h"

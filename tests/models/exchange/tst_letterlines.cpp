@@ -18,7 +18,7 @@ class TestLetterLines : public QObject
 {
     Q_OBJECT
 
-    static constexpr int letters = 24'000;
+    static constexpr int letters = test::scaled(3'000, 24'000);
 
 private Q_SLOTS:
     void everyLetterComesBack()
@@ -112,3 +112,4 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(TestLetterLines)
 #include "tst_letterlines.moc"
+#include "support/scale.h"

@@ -263,9 +263,9 @@ private Q_SLOTS:
         QCOMPARE(reading.letters.size(), 1U);
     }
 
-    void aLetterOf50Megabytes()
+    void aVeryLargeLetter()
     {
-        QByteArray payload(qsizetype(50) * 1024 * 1024, Qt::Uninitialized);
+        QByteArray payload(qsizetype(test::scaled(5, 50)) * 1024 * 1024, Qt::Uninitialized);
         for (qsizetype i = 0; i < payload.size(); ++i)
             payload[i] = i % 97 == 0 ? '"' : char('a' + i % 26);
         const auto reading = test::readAll(test::fileOf({test::letterWith(payload), test::letterWith("small")}));
@@ -277,3 +277,4 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(TestLettersReader)
 #include "tst_lettersreader.moc"
+#include "support/scale.h"

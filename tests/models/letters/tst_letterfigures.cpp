@@ -72,30 +72,31 @@ private Q_SLOTS:
     void addsUpMany()
     {
         Model model(&m_pool);
-        model.append(letters(1, 100'000));
+        constexpr int many = test::scaled(30'000, 100'000);
+        model.append(letters(1, many));
         QItemSelectionModel selection(&model);
         SelectionTally tally;
         tally.setLetters(&model);
         QSignalSpy completed(&tally, &SelectionTally::completed);
-        selection.select(QItemSelection(model.index(0, 0), model.index(99'999, Model::ColumnCount - 1)),
+        selection.select(QItemSelection(model.index(0, 0), model.index(many - 1, Model::ColumnCount - 1)),
                          QItemSelectionModel::Select);
         test::LoopWatch watch;
         tally.count(selection.selection());
         QVERIFY(!tally.isComplete());
-        QCOMPARE(tally.figures().letters, 100'000);
-        model.append(letters(100'001, 100'010)); // before all others, and not selected
+        QCOMPARE(tally.figures().letters, many);
+        model.append(letters(many + 1, many + 10)); // before all others, and not selected
         QTRY_COMPARE(completed.size(), 1);
         watch.report();
         QVERIFY(tally.isComplete());
-        QCOMPARE(tally.figures().letters, 100'000);
+        QCOMPARE(tally.figures().letters, many);
         QCOMPARE(tally.figures().oldest, sampleLetter(1).failedAt);
-        QCOMPARE(tally.figures().newest, sampleLetter(100'000).failedAt);
+        QCOMPARE(tally.figures().newest, sampleLetter(many).failedAt);
         // One that goes while it is added up does not count.
         tally.count(selection.selection());
         model.removeLetter(sampleLetter(1).key());
         tally.count(selection.selection()); // as a view does: the selection is another one
         QTRY_COMPARE(completed.size(), 2);
-        QCOMPARE(tally.figures().letters, 99'999);
+        QCOMPARE(tally.figures().letters, many - 1);
         QCOMPARE(tally.figures().oldest, sampleLetter(2).failedAt);
         tally.count(selection.selection());
         tally.count({}); // nothing is selected any more

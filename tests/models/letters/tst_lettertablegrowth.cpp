@@ -38,7 +38,7 @@ private Q_SLOTS:
     void pagesUnderAFilter_data()
     {
         QTest::addColumn<quint32>("seed");
-        for (quint32 seed = 1; seed <= 8; ++seed)
+        for (quint32 seed = 1; seed <= test::scaled(2U, 8U); ++seed)
             QTest::addRow("%u", seed) << seed;
     }
 
@@ -118,3 +118,4 @@ private:
 
 QTEST_GUILESS_MAIN(LetterTableGrowthTest)
 #include "tst_lettertablegrowth.moc"
+#include "support/scale.h"

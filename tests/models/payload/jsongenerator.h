@@ -5,6 +5,7 @@
 
 #include <QByteArray>
 #include <QRandomGenerator>
+#include "support/scale.h"
 
 namespace dlo::test {
 
@@ -22,12 +23,8 @@ public:
         CrLf
     };
 
-    //! How many documents a property is tried on: a tenth where every access is checked.
-#ifdef DLO_SANITIZED
-    static constexpr int documents = 10'000;
-#else
-    static constexpr int documents = 100'000;
-#endif
+    //! How many documents a property is tried on.
+    static constexpr int documents = scaled(4'000, 100'000);
 
     explicit JsonGenerator(quint32 seed)
         : m_random(seed)

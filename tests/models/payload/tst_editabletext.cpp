@@ -299,3 +299,4 @@ void EditableTextTest::survivesLargeChanges()
 
 QTEST_GUILESS_MAIN(EditableTextTest)
 #include "tst_editabletext.moc"
+#include "support/scale.h"

@@ -96,3 +96,4 @@ void TestJsonFields::fieldsAreWhereTheySay()
 
 QTEST_GUILESS_MAIN(TestJsonFields)
 #include "tst_jsonfields.moc"
+#include "support/scale.h"

@@ -190,3 +190,4 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(TestJsonPointer)
 #include "tst_jsonpointer.moc"
+#include "support/scale.h"

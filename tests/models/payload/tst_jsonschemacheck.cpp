@@ -256,9 +256,10 @@ void TestJsonSchemaCheck::expensive_data()
     QTest::newRow("parts that multiply") << doubling + R"(},"$ref":"#/$defs/d39"})" << QByteArray("1");
     QTest::newRow("a pattern that never ends")
         << QByteArray(R"({"pattern":"^(a+)+$"})") << '"' + QByteArray(60, 'a') + "!\"";
-    QTest::newRow("a long list times a long schema")
-        << R"({"items":{"allOf":[)" + QByteArray(R"({"minimum":0},)").repeated(1000) + "{}]}}"
-        << '[' + QByteArray("1,").repeated(100'000) + "1]";
+    if (test::scaled(false, true))
+        QTest::newRow("a long list times a long schema")
+            << R"({"items":{"allOf":[)" + QByteArray(R"({"minimum":0},)").repeated(1000) + "{}]}}"
+            << '[' + QByteArray("1,").repeated(100'000) + "1]";
 }
 
 void TestJsonSchemaCheck::expensive()
@@ -328,3 +329,4 @@ void TestJsonSchemaCheck::severalThreads()
 
 QTEST_GUILESS_MAIN(TestJsonSchemaCheck)
 #include "tst_jsonschemacheck.moc"
+#include "support/scale.h"

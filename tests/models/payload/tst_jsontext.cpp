@@ -342,3 +342,4 @@ void JsonTextTest::unescapes()
 
 QTEST_GUILESS_MAIN(JsonTextTest)
 #include "tst_jsontext.moc"
+#include "support/scale.h"

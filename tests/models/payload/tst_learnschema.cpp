@@ -190,3 +190,4 @@ void TestLearnSchema::files()
 
 QTEST_GUILESS_MAIN(TestLearnSchema)
 #include "tst_learnschema.moc"
+#include "support/scale.h"

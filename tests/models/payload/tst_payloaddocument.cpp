@@ -288,3 +288,4 @@ void TestPayloadDocument::bytesAreCounted()
 
 QTEST_GUILESS_MAIN(TestPayloadDocument)
 #include "tst_payloaddocument.moc"
+#include "support/scale.h"

@@ -73,17 +73,17 @@ private Q_SLOTS:
         QCOMPARE(codeName(plan.redrivePlan().wholeOf(plan.letters[3]).error()), u"plan-file-changed"_s);
     }
 
-    //! 20 letters of 1 MB are held in less than one of them.
+    //! 20 large letters are held in less than one of them.
     void payloadsAreNotHeld()
     {
         std::vector<DeadLetter> letters;
         letters.reserve(20);
-        const QByteArray large(1'000'000, 'x');
+        const QByteArray large(test::scaled(100'000, 1'000'000), 'x');
         for (int i = 0; i < 20; ++i)
             letters.push_back(test::numbered(i, large));
         const auto plan = slim(letters);
         QCOMPARE(plan.letters.size(), size_t(20));
-        QCOMPARE(plan.payloadBytes, 20'000'000);
+        QCOMPARE(plan.payloadBytes, 20 * large.size());
         qint64 held = 0;
         for (const auto &letter : plan.letters)
             held += heldBytes(letter);
@@ -136,7 +136,7 @@ private Q_SLOTS:
 
     void manyLines()
     {
-        constexpr int count = 200'000;
+        constexpr int count = test::scaled(5'000, 200'000);
         const QByteArray least = "\",\"queue\":\"orders\",\"protection\":\"plain\",\"payload\":null}\n";
         QByteArray content = planhead::write({}) + '\n';
         for (int i = 0; i < count; ++i)
@@ -147,7 +147,7 @@ private Q_SLOTS:
         QCOMPARE(test::refusalOf({.file = path(), .mostLetters = count - 1}), u"plan-too-many-letters"_s);
         const auto plan = openPlan({.file = path(), .payloadsHeld = 0, .mostLetters = count}).value();
         QCOMPARE(plan.letters.size(), size_t(count));
-        QCOMPARE(plan.letters.back().rowId, u"199999"_s);
+        QCOMPARE(plan.letters.back().rowId, QString::number(count - 1));
         QVERIFY(!plan.whole); // there is no payload to be read again
     }
 
@@ -173,3 +173,4 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(TestPlanLetters)
 #include "tst_planletters.moc"
+#include "support/scale.h"

@@ -254,6 +254,7 @@ void JournalKeyTest::goesOnAfterDamage()
     if (inUse) {
         QVERIFY(peek(m_file, u"PRAGMA wal_checkpoint(TRUNCATE)"_s).size() <= 1);
         damage(4096);
+        QTest::ignoreMessage(QtWarningMsg, QRegularExpression(u"malformed"_s));
         QVERIFY(peek(m_file, u"CREATE TABLE marker (a)"_s).isEmpty()); // makes the journal read its pages anew
         QVERIFY(!await(journal->claim(entry(), sampleLetter(201))));
     } else {

@@ -19,7 +19,7 @@ using namespace dlo::test;
 using practice::Profile;
 
 namespace {
-constexpr int seeds = 16;
+constexpr int seeds = test::scaled(8, 64);
 
 //! Every fifth cannot be patched.
 QByteArray payloadOf(int number, int version = 7)
@@ -362,3 +362,4 @@ void PreflightPropertyTest::cleanupTestCase()
 
 QTEST_GUILESS_MAIN(PreflightPropertyTest)
 #include "tst_preflightproperty.moc"
+#include "support/scale.h"

@@ -36,8 +36,8 @@ private:
     [[nodiscard]] int copies(const QString &rowId) const { return m_copies.value(rowId); }
     [[nodiscard]] bool isThere(int row) const { return m_broker->isThere(m_plan.letters[size_t(row)].key()); }
 
-    static constexpr int many = 2000;
-    static constexpr int kills = 20;
+    static constexpr int many = test::scaled(200, 2000);
+    static constexpr int kills = test::scaled(4, 20);
     QRandomGenerator m_random;
     int m_callsLeft = -1; //!< until it dies
     QHash<QString, int> m_copies; //!< that the broker stored, by row id
@@ -264,3 +264,4 @@ void RedriveFaultsTest::faults()
 
 QTEST_GUILESS_MAIN(RedriveFaultsTest)
 #include "tst_redrivefaults.moc"
+#include "support/scale.h"

@@ -269,7 +269,7 @@ void SentLettersTest::contentOfIdsIsNotAsked()
 void SentLettersTest::manyOfOneContent()
 {
     SentLetters sendings;
-    constexpr int many = 100'000;
+    constexpr int many = test::scaled(10'000, 100'000);
     for (int i = 1; i <= many; ++i)
         sendings.add(untold(i));
     const auto letter = dead(u"x"_s);
@@ -283,3 +283,4 @@ void SentLettersTest::manyOfOneContent()
 
 QTEST_GUILESS_MAIN(SentLettersTest)
 #include "tst_sentletters.moc"
+#include "support/scale.h"

@@ -98,7 +98,7 @@ private Q_SLOTS:
         QTest::addColumn<int>("queuesEach");
         QTest::addColumn<QSize>("size");
         for (const QSize size : {QSize(1280, 720), QSize(3840, 2160), QSize(1080, 1920)}) {
-            for (const int connections : {1, 3, 12}) {
+            for (const int connections : dlo::test::scaled<std::vector<int>>({3}, {1, 3, 12})) {
                 for (const int queuesEach : {0, 1, 10, 500}) {
                     QTest::addRow("%dx%d: %d connections, %d queues", size.width(), size.height(), connections,
                                   queuesEach)
@@ -322,3 +322,4 @@ private Q_SLOTS:
 
 QTEST_MAIN(TestOverview)
 #include "tst_overview.moc"
+#include "support/scale.h"

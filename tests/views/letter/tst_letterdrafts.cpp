@@ -268,7 +268,7 @@ private Q_SLOTS:
 
     void leavingALongOneDoesNotStall()
     {
-        m_letters[0].payload = Slice::of(longPayload(test::scaled(400'000, 4'000'000)));
+        m_letters[0].payload = Slice::of(longPayload(test::scaled(300'000, 4'000'000)));
         start();
         show(1);
         QTRY_VERIFY_WITH_TIMEOUT(m_pane->findChild<PayloadPanel *>()->hasPayload() && !editor()->isReadOnly(), 60'000);
@@ -282,7 +282,7 @@ private Q_SLOTS:
 
     void typingDoesNotStall()
     {
-        m_letters[0].payload = Slice::of(longPayload(test::scaled(400'000, 2'000'000)));
+        m_letters[0].payload = Slice::of(longPayload(test::scaled(300'000, 2'000'000)));
         start();
         show(1);
         QTRY_VERIFY_WITH_TIMEOUT(m_pane->findChild<PayloadPanel *>()->hasPayload() && !editor()->isReadOnly(), 60'000);

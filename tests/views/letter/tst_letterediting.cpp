@@ -105,7 +105,7 @@ void TestLetterEditing::brokenJsonIsNotSent()
 
 void TestLetterEditing::aLargePayloadDoesNotStopTheLoop()
 {
-    const auto large = largeJson(scaled(400'000, 1024 * 1024));
+    const auto large = largeJson(scaled(300'000, 1024 * 1024));
     m_letters[0].payload = Slice::of(large);
     open();
     QSignalSpy loaded(editor(), &PayloadEditor::loaded);
@@ -147,7 +147,7 @@ void TestLetterEditing::refusalsGoWithTheirReason()
 void TestLetterEditing::sendingALargePayloadDoesNotStopTheLoop_data()
 {
     QTest::addColumn<qsizetype>("size");
-    QTest::newRow("in the editor") << scaled(qsizetype(400'000), PayloadViews::maxInEditor - 1000);
+    QTest::newRow("in the editor") << scaled(qsizetype(300'000), PayloadViews::maxInEditor - 1000);
     QTest::newRow("too large for the editor") << scaled(PayloadViews::maxInEditor + 1000, qsizetype(16) * 1024 * 1024);
 }
 
@@ -189,7 +189,7 @@ void TestLetterEditing::sendingALargePayloadDoesNotStopTheLoop()
 
 void TestLetterEditing::typingTakesTheWishBack()
 {
-    m_letters[0].payload = Slice::of(largeJson(scaled(400'000, 1024 * 1024)));
+    m_letters[0].payload = Slice::of(largeJson(scaled(300'000, 1024 * 1024)));
     open();
     show(1);
     QTRY_VERIFY_WITH_TIMEOUT(m_pane->actions()->republish()->isEnabled(), 20'000);

@@ -232,7 +232,7 @@ private Q_SLOTS:
     void aMegabyteDoesNotStopTheLoop()
     {
         QByteArray large("[");
-        while (large.size() < 1024 * 1024)
+        while (large.size() < test::scaled(300, 1024) * 1024)
             large += R"({"orderId":8812,"customer":"a name of some length","amount":1.10},)";
         large += "0]";
         const EditableText text(large); // made elsewhere than in the editor

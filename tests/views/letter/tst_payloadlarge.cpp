@@ -93,12 +93,13 @@ void TestPayloadLarge::whichViewIsUsed_data()
     QTest::addColumn<QString>("view");
     QTest::addColumn<bool>("isLarge");
     QTest::newRow("short") << json(1000) << u"JSON"_s << false;
-    QTest::newRow("json") << json(1'000'000) << u"JSON"_s << false;
+    QTest::newRow("json") << json(test::scaled(100'000, 1'000'000)) << u"JSON"_s << false;
     QTest::newRow("large json") << json(PayloadViews::maxInEditor) << u"JSON"_s << true;
     QTest::newRow("a long string") << QByteArray("[\"" + QByteArray(line + 1, 'x') + "\"]") << u"JSON"_s << true;
     QTest::newRow("a long line") << QByteArray(line + 1, 'x') << u"Text"_s << true;
-    QTest::newRow("lines") << QByteArray("some words\n").repeated(100'000) << u"Text"_s << false;
-    QTest::newRow("many lines") << QByteArray("some words\n").repeated(500'000) << u"Text"_s << true;
+    QTest::newRow("lines") << QByteArray("some words\n").repeated(test::scaled(5'000, 100'000)) << u"Text"_s << false;
+    QTest::newRow("many lines") << QByteArray("some words\n").repeated(test::scaled(400'000, 500'000)) << u"Text"_s
+                                << true;
     QTest::newRow("binary") << QByteArray(5'000'000, '\0') << u"Hex"_s << false;
 }
 

@@ -19,7 +19,7 @@ using namespace dlo;
 
 namespace {
 
-constexpr int many = test::scaled(48'000, 1'000'000);
+constexpr int many = test::scaled(104'000, 1'000'000);
 constexpr int pageSize = 4000;
 
 //! Newest first, as a broker lists them, in pages.

@@ -194,8 +194,8 @@ void TestEzghLifetime::bigAnswersDoNotStopTheLoop_data()
 {
     QTest::addColumn<bool>("letters");
     QTest::addColumn<QByteArray>("body");
-    QTest::newRow("letters") << true << manyMessages(60'000);
-    QTest::newRow("queues") << false << manyQueues(40'000);
+    QTest::newRow("letters") << true << manyMessages(test::scaled(10'000, 60'000));
+    QTest::newRow("queues") << false << manyQueues(test::scaled(10'000, 40'000));
 }
 
 void TestEzghLifetime::bigAnswersDoNotStopTheLoop()
@@ -206,11 +206,13 @@ void TestEzghLifetime::bigAnswersDoNotStopTheLoop()
     ezgh.probed().thenBytes(body);
     const ThreadShare share;
     if (letters)
-        QCOMPARE(await(ezgh.client().letters({.queue = u"dead"_s}, {}), 60'000)->letters.size(), 60'000U);
+        QCOMPARE(await(ezgh.client().letters({.queue = u"dead"_s}, {}), 60'000)->letters.size(),
+                 test::scaled(10'000U, 60'000U));
     else
-        QCOMPARE(await(ezgh.client().queues(), 60'000)->size(), 40'000U);
+        QCOMPARE(await(ezgh.client().queues(), 60'000)->size(), test::scaled(10'000U, 40'000U));
     QCOMPARE_LT(share.value(), 0.7);
 }
 
 QTEST_GUILESS_MAIN(TestEzghLifetime)
 #include "tst_ezghlifetime.moc"
+#include "support/scale.h"

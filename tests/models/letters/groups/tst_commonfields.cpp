@@ -98,7 +98,7 @@ private Q_SLOTS:
     void seldomTellsSomethingWhereThereIsNothing()
     {
         QStringList byChance;
-        for (quint32 seed = 100; seed < 110; ++seed) {
+        for (quint32 seed = 100; seed < test::scaled(102U, 110U); ++seed) {
             for (const int size : {2, 3, 5, 20, 300}) {
                 const Made letters = made(size, 800, seed, [](DeadLetter &, int) { });
                 const CommonFields common = find(letters.question());
@@ -244,3 +244,4 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(TestCommonFields)
 #include "tst_commonfields.moc"
+#include "support/scale.h"

@@ -40,13 +40,14 @@ private Q_SLOTS:
         for (const EpochMs span : {EpochMs(1), EpochMs(900), EpochMs(60'000), EpochMs(86'400'000),
                                    EpochMs(86'400'000) * 400, EpochMs(86'400'000) * 40'000}) {
             LetterSnapshot snapshot;
-            for (int i = 0; i < 9000; ++i) {
+            constexpr int many = test::scaled(1000, 9000);
+            for (int i = 0; i < many; ++i) {
                 const auto at = test::nineOClock + EpochMs(random.generateDouble() * double(span));
                 test::add(snapshot, failedAt(i % 10 == 0 ? std::nullopt : std::optional(at)));
             }
             const FailureCounts counts = counted(snapshot);
-            QCOMPARE(counts.letters, 8100);
-            QCOMPARE(counts.unknown, 900);
+            QCOMPARE(counts.letters, many - many / 10);
+            QCOMPARE(counts.unknown, many / 10);
             QVERIFY(counts.counts.size() <= FailureCounts::mostBuckets && !counts.counts.empty());
             QVERIFY(counts.counts.front() > 0 && counts.counts.back() > 0);
             QCOMPARE(counts.from % counts.width, 0);
@@ -60,7 +61,7 @@ private Q_SLOTS:
                 QCOMPARE(counts.bucketAt(from), bucket);
                 QCOMPARE(counts.bucketAt(to), bucket);
             }
-            QCOMPARE(counts.count(0, counts.counts.size() - 1), 8100);
+            QCOMPARE(counts.count(0, counts.counts.size() - 1), many - many / 10);
         }
     }
 
@@ -106,3 +107,4 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(TestFailureCounts)
 #include "tst_failurecounts.moc"
+#include "support/scale.h"

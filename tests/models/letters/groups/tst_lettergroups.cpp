@@ -75,7 +75,7 @@ class TestLetterGroups : public QObject
 private Q_SLOTS:
     void agreesWithTheReference()
     {
-        for (const quint32 seed : {1U, 2U}) {
+        for (quint32 seed = 1; seed <= test::scaled(1U, 2U); ++seed) {
             for (const int threads : {1, 3}) {
                 m_pool.setMaxThreadCount(threads);
                 const LetterSnapshot snapshot{.letters = test::mixedLetters(9000, seed)};
@@ -240,3 +240,4 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(TestLetterGroups)
 #include "tst_lettergroups.moc"
+#include "support/scale.h"

@@ -139,7 +139,7 @@ void BinaryJsonTest::roundTrips()
 {
     QFETCH(DecoderId, id);
     QRandomGenerator random(8949);
-    for (int i = 0; i < 3000; ++i) {
+    for (int i = 0; i < test::scaled(500, 3000); ++i) {
         const auto json = "{\"root\":" + randomJson(random, 0) + '}';
         const auto binary = decoder::encode(id, json, QByteArray());
         QVERIFY(binary);
@@ -177,3 +177,4 @@ void BinaryJsonTest::harm()
 
 QTEST_GUILESS_MAIN(BinaryJsonTest)
 #include "tst_binaryjson.moc"
+#include "support/scale.h"

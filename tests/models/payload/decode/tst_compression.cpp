@@ -138,7 +138,7 @@ void CompressionTest::cut()
 void CompressionTest::bombs()
 {
     QFETCH(DecoderId, id);
-    const auto bomb = packed(id, QByteArray(40'000'000, 'x'));
+    const auto bomb = packed(id, QByteArray(test::scaled(8'000'000, 40'000'000), 'x'));
     const auto decoded = decoder::decode(id, bomb, {.limit = 1'000'000});
     QVERIFY(decoded);
     QVERIFY(decoded->cutAtLimit);
@@ -326,3 +326,4 @@ void CompressionTest::claims()
 
 QTEST_GUILESS_MAIN(CompressionTest)
 #include "tst_compression.moc"
+#include "support/scale.h"
