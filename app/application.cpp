@@ -41,7 +41,7 @@ constexpr auto practicePace = 1s;
 Application::Folders Application::userFolders()
 {
     return {.config = QStandardPaths::writableLocation(QStandardPaths::AppConfigLocation),
-            .data = QStandardPaths::writableLocation(QStandardPaths::AppDataLocation)};
+            .data = QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation)};
 }
 
 Application::Application(const Folders &folders, std::unique_ptr<SecretStore> secrets,

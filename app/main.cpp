@@ -41,7 +41,7 @@ void keepFilesPrivate()
 {
     dlo::privatefiles::restrictNewFiles();
     for (const auto location :
-         {QStandardPaths::AppConfigLocation, QStandardPaths::AppDataLocation, QStandardPaths::CacheLocation}) {
+         {QStandardPaths::AppConfigLocation, QStandardPaths::AppLocalDataLocation, QStandardPaths::CacheLocation}) {
         const QString folder = QStandardPaths::writableLocation(location);
         dlo::privatefiles::tightenAll(folder);
         if (const QFileInfo parent(QFileInfo(folder).path()); parent.fileName() == QCoreApplication::organizationName())

@@ -21,8 +21,6 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         exitcode.h
         exportcommand.cpp
         exportcommand.h
-        interruption.cpp
-        interruption.h
         journalcommand.cpp
         journalcommand.h
         jsonrecord.cpp

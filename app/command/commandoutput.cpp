@@ -3,14 +3,13 @@
 
 #include "command/commandoutput.h"
 
-#include "command/interruption.h"
 #include "command/jsonrecord.h"
+#include "core/platform.h"
 #include "redrive/journal.h"
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"
 
 #include <cerrno>
-#include <unistd.h>
 
 using namespace Qt::StringLiterals;
 
@@ -19,8 +18,8 @@ namespace dlo {
 CommandOutput::CommandOutput(Form form, bool quiet)
     : m_form(form)
     , m_quiet(quiet)
-    , m_out(STDOUT_FILENO)
-    , m_error(STDERR_FILENO)
+    , m_out(platform::standardOutput)
+    , m_error(platform::standardError)
 { }
 
 void CommandOutput::line(const QString &text)
@@ -91,7 +90,7 @@ void CommandOutput::tellBroken()
 
 bool CommandOutput::drain()
 {
-    const auto stopped = [] { return Interruption::signal() != 0; };
+    const auto stopped = [] { return platform::Interruption::signal() != 0; };
     m_error.drain(stopped);
     return m_out.drain(stopped);
 }

@@ -6,6 +6,7 @@
 #include "command/jsonrecord.h"
 #include "command/letterstream.h"
 #include "command/queuecheck.h"
+#include "core/platform.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -13,7 +14,6 @@
 #include <QSaveFile>
 
 #include <cerrno>
-#include <unistd.h>
 
 using namespace Qt::StringLiterals;
 
@@ -149,10 +149,11 @@ QCoro::Task<ExitCode> ExportCommand::run()
     const bool decrypted = arguments().has(u"decrypted"_s);
     if (isStandardOutput(file)) {
         QFile device;
-        if (!device.open(STDOUT_FILENO, QIODevice::WriteOnly | QIODevice::Unbuffered, QFileDevice::DontCloseHandle))
+        if (!device.open(platform::standardOutput, QIODevice::WriteOnly | QIODevice::Unbuffered,
+                         QFileDevice::DontCloseHandle))
             co_return notWritten(file, device.errorString());
         LetterSink sink(device, as, decrypted);
-        sink.setForTerminal(::isatty(STDOUT_FILENO) == 1);
+        sink.setForTerminal(platform::isTerminal(platform::standardOutput));
         const auto written = co_await writeAll(*opened, &sink);
         co_return written == ExitCode::Done ? tellWritten(file, sink, m_unreadable) : written;
     }

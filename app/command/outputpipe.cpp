@@ -3,37 +3,15 @@
 
 #include "command/outputpipe.h"
 
-#include <cerrno>
+#include "core/platform.h"
+
 #include <chrono>
 #include <condition_variable>
 #include <mutex>
-#include <poll.h>
 #include <thread>
-#include <unistd.h>
 #include <utility>
 
 namespace dlo {
-
-namespace {
-
-//! 0, or why not, as errno has it.
-int writeAll(int descriptor, QByteArrayView bytes)
-{
-    while (!bytes.isEmpty()) {
-        const auto written = ::write(descriptor, bytes.data(), std::size_t(bytes.size()));
-        if (written >= 0) {
-            bytes = bytes.sliced(written);
-        } else if (errno == EAGAIN || errno == EWOULDBLOCK) { // a descriptor that somebody else set so
-            pollfd writable{.fd = descriptor, .events = POLLOUT, .revents = 0};
-            ::poll(&writable, 1, 1000);
-        } else if (errno != EINTR) {
-            return errno;
-        }
-    }
-    return 0;
-}
-
-} // namespace
 
 struct OutputPipe::State
 {
@@ -55,7 +33,7 @@ struct OutputPipe::State
             const QByteArray bytes = std::exchange(waiting, {});
             writing = true;
             lock.unlock();
-            const int failed = writeAll(descriptor, bytes);
+            const int failed = platform::writeAll(descriptor, bytes);
             lock.lock();
             writing = false;
             error = failed;

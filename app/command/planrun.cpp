@@ -3,10 +3,10 @@
 
 #include "command/planrun.h"
 
+#include "core/platform.h"
 #include "redrive/journal.h"
 #include "command/origin.h"
 
-#include <unistd.h>
 #include <utility>
 
 using namespace Qt::StringLiterals;
@@ -43,7 +43,7 @@ RedriveRunner *PlanRun::makeRunner(RedrivePlan plan)
     connect(m_runner.get(), &RedriveRunner::stateChanged, this, &PlanRun::onState);
     connect(&m_context, &CommandContext::interrupted, m_runner.get(), &RedriveRunner::cancel);
     // To a terminal more often than into the log of a night.
-    m_progress.setInterval(::isatty(STDERR_FILENO) == 1 ? 1'000 : 10'000);
+    m_progress.setInterval(platform::isTerminal(platform::standardError) ? 1'000 : 10'000);
     connect(&m_progress, &QTimer::timeout, this,
             [this] { m_report.progress(counts(), m_runner->rate(), m_runner->timeLeft()); });
     return m_runner.get();

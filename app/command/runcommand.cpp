@@ -4,7 +4,7 @@
 #include "command/runcommand.h"
 
 #include "command/command.h"
-#include "command/interruption.h"
+#include "core/platform.h"
 #include "redrive/journal.h"
 #include "session/secretstore.h"
 
@@ -31,7 +31,7 @@ const CommandEntry *find(const QString &word)
 CommandFolders userFolders()
 {
     return {.config = QStandardPaths::writableLocation(QStandardPaths::AppConfigLocation),
-            .data = QStandardPaths::writableLocation(QStandardPaths::AppDataLocation)};
+            .data = QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation)};
 }
 
 QCoro::Task<void> drive(Command *command, CommandContext *context)
@@ -46,7 +46,7 @@ ExitCode finalCode(ExitCode code, CommandOutput &out)
 {
     if (code == ExitCode::Unknown)
         return code;
-    if (const int signal = Interruption::signal(); signal != 0)
+    if (const int signal = platform::Interruption::signal(); signal != 0)
         return exitCodeOfSignal(signal);
     if (out.isBroken() && (code == ExitCode::Done || code == ExitCode::Incomplete))
         return ExitCode::Output;
@@ -88,7 +88,7 @@ int runCommand(int argc, char **argv, const QStringList &words)
 {
     auto environment = EnvironmentCredential::take(); // first: later there are threads
     QCoreApplication app(argc, argv);
-    Interruption interruption;
+    platform::Interruption interruption(platform::Interruption::Of::Command);
     const CommandEntry *entry = find(words.constFirst());
     const auto read = entry->page.read(words.mid(1));
     const bool json = read ? read->has(u"json"_s) : words.contains("--json"_L1);
@@ -109,7 +109,7 @@ int runCommand(int argc, char **argv, const QStringList &words)
     {
         CommandContext context(*read, userFolders(), std::move(environment), std::make_unique<KeychainSecretStore>(),
                                out);
-        QObject::connect(&interruption, &Interruption::requested, &context, &CommandContext::interrupt);
+        QObject::connect(&interruption, &platform::Interruption::requested, &context, &CommandContext::interrupt);
         const auto command = entry->make(context);
         QTimer::singleShot(0, &app, [&] { drive(command.get(), &context); });
         code = ExitCode(QCoreApplication::exec());

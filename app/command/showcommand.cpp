@@ -7,10 +7,9 @@
 #include "command/letterstream.h"
 #include "command/lettertext.h"
 #include "command/queuecheck.h"
+#include "core/platform.h"
 #include "exchange/letterline.h"
 #include "views/common/sentences.h"
-
-#include <unistd.h>
 
 using namespace Qt::StringLiterals;
 
@@ -103,7 +102,7 @@ ExitCode ShowCommand::tell(const DeadLetter &letter)
 
 QCoro::Task<ExitCode> ShowCommand::run()
 {
-    if (arguments().has(u"payload"_s) && ::isatty(STDOUT_FILENO) == 1)
+    if (arguments().has(u"payload"_s) && platform::isTerminal(platform::standardOutput))
         co_return out().fail(ExitCode::Usage, u"--payload writes to a file or a pipe, not to a terminal."_s,
                              {.code = u"usage"_s});
     const auto opened = co_await context().open();

@@ -89,4 +89,4 @@ dlo_add_library(NAME practice ROOT ${PROJECT_SOURCE_DIR}/app
         systemroutes.cpp
         traceroutes.cpp
         transactionroutes.cpp
-    LINK dlo_payload Qt6::Network)
+    LINK dlo_core dlo_payload Qt6::Network)

@@ -3,8 +3,8 @@
 
 #include "practice/context.h"
 
-#include <array>
-#include <ctime>
+#include <QDateTime>
+#include <QLocale>
 
 namespace dlo::practice {
 
@@ -12,12 +12,7 @@ namespace {
 
 QByteArray httpDate()
 {
-    const std::time_t now = std::time(nullptr);
-    std::tm parts{};
-    gmtime_r(&now, &parts);
-    std::array<char, 40> text{};
-    const std::size_t size = std::strftime(text.data(), text.size(), "%a, %d %b %Y %H:%M:%S GMT", &parts);
-    return QByteArray(text.data(), qsizetype(size));
+    return QLocale::c().toString(QDateTime::currentDateTimeUtc(), u"ddd, dd MMM yyyy HH:mm:ss 'GMT'").toLatin1();
 }
 
 void addCors(Reply &reply, bool direct)

@@ -3,11 +3,9 @@
 
 #include "practice/ids.h"
 
-#include <chrono>
-
 #include <array>
+#include <chrono>
 #include <cstdio>
-#include <ctime>
 
 namespace dlo::practice {
 
@@ -25,13 +23,14 @@ QByteArray formatted(quint64 high, quint64 low)
 //! "2026-11-29T20:34:34" and the microseconds behind it.
 std::pair<QByteArray, int> secondsAndMicros(qint64 us)
 {
-    const qint64 seconds = us / 1'000'000;
-    const std::time_t time = seconds;
-    std::tm parts{};
-    gmtime_r(&time, &parts);
+    const auto time = std::chrono::sys_seconds(std::chrono::seconds(us / 1'000'000));
+    const auto midnight = std::chrono::floor<std::chrono::days>(time);
+    const std::chrono::year_month_day date(midnight);
+    const std::chrono::hh_mm_ss clock(time - midnight);
     std::array<char, 64> text{};
-    const int size = std::snprintf(text.data(), text.size(), "%04d-%02d-%02dT%02d:%02d:%02d", parts.tm_year + 1900,
-                                   parts.tm_mon + 1, parts.tm_mday, parts.tm_hour, parts.tm_min, parts.tm_sec);
+    const int size = std::snprintf(text.data(), text.size(), "%04d-%02u-%02uT%02d:%02d:%02d", int(date.year()),
+                                   unsigned(date.month()), unsigned(date.day()), int(clock.hours().count()),
+                                   int(clock.minutes().count()), int(clock.seconds().count()));
     return {QByteArray(text.data(), size), int(us % 1'000'000)};
 }
 

@@ -3,6 +3,7 @@
 
 #include "practice/serve.h"
 
+#include "core/platform.h"
 #include "practice/ezgh/ezghhandlers.h"
 #include "practice/ezgh/practiceezgh.h"
 #include "practice/gate.h"
@@ -10,44 +11,13 @@
 #include "practice/profiles.h"
 
 #include <QCoreApplication>
-#include <QSocketNotifier>
 #include <QTextStream>
-
-#include <array>
-#include <csignal>
-#include <sys/socket.h>
-#include <unistd.h>
 
 using namespace Qt::StringLiterals;
 
 namespace dlo::practice {
 
 namespace {
-
-//! A signal handler may do next to nothing, so it writes a byte that the event loop reads
-//! (doc.qt.io/qt-6/unix-signals.html).
-std::array<int, 2> signalPipe{-1, -1};
-
-void onSignal(int)
-{
-    const char byte = 1;
-    [[maybe_unused]] const auto written = ::write(signalPipe[1], &byte, 1);
-}
-
-bool quitOnSignals(QCoreApplication &application)
-{
-    if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, signalPipe.data()) != 0)
-        return false;
-    auto *notifier = new QSocketNotifier(signalPipe[0], QSocketNotifier::Read, &application);
-    QObject::connect(notifier, &QSocketNotifier::activated, &application, [notifier] {
-        notifier->setEnabled(false);
-        QCoreApplication::quit();
-    });
-    struct sigaction action{};
-    action.sa_handler = onSignal;
-    action.sa_flags = SA_RESTART;
-    return ::sigaction(SIGINT, &action, nullptr) == 0 && ::sigaction(SIGTERM, &action, nullptr) == 0;
-}
 
 QString credentials(const Options &options)
 {
@@ -105,6 +75,8 @@ int serveBroker(QCoreApplication &application, const Options &options)
                             << '\n';
         return 1;
     }
+    const platform::Interruption interruption(platform::Interruption::Of::Server);
+    QObject::connect(&interruption, &platform::Interruption::requested, &application, &QCoreApplication::quit);
     QTextStream out(stdout);
     out << serveText(options, broker.url().toString());
     if constexpr (std::is_same_v<PracticeServer, PracticeEzgh>) {
@@ -116,8 +88,6 @@ int serveBroker(QCoreApplication &application, const Options &options)
         }
     }
     out.flush();
-    if (!quitOnSignals(application))
-        return 1;
     return QCoreApplication::exec();
 }
 

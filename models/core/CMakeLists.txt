@@ -18,6 +18,8 @@ dlo_add_library(NAME core ROOT ${PROJECT_SOURCE_DIR}/models
         networkerror.cpp
         networkerror.h
         offload.h
+        platform.cpp
+        platform.h
         privatefiles.cpp
         privatefiles.h
         redactor.cpp

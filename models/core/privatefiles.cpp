@@ -3,54 +3,42 @@
 
 #include "core/privatefiles.h"
 
+#include "core/platform.h"
+
 #include <QDirIterator>
 #include <QFile>
-#include <QProcess>
 
 #include <optional>
 
-#ifdef Q_OS_UNIX
-#include <sys/stat.h>
-#endif
-
 namespace dlo::privatefiles {
-
-#ifdef Q_OS_UNIX
 
 namespace {
 
-constexpr mode_t groupAndOthers = S_IRWXG | S_IRWXO;
-std::optional<mode_t> userUmask;
+std::optional<unsigned> userUmask;
 
 } // namespace
 
 void restrictNewFiles()
 {
-    const mode_t before = ::umask(groupAndOthers);
+    constexpr unsigned groupAndOthers = 0077;
+    const unsigned before = platform::setCreationMask(groupAndOthers);
     userUmask = userUmask.value_or(before);
 }
 
 void restoreUmaskFor(QProcess &process)
 {
     if (userUmask)
-        process.setChildProcessModifier([mask = *userUmask] { ::umask(mask); });
+        platform::setCreationMask(process, *userUmask);
 }
 
 void tighten(const QString &path)
 {
-    const QByteArray name = QFile::encodeName(path);
-    struct stat status = {};
-    if (::stat(name.constData(), &status) == 0 && (status.st_mode & groupAndOthers) != 0)
-        ::chmod(name.constData(), status.st_mode & S_IRWXU);
+    constexpr auto owner = QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner;
+    constexpr auto groupAndOthers = QFile::ReadGroup | QFile::WriteGroup | QFile::ExeGroup | QFile::ReadOther
+        | QFile::WriteOther | QFile::ExeOther;
+    if (const auto permissions = QFile::permissions(path); permissions.testAnyFlags(groupAndOthers))
+        QFile::setPermissions(path, permissions & owner);
 }
-
-#else
-
-void restrictNewFiles() { }
-void restoreUmaskFor(QProcess & /*process*/) { }
-void tighten(const QString & /*path*/) { }
-
-#endif
 
 void tightenAll(const QString &folder)
 {

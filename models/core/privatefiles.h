@@ -7,8 +7,7 @@
 
 class QProcess;
 
-/*! Keeps what the program stores from other users: files are 0600, folders 0700. Does nothing where there are no
-   POSIX modes. */
+//! Keeps what the program stores from other users: files are 0600, folders 0700.
 namespace dlo::privatefiles {
 
 /*! From now on this process creates everything for its owner only. It sets the umask, because QSettings, QLockFile and

@@ -3,6 +3,7 @@
 
 #include "plan/planwriter.h"
 
+#include "core/platform.h"
 #include "exchange/letterline.h"
 #include "exchange/letterswriter.h"
 #include "plan/planhead.h"
@@ -11,11 +12,6 @@
 #include <QCryptographicHash>
 #include <QFileInfo>
 #include <QSaveFile>
-
-#ifdef Q_OS_UNIX
-#include <fcntl.h>
-#include <unistd.h>
-#endif
 
 #include <utility>
 
@@ -28,31 +24,6 @@ namespace {
 Error errorOf(ErrorKind kind, const QString &code, const QString &words = {})
 {
     return {.kind = kind, .code = code, .serverText = words.left(Error::maxServerText)};
-}
-
-//! What was written is on disk when this returns true.
-bool sync([[maybe_unused]] QSaveFile &file)
-{
-    if (!file.flush())
-        return false;
-#ifdef Q_OS_UNIX
-    return ::fsync(file.handle()) == 0;
-#else
-    return true; // commit() asks for it
-#endif
-}
-
-//! The new name too. A folder that does not take it (some network file systems) is no reason to call the file
-//! unwritten.
-void syncFolder([[maybe_unused]] const QString &folder)
-{
-#ifdef Q_OS_UNIX
-    const int fd = ::open(QFile::encodeName(folder).constData(), O_RDONLY | O_CLOEXEC);
-    if (fd < 0)
-        return;
-    ::fsync(fd);
-    ::close(fd);
-#endif
 }
 
 std::optional<Error> whyNot(const PlanWriting &what)
@@ -179,10 +150,10 @@ PlanWritten writePlan(const PlanWriting &what, const std::stop_token &stop, std:
     }
     file.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner);
     written.error = writeTo(file, what, written, stop, done);
-    if (!written.error && (!sync(file) || !file.commit()))
+    if (!written.error && (!platform::syncFile(file) || !file.commit()))
         written.error = errorOf(ErrorKind::Unavailable, u"file-not-written"_s, writeTrouble(file));
     if (!written.error)
-        syncFolder(QFileInfo(what.file).absolutePath());
+        platform::syncFolder(QFileInfo(what.file).absolutePath());
     return written;
 }
 

@@ -3,23 +3,14 @@
 
 #include "redrive/instancelock.h"
 
+#include "core/platform.h"
+
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
 #include <QUuid>
 
 #include <algorithm>
-
-#ifdef Q_OS_UNIX
-#include <cerrno>
-#include <cstring>
-#include <fcntl.h>
-#include <sys/file.h>
-#include <sys/stat.h>
-#include <unistd.h>
-#else
-#include <QLockFile>
-#endif
 
 using namespace Qt::StringLiterals;
 
@@ -32,89 +23,27 @@ Error lockError(const QString &text)
 }
 } // namespace
 
-#ifdef Q_OS_UNIX
-
-struct InstanceLock::Handle
-{
-    explicit Handle(int fileDescriptor)
-        : fd(fileDescriptor)
-    { }
-    ~Handle() { ::close(fd); }
-    Handle(const Handle &) = delete;
-    Handle &operator=(const Handle &) = delete;
-    int fd;
-};
-
 Result<void> InstanceLock::acquire()
 {
     constexpr int attempts = 10;
     for (int attempt = 0; attempt < attempts; ++attempt) {
         const QString id = QUuid::createUuid().toString(QUuid::WithoutBraces);
-        const QByteArray name = QFile::encodeName(path(id));
-        const int fd = ::open(name.constData(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-        if (fd < 0)
-            return fail(lockError(QString::fromLocal8Bit(std::strerror(errno))));
-        auto handle = std::make_unique<Handle>(fd);
-        if (::flock(fd, LOCK_EX | LOCK_NB) != 0) {
-            if (errno == EWOULDBLOCK) // another instance looks at the new file: take another name
-                continue;
-            return fail(lockError(QString::fromLocal8Bit(std::strerror(errno))));
+        auto locked = platform::createLocked(path(id));
+        if (!locked)
+            return fail(lockError(locked.error()));
+        if (*locked) {
+            m_handle = std::move(*locked);
+            m_id = id;
+            return {};
         }
-        // An instance that cleaned up between open() and flock() has unlinked the file: then nobody can see our lock.
-        struct stat held = {};
-        struct stat named = {};
-        if (::fstat(fd, &held) != 0 || ::stat(name.constData(), &named) != 0 || held.st_ino != named.st_ino)
-            continue;
-        m_handle = std::move(handle);
-        m_id = id;
-        return {};
     }
     return fail(lockError(u"no lock file could be kept"_s));
 }
 
 bool InstanceLock::isAlive(const QString &id) const
 {
-    const QByteArray name = QFile::encodeName(path(id));
-    const int fd = ::open(name.constData(), O_RDWR | O_CLOEXEC);
-    if (fd < 0)
-        return errno != ENOENT;
-    const Handle handle(fd);
-    // Shared, so that two who ask at the same time do not take each other for the owner.
-    return ::flock(fd, LOCK_SH | LOCK_NB) != 0;
+    return platform::isLocked(path(id));
 }
-
-#else
-
-struct InstanceLock::Handle
-{
-    explicit Handle(const QString &name)
-        : lock(name)
-    {
-        lock.setStaleLockTime(0);
-    }
-    QLockFile lock;
-};
-
-Result<void> InstanceLock::acquire()
-{
-    const QString id = QUuid::createUuid().toString(QUuid::WithoutBraces);
-    auto handle = std::make_unique<Handle>(path(id));
-    if (!handle->lock.tryLock(0))
-        return fail(lockError(u"no lock file could be made"_s));
-    m_handle = std::move(handle);
-    m_id = id;
-    return {};
-}
-
-bool InstanceLock::isAlive(const QString &id) const
-{
-    if (!QFileInfo::exists(path(id)))
-        return false;
-    Handle probe(path(id));
-    return id == m_id || !probe.lock.tryLock(0);
-}
-
-#endif
 
 InstanceLock::InstanceLock(QString file)
     : m_file(std::move(file))

@@ -10,11 +10,13 @@
 
 #include <memory>
 
+class QFile;
+
 namespace dlo {
 
 /*! Says for as long as this process lives that it lives: a lock file beside \a file, held by the kernel and let go of
    by it when the process ends, however it ends (kill -9, power loss). Process ids are not used, because they come
-   again. Unix: flock() on the file; elsewhere QLockFile. Any one thread. */
+   again. Any one thread. */
 class InstanceLock
 {
 public:
@@ -35,13 +37,12 @@ public:
     void removeStale() const;
 
 private:
-    struct Handle;
     [[nodiscard]] QString path(const QString &id) const;
     [[nodiscard]] QStringList otherIds() const;
 
     QString m_file;
     QString m_id;
-    std::unique_ptr<Handle> m_handle;
+    std::unique_ptr<QFile> m_handle;
 };
 
 } // namespace dlo

@@ -5,6 +5,7 @@
 
 #include "redrive/journalstore.h"
 #include "redrive/journaltransaction.h"
+#include "core/platform.h"
 
 #include <QDateTime>
 #include <QDir>
@@ -15,11 +16,6 @@
 #include <algorithm>
 #include <array>
 
-#ifdef Q_OS_UNIX
-#include <fcntl.h>
-#include <unistd.h>
-#endif
-
 using namespace Qt::StringLiterals;
 
 namespace dlo {
@@ -28,18 +24,6 @@ namespace {
 
 //! SQLite's own files beside a database; each is found by the database's name, so all keep the same ending.
 constexpr std::array companions = {"-journal"_L1, "-wal"_L1, "-shm"_L1};
-
-//! Renames that lie before this call are on disk when it returns. (Elsewhere there is no such call.)
-void syncFolder([[maybe_unused]] const QString &folder)
-{
-#ifdef Q_OS_UNIX
-    const int fd = ::open(QFile::encodeName(folder).constData(), O_RDONLY | O_CLOEXEC);
-    if (fd < 0)
-        return;
-    ::fsync(fd);
-    ::close(fd);
-#endif
-}
 
 bool isFree(const QString &name)
 {
@@ -90,7 +74,7 @@ Result<QString> JournalStore::moveAside() const
             continue;
         if (!file.rename(name + end)) // never over another file
             return fail(journalError(file.errorString()));
-        syncFolder(folder);
+        platform::syncFolder(folder);
     }
     QFile::remove(asideNote());
     return name;

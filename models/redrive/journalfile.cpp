@@ -5,6 +5,7 @@
 
 #include "redrive/journalrow.h"
 #include "redrive/journalstore.h"
+#include "core/platform.h"
 #include "redrive/journaltransaction.h"
 #include "core/sqlitefile.h"
 #include "redrive/siblingsent.h"
@@ -19,10 +20,6 @@
 #include <QtEndian>
 
 #include <utility>
-
-#ifdef Q_OS_UNIX
-#include <sys/stat.h>
-#endif
 
 using namespace Qt::StringLiterals;
 
@@ -113,7 +110,7 @@ Result<void> JournalStore::open()
     if (m_db.isOpen()) {
         // SQLite would write on into a file that no other start finds again.
         m_trouble.reset();
-        if (identity() != m_identity)
+        if (platform::fileIdentity(m_file) != m_identity)
             m_trouble = journalError(u"the file was removed or replaced while it was in use"_s, u"journal-gone"_s);
         return m_trouble ? Result<void>(fail(*m_trouble)) : Result<void>();
     }
@@ -152,20 +149,8 @@ Result<void> JournalStore::openFile()
         return opened;
     }
     m_lock->removeStale();
-    m_identity = identity();
+    m_identity = platform::fileIdentity(m_file);
     return {};
-}
-
-QByteArray JournalStore::identity() const
-{
-#ifdef Q_OS_UNIX
-    struct stat named = {};
-    if (::stat(QFile::encodeName(m_file).constData(), &named) != 0)
-        return {};
-    return QByteArray::number(quint64(named.st_dev)) + ' ' + QByteArray::number(quint64(named.st_ino));
-#else
-    return {}; // there an open file cannot be removed
-#endif
 }
 
 void JournalStore::close()
@@ -196,7 +181,8 @@ Result<void> JournalStore::configure()
         return fail(journalError(query.lastError()));
     if (const auto wal = sqlitefile::useWal(m_db); !wal)
         return fail(journalError(wal.error()));
-    if (!query.exec(u"PRAGMA synchronous=FULL"_s))
+    // fullfsync matters on macOS only, where fsync() leaves the data in the drive's cache.
+    if (!query.exec(u"PRAGMA synchronous=FULL"_s) || !query.exec(u"PRAGMA fullfsync=ON"_s))
         return fail(journalError(query.lastError()));
     query.finish();
     if (origin->isFresh()) {

@@ -3,6 +3,7 @@
 
 #include "redrive/journalrow.h"
 
+#include "core/platform.h"
 #include "redrive/letterrecord.h"
 
 #include <QCryptographicHash>
@@ -13,11 +14,6 @@
 
 #include <algorithm>
 #include <array>
-
-#ifdef Q_OS_UNIX
-#include <pwd.h>
-#include <unistd.h>
-#endif
 
 using namespace Qt::StringLiterals;
 
@@ -180,18 +176,7 @@ RedriveAction actionOf(QStringView name)
 
 QString userName()
 {
-#ifdef Q_OS_UNIX
-    // The environment may have none (cron), or another.
-    static const QString name = [] {
-        std::array<char, 16384> room = {};
-        passwd user = {};
-        passwd *found = nullptr;
-        ::getpwuid_r(::geteuid(), &user, room.data(), room.size(), &found);
-        return found != nullptr ? QString::fromLocal8Bit(found->pw_name) : QString();
-    }();
-#else
-    static const QString name = qEnvironmentVariable("USERNAME");
-#endif
+    static const QString name = platform::userName();
     return text(name);
 }
 

@@ -90,8 +90,6 @@ private:
     [[nodiscard]] Result<void> openFile();
     [[nodiscard]] Result<void> prepareFile() const;
     [[nodiscard]] bool isHalfMoved() const;
-    //! Device and inode of what bears the file's name now; empty when nothing does, or where there is no such thing.
-    [[nodiscard]] QByteArray identity() const;
     [[nodiscard]] QString asideNote() const;
     [[nodiscard]] QString asideName() const;
     [[nodiscard]] Result<QString> moveAside() const;

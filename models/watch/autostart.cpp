@@ -3,6 +3,7 @@
 
 #include "watch/autostart.h"
 
+#include <QCoreApplication>
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
@@ -57,6 +58,13 @@ bool Autostart::isSupported()
 #else
     return false;
 #endif
+}
+
+QString Autostart::thisProgram()
+{
+    const QFileInfo called(QCoreApplication::arguments().value(0));
+    return called.isAbsolute() && called.isFile() ? called.canonicalFilePath()
+                                                  : QCoreApplication::applicationFilePath();
 }
 
 QString Autostart::file() const

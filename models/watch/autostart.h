@@ -22,6 +22,9 @@ public:
 
     //! False on Windows and macOS, which do this in other ways.
     [[nodiscard]] static bool isSupported();
+    /*! The file that starts this program. In the portable archive that is the launcher, which passes its own path as
+       argument 0; the executable of the process is the dynamic loader there. */
+    [[nodiscard]] static QString thisProgram();
     [[nodiscard]] QString file() const;
     //! There is an entry, and neither it nor the desktop's settings have switched it off.
     [[nodiscard]] bool isOn() const;

@@ -15,7 +15,6 @@
 #include "watch/alertwatch.h"
 
 #include <QAction>
-#include <QCoreApplication>
 #include <QDialogButtonBox>
 #include <QHBoxLayout>
 #include <QListWidget>
@@ -294,8 +293,7 @@ bool AlertRulesDialog::setAutostart()
 {
     if (!Autostart::isSupported() || m_atLogin->isChecked() == m_autostart.isOn())
         return true;
-    const auto done = m_atLogin->isChecked() ? m_autostart.switchOn(QCoreApplication::applicationFilePath())
-                                             : m_autostart.switchOff();
+    const auto done = m_atLogin->isChecked() ? m_autostart.switchOn(Autostart::thisProgram()) : m_autostart.switchOff();
     if (!done)
         m_banner->show(Banner::Kind::Error,
                        {tr("What starts at login was not changed: %1").arg(visible(done.error().serverText)),

@@ -98,12 +98,10 @@ std::optional<QByteArray> storedNumber(QByteArrayView token)
         if (auto exact = wholeNumber(token))
             return exact;
     }
-    double value = 0;
-    if (std::from_chars(token.begin(), token.end(), value).ec != std::errc()) {
-        if (isTooLarge(token))
-            return std::nullopt;
-        value = 0;
-    }
+    bool inRange = false;
+    const double value = token.toDouble(&inRange); // 0 when it is too small
+    if (!inRange && isTooLarge(token))
+        return std::nullopt;
     if (value == 0)
         return QByteArray("0.0"); // the database has no minus zero
     const auto decimal = shortest(std::abs(value));

@@ -3,7 +3,7 @@
 
 #include "payload/decode/binaryjson.h"
 
-#include <charconv>
+#include <limits>
 
 namespace dlo::codec {
 
@@ -19,9 +19,20 @@ std::optional<QByteArray> fromBase64(const std::optional<QByteArray> &text)
 
 std::optional<double> toDouble(QByteArrayView digits)
 {
-    double value = 0;
-    const auto [end, error] = std::from_chars(digits.begin(), digits.end(), value);
-    return error == std::errc() && end == digits.end() ? std::optional(value) : std::nullopt;
+    const bool negative = digits.startsWith('-');
+    const auto magnitude = digits.sliced(negative ? 1 : 0);
+    const auto is = [magnitude](QByteArrayView word) { return magnitude.compare(word, Qt::CaseInsensitive) == 0; };
+    if (is("inf") || is("infinity") || is("nan")) {
+        using Limits = std::numeric_limits<double>;
+        const double special = is("nan") ? Limits::quiet_NaN() : Limits::infinity();
+        return negative ? -special : special;
+    }
+    if (digits.startsWith('+') || digits.trimmed().size() != digits.size()) { // Qt would accept these
+        return std::nullopt;
+    }
+    bool isNumber = false;
+    const double value = digits.toDouble(&isNumber);
+    return isNumber ? std::optional(value) : std::nullopt;
 }
 
 DecodeResult decodeBinary(const BinaryJson &format, QByteArrayView bytes, qsizetype limit)

@@ -4,13 +4,13 @@
 #include "payload/decode/decimal128.h"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
+#include <ranges>
 
 namespace dlo::codec {
 
 namespace {
-
-__extension__ using Wide = unsigned __int128;
 
 constexpr quint64 signBit = quint64(1) << 63U;
 constexpr quint64 infinity = 0x7800000000000000U;
@@ -19,13 +19,32 @@ constexpr int exponentBias = 6176;
 constexpr int mostExponent = 12287; //!< biased
 constexpr qsizetype mostDigits = 34;
 
-QByteArray digitsOf(Wide value)
+//! An unsigned integer of 128 bits in four parts of 32, the lowest first.
+using Wide = std::array<quint32, 4>;
+
+void appendDigit(Wide &value, unsigned digit)
 {
+    quint64 carry = digit;
+    for (auto &part : value) {
+        carry += quint64(part) * 10;
+        part = quint32(carry);
+        carry >>= 32U;
+    }
+}
+
+QByteArray digitsOf(quint64 high, quint64 low)
+{
+    Wide value{quint32(low), quint32(low >> 32U), quint32(high), quint32(high >> 32U)};
     QByteArray digits;
     do {
-        digits += char('0' + int(value % 10));
-        value /= 10;
-    } while (value != 0);
+        quint64 rest = 0;
+        for (auto &part : value | std::views::reverse) {
+            rest = rest << 32U | part;
+            part = quint32(rest / 10);
+            rest %= 10;
+        }
+        digits += char('0' + rest);
+    } while (value != Wide{});
     std::ranges::reverse(digits);
     return digits;
 }
@@ -45,7 +64,7 @@ std::optional<QByteArray> decimalText(const Decimal128 &value)
     if (high >> 61U == 3) {
         return std::nullopt;
     }
-    auto digits = digitsOf(Wide(high & 0x1ffffffffffffU) << 64U | value.low);
+    auto digits = digitsOf(high & 0x1ffffffffffffU, value.low);
     if (digits.size() > mostDigits) {
         return std::nullopt;
     }
@@ -86,7 +105,7 @@ std::optional<Decimal128> decimalFromText(QByteArrayView text)
         }
         text = text.first(mark);
     }
-    Wide coefficient = 0;
+    Wide coefficient{};
     qsizetype digits = 0;
     bool pointSeen = false;
     for (const char c : text) {
@@ -94,17 +113,18 @@ std::optional<Decimal128> decimalFromText(QByteArrayView text)
             pointSeen = true;
             continue;
         }
-        if (c < '0' || c > '9' || (coefficient != 0 && ++digits >= mostDigits)) {
+        if (c < '0' || c > '9' || (coefficient != Wide{} && ++digits >= mostDigits)) {
             return std::nullopt;
         }
-        coefficient = coefficient * 10 + Wide(c - '0');
+        appendDigit(coefficient, unsigned(c - '0'));
         exponent -= pointSeen ? 1 : 0;
     }
     const int biased = exponent + exponentBias;
     if (text.isEmpty() || text == QByteArrayView(".") || biased < 0 || biased > mostExponent) {
         return std::nullopt;
     }
-    return Decimal128{.high = sign | quint64(biased) << 49U | quint64(coefficient >> 64U), .low = quint64(coefficient)};
+    return Decimal128{.high = sign | quint64(biased) << 49U | quint64(coefficient[3]) << 32U | coefficient[2],
+                      .low = quint64(coefficient[1]) << 32U | coefficient[0]};
 }
 
 } // namespace dlo::codec

@@ -1,0 +1,198 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "core/platform.h"
+
+#include <QFile>
+#include <QProcess>
+#include <QSocketNotifier>
+
+#include <array>
+#include <atomic>
+#include <cerrno>
+#include <csignal>
+#include <fcntl.h>
+#include <poll.h>
+#include <pwd.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+namespace dlo::platform {
+
+namespace {
+
+//! A signal handler may do next to nothing, so it writes a byte that the event loop reads
+//! (doc.qt.io/qt-6/unix-signals.html).
+std::array<int, 2> signalPipe{-1, -1};
+std::atomic<int> firstSignal{0};
+static_assert(std::atomic<int>::is_always_lock_free); // or a signal handler could not use it
+
+constexpr std::array stopSignals{SIGINT, SIGTERM, SIGHUP};
+
+//! False: it is not the first.
+bool noteSignal(int number)
+{
+    int none = 0;
+    if (!firstSignal.compare_exchange_strong(none, number))
+        return false;
+    const char byte = 1;
+    [[maybe_unused]] const auto written = ::write(signalPipe[1], &byte, 1);
+    return true;
+}
+
+void onCommandSignal(int number)
+{
+    if (!noteSignal(number))
+        ::_exit(128 + number);
+}
+
+void onServerSignal(int number)
+{
+    noteSignal(number);
+}
+
+auto handlerOf(int number)
+{
+    struct sigaction current{};
+    ::sigaction(number, nullptr, &current);
+    return current.sa_handler;
+}
+
+} // namespace
+
+bool isTerminal(int descriptor)
+{
+    return ::isatty(descriptor) == 1;
+}
+
+int writeAll(int descriptor, QByteArrayView bytes)
+{
+    while (!bytes.isEmpty()) {
+        const auto written = ::write(descriptor, bytes.data(), std::size_t(bytes.size()));
+        if (written >= 0) {
+            bytes = bytes.sliced(written);
+        } else if (errno == EAGAIN) { // somebody else made the descriptor non-blocking
+            pollfd writable{.fd = descriptor, .events = POLLOUT, .revents = 0};
+            ::poll(&writable, 1, 1000);
+        } else if (errno != EINTR) {
+            return errno;
+        }
+    }
+    return 0;
+}
+
+bool syncFile(QFileDevice &file)
+{
+    return file.flush() && ::fsync(file.handle()) == 0;
+}
+
+void syncFolder(const QString &folder)
+{
+    const int descriptor = ::open(QFile::encodeName(folder).constData(), O_RDONLY | O_CLOEXEC);
+    if (descriptor < 0)
+        return;
+    ::fsync(descriptor);
+    ::close(descriptor);
+}
+
+QByteArray fileIdentity(const QString &path)
+{
+    struct stat named = {};
+    if (::stat(QFile::encodeName(path).constData(), &named) != 0)
+        return {};
+    return QByteArray::number(quint64(named.st_dev)) + ' ' + QByteArray::number(quint64(named.st_ino));
+}
+
+std::expected<std::unique_ptr<QFile>, QString> createLocked(const QString &path)
+{
+    auto file = std::make_unique<QFile>(path);
+    if (!file->open(QIODevice::ReadWrite | QIODevice::NewOnly, QFileDevice::ReadOwner | QFileDevice::WriteOwner))
+        return std::unexpected(file->errorString());
+    if (::flock(file->handle(), LOCK_EX | LOCK_NB) != 0) {
+        if (errno == EWOULDBLOCK)
+            return nullptr;
+        return std::unexpected(qt_error_string(errno));
+    }
+    // A process that cleaned up between open() and flock() has unlinked the file: then nobody can see the lock.
+    struct stat held = {};
+    struct stat named = {};
+    if (::fstat(file->handle(), &held) != 0 || ::stat(QFile::encodeName(path).constData(), &named) != 0
+        || held.st_ino != named.st_ino)
+        return nullptr;
+    return file;
+}
+
+bool isLocked(const QString &path)
+{
+    const QByteArray name = QFile::encodeName(path);
+    const int descriptor = ::open(name.constData(), O_RDWR | O_CLOEXEC);
+    if (descriptor < 0)
+        return errno != ENOENT;
+    // Shared, so that two who ask at the same time do not take each other for the owner.
+    const bool locked = ::flock(descriptor, LOCK_SH | LOCK_NB) != 0;
+    ::close(descriptor);
+    return locked;
+}
+
+unsigned setCreationMask(unsigned bits)
+{
+    return ::umask(mode_t(bits));
+}
+
+void setCreationMask(QProcess &process, unsigned bits)
+{
+    process.setChildProcessModifier([bits] { ::umask(mode_t(bits)); });
+}
+
+QString userName()
+{
+    std::array<char, 16384> room = {};
+    passwd user = {};
+    passwd *found = nullptr;
+    ::getpwuid_r(::geteuid(), &user, room.data(), room.size(), &found);
+    return found != nullptr ? QString::fromLocal8Bit(found->pw_name) : QString();
+}
+
+Interruption::Interruption(Of what)
+{
+    if (what == Of::Command)
+        std::signal(SIGPIPE, SIG_IGN);
+    if (::pipe(signalPipe.data()) != 0)
+        return; // the signals then end the process, as without this
+    for (const int end : signalPipe)
+        ::fcntl(end, F_SETFD, FD_CLOEXEC);
+    auto *notifier = new QSocketNotifier(signalPipe[0], QSocketNotifier::Read, this);
+    connect(notifier, &QSocketNotifier::activated, this, [this, notifier] {
+        notifier->setEnabled(false);
+        Q_EMIT requested();
+    });
+    struct sigaction action{};
+    action.sa_handler = what == Of::Command ? onCommandSignal : onServerSignal;
+    action.sa_flags = SA_RESTART;
+    for (const int number : stopSignals) {
+        if (what == Of::Command ? handlerOf(number) != SIG_IGN : number != SIGHUP)
+            ::sigaction(number, &action, nullptr);
+    }
+}
+
+Interruption::~Interruption()
+{
+    // A server's handler stays, so that a repeated signal does not kill a process that is already ending.
+    for (const int number : stopSignals) {
+        if (handlerOf(number) == onCommandSignal)
+            std::signal(number, SIG_DFL);
+    }
+    for (int &end : signalPipe) {
+        if (end >= 0)
+            ::close(end);
+        end = -1;
+    }
+}
+
+int Interruption::signal()
+{
+    return firstSignal.load();
+}
+
+} // namespace dlo::platform
