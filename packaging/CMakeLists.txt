@@ -1,4 +1,4 @@
-# Installing, and a Debian package by CPack (cpack -G DEB in the build folder).
+# What cmake --install installs. packaging/package makes the .deb and the portable archive from the same files.
 include(GNUInstallDirs)
 set(app_id io.github.deadletteroffice.DeadLetterOffice)
 install(TARGETS dead-letter-office RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
@@ -6,14 +6,24 @@ install(FILES ${app_id}.desktop DESTINATION ${CMAKE_INSTALL_DATADIR}/application
 install(FILES ${app_id}.metainfo.xml DESTINATION ${CMAKE_INSTALL_DATADIR}/metainfo)
 install(FILES ${PROJECT_SOURCE_DIR}/resources/icons/${app_id}.svg DESTINATION ${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps)
 
-set(CPACK_PACKAGE_NAME dead-letter-office)
-set(CPACK_PACKAGE_VENDOR "The Dead Letter Office authors")
-set(CPACK_PACKAGE_CONTACT "The Dead Letter Office authors <dead-letter-office@localhost>")
-set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "${PROJECT_DESCRIPTION}")
-set(CPACK_RESOURCE_FILE_LICENSE ${PROJECT_SOURCE_DIR}/LICENSE)
-set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
-set(CPACK_DEBIAN_PACKAGE_SECTION devel)
-set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
-set(CPACK_DEBIAN_PACKAGE_DEPENDS "qt6-svg-plugins, libqt6sql6-sqlite")
-set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "gnome-keyring | kwalletmanager")
-include(CPack)
+# The manual keeps the layout of the repository, so that its links work.
+install(FILES ../README.md ../CONTRIBUTING.md ../LICENSE TYPE DOC)
+install(DIRECTORY ../docs TYPE DOC)
+foreach(folder archive exchange plan)
+    install(FILES ../models/${folder}/FORMAT.md DESTINATION ${CMAKE_INSTALL_DOCDIR}/models/${folder})
+endforeach()
+
+file(STRINGS ${app_id}.metainfo.xml newest_release REGEX "<release " LIMIT_COUNT 1)
+string(REGEX MATCH "[0-9]+-[0-9]+-[0-9]+" release_date "${newest_release}")
+set(help ${CMAKE_CURRENT_BINARY_DIR}/help)
+set(help_files ${help}/dead-letter-office.1 ${help}/dead-letter-office ${help}/_dead-letter-office ${help}/dead-letter-office.fish)
+add_custom_command(OUTPUT ${help_files}
+    COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/help/generate $<TARGET_FILE:dead-letter-office> ${PROJECT_VERSION} ${release_date} ${help}
+    DEPENDS dead-letter-office dlo_app dlo_command help/generate help/read.awk help/man.awk help/bash.awk help/zsh.awk help/fish.awk
+    COMMENT "Generating the manual page and the shell completions"
+    VERBATIM)
+add_custom_target(help-files ALL DEPENDS ${help_files})
+install(FILES ${help}/dead-letter-office.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
+install(FILES ${help}/dead-letter-office DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions)
+install(FILES ${help}/_dead-letter-office DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/site-functions)
+install(FILES ${help}/dead-letter-office.fish DESTINATION ${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d)
