@@ -63,6 +63,8 @@ set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF) # moc need not wait for the libraries that
 # Everything of ours links this: warnings, sanitizers, and the Qt switches that forbid silent conversions.
 add_library(dlo_options INTERFACE)
 target_compile_options(dlo_options INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual)
+# GCC takes the sources of a unity batch for headers, and warns of every file-local type in a class or coroutine.
+target_compile_options(dlo_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 add_compile_options(-fPIC) # the same for programs and libraries, so that one precompiled header serves both
 if(DLO_WARNINGS_AS_ERRORS)
     target_compile_options(dlo_options INTERFACE -Werror)

@@ -213,7 +213,8 @@ QCoro::Task<Verdict> Redriver::Steps::resolvePush(Steps steps, JournalEntry entr
     const bool remembered = co_await isRemembered(steps, entry);
     const auto message = remembered ? co_await pushedMessage(steps, entry, letter) : std::nullopt;
     if (!message) { // it cannot be pushed again, but it may be found
-        if (entry.to != letter.home() || !co_await isMessageThere(steps, letter, entry.newTransactionId)) {
+        const bool sentElsewhere = entry.to != letter.home(); // GCC 14 crashes on its temporary beside co_await
+        if (sentElsewhere || !co_await isMessageThere(steps, letter, entry.newTransactionId)) {
             const auto code = remembered ? VerdictCode::PayloadNotKept : VerdictCode::TooLate;
             co_return co_await conclude(steps, entry.id, known(verdict, Outcome::Unknown, code));
         }
