@@ -1,0 +1,77 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include <QDir>
+#include <QDirIterator>
+#include <QFile>
+#include <QRegularExpression>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+
+//! System calls stay in models/core/platform.cpp, so that a port has one file to replace.
+class TestPlatformLayer : public QObject
+{
+    Q_OBJECT
+
+    //! The system headers that \a text includes, and the extensions that it uses through standard headers.
+    static QStringList systemUses(const QString &text)
+    {
+        // Headers of Qt and of the C++ library have no suffix. Any other that is not of a known library is the
+        // system's.
+        static const QRegularExpression use(
+            uR"(^\s*#\s*include\s*<(?!openssl/|qt6keychain/|(?:simdjson|zlib|zstd|zstd_errors|lz4frame|snappy)\.h>))"
+            uR"((?:[^>]+\.h|csignal)>|\b(?:__int128\b|(?:gmtime_r|localtime_r|timegm|setenv|fileno|strcasecmp)\([^)]))"_s,
+            QRegularExpression::MultilineOption);
+        QStringList found;
+        for (const auto &match : use.globalMatch(text))
+            found << match.captured().trimmed();
+        return found;
+    }
+
+private Q_SLOTS:
+    void recognizesSystemUses_data()
+    {
+        QTest::addColumn<QString>("line");
+        QTest::addColumn<bool>("isSystem");
+        QTest::newRow("POSIX") << u"#include <unistd.h>"_s << true;
+        QTest::newRow("in a folder") << u"#  include <sys/stat.h>"_s << true;
+        QTest::newRow("signals") << u"#include <csignal>"_s << true;
+        QTest::newRow("Windows") << u"#include <windows.h>"_s << true;
+        QTest::newRow("extension") << u"gmtime_r(&now, &parts);"_s << true;
+        QTest::newRow("standard") << u"#include <cerrno>"_s << false;
+        QTest::newRow("Qt") << u"#include <QFile>"_s << false;
+        QTest::newRow("library") << u"#include <openssl/evp.h>"_s << false;
+        QTest::newRow("ours") << u"#include \"core/platform.h\""_s << false;
+    }
+
+    void recognizesSystemUses()
+    {
+        QFETCH(QString, line);
+        QFETCH(bool, isSystem);
+        QCOMPARE(!systemUses(line).isEmpty(), isSystem);
+    }
+
+    void onlyTheLayerUsesTheSystem()
+    {
+        const QDir root(QStringLiteral(DLO_SOURCE_DIR));
+        bool sawLayer = false;
+        for (const auto &top : {u"app"_s, u"models"_s, u"views"_s}) {
+            QDirIterator files(root.filePath(top), {u"*.h"_s, u"*.cpp"_s}, QDir::Files, QDirIterator::Subdirectories);
+            while (files.hasNext()) {
+                QFile file(files.next());
+                QVERIFY(file.open(QIODevice::ReadOnly));
+                const auto uses = systemUses(QString::fromUtf8(file.readAll()));
+                const auto name = root.relativeFilePath(file.fileName());
+                if (name == "models/core/platform.cpp"_L1)
+                    sawLayer = !uses.isEmpty();
+                else
+                    QVERIFY2(uses.isEmpty(), qPrintable(name + u": "_s + uses.join(u", "_s)));
+            }
+        }
+        QVERIFY(sawLayer);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestPlatformLayer)
+#include "tst_platformlayer.moc"
