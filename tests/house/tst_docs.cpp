@@ -1,0 +1,79 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include <QDirIterator>
+#include <QFile>
+#include <QRegularExpression>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString inProject(const QString &path)
+{
+    return QStringLiteral(DLO_SOURCE_DIR "/") + path;
+}
+
+//! Empty if there is no such file.
+QString textOf(const QString &path)
+{
+    QFile file(path);
+    return file.open(QFile::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+}
+
+QStringList filesBelow(const QStringList &folders, const QStringList &patterns)
+{
+    QStringList files;
+    for (const QString &folder : folders) {
+        for (QDirIterator it(inProject(folder), patterns, QDir::Files, QDirIterator::Subdirectories); it.hasNext();)
+            files.append(it.next());
+    }
+    return files;
+}
+
+} // namespace
+
+class DocsTest : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void linksLeadToFiles()
+    {
+        const QRegularExpression link(uR"re((?:\]\(|src=")([^\s:#)"]+)[#)"])re"_s);
+        const QStringList pages
+            = filesBelow({u"docs"_s}, {u"*.md"_s}) << inProject(u"README.md"_s) << inProject(u"CONTRIBUTING.md"_s);
+        int links = 0;
+        for (const QString &page : pages) {
+            for (const auto &match : link.globalMatch(textOf(page))) {
+                QVERIFY2(QFileInfo(page).dir().exists(match.captured(1)), qPrintable(page + u": " + match.captured(1)));
+                ++links;
+            }
+        }
+        QCOMPARE_GT(links, 50);
+    }
+
+    //! A page name in lower case is a protocol note, or a path from the top of the project.
+    void commentsCiteExistingSections()
+    {
+        const QRegularExpression citation(uR"(([a-z][a-z0-9./-]*\.md)(?:,? (?:section )?(\d+(?:\.\d+)?)\b)?)"_s);
+        int sections = 0;
+        for (const QString &source : filesBelow({u"app"_s, u"models"_s, u"views"_s}, {u"*.h"_s, u"*.cpp"_s})) {
+            for (const auto &match : citation.globalMatch(textOf(source))) {
+                const QString name = match.captured(1);
+                const QString page = textOf(inProject(name.contains(u'/') ? name : u"docs/protocols/" + name));
+                const QString where = source + u": " + match.captured();
+                QVERIFY2(!page.isEmpty(), qPrintable(where));
+                if (!match.hasCaptured(2))
+                    continue;
+                const QRegularExpression heading(u"(?m)^#+ " + QRegularExpression::escape(match.captured(2)) + u"[. ]");
+                QVERIFY2(page.contains(heading), qPrintable(where));
+                ++sections;
+            }
+        }
+        QCOMPARE_GT(sections, 100);
+    }
+};
+
+QTEST_GUILESS_MAIN(DocsTest)
+#include "tst_docs.moc"
