@@ -1824,8 +1824,8 @@
         <translation>Andere Pfade und Namen</translation>
     </message>
     <message>
-        <source>Other paths and names, one a line, for example route.purge = queues/{queue}/purge</source>
-        <translation>Andere Pfade und Namen, einer je Zeile, zum Beispiel route.purge = queues/{queue}/purge</translation>
+        <source>Other paths and names, one a line, for example route.purge = POST /queues/{queue}/purge</source>
+        <translation>Andere Pfade und Namen, einer je Zeile, zum Beispiel route.purge = POST /queues/{queue}/purge</translation>
     </message>
     <message>
         <source>This is not the name of a region. It looks like eu-central-1.</source>

@@ -50,7 +50,7 @@ std::vector<CommandOption> connectionOptions()
                 u"The saved connection with this name or id. Not needed when there is only one."_s},
                {u"url"_s, u"URL"_s, u"A broker by its address instead. Its credential comes from the environment."_s},
                {u"ca-file"_s, u"FILE"_s,
-                u"With --url: the certificates (PEM) to trust in the place of the system's."_s}}
+                u"With --url: the certificates (PEM) to trust in addition to the system's."_s}}
     + commonOptions();
 }
 

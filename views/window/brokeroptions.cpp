@@ -120,7 +120,7 @@ void BrokerOptions::buildEzgh()
     m_routes->setObjectName(u"connectionRoutes"_s);
     m_routes->setAccessibleName(tr("Other paths and names"));
     m_routes->setPlaceholderText(
-        tr("Other paths and names, one a line, for example route.purge = queues/{queue}/purge"));
+        tr("Other paths and names, one a line, for example route.purge = POST /queues/{queue}/purge"));
     m_routes->setTabChangesFocus(true);
     m_routes->setFixedHeight(m_routes->fontMetrics().lineSpacing() * 4);
     column->addWidget(m_routes);
