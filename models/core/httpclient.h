@@ -32,7 +32,7 @@ struct TlsOptions
 
     Thread: the one it lives in (the GUI thread; everything is asynchronous). Lifetime: an owner calls close() first in
    its destructor. close() aborts every reply; each waiting coroutine resumes *at once* with Cancelled and runs to its
-   end while the owner's members still live (design.md section 4: QCoro's own reply awaiter resumes through the event
+   end while the owner's members still live (QCoro's own reply awaiter resumes through the event
    loop, after the owner may be gone, so it is not used here).
 
     Rules it keeps: time-outs; a body limit, checked while bytes arrive; an answer shorter than its Content-Length is

@@ -30,7 +30,7 @@ struct LetterDifference;
 
 /*! The table of dead letters: a store and an order vector. Sorting and filtering are computed on a worker from a
    snapshot of what they need, come back with a generation number, and are swapped in; late ones are dropped. No
-   QSortFilterProxyModel (style.md part 3). update() brings a newer list without losing scroll position or selection:
+   QSortFilterProxyModel. update() brings a newer list without losing scroll position or selection:
    rows that stay keep their persistent indexes. Few letters (inlineRows, inlineBytes) are sorted and filtered at once,
    without the worker. Behind the columns that every letter has come those of places in payloads. GUI thread. */
 class LetterTableModel : public QAbstractTableModel

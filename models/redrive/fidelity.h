@@ -13,7 +13,7 @@
 
 namespace dlo {
 
-/*! The fidelity report (design.md section 6): in what the message that consumers get will differ from the dead letter,
+/*! The fidelity report: in what the message that consumers get will differ from the dead letter,
    and why. Who else is touched is the other half of it: PreflightReport. As codes for a view to say; pure, any thread.
 
    What a broker does is in Capabilities::replayed and pushed; for Queen the facts are those of queen-http.md sections 3

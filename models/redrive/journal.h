@@ -29,7 +29,7 @@ class JournalStore;
 class JournalWorker;
 struct RemovalDecision;
 
-//! Where one action on one letter stands. On disk before each request, and after each answer (design.md section 6).
+//! Where one action on one letter stands. On disk before each request, and after each answer.
 enum class Step : std::uint8_t
 {
     Planned,

@@ -43,7 +43,7 @@ enum class RedriveAction : std::uint8_t
         || (action == RedriveAction::Republish && removeOriginal);
 }
 
-//! How one action on one letter ended: the vocabulary of design.md section 6.
+//! How one action on one letter ended.
 enum class Outcome : std::uint8_t
 {
     Done, //!< all of it happened, and the broker said so

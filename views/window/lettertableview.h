@@ -18,7 +18,7 @@ class WideSelection;
 
 /*! The table of dead letters for the keyboard: j and k walk, Enter goes to the editor, / to the filter (r, e, x and u
    are added with the letter's actions). Which columns are shown, their order and widths are a state that can be saved.
-   Selection is worked on as ranges, so that Ctrl+A costs the same for ten rows and for a million (pitfalls.md, S10).
+   Selection is worked on as ranges, so that Ctrl+A costs the same for ten rows and for a million.
    objectName "letterTable". */
 class LetterTableView final : public QTableView
 {

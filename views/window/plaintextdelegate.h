@@ -10,7 +10,7 @@
 namespace dlo {
 
 /*! Cells whose text comes from outside: one line, never markup, and a tooltip that shows the whole text literally when
-   the cell cannot. Qt guesses whether a tooltip is rich text; here it is always escaped (pitfalls.md, U9). */
+   the cell cannot. Qt guesses whether a tooltip is rich text; here it is always escaped. */
 class PlainTextDelegate : public QStyledItemDelegate
 {
     Q_OBJECT
