@@ -49,8 +49,7 @@ std::vector<CommandOption> connectionOptions()
                {u"connection"_s, u"NAME"_s,
                 u"The saved connection with this name or id. Not needed when there is only one."_s},
                {u"url"_s, u"URL"_s, u"A broker by its address instead. Its credential comes from the environment."_s},
-               {u"ca-file"_s, u"FILE"_s,
-                u"With --url: the certificates (PEM) to trust in addition to the system's."_s}}
+               {u"ca-file"_s, u"FILE"_s, u"With --url: the certificates (PEM) to trust in addition to the system's."_s}}
     + commonOptions();
 }
 

@@ -21,6 +21,7 @@ struct OutputPipe::State
     bool writing = false;
     int error = 0;
     bool closing = false;
+    bool abandoned = false; //!< drain() has waited for the reader in vain
 
     [[nodiscard]] bool hasMore() const { return error == 0 && (writing || !waiting.isEmpty()); }
     void work(int descriptor)
@@ -68,8 +69,14 @@ bool OutputPipe::drain(const std::function<bool()> &giveUp)
 {
     std::unique_lock lock(m_state->mutex);
     while (m_state->hasMore()) {
-        if (giveUp && giveUp())
-            return false;
+        if (giveUp && giveUp()) {
+            // The last lines report what was done, so a reader that still reads must get them.
+            const auto patience = std::chrono::seconds(std::exchange(m_state->abandoned, true) ? 0 : 3);
+            if (!m_state->changed.wait_for(lock, patience, [this] { return !m_state->hasMore(); }))
+                return false;
+            m_state->abandoned = false;
+            break;
+        }
         m_state->changed.wait_for(lock, std::chrono::milliseconds(50));
     }
     return m_state->error == 0;

@@ -24,7 +24,7 @@ public:
     //! Never waits.
     void put(const QByteArray &bytes);
     //! Waits until all is written. False: it was not, because nobody reads any more or the disk is full (isBroken()),
-    //! or because \a giveUp, asked several times a second, said so.
+    //! or because \a giveUp, asked several times a second, said so and three more seconds have passed.
     bool drain(const std::function<bool()> &giveUp = {});
     //! Something could not be written; nothing more is.
     [[nodiscard]] bool isBroken() const;

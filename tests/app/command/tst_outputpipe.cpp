@@ -58,6 +58,18 @@ private Q_SLOTS:
         QCOMPARE(pipe.error(), EPIPE);
     }
 
+    //! After SIGINT or SIGTERM the summary of a run must not be dropped.
+    void aReaderThatKeepsUpGetsEverything()
+    {
+        OutputPipe pipe(m_write);
+        for (int i = 0; i < 100; ++i) {
+            pipe.put("x");
+            QVERIFY(pipe.drain([] { return true; }));
+        }
+        QByteArray got(200, '\0');
+        QCOMPARE(::read(m_read, got.data(), 200), 100);
+    }
+
     void nobodyReads()
     {
         ::close(m_read);
