@@ -228,7 +228,7 @@ void SendDialog::addWhatIsSent(QVBoxLayout *column, QSettings *settings)
     if (!replay && (m_plan.edited || normaliser)) {
         auto *diff = new DiffView(settings, this);
         diff->setObjectName("sendDiff"_L1);
-        diff->setMinimumHeight(150);
+        diff->setMinimumHeight(110);
         // Of what nobody changed only what the broker makes of it is worth a look.
         diff->setVisible(m_plan.edited);
         if (!m_plan.edited)

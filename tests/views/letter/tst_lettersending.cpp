@@ -125,6 +125,7 @@ void TestLetterSending::anEditFitsIntoASmallWindow()
     m_pane->actions()->republish()->trigger();
     auto *send = dialog(u"sendDialog"_s);
     QVERIFY(send);
+    waitForPreflights(m_pane.get()); // its result needs room too
     QVERIFY2(send->minimumSizeHint().height() <= 600, qPrintable(QString::number(send->minimumSizeHint().height())));
     send->resize(900, 600);
     QVERIFY(QTest::qWaitForWindowExposed(send));
@@ -377,3 +378,4 @@ void TestLetterSending::replayGoesWhereItWasSent()
 
 QTEST_MAIN(TestLetterSending)
 #include "tst_lettersending.moc"
+#include "support/preflightwait.h"
