@@ -41,12 +41,13 @@ private Q_SLOTS:
     void linksLeadToFiles()
     {
         const QRegularExpression link(uR"re((?:\]\(|src=")([^\s:#)"]+)[#)"])re"_s);
-        const QStringList pages
-            = filesBelow({u"docs"_s}, {u"*.md"_s}) << inProject(u"README.md"_s) << inProject(u"CONTRIBUTING.md"_s);
+        const QStringList pages = filesBelow({u"docs"_s}, {u"*.md"_s})
+            << inProject(u"README.md"_s) << inProject(u"CONTRIBUTING.md"_s);
         int links = 0;
         for (const QString &page : pages) {
             for (const auto &match : link.globalMatch(textOf(page))) {
-                QVERIFY2(QFileInfo(page).dir().exists(match.captured(1)), qPrintable(page + u": " + match.captured(1)));
+                QVERIFY2(QFileInfo(page).dir().exists(match.captured(1)),
+                         qPrintable(page + u": "_s + match.captured(1)));
                 ++links;
             }
         }
@@ -61,12 +62,13 @@ private Q_SLOTS:
         for (const QString &source : filesBelow({u"app"_s, u"models"_s, u"views"_s}, {u"*.h"_s, u"*.cpp"_s})) {
             for (const auto &match : citation.globalMatch(textOf(source))) {
                 const QString name = match.captured(1);
-                const QString page = textOf(inProject(name.contains(u'/') ? name : u"docs/protocols/" + name));
-                const QString where = source + u": " + match.captured();
+                const QString page = textOf(inProject(name.contains(u'/') ? name : u"docs/protocols/"_s + name));
+                const QString where = source + u": "_s + match.captured();
                 QVERIFY2(!page.isEmpty(), qPrintable(where));
                 if (!match.hasCaptured(2))
                     continue;
-                const QRegularExpression heading(u"(?m)^#+ " + QRegularExpression::escape(match.captured(2)) + u"[. ]");
+                const QRegularExpression heading(u"(?m)^#+ "_s + QRegularExpression::escape(match.captured(2))
+                                                 + u"[. ]"_s);
                 QVERIFY2(page.contains(heading), qPrintable(where));
                 ++sections;
             }

@@ -193,7 +193,7 @@ Result<DeadLetter> readDetails(QByteArray body, DeadLetter letter, Generation ge
         return fail(wrongMember(u"headers"_s));
     if (letter.headers.empty())
         letter.headers = std::move(*headers);
-    // Error and retries stay those of the list row: with several groups this route tells those of any 
+    // Error and retries stay those of the list row: with several groups this route tells those of any
     // (queen-http.md 7.2).
     if (createdAt)
         letter.enqueuedAt = createdAt;

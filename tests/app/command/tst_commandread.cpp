@@ -347,11 +347,11 @@ private Q_SLOTS:
         QCOMPARE(ended.error, QByteArray()); // there is nobody to tell
     }
 
-    //! Ten thousand letters of 10 KiB, which would be 100 MiB at once.
+    //! At full size, ten thousand letters of 10 KiB, which would be 100 MiB at once.
     void longListTakesLittleMemory()
     {
         const QByteArray payload = "\"" + QByteArray(10'240, 'x') + '"';
-        constexpr int letters = 10'000;
+        constexpr int letters = test::scaled(1'000, 10'000);
         for (int i = 0; i < letters; ++i)
             m_broker->addDeadLetter(u"long"_s, u"p"_s, u"g"_s, QString::number(i), payload, u"e"_s);
         const auto process = m_program->start(QStringList{u"list"_s, u"long"_s} + m_url);
@@ -377,3 +377,4 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(TestCommandRead)
 #include "tst_commandread.moc"
+#include "support/scale.h"

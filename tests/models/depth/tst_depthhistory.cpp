@@ -124,7 +124,7 @@ void DepthHistoryTest::anyRangeKeepsItsExtremes()
     PlainDepths plain(12 * pace);
     std::vector<DepthReadingOf> together;
     EpochMs at = someTime;
-    for (const EpochMs end = at + 30 * depthDay; at < end; at += pace) {
+    for (const EpochMs end = at + test::scaled(15, 30) * depthDay; at < end; at += pace) {
         if (random() % 200 == 0)
             at += EpochMs(random() % (3 * depthHour));
         together.push_back(plain.next(at, random));
@@ -133,7 +133,7 @@ void DepthHistoryTest::anyRangeKeepsItsExtremes()
     }
     QVERIFY(history.keep(together));
     for (int round = 0; round < test::scaled(30, 150); ++round) {
-        const EpochMs from = someTime - depthDay + EpochMs(random() % (31 * depthDay));
+        const EpochMs from = someTime - depthDay + EpochMs(random() % (test::scaled(16, 31) * depthDay));
         const EpochMs to = from + EpochMs(random() % (1ULL << (12 + random() % 20)));
         const int most = 1 + int(random() % 400);
         const auto curves = history.curves(plain.broker, {}, from, to, most);

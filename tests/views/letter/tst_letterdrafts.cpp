@@ -287,9 +287,10 @@ private Q_SLOTS:
         show(1);
         QTRY_VERIFY_WITH_TIMEOUT(m_pane->findChild<PayloadPanel *>()->hasPayload() && !editor()->isReadOnly(), 60'000);
         QTRY_VERIFY(editor()->isComposedCurrent());
+        editor()->goTo(editor()->typedText().indexOf(u"value"_s));
         test::LoopWatch watch;
         for (int i = 0; i < test::scaled(5, 80); ++i) {
-            QTest::keyClick(editor(), Qt::Key_Space);
+            QTest::keyClick(editor(), Qt::Key_X);
             QCoreApplication::processEvents();
         }
         QTRY_VERIFY_WITH_TIMEOUT(m_store->find(id(1)), 10'000);

@@ -100,7 +100,7 @@ void TestPayloadLarge::whichViewIsUsed_data()
     QTest::newRow("lines") << QByteArray("some words\n").repeated(test::scaled(5'000, 100'000)) << u"Text"_s << false;
     QTest::newRow("many lines") << QByteArray("some words\n").repeated(test::scaled(400'000, 500'000)) << u"Text"_s
                                 << true;
-    QTest::newRow("binary") << QByteArray(5'000'000, '\0') << u"Hex"_s << false;
+    QTest::newRow("binary") << QByteArray(test::scaled(300'000, 5'000'000), '\0') << u"Hex"_s << false;
 }
 
 void TestPayloadLarge::whichViewIsUsed()
@@ -126,7 +126,7 @@ void TestPayloadLarge::whichViewIsUsed()
 
 void TestPayloadLarge::whatIsEditedIsSent()
 {
-    const auto payload = json(5'000'000);
+    const auto payload = json(test::scaled(4'200'000, 5'000'000));
     openWith(payload);
     const auto place = payload.indexOf("8812", payload.size() / 2);
     typeAt(place, u"9"_s);
@@ -141,7 +141,7 @@ void TestPayloadLarge::whatIsEditedIsSent()
 
 void TestPayloadLarge::switchingKeepsTheEdit()
 {
-    const auto payload = json(5'000'000);
+    const auto payload = json(test::scaled(4'200'000, 5'000'000));
     openWith(payload);
     auto expected = payload;
     typeAt(3'000'000, u"x"_s);
@@ -166,7 +166,7 @@ void TestPayloadLarge::switchingKeepsTheEdit()
 
 void TestPayloadLarge::draftsAreKept()
 {
-    const auto payload = json(5'000'000);
+    const auto payload = json(test::scaled(4'200'000, 5'000'000));
     openWith(payload);
     typeAt(2'000'000, u"abc"_s);
     show(2); // before it is composed
@@ -184,7 +184,7 @@ void TestPayloadLarge::draftsAreKept()
 
 void TestPayloadLarge::revertAndUndo()
 {
-    const auto payload = json(5'000'000);
+    const auto payload = json(test::scaled(4'200'000, 5'000'000));
     openWith(payload);
     typeAt(100, u"abc"_s);
     QTRY_VERIFY_WITH_TIMEOUT(status().startsWith(u"3 bytes changed"_s), 20'000);
@@ -198,7 +198,7 @@ void TestPayloadLarge::revertAndUndo()
 //! Where, when a worker has read all of it.
 void TestPayloadLarge::whatIsNotJsonIsTold()
 {
-    auto payload = json(5'000'000);
+    auto payload = json(test::scaled(4'200'000, 5'000'000));
     payload.replace(payload.size() - 100, 1, "\x01");
     openWith(payload);
     QVERIFY(large()->isVisible());
@@ -212,7 +212,7 @@ void TestPayloadLarge::whatIsNotJsonIsTold()
 
 void TestPayloadLarge::brokenByAnEdit()
 {
-    const auto payload = json(5'000'000);
+    const auto payload = json(test::scaled(4'200'000, 5'000'000));
     openWith(payload);
     typeAt(0, u"{"_s);
     QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>(u"payloadError"_s)->isVisible(), 20'000);
@@ -228,7 +228,7 @@ void TestPayloadLarge::brokenByAnEdit()
 
 void TestPayloadLarge::invalidBytesAreSentAsTheyCame()
 {
-    auto payload = json(5'000'000);
+    auto payload = json(test::scaled(4'200'000, 5'000'000));
     const QByteArray odd("\xff\xc3(\xed\xa0\x80\r", 7);
     payload.replace(4'000'000, odd.size(), odd);
     openWith(payload);
@@ -246,7 +246,7 @@ void TestPayloadLarge::invalidBytesAreSentAsTheyCame()
 void TestPayloadLarge::fieldsStepBack()
 {
     m_letters[2].payload = Slice::of(QByteArray("a\0b", 3));
-    openWith(json(5'000'000));
+    openWith(json(test::scaled(4'200'000, 5'000'000)));
     showAs(u"Fields"_s);
     QVERIFY(find<PlainLabel>(u"fieldsNote"_s)->fullText().contains(u"too long"_s));
     show(2);
@@ -259,16 +259,16 @@ void TestPayloadLarge::fieldsStepBack()
 
 void TestPayloadLarge::findingAndPosition()
 {
-    openWith(json(5'000'000));
-    large()->goTo(4'500'000);
-    QTRY_VERIFY(status().contains(u"Ln 1, byte 4,500,000"_s));
+    openWith(json(test::scaled(4'200'000, 5'000'000)));
+    large()->goTo(4'000'000);
+    QTRY_VERIFY(status().contains(u"Ln 1, byte 4,000,000"_s));
     QTest::keyClick(large(), Qt::Key_F, Qt::ControlModifier);
     auto *field = find<QLineEdit>(u"largeFindText"_s);
     QVERIFY(field->isVisible());
     QTest::keyClicks(field, u"NAME OF"_s);
     QTRY_VERIFY_WITH_TIMEOUT(find<PlainLabel>(u"largeFindCount"_s)->fullText().contains(u" of "_s), 20'000);
     QCOMPARE(large()->selectedBytes(), QByteArray("name of"));
-    QVERIFY(large()->cursor() > 4'500'000);
+    QVERIFY(large()->cursor() > 4'000'000);
 }
 
 //! What is shown before it is sent is what is around the differences.
@@ -292,7 +292,7 @@ void TestPayloadLarge::theComparisonIsShort()
 
 void TestPayloadLarge::onlyTheLastEditIsComposed()
 {
-    const auto payload = json(5'000'000);
+    const auto payload = json(test::scaled(4'200'000, 5'000'000));
     PayloadController controller;
     QSignalSpy looked(&controller, &PayloadController::looksChanged);
     controller.setDocument(PayloadDocument(payload));
@@ -321,7 +321,7 @@ void TestPayloadLarge::onlyTheLastEditIsComposed()
 
 void TestPayloadLarge::fortyMegabytesDoNotStopTheLoop()
 {
-    const auto payload = json(scaled(5'000'000, 40'000'000));
+    const auto payload = json(scaled(4'200'000, 40'000'000));
     m_letters[0].payload = Slice::of(payload);
     open();
     show(2);

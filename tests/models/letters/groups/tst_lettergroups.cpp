@@ -78,7 +78,7 @@ private Q_SLOTS:
         for (quint32 seed = 1; seed <= test::scaled(1U, 2U); ++seed) {
             for (const int threads : {1, 3}) {
                 m_pool.setMaxThreadCount(threads);
-                const LetterSnapshot snapshot{.letters = test::mixedLetters(9000, seed)};
+                const LetterSnapshot snapshot{.letters = test::mixedLetters(test::scaled(4500, 9000), seed)};
                 for (const GroupBy &by : test::allGroupings()) {
                     qInfo("seed %u, %d threads, by %s", seed, threads, qPrintable(by.id()));
                     compare(test::grouped(snapshot, by, m_pool), Reference(snapshot, by));

@@ -156,9 +156,9 @@ void XmlDecoderTest::survivesHarm()
         = "<!DOCTYPE l [<!ENTITY a \"ha\"><!ENTITY b \"&a;&a;\"><!ENTITY x SYSTEM \"file:///nowhere\">]><l>&b;&x;</l>";
     QCOMPARE(decoder::decode(DecoderId::Xml, laughs)->bytes.size(), laughs.size() + 1);
 
-    const auto deep = QByteArray("<a>").repeated(100'000);
+    const auto deep = QByteArray("<a>").repeated(test::scaled(20'000, 100'000));
     QCOMPARE(fault(DecoderId::Xml, deep), Code::Truncated);
-    const auto closed = deep + QByteArray("</a>").repeated(100'000);
+    const auto closed = deep + QByteArray("</a>").repeated(test::scaled(20'000, 100'000));
     const auto decoded = decoder::decode(DecoderId::Xml, closed);
     QVERIFY(decoded);
     QVERIFY(decoded->bytes.size() < closed.size() + 2 * 100'000 * 201);
@@ -170,3 +170,4 @@ void XmlDecoderTest::survivesHarm()
 
 QTEST_GUILESS_MAIN(XmlDecoderTest)
 #include "tst_xmldecoder.moc"
+#include "support/scale.h"
