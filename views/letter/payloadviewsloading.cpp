@@ -205,10 +205,11 @@ void PayloadViews::setEditorText(const payloadtext::EditorText &text)
 
 void PayloadViews::applyEditable()
 {
-    m_hex->setEditable(mayEdit());
-    m_large->view()->setEditable(mayEdit() && !m_preparing);
+    const bool editable = mayEdit() && !m_preparing; // what is typed into the empty view would be lost
+    m_hex->setEditable(editable);
+    m_large->view()->setEditable(editable);
     if (!m_editor->isLoading())
-        m_editor->setReadOnly(!mayEdit() || !m_exact || !m_editor->base().isEditable());
+        m_editor->setReadOnly(!editable || !m_exact || !m_editor->base().isEditable());
 }
 
 //! What was being typed, as it was.

@@ -287,6 +287,7 @@ private Q_SLOTS:
         show(1);
         QTRY_VERIFY_WITH_TIMEOUT(m_pane->findChild<PayloadPanel *>()->hasPayload() && !editor()->isReadOnly(), 60'000);
         QTRY_VERIFY(editor()->isComposedCurrent());
+        QVERIFY(editor()->typedText().contains(u"value"_s)); // it was read-only until the payload was in it
         editor()->goTo(editor()->typedText().indexOf(u"value"_s));
         test::LoopWatch watch;
         for (int i = 0; i < test::scaled(5, 80); ++i) {
