@@ -8,12 +8,10 @@
   <summary>Read, repair and redrive dead letters of message brokers</summary>
   <description>
     <p>
-      Dead Letter Office is for support engineers. A consumer has given up on a message, and the message lies in a dead-letter
-      queue. The program shows which queues and consumer groups are affected, why each message died, and its payload as the
-      broker holds it; lets you repair one value without changing any other byte; and puts the message back, once, with the
-      truth about what happened.
+      Dead Letter Office is a tool for dead-letter queues. It shows which queues and consumer groups are affected and why each
+      message failed, edits a payload without changing its other bytes, and redrives messages without losing any.
     </p>
-    <p>It speaks with every generation of Queen MQ, and brings a practice broker to learn on.</p>
+    <p>It supports Queen MQ, Amazon SQS and EZGH Cloud Queues, and includes a practice broker.</p>
   </description>
   <launchable type="desktop-id">io.github.deadletteroffice.DeadLetterOffice.desktop</launchable>
   <developer id="io.github.deadletteroffice">
