@@ -57,7 +57,7 @@ private Q_SLOTS:
     //! A page name in lower case is a protocol note, or a path from the top of the project.
     void commentsCiteExistingSections()
     {
-        const QRegularExpression citation(uR"(([a-z][a-z0-9./-]*\.md)\b(?:,? (?:section )?(\d+(?:\.\d+)?)\b)?)"_s);
+        const QRegularExpression citation(uR"(\b([a-z][a-z0-9./-]*\.md)\b(?:,? (?:section )?(\d+(?:\.\d+)?)\b)?)"_s);
         int sections = 0;
         for (const QString &source : filesBelow({u"app"_s, u"models"_s, u"views"_s}, {u"*.h"_s, u"*.cpp"_s})) {
             for (const auto &match : citation.globalMatch(textOf(source))) {
