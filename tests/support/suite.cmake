@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 add_custom_target(test-suites)
+add_library(dlo_no_ubsan INTERFACE)
+target_compile_options(dlo_no_ubsan INTERFACE -fno-sanitize=undefined)
 add_compile_definitions($<$<BOOL:${DLO_SCALE_TESTS}>:DLO_SCALE_TESTS>)
 
 # What every test process gets. The timeout only ends a test that hangs.
@@ -41,9 +43,11 @@ function(dlo_add_test_batches target)
     endforeach()
     target_include_directories(${target} PRIVATE ${folder})
     target_link_libraries(${target} PRIVATE dlo_testmain dlo_testsupport dlo_options)
-    # The program is checked for undefined behaviour. Checking the tests too would double their compile time.
-    target_compile_options(${target} PRIVATE $<$<BOOL:${DLO_SANITIZE}>:-fno-sanitize=undefined>)
-    
+    if(DLO_SANITIZE)
+        # The program is checked for undefined behaviour; checking the tests too would only slow the build. Linking an
+        # interface puts the option after those of dlo_options.
+        target_link_libraries(${target} PRIVATE dlo_no_ubsan)
+    endif()
     dlo_use_precompiled(${target})
     add_dependencies(test-suites ${target})
 endfunction()
