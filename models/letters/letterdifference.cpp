@@ -61,7 +61,7 @@ LetterDifference compareLetters(const EntryList &entries, const std::vector<quin
         }
         const auto before = entries[*found].letter();
         auto merged = withKnown(letter.letter(), after[*found] ? after[*found].letter() : before);
-        after[*found] = looksSame(merged, before) ? entries[*found] : LetterStore::Entry::of(std::move(merged));
+        after[*found] = looksSame(merged, before) ? entries[*found] : LetterStore::Entry::of(merged);
     }
     // Packed anew: otherwise a few new letters would keep the whole of the newer list in memory.
     difference.added = LetterStore::Entry::ofAll(std::move(added));

@@ -40,7 +40,7 @@ foreach(source IN LISTS SOURCES)
         list(APPEND headers "\"fuzz/replay.h\"")
         set(entry "dlo::fuzz::replayMain<LLVMFuzzerTestOneInput>")
     endif()
-    string(CONCAT body "namespace in_${name} {\n#include \"${source}\"\n"
+    string(CONCAT body "namespace in_${name} {\n#include \"${source}\" // NOLINT(bugprone-suspicious-include)\n"
         "const bool registered = dlo::test::registerTest(\"${name}\", ${entry});\n}\n")
     cmake_path(RELATIVE_PATH source BASE_DIRECTORY ${root})
     if(source IN_LIST tidy_exempt)

@@ -97,7 +97,7 @@ QList<HiddenCharacters::Run> HiddenCharacters::runs(QStringView text)
         }
         const bool pair = unit.isHighSurrogate() && i + 1 < text.size() && text.at(i + 1).isLowSurrogate();
         const auto size = pair ? 2 : 1;
-        const char32_t c = pair ? QChar::surrogateToUcs4(unit, text.at(i + 1)) : unit.unicode();
+        const char32_t c = pair ? QChar::surrogateToUcs4(unit, text.at(i + 1)) : char32_t(unit.unicode());
         if (isShown(c)) {
             if (result.isEmpty() || result.last().from + result.last().size != i)
                 result.append({.from = i});

@@ -63,7 +63,6 @@ private:
     QPushButton *m_giveUp;
     QTimer m_later; //!< the journal changes often while a run goes on
     bool m_reading = false;
-    bool m_chosen = false; //!< by the person, or the first interrupted one for her
 };
 
 } // namespace dlo
