@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # The icons, drawn for this program: lines of 1.75 on a field of 24. "currentColor" is replaced by a colour of the palette when
-# they are painted (views/window/icons.h). Found as ":/icons/<name>.svg"; whoever links dlo_resources gets them.
+# they are painted (views/common/icons.h). Found as ":/icons/<name>.svg"; whoever links dlo_resources gets them.
 # (qt_add_resources hands the compiled data of a static library on to whatever links it, so no Q_INIT_RESOURCE is needed.)
 add_library(dlo_resources STATIC)
 set_target_properties(dlo_resources PROPERTIES LINKER_LANGUAGE CXX)

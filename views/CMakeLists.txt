@@ -1,10 +1,16 @@
-# Widgets only. Include root: the project's folder ("views/letterpane.h").
+# Widgets only. Include root: the project's folder ("views/letter/letterpane.h").
 add_subdirectory(common)
 add_subdirectory(depth)
 add_subdirectory(editor)
+add_subdirectory(payload)
+add_subdirectory(send)
 add_subdirectory(letter)
 add_subdirectory(redrive)
 add_subdirectory(trash)
 add_subdirectory(alerts)
 add_subdirectory(groups)
+add_subdirectory(connections)
+add_subdirectory(list)
+add_subdirectory(export)
+add_subdirectory(drafts)
 add_subdirectory(window)

@@ -12,8 +12,8 @@
 #include "session/workspace.h"
 #include "tour/hand.h"
 #include "tour/tourpalette.h"
-#include "views/letter/carefuldialog.h"
-#include "views/letter/readingtime.h"
+#include "views/send/carefuldialog.h"
+#include "views/send/readingtime.h"
 #include "views/window/mainwindow.h"
 
 #include <QCoroTimer>

@@ -17,7 +17,7 @@
 #include "session/secretstore.h"
 #include "session/workspace.h"
 #include "views/window/mainwindow.h"
-#include "views/window/lettertableview.h"
+#include "views/list/lettertableview.h"
 
 #include <QApplication>
 #include <QElapsedTimer>

@@ -7,8 +7,8 @@
 // broker that it is a part of included; rss_edited_per_payload_byte: after a key was typed into it. Medians.
 
 #include "views/editor/largetextview.h"
-#include "views/letter/payloadeditor.h"
-#include "views/letter/payloadpanel.h"
+#include "views/payload/payloadeditor.h"
+#include "views/payload/payloadpanel.h"
 
 #include <QAbstractScrollArea>
 #include <QApplication>

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "redrive/preflight.h"
-#include "views/letter/preflightpanel.h"
+#include "views/send/preflightpanel.h"
 
 #include <QTest>
 

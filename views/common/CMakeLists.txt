@@ -2,12 +2,12 @@ dlo_add_library(NAME views_common ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
         alertsentences.cpp
         alertsentences.h
-        brokersentences.cpp
-        brokersentences.h
         badge.cpp
         badge.h
         banner.cpp
         banner.h
+        brokersentences.cpp
+        brokersentences.h
         changesentences.cpp
         changesentences.h
         checkbox.cpp
@@ -16,35 +16,40 @@ dlo_add_library(NAME views_common ROOT ${PROJECT_SOURCE_DIR}
         colours.h
         decodersentences.cpp
         decodersentences.h
-        fieldlimit.cpp
-        fieldlimit.h
         fidelitysentences.cpp
         fidelitysentences.h
+        fieldlimit.cpp
+        fieldlimit.h
         formats.cpp
+        growtofit.h
         headersentences.cpp
         headersentences.h
-        jsonerrors.cpp
+        icons.cpp
+        icons.h
         journalsentences.cpp
-        growtofit.h
+        jsonerrors.cpp
+        moveverdicts.cpp
         plainlabel.cpp
         plainlabel.h
-        preflightsentences.cpp preflightsentences.h
+        plaintextdelegate.cpp
+        plaintextdelegate.h
+        preflightsentences.cpp
+        preflightsentences.h
+        purgeverdicts.cpp
         schemasentences.cpp
         searchsentences.cpp
         searchsentences.h
         sentences.cpp
         sentences.h
-        moveverdicts.cpp
-        purgeverdicts.cpp
-        verdictparts.h
+        sentencescontext.h
         timerange.cpp
         timerange.h
         traycolours.h
-        sentencescontext.h
+        verdictparts.h
         verdicts.cpp
         verdictsdone.cpp
         visibledelegate.h
         visiblelines.h
         visibletext.cpp
         visibletext.h
-    LINK dlo_plan dlo_session Qt6::Widgets)
+    LINK dlo_plan dlo_session dlo_resources Qt6::Svg Qt6::Widgets)

@@ -1,53 +1,13 @@
 dlo_add_library(NAME views_letter ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
-        carefuldialog.cpp
-        carefuldialog.h
-        deletedialog.cpp
-        deletedialog.h
         detailsview.cpp
         detailsview.h
-        diffcolumn.cpp
-        diffcolumn.h
-        difflines.cpp
-        difflines.h
-        diffview.cpp
-        diffview.h
         draftrecords.cpp
         draftrecords.h
-        drafts.cpp
-        drafts.h
-        effectsview.cpp
-        effectsview.h
-        entrytexts.cpp
-        entrytexts.h
-        fidelityview.cpp
-        fidelityview.h
-        fieldsmodel.cpp
-        fieldsmodel.h
-        fieldsview.cpp
-        fieldsview.h
-        headerchangesview.cpp
-        headerchangesview.h
-        headerdelegate.cpp
-        headerdelegate.h
-        headersview.cpp
-        headersview.h
-        headersviewactions.cpp
-        headervalueeditor.cpp
-        headervalueeditor.h
-        hexlayout.cpp
         historytexts.cpp
         historytexts.h
         historyview.cpp
         historyview.h
-        hexlayout.h
-        hexview.cpp
-        hexview.h
-        hexviewkeys.cpp
-        jsonhighlighter.cpp
-        jsonhighlighter.h
-        keysdialog.cpp
-        keysdialog.h
         letteractions.cpp
         letteractions.h
         letterheading.cpp
@@ -59,41 +19,6 @@ dlo_add_library(NAME views_letter ROOT ${PROJECT_SOURCE_DIR}
         letterpanekeys.cpp
         letterpanelayout.cpp
         letterpanesending.cpp
-        payloadbar.cpp
-        payloadbar.h
-        payloadcontroller.cpp
-        payloadcontroller.h
-        payloadeditor.cpp
-        payloadeditor.h
-        payloadpanel.cpp
-        payloadpanel.h
-        payloadtext.cpp
-        payloadtext.h
-        payloadviews.cpp
-        payloadviews.h
-        payloadviewslarge.cpp
-        payloadviewsloading.cpp
-        preflightpanel.cpp preflightpanel.h
-        questiondialog.cpp
-        questiondialog.h
-        readingtime.cpp
-        readingtime.h
-        redriveflow.cpp
-        redriveflow.h
-        schemaview.cpp
-        schemaview.h
-        schemaviewmenu.cpp
-        senddialog.cpp
-        senddialog.h
-        senddialogheaders.cpp
         sentbefore.cpp
         sentbefore.h
-        storedsentence.cpp
-        storedsentence.h
-        unfinishedbatchpane.cpp
-        unfinishedbatchpane.h
-        unfinisheddialog.cpp
-        unfinisheddialog.h
-        unlockdialog.cpp
-        unlockdialog.h
-    LINK dlo_views_editor dlo_archive KF6::SyntaxHighlighting)
+    LINK dlo_views_send dlo_archive)

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "drafts/draftrecord.h"
-#include "views/letter/drafts.h"
+#include "views/payload/drafts.h"
 
 #include <expected>
 

@@ -5,7 +5,7 @@
 
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"
-#include "views/letter/entrytexts.h"
+#include "views/send/entrytexts.h"
 
 #include <QCoreApplication>
 

@@ -8,7 +8,7 @@
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
-#include "views/letter/entrytexts.h"
+#include "views/send/entrytexts.h"
 #include "views/letter/historytexts.h"
 
 #include <QCoroFuture>

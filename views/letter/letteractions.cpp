@@ -5,7 +5,7 @@
 
 #include "session/session.h"
 #include "views/common/sentences.h"
-#include "views/letter/entrytexts.h"
+#include "views/send/entrytexts.h"
 
 #include <QAction>
 #include <QClipboard>

@@ -9,15 +9,15 @@
 #include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
 #include "views/letter/detailsview.h"
-#include "views/letter/headersview.h"
+#include "views/payload/headersview.h"
 #include "views/letter/historyview.h"
 #include "views/letter/sentbefore.h"
 #include "views/letter/letteractions.h"
 #include "views/letter/letterheading.h"
-#include "views/letter/payloadpanel.h"
-#include "views/letter/redriveflow.h"
-#include "views/letter/schemaview.h"
-#include "views/letter/unfinisheddialog.h"
+#include "views/payload/payloadpanel.h"
+#include "views/send/redriveflow.h"
+#include "views/payload/schemaview.h"
+#include "views/send/unfinisheddialog.h"
 
 #include <QAction>
 #include <QDateTime>

@@ -7,8 +7,8 @@
 #include "payload/envelope.h"
 #include "redrive/verdict.h"
 #include "views/common/sentences.h"
-#include "views/letter/drafts.h"
-#include "views/letter/payloadviews.h"
+#include "views/payload/drafts.h"
+#include "views/payload/payloadviews.h"
 
 #include <QCoroTask>
 #include <QHash>

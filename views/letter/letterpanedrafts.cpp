@@ -12,9 +12,9 @@
 #include "views/common/visibletext.h"
 #include "views/letter/detailsview.h"
 #include "views/letter/draftrecords.h"
-#include "views/letter/headersview.h"
+#include "views/payload/headersview.h"
 #include "views/letter/letterpane.h"
-#include "views/letter/payloadpanel.h"
+#include "views/payload/payloadpanel.h"
 
 #include <QAction>
 #include <QCoroFuture>

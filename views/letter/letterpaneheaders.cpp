@@ -6,7 +6,7 @@
 #include "session/session.h"
 #include "views/common/banner.h"
 #include "views/common/sentences.h"
-#include "views/letter/headersview.h"
+#include "views/payload/headersview.h"
 #include "views/letter/letterpane.h"
 
 #include <QDateTime>

@@ -9,10 +9,10 @@
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"
 #include "views/letter/detailsview.h"
-#include "views/letter/keysdialog.h"
+#include "views/payload/keysdialog.h"
 #include "views/letter/letterpane.h"
-#include "views/letter/payloadeditor.h"
-#include "views/letter/payloadpanel.h"
+#include "views/payload/payloadeditor.h"
+#include "views/payload/payloadpanel.h"
 
 #include <QAction>
 #include <QtConcurrentRun>

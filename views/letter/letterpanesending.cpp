@@ -6,12 +6,12 @@
 #include "session/session.h"
 #include "views/common/banner.h"
 #include "views/common/sentences.h"
-#include "views/letter/headersview.h"
+#include "views/payload/headersview.h"
 #include "views/letter/letteractions.h"
 #include "views/letter/letterpane.h"
-#include "views/letter/payloadcontroller.h"
-#include "views/letter/payloadpanel.h"
-#include "views/letter/redriveflow.h"
+#include "views/payload/payloadcontroller.h"
+#include "views/payload/payloadpanel.h"
+#include "views/send/redriveflow.h"
 
 #include <QAction>
 #include <QTabWidget>

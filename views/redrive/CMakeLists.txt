@@ -9,6 +9,12 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         lookthrough.h
         manyflow.cpp
         manyflow.h
+        movedialog.cpp
+        movedialog.h
+        movepane.cpp
+        movepane.h
+        movetexts.cpp
+        movetexts.h
         paceform.cpp
         paceform.h
         plandialog.cpp
@@ -21,12 +27,6 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         planflow.h
         plantexts.cpp
         plantexts.h
-        movedialog.cpp
-        movedialog.h
-        movepane.cpp
-        movepane.h
-        movetexts.cpp
-        movetexts.h
         policydialog.cpp
         policydialog.h
         progressdialog.cpp
@@ -35,20 +35,20 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         progresspane.h
         purgedialog.cpp
         purgedialog.h
-        runpane.cpp
-        runpane.h
+        runcontext.h
+        runline.cpp
+        runline.h
         runlistmodel.cpp
         runlistmodel.h
+        runpane.cpp
+        runpane.h
         runrecordtexts.cpp
         runsdialog.cpp
         runsdialog.h
         runsflow.cpp
         runsflow.h
-        runline.cpp
-        runline.h
         runtablemodel.cpp
         runtablemodel.h
-        runcontext.h
         runtexts.cpp
         runtexts.h
         samplepreview.cpp
@@ -61,4 +61,4 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         sentbeforeform.h
         startform.cpp
         startform.h
-    LINK dlo_views_letter dlo_change dlo_plan)
+    LINK dlo_views_send dlo_change dlo_plan)

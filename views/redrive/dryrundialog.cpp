@@ -10,9 +10,9 @@
 #include "views/redrive/planfiletexts.h"
 #include "views/redrive/runtablemodel.h"
 #include "views/redrive/runtexts.h"
-#include "views/letter/diffview.h"
-#include "views/letter/effectsview.h"
-#include "views/letter/payloadtext.h"
+#include "views/payload/diffview.h"
+#include "views/send/effectsview.h"
+#include "views/payload/payloadtext.h"
 #include "views/common/preflightsentences.h"
 #include "views/common/visibletext.h"
 

@@ -6,7 +6,7 @@
 #include "plan/savedplan.h"
 #include "session/session.h"
 #include "views/common/sentences.h"
-#include "views/letter/questiondialog.h"
+#include "views/send/questiondialog.h"
 #include "views/redrive/plandialog.h"
 #include "views/redrive/runpane.h"
 #include "views/redrive/runtexts.h"

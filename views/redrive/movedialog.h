@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/moves.h"
-#include "views/letter/carefuldialog.h"
+#include "views/send/carefuldialog.h"
 
 #include <QPointer>
 

@@ -7,7 +7,7 @@
 #include "change/change.h"
 #include "plan/savedplan.h"
 #include "redrive/redriveplan.h"
-#include "views/letter/carefuldialog.h"
+#include "views/send/carefuldialog.h"
 
 #include <QMap>
 #include <QPointer>

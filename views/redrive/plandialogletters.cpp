@@ -20,7 +20,7 @@
 #include "redrive/fidelity.h"
 #include "brokers/queueroles.h"
 #include "views/common/preflightsentences.h"
-#include "views/letter/preflightpanel.h"
+#include "views/send/preflightpanel.h"
 
 #include <QCheckBox>
 #include <QDeadlineTimer>

@@ -12,7 +12,7 @@
 #include "views/redrive/paceform.h"
 #include "views/redrive/samplesview.h"
 #include "views/redrive/sentbeforeform.h"
-#include "views/letter/preflightpanel.h"
+#include "views/send/preflightpanel.h"
 
 #include <QCheckBox>
 #include <QDialogButtonBox>

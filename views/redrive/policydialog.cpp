@@ -8,7 +8,7 @@
 #include "views/common/sentences.h"
 #include "views/common/visibledelegate.h"
 #include "views/common/visibletext.h"
-#include "views/letter/questiondialog.h"
+#include "views/send/questiondialog.h"
 #include "views/common/growtofit.h"
 
 #include <QComboBox>

@@ -6,7 +6,7 @@
 #include "redrive/journal.h"
 #include "session/session.h"
 #include "views/common/sentences.h"
-#include "views/letter/questiondialog.h"
+#include "views/send/questiondialog.h"
 #include "views/redrive/runsdialog.h"
 #include "views/redrive/runtexts.h"
 

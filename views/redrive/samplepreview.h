@@ -5,7 +5,7 @@
 
 #include "brokers/broker.h"
 #include "change/change.h"
-#include "views/letter/payloadtext.h"
+#include "views/payload/payloadtext.h"
 
 namespace dlo {
 

@@ -8,7 +8,7 @@
 #include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"
-#include "views/letter/diffview.h"
+#include "views/payload/diffview.h"
 #include "views/common/changesentences.h"
 #include "views/redrive/samplepreview.h"
 #include "views/redrive/lookthrough.h"

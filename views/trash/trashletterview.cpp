@@ -9,12 +9,12 @@
 #include "views/common/visibletext.h"
 #include "views/editor/editorpane.h"
 #include "views/letter/detailsview.h"
-#include "views/letter/entrytexts.h"
-#include "views/letter/headersview.h"
+#include "views/send/entrytexts.h"
+#include "views/payload/headersview.h"
 #include "views/letter/historytexts.h"
 #include "views/letter/historyview.h"
-#include "views/letter/payloadeditor.h"
-#include "views/letter/payloadviews.h"
+#include "views/payload/payloadeditor.h"
+#include "views/payload/payloadviews.h"
 #include "views/trash/trashtexts.h"
 
 #include <QTabWidget>

@@ -6,77 +6,30 @@ dlo_add_library(NAME views_window ROOT ${PROJECT_SOURCE_DIR}
         alertsflow.h
         alerttray.cpp
         alerttray.h
+        autorefreshflow.cpp
+        autorefreshflow.h
         busyquestion.cpp
         busyquestion.h
         closingflow.cpp
         closingflow.h
         closingquestion.cpp
         closingquestion.h
-        connectionband.cpp
-        connectionband.h
         connectioncontroller.cpp
         connectioncontroller.h
-        connectiondialog.cpp
-        connectiondialog.h
-        autorefreshflow.cpp
-        autorefreshflow.h
-        brokeroptions.cpp
-        brokeroptions.h
-        credentialtexts.cpp
-        credentialtexts.h
-        connectionform.cpp
-        connectionform.h
-        connectiontreepane.cpp
-        connectiontreepane.h
-        connectiontreeproxy.cpp
-        connectiontreeproxy.h
-        credentialdialog.cpp
-        credentialdialog.h
         depthflow.cpp
         depthflow.h
-        draftsdialog.cpp
-        draftsdialog.h
-        draftsnotice.cpp
-        draftsnotice.h
-        exportdialog.cpp
-        exportdialog.h
-        exportdialoglayout.cpp
         exportflow.cpp
         exportflow.h
-        expirynotice.cpp
-        expirynotice.h
-        exporttexts.cpp
-        exporttexts.h
-        failedchip.cpp
-        failedchip.h
-        filefield.cpp
-        filefield.h
-        filterbar.cpp
-        filterbar.h
-        filtermenu.cpp
-        filtermenu.h
-        filternamedialog.cpp
-        filternamedialog.h
         groupsflow.cpp
         groupsflow.h
         helpdialogs.cpp
         helpdialogs.h
-        icons.cpp
-        icons.h
-        lettercolumns.cpp
-        lettercolumns.h
-        lettercopy.cpp
-        lettercopy.h
-        lettercsvcolumns.cpp
-        lettercsvcolumns.h
-        letterspane.cpp
-        letterspane.h
         journalnotice.cpp
         journalnotice.h
         keepasidedialog.cpp
         keepasidedialog.h
-        lettertableview.cpp
-        lettertableview.h
+        lettercopy.cpp
+        lettercopy.h
         mainwindow.cpp
         mainwindow.h
         mainwindowalerts.cpp
@@ -85,44 +38,22 @@ dlo_add_library(NAME views_window ROOT ${PROJECT_SOURCE_DIR}
         memoryflow.h
         menus.cpp
         menus.h
-        overviewflow.cpp
-        overviewflow.h
-        payloadcolumndialog.cpp
-        payloadcolumndialog.h
-        plaintextdelegate.cpp
-        plaintextdelegate.h
         moveflow.cpp
         moveflow.h
+        overviewflow.cpp
+        overviewflow.h
         purgeflow.cpp
         purgeflow.h
-        readnotice.cpp
-        readnotice.h
         runactions.cpp
         runactions.h
-        searchline.cpp
-        searchline.h
-        searchsuggester.cpp
-        searchsuggester.h
-        selectiontexts.cpp
-        selectiontexts.h
-        startpage.cpp
-        startpage.h
         textzoom.cpp
         textzoom.h
         trayicon.cpp
         trayicon.h
-        treerowdelegate.cpp
-        treerowdelegate.h
-        treerowdepths.cpp
-        treerowdepths.h
-        urlinput.cpp
-        urlinput.h
-        wideselection.cpp
-        wideselection.h
         windowactions.cpp
         windowactions.h
         windownotice.cpp
         windownotice.h
         windowstyle.cpp
         windowstyle.h
-    LINK dlo_views_redrive dlo_views_trash dlo_views_depth dlo_views_alerts dlo_views_groups dlo_exchange dlo_resources Qt6::Svg)
+    LINK dlo_views_alerts dlo_views_connections dlo_views_drafts dlo_views_export dlo_views_trash)

@@ -7,8 +7,8 @@
 #include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
 #include "views/common/visiblelines.h"
-#include "views/window/icons.h"
-#include "views/window/plaintextdelegate.h"
+#include "views/common/icons.h"
+#include "views/common/plaintextdelegate.h"
 
 #include <QAction>
 #include <QClipboard>

@@ -6,7 +6,7 @@
 #include "session/workspace.h"
 #include "views/alerts/alertrulesdialog.h"
 #include "views/alerts/alertspane.h"
-#include "views/window/connectiontreepane.h"
+#include "views/connections/connectiontreepane.h"
 #include "views/window/windowactions.h"
 #include "watch/alertwatch.h"
 

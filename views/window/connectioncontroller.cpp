@@ -7,10 +7,10 @@
 #include "session/profilestore.h"
 #include "session/workspace.h"
 #include "views/common/visibletext.h"
-#include "views/letter/unlockdialog.h"
+#include "views/send/unlockdialog.h"
 #include "views/window/busyquestion.h"
-#include "views/window/connectiondialog.h"
-#include "views/window/credentialdialog.h"
+#include "views/connections/connectiondialog.h"
+#include "views/connections/credentialdialog.h"
 #include "views/window/windowactions.h"
 
 #include <QLocale>

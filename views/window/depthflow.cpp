@@ -10,7 +10,7 @@
 #include "views/common/visibletext.h"
 #include "views/depth/depthpane.h"
 #include "views/depth/runmarks.h"
-#include "views/window/letterspane.h"
+#include "views/list/letterspane.h"
 #include "views/window/overviewflow.h"
 #include "watch/alertwatch.h"
 

@@ -5,11 +5,11 @@
 
 #include "exchange/letterline.h"
 #include "session/session.h"
-#include "views/window/exportdialog.h"
-#include "views/window/lettercolumns.h"
-#include "views/window/lettercsvcolumns.h"
-#include "views/window/letterspane.h"
-#include "views/window/lettertableview.h"
+#include "views/export/exportdialog.h"
+#include "views/list/lettercolumns.h"
+#include "views/export/lettercsvcolumns.h"
+#include "views/list/letterspane.h"
+#include "views/list/lettertableview.h"
 #include "views/window/windowactions.h"
 
 #include <QAction>

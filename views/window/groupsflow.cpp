@@ -8,8 +8,8 @@
 #include "session/workspace.h"
 #include "views/groups/grouprows.h"
 #include "views/groups/groupspane.h"
-#include "views/window/letterspane.h"
-#include "views/window/lettertableview.h"
+#include "views/list/letterspane.h"
+#include "views/list/lettertableview.h"
 
 #include <utility>
 

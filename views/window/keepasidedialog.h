@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "views/letter/carefuldialog.h"
+#include "views/send/carefuldialog.h"
 
 namespace dlo {
 

@@ -6,8 +6,8 @@
 #include "session/session.h"
 #include "views/common/sentences.h"
 #include "views/window/exportflow.h"
-#include "views/window/letterspane.h"
-#include "views/window/lettertableview.h"
+#include "views/list/letterspane.h"
+#include "views/list/lettertableview.h"
 #include "views/window/windowactions.h"
 
 #include <QAction>

@@ -9,7 +9,7 @@
 #include "views/window/alertsflow.h"
 #include "views/window/alerttray.h"
 #include "views/window/connectioncontroller.h"
-#include "views/window/connectiontreepane.h"
+#include "views/connections/connectiontreepane.h"
 #include "views/window/depthflow.h"
 #include "views/window/windowactions.h"
 

@@ -4,7 +4,7 @@
 #include "views/window/menus.h"
 
 #include "views/letter/letteractions.h"
-#include "views/window/icons.h"
+#include "views/common/icons.h"
 #include "views/window/windowactions.h"
 
 #include <QCoreApplication>

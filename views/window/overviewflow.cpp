@@ -5,7 +5,7 @@
 
 #include "views/depth/overviewpast.h"
 #include "views/depth/overviewwindow.h"
-#include "views/window/connectiontreepane.h"
+#include "views/connections/connectiontreepane.h"
 
 #include <QAction>
 #include <QSettings>

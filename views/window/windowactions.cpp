@@ -3,7 +3,7 @@
 
 #include "views/window/windowactions.h"
 
-#include "views/window/icons.h"
+#include "views/common/icons.h"
 
 namespace dlo {
 

@@ -3,7 +3,7 @@
 
 #include "views/window/windowstyle.h"
 
-#include "views/window/icons.h"
+#include "views/common/icons.h"
 
 using namespace Qt::StringLiterals;
 

@@ -6,7 +6,7 @@
 #include "support/loopwatch.h"
 #include "views/common/plainlabel.h"
 #include "views/editor/editorpane.h"
-#include "views/letter/payloadeditor.h"
+#include "views/payload/payloadeditor.h"
 
 #include <QAbstractButton>
 #include <QLineEdit>

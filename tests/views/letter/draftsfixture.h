@@ -6,7 +6,7 @@
 #include "drafts/draftstore.h"
 #include "letterfixture.h"
 #include "support/await.h"
-#include "views/letter/payloadpanel.h"
+#include "views/payload/payloadpanel.h"
 
 #include <QDir>
 #include <QFile>

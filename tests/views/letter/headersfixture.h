@@ -4,7 +4,7 @@
 #pragma once
 
 #include "letters/headersmodel.h"
-#include "views/letter/headersview.h"
+#include "views/payload/headersview.h"
 
 #include <QAction>
 #include <QApplication>

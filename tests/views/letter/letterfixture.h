@@ -6,11 +6,11 @@
 #include "redrive/journal.h"
 #include "session/session.h"
 #include "support/fakebroker.h"
-#include "views/letter/carefuldialog.h"
+#include "views/send/carefuldialog.h"
 #include "views/letter/letteractions.h"
 #include "views/letter/letterpane.h"
-#include "views/letter/payloadeditor.h"
-#include "views/letter/readingtime.h"
+#include "views/payload/payloadeditor.h"
+#include "views/send/readingtime.h"
 #include "support/preflightwait.h"
 
 #include <QAction>

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "support/loopwatch.h"
-#include "views/letter/diffcolumn.h"
-#include "views/letter/diffview.h"
+#include "views/payload/diffcolumn.h"
+#include "views/payload/diffview.h"
 
 #include <QLabel>
 #include <QScrollBar>

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "support/loopwatch.h"
-#include "views/letter/fieldsmodel.h"
-#include "views/letter/fieldsview.h"
-#include "views/letter/payloadeditor.h"
+#include "views/payload/fieldsmodel.h"
+#include "views/payload/fieldsview.h"
+#include "views/payload/payloadeditor.h"
 
 #include <QAbstractItemModelTester>
 #include <QAction>

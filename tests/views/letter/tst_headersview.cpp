@@ -3,7 +3,7 @@
 
 #include "headersfixture.h"
 
-#include "views/letter/headervalueeditor.h"
+#include "views/payload/headervalueeditor.h"
 
 #include <QComboBox>
 #include <QLineEdit>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "support/loopwatch.h"
-#include "views/letter/hexview.h"
+#include "views/payload/hexview.h"
 
 #include <QClipboard>
 #include <QGuiApplication>

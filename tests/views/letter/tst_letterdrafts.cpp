@@ -7,8 +7,8 @@
 #include "views/common/banner.h"
 #include "views/editor/largetextview.h"
 #include "views/letter/letterheading.h"
-#include "views/letter/payloadpanel.h"
-#include "views/letter/senddialog.h"
+#include "views/payload/payloadpanel.h"
+#include "views/send/senddialog.h"
 
 #include <QSignalSpy>
 #include <QToolButton>

@@ -5,7 +5,7 @@
 
 #include "support/loopwatch.h"
 #include "views/editor/largetextview.h"
-#include "views/letter/payloadviews.h"
+#include "views/payload/payloadviews.h"
 
 #include <QLabel>
 #include <QSignalSpy>

@@ -6,8 +6,8 @@
 #include "payload/envelope.h"
 #include "session/decryptionkeys.h"
 #include "session/secretstore.h"
-#include "views/letter/effectsview.h"
-#include "views/letter/keysdialog.h"
+#include "views/send/effectsview.h"
+#include "views/payload/keysdialog.h"
 
 #include <QCheckBox>
 #include <QComboBox>

@@ -5,7 +5,7 @@
 
 #include "session/schemastore.h"
 #include "views/editor/problems.h"
-#include "views/letter/schemaview.h"
+#include "views/payload/schemaview.h"
 
 #include <QComboBox>
 #include <QFileDialog>

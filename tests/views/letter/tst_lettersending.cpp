@@ -5,9 +5,9 @@
 
 #include "views/common/fieldlimit.h"
 #include "views/common/sentences.h"
-#include "views/letter/diffview.h"
-#include "views/letter/effectsview.h"
-#include "views/letter/senddialog.h"
+#include "views/payload/diffview.h"
+#include "views/send/effectsview.h"
+#include "views/send/senddialog.h"
 
 #include <QApplication>
 #include <QCheckBox>

@@ -3,7 +3,7 @@
 
 #include "support/loopwatch.h"
 #include "views/common/colours.h"
-#include "views/letter/payloadeditor.h"
+#include "views/payload/payloadeditor.h"
 
 #include <QApplication>
 #include <QClipboard>

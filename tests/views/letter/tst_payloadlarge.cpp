@@ -6,8 +6,8 @@
 #include "support/loopwatch.h"
 #include "views/common/plainlabel.h"
 #include "views/editor/largetextview.h"
-#include "views/letter/hexview.h"
-#include "views/letter/payloadviews.h"
+#include "views/payload/hexview.h"
+#include "views/payload/payloadviews.h"
 
 #include <QComboBox>
 #include <QInputMethodEvent>

@@ -5,7 +5,7 @@
 
 #include "payload/decode/decoder.h"
 #include "support/loopwatch.h"
-#include "views/letter/hexview.h"
+#include "views/payload/hexview.h"
 
 #include <QComboBox>
 #include <QFileDialog>

@@ -6,7 +6,7 @@
 #include "plan/savedplan.h"
 #include "redrive/planasks.h"
 #include "support/await.h"
-#include "views/letter/diffview.h"
+#include "views/payload/diffview.h"
 #include "support/thawed.h"
 
 #include <QCheckBox>

@@ -3,9 +3,9 @@
 
 #include "manyfixture.h"
 
-#include "views/letter/diffview.h"
-#include "views/letter/effectsview.h"
-#include "views/letter/fidelityview.h"
+#include "views/payload/diffview.h"
+#include "views/send/effectsview.h"
+#include "views/send/fidelityview.h"
 #include "views/redrive/changeform.h"
 #include "views/redrive/samplesview.h"
 #include "views/redrive/startform.h"

@@ -3,7 +3,7 @@
 
 // What the bulk dialog says and asks about side effects, new queues and payloads that cannot be restored.
 
-#include "views/letter/effectsview.h"
+#include "views/send/effectsview.h"
 #include "views/redrive/manyfixture.h"
 #include "views/redrive/runtexts.h"
 

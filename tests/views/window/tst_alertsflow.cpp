@@ -3,7 +3,7 @@
 
 #include "views/alerts/alertspane.h"
 #include "views/window/alertsflow.h"
-#include "views/window/connectiontreepane.h"
+#include "views/connections/connectiontreepane.h"
 #include "watch/alertwatch.h"
 #include "windowfixture.h"
 

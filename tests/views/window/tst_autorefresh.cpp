@@ -3,7 +3,7 @@
 
 #include "windowfixture.h"
 
-#include "views/window/lettertableview.h"
+#include "views/list/lettertableview.h"
 
 #include <QAction>
 #include <QScrollBar>

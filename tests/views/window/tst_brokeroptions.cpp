@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/window/brokeroptions.h"
-#include "views/window/connectionform.h"
-#include "views/window/credentialtexts.h"
+#include "views/connections/brokeroptions.h"
+#include "views/connections/connectionform.h"
+#include "views/connections/credentialtexts.h"
 
 #include <QCheckBox>
 #include <QComboBox>

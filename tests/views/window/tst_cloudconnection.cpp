@@ -7,7 +7,7 @@
 
 #include "brokers/endpointoptions.h"
 #include "views/common/plainlabel.h"
-#include "views/window/connectiontreepane.h"
+#include "views/connections/connectiontreepane.h"
 
 #include <QAction>
 #include <QCheckBox>

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/window/connectiondialog.h"
+#include "views/connections/connectiondialog.h"
 #include "windowfixture.h"
 
 #include <QCheckBox>

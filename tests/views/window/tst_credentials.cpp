@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "views/common/fieldlimit.h"
-#include "views/window/connectiontreepane.h"
-#include "views/window/credentialdialog.h"
+#include "views/connections/connectiontreepane.h"
+#include "views/connections/credentialdialog.h"
 #include "windowfixture.h"
 
 #include <QLabel>

@@ -4,7 +4,7 @@
 #include "drafts/draftstore.h"
 #include "letters/lettertablemodel.h"
 #include "views/letter/letterpane.h"
-#include "views/window/draftsnotice.h"
+#include "views/drafts/draftsnotice.h"
 #include "windowfixture.h"
 
 #include <QAction>

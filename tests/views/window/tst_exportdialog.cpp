@@ -5,8 +5,8 @@
 #include "support/loopwatch.h"
 #include "views/common/banner.h"
 #include "views/common/plainlabel.h"
-#include "views/window/exportdialog.h"
-#include "views/window/lettertableview.h"
+#include "views/export/exportdialog.h"
+#include "views/list/lettertableview.h"
 #include "windowfixture.h"
 
 #include <QAction>

@@ -4,7 +4,7 @@
 #include "letters/lettertablemodel.h"
 #include "letters/search/searchmemory.h"
 #include "support/fakebroker.h"
-#include "views/window/filterbar.h"
+#include "views/list/filterbar.h"
 
 #include <QApplication>
 #include <QDialog>

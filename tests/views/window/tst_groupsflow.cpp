@@ -4,7 +4,7 @@
 #include "views/groups/failurebars.h"
 #include "views/groups/grouprows.h"
 #include "views/groups/groupspane.h"
-#include "views/window/lettertableview.h"
+#include "views/list/lettertableview.h"
 #include "windowfixture.h"
 
 #include <QAction>

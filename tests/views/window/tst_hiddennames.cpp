@@ -4,8 +4,8 @@
 #include "session/queuetreemodel.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/plainlabel.h"
-#include "views/window/lettertableview.h"
-#include "views/window/treerowdelegate.h"
+#include "views/list/lettertableview.h"
+#include "views/connections/treerowdelegate.h"
 #include "windowfixture.h"
 
 #include <QAbstractItemDelegate>

@@ -5,7 +5,7 @@
 #include "views/letter/letteractions.h"
 #include "views/letter/letterpane.h"
 #include "views/window/journalnotice.h"
-#include "views/window/lettertableview.h"
+#include "views/list/lettertableview.h"
 #include "windowfixture.h"
 
 #include <QAction>

@@ -5,10 +5,10 @@
 
 #include "practice/practicebroker.h"
 #include "session/decryptionkeys.h"
-#include "views/letter/keysdialog.h"
+#include "views/payload/keysdialog.h"
 #include "views/letter/letteractions.h"
 #include "views/letter/letterpane.h"
-#include "views/letter/payloadeditor.h"
+#include "views/payload/payloadeditor.h"
 
 #include <QAction>
 #include <QDirIterator>

@@ -3,10 +3,10 @@
 
 #include "letters/lettertablemodel.h"
 #include "support/fakebroker.h"
-#include "views/window/expirynotice.h"
-#include "views/window/lettercolumns.h"
-#include "views/window/lettercsvcolumns.h"
-#include "views/window/lettertableview.h"
+#include "views/list/expirynotice.h"
+#include "views/list/lettercolumns.h"
+#include "views/export/lettercsvcolumns.h"
+#include "views/list/lettertableview.h"
 
 #include <QDateTime>
 #include <QDialog>

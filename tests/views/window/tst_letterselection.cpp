@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "views/common/plainlabel.h"
-#include "views/window/lettercolumns.h"
-#include "views/window/lettertableview.h"
+#include "views/list/lettercolumns.h"
+#include "views/list/lettertableview.h"
 #include "windowfixture.h"
 
 #include <QAction>

@@ -5,8 +5,8 @@
 #include "support/loopwatch.h"
 #include "views/common/plainlabel.h"
 #include "views/letter/letterpane.h"
-#include "views/window/letterspane.h"
-#include "views/window/lettertableview.h"
+#include "views/list/letterspane.h"
+#include "views/list/lettertableview.h"
 #include "windowfixture.h"
 
 #include <QHeaderView>

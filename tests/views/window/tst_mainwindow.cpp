@@ -6,7 +6,7 @@
 #include "views/common/plainlabel.h"
 #include "views/letter/letterpane.h"
 #include "views/window/helpdialogs.h"
-#include "views/window/lettertableview.h"
+#include "views/list/lettertableview.h"
 #include "windowfixture.h"
 
 #include <QCloseEvent>

@@ -4,7 +4,7 @@
 #include "letters/lettertablemodel.h"
 #include "support/fakebroker.h"
 #include "support/loopwatch.h"
-#include "views/window/lettertableview.h"
+#include "views/list/lettertableview.h"
 
 #include <QScrollBar>
 #include <QStandardPaths>

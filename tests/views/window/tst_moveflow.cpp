@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/letter/readingtime.h"
+#include "views/send/readingtime.h"
 #include "views/redrive/movedialog.h"
 #include "views/redrive/movepane.h"
 #include "views/redrive/policydialog.h"

@@ -3,7 +3,7 @@
 
 #include "redrive/redriverunner.h"
 #include "support/await.h"
-#include "views/letter/readingtime.h"
+#include "views/send/readingtime.h"
 #include "views/redrive/purgedialog.h"
 #include "windowfixture.h"
 

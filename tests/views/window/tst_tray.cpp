@@ -4,7 +4,7 @@
 #include "redrive/redriverunner.h"
 #include "support/await.h"
 #include "views/window/closingflow.h"
-#include "views/window/lettertableview.h"
+#include "views/list/lettertableview.h"
 #include "views/window/trayicon.h"
 #include "windowfixture.h"
 

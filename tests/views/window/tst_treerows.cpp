@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "session/queuetreemodel.h"
-#include "views/window/treerowdelegate.h"
-#include "views/window/treerowdepths.h"
+#include "views/connections/treerowdelegate.h"
+#include "views/connections/treerowdepths.h"
 #include "windowfixture.h"
 
 #include <QAbstractItemModelTester>

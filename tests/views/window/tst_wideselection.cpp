@@ -3,8 +3,8 @@
 
 #include "letters/lettertablemodel.h"
 #include "support/fakebroker.h"
-#include "views/window/lettertableview.h"
-#include "views/window/wideselection.h"
+#include "views/list/lettertableview.h"
+#include "views/list/wideselection.h"
 
 #include <QHeaderView>
 #include <QSignalSpy>

@@ -1,12 +1,12 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/window/connectionband.h"
-#include "views/window/connectiondialog.h"
-#include "views/window/credentialdialog.h"
-#include "views/window/icons.h"
-#include "views/window/plaintextdelegate.h"
-#include "views/window/urlinput.h"
+#include "views/connections/connectionband.h"
+#include "views/connections/connectiondialog.h"
+#include "views/connections/credentialdialog.h"
+#include "views/common/icons.h"
+#include "views/common/plaintextdelegate.h"
+#include "views/connections/urlinput.h"
 #include "views/window/windowstyle.h"
 
 #include <QAction>

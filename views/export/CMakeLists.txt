@@ -1,0 +1,10 @@
+dlo_add_library(NAME views_export ROOT ${PROJECT_SOURCE_DIR}
+    SOURCES
+        exportdialog.cpp
+        exportdialog.h
+        exportdialoglayout.cpp
+        exporttexts.cpp
+        exporttexts.h
+        lettercsvcolumns.cpp
+        lettercsvcolumns.h
+    LINK dlo_views_common dlo_exchange)

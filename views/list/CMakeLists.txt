@@ -1,0 +1,31 @@
+dlo_add_library(NAME views_list ROOT ${PROJECT_SOURCE_DIR}
+    SOURCES
+        expirynotice.cpp
+        expirynotice.h
+        failedchip.cpp
+        failedchip.h
+        filterbar.cpp
+        filterbar.h
+        filtermenu.cpp
+        filtermenu.h
+        filternamedialog.cpp
+        filternamedialog.h
+        lettercolumns.cpp
+        lettercolumns.h
+        letterspane.cpp
+        letterspane.h
+        lettertableview.cpp
+        lettertableview.h
+        payloadcolumndialog.cpp
+        payloadcolumndialog.h
+        readnotice.cpp
+        readnotice.h
+        searchline.cpp
+        searchline.h
+        searchsuggester.cpp
+        searchsuggester.h
+        selectiontexts.cpp
+        selectiontexts.h
+        wideselection.cpp
+        wideselection.h
+    LINK dlo_views_depth dlo_views_groups)

@@ -1,0 +1,60 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/list/expirynotice.h"
+
+#include "views/depth/forecasttexts.h"
+
+#include <QDateTime>
+#include <QLocale>
+
+#include <utility>
+
+namespace dlo {
+
+using namespace Qt::StringLiterals;
+
+ExpiryNotice::ExpiryNotice(QWidget *parent)
+    : Banner(parent)
+    , m_watch(new ExpiryWatch(this))
+{
+    setObjectName(u"lettersExpiry"_s);
+    hide();
+    connect(m_watch, &ExpiryWatch::changed, this, &ExpiryNotice::reflect);
+}
+
+void ExpiryNotice::setLetters(LetterTableModel *letters)
+{
+    m_told = 0;
+    dismiss();
+    m_watch->setLetters(letters);
+    reflect();
+}
+
+QString ExpiryNotice::sentence(const ExpiryWatch::Figures &figures, EpochMs now)
+{
+    const QLocale locale;
+    const auto at = QDateTime::fromMSecsSinceEpoch(figures.first.value_or(now));
+    const bool today = at.date() == QDateTime::fromMSecsSinceEpoch(now).date();
+    const QString time = today ? locale.toString(at.time(), u"HH:mm") : at.toString(u"yyyy-MM-dd HH:mm");
+    return figures.letters == 1
+        ? tr("1 letter expires within 24 hours, at %1.").arg(time)
+        : tr("%1 letters expire within 24 hours, the first at %2.").arg(locale.toString(figures.letters), time);
+}
+
+void ExpiryNotice::reflect()
+{
+    const auto &figures = m_watch->figures();
+    const qint64 told = std::exchange(m_told, figures.letters);
+    if (figures.letters == 0)
+        return dismiss();
+    if (isHidden() && figures.letters <= told)
+        return; // it was closed
+    const EpochMs left = *figures.first - m_watch->now();
+    show(Kind::Warning,
+         {sentence(figures, m_watch->now()),
+          tr("That is in about %1. The broker drops them then; export or republish them in time.")
+              .arg(forecasttexts::duration({left, left, left}))});
+}
+
+} // namespace dlo

@@ -1,0 +1,187 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/list/filterbar.h"
+
+#include "letters/search/searchmemory.h"
+#include "views/common/fieldlimit.h"
+#include "views/common/plainlabel.h"
+#include "views/common/searchsentences.h"
+#include "views/list/failedchip.h"
+#include "views/list/filtermenu.h"
+#include "views/list/searchline.h"
+#include "views/list/searchsuggester.h"
+
+#include <QHBoxLayout>
+#include <QShortcut>
+#include <QVBoxLayout>
+
+namespace dlo {
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+FilterBar::FilterBar(QWidget *heading, QSettings &settings, QWidget *parent)
+    : QWidget(parent)
+    , m_failed(new FailedChip(this))
+    , m_line(new SearchLine(this))
+    , m_memory(new SearchMemory(settings, this))
+    , m_menu(new FilterMenu(*m_memory, this))
+    , m_suggester(new SearchSuggester(m_line))
+    , m_problem(new PlainLabel(PlainLabel::Fit::Wrap, this))
+{
+    setObjectName(u"filterBar"_s);
+    m_delay.setSingleShot(true);
+    m_delay.setInterval(120ms);
+    m_problemDelay.setSingleShot(true);
+    m_problemDelay.setInterval(800ms);
+    m_useDelay.setSingleShot(true);
+    m_useDelay.setInterval(2s);
+    buildLine();
+    build(heading);
+    connect(&m_delay, &QTimer::timeout, this, &FilterBar::apply);
+    connect(&m_problemDelay, &QTimer::timeout, this, &FilterBar::showProblem);
+    connect(&m_useDelay, &QTimer::timeout, this, &FilterBar::use);
+    connect(m_line, &QLineEdit::textChanged, this, [this] {
+        m_useDelay.stop();
+        m_delay.start();
+    });
+    connect(m_menu, &FilterMenu::chosen, this, &FilterBar::setLine);
+    connect(m_line, &QLineEdit::returnPressed, this, &FilterBar::enter);
+    connect(m_failed, &QToolButton::clicked, this, &FilterBar::left);
+}
+
+void FilterBar::buildLine()
+{
+    m_line->setObjectName(u"letterFilter"_s);
+    m_line->setPlaceholderText(tr("Filter: words, queue:orders, failed:2h, /amount > 100…"));
+    m_line->setToolTip(
+        tr("Only letters that fit are shown (Ctrl+F or /). Words are looked for in the error, the ids, "
+           "the names and the payload.\nqueue:  group:  partition:  error:  payload:  id:  trace:  "
+           "size:>1MB  retries:>=3  failed:today  failed:2h  expires:24h\n/customer/id = 17  $.items[*].sku = \"A\"  "
+           "~\"regular expression\"  and  or  not  ( )"));
+    m_line->setAccessibleName(tr("Filter the dead letters"));
+    m_line->setClearButtonEnabled(true);
+    fieldlimit::guard(m_line);
+    auto *escape = new QShortcut(Qt::Key_Escape, m_line, this, [this] {
+        m_line->clear();
+        Q_EMIT left();
+    });
+    escape->setContext(Qt::WidgetShortcut);
+    auto *menu = new QShortcut(Qt::ALT | Qt::Key_Down, m_line, m_menu, &QToolButton::showMenu);
+    menu->setContext(Qt::WidgetShortcut);
+}
+
+void FilterBar::build(QWidget *heading)
+{
+    m_problem->setObjectName(u"filterProblem"_s);
+    m_problem->setContentsMargins(8, 0, 8, 4);
+    m_problem->hide();
+    auto *row = new QHBoxLayout;
+    row->setContentsMargins(8, 6, 8, 4);
+    row->addWidget(heading, 1);
+    row->addWidget(m_failed);
+    row->addWidget(m_line, 2);
+    row->addWidget(m_menu);
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addLayout(row);
+    column->addWidget(m_problem);
+}
+
+void FilterBar::setLetters(LetterTableModel *letters)
+{
+    m_letters = letters;
+    const QSignalBlocker quiet(m_line);
+    m_line->setText(letters ? letters->filter() : QString());
+    m_line->setEnabled(letters);
+    m_menu->setEnabled(letters);
+    m_suggester->setLetters(letters);
+    m_useDelay.stop();
+    reflect();
+    m_failed->setLetters(letters);
+}
+
+void FilterBar::focusLine()
+{
+    m_line->setFocus(Qt::ShortcutFocusReason);
+    m_line->selectAll();
+}
+
+void FilterBar::setFailedBetween(const LetterTableModel::FailedBetween &range)
+{
+    m_failed->setRange(range);
+}
+
+bool FilterBar::isFilteringByTime() const
+{
+    return m_failed->isFiltering();
+}
+
+bool FilterBar::isTooLong() const
+{
+    return fieldlimit::exceeds(m_line);
+}
+
+void FilterBar::enter()
+{
+    apply();
+    if (m_letters && m_letters->filterError()) {
+        showProblem();
+    } else {
+        use();
+        Q_EMIT left();
+    }
+}
+
+//! Into the history: it was read and stays, or the person went on with Enter.
+void FilterBar::use()
+{
+    m_useDelay.stop();
+    if (m_letters && !m_letters->filterError() && m_letters->filter() == m_line->text())
+        m_memory->use(m_line->text());
+}
+
+void FilterBar::setLine(const QString &line)
+{
+    m_line->setText(line);
+    apply();
+    use();
+    m_line->setFocus(Qt::PopupFocusReason);
+}
+
+void FilterBar::apply()
+{
+    m_delay.stop();
+    if (!isTooLong()) {
+        if (m_letters && m_letters->filter() != m_line->text())
+            m_letters->setFilter(m_line->text());
+        reflect();
+        m_useDelay.start();
+    }
+    Q_EMIT applied();
+}
+
+void FilterBar::reflect()
+{
+    m_menu->setLine(m_line->text(), m_letters && !m_letters->filterError());
+    if (m_letters && m_letters->filterError())
+        return m_problemDelay.start();
+    m_problemDelay.stop();
+    m_line->unmark();
+    m_problem->hide();
+}
+
+void FilterBar::showProblem()
+{
+    m_problemDelay.stop();
+    const auto error = m_letters ? m_letters->filterError() : std::nullopt;
+    if (!error || m_letters->filter() != m_line->text())
+        return;
+    m_line->mark(*error);
+    m_problem->setText(tr("%1 The list is as it was before.").arg(sentences::ofSearchError(*error)));
+    m_problem->show();
+}
+
+} // namespace dlo

@@ -1,0 +1,98 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/list/filternamedialog.h"
+
+#include "letters/search/searchmemory.h"
+#include "views/common/plainlabel.h"
+#include "views/common/visibletext.h"
+
+#include <QDialogButtonBox>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+FilterNameDialog::FilterNameDialog(const SearchMemory &memory, const QString &present, QWidget *parent)
+    : QDialog(parent)
+    , m_memory(memory)
+    , m_present(present)
+    , m_name(new QLineEdit(present, this))
+    , m_note(new PlainLabel(PlainLabel::Fit::Wrap, this))
+{
+    setObjectName(u"filterNameDialog"_s);
+    setAttribute(Qt::WA_DeleteOnClose);
+    setWindowTitle(present.isEmpty() ? tr("Save filter") : tr("Rename filter"));
+    build();
+    connect(m_name, &QLineEdit::textChanged, this, &FilterNameDialog::reflect);
+    m_name->selectAll();
+    reflect();
+}
+
+void FilterNameDialog::build()
+{
+    auto *label = new QLabel(tr("&Name of the filter:"), this);
+    label->setBuddy(m_name);
+    m_name->setObjectName(u"filterName"_s);
+    m_name->setMaxLength(int(SearchMemory::longestName));
+    m_note->setObjectName(u"filterNameNote"_s);
+    auto *buttons = new QDialogButtonBox(this);
+    m_save = buttons->addButton(tr("&Save"), QDialogButtonBox::AcceptRole);
+    m_save->setObjectName(u"filterNameSave"_s);
+    m_cancel = buttons->addButton(QDialogButtonBox::Cancel);
+    connect(buttons, &QDialogButtonBox::accepted, this, &FilterNameDialog::choose);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    auto *column = new QVBoxLayout(this);
+    column->addWidget(label);
+    column->addWidget(m_name);
+    column->addWidget(m_note);
+    column->addWidget(buttons);
+    setMinimumWidth(360);
+}
+
+QString FilterNameDialog::name() const
+{
+    return m_name->text().trimmed();
+}
+
+bool FilterNameDialog::isTaken() const
+{
+    const auto *there = m_memory.find(name());
+    return there && there->name.compare(m_present, Qt::CaseInsensitive) != 0;
+}
+
+void FilterNameDialog::reflect()
+{
+    const bool isNew = m_present.isEmpty();
+    const bool full = isNew && !m_memory.find(name()) && qsizetype(m_memory.named().size()) >= SearchMemory::mostNamed;
+    m_askedAbout.clear();
+    m_save->setText(isNew ? tr("&Save") : tr("&Rename"));
+    m_save->setEnabled(SearchMemory::isName(name()) && !full && (isNew || !isTaken()));
+    m_save->setDefault(true);
+    if (full)
+        m_note->setText(tr("There are too many saved filters. Delete one first."));
+    else if (!isNew && isTaken())
+        m_note->setText(tr("Another filter has this name."));
+    else
+        m_note->setText(tr("It is offered on every connection."));
+}
+
+void FilterNameDialog::choose()
+{
+    if (isTaken() && m_askedAbout != name()) {
+        m_askedAbout = name();
+        m_note->setText(tr("There is a filter “%1” already. Shall this one take its place?").arg(visible(name())));
+        m_save->setText(tr("&Replace"));
+        m_cancel->setDefault(true); // a held Enter replaces nothing
+        m_cancel->setFocus();
+        return;
+    }
+    Q_EMIT named(name());
+    accept();
+}
+
+} // namespace dlo

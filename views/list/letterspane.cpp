@@ -1,0 +1,438 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/list/letterspane.h"
+
+#include "letters/selectiontally.h"
+#include "session/session.h"
+#include "views/common/banner.h"
+#include "views/common/fieldlimit.h"
+#include "views/common/plainlabel.h"
+#include "views/common/sentences.h"
+#include "views/common/visibletext.h"
+#include "views/groups/failurestrip.h"
+#include "views/list/expirynotice.h"
+#include "views/list/readnotice.h"
+#include "views/list/filterbar.h"
+#include "views/common/icons.h"
+#include "views/list/lettertableview.h"
+#include "views/list/selectiontexts.h"
+#include "views/list/lettercolumns.h"
+
+#include <QAction>
+#include <QDateTime>
+#include <QHBoxLayout>
+#include <QLocale>
+#include <QProgressBar>
+#include <QSettings>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include <utility>
+
+namespace dlo {
+
+namespace {
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+constexpr auto columnsKey = "letters/columns-2"_L1; // raise the number when columns change their meaning
+
+//! The first few of them.
+QString placesOf(const std::vector<qint64> &places)
+{
+    constexpr size_t most = 5;
+    QStringList texts;
+    for (size_t i = 0; i < std::min(most, places.size()); ++i)
+        texts << QLocale().toString(places[i]);
+    return texts.join(u", "_s) + (places.size() > most ? u", …"_s : QString());
+}
+
+QString number(qint64 value)
+{
+    return QLocale().toString(value);
+}
+
+} // namespace
+
+LettersPane::LettersPane(QSettings &settings, QWidget *parent)
+    : QWidget(parent)
+    , m_settings(settings)
+    , m_scope(new PlainLabel(PlainLabel::Fit::Elide, this))
+    , m_filter(new FilterBar(m_scope, settings, this))
+    , m_banner(new Banner(this))
+    , m_news(new Banner(this))
+    , m_expiry(new ExpiryNotice(this))
+    , m_reading(new ReadNotice(this))
+    , m_tally(new SelectionTally(this))
+    , m_failures(new FailureStrip(settings, this))
+    , m_table(new LetterTableView(this))
+    , m_empty(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_summary(new PlainLabel(PlainLabel::Fit::Elide, this))
+    , m_progress(new QProgressBar(this))
+    , m_stop(new QToolButton(this))
+    , m_goOn(new QToolButton(this))
+    , m_retry(new QAction(tr("Retry"), this))
+    , m_refresh(new QAction(tr("Refresh"), this))
+{
+    setObjectName(u"lettersPane"_s);
+    m_summaryDelay.setSingleShot(true);
+    m_summaryDelay.setInterval(0);
+    build();
+    connect(&m_summaryDelay, &QTimer::timeout, this, [this] {
+        reflectEmptiness();
+        countSelection();
+        reflectSummary();
+        chooseLetter();
+        Q_EMIT shownChanged();
+    });
+    connect(m_filter, &FilterBar::applied, &m_summaryDelay, qOverload<>(&QTimer::start));
+    connect(m_filter, &FilterBar::left, this, &LettersPane::focusTable);
+    connect(m_table, &LetterTableView::selectionMoved, this, [this] {
+        m_selectionMoved = true;
+        m_summaryDelay.start();
+    });
+    connect(m_tally, &SelectionTally::completed, this, &LettersPane::reflectSummary);
+    connect(m_table, &LetterTableView::editRequested, this, [this] {
+        chooseLetter(); // a double click comes before the delayed look at the selection
+        Q_EMIT editRequested();
+    });
+    connect(m_table, &LetterTableView::columnsChanged, this, &LettersPane::saveColumns);
+    connect(m_table, &LetterTableView::filterRequested, this, &LettersPane::focusFilter);
+    connect(m_retry, &QAction::triggered, this, &LettersPane::retryRequested);
+    connect(m_refresh, &QAction::triggered, this, [this] {
+        if (m_session)
+            m_session->refresh();
+    });
+    connect(m_goOn, &QToolButton::clicked, this, [this] {
+        if (m_session)
+            m_session->loader().resume();
+    });
+    connect(m_failures, &FailureStrip::rangeChosen, m_filter, &FilterBar::setFailedBetween);
+    connect(m_stop, &QToolButton::clicked, this, [this] {
+        if (m_session)
+            m_session->loader().stop();
+    });
+    m_table->restoreColumns(settings.value(columnsKey).toByteArray());
+    setSession(nullptr);
+}
+
+void LettersPane::build()
+{
+    m_scope->setObjectName(u"lettersScope"_s);
+    m_scope->setAccessibleName(tr("Shown letters"));
+    QFont bold = m_scope->font();
+    bold.setBold(true);
+    m_scope->setFont(bold);
+    m_banner->setObjectName(u"lettersBanner"_s);
+    m_banner->hide();
+    m_news->setObjectName(u"lettersNews"_s);
+    m_news->hide();
+    m_refresh->setObjectName(u"lettersRefresh"_s);
+    m_empty->setObjectName(u"lettersEmpty"_s);
+    m_empty->setAlignment(Qt::AlignCenter);
+    m_empty->setMargin(24);
+    m_summary->setObjectName(u"lettersSummary"_s);
+    m_summary->setAccessibleName(tr("Summary of the dead letters"));
+    m_progress->setObjectName(u"lettersProgress"_s);
+    m_progress->setAccessibleName(tr("Reading dead letters"));
+    m_progress->setTextVisible(false);
+    m_progress->setMaximumWidth(120);
+    m_progress->setMaximumHeight(fontMetrics().height());
+    m_stop->setObjectName(u"lettersStop"_s);
+    m_stop->setText(tr("Stop"));
+    m_stop->setIcon(lineIcon(u"stop"_s));
+    m_stop->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    m_stop->setAutoRaise(true);
+    m_stop->setToolTip(tr("Stop reading; what was read stays shown"));
+    m_stop->setAccessibleName(tr("Stop reading"));
+    m_goOn->setObjectName(u"lettersGoOn"_s);
+    m_goOn->setText(tr("Go on reading"));
+    m_goOn->setIcon(lineIcon(u"run"_s));
+    m_goOn->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    m_goOn->setAutoRaise(true);
+    m_goOn->setToolTip(tr("Read on where the list was interrupted; what was read is not read again"));
+    m_goOn->setAccessibleName(tr("Go on reading"));
+    m_goOn->hide();
+    m_retry->setObjectName(u"lettersRetry"_s);
+    m_retry->setToolTip(tr("Try again"));
+
+    // On top of the table, so that the table keeps the focus while a list is read anew.
+    m_empty->setAttribute(Qt::WA_TransparentForMouseEvents);
+    (new QVBoxLayout(m_table->viewport()))->addWidget(m_empty);
+    auto *below = new QHBoxLayout;
+    below->setContentsMargins(8, 2, 8, 2);
+    below->addWidget(m_summary, 1);
+    below->addWidget(m_progress);
+    below->addWidget(m_stop);
+    below->addWidget(m_goOn);
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(m_filter);
+    column->addWidget(m_banner);
+    column->addWidget(m_news);
+    column->addWidget(m_expiry);
+    column->addWidget(m_reading);
+    column->addWidget(m_failures);
+    column->addWidget(m_table, 1);
+    column->addLayout(below);
+}
+
+void LettersPane::setSession(Session *session)
+{
+    if (m_session) {
+        m_session->disconnect(this);
+        m_session->loader().disconnect(this);
+        m_session->letters().disconnect(this);
+    }
+    m_session = session;
+    m_chosen.reset();
+    m_selected = 0;
+    m_banner->dismiss();
+    m_table->setLetters(session ? &session->letters() : nullptr);
+    m_filter->setLetters(session ? &session->letters() : nullptr);
+    m_tally->setLetters(session ? &session->letters() : nullptr);
+    m_expiry->setLetters(session ? &session->letters() : nullptr);
+    m_reading->setSession(session);
+    m_failures->setLetters(session ? &session->letters() : nullptr);
+    if (session) {
+        const auto fitColumns = [this] {
+            if (m_session->state() == Session::State::Ready)
+                m_table->columns().setOfQueues(m_session->info().capabilities.deadLetterQueues);
+        };
+        connect(session, &Session::stateChanged, this, fitColumns);
+        fitColumns();
+        connect(session, &Session::stateChanged, this, &LettersPane::reflectError);
+        connect(session, &Session::dataChanged, this, &LettersPane::reflectError);
+        connect(session, &Session::dataChanged, this, &LettersPane::reflectNews);
+        connect(session, &Session::stateChanged, &m_summaryDelay, qOverload<>(&QTimer::start));
+        connect(&session->loader(), &LetterLoader::changed, this, &LettersPane::reflectLoading);
+        connect(&session->loader(), &LetterLoader::changed, this, &LettersPane::reflectError);
+        for (const auto changed : {&LetterTableModel::orderChanged, &LetterTableModel::totalChanged,
+                                   &LetterTableModel::earlyShown, &LetterTableModel::busyChanged})
+            connect(&session->letters(), changed, &m_summaryDelay, qOverload<>(&QTimer::start));
+    }
+    reflectLoading();
+    reflectError();
+    reflectNews();
+    m_summaryDelay.start();
+}
+
+void LettersPane::focusFilter()
+{
+    m_filter->focusLine();
+}
+
+void LettersPane::focusTable()
+{
+    m_filter->apply();
+    m_table->setFocus(Qt::OtherFocusReason);
+    if (!m_table->currentIndex().isValid() && m_table->model() && m_table->model()->rowCount() > 0)
+        m_table->setCurrentIndex(m_table->model()->index(0, 0)); // selectRow() does nothing from right to left
+}
+
+void LettersPane::showLetter(const LetterKey &key)
+{
+    const int row = m_session ? m_session->letters().rowOf(key) : -1;
+    if (row < 0)
+        return;
+    const QModelIndex index = m_session->letters().index(row, 0);
+    m_table->selectionModel()->setCurrentIndex(index, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+    m_table->scrollTo(index);
+    chooseLetter();
+}
+
+void LettersPane::showFailedBetween(qint64 from, qint64 to)
+{
+    m_filter->setFailedBetween(std::pair(from, to));
+    focusTable();
+}
+
+void LettersPane::filterBy(const QString &line)
+{
+    m_filter->setLine(line);
+    focusTable();
+}
+
+void LettersPane::reflectLoading()
+{
+    const bool loading = m_session && m_session->loader().state() == LetterLoader::State::Loading;
+    if (!loading)
+        m_loadingSince.invalidate();
+    else if (!m_loadingSince.isValid())
+        m_loadingSince.start();
+    m_progress->setVisible(loading);
+    m_stop->setVisible(loading);
+    m_goOn->setVisible(m_session && m_session->loader().canResume());
+    if (loading) {
+        const auto total = m_session->loader().total();
+        // Per mille, so that no count is too large for an int; without a total the bar only says that work goes on.
+        m_progress->setRange(0, total && *total > 0 ? 1000 : 0);
+        if (total && *total > 0)
+            m_progress->setValue(int(qMin<qint64>(1000, m_session->loader().read() * 1000 / *total)));
+    }
+    if (!m_summaryDelay.isActive())
+        m_summaryDelay.start();
+}
+
+void LettersPane::reflectError()
+{
+    std::optional<Error> error;
+    const auto state = m_session ? m_session->state() : Session::State::Closed;
+    if (m_session && state != Session::State::Failed && m_session->loader().state() == LetterLoader::State::Failed)
+        error = m_session->loader().error();
+    else if (state == Session::State::Failed || state == Session::State::Ready)
+        error = m_session->error();
+    if (!error || error->kind == ErrorKind::Cancelled) {
+        m_banner->dismiss();
+        return;
+    }
+    m_banner->show(Banner::Kind::Error, sentences::ofError(*error), m_retry);
+}
+
+//! Told and not merged in unasked: rows would move under the hand that is about to click. Closed by the person, it
+//! stays away until there are more.
+void LettersPane::reflectNews()
+{
+    const qint64 news = m_session ? m_session->newLetters() : 0;
+    if (std::exchange(m_newsTold, news) == news)
+        return;
+    if (news == 0)
+        return m_news->dismiss();
+    m_news->show(
+        Banner::Kind::Info,
+        {news == 1 ? tr("1 new dead letter in this list.") : tr("%1 new dead letters in this list.").arg(number(news)),
+         {}},
+        m_refresh);
+}
+
+QString LettersPane::scope() const
+{
+    if (!m_session)
+        return {};
+    const LetterQuery &query = m_session->loader().query();
+    if (!query.queue && !query.group)
+        return tr("All dead letters");
+    if (!query.group)
+        return visible(*query.queue);
+    return visible(query.queue.value_or(QString())) + u" › "_s + sentences::groupName(*query.group);
+}
+
+void LettersPane::reflectSummary()
+{
+    m_scope->setText(scope());
+    if (!m_session)
+        return m_summary->setText({});
+    const int shown = m_session->letters().rowCount();
+    const LetterLoader &loader = m_session->loader();
+    QStringList parts;
+    const qint64 known = qMax<qint64>(m_session->letters().total(), loader.total().value_or(0));
+    const bool isCounted = loader.total() || loader.state() == LetterLoader::State::Complete || !loader.canHaveMore();
+    parts << (isCounted && loader.unseen().value_or(0) == 0 ? tr("%1 of %2") : tr("%1 of at least %2"))
+                 .arg(number(shown), number(known));
+    if (m_session->letters().isPartial())
+        parts << tr("looking for more…");
+    if (const auto &holes = loader.holes(); !holes.empty())
+        parts << tr("the broker answers with an error for row %1 of the list").arg(placesOf(holes));
+    if (const qint64 unreadable = loader.unreadable() - qint64(loader.holes().size()); unreadable > 0)
+        parts << (unreadable == 1
+                      ? tr("1 row of this answer could not be read and is not shown")
+                      : tr("%1 rows of this answer could not be read and are not shown").arg(number(unreadable)));
+    if (const int selected = m_table->selectedCount(); selected > 0)
+        parts << selectiontexts::of(selected, *m_tally, QDateTime::currentMSecsSinceEpoch());
+    if (loader.state() == LetterLoader::State::Loading && m_loadingSince.isValid()) {
+        parts << tr("%1 read").arg(number(loader.read()));
+        if (m_loadingSince.elapsed() > 500)
+            parts << tr("%1 per second").arg(number(loader.read() * 1000 / m_loadingSince.elapsed()));
+    } else if (loader.state() == LetterLoader::State::Stopped) {
+        parts << tr("stopped: there may be more");
+    }
+    if (const QString why = loader.spillFailure(); !why.isEmpty())
+        parts << tr("no room for the temporary file (%1): the letters stay in memory").arg(visible(why));
+    if (loader.keptBeyondLimit())
+        parts << tr("over the memory limit: payloads that may have been encrypted are not written to a disk");
+    if (m_filter->isFilteringByTime())
+        parts << tr("letters of which it is not known when they failed are not shown");
+    if (m_filter->isTooLong())
+        parts.prepend(tr("The filter: %1").arg(fieldlimit::sentence()));
+    m_summary->setText(parts.join(u" · "_s));
+}
+
+QString LettersPane::emptyText() const
+{
+    if (!m_session)
+        return tr("Open a connection on the left to see its dead letters.");
+    if (m_session->state() == Session::State::Connecting)
+        return tr("Connecting to %1…").arg(visible(m_session->profile().name));
+    if (m_session->state() == Session::State::Failed)
+        return tr("%1 could not be reached.").arg(visible(m_session->profile().name));
+    if (m_session->letters().total() > 0 && m_filter->isFilteringByTime())
+        return tr("None of the letters that were read failed in this time, as far as that is known. Click on the time "
+                  "above to show all again.");
+    if (m_session->letters().total() > 0)
+        return tr("No letter fits the filter. Press Esc in the filter line to show all again.");
+    switch (m_session->loader().state()) {
+    case LetterLoader::State::Loading:
+        return tr("Reading dead letters…");
+    case LetterLoader::State::Complete:
+        if (m_session->loader().unreadable() > 0)
+            return tr("The broker sent dead letters, but none of them could be read.");
+        if (!m_session->loader().tellsAll())
+            return tr("There are dead letters, but none of them could be seen just now.");
+        return tr("No dead letters here. A message that a consumer gives up on will be listed in this place.");
+    case LetterLoader::State::Failed:
+        return tr("The dead letters could not be read.");
+    case LetterLoader::State::Held:
+        return tr("The dead letters are not read yet. What reading does here is said above.");
+    case LetterLoader::State::Idle:
+    case LetterLoader::State::Stopped:
+        break;
+    }
+    return tr("Choose a queue or a consumer group on the left to see its dead letters.");
+}
+
+//! Whenever it may be another one: adding up many takes a while.
+void LettersPane::countSelection()
+{
+    if (!std::exchange(m_selectionMoved, false))
+        return;
+    const auto *selection = m_table->selectionModel();
+    m_tally->count(selection ? selection->selection() : QItemSelection());
+}
+
+void LettersPane::reflectEmptiness()
+{
+    const bool empty = !m_session || m_session->letters().rowCount() == 0;
+    if (empty)
+        m_empty->setText(emptyText());
+    m_empty->setVisible(empty);
+}
+
+void LettersPane::chooseLetter()
+{
+    std::optional<LetterKey> chosen;
+    const int selected = m_table->selectedCount();
+    if (m_session && selected == 1) {
+        const QItemSelection selection = m_table->selectionModel()->selection();
+        if (const auto letter = m_session->letters().letter(selection.first().top()))
+            chosen = letter->key();
+    }
+    const bool wereSeveral = m_selected > 1;
+    // A letter that vanished stays in the pane beside, which says so and keeps what was typed.
+    const bool keeps = !chosen && !wereSeveral && m_table->hasVanished();
+    m_selected = selected;
+    if (selected > 1)
+        Q_EMIT severalChosen(selected);
+    else if (!keeps && (chosen != m_chosen || wereSeveral))
+        Q_EMIT letterChosen(chosen);
+    m_chosen = chosen;
+}
+
+void LettersPane::saveColumns()
+{
+    m_settings.setValue(columnsKey, m_table->columnState());
+}
+
+} // namespace dlo

@@ -1,0 +1,122 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/list/payloadcolumndialog.h"
+
+#include "views/common/plainlabel.h"
+#include "views/common/visibledelegate.h"
+
+#include <QDialogButtonBox>
+#include <QFuture>
+#include <QKeyEvent>
+#include <QLabel>
+#include <QLineEdit>
+#include <QListView>
+#include <QPushButton>
+#include <QStringListModel>
+#include <QVBoxLayout>
+#include <QtConcurrentRun>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+PayloadColumnDialog::PayloadColumnDialog(const LetterStore &letters, QWidget *parent)
+    : QDialog(parent)
+    , m_path(new QLineEdit(this))
+    , m_list(new QListView(this))
+    , m_offered(new QStringListModel(this))
+    , m_note(new PlainLabel(PlainLabel::Fit::Wrap, this))
+{
+    setObjectName(u"payloadColumnDialog"_s);
+    setAttribute(Qt::WA_DeleteOnClose);
+    setWindowTitle(tr("Column from the payload"));
+    build();
+    connect(m_path, &QLineEdit::textChanged, this, &PayloadColumnDialog::reflect);
+    connect(m_list, &QListView::clicked, this,
+            [this](const QModelIndex &index) { m_path->setText(index.data().toString()); });
+    connect(m_list, &QListView::activated, this, [this](const QModelIndex &index) {
+        m_path->setText(index.data().toString());
+        choose();
+    });
+    QtConcurrent::run([sample = SearchVocabulary::sample(letters)] {
+        return SearchVocabulary::of(sample);
+    }).then(this, [this](const SearchVocabulary &vocabulary) { offer(vocabulary); });
+    reflect();
+}
+
+void PayloadColumnDialog::build()
+{
+    auto *label = new QLabel(tr("&Place in the payload:"), this);
+    label->setBuddy(m_path);
+    m_path->setObjectName(u"payloadColumnPath"_s);
+    m_path->setPlaceholderText(tr("/customer/id or $.items[0].sku"));
+    m_path->setMaxLength(int(PayloadPath::longest));
+    m_path->setClearButtonEnabled(true);
+    m_path->installEventFilter(this);
+    m_list->setObjectName(u"payloadColumnPlaces"_s);
+    m_list->setAccessibleName(tr("Places that occur in these letters"));
+    m_list->setModel(m_offered);
+    m_list->setItemDelegate(new VisibleDelegate(m_list));
+    m_list->setEditTriggers(QAbstractItemView::NoEditTriggers);
+    m_list->setUniformItemSizes(true);
+    m_note->setObjectName(u"payloadColumnNote"_s);
+    auto *buttons = new QDialogButtonBox(this);
+    m_add = buttons->addButton(tr("&Add column"), QDialogButtonBox::AcceptRole);
+    m_add->setObjectName(u"payloadColumnAdd"_s);
+    m_add->setDefault(true);
+    buttons->addButton(QDialogButtonBox::Cancel);
+    connect(buttons, &QDialogButtonBox::accepted, this, &PayloadColumnDialog::choose);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    auto *column = new QVBoxLayout(this);
+    column->addWidget(label);
+    column->addWidget(m_path);
+    column->addWidget(m_list, 1);
+    column->addWidget(m_note);
+    column->addWidget(buttons);
+    resize(420, 380);
+}
+
+void PayloadColumnDialog::offer(const SearchVocabulary &vocabulary)
+{
+    m_places.clear();
+    for (const auto &place : vocabulary.places)
+        m_places.append(place.pointer.isEmpty() ? place.path : place.pointer);
+    reflect();
+}
+
+void PayloadColumnDialog::reflect()
+{
+    const QString typed = m_path->text().trimmed();
+    const bool fine = PayloadPath::read(typed).has_value();
+    const QStringList fitting = m_places.contains(typed) ? m_places : m_places.filter(typed, Qt::CaseInsensitive);
+    if (m_offered->stringList() != fitting)
+        m_offered->setStringList(fitting);
+    m_add->setEnabled(fine);
+    m_note->setText(fine || typed.isEmpty() ? tr("Sorted by numbers, then texts; letters without it come last.")
+                                            : tr("This is no JSON Pointer and no JSONPath."));
+}
+
+void PayloadColumnDialog::choose()
+{
+    const auto path = PayloadPath::read(m_path->text());
+    if (!path || !isVisible()) // Enter in the list reaches the default button as well
+        return;
+    Q_EMIT chosen(*path);
+    accept();
+}
+
+//! From the line down into the list.
+bool PayloadColumnDialog::eventFilter(QObject *watched, QEvent *event)
+{
+    if (watched == m_path && event->type() == QEvent::KeyPress && static_cast<QKeyEvent *>(event)->key() == Qt::Key_Down
+        && m_offered->rowCount() > 0) {
+        m_list->setFocus(Qt::OtherFocusReason);
+        if (!m_list->currentIndex().isValid())
+            m_list->setCurrentIndex(m_offered->index(0));
+        return true;
+    }
+    return QDialog::eventFilter(watched, event);
+}
+
+} // namespace dlo

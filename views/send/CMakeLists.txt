@@ -1,0 +1,32 @@
+dlo_add_library(NAME views_send ROOT ${PROJECT_SOURCE_DIR}
+    SOURCES
+        carefuldialog.cpp
+        carefuldialog.h
+        deletedialog.cpp
+        deletedialog.h
+        effectsview.cpp
+        effectsview.h
+        entrytexts.cpp
+        entrytexts.h
+        fidelityview.cpp
+        fidelityview.h
+        headerchangesview.cpp
+        headerchangesview.h
+        preflightpanel.cpp
+        preflightpanel.h
+        questiondialog.cpp
+        questiondialog.h
+        readingtime.cpp
+        readingtime.h
+        redriveflow.cpp
+        redriveflow.h
+        senddialog.cpp
+        senddialog.h
+        senddialogheaders.cpp
+        unfinishedbatchpane.cpp
+        unfinishedbatchpane.h
+        unfinisheddialog.cpp
+        unfinisheddialog.h
+        unlockdialog.cpp
+        unlockdialog.h
+    LINK dlo_views_payload)

@@ -1,0 +1,124 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/send/deletedialog.h"
+
+#include "session/session.h"
+#include "views/common/fieldlimit.h"
+#include "views/common/plainlabel.h"
+#include "views/common/sentences.h"
+#include "views/send/preflightpanel.h"
+#include "views/common/visibletext.h"
+#include "views/common/growtofit.h"
+
+#include <QDialogButtonBox>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+namespace {
+constexpr int mostReason = 500;
+
+} // namespace
+
+DeleteDialog::DeleteDialog(const DeadLetter &letter, const DeadLetter &row, Session *session, QWidget *parent)
+    : CarefulDialog(parent)
+    , m_row(row)
+    , m_session(session)
+    , m_preflight(new PreflightPanel(session, u"deleteEffects"_s, this))
+    , m_reason(new QLineEdit(this))
+    , m_why(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_confirm(new QPushButton(tr("&Delete the dead letter"), this))
+{
+    setObjectName("deleteDialog"_L1);
+    setWindowTitle(tr("Delete a dead letter"));
+    const auto &address = letter.address;
+    const auto kept = tr("The dead letter of %1 in %2 is deleted and not sent again. The trash keeps a record of it.");
+    auto *connection = new PlainLabel(PlainLabel::Fit::Elide, this);
+    connection->setObjectName("deleteConnection"_L1);
+    connection->setText(sentences::connection(session->profile()));
+    auto bold = connection->font();
+    bold.setBold(true);
+    connection->setFont(bold);
+    auto *which
+        = new PlainLabel(kept.arg(address.group.isEmpty() ? tr("message %1").arg(visible(letter.rowId))
+                                                          : sentences::groupName(address.group),
+                                  sentences::destination({address.queue, address.partition.value_or(QString())})),
+                         PlainLabel::Fit::Wrap, this);
+    which->setObjectName("deleteText"_L1);
+    m_reason->setObjectName("deleteReason"_L1);
+    m_reason->setPlaceholderText(tr("for example: test data, handled by hand, ticket 4711"));
+    fieldlimit::guard(m_reason, mostReason);
+    auto *label = new QLabel(tr("&Why is it deleted? (kept in the journal)"), this);
+    label->setBuddy(m_reason);
+    m_why->setObjectName("deleteWhyNot"_L1);
+    m_confirm->setObjectName("deleteConfirm"_L1);
+
+    auto *buttons = new QDialogButtonBox(this);
+    auto *cancel = buttons->addButton(QDialogButtonBox::Cancel);
+    cancel->setObjectName("deleteCancel"_L1);
+    buttons->addButton(m_confirm, QDialogButtonBox::ActionRole);
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(16, 16, 16, 16);
+    column->setSpacing(8);
+    column->addWidget(connection);
+    column->addWidget(which);
+    column->addWidget(m_preflight);
+    column->addSpacing(8);
+    column->addWidget(label);
+    column->addWidget(m_reason);
+    column->addWidget(m_why);
+    column->addStretch(1);
+    column->addWidget(buttons);
+    setButtons(m_confirm, cancel);
+    m_reason->setFocus();
+
+    connect(m_reason, &QLineEdit::textChanged, this, &DeleteDialog::update);
+    connect(session, &Session::permissionsChanged, this, &DeleteDialog::update);
+    connect(m_preflight, &PreflightPanel::changed, this, &DeleteDialog::update);
+    connect(m_preflight, &PreflightPanel::exportRequested, this, [this] {
+        reject();
+        Q_EMIT exportRequested();
+    });
+    connect(session, &QObject::destroyed, this, &QDialog::reject);
+    auto plan = RedrivePlan::of(request());
+    plan.account = session->info().account;
+    m_preflight->check(std::move(plan));
+    resize(520, sizeHint().height());
+}
+
+RedriveRequest DeleteDialog::request() const
+{
+    auto request = RedriveRequest::remove(m_row, reason());
+    request.sideEffects = m_preflight->confirmedPolicy();
+    return request;
+}
+
+QString DeleteDialog::reason() const
+{
+    return m_reason->text().trimmed();
+}
+
+void DeleteDialog::update()
+{
+    if (!m_session)
+        return;
+    auto why = sentences::whyNot(m_session->may(RedriveAction::Remove, &m_row).reason);
+    if (why.isEmpty() && reason().isEmpty())
+        why = tr("Write down a reason first.");
+    else if (why.isEmpty() && fieldlimit::exceeds(m_reason, mostReason))
+        why = fieldlimit::sentence(mostReason);
+    else if (why.isEmpty())
+        why = m_preflight->whyNot();
+    m_why->setText(why);
+    m_why->setVisible(!why.isEmpty());
+    m_confirm->setEnabled(why.isEmpty());
+    if (isVisible())
+        growToFit(*this);
+}
+
+} // namespace dlo

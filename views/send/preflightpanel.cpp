@@ -1,0 +1,189 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/send/preflightpanel.h"
+
+#include "session/session.h"
+#include "views/common/checkbox.h"
+#include "views/common/plainlabel.h"
+#include "views/common/preflightsentences.h"
+#include "views/common/sentences.h"
+#include "views/send/effectsview.h"
+
+#include <QPushButton>
+#include <QVBoxLayout>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+PreflightPanel::PreflightPanel(Session *session, const QString &effectsName, QWidget *parent)
+    : QWidget(parent)
+    , m_session(session)
+    , m_effects(new EffectsView(this))
+    , m_outcome(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_skip(new CheckBox(tr("Skip the messages that have side effects"), this))
+    , m_force(new CheckBox(tr("Force it, and remove whatever shares the transaction id"), this))
+    , m_create(new CheckBox(tr("Create the new queue"), this))
+    , m_accept(new CheckBox(tr("Delete payloads that cannot be restored"), this))
+    , m_export(new QPushButton(tr("Export first…"), this))
+    , m_retry(new QPushButton(tr("Check again"), this))
+{
+    setObjectName("preflightPanel"_L1);
+    m_effects->setObjectName(effectsName);
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(4);
+    column->addWidget(m_effects);
+    const auto add = [column](QWidget *widget, QLatin1StringView name, Qt::Alignment alignment = {}) {
+        widget->setObjectName(name);
+        widget->hide();
+        column->addWidget(widget, 0, alignment);
+    };
+    add(m_outcome, "preflightOutcome"_L1);
+    add(m_skip, "preflightSkip"_L1);
+    add(m_force, "preflightForce"_L1);
+    add(m_create, "preflightCreate"_L1);
+    add(m_accept, "preflightAccept"_L1);
+    add(m_export, "preflightExport"_L1, Qt::AlignLeading);
+    add(m_retry, "preflightRetry"_L1, Qt::AlignLeading);
+    for (auto *button : {m_export, m_retry})
+        button->setAutoDefault(false);
+
+    for (auto *box : {m_skip, m_force}) {
+        connect(box, &QCheckBox::clicked, this, [this, box] {
+            (box == m_skip ? m_force : m_skip)->setChecked(false);
+            restart();
+        });
+    }
+    for (auto *box : {m_create, m_accept})
+        connect(box, &QCheckBox::toggled, this, &PreflightPanel::changed);
+    connect(m_export, &QPushButton::clicked, this, &PreflightPanel::exportRequested);
+    connect(m_retry, &QPushButton::clicked, this, &PreflightPanel::restart);
+    connect(session, &Session::stateChanged, this, &PreflightPanel::restart);
+    forgetReadings();
+}
+
+void PreflightPanel::forgetReadings()
+{
+    m_readings = std::make_shared<Preflight::Readings>();
+    m_readings->payloads = std::make_shared<PayloadRecovery::Recovered>();
+}
+
+void PreflightPanel::setPolicy(SideEffectPolicy policy)
+{
+    m_skip->setChecked(policy == SideEffectPolicy::Skip);
+    m_force->setChecked(policy == SideEffectPolicy::Force);
+}
+
+SideEffectPolicy PreflightPanel::policy() const
+{
+    if (m_force->isChecked())
+        return SideEffectPolicy::Force;
+    return m_skip->isChecked() ? SideEffectPolicy::Skip : SideEffectPolicy::Allow;
+}
+
+SideEffectPolicy PreflightPanel::confirmedPolicy() const
+{
+    const bool noneShown = !report() || report()->withSideEffects == 0;
+    return policy() == SideEffectPolicy::Allow && noneShown ? SideEffectPolicy::Skip : policy();
+}
+
+const PreflightReport *PreflightPanel::report() const
+{
+    return m_preflight && m_preflight->state() == Preflight::State::Finished ? &m_preflight->report() : nullptr;
+}
+
+void PreflightPanel::check(RedrivePlan plan)
+{
+    m_plan = std::move(plan);
+    restart();
+}
+
+void PreflightPanel::invalidate()
+{
+    m_plan.reset();
+    restart();
+}
+
+void PreflightPanel::restart()
+{
+    if (m_preflight) { // it may be on the stack
+        m_preflight->disconnect(this);
+        m_preflight->cancel();
+        std::exchange(m_preflight, nullptr)->deleteLater();
+    }
+    m_retry->hide();
+    if (m_plan && m_session) {
+        if (m_session->readAt() > 0)
+            m_readings->queues = m_session->queues();
+        m_plan->sideEffects = policy();
+        m_preflight = m_session->makePreflight(*m_plan, this);
+        m_preflight->setMode(Preflight::Mode::Preview);
+        m_preflight->setReadings(m_readings);
+        connect(m_preflight, &Preflight::stateChanged, this, &PreflightPanel::showReport);
+        m_preflight->start();
+    }
+    Q_EMIT changed();
+}
+
+void PreflightPanel::showReport()
+{
+    const PreflightReport *found = report();
+    m_retry->setVisible(m_preflight->state() == Preflight::State::Stopped);
+    if (found == nullptr) {
+        Q_EMIT changed();
+        return;
+    }
+    const bool isBulk = m_plan->letters.size() > 1;
+    m_effects->showReport(*found);
+    QString outcome;
+    if (!isBulk && !found->refusals.isEmpty())
+        outcome = sentences::ofRefusal(found->refusals.firstKey(), *found);
+    else if (!isBulk && found->counts.of(RowState::Gone) > 0)
+        outcome = tr("This dead letter is no longer in the queue.");
+    m_outcome->setText(u"⚠ "_s + outcome);
+    m_outcome->setVisible(!outcome.isEmpty());
+
+    m_skip->setVisible(m_skip->isChecked() || (isBulk && found->withSideEffects > 0));
+    m_force->setVisible(m_force->isChecked() || found->forceable(m_plan->action) > 0);
+    // An answer holds for what it was given to.
+    if (std::exchange(m_newQueues, found->newQueues) != found->newQueues)
+        m_create->setChecked(false);
+    m_create->setVisible(!m_newQueues.isEmpty());
+    const bool deletes = m_plan->action == RedriveAction::Remove || found->otherMessages > 0;
+    const qsizetype irreversible = deletes ? found->irreversible : 0;
+    if (std::exchange(m_irreversible, irreversible) < irreversible)
+        m_accept->setChecked(false);
+    m_accept->setVisible(m_irreversible > 0);
+    m_export->setVisible(found->irreversible > 0);
+    layout()->activate();
+    Q_EMIT changed();
+}
+
+QString PreflightPanel::whyNot() const
+{
+    if (m_preflight && m_preflight->state() == Preflight::State::Stopped) {
+        const auto &error = m_preflight->haltError();
+        const QString why = m_preflight->haltReason() == HaltReason::OtherAccount
+            ? tr("The plan was made for another account.")
+            : error ? sentences::ofError(*error).what
+                    : QString();
+        return tr("The effects of this action could not be checked. %1").arg(why).trimmed();
+    }
+    const PreflightReport *found = report();
+    if (found == nullptr)
+        return tr("Checking the effects of this action…");
+    const auto isGuarded = [found](VerdictCode code) { return found->refusals.contains({code}); };
+    if (found->counts.of(RowState::Done) == 0
+        && (isGuarded(VerdictCode::SharedId) || isGuarded(VerdictCode::SideEffectsUnknown)
+            || isGuarded(VerdictCode::InvalidDestination)))
+        return tr("There is nothing that could be done.");
+    if (!m_newQueues.isEmpty() && !m_create->isChecked())
+        return tr("Correct the name of the queue, or confirm that it is to be created.");
+    if (m_irreversible > 0 && !m_accept->isChecked())
+        return tr("Export the payloads first, or confirm that they cannot be restored.");
+    return {};
+}
+
+} // namespace dlo

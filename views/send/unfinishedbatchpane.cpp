@@ -1,0 +1,138 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/send/unfinishedbatchpane.h"
+
+#include "session/session.h"
+#include "views/send/entrytexts.h"
+#include "views/send/questiondialog.h"
+
+#include <QHBoxLayout>
+#include <QProgressBar>
+#include <QPushButton>
+
+#include <algorithm>
+#include <utility>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+UnfinishedBatchPane::UnfinishedBatchPane(Session *session, QWidget *parent)
+    : QWidget(parent)
+    , m_session(session)
+    , m_progress(new QProgressBar(this))
+    , m_stop(new QPushButton(tr("&Stop"), this))
+{
+    m_progress->setObjectName("batchProgress"_L1);
+    m_progress->setAccessibleName(tr("Progress"));
+    m_progress->setFormat(u"%v / %m"_s);
+    m_stop->setObjectName("batchStop"_L1);
+    m_stop->setAutoDefault(false);
+    auto *row = new QHBoxLayout(this);
+    row->setContentsMargins({});
+    row->addWidget(m_progress, 1);
+    row->addWidget(m_stop);
+    hide();
+}
+
+QString UnfinishedBatchPane::whyNot(UnfinishedBatch::Mode mode) const
+{
+    // "Did not arrive" only writes the journal; the other two may send or remove.
+    return mode == UnfinishedBatch::Mode::NotSent ? QString() : entrytexts::whyNotFindOut(m_session, {});
+}
+
+CarefulQuestion UnfinishedBatchPane::question(const std::vector<JournalEntry> &entries, UnfinishedBatch::Mode mode)
+{
+    const int count = int(entries.size());
+    CarefulQuestion question{.name = u"batch"_s, .title = tr("Unfinished actions")};
+    switch (mode) {
+    case UnfinishedBatch::Mode::FindOut:
+        question.subject = tr("Find out what happened to %1 actions?").arg(count);
+        question.lines
+            = {tr("Each dead letter is looked up at the broker, and removals that are still due are carried out."),
+               tr("A message is pushed again under the same transaction id while the broker should still know that id. "
+                  "A queue without deduplication then gets a second copy.")};
+        question.confirm = tr("&Find out now");
+        break;
+    case UnfinishedBatch::Mode::Sent:
+        question.subject = tr("Mark %1 actions as arrived?").arg(count);
+        question.lines = {tr("Nothing is sent. The dead letters of republish and delete actions are removed now; other "
+                             "actions are only closed."),
+                          tr("If a message did not arrive, it will be missing in the destination and only the trash "
+                             "has it, which keeps no decrypted payload. Check the destination first.")};
+        question.confirm = tr("&Mark as arrived");
+        break;
+    case UnfinishedBatch::Mode::NotSent:
+        question.subject = tr("Mark %1 actions as not arrived?").arg(count);
+        question.lines
+            = {tr("The actions are closed and their dead letters can be sent again. Nothing is sent now."),
+               tr("If a message did arrive, sending it again delivers it twice. Check the destination first.")};
+        if (const auto sent = std::ranges::count_if(entries, &UnfinishedBatch::isKnownSent); sent > 0)
+            question.lines.append(tr("Known to have arrived, and left open: %1.").arg(sent));
+        question.confirm = tr("&Mark as not arrived");
+        break;
+    }
+    return question;
+}
+
+void UnfinishedBatchPane::ask(const std::vector<JournalEntry> &entries, UnfinishedBatch::Mode mode)
+{
+    if (!m_session || isRunning())
+        return;
+    auto asked = question(entries, mode);
+    asked.whyNot = [this, mode] { return whyNot(mode); };
+    auto *dialog = new QuestionDialog(asked, m_session, this); // deletes itself when closed
+    connect(dialog, &CarefulDialog::confirmed, this, [this, entries, mode] { run(entries, mode); });
+    dialog->open();
+}
+
+sentences::Message UnfinishedBatchPane::summaryText(const UnfinishedBatch::Summary &summary, UnfinishedBatch::Mode mode)
+{
+    const auto all = summary.closed + summary.stillOpen + summary.knownSent + summary.notStarted;
+    QStringList what{tr("Closed: %1 of %2.").arg(summary.closed).arg(all)};
+    if (summary.stillOpen > 0)
+        what.append(tr("Still open: %1.").arg(summary.stillOpen));
+    if (summary.knownSent > 0)
+        what.append(tr("Known to have arrived, and left open: %1.").arg(summary.knownSent));
+    if (summary.notStarted > 0)
+        what.append(tr("Not started: %1.").arg(summary.notStarted));
+    QStringList next;
+    if (mode == UnfinishedBatch::Mode::NotSent && summary.closed > 0)
+        next.append(tr("Resume the run or send the dead letters again."));
+    if (summary.stillOpen + summary.knownSent > 0)
+        next.append(tr("Select an action to see why it is still open."));
+    return {what.join(u' '), next.join(u' ')};
+}
+
+QCoro::Task<void> UnfinishedBatchPane::run(std::vector<JournalEntry> entries, UnfinishedBatch::Mode mode)
+{
+    if (!m_session || isRunning())
+        co_return;
+    const QPointer<UnfinishedBatchPane> self(this);
+    const auto count = qsizetype(entries.size());
+    m_batch = new UnfinishedBatch(m_session->redriver(), m_session->journal(), this);
+    connect(m_stop, &QPushButton::clicked, m_batch, [this] {
+        m_batch->stop();
+        m_stop->setEnabled(false);
+    });
+    connect(m_batch, &UnfinishedBatch::reported, this, [this](const UnfinishedBatch::Report &report) {
+        m_progress->setValue(m_progress->value() + 1);
+        if (report.status != UnfinishedBatch::Status::KnownSent)
+            Q_EMIT entryEnded(report.verdict);
+    });
+    m_progress->setRange(0, int(count));
+    m_progress->setValue(0);
+    m_stop->setEnabled(true);
+    show();
+    Q_EMIT started();
+    const auto summary = co_await m_batch->run(std::move(entries), mode);
+    if (!self)
+        co_return;
+    delete std::exchange(m_batch, nullptr);
+    hide();
+    Q_EMIT finished(summary.closed == count ? Banner::Kind::Success : Banner::Kind::Warning,
+                    summaryText(summary, mode));
+}
+
+} // namespace dlo
