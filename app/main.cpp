@@ -5,6 +5,7 @@
 #include "command/exitcode.h"
 #include "command/runcommand.h"
 #include "commandline.h"
+#include "core/language.h"
 #include "core/privatefiles.h"
 #include "practice/serve.h"
 #include "session/secretstore.h"
@@ -15,10 +16,8 @@
 #include <QApplication>
 #include <QFileInfo>
 #include <QIcon>
-#include <QLibraryInfo>
 #include <QLocale>
 #include <QStandardPaths>
-#include <QTranslator>
 
 #include <cerrno>
 #include <cstdio>
@@ -66,16 +65,6 @@ int tell(const QString &text)
     return int(dlo::ExitCode::Output);
 }
 
-void installTranslations(QCoreApplication &app)
-{
-    for (const auto &[name, folder] : {std::pair{u"qtbase"_s, QLibraryInfo::path(QLibraryInfo::TranslationsPath)},
-                                       std::pair{u"dead-letter-office"_s, u":/i18n"_s}}) {
-        auto *translator = new QTranslator(&app);
-        if (translator->load(QLocale(), name, u"_"_s, folder))
-            QCoreApplication::installTranslator(translator);
-    }
-}
-
 int showWindow(QApplication &app, const CommandLine &wanted)
 {
     dlo::Application office(dlo::Application::userFolders(), std::make_unique<dlo::KeychainSecretStore>(),
@@ -96,6 +85,7 @@ int showWindow(QApplication &app, const CommandLine &wanted)
 int main(int argc, char **argv)
 {
     setNames();
+    qAddPreRoutine(dlo::language::installEnglishPlurals);
     QStringList arguments;
     for (int i = 1; i < argc; ++i)
         arguments << QString::fromLocal8Bit(argv[i]);
@@ -129,6 +119,6 @@ int main(int argc, char **argv)
     QApplication::setWindowIcon(QIcon(u":/icons/io.github.deadletteroffice.DeadLetterOffice.svg"_s));
     if (wanted->mode == CommandLine::Mode::Tour)
         return dlo::runTour(app, *wanted);
-    installTranslations(app);
+    dlo::language::install(QLocale());
     return showWindow(app, *wanted);
 }

@@ -51,9 +51,9 @@ dlo_add_suite(views/redrive LINK dlo_views_redrive dlo_fakebroker)
 dlo_add_suite(views/trash LINK dlo_views_trash dlo_fakebroker)
 dlo_add_suite(views/alerts LINK dlo_views_alerts dlo_fakebroker)
 dlo_add_suite(views/groups LINK dlo_views_groups dlo_fakebroker)
-dlo_add_suite(views/window LINK dlo_views_window dlo_practice dlo_fakebroker dlo_sqsstub dlo_translations)
+dlo_add_suite(views/window LINK dlo_views_window dlo_practice dlo_fakebroker dlo_sqsstub)
 
-dlo_add_suite(app LINK dlo_app dlo_translations
+dlo_add_suite(app LINK dlo_app
     DEFINE DLO_PROGRAM="$<TARGET_FILE:dead-letter-office>" START dead-letter-office)
 dlo_add_suite(app/practice LINK dlo_practice DEFINE PRACTICE_SOURCES="${PROJECT_SOURCE_DIR}/app/practice")
 dlo_add_suite(app/command LINK dlo_program dlo_command dlo_watch dlo_sqsstub START dead-letter-office)

@@ -13,6 +13,8 @@ dlo_add_library(NAME core ROOT ${PROJECT_SOURCE_DIR}/models
         httpstatus.h
         httptransfer.cpp
         httptransfer.h
+        language.cpp
+        language.h
         logging.cpp
         logging.h
         networkerror.cpp

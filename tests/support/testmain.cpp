@@ -3,6 +3,8 @@
 
 #include "support/testmain.h"
 
+#include "core/language.h"
+
 #include <cstdio>
 #include <map>
 #include <mutex>
@@ -48,6 +50,12 @@ bool registerTest(const char *name, TestMain main)
     return registry().emplace(name, main).second;
 }
 
+int tryTimeout()
+{
+    const int wanted = qEnvironmentVariableIntValue("DLO_TEST_TIMEOUT_MS");
+    return wanted > 0 ? wanted : 30'000;
+}
+
 int runTestObject(QObject &object, int argc, char **argv)
 {
     QTest::qInit(&object, argc, argv);
@@ -62,6 +70,7 @@ int runTestObject(QObject &object, int argc, char **argv)
 
 int main(int argc, char **argv)
 {
+    qAddPreRoutine(dlo::language::installEnglishPlurals);
     const auto &tests = dlo::test::registry();
     if (const auto test = tests.find(argc > 1 ? argv[1] : ""); test != tests.end())
         return test->second(argc - 1, argv + 1);

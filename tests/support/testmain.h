@@ -16,6 +16,9 @@ bool registerTest(const char *name, TestMain main);
 //! QTest::qExec(), except that a warning which no QTest::ignoreMessage() announced fails the test function.
 int runTestObject(QObject &object, int argc, char **argv);
 
+//! For QTRY_VERIFY and QTRY_COMPARE, in milliseconds.
+int tryTimeout();
+
 template <typename Test, typename Application>
 int runTestClass(int argc, char **argv)
 {
@@ -43,6 +46,6 @@ int runTestClass(int argc, char **argv)
 #undef QTRY_VERIFY
 #undef QTRY_VERIFY2
 #undef QTRY_COMPARE
-#define QTRY_VERIFY(expression) QTRY_VERIFY_WITH_TIMEOUT(expression, 30'000)
-#define QTRY_VERIFY2(expression, message) QTRY_VERIFY2_WITH_TIMEOUT(expression, message, 30'000)
-#define QTRY_COMPARE(actual, expected) QTRY_COMPARE_WITH_TIMEOUT(actual, expected, 30'000)
+#define QTRY_VERIFY(expression) QTRY_VERIFY_WITH_TIMEOUT(expression, dlo::test::tryTimeout())
+#define QTRY_VERIFY2(expression, message) QTRY_VERIFY2_WITH_TIMEOUT(expression, message, dlo::test::tryTimeout())
+#define QTRY_COMPARE(actual, expected) QTRY_COMPARE_WITH_TIMEOUT(actual, expected, dlo::test::tryTimeout())
