@@ -128,7 +128,7 @@ Result<bool> giveBack(const QSqlDatabase &db)
     const auto pages = archivesql::number(db, u"PRAGMA page_count"_s);
     const auto size = archivesql::number(db, u"PRAGMA page_size"_s);
     if (!mode || !unused || !pages || !size)
-        return fail(journalError(u"the file's size cannot be read"_s));
+        return fail(journalError(u"cannot read the file size"_s));
     QSqlQuery query(db);
     bool more = false;
     if (*mode == incremental && *unused > 0) {

@@ -29,7 +29,7 @@ Result<QByteArray> readAll(const QString &name)
     if (!file.open(QIODevice::ReadOnly))
         return badFile(name, file.errorString());
     if (file.size() > most)
-        return badFile(name, u"too large"_s);
+        return badFile(name, u"the file is too large"_s);
     return file.read(most);
 }
 
@@ -40,7 +40,7 @@ Result<QList<QSslCertificate>> readCertificates(const QString &name)
         return std::unexpected(pem.error());
     auto certificates = QSslCertificate::fromData(*pem, QSsl::Pem);
     if (certificates.isEmpty())
-        return badFile(name, u"no certificate in PEM form"_s);
+        return badFile(name, u"no PEM certificate found"_s);
     return certificates;
 }
 
@@ -54,7 +54,7 @@ Result<QSslKey> readKey(const QString &name, const Secret &passphrase)
         if (!key.isNull())
             return key;
     }
-    return badFile(name, u"no private key in PEM form, or not the right passphrase"_s);
+    return badFile(name, u"no PEM private key found, or the passphrase is wrong"_s);
 }
 
 QString nameOf(const QStringList &parts)
@@ -78,7 +78,8 @@ Result<QSslConfiguration> loadTls(const TlsOptions &options)
     if (options.clientCertificateFile.isEmpty() && options.clientKeyFile.isEmpty())
         return tls;
     if (options.clientCertificateFile.isEmpty() || options.clientKeyFile.isEmpty())
-        return badFile(options.clientCertificateFile + options.clientKeyFile, u"certificate and key are needed both"_s);
+        return badFile(options.clientCertificateFile + options.clientKeyFile,
+                       u"both a certificate and a key are required"_s);
     const auto chain = readCertificates(options.clientCertificateFile);
     if (!chain)
         return std::unexpected(chain.error());
@@ -87,7 +88,7 @@ Result<QSslConfiguration> loadTls(const TlsOptions &options)
         return std::unexpected(key.error());
     const QSslKey own = chain->constFirst().publicKey();
     if (own.algorithm() != key->algorithm() || own.length() != key->length())
-        return badFile(options.clientKeyFile, u"the key does not belong to the certificate"_s);
+        return badFile(options.clientKeyFile, u"the key does not match the certificate"_s);
     tls.setLocalCertificateChain(*chain);
     tls.setPrivateKey(*key);
     return tls;

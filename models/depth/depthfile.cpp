@@ -39,9 +39,10 @@ bool isToPutAside(const QString &code)
 Result<void> checkOrigin(qint64 application, qint64 version)
 {
     if (application != DepthFile::applicationId)
-        return fail(depthError(u"the file is a database of another program"_s, u"depth-history-foreign"_s));
+        return fail(depthError(u"the database belongs to another application"_s, u"depth-history-foreign"_s));
     if (version > DepthFile::schemaVersion)
-        return fail(depthError(u"the file was written by a newer version of this program"_s, u"depth-history-newer"_s));
+        return fail(
+            depthError(u"the file was written by a newer version of Dead Letter Office"_s, u"depth-history-newer"_s));
     return {};
 }
 
@@ -171,7 +172,7 @@ Result<void> DepthFile::prepareFile() const
     const QDir folder = QFileInfo(m_file).absoluteDir();
     if (!folder.exists()) {
         if (!QDir().mkpath(folder.absolutePath()))
-            return fail(depthError(u"the folder cannot be made: "_s + folder.absolutePath()));
+            return fail(depthError(u"cannot create the folder: "_s + folder.absolutePath()));
         QFile::setPermissions(folder.absolutePath(), QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
     }
     QFile file(m_file);

@@ -74,9 +74,9 @@ Result<void> DraftFile::checkHeader(const QByteArray &header)
 Result<void> DraftFile::checkOrigin(qint64 application, qint64 version)
 {
     if (application != applicationId)
-        return fail(trouble(u"the file is a database of another program"_s, u"drafts-foreign"_s));
+        return fail(trouble(u"the database belongs to another application"_s, u"drafts-foreign"_s));
     if (version > schemaVersion)
-        return fail(trouble(u"the file was written by a newer version of this program"_s, u"drafts-newer"_s));
+        return fail(trouble(u"the file was written by a newer version of Dead Letter Office"_s, u"drafts-newer"_s));
     return {};
 }
 
@@ -85,7 +85,7 @@ Result<void> DraftFile::prepareFile() const
     const QDir folder = QFileInfo(m_file).absoluteDir();
     if (!folder.exists()) {
         if (!QDir().mkpath(folder.absolutePath()))
-            return fail(trouble(u"the folder cannot be made: "_s + folder.absolutePath()));
+            return fail(trouble(u"cannot create the folder: "_s + folder.absolutePath()));
         QFile::setPermissions(folder.absolutePath(), QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
     }
     QFile file(m_file);

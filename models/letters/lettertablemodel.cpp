@@ -234,12 +234,12 @@ QVariant LetterTableModel::data(const QModelIndex &index, int role) const
     case Qt::DisplayRole:
         return known(lettercell::text(letter, index.column()), u"–"_s);
     case Qt::ToolTipRole: {
-        const auto tip = known(lettercell::toolTip(letter, index.column()), tr("Unknown: the broker does not tell it"));
+        const auto tip = known(lettercell::toolTip(letter, index.column()), tr("Not reported"));
         return showsDraft(index) ? u"<p>%1</p>%2"_s.arg(draftWords().toHtmlEscaped(), tip) : tip;
     }
     case Qt::AccessibleTextRole: {
         const auto cell = tr("%1: %2").arg(headerData(index.column(), Qt::Horizontal, Qt::DisplayRole).toString(),
-                                           known(lettercell::text(letter, index.column()), tr("unknown")));
+                                           known(lettercell::text(letter, index.column()), tr("not reported")));
         return showsDraft(index) ? cell + u". "_s + draftWords() : cell;
     }
     case HasDraftRole:
@@ -263,7 +263,7 @@ bool LetterTableModel::showsDraft(const QModelIndex &index) const
 
 QString LetterTableModel::draftWords()
 {
-    return tr("You have changed its payload and not sent it.");
+    return tr("This message has an unsent draft.");
 }
 
 QVariant LetterTableModel::headerData(int section, Qt::Orientation orientation, int role) const
@@ -288,7 +288,7 @@ QVariant LetterTableModel::headerData(int section, Qt::Orientation orientation, 
     case Queue:
         return tr("Queue");
     case Group:
-        return tr("Group");
+        return tr("Consumer group");
     case Partition:
         return tr("Partition");
     case Retries:

@@ -37,7 +37,7 @@ Result<void> InstanceLock::acquire()
             return {};
         }
     }
-    return fail(lockError(u"no lock file could be kept"_s));
+    return fail(lockError(u"cannot acquire a lock file"_s));
 }
 
 bool InstanceLock::isAlive(const QString &id) const

@@ -69,13 +69,14 @@ Result<void> JournalStore::checkHeader(QIODevice &file)
 Result<void> JournalStore::checkOrigin(qint64 application, qint64 version)
 {
     if (application != applicationId)
-        return fail(journalError(u"the file is a database of another program"_s, u"journal-foreign"_s));
+        return fail(journalError(u"the database belongs to another application"_s, u"journal-foreign"_s));
     if (version > schemaVersion)
-        return fail(journalError(u"the file was written by a newer version of this program"_s, u"journal-newer"_s));
+        return fail(
+            journalError(u"the file was written by a newer version of Dead Letter Office"_s, u"journal-newer"_s));
     // Version 1 was never released and does not say at which broker its actions were begun, so that its entries cannot
     // guard anything: it is told and not guessed at.
     if (version < oldestVersion)
-        return fail(journalError(u"the file was written by an early development version of this program"_s,
+        return fail(journalError(u"the file was written by an early development version of Dead Letter Office"_s,
                                  u"journal-older"_s));
     return {};
 }
@@ -83,13 +84,13 @@ Result<void> JournalStore::checkOrigin(qint64 application, qint64 version)
 Result<void> JournalStore::prepareFile() const
 {
     if (isHalfMoved())
-        return fail(journalError(u"the file is not there, but what belongs to it is: "_s + m_file + "-wal"_L1,
+        return fail(journalError(u"the file is missing, but its write-ahead log exists: "_s + m_file + "-wal"_L1,
                                  u"journal-corrupt"_s));
     const QFileInfo info(m_file);
     const QDir folder = info.absoluteDir();
     if (!folder.exists()) {
         if (!QDir().mkpath(folder.absolutePath()))
-            return fail(journalError(u"the folder cannot be made: "_s + folder.absolutePath()));
+            return fail(journalError(u"cannot create the folder: "_s + folder.absolutePath()));
         QFile::setPermissions(folder.absolutePath(), QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
     }
     QFile file(m_file);
@@ -136,7 +137,7 @@ Result<void> JournalStore::openFile()
         return locked;
     // Each takes its own lock first and looks for the other's then, so that one of the two sees the other.
     if (InstanceLock(asideLockName(m_file)).hasOthers())
-        return fail(journalError(u"another window is putting the file aside"_s));
+        return fail(journalError(u"another instance is renaming the file"_s));
     m_lock = std::move(lock);
     m_connection = u"dlo-journal-"_s + m_lock->id();
     m_db = QSqlDatabase::addDatabase(u"QSQLITE"_s, m_connection);

@@ -74,7 +74,7 @@ Result<void> JournalStore::takeIdKey()
             return fail(key.error());
     }
     if (key->size() != keySize)
-        return fail(journalError(u"the key of the transaction ids is damaged"_s, u"journal-corrupt"_s));
+        return fail(journalError(u"the transaction ID key is damaged"_s, u"journal-corrupt"_s));
     m_idKey = Secret(*key);
     return {};
 }

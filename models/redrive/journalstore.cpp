@@ -187,9 +187,9 @@ Result<void> JournalStore::beginTogether()
 Result<void> JournalStore::endTogether()
 {
     if (!m_together)
-        return fail(journalError(u"the file was closed meanwhile"_s));
+        return fail(journalError(u"the file was closed during the transaction"_s));
     const bool undone = m_together->isUndone();
-    auto committed = undone ? fail(journalError(u"what was written together was taken back"_s)) : m_together->commit();
+    auto committed = undone ? fail(journalError(u"the transaction was rolled back"_s)) : m_together->commit();
     m_together.reset(); // takes it back, unless committed
     if (!committed)
         m_lost = std::exchange(m_lostBefore, {}); // each is tried once more
@@ -401,7 +401,7 @@ Result<std::optional<std::vector<Header>>> JournalStore::sentHeaders(qint64 id)
         return std::vector<Header>();
     auto headers = readHeadersRecord(query.value(1).toByteArray());
     if (!headers)
-        return fail(journalError(u"the kept headers cannot be read"_s));
+        return fail(journalError(u"cannot read the stored headers"_s));
     return headers;
 }
 
@@ -454,7 +454,7 @@ Result<DeadLetter> JournalStore::kept(qint64 id)
         return fail({.kind = ErrorKind::NotFound, .code = u"no-entry"_s});
     auto letter = readLetterRecord(query.value(0).toByteArray());
     if (!letter)
-        return fail(journalError(u"the kept letter cannot be read"_s));
+        return fail(journalError(u"cannot read the stored message"_s));
     if (query.value(1).toInt() == journalrow::Kept)
         letter->payload = Slice::of(query.value(2).toByteArray());
     return *letter;

@@ -144,13 +144,13 @@ QVariant ActivityModel::headerData(int section, Qt::Orientation orientation, int
     case Verb:
         return tr("Method");
     case Url:
-        return tr("Address");
+        return tr("URL");
     case Status:
         return tr("Status");
     case Times:
-        return tr("Times");
+        return tr("Count");
     case Elapsed:
-        return tr("Took (ms)");
+        return tr("Duration (ms)");
     case Sent:
         return tr("Sent (bytes)");
     case Received:

@@ -369,7 +369,7 @@ QVariant QueueTreeModel::headerData(int section, Qt::Orientation orientation, in
     case Name:
         return tr("Queue");
     case DeadLetters:
-        return tr("Dead letters");
+        return tr("DLQ");
     case Growth:
         return tr("Last 5 min");
     default:

@@ -18,7 +18,7 @@ BrushBar::BrushBar(QWidget *parent)
 {
     setObjectName(u"depthBrush"_s);
     m_range->setObjectName(u"depthBrushRange"_s);
-    m_range->setAccessibleName(tr("Selected time"));
+    m_range->setAccessibleName(tr("Selected time range"));
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(8, 2, 8, 2);
     row->addWidget(m_range, 1);
@@ -33,12 +33,12 @@ BrushBar::BrushBar(QWidget *parent)
         row->addWidget(button);
         return button;
     };
-    add(u"depthBrushZoom"_s, tr("Zoom in"), tr("Show only this time (Enter)"), &BrushBar::zoomRequested);
-    add(u"depthBrushLetters"_s, tr("Show letters that failed then"),
-        tr("Keep only the letters in the list that failed in this time"), &BrushBar::lettersRequested);
-    auto *close = add(u"depthBrushClose"_s, u"✕"_s, tr("Clear the selection (Esc)"), &BrushBar::dismissed);
+    add(u"depthBrushZoom"_s, tr("Zoom in"), tr("Zoom to the selected time range (Enter)"), &BrushBar::zoomRequested);
+    add(u"depthBrushLetters"_s, tr("Show messages"), tr("Filter the list to messages that failed in this time range"),
+        &BrushBar::lettersRequested);
+    auto *close = add(u"depthBrushClose"_s, u"✕"_s, tr("Clear selection (Esc)"), &BrushBar::dismissed);
     close->setAutoRaise(true);
-    close->setAccessibleName(tr("Clear the selection"));
+    close->setAccessibleName(tr("Clear selection"));
 }
 
 void BrushBar::setRange(const QString &range)

@@ -139,9 +139,9 @@ void DepthLayer::paintBarsLegend(QPainter *painter) const
     line.setAlphaF(0.35F);
     painter->setPen(line);
     painter->drawLine(QPointF(area.left(), top), QPointF(area.right(), top));
-    const QString text = QCoreApplication::translate("dlo::DepthLayer",
-                                                     "Arrived (full) and sent back (hatched); the highest bar is %1")
-                             .arg(QLocale().toString(m_drawing->largestBar));
+    const QString text
+        = QCoreApplication::translate("dlo::DepthLayer", "Arrived (solid), redriven (hatched) · peak: %1")
+              .arg(QLocale().toString(m_drawing->largestBar));
     const QFontMetricsF metrics(m_font);
     const QString shown = metrics.elidedText(text, Qt::ElideRight, area.width() - 8);
     const QPointF at(area.left() + 4, top + metrics.ascent() + 2);

@@ -30,8 +30,8 @@ DepthLegend::DepthLegend(QWidget *parent)
     : QTreeWidget(parent)
 {
     setObjectName(u"depthLegend"_s);
-    setAccessibleName(tr("Lines of the depth chart"));
-    setAccessibleDescription(tr("The space bar switches a line off and on"));
+    setAccessibleName(tr("Chart legend"));
+    setAccessibleDescription(tr("Press Space to show or hide a series"));
     setColumnCount(LegendColumnCount);
     setHeaderHidden(true);
     setRootIsDecorated(false);

@@ -78,13 +78,12 @@ DepthPane::~DepthPane() = default;
 void DepthPane::build()
 {
     m_view->setObjectName(u"depthChart"_s);
-    m_view->setAccessibleName(tr("Depth of the dead letters over time"));
-    m_view->setAccessibleDescription(
-        tr("The left and right arrow keys read out values, with Shift they select a time, with Ctrl they move along; "
-           "plus and minus zoom; End goes back to the present"));
+    m_view->setAccessibleName(tr("DLQ depth over time"));
+    m_view->setAccessibleDescription(tr("Left and Right read values. Hold Shift to select a time range, or Ctrl to "
+                                        "pan. Plus and Minus zoom. End returns to the current time."));
     m_view->setMinimumHeight(100);
     m_readout->setObjectName(u"depthReadout"_s);
-    m_readout->setAccessibleName(tr("Depth at the pointer"));
+    m_readout->setAccessibleName(tr("DLQ depth at the cursor"));
     m_readout->setContentsMargins(8, 0, 8, 2);
     m_empty->setObjectName(u"depthEmpty"_s);
     m_empty->setAlignment(Qt::AlignCenter);

@@ -158,7 +158,7 @@ void DepthPane::reflectValues()
     else if (at)
         m_readout->setText(readout(*at));
     else
-        m_readout->setText(tr("%1 · Point at the chart to read values", "the time that is shown")
+        m_readout->setText(tr("%1 · Hover over the chart for values", "the time that is shown")
                                .arg(sentences::timeRange(m_span.from, m_span.to, m_clock())));
 }
 
@@ -170,10 +170,10 @@ QString DepthPane::readout(EpochMs at) const
     const auto bar
         = std::ranges::find_if(m_drawing->bars, [&](const DepthBar &each) { return each.from <= at && at < each.to; });
     if (bar != m_drawing->bars.end())
-        parts.append(tr("%1 arrived, %2 sent back in %3", "numbers of letters, and a time such as 5 min")
+        parts.append(tr("%1 arrived, %2 redriven in %3", "numbers of messages, and a time such as 5 min")
                          .arg(number(bar->arrived), number(bar->redriven), depthtexts::length(bar->to - bar->from)));
     if (!m_stack.empty())
-        parts.append(tr("together: %1").arg(depthtexts::depth(depthsums::pointAt(m_stack.back(), at))));
+        parts.append(tr("Total: %1").arg(depthtexts::depth(depthsums::pointAt(m_stack.back(), at))));
     bool known = false;
     QStringList depths;
     for (const auto &series : m_loader->loaded().series) {
@@ -186,7 +186,7 @@ QString DepthPane::readout(EpochMs at) const
     if (known)
         parts.append(depths);
     else
-        parts.append(at > m_clock() ? tr("this lies ahead") : tr("no samples: nothing is known of this time"));
+        parts.append(at > m_clock() ? tr("in the future") : tr("no data for this time"));
     return parts.join(u" · "_s);
 }
 
@@ -203,13 +203,13 @@ void DepthPane::reflectEmptiness()
     const bool empty = m_loader->loaded().isEmpty();
     m_empty->setVisible(empty);
     if (!m_loader->hasSource())
-        m_empty->setText(tr("Depth over time is drawn here once a connection is open."));
+        m_empty->setText(tr("Connect to a broker to see DLQ depth over time."));
     else if (m_loader->loaded().series.empty() && m_loader->isReading())
-        m_empty->setText(tr("Reading the history…"));
+        m_empty->setText(tr("Loading history…"));
     else if (m_loader->loaded().series.empty())
-        m_empty->setText(tr("Depth is sampled while the program runs; nothing yet."));
+        m_empty->setText(tr("No data yet. DLQ depth is recorded while Dead Letter Office is running."));
     else
-        m_empty->setText(tr("No samples from %1. Choose a longer time, or Now.")
+        m_empty->setText(tr("No data from %1. Choose a longer time range or click Now.")
                              .arg(sentences::timeRange(m_span.from, m_span.to, m_clock())));
     const auto failed = [](const std::optional<Error> &error) { return error && error->kind != ErrorKind::Cancelled; };
     const auto &asked = m_session ? m_session->depth().error() : std::nullopt;

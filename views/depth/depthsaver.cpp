@@ -11,7 +11,6 @@
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QFuture>
-#include <QLocale>
 #include <QSaveFile>
 #include <QWidget>
 #include <QtConcurrent>
@@ -60,10 +59,10 @@ void DepthSaver::ask(const Figures &figures)
         m_dialog->activateWindow();
         return;
     }
-    QStringList filters{tr("Picture (*.png)"), tr("Drawing (*.svg)")};
+    QStringList filters{tr("PNG image (*.png)"), tr("SVG image (*.svg)")};
     if (figures.keeper)
-        filters.append(tr("Table of the figures (*.csv)"));
-    auto *dialog = new QFileDialog(m_parent, tr("Save the depth chart"), m_folder);
+        filters.append(tr("CSV data (*.csv)"));
+    auto *dialog = new QFileDialog(m_parent, tr("Save DLQ depth chart"), m_folder);
     dialog->setObjectName(u"depthFileDialog"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAcceptMode(QFileDialog::AcceptSave); // asks before it takes a name that is there
@@ -93,9 +92,9 @@ void DepthSaver::save(const QString &file, const Figures &figures)
     else if (suffix == "png"_L1)
         write(file, [image = m_picture().image(pictureScale)] { return png(image); });
     else
-        Q_EMIT failed({tr("Nothing was saved: the name %1 does not tell in which form.").arg(visible(file)),
-                       figures.keeper ? tr("Give the file a name that ends in .png, .svg or .csv.")
-                                      : tr("Give the file a name that ends in .png or .svg.")});
+        Q_EMIT failed(
+            {tr("Could not save %1: unknown file format.").arg(visible(file)),
+             figures.keeper ? tr("Use the extension .png, .svg or .csv.") : tr("Use the extension .png or .svg.")});
 }
 
 void DepthSaver::write(const QString &file, std::function<QByteArray()> bytes)
@@ -104,11 +103,11 @@ void DepthSaver::write(const QString &file, std::function<QByteArray()> bytes)
         return written(file, make());
     }).then(this, [this, file](const QString &error) {
         if (error.isEmpty())
-            Q_EMIT saved({tr("The chart was saved as %1.").arg(visible(QDir::toNativeSeparators(file))), {}});
+            Q_EMIT saved({tr("Chart saved to %1.").arg(visible(QDir::toNativeSeparators(file))), {}});
         else
-            Q_EMIT failed({tr("The chart could not be saved as %1: %2")
-                               .arg(visible(QDir::toNativeSeparators(file)), visible(error)),
-                           tr("Choose another folder, or make room on the disk.")});
+            Q_EMIT failed(
+                {tr("Could not save the chart to %1: %2").arg(visible(QDir::toNativeSeparators(file)), visible(error)),
+                 tr("Choose another folder or free up disk space.")});
     });
 }
 
@@ -122,10 +121,10 @@ QCoro::Task<void> DepthSaver::exportCsv(QString file, Figures figures)
         co_return;
     const QString shown = visible(QDir::toNativeSeparators(file));
     if (rows)
-        Q_EMIT saved({tr("%1 rows were saved as %2.").arg(QLocale().toString(*rows), shown), {}});
+        Q_EMIT saved({tr("%Ln row(s) saved to %1.", nullptr, int(*rows)).arg(shown), {}});
     else if (rows.error().kind != ErrorKind::Cancelled)
-        Q_EMIT failed({tr("The figures could not be saved as %1: %2").arg(shown, visible(rows.error().serverText)),
-                       tr("Choose another folder, or make room on the disk.")});
+        Q_EMIT failed({tr("Could not save the data to %1: %2").arg(shown, visible(rows.error().serverText)),
+                       tr("Choose another folder or free up disk space.")});
 }
 
 } // namespace dlo

@@ -30,11 +30,13 @@ QString number(qint64 value)
 sentences::Message aside(const QString &what, const QString &file)
 {
     if (file.isEmpty())
-        return {what,
-                Tr::tr("It could not be put aside either. Depths from before are not shown, and those of now are "
-                       "lost when the program ends.")};
-    return {what,
-            Tr::tr("It was kept as %1, and a new one was begun. Depths from before are not shown.").arg(visible(file))};
+        return {
+            what,
+            Tr::tr(
+                "The file could not be renamed. Earlier history is not shown, and new samples will be lost on exit.")};
+    return {
+        what,
+        Tr::tr("It was renamed to %1 and a new file was created. Earlier history is not shown.").arg(visible(file))};
 }
 
 } // namespace
@@ -42,7 +44,7 @@ sentences::Message aside(const QString &what, const QString &file)
 QString name(const DepthSeriesShown &series)
 {
     if (series.others > 0)
-        return Tr::tr("%n others", "queues or groups that are not drawn each for itself", int(series.others));
+        return Tr::tr("%Ln other(s)", "queues or groups that are not drawn each for itself", int(series.others));
     const DepthKey &key = series.curve.key;
     return key.second.isEmpty() ? visible(key.first) : visible(key.first) + u" › "_s + sentences::groupName(key.second);
 }
@@ -50,7 +52,7 @@ QString name(const DepthSeriesShown &series)
 QString depth(const DepthPoint *point)
 {
     if (!point)
-        return Tr::tr("no samples");
+        return Tr::tr("no data");
     return point->least == point->most ? number(point->last)
                                        : Tr::tr("%1 to %2", "the least and the most of a stretch of time")
                                              .arg(number(point->least), number(point->most));
@@ -89,24 +91,22 @@ QString length(EpochMs length)
 sentences::Message trouble(const DepthKeeper::Trouble &trouble)
 {
     if (trouble.code == "depth-history-corrupt"_L1)
-        return aside(Tr::tr("The file with the history of depths is damaged."), trouble.keptAside);
+        return aside(Tr::tr("The depth history file is damaged."), trouble.keptAside);
     if (trouble.code == "depth-history-newer"_L1)
-        return aside(Tr::tr("The file with the history of depths was written by a newer version of this program."),
+        return aside(Tr::tr("The depth history file was written by a newer version of Dead Letter Office."),
                      trouble.keptAside);
     if (trouble.code == "depth-history-foreign"_L1)
-        return aside(Tr::tr("The file with the history of depths belongs to another program."), trouble.keptAside);
+        return aside(Tr::tr("The depth history file belongs to another application."), trouble.keptAside);
     if (trouble.code == "depth-history-locked"_L1)
-        return {Tr::tr("The history of depths is in use by another program."),
-                Tr::tr("Depths from before are not shown, and those of now are lost when the program ends.")};
+        return {Tr::tr("The depth history file is in use by another application."),
+                Tr::tr("Earlier history is not shown, and new samples will be lost on exit.")};
     if (trouble.code == "depth-history-waits"_L1)
-        return {
-            Tr::tr("The history of depths cannot be written just now."),
-            Tr::tr("What is sampled waits in memory and is written later. Make room on the disk: what waits is lost "
-                   "when the program ends.")};
-    return {
-        Tr::tr("The file with the history of depths cannot be read or written."),
-        Tr::tr("Depths from before are not shown, and those of now are lost when the program ends. Look at the free "
-               "space of the disk and at whose the file is.")};
+        return {Tr::tr("The depth history cannot be saved at the moment."),
+                Tr::tr("New samples are kept in memory and saved later. Free up disk space: unsaved samples are lost "
+                       "on exit.")};
+    return {Tr::tr("The depth history file cannot be read or written."),
+            Tr::tr("Earlier history is not shown, and new samples will be lost on exit. Check the free disk space and "
+                   "the file's owner and permissions.")};
 }
 
 } // namespace dlo::depthtexts

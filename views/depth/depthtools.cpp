@@ -38,15 +38,15 @@ DepthTools::DepthTools(QWidget *parent)
     addWindow(tr("7 d"), tr("Show the last 7 days"), 7 * minutesPerDay);
     addWindow(tr("30 d"), tr("Show the last 30 days"), 30 * minutesPerDay);
     addWindow(tr("90 d"), tr("Show the last 90 days"), 90 * minutesPerDay);
-    m_now = add(u"depthNow"_s, tr("Now"), tr("Follow the present again (End)"), true);
+    m_now = add(u"depthNow"_s, tr("Now"), tr("Follow the current time (End)"), true);
     addSeparator();
     m_stacked
-        = add(u"depthStacked"_s, tr("Stacked"), tr("Put the lines on top of each other: the topmost is the sum"), true);
-    m_logarithmic = add(u"depthLogarithmic"_s, tr("Logarithmic"),
-                        tr("Give each power of ten the same height; not when stacked"), true);
+        = add(u"depthStacked"_s, tr("Stacked"), tr("Stack the series so that the top line shows the total"), true);
+    m_logarithmic
+        = add(u"depthLogarithmic"_s, tr("Log scale"), tr("Use a logarithmic scale (not available when stacked)"), true);
     m_arrivals = add(u"depthArrivals"_s, tr("Arrivals"),
-                     tr("Show beneath how many dead letters arrived and how many were sent back"), true);
-    m_save = add(u"depthSave"_s, tr("Save…"), tr("Save the chart as a picture, or the figures as a table"), false);
+                     tr("Show how many dead letters arrived and how many were redriven"), true);
+    m_save = add(u"depthSave"_s, tr("Save…"), tr("Save the chart as an image or its data as CSV"), false);
     connect(m_now, &QAction::triggered, this, &DepthTools::nowRequested);
     connect(m_save, &QAction::triggered, this, &DepthTools::saveRequested);
     for (QAction *option : {m_stacked, m_logarithmic, m_arrivals}) {

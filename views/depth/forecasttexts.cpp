@@ -77,11 +77,11 @@ QString rate(const Forecast &forecast)
 {
     const auto [count, perMinute] = rateOf(forecast);
     if (forecast.kind == Kind::Growing)
-        return perMinute ? Tr::tr("growing by about %Ln a minute", nullptr, count)
-                         : Tr::tr("growing by about %Ln an hour", nullptr, count);
+        return perMinute ? Tr::tr("growing by about %Ln/min", nullptr, count)
+                         : Tr::tr("growing by about %Ln/h", nullptr, count);
     if (forecast.kind == Kind::Shrinking)
-        return perMinute ? Tr::tr("shrinking by about %Ln a minute", nullptr, count)
-                         : Tr::tr("shrinking by about %Ln an hour", nullptr, count);
+        return perMinute ? Tr::tr("shrinking by about %Ln/min", nullptr, count)
+                         : Tr::tr("shrinking by about %Ln/h", nullptr, count);
     return word(forecast.kind);
 }
 
@@ -116,7 +116,7 @@ QString duration(const Forecast::Span &span)
     }
     if (span.likely < 48 * hour)
         return Tr::tr("%Ln h", nullptr, in(hour));
-    return Tr::tr("%Ln days", nullptr, in(24 * hour));
+    return Tr::tr("%Ln day(s)", nullptr, in(24 * hour));
 }
 
 } // namespace dlo::forecasttexts

@@ -66,7 +66,7 @@ QString ended(const QString &sentence, const QStringList &more)
 
 QString letters(const std::optional<qint64> &depth)
 {
-    return depth ? Tr::tr("dead letters: %1").arg(QLocale().toString(*depth)) : Tr::tr("dead letters: not known");
+    return depth ? Tr::tr("dead letters: %1").arg(QLocale().toString(*depth)) : Tr::tr("dead letters: unknown");
 }
 
 } // namespace
@@ -92,10 +92,10 @@ QString name(const DepthKey &key)
 QStringList movement(const OverviewEntry &entry)
 {
     if (!entry.depth)
-        return {Tr::tr("not known")};
+        return {Tr::tr("unknown")};
     if (const auto left = entry.expiresIn) { // what is about to be lost comes before how it grows
         const QString time = forecasttexts::duration({*left, *left, *left});
-        return {Tr::tr("the first expires in about %1").arg(time), Tr::tr("expires in %1").arg(time)};
+        return {Tr::tr("first message expires in about %1").arg(time), Tr::tr("expires in %1").arg(time)};
     }
     if (entry.forecast.kind != Kind::Unknown) {
         // The arrow says the direction already.
@@ -123,9 +123,9 @@ QString spoken(const OverviewEntry &entry, bool isOld)
     if (entry.depth)
         result = ended(result, movement(entry));
     if (isOld)
-        result = ended(result, {Tr::tr("an old figure")});
+        result = ended(result, {Tr::tr("out of date")});
     if (entry.isAlerting)
-        result = ended(result, {Tr::tr("alert")});
+        result = ended(result, {Tr::tr("alert firing")});
     return result;
 }
 
@@ -146,11 +146,11 @@ QStringList notice(const OverviewConnection &connection, EpochMs now)
     };
     switch (connection.state) {
     case State::Unreachable:
-        return since(Tr::tr("Not reached"), Tr::tr("Not reached since %1 (%2)", "a time, and how long ago that is"));
+        return since(Tr::tr("Offline"), Tr::tr("Offline since %1 (%2)", "a time, and how long ago that is"));
     case State::Stale:
-        return since(Tr::tr("No new figures"), Tr::tr("No new figures since %1 (%2)", "a time, and how long ago"));
+        return since(Tr::tr("No updates"), Tr::tr("No updates since %1 (%2)", "a time, and how long ago"));
     case State::Failed:
-        return {Tr::tr("Not reached")};
+        return {Tr::tr("Offline")};
     case State::Connecting:
         return {Tr::tr("Connecting…")};
     case State::Closed:
@@ -165,9 +165,9 @@ QStringList emptiness(const OverviewConnection &connection)
     if (connection.isCalm())
         return {Tr::tr("No dead letters"), Tr::tr("Queues: %1").arg(QLocale().toString(connection.emptyQueues))};
     if (connection.state == State::Fresh && connection.isListed && connection.emptyQueues == 0)
-        return {Tr::tr("No queues"), Tr::tr("There is nothing to watch here yet")};
+        return {Tr::tr("No queues"), Tr::tr("Nothing to monitor yet")};
     if (connection.state == State::Fresh)
-        return {Tr::tr("Nothing is known yet"), Tr::tr("The queues are being read")};
+        return {Tr::tr("No data yet"), Tr::tr("Loading queues…")};
     return {};
 }
 
@@ -219,19 +219,19 @@ Headline headline(const std::vector<OverviewConnection> &connections)
         }
     }
     if (open == 0)
-        return {.words = {Tr::tr("Nothing is connected")}};
+        return {.words = {Tr::tr("No open connections")}};
     if (calm == open)
-        return {.words = {Tr::tr("All is well: no dead letters"), Tr::tr("All is well")}, .isCalm = true};
+        return {.words = {Tr::tr("All clear: no dead letters"), Tr::tr("All clear")}, .isCalm = true};
     QStringList parts;
     if (alerts > 0)
         parts.append(Tr::tr("Alerts: %1").arg(QLocale().toString(alerts)));
     if (lost > 0)
-        parts.append(Tr::tr("Not reached: %1", "how many connections").arg(QLocale().toString(lost)));
+        parts.append(Tr::tr("Offline: %1", "how many connections").arg(QLocale().toString(lost)));
     if (growing > 0)
         parts.append(Tr::tr("Growing: %1", "how many queues").arg(QLocale().toString(growing)));
     const QString sum = Tr::tr("Dead letters: %1").arg(figure(total).first());
     if (parts.isEmpty())
-        return {.words = isAllKnown ? QStringList{Tr::tr("%1 · nothing is growing").arg(sum), sum} : QStringList{sum}};
+        return {.words = isAllKnown ? QStringList{Tr::tr("%1 · no DLQ is growing").arg(sum), sum} : QStringList{sum}};
     const QString troubles = parts.join(u" · "_s);
     const QString shortSum = Tr::tr("Dead letters: %1").arg(figure(total).last());
     return {.words = {troubles + u" · "_s + sum, troubles + u" · "_s + shortSum, troubles},

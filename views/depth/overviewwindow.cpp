@@ -54,8 +54,8 @@ void OverviewWindow::addActions()
         addAction(action);
     };
     add("overviewFullScreen", tr("&Full screen"), QKeySequence(Qt::Key_F11), &OverviewWindow::toggleFullScreen);
-    add("overviewSave", tr("&Save a picture…"), QKeySequence(Qt::CTRL | Qt::Key_S), &OverviewWindow::choosePicture);
-    add("overviewClose", tr("&Close the overview"), QKeySequence(Qt::CTRL | Qt::Key_W), &QWidget::close);
+    add("overviewSave", tr("&Save as image…"), QKeySequence(Qt::CTRL | Qt::Key_S), &OverviewWindow::choosePicture);
+    add("overviewClose", tr("&Close overview"), QKeySequence(Qt::CTRL | Qt::Key_W), &QWidget::close);
 }
 
 void OverviewWindow::toggleFullScreen()
@@ -65,7 +65,7 @@ void OverviewWindow::toggleFullScreen()
 
 void OverviewWindow::choosePicture()
 {
-    auto *dialog = new QFileDialog(this, tr("Save a picture of the overview"));
+    auto *dialog = new QFileDialog(this, tr("Save overview as image"));
     dialog->setObjectName(u"overviewPictureDialog"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAcceptMode(QFileDialog::AcceptSave); // asks before it takes a name that is there
@@ -84,8 +84,8 @@ void OverviewWindow::savePicture(const QString &file)
     m_banner->dismiss(); // it is no part of the picture
     if (const auto saved = picturefile::save(*this, file); !saved) {
         m_banner->show(Banner::Kind::Error,
-                       {.what = tr("The picture was not saved: %1").arg(saved.error().serverText),
-                        .next = tr("Choose another folder or name.")});
+                       {.what = tr("Could not save the image: %1").arg(saved.error().serverText),
+                        .next = tr("Choose another folder or file name.")});
         m_banner->setGeometry(0, height() - m_banner->sizeHint().height(), width(), m_banner->sizeHint().height());
         m_banner->raise();
     }
@@ -219,9 +219,8 @@ void OverviewWindow::layOutHeadline(const QRect &place)
     if (m_model.connections().empty()) {
         const QRect middle(0, height() * 2 / 5, width(), height() / 6);
         m_texts.append(WallText::fitted(
-            {tr("No connections yet. Those that you add in the main window appear here."), tr("No connections yet")},
-            font(), middle.adjusted(padding, 0, -padding, 0), pixels, palette().color(QPalette::WindowText),
-            Qt::AlignHCenter));
+            {tr("No connections yet. Add one in the main window."), tr("No connections yet")}, font(),
+            middle.adjusted(padding, 0, -padding, 0), pixels, palette().color(QPalette::WindowText), Qt::AlignHCenter));
     }
 }
 

@@ -47,7 +47,7 @@ QByteArray png(QWidget &widget)
 
 QStringList nameFilters()
 {
-    return {Tr::tr("PNG picture (*.png)"), Tr::tr("SVG drawing (*.svg)")};
+    return {Tr::tr("PNG image (*.png)"), Tr::tr("SVG image (*.svg)")};
 }
 
 Result<void> save(QWidget &widget, const QString &file)

@@ -45,8 +45,8 @@ DepthMark RunMarks::markOf(const RunRecord &run)
 {
     const auto letters = int(run.counts.matched());
     return {run.at,
-            run.name.isEmpty() ? tr("A run began: %n letters", nullptr, letters)
-                               : tr("Run “%1” began: %n letters", nullptr, letters).arg(visible(run.name)),
+            run.name.isEmpty() ? tr("Run started: %Ln message(s)", nullptr, letters)
+                               : tr("Run “%1” started: %Ln message(s)", nullptr, letters).arg(visible(run.name)),
             DepthMark::Kind::Run};
 }
 

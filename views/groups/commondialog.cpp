@@ -36,10 +36,10 @@ CommonDialog::CommonDialog(const QString &of, QWidget *parent)
     , m_answer(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_whyNot(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_table(new QTableView(this))
-    , m_filter(new QPushButton(tr("&Filter by it"), this))
+    , m_filter(new QPushButton(tr("&Apply as filter"), this))
 {
     setObjectName(u"commonDialog"_s);
-    setWindowTitle(tr("What these letters have in common"));
+    setWindowTitle(tr("Common fields"));
     setAttribute(Qt::WA_DeleteOnClose);
     build(of);
     connect(m_filter, &QPushButton::clicked, this, &CommonDialog::filter);
@@ -60,7 +60,7 @@ void CommonDialog::build(const QString &of)
     m_answer->setObjectName(u"commonAnswer"_s);
     m_whyNot->setObjectName(u"commonWhyNot"_s);
     m_table->setObjectName(u"commonTable"_s);
-    m_table->setAccessibleName(tr("What these letters have in common"));
+    m_table->setAccessibleName(tr("Common fields"));
     m_table->setModel(m_rows);
     m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
@@ -81,7 +81,7 @@ void CommonDialog::build(const QString &of)
     header->setSectionResizeMode(CommonRows::Value, QHeaderView::Stretch);
     m_filter->setObjectName(u"commonFilter"_s);
     m_filter->setDefault(true);
-    m_filter->setToolTip(tr("Show only letters with this in the list (Enter)"));
+    m_filter->setToolTip(tr("Show only messages that match the selected row (Enter)"));
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
     buttons->addButton(m_filter, QDialogButtonBox::ActionRole);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
@@ -109,17 +109,17 @@ void CommonDialog::ask(CommonQuestion question)
 QString CommonDialog::answer(const CommonFields &common)
 {
     if (common.group < 2)
-        return tr("That is one letter: there is nothing to compare.");
+        return tr("At least two messages are needed to find common fields.");
     if (common.rest == 0)
-        return tr("These are all the letters that were read: there are no others to compare them with.");
+        return tr("No other messages are loaded to compare these with.");
     const bool isWhole = common.groupRead == common.group && common.restRead == common.rest;
     const QString compared = isWhole
-        ? tr("%1 letters were compared with %2 others.").arg(number(common.group), number(common.rest))
-        : tr("%1 of %2 letters were compared with %3 of %4 others, evenly spread.")
+        ? tr("Compared %1 messages with %Ln other(s).", nullptr, int(common.rest)).arg(number(common.group))
+        : tr("Compared evenly spaced samples: %1 of these %2 messages and %3 of the other %4.")
               .arg(number(common.groupRead), number(common.group), number(common.restRead), number(common.rest));
     if (common.fields.empty())
-        return compared + u' ' + tr("They have nothing in common that is clearly rarer in the others.");
-    return compared + u' ' + tr("At least 90 % of them have this, and clearly fewer of the others:");
+        return compared + u' ' + tr("No common field sets them apart from the rest.");
+    return compared + u' ' + tr("These fields match at least 90% of them and far fewer of the rest:");
 }
 
 void CommonDialog::showAnswer(const CommonFields &common)
@@ -137,7 +137,7 @@ void CommonDialog::reflectRow()
     const CommonField *field = m_rows->field(m_table->currentIndex().row());
     const bool has = field && searchline::ofCommon(*field);
     m_filter->setEnabled(has);
-    m_whyNot->setText(field && !has ? tr("The filter line has no words for this.") : QString());
+    m_whyNot->setText(field && !has ? tr("This row cannot be expressed as a filter.") : QString());
 }
 
 void CommonDialog::filter()

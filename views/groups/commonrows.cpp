@@ -73,9 +73,9 @@ QVariant CommonRows::headerData(int section, Qt::Orientation orientation, int ro
     case Value:
         return tr("Value");
     case InGroup:
-        return tr("In these", "share of letters");
+        return tr("In these", "share of messages");
     case InRest:
-        return tr("In the others", "share of letters");
+        return tr("In others", "share of messages");
     case ColumnCount:
         break;
     }

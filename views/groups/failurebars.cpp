@@ -7,7 +7,6 @@
 
 #include <QDateTime>
 #include <QKeyEvent>
-#include <QLocale>
 #include <QMouseEvent>
 #include <QPainter>
 #include <QStyleOptionFocusRect>
@@ -33,8 +32,7 @@ FailureBars::FailureBars(QWidget *parent)
 {
     setObjectName(u"failureBars"_s);
     setAccessibleName(tr("Failures over time"));
-    setToolTip(tr("Drag over a stretch of time to see only what failed then. With the keyboard: arrow keys, with Shift "
-                  "to select, Esc to show all again"));
+    setToolTip(tr("Drag to filter by time range. Keyboard: arrow keys to move, Shift to select, Esc to clear"));
     setFocusPolicy(Qt::StrongFocus);
     setMouseTracking(true);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
@@ -92,14 +90,13 @@ QString FailureBars::words(size_t first, size_t last) const
     const auto [from, to] = m_bars.range(first, last);
     const qint64 letters = m_bars.sum(first, last);
     const QString when = sentences::timeRange(from, to, QDateTime::currentMSecsSinceEpoch());
-    return letters == 1 ? tr("%1: 1 letter", "a range of time").arg(when)
-                        : tr("%1: %2 letters", "a range of time").arg(when, QLocale().toString(letters));
+    return tr("%1: %Ln message(s)", "a range of time", int(letters)).arg(when);
 }
 
 QString FailureBars::reading() const
 {
     if (m_bars.count() == 0)
-        return m_counts.unknown > 0 ? tr("It is not known when these letters failed.") : QString();
+        return m_counts.unknown > 0 ? tr("Failure times not reported") : QString();
     const auto brushed = m_range ? m_bars.bars(*m_range) : std::nullopt;
     if (m_pointed && !m_dragging)
         return words(*m_pointed, *m_pointed);

@@ -33,12 +33,12 @@ FailureStrip::FailureStrip(QSettings &settings, QWidget *parent)
     setObjectName(u"failureStrip"_s);
     m_toggle->setObjectName(u"failureToggle"_s);
     m_toggle->setText(tr("Failures over time"));
-    m_toggle->setToolTip(tr("Show or hide how many letters failed when"));
+    m_toggle->setToolTip(tr("Show or hide the failure histogram"));
     m_toggle->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_toggle->setAutoRaise(true);
     m_toggle->setFocusPolicy(Qt::TabFocus);
     m_reading->setObjectName(u"failureReading"_s);
-    m_reading->setAccessibleName(tr("Failures at the pointer"));
+    m_reading->setAccessibleName(tr("Failures at the cursor"));
     m_reading->setAlignment(Qt::AlignVCenter | Qt::AlignRight);
     auto *above = new QHBoxLayout;
     above->setContentsMargins(4, 0, 8, 0);
@@ -75,7 +75,7 @@ void FailureStrip::setLetters(LetterTableModel *letters)
 void FailureStrip::fold(bool open)
 {
     m_open = open;
-    m_toggle->setAccessibleDescription(open ? tr("Shown") : tr("Hidden"));
+    m_toggle->setAccessibleDescription(open ? tr("Expanded") : tr("Collapsed"));
     m_toggle->setArrowType(open ? Qt::DownArrow : Qt::RightArrow);
     m_bars->setVisible(open);
     m_reading->setVisible(open);

@@ -31,12 +31,11 @@ GroupByChoice::GroupByChoice(QWidget *parent)
     m_kind->setObjectName(u"groupByKind"_s);
     m_kind->addItems({tr("Error"), tr("Queue"), tr("Consumer group"), tr("Partition"), tr("Payload field…")});
     m_kind->setAccessibleName(tr("Group by"));
-    m_kind->setToolTip(tr("What the letters of a group have in common. Errors are compared without ids, dates and "
-                          "numbers"));
+    m_kind->setToolTip(tr("The field to group messages by. IDs, dates and numbers in errors are ignored"));
     m_field->setObjectName(u"groupByField"_s);
     m_field->setPlaceholderText(u"/customer/country"_s);
     m_field->setAccessibleName(tr("Payload field to group by"));
-    m_field->setToolTip(tr("A JSON Pointer, /customer/country, or a JSONPath, $.items[0].sku. Enter groups by it"));
+    m_field->setToolTip(tr("JSON Pointer (/customer/country) or JSONPath ($.items[0].sku). Press Enter to apply"));
     fieldlimit::guard(m_field);
     m_field->hide();
     auto *label = new QLabel(tr("&Group by"), this);

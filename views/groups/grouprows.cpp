@@ -51,11 +51,11 @@ QString GroupRows::text(const LetterGroup &group, int column) const
 QString GroupRows::whole(const LetterGroup &group, int column) const
 {
     const auto time = [](const std::optional<EpochMs> &at) {
-        return at ? sentences::localTime(*at) : tr("It is not known when these failed");
+        return at ? sentences::localTime(*at) : tr("Failure time not reported");
     };
     switch (column) {
     case Count:
-        return tr("%1 letters, %2 of payload").arg(QLocale().toString(group.count), sentences::size(group.bytes));
+        return tr("%Ln message(s), %1 of payload", nullptr, int(group.count)).arg(sentences::size(group.bytes));
     case FirstSeen:
         return time(group.first);
     case LastSeen:
@@ -67,7 +67,7 @@ QString GroupRows::whole(const LetterGroup &group, int column) const
         const auto &[from, to] = *groups().time;
         const auto part = double(to - from + 1) / double(LetterGroup::buckets);
         const auto at = double(most - group.overTime.begin());
-        return tr("Most, %1, failed in %2", "a number, a range of time")
+        return tr("Peak: %1 failed from %2", "a number, a range of time")
             .arg(QLocale().toString(*most),
                  sentences::timeRange(from + EpochMs(at * part), from + EpochMs((at + 1) * part),
                                       QDateTime::currentMSecsSinceEpoch()));
@@ -114,15 +114,15 @@ QVariant GroupRows::headerData(int section, Qt::Orientation orientation, int rol
     case Value:
         return grouptexts::by(groupBy());
     case Count:
-        return tr("Letters");
+        return tr("Count");
     case Share:
         return tr("Share");
     case FirstSeen:
-        return tr("First");
+        return tr("First seen");
     case LastSeen:
-        return tr("Last");
+        return tr("Last seen");
     case OverTime:
-        return tr("Over time");
+        return tr("Trend");
     case Note:
         return tr("Note");
     case ColumnCount:

@@ -51,15 +51,13 @@ GroupsPane::GroupsPane(QSettings &settings, QWidget *parent)
     , m_delegate(new GroupDelegate(this))
     , m_empty(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_amount(new PlainLabel(PlainLabel::Fit::Elide, this))
-    , m_filter(add("groupsFilter", tr("&Filter to this group"), tr("Show only the letters of this group (Enter)")))
-    , m_select(add("groupsSelect", tr("&Select all of these"),
-                   tr("Show only the letters of this group and select "
-                      "them all")))
-    , m_common(add("groupsCommon", tr("&What do these have in common…"),
-                   tr("Find fields that are the same in this group and not in the other letters")))
-    , m_commonOfSelected(add("groupsCommonSelected", tr("What do the selected &letters have in common…"),
-                             tr("The same for what is selected in the list of letters")))
-    , m_note(add("groupsNote", tr("Edit the &note"), tr("Write down what you know about this group (F2)")))
+    , m_filter(add("groupsFilter", tr("&Filter to these messages"), tr("Show only these messages in the list (Enter)")))
+    , m_select(add("groupsSelect", tr("&Select these messages"), tr("Show only these messages and select them all")))
+    , m_common(add("groupsCommon", tr("Find &common fields…"),
+                   tr("Find the fields that set these messages apart from the rest")))
+    , m_commonOfSelected(add("groupsCommonSelected", tr("Find common fields in se&lection…"),
+                             tr("Find the fields that set the messages selected in the list apart from the rest")))
+    , m_note(add("groupsNote", tr("Edit &note"), tr("Add or edit the note for this row (F2)")))
 {
     setObjectName(u"groupsPane"_s);
     build();
@@ -106,9 +104,9 @@ void GroupsPane::build()
 {
     buildTable();
     m_of->setObjectName(u"groupsOf"_s);
-    m_of->addItems({tr("All letters"), tr("Letters in the list")});
-    m_of->setAccessibleName(tr("Which letters are grouped"));
-    m_of->setToolTip(tr("All letters that were read, or only those that fit the filter line and the time"));
+    m_of->addItems({tr("All messages"), tr("Filtered messages")});
+    m_of->setAccessibleName(tr("Messages to group"));
+    m_of->setToolTip(tr("Group all loaded messages, or only those that match the filter and time range"));
     m_banner->setObjectName(u"groupsBanner"_s);
     m_banner->hide();
     m_empty->setObjectName(u"groupsEmpty"_s);
@@ -117,7 +115,7 @@ void GroupsPane::build()
     m_empty->setAttribute(Qt::WA_TransparentForMouseEvents);
     (new QVBoxLayout(m_table->viewport()))->addWidget(m_empty);
     m_amount->setObjectName(u"groupsAmount"_s);
-    m_amount->setAccessibleName(tr("Summary of the groups"));
+    m_amount->setAccessibleName(tr("Summary of failure causes"));
     auto *menu = new QMenu(this);
     menu->setToolTipsVisible(true);
     menu->addActions({m_filter, m_select, m_note});
@@ -126,7 +124,7 @@ void GroupsPane::build()
     auto *actions = new QToolButton(this);
     actions->setObjectName(u"groupsActions"_s);
     actions->setText(tr("&Actions"));
-    actions->setAccessibleName(tr("What to do with the group"));
+    actions->setAccessibleName(tr("Failure cause actions"));
     actions->setMenu(menu);
     actions->setPopupMode(QToolButton::InstantPopup);
     actions->setToolButtonStyle(Qt::ToolButtonTextOnly);
@@ -149,7 +147,7 @@ void GroupsPane::build()
 void GroupsPane::buildTable()
 {
     m_table->setObjectName(u"groupsTable"_s);
-    m_table->setAccessibleName(tr("Groups of letters"));
+    m_table->setAccessibleName(tr("Failure causes"));
     m_table->setModel(m_rows);
     m_table->setItemDelegate(m_delegate);
     m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
@@ -231,18 +229,16 @@ void GroupsPane::reflectRow()
 QString GroupsPane::emptyText() const
 {
     if (!m_letters)
-        return tr("Open a connection to see why its letters died, in groups.");
+        return tr("Connect to a broker to see why messages failed.");
     if (m_choice->isWrong())
-        return tr("This is no field of a payload. Write a JSON Pointer, /customer/country, or a JSONPath, "
-                  "$.items[0].sku.");
+        return tr("Invalid path. Enter a JSON Pointer (/customer/country) or a JSONPath ($.items[0].sku).");
     if (!m_choice->groupBy())
-        return tr("Write above which field of the payloads to group by, as /customer/country.");
+        return tr("Enter a payload field to group by, such as /customer/country.");
     if (m_rows->isBusy())
         return tr("Grouping…");
     if (m_letters->total() > 0)
-        return tr("No letter is in the list.");
-    return tr(
-        "No dead letters in the list. When there are some, their causes are listed here, the most frequent first.");
+        return tr("No messages match the filter.");
+    return tr("No dead letters in the list. Failure causes appear here, most frequent first.");
 }
 
 void GroupsPane::filterBy(bool select)
@@ -253,22 +249,22 @@ void GroupsPane::filterBy(bool select)
     const auto clause = searchline::ofGroup(m_rows->groups(), group->value);
     if (!clause) {
         m_banner->show(Banner::Kind::Info,
-                       {tr("The filter line has no words for this group."),
-                        tr("Group by another field, or ask what these letters have in common.")});
+                       {tr("This row cannot be expressed as a filter."),
+                        tr("Group by another field, or use “Find common fields”.")});
         return;
     }
     if (!clause->isExact && select) {
         m_banner->show(Banner::Kind::Info,
-                       {tr("Nothing was selected: some letters have several values in this field, and the filter "
-                           "cannot leave them out."),
-                        tr("Filter to this group and select in the list what you want.")});
+                       {tr("Nothing was selected: some messages have multiple values in this field, and the filter "
+                           "cannot exclude them."),
+                        tr("Use “Filter to these messages”, then select messages in the list.")});
         return;
     }
     if (clause->isExact)
         m_banner->dismiss();
     else
         m_banner->show(Banner::Kind::Info,
-                       {tr("The list also has letters of other groups that have this value among several."), {}});
+                       {tr("The list also includes messages in which this is one of multiple values."), {}});
     Q_EMIT filterRequested(clause->line, select);
 }
 
@@ -285,11 +281,10 @@ void GroupsPane::askAboutGroup()
 void GroupsPane::askAboutSelected(LetterList letters)
 {
     if (letters.empty()) {
-        m_banner->show(Banner::Kind::Info,
-                       {tr("No letter is selected."), tr("Select some in the list of letters first.")});
+        m_banner->show(Banner::Kind::Info, {tr("No messages selected."), tr("Select messages in the list first.")});
         return;
     }
-    openCommon({.letters = m_rows->snapshot(), .group = std::move(letters)}, tr("The selected letters"));
+    openCommon({.letters = m_rows->snapshot(), .group = std::move(letters)}, tr("Selected messages"));
 }
 
 void GroupsPane::openCommon(CommonQuestion question, const QString &title)
@@ -305,17 +300,17 @@ void GroupsPane::openCommon(CommonQuestion question, const QString &title)
 void GroupsPane::showNotesError(const Error &error)
 {
     const QString what
-        = error.code == u"notes-unreadable"_s ? tr("The notes could not be read.") : tr("The note could not be saved.");
+        = error.code == u"notes-unreadable"_s ? tr("Could not load the notes.") : tr("Could not save the note.");
     m_banner->show(Banner::Kind::Error,
                    {error.serverText.isEmpty() ? what : what + u' ' + visible(error.serverText),
-                    tr("What you typed is kept until the program ends, and is tried again with the next note.")});
+                    tr("Your text is kept until you quit. Saving is retried with the next note.")});
 }
 
 void GroupsPane::showNotesAside(const QString &name)
 {
     m_banner->show(Banner::Kind::Warning,
-                   {tr("The file with the notes is damaged. It was moved aside, and new notes go into a new one."),
-                    tr("It is now %1", "a file").arg(visible(name))});
+                   {tr("The notes file is damaged and was renamed. New notes are saved to a new file."),
+                    tr("Damaged file: %1", "a file").arg(visible(name))});
 }
 
 void GroupsPane::showEvent(QShowEvent *event)

@@ -42,13 +42,13 @@ QString inBrackets(GroupValue::Kind kind)
 {
     switch (kind) {
     case GroupValue::Kind::Object:
-        return Groups::tr("(an object)");
+        return Groups::tr("(object)");
     case GroupValue::Kind::Array:
-        return Groups::tr("(an array)");
+        return Groups::tr("(array)");
     case GroupValue::Kind::Missing:
         return Groups::tr("(missing)");
     case GroupValue::Kind::Several:
-        return Groups::tr("(several values)");
+        return Groups::tr("(multiple values)");
     case GroupValue::Kind::NotJson:
         return Groups::tr("(not JSON)");
     case GroupValue::Kind::NoPayload:
@@ -136,9 +136,9 @@ QString common(const CommonField &common)
 {
     switch (common.is) {
     case CommonField::Is::There:
-        return Groups::tr("(is there)");
+        return Groups::tr("(present)");
     case CommonField::Is::Missing:
-        return Groups::tr("(is missing)");
+        return Groups::tr("(missing)");
     case CommonField::Is::Same:
         break;
     }
@@ -149,23 +149,23 @@ QString share(double share)
 {
     const double percent = share * 100;
     if (percent > 0 && percent < 1)
-        return Groups::tr("< 1 %");
+        return Groups::tr("< 1%");
     if (percent < 100 && percent > 99)
-        return Groups::tr("> 99 %");
-    return Groups::tr("%1 %", "percent").arg(number(std::lround(percent)));
+        return Groups::tr("> 99%");
+    return Groups::tr("%1%", "percent").arg(number(std::lround(percent)));
 }
 
 QString amount(const LetterGroups &groups)
 {
-    const auto count = qint64(groups.groups.size()) + groups.untoldGroups;
-    const QString letters = groups.letters == 1 ? Groups::tr("1 letter", "of the groups")
-                                                : Groups::tr("%1 letters", "of the groups").arg(number(groups.letters));
-    QString all = count == 1 ? Groups::tr("1 group of %1", "letters").arg(letters)
-                             : Groups::tr("%1 groups of %2", "number, letters").arg(number(count), letters);
+    const auto count = int(qint64(groups.groups.size()) + groups.untoldGroups);
+    const QString letters = Groups::tr("%Ln message(s)", nullptr, int(groups.letters));
+    QString all = groups.by.kind == GroupBy::Kind::Signature
+        ? Groups::tr("%Ln cause(s), %1", "%1 is a count of messages", count).arg(letters)
+        : Groups::tr("%Ln value(s), %1", "%1 is a count of messages", count).arg(letters);
     if (groups.untoldGroups == 0)
         return all;
-    return Groups::tr("%1; the largest %2 are listed, the others have %3 letters")
-        .arg(all, number(qint64(groups.groups.size())), number(groups.untoldLetters));
+    return Groups::tr("%1 (top %2 shown; %Ln message(s) in the rest)", nullptr, int(groups.untoldLetters))
+        .arg(all, number(qint64(groups.groups.size())));
 }
 
 } // namespace dlo::grouptexts
