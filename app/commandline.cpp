@@ -24,40 +24,39 @@ struct Options
 {
     QCommandLineOption help{{u"h"_s, u"help"_s}, text("Show this help.")};
     QCommandLineOption version{{u"v"_s, u"version"_s}, text("Show the version.")};
-    QCommandLineOption practice{
-        u"practice"_s,
-        text("Open the window with the practice broker: dead letters to try everything on, nothing real.")};
-    QCommandLineOption serve{
-        u"serve-practice"_s,
-        text("Serve the practice broker alone on this port of the loopback address (0: any free port)."), u"PORT"_s};
-    QCommandLineOption profile{
-        u"profile"_s,
-        text("What the practice broker speaks: a Queen generation (cpp-0.15, pg-1.4, pg-1.6, raft-2 or raft-2.7) or, "
-             "served alone, EZGH Cloud Queues (ezgh, ezgh-flat for the other form of errors, or ezgh-documented "
-             "for the documented routes only)."),
-        u"NAME"_s, u"pg-1.6"_s};
-    QCommandLineOption letters{u"letters"_s, text("How many dead letters the practice broker begins with."), u"N"_s,
+    QCommandLineOption practice{u"practice"_s,
+                                text("Start in practice mode, with a simulated broker and sample dead letters.")};
+    QCommandLineOption serve{u"serve-practice"_s,
+                             text("Run only the practice broker, on this loopback port (0 picks a free port)."),
+                             u"PORT"_s};
+    QCommandLineOption profile{u"profile"_s,
+                               text("The broker to simulate: a Queen version (cpp-0.15, pg-1.4, pg-1.6, "
+                                    "raft-2 or raft-2.7) or, with --serve-practice, EZGH Cloud Queues (ezgh, "
+                                    "ezgh-flat for the alternative error format, or ezgh-documented for the "
+                                    "documented routes only)."),
+                               u"NAME"_s, u"pg-1.6"_s};
+    QCommandLineOption letters{u"letters"_s, text("The practice broker's initial number of dead letters."), u"N"_s,
                                u"300"_s};
-    QCommandLineOption payloadBytes{
-        u"payload-bytes"_s, text("Fill the payloads of the practice broker's dead letters up to so many bytes."),
-        u"N"_s, u"0"_s};
-    QCommandLineOption seed{u"seed"_s, text("Same seed, same dead letters."), u"N"_s, u"1"_s};
-    QCommandLineOption proxy{u"proxy"_s,
-                             text("Put the generation's proxy, with keys and roles, in front of the practice broker.")};
-    QCommandLineOption auth{u"auth"_s, text("Let the practice broker ask for tokens.")};
-    QCommandLineOption noConsumers{u"no-consumers"_s, text("Let nobody consume from the practice broker.")};
-    QCommandLineOption tour{u"tour"_s,
-                            text("Drive the real window through the main job against the practice broker, and save a "
-                                 "picture of each step in this folder."),
-                            u"DIR"_s};
-    QCommandLineOption dark{u"dark"_s, text("Perform the tour in dark colours.")};
-    QCommandLineOption tray{
-        u"tray"_s, text("Start in the tray, without a window, and watch the connections that have alert rules.")};
-    QCommandLineOption announce{u"announce"_s, text("Print \"painted\" and \"letters N\" when it is so, for scripts.")};
+    QCommandLineOption payloadBytes{u"payload-bytes"_s, text("Pad the practice broker's payloads to N bytes."), u"N"_s,
+                                    u"0"_s};
+    QCommandLineOption seed{u"seed"_s, text("Random seed. The same seed produces the same dead letters."), u"N"_s,
+                            u"1"_s};
+    QCommandLineOption proxy{u"proxy"_s, text("Simulate the Queen proxy, with its keys and roles.")};
+    QCommandLineOption auth{u"auth"_s, text("Make the practice broker require a token.")};
+    QCommandLineOption noConsumers{u"no-consumers"_s, text("Disable the practice broker's consumers.")};
+    QCommandLineOption tour{
+        u"tour"_s,
+        text("Run an automated tour on the practice broker and save a screenshot of each step in this folder."),
+        u"DIR"_s};
+    QCommandLineOption dark{u"dark"_s, text("Use the dark palette for the tour.")};
+    QCommandLineOption tray{u"tray"_s,
+                            text("Start in the system tray and monitor the connections that have alert rules.")};
+    QCommandLineOption announce{
+        u"announce"_s, text("Print \"painted\" and \"letters N\" when the window reaches those states, for scripts.")};
 
     void addTo(QCommandLineParser &parser) const
     {
-        parser.setApplicationDescription(text("Read, repair and redrive dead letters of message brokers."));
+        parser.setApplicationDescription(text("Inspect, repair and redrive messages in dead-letter queues."));
         parser.addOptions({help, version, tray, practice, serve, profile, letters, payloadBytes, seed, proxy, auth,
                            noConsumers, tour, dark, announce});
     }
@@ -67,24 +66,23 @@ std::expected<practice::Options, QString> practiceOptions(const QCommandLinePars
 {
     practice::Options result;
     if (!practice::chooseProfile(parser.value(options.profile), result))
-        return std::unexpected(
-            text("\"%1\" is not a profile; there are cpp-0.15, pg-1.4, pg-1.6, raft-2, raft-2.7, ezgh, ezgh-flat and "
-                 "ezgh-documented.")
-                .arg(parser.value(options.profile)));
+        return std::unexpected(text("Unknown profile \"%1\". Use cpp-0.15, pg-1.4, pg-1.6, raft-2, raft-2.7, "
+                                    "ezgh, ezgh-flat or ezgh-documented.")
+                                   .arg(parser.value(options.profile)));
     if (result.service != practice::Service::Queen && !parser.isSet(options.serve))
-        return std::unexpected(text("The profile %1 goes with --serve-practice.").arg(parser.value(options.profile)));
+        return std::unexpected(text("Profile %1 requires --serve-practice.").arg(parser.value(options.profile)));
     bool isNumber = false;
     result.letters = parser.value(options.letters).toInt(&isNumber);
     if (!isNumber || result.letters < 0 || result.letters > 10'000'000)
         return std::unexpected(
-            text("--letters wants a number from 0 to 10,000,000, not \"%1\".").arg(parser.value(options.letters)));
+            text("--letters must be a number from 0 to 10,000,000, not \"%1\".").arg(parser.value(options.letters)));
     result.payloadBytes = parser.value(options.payloadBytes).toInt(&isNumber);
     if (!isNumber || result.payloadBytes < 0 || result.payloadBytes > 1'000'000)
-        return std::unexpected(text("--payload-bytes wants a number from 0 to 1,000,000, not \"%1\".")
+        return std::unexpected(text("--payload-bytes must be a number from 0 to 1,000,000, not \"%1\".")
                                    .arg(parser.value(options.payloadBytes)));
     result.seed = parser.value(options.seed).toULongLong(&isNumber);
     if (!isNumber)
-        return std::unexpected(text("--seed wants a number, not \"%1\".").arg(parser.value(options.seed)));
+        return std::unexpected(text("--seed must be a number, not \"%1\".").arg(parser.value(options.seed)));
     result.proxy = parser.isSet(options.proxy);
     result.auth = parser.isSet(options.auth);
     result.consumers = !parser.isSet(options.noConsumers);
@@ -92,7 +90,7 @@ std::expected<practice::Options, QString> practiceOptions(const QCommandLinePars
         result.port = parser.value(options.serve).toUShort(&isNumber);
         if (!isNumber)
             return std::unexpected(
-                text("--serve-practice wants a port from 0 to 65535, not \"%1\".").arg(parser.value(options.serve)));
+                text("--serve-practice must be a port from 0 to 65535, not \"%1\".").arg(parser.value(options.serve)));
     }
     return result;
 }
@@ -113,7 +111,8 @@ std::expected<CommandLine, QString> parseCommandLine(const QStringList &argument
     if (!parser.parse(QStringList{u"dead-letter-office"_s} + arguments))
         return std::unexpected(parser.errorText());
     if (!parser.positionalArguments().isEmpty())
-        return std::unexpected(text("\"%1\" is not understood.").arg(parser.positionalArguments().constFirst()));
+        return std::unexpected(text("Unknown command \"%1\". See dead-letter-office --help.")
+                                   .arg(parser.positionalArguments().constFirst()));
 
     CommandLine result;
     if (parser.isSet(options.help))
@@ -128,11 +127,11 @@ std::expected<CommandLine, QString> parseCommandLine(const QStringList &argument
         result.mode = CommandLine::Mode::Practice;
     result.tourFolder = parser.value(options.tour);
     if (result.mode == CommandLine::Mode::Tour && result.tourFolder.isEmpty())
-        return std::unexpected(text("--tour wants a folder for the pictures."));
+        return std::unexpected(text("--tour requires a folder for the screenshots."));
     result.tray = parser.isSet(options.tray);
     if (result.tray && result.mode != CommandLine::Mode::Window && result.mode != CommandLine::Mode::Help
         && result.mode != CommandLine::Mode::Version)
-        return std::unexpected(text("--tray goes with no other way to start."));
+        return std::unexpected(text("--tray cannot be combined with --practice, --serve-practice or --tour."));
     result.dark = parser.isSet(options.dark);
     result.announce = parser.isSet(options.announce);
     const auto practice = practiceOptions(parser, options);

@@ -61,7 +61,7 @@ int tell(const QString &text)
 {
     if (print(stdout, text))
         return 0;
-    print(stderr, u"dead-letter-office: Standard output could not be written: "_s + qt_error_string(errno));
+    print(stderr, u"dead-letter-office: Cannot write to standard output: "_s + qt_error_string(errno));
     return int(dlo::ExitCode::Output);
 }
 

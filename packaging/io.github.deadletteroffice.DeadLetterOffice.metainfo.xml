@@ -5,7 +5,7 @@
   <metadata_license>CC0-1.0</metadata_license>
   <project_license>GPL-3.0-or-later</project_license>
   <name>Dead Letter Office</name>
-  <summary>Read, repair and redrive dead letters of message brokers</summary>
+  <summary>Inspect, repair and redrive messages in dead-letter queues</summary>
   <description>
     <p>
       Dead Letter Office is a tool for dead-letter queues. It shows which queues and consumer groups are affected and why each
@@ -27,7 +27,7 @@
   <releases>
     <release version="0.1.0" date="2026-11-29">
       <description>
-        <p>First version: the whole main job on Queen MQ.</p>
+        <p>First release: inspect, repair and redrive dead letters on Queen MQ.</p>
       </description>
     </release>
   </releases>

@@ -69,4 +69,5 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         samemessage.h
         showcommand.cpp
         showcommand.h
+        counted.h
     LINK dlo_plan dlo_exchange dlo_session dlo_views_common)

@@ -157,7 +157,8 @@ QCoro::Task<Result<Secret>> CommandContext::keptSecret(QString profileId)
     const auto wait = std::make_shared<SecretWait>();
     readSecret(m_secrets.get(), std::move(profileId), wait);
     QTimer::singleShot(keychainLimit, this, [wait] {
-        wait->end(dlo::fail({.kind = ErrorKind::Unavailable, .code = u"no-keychain"_s, .serverText = u"no answer"_s}));
+        wait->end(
+            dlo::fail({.kind = ErrorKind::Unavailable, .code = u"no-keychain"_s, .serverText = u"no response"_s}));
     });
     connect(this, &CommandContext::interrupted, this,
             [wait] { wait->end(dlo::fail({.kind = ErrorKind::Cancelled, .code = u"stopped"_s})); });
@@ -185,9 +186,9 @@ QCoro::Task<std::expected<Credential, ExitCode>> CommandContext::credentialFor(C
     const Error &error = kept.error();
     const QString variable = hasUser(profile.credentialKind) ? u"DLO_PASSWORD"_s : u"DLO_TOKEN"_s;
     const QString why = error.kind == ErrorKind::NotFound
-        ? u"The keychain has no secret for the connection \"%1\"."_s.arg(profile.name)
-        : u"The keychain cannot be asked for the secret of the connection \"%1\" (%2)."_s.arg(profile.name,
-                                                                                              error.serverText);
+        ? u"The keychain has no credentials for connection \"%1\"."_s.arg(profile.name)
+        : u"Cannot read the credentials for connection \"%1\" from the keychain (%2)."_s.arg(profile.name,
+                                                                                             error.serverText);
     co_return std::unexpected(
         m_out.fail(ExitCode::Credential, u"%1 Set %2 in the environment."_s.arg(why, variable), error));
 }
@@ -228,8 +229,9 @@ Result<void> CommandContext::bindAccount(ConnectionProfile &profile, const QStri
     if (bound || isAccountError(bound.error()))
         return bound;
     m_out.warn(u"account-not-saved"_s,
-               u"The connection \"%1\" could not be bound to account %2, so a change of account will not be noticed. "
-               "The connections file could not be written: %3"_s.arg(profile.name, account, bound.error().serverText));
+               u"Could not bind connection \"%1\" to account %2, so a change of account "
+               "will not be detected. Cannot write the connections file: %3"_s.arg(profile.name, account,
+                                                                                   bound.error().serverText));
     return {};
 }
 

@@ -85,7 +85,7 @@ void CommandOutput::note(const QString &text, const QByteArray &json)
 void CommandOutput::tellBroken()
 {
     if (const int error = m_out.error(); error != 0 && error != EPIPE)
-        fail(ExitCode::Output, u"Standard output could not be written: %1."_s.arg(qt_error_string(error)));
+        fail(ExitCode::Output, u"Cannot write to standard output: %1."_s.arg(qt_error_string(error)));
 }
 
 bool CommandOutput::drain()

@@ -23,9 +23,10 @@ bool isOfSecret(const QString &name)
 
 QString secretsElsewhere()
 {
-    return u"No secret is taken as an argument, because everybody on this computer can read it there. Set DLO_TOKEN, "
-           u"or "
-           "DLO_USER and DLO_PASSWORD, in the environment, or save the connection with its secret in the window."_s;
+    return u"Credentials are not accepted as arguments, because other users of this "
+           "computer can read them. Set DLO_TOKEN, or DLO_USER and DLO_PASSWORD, in "
+           "the environment, or save the connection with its credentials in the "
+           "window."_s;
 }
 
 } // namespace
@@ -38,18 +39,18 @@ std::vector<CommandOption> operator+(std::vector<CommandOption> some, const std:
 
 std::vector<CommandOption> commonOptions()
 {
-    return {{u"json"_s, {}, u"Write JSON, one object a line; errors too, on standard error."_s},
-            {u"quiet"_s, {}, u"Say nothing on standard error but errors and warnings."_s},
-            {u"help"_s, {}, u"Show this page."_s}};
+    return {{u"json"_s, {}, u"Write one JSON object per line. Errors are also JSON, on standard error."_s},
+            {u"quiet"_s, {}, u"Write only errors and warnings to standard error."_s},
+            {u"help"_s, {}, u"Show this help."_s}};
 }
 
 std::vector<CommandOption> connectionOptions()
 {
     return std::vector<CommandOption>{
                {u"connection"_s, u"NAME"_s,
-                u"The saved connection with this name or id. Not needed when there is only one."_s},
-               {u"url"_s, u"URL"_s, u"A broker by its address instead. Its credential comes from the environment."_s},
-               {u"ca-file"_s, u"FILE"_s, u"With --url: the certificates (PEM) to trust in addition to the system's."_s}}
+                u"Use the saved connection with this name or ID. Optional if there is only one."_s},
+               {u"url"_s, u"URL"_s, u"Use the Queen broker at this address. Credentials come from the environment."_s},
+               {u"ca-file"_s, u"FILE"_s, u"With --url, trust these PEM certificates in addition to the system's."_s}}
     + commonOptions();
 }
 
@@ -63,13 +64,13 @@ std::expected<void, QString> CommandPage::readOption(const QString &word, QStrin
     if (option == options.end() || (!isLong && word != "-h"_L1)) {
         if (isOfSecret(wanted))
             return std::unexpected(secretsElsewhere());
-        return std::unexpected(u"\"%1\" is no option of %2; see dead-letter-office %2 --help."_s.arg(given, name));
+        return std::unexpected(u"Unknown option \"%1\". See dead-letter-office %2 --help."_s.arg(given, name));
     }
     const bool attached = word.contains(u'=');
     if (attached && option->value.isEmpty())
         return std::unexpected(u"--%1 takes no value."_s.arg(wanted));
     if (!option->value.isEmpty() && !attached && rest.isEmpty())
-        return std::unexpected(u"--%1 wants a value: %2."_s.arg(wanted, option->value));
+        return std::unexpected(u"--%1 requires a value: %2."_s.arg(wanted, option->value));
     if (result.has(wanted) && !option->repeats)
         return std::unexpected(u"--%1 was given twice."_s.arg(wanted));
     QString value;
@@ -96,7 +97,8 @@ std::expected<CommandArguments, QString> CommandPage::read(const QStringList &wo
     if (result.has(u"help"_s))
         return result;
     if (result.words.size() < least || result.words.size() > most)
-        return std::unexpected(u"Use it as: dead-letter-office %1 %2"_s.arg(name, arguments).trimmed());
+        return std::unexpected(
+            u"Wrong number of arguments. Usage: dead-letter-office %1 %2"_s.arg(name, arguments).trimmed());
     if (result.value(u"url"_s).contains(u'@'))
         return std::unexpected(secretsElsewhere());
     return result;

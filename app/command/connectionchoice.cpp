@@ -21,11 +21,11 @@ QString quotedName(const ConnectionProfile &profile)
 QString namesOf(const std::vector<ConnectionProfile> &saved)
 {
     if (saved.empty())
-        return u"No connection is saved: save one in the window, or name a broker with --url."_s;
+        return u"There are no saved connections. Save one in the window, or use --url."_s;
     QStringList names;
     for (const ConnectionProfile &profile : saved)
         names << quotedName(profile);
-    return u"There are: %1."_s.arg(names.join(u", "_s));
+    return u"Saved connections: %1."_s.arg(names.join(u", "_s));
 }
 
 std::expected<ConnectionProfile, QString> byAddress(const CommandArguments &arguments)
@@ -33,7 +33,7 @@ std::expected<ConnectionProfile, QString> byAddress(const CommandArguments &argu
     const QUrl url(arguments.value(u"url"_s), QUrl::StrictMode);
     const bool web = url.scheme() == "http"_L1 || url.scheme() == "https"_L1;
     if (!url.isValid() || !web || url.host().isEmpty() || url.hasQuery() || url.hasFragment())
-        return std::unexpected(u"--url wants an address such as https://queen.example:6632."_s);
+        return std::unexpected(u"--url must be an address such as https://queen.example:6632."_s);
     ConnectionProfile profile;
     profile.id = profile.name = url.toString(QUrl::FullyEncoded);
     profile.url = url;
@@ -48,7 +48,7 @@ std::expected<ConnectionProfile, QString> byName(const QString &name, const std:
         return *same;
     const auto count = std::ranges::count(saved, name, &ConnectionProfile::name);
     if (count == 0)
-        return std::unexpected(u"There is no connection \"%1\". %2"_s.arg(name, namesOf(saved)));
+        return std::unexpected(u"Unknown connection \"%1\". %2"_s.arg(name, namesOf(saved)));
     if (count == 1)
         return *std::ranges::find(saved, name, &ConnectionProfile::name);
     QStringList ids;
@@ -56,7 +56,7 @@ std::expected<ConnectionProfile, QString> byName(const QString &name, const std:
         if (profile.name == name)
             ids << u"%1 (%2)"_s.arg(profile.id, profile.url.toString());
     }
-    return std::unexpected(u"%1 connections are called \"%2\": give the id of one. There are: %3."_s.arg(
+    return std::unexpected(u"%1 connections are named \"%2\". Use one of their IDs: %3."_s.arg(
         QString::number(count), name, ids.join(u", "_s)));
 }
 
@@ -66,16 +66,16 @@ std::expected<ConnectionProfile, QString> choose(const CommandArguments &argumen
                                                  const std::vector<ConnectionProfile> &saved)
 {
     if (arguments.has(u"url"_s) && arguments.has(u"connection"_s))
-        return std::unexpected(u"--connection and --url both name a broker: give one of them."_s);
+        return std::unexpected(u"--connection and --url cannot be combined."_s);
     if (arguments.has(u"url"_s))
         return byAddress(arguments);
     if (arguments.has(u"ca-file"_s))
-        return std::unexpected(u"--ca-file goes with --url; a saved connection has its own."_s);
+        return std::unexpected(u"--ca-file requires --url. A saved connection has its own TLS settings."_s);
     if (arguments.has(u"connection"_s))
         return byName(arguments.value(u"connection"_s), saved);
     if (saved.size() == 1)
         return saved.front();
-    return std::unexpected(u"Which connection? Give --connection NAME. %1"_s.arg(namesOf(saved)));
+    return std::unexpected(u"Specify a connection with --connection NAME. %1"_s.arg(namesOf(saved)));
 }
 
 std::optional<QString> lockOf(const ConnectionProfile &profile, const std::vector<ConnectionProfile> &saved,
@@ -89,12 +89,12 @@ std::optional<QString> lockOf(const ConnectionProfile &profile, const std::vecto
     }
     for (const ConnectionProfile &each : rules) {
         if (each.readOnly)
-            return u"The connection %1 is read-only: nothing is sent."_s.arg(quotedName(each));
+            return u"Connection %1 is read-only. Nothing was sent."_s.arg(quotedName(each));
     }
     for (const ConnectionProfile &each : rules) {
         if (each.environment == Environment::Production && (each.name.isEmpty() || !unlocked.contains(each.name)))
-            return u"The connection %1 is production: nothing is sent without --unlock and its exact name."_s.arg(
-                quotedName(each));
+            return u"%1 is a production connection. Nothing was sent. To allow writes, pass "
+                   "--unlock with its exact name."_s.arg(quotedName(each));
     }
     return std::nullopt;
 }

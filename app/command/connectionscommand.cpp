@@ -32,14 +32,14 @@ QString credentialName(CredentialKind kind)
 
 CommandPage ConnectionsCommand::page()
 {
-    return {
-        .name = u"connections"_s,
-        .summary = u"List the saved connections."_s,
-        .description
-        = u"JSON: one object a connection with id, name, kind, address, environment (development, staging, "
-          "production), readOnly, credential (none, token, api-key, user-login, access-key, ambient), user, "
-          "broker (how the journal calls it), account (the AWS account it is bound to, or empty). No broker is asked and no secret is read."_s,
-        .options = commonOptions()};
+    return {.name = u"connections"_s,
+            .summary = u"List the saved connections."_s,
+            .description
+            = u"Does not contact a broker or read credentials.\n\n"
+              "JSON: one object per connection with id, name, kind, address, environment (development, staging, "
+              "production), readOnly, credential (none, token, api-key, user-login, access-key, ambient), user, "
+              "broker (its key in the journal) and account (the AWS account it is bound to, or empty)."_s,
+            .options = commonOptions()};
 }
 
 QCoro::Task<ExitCode> ConnectionsCommand::run()
@@ -72,7 +72,7 @@ QCoro::Task<ExitCode> ConnectionsCommand::run()
                    + u"  "_s + profile.id + u"  "_s + profile.options.value(accountOption));
     }
     if (saved->empty())
-        out().note(u"No connection is saved."_s);
+        out().note(u"No saved connections."_s);
     co_return ExitCode::Done;
 }
 

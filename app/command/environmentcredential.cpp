@@ -48,12 +48,12 @@ std::expected<std::optional<Credential>, QString> EnvironmentCredential::forKind
                        .user = m_user.isEmpty() ? user : m_user,
                        .secret = m_password};
     if (hasToken && hasPassword && kind == CredentialKind::None)
-        return std::unexpected(u"Both DLO_TOKEN and DLO_PASSWORD are set: which of them is meant?"_s);
+        return std::unexpected(u"Both DLO_TOKEN and DLO_PASSWORD are set. Unset one of them."_s);
     const bool login = hasPassword && (hasUser(kind) || !hasToken);
     if (login && byLogin.user.isEmpty())
-        return std::unexpected(u"DLO_PASSWORD is set and DLO_USER is not."_s);
+        return std::unexpected(u"DLO_PASSWORD is set, but DLO_USER is not."_s);
     if (!hasPassword && !hasToken && !m_user.isEmpty() && kind == CredentialKind::None)
-        return std::unexpected(u"DLO_USER is set and DLO_PASSWORD is not."_s);
+        return std::unexpected(u"DLO_USER is set, but DLO_PASSWORD is not."_s);
     if (login)
         return byLogin;
     return hasToken ? std::optional(byToken) : std::nullopt;

@@ -3,6 +3,7 @@
 
 #include "command/exportcommand.h"
 
+#include "command/counted.h"
 #include "command/jsonrecord.h"
 #include "command/letterstream.h"
 #include "command/queuecheck.h"
@@ -38,36 +39,35 @@ bool isStandardOutput(const QString &file)
 
 CommandPage ExportCommand::page()
 {
-    return {
-        .name = u"export"_s,
-        .arguments = u"QUEUE FILE"_s,
-        .least = 2,
-        .most = 2,
-        .summary = u"Write the dead letters of a queue to a file, every byte kept (FILE -: standard output)."_s,
-        .description
-        = u"The format is described in models/exchange/FORMAT.md: one JSON object a line, with a first line that says "
-          "where the letters come from and a last one by which a file that was cut is known. --format csv writes a "
-          "table for spreadsheets instead, without payloads; what could steer a terminal is escaped when it goes to "
-          "one, and is as it is in a file.\n\n"
-          "A file takes its place only when it is whole, and is then readable by its owner only. One that is there "
-          "already is left alone without --overwrite. A payload that was decrypted is left out unless --decrypted is "
-          "given.\n\n"
-          "Exit code 6: some letters are not in the file. With --json a sum is written on standard error."_s,
-        .options = std::vector<CommandOption>{{u"format"_s, u"FORMAT"_s, u"jsonl (as without it) or csv."_s},
-                                              {u"overwrite"_s, {}, u"Replace a file that is there."_s},
-                                              {u"decrypted"_s, {}, u"Write payloads that were decrypted, too."_s}}
-            + queryOptions() + connectionOptions()};
+    return {.name = u"export"_s,
+            .arguments = u"QUEUE FILE"_s,
+            .least = 2,
+            .most = 2,
+            .summary = u"Export a queue's dead letters to a file."_s,
+            .description
+            = u"Use - as FILE for standard output. The file has one JSON object per line and preserves every payload "
+              "byte. Its first line names the source, and its last line makes truncation detectable. See "
+              "models/exchange/FORMAT.md.\n\n"
+              "--format csv writes a table for spreadsheets instead, without payloads. Control characters are escaped "
+              "on a terminal and unchanged in a file.\n\n"
+              "The file appears only when it is complete, and only its owner can read it. An existing file is "
+              "replaced only with --overwrite. Decrypted payloads are omitted unless you pass --decrypted.\n\n"
+              "Exit code 6 means that some messages are missing from the file. With --json, a summary is written to "
+              "standard error."_s,
+            .options = std::vector<CommandOption>{{u"format"_s, u"FORMAT"_s, u"jsonl (default) or csv."_s},
+                                                  {u"overwrite"_s, {}, u"Replace an existing file."_s},
+                                                  {u"decrypted"_s, {}, u"Include decrypted payloads."_s}}
+                + queryOptions() + connectionOptions()};
 }
 
 ExitCode ExportCommand::notWritten(const QString &file, const QString &why)
 {
     if (isStandardOutput(file) && why == qt_error_string(EPIPE))
         return ExitCode::Output; // nobody reads: there is nobody to tell
-    const QString name = isStandardOutput(file) ? u"Standard output"_s : u'"' + file + u'"';
+    const QString name = isStandardOutput(file) ? u"standard output"_s : u'"' + file + u'"';
     return out().fail(ExitCode::Output,
-                      why.isEmpty()
-                          ? u"%1 could not be written: the system gives no reason. Is the disk full?"_s.arg(name)
-                          : u"%1 could not be written: %2."_s.arg(name, why),
+                      why.isEmpty() ? u"Cannot write to %1. No reason was reported; the disk may be full."_s.arg(name)
+                                    : u"Cannot write to %1: %2."_s.arg(name, why),
                       {.code = u"file-not-written"_s, .serverText = why});
 }
 
@@ -102,9 +102,8 @@ QCoro::Task<ExitCode> ExportCommand::writeAll(CommandConnection *connection, Let
 
 ExitCode ExportCommand::tellWritten(const QString &file, const LetterSink &sink, qint64 unreadable)
 {
-    out().note(u"%1 written to %2."_s.arg(sink.letters() == 1 ? u"1 dead letter was"_s
-                                                              : u"%1 dead letters were"_s.arg(sink.letters()),
-                                          isStandardOutput(file) ? u"standard output"_s : file),
+    out().note(u"Exported %1 to %2."_s.arg(counted(sink.letters(), u"dead letter", u"dead letters"),
+                                           isStandardOutput(file) ? u"standard output"_s : file),
                JsonRecord()
                    .raw("exported",
                         JsonRecord()
@@ -116,14 +115,16 @@ ExitCode ExportCommand::tellWritten(const QString &file, const LetterSink &sink,
                             .take())
                    .take());
     if (sink.leftOut() > 0)
-        out().note(
-            u"Payloads that were decrypted and were left out (--decrypted writes them): %1."_s.arg(sink.leftOut()));
+        out().note(u"Omitted %1. Use --decrypted to include decrypted payloads."_s.arg(
+            counted(sink.leftOut(), u"payload", u"payloads")));
     if (sink.tooLarge() > 0)
-        out().warn(u"letter-too-large"_s, u"Too large for a line, and not in the file: %1."_s.arg(sink.tooLarge()));
+        out().warn(u"letter-too-large"_s,
+                   u"%1 the line size limit and could not be exported."_s.arg(
+                       counted(sink.tooLarge(), u"message exceeds", u"messages exceed")));
     if (unreadable > 0)
         out().warn(
             u"unreadable"_s,
-            u"Rows of the broker's answer that could not be read and are not in the file: %1."_s.arg(unreadable));
+            u"%1 in the broker's response could not be read or exported."_s.arg(counted(unreadable, u"row", u"rows")));
     return warnOfUnseen(context(), m_unseen) || sink.tooLarge() + unreadable > 0 ? ExitCode::Incomplete
                                                                                  : ExitCode::Done;
 }
@@ -133,12 +134,12 @@ QCoro::Task<ExitCode> ExportCommand::run()
     const QString file = arguments().words.at(1);
     const QString format = arguments().has(u"format"_s) ? arguments().value(u"format"_s) : u"jsonl"_s;
     if (format != "jsonl"_L1 && format != "csv"_L1)
-        co_return out().fail(ExitCode::Usage, u"--format wants jsonl or csv."_s, {.code = u"usage"_s});
+        co_return out().fail(ExitCode::Usage, u"--format must be jsonl or csv."_s, {.code = u"usage"_s});
     const QFileInfo there(file);
     if (!isStandardOutput(file) && there.isDir())
         co_return out().fail(ExitCode::Output, u"\"%1\" is a folder."_s.arg(file), {.code = u"file-is-folder"_s});
     if (!isStandardOutput(file) && !arguments().has(u"overwrite"_s) && (there.exists() || there.isSymLink()))
-        co_return out().fail(ExitCode::Output, u"\"%1\" is there already; --overwrite replaces it."_s.arg(file),
+        co_return out().fail(ExitCode::Output, u"\"%1\" already exists. Use --overwrite to replace it."_s.arg(file),
                              {.code = u"file-exists"_s});
     const auto opened = co_await context().open();
     if (!opened)

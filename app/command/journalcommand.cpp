@@ -18,30 +18,30 @@ QString rowOf(const JournalEntry &entry)
     return QString::number(entry.id).leftJustified(8) + sentences::utcTime(entry.at) + u"  "_s
         + journalrow::nameOf(entry.action).leftJustified(11) + journalrow::nameOf(entry.step).leftJustified(11)
         + entry.connectionName + u"  "_s + entry.letter.queue + u"  "_s + entry.letter.group + u"  "_s
-        + entry.letter.rowId + (entry.diedAgainAt ? u"  died again"_s : QString());
+        + entry.letter.rowId + (entry.diedAgainAt ? u"  failed again"_s : QString());
 }
 
 } // namespace
 
 CommandPage JournalCommand::page()
 {
-    return {
-        .name = u"journal"_s,
-        .summary = u"List what was done to dead letters, newest first."_s,
-        .description
-        = u"What the window and the commands of this user did, at every broker. --unfinished lists only what is open: "
-          "its outcome is unknown, or it was sent and not removed, and nobody works on it. Then the exit code is 7 "
-          "when there is any.\n\n"
-          "JSON: one object an entry with entry (its id), atMs, changedAtMs, action (replay, republish, remove, push), "
-          "step (planned, sending, sent, removing, done, refused, failed, gone, duplicate, unknown), open, broker, "
-          "connection, connectionId, letter (rowId, queue, partitionId, group, transactionId, failedAtMs), to (queue, "
-          "partition), newTransactionId, newMessageId, who, run (of which it is a part), note, diedAgain. If what was "
-          "sent died again, as far as the window has seen that, also diedAgainAtMs (null: not told), diedAs (as "
-          "letter) "
-          "and diedBy (transaction-id, message-id, or content: no id could tell, and the bytes are the same)."_s,
-        .options = std::vector<CommandOption>{{u"unfinished"_s, {}, u"Only what is open."_s},
-                                              {u"limit"_s, u"N"_s, u"At most so many (500)."_s}}
-            + commonOptions()};
+    return {.name = u"journal"_s,
+            .summary = u"List journal entries, newest first."_s,
+            .description
+            = u"The journal records this user's actions on all brokers, from both the window and the command line. "
+              "--unfinished lists only open entries that no process is working on: the outcome is unknown, or the "
+              "message was sent but its dead letter was not deleted. The exit code is then 7 if there are any.\n\n"
+              "JSON: one object per entry with entry (its ID), atMs, changedAtMs, action (replay, republish, remove, "
+              "push), step (planned, sending, sent, removing, done, refused, failed, gone, duplicate, unknown), open, "
+              "broker, connection, connectionId, letter (rowId, queue, partitionId, group, transactionId, "
+              "failedAtMs), to (queue, partition), newTransactionId, newMessageId, who, run (the run it belongs to), "
+              "note and diedAgain.\n\n"
+              "If the window has seen the message fail again, the object also has diedAgainAtMs (null if not "
+              "reported), diedAs (the same fields as letter) and diedBy (how it was matched: transaction-id, "
+              "message-id, or content if no ID was usable and the bytes are identical)."_s,
+            .options = std::vector<CommandOption>{{u"unfinished"_s, {}, u"List only open entries."_s},
+                                                  {u"limit"_s, u"N"_s, u"List at most N entries (default: 500)."_s}}
+                + commonOptions()};
 }
 
 QCoro::Task<ExitCode> JournalCommand::run()
@@ -52,7 +52,7 @@ QCoro::Task<ExitCode> JournalCommand::run()
         bool isNumber = false;
         limit = arguments().value(u"limit"_s).toInt(&isNumber);
         if (!isNumber || limit < 1)
-            co_return out().fail(ExitCode::Usage, u"--limit wants a number from 1 on."_s, {.code = u"usage"_s});
+            co_return out().fail(ExitCode::Usage, u"--limit must be a number, 1 or greater."_s, {.code = u"usage"_s});
     }
     Journal &journal = context().journal();
     const auto entries = unfinished ? co_await journal.unfinished() : co_await journal.entries(limit);

@@ -3,6 +3,7 @@
 
 #include "command/lettertext.h"
 
+#include "command/counted.h"
 #include "views/common/sentences.h"
 
 using namespace Qt::StringLiterals;
@@ -66,21 +67,21 @@ void show(CommandOutput &out, const DeadLetter &letter)
 {
     field(out, u"Queue"_s, letter.address.queue);
     if (!letter.sourceQueue.isEmpty())
-        field(out, u"Came from"_s, letter.sourceQueue);
-    field(out, u"Partition"_s, letter.address.partition.value_or(u"(not known any more)"_s));
+        field(out, u"Source queue"_s, letter.sourceQueue);
+    field(out, u"Partition"_s, letter.address.partition.value_or(u"(no longer known)"_s));
     if (!letter.sequence.isEmpty())
         field(out, u"Sequence"_s, letter.sequence);
-    field(out, u"Group"_s, letter.address.group);
+    field(out, u"Consumer group"_s, letter.address.group);
     field(out, u"Failed"_s, time(letter.failedAt));
     field(out, u"Enqueued"_s, time(letter.enqueuedAt));
     if (letter.expiresAt)
         field(out, u"Expires"_s, time(letter.expiresAt));
     field(out, u"Retries"_s, number(letter.retries));
-    field(out, u"Row id"_s, letter.rowId);
-    field(out, u"Transaction id"_s, letter.transactionId);
-    field(out, u"Message id"_s, letter.messageId);
+    field(out, u"Row ID"_s, letter.rowId);
+    field(out, u"Transaction ID"_s, letter.transactionId);
+    field(out, u"Message ID"_s, letter.messageId);
     field(out, u"Producer"_s, letter.producer);
-    field(out, u"Trace id"_s, letter.traceId);
+    field(out, u"Trace ID"_s, letter.traceId);
     for (const Header &header : letter.headers)
         field(out, u"Header"_s, header.name + u": "_s + headerValue(header.value));
     field(out, u"Protection"_s, sentences::protection(letter));
@@ -91,11 +92,12 @@ void show(CommandOutput &out, const DeadLetter &letter)
     if (letter.bodyNotKept && letter.payload.isPresent())
         out.line(u"The broker did not keep the body. This payload was recovered from the original message."_s);
     if (!letter.payload.isPresent())
-        out.line(letter.bodyNotKept ? u"The broker did not keep the body."_s : u"The broker told no payload."_s);
+        out.line(letter.bodyNotKept ? u"The broker did not keep the body."_s : u"The broker returned no payload."_s);
     else if (!payload.isValidUtf8())
-        out.line(u"Payload: %1 bytes that are no text; --payload and --json give them."_s.arg(payload.size()));
+        out.line(u"Payload: %1 of binary data. Use --payload or --json to read it."_s.arg(
+            counted(payload.size(), u"byte", u"bytes")));
     else
-        text(out, u"Payload (%1 bytes):"_s.arg(payload.size()), QString::fromUtf8(payload));
+        text(out, u"Payload (%1):"_s.arg(counted(payload.size(), u"byte", u"bytes")), QString::fromUtf8(payload));
 }
 
 } // namespace dlo::lettertext

@@ -3,6 +3,7 @@
 
 #include "command/listcommand.h"
 
+#include "command/counted.h"
 #include "command/letterstream.h"
 #include "command/lettertext.h"
 #include "command/queuecheck.h"
@@ -14,21 +15,20 @@ namespace dlo {
 
 CommandPage ListCommand::page()
 {
-    return {
-        .name = u"list"_s,
-        .arguments = u"QUEUE"_s,
-        .least = 1,
-        .most = 1,
-        .summary = u"List the dead letters of a queue, newest failure first."_s,
-        .description
-        = u"Written while it is read, page by page: a list of any length takes little memory.\n\n"
-          "JSON: one object a letter, as in a letters file (models/exchange/FORMAT.md): every byte of the payload is "
-          "in \"payload\", a string, or in \"payloadBase64\" where it is no UTF-8. A payload that was decrypted "
-          "is left out unless --decrypted is given.\n\n"
-          "Exit code 6: some letters could not be read or seen and are missing."_s,
-        .options = std::vector<CommandOption>{{u"limit"_s, u"N"_s, u"Stop after so many."_s},
-                                              {u"decrypted"_s, {}, u"With --json: decrypted payloads too."_s}}
-            + queryOptions() + connectionOptions()};
+    return {.name = u"list"_s,
+            .arguments = u"QUEUE"_s,
+            .least = 1,
+            .most = 1,
+            .summary = u"List a queue's dead letters, newest failure first."_s,
+            .description
+            = u"The output is streamed page by page, so a list of any length needs little memory.\n\n"
+              "JSON: one object per message, as in an export file (models/exchange/FORMAT.md). The exact payload is "
+              "in \"payload\" as a string, or in \"payloadBase64\" if it is not valid UTF-8. Decrypted payloads are "
+              "omitted unless you pass --decrypted.\n\n"
+              "Exit code 6 means that some messages were unreadable or not visible and are missing from the list."_s,
+            .options = std::vector<CommandOption>{{u"limit"_s, u"N"_s, u"List at most N messages."_s},
+                                                  {u"decrypted"_s, {}, u"With --json, include decrypted payloads."_s}}
+                + queryOptions() + connectionOptions()};
 }
 
 QCoro::Task<ExitCode> ListCommand::run()
@@ -38,7 +38,7 @@ QCoro::Task<ExitCode> ListCommand::run()
         bool isNumber = false;
         left = arguments().value(u"limit"_s).toLongLong(&isNumber);
         if (!isNumber || left < 0)
-            co_return out().fail(ExitCode::Usage, u"--limit wants a number from 0 on."_s, {.code = u"usage"_s});
+            co_return out().fail(ExitCode::Usage, u"--limit must be a number, 0 or greater."_s, {.code = u"usage"_s});
     }
     const auto opened = co_await context().open();
     if (!opened)
@@ -69,9 +69,9 @@ QCoro::Task<ExitCode> ListCommand::run()
     }
     const bool unseen = warnOfUnseen(context(), stream.unseen());
     if (stream.unreadable() > 0) {
-        out().warn(
-            u"unreadable"_s,
-            u"Rows of the broker's answer that could not be read and are not listed: %1."_s.arg(stream.unreadable()));
+        out().warn(u"unreadable"_s,
+                   u"%1 in the broker's response could not be read or listed."_s.arg(
+                       counted(stream.unreadable(), u"row", u"rows")));
         co_return ExitCode::Incomplete;
     }
     if (unseen)

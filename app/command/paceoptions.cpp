@@ -19,8 +19,8 @@ std::expected<std::optional<double>, QString> number(const CommandArguments &arg
     bool isNumber = false;
     const double value = arguments.value(option).toDouble(&isNumber);
     if (!isNumber || !(value >= least && value <= most) || (whole && value != double(qint64(value))))
-        return std::unexpected(
-            u"--%1 wants a number from %2 to %3."_s.arg(option, QString::number(least), QString::number(most, 'f', 0)));
+        return std::unexpected(u"--%1 must be a number from %2 to %3."_s.arg(option, QString::number(least),
+                                                                             QString::number(most, 'f', 0)));
     return value;
 }
 
@@ -29,17 +29,25 @@ std::expected<std::optional<double>, QString> number(const CommandArguments &arg
 std::vector<CommandOption> options()
 {
     return {
-        {u"rate"_s, u"N"_s, u"Letters a second at most; 0: as fast as the broker takes them."_s},
-        {u"at-once"_s, u"N"_s, u"Requests under way at once, 1 to 64."_s},
-        {u"attempts"_s, u"N"_s, u"Tries of a letter to which certainly nothing happened."_s},
-        {u"keep-order"_s, {}, u"Letters of one partition one after the other, oldest first. New plans do."_s},
-        {u"any-order"_s, {}, u"Send letters of one partition concurrently. FIFO groups stay in order."_s},
-        {u"side-effects"_s, u"WORD"_s,
-         u"Where a removal takes dead letters outside the plan along: allow (other consumer groups' of the same message; the default), skip (leave that letter alone) or force (also different messages with the same transaction id)."_s},
-        {u"stop-partition"_s, {}, u"After a letter that was not sent nothing more of its partition."_s},
-        {u"failure-limit"_s, u"PERCENT"_s, u"Stop when more of the last 20 were not sent; 0: never."_s},
-        {u"canary"_s, u"N"_s, u"Send so many first, wait, and stop if any of them died again; 0: none."_s},
-        {u"canary-wait"_s, u"SECONDS"_s, u"How long to wait (60)."_s}};
+        {u"rate"_s, u"N"_s, u"Rate limit in messages per second; 0 for no limit."_s},
+        {u"at-once"_s, u"N"_s, u"Concurrency: requests in flight, 1 to 64."_s},
+        {u"attempts"_s, u"N"_s,
+         u"Maximum attempts per message. Only failures known to have had no effect are retried."_s},
+        {u"keep-order"_s,
+         {},
+         u"Send each partition's messages one at a time, oldest first. The default "
+         "in new plans for Queen and for FIFO groups."_s},
+        {u"any-order"_s, {}, u"Send a partition's messages concurrently. FIFO groups stay in order."_s},
+        {u"side-effects"_s, u"MODE"_s,
+         u"What to do when a delete would also remove dead letters outside the "
+         "plan: allow (default) permits other consumer groups' dead letters for "
+         "the same message, skip skips the message, and force also permits "
+         "different messages with the same transaction ID."_s},
+        {u"stop-partition"_s, {}, u"Stop a partition at its first unsent message."_s},
+        {u"failure-limit"_s, u"PERCENT"_s,
+         u"Stop if the error rate over the last 20 messages exceeds this percentage; 0 for no limit."_s},
+        {u"canary"_s, u"N"_s, u"Send N messages first, wait, and stop if any of them fails again; 0 for no canary."_s},
+        {u"canary-wait"_s, u"SECONDS"_s, u"Time to wait after the canary (default: 60)."_s}};
 }
 
 std::expected<RedrivePace, QString> apply(const CommandArguments &arguments, RedrivePace pace)
@@ -63,7 +71,7 @@ std::expected<RedrivePace, QString> apply(const CommandArguments &arguments, Red
     pace.stopPartition = pace.stopPartition || arguments.has(u"stop-partition"_s);
     if (arguments.has(u"any-order"_s)) {
         if (arguments.has(u"keep-order"_s) || arguments.has(u"stop-partition"_s))
-            return std::unexpected(u"--any-order goes with neither --keep-order nor --stop-partition."_s);
+            return std::unexpected(u"--any-order cannot be combined with --keep-order or --stop-partition."_s);
         pace.keepOrder = false;
     }
     // Of a partition that goes all at once nothing can be held back.
@@ -73,7 +81,7 @@ std::expected<RedrivePace, QString> apply(const CommandArguments &arguments, Red
     if (*canary)
         pace.canary = **canary > 0 ? std::optional(Canary{.letters = int(**canary)}) : std::nullopt;
     if (*wait && !pace.canary)
-        return std::unexpected(u"--canary-wait goes with --canary."_s);
+        return std::unexpected(u"--canary-wait requires --canary."_s);
     if (*wait)
         pace.canary->wait = std::chrono::milliseconds(qint64(**wait * 1000));
     return pace;
@@ -89,7 +97,7 @@ std::expected<void, QString> apply(const CommandArguments &arguments, PlanHead &
         return {};
     const auto policy = planhead::sideEffectPolicyOf(arguments.value(u"side-effects"_s).toUtf8());
     if (!policy)
-        return std::unexpected(u"--side-effects wants allow, skip or force."_s);
+        return std::unexpected(u"--side-effects must be allow, skip or force."_s);
     head.sideEffects = *policy;
     return {};
 }

@@ -3,6 +3,7 @@
 
 #include "command/plancommand.h"
 
+#include "command/counted.h"
 #include "command/jsonrecord.h"
 #include "command/letterstream.h"
 #include "command/paceoptions.h"
@@ -49,53 +50,53 @@ QString whyNotWritten(const Error &error)
     if (error.code == "file-is-folder"_L1)
         return u"it is a folder"_s;
     if (error.code == "head-too-large"_L1)
-        return u"its change is too large"_s;
+        return u"the payload change is too large"_s;
     if (error.code == "letter-too-large"_L1)
-        return u"one of its letters is too large for a line"_s;
+        return u"a message exceeds the line size limit"_s;
     if (error.code == "plan-too-many-letters"_L1)
-        return u"there are more letters than a plan can have"_s;
+        return u"there are too many messages for one plan"_s;
     if (error.code == "stopped"_L1)
-        return u"it was stopped"_s;
-    return u"the system gives no reason. Is the disk full?"_s;
+        return u"the command was interrupted"_s;
+    return u"no reason was reported; the disk may be full"_s;
 }
 
 } // namespace
 
 CommandPage PlanCommand::page()
 {
-    return {
-        .name = u"plan"_s,
-        .arguments = u"QUEUE FILE"_s,
-        .least = 2,
-        .most = 2,
-        .summary = u"Write a plan file: what is to be done to the dead letters that a queue has now."_s,
-        .description
-        = u"Nothing is sent. The letters are frozen in the file, so what dies later is not touched; `redrive` carries "
-          u"it "
-          "out, and so does the window. The format is described in models/plan/FORMAT.md.\n\n"
-          "Actions: replay (the broker's own move), republish (push the payload, changed or not, and then remove the "
-          "dead letter), remove (wants --reason), push (push and remove nothing).\n\n"
-          "--change takes a change as a plan file has it; --json-patch and --merge-patch take RFC 6902 and RFC 7396. "
-          "Everything that they do not touch keeps its bytes.\n\n"
-          "Of dead letters of one message, which several consumer groups gave up on, only the first is taken where "
-          "each "
-          "would make a copy of its own, because every group gets every copy; --all-copies takes them all.\n\n"
-          "JSON: {\"plan\":{file, letters, bytes, payloadsLeftOut, ofSameMessage, copiesLeftOut}} on standard output."_s,
-        .options
-        = std::vector<CommandOption>{{u"action"_s, u"ACTION"_s, u"replay, republish, remove or push."_s},
-                                     {u"id"_s, u"ID"_s, u"Only letters with this id or transaction id."_s, true},
-                                     {u"change"_s, u"FILE"_s, u"A change of the payload."_s},
-                                     {u"json-patch"_s, u"FILE"_s, u"The same as a JSON Patch."_s},
-                                     {u"merge-patch"_s, u"FILE"_s, u"The same as a JSON Merge Patch."_s},
-                                     {u"to-queue"_s, u"QUEUE"_s, u"Send them there."_s},
-                                     {u"to-partition"_s, u"NAME"_s, u"And to this partition."_s},
-                                     {u"keep-original"_s, {}, u"Of republish: remove nothing."_s},
-                                     {u"reason"_s, u"TEXT"_s, u"Why; of remove it must be given."_s},
-                                     {u"name"_s, u"TEXT"_s, u"What the plan is called."_s},
-                                     {u"decrypted"_s, {}, u"Write payloads that were decrypted, too."_s},
-                                     {u"overwrite"_s, {}, u"Replace a file that is there."_s},
-                                     samemessage::option()}
-            + paceoptions::options() + queryOptions() + connectionOptions()};
+    return {.name = u"plan"_s,
+            .arguments = u"QUEUE FILE"_s,
+            .least = 2,
+            .most = 2,
+            .summary = u"Write a plan for a queue's current dead letters."_s,
+            .description
+            = u"Sends nothing. The plan lists its messages, so later arrivals are not included. Run it with `redrive` "
+              "or in the window. See models/plan/FORMAT.md for the format.\n\n"
+              "Actions: replay (the broker returns the unchanged message), republish (publish a copy, edited or not, "
+              "then delete the dead letter), remove (delete the dead letter; requires --reason) and push (publish a "
+              "copy and delete nothing).\n\n"
+              "--change takes a change in the plan file's format, --json-patch an RFC 6902 patch, and --merge-patch "
+              "an RFC 7396 patch. All other payload bytes stay unchanged.\n\n"
+              "A message that failed in several consumer groups has several dead letters. If each would produce its "
+              "own copy, only the first is included, because every consumer group receives every copy. --all-copies "
+              "includes them all.\n\n"
+              "JSON: {\"plan\":{file, letters, bytes, payloadsLeftOut, ofSameMessage, copiesLeftOut}} on standard "
+              "output."_s,
+            .options
+            = std::vector<CommandOption>{{u"action"_s, u"ACTION"_s, u"replay, republish, remove or push."_s},
+                                         {u"id"_s, u"ID"_s, u"Only messages with this ID or transaction ID."_s, true},
+                                         {u"change"_s, u"FILE"_s, u"Apply a change in the plan file's format."_s},
+                                         {u"json-patch"_s, u"FILE"_s, u"Apply a JSON Patch to each payload."_s},
+                                         {u"merge-patch"_s, u"FILE"_s, u"Apply a JSON Merge Patch to each payload."_s},
+                                         {u"to-queue"_s, u"QUEUE"_s, u"Send to this queue."_s},
+                                         {u"to-partition"_s, u"NAME"_s, u"With --to-queue, send to this partition."_s},
+                                         {u"keep-original"_s, {}, u"With republish, keep the dead letter."_s},
+                                         {u"reason"_s, u"TEXT"_s, u"Reason for the journal. Required for remove."_s},
+                                         {u"name"_s, u"TEXT"_s, u"Name of the plan."_s},
+                                         {u"decrypted"_s, {}, u"Include decrypted payloads."_s},
+                                         {u"overwrite"_s, {}, u"Replace an existing file."_s},
+                                         samemessage::option()}
+                + paceoptions::options() + queryOptions() + connectionOptions()};
 }
 
 std::expected<Change, ExitCode> PlanCommand::change()
@@ -105,8 +106,8 @@ std::expected<Change, ExitCode> PlanCommand::change()
         if (!arguments().has(option))
             continue;
         if (!given.isEmpty())
-            return std::unexpected(out().fail(ExitCode::Usage, u"--%1 and --%2 are both a change."_s.arg(given, option),
-                                              {.code = u"usage"_s}));
+            return std::unexpected(out().fail(
+                ExitCode::Usage, u"--%1 and --%2 cannot be combined."_s.arg(given, option), {.code = u"usage"_s}));
         given = option;
     }
     if (given.isEmpty())
@@ -114,7 +115,7 @@ std::expected<Change, ExitCode> PlanCommand::change()
     QFile file(arguments().value(given));
     if (!file.open(QIODevice::ReadOnly))
         return std::unexpected(out().fail(ExitCode::File,
-                                          u"\"%1\" cannot be read: %2"_s.arg(file.fileName(), file.errorString()),
+                                          u"Cannot read \"%1\": %2"_s.arg(file.fileName(), file.errorString()),
                                           {.code = u"file-not-read"_s}));
     const QByteArray text = file.read(Change::maxEditedPayload + 1);
     const auto made = changeOf(given, text);
@@ -137,27 +138,27 @@ std::expected<PlanHead, ExitCode> PlanCommand::head()
     const auto action = std::ranges::find(actions, arguments().value(u"action"_s),
                                           [](RedriveAction each) { return journalrow::nameOf(each); });
     if (action == actions.end())
-        return usage(u"--action wants replay, republish, remove or push."_s);
+        return usage(u"--action must be replay, republish, remove or push."_s);
     head.action = *action;
     head.reason = arguments().value(u"reason"_s);
     if (head.action == RedriveAction::Remove && head.reason.trimmed().isEmpty())
-        return usage(u"remove wants --reason."_s);
+        return usage(u"--action remove requires --reason."_s);
     const auto change = this->change();
     if (!change)
         return std::unexpected(change.error());
     head.change = *change;
     const bool pushes = head.action == RedriveAction::Republish || head.action == RedriveAction::Push;
     if (!pushes && head.change != Change())
-        return usage(u"A change goes with republish and push."_s);
+        return usage(u"A payload change requires --action republish or push."_s);
     if (arguments().has(u"keep-original"_s) && head.action != RedriveAction::Republish)
-        return usage(u"--keep-original goes with republish."_s);
+        return usage(u"--keep-original requires --action republish."_s);
     head.removeOriginal
         = pushes ? head.action == RedriveAction::Republish && !arguments().has(u"keep-original"_s) : true;
     const Destination to{.queue = arguments().value(u"to-queue"_s), .partition = arguments().value(u"to-partition"_s)};
     if (to.queue.isEmpty() && !to.partition.isEmpty())
-        return usage(u"--to-partition goes with --to-queue."_s);
+        return usage(u"--to-partition requires --to-queue."_s);
     if (!to.queue.isEmpty() && head.action == RedriveAction::Remove)
-        return usage(u"remove sends nothing, so there is no --to-queue."_s);
+        return usage(u"--to-queue cannot be combined with --action remove."_s);
     if (!to.queue.isEmpty())
         head.to = to;
     if (const auto applied = paceoptions::apply(arguments(), head); !applied)
@@ -190,7 +191,7 @@ QCoro::Task<std::expected<std::vector<DeadLetter>, ExitCode>> PlanCommand::lette
     m_lacksSome = warnOfUnseen(context(), stream.unseen()) && ids.isEmpty();
     if (!missing.isEmpty())
         co_return std::unexpected(out().fail(
-            ExitCode::NotFound, u"No dead letter of \"%1\" has the id \"%2\"."_s.arg(queue, *missing.begin()),
+            ExitCode::NotFound, u"Queue \"%1\" has no dead letter with ID \"%2\"."_s.arg(queue, *missing.begin()),
             {.code = u"no-letter"_s}));
     if (stream.read() == 0) {
         if (const auto known = co_await checkQueue(&context(), broker, queue); known != ExitCode::Done)
@@ -198,8 +199,8 @@ QCoro::Task<std::expected<std::vector<DeadLetter>, ExitCode>> PlanCommand::lette
     }
     if (stream.unreadable() > 0)
         out().warn(u"unreadable"_s,
-                   u"Rows of the broker's answer that could not be read and are not in the plan: %1."_s.arg(
-                       stream.unreadable()));
+                   u"%1 in the broker's response could not be read or included in the plan."_s.arg(
+                       counted(stream.unreadable(), u"row", u"rows")));
     co_return taken;
 }
 
@@ -218,14 +219,14 @@ ExitCode PlanCommand::tellWritten(const PlanWritten &written, const samemessage:
         if (out().isJson())
             out().record(JsonRecord().raw("plan", json).take());
         else
-            out().note(u"%1 in the plan \"%2\"."_s.arg(
-                written.letters == 1 ? u"1 dead letter is"_s : u"%1 dead letters are"_s.arg(written.letters), file));
+            out().note(
+                u"Wrote %1 to plan \"%2\"."_s.arg(counted(written.letters, u"dead letter", u"dead letters"), file));
         return m_lacksSome ? ExitCode::Incomplete : ExitCode::Done;
     }
     if (written.error->code == "file-exists"_L1)
-        return out().fail(ExitCode::Output, u"\"%1\" is there already; --overwrite replaces it."_s.arg(file),
+        return out().fail(ExitCode::Output, u"\"%1\" already exists. Use --overwrite to replace it."_s.arg(file),
                           *written.error);
-    return out().fail(ExitCode::Output, u"\"%1\" could not be written: %2."_s.arg(file, whyNotWritten(*written.error)),
+    return out().fail(ExitCode::Output, u"Cannot write to \"%1\": %2."_s.arg(file, whyNotWritten(*written.error)),
                       *written.error);
 }
 

@@ -24,32 +24,32 @@ QString reasonOf(const PlanFault &fault)
     if (code == "plan-empty"_L1)
         return u"it is empty"_s;
     if (code == "plan-letters-file"_L1)
-        return u"it is a letters file, which says nothing of what is to be done"_s;
+        return u"it is an export file, which specifies no action"_s;
     if (code == "plan-newer"_L1)
-        return u"it was written by a newer version of this program"_s;
+        return u"it was written by a newer version of Dead Letter Office"_s;
     if (code == "plan-incomplete"_L1)
-        return u"its end is missing"_s;
+        return u"it is truncated"_s;
     if (code == "plan-damaged"_L1)
-        return u"it was changed or damaged since it was written"_s + line;
+        return u"it was modified or damaged after it was written"_s + line;
     if (code == "plan-missing-member"_L1 && !fault.member.isEmpty())
-        return u"\"%1\" is missing in its first line"_s.arg(fault.member);
+        return u"\"%1\" is missing from its first line"_s.arg(fault.member);
     if (code == "plan-wrong-member"_L1 && !fault.member.isEmpty())
-        return u"\"%1\" in its first line is not as it should be"_s.arg(fault.member);
+        return u"\"%1\" in its first line is invalid"_s.arg(fault.member);
     if (code == "plan-unknown-member"_L1 && !fault.member.isEmpty())
-        return u"\"%1\" in its first line is not known to this version"_s.arg(fault.member);
+        return u"\"%1\" in its first line is not supported by this version"_s.arg(fault.member);
     if (code.endsWith("-member"_L1))
-        return u"its first line is not as it should be"_s;
+        return u"its first line is invalid"_s;
     if (code == "plan-change"_L1)
-        return u"its change cannot be made"_s;
+        return u"its payload change is invalid"_s;
     if (code == "plan-file-changed"_L1)
-        return u"it was changed while it was read"_s;
+        return u"it was modified while being read"_s;
     if (fault.error.kind == ErrorKind::TooLarge)
         return u"it is too large"_s + line;
     if (code == "file-is-folder"_L1)
         return u"it is a folder"_s;
     if (code == "file-not-read"_L1)
         return fault.error.serverText;
-    return u"it is no plan"_s;
+    return u"it is not a plan file"_s;
 }
 
 } // namespace
@@ -94,13 +94,12 @@ QCoro::Task<CommandContext::Opened> openBrokerOf(CommandContext *context, PlanHe
     if (!profile)
         co_return std::unexpected(context->out().fail(
             ExitCode::Usage,
-            u"The plan is for \"%1\", and no saved connection leads there: save one, or name it with --url."_s.arg(
-                plan.broker),
+            u"The plan is for broker \"%1\", which has no saved connection. Save one, or use --url."_s.arg(plan.broker),
             {.code = u"connection"_s}));
     if (!plan.broker.isEmpty() && plan.broker != brokerKey(*profile))
         co_return std::unexpected(context->out().fail(
             ExitCode::Refused,
-            u"The plan is for \"%1\", not for \"%2\": nothing was sent."_s.arg(plan.broker, brokerKey(*profile)),
+            u"The plan is for broker \"%1\", not \"%2\". Nothing was sent."_s.arg(plan.broker, brokerKey(*profile)),
             {.code = u"other-broker"_s}));
     co_return co_await context->open(*profile);
 }
@@ -111,7 +110,7 @@ ExitCode mayCarryOut(CommandContext &context, const CommandConnection &connectio
     if (!plan.account.isEmpty() && plan.account != info.account)
         return context.out().fail(
             ExitCode::Refused,
-            u"The plan is for the account \"%1\", not for \"%2\": nothing was sent."_s.arg(plan.account, info.account),
+            u"The plan is for account \"%1\", not \"%2\". Nothing was sent."_s.arg(plan.account, info.account),
             {.code = codeName(VerdictCode::OtherAccount)});
     const Permission able
         = preconditions::ability(info.capabilities, plan.action, plan.to.has_value(), plan.removeOriginal);

@@ -3,6 +3,7 @@
 
 #include "command/planreport.h"
 
+#include "command/counted.h"
 #include "command/jsonrecord.h"
 #include "command/redriverecord.h"
 #include "views/common/sentences.h"
@@ -31,32 +32,32 @@ QString sentenceOf(HaltReason halt)
 {
     switch (halt) {
     case HaltReason::Auth:
-        return u"Stopped: the broker does not accept the credential any more."_s;
+        return u"Stopped: the broker no longer accepts the credentials."_s;
     case HaltReason::Journal:
-        return u"Stopped: the journal cannot be written, and nothing is sent without it."_s;
+        return u"Stopped: the journal cannot be written, so nothing more can be sent."_s;
     case HaltReason::FailureLimit:
-        return u"Stopped: too many of the last ones were not sent as asked."_s;
+        return u"Stopped: the error rate exceeded the failure limit."_s;
     case HaltReason::CanaryDied:
-        return u"Stopped: of those sent first some died again."_s;
+        return u"Stopped: at least one canary message failed again."_s;
     case HaltReason::CanaryFailed:
-        return u"Stopped: those to be sent first could not all be sent."_s;
+        return u"Stopped: not all canary messages could be sent."_s;
     case HaltReason::CanaryUnchecked:
-        return u"Stopped: it could not be found out whether those sent first died again."_s;
+        return u"Stopped: could not check whether the canary messages failed again."_s;
     case HaltReason::PlanFileChanged:
     case HaltReason::PlanFileNotRead:
-        return u"Stopped: the plan file was changed, or cannot be read any more."_s;
+        return u"Stopped: the plan file was modified or can no longer be read."_s;
     case HaltReason::CannotRemove:
-        return u"Stopped: the broker takes the copies but refuses to remove the dead letters."_s;
+        return u"Stopped: the broker accepts the copies but refuses to delete the dead letters."_s;
     case HaltReason::HeldByAnother:
-        return u"Stopped: the letters are held by another consumer, or still by a run that was interrupted."_s;
+        return u"Stopped: the messages are held by another consumer or by an interrupted run."_s;
     case HaltReason::Tls:
-        return u"Stopped: no secure connection could be made."_s;
+        return u"Stopped: could not establish a secure connection."_s;
     case HaltReason::ReadOnly:
         return u"Stopped: the connection is read-only."_s;
     case HaltReason::OtherAccount:
-        return u"Stopped: the plan was made for another account."_s;
+        return u"Stopped: the plan is for a different account."_s;
     case HaltReason::SecondOperator:
-        return u"Stopped: somebody else seems to be redriving the same dead letters. Agree on who continues."_s;
+        return u"Stopped: someone else appears to be redriving the same dead letters. Agree on who continues."_s;
     case HaltReason::None:
     case HaltReason::NotConnected:
     case HaltReason::Network:
@@ -64,7 +65,7 @@ QString sentenceOf(HaltReason halt)
     case HaltReason::RateLimited:
         break;
     }
-    return u"Stopped: the broker gives no answer, or asks to be left alone."_s;
+    return u"Stopped: the broker is unavailable or is throttling requests."_s;
 }
 
 QString sentenceOf(const RedriveRow &row, bool isDryRun)
@@ -77,7 +78,7 @@ QString sentenceOf(const RedriveRow &row, bool isDryRun)
     if (isDryRun && row.verdict->action != RedriveAction::Remove)
         parts << u"to "_s + sentences::destination(row.verdict->to);
     if (!row.verdict->alsoRemoved.isEmpty())
-        parts << u"with the dead letter of "_s + row.verdict->alsoRemoved.join(u", "_s);
+        parts << u"also deletes the dead letter of "_s + row.verdict->alsoRemoved.join(u", "_s);
     return parts.join(u", "_s);
 }
 
@@ -121,8 +122,8 @@ void PlanReport::row(qsizetype index, const DeadLetter &letter, const RedriveRow
 
 void PlanReport::progress(const RedriveCounts &counts, double perSecond, std::optional<std::chrono::seconds> left)
 {
-    QString text = u"%1 of %2, %3 a second"_s.arg(QString::number(counts.ended()), QString::number(counts.matched()),
-                                                  QString::number(perSecond, 'f', 1));
+    QString text = u"%1 of %2, %3 msg/s"_s.arg(QString::number(counts.ended()), QString::number(counts.matched()),
+                                               QString::number(perSecond, 'f', 1));
     if (left)
         text += u", about %1 s left"_s.arg(left->count());
     JsonRecord json;
@@ -157,7 +158,7 @@ void PlanReport::sum(std::optional<qint64> run, const RedriveCounts &counts, Hal
     if (preflight)
         preflightoutput::print(m_out, *preflight);
     if (preflight && counts.alsoRemoved > 0)
-        m_out.line(u"Would also remove: %1"_s.arg(sentences::groupCounts(alsoRemoved)));
+        m_out.line(u"Would also delete: %1"_s.arg(sentences::groupCounts(alsoRemoved)));
     else if (const QString besides = sentences::sideEffects(counts, alsoRemoved); !besides.isEmpty())
         m_out.line(besides);
     QStringList parts;
@@ -166,9 +167,8 @@ void PlanReport::sum(std::optional<qint64> run, const RedriveCounts &counts, Hal
             parts << QString::number(count) + u' ' + redriverecord::nameOf(state);
     }
     const QString what = run ? u"Run %1"_s.arg(*run) : u"Dry run, nothing was sent"_s;
-    m_out.line(u"%1: %2 %3 = %4"_s.arg(what, QString::number(counts.matched()),
-                                       counts.matched() == 1 ? u"letter"_s : u"letters"_s,
-                                       parts.isEmpty() ? u"0"_s : parts.join(u" + "_s)));
+    m_out.line(u"%1: %2 = %3"_s.arg(what, counted(counts.matched(), u"message", u"messages"),
+                                    parts.isEmpty() ? u"0"_s : parts.join(u" + "_s)));
 }
 
 ExitCode PlanReport::result(const RedriveCounts &counts, HaltReason halt, const std::optional<Error> &error)
@@ -181,7 +181,7 @@ ExitCode PlanReport::result(const RedriveCounts &counts, HaltReason halt, const 
     }
     const bool open = counts.of(RowState::Unknown) + counts.of(RowState::SentNotRemoved) > 0 || m_unresolved;
     if (open)
-        m_out.note(u"Find out what became of those in doubt: dead-letter-office resolve --all"_s);
+        m_out.note(u"To resolve unknown outcomes and pending deletes: dead-letter-office resolve --all"_s);
     return open ? ExitCode::Unknown : code;
 }
 

@@ -54,15 +54,14 @@ PlanRun::~PlanRun() = default;
 ExitCode PlanRun::notLaunched(const Error &error)
 {
     if (error.code == "being-purged"_L1)
-        return m_context.out().fail(ExitCode::Refused,
-                                    u"Nothing was sent: the dead letters of this queue are being purged right now, "
-                                    "from another window or process."_s,
-                                    error);
+        return m_context.out().fail(
+            ExitCode::Refused, u"Nothing was sent: another window or process is purging this queue's dead letters."_s,
+            error);
     if (isJournalTrouble(error.code))
         return m_context.out().fail(error, m_context.journalFile());
     return m_context.out().fail(
         error.code.startsWith("plan-file"_L1) ? ExitCode::File : ExitCode::Journal,
-        u"Nothing was sent: the plan cannot be kept in \"%1\" for the time of the run: %2"_s.arg(
+        u"Nothing was sent. Cannot store a working copy of the plan in \"%1\": %2"_s.arg(
             m_context.plansFolder(), error.serverText.isEmpty() ? error.code : error.serverText),
         error);
 }
@@ -85,10 +84,10 @@ QCoro::Task<ExitCode> PlanRun::run()
     // What waits still can be gone on with, whoever stopped it.
     const auto noted = co_await m_launcher->keeper().settle();
     if (!noted)
-        m_context.out().warn(noted.error().code, u"How the run ended could not be written to the journal."_s);
+        m_context.out().warn(noted.error().code, u"Could not record the run's result in the journal."_s);
     m_report.sum(m_runner->run(), counts(), m_runner->haltReason(), m_runner->alsoRemoved());
     if (counts().of(RowState::NotStarted) > 0)
-        m_context.out().note(u"Go on with: dead-letter-office resume %1"_s.arg(m_runner->run()));
+        m_context.out().note(u"To resume: dead-letter-office resume %1"_s.arg(m_runner->run()));
     co_return m_report.result(counts(), m_runner->haltReason(), m_runner->haltError());
 }
 

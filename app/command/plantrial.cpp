@@ -46,7 +46,7 @@ QCoro::Task<void> PlanTrial::warn()
     if (m_trial.haltReason() != HaltReason::None)
         m_context.out().warn(
             u"preflight-incomplete"_s,
-            u"The effects of the run could not all be checked beforehand (%1)."_s.arg(codeName(m_trial.haltReason())));
+            u"Could not check all effects of the run in advance (%1)."_s.arg(codeName(m_trial.haltReason())));
 }
 
 void PlanTrial::onState()

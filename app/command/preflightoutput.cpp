@@ -3,6 +3,7 @@
 
 #include "command/preflightoutput.h"
 
+#include "command/counted.h"
 #include "command/jsonrecord.h"
 #include "command/redriverecord.h"
 #include "payload/jsontext.h"
@@ -20,11 +21,11 @@ QString adviceOf(Effect effect)
 {
     switch (effect) {
     case Effect::OtherGroupsRowsGo:
-        return u" --side-effects skip leaves those messages alone."_s;
+        return u" Use --side-effects skip to skip those messages."_s;
     case Effect::Irreversible:
-        return u" `export --decrypted` saves them first."_s;
+        return u" Use `export --decrypted` to save them first."_s;
     case Effect::Unordered:
-        return u" --keep-order keeps it."_s;
+        return u" Use --keep-order to preserve the order."_s;
     default:
         return {};
     }
@@ -72,10 +73,9 @@ void warn(CommandOutput &out, const PreflightReport &report, RedriveAction actio
             out.warn(codeName(effect), sentences::effect(effect, report) + adviceOf(effect));
     }
     if (const auto count = report.forceable(action); count > 0)
-        out.warn(
-            u"needs-force"_s,
-            u"Refused because of what else their removal would delete: %1. --side-effects force carries them out."_s
-                .arg(count));
+        out.warn(u"needs-force"_s,
+                 u"%1 refused because deleting could also remove other dead letters. Use "
+                 "--side-effects force to override."_s.arg(counted(count, u"message", u"messages")));
 }
 
 void print(CommandOutput &out, const PreflightReport &report)
@@ -83,7 +83,7 @@ void print(CommandOutput &out, const PreflightReport &report)
     if (!report.destinations.isEmpty())
         out.line(sentences::destinations(report));
     if (report.changed > 0)
-        out.line(u"Payloads that change: %1. For example:"_s.arg(report.changed));
+        out.line(u"%1 would change. For example:"_s.arg(counted(report.changed, u"payload", u"payloads")));
     for (const PreflightReport::Sample &sample : report.samples) {
         out.line(u"  "_s + sample.letter.rowId + (sample.isEncrypted ? u" (encrypted: not shown)"_s : QString()));
         for (const QString &line : diffOf(sample))

@@ -3,6 +3,7 @@
 
 #include "command/queuecheck.h"
 
+#include "command/counted.h"
 #include "exchange/letterline.h"
 #include "views/common/sentences.h"
 
@@ -22,7 +23,7 @@ ExitCode mayList(CommandContext &context, const CommandConnection &connection)
 {
     const Permission able = connection.broker->info().capabilities.can(Ability::ListLetters);
     if (able && connection.broker->info().capabilities.reading == ReadEffect::Received)
-        context.out().note(u"Reading is a receive here: it hides messages for a moment and counts as a delivery."_s);
+        context.out().note(u"On this broker, reading a message hides it briefly and counts as a delivery."_s);
     return able ? ExitCode::Done : refuse(context, able);
 }
 
@@ -44,9 +45,8 @@ QCoro::Task<> warnOfUnknownGroup(CommandContext *context, Broker *broker, QStrin
             groups = *std::move(read);
     }
     if (!groups) {
-        context->out().warn(
-            u"group-not-checked"_s,
-            u"The consumer groups could not be listed, so it is not known whether \"%1\" exists."_s.arg(group));
+        context->out().warn(u"group-not-checked"_s,
+                            u"Could not list the consumer groups to check whether \"%1\" exists."_s.arg(group));
         co_return;
     }
     QStringList names;
@@ -57,8 +57,9 @@ QCoro::Task<> warnOfUnknownGroup(CommandContext *context, Broker *broker, QStrin
             names += u'"' + each.name + u'"';
     }
     names.sort();
-    const QString known = names.isEmpty() ? u"It has no groups."_s : u"Its groups are: %1."_s.arg(names.join(u", "_s));
-    context->out().warn(code, u"The queue \"%1\" has no consumer group \"%2\". %3"_s.arg(queue, group, known));
+    const QString known
+        = names.isEmpty() ? u"It has no consumer groups."_s : u"Its consumer groups: %1."_s.arg(names.join(u", "_s));
+    context->out().warn(code, u"Queue \"%1\" has no consumer group \"%2\". %3"_s.arg(queue, group, known));
 }
 
 } // namespace
@@ -84,20 +85,20 @@ QCoro::Task<ExitCode> checkQueue(CommandContext *context, Broker *broker, QStrin
 bool warnOfUnseen(CommandContext &context, qint64 unseen)
 {
     if (unseen > 0)
-        context.out().warn(
-            u"unseen"_s,
-            u"Left out, because another consumer has them or they wait behind one of their group: about %1."_s.arg(
-                unseen));
+        context.out().warn(u"unseen"_s,
+                           u"Omitted about %1 held by another consumer or blocked by an earlier "
+                           "message in the same FIFO group."_s.arg(counted(unseen, u"message", u"messages")));
     return unseen > 0;
 }
 
 std::vector<CommandOption> queryOptions()
 {
-    return {
-        {u"group"_s, u"GROUP"_s, u"Only of this consumer group."_s},
-        {u"read-anyway"_s,
-         {},
-         u"Also read a queue that is not known to be a dead-letter queue, or whose own redrive policy may move on what is read. A plan made of it may delete live messages."_s}};
+    return {{u"group"_s, u"GROUP"_s, u"Only this consumer group."_s},
+            {u"read-anyway"_s,
+             {},
+             u"Read the queue even if it is not known to be a DLQ, or if its own "
+             "redrive policy may move the messages that are read. A plan for such a "
+             "queue may delete live messages."_s}};
 }
 
 LetterQuery queryOf(const CommandArguments &arguments)

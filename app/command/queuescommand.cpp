@@ -61,10 +61,11 @@ void addGroups(std::map<QString, Groups> &of, const std::vector<ConsumerGroup> &
 CommandPage QueuesCommand::page()
 {
     return {.name = u"queues"_s,
-            .summary = u"List the queues of a broker and how many dead letters each has."_s,
-            .description = u"A figure that the broker does not tell is \"-\", in JSON null; it is never a zero.\n\n"
-                           "JSON: one object a queue with queue, namespace, task, deadLetters, pending, partitions, "
-                           "encrypted, and groups: objects with group and deadLetters."_s,
+            .summary = u"List queues and their DLQ depth."_s,
+            .description
+            = u"A count that the broker does not report is shown as \"-\" (null in JSON), never as 0.\n\n"
+              "JSON: one object per queue with queue, namespace, task, deadLetters, pending, partitions, encrypted "
+              "and groups (objects with group and deadLetters)."_s,
             .options = connectionOptions()};
 }
 

@@ -20,60 +20,59 @@ namespace dlo {
 
 CommandPage RedriveCommand::page()
 {
-    return {
-        .name = u"redrive"_s,
-        .arguments = u"PLAN (--dry-run | --run)"_s,
-        .least = 1,
-        .most = 1,
-        .summary = u"Carry out a plan file: each letter once, and a word on every one."_s,
-        .description
-        = u"PLAN is written by the window or by `plan`. It is carried out whole or not at all: a file that was cut or "
-          "changed is refused. What the journal knows to have been sent, or what is under way elsewhere, is not sent "
-          "again. Without --connection and --url it goes through the saved connection to the broker that it is for.\n\n"
-          "--dry-run sends nothing: it looks whether each letter is still there, makes its payload, checks it by the "
-          "broker's rules, asks the journal, and tells of each what would become of it; \"done\" means would be done. "
-          "The "
-          "exit code is that of the run as far as it can be known before. It names the destinations, shows the "
-          "diff of a few payloads, and counts the dead letters outside the plan that would be removed too.\n\n"
-          "Both forms warn on standard error of side effects, new queues, and whatever cannot be undone or checked. "
-          "Payloads that are encrypted, or were left out of the plan, are fetched and decrypted in memory.\n\n"
-          "--run sends. Each letter is told as it ends, and at the end a sum that adds up. SIGINT and SIGTERM stop it: "
-          "nothing new is sent, what was pushed is still removed, and all is written down; a second one ends the "
-          "program at once, after which `journal --unfinished` and `resolve` tell what became of those under way. "
-          "What was not started can be gone on with by `resume`.\n\n"
-          "Of dead letters of one message, which several consumer groups gave up on, only the first is carried out "
-          "where "
-          "each would make a copy of its own; --all-copies carries them all out. A warning tells of them.\n\n"
-          "Read-only connections never send. Production wants --unlock and the exact name of the connection.\n\n"
-          "JSON, on standard output: one object a letter with row (its place among those that are carried out, from "
-          "0), outcome (done, "
-          "refused, failed, gone, duplicate, sent-not-removed, unknown, skipped, repeated), code, attempts, letter, "
-          "and, where something was tried, action, to, newTransactionId, newMessageId, letterGone, alsoRemoved "
-          "(consumer groups), earlier (of one "
-          "that this program took before: entry, action, atMs, run), error. Last "
-          "{\"sum\":{run, matched, done, refused, failed, gone, duplicate, sent-not-removed, unknown, skipped, "
-          "not-started, halt}}: matched is the sum of all the others, run is null of a dry run. Beside "
-          "sum, that object has sideEffects {alsoRemoved, groups, possibleDuplicates} and, of a dry run, preflight "
-          "{destinations, changed, samples, removed, irreversible, unknownFields, effects}.\n\n"
-          "Exit codes: 0 all done; 6 some not; 7 of some it is not known; 3, 4, 9 when the broker, the credential or "
-          "the journal stopped it."_s,
-        .options = std::vector<CommandOption>{{u"dry-run"_s, {}, u"Say what would happen."_s},
-                                              {u"run"_s, {}, u"Do it."_s},
-                                              {u"yes-sent-before"_s,
-                                               {},
-                                               u"Send also what the journal knows to have been sent before: a second "
-                                               "copy of it."_s},
-                                              samemessage::option(),
-                                              {u"unlock"_s, u"NAME"_s,
-                                               u"Allow a production connection, by its exact name."_s, true}}
-            + paceoptions::options() + connectionOptions()};
+    return {.name = u"redrive"_s,
+            .arguments = u"PLAN (--dry-run | --run)"_s,
+            .least = 1,
+            .most = 1,
+            .summary = u"Run a plan, or check it with a dry run."_s,
+            .description
+            = u"PLAN is a file written by `plan` or the window. A truncated or modified file is refused as a whole. "
+              "Each message is processed once. Messages that the journal shows as sent, or that another process is "
+              "working on, are not sent again. Without --connection or --url, the saved connection for the plan's "
+              "broker is used.\n\n"
+              "--dry-run sends nothing. It checks that each message is still in the DLQ, builds its payload, checks "
+              "it against the broker's rules and the journal, and reports the expected outcome; \"done\" means that "
+              "it would succeed. It also lists the destinations, shows sample payload diffs, and counts the dead "
+              "letters outside the plan that would also be deleted. The exit code is the one expected for the run.\n\n"
+              "--run executes the plan. It reports each message's outcome, then a summary. SIGINT or SIGTERM stops it "
+              "cleanly: nothing new is sent, pending deletes are completed, and the journal is updated. A second "
+              "signal exits immediately; use `journal --unfinished` and `resolve` for the requests that were in "
+              "flight. Use `resume` for the messages that were not started.\n\n"
+              "Both modes warn on standard error about side effects, new queues, and anything that cannot be undone "
+              "or checked. Payloads that are encrypted or were omitted from the plan are fetched and decrypted in "
+              "memory.\n\n"
+              "A message that failed in several consumer groups has several dead letters. If each would produce its "
+              "own copy, only the first is processed, with a warning. --all-copies processes them all.\n\n"
+              "Read-only connections never send. A production connection requires --unlock with its exact name.\n\n"
+              "JSON, on standard output: one object per message with row (its position among the processed messages, "
+              "from 0), outcome (done, refused, failed, gone, duplicate, sent-not-removed, unknown, skipped, "
+              "repeated), code, attempts and letter. If an attempt was made, it also has action, to, "
+              "newTransactionId, newMessageId, letterGone, alsoRemoved (consumer groups), earlier (a previous action "
+              "on the message: entry, action, atMs, run) and error.\n\n"
+              "The last object is {\"sum\":{run, matched, done, refused, failed, gone, duplicate, sent-not-removed, "
+              "unknown, skipped, not-started, halt}}. matched is the sum of the other counts, and run is null in a "
+              "dry run. The object also has sideEffects {alsoRemoved, groups, possibleDuplicates} and, in a dry run, "
+              "preflight {destinations, changed, samples, removed, irreversible, unknownFields, effects}.\n\n"
+              "Exit codes: 0 if all messages are done; 6 if some are not; 7 if an outcome is unknown or a delete is "
+              "pending; 3, 4 or 9 if a broker, credentials or journal error stopped the run."_s,
+            .options
+            = std::vector<CommandOption>{{u"dry-run"_s, {}, u"Check the plan without sending or deleting."_s},
+                                         {u"run"_s, {}, u"Execute the plan."_s},
+                                         {u"yes-sent-before"_s,
+                                          {},
+                                          u"Also send messages that the journal shows as already sent. "
+                                          "This delivers a second copy."_s},
+                                         samemessage::option(),
+                                         {u"unlock"_s, u"NAME"_s,
+                                          u"Allow writes on the production connection with this exact name."_s, true}}
+                + paceoptions::options() + connectionOptions()};
 }
 
 QCoro::Task<ExitCode> RedriveCommand::run()
 {
     const bool isTrial = arguments().has(u"dry-run"_s);
     if (isTrial == arguments().has(u"run"_s))
-        co_return out().fail(ExitCode::Usage, u"Give --dry-run to try it out, or --run to do it."_s,
+        co_return out().fail(ExitCode::Usage, u"Specify either --dry-run to check the plan or --run to execute it."_s,
                              {.code = u"usage"_s});
     auto plan = co_await openPlanFile(&context(), arguments().words.constFirst());
     if (!plan)

@@ -83,36 +83,37 @@ std::optional<std::vector<qint64>> idsOf(const QStringList &words)
 
 CommandPage ResolveCommand::page()
 {
-    return {
-        .name = u"resolve"_s,
-        .arguments = u"(ENTRY … | --all)"_s,
-        .most = 1000,
-        .summary = u"Find out what became of unfinished actions, and finish removals."_s,
-        .description
-        = u"By harmless means only: the list is looked through, and the same push under the same id comes back as a "
-          "duplicate when it had arrived. ENTRY is a number that `journal --unfinished` tells. Each is resolved at the "
-          "broker it was begun at, through the saved connection to it; --connection or --url names the way to one "
-          "broker, and then --all means those of that broker.\n\n"
-          "Where the broker cannot tell, look in the destination and give the answer with --as. Nothing is sent "
-          "then.\n\n"
-          "--as sent: the messages arrived. The dead letter of a republish or delete is removed, and the entry stays "
-          "open until it is gone; any other entry is closed. If a message did not arrive, it is missing in the "
-          "destination and only the trash has it, which keeps no decrypted payload.\n\n"
-          "--as not-sent: they did not arrive. The entries are closed, and `resume` or a new `redrive` sends the "
-          "letters. If a message did arrive, that delivers it twice. An entry that the broker is known to have "
-          "accepted is refused (code known-sent) and stays open.\n\n"
-          "It may send or remove, so read-only connections are left alone and production wants --unlock.\n\n"
-          "JSON: one object an entry with entry, outcome (done, failed: nothing had happened, gone, duplicate, "
-          "refused, "
-          "sent-not-removed, unknown), code, action, letter, to, newTransactionId, newMessageId, letterGone, and error "
-          "when there is one. With --as, {\"summary\":{closed, stillOpen, knownSent, notStarted}} follows on standard error.\n\nExit code 7: something is still open."_s,
-        .options
-        = std::vector<CommandOption>{{u"all"_s, {}, u"All that are unfinished."_s},
-                                     {u"run"_s, u"N"_s, u"Only entries of this run; `runs` lists the numbers."_s},
-                                     {u"as"_s, u"ANSWER"_s, u"sent or not-sent: settle them by your answer."_s},
-                                     {u"unlock"_s, u"NAME"_s, u"Allow a production connection, by its exact name."_s,
-                                      true}}
-            + connectionOptions()};
+    return {.name = u"resolve"_s,
+            .arguments = u"(ENTRY … | --all)"_s,
+            .most = 1000,
+            .summary = u"Resolve unknown outcomes and complete pending deletes."_s,
+            .description
+            = u"Uses only safe checks: it searches the DLQ, and repeats a publish with the same ID, which the broker "
+              "reports as a duplicate if the first one arrived. ENTRY is a number from `journal --unfinished`. Each "
+              "entry is resolved on its original broker, through the saved connection for that broker. With "
+              "--connection or --url, --all selects only that broker's entries.\n\n"
+              "If the broker cannot establish the outcome, check the destination yourself and pass the result with "
+              "--as. Nothing is sent in that case.\n\n"
+              "--as sent: the messages arrived. For a republish or delete, the dead letter is deleted, and the entry "
+              "stays open until it is gone. Any other entry is closed. If a message did not in fact arrive, it is "
+              "missing from the destination and remains only in the trash, which keeps no decrypted payloads.\n\n"
+              "--as not-sent: the messages did not arrive. The entries are closed, and `resume` or a new `redrive` "
+              "sends the messages. If a message did in fact arrive, it is then delivered twice. An entry that the "
+              "broker is known to have accepted is refused (code known-sent) and stays open.\n\n"
+              "This command may send or delete, so it refuses read-only connections, and a production connection "
+              "requires --unlock.\n\n"
+              "JSON: one object per entry with entry, outcome (done, failed, gone, duplicate, refused, "
+              "sent-not-removed, unknown), code, action, letter, to, newTransactionId, newMessageId, letterGone and, "
+              "if there is one, error. The outcome failed means that the action had no effect. With --as, "
+              "{\"summary\":{closed, stillOpen, knownSent, notStarted}} follows on standard error.\n\n"
+              "Exit code 7 means that some entries are still open."_s,
+            .options
+            = std::vector<CommandOption>{{u"all"_s, {}, u"Resolve all unfinished entries."_s},
+                                         {u"run"_s, u"N"_s, u"Only entries of this run, as numbered by `runs`."_s},
+                                         {u"as"_s, u"ANSWER"_s, u"Record the outcome yourself: sent or not-sent."_s},
+                                         {u"unlock"_s, u"NAME"_s,
+                                          u"Allow writes on the production connection with this exact name."_s, true}}
+                + connectionOptions()};
 }
 
 QCoro::Task<std::expected<std::optional<qint64>, ExitCode>> ResolveCommand::wantedRun()
@@ -122,8 +123,7 @@ QCoro::Task<std::expected<std::optional<qint64>, ExitCode>> ResolveCommand::want
     bool isNumber = false;
     const qint64 id = arguments().value(u"run"_s).toLongLong(&isNumber);
     if (!isNumber)
-        co_return std::unexpected(
-            out().fail(ExitCode::Usage, u"--run takes the number of a run."_s, {.code = u"usage"_s}));
+        co_return std::unexpected(out().fail(ExitCode::Usage, u"--run must be a run number."_s, {.code = u"usage"_s}));
     const auto runs = co_await context().journal().runs(std::numeric_limits<int>::max());
     if (!runs)
         co_return std::unexpected(out().fail(runs.error(), context().journalFile()));
@@ -139,7 +139,7 @@ QCoro::Task<std::expected<ResolveCommand::Entries, ExitCode>> ResolveCommand::wa
     const auto ids = idsOf(arguments().words);
     if (all != arguments().words.isEmpty() || !ids)
         co_return std::unexpected(
-            out().fail(ExitCode::Usage, u"Name the entries by their numbers, or give --all."_s, {.code = u"usage"_s}));
+            out().fail(ExitCode::Usage, u"Specify either entry numbers or --all."_s, {.code = u"usage"_s}));
     const auto run = co_await wantedRun();
     if (!run)
         co_return std::unexpected(run.error());
@@ -179,9 +179,9 @@ QCoro::Task<CommandContext::Opened> ResolveCommand::connectionFor(QString broker
         co_return std::unexpected(saved.error());
     const ConnectionProfile *profile = connectionchoice::forBroker(*saved, broker, profileId);
     if (profile == nullptr)
-        co_return std::unexpected(out().fail(
-            ExitCode::Usage, u"No saved connection leads to \"%1\": save one, or name it with --url."_s.arg(broker),
-            {.code = u"connection"_s}));
+        co_return std::unexpected(
+            out().fail(ExitCode::Usage, u"Broker \"%1\" has no saved connection. Save one, or use --url."_s.arg(broker),
+                       {.code = u"connection"_s}));
     // What the environment has is meant for one broker, and there may be several.
     const auto which
         = saved->size() == 1 ? CommandContext::Credentials::OfEnvironment : CommandContext::Credentials::Kept;
@@ -196,8 +196,8 @@ void ResolveCommand::tell(const UnfinishedBatch::Report &report)
         return;
     }
     const QString what = report.status == UnfinishedBatch::Status::KnownSent
-        ? u"The journal records this message as sent, so it cannot be settled as not sent. `resolve %1` removes its dead letter."_s
-              .arg(report.entry)
+        ? u"The journal shows this message as sent, so it cannot be marked as not "
+          "sent. Use `resolve %1` to delete its dead letter."_s.arg(report.entry)
         : sentences::ofVerdict(verdict).what;
     out().line(QString::number(report.entry).leftJustified(8) + redriverecord::nameOf(verdict.outcome).leftJustified(18)
                + verdict.letter.rowId + u"  "_s + what);
@@ -206,13 +206,14 @@ void ResolveCommand::tell(const UnfinishedBatch::Report &report)
 void ResolveCommand::warnOfWrongAnswer()
 {
     if (m_mode == UnfinishedBatch::Mode::Sent)
-        out().warn(
-            u"settled-as-sent"_s,
-            u"Your answer is not checked. A message that did not arrive is missing in the destination once its dead letter is removed; it can be put back from the trash, unless its payload was encrypted."_s);
+        out().warn(u"settled-as-sent"_s,
+                   u"Your answer is not verified. A message that did not arrive will be "
+                   "missing from the destination after its dead letter is deleted. You can "
+                   "republish it from the trash, unless its payload was encrypted."_s);
     else if (m_mode == UnfinishedBatch::Mode::NotSent)
-        out().warn(
-            u"settled-as-not-sent"_s,
-            u"Your answer is not checked. A message that did arrive is delivered twice when `resume` or `redrive` sends it again."_s);
+        out().warn(u"settled-as-not-sent"_s,
+                   u"Your answer is not verified. A message that did arrive will be "
+                   "delivered twice when `resume` or `redrive` sends it again."_s);
 }
 
 void ResolveCommand::tellSummary()
@@ -269,13 +270,13 @@ QCoro::Task<ExitCode> ResolveCommand::run()
 {
     const auto mode = resolveModeOf(arguments());
     if (!mode)
-        co_return out().fail(ExitCode::Usage, u"--as takes sent or not-sent."_s, {.code = u"usage"_s});
+        co_return out().fail(ExitCode::Usage, u"--as must be sent or not-sent."_s, {.code = u"usage"_s});
     m_mode = *mode;
     const auto entries = co_await wanted();
     if (!entries)
         co_return entries.error();
     if (entries->empty()) {
-        out().note(u"Nothing is unfinished."_s);
+        out().note(u"No unfinished entries."_s);
         co_return ExitCode::Done;
     }
     warnOfWrongAnswer();

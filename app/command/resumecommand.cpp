@@ -13,45 +13,48 @@ namespace dlo {
 
 CommandPage ResumeCommand::page()
 {
-    return {
-        .name = u"resume"_s,
-        .arguments = u"RUN"_s,
-        .least = 1,
-        .most = 1,
-        .summary = u"Go on with a run that was interrupted or whose process died."_s,
-        .description
-        = u"RUN is a number that `runs --unfinished` tells. Letters that came to an end are left alone; those to which "
-          "certainly nothing happened have their turn again. Of which it is not known, nothing is sent: `resolve` "
-          "them first. --stop gives the run up instead: what was not started stays so.\n\n"
-          "Output and exit codes are those of `redrive`; the sum is of the whole run, the places of rows are among those that were left."_s,
-        .options = std::vector<CommandOption>{{u"stop"_s, {}, u"Give it up."_s},
-                                              {u"unlock"_s, u"NAME"_s,
-                                               u"Allow a production connection, by its exact name."_s, true}}
-            + paceoptions::options() + connectionOptions()};
+    return {.name = u"resume"_s,
+            .arguments = u"RUN"_s,
+            .least = 1,
+            .most = 1,
+            .summary = u"Resume an interrupted run."_s,
+            .description
+            = u"RUN is a number from `runs --unfinished`. Finished messages are not processed again. Messages that "
+              "were not started, or whose attempts are known to have had no effect, are processed. Messages with an "
+              "unknown outcome are not sent: use `resolve` first. --stop abandons the run instead, and its remaining "
+              "messages are not processed.\n\n"
+              "Output and exit codes are the same as for `redrive`. The summary covers the whole run; row numbers "
+              "count only the remaining messages."_s,
+            .options
+            = std::vector<CommandOption>{{u"stop"_s, {}, u"Abandon the run."_s},
+                                         {u"unlock"_s, u"NAME"_s,
+                                          u"Allow writes on the production connection with this exact name."_s, true}}
+                + paceoptions::options() + connectionOptions()};
 }
 
 ExitCode ResumeCommand::notTaken(qint64 id, const Error &error)
 {
     if (error.code == "claimed"_L1)
         return out().fail(ExitCode::Refused,
-                          u"Run %1 is under way in another window or process, where it can be stopped. Nothing was "
-                          "changed."_s.arg(id),
+                          u"Run %1 is in progress in another window or process and can be stopped "
+                          "there. Nothing was changed."_s.arg(id),
                           error);
     if (error.code == "settled"_L1)
         return out().fail(ExitCode::NotFound, u"There is no unfinished run %1."_s.arg(id), error);
     if (error.code == "order-in-doubt"_L1)
-        return out().fail(
-            ExitCode::Refused,
-            u"Letters of run %1 would overtake one whose outcome is unknown. Nothing was sent: `resolve` it first."_s
-                .arg(id),
-            error);
+        return out().fail(ExitCode::Refused,
+                          u"Messages of run %1 would overtake a message whose outcome is unknown. "
+                          "Nothing was sent. Use `resolve` first."_s.arg(id),
+                          error);
     if (error.code == "run-not-kept"_L1)
         return out().fail(ExitCode::File,
-                          u"The plan of run %1 was not kept. It can be given up with --stop, and the plan file it came "
-                          "from be carried out again: what was sent is not sent a second time."_s.arg(id),
+                          u"The plan of run %1 was not stored. Abandon the run with --stop, then "
+                          "run the original plan file again. Messages that were already sent are "
+                          "not sent again."_s.arg(id),
                           error);
     if (error.code.startsWith("plan-"_L1) || error.code.startsWith("file-"_L1))
-        return out().fail(ExitCode::File, planSentence(u"The kept plan of run %1"_s.arg(id), {.error = error}), error);
+        return out().fail(ExitCode::File, planSentence(u"The stored plan of run %1"_s.arg(id), {.error = error}),
+                          error);
     return out().fail(error, context().journalFile());
 }
 
@@ -60,7 +63,7 @@ QCoro::Task<ExitCode> ResumeCommand::giveUp(qint64 id)
     const auto given = co_await RunKeeper::giveUp(&context().journal(), id);
     if (!given)
         co_return notTaken(id, given.error());
-    out().note(u"Run %1 is given up. What was not started of it stays as it is."_s.arg(id));
+    out().note(u"Abandoned run %1. Its remaining messages are unchanged."_s.arg(id));
     co_return ExitCode::Done;
 }
 
@@ -92,7 +95,7 @@ QCoro::Task<ExitCode> ResumeCommand::run()
     bool isNumber = false;
     const qint64 id = arguments().words.constFirst().toLongLong(&isNumber);
     if (!isNumber)
-        co_return out().fail(ExitCode::Usage, u"Name the run by its number."_s, {.code = u"usage"_s});
+        co_return out().fail(ExitCode::Usage, u"RUN must be a run number."_s, {.code = u"usage"_s});
     const auto code = co_await (arguments().has(u"stop"_s) ? giveUp(id) : goOn(id));
     co_return code;
 }

@@ -62,25 +62,25 @@ bool isCommand(const QString &word)
 
 QString commandsHelp()
 {
-    QString help = u"Commands, which need no display (dead-letter-office COMMAND --help tells more):\n"_s;
+    QString help = u"Commands (no display needed; see dead-letter-office COMMAND --help):\n"_s;
     for (const CommandEntry &entry : commandList())
         help += u"  %1%2\n"_s.arg(entry.page.name.leftJustified(22), wrapped(entry.page.summary, 24));
-    help += u"\nA credential comes from the keychain, or from DLO_TOKEN, or DLO_USER and DLO_PASSWORD, in the\n"
-            "environment; never from an argument.\n\n"
+    help += u"\nCredentials come from the keychain or the environment (DLO_TOKEN, or DLO_USER\n"
+            "and DLO_PASSWORD), never from an argument.\n\n"
             "Exit codes of the commands:\n"
-            "  0   done, all of it as asked\n"
-            "  1   failed for a reason without a code of its own\n"
-            "  2   the command was not understood, or which connection is meant is not known\n"
-            "  3   the broker was not reached, or gave no answer that can be used\n"
-            "  4   the credential is missing, was not accepted, or may not do this\n"
-            "  5   refused, nothing was sent: read-only, production not unlocked, not possible\n"
-            "  6   not all of it as asked; what became of each letter is known\n"
-            "  7   what became of a letter is not known, or it was sent and not removed\n"
-            "  8   a file that was to be read is not one of ours, or damaged\n"
-            "  9   the journal cannot be used, and nothing is sent without it\n"
-            "  10  no such queue, letter or entry, or several that fit\n"
-            "  11  the output could not be written, or the file is there already\n"
-            "  128 and the number of a signal that stopped it (130: SIGINT, 143: SIGTERM)\n"_s;
+            "  0      Success.\n"
+            "  1      A failure with no more specific code.\n"
+            "  2      Invalid usage, or the connection is unknown or ambiguous.\n"
+            "  3      The broker is unreachable, or its response is unusable.\n"
+            "  4      The credentials are missing, were rejected, or lack permission.\n"
+            "  5      Refused, nothing sent: read-only, production not unlocked, unsupported.\n"
+            "  6      Partial success, with every outcome known.\n"
+            "  7      An outcome is unknown, or a message was sent but not deleted.\n"
+            "  8      An input file is damaged or in the wrong format.\n"
+            "  9      The journal is unusable, so nothing can be sent.\n"
+            "  10     No such queue, message, entry or run, or more than one matches.\n"
+            "  11     The output could not be written, or the file already exists.\n"
+            "  128+n  Stopped by signal n (130 for SIGINT, 143 for SIGTERM).\n"_s;
     return help;
 }
 

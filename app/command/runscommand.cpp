@@ -24,9 +24,9 @@ QString runRow(const RunRecord &run)
                                                  QString::number(counts.matched()),
                                                  QString::number(counts.of(RowState::NotStarted)))
         + (unknown > 0 ? u", %1 unknown"_s.arg(unknown) : QString())
-        + (others > 0 ? u", %1 otherwise"_s.arg(others) : QString())
-        + (run.state == RunRecord::State::Open ? u" when last noted"_s : QString())
-        + (run.diedAgain > 0 ? u", %1 died again"_s.arg(run.diedAgain) : QString()) + u"  "_s + run.connectionName
+        + (others > 0 ? u", %1 other"_s.arg(others) : QString())
+        + (run.state == RunRecord::State::Open ? u" at last update"_s : QString())
+        + (run.diedAgain > 0 ? u", %1 failed again"_s.arg(run.diedAgain) : QString()) + u"  "_s + run.connectionName
         + u"  "_s + run.name;
 }
 
@@ -34,19 +34,17 @@ QString runRow(const RunRecord &run)
 
 CommandPage RunsCommand::page()
 {
-    return {
-        .name = u"runs"_s,
-        .summary = u"List the plans that were carried out, newest first."_s,
-        .description
-        = u"--unfinished lists those of which letters wait and on which nobody works; `resume` goes on with them. Then "
-          "the exit code is 6 when there is any. The figures of one that was killed are those of the last time they "
-          "were written down: what is certain is in `journal`.\n\n"
-          "JSON: one object a run with run (its id), atMs, changedAtMs, state (running, interrupted, ended, stopped), "
-          "action, name, broker, connection, connectionId, who, planFile, counts, diedAgain (letters of which the "
-          "window "
-          "has seen that what was sent died again)."_s,
-        .options = std::vector<CommandOption>{{u"unfinished"_s, {}, u"Only those that can be gone on with."_s}}
-            + commonOptions()};
+    return {.name = u"runs"_s,
+            .summary = u"List runs, newest first."_s,
+            .description
+            = u"--unfinished lists only runs that have messages left and that no process is working on. Continue them "
+              "with `resume`. The exit code is then 6 if there are any. After a crash, a run's counts can be out of "
+              "date; `journal` is authoritative.\n\n"
+              "JSON: one object per run with run (its ID), atMs, changedAtMs, state (running, interrupted, ended, "
+              "stopped), action, name, broker, connection, connectionId, who, planFile, counts and diedAgain (the "
+              "number of messages that the window has seen fail again)."_s,
+            .options
+            = std::vector<CommandOption>{{u"unfinished"_s, {}, u"List only resumable runs."_s}} + commonOptions()};
 }
 
 QCoro::Task<ExitCode> RunsCommand::run()

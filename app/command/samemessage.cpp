@@ -3,6 +3,7 @@
 
 #include "command/samemessage.h"
 
+#include "command/counted.h"
 #include "redrive/plantotals.h"
 
 using namespace Qt::StringLiterals;
@@ -13,14 +14,15 @@ namespace {
 
 QString sentenceOf(const Found &found, bool copies)
 {
-    const QString are = found.letters == 1
-        ? u"1 of the dead letters is of a message of which another consumer group's is there, too. "_s
-        : u"%1 of the dead letters are of a message of which another consumer group's is there, too. "_s.arg(
-              found.letters);
+    const QString are = counted(found.letters, u"dead letter belongs", u"dead letters belong")
+        + u" to a message that is also selected for another consumer group. "_s;
     if (!copies)
-        return are + u"What is removed of one group goes for all of them: these are told as gone, taken along."_s;
-    const QString each = u"Each makes a copy of its own, and every group gets every copy"_s;
-    return found.leftOut > 0 ? are + each + u": only the first of each message is taken. --all-copies takes them all."_s
+        return are
+            + u"Deleting one consumer group's dead letter also deletes the others, which are reported as gone."_s;
+    const QString each = u"Each dead letter produces its own copy, and every consumer group receives every copy"_s;
+    return found.leftOut > 0 ? are + each
+            + u", so only the first dead letter of each message is included. Use "
+              "--all-copies to include them all."_s
                              : are + each + u'.';
 }
 
@@ -28,11 +30,10 @@ QString sentenceOf(const Found &found, bool copies)
 
 CommandOption option()
 {
-    return {
-        u"all-copies"_s,
-        {},
-        u"Of dead letters of one message, which several consumer groups gave up on, take all, although each makes a "
-        "copy that every group gets."_s};
+    return {u"all-copies"_s,
+            {},
+            u"Send a message once for each consumer group in which it failed. Every "
+            "consumer group receives every copy."_s};
 }
 
 Found choose(CommandContext &context, const CommandConnection &connection, SavedPlan &plan)

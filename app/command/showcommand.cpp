@@ -17,23 +17,22 @@ namespace dlo {
 
 CommandPage ShowCommand::page()
 {
-    return {
-        .name = u"show"_s,
-        .arguments = u"QUEUE ID"_s,
-        .least = 2,
-        .most = 2,
-        .summary = u"Show one dead letter, by its id or its transaction id."_s,
-        .description
-        = u"Asks the broker for all that can be known of it, so the payload is decrypted where the broker does that. "
-          "Where several dead letters fit (one message may have died in several groups) none is shown and they are "
-          "named: --group chooses.\n\n"
-          "JSON: one object, as in a letters file (models/exchange/FORMAT.md)."_s,
-        .options
-        = std::vector<CommandOption>{{u"payload"_s,
-                                      {},
-                                      u"Write the bytes of the payload and nothing else, to a file or a pipe; not to "
-                                      "a terminal, which they could steer."_s}}
-            + queryOptions() + connectionOptions()};
+    return {.name = u"show"_s,
+            .arguments = u"QUEUE ID"_s,
+            .least = 2,
+            .most = 2,
+            .summary = u"Show one dead letter by ID or transaction ID."_s,
+            .description
+            = u"Fetches all available details, including the decrypted payload if the broker decrypts it. If several "
+              "dead letters match, for example because a message failed in several consumer groups, they are listed "
+              "instead. Use --group to select one.\n\n"
+              "JSON: one object, as in an export file (models/exchange/FORMAT.md)."_s,
+            .options
+            = std::vector<CommandOption>{{u"payload"_s,
+                                          {},
+                                          u"Write only the payload bytes, to a file or pipe. Refused on a terminal, "
+                                          "because they may contain control characters."_s}}
+                + queryOptions() + connectionOptions()};
 }
 
 QCoro::Task<std::expected<DeadLetter, ExitCode>> ShowCommand::find(Broker *broker, QString queue, QString id)
@@ -66,7 +65,7 @@ QCoro::Task<std::expected<DeadLetter, ExitCode>> ShowCommand::find(Broker *broke
             co_return std::unexpected(known);
     }
     co_return std::unexpected(out().fail(
-        ExitCode::NotFound, u"No dead letter of \"%1\" has the id or the transaction id \"%2\"."_s.arg(queue, id),
+        ExitCode::NotFound, u"Queue \"%1\" has no dead letter with ID or transaction ID \"%2\"."_s.arg(queue, id),
         {.code = u"no-letter"_s}));
 }
 
@@ -74,13 +73,13 @@ ExitCode ShowCommand::tellSeveral(const std::vector<DeadLetter> &found)
 {
     QStringList places;
     for (const DeadLetter &letter : found) {
-        places << u"id %1, group %2, failed %3"_s.arg(letter.rowId, letter.address.group,
-                                                      letter.failedAt ? sentences::utcTime(*letter.failedAt) : u"-"_s);
+        places << u"ID %1, consumer group %2, failed %3"_s.arg(
+            letter.rowId, letter.address.group, letter.failedAt ? sentences::utcTime(*letter.failedAt) : u"-"_s);
     }
-    return out().fail(
-        ExitCode::NotFound,
-        u"%1 dead letters fit, so none is shown: %2."_s.arg(QString::number(found.size()), places.join(u"; "_s)),
-        {.code = u"ambiguous"_s});
+    return out().fail(ExitCode::NotFound,
+                      u"%1 dead letters match: %2. Specify one by its ID or with --group."_s.arg(
+                          QString::number(found.size()), places.join(u"; "_s)),
+                      {.code = u"ambiguous"_s});
 }
 
 ExitCode ShowCommand::tell(const DeadLetter &letter)
@@ -89,7 +88,7 @@ ExitCode ShowCommand::tell(const DeadLetter &letter)
         if (!letter.payload.isPresent())
             return out().fail(ExitCode::NotFound,
                               letter.bodyNotKept ? u"The broker did not keep the body."_s
-                                                 : u"The broker told no payload."_s,
+                                                 : u"The broker returned no payload."_s,
                               {.code = u"no-payload"_s});
         out().raw(letter.payload.bytes());
     } else if (out().isJson()) {
@@ -103,7 +102,8 @@ ExitCode ShowCommand::tell(const DeadLetter &letter)
 QCoro::Task<ExitCode> ShowCommand::run()
 {
     if (arguments().has(u"payload"_s) && platform::isTerminal(platform::standardOutput))
-        co_return out().fail(ExitCode::Usage, u"--payload writes to a file or a pipe, not to a terminal."_s,
+        co_return out().fail(ExitCode::Usage,
+                             u"--payload cannot write to a terminal. Redirect the output to a file or pipe."_s,
                              {.code = u"usage"_s});
     const auto opened = co_await context().open();
     if (!opened)
@@ -116,9 +116,9 @@ QCoro::Task<ExitCode> ShowCommand::run()
         co_return letter.error();
     const auto details = co_await broker->details(*letter);
     if (!details) {
-        out().warn(
-            details.error().code,
-            u"Shown as the list has it. More could not be read: %1"_s.arg(sentences::ofError(details.error()).what));
+        out().warn(details.error().code,
+                   u"Showing only the listed fields. Could not fetch the details: %1"_s.arg(
+                       sentences::ofError(details.error()).what));
         co_return tell(*letter);
     }
     co_return tell(*details);

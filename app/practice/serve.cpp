@@ -24,19 +24,19 @@ QString credentials(const Options &options)
     const bool rust = isRust(options.profile);
     if (options.proxy && rust) {
         return u"API keys   qk_practice_admin, qk_practice_read, qk_practice_produce, qk_practice_consume\n"
-               "login      %1 / %2, or %3 / %2 (may only look)\n"_s.arg(
+               "login      %1 / %2, or %3 / %2 (read-only)\n"_s.arg(
                    QLatin1StringView(Gate::user), QLatin1StringView(Gate::password), QLatin1StringView(Gate::viewer));
     }
     if (options.proxy) {
-        return u"login      %1 / %2, or %3 / %2 (may only look)\n"_s.arg(
+        return u"login      %1 / %2, or %3 / %2 (read-only)\n"_s.arg(
             QLatin1StringView(Gate::user), QLatin1StringView(Gate::password), QLatin1StringView(Gate::viewer));
     }
     if (options.auth) {
         const QString last = rust ? u", practice-write-only"_s : QString();
-        return u"tokens     practice-admin, practice-read-write, practice-read-only%1; practice-expired is refused\n"_s
+        return u"tokens     practice-admin, practice-read-write, practice-read-only%1; practice-expired is rejected\n"_s
             .arg(last);
     }
-    return u"tokens     none needed\n"_s;
+    return u"tokens     not required\n"_s;
 }
 
 QString curlLine(const Options &options, const QString &url)
@@ -52,7 +52,7 @@ QString curlLine(const Options &options, const QString &url)
 
 QString ezghCredentials()
 {
-    return u"keys       %1; %2 may only look; %3 is refused\n"_s.arg(
+    return u"keys       %1; %2 is read-only; %3 is rejected\n"_s.arg(
         QLatin1StringView(ezghKey), QLatin1StringView(ezghReadKey), QLatin1StringView(ezghExpiredKey));
 }
 
@@ -69,8 +69,7 @@ int serveBroker(QCoreApplication &application, const Options &options)
     if (!broker.start()) {
         QTextStream(stderr) << QCoreApplication::translate(
                                    "PracticeBroker",
-                                   "The practice broker was not started: port %1 is taken. Choose "
-                                   "another one.")
+                                   "Cannot start the practice broker: port %1 is in use. Choose another port.")
                                    .arg(options.port)
                             << '\n';
         return 1;
@@ -96,7 +95,7 @@ int serveBroker(QCoreApplication &application, const Options &options)
 QString serveText(const Options &options, const QString &url)
 {
     const bool queen = options.service == Service::Queen;
-    return u"practice broker (%1) at %2\n%3dead       %4 letters\ntry        %5\n"_s.arg(
+    return u"practice broker (%1) at %2\n%3DLQ depth  %4\ntry        %5\n"_s.arg(
         profileName(options), url, queen ? credentials(options) : ezghCredentials(), QString::number(options.letters),
         queen ? curlLine(options, url) : ezghCurlLine(options, url));
 }

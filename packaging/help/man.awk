@@ -31,7 +31,7 @@ END {
     print ".SH SYNOPSIS"
     for (p = 0; p <= pages; p++)
         print (p ? ".br\n" : "") roff(usage[p])
-    print ".SH DESCRIPTION\nWithout a command, the program opens its window. The commands need no display.\n.PP"
+    print ".SH DESCRIPTION\nWithout a command, Dead Letter Office opens its window. The commands need no display.\n.PP"
     paragraphs(0, 2)
     print ".SH OPTIONS"
     optionList(0)
