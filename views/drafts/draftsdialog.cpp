@@ -43,7 +43,7 @@ DraftsDialog::DraftsDialog(Workspace &workspace, DraftStore &store, LetterPane &
     , m_list(new QTreeWidget(this))
     , m_empty(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_open(new QPushButton(tr("&Open"), this))
-    , m_copy(new QPushButton(tr("&Copy payload"), this))
+    , m_copy(new QPushButton(tr("Copy &payload"), this))
     , m_save(new QPushButton(tr("&Save to file…"), this))
     , m_delete(new QPushButton(tr("&Delete…"), this))
 {
@@ -82,7 +82,7 @@ void DraftsDialog::buildLayout()
     m_banner->setObjectName("draftsBanner"_L1);
     m_list->setObjectName("draftsList"_L1);
     m_list->setAccessibleName(tr("Drafts"));
-    m_list->setHeaderLabels({tr("Typed"), tr("Connection"), tr("Queue"), tr("Dead letter"), tr("Is it still there?")});
+    m_list->setHeaderLabels({tr("Edited"), tr("Connection"), tr("Queue"), tr("Message"), tr("Still in DLQ")});
     m_list->setRootIsDecorated(false);
     m_list->setAlternatingRowColors(true);
     m_list->setUniformRowHeights(true);
@@ -94,9 +94,8 @@ void DraftsDialog::buildLayout()
     m_copy->setObjectName("draftsCopy"_L1);
     m_save->setObjectName("draftsSave"_L1);
     m_delete->setObjectName("draftsDelete"_L1);
-    auto *what = new PlainLabel(
-        tr("What you typed over payloads and did not send. It is kept until you send it, take it back or delete it."),
-        PlainLabel::Fit::Wrap, this);
+    auto *what = new PlainLabel(tr("Drafts are unsent edits. They are kept until you send, revert or delete them."),
+                                PlainLabel::Fit::Wrap, this);
     auto *ways = new QHBoxLayout;
     ways->setSpacing(8);
     for (auto *button : {m_open, m_copy, m_save}) {
@@ -165,17 +164,17 @@ QString DraftsDialog::stateText(const Row &row) const
     case Letter::There:
         return tr("Yes");
     case Letter::Gone:
-        return tr("No, it is gone");
+        return tr("No");
     case Letter::Unknown:
         break;
     }
-    return m_workspace.session(row.connection) ? tr("Unknown: its list is not shown") : tr("Unknown: not connected");
+    return m_workspace.session(row.connection) ? tr("Unknown (not loaded)") : tr("Unknown (not connected)");
 }
 
 QString DraftsDialog::connectionName(const QString &id) const
 {
     const auto *profile = m_workspace.profiles().find(id);
-    return profile ? profile->name : tr("(a connection that was removed)");
+    return profile ? profile->name : tr("(removed connection)");
 }
 
 void DraftsDialog::fill()
@@ -192,8 +191,8 @@ void DraftsDialog::fill()
             const auto &id = row.letter.transactionId.isEmpty() ? row.letter.rowId : row.letter.transactionId;
             const auto when = draftrecords::typedAt(row.at);
             m_list->addTopLevelItem(
-                new QTreeWidgetItem({row.onDisk ? when : tr("%1, not on disk").arg(when),
-                                     connectionName(row.connection), row.letter.queue, id, stateText(row)}));
+                new QTreeWidgetItem({row.onDisk ? when : tr("%1 (not saved)").arg(when), connectionName(row.connection),
+                                     row.letter.queue, id, stateText(row)}));
         }
         const auto same = std::ranges::find_if(m_rows, [&](const Row &row) {
             return before && row.connection == before->connection && row.letter == before->letter;
@@ -203,9 +202,7 @@ void DraftsDialog::fill()
         for (int column = 0; first && column < m_list->columnCount() - 1; ++column)
             resizeColumn(column);
     }
-    m_empty->setText(m_rows.isEmpty() ? tr("There are no drafts. What you type over a payload is listed here until you "
-                                           "send it or take it back.")
-                                      : QString());
+    m_empty->setText(m_rows.isEmpty() ? tr("No drafts. Edit a payload to create one.") : QString());
     m_empty->setVisible(m_rows.isEmpty());
     updateButtons();
 }
@@ -223,8 +220,8 @@ void DraftsDialog::updateButtons()
     const bool known = row && m_workspace.profiles().find(row->connection);
     const bool gone = row && stateOf(*row) == Letter::Gone;
     m_open->setEnabled(known && !gone);
-    m_open->setToolTip(gone ? tr("The dead letter is gone. What you typed can still be copied or saved.")
-                            : tr("Show the dead letter with what you typed"));
+    m_open->setToolTip(gone ? tr("The message is no longer in the DLQ. You can still copy or save the draft.")
+                            : tr("Open the message with this draft"));
     for (auto *button : {m_copy, m_save, m_delete})
         button->setEnabled(row.has_value());
 }
@@ -276,7 +273,7 @@ QCoro::Task<void> DraftsDialog::copyPayload(Row row)
     }
     QGuiApplication::clipboard()->setText(text);
     m_banner->show(Banner::Kind::Success,
-                   {tr("The payload is in the clipboard (%1).").arg(sentences::size(bytes->size())), {}});
+                   {tr("Payload copied to the clipboard (%1).").arg(sentences::size(bytes->size())), {}});
 }
 
 void DraftsDialog::chooseFile()
@@ -284,7 +281,7 @@ void DraftsDialog::chooseFile()
     const auto row = current();
     if (!row)
         return;
-    auto *dialog = new QFileDialog(this, tr("Save the payload as typed"));
+    auto *dialog = new QFileDialog(this, tr("Save draft payload"));
     dialog->setObjectName("draftsFileDialog"_L1);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAcceptMode(QFileDialog::AcceptSave);
@@ -321,10 +318,10 @@ void DraftsDialog::say(const Error &error)
         return;
     if (error.code == "no-draft"_L1)
         m_banner->show(Banner::Kind::Info,
-                       {tr("This draft is not there any more: another window has dealt with it."), {}});
+                       {tr("This draft no longer exists. It was sent or discarded in another window."), {}});
     else
         m_banner->show(Banner::Kind::Error,
-                       {tr("This draft cannot be read. %1").arg(visible(error.serverText)),
+                       {tr("Could not read this draft. %1").arg(visible(error.serverText)),
                         tr("It stays in the list until you delete it.")});
 }
 
@@ -333,14 +330,14 @@ void DraftsDialog::askToDelete()
     const auto row = current();
     if (!row)
         return;
-    auto *box = new QMessageBox(QMessageBox::Warning, tr("Delete the draft?"), tr("Delete the draft?"),
-                                QMessageBox::Cancel, this);
+    auto *box
+        = new QMessageBox(QMessageBox::Warning, tr("Delete draft?"), tr("Delete draft?"), QMessageBox::Cancel, this);
     box->setObjectName("draftsDeleteQuestion"_L1);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setTextFormat(Qt::PlainText);
-    box->setInformativeText(tr("What you typed on %1 cannot be brought back. The dead letter itself is left alone.")
+    box->setInformativeText(tr("The draft from %1 cannot be restored. The message in the DLQ is not affected.")
                                 .arg(draftrecords::typedAt(row->at)));
-    auto *remove = box->addButton(tr("&Delete the draft"), QMessageBox::DestructiveRole);
+    auto *remove = box->addButton(tr("&Delete draft"), QMessageBox::DestructiveRole);
     remove->setObjectName("draftsDeleteConfirm"_L1);
     box->setDefaultButton(QMessageBox::Cancel);
     connect(remove, &QPushButton::clicked, this, [this, row = *row] {

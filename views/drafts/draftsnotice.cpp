@@ -49,41 +49,37 @@ void DraftsNotice::connectStore()
     connect(m_store, &DraftStore::unusable, this, [this](const Error &error) {
         const bool inUse = error.code == "drafts-in-use"_L1;
         const auto why
-            = error.code == "drafts-full"_L1 ? tr("There is no room left for drafts.") : visible(error.serverText);
+            = error.code == "drafts-full"_L1 ? tr("No space is left for drafts.") : visible(error.serverText);
         show(Kind::Warning,
-             {inUse ? tr("Drafts cannot be saved: their file is damaged or newer than this program, and another window "
-                         "uses it.")
-                    : tr("Drafts cannot be saved at the moment. %1").arg(why),
-              tr("What you type is kept until the program ends, and is lost then. The file is %1.")
-                  .arg(QDir::toNativeSeparators(m_file))});
+             {inUse ? tr("Cannot save drafts: the drafts file is damaged or from a newer version, and another window "
+                         "is using it.")
+                    : tr("Cannot save drafts. %1").arg(why),
+              tr("Your edits will be lost on exit. Drafts file: %1").arg(QDir::toNativeSeparators(m_file))});
     });
     connect(m_store, &DraftStore::putAside, this, [this](const QString &name, const QString &code) {
         const auto what = code == "drafts-newer"_L1
-            ? tr("The file with the drafts was written by a newer version of this program.")
-            : code == "drafts-foreign"_L1 ? tr("The file with the drafts belongs to another program.")
-                                          : tr("The file with the drafts is damaged.");
+            ? tr("The drafts file is from a newer version of Dead Letter Office.")
+            : code == "drafts-foreign"_L1 ? tr("The drafts file belongs to another application.")
+                                          : tr("The drafts file is damaged.");
         show(Kind::Warning,
-             {what, tr("A new one was begun; the old file is kept as %1.").arg(QDir::toNativeSeparators(name))});
+             {what, tr("A new file was created. The old one is kept as %1.").arg(QDir::toNativeSeparators(name))});
     });
     connect(m_store, &DraftStore::dropped, this, [this](const std::vector<DraftEntry> &entries) {
         QStringList names;
         constexpr std::size_t most = 5;
         for (std::size_t i = 0; i < std::min(entries.size(), most); ++i)
-            names.append(tr("%1 of %2", "a dead letter; a date")
+            names.append(tr("%1 (%2)", "a dead letter; a date")
                              .arg(visible(entries[i].letter.queue), draftrecords::typedAt(entries[i].savedAt)));
         if (entries.size() > most)
             names.append(u"…"_s);
         show(Kind::Warning,
-             {entries.size() == 1 ? tr("The oldest draft was deleted to make room.")
-                                  : tr("The %n oldest drafts were deleted to make room.", nullptr, int(entries.size())),
+             {tr("Deleted the %Ln oldest draft(s) to free up space.", nullptr, int(entries.size())),
               names.join(u", "_s)});
     });
     connect(&m_letter, &LetterPane::draftsNotKeptAnyMore, this, [this](int count) {
         show(Kind::Info,
-             {count == 1 ? tr("A draft was taken off the disk, because its payload is encrypted at the broker.")
-                         : tr("%n drafts were taken off the disk, because their payloads are encrypted at the broker.",
-                              nullptr, count),
-              tr("What you typed is kept until the program ends.")});
+             {tr("Deleted %Ln draft(s) from disk because the broker encrypts the payload(s).", nullptr, count),
+              tr("Your edits are kept only until you exit.")});
     });
 }
 
@@ -156,9 +152,10 @@ void DraftsNotice::goOn()
     if (!std::exchange(m_asked, true))
         return session->loader().load({.queue = key.queue});
     m_wanted.reset();
-    show(Kind::Warning,
-         {tr("The dead letter of this draft is gone: it was replayed or removed, here or by someone else."),
-          tr("What you typed can be copied or saved under “Drafts”.")});
+    show(
+        Kind::Warning,
+        {tr("The message for this draft is no longer in the DLQ. It was redriven or deleted, here or by someone else."),
+         tr("You can copy or save the draft under “Drafts”.")});
 }
 
 } // namespace dlo

@@ -61,14 +61,14 @@ ExportDialog::ExportDialog(Offer offer, QSettings &settings, QWidget *parent)
     , m_takeSelected(new QRadioButton(this))
     , m_takeShown(new QRadioButton(this))
     , m_note(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_asLetters(new QRadioButton(tr("&Letters file (JSONL)"), this))
-    , m_asCsv(new QRadioButton(tr("&Table for spreadsheets (CSV)"), this))
+    , m_asLetters(new QRadioButton(tr("Complete messages (&JSONL)"), this))
+    , m_asCsv(new QRadioButton(tr("&Table (CSV)"), this))
     , m_ofFormat(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_ofPayloads(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_decrypted(new CheckBox(tr("&Write the decrypted payloads to the file"), this))
+    , m_decrypted(new CheckBox(tr("&Include decrypted payloads"), this))
     , m_ofDecrypted(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_file(new QLineEdit(this))
-    , m_replace(new CheckBox(tr("&Replace the file that is there"), this))
+    , m_replace(new CheckBox(tr("&Replace the existing file"), this))
     , m_banner(new Banner(this))
     , m_progress(new QProgressBar(this))
     , m_ofProgress(new PlainLabel(PlainLabel::Fit::Wrap, this))
@@ -78,7 +78,7 @@ ExportDialog::ExportDialog(Offer offer, QSettings &settings, QWidget *parent)
 {
     setObjectName(u"exportDialog"_s);
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Export dead letters"));
+    setWindowTitle(tr("Export messages"));
     build();
     m_progressTimer.setInterval(100ms);
     m_growTimer.setSingleShot(true);
@@ -184,9 +184,9 @@ QString ExportDialog::note() const
     if (survey())
         parts << exporttexts::amount(*survey());
     if (m_takeShown->isChecked() && !m_offer.isComplete)
-        parts << tr("The list was not read to its end when this was opened: there may be more at the broker.");
+        parts << tr("The list was not fully loaded when this dialog opened. The broker may have more messages.");
     if (m_takeShown->isChecked() && m_offer.unreadable > 0)
-        parts << tr("Rows of the broker's answer that could not be read are not in the list: %1.")
+        parts << tr("Unreadable rows in the broker's response (not in the list): %1.")
                      .arg(QLocale().toString(m_offer.unreadable));
     return parts.join(u'\n');
 }
@@ -195,7 +195,7 @@ QString ExportDialog::whyNot() const
 {
     if (fieldlimit::exceeds(m_file))
         return fieldlimit::sentence();
-    return file().isEmpty() ? tr("Choose a file first.") : QString();
+    return file().isEmpty() ? tr("Choose a file.") : QString();
 }
 
 void ExportDialog::reflect()
@@ -223,7 +223,7 @@ void ExportDialog::reflect()
 
 void ExportDialog::browse()
 {
-    auto *dialog = new QFileDialog(this, tr("Export dead letters"));
+    auto *dialog = new QFileDialog(this, tr("Export messages"));
     dialog->setObjectName(u"exportFileDialog"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAcceptMode(QFileDialog::AcceptSave); // asks before it takes a name that is there
@@ -283,7 +283,7 @@ void ExportDialog::reflectRunning()
     m_form->setEnabled(!running);
     m_progress->setVisible(running);
     m_ofProgress->setVisible(running);
-    m_cancel->setText(running ? tr("&Stop") : tr("&Close"));
+    m_cancel->setText(running ? tr("St&op") : tr("&Close"));
     showProgress();
     reflect();
 }

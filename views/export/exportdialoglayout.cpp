@@ -80,12 +80,12 @@ void ExportDialog::addChoices(QVBoxLayout *column)
     const auto selected = m_offer.selected.size();
     const auto shown = m_offer.shown.size();
     m_takeSelected->setObjectName(u"exportSelected"_s);
-    m_takeSelected->setText(selected == 0       ? tr("The &selected letters (none is selected)")
-                                : selected == 1 ? tr("The 1 &selected letter")
-                                                : tr("The %1 &selected letters").arg(count(selected)));
+    m_takeSelected->setText(selected == 0 ? tr("&Selected messages (none)")
+                                          : tr("&Selected messages (%1)").arg(count(selected)));
     m_takeSelected->setEnabled(selected > 0);
     m_takeShown->setObjectName(u"exportShown"_s);
-    const auto all = m_offer.head.filter.isEmpty() ? tr("&All %1 in this list") : tr("&All %1 that the filter shows");
+    const auto all = m_offer.head.filter.isEmpty() ? tr("&All messages in the list (%1)")
+                                                   : tr("&All messages matching the filter (%1)");
     m_takeShown->setText(all.arg(count(shown)));
     m_note->setObjectName(u"exportNote"_s);
     m_asLetters->setObjectName(u"exportAsLetters"_s);
@@ -94,13 +94,14 @@ void ExportDialog::addChoices(QVBoxLayout *column)
     m_ofPayloads->setObjectName(u"exportOfPayloads"_s);
     m_decrypted->setObjectName(u"exportDecrypted"_s);
     m_ofDecrypted->setObjectName(u"exportOfDecrypted"_s);
-    m_decrypted->setAccessibleDescription(tr("They are stored encrypted; in the file they would be readable"));
+    m_decrypted->setAccessibleDescription(
+        tr("These payloads are stored encrypted and would be exported as plain text"));
 
-    auto *which = new QGroupBox(tr("Which letters"), m_form);
+    auto *which = new QGroupBox(tr("Scope"), m_form);
     auto *inWhich = new QVBoxLayout(which);
     for (QWidget *widget : std::initializer_list<QWidget *>{m_takeSelected, m_takeShown, m_note})
         inWhich->addWidget(widget);
-    auto *as = new QGroupBox(tr("As what"), m_form);
+    auto *as = new QGroupBox(tr("Format"), m_form);
     auto *inAs = new QVBoxLayout(as);
     for (QWidget *widget :
          std::initializer_list<QWidget *>{m_asLetters, m_asCsv, m_ofFormat, m_ofPayloads, m_ofDecrypted, m_decrypted})
@@ -120,7 +121,7 @@ void ExportDialog::addFile(QVBoxLayout *column)
     auto *browseButton = new QToolButton(m_form);
     browseButton->setObjectName(u"exportBrowse"_s);
     browseButton->setText(tr("…"));
-    browseButton->setToolTip(tr("Choose where to write the file"));
+    browseButton->setToolTip(tr("Choose where to save the file"));
     browseButton->setAccessibleName(tr("Choose a file"));
     connect(browseButton, &QToolButton::clicked, this, &ExportDialog::browse);
     auto *row = new QHBoxLayout;
@@ -136,7 +137,7 @@ void ExportDialog::buildProgress()
     m_banner->setObjectName(u"exportBanner"_s);
     m_banner->hide();
     m_progress->setObjectName(u"exportProgress"_s);
-    m_progress->setAccessibleName(tr("Writing the file"));
+    m_progress->setAccessibleName(tr("Export progress"));
     m_progress->setRange(0, 1000); // per mille, so that no count is too large for an int
     m_progress->hide();
     m_ofProgress->setObjectName(u"exportOfProgress"_s);

@@ -27,7 +27,7 @@ QString number(qint64 value)
 
 QString letters(qint64 count)
 {
-    return count == 1 ? Tr::tr("1 dead letter") : Tr::tr("%1 dead letters").arg(number(count));
+    return Tr::tr("%Ln message(s)", nullptr, int(count));
 }
 
 QString shownPath(const QString &file)
@@ -38,7 +38,7 @@ QString shownPath(const QString &file)
 QString reason(const Error &error)
 {
     const auto words = visible(error.serverText.simplified());
-    return words.isEmpty() ? QString() : Tr::tr("Reason given: “%1”").arg(words);
+    return words.isEmpty() ? QString() : Tr::tr("Reason: “%1”").arg(words);
 }
 
 sentences::Message ofError(const ExportOutcome &outcome, const Target &target)
@@ -50,22 +50,22 @@ sentences::Message ofError(const ExportOutcome &outcome, const Target &target)
                     .arg(number(outcome.written.letters), letters(target.letters)),
                 {}};
     if (error.code == "file-exists"_L1)
-        return {Tr::tr("There is a file %1 already, so nothing was written.").arg(file),
-                Tr::tr("Choose another name, or tick that it may be replaced.")};
+        return {Tr::tr("%1 already exists. Nothing was written.").arg(file),
+                Tr::tr("Choose a different name, or select “Replace the existing file”.")};
     if (error.code == "file-is-folder"_L1)
-        return {Tr::tr("%1 is a folder, so nothing was written.").arg(file), Tr::tr("Add a name for the file.")};
+        return {Tr::tr("%1 is a folder. Nothing was written.").arg(file), Tr::tr("Add a file name.")};
     if (error.code == "head-too-large"_L1)
-        return {Tr::tr("The name of this queue or group is too long for a letters file, so nothing was written."),
-                Tr::tr("Export a table instead.")};
+        return {Tr::tr("The queue or consumer group name is too long for a JSONL export. Nothing was written."),
+                Tr::tr("Export as CSV instead.")};
     const auto after = outcome.written.letters == 0
-        ? Tr::tr("%1 could not be written. %2").arg(file, reason(error))
-        : Tr::tr("%1 could not be written: it ended after %2 of %3. %4")
+        ? Tr::tr("Could not write %1. %2").arg(file, reason(error))
+        : Tr::tr("Could not write %1: failed after %2 of %3. %4")
               .arg(file, number(outcome.written.letters), letters(target.letters), reason(error));
     return {after.trimmed(),
-            target.replace ? Tr::tr("Nothing is left of it, and a file that was there is as it was. "
-                                    "Choose another place, or make room, and export again.")
-                           : Tr::tr("Nothing is left of it. Choose another place, or make room, and "
-                                    "export again.")};
+            target.replace
+                ? Tr::tr("No partial file remains, and any existing file is unchanged. Choose a different location or "
+                         "free up space, then export again.")
+                : Tr::tr("No partial file remains. Choose a different location or free up space, then export again.")};
 }
 
 //! What is not in the file, or not as it was.
@@ -78,21 +78,13 @@ QStringList missing(const ExportOutcome &outcome)
             id = visible(id.left(100));
         if (outcome.tooLarge > ids.size())
             ids.append(u"…"_s);
-        parts << (outcome.tooLarge == 1
-                      ? Tr::tr("1 dead letter is not in it, because it is too large for such a file: %1")
-                            .arg(ids.join(u", "_s))
-                      : Tr::tr("%1 dead letters are not in it, because they are too large for such a file: %2")
-                            .arg(number(outcome.tooLarge), ids.join(u", "_s)));
+        parts << Tr::tr("Omitted %Ln message(s) too large for this format: %1", nullptr, int(outcome.tooLarge))
+                     .arg(ids.join(u", "_s));
     }
     if (outcome.leftOut > 0)
-        parts << (outcome.leftOut == 1
-                      ? Tr::tr("1 decrypted payload was left out; the rest of its letter is in the file.")
-                      : Tr::tr("%1 decrypted payloads were left out; the rest of their letters is in the file.")
-                            .arg(number(outcome.leftOut)));
+        parts << Tr::tr("Exported %Ln message(s) without the decrypted payload(s).", nullptr, int(outcome.leftOut));
     if (outcome.shortened > 0)
-        parts << (outcome.shortened == 1 ? Tr::tr("1 text was too long for a cell of a spreadsheet and was cut.")
-                                         : Tr::tr("%1 texts were too long for a cell of a spreadsheet and were cut.")
-                                               .arg(number(outcome.shortened)));
+        parts << Tr::tr("Truncated %Ln value(s) too long for a spreadsheet cell.", nullptr, int(outcome.shortened));
     return parts;
 }
 
@@ -100,7 +92,7 @@ QStringList missing(const ExportOutcome &outcome)
 
 QString amount(const ExportSurvey &survey)
 {
-    return Tr::tr("%1, %2 of payload", "12 dead letters, 4.0 KiB of payload")
+    return Tr::tr("%1, %2 of payload data", "12 messages, 4.0 KiB of payload data")
         .arg(letters(survey.letters), sentences::size(survey.payloadBytes));
 }
 
@@ -108,12 +100,11 @@ QString ofFormat(ExportFormat format, bool more)
 {
     if (format == ExportFormat::Letters)
         return Tr::tr(
-            "Everything that is known of each letter, with its payload byte for byte. One JSON object a line; "
-            "the file can be read in again.");
-    const QString table = Tr::tr(
-        "Id, queue, partition, group, time, error, retries and size; no payloads. For reading only. A text that "
-        "begins with = + - or @ gets an apostrophe (') before it, so that no spreadsheet runs it as a formula.");
-    return more ? table + u' ' + Tr::tr("Besides, it has the columns that you added to the list.") : table;
+            "All message data, with payloads byte for byte. One JSON object per line. The file can be imported again.");
+    const QString table = Tr::tr("ID, queue, partition, consumer group, time, error, retries and size, without "
+                                 "payloads. Cannot be imported. Text that starts with = + - or @ is prefixed with an "
+                                 "apostrophe (') so that spreadsheets do not run it as a formula.");
+    return more ? table + u' ' + Tr::tr("Columns that you added to the list are included.") : table;
 }
 
 QString ofPayloads(const ExportSurvey &survey, ExportFormat format)
@@ -122,43 +113,31 @@ QString ofPayloads(const ExportSurvey &survey, ExportFormat format)
         return {};
     QStringList parts;
     if (survey.envelopes > 0)
-        parts << (survey.envelopes == 1
-                      ? Tr::tr("1 payload could not be decrypted here and is exported encrypted, as the list has it.")
-                      : Tr::tr(
-                            "%1 payloads could not be decrypted here and are exported encrypted, as the list has them.")
-                            .arg(number(survey.envelopes)));
+        parts << Tr::tr("%Ln payload(s) could not be decrypted and will be exported encrypted.", nullptr,
+                        int(survey.envelopes));
     if (survey.withoutPayload > 0)
-        parts << (survey.withoutPayload == 1
-                      ? Tr::tr("1 letter is exported without a payload: the broker's list told none.")
-                      : Tr::tr("%1 letters are exported without a payload: the broker's list told none.")
-                            .arg(number(survey.withoutPayload)));
+        parts << Tr::tr("%Ln message(s) will be exported without a payload because the broker listed none.", nullptr,
+                        int(survey.withoutPayload));
     return parts.join(u'\n');
 }
 
 QString ofDecrypted(qint64 payloads)
 {
-    return payloads == 1
-        ? Tr::tr(
-              "1 payload is stored encrypted and was decrypted for you. In the file it would be readable for everybody "
-              "who gets hold of it. Without the tick its letter is exported without the payload.")
-        : Tr::tr("%1 payloads are stored encrypted and were decrypted for you. In the file they would be readable for "
-                 "everybody who gets hold of it. Without the tick their letters are exported without the payloads.")
-              .arg(number(payloads));
+    return Tr::tr("%Ln message(s) with a decrypted payload. Decrypted payloads are omitted by default; if you include "
+                  "them, anyone with the file can read them.",
+                  nullptr, int(payloads));
 }
 
 QString ofColumns(qint64 decrypted)
 {
-    return decrypted == 1
-        ? Tr::tr("1 payload was decrypted for you: its cells in the columns from the payload stay empty.")
-        : Tr::tr("%1 payloads were decrypted for you: their cells in the columns from the payload stay empty.")
-              .arg(number(decrypted));
+    return Tr::tr("Payload columns stay empty for %Ln message(s) with a decrypted payload.", nullptr, int(decrypted));
 }
 
 sentences::Message ofOutcome(const ExportOutcome &outcome, const Target &target)
 {
     if (outcome.error)
         return ofError(outcome, target);
-    return {Tr::tr("%1 written to %2 (%3).")
+    return {Tr::tr("%1 exported to %2 (%3).")
                 .arg(letters(outcome.written.letters), shownPath(target.file), sentences::size(outcome.bytes)),
             missing(outcome).join(u'\n')};
 }
@@ -172,7 +151,7 @@ QString progress(qint64 done, qint64 all, std::chrono::milliseconds since)
 {
     QStringList parts{Tr::tr("%1 of %2").arg(number(done), number(all))};
     if (since.count() >= 1000 && done > 0) {
-        parts << Tr::tr("%1 per second").arg(number(done * 1000 / since.count()));
+        parts << Tr::tr("%1 msg/s").arg(number(done * 1000 / since.count()));
         parts << Tr::tr("about %1 s left").arg(number((all - done) * since.count() / done / 1000 + 1));
     }
     return parts.join(u" · "_s);

@@ -45,23 +45,23 @@ DetailsView::DetailsView(QWidget *parent)
     grid->setVerticalSpacing(4);
     grid->setColumnStretch(1, 1);
     addRow(grid, u"queue"_s, tr("Queue"));
-    addRow(grid, u"sourceQueue"_s, tr("Came from queue"));
+    addRow(grid, u"sourceQueue"_s, tr("Source queue"));
     addRow(grid, u"partition"_s, tr("Partition"));
     addRow(grid, u"fifoGroup"_s, tr("FIFO group"));
     addRow(grid, u"sequence"_s, tr("Sequence number"));
     addRow(grid, u"state"_s, tr("State when read"));
-    addRow(grid, u"partitionId"_s, tr("Partition id"));
+    addRow(grid, u"partitionId"_s, tr("Partition ID"));
     addRow(grid, u"group"_s, tr("Consumer group"));
-    addRow(grid, u"transactionId"_s, tr("Transaction id"));
-    addRow(grid, u"messageId"_s, tr("Message id"));
-    addRow(grid, u"rowId"_s, tr("Dead letter id"));
+    addRow(grid, u"transactionId"_s, tr("Transaction ID"));
+    addRow(grid, u"messageId"_s, tr("Message ID"));
+    addRow(grid, u"rowId"_s, tr("Dead letter ID"));
     addRow(grid, u"failedAt"_s, tr("Failed at"));
     addRow(grid, u"enqueuedAt"_s, tr("Enqueued at"));
     addRow(grid, u"expiresAt"_s, tr("Expires at"));
     addRow(grid, u"retries"_s, tr("Retries"));
     addRow(grid, u"producer"_s, tr("Producer"));
-    addRow(grid, u"trace"_s, tr("Trace id"));
-    addRow(grid, u"protection"_s, tr("Protection"));
+    addRow(grid, u"trace"_s, tr("Trace ID"));
+    addRow(grid, u"protection"_s, tr("Encryption"));
     addRow(grid, u"size"_s, tr("Size"));
     addRow(grid, u"sha256"_s, tr("SHA-256"));
     grid->setRowStretch(int(m_rows.size()), 1);
@@ -101,7 +101,7 @@ void DetailsView::showPlace(const DeadLetter &letter)
     if (address.partition)
         set(u"partition"_s, isolated(visible(*address.partition)), *address.partition);
     else
-        set(u"partition"_s, tr("given up by the broker"), {});
+        set(u"partition"_s, tr("Removed by the broker"), {});
     setOrNotTold(u"partitionId"_s, address.partitionId);
     set(u"group"_s, isolated(sentences::groupName(address.group)), address.group);
     setOrNotTold(u"fifoGroup"_s, address.partition.value_or(QString()));
@@ -118,9 +118,9 @@ void DetailsView::showPlace(const DeadLetter &letter)
 void DetailsView::showState(LetterState state)
 {
     setOrNotTold(u"state"_s,
-                 state == LetterState::InFlight      ? tr("in flight: a consumer has received it")
-                     : state == LetterState::Delayed ? tr("delayed: nobody gets it yet")
-                     : state == LetterState::Visible ? tr("visible")
+                 state == LetterState::InFlight      ? tr("In flight (received by a consumer)")
+                     : state == LetterState::Delayed ? tr("Delayed (not yet available)")
+                     : state == LetterState::Visible ? tr("Visible")
                                                      : QString());
     setRowVisible(u"state"_s, state != LetterState::NotTold);
 }
@@ -191,7 +191,7 @@ void DetailsView::set(const QString &id, const QString &shown, const QString &co
 void DetailsView::setOrNotTold(const QString &id, const QString &value)
 {
     if (value.isEmpty())
-        set(id, tr("not told by this broker"), {});
+        set(id, tr("Not reported"), {});
     else
         set(id, isolated(visible(value)), value);
 }
@@ -217,7 +217,7 @@ void DetailsView::updateHash()
         = [](const Slice &payload) { return QCryptographicHash::hash(payload.view(), QCryptographicHash::Sha256); };
     if (m_payload.size() <= hashedAtOnce)
         return showHash(sha256(m_payload));
-    set(u"sha256"_s, tr("being worked out…"), {});
+    set(u"sha256"_s, tr("Calculating…"), {});
     QtConcurrent::run([payload = m_payload, sha256] {
         return sha256(payload);
     }).then(this, [this, generation = m_generation](const QByteArray &hash) {

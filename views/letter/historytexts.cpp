@@ -71,10 +71,10 @@ QString when(EpochMs at, const QString &who)
 QString action(const JournalEntry &entry)
 {
     if (wasTakenAlong(entry))
-        return Tr::tr("Removed together with another dead letter that had the same transaction id.");
+        return Tr::tr("Deleted along with another dead letter with the same transaction ID.");
     QStringList parts;
     if (isOpen(entry.step)) {
-        parts << Tr::tr("%1 was begun.", "the name of an action").arg(entrytexts::action(entry));
+        parts << Tr::tr("Started: %1.", "the name of an action").arg(entrytexts::action(entry));
         if (entry.action == RedriveAction::Remove && !entry.note.isEmpty()) {
             auto bare = entry;
             bare.note.clear(); // the person's reason, and no code
@@ -88,13 +88,13 @@ QString action(const JournalEntry &entry)
         const auto coded = said(entry, entry.note);
         parts << coded;
         if (coded == said(entry, {}))
-            parts << Tr::tr("Noted: “%1”").arg(quoted(entry.note));
+            parts << Tr::tr("Note: “%1”").arg(quoted(entry.note));
     }
     if (entry.action == RedriveAction::Remove && !entry.note.isEmpty())
         parts << Tr::tr("Reason: “%1”").arg(quoted(entry.note));
     if (entry.action != RedriveAction::Remove && !entry.newTransactionId.isEmpty()
         && (entry.step == Step::Done || isOpen(entry.step)))
-        parts << Tr::tr("Transaction id: %1").arg(visible(entry.newTransactionId));
+        parts << Tr::tr("Transaction ID: %1").arg(visible(entry.newTransactionId));
     return parts.join(u' ');
 }
 
@@ -102,17 +102,17 @@ QString sentence(const HistoryEntry &entry)
 {
     auto what = action(entry.entry);
     if (entry.edited)
-        what = Tr::tr("%1 What was sent had been edited.").arg(what);
+        what = Tr::tr("%1 The message was edited before sending.").arg(what);
     const auto name = entrytexts::letterName(entry.entry.letter);
     switch (entry.kinship) {
     case Kinship::Own:
         break;
     case Kinship::Before:
-        return Tr::tr("It came of another dead letter that was sent again (%1): %2").arg(name, what);
+        return Tr::tr("Redrive of an earlier dead letter (%1): %2").arg(name, what);
     case Kinship::After:
-        return Tr::tr("It had died again (%1): %2").arg(name, what);
+        return Tr::tr("After failing again (%1): %2").arg(name, what);
     case Kinship::SameContent:
-        return Tr::tr("A dead letter of the same content (%1): %2").arg(name, what);
+        return Tr::tr("Dead letter with the same content (%1): %2").arg(name, what);
     }
     return what;
 }
@@ -121,8 +121,8 @@ QString diedAgain(const JournalEntry &entry)
 {
     const auto name = entrytexts::letterName(entry.diedAs);
     return entry.diedBy == KinshipBy::Content
-        ? Tr::tr("What was sent seems to have died again, as no other dead letter has its content: %1").arg(name)
-        : Tr::tr("What was sent died again: %1").arg(name);
+        ? Tr::tr("Probably failed again (the only dead letter with the same content): %1").arg(name)
+        : Tr::tr("Failed again: %1").arg(name);
 }
 
 } // namespace dlo::historytexts

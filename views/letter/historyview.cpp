@@ -32,7 +32,7 @@ HistoryView::HistoryView(QWidget *parent)
     , m_empty(nullptr)
 {
     setObjectName("historyView"_L1);
-    setAccessibleName(tr("History of the dead letter"));
+    setAccessibleName(tr("Message history"));
     setFrameShape(QFrame::NoFrame);
     setWidgetResizable(true);
     m_later.setSingleShot(true);
@@ -68,7 +68,7 @@ void HistoryView::showLetter(const QString &broker, const DeadLetter &letter)
         m_history.reset();
         m_diedAgain.clear();
         m_typedAt.reset();
-        say(tr("The history is being read…"));
+        say(tr("Loading history…"));
     }
     readSoon();
 }
@@ -126,7 +126,7 @@ QCoro::Task<void> HistoryView::read()
         co_return;
     if (!found) {
         const auto why = sentences::ofError(found.error());
-        say(tr("The history cannot be read. %1").arg(why.what));
+        say(tr("Could not load the history. %1").arg(why.what));
         co_return;
     }
     m_history = *found;
@@ -168,10 +168,10 @@ std::vector<HistoryView::Fact> HistoryView::facts() const
         if (at)
             facts.push_back({.at = *at, .heading = historytexts::when(*at), .text = text});
     };
-    add(m_letter->enqueuedAt, tr("The message was put into its queue."));
-    add(m_letter->failedAt, tr("The message died: its consumer gave up on it."));
-    add(m_history->seenAt, tr("It was first shown here."));
-    add(m_typedAt, tr("It was edited here, and this was not sent yet."));
+    add(m_letter->enqueuedAt, tr("Enqueued."));
+    add(m_letter->failedAt, tr("Failed and moved to the DLQ."));
+    add(m_history->seenAt, tr("First viewed here."));
+    add(m_typedAt, tr("Draft edited, not sent yet."));
     QSet<LetterKey> told;
     for (const auto &each : m_history->entries) {
         const JournalEntry &entry = each.entry;
@@ -184,7 +184,7 @@ std::vector<HistoryView::Fact> HistoryView::facts() const
         const bool isListed = m_listed && m_listed->store().find(entry.diedAs) >= 0;
         facts.push_back(
             {.at = *entry.diedAgainAt > 0 ? *entry.diedAgainAt : entry.at,
-             .heading = *entry.diedAgainAt > 0 ? historytexts::when(*entry.diedAgainAt) : tr("Time not told"),
+             .heading = *entry.diedAgainAt > 0 ? historytexts::when(*entry.diedAgainAt) : tr("Time not reported"),
              .text = historytexts::diedAgain(entry),
              .letter = isListed && entry.diedAs != m_letter->key() ? std::optional(entry.diedAs) : std::nullopt});
     }
@@ -192,9 +192,9 @@ std::vector<HistoryView::Fact> HistoryView::facts() const
         if (told.contains(letter.key()))
             continue;
         Fact fact{.at = letter.failedAt().value_or(0),
-                  .text = tr("It died again and is in the list: %1").arg(entrytexts::letterName(letter.key())),
+                  .text = tr("Failed again and is in the list: %1").arg(entrytexts::letterName(letter.key())),
                   .letter = letter.key()};
-        fact.heading = letter.failedAt() ? historytexts::when(*letter.failedAt()) : tr("Time not told");
+        fact.heading = letter.failedAt() ? historytexts::when(*letter.failedAt()) : tr("Time not reported");
         facts.push_back(std::move(fact));
     }
     for (const auto &each : m_history->entries) {
@@ -215,7 +215,7 @@ void HistoryView::fill()
 {
     const auto shown = facts();
     if (shown.empty())
-        return say(tr("Nothing is known of this dead letter yet. What is done to it here will be listed."));
+        return say(tr("No history yet. Actions on this message appear here."));
     const int place = verticalScrollBar() ? verticalScrollBar()->value() : 0;
     auto *content = new QWidget;
     auto *column = new QVBoxLayout(content);
@@ -225,7 +225,8 @@ void HistoryView::fill()
     for (const Fact &fact : shown)
         addFact(column, number++, fact);
     if (!m_history->isWhole)
-        column->addWidget(new PlainLabel(tr("There is more than can be listed here."), PlainLabel::Fit::Wrap, content));
+        column->addWidget(
+            new PlainLabel(tr("The history is too long to show in full."), PlainLabel::Fit::Wrap, content));
     column->addStretch(1);
     setWidget(content); // deletes what was shown before
     m_empty = nullptr;
@@ -255,10 +256,9 @@ void HistoryView::addFact(QVBoxLayout *column, int number, const Fact &fact)
         links->addWidget(button);
     };
     if (fact.letter)
-        addLink(tr("Show that letter"), u"historyLetter"_s,
-                [this, key = *fact.letter] { Q_EMIT letterRequested(key); });
+        addLink(tr("Show message"), u"historyLetter"_s, [this, key = *fact.letter] { Q_EMIT letterRequested(key); });
     if (fact.kept > 0)
-        addLink(tr("Show the kept copy"), u"historyKept"_s, [this, id = fact.kept] { Q_EMIT keptRequested(id); });
+        addLink(tr("Show in trash"), u"historyKept"_s, [this, id = fact.kept] { Q_EMIT keptRequested(id); });
     if (links->count() > 0) {
         links->addStretch(1);
         column->addLayout(links);

@@ -33,36 +33,34 @@ QString firstOf(const QString &a, const QString &b)
 
 LetterActions::LetterActions(QObject *parent)
     : QObject(parent)
-    , m_replay(add("actionReplay", "replay", tr("&Replay"), tr("Put the message back into its queue, unchanged"),
+    , m_replay(add("actionReplay", "replay", tr("&Replay…"), tr("Return the message to its queue unchanged"),
                    u"Ctrl+Shift+R"_s))
     , m_replayElsewhere(add("actionReplayElsewhere", "replay", tr("Replay &to…"),
-                            tr("Put the message, unchanged, into another queue or partition"), u"Ctrl+Shift+T"_s))
-    , m_edit(add("actionEdit", "republish", tr("&Edit the payload"), tr("Go to the editor"), u"Ctrl+E"_s))
-    , m_republish(add("actionRepublish", "republish", tr("Edit and re&publish…"),
-                      tr("Send what the editor shows as a new message, then remove the dead letter"), u"Ctrl+Return"_s))
+                            tr("Send the message unchanged to a different queue or partition"), u"Ctrl+Shift+T"_s))
+    , m_edit(add("actionEdit", "republish", tr("&Edit payload"), tr("Go to the payload editor"), u"Ctrl+E"_s))
+    , m_republish(add("actionRepublish", "republish", tr("Repu&blish…"),
+                      tr("Publish the editor's content as a new message, then delete the original"), u"Ctrl+Return"_s))
     , m_delete(add("actionDelete", "delete", tr("&Delete…"),
-                   tr("Delete the dead letter; it is kept in the journal file"), u"Ctrl+Shift+Del"_s))
-    , m_resolve(add("actionResolve", "resolve", tr("Find out &what happened…"),
-                    tr("Find out how an earlier action on this dead letter ended, and finish it; asks first"),
+                   tr("Delete the message from the DLQ and keep a record in the trash"), u"Ctrl+Shift+Del"_s))
+    , m_resolve(add("actionResolve", "resolve", tr("Resolve unkno&wn outcome…"),
+                    tr("Check the outcome of an earlier action on this message and complete it after confirmation"),
                     u"Ctrl+Shift+F"_s))
-    , m_unfinished(add("actionUnfinished", "warning", tr("Un&finished actions…"),
-                       tr("List the actions whose outcome is not known, find out, or say how they ended"),
-                       u"Ctrl+Shift+O"_s))
-    , m_revert(add("actionRevert", "revert", tr("Re&vert"), tr("Go back to the payload as it was received"),
-                   u"Ctrl+Alt+Z"_s))
-    , m_copyPayload(add("actionCopyPayload", "copy", tr("&Copy payload"),
-                        tr("Copy the payload as it was received, every byte"), u"Ctrl+Shift+C"_s))
+    , m_unfinished(add("actionUnfinished", "warning", tr("Unfinished a&ctions…"),
+                       tr("List and resolve actions with an unknown outcome"), u"Ctrl+Shift+O"_s))
+    , m_revert(add("actionRevert", "revert", tr("Re&vert"), tr("Revert to the original payload"), u"Ctrl+Alt+Z"_s))
+    , m_copyPayload(add("actionCopyPayload", "copy", tr("&Copy payload"), tr("Copy the original payload byte for byte"),
+                        u"Ctrl+Shift+C"_s))
     , m_copyCurl(add("actionCopyCurl", "curl", tr("Copy as c&url"),
-                     tr("Copy a request as a command line; the token is left out"), u"Ctrl+Shift+U"_s))
-    , m_copyAddress(add("actionCopyAddress", "address", tr("Copy &address"), tr("Copy queue, partition, group and ids"),
-                        u"Ctrl+Shift+A"_s))
+                     tr("Copy a request as a curl command, without the token"), u"Ctrl+Shift+U"_s))
+    , m_copyAddress(add("actionCopyAddress", "address", tr("Copy &address"),
+                        tr("Copy the queue, partition, consumer group and IDs"), u"Ctrl+Shift+A"_s))
     , m_curlMenu(std::make_unique<QMenu>())
 {
     m_republish->setShortcuts({QKeySequence(u"Ctrl+Return"_s), QKeySequence(u"Ctrl+Enter"_s)});
-    const std::pair<Broker::CurlOf, QString> forms[] = {{Broker::CurlOf::Read, tr("&Read this dead letter")},
-                                                        {Broker::CurlOf::Replay, tr("Re&play it")},
-                                                        {Broker::CurlOf::Remove, tr("&Delete it")},
-                                                        {Broker::CurlOf::Push, tr("P&ush its payload")}};
+    const std::pair<Broker::CurlOf, QString> forms[] = {{Broker::CurlOf::Read, tr("&Read message")},
+                                                        {Broker::CurlOf::Replay, tr("Re&play message")},
+                                                        {Broker::CurlOf::Remove, tr("&Delete message")},
+                                                        {Broker::CurlOf::Push, tr("P&ublish payload")}};
     const char *const names[]
         = {"actionCopyCurlRead", "actionCopyCurlReplay", "actionCopyCurlRemove", "actionCopyCurlPush"};
     for (size_t i = 0; i < std::size(forms); ++i) {
@@ -163,7 +161,7 @@ void LetterActions::setReason(QAction *action, const QString &reason)
     const auto keys = action->shortcut().toString(QKeySequence::NativeText);
     auto tip = action->property(tipProperty).toString();
     if (!reason.isEmpty())
-        tip = tr("%1\nNot possible: %2").arg(tip, reason);
+        tip = tr("%1\nUnavailable: %2").arg(tip, reason);
     else if (!keys.isEmpty())
         tip = tr("%1 (%2)").arg(tip, keys);
     action->setToolTip(tip); // our own words only
@@ -179,7 +177,7 @@ void LetterActions::update()
     };
     const auto say = [](Reason reason) { return sentences::whyNot(reason); };
     const auto noBody = letter && letter->bodyNotKept
-        ? tr("The broker did not keep the body of this dead letter and cannot replay it.")
+        ? tr("The broker did not keep this message's payload and cannot replay it.")
         : QString();
     setReason(m_replay, firstOf(m_state.blocked, firstOf(say(ask(RedriveAction::Replay)), noBody)));
     setReason(m_delete, firstOf(m_state.blocked, say(ask(RedriveAction::Remove))));
@@ -211,19 +209,20 @@ void LetterActions::updateCopying()
     m_curlMenu->setEnabled(m_copyCurl->isEnabled());
     setReason(
         m_copyPayload,
-        firstOf(none, m_state.letter && m_state.letter->payload.isPresent() ? QString() : tr("There is no payload.")));
-    setReason(m_revert, firstOf(none, m_state.edited ? QString() : tr("Nothing was changed.")));
+        firstOf(none,
+                m_state.letter && m_state.letter->payload.isPresent() ? QString() : tr("The message has no payload.")));
+    setReason(m_revert, firstOf(none, m_state.edited ? QString() : tr("The payload is unchanged.")));
 }
 
 void LetterActions::updateOpenOutcomes()
 {
     const auto open = m_session ? m_session->unfinished().size() : 0;
-    m_unfinished->setText(open == 0 ? tr("Un&finished actions…")
-                                    : tr("Un&finished actions (%1)…").arg(QLocale().toString(open)));
-    setReason(m_unfinished, open == 0 ? tr("No action of this connection has an unknown outcome.") : QString());
+    m_unfinished->setText(open == 0 ? tr("Unfinished a&ctions…")
+                                    : tr("Unfinished a&ctions (%1)…").arg(QLocale().toString(open)));
+    setReason(m_unfinished, open == 0 ? tr("No action on this connection has an unknown outcome.") : QString());
     setReason(m_resolve,
               m_state.unresolved && m_state.letter ? entrytexts::whyNotFindOut(m_session, m_state.letter->key())
-                                                   : tr("No action on this dead letter has an unknown outcome."));
+                                                   : tr("No action on this message has an unknown outcome."));
 }
 
 void LetterActions::copyPayloadNow() const
@@ -249,12 +248,12 @@ void LetterActions::copyAddressNow() const
     if (!m_state.letter)
         return;
     const auto &address = m_state.letter->address;
-    QStringList lines{tr("queue: %1").arg(address.queue)};
+    QStringList lines{tr("Queue: %1").arg(address.queue)};
     if (address.partition)
-        lines.append(tr("partition: %1").arg(*address.partition));
-    lines.append({tr("partition id: %1").arg(address.partitionId), tr("group: %1").arg(address.group),
-                  tr("transaction id: %1").arg(m_state.letter->transactionId),
-                  tr("dead letter id: %1").arg(m_state.letter->rowId)});
+        lines.append(tr("Partition: %1").arg(*address.partition));
+    lines.append({tr("Partition ID: %1").arg(address.partitionId), tr("Consumer group: %1").arg(address.group),
+                  tr("Transaction ID: %1").arg(m_state.letter->transactionId),
+                  tr("Dead letter ID: %1").arg(m_state.letter->rowId)});
     QGuiApplication::clipboard()->setText(lines.join(u'\n'));
 }
 

@@ -43,9 +43,9 @@ LetterHeading::LetterHeading(QWidget *parent)
     , m_address(new PlainLabel(PlainLabel::Fit::Elide, this))
 {
     m_error->setObjectName("letterError"_L1);
-    m_error->setAccessibleDescription(tr("Why this message died"));
+    m_error->setAccessibleDescription(tr("Error message"));
     m_whole->setObjectName("letterErrorWhole"_L1);
-    m_whole->setAccessibleName(tr("The whole error text"));
+    m_whole->setAccessibleName(tr("Full error text"));
     m_whole->setReadOnly(true);
     m_whole->setTabChangesFocus(true);
     m_whole->setMaximumHeight(160);
@@ -84,7 +84,7 @@ void LetterHeading::showLetter(const DeadLetter &letter)
     m_errorText = error;
     m_failedAt = letter.failedAt;
     m_retries = letter.retries;
-    m_error->setText(error.isEmpty() ? tr("The broker gives no reason for this dead letter.") : firstWords(error));
+    m_error->setText(error.isEmpty() ? tr("No error reported") : firstWords(error));
     m_more->setVisible(!error.isEmpty() && firstWords(error) != error);
     if (!same) {
         m_whole->setPlainText(visibleLines(error.left(PlainLabel::maxShown)));
@@ -95,7 +95,7 @@ void LetterHeading::showLetter(const DeadLetter &letter)
     const auto isolated = [](const QString &text) { return QChar(0x2068) + text + QChar(0x2069); };
     QStringList parts{isolated(visible(address.queue))};
     if (address.partition != QString()) // a standard queue of SQS or EZGH has neither partitions nor groups
-        parts << isolated(address.partition ? visible(*address.partition) : tr("partition given up"));
+        parts << isolated(address.partition ? visible(*address.partition) : tr("partition removed"));
     if (!address.group.isEmpty())
         parts << isolated(sentences::groupName(address.group));
     m_address->setText(parts.join(u" / "_s));
@@ -106,7 +106,7 @@ void LetterHeading::fold(bool folded)
 {
     m_whole->setVisible(!folded);
     m_more->setText(folded ? tr("More") : tr("Less"));
-    m_more->setToolTip(folded ? tr("Show the whole error text") : tr("Show its beginning only"));
+    m_more->setToolTip(folded ? tr("Show the full error text") : tr("Collapse the error text"));
 }
 
 void LetterHeading::updateWhen()
@@ -115,16 +115,14 @@ void LetterHeading::updateWhen()
     if (m_failedAt) {
         const auto ago = sentences::ago(*m_failedAt, QDateTime::currentMSecsSinceEpoch());
         if (!m_retries)
-            text = tr("died %1").arg(ago);
+            text = tr("Failed %1").arg(ago);
         else if (*m_retries == 0)
-            text = tr("died %1, without a retry").arg(ago);
-        else if (*m_retries == 1)
-            text = tr("died %1, after 1 retry").arg(ago);
+            text = tr("Failed %1, no retries").arg(ago);
         else
-            text = tr("died %1, after %n retries", nullptr, *m_retries).arg(ago);
+            text = tr("Failed %1, after %Ln retry(s)", nullptr, *m_retries).arg(ago);
         m_when->setToolTip(sentences::localTime(*m_failedAt) + u'\n' + sentences::utcTime(*m_failedAt));
     } else {
-        text = tr("The broker does not tell when it died.");
+        text = tr("Failure time not reported");
         m_when->setToolTip({});
     }
     m_when->setText(text);

@@ -66,10 +66,10 @@ LetterPane::LetterPane(QWidget *parent)
     : QWidget(parent)
     , m_actions(new LetterActions(this))
     , m_flow(new RedriveFlow(this))
-    , m_sendAgain(new QAction(tr("Send it &again…"), this))
-    , m_showThat(new QAction(tr("Sho&w that letter"), this))
+    , m_sendAgain(new QAction(tr("&Send again…"), this))
+    , m_showThat(new QAction(tr("Sho&w message"), this))
     , m_openKeys(new QAction(tr("Decryption &keys…"), this))
-    , m_showOpened(new QAction(tr("Show the &plain text"), this))
+    , m_showOpened(new QAction(tr("Show p&lain text"), this))
 {
     setObjectName("letterPane"_L1);
     buildLayout();
@@ -183,9 +183,8 @@ void LetterPane::showLetter(const std::optional<LetterKey> &key)
         m_payload->clear();
         m_headers->showHeaders({});
         m_history->clear();
-        m_empty->setText(
-            m_session ? tr("Select a dead letter to see why it died and what is in it.")
-                      : tr("Open a connection and select a dead letter: why it died and what is in it is shown here."));
+        m_empty->setText(m_session ? tr("Select a message to see its error and payload.")
+                                   : tr("Open a connection and select a message to see its error and payload."));
         m_pages->setCurrentWidget(m_empty);
     } else {
         m_key = key;
@@ -202,10 +201,8 @@ void LetterPane::showLetter(const std::optional<LetterKey> &key)
 void LetterPane::showSeveral(qsizetype count)
 {
     showLetter(std::nullopt);
-    m_empty->setText(
-        tr("%Ln dead letters are selected. Put back or delete all of them, or select a single one to read or "
-           "repair it.",
-           nullptr, int(count)));
+    m_empty->setText(tr("%Ln message(s) selected. Use the Redrive menu to replay, republish or delete the selection.",
+                        nullptr, int(count)));
     m_actions->setSeveral(true);
     updateReasons();
 }
@@ -311,9 +308,10 @@ void LetterPane::lookAgain()
     if (!m_handled.contains(*m_key)) {
         m_noticeOf = Notice::Gone;
         const bool typed = m_payload->isEdited() || m_headers->isEdited();
-        m_notice->show(Banner::Kind::Warning,
-                       {tr("This dead letter is gone: it was replayed or removed, here or by someone else."),
-                        typed ? tr("What you typed is kept here. Copy it if you need it elsewhere.") : QString()});
+        m_notice->show(
+            Banner::Kind::Warning,
+            {tr("This message is no longer in the DLQ. It was redriven or deleted, here or by someone else."),
+             typed ? tr("Your draft is kept here and can be copied.") : QString()});
     }
     updateState();
 }

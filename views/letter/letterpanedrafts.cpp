@@ -50,9 +50,9 @@ void LetterPane::buildDrafts()
 {
     m_discardDraft = new QAction(this);
     m_discardDraft->setObjectName("actionDiscardDraft"_L1);
-    m_moveDraft = new QAction(tr("&Keep what I typed, on the present payload"), this);
+    m_moveDraft = new QAction(tr("Keep draft &on current payload"), this);
     m_moveDraft->setObjectName("actionMoveDraft"_L1);
-    m_showEarlier = new QAction(tr("Show &it here"), this);
+    m_showEarlier = new QAction(tr("&Open draft"), this);
     m_showEarlier->setObjectName("actionShowEarlierDraft"_L1);
     connect(m_discardDraft, &QAction::triggered, this, &LetterPane::discardDraft);
     connect(m_moveDraft, &QAction::triggered, this, &LetterPane::moveDraft);
@@ -138,13 +138,13 @@ QString LetterPane::whyNotSaved() const
     case DraftRule::Keep:
         break;
     case DraftRule::Encrypted:
-        return tr("its payload is encrypted at the broker");
+        return tr("the payload is encrypted on the broker");
     case DraftRule::EncryptedQueue:
-        return tr("its queue is an encrypted one");
+        return tr("the queue is encrypted");
     case DraftRule::NotKnown:
-        return tr("this broker may have decrypted the payload without saying so");
+        return tr("this broker may have decrypted the payload without reporting it");
     case DraftRule::Temporary:
-        return tr("the broker it comes from ends with the program");
+        return tr("practice drafts are not saved");
     }
     const auto trouble = m_store ? m_store->trouble({m_connection, *m_key}) : std::nullopt;
     if (!trouble)
@@ -152,20 +152,17 @@ QString LetterPane::whyNotSaved() const
     if (trouble->code == "draft-too-large"_L1)
         return tr("it is larger than %1").arg(sentences::size(DraftRecord::maxBytes));
     if (trouble->code == "drafts-full"_L1)
-        return tr("drafts of another window take up all the room there is");
+        return tr("another window's drafts use all the available space");
     if (trouble->code == "drafts-in-use"_L1)
-        return tr("the file with the drafts is damaged or newer, and another window uses it");
-    return tr("the file with the drafts cannot be written (%1)").arg(visible(trouble->serverText));
+        return tr("the drafts file is damaged or from a newer version, and another window is using it");
+    return tr("the drafts file cannot be written (%1)").arg(visible(trouble->serverText));
 }
 
 void LetterPane::updateDraftStatus()
 {
     const auto why = m_store && m_shown && isEdited() ? whyNotSaved() : QString();
     m_draftStatus->setVisible(!why.isEmpty());
-    m_draftStatus->setText(
-        why.isEmpty()
-            ? QString()
-            : tr("Drafts of this dead letter are kept only until the program ends, because %1.", "a reason").arg(why));
+    m_draftStatus->setText(why.isEmpty() ? QString() : tr("This draft is discarded on exit: %1.", "a reason").arg(why));
 }
 
 bool LetterPane::hasUnsavedEdits() const
@@ -206,7 +203,7 @@ void LetterPane::offerEarlierDraft()
             continue;
         m_earlier = {entry.connection, entry.letter};
         m_draftNotice->show(Banner::Kind::Info,
-                            {tr("This message has failed before. What you typed over its payload then, on %1, is kept.")
+                            {tr("This message has failed before. Your draft from %1 is still available.")
                                  .arg(draftrecords::typedAt(entry.savedAt)),
                              tr("It has not been sent.")},
                             m_showEarlier);
@@ -237,8 +234,8 @@ QCoro::Task<void> LetterPane::readDraft(std::pair<QString, LetterKey> id, quint6
         if (!record && record.error().code == "no-draft"_L1)
             co_return updateState(); // another window has dealt with it
         m_draftNotice->show(Banner::Kind::Warning,
-                            {tr("What you typed over this payload earlier could not be read."),
-                             tr("It is still listed under “Drafts”; typing here replaces it.")});
+                            {tr("Could not read the draft of this message."),
+                             tr("It is still listed under “Drafts”. Editing the payload replaces it.")});
         co_return updateState();
     }
     m_restoredAt = draft->at;
@@ -276,18 +273,18 @@ void LetterPane::compareDraft()
         return;
     const bool closed = m_now->protection == Protection::Envelope || m_shown->protection == Protection::Envelope;
     const bool changed = !closed && m_now->payload.isPresent() && m_now->payload.view() != m_shown->payload.view();
-    m_discardDraft->setText(changed ? tr("&Start over from the present payload") : tr("&Discard what was typed"));
+    m_discardDraft->setText(changed ? tr("&Discard draft and use current payload") : tr("&Discard draft"));
     const auto when = m_restoredAt ? draftrecords::typedAt(*m_restoredAt) : QString();
     if (changed)
         m_draftNotice->show(
             Banner::Kind::Warning,
-            {m_restoredAt ? tr("Restored what you typed on %1. The payload has changed at the broker since.").arg(when)
-                          : tr("The payload has changed at the broker since you began to type."),
-             tr("Shown is what you typed, compared with the payload as it was. Nothing has been sent.")},
+            {m_restoredAt ? tr("Restored your draft from %1. The payload has since changed on the broker.").arg(when)
+                          : tr("The payload has changed on the broker since you started editing."),
+             tr("Your draft is compared with the previous payload. Nothing has been sent.")},
             m_moveDraft, m_discardDraft);
     else if (m_restoredAt)
         m_draftNotice->show(Banner::Kind::Info,
-                            {tr("Restored what you typed on %1.").arg(when), tr("It has not been sent.")},
+                            {tr("Restored your draft from %1.").arg(when), tr("It has not been sent.")},
                             m_discardDraft);
 }
 
@@ -324,9 +321,9 @@ void LetterPane::moveDraft()
             return; // something was typed meanwhile
         if (!moved) {
             m_noticeOf = Notice::Other;
-            m_notice->show(Banner::Kind::Error,
-                           {tr("What you typed cannot be written as a payload at the moment."),
-                            tr("Correct it first, so that nothing of it is lost.")});
+            m_notice->show(
+                Banner::Kind::Error,
+                {tr("The draft cannot be encoded as a payload."), tr("Correct it first so that no edits are lost.")});
             return;
         }
         m_restoredAt.reset();

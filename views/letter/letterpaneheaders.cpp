@@ -24,7 +24,7 @@ void LetterPane::reflectHeaders()
     else if (m_session && m_key && m_session->redriver().isBusy(*m_key))
         why = sentences::whyNot(Reason::Busy);
     m_headers->setBlocked(why);
-    m_tabs->setTabText(m_tabs->indexOf(m_headers), m_headers->isEdited() ? tr("&Headers •") : tr("&Headers"));
+    m_tabs->setTabText(m_tabs->indexOf(m_headers), m_headers->isEdited() ? tr("He&aders •") : tr("He&aders"));
     if (m_noticeOf == Notice::Headers && m_headers->whyNotSendable().isEmpty())
         dropNotice(Notice::Headers);
 }
@@ -49,8 +49,7 @@ bool LetterPane::refuseHeaders()
     m_tabs->setCurrentWidget(m_headers);
     if (!taken)
         return true; // it says why itself
-    m_notice->show(Banner::Kind::Error,
-                   {tr("Not sent. %1").arg(why), tr("Correct the headers; nothing has left this program.")});
+    m_notice->show(Banner::Kind::Error, {tr("Not sent. %1").arg(why), tr("Correct the headers and try again.")});
     m_noticeOf = Notice::Headers;
     m_headers->goToProblem();
     return true;

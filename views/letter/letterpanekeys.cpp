@@ -129,18 +129,18 @@ sentences::Message LetterPane::keysMessage() const
 {
     using Problem = envelope::Problem;
     if (m_opened)
-        return {tr("Key “%1” opens this payload. What you typed over the envelope is still shown.")
+        return {tr("Key “%1” decrypts this payload. Your edits to the encrypted envelope are still shown.")
                     .arg(visible(m_opened->keyName)),
-                tr("Showing the plain text drops what you typed.")};
+                tr("Showing the plain text discards your edits.")};
     if (m_notOpened == Problem::BadBase64 || m_notOpened == Problem::BadSizes)
-        return {tr("This payload has the form of an encrypted one, but its parts are damaged or are something else."),
-                tr("No key can open it. If it was never encrypted, it can be sent as it is.")};
+        return {tr("This payload looks encrypted, but its envelope is damaged or holds other data."),
+                tr("No key can decrypt it. If it was never encrypted, you can send it unchanged.")};
     if (!m_keys || m_keys->keys().empty())
-        return {tr("This payload is encrypted, the broker did not decrypt it, and no key is known here."),
-                tr("Add the key with which the broker encrypted it.")};
+        return {tr("This payload is encrypted. The broker did not decrypt it, and no key is configured."),
+                tr("Add the key that the broker used to encrypt it.")};
     if (!m_keys->isRead())
-        return {tr("This payload is encrypted. The keychain is being asked for the keys."),
-                tr("A window of the system may be waiting for your answer.")};
+        return {tr("This payload is encrypted. Reading keys from the keychain…"),
+                tr("A system dialog may be waiting for your input.")};
     for (const auto &key : m_keys->keys()) {
         if (key.place == DecryptionKeys::Place::NotRead && key.trouble) {
             const auto why = sentences::ofError(*key.trouble);
@@ -148,11 +148,9 @@ sentences::Message LetterPane::keysMessage() const
         }
     }
     const auto usable = int(m_keys->usable().values.size());
-    return {usable == 1
-                ? tr("This payload is encrypted, and the key known here does not open it.")
-                : tr("This payload is encrypted, and none of the %n keys known here opens it.", nullptr, usable),
-            tr("Add the key with which it was encrypted; the queue may have had another one then. An envelope that was "
-               "damaged opens with none.")};
+    return {tr("This payload is encrypted, and none of the %Ln configured key(s) decrypts it.", nullptr, usable),
+            tr("Add the key that encrypted it; the queue may have used a different key at the time. No key can decrypt "
+               "a damaged envelope.")};
 }
 
 } // namespace dlo

@@ -117,7 +117,7 @@ void LetterPane::buildLayout()
     m_headers = new HeadersView(m_tabs);
     m_details = new DetailsView(m_tabs);
     m_tabs->addTab(m_payload, tr("&Payload"));
-    m_tabs->addTab(m_headers, tr("&Headers"));
+    m_tabs->addTab(m_headers, tr("He&aders"));
     m_history = new HistoryView(m_tabs);
     m_history->setNotesSeen(true);
     connect(m_history, &HistoryView::letterRequested, this, &LetterPane::letterRequested);
@@ -126,7 +126,7 @@ void LetterPane::buildLayout()
     m_tabs->addTab(m_history, tr("H&istory"));
     m_progress = new QProgressBar(m_page);
     m_progress->setObjectName("letterProgress"_L1);
-    m_progress->setAccessibleName(tr("An action on this dead letter is under way"));
+    m_progress->setAccessibleName(tr("Action in progress"));
     m_progress->setRange(0, 0);
     m_progress->setTextVisible(false);
     m_progress->setMaximumHeight(4);
@@ -141,7 +141,7 @@ void LetterPane::buildLayout()
 
     auto *buttons = new QHBoxLayout;
     buttons->setSpacing(8);
-    buttons->addWidget(buttonFor(m_actions->replay(), tr("Replay"), u"buttonReplay"_s, m_page));
+    buttons->addWidget(buttonFor(m_actions->replay(), tr("Replay…"), u"buttonReplay"_s, m_page));
     buttons->addWidget(buttonFor(m_actions->republish(), tr("Republish…"), u"buttonRepublish"_s, m_page));
     buttons->addStretch(1);
     buttons->addWidget(buttonFor(m_actions->remove(), tr("Delete…"), u"buttonDelete"_s, m_page));
@@ -294,10 +294,10 @@ void LetterPane::showVerdict(const Verdict &verdict, Whose whose)
     auto message = sentences::ofVerdict(verdict);
     const bool elsewhere = whose != Whose::Shown;
     if (whose == Whose::Before)
-        message.what = tr("The letter before (%1): %2", "which dead letter, and what happened to it")
+        message.what = tr("Previous message (%1): %2", "which dead letter, and what happened to it")
                            .arg(entrytexts::letterInShort(verdict.letter), message.what);
     else if (elsewhere)
-        message.what = tr("Another letter (%1): %2", "which dead letter, and what happened to it")
+        message.what = tr("Another message (%1): %2", "which dead letter, and what happened to it")
                            .arg(entrytexts::letterName(verdict.letter), message.what);
     QAction *action = nullptr;
     if (elsewhere && m_session && m_session->letters().rowOf(verdict.letter) >= 0) {
@@ -343,20 +343,20 @@ void LetterPane::updateState()
     m_progress->setVisible(busy || m_preparing);
     QString blocked;
     if (m_gone)
-        blocked = tr("This dead letter is gone.");
+        blocked = tr("This message is no longer in the DLQ.");
     QString republishBlocked;
     if (m_shown && m_decrypting)
-        republishBlocked = tr("The broker is being asked for the plain text of the payload.");
+        republishBlocked = tr("Requesting the decrypted payload from the broker…");
     else if (m_shown && m_tryingKeys)
-        republishBlocked = tr("The decryption keys are being tried on the payload.");
+        republishBlocked = tr("Trying the decryption keys…");
     else if (m_preparing)
-        republishBlocked = tr("What is to be sent is being worked out.");
+        republishBlocked = tr("Preparing the message…");
     else if (m_readingDraft)
-        republishBlocked = tr("What you typed is being read.");
+        republishBlocked = tr("Loading the draft…");
     else if (m_shown && m_payload->isLoading())
-        republishBlocked = tr("The payload is still being put into the editor.");
+        republishBlocked = tr("Loading the payload…");
     else if (m_shown && !m_payload->hasPayload())
-        republishBlocked = tr("The broker told no payload that could be sent.");
+        republishBlocked = tr("The broker returned no payload to send.");
     m_actions->setState({.letter = m_shown,
                          .blocked = blocked,
                          .republishBlocked = republishBlocked,

@@ -83,8 +83,7 @@ void LetterPane::refuseToSend(const QString &why, bool hasPlace)
 {
     stopPreparing();
     m_tabs->setCurrentWidget(m_payload);
-    m_notice->show(Banner::Kind::Error,
-                   {tr("Not sent. %1").arg(why), tr("Correct the payload; nothing has left this program.")});
+    m_notice->show(Banner::Kind::Error, {tr("Not sent. %1").arg(why), tr("Correct the payload and try again.")});
     m_noticeOf = Notice::Refused;
     if (hasPlace)
         m_payload->goToError();

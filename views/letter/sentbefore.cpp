@@ -74,9 +74,8 @@ void SentBefore::updateText()
     }
     const auto ago = sentences::ago(m_sent->at, QDateTime::currentMSecsSinceEpoch());
     setText(m_sent->diedBy == KinshipBy::Content
-                ? tr("A dead letter with this content was sent back from here %1. This seems to be it: it died again.")
-                      .arg(ago)
-                : tr("It was sent back from here %1, and died again.").arg(ago));
+                ? tr("Probably failed again: a message with the same content was redriven from here %1.").arg(ago)
+                : tr("Redriven from here %1 and failed again.").arg(ago));
     setToolTip(PlainLabel::literalToolTip(historytexts::when(m_sent->at, m_sent->who)));
     show();
     m_clock.start();

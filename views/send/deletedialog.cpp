@@ -32,12 +32,12 @@ DeleteDialog::DeleteDialog(const DeadLetter &letter, const DeadLetter &row, Sess
     , m_preflight(new PreflightPanel(session, u"deleteEffects"_s, this))
     , m_reason(new QLineEdit(this))
     , m_why(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_confirm(new QPushButton(tr("&Delete the dead letter"), this))
+    , m_confirm(new QPushButton(tr("&Delete"), this))
 {
     setObjectName("deleteDialog"_L1);
-    setWindowTitle(tr("Delete a dead letter"));
+    setWindowTitle(tr("Delete message"));
     const auto &address = letter.address;
-    const auto kept = tr("The dead letter of %1 in %2 is deleted and not sent again. The trash keeps a record of it.");
+    const auto kept = tr("Deletes the dead letter (%1) from %2 without redriving it. The trash keeps a record of it.");
     auto *connection = new PlainLabel(PlainLabel::Fit::Elide, this);
     connection->setObjectName("deleteConnection"_L1);
     connection->setText(sentences::connection(session->profile()));
@@ -51,9 +51,9 @@ DeleteDialog::DeleteDialog(const DeadLetter &letter, const DeadLetter &row, Sess
                          PlainLabel::Fit::Wrap, this);
     which->setObjectName("deleteText"_L1);
     m_reason->setObjectName("deleteReason"_L1);
-    m_reason->setPlaceholderText(tr("for example: test data, handled by hand, ticket 4711"));
+    m_reason->setPlaceholderText(tr("For example: test data, handled manually, ticket 4711"));
     fieldlimit::guard(m_reason, mostReason);
-    auto *label = new QLabel(tr("&Why is it deleted? (kept in the journal)"), this);
+    auto *label = new QLabel(tr("&Reason (required, saved in the journal):"), this);
     label->setBuddy(m_reason);
     m_why->setObjectName("deleteWhyNot"_L1);
     m_confirm->setObjectName("deleteConfirm"_L1);
@@ -109,7 +109,7 @@ void DeleteDialog::update()
         return;
     auto why = sentences::whyNot(m_session->may(RedriveAction::Remove, &m_row).reason);
     if (why.isEmpty() && reason().isEmpty())
-        why = tr("Write down a reason first.");
+        why = tr("Enter a reason.");
     else if (why.isEmpty() && fieldlimit::exceeds(m_reason, mostReason))
         why = fieldlimit::sentence(mostReason);
     else if (why.isEmpty())

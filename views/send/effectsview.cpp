@@ -36,7 +36,7 @@ void EffectsView::showReport(const PreflightReport &report)
     for (const auto effect : effects)
         lines.append(sentences::effect(effect, report));
     if (lines.isEmpty() && report.counts.of(RowState::Done) > 0)
-        lines.append(tr("Nothing else is touched."));
+        lines.append(tr("No side effects."));
     if (lines == m_lines)
         return;
     m_lines = lines;

@@ -48,8 +48,8 @@ QString letterName(const LetterKey &key)
 {
     if (isPurge(key))
         return key.group.isEmpty()
-            ? Tr::tr("all dead letters of %1").arg(visible(key.queue))
-            : Tr::tr("all dead letters of %1 › %2").arg(visible(key.queue), sentences::groupName(key.group));
+            ? Tr::tr("all dead letters in %1").arg(visible(key.queue))
+            : Tr::tr("all dead letters in %1 › %2").arg(visible(key.queue), sentences::groupName(key.group));
     const auto &id = key.transactionId.isEmpty() ? key.rowId : key.transactionId;
     if (key.group.isEmpty())
         return Tr::tr("%1, message %2").arg(visible(key.queue), visible(id));
@@ -75,15 +75,15 @@ QString action(const JournalEntry &entry)
     case RedriveAction::Replay:
         return Tr::tr("Replay");
     case RedriveAction::Republish:
-        return entry.removesOriginal ? Tr::tr("Republish and remove") : Tr::tr("Republish a copy");
+        return entry.removesOriginal ? Tr::tr("Republish and delete") : Tr::tr("Republish a copy");
     case RedriveAction::Remove:
         return Tr::tr("Delete");
     case RedriveAction::Purge:
         return Tr::tr("Purge");
     case RedriveAction::MoveAll:
-        return Tr::tr("Move by the broker");
+        return Tr::tr("Server-side redrive");
     case RedriveAction::Push:
-        return Tr::tr("Put back");
+        return Tr::tr("Republish to queue");
     }
     return {};
 }
@@ -97,37 +97,37 @@ QString known(const JournalEntry &entry)
 {
     const bool removing = entry.step == Step::Removing;
     if (removing && entry.action != RedriveAction::Remove)
-        return Tr::tr(
-                   "The message was sent to %1. The removal of the dead letter was begun, and its answer never came.")
+        return Tr::tr("The message was sent to %1. The request to delete the original got no response.")
             .arg(placeOf(entry));
     if (entry.step == Step::Planned)
-        return Tr::tr("It was planned, and nothing was sent yet.");
+        return Tr::tr("Planned; nothing has been sent yet.");
     if (entry.step == Step::Sending)
-        return Tr::tr("The request was begun, and its answer never came.");
-    auto bare = removing ? Tr::tr("The removal was begun, and its answer never came.") : said(entry, {});
+        return Tr::tr("The request was started but got no response.");
+    auto bare = removing ? Tr::tr("The delete request was started but got no response.") : said(entry, {});
     if (entry.note.isEmpty())
         return bare;
     const auto coded = said(entry, entry.note);
     return coded != said(entry, {}) ? coded
-                                    : Tr::tr("%1 Noted: “%2”").arg(bare, visible(entry.note.simplified().left(300)));
+                                    : Tr::tr("%1 Note: “%2”").arg(bare, visible(entry.note.simplified().left(300)));
 }
 
 QStringList findingOut(const JournalEntry &entry)
 {
     if (entry.action == RedriveAction::Purge)
-        return {Tr::tr("The broker's list is read to see whether dead letters are left that failed before the purge."),
-                Tr::tr("Nothing is purged again and nothing is sent by this.")};
+        return {Tr::tr("Checks whether the DLQ still holds messages that failed before the purge."),
+                Tr::tr("Nothing is purged or sent.")};
     if (entry.action == RedriveAction::MoveAll)
-        return {Tr::tr("The broker is asked whether it knows of a move that began then."),
-                Tr::tr("No move is begun by this.")};
-    const auto look = Tr::tr("The broker's list is read to see whether the dead letter is still there.");
-    const auto alone = Tr::tr("Nothing is sent again and nothing is removed by this.");
+        return {Tr::tr("Checks whether the broker has a server-side redrive that started at that time."),
+                Tr::tr("No new redrive is started.")};
+    const auto look = Tr::tr("Checks whether the dead letter is still in the DLQ.");
+    const auto alone = Tr::tr("Nothing is sent or deleted.");
     switch (entry.action) {
     case RedriveAction::Replay:
-        return isSent(entry) ? QStringList{look, Tr::tr("If it is, it is removed now: the message was sent already.")}
-                             : QStringList{look, alone};
+        return isSent(entry)
+            ? QStringList{look, Tr::tr("If so, it is deleted now, because the message was already sent.")}
+            : QStringList{look, alone};
     case RedriveAction::Remove:
-        return {look, Tr::tr("If it is, it is deleted now, as was planned.")};
+        return {look, Tr::tr("If so, it is deleted now, as planned.")};
     case RedriveAction::Republish:
     case RedriveAction::Push:
     case RedriveAction::Purge:
@@ -135,60 +135,56 @@ QStringList findingOut(const JournalEntry &entry)
         break;
     }
     if (isSent(entry))
-        return {look, Tr::tr("If it is, it is removed now: the message was sent already.")};
+        return {look, Tr::tr("If so, it is deleted now, because the message was already sent.")};
     if (entry.action == RedriveAction::Push)
-        return {Tr::tr("The message is pushed to %1 once more under the same transaction id %2. If the first attempt "
-                       "was stored, the broker knows the id and nothing new is sent, unless that queue is set to "
-                       "remember no ids: then a second copy is made. If it was not stored, the message is sent now.")
+        return {Tr::tr("The message is published to %1 again with the same transaction ID, %2. If the first attempt "
+                       "was stored, the broker ignores the duplicate, but a queue without deduplication gets a second "
+                       "copy. If it was not stored, the message is sent now.")
                     .arg(placeOf(entry), visible(entry.newTransactionId))};
-    QStringList steps{
-        look,
-        Tr::tr("If it is, the message is pushed to %1 once more under the same transaction id %2. If the first attempt "
-               "was stored, the broker knows the id and nothing new is sent, unless that queue is set to remember no "
-               "ids: then a second copy is made. If it was not stored, the message is sent now.")
-            .arg(placeOf(entry), visible(entry.newTransactionId))};
-    steps.append(entry.removesOriginal ? Tr::tr("Then the dead letter is removed, as was planned.")
-                                       : Tr::tr("The dead letter is kept, as was planned."));
+    QStringList steps{look,
+                      Tr::tr("If so, the message is published to %1 again with the same transaction ID, %2. If the "
+                             "first attempt was stored, the broker ignores the duplicate, but a queue without "
+                             "deduplication gets a second copy. If it was not stored, the message is sent now.")
+                          .arg(placeOf(entry), visible(entry.newTransactionId))};
+    steps.append(entry.removesOriginal ? Tr::tr("The original is then deleted, as planned.")
+                                       : Tr::tr("The original stays in the DLQ, as planned."));
     return steps;
 }
 
 QStringList settling(const JournalEntry &entry, bool happened)
 {
-    const auto journalOnly = Tr::tr("Only the journal is written now; nothing is asked of the broker.");
+    const auto journalOnly = Tr::tr("This only updates the journal. No request is sent to the broker.");
     if (isSent(entry))
         return {
-            Tr::tr("The message was sent. You say that the dead letter has been dealt with, so the action is closed "
-                   "and nobody is reminded of it any more."),
-            Tr::tr("If the dead letter is still there, sending it again later makes a second copy."), journalOnly};
+            Tr::tr(
+                "The message was sent. Marking the dead letter as handled closes the action and ends its reminders."),
+            Tr::tr("If the dead letter is still in the DLQ, sending it again later creates a duplicate."), journalOnly};
     if (entry.action == RedriveAction::Purge)
-        return {happened ? Tr::tr("You say that the dead letters were purged, so the action is closed.")
-                         : Tr::tr("You say that nothing was purged, so it can be done again."),
+        return {happened ? Tr::tr("Records that the dead letters were purged and closes the action.")
+                         : Tr::tr("Records that nothing was purged. You can then purge again."),
                 journalOnly};
     if (entry.action == RedriveAction::MoveAll)
-        return {happened ? Tr::tr("You say that the broker began the move, so the action is closed.")
-                         : Tr::tr("You say that no move began, so it can be asked for again."),
+        return {happened ? Tr::tr("Records that the server-side redrive started and closes the action.")
+                         : Tr::tr("Records that the server-side redrive did not start. You can then start it again."),
                 journalOnly};
     if (entry.action == RedriveAction::Remove)
         return happened
-            ? QStringList{Tr::tr("You say that the dead letter was deleted, so the action is closed."), journalOnly}
-            : QStringList{Tr::tr("You say that the dead letter was not deleted, so it can be acted on "
-                                 "again."),
+            ? QStringList{Tr::tr("Records that the dead letter was deleted and closes the action."), journalOnly}
+            : QStringList{Tr::tr("Records that the dead letter was not deleted. You can then redrive or delete it."),
                           journalOnly};
     if (!happened)
-        return {Tr::tr("You say that the message did not arrive in %1, so the dead letter can be sent again.")
-                    .arg(placeOf(entry)),
-                Tr::tr("If it did arrive after all, sending it again makes a second copy. Look in the destination "
-                       "first."),
+        return {Tr::tr("Records that the message did not reach %1. You can then send it again.").arg(placeOf(entry)),
+                Tr::tr("If it did arrive, sending it again creates a duplicate. Check the destination first."),
                 journalOnly};
-    QStringList lines{Tr::tr("You say that the message arrived in %1.").arg(placeOf(entry))};
+    QStringList lines{Tr::tr("Records that the message reached %1.").arg(placeOf(entry))};
     if (entry.action == RedriveAction::Republish && entry.removesOriginal)
-        lines.append({Tr::tr("The dead letter is not removed by this: the action stays in this list, and “Find out…” "
-                             "removes it."),
-                      Tr::tr("If it did not arrive after all, removing the dead letter loses the message. Look in the "
-                             "destination first.")});
+        lines.append(
+            {Tr::tr("This does not delete the original. The action stays in the list; use “Resolve…” to delete the "
+                    "original."),
+             Tr::tr("If the message did not arrive, deleting the original loses it. Check the destination first.")});
     else
-        lines.append(Tr::tr("The action is closed. If it did not arrive after all, the message is missing there. Look "
-                            "in the destination first."));
+        lines.append(Tr::tr("This closes the action. If the message did not arrive, it will be missing from the "
+                            "destination. Check the destination first."));
     lines.append(journalOnly);
     return lines;
 }
@@ -196,7 +192,7 @@ QStringList settling(const JournalEntry &entry, bool happened)
 QString whyNotFindOut(Session *session, const LetterKey &letter)
 {
     if (!session || session->state() != Session::State::Ready)
-        return Tr::tr("There is no connection to the broker.");
+        return Tr::tr("Not connected to the broker.");
     if (session->isReadOnly())
         return sentences::whyNot(Reason::ReadOnlyConnection);
     if (const auto reason = session->may(RedriveAction::Replay, nullptr).reason; reason == Reason::JournalUnusable)

@@ -26,9 +26,9 @@ QTableWidget *tableOf(const Fidelity &fidelity, QWidget *parent)
 {
     auto *table = new QTableWidget(int(fidelity.size()), 3, parent);
     table->setObjectName("fidelityTable"_L1);
-    table->setAccessibleName(FidelityView::tr("What will differ, and why"));
+    table->setAccessibleName(FidelityView::tr("Differences from the original"));
     table->setHorizontalHeaderLabels(
-        {FidelityView::tr("Of the message"), FidelityView::tr("What consumers get"), FidelityView::tr("Why")});
+        {FidelityView::tr("Property"), FidelityView::tr("Result"), FidelityView::tr("Reason")});
     table->setEditTriggers(QAbstractItemView::NoEditTriggers);
     table->setSelectionBehavior(QAbstractItemView::SelectRows);
     table->setTabKeyNavigation(false);
@@ -63,13 +63,13 @@ QTableWidget *tableOf(const Fidelity &fidelity, QWidget *parent)
 FidelityView::FidelityView(QWidget *parent)
     : QWidget(parent)
     , m_line(new PlainLabel(PlainLabel::Fit::Elide, this))
-    , m_more(new QPushButton(tr("What &will differ…"), this))
+    , m_more(new QPushButton(tr("Sho&w differences…"), this))
 {
     m_line->setObjectName("fidelityLine"_L1);
     m_line->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred);
     m_more->setObjectName("fidelityMore"_L1);
     m_more->setAutoDefault(false);
-    m_more->setToolTip(tr("In what the message that consumers get will differ from the dead letter, and why"));
+    m_more->setToolTip(tr("Show how and why the delivered message differs from the original"));
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(8);
@@ -85,7 +85,7 @@ void FidelityView::showFidelity(const Fidelity &fidelity)
         return;
     m_fidelity = fidelity;
     const auto line = sentences::fidelityLine(fidelity);
-    m_line->setText(line.isEmpty() ? tr("Nothing: it arrives as it was.") : line);
+    m_line->setText(line.isEmpty() ? tr("None. The message arrives unchanged.") : line);
     m_more->setAccessibleDescription(m_line->fullText());
     setVisible(!fidelity.empty());
 }
@@ -101,11 +101,11 @@ void FidelityView::openTable()
     m_table = dialog;
     dialog->setObjectName("fidelityDialog"_L1);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(tr("What will differ"));
+    dialog->setWindowTitle(tr("Differences from the original"));
     auto *column = new QVBoxLayout(dialog);
     column->setContentsMargins(16, 16, 16, 16);
     column->setSpacing(8);
-    column->addWidget(new PlainLabel(tr("The message that consumers get is not the dead letter itself."),
+    column->addWidget(new PlainLabel(tr("Consumers receive a new message, not the dead letter itself."),
                                      PlainLabel::Fit::Wrap, dialog));
     column->addWidget(tableOf(m_fidelity, dialog), 1);
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close, dialog);

@@ -34,7 +34,7 @@ QString listed(const QStringList &names)
 {
     constexpr qsizetype most = 8;
     const auto first = names.mid(0, most).join(u", "_s);
-    return names.size() > most ? HeaderChangesView::tr("%1 and %n more", nullptr, int(names.size() - most)).arg(first)
+    return names.size() > most ? HeaderChangesView::tr("%1 and %Ln more", nullptr, int(names.size() - most)).arg(first)
                                : first;
 }
 
@@ -54,13 +54,13 @@ HeaderChangesView::HeaderChangesView(const std::vector<Header> &own, const std::
     const auto same = int(std::ranges::count_if(changes, &HeaderChange::isSame));
     QString summary;
     if (!rules.carried && rules.neverDropped)
-        summary = tr("Headers that this broker does not support: %1").arg(listed(behind));
+        summary = tr("Headers not supported by this broker: %1").arg(listed(behind));
     else if (!rules.carried)
-        summary = tr("Headers: this broker takes none with a push, so these are not sent: %1").arg(listed(behind));
+        summary = tr("Headers not sent (this broker accepts none when publishing): %1").arg(listed(behind));
     else if (lines.isEmpty())
-        summary = tr("Headers: as they came");
+        summary = tr("Headers: unchanged");
     else
-        summary = tr("Headers: %1, %n as they came", "what was changed; how many were not", same)
+        summary = tr("Headers: %1, %Ln unchanged", "what was changed; how many were not", same)
                       .arg(sentences::headerSummary(changes));
     auto *title = new PlainLabel(summary, PlainLabel::Fit::Wrap, this);
     title->setObjectName("sendHeadersSummary"_L1);
@@ -71,7 +71,7 @@ HeaderChangesView::HeaderChangesView(const std::vector<Header> &own, const std::
     if (rules.carried && !lines.isEmpty()) {
         auto *text = new QPlainTextEdit(lines.join(u'\n'), this);
         text->setObjectName("sendHeaderChanges"_L1);
-        text->setAccessibleName(tr("Changes to the headers"));
+        text->setAccessibleName(tr("Header changes"));
         text->setReadOnly(true);
         text->setTabChangesFocus(true);
         text->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
@@ -84,8 +84,8 @@ HeaderChangesView::HeaderChangesView(const std::vector<Header> &own, const std::
         column->addWidget(text);
     }
     if (rules.carried && !behind.isEmpty()) {
-        auto *note = new PlainLabel(tr("Not sent along, because the broker itself writes them: %1").arg(listed(behind)),
-                                    PlainLabel::Fit::Wrap, this);
+        auto *note
+            = new PlainLabel(tr("Not sent (set by the broker): %1").arg(listed(behind)), PlainLabel::Fit::Wrap, this);
         note->setObjectName("sendHeadersBehind"_L1);
         column->addWidget(note);
     }

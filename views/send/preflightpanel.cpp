@@ -22,12 +22,12 @@ PreflightPanel::PreflightPanel(Session *session, const QString &effectsName, QWi
     , m_session(session)
     , m_effects(new EffectsView(this))
     , m_outcome(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_skip(new CheckBox(tr("Skip the messages that have side effects"), this))
-    , m_force(new CheckBox(tr("Force it, and remove whatever shares the transaction id"), this))
+    , m_skip(new CheckBox(tr("S&kip messages with side effects"), this))
+    , m_force(new CheckBox(tr("Force: also delete messages with the same transaction ID"), this))
     , m_create(new CheckBox(tr("Create the new queue"), this))
     , m_accept(new CheckBox(tr("Delete payloads that cannot be restored"), this))
-    , m_export(new QPushButton(tr("Export first…"), this))
-    , m_retry(new QPushButton(tr("Check again"), this))
+    , m_export(new QPushButton(tr("E&xport first…"), this))
+    , m_retry(new QPushButton(tr("Check &again"), this))
 {
     setObjectName("preflightPanel"_L1);
     m_effects->setObjectName(effectsName);
@@ -141,7 +141,7 @@ void PreflightPanel::showReport()
     if (!isBulk && !found->refusals.isEmpty())
         outcome = sentences::ofRefusal(found->refusals.firstKey(), *found);
     else if (!isBulk && found->counts.of(RowState::Gone) > 0)
-        outcome = tr("This dead letter is no longer in the queue.");
+        outcome = tr("This message is no longer in the DLQ.");
     m_outcome->setText(u"⚠ "_s + outcome);
     m_outcome->setVisible(!outcome.isEmpty());
 
@@ -166,10 +166,10 @@ QString PreflightPanel::whyNot() const
     if (m_preflight && m_preflight->state() == Preflight::State::Stopped) {
         const auto &error = m_preflight->haltError();
         const QString why = m_preflight->haltReason() == HaltReason::OtherAccount
-            ? tr("The plan was made for another account.")
+            ? tr("The plan was created for a different account.")
             : error ? sentences::ofError(*error).what
                     : QString();
-        return tr("The effects of this action could not be checked. %1").arg(why).trimmed();
+        return tr("Could not check the effects of this action. %1").arg(why).trimmed();
     }
     const PreflightReport *found = report();
     if (found == nullptr)
@@ -178,9 +178,9 @@ QString PreflightPanel::whyNot() const
     if (found->counts.of(RowState::Done) == 0
         && (isGuarded(VerdictCode::SharedId) || isGuarded(VerdictCode::SideEffectsUnknown)
             || isGuarded(VerdictCode::InvalidDestination)))
-        return tr("There is nothing that could be done.");
+        return tr("No message can be processed.");
     if (!m_newQueues.isEmpty() && !m_create->isChecked())
-        return tr("Correct the name of the queue, or confirm that it is to be created.");
+        return tr("Correct the queue name, or confirm that you want to create the queue.");
     if (m_irreversible > 0 && !m_accept->isChecked())
         return tr("Export the payloads first, or confirm that they cannot be restored.");
     return {};

@@ -74,10 +74,10 @@ void RedriveFlow::askToResolve(const JournalEntry &entry, QWidget *over)
         return;
     const auto *dialog
         = ask({.name = u"resolve"_s,
-               .title = tr("Find out what happened"),
+               .title = tr("Resolve unknown outcome"),
                .subject = tr("%1: %2").arg(entrytexts::action(entry), entrytexts::letterName(entry.letter)),
                .lines = entrytexts::findingOut(entry),
-               .confirm = tr("&Find out now"),
+               .confirm = tr("&Resolve"),
                .whyNot = [this, key = entry.letter] { return entrytexts::whyNotFindOut(m_session, key); }},
               over);
     connect(dialog, &CarefulDialog::confirmed, this, [this, entry] {
@@ -91,21 +91,21 @@ void RedriveFlow::askToSettle(const JournalEntry &entry, bool happened, QWidget 
     if (!m_session || isAsking())
         return;
     const bool removal = entry.action == RedriveAction::Remove;
-    auto confirm = happened ? tr("&It arrived") : tr("It did &not arrive");
+    auto confirm = happened ? tr("Mark as &sent") : tr("Mark as &not sent");
     if (entry.action == RedriveAction::Purge)
-        confirm = happened ? tr("&They were purged") : tr("They were &not purged");
+        confirm = happened ? tr("Mark as &purged") : tr("Mark as &not purged");
     else if (entry.action == RedriveAction::MoveAll)
-        confirm = happened ? tr("&The move began") : tr("It did &not begin");
+        confirm = happened ? tr("Mark as &started") : tr("Mark as &not started");
     else if (removal)
-        confirm = happened ? tr("&It was deleted") : tr("It was &not deleted");
+        confirm = happened ? tr("Mark as &deleted") : tr("Mark as &not deleted");
     else if (entrytexts::isSent(entry))
-        confirm = tr("&It has been dealt with");
+        confirm = tr("Mark as &handled");
     const auto busy = [this, key = entry.letter] {
         return m_session && m_session->redriver().isBusy(key) ? sentences::whyNot(Reason::Busy) : QString();
     };
     const auto *dialog
         = ask({.name = u"settle"_s,
-               .title = tr("Say how it ended"),
+               .title = tr("Set outcome manually"),
                .subject = tr("%1: %2").arg(entrytexts::action(entry), entrytexts::letterName(entry.letter)),
                .lines = entrytexts::settling(entry, happened),
                .confirm = confirm,
@@ -128,12 +128,12 @@ void RedriveFlow::askToSendAgain(const LetterKey &letter)
         return m_session ? sentences::whyNot(m_session->may(action, &row).reason) : QString();
     };
     const auto *dialog = ask({.name = u"sendAgain"_s,
-                              .title = tr("Send it a second time?"),
+                              .title = tr("Send again?"),
                               .subject = entrytexts::letterName(letter),
-                              .lines = {tr("The journal knows that this dead letter was sent before."),
-                                        tr("Sending it again makes a second copy, which every consumer group of the "
-                                           "destination receives, unless the broker still knows the transaction id.")},
-                              .confirm = tr("&Send it again"),
+                              .lines = {tr("The journal shows that this message was already sent."),
+                                        tr("Sending it again delivers a duplicate to all consumer groups of the "
+                                           "destination, unless the broker still recognises the transaction ID.")},
+                              .confirm = tr("&Send again"),
                               .whyNot = whyNot},
                              nullptr);
     connect(dialog, &CarefulDialog::confirmed, this, [this, request] { send(request); });

@@ -81,13 +81,13 @@ SendDialog::SendDialog(const SendPlan &plan, Session *session, QSettings *settin
     , m_hidden(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_preflight(new PreflightPanel(session, u"sendEffects"_s, this))
     , m_fidelity(new FidelityView(this))
-    , m_keep(new CheckBox(tr("&Keep the dead letter (send a copy only)"), this))
-    , m_envelope(new CheckBox(tr("Send the &envelope itself, still encrypted"), this))
+    , m_keep(new CheckBox(tr("Keep the &original in the DLQ"), this))
+    , m_envelope(new CheckBox(tr("Send the encrypted &envelope as is"), this))
     , m_reason(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_confirm(new QPushButton(this))
 {
     setObjectName("sendDialog"_L1);
-    setWindowTitle(plan.action == RedriveAction::Replay ? tr("Replay a dead letter") : tr("Republish a dead letter"));
+    setWindowTitle(plan.action == RedriveAction::Replay ? tr("Replay message") : tr("Republish message"));
 
     m_keep->setObjectName("sendKeepOriginal"_L1);
     m_envelope->setObjectName("sendEnvelope"_L1);
@@ -154,7 +154,7 @@ void SendDialog::addDestination(QFormLayout *form)
         form->addRow(hasGroups ? tr("&FIFO group:") : tr("&Partition:"), m_partition);
         if (hasGroups) {
             m_partition->setAccessibleName(tr("FIFO group"));
-            m_partition->lineEdit()->setPlaceholderText(tr("only a FIFO queue needs one"));
+            m_partition->lineEdit()->setPlaceholderText(tr("FIFO queues only"));
         }
     } else {
         addFixedPlace(form);
@@ -182,7 +182,7 @@ void SendDialog::addFixedPlace(QFormLayout *form)
     };
     row(tr("Queue:"), u"sendFixedQueue"_s, visible(origin().queue));
     const auto &partition = m_plan.letter.address.partition;
-    row(tr("Partition:"), u"sendFixedPartition"_s, partition ? visible(*partition) : tr("given up by the broker"));
+    row(tr("Partition:"), u"sendFixedPartition"_s, partition ? visible(*partition) : tr("Removed by the broker"));
 }
 
 void SendDialog::offerPlaces()
@@ -211,13 +211,13 @@ void SendDialog::offerPlaces()
 void SendDialog::addFacts(QFormLayout *form)
 {
     const bool replay = m_plan.action == RedriveAction::Replay;
-    const auto id = replay ? tr("chosen by the broker") : m_plan.transactionId;
-    form->addRow(m_session->info().capabilities.deadLetterQueues ? tr("New deduplication id (FIFO):")
-                                                                 : tr("New transaction id:"),
+    const auto id = replay ? tr("Assigned by the broker") : m_plan.transactionId;
+    form->addRow(m_session->info().capabilities.deadLetterQueues ? tr("New deduplication ID (FIFO):")
+                                                                 : tr("New transaction ID:"),
                  monospace(visible(id), u"sendTransactionId"_s, this));
     const auto &payload = m_plan.letter.payload;
     const auto bytes = replay ? payload.size() : m_plan.payload.size();
-    const auto size = replay && !payload.isPresent() ? tr("not told by this broker") : sentences::size(bytes);
+    const auto size = replay && !payload.isPresent() ? tr("Not reported") : sentences::size(bytes);
     form->addRow(tr("Size:"), monospace(size, u"sendSize"_s, this));
 }
 
@@ -246,31 +246,30 @@ void SendDialog::addWhatIsSent(QVBoxLayout *column, QSettings *settings)
     if (!replay && m_plan.edited)
         return;
     const auto size = int(m_plan.payload.size());
-    const auto unchanged = size == 1 ? tr("Unchanged: sent byte for byte as received (1 byte)")
-                                     : tr("Unchanged: sent byte for byte as received (%n bytes)", nullptr, size);
+    const auto unchanged = tr("Payload unchanged: sent byte for byte (%Ln byte(s))", nullptr, size);
     const auto kept = m_plan.edited || m_plan.headers
-        ? tr("The payload as the broker keeps it. What you changed in the editor is "
-             "not sent: use “Republish” for that.")
-        : tr("The payload as the broker keeps it, unchanged.");
+        ? tr("Replay sends the payload stored on the broker, without your edits. To send them, use “Republish…”.")
+        : tr("The payload stored on the broker, unchanged.");
     auto *same = new PlainLabel(replay ? kept : unchanged, PlainLabel::Fit::Wrap, this);
     same->setObjectName("sendUnchanged"_L1);
     column->addWidget(same);
     if (replay && !m_plan.choosesDestination)
-        column->addWidget(new PlainLabel(tr("It goes back to where it came from. “Replay to…” is for another place."),
-                                         PlainLabel::Fit::Wrap, this));
+        column->addWidget(
+            new PlainLabel(tr("The message returns to its source. For a different destination, use “Replay to…”."),
+                           PlainLabel::Fit::Wrap, this));
 }
 
 void SendDialog::addChoices(QVBoxLayout *column, QSettings *settings)
 {
     const bool replay = m_plan.action == RedriveAction::Replay;
     column->addSpacing(8);
-    column->addWidget(heading(tr("What is sent"), this));
+    column->addWidget(heading(tr("Content"), this));
     addWhatIsSent(column, settings);
     m_envelope->setVisible(!replay && m_plan.isEnvelope);
     column->addWidget(m_envelope);
 
     column->addSpacing(8);
-    column->addWidget(heading(tr("What else happens"), this));
+    column->addWidget(heading(tr("Effects"), this));
     column->addWidget(m_fidelity);
     column->addWidget(m_preflight);
 
@@ -284,11 +283,10 @@ void SendDialog::addChoices(QVBoxLayout *column, QSettings *settings)
         m_keep->setToolTip(sentences::whyNot(m_session->may(RedriveAction::Remove, &m_plan.letter).reason));
     column->addWidget(m_keep);
     if (!replay && takesLiveMessage) {
-        auto *plainly
-            = new PlainLabel(tr("On this broker a dead letter cannot be removed alone: removing it deletes the stored "
-                                "message itself, with the dead "
-                                "letters of all consumer groups, and groups that have not read it yet never get it."),
-                             PlainLabel::Fit::Wrap, this);
+        auto *plainly = new PlainLabel(
+            tr("On this broker, deleting a dead letter also deletes the stored message and its dead letters in all "
+               "consumer groups. Consumer groups that have not read it yet never receive it."),
+            PlainLabel::Fit::Wrap, this);
         plainly->setObjectName("sendLiveMessage"_L1);
         plainly->setContentsMargins(24, 0, 0, 0);
         column->addWidget(plainly);
@@ -363,34 +361,33 @@ QString SendDialog::whyNot() const
     if (const auto why = replay ? QString() : whyNotHeaders(); !why.isEmpty())
         return why;
     if (!replay && m_plan.isEnvelope && !m_envelope->isChecked())
-        return tr("What would be sent has the form of an envelope, the broker's form of an encrypted payload. A "
-                  "consumer can only use it where the same key is known, and a queue that encrypts would encrypt it "
-                  "once more. Tick the box above if you mean it.");
+        return tr("The payload looks like an encrypted envelope. Consumers can use it only with the same key, and an "
+                  "encrypted queue would encrypt it again. To send it anyway, select the checkbox above.");
     return m_preflight->whyNot();
 }
 
 QString SendDialog::whyNotThere(const Destination &to) const
 {
     if (to.queue.trimmed().isEmpty())
-        return tr("Name a queue.");
+        return tr("Enter a queue.");
     if (to.partition.trimmed().isEmpty()) {
         if (!m_session->info().capabilities.deadLetterQueues)
-            return tr("Name a partition.");
+            return tr("Enter a partition.");
         const auto queue = std::ranges::find(m_session->queues(), to.queue, &Queue::name);
         if (queue != m_session->queues().end() && queue->fifo == true)
-            return tr("This is a FIFO queue: name a group.");
+            return tr("This is a FIFO queue. Enter a FIFO group.");
     }
     // What a field cut is another name.
     if (fieldlimit::exceeds(to.queue))
-        return tr("The name of the queue: %1").arg(fieldlimit::sentence());
+        return tr("Queue name: %1").arg(fieldlimit::sentence());
     if (fieldlimit::exceeds(to.partition))
-        return tr("The name of the partition: %1").arg(fieldlimit::sentence());
+        return tr("Partition name: %1").arg(fieldlimit::sentence());
     // Names are sent as they are shown, so a blank nobody sees must not make another queue.
     const auto hasBlanks = [](const QString &name) { return name != name.trimmed(); };
     if (hasBlanks(to.queue) && to.queue != origin().queue)
-        return tr("The name of the queue begins or ends with a blank. Take it away.");
+        return tr("The queue name starts or ends with a space. Remove it.");
     if (hasBlanks(to.partition) && to.partition != origin().partition)
-        return tr("The name of the partition begins or ends with a blank. Take it away.");
+        return tr("The partition name starts or ends with a space. Remove it.");
     return {};
 }
 
@@ -401,7 +398,7 @@ void SendDialog::reflectHidden()
     constexpr qsizetype shown = 300;
     for (const auto &name : {to.queue, to.partition}) {
         if (hasHidden(name))
-            lines.append(tr("This name has characters that cannot be seen: %1").arg(visible(name).left(shown)));
+            lines.append(tr("This name contains invisible characters: %1").arg(visible(name).left(shown)));
     }
     m_hidden->setText(lines.join(u'\n'));
     m_hidden->setVisible(!lines.isEmpty());
@@ -417,10 +414,10 @@ void SendDialog::update()
     m_reason->setVisible(!why.isEmpty());
     m_confirm->setEnabled(why.isEmpty());
     if (m_plan.action == RedriveAction::Replay)
-        m_confirm->setText(changedDestination() ? tr("&Replay to this place") : tr("&Replay"));
+        m_confirm->setText(changedDestination() ? tr("&Replay to this destination") : tr("&Replay"));
     else
-        m_confirm->setText(removesOriginal() ? tr("&Republish and remove the dead letter")
-                                             : tr("&Republish a copy, keep the dead letter"));
+        m_confirm->setText(removesOriginal() ? tr("&Republish and delete original")
+                                             : tr("&Republish and keep original"));
     m_confirm->setMinimumWidth(m_confirm->fontMetrics().horizontalAdvance(m_confirm->text()) + 32);
     m_confirm->setToolTip(why.isEmpty() ? tr("Ctrl+Enter") : why);
     if (isVisible())

@@ -22,7 +22,7 @@ UnfinishedBatchPane::UnfinishedBatchPane(Session *session, QWidget *parent)
     : QWidget(parent)
     , m_session(session)
     , m_progress(new QProgressBar(this))
-    , m_stop(new QPushButton(tr("&Stop"), this))
+    , m_stop(new QPushButton(tr("S&top"), this))
 {
     m_progress->setObjectName("batchProgress"_L1);
     m_progress->setAccessibleName(tr("Progress"));
@@ -48,29 +48,29 @@ CarefulQuestion UnfinishedBatchPane::question(const std::vector<JournalEntry> &e
     CarefulQuestion question{.name = u"batch"_s, .title = tr("Unfinished actions")};
     switch (mode) {
     case UnfinishedBatch::Mode::FindOut:
-        question.subject = tr("Find out what happened to %1 actions?").arg(count);
-        question.lines
-            = {tr("Each dead letter is looked up at the broker, and removals that are still due are carried out."),
-               tr("A message is pushed again under the same transaction id while the broker should still know that id. "
-                  "A queue without deduplication then gets a second copy.")};
-        question.confirm = tr("&Find out now");
+        question.subject = tr("Resolve %1 actions?").arg(count);
+        question.lines = {tr("Looks up each dead letter on the broker and completes pending deletions."),
+                          tr("Messages are published again with the same transaction ID as long as the broker should "
+                             "still recognise it. A queue without deduplication then gets a second copy.")};
+        question.confirm = tr("&Resolve");
         break;
     case UnfinishedBatch::Mode::Sent:
-        question.subject = tr("Mark %1 actions as arrived?").arg(count);
-        question.lines = {tr("Nothing is sent. The dead letters of republish and delete actions are removed now; other "
-                             "actions are only closed."),
-                          tr("If a message did not arrive, it will be missing in the destination and only the trash "
-                             "has it, which keeps no decrypted payload. Check the destination first.")};
-        question.confirm = tr("&Mark as arrived");
+        question.subject = tr("Mark %1 actions as sent?").arg(count);
+        question.lines
+            = {tr("Nothing is sent. The dead letters of republish and delete actions are deleted now; other actions "
+                  "are only closed."),
+               tr("A message that did not arrive will be missing from the destination. Its only copy is then in the "
+                  "trash, which does not keep decrypted payloads. Check the destination first.")};
+        question.confirm = tr("Mark as &sent");
         break;
     case UnfinishedBatch::Mode::NotSent:
-        question.subject = tr("Mark %1 actions as not arrived?").arg(count);
+        question.subject = tr("Mark %1 actions as not sent?").arg(count);
         question.lines
-            = {tr("The actions are closed and their dead letters can be sent again. Nothing is sent now."),
+            = {tr("Closes the actions so that their dead letters can be sent again. Nothing is sent now."),
                tr("If a message did arrive, sending it again delivers it twice. Check the destination first.")};
         if (const auto sent = std::ranges::count_if(entries, &UnfinishedBatch::isKnownSent); sent > 0)
-            question.lines.append(tr("Known to have arrived, and left open: %1.").arg(sent));
-        question.confirm = tr("&Mark as not arrived");
+            question.lines.append(tr("Confirmed as sent and left open: %1.").arg(sent));
+        question.confirm = tr("Mark as &not sent");
         break;
     }
     return question;
@@ -94,7 +94,7 @@ sentences::Message UnfinishedBatchPane::summaryText(const UnfinishedBatch::Summa
     if (summary.stillOpen > 0)
         what.append(tr("Still open: %1.").arg(summary.stillOpen));
     if (summary.knownSent > 0)
-        what.append(tr("Known to have arrived, and left open: %1.").arg(summary.knownSent));
+        what.append(tr("Confirmed as sent and left open: %1.").arg(summary.knownSent));
     if (summary.notStarted > 0)
         what.append(tr("Not started: %1.").arg(summary.notStarted));
     QStringList next;

@@ -30,7 +30,7 @@ UnfinishedDialog::UnfinishedDialog(Session *session, QWidget *parent)
     , m_list(new QListWidget(this))
     , m_known(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_reason(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_findOut(new QPushButton(tr("&Find out…"), this))
+    , m_findOut(new QPushButton(tr("&Resolve…"), this))
     , m_arrived(new QPushButton(this))
     , m_notArrived(new QPushButton(this))
     , m_batch(new UnfinishedBatchPane(session, this))
@@ -79,8 +79,7 @@ void UnfinishedDialog::buildLayout()
     m_findOut->setObjectName("unfinishedFindOut"_L1);
     m_arrived->setObjectName("unfinishedArrived"_L1);
     m_notArrived->setObjectName("unfinishedNotArrived"_L1);
-    auto *label
-        = new QLabel(tr("&Actions that were begun and whose outcome is not known, or that are half done:"), this);
+    auto *label = new QLabel(tr("&Actions that are incomplete or have an unknown outcome:"), this);
     label->setWordWrap(true);
     label->setBuddy(m_list);
     auto *ways = new QHBoxLayout;
@@ -197,35 +196,35 @@ void UnfinishedDialog::showCurrent()
 {
     const auto entry = current();
     if (!entry) {
-        m_known->setText(m_entries.isEmpty() ? tr("Nothing is unfinished.")
+        m_known->setText(m_entries.isEmpty() ? tr("No unfinished actions.")
                                              : tr("Selected: %1 of %2.").arg(selected().size()).arg(m_entries.size()));
-        m_arrived->setText(tr("They &arrived…"));
-        m_notArrived->setText(tr("They did &not arrive…"));
+        m_arrived->setText(tr("Mark as &sent…"));
+        m_notArrived->setText(tr("Mark as &not sent…"));
         updateButtons();
         return;
     }
-    QStringList lines{tr("What: %1").arg(entrytexts::action(*entry)),
-                      tr("Dead letter: %1").arg(entrytexts::letterName(entry->letter))};
+    QStringList lines{tr("Action: %1").arg(entrytexts::action(*entry)),
+                      tr("Message: %1").arg(entrytexts::letterName(entry->letter))};
     if (!entry->to.queue.isEmpty())
-        lines.append(tr("Where to: %1").arg(sentences::destination(entry->to)));
+        lines.append(tr("Destination: %1").arg(sentences::destination(entry->to)));
     if (m_session && entry->connection != m_session->profile().id)
-        lines.append(tr("Begun with another connection to this broker: %1")
-                         .arg(entry->connectionName.isEmpty() ? tr("(without a name)") : entry->connectionName));
-    lines.append(tr("Begun: %1 (%2)").arg(sentences::localTime(entry->at), sentences::utcTime(entry->at)));
+        lines.append(tr("Started from another connection to this broker: %1")
+                         .arg(entry->connectionName.isEmpty() ? tr("(unnamed)") : entry->connectionName));
+    lines.append(tr("Started: %1 (%2)").arg(sentences::localTime(entry->at), sentences::utcTime(entry->at)));
     if (!entry->newTransactionId.isEmpty())
-        lines.append(tr("New transaction id: %1").arg(visible(entry->newTransactionId)));
-    lines.append(tr("Known: %1").arg(entrytexts::known(*entry)));
+        lines.append(tr("New transaction ID: %1").arg(visible(entry->newTransactionId)));
+    lines.append(tr("Status: %1").arg(entrytexts::known(*entry)));
     m_known->setText(lines.join(u'\n'));
     const bool removal = entry->action == RedriveAction::Remove || entry->action == RedriveAction::Purge;
     const bool sent = entrytexts::isSent(*entry);
     const bool move = entry->action == RedriveAction::MoveAll;
-    m_arrived->setText(move          ? tr("The move &began…")
-                           : removal ? tr("It was &deleted…")
-                           : sent    ? tr("It has been &dealt with…")
-                                     : tr("It &arrived…"));
-    m_notArrived->setText(move          ? tr("It did &not begin…")
-                              : removal ? tr("It was &not deleted…")
-                                        : tr("It did &not arrive…"));
+    m_arrived->setText(move          ? tr("Mark as &started…")
+                           : removal ? tr("Mark as &deleted…")
+                           : sent    ? tr("Mark as &handled…")
+                                     : tr("Mark as &sent…"));
+    m_notArrived->setText(move          ? tr("Mark as &not started…")
+                              : removal ? tr("Mark as &not deleted…")
+                                        : tr("Mark as &not sent…"));
     updateButtons();
 }
 
@@ -247,8 +246,9 @@ void UnfinishedDialog::updateButtons()
     m_arrived->setEnabled(any && !busy && whyNotArrived.isEmpty());
     m_arrived->setToolTip(whyNotArrived);
     m_notArrived->setEnabled(any && !busy && !sent);
-    m_notArrived->setToolTip(sent ? tr("The broker accepted the message; only the removal is open.") : QString());
-    m_reason->setText(why.isEmpty() ? QString() : tr("Finding out is not possible: %1").arg(why));
+    m_notArrived->setToolTip(sent ? tr("The broker accepted the message. Only deleting the original is pending.")
+                                  : QString());
+    m_reason->setText(why.isEmpty() ? QString() : tr("Cannot resolve: %1").arg(why));
     m_reason->setVisible(!why.isEmpty());
 }
 

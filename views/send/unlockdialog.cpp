@@ -21,21 +21,20 @@ UnlockDialog::UnlockDialog(Session *session, QWidget *parent)
     : QDialog(parent)
     , m_session(session)
     , m_name(new QLineEdit(this))
-    , m_confirm(new QPushButton(tr("&Unlock for %n minutes", nullptr, int(Session::unlockTime.count())), this))
+    , m_confirm(new QPushButton(tr("&Unlock for %Ln minute(s)", nullptr, int(Session::unlockTime.count())), this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName("unlockDialog"_L1);
-    setWindowTitle(tr("Unlock a connection"));
+    setWindowTitle(tr("Unlock connection"));
     const auto &profile = session->profile();
-    auto *text
-        = new PlainLabel(tr("%1 (%2) is read-only, so that nothing is sent or deleted by mistake. To unlock it for %n "
-                            "minutes, type its name.",
-                            nullptr, int(Session::unlockTime.count()))
-                             .arg(visible(profile.name), sentences::environment(profile.environment)),
-                         PlainLabel::Fit::Wrap, this);
+    auto *text = new PlainLabel(
+        tr("%1 (%2) is read-only to prevent accidental changes. To unlock it for %Ln minute(s), enter its name.",
+           nullptr, int(Session::unlockTime.count()))
+            .arg(visible(profile.name), sentences::environment(profile.environment)),
+        PlainLabel::Fit::Wrap, this);
     text->setObjectName("unlockText"_L1);
     m_name->setObjectName("unlockName"_L1);
-    m_name->setAccessibleName(tr("Name of the connection"));
+    m_name->setAccessibleName(tr("Connection name"));
     m_name->setPlaceholderText(profile.name);
     m_confirm->setObjectName("unlockConfirm"_L1);
     m_confirm->setEnabled(false);
