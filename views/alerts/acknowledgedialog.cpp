@@ -22,10 +22,10 @@ AcknowledgeDialog::AcknowledgeDialog(const AlertRecord &alert, int others, QWidg
 {
     setObjectName("acknowledgeDialog"_L1);
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Acknowledge"));
+    setWindowTitle(tr("Acknowledge alert"));
     const auto message = alerttexts::notification(alert, false);
     auto *title
-        = new PlainLabel(others > 0 ? tr("%1, and %n other alert(s)", nullptr, others).arg(message.what) : message.what,
+        = new PlainLabel(others > 0 ? tr("%1 and %Ln other alert(s)", nullptr, others).arg(message.what) : message.what,
                          PlainLabel::Fit::Wrap, this);
     auto bold = title->font();
     bold.setBold(true);
@@ -33,10 +33,11 @@ AcknowledgeDialog::AcknowledgeDialog(const AlertRecord &alert, int others, QWidg
     auto *what = new PlainLabel(message.next, PlainLabel::Fit::Wrap, this);
     m_note->setObjectName("acknowledgeNote"_L1);
     m_note->setMaxLength(longestNote);
-    m_note->setPlaceholderText(tr("What is known, and who sees to it"));
-    auto *label = new QLabel(tr("&Note (may be empty)"), this);
+    m_note->setPlaceholderText(tr("What is known and who is handling it"));
+    auto *label = new QLabel(tr("&Note (optional)"), this);
     label->setBuddy(m_note);
-    auto *hint = new PlainLabel(tr("It is kept with the alert under your name, and not told again while it lasts."),
+    auto *hint = new PlainLabel(tr("The note is saved with the alert under your name. This alert will not notify you "
+                                   "again while it is firing."),
                                 PlainLabel::Fit::Wrap, this);
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, this);
     buttons->button(QDialogButtonBox::Ok)->setObjectName("acknowledgeOk"_L1);

@@ -24,21 +24,21 @@ QString ofCommand(std::optional<alertcommand::Fault> fault)
     using Fault = alertcommand::Fault;
     switch (fault.value_or(Fault::TooLarge)) {
     case Fault::NoProgram:
-        return Tr::tr("Name a program.");
+        return Tr::tr("Enter a program.");
     case Fault::RelativePath:
-        return Tr::tr("Give the whole path of the program, or its name alone.");
+        return Tr::tr("Enter the program's absolute path or only its name.");
     case Fault::BatchFile:
-        return Tr::tr("A batch file reads its arguments as commands. Name another program.");
+        return Tr::tr("Batch files interpret their arguments as commands. Choose another program.");
     case Fault::PlaceholderFirst:
-        return Tr::tr("A name from a broker must not stand first, where it could be an option. Write something before "
-                      "it, as in queue={queue}.");
+        return Tr::tr("An argument must not start with a name from the broker, which could be read as an option. Add a "
+                      "prefix, as in queue={queue}.");
     case Fault::PlaceholderInShell:
-        return Tr::tr("A name from a broker could become a command here. Use the variables DLO_QUEUE, DLO_GROUP, "
-                      "DLO_CONNECTION and DLO_RULE in the script instead.");
+        return Tr::tr("A name from the broker could be run as a command here. Use the environment variables DLO_QUEUE, "
+                      "DLO_GROUP, DLO_CONNECTION and DLO_RULE in the script instead.");
     case Fault::TooLarge:
         break;
     }
-    return Tr::tr("These arguments are too many or too long.");
+    return Tr::tr("There are too many arguments, or they are too long.");
 }
 
 QString ofWebhook(std::optional<alertwebhook::Fault> fault)
@@ -48,30 +48,30 @@ QString ofWebhook(std::optional<alertwebhook::Fault> fault)
     case Fault::NotAnAddress:
         break;
     case Fault::NotSecure:
-        return Tr::tr("Only https, or http on this computer.");
+        return Tr::tr("Use HTTPS. HTTP is allowed only for this computer.");
     case Fault::HoldsSecret:
-        return Tr::tr("The address is kept in a file, so it must not hold a user, a password or a query.");
+        return Tr::tr("The URL is saved in a file, so it must not contain a user name, password or query string.");
     }
-    return Tr::tr("Write an address that begins with https://.");
+    return Tr::tr("Enter a URL that starts with https://.");
 }
 
 QString why(const QString &code, const QString &detail)
 {
     if (code == "command-refused"_L1 || code == "webhook-refused"_L1)
-        return Tr::tr("The rule does not allow it; open it to see why.");
+        return Tr::tr("The rule's settings are not allowed. Open the rule for details.");
     if (code == "command-start"_L1)
-        return Tr::tr("The program could not be started: %1").arg(visible(detail));
+        return Tr::tr("Could not start the program: %1").arg(visible(detail));
     if (code == "command-time"_L1)
-        return Tr::tr("The program took longer than half a minute and was ended.");
+        return Tr::tr("The program timed out after 30 seconds and was terminated.");
     if (code == "command-crash"_L1)
         return Tr::tr("The program crashed.");
     if (code == "command-exit"_L1)
-        return Tr::tr("The program ended with the number %1.").arg(visible(detail));
+        return Tr::tr("The program exited with code %1.").arg(visible(detail));
     if (code == "command-many"_L1 || code == "webhook-many"_L1)
-        return Tr::tr("Too many others are under way.");
+        return Tr::tr("Too many alert actions are already running.");
     if (code == "webhook-status"_L1)
-        return Tr::tr("The other side answered with status %1.").arg(visible(detail));
-    return Tr::tr("There was no answer: %1").arg(visible(detail.isEmpty() ? code : detail));
+        return Tr::tr("The server responded with status %1.").arg(visible(detail));
+    return Tr::tr("No response: %1").arg(visible(detail.isEmpty() ? code : detail));
 }
 
 } // namespace
@@ -81,17 +81,17 @@ QString fault(const AlertRule &rule, alertrules::Fault fault)
     using alertrules::Fault;
     switch (fault) {
     case Fault::Name:
-        return Tr::tr("Give the rule a name of at most %1 characters.").arg(alertrules::longestName);
+        return Tr::tr("Enter a name of up to %1 characters.").arg(alertrules::longestName);
     case Fault::Place:
-        return Tr::tr("This name is too long.");
+        return Tr::tr("The name is too long.");
     case Fault::Limit:
-        return Tr::tr("This limit is not possible.");
+        return Tr::tr("The threshold is out of range.");
     case Fault::ClearBelow:
-        return Tr::tr("An alert can only end at or below its limit.");
+        return Tr::tr("The recovery threshold must not exceed the threshold.");
     case Fault::Times:
-        return Tr::tr("This time is too long.");
+        return Tr::tr("The duration is too long.");
     case Fault::QuietHours:
-        return Tr::tr("Quiet hours begin and end at different times.");
+        return Tr::tr("Quiet hours must start and end at different times.");
     case Fault::Command:
         return ofCommand(alertcommand::fault(rule.command));
     case Fault::Webhook:
@@ -104,8 +104,8 @@ sentences::Message failure(const AlertRecord &alert, const QString &code, const 
 {
     const bool isCommand = code.startsWith("command"_L1);
     const auto rule = visible(alert.ruleName);
-    return {isCommand ? Tr::tr("The command of the rule “%1” failed.").arg(rule)
-                      : Tr::tr("The webhook of the rule “%1” was not told.").arg(rule),
+    return {isCommand ? Tr::tr("The command for rule “%1” failed.").arg(rule)
+                      : Tr::tr("The webhook for rule “%1” failed.").arg(rule),
             why(code, detail)};
 }
 
@@ -113,8 +113,7 @@ sentences::Message ofError(const Error &error)
 {
     if (const auto known = sentences::ofAlertRules(error))
         return *known;
-    return {Tr::tr("Alerts cannot be kept: the journal cannot be used."),
-            Tr::tr("They are shown until the program ends.")};
+    return {Tr::tr("Alerts cannot be saved: the journal is unavailable."), Tr::tr("They are shown until you quit.")};
 }
 
 } // namespace dlo::alerttexts

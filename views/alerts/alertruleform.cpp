@@ -102,24 +102,24 @@ AlertRuleForm::AlertRuleForm(Workspace &workspace, QWidget *parent)
     , m_sentence(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_name(new QLineEdit(this))
     , m_connection(new QComboBox(this))
-    , m_queue(nameBox("alertQueue", tr("Queue"), tr("each queue"), this))
-    , m_group(nameBox("alertGroup", tr("Group"), tr("the whole queue"), this))
+    , m_queue(nameBox("alertQueue", tr("Queue"), tr("Any queue"), this))
+    , m_group(nameBox("alertGroup", tr("Consumer group"), tr("Entire queue"), this))
     , m_kind(new QComboBox(this))
-    , m_limit(figure("alertLimit", tr("Limit"), this))
+    , m_limit(figure("alertLimit", tr("Threshold"), this))
     , m_age(new DurationField(u"alertAge"_s, tr("Age"), this))
-    , m_ownClear(new CheckBox(tr("&Ends at or below"), this))
-    , m_clear(figure("alertClear", tr("Ends at or below"), this))
-    , m_clearAge(new DurationField(u"alertClearAge"_s, tr("Ends at or below"), this))
-    , m_hold(new DurationField(u"alertHold"_s, tr("For so long"), this))
-    , m_quiet(new DurationField(u"alertQuiet"_s, tr("Not again for"), this))
+    , m_ownClear(new CheckBox(tr("Recover&y threshold"), this))
+    , m_clear(figure("alertClear", tr("Recovery threshold"), this))
+    , m_clearAge(new DurationField(u"alertClearAge"_s, tr("Recovery threshold"), this))
+    , m_hold(new DurationField(u"alertHold"_s, tr("For at least"), this))
+    , m_quiet(new DurationField(u"alertQuiet"_s, tr("Cooldown"), this))
     , m_hasHours(new CheckBox(tr("&Quiet hours"), this))
     , m_from(new QTimeEdit(this))
     , m_to(new QTimeEdit(this))
-    , m_notify(new CheckBox(tr("Show a &message of the desktop"), this))
-    , m_runs(new CheckBox(tr("Start a &program"), this))
+    , m_notify(new CheckBox(tr("Des&ktop notification"), this))
+    , m_runs(new CheckBox(tr("&Run a program"), this))
     , m_program(new QLineEdit(this))
     , m_arguments(new QPlainTextEdit(this))
-    , m_posts(new CheckBox(tr("Tell a &webhook"), this))
+    , m_posts(new CheckBox(tr("Call a &webhook"), this))
     , m_url(new QLineEdit(this))
     , m_form(new QFormLayout)
 {
@@ -150,24 +150,23 @@ void AlertRuleForm::buildWhat(QFormLayout *form)
 {
     m_name->setObjectName("alertName"_L1);
     m_name->setMaxLength(int(alertrules::longestName) + 1);
-    form->addRow(tr("&Name"), m_name);
+    form->addRow(tr("Na&me"), m_name);
     addProblem(form, Fault::Name);
     m_kind->setObjectName("alertKind"_L1);
     m_kind->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_kind->setMinimumContentsLength(leastShown);
-    m_kind->addItem(tr("there are more dead letters than"), int(AlertKind::Depth));
-    m_kind->addItem(tr("more arrive in a minute than"), int(AlertKind::Arrivals));
-    m_kind->addItem(tr("an error is new"), int(AlertKind::NewSignature));
-    m_kind->addItem(tr("one lies there for longer than"), int(AlertKind::Oldest));
-    m_kind->addItem(tr("one dies again that was sent back from here"), int(AlertKind::DiedAgain));
-    form->addRow(tr("Alert me &when"), m_kind);
-    form->addRow(tr("&Limit"), inARow({m_limit, m_age}, this));
+    m_kind->addItem(tr("DLQ depth exceeds threshold"), int(AlertKind::Depth));
+    m_kind->addItem(tr("Arrivals per minute exceed threshold"), int(AlertKind::Arrivals));
+    m_kind->addItem(tr("New failure cause appears"), int(AlertKind::NewSignature));
+    m_kind->addItem(tr("Age of oldest message exceeds threshold"), int(AlertKind::Oldest));
+    m_kind->addItem(tr("Message redriven from here fails again"), int(AlertKind::DiedAgain));
+    form->addRow(tr("Con&dition"), m_kind);
+    form->addRow(tr("T&hreshold"), inARow({m_limit, m_age}, this));
     qobject_cast<QLabel *>(form->labelForField(m_limit->parentWidget()))->setBuddy(m_limit);
     addProblem(form, Fault::Limit);
     m_ownClear->setObjectName("alertOwnClear"_L1);
-    m_ownClear->setToolTip(
-        tr("Otherwise it ends at 80 % of the limit, so that a figure that goes up and down at the limit "
-           "is one alert"));
+    m_ownClear->setToolTip(tr("By default, an alert recovers at 80% of the threshold, so a value that fluctuates "
+                              "around the threshold raises only one alert"));
     form->addRow(QString(), inARow({m_ownClear, m_clear, m_clearAge}, this));
     addProblem(form, Fault::ClearBelow);
     connect(m_name, &QLineEdit::textEdited, this, &AlertRuleForm::note);
@@ -186,8 +185,8 @@ void AlertRuleForm::buildWhere(QFormLayout *form)
     m_connection->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_connection->setMinimumContentsLength(leastShown);
     form->addRow(tr("&Connection"), m_connection);
-    form->addRow(tr("Q&ueue"), m_queue);
-    form->addRow(tr("&Group"), m_group);
+    form->addRow(tr("Qu&eue"), m_queue);
+    form->addRow(tr("Consumer &group"), m_group);
     addProblem(form, Fault::Place);
     connect(m_connection, &QComboBox::currentIndexChanged, this, [this] {
         if (!m_filling)
@@ -200,19 +199,20 @@ void AlertRuleForm::buildWhere(QFormLayout *form)
 
 void AlertRuleForm::buildTimes(QFormLayout *form)
 {
-    m_hold->setToolTip(tr("It is raised when it was so for that long; what nobody saw does not count"));
-    form->addRow(tr("Fo&r at least"), m_hold);
-    m_quiet->setToolTip(tr("For the same queue, after an alert of this rule ended"));
-    form->addRow(tr("Not &again for"), m_quiet);
+    m_hold->setToolTip(tr("How long the condition must hold before the alert fires. Unmonitored time does not count."));
+    form->addRow(tr("&For at least"), m_hold);
+    m_quiet->setToolTip(tr("How long after recovery this rule stays silent for the same queue"));
+    form->addRow(tr("Coo&ldown"), m_quiet);
     addProblem(form, Fault::Times);
     m_hasHours->setObjectName("alertHasHours"_L1);
-    m_hasHours->setToolTip(tr("An alert is listed then, and told when they are over if it still lasts"));
+    m_hasHours->setToolTip(
+        tr("During quiet hours, alerts are only listed. Those still firing afterwards notify you then."));
     for (auto *time : {m_from, m_to})
         time->setDisplayFormat(u"HH:mm"_s); // seconds are not kept
     m_from->setObjectName("alertFrom"_L1);
-    m_from->setAccessibleName(tr("Quiet from"));
+    m_from->setAccessibleName(tr("Start of quiet hours"));
     m_to->setObjectName("alertTo"_L1);
-    m_to->setAccessibleName(tr("Quiet until"));
+    m_to->setAccessibleName(tr("End of quiet hours"));
     form->addRow(QString(),
                  inARow({m_hasHours, m_from, new QLabel(tr("to", "from one time to another"), this), m_to}, this));
     addProblem(form, Fault::QuietHours);
@@ -226,27 +226,26 @@ void AlertRuleForm::buildTimes(QFormLayout *form)
 void AlertRuleForm::buildTold(QFormLayout *form)
 {
     m_notify->setObjectName("alertNotify"_L1);
-    form->addRow(tr("Then"), m_notify);
+    form->addRow(tr("Actions"), m_notify);
     m_runs->setObjectName("alertRuns"_L1);
     form->addRow(QString(), m_runs);
     m_program->setObjectName("alertProgram"_L1);
     m_program->setMaxLength(int(alertrules::longestPlace));
-    form->addRow(tr("Progra&m"), m_program);
+    form->addRow(tr("&Program"), m_program);
     m_arguments->setObjectName("alertArguments"_L1);
     m_arguments->setTabChangesFocus(true);
-    m_arguments->setPlaceholderText(tr("One argument on each line, for example queue={queue}"));
-    m_arguments->setToolTip(
-        tr("Replaced are {queue}, {group}, {connection}, {rule}, {value} and {limit}. There is no shell: "
-           "each line is one argument as it stands."));
+    m_arguments->setPlaceholderText(tr("One argument per line, for example queue={queue}"));
+    m_arguments->setToolTip(tr("Placeholders: {queue}, {group}, {connection}, {rule}, {value} and {limit}. No shell is "
+                               "used: each line is passed literally as one argument."));
     m_arguments->setFixedHeight(m_arguments->fontMetrics().lineSpacing() * 3 + 16);
-    form->addRow(tr("Arg&uments"), m_arguments);
+    form->addRow(tr("&Arguments"), m_arguments);
     addProblem(form, Fault::Command);
     m_posts->setObjectName("alertPosts"_L1);
     form->addRow(QString(), m_posts);
     m_url->setObjectName("alertUrl"_L1);
     m_url->setMaxLength(int(alertrules::longestPlace));
     m_url->setPlaceholderText(u"https://"_s);
-    form->addRow(tr("A&ddress"), m_url);
+    form->addRow(tr("&URL"), m_url);
     addProblem(form, Fault::Webhook);
     connect(m_notify, &QCheckBox::toggled, this, &AlertRuleForm::note);
     connect(m_runs, &QCheckBox::toggled, this, &AlertRuleForm::note);
@@ -283,11 +282,11 @@ void AlertRuleForm::setRule(const AlertRule &rule)
     m_rule = rule;
     m_name->setText(rule.name);
     m_connection->clear();
-    m_connection->addItem(tr("Every connection"), QString());
+    m_connection->addItem(tr("All connections"), QString());
     for (const auto &profile : m_workspace.profiles().profiles())
         m_connection->addItem(profile.name, profile.id);
     if (!rule.connection.isEmpty() && m_connection->findData(rule.connection) < 0)
-        m_connection->addItem(tr("(a connection that was removed)"), rule.connection);
+        m_connection->addItem(tr("(removed connection)"), rule.connection);
     m_connection->setCurrentIndex(m_connection->findData(rule.connection));
     m_queue->setEditText(rule.queue);
     m_group->setEditText(rule.group);
@@ -382,8 +381,8 @@ void AlertRuleForm::reflect()
     const auto rule = this->rule();
     QString sentence = alerttexts::sentence(rule, connectionName());
     if (waitsForAReader(rule, m_workspace))
-        sentence
-            += u' ' + tr("Where reading is audited or counts as a delivery, this is only seen when you read the list.");
+        sentence += u' '
+            + tr("If reading is audited or counts as a delivery, this is detected only when you load the messages.");
     m_sentence->setText(sentence);
     const bool limited = alertrules::hasLimit(rule.kind);
     const bool ofAge = rule.kind == AlertKind::Oldest;

@@ -63,9 +63,9 @@ AlertRulesDialog::AlertRulesDialog(AlertWatch &watch, QWidget *parent, Autostart
     , m_area(new QScrollArea(this))
     , m_form(new AlertRuleForm(watch.workspace(), this))
     , m_empty(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_atLogin(new CheckBox(tr("Start in the tray at log&in"), this))
+    , m_atLogin(new CheckBox(tr("Start in the system tray at log&in"), this))
     , m_notAtLogin(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_try(new QPushButton(tr("&Try it"), this))
+    , m_try(new QPushButton(tr("&Test rule"), this))
 {
     setObjectName("alertRulesDialog"_L1);
     setAttribute(Qt::WA_DeleteOnClose);
@@ -124,23 +124,20 @@ void AlertRulesDialog::buildLayout()
     m_banner->setObjectName("alertRulesBanner"_L1);
     m_empty->setObjectName("alertRulesEmpty"_L1);
     m_empty->setText(
-        tr("There is no rule yet, so nobody is alerted. Begin a new one, or add those that are suggested: "
-           "more than 100 dead letters in a queue for two minutes, an error that is new, and a letter that "
-           "dies again after it was sent back."));
+        tr("No rules yet, so no alerts will fire. Create a rule or add the suggested ones: more than 100 dead letters "
+           "in a queue for two minutes, a new failure cause, and a redriven message that fails again."));
     m_area->setWidget(m_form);
     m_area->setWidgetResizable(true);
     m_area->setFrameShape(QFrame::NoFrame);
     m_try->setObjectName("alertTry"_L1);
-    m_try->setToolTip(
-        tr("Shows a message, starts the program and tells the webhook as the rule says, marked as a test"));
+    m_try->setToolTip(tr("Trigger the rule's notification, program and webhook, marked as a test"));
     m_atLogin->setObjectName("alertAtLogin"_L1);
     m_atLogin->setChecked(m_autostart.isOn());
     m_atLogin->setEnabled(Autostart::isSupported());
-    m_atLogin->setToolTip(tr("Then the connections that a rule names are watched without a window"));
-    m_notAtLogin->setText(Autostart::isSupported()
-                              ? QString()
-                              : tr("Not on this system: add the program to what starts at login in "
-                                   "the system's settings, with the option --tray."));
+    m_atLogin->setToolTip(tr("Monitor the connections named in rules without opening a window"));
+    m_notAtLogin->setText(Autostart::isSupported() ? QString()
+                                                   : tr("Not available on this system. Add Dead Letter Office with the "
+                                                        "--tray option to the login items in the system settings."));
     m_notAtLogin->setVisible(!m_notAtLogin->fullText().isEmpty());
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Save | QDialogButtonBox::Cancel, this);
     m_save = buttons->button(QDialogButtonBox::Save);
@@ -170,7 +167,7 @@ void AlertRulesDialog::buildLayout()
 
 QString AlertRulesDialog::nameOf(const AlertRule &rule) const
 {
-    const auto name = rule.name.trimmed().isEmpty() ? tr("(no name)") : visible(rule.name);
+    const auto name = rule.name.trimmed().isEmpty() ? tr("(unnamed)") : visible(rule.name);
     return alertrules::faults(rule).empty() ? name : u"⚠ "_s + name;
 }
 
@@ -225,7 +222,7 @@ void AlertRulesDialog::reflect()
     const bool fine
         = std::ranges::all_of(m_rules, [](const AlertRule &rule) { return alertrules::faults(rule).empty(); });
     m_save->setEnabled(fine);
-    m_save->setToolTip(fine ? QString() : tr("A rule marked with ⚠ cannot be used as it is"));
+    m_save->setToolTip(fine ? QString() : tr("Correct the rules marked ⚠ before saving"));
 }
 
 void AlertRulesDialog::addRule(AlertRule rule)
@@ -274,8 +271,8 @@ void AlertRulesDialog::tryOut()
     m_tried = rule.id;
     const bool silent = !rule.notify && !rule.command.enabled && !rule.webhook.enabled;
     m_banner->show(Banner::Kind::Info,
-                   silent ? sentences::Message{tr("Nobody is told by this rule; its alerts are listed only."), {}}
-                          : sentences::Message{tr("Told as a test."), {}});
+                   silent ? sentences::Message{tr("This rule has no actions. Its alerts are only listed."), {}}
+                          : sentences::Message{tr("Test alert triggered."), {}});
     m_watch.tryOut(rule);
 }
 
@@ -284,7 +281,7 @@ void AlertRulesDialog::noteTried(const AlertRecord &alert, const QString &code, 
     if (m_tried.isEmpty() || alert.rule != m_tried)
         return;
     if (code.isEmpty())
-        m_banner->show(Banner::Kind::Success, {tr("Told as a test, and it went well."), {}});
+        m_banner->show(Banner::Kind::Success, {tr("Test succeeded."), {}});
     else
         m_banner->show(Banner::Kind::Error, alerttexts::failure(alert, code, detail));
 }
@@ -296,8 +293,8 @@ bool AlertRulesDialog::setAutostart()
     const auto done = m_atLogin->isChecked() ? m_autostart.switchOn(Autostart::thisProgram()) : m_autostart.switchOff();
     if (!done)
         m_banner->show(Banner::Kind::Error,
-                       {tr("What starts at login was not changed: %1").arg(visible(done.error().serverText)),
-                        tr("Look after the permissions of %1.").arg(visible(m_autostart.file()))});
+                       {tr("Could not change the autostart setting: %1").arg(visible(done.error().serverText)),
+                        tr("Check the permissions of %1.").arg(visible(m_autostart.file()))});
     return done.has_value();
 }
 

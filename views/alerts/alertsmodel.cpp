@@ -131,13 +131,13 @@ QVariant AlertsModel::headerData(int section, Qt::Orientation orientation, int r
         return {};
     switch (section) {
     case When:
-        return tr("When");
+        return tr("Time");
     case Connection:
         return tr("Connection");
     case Queue:
         return tr("Queue");
     case What:
-        return tr("What");
+        return tr("Details");
     case Rule:
         return tr("Rule");
     case State:

@@ -48,10 +48,10 @@ AlertsPane::AlertsPane(AlertWatch &watch, QWidget *parent)
     , m_banner(new Banner(this))
     , m_table(new QTableView(this))
     , m_stack(new QStackedLayout)
-    , m_acknowledge(add("alertsAcknowledge", tr("&Acknowledge…"), tr("Say that you have seen it, with a note (Enter)")))
-    , m_letters(add("alertsLetters", tr("Show &letters"), tr("Show the dead letters of this queue")))
-    , m_chart(add("alertsChart", tr("Show in &chart"), tr("Show how the depth of this queue went")))
-    , m_rules(add("alertsRules", tr("Alert &rules…"), tr("Say when you want to be alerted, and how")))
+    , m_acknowledge(add("alertsAcknowledge", tr("&Acknowledge…"), tr("Acknowledge with an optional note (Enter)")))
+    , m_letters(add("alertsLetters", tr("Show messa&ges"), tr("Show this queue's dead letters")))
+    , m_chart(add("alertsChart", tr("Show in &chart"), tr("Show this queue's DLQ depth over time")))
+    , m_rules(add("alertsRules", tr("Alert r&ules…"), tr("Configure alert conditions and actions")))
 {
     setObjectName("alertsPane"_L1);
     m_banner->setObjectName("alertsBanner"_L1);
@@ -144,10 +144,9 @@ QWidget *AlertsPane::buildEmptyState()
 {
     auto *page = new QWidget(this);
     page->setObjectName("alertsEmpty"_L1);
-    auto *words
-        = new PlainLabel(tr("No alert so far. When a queue grows too deep, dies of a new error, or something dies "
-                            "again that you sent back, it is listed here. A rule says when that is."),
-                         PlainLabel::Fit::Wrap, page);
+    auto *words = new PlainLabel(tr("No alerts. Rules can alert you to a high DLQ depth, a new failure cause or a "
+                                    "redriven message that fails again."),
+                                 PlainLabel::Fit::Wrap, page);
     auto *button = buttonOf(m_rules, page);
     button->setObjectName("alertsEmptyRules"_L1);
     auto *column = new QVBoxLayout(page);

@@ -46,9 +46,9 @@ QString subject(const AlertRule &rule)
     const auto queue = visible(rule.queue);
     const auto group = visible(rule.group);
     if (rule.queue.isEmpty())
-        return rule.group.isEmpty() ? Tr::tr("any queue") : Tr::tr("group “%1” of any queue").arg(group);
+        return rule.group.isEmpty() ? Tr::tr("any queue") : Tr::tr("consumer group “%1” of any queue").arg(group);
     return rule.group.isEmpty() ? Tr::tr("“%1”", "name of a queue").arg(queue)
-                                : Tr::tr("group “%1” of “%2”", "group, queue").arg(group, queue);
+                                : Tr::tr("consumer group “%1” of “%2”", "group, queue").arg(group, queue);
 }
 
 } // namespace
@@ -65,12 +65,12 @@ QString duration(qint64 seconds)
     constexpr qint64 hour = 60 * minute;
     constexpr qint64 day = 24 * hour;
     if (seconds >= 2 * day && seconds % day == 0)
-        return Tr::tr("%n day(s)", nullptr, counted(seconds / day));
+        return Tr::tr("%Ln day(s)", nullptr, counted(seconds / day));
     if (seconds >= hour && (seconds % hour == 0 || seconds >= 10 * hour))
-        return Tr::tr("%n hour(s)", nullptr, counted(seconds / hour));
+        return Tr::tr("%Ln hour(s)", nullptr, counted(seconds / hour));
     if (seconds >= minute && (seconds % minute == 0 || seconds >= 10 * minute))
-        return Tr::tr("%n minute(s)", nullptr, counted(seconds / minute));
-    return Tr::tr("%n second(s)", nullptr, counted(seconds));
+        return Tr::tr("%Ln minute(s)", nullptr, counted(seconds / minute));
+    return Tr::tr("%Ln second(s)", nullptr, counted(seconds));
 }
 
 QString what(const AlertRecord &alert)
@@ -78,20 +78,20 @@ QString what(const AlertRecord &alert)
     const auto detail = visible(alert.detail.left(longestDetail));
     switch (alert.kind) {
     case AlertKind::Depth:
-        return Tr::tr("%1 dead letters, more than %2").arg(number(alert.value), number(alert.limit));
+        return Tr::tr("DLQ depth %1 exceeds %2").arg(number(alert.value), number(alert.limit));
     case AlertKind::Arrivals:
-        return Tr::tr("%1 dead letters a minute, more than %2").arg(number(alert.value), number(alert.limit));
+        return Tr::tr("Arrival rate %1/min exceeds %2/min").arg(number(alert.value), number(alert.limit));
     case AlertKind::Oldest:
-        return Tr::tr("The oldest is there for %1, longer than %2", "durations")
+        return Tr::tr("Oldest message is %1 old (threshold: %2)", "durations")
             .arg(duration(alert.value), duration(alert.limit));
     case AlertKind::NewSignature:
-        return alert.value > 1 ? Tr::tr("%1 new errors, one of them: %2").arg(number(alert.value), detail)
-                               : Tr::tr("New error: %1").arg(detail);
+        return alert.value > 1 ? Tr::tr("%1 new failure causes, including: %2").arg(number(alert.value), detail)
+                               : Tr::tr("New failure cause: %1").arg(detail);
     case AlertKind::DiedAgain:
         break;
     }
-    return alert.value > 1 ? Tr::tr("%1 letters that were sent back died again").arg(number(alert.value))
-                           : Tr::tr("A letter that was sent back died again: %1", "id of a letter").arg(detail);
+    return alert.value > 1 ? Tr::tr("%1 redriven messages failed again").arg(number(alert.value))
+                           : Tr::tr("Redriven message failed again: %1", "id of a letter").arg(detail);
 }
 
 QString state(const AlertRecord &alert)
@@ -99,36 +99,38 @@ QString state(const AlertRecord &alert)
     const bool ended = alert.endedAt.has_value();
     if (alert.acknowledgedAt) {
         const auto who = alert.acknowledgedBy.isEmpty() ? Tr::tr("you") : visible(alert.acknowledgedBy);
-        const auto seen = ended ? Tr::tr("acknowledged by %1, ended").arg(who) : Tr::tr("acknowledged by %1").arg(who);
+        const auto seen
+            = ended ? Tr::tr("Recovered, acknowledged by %1").arg(who) : Tr::tr("Acknowledged by %1").arg(who);
         return alert.note.isEmpty() ? seen
                                     : Tr::tr("%1: %2", "state, note").arg(seen, visible(alert.note.simplified()));
     }
-    return ended ? Tr::tr("ended %1", "when").arg(clockTime(*alert.endedAt)) : Tr::tr("now", "an alert lasts");
+    return ended ? Tr::tr("Recovered %1", "when").arg(clockTime(*alert.endedAt)) : Tr::tr("Firing", "an alert lasts");
 }
 
 QString sentence(const AlertRule &rule, const QString &connection)
 {
     const auto who = connection.isEmpty()
         ? subject(rule)
-        : Tr::tr("%1 at %2", "queue, connection").arg(subject(rule), visible(connection));
+        : Tr::tr("%1 on %2", "queue, connection").arg(subject(rule), visible(connection));
     const auto limit = number(rule.limit);
     const auto hold = duration(rule.holdFor.count());
     const bool holds = rule.holdFor.count() > 0;
     switch (rule.kind) {
     case AlertKind::Depth:
-        return holds ? Tr::tr("Alert me when %1 has more than %2 dead letters for %3.").arg(who, limit, hold)
-                     : Tr::tr("Alert me when %1 has more than %2 dead letters.").arg(who, limit);
+        return holds ? Tr::tr("Alert when the DLQ depth of %1 exceeds %2 for %3.").arg(who, limit, hold)
+                     : Tr::tr("Alert when the DLQ depth of %1 exceeds %2.").arg(who, limit);
     case AlertKind::Arrivals:
-        return holds ? Tr::tr("Alert me when %1 gets more than %2 dead letters a minute for %3.").arg(who, limit, hold)
-                     : Tr::tr("Alert me when %1 gets more than %2 dead letters a minute.").arg(who, limit);
+        return holds
+            ? Tr::tr("Alert when the DLQ arrival rate of %1 exceeds %2 per minute for %3.").arg(who, limit, hold)
+            : Tr::tr("Alert when the DLQ arrival rate of %1 exceeds %2 per minute.").arg(who, limit);
     case AlertKind::Oldest:
-        return Tr::tr("Alert me when a dead letter lies in %1 for longer than %2.").arg(who, duration(rule.limit));
+        return Tr::tr("Alert when a dead letter in %1 is older than %2.").arg(who, duration(rule.limit));
     case AlertKind::NewSignature:
-        return Tr::tr("Alert me when letters of %1 die of an error that was not seen before.").arg(who);
+        return Tr::tr("Alert when a new failure cause appears in %1.").arg(who);
     case AlertKind::DiedAgain:
         break;
     }
-    return Tr::tr("Alert me when a letter of %1 dies again that was sent back from here.").arg(who);
+    return Tr::tr("Alert when a message redriven from here fails again in %1.").arg(who);
 }
 
 QString usualName(const AlertRule &rule)
@@ -141,11 +143,11 @@ QString usualName(const AlertRule &rule)
     case AlertKind::Oldest:
         return Tr::tr("Older than %1").arg(duration(rule.limit));
     case AlertKind::NewSignature:
-        return Tr::tr("New error");
+        return Tr::tr("New failure cause");
     case AlertKind::DiedAgain:
         break;
     }
-    return Tr::tr("Died again");
+    return Tr::tr("Failed again");
 }
 
 sentences::Message notification(const AlertRecord &alert, bool test)
@@ -153,7 +155,7 @@ sentences::Message notification(const AlertRecord &alert, bool test)
     const auto queue = place(alert.queue, alert.group);
     const auto where = alert.connectionName.isEmpty()
         ? queue
-        : Tr::tr("%1 at %2", "queue, connection").arg(queue, visible(alert.connectionName));
+        : Tr::tr("%1 on %2", "queue, connection").arg(queue, visible(alert.connectionName));
     const auto title = Tr::tr("%1: %2", "name of a rule, what it is about").arg(visible(alert.ruleName), where);
     return {test ? Tr::tr("Test: %1").arg(title) : title, what(alert)};
 }

@@ -25,10 +25,10 @@ FindBar::FindBar(Finder *finder, QWidget *parent)
     , m_finder(finder)
     , m_find(new QLineEdit(this))
     , m_replace(new QLineEdit(this))
-    , m_case(addSwitch(u"Aa"_s, u"findCase"_s, tr("Match upper and lower case")))
+    , m_case(addSwitch(u"Aa"_s, u"findCase"_s, tr("Case sensitive")))
     , m_word(addSwitch(u"W"_s, u"findWord"_s, tr("Whole words only")))
     , m_expression(addSwitch(u".*"_s, u"findExpression"_s,
-                             tr("Regular expression; in the replacement \\1 to \\9 are its groups")))
+                             tr("Regular expression (use \\1 to \\9 for capture groups in the replacement)")))
     , m_count(new PlainLabel(PlainLabel::Fit::Elide, this))
     , m_previous(addButton(u"↑"_s, u"findPrevious"_s, tr("Previous match (Shift+F3)")))
     , m_next(addButton(u"↓"_s, u"findNext"_s, tr("Next match (F3)")))
@@ -74,7 +74,7 @@ QToolButton *FindBar::addButton(const QString &text, const QString &name, const 
 void FindBar::build()
 {
     m_find->setObjectName("findText"_L1);
-    m_find->setAccessibleName(tr("Find in the text"));
+    m_find->setAccessibleName(tr("Find in text"));
     m_find->setPlaceholderText(tr("Find"));
     m_find->setClearButtonEnabled(true);
     m_replace->setObjectName("replaceText"_L1);
@@ -147,19 +147,19 @@ QString FindBar::trouble() const
 {
     const auto &found = m_finder->found();
     if (found.error)
-        return tr("This is no regular expression: at character %1, %2.")
+        return tr("Invalid regular expression at position %1: %2.")
             .arg(found.error->offset + 1)
             .arg(found.error->reason);
     switch (found.stop) {
     case textsearch::Stop::TooMany:
-        return tr("There are more matches than are counted.");
+        return tr("Too many matches to count.");
     case textsearch::Stop::TooSlow:
-        return tr("The search was given up because this expression takes too long here. There may be more matches.");
+        return tr("Search stopped: the expression takes too long. There may be more matches.");
     case textsearch::Stop::AtTheEnd:
     case textsearch::Stop::Cancelled:
         break;
     }
-    return m_finder->hasWrapped() ? tr("Went on from the other end of the text.") : m_replacedText;
+    return m_finder->hasWrapped() ? tr("Search wrapped around.") : m_replacedText;
 }
 
 void FindBar::showState()
@@ -172,9 +172,9 @@ void FindBar::showState()
     if (m_finder->query().text.isEmpty() || found.error)
         count.clear();
     else if (m_finder->isSearching())
-        count = tr("searching…");
+        count = tr("Searching…");
     else if (found.matches.empty())
-        count = tr("no match");
+        count = tr("No matches");
     else if (const auto current = m_finder->current(); current > 0)
         count = tr("%1 of %2", "number of the match, and how many there are").arg(locale.toString(current), total);
     else
@@ -192,7 +192,7 @@ void FindBar::showState()
 void FindBar::updateReplace()
 {
     const bool can = !m_readOnly && !m_finder->found().matches.empty();
-    const auto why = m_readOnly ? tr("This text cannot be edited") : QString();
+    const auto why = m_readOnly ? tr("The text is read-only") : QString();
     for (auto *button : {m_replaceOne, m_replaceAll}) {
         button->setEnabled(can);
         button->setToolTip(why);
@@ -203,11 +203,11 @@ void FindBar::updateReplace()
 void FindBar::showReplaced(qsizetype matches, textsearch::Stop stop)
 {
     if (stop == textsearch::Stop::AtTheEnd)
-        m_replacedText = tr("%n matches were replaced.", nullptr, int(matches));
+        m_replacedText = tr("%Ln match(es) replaced.", nullptr, int(matches));
     else if (stop == textsearch::Stop::TooMany)
-        m_replacedText = tr("Nothing was replaced: there are too many matches to do it in one step.");
+        m_replacedText = tr("Nothing replaced: too many matches for one operation.");
     else
-        m_replacedText = tr("Nothing was replaced: the expression takes too long here.");
+        m_replacedText = tr("Nothing replaced: the expression takes too long.");
     showState();
 }
 

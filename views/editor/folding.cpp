@@ -120,10 +120,10 @@ QString Folding::marker(const QTextBlock &block) const
     auto tail = last.length() <= maxLine ? last.text().trimmed() : QString();
     const bool closes = tail.startsWith(u'}') || tail.startsWith(u']');
     if (!closes)
-        return tr("… %n lines", "folded away", lines);
+        return tr("… %Ln line(s)", "folded away", lines);
     if (tail.size() > maxTail)
         tail = tail.first(maxTail) + u'…';
-    return tr("… %n lines %1", "folded away; and the closing bracket", lines - 1).arg(tail);
+    return tr("… %Ln line(s) %1", "folded away; and the closing bracket", lines - 1).arg(tail);
 }
 
 bool Folding::fold(const QTextBlock &block)

@@ -29,7 +29,7 @@ GoToBar::GoToBar(TextEditor *editor, QWidget *parent)
 {
     setObjectName("goToBar"_L1);
     m_where->setObjectName("goToText"_L1);
-    m_where->setAccessibleName(tr("Go to a line, or to a JSON Pointer"));
+    m_where->setAccessibleName(tr("Go to line or JSON Pointer"));
     m_where->setPlaceholderText(tr("Go to: 12, 12:5 or /items/0"));
     m_close->setObjectName("goToClose"_L1);
     m_close->setText(u"✕"_s);
@@ -79,7 +79,7 @@ void GoToBar::go()
     else if (goToLine(text.trimmed()))
         Q_EMIT closeRequested();
     else
-        say(tr("Write a line (12), a line and a column (12:5), or a JSON Pointer that begins with /."));
+        say(tr("Enter a line (12), a line and column (12:5) or a JSON Pointer starting with /."));
 }
 
 bool GoToBar::goToLine(const QString &text)
@@ -100,19 +100,19 @@ bool GoToBar::goToLine(const QString &text)
 void GoToBar::goToPointer(const QString &pointer)
 {
     if (!jsonpointer::parse(pointer)) {
-        say(tr("This is no JSON Pointer: behind ~ must come 0 (for ~) or 1 (for /)."));
+        say(tr("Invalid JSON Pointer: ~ must be followed by 0 (for ~) or 1 (for /)."));
         return;
     }
     const auto text = m_editor->snapshot();
     if (!text) {
-        say(tr("The text is still being read. Try again in a moment."));
+        say(tr("The text is still loading. Try again in a moment."));
         return;
     }
     if (text->size() <= TextEditor::syncLimit) {
         take(jsonpointer::find(*text, pointer));
         return;
     }
-    say(tr("Looking…"));
+    say(tr("Searching…"));
     const auto generation = ++m_generation;
     QtConcurrent::run([text = *text, pointer] {
         return jsonpointer::find(text, pointer);
@@ -125,7 +125,7 @@ void GoToBar::goToPointer(const QString &pointer)
 void GoToBar::take(const std::vector<JsonRange> &places)
 {
     if (places.empty()) {
-        say(tr("No value has this pointer."));
+        say(tr("No value at this pointer."));
         return;
     }
     if (places.size() == 1) {
@@ -139,7 +139,7 @@ void GoToBar::take(const std::vector<JsonRange> &places)
     if (next == places.end())
         next = places.begin();
     m_editor->select(next->from, 0);
-    say(tr("%1 of %2 values with this pointer: a name is given more than once. Enter goes to the next.")
+    say(tr("Value %1 of %2 at this pointer (duplicate key). Press Enter for the next one.")
             .arg(next - places.begin() + 1)
             .arg(places.size()));
 }

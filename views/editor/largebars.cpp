@@ -57,7 +57,7 @@ LargeFindBar::LargeFindBar(LargeFinder *finder, QWidget *parent)
     : QWidget(parent)
     , m_finder(finder)
     , m_find(new QLineEdit(this))
-    , m_case(button(this, u"Aa"_s, u"largeFindCase"_s, tr("Match upper and lower case")))
+    , m_case(button(this, u"Aa"_s, u"largeFindCase"_s, tr("Case sensitive")))
     , m_count(new PlainLabel(PlainLabel::Fit::Elide, this))
     , m_previous(button(this, u"↑"_s, u"largeFindPrevious"_s, tr("Previous match (Shift+F3)")))
     , m_next(button(this, u"↓"_s, u"largeFindNext"_s, tr("Next match (F3)")))
@@ -65,7 +65,7 @@ LargeFindBar::LargeFindBar(LargeFinder *finder, QWidget *parent)
 {
     setObjectName("largeFindBar"_L1);
     m_find->setObjectName("largeFindText"_L1);
-    m_find->setAccessibleName(tr("Find in the text"));
+    m_find->setAccessibleName(tr("Find in text"));
     m_find->setPlaceholderText(tr("Find"));
     m_find->setClearButtonEnabled(true);
     m_case->setCheckable(true);
@@ -108,18 +108,18 @@ void LargeFindBar::showState()
     const auto total = locale.toString(qlonglong(found.matches.size())) + (found.all ? QString() : u"+"_s);
     QString count;
     if (m_finder->isSearching())
-        count = tr("searching…");
+        count = tr("Searching…");
     else if (m_finder->query().isEmpty())
         count.clear();
     else if (found.matches.empty())
-        count = tr("no match");
+        count = tr("No matches");
     else if (const auto current = m_finder->current(); current > 0)
         count = tr("%1 of %2", "number of the match, and how many there are").arg(locale.toString(current), total);
     else
         count = tr("%1 found", "a number of matches").arg(total);
     m_count->setText(count);
-    const auto message = !found.all && !m_finder->isSearching() ? tr("There are more matches than are counted.")
-        : m_finder->hasWrapped()                                ? tr("Went on from the other end of the text.")
+    const auto message = !found.all && !m_finder->isSearching() ? tr("Too many matches to count.")
+        : m_finder->hasWrapped()                                ? tr("Search wrapped around.")
                                                                 : QString();
     m_message->setText(message);
     m_message->setVisible(!message.isEmpty());
@@ -147,8 +147,8 @@ LargeGoToBar::LargeGoToBar(LargeTextView *view, QWidget *parent)
 {
     setObjectName("largeGoToBar"_L1);
     m_where->setObjectName("largeGoToText"_L1);
-    m_where->setAccessibleName(tr("Go to a line, or to a byte"));
-    m_where->setPlaceholderText(tr("Go to: line 12, or byte @4096"));
+    m_where->setAccessibleName(tr("Go to line or byte"));
+    m_where->setPlaceholderText(tr("Go to: 12 (line) or @4096 (byte)"));
     m_message->setObjectName("largeGoToMessage"_L1);
     auto *close = button(this, u"✕"_s, u"largeGoToClose"_s, tr("Close (Esc)"));
     build(this, {m_where, close}, m_message);
@@ -182,13 +182,13 @@ void LargeGoToBar::go()
     bool ok = false;
     const auto number = qsizetype((isByte ? text.sliced(1) : text).toLongLong(&ok));
     if (!ok || number < (isByte ? 0 : 1))
-        return say(tr("Write a line (12), or the number of a byte behind an @ (@4096)."));
+        return say(tr("Enter a line (12) or a byte offset (@4096)."));
     if (isByte) {
         m_view->goTo(number);
         Q_EMIT closeRequested();
         return;
     }
-    say(tr("Looking…"));
+    say(tr("Searching…"));
     QtConcurrent::run([buffer = m_view->buffer().withoutHistory(), number] {
         return bytesearch::startOfLine(buffer, number);
     }).then(this, [this, generation = ++m_generation](std::optional<qsizetype> start) {
@@ -200,7 +200,7 @@ void LargeGoToBar::go()
 void LargeGoToBar::take(std::optional<qsizetype> start)
 {
     if (!start)
-        return say(tr("There are not so many lines."));
+        return say(tr("The line number is out of range."));
     m_view->goTo(*start);
     Q_EMIT closeRequested();
 }

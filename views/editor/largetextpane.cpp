@@ -49,18 +49,18 @@ LargeTextPane::LargeTextPane(QWidget *parent)
 
     add("largeFind", tr("&Find…"), {Qt::CTRL | Qt::Key_F}, [this] { openFind(); });
     add("largeFindAgain", tr("Find &next"), {Qt::Key_F3}, [this] { findAgain(false); });
-    add("largeFindBack", tr("Find &previous"), {Qt::SHIFT | Qt::Key_F3}, [this] { findAgain(true); });
+    add("largeFindBack", tr("Find pre&vious"), {Qt::SHIFT | Qt::Key_F3}, [this] { findAgain(true); });
     add("largeGoTo", tr("&Go to line or byte…"), {Qt::CTRL | Qt::Key_G}, [this] {
         m_findBar->hide();
         m_finder->end();
         m_goToBar->open();
     });
     // The second and third key are what a keyboard sends with Shift.
-    add("largeLarger", tr("&Larger text"),
+    add("largeLarger", tr("&Increase font size"),
         {Qt::CTRL | Qt::Key_Plus, Qt::CTRL | Qt::Key_Equal, Qt::CTRL | Qt::SHIFT | Qt::Key_Plus},
         [this] { m_view->zoomBy(1); });
-    add("largeSmaller", tr("&Smaller text"), {Qt::CTRL | Qt::Key_Minus}, [this] { m_view->zoomBy(-1); });
-    add("largeNormal", tr("Normal text si&ze"), {Qt::CTRL | Qt::Key_0}, [this] { m_view->resetZoom(); });
+    add("largeSmaller", tr("Decrease font &size"), {Qt::CTRL | Qt::Key_Minus}, [this] { m_view->zoomBy(-1); });
+    add("largeNormal", tr("Reset font si&ze"), {Qt::CTRL | Qt::Key_0}, [this] { m_view->resetZoom(); });
 }
 
 template <typename Act>

@@ -175,7 +175,7 @@ void LargeTextView::typeText(const QString &text, Change change)
     if (!m_editable || text.isEmpty())
         return;
     if (!text.isValidUtf16()) {
-        Q_EMIT refused(tr("Not put in: the text has half a character, which cannot be written in UTF-8."));
+        Q_EMIT refused(tr("Not inserted: the text contains an unpaired surrogate, which cannot be encoded in UTF-8."));
         return;
     }
     // A word at a time can be undone.
@@ -210,13 +210,13 @@ bool LargeTextView::copy()
 {
     const auto selected = selection();
     if (selected.size > maxCopied)
-        Q_EMIT refused(tr("That is too much for the clipboard. Select 8 MiB or less."));
+        Q_EMIT refused(tr("The selection is too large to copy. Select 8 MiB or less."));
     if (selected.size == 0 || selected.size > maxCopied)
         return false;
     const auto bytes = selectedBytes();
     QGuiApplication::clipboard()->setText(textOf(bytes));
     if (utf8::firstInvalid(bytes) >= 0)
-        Q_EMIT refused(tr("Some of these bytes are not text: they are not on the clipboard. Hex copies all bytes."));
+        Q_EMIT refused(tr("Bytes that are not valid UTF-8 were not copied. Use the Hex view to copy all bytes."));
     return true;
 }
 

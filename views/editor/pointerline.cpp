@@ -26,7 +26,7 @@ PointerLine::PointerLine(TextEditor *editor, QWidget *parent)
     m_pointer->setObjectName("payloadPointer"_L1);
     m_copy->setObjectName("payloadCopyPointer"_L1);
     m_copy->setText(tr("Copy pointer"));
-    m_copy->setToolTip(tr("Copy the JSON Pointer of the place where the cursor is"));
+    m_copy->setToolTip(tr("Copy the JSON Pointer at the cursor"));
     m_copy->setAutoRaise(true);
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
@@ -59,9 +59,9 @@ void PointerLine::update()
         return;
     const auto *place = m_editor->place();
     const auto &pointer = place->pointer();
-    auto text = pointer.isEmpty() ? tr("the whole value", "where the JSON Pointer is empty") : visible(pointer);
+    auto text = pointer.isEmpty() ? tr("(root)", "where the JSON Pointer is empty") : visible(pointer);
     if (place->copies() > 1)
-        text = tr("%1 (%2 values have this pointer)", "a JSON Pointer; a name is given twice")
+        text = tr("%1 (%2 values share this pointer)", "a JSON Pointer; a name is given twice")
                    .arg(text)
                    .arg(place->copies());
     m_pointer->setText(text);

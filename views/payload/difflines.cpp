@@ -4,7 +4,6 @@
 #include "views/payload/difflines.h"
 
 #include <QCoreApplication>
-#include <QLocale>
 
 #include <algorithm>
 #include <iterator>
@@ -25,8 +24,7 @@ using CellKind = DiffCell::Kind;
 
 QString skippedText(qsizetype count)
 {
-    const auto shown = QLocale().toString(count);
-    return Tr::tr("⋯ %1 unchanged lines left out", nullptr, int(std::min(count, qsizetype(1'000'000)))).arg(shown);
+    return Tr::tr("⋯ %Ln unchanged line(s) hidden", nullptr, int(count));
 }
 
 //! Characters that would break a line in a text view, or be left out; as many as before, so that places stay.

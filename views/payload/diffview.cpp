@@ -104,7 +104,7 @@ void DiffView::buildColumns()
 {
     m_columns->setChildrenCollapsible(false);
     const std::array names{u"diffBefore"_s, u"diffAfter"_s, u"diffStored"_s};
-    const std::array spoken{tr("Before"), tr("After: what is sent"), tr("What will be stored")};
+    const std::array spoken{tr("Before"), tr("After (to be sent)"), tr("As stored by the broker")};
     for (size_t i = 0; i < m_sides.size(); ++i) {
         auto *side = new QWidget(m_columns);
         auto *rows = new QVBoxLayout(side);
@@ -124,11 +124,11 @@ void DiffView::buildColumns()
     joinScrollBars();
     m_text = new DiffColumn(m_pages);
     m_text->setObjectName("diffText"_L1);
-    m_text->setAccessibleName(tr("Changes, before and after"));
+    m_text->setAccessibleName(tr("Inline diff"));
     connect(m_text, &QPlainTextEdit::cursorPositionChanged, this, &DiffView::updateSummary);
     m_pages->addWidget(m_columns);
     m_pages->addWidget(m_text);
-    const auto signs = tr("− removed   + added   ~ white space only   → stored otherwise   × not stored here");
+    const auto signs = tr("− removed   + added   ~ whitespace only   → stored differently   × not stored here");
     for (auto *shown : {m_sides[0], m_sides[1], m_sides[2], m_text}) {
         shown->setToolTip(signs);
         shown->setAccessibleDescription(signs);
@@ -193,7 +193,7 @@ void DiffView::showOutcome(const Outcome &outcome)
     m_isComparing = false;
     m_diff = outcome.diff;
     const bool third = m_diff.hasStored;
-    m_headings.back()->setText(tr("What %1 will store").arg(m_broker));
+    m_headings.back()->setText(tr("As stored by %1").arg(m_broker));
     m_sides.back()->parentWidget()->setVisible(third);
     m_sides[1]->setVerticalScrollBarPolicy(third ? Qt::ScrollBarAlwaysOff : Qt::ScrollBarAsNeeded);
     m_sides.back()->setVerticalScrollBarPolicy(Qt::ScrollBarAsNeeded);
@@ -288,20 +288,20 @@ QString DiffView::summary(const std::vector<int> &stops, int current) const
         return tr("Comparing…");
     const auto places = m_diff.changes + m_diff.spacingChanges;
     if (places == 0)
-        return m_diff.hasStored ? tr("You changed nothing. The broker will store it otherwise.")
-                                : tr("Nothing changed: what is sent is what came.");
+        return m_diff.hasStored ? tr("No edits. The broker will store the payload in a different form.")
+                                : tr("No changes. The payload is sent as received.");
     QStringList parts;
     if (m_diff.gaveUp)
-        parts.append(tr("Too different to compare line by line: all that is between the first and the last difference "
-                        "is shown as removed and added."));
+        parts.append(tr("Too different to compare line by line. Everything from the first to the last difference is "
+                        "shown as removed and added."));
     else if (m_diff.changes == 0)
-        parts.append(tr("Only white space changed, in %n place(s).", nullptr, int(places)));
+        parts.append(tr("%Ln change(s), whitespace only.", nullptr, int(places)));
     else
         parts.append(tr("Change %1 of %2.").arg(QLocale().toString(std::max(current, 1)), QLocale().toString(places)));
     if (m_diff.changes > 0 && m_diff.spacingChanges > 0)
-        parts.append(tr("%n of them in white space only.", nullptr, int(m_diff.spacingChanges)));
+        parts.append(tr("%Ln change(s) in whitespace only.", nullptr, int(m_diff.spacingChanges)));
     if (m_diff.isCut)
-        parts.append(tr("The first %n of them are shown.", nullptr, int(stops.size())));
+        parts.append(tr("Showing the first %Ln change(s).", nullptr, int(stops.size())));
     return parts.join(u' ');
 }
 

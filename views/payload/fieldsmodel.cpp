@@ -14,7 +14,7 @@ QString nameOf(JsonField::Type type)
 {
     switch (type) {
     case JsonField::Type::Text:
-        return FieldsModel::tr("text");
+        return FieldsModel::tr("string");
     case JsonField::Type::Number:
         return FieldsModel::tr("number");
     case JsonField::Type::Boolean:
@@ -24,7 +24,7 @@ QString nameOf(JsonField::Type type)
     case JsonField::Type::EmptyObject:
         return FieldsModel::tr("empty object");
     case JsonField::Type::EmptyArray:
-        return FieldsModel::tr("empty list");
+        return FieldsModel::tr("empty array");
     }
     return {};
 }
@@ -62,7 +62,7 @@ QVariant FieldsModel::data(const QModelIndex &index, int role) const
         return {};
     switch (index.column()) {
     case Pointer:
-        return field.pointer.isEmpty() ? tr("(the whole payload)") : visible(field.pointer);
+        return field.pointer.isEmpty() ? tr("(root)") : visible(field.pointer);
     case Type:
         return nameOf(field.type);
     case Value:

@@ -42,13 +42,13 @@ FieldsView::FieldsView(PayloadEditor *editor, QWidget *parent)
     , m_show(new QAction(tr("&Show in JSON"), this))
 {
     m_filter->setObjectName("fieldsFilter"_L1);
-    m_filter->setAccessibleName(tr("Find fields"));
-    m_filter->setPlaceholderText(tr("Find in pointers and values…"));
+    m_filter->setAccessibleName(tr("Filter fields"));
+    m_filter->setPlaceholderText(tr("Filter by pointer or value"));
     m_filter->setClearButtonEnabled(true);
     fieldlimit::guard(m_filter);
     m_note->setObjectName("fieldsNote"_L1);
     m_table->setObjectName("fieldsTable"_L1);
-    m_table->setAccessibleName(tr("Fields of the payload"));
+    m_table->setAccessibleName(tr("Payload fields"));
     m_table->setModel(m_model);
     m_table->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     m_table->horizontalHeader()->setStretchLastSection(true);
@@ -157,16 +157,16 @@ void FieldsView::updateNote()
     const auto shown = qsizetype(fields.fields.size());
     QString note;
     if (m_reading)
-        note = tr("The fields are being read…");
+        note = tr("Loading fields…");
     else if (m_editor->isSteppedBack())
-        note = tr("The payload is too long for its fields to be listed. JSON and Hex show all of it.");
+        note = tr("The payload is too large to list its fields. Use the JSON or Hex view.");
     else if (fields.error)
-        note = tr("There are no fields to show, as this is not JSON. %1").arg(sentences::jsonError(*fields.error));
+        note = tr("No fields: the payload is not valid JSON. %1").arg(sentences::jsonError(*fields.error));
     else if (shown < fields.matching)
-        note = tr("The first %1 of %2 fields. Find the others by a part of their pointer or value.")
+        note = tr("Showing the first %1 of %2 fields. Filter by pointer or value to find the rest.")
                    .arg(locale.toString(shown), locale.toString(fields.matching));
     else if (shown < fields.total)
-        note = tr("%1 of %2 fields").arg(locale.toString(shown), locale.toString(fields.total));
+        note = tr("%1 of %Ln field(s)", nullptr, int(fields.total)).arg(locale.toString(shown));
     m_note->setText(note);
     m_note->setVisible(!note.isEmpty());
 }
@@ -194,12 +194,12 @@ void FieldsView::change(int row, const QString &json)
     const auto text = json.trimmed();
     const auto valid = jsontext::validate(text.toUtf8());
     if (!valid || !text.isValidUtf16()) {
-        Q_EMIT refused(tr("Not changed: a value must be JSON, with quotes around a text. %1")
+        Q_EMIT refused(tr("Not changed: the value must be valid JSON, with strings in quotes. %1")
                            .arg(valid ? QString() : sentences::jsonError(valid.error())));
         return;
     }
     if (m_editor->isReadOnly() || m_reading || !m_editor->isComposedCurrent() || m_editor->lastTyped() != m_text) {
-        Q_EMIT refused(tr("Not changed: the payload is still being read. Try again in a moment."));
+        Q_EMIT refused(tr("Not changed: the payload is still loading. Try again in a moment."));
         return;
     }
     const auto &field = m_model->field(row);

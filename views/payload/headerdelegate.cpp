@@ -99,7 +99,7 @@ QWidget *HeaderDelegate::createValueEditor(QWidget *parent) const
 {
     auto *editor = new HeaderValueEditor(parent);
     editor->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
-    editor->setAccessibleName(tr("Value of the header"));
+    editor->setAccessibleName(tr("Header value"));
     editor->setTabStopDistance(4 * editor->fontMetrics().horizontalAdvance(u' '));
     connect(editor, &HeaderValueEditor::taken, this, &HeaderDelegate::commit);
     // It grows with what is typed.
@@ -134,7 +134,7 @@ QWidget *HeaderDelegate::createEditor(QWidget *parent, const QStyleOptionViewIte
     } else {
         auto *line = new QLineEdit(parent);
         line->setObjectName("headerNameEditor"_L1);
-        line->setAccessibleName(tr("Name of the header"));
+        line->setAccessibleName(tr("Header name"));
         line->setFrame(false);
         fieldlimit::guard(line);
         editor = line;
@@ -167,10 +167,10 @@ QString HeaderDelegate::whyNotTaken(const QWidget *editor, const QModelIndex &in
     if (index.column() != HeadersModel::Value && fieldlimit::exceeds(typed))
         return fieldlimit::sentence();
     if (!typed.isValidUtf16())
-        return tr("Not changed: the text has half a character (a surrogate without its other half).");
+        return tr("Not changed: the text contains an unpaired Unicode surrogate.");
     if (index.column() == HeadersModel::Value && m_model->isShownAsBytes(index.row())
         && !HeadersModel::bytesOfHex(typed))
-        return tr("Not taken: bytes are pairs of hexadecimal digits, as in 0a ff. Escape leaves them as they were.");
+        return tr("Not changed: enter bytes as pairs of hex digits, such as 0a ff, or press Esc to cancel.");
     return {};
 }
 
@@ -260,14 +260,14 @@ bool HeaderDelegate::helpEvent(QHelpEvent *event, QAbstractItemView *view, const
     constexpr qsizetype longest = 1000;
     QStringList lines{index.data(Qt::DisplayRole).toString().left(longest)};
     if (m_model->isReserved(index.row()))
-        lines.append(tr("The broker itself writes this header, so it is not sent along."));
+        lines.append(tr("This header is set by the broker and is not sent."));
     else if (const auto was = m_model->origin(index.row()); !was)
         lines.append(tr("Added."));
     else if (m_model->isTouched(index.row(), HeadersModel::Column(index.column())))
         lines.append(
             index.column() == HeadersModel::Value
-                ? tr("It was: %1").arg(sentences::headerValue(was->value))
-                : tr("It was: %1")
+                ? tr("Original: %1").arg(sentences::headerValue(was->value))
+                : tr("Original: %1")
                       .arg(sentences::headerName(index.column() == HeadersModel::Name ? was->name : was->type)));
     lines.removeAll(QString());
     QToolTip::showText(event->globalPos(), PlainLabel::literalToolTip(lines.join(u'\n')), view);

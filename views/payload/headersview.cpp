@@ -90,7 +90,7 @@ void HeadersView::buildBar()
     auto *value = addButton(nullptr);
     value->setObjectName("headersValueMenu"_L1);
     value->setText(tr("Value"));
-    value->setToolTip(tr("Null, bytes, and what else can be done with the value of the current header"));
+    value->setToolTip(tr("More actions for the selected header's value"));
     value->setPopupMode(QToolButton::InstantPopup);
     auto *menu = new QMenu(value);
     menu->addActions({m_null, m_bytes, m_copy, m_revertCurrent});
@@ -133,7 +133,7 @@ void HeadersView::buildLayout()
     m_empty->setAlignment(Qt::AlignCenter);
     m_empty->setMargin(24);
     m_value->setObjectName("headersValue"_L1);
-    m_value->setAccessibleName(tr("The whole value"));
+    m_value->setAccessibleName(tr("Full value"));
     m_value->setReadOnly(true);
     m_value->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     m_value->setTabChangesFocus(true);
@@ -260,8 +260,8 @@ void HeadersView::reflectEditable()
     m_model->setEditable(editable);
     m_bar->setVisible(carried);
     const bool any = m_model->rowCount() > 0;
-    m_empty->setText(carried ? tr("This dead letter has no headers. “Add” makes one.")
-                             : tr("This broker keeps no headers with a message."));
+    m_empty->setText(carried ? tr("This message has no headers. Choose “Add” to create one.")
+                             : tr("This broker does not support headers."));
     m_pages->setCurrentWidget(any ? static_cast<QWidget *>(m_table) : m_empty);
 }
 
@@ -280,7 +280,7 @@ void HeadersView::reflectValue()
     auto text
         = m_model->isShownAsBytes(row) ? QString::fromLatin1(part.toHex(' ')) : visibleLines(QString::fromUtf8(part));
     if (value->size() > most)
-        text += u'\n' + tr("… and %n more bytes", nullptr, int(value->size() - most));
+        text += u'\n' + tr("… and %Ln more byte(s)", nullptr, int(value->size() - most));
     if (text != m_value->toPlainText())
         m_value->setPlainText(text);
 }
@@ -288,17 +288,14 @@ void HeadersView::reflectValue()
 QString HeadersView::summary() const
 {
     const int count = m_model->rowCount();
-    auto text = tr("%n headers", nullptr, count);
-    if (count == 1)
-        text = tr("1 header");
-    QStringList parts{text};
+    QStringList parts{tr("%Ln header(s)", nullptr, count)};
     if (const auto changes = sentences::headerSummary(m_model->difference()); !changes.isEmpty())
         parts.append(changes);
     int behind = 0;
     for (int row = 0; row < count; ++row)
         behind += m_model->isReserved(row) ? 1 : 0;
     if (behind > 0)
-        parts.append(tr("%n written by the broker itself and not sent along", "headers", behind));
+        parts.append(tr("%Ln set by the broker and not sent", "headers", behind));
     return parts.join(u" · "_s);
 }
 
@@ -324,17 +321,17 @@ void HeadersView::reflectStatus()
     if (any && !m_model->rules().carried && m_model->rules().neverDropped)
         lines.append(tr("This broker does not support headers, so this message cannot be republished to it."));
     else if (any && !m_model->rules().carried)
-        lines.append(tr("What is pushed to this broker carries no headers: these can be looked at, and are not sent "
-                        "along."));
+        lines.append(
+            tr("Messages published to this broker carry no headers. These headers are read-only and are not sent."));
     else if (m_model->rules().carried && !m_blocked.isEmpty())
-        lines.append(tr("Not to be edited now. %1").arg(m_blocked));
+        lines.append(tr("Editing is unavailable. %1").arg(m_blocked));
     const int row = currentRow();
     const bool odd = row >= 0 && !m_model->isShownAsBytes(row) && !m_model->isEditableText(row);
     if (odd && m_model->isEditable())
-        lines.append(tr("This value has NUL characters, line ends of several kinds, or others that a text editor would "
-                        "change: edit it as bytes."));
+        lines.append(tr("This value contains NUL characters, mixed line endings or other characters that a text editor "
+                        "would change. Edit it as bytes."));
     if (row >= 0 && m_model->header(row).value && m_model->header(row).value->size() > HeadersModel::maxEdited)
-        lines.append(tr("This value is too long to be edited here."));
+        lines.append(tr("This value is too long to edit."));
     m_status->setText(lines.join(u'\n'));
     m_status->setVisible(!lines.isEmpty());
 }

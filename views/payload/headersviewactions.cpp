@@ -36,29 +36,28 @@ QAction *HeadersView::add(const char *name, const QString &text, const QString &
 
 void HeadersView::makeActions()
 {
-    m_add = add("headersAdd", tr("Add"), tr("Add a header below the current one"), QKeySequence(Qt::Key_Insert),
+    m_add = add("headersAdd", tr("Add"), tr("Add a header below the selected one"), QKeySequence(Qt::Key_Insert),
                 &HeadersView::addHeader);
-    m_remove = add("headersRemove", tr("Remove"), tr("Remove the current header"), QKeySequence(Qt::Key_Delete),
+    m_remove = add("headersRemove", tr("Remove"), tr("Remove the selected header"), QKeySequence(Qt::Key_Delete),
                    &HeadersView::removeHeader);
-    m_duplicate = add("headersDuplicate", tr("Duplicate"), tr("Add a copy of the current header below it"),
+    m_duplicate = add("headersDuplicate", tr("Duplicate"), tr("Duplicate the selected header"),
                       QKeySequence(Qt::CTRL | Qt::Key_D), &HeadersView::duplicateHeader);
-    m_up = add("headersUp", tr("Up"), tr("Move the current header up"), QKeySequence(Qt::ALT | Qt::Key_Up),
+    m_up = add("headersUp", tr("Up"), tr("Move the selected header up"), QKeySequence(Qt::ALT | Qt::Key_Up),
                &HeadersView::moveUp);
-    m_down = add("headersDown", tr("Down"), tr("Move the current header down"), QKeySequence(Qt::ALT | Qt::Key_Down),
+    m_down = add("headersDown", tr("Down"), tr("Move the selected header down"), QKeySequence(Qt::ALT | Qt::Key_Down),
                  &HeadersView::moveDown);
-    m_null = add("headersNull", tr("Set to null"), tr("Give the current header no value, which is not an empty one"),
+    m_null = add("headersNull", tr("Set to null"), tr("Set the value to null, which is not the same as empty"),
                  QKeySequence(Qt::CTRL | Qt::Key_Backspace), &HeadersView::toggleNull);
-    m_bytes = add("headersBytes", tr("Edit as bytes"), tr("Show and edit the value as hexadecimal bytes"),
+    m_bytes = add("headersBytes", tr("Edit as bytes"), tr("Show and edit the value as hex bytes"),
                   QKeySequence(Qt::CTRL | Qt::Key_B), &HeadersView::toggleBytes);
-    m_undo = add("headersUndo", tr("Undo"), tr("Take the last change back"), QKeySequence::Undo, &HeadersView::undo);
-    m_redo = add("headersRedo", tr("Redo"), tr("Make the change again"), QKeySequence::Redo, &HeadersView::redo);
-    m_copy = add("headersCopy", tr("Copy value"), tr("Copy the value of the current header"), QKeySequence::Copy,
+    m_undo = add("headersUndo", tr("Undo"), tr("Undo the last change"), QKeySequence::Undo, &HeadersView::undo);
+    m_redo = add("headersRedo", tr("Redo"), tr("Redo the last undone change"), QKeySequence::Redo, &HeadersView::redo);
+    m_copy = add("headersCopy", tr("Copy value"), tr("Copy the selected header's value"), QKeySequence::Copy,
                  &HeadersView::copyValue);
-    m_revertCurrent
-        = add("headersRevertCurrent", tr("Revert this header"), tr("Make the current header what it was when it came"),
-              QKeySequence(Qt::CTRL | Qt::Key_R), &HeadersView::revertCurrent);
-    m_revert = add("headersRevert", tr("Revert all"), tr("Go back to the headers as they came with the letter"),
-                   QKeySequence(), &HeadersView::revert);
+    m_revertCurrent = add("headersRevertCurrent", tr("Revert header"), tr("Revert the selected header to the original"),
+                          QKeySequence(Qt::CTRL | Qt::Key_R), &HeadersView::revertCurrent);
+    m_revert = add("headersRevert", tr("Revert all"), tr("Restore the message's original headers"), QKeySequence(),
+                   &HeadersView::revert);
 }
 
 void HeadersView::updateActions()
@@ -73,14 +72,14 @@ void HeadersView::updateActions()
     m_duplicate->setEnabled(any);
     m_up->setEnabled(editable && ordered && row > 0);
     m_down->setEnabled(editable && ordered && row >= 0 && row + 1 < m_model->rowCount());
-    const auto unordered = tr("This broker does not keep the order of headers.");
-    m_up->setToolTip(ordered ? tr("Move the current header up (Alt+Up)") : unordered);
-    m_down->setToolTip(ordered ? tr("Move the current header down (Alt+Down)") : unordered);
+    const auto unordered = tr("This broker does not preserve header order.");
+    m_up->setToolTip(ordered ? tr("Move the selected header up (Alt+Up)") : unordered);
+    m_down->setToolTip(ordered ? tr("Move the selected header down (Alt+Down)") : unordered);
     m_null->setText(isNull ? tr("Set to empty") : tr("Set to null"));
     m_null->setEnabled(any && (isNull || m_model->rules().nulls));
     m_null->setToolTip(m_model->rules().nulls || isNull
-                           ? tr("Null is no value at all, which is not an empty one (Ctrl+Backspace)")
-                           : tr("This broker takes no header without a value."));
+                           ? tr("Null means no value, which is not the same as empty (Ctrl+Backspace)")
+                           : tr("This broker does not accept null header values."));
     const bool asBytes = row >= 0 && m_model->isShownAsBytes(row);
     m_bytes->setText(asBytes ? tr("Edit as text") : tr("Edit as bytes"));
     m_bytes->setEnabled(row >= 0 && !isNull && (!asBytes || m_model->isText(row)));

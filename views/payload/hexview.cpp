@@ -112,7 +112,7 @@ void HexView::tellPosition()
 {
     const auto here = m_buffer.read(m_cursor, 1);
     setAccessibleDescription(here.isEmpty()
-                                 ? tr("Offset %1, at the end").arg(m_cursor)
+                                 ? tr("Offset %1, end of payload").arg(m_cursor)
                                  : tr("Offset %1, byte %2").arg(m_cursor).arg(int(quint8(here[0])), 2, 16, '0'_L1));
     Q_EMIT moved();
 }

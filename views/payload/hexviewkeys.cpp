@@ -239,12 +239,12 @@ bool HexView::copy(bool asText)
     if (selected.count == 0)
         return false;
     if (selected.count > maxCopied) {
-        Q_EMIT refused(tr("That is too much for the clipboard. Select 8 MiB or less."));
+        Q_EMIT refused(tr("The selection is too large to copy. Select 8 MiB or less."));
         return false;
     }
     const auto bytes = m_buffer.read(selected.from, selected.count);
     if (asText && !bytes.isValidUtf8()) {
-        Q_EMIT refused(tr("Some of these bytes are not text: they are not on the clipboard. Copy them as hex."));
+        Q_EMIT refused(tr("Not copied: the selection is not valid UTF-8. Copy it as hex."));
         return false;
     }
     QGuiApplication::clipboard()->setText(asText ? QString::fromUtf8(bytes) : QString::fromLatin1(bytes.toHex(' ')));
@@ -261,7 +261,7 @@ void HexView::paste()
     const auto bytes = bytesOfHex(text);
     if (!bytes) {
         Q_EMIT refused(
-            tr("What is on the clipboard is not bytes in hex. Go to the characters with Tab to paste text."));
+            tr("The clipboard does not contain hex bytes. To paste text, press Tab to switch to the text column."));
         return;
     }
     auto where = selection();

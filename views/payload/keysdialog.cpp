@@ -61,8 +61,8 @@ KeysDialog::KeysDialog(DecryptionKeys &keys, QWidget *parent)
     , m_about(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_up(button(tr("Move &up"), u"keysUp"_s, tr("Try the selected key earlier"), this))
     , m_down(button(tr("Move &down"), u"keysDown"_s, tr("Try the selected key later"), this))
-    , m_rename(button(tr("Re&name"), u"keysRename"_s, tr("Give the selected key another name"), this))
-    , m_remove(button(tr("&Remove…"), u"keysRemove"_s, tr("Forget the selected key"), this))
+    , m_rename(button(tr("Re&name"), u"keysRename"_s, tr("Rename the selected key"), this))
+    , m_remove(button(tr("&Remove…"), u"keysRemove"_s, tr("Remove the selected key"), this))
     , m_test(button(tr("&Test"), u"keysTest"_s, {}, this))
     , m_name(new QLineEdit(this))
     , m_value(new QLineEdit(this))
@@ -85,10 +85,9 @@ void KeysDialog::buildLayout()
     m_result->setObjectName("keysResult"_L1);
     m_result->hide();
     auto *about = new PlainLabel(
-        tr("Some payloads reach this program still encrypted: the broker has another key by now, or does not decrypt "
-           "dead letters at all. The keys listed here are tried on them in turn, and what they open is shown with the "
-           "name of the key.\nThe keys are kept in the keychain of this computer and in memory, never in a file. Their "
-           "names and order are kept in the settings of this program."),
+        tr("Payloads arrive encrypted if the broker's key has changed or the broker does not decrypt dead letters. "
+           "These keys are tried in order, and a decrypted payload is shown with the name of its key.\nKeys are stored "
+           "in the system keychain and in memory, never in a file. Their names and order are stored in the settings."),
         PlainLabel::Fit::Wrap, this);
     about->setObjectName("keysAbout"_L1);
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
@@ -110,8 +109,8 @@ void KeysDialog::buildLayout()
 QHBoxLayout *KeysDialog::listRow()
 {
     m_list->setObjectName("keysList"_L1);
-    m_list->setAccessibleName(tr("Decryption keys, in the order in which they are tried"));
-    m_list->setHeaderLabels({tr("Key"), tr("Kept")});
+    m_list->setAccessibleName(tr("Decryption keys, in the order they are tried"));
+    m_list->setHeaderLabels({tr("Key"), tr("Storage")});
     m_list->setRootIsDecorated(false);
     m_list->setUniformRowHeights(true);
     m_list->setEditTriggers(QAbstractItemView::EditKeyPressed | QAbstractItemView::DoubleClicked);
@@ -137,15 +136,15 @@ QLayout *KeysDialog::addingRow()
 {
     m_name->setObjectName("keysName"_L1);
     m_name->setAccessibleName(tr("Name of the new key"));
-    m_name->setPlaceholderText(tr("for example: orders, before March"));
+    m_name->setPlaceholderText(tr("Example: orders, before March"));
     m_value->setObjectName("keysValue"_L1);
-    m_value->setAccessibleName(tr("The new key, 64 hexadecimal digits"));
+    m_value->setAccessibleName(tr("New key, 64 hex digits"));
     m_value->setEchoMode(QLineEdit::Password);
-    m_value->setPlaceholderText(tr("64 hexadecimal digits, the broker's QUEEN_ENCRYPTION_KEY"));
+    m_value->setPlaceholderText(tr("64 hex digits (the broker's QUEEN_ENCRYPTION_KEY)"));
     fieldlimit::guard(m_name, DecryptionKeys::maxName);
     fieldlimit::guard(m_value);
     m_problem->setObjectName("keysProblem"_L1);
-    auto *group = new QGroupBox(tr("Add a key"), this);
+    auto *group = new QGroupBox(tr("Add key"), this);
     auto *form = new QFormLayout(group);
     form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
     form->addRow(tr("Na&me:"), m_name);
@@ -166,8 +165,8 @@ void KeysDialog::connectAll()
     connect(&m_keys, &QObject::destroyed, this, &QDialog::reject);
     connect(&m_keys, &DecryptionKeys::notRemoved, this, [this](const QString &name, const Error &error) {
         const auto why = sentences::ofError(error);
-        say(tr("Key “%1” is not used any more, but the keychain still has it. %2").arg(visible(name), why.what),
-            tr("Remove it with the keychain's own program."), false);
+        say(tr("Key “%1” is no longer used, but is still in the keychain. %2").arg(visible(name), why.what),
+            tr("Remove it with the system's keychain manager."), false);
     });
     connect(m_list, &QTreeWidget::currentItemChanged, this, &KeysDialog::reflect);
     connect(m_list, &QTreeWidget::itemChanged, this, &KeysDialog::renamed);
@@ -213,13 +212,13 @@ QString KeysDialog::whereKept(const DecryptionKeys::Key &key)
 {
     switch (key.place) {
     case Place::Keychain:
-        return tr("in the keychain");
+        return tr("Keychain");
     case Place::ThisRun:
-        return key.trouble ? tr("until the program ends") : tr("being put into the keychain…");
+        return key.trouble ? tr("Memory only (until exit)") : tr("Saving to keychain…");
     case Place::NotRead:
-        return key.trouble ? tr("could not be read") : tr("being read…");
+        return key.trouble ? tr("Could not be read") : tr("Loading…");
     case Place::Lost:
-        return tr("gone from the keychain");
+        return tr("Missing from keychain");
     }
     return {};
 }
@@ -253,16 +252,16 @@ void KeysDialog::reflect()
     m_remove->setEnabled(key);
     const bool usable = key && std::ranges::contains(m_keys.usable().names, key->name);
     m_test->setEnabled(usable && !m_envelope.isEmpty());
-    m_test->setToolTip(m_envelope.isEmpty() ? tr("Select a dead letter whose payload the broker told encrypted")
-                                            : tr("Try the selected key on the dead letter on the screen"));
-    QString about = m_keys.keys().empty() ? tr("No key is known yet. Add one below.") : QString();
+    m_test->setToolTip(m_envelope.isEmpty() ? tr("Select a message whose payload the broker returned encrypted")
+                                            : tr("Test the selected key on the current message"));
+    QString about = m_keys.keys().empty() ? tr("No keys yet. Add one below.") : QString();
     if (key && key->trouble && key->place == Place::ThisRun)
-        about = tr("This key works until the program ends and must be typed again then. %1")
+        about = tr("This key is available until you quit and must then be entered again. %1")
                     .arg(sentences::ofError(*key->trouble).what);
     else if (key && key->trouble)
         about = sentences::ofError(*key->trouble).what;
     else if (key && key->place == Place::Lost)
-        about = tr("The keychain does not have this key any more. Remove it here, and add it again if you have it.");
+        about = tr("This key is no longer in the keychain. Remove it here, then add it again if you have it.");
     m_about->setText(about);
     m_about->setVisible(!about.isEmpty());
 
@@ -278,22 +277,22 @@ QString KeysDialog::problem(const Error &error)
 {
     const auto &code = error.code;
     if (code == "key-line-break"_L1)
-        return tr("There is a line break in it. The broker does not cut it off either: with such a key it encrypts "
-                  "nothing at all. Paste the 64 digits alone.");
+        return tr("The key contains a line break. The broker does not trim it either, and encrypts nothing with such a "
+                  "key. Paste only the 64 digits.");
     if (code == "key-not-hex"_L1)
-        return tr("Only the digits 0 to 9 and the letters a to f can be in a key.");
+        return tr("A key can contain only 0–9 and a–f.");
     if (code == "key-length"_L1 || code == "key-empty"_L1)
-        return tr("A key has 64 digits, no more and no fewer.");
+        return tr("A key must have exactly 64 digits.");
     if (code == "key-known"_L1)
-        return tr("This is the key “%1”, which is there already.").arg(visible(error.serverText));
+        return tr("This key already exists as “%1”.").arg(visible(error.serverText));
     if (code == "key-name-taken"_L1)
-        return tr("Another key has this name.");
+        return tr("A key with this name already exists.");
     if (code == "key-name-long"_L1)
         return fieldlimit::sentence(DecryptionKeys::maxName);
     if (code == "key-name-empty"_L1)
-        return tr("Give the key a name.");
+        return tr("Enter a name for the key.");
     if (code == "too-many-keys"_L1)
-        return tr("More than %n keys are not kept. Remove one first.", nullptr, DecryptionKeys::maxKeys);
+        return tr("The limit is %Ln key(s). Remove one first.", nullptr, DecryptionKeys::maxKeys);
     return sentences::ofError(error).what;
 }
 
@@ -317,7 +316,7 @@ void KeysDialog::renamed(QTreeWidgetItem *item)
     const auto id = item->data(0, idRole).toString();
     const auto result = m_keys.rename(id, item->text(0));
     if (!result)
-        say(tr("The key was not renamed. %1").arg(problem(result.error())), {}, false);
+        say(tr("Could not rename the key. %1").arg(problem(result.error())), {}, false);
     // The list is made anew once the cell has been left.
     QMetaObject::invokeMethod(this, &KeysDialog::fill, Qt::QueuedConnection);
 }
@@ -327,13 +326,13 @@ void KeysDialog::askRemoval()
     const auto *key = current();
     if (!key)
         return;
-    auto *box = new QMessageBox(QMessageBox::Warning, tr("Remove a key"),
-                                tr("Remove the key “%1”?").arg(visible(key->name)), QMessageBox::Cancel, this);
+    auto *box = new QMessageBox(QMessageBox::Warning, tr("Remove key"), tr("Remove key “%1”?").arg(visible(key->name)),
+                                QMessageBox::Cancel, this);
     box->setObjectName("keysRemoval"_L1);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setTextFormat(Qt::PlainText);
-    box->setInformativeText(tr("It is removed from the keychain too, and cannot be brought back from here. Payloads "
-                               "encrypted with it stay closed until somebody adds it again."));
+    box->setInformativeText(tr("The key is also removed from the keychain. This cannot be undone. Payloads encrypted "
+                               "with it cannot be decrypted until it is added again."));
     auto *remove = box->addButton(tr("&Remove"), QMessageBox::DestructiveRole);
     remove->setObjectName("keysRemoveNow"_L1);
     box->setDefaultButton(QMessageBox::Cancel);
@@ -367,10 +366,10 @@ void KeysDialog::testOnLong(const QString &name, const Secret &value)
 void KeysDialog::sayTest(const QString &name, bool opens)
 {
     if (opens)
-        say(tr("Key “%1” opens the payload on the screen.").arg(visible(name)), {}, true);
+        say(tr("Key “%1” decrypts the current payload.").arg(visible(name)), {}, true);
     else
-        say(tr("Key “%1” does not open the payload on the screen.").arg(visible(name)),
-            tr("It was encrypted with another key, or it is damaged."), false);
+        say(tr("Key “%1” does not decrypt the current payload.").arg(visible(name)),
+            tr("The payload was encrypted with another key or is corrupt."), false);
 }
 
 void KeysDialog::say(const QString &what, const QString &next, bool good)

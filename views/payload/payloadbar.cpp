@@ -34,14 +34,14 @@ PayloadBar::PayloadBar(QWidget *parent)
     , m_menu(new QMenu(this))
 {
     m_view->setObjectName("payloadView"_L1);
-    m_view->setAccessibleName(tr("Show the payload as"));
+    m_view->setAccessibleName(tr("Payload view"));
     m_view->setToolTip(m_view->accessibleName());
     m_view->addItem(tr("JSON"), int(PayloadView::Json));
     m_view->addItem(tr("Text"), int(PayloadView::Text));
     m_view->addItem(tr("Hex"), int(PayloadView::Hex));
     m_view->addItem(tr("Fields"), int(PayloadView::Fields));
     m_charset->setObjectName("payloadCharset"_L1);
-    m_charset->setAccessibleName(tr("Character set of the text"));
+    m_charset->setAccessibleName(tr("Character set"));
     for (const auto charset : charset::available())
         m_charset->addItem(charset::name(charset), int(charset));
     m_charset->hide();
@@ -50,7 +50,7 @@ PayloadBar::PayloadBar(QWidget *parent)
     m_crumbRow->setSpacing(0);
     m_decode->setObjectName("payloadDecode"_L1);
     m_decode->setText(tr("Decode"));
-    m_decode->setToolTip(tr("Look into the payload through a decoder; the payload itself stays as it is"));
+    m_decode->setToolTip(tr("View the payload through a decoder without changing it"));
     m_decode->setPopupMode(QToolButton::InstantPopup);
     m_decode->setFocusPolicy(Qt::TabFocus);
     m_menu->setObjectName("payloadDecodeMenu"_L1);
@@ -116,20 +116,19 @@ void PayloadBar::setLayers(const std::vector<DecoderId> &layers, bool part)
             m_view->setFocus(Qt::OtherFocusReason);
         return;
     }
-    addCrumb(tr("payload"), tr("Take all decoders off"), 0)->setObjectName("payloadLayer0"_L1);
+    addCrumb(tr("Payload"), tr("Remove all decoders"), 0)->setObjectName("payloadLayer0"_L1);
     for (int count = 1; const auto id : layers) {
         auto *arrow = new QLabel(u"›"_s, m_crumbs);
         m_crumbRow->addWidget(arrow);
         const bool last = count == int(layers.size());
         const auto name = sentences::decoderName(id);
-        const auto text = last && part ? tr("%1 (a part)").arg(name) : name;
-        auto *crumb
-            = addCrumb(text, last ? tr("On top: %1").arg(text) : tr("Take off what is on top of %1").arg(name), count);
+        const auto text = last && part ? tr("%1 (partial)").arg(name) : name;
+        auto *crumb = addCrumb(
+            text, last ? tr("Last decoder: %1").arg(text) : tr("Remove the decoders after %1").arg(name), count);
         crumb->setObjectName(u"payloadLayer%1"_s.arg(count));
         ++count;
     }
-    auto *remove
-        = addCrumb(u"✕"_s, tr("Take %1 off").arg(sentences::decoderName(layers.back())), int(layers.size()) - 1);
+    auto *remove = addCrumb(u"✕"_s, tr("Remove %1").arg(sentences::decoderName(layers.back())), int(layers.size()) - 1);
     remove->setObjectName("payloadRemoveLayer"_L1);
     if (hadFocus)
         remove->setFocus(Qt::OtherFocusReason);
@@ -159,7 +158,7 @@ void PayloadBar::fillMenu()
 {
     m_menu->clear();
     if (!m_suggested.empty()) {
-        m_menu->addSection(tr("Looks like"));
+        m_menu->addSection(tr("Suggested"));
         for (const auto id : m_suggested)
             addDecoder(id, m_menu);
         m_menu->addSection(tr("All decoders"));
@@ -168,7 +167,7 @@ void PayloadBar::fillMenu()
         addDecoder(DecoderId(id), m_menu);
         if (!takesSchema(DecoderId(id)))
             continue;
-        auto *action = m_menu->addAction(tr("%1 with a schema file…").arg(sentences::decoderName(DecoderId(id))));
+        auto *action = m_menu->addAction(tr("%1 with schema file…").arg(sentences::decoderName(DecoderId(id))));
         action->setObjectName(u"decodeWithSchema_%1"_s.arg(id));
         connect(action, &QAction::triggered, this, [this, id] { Q_EMIT schemaWanted(DecoderId(id)); });
     }

@@ -29,13 +29,13 @@ QString shapeOf(QByteArrayView payload)
 {
     const auto bare = payload.trimmed();
     if (payload.isEmpty())
-        return PayloadPanel::tr("The payload is empty: 0 bytes.");
+        return PayloadPanel::tr("The payload is empty (0 bytes).");
     if (bare.isEmpty())
-        return PayloadPanel::tr("The payload is white space only.");
+        return PayloadPanel::tr("The payload contains only whitespace.");
     if (bare == "null")
         return PayloadPanel::tr("The payload is the JSON value null.");
     if (bare == "\"\"")
-        return PayloadPanel::tr("The payload is an empty JSON text, \"\".");
+        return PayloadPanel::tr("The payload is the empty JSON string \"\".");
     if (bare == "0")
         return PayloadPanel::tr("The payload is the JSON number 0.");
     if (bare == "false")
@@ -72,8 +72,8 @@ PayloadPanel::PayloadPanel(QWidget *parent)
     m_edited->setObjectName("payloadEdited"_L1);
     m_status->setObjectName("payloadStatus"_L1);
     m_goToError->setObjectName("payloadGoToError"_L1);
-    m_goToError->setText(tr("Go there"));
-    m_goToError->setToolTip(tr("Put the cursor where the text stops being JSON"));
+    m_goToError->setText(tr("Go to error"));
+    m_goToError->setToolTip(tr("Move the cursor to the JSON syntax error"));
     m_revert->setAutoRaise(true);
 
     auto *errorRow = new QHBoxLayout;
@@ -256,17 +256,17 @@ void PayloadPanel::describe(const DeadLetter &letter, bool decrypting)
 {
     m_editor->setPlaceholderText({});
     if (!letter.payload.isPresent() && letter.bodyNotKept) {
-        m_shape = tr("The broker did not keep the body of this dead letter. It can be republished only while the "
+        m_shape = tr("The broker did not keep this dead letter's payload. It can be republished only while the "
                      "original message still exists.");
     } else if (!letter.payload.isPresent()) {
-        m_shape = tr("The broker told no payload for this dead letter, which is not the same as an empty one.");
+        m_shape = tr("The broker returned no payload for this message. This is not the same as an empty payload.");
     } else if (decrypting) {
-        m_shape = tr("The payload is encrypted. The broker is being asked for its plain text…");
+        m_shape = tr("The payload is encrypted. Requesting the plaintext from the broker…");
     } else if (letter.protection == Protection::Envelope) {
         m_shape = tr("This is the envelope of an encrypted payload. It cannot be decrypted here.");
     } else if (letter.bodyNotKept) {
-        m_shape = tr("The broker did not keep the body of this dead letter. This payload was recovered from the "
-                     "original message: it can be republished, but not replayed.");
+        m_shape = tr("The broker did not keep this dead letter's payload, so it was recovered from the original "
+                     "message. It can be republished, but not replayed.");
     } else {
         m_shape = shapeOf(letter.payload.view());
         if (letter.payload.size() == 0)
@@ -284,20 +284,19 @@ void PayloadPanel::updateNote()
     const auto view = m_views->view();
     const bool known = m_hasPayload && !isLoading() && view != PayloadView::Hex && !base.original().isEmpty();
     if (known && m_views->isForeignText())
-        notes.append(tr("Not all bytes are text in this character set, so it can be looked at, not edited. Hex shows "
-                        "all bytes."));
+        notes.append(tr("Read-only: some bytes are not valid in this character set. The Hex view shows all bytes."));
     else if (known && !base.isEditable() && isUtf8(base.original()))
-        notes.append(tr("The text has NUL characters, line ends of several kinds, or others that a text editor would "
-                        "change: look at it here, edit it in Hex."));
+        notes.append(tr("Read-only: the text contains NUL characters, mixed line endings or other characters that a "
+                        "text editor would change. Edit it in the Hex view."));
     else if (known && !base.isEditable())
-        notes.append(tr("These bytes are not UTF-8 text: they can be looked at, not edited here."));
+        notes.append(tr("Read-only in this view: the payload is not valid UTF-8."));
     else if (known && !base.isJson() && m_views->controller().looks().isSure && !m_views->controller().looks().isJson
              && view != PayloadView::Fields)
-        notes.append(tr("This is not JSON; it is shown as it is."));
+        notes.append(tr("Not valid JSON. Shown unformatted."));
     if (isLoading())
-        notes.append(tr("Still being read…"));
+        notes.append(tr("Loading…"));
     if (view != PayloadView::Hex && !m_editor->isHighlighted())
-        notes.append(tr("Colours are off: the text is longer than %1 or has a line longer than %2.")
+        notes.append(tr("Syntax highlighting is off: the text exceeds %1 or a line exceeds %2.")
                          .arg(sentences::size(PayloadEditor::maxHighlighted),
                               sentences::size(PayloadEditor::maxHighlightedLine)));
     m_note->setText(notes.join(u'\n'));
@@ -332,7 +331,7 @@ void PayloadPanel::updateBadge()
         m_badge->setToolTip(PlainLabel::literalToolTip(sentences::protection(m_protection, m_keyName)));
         break;
     case Protection::Envelope:
-        m_badge->show(State::Warning, m_decrypting ? tr("encrypted") : tr("not decryptable"));
+        m_badge->show(State::Warning, m_decrypting ? tr("encrypted") : tr("cannot be decrypted"));
         break;
     }
 }
@@ -365,16 +364,14 @@ void PayloadPanel::updateStatus()
     const QLocale locale;
     QStringList parts;
     if (known && composed.error && edited) {
-        parts.append(tr("not valid JSON at the moment")); // a count of bytes would mean nothing
+        parts.append(tr("invalid JSON")); // a count of bytes would mean nothing
     } else if (known && edited && (composed.problem || composed.unwritable >= 0)) {
-        parts.append(tr("cannot be written at the moment"));
+        parts.append(tr("cannot be encoded"));
     } else if (known) {
         if (!edited) // narrow panes: the two counts below say as much
             parts.append(sentences::size(composed.bytes.size()));
         const auto identical = locale.toString(composed.identicalBytes);
-        parts.append(composed.changedBytes == 1
-                         ? tr("1 byte changed, %1 identical").arg(identical)
-                         : tr("%n bytes changed, %1 identical", nullptr, int(composed.changedBytes)).arg(identical));
+        parts.append(tr("%Ln byte(s) changed, %1 identical", nullptr, int(composed.changedBytes)).arg(identical));
     }
     if (const auto position = m_views->position(); !position.isEmpty())
         parts.append(position);

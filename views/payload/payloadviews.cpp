@@ -41,7 +41,7 @@ PayloadViews::PayloadViews(PayloadEditor *editor, QWidget *editorPage, QWidget *
     , m_stack(new QStackedWidget(this))
     , m_decodeSuggested(new QAction(tr("Decode"), this))
     , m_decodeMore(new QAction(tr("Decode more"), this))
-    , m_lookAtPart(new QAction(tr("Show what was decoded"), this))
+    , m_lookAtPart(new QAction(tr("Show partial result"), this))
 {
     m_hint->setObjectName("payloadHint"_L1);
     m_decodeSuggested->setObjectName("payloadDecodeSuggested"_L1);
@@ -147,7 +147,7 @@ void PayloadViews::goOn()
         return;
     const auto then = std::exchange(m_then, {});
     if (lastComposed().unwritable >= 0) {
-        say(tr("%1 Correct it first, so that nothing you typed is lost.").arg(whyNotSendable()));
+        say(tr("%1 Correct this first to keep your edits.").arg(whyNotSendable()));
         updateBar();
         return;
     }
@@ -178,15 +178,15 @@ void PayloadViews::chooseCharset(TextCharset charset)
 void PayloadViews::chooseSchema(DecoderId id)
 {
     auto *dialog
-        = new QFileDialog(this, tr("Choose an Avro schema"), {}, tr("Avro schemas (*.avsc *.json);;All files (*)"));
+        = new QFileDialog(this, tr("Select Avro schema"), {}, tr("Avro schemas (*.avsc *.json);;All files (*)"));
     dialog->setObjectName("payloadSchemaDialog"_L1);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
     connect(dialog, &QFileDialog::fileSelected, this, [this, id](const QString &name) {
         QFile file(name);
         if (!file.open(QIODevice::ReadOnly) || file.size() > maxSchema)
-            return say(file.isOpen() ? tr("The schema was not used: the file is larger than 1 MiB.")
-                                     : tr("The schema was not used: the file cannot be read."));
+            return say(file.isOpen() ? tr("Could not load the schema: the file is larger than 1 MiB.")
+                                     : tr("Could not load the schema: the file cannot be read."));
         whenCurrent([this, id, schema = file.readAll()] {
             const auto &layers = m_controller.document().stack().layers();
             if (!layers.empty() && layers.back().id == id) // its header only was shown
@@ -274,14 +274,14 @@ QString PayloadViews::position() const
     auto place = tr("Offset %1").arg(m_hex->cursor());
     if (!m_hex->isEditable())
         return place;
-    return m_hex->isInserting() ? tr("%1, inserting").arg(place) : tr("%1, overwriting").arg(place);
+    return m_hex->isInserting() ? tr("%1, insert mode").arg(place) : tr("%1, overwrite mode").arg(place);
 }
 
 QString PayloadViews::whyNotSendable() const
 {
     const auto &composed = lastComposed();
     if (composed.unwritable >= 0)
-        return tr("Character %1 of the text cannot be written in %2.")
+        return tr("The character at position %1 cannot be encoded in %2.")
             .arg(composed.unwritable + 1)
             .arg(charset::name(m_charset));
     if (composed.problem)
@@ -309,7 +309,7 @@ QStringList PayloadViews::notes() const
     if (const auto why = sentences::whyOnlyForLooking(stack); !why.isEmpty())
         notes.append(why);
     if (m_controller.isLookingAtPart())
-        notes.append(tr("This is the part that could be decoded, only for looking."));
+        notes.append(tr("Read-only: only this part could be decoded."));
     if (const auto differ = sentences::rewriting(lastComposed().rewriting); !differ.isEmpty())
         notes.append(differ);
     return notes + largeNotes();

@@ -101,24 +101,21 @@ QStringList PayloadViews::largeNotes() const
     const bool all = std::max(document.before().size(), m_controller.shown().size()) > maxInEditor;
     const auto limit = sentences::size(all ? maxInEditor : maxLineInEditor);
     if (m_view == PayloadView::Json && all)
-        notes.append(
-            tr("Shown as it came, not indented and without colours, because it is longer than %1.").arg(limit));
+        notes.append(tr("Formatting and syntax highlighting are off: the payload exceeds %1.").arg(limit));
     else if (m_view == PayloadView::Json)
-        notes.append(tr("Shown as it came, not indented and without colours, because a line would be longer than %1.")
-                         .arg(limit));
+        notes.append(tr("Formatting and syntax highlighting are off: a line would exceed %1.").arg(limit));
     else if (m_view == PayloadView::Text && all)
-        notes.append(tr("Shown without colours because it is longer than %1.").arg(limit));
+        notes.append(tr("Syntax highlighting is off: the payload exceeds %1.").arg(limit));
     else if (m_view == PayloadView::Text)
-        notes.append(tr("Shown without colours because it has a line longer than %1.").arg(limit));
+        notes.append(tr("Syntax highlighting is off: a line exceeds %1.").arg(limit));
     if (m_view == PayloadView::Text && m_charset != TextCharset::Utf8)
-        notes.append(tr("Text as long as this is shown as UTF-8 only, whatever its character set is."));
+        notes.append(tr("Text of this size is always shown as UTF-8, regardless of its character set."));
     const auto &looks = m_controller.looks();
     if (m_view == PayloadView::Json && !looks.isSure)
-        notes.append(tr("Whether all of it is JSON is being found out…"));
+        notes.append(tr("Validating JSON…"));
     else if (m_view == PayloadView::Json && !looks.isJson)
-        notes.append(looks.error
-                         ? tr("This is not JSON; it is shown as it is. %1").arg(sentences::jsonError(*looks.error))
-                         : tr("This is not JSON; it is shown as it is."));
+        notes.append(looks.error ? tr("Not valid JSON. Shown unformatted. %1").arg(sentences::jsonError(*looks.error))
+                                 : tr("Not valid JSON. Shown unformatted."));
     return notes;
 }
 

@@ -354,14 +354,13 @@ void PayloadViews::updateHint()
     using Kind = Banner::Kind;
     if (const auto &problem = m_controller.problem()) {
         const bool some = !problem->what.partial.isEmpty();
-        m_lookAtPart->setText(m_controller.isLookingAtPart() ? tr("Back to the bytes") : tr("Show what was decoded"));
+        m_lookAtPart->setText(m_controller.isLookingAtPart() ? tr("Show undecoded bytes") : tr("Show partial result"));
         const auto what = problem->encoding ? sentences::encodeProblem(problem->id, problem->what)
                                             : sentences::decodeProblem(problem->id, problem->what);
         m_hint->show(problem->encoding ? Kind::Error : Kind::Warning,
                      {what,
-                      problem->encoding
-                          ? tr("The decoder stays on, and what you typed stays as it is. Correct it, or revert.")
-                          : tr("The payload is as it was.")},
+                      problem->encoding ? tr("The decoder and your edits are kept. Correct the error or revert.")
+                                        : tr("The payload is unchanged.")},
                      some ? m_lookAtPart : nullptr);
         return;
     }
@@ -369,13 +368,14 @@ void PayloadViews::updateHint()
     if (!layers.empty() && layers.back().decoded.cutAtLimit) {
         const auto size = sentences::size(layers.back().decoded.bytes.size());
         m_hint->show(Kind::Warning,
-                     {tr("There is more in it than these %1.").arg(size),
-                      m_controller.canDecodeMore() ? QString() : tr("More than that is not decoded here.")},
+                     {tr("Decoded output is truncated at %1.").arg(size),
+                      m_controller.canDecodeMore() ? QString() : tr("This is the maximum decoded size.")},
                      m_controller.canDecodeMore() ? m_decodeMore : nullptr);
         return;
     }
     if (const auto &chain = m_controller.suggestions().chain; !chain.empty() && m_editable) {
-        m_hint->show(Kind::Info, {tr("Looks like %1.").arg(sentences::decoderChain(chain)), {}}, m_decodeSuggested);
+        m_hint->show(Kind::Info, {tr("Possible encoding: %1.").arg(sentences::decoderChain(chain)), {}},
+                     m_decodeSuggested);
         return;
     }
     const QSignalBlocker blocker(m_hint); // nobody dismissed it

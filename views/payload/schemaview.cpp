@@ -80,10 +80,10 @@ SchemaView::SchemaView(PayloadEditor *editor, QWidget *parent)
     m_showList->setObjectName("schemaShowList"_L1);
     m_showList->setCheckable(true);
     m_showList->setChecked(true);
-    m_showList->setText(tr("&Places"));
-    m_showList->setToolTip(tr("Show the places that the schema does not allow"));
+    m_showList->setText(tr("Vi&olations"));
+    m_showList->setToolTip(tr("Show schema violations"));
     m_list->setObjectName("schemaPlaces"_L1);
-    m_list->setAccessibleName(tr("Places that the schema does not allow"));
+    m_list->setAccessibleName(tr("Schema violations"));
     m_list->setUniformItemSizes(true);
     buildMenu();
     auto *row = new QHBoxLayout;
@@ -187,15 +187,15 @@ void SchemaView::checkSoon()
         return updateState();
     if (m_editor->isSteppedBack()) {
         setMarks({});
-        return say(tr("Not checked against the schema: the payload is too long for the editor."));
+        return say(tr("Not validated against the schema: the payload is too large for the editor."));
     }
     if (m_protection == Protection::Envelope) { // the schema is about what is in it
         setMarks({});
-        return say(tr("Not checked against the schema: the payload is encrypted."));
+        return say(tr("Not validated against the schema: the payload is encrypted."));
     }
     if (!m_editorShown) {
         setMarks({});
-        return say(tr("Not checked against the schema while the bytes are shown: choose JSON to check it."));
+        return say(tr("Not validated against the schema. Switch to the JSON view to validate."));
     }
     m_again = std::exchange(m_checking, true); // one at a time: a long one must not fill the pool
     if (m_again)
@@ -239,10 +239,8 @@ void SchemaView::take(const Checked &checked)
     if (count == 0)
         return say(tr("The payload matches the schema."));
     if (m_more)
-        return say(tr("%1 places or more do not match the schema.").arg(QLocale().toString(count)), true);
-    say(count == 1 ? tr("1 place does not match the schema.")
-                   : tr("%n places do not match the schema.", nullptr, count),
-        true);
+        return say(tr("At least %1 schema violations.").arg(QLocale().toString(count)), true);
+    say(tr("%Ln schema violation(s).", nullptr, count), true);
 }
 
 void SchemaView::setMarks(std::vector<Violation> marks)
@@ -290,8 +288,9 @@ void SchemaView::updateState()
     const bool plain = m_protection == Protection::Plain;
     m_button->setEnabled(queue);
     m_learnThis->setEnabled(queue && plain && m_editorShown && m_editor->base().isJson());
-    m_learnThis->setToolTip(plain ? tr("Make a schema that fits what the editor shows")
-                                  : tr("This payload was encrypted, and what is learned is written to a file"));
+    m_learnThis->setToolTip(
+        plain ? tr("Infer a schema from the editor's content")
+              : tr("Unavailable: this payload was encrypted, and inferred schemas are written to disk"));
     m_learnAccepted->setEnabled(queue && m_session);
     m_save->setEnabled(!m_text.isEmpty());
     m_detach->setEnabled(attached);
@@ -300,7 +299,7 @@ void SchemaView::updateState()
     if (!attached)
         say({});
     else if (!m_schema)
-        say(tr("The schema is being read…"));
+        say(tr("Loading schema…"));
     else if (!m_schema->has_value())
         say(sentences::schemaTrouble(m_schema->error()), true);
 }

@@ -62,28 +62,28 @@ void SchemaView::buildMenu()
 {
     auto *menu = new QMenu(m_button);
     menu->setToolTipsVisible(true);
-    m_button->setText(tr("Sche&ma"));
-    m_button->setToolTip(tr("A JSON Schema for the payloads of this queue"));
+    m_button->setText(tr("&Schema"));
+    m_button->setToolTip(tr("JSON Schema for this queue's payloads"));
     m_button->setPopupMode(QToolButton::InstantPopup);
     m_button->setMenu(menu);
     m_attach = addAction("schemaAttach", tr("&Attach from file…"),
-                         tr("Check the payloads of this queue against a JSON Schema"));
-    m_learnFile = addAction("schemaLearnFile", tr("Learn from a &file with sample payloads…"),
-                            tr("A JSON text, a list of them, or one a line"));
-    m_learnThis = addAction("schemaLearnThis", tr("Learn from &this payload"), {});
-    m_learnAccepted = addAction("schemaLearnAccepted", tr("&Learn from payloads that were accepted"),
-                                tr("Those republished to this queue that the journal has kept"));
+                         tr("Validate this queue's payloads against a JSON Schema"));
+    m_learnFile = addAction("schemaLearnFile", tr("Infer from sample &file…"),
+                            tr("One JSON payload, an array of payloads or one payload per line"));
+    m_learnThis = addAction("schemaLearnThis", tr("Infer from &this payload"), {});
+    m_learnAccepted = addAction("schemaLearnAccepted", tr("&Infer from accepted payloads"),
+                                tr("Use the payloads in the journal that were republished to this queue"));
     menu->addSeparator();
-    m_save = addAction("schemaSave", tr("&Save schema as…"), tr("Write the attached schema to a file of yours"));
-    m_detach = addAction("schemaDetach", tr("&Detach"), tr("Forget the schema of this queue"));
+    m_save = addAction("schemaSave", tr("&Save schema as…"), tr("Save the attached schema to a file"));
+    m_detach = addAction("schemaDetach", tr("&Detach"), tr("Remove the schema from this queue"));
     connect(m_attach, &QAction::triggered, this,
-            [this] { openDialog(false, tr("Attach a JSON Schema"), &SchemaView::attachFile); });
+            [this] { openDialog(false, tr("Attach JSON Schema"), &SchemaView::attachFile); });
     connect(m_learnFile, &QAction::triggered, this,
-            [this] { openDialog(false, tr("Learn a schema from sample payloads"), &SchemaView::learnFromFile); });
+            [this] { openDialog(false, tr("Infer schema from sample payloads"), &SchemaView::learnFromFile); });
     connect(m_learnThis, &QAction::triggered, this, &SchemaView::learnFromPayload);
     connect(m_learnAccepted, &QAction::triggered, this, &SchemaView::learnFromAccepted);
     connect(m_save, &QAction::triggered, this,
-            [this] { openDialog(true, tr("Save the JSON Schema"), &SchemaView::saveTo); });
+            [this] { openDialog(true, tr("Save JSON Schema"), &SchemaView::saveTo); });
     connect(m_detach, &QAction::triggered, this, &SchemaView::detach);
 }
 
@@ -101,7 +101,7 @@ void SchemaView::openDialog(bool save, const QString &title, void (SchemaView::*
         if (place == m_queueShown)
             (this->*then)(path);
         else
-            note(tr("Nothing was done: another queue is shown by now."));
+            note(tr("Cancelled: a different queue is now shown."));
     });
     dialog->open();
 }
@@ -117,10 +117,10 @@ void SchemaView::attachFile(const QString &path)
         if (place != m_queueShown)
             return;
         if (!read.problem.isEmpty())
-            return note(tr("The file could not be read. The system says: %1").arg(visible(read.problem)));
+            return note(tr("Could not read the file: %1").arg(visible(read.problem)));
         if (!compiled)
-            return note(tr("Nothing was attached. %1").arg(sentences::schemaTrouble(compiled.error())));
-        offer(read.bytes, tr("The schema is attached to this queue."));
+            return note(tr("Could not attach the schema. %1").arg(sentences::schemaTrouble(compiled.error())));
+        offer(read.bytes, tr("Schema attached to this queue."));
     });
 }
 
@@ -137,9 +137,9 @@ void SchemaView::learnFromFile(const QString &path)
         if (place != m_queueShown)
             return;
         if (!read.problem.isEmpty())
-            return note(tr("The file could not be read. The system says: %1").arg(visible(read.problem)));
+            return note(tr("Could not read the file: %1").arg(visible(read.problem)));
         if (read.tooLarge)
-            return note(tr("The file is larger than %1. Nothing was learned.").arg(sentences::size(maxSamples)));
+            return note(tr("Could not infer a schema: the file is larger than %1.").arg(sentences::size(maxSamples)));
         attachLearned(learned ? std::expected<QByteArray, QString>(*learned)
                               : std::unexpected(sentences::learningProblem(learned.error())),
                       count);
@@ -179,8 +179,8 @@ QCoro::Task<void> SchemaView::readAccepted(Session *session, QString queue)
         co_return;
     }
     if (payloads->empty()) {
-        note(tr("The journal has kept no payload that was republished to this queue and accepted. It keeps none that "
-                "was encrypted."));
+        note(tr("The journal has no payloads that were republished to this queue and accepted. It does not store "
+                "payloads that were encrypted."));
         co_return;
     }
     QtConcurrent::run([samples = *payloads] { return learnschema::from(samples); })
@@ -196,16 +196,14 @@ QCoro::Task<void> SchemaView::readAccepted(Session *session, QString queue)
 void SchemaView::attachLearned(const std::expected<QByteArray, QString> &text, std::size_t samples)
 {
     if (!text)
-        return note(tr("Nothing was learned. %1").arg(text.error()));
-    offer(*text,
-          samples == 1 ? tr("Learned from 1 payload, and attached to this queue.")
-                       : tr("Learned from %n payloads, and attached to this queue.", nullptr, int(samples)));
+        return note(tr("Could not infer a schema. %1").arg(text.error()));
+    offer(*text, tr("Schema inferred from %Ln payload(s) and attached to this queue.", nullptr, int(samples)));
 }
 
 void SchemaView::offer(const QByteArray &text, const QString &done)
 {
     if (text.size() > JsonSchemaCheck::maxSchema)
-        return note(tr("What was learned is larger than %1. Nothing was attached.")
+        return note(tr("The inferred schema is larger than %1 and was not attached.")
                         .arg(sentences::size(JsonSchemaCheck::maxSchema)));
     if (m_store && m_store->has(m_connection, m_queue) && text != m_text)
         askToReplace(text, done);
@@ -215,13 +213,13 @@ void SchemaView::offer(const QByteArray &text, const QString &done)
 
 void SchemaView::askToReplace(const QByteArray &text, const QString &done)
 {
-    auto *box = new QMessageBox(QMessageBox::Question, tr("Replace the schema"),
-                                tr("Replace the schema that is attached to %1?").arg(visible(m_queue)),
-                                QMessageBox::Cancel, this);
+    auto *box
+        = new QMessageBox(QMessageBox::Question, tr("Replace schema"),
+                          tr("Replace the schema attached to %1?").arg(visible(m_queue)), QMessageBox::Cancel, this);
     box->setObjectName("schemaReplace"_L1);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setTextFormat(Qt::PlainText);
-    box->setInformativeText(tr("The one that is there is forgotten. Save it first if you want to keep it."));
+    box->setInformativeText(tr("The current schema will be discarded. To keep it, save it first."));
     auto *replace = box->addButton(tr("&Replace"), QMessageBox::DestructiveRole);
     replace->setObjectName("schemaReplaceNow"_L1);
     box->setDefaultButton(QMessageBox::Cancel);
@@ -237,16 +235,14 @@ void SchemaView::attach(const QByteArray &text, const QString &done)
     if (!m_store || m_queue.isEmpty())
         return;
     const auto attached = m_store->attach(m_connection, m_queue, text);
-    note(attached ? done
-                  : tr("The schema could not be kept. The system says: %1").arg(visible(attached.error().serverText)));
+    note(attached ? done : tr("Could not store the schema: %1").arg(visible(attached.error().serverText)));
 }
 
 void SchemaView::saveTo(const QString &path)
 {
     QSaveFile file(path);
     const bool saved = file.open(QIODevice::WriteOnly) && file.write(m_text) == m_text.size() && file.commit();
-    note(saved ? tr("The schema was saved.")
-               : tr("The schema was not saved. The system says: %1").arg(visible(file.errorString())));
+    note(saved ? tr("Schema saved.") : tr("Could not save the schema: %1").arg(visible(file.errorString())));
 }
 
 void SchemaView::detach()
@@ -254,8 +250,8 @@ void SchemaView::detach()
     if (!m_store)
         return;
     const auto detached = m_store->detach(m_connection, m_queue);
-    note(detached ? tr("The schema was detached. Payloads of this queue are not checked any more.")
-                  : tr("The schema was not detached. The system says: %1").arg(visible(detached.error().serverText)));
+    note(detached ? tr("Schema detached. This queue's payloads are no longer validated.")
+                  : tr("Could not detach the schema: %1").arg(visible(detached.error().serverText)));
 }
 
 } // namespace dlo

@@ -25,20 +25,19 @@ QString shortened(const QByteArray &number)
 
 QString storedSentence(const QString &broker, const Broker::Normalised &stored)
 {
-    QStringList parts{StoredTr::tr("%1 does not keep a payload as it is sent.").arg(broker)};
+    QStringList parts{StoredTr::tr("%1 does not store payloads exactly as sent.").arg(broker)};
     if (stored.keysMoved)
-        parts.append(StoredTr::tr("It sorts the keys of objects."));
+        parts.append(StoredTr::tr("Object keys are sorted."));
     if (stored.keysDropped > 0)
-        parts.append(
-            StoredTr::tr("Of equal keys only the last one stays: it drops %n.", nullptr, int(stored.keysDropped)));
+        parts.append(StoredTr::tr("%Ln duplicate key(s) will be dropped; the last occurrence is kept.", nullptr,
+                                  int(stored.keysDropped)));
     if (stored.numbersChanged > 0)
         parts.append(
-            StoredTr::tr("It writes %1 as %2.").arg(shortened(stored.numberSent), shortened(stored.numberStored)));
+            StoredTr::tr("%1 is stored as %2.").arg(shortened(stored.numberSent), shortened(stored.numberStored)));
     if (stored.numbersChanged > 1)
-        parts.append(
-            StoredTr::tr("It writes %n more number(s) in another way.", nullptr, int(stored.numbersChanged - 1)));
+        parts.append(StoredTr::tr("%Ln more number(s) will be rewritten.", nullptr, int(stored.numbersChanged - 1)));
     if (stored.stringsRewritten > 0)
-        parts.append(StoredTr::tr("It writes %n text(s) with other escapes, but the same characters.", nullptr,
+        parts.append(StoredTr::tr("%Ln string(s) will be escaped differently, with the same characters.", nullptr,
                                   int(stored.stringsRewritten)));
     return parts.join(u' ');
 }
