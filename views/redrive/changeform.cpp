@@ -17,19 +17,19 @@ using namespace Qt::StringLiterals;
 namespace dlo {
 
 ChangeForm::ChangeForm(QWidget *parent)
-    : QGroupBox(tr("What is sent"), parent)
+    : QGroupBox(tr("Changes"), parent)
     , m_kind(new QComboBox(this))
     , m_form(new QFormLayout(this))
     , m_place(new QLineEdit(this))
     , m_find(new QLineEdit(this))
-    , m_expression(new CheckBox(tr("Regular e&xpression"), this))
+    , m_expression(new CheckBox(tr("Re&gular expression"), this))
     , m_with(new QLineEdit(this))
     , m_patch(new QPlainTextEdit(this))
 {
     setObjectName("changeForm"_L1);
     m_kind->setObjectName("changeKind"_L1);
-    m_kind->addItems({tr("Each payload as it is"), tr("With one value set"), tr("With text found and replaced"),
-                      tr("After a JSON Merge Patch"), tr("After a JSON Patch")});
+    m_kind->addItems({tr("Unchanged"), tr("Set a field"), tr("Find and replace"), tr("Apply JSON Merge Patch"),
+                      tr("Apply JSON Patch")});
     m_place->setObjectName("changePlace"_L1);
     m_find->setObjectName("changeFind"_L1);
     m_expression->setObjectName("changeExpression"_L1);
@@ -42,12 +42,12 @@ ChangeForm::ChangeForm(QWidget *parent)
     m_patch->setFont(fixed);
     for (auto *edit : {m_place, m_find, m_with})
         edit->setFont(fixed);
-    m_place->setPlaceholderText(tr("/order/currency, or $.lines[*].price"));
+    m_place->setPlaceholderText(tr("/order/currency or $.lines[*].price"));
     m_form->addRow(tr("Pay&load:"), m_kind);
-    m_form->addRow(tr("&At:"), m_place);
+    m_form->addRow(tr("&Path:"), m_place);
     m_form->addRow(tr("&Find:"), m_find);
     m_form->addRow(QString(), m_expression);
-    m_form->addRow(tr("&With:"), m_with);
+    m_form->addRow(tr("New &value:"), m_with);
     m_form->addRow(m_patch);
     connect(m_kind, &QComboBox::currentIndexChanged, this, [this] {
         showFields();
@@ -74,7 +74,7 @@ void ChangeForm::showFields()
     m_form->setRowVisible(m_expression, kind == Text);
     m_form->setRowVisible(m_with, kind == Value || kind == Text);
     m_form->setRowVisible(m_patch, patch);
-    m_with->setPlaceholderText(kind == Value ? tr("a JSON value: \"EUR\", 12.50, null") : QString());
+    m_with->setPlaceholderText(kind == Value ? tr("JSON value, such as \"EUR\", 12.50 or null") : QString());
     m_patch->setPlaceholderText(
         kind == JsonPatch ? QStringLiteral("[{\"op\": \"replace\", \"path\": \"/currency\", \"value\": \"EUR\"}]")
                           : QStringLiteral("{\"currency\": \"EUR\"}"));
@@ -131,7 +131,7 @@ void ChangeForm::setChange(const Change &change)
         return;
     m_given = change;
     if (m_kind->count() <= Given)
-        m_kind->addItem(tr("is changed as the plan says"));
+        m_kind->addItem(tr("Apply the plan's patch"));
     m_kind->setCurrentIndex(Given);
 }
 

@@ -68,21 +68,21 @@ void DryRunDialog::buildLayout(const QString &where)
     bold.setBold(true);
     connection->setFont(bold);
     auto *note = new PlainLabel(PlainLabel::Fit::Wrap, this);
-    note->setText(tr("Nothing is sent and nothing is changed. What the broker refuses by rules of its own, and what "
-                     "happens until the run, cannot be known before."));
+    note->setText(tr("Nothing is sent or changed. The broker may still reject messages in the real run, and the DLQ "
+                     "may change before then."));
     m_banner->setObjectName("dryRunBanner"_L1);
     m_banner->setClosable(false);
     m_bar->setObjectName("dryRunBar"_L1);
     m_bar->setTextVisible(false);
     m_counts->setObjectName("dryRunCounts"_L1);
-    auto *trouble = new CheckBox(tr("Only those that would &not be done"), this);
+    auto *trouble = new CheckBox(tr("Only &problems"), this);
     trouble->setObjectName("dryRunTrouble"_L1);
     connect(trouble, &QCheckBox::toggled, this, [this](bool on) {
         m_rows->show(on ? RunTableModel::Show::Trouble : RunTableModel::Show::All);
         reflectTable();
     });
     m_table->setObjectName("dryRunTable"_L1);
-    m_table->setAccessibleName(tr("Dead letters of this dry run"));
+    m_table->setAccessibleName(tr("Messages in this dry run"));
     m_table->setModel(m_rows);
     m_table->setItemDelegate(new VisibleDelegate(m_table));
     m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
@@ -101,7 +101,7 @@ void DryRunDialog::buildLayout(const QString &where)
     m_table->setColumnWidth(RunTableModel::Outcome, 22 * width);
     m_table->setColumnHidden(RunTableModel::Tries, true);
     m_empty->setObjectName("dryRunEmpty"_L1);
-    m_empty->setText(tr("There is none that would not be done, up to now."));
+    m_empty->setText(tr("No problems so far."));
     m_close->setObjectName("dryRunClose"_L1);
     m_close->setAutoDefault(false);
 
@@ -156,7 +156,7 @@ void DryRunDialog::showEnding()
     const bool good = whole && m_obstacle.isEmpty() && counts.of(RowState::Done) == counts.matched()
         && std::ranges::none_of(m_run->report().effects, isWarning);
     if (whole && !m_obstacle.isEmpty())
-        message.next = tr("But nothing may be sent now: %1").arg(m_obstacle);
+        message.next = tr("The real run cannot start now: %1").arg(m_obstacle);
     const PreflightReport &report = m_run->report();
     if (whole) {
         message.what = (message.what + u' ' + sentences::destinations(report)).trimmed();
@@ -165,7 +165,7 @@ void DryRunDialog::showEnding()
     if (const auto sample = std::ranges::find(report.samples, false, &PreflightReport::Sample::isEncrypted);
         sample != report.samples.end()) {
         const LetterKey &key = sample->letter;
-        m_sample->setText(tr("Example of the change, in dead letter %1:")
+        m_sample->setText(tr("Sample change in message %1:")
                               .arg(visible(key.transactionId.isEmpty() ? key.rowId : key.transactionId)));
         QtConcurrent::run([one = *sample] {
             return payloadtext::compare(one.before, one.after);

@@ -33,7 +33,7 @@ FileWorkDialog::FileWorkDialog(const QString &title, QWidget *parent)
     m_banner->setClosable(false);
     m_doing->setObjectName("fileWorkDoing"_L1);
     m_bar->setObjectName("fileWorkBar"_L1);
-    m_bar->setAccessibleName(tr("How far it is"));
+    m_bar->setAccessibleName(tr("Progress"));
     m_bar->setTextVisible(false);
     m_bar->setRange(0, 1000);
     m_close->setObjectName("fileWorkClose"_L1);
@@ -103,7 +103,7 @@ void FileWorkDialog::reflect()
     m_doing->setVisible(working);
     m_bar->setVisible(working);
     m_bar->setValue(working && m_total > 0 ? int(std::min<qint64>(1000, m_work->done.load() * 1000 / m_total)) : 0);
-    m_close->setText(working ? tr("&Stop") : tr("&Close"));
+    m_close->setText(working ? tr("S&top") : tr("&Close"));
 }
 
 } // namespace dlo

@@ -52,12 +52,12 @@ void ManyFlow::ask(RedriveAction action, const LetterList &letters)
     auto *dialog = new PlanDialog(action, FrozenLetters::of(letters), m_session, m_window);
     QStringList notices;
     if (action != RedriveAction::Push && m_session->loader().canHaveMore())
-        notices.append(tr("The list is not read to its end: the broker may have more dead letters than these."));
+        notices.append(tr("The list is not fully loaded. The broker may have more dead letters."));
     const auto &listed = m_session->letters();
     if (action != RedriveAction::Remove
         && std::ranges::any_of(listed.drafts(), [&](const LetterKey &key) { return listed.store().find(key) >= 0; }))
         notices.append(
-            tr("Some letters of this list have drafts. A plan does not use them: send those letters one by one."));
+            tr("Some messages in the list have drafts, which a run ignores. Send those messages individually."));
     if (!notices.isEmpty())
         dialog->setNotice(notices.join(u' '));
     openQuestion(dialog);
@@ -155,20 +155,19 @@ void ManyFlow::askAgain(const SavedPlan &plan)
     const auto count = qsizetype(plan.letters.size());
     if (count == 0)
         return;
-    auto *dialog
-        = new QuestionDialog({.name = u"again"_s,
-                              .title = runtexts::title(plan.head.action, count),
-                              .subject = sentences::connection(m_session->profile()),
-                              .lines = {tr("To these nothing happened. The same is done once more, with the "
-                                           "same change, place and pace.")},
-                              .confirm = runtexts::confirm(plan.head.action, count),
-                              .whyNot =
-                                  [session = m_session, action = plan.head.action] {
-                                      const auto reason
-                                          = session ? session->may(action, nullptr).reason : Reason::NotProbed;
-                                      return reason == Reason::NothingSelected ? QString() : sentences::whyNot(reason);
-                                  }},
-                             m_session, m_window); // deletes itself when closed
+    auto *dialog = new QuestionDialog(
+        {.name = u"again"_s,
+         .title = runtexts::title(plan.head.action, count),
+         .subject = sentences::connection(m_session->profile()),
+         .lines
+         = {tr("The failed attempts changed nothing. The retry uses the same changes, destination and options.")},
+         .confirm = runtexts::confirm(plan.head.action, count),
+         .whyNot =
+             [session = m_session, action = plan.head.action] {
+                 const auto reason = session ? session->may(action, nullptr).reason : Reason::NotProbed;
+                 return reason == Reason::NothingSelected ? QString() : sentences::whyNot(reason);
+             }},
+        m_session, m_window); // deletes itself when closed
     m_question = dialog;
     connect(dialog, &CarefulDialog::confirmed, this, [this, plan] { begin(plan); });
     dialog->open();

@@ -38,16 +38,16 @@ MoveDialog::MoveDialog(const QString &queue, Session *session, QWidget *parent)
     , m_count(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_expiry(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_irreversible(
-          new PlainLabel(tr("This cannot be undone: messages that expire on arrival are not kept in the trash."),
+          new PlainLabel(tr("This cannot be undone. Messages that expire on arrival are not kept in the trash."),
                          PlainLabel::Fit::Wrap, this))
-    , m_export(new QPushButton(tr("E&xport them first…"), this))
+    , m_export(new QPushButton(tr("E&xport first…"), this))
     , m_whyNoExport(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_acceptLoss(new CheckBox(tr("I &accept that letters which are too old are lost"), this))
+    , m_acceptLoss(new CheckBox(tr("I &accept that expired messages will be lost"), this))
     , m_why(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_confirm(new QPushButton(this))
 {
     setObjectName("moveDialog"_L1);
-    setWindowTitle(tr("Move all by the broker"));
+    setWindowTitle(tr("Server-side redrive"));
     addDestinations();
     buildLayout();
     connect(m_destination, &QComboBox::currentIndexChanged, this, [this] {
@@ -75,7 +75,7 @@ MoveDialog::MoveDialog(const QString &queue, Session *session, QWidget *parent)
 
 void MoveDialog::addDestinations()
 {
-    m_destination->addItem(tr("Each back to the queue it came from"));
+    m_destination->addItem(tr("Each message's source queue"));
     const Capabilities &can = m_session->info().capabilities;
     if (!can.can(Ability::MoveAllElsewhere))
         return;
@@ -99,11 +99,12 @@ QString MoveDialog::whyNot(const Session &session, const QString &queue)
 {
     const auto reason = session.mayMoveAll(queue).reason;
     if (reason == Reason::Busy)
-        return tr("A move or another action is under way on this connection. Wait for it, or stop it.");
+        return tr(
+            "A server-side redrive or another action is running on this connection. Wait for it to finish or stop it.");
     if (reason == Reason::UnknownOutcome)
-        return tr("An earlier action on this queue has an unknown outcome. Find out first what happened.");
+        return tr("An earlier action on this queue has an unknown outcome. Resolve it first.");
     if (reason == Reason::NothingSelected)
-        return tr("Choose a dead-letter queue in the tree first.");
+        return tr("Select a DLQ in the tree.");
     if (reason != Reason::None)
         return sentences::whyNot(reason);
     return session.info().capabilities.can(Ability::MoveAllElsewhere) ? QString() : whyNotBack(session, queue);
@@ -114,18 +115,17 @@ QString MoveDialog::whyNotBack(const Session &session, const QString &queue)
     const auto found = std::ranges::find(session.queues(), queue, &Queue::name);
     if (found == session.queues().end() || !found->sources.isEmpty())
         return {};
-    return tr("No queue sends its dead letters to %1, so the broker does not know where they would go back to.")
-        .arg(visible(queue));
+    return tr("No queue uses %1 as its DLQ, so the broker has no source queue to redrive to.").arg(visible(queue));
 }
 
 QString MoveDialog::limits() const
 {
     const bool stops = bool(m_session->info().capabilities.can(Ability::CancelMove));
-    return tr("They go unchanged. You cannot pick among them, and of each single one there "
-              "will be no line in the journal.")
+    return tr("Messages are sent unchanged. They cannot be selected individually, and the journal has no entry per "
+              "message.")
         + u' '
-        + (stops ? tr("It can be stopped; what was moved until then stays moved.")
-                 : tr("Once begun it cannot be stopped from here."));
+        + (stops ? tr("You can stop the redrive, but that does not undo it.")
+                 : tr("Once started, the redrive cannot be stopped from here."));
 }
 
 void MoveDialog::buildLayout()
@@ -137,8 +137,7 @@ void MoveDialog::buildLayout()
     bold.setBold(true);
     connection->setFont(bold);
     auto *what = new PlainLabel(
-        tr("The broker itself moves all dead letters of the queue %1, as fast as it can.").arg(visible(m_queue)) + u' '
-            + limits(),
+        tr("The broker redrives all dead letters in %1 at its maximum rate.").arg(visible(m_queue)) + u' ' + limits(),
         PlainLabel::Fit::Wrap, this);
     what->setObjectName("moveText"_L1);
     m_destination->setObjectName("moveDestination"_L1);
@@ -161,8 +160,8 @@ void MoveDialog::buildLayout()
     cancel->setObjectName("moveCancel"_L1);
     buttons->addButton(m_confirm, QDialogButtonBox::ActionRole);
     auto *form = new QFormLayout;
-    form->addRow(tr("&Where to:"), m_destination);
-    form->addRow(tr("How many:"), m_count);
+    form->addRow(tr("&Destination:"), m_destination);
+    form->addRow(tr("Messages:"), m_count);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(16, 16, 16, 16);
     column->setSpacing(8);
@@ -197,8 +196,8 @@ void MoveDialog::countExpiring()
         return;
     if (!listed) {
         m_expiry->setText(u"⚠ "_s
-                          + tr("Letters that are older than the queue keeps where they go are gone on arrival. Read "
-                               "the list first to have them counted."));
+                          + tr("Messages older than the destination's retention period expire on arrival. Load the "
+                               "list to count them."));
         m_expiry->show();
         return;
     }
@@ -225,17 +224,17 @@ void MoveDialog::tellExpiring(const ArrivalCount &count, bool isWhole)
     const QLocale locale;
     QStringList lines;
     if (count.expiring > 0)
-        lines.append(
-            u"⚠ "_s
-            + tr("%1 of the %2 letters in the list are older than the queue keeps where they go: they are gone "
-                 "on arrival. Export them first, or send them again instead.")
-                  .arg(locale.toString(count.expiring), locale.toString(count.letters)));
+        lines.append(u"⚠ "_s
+                     + tr("%Ln message(s) of %1 listed will expire on arrival: older than the destination's retention "
+                          "period. Export first, or republish instead.",
+                          nullptr, int(count.expiring))
+                           .arg(locale.toString(count.letters)));
     if (count.unknown > 0)
-        lines.append(
-            tr("For %1 it is not known whether they would expire on arrival.").arg(locale.toString(count.unknown)));
+        lines.append(tr("Expiry could not be checked for %Ln message(s).", nullptr, int(count.unknown)));
     if (!isWhole)
         lines.append(u"⚠ "_s
-                     + tr("The list is not read to its end, so many more may be lost. They are counted when it is."));
+                     + tr("The list is not fully loaded, so many more messages may be lost. They are counted when "
+                          "loading finishes."));
     m_acceptLoss->setVisible(!lines.isEmpty());
     m_expiry->setText(lines.join(u'\n'));
     m_expiry->setVisible(!lines.isEmpty());
@@ -248,9 +247,8 @@ void MoveDialog::update()
     if (!m_session)
         return;
     const auto known = m_session->deadLetters(m_queue);
-    m_count->setText(known ? tr("About %1").arg(QLocale().toString(*known))
-                           : tr("Not known: the broker did not tell it."));
-    m_confirm->setText(tr("&Move all dead letters"));
+    m_count->setText(known ? tr("About %1").arg(QLocale().toString(*known)) : tr("Not reported"));
+    m_confirm->setText(tr("&Redrive all messages"));
     const bool mayLose = !m_acceptLoss->isHidden();
     const auto noExport = PurgeDialog::whyNoExport(*m_session, m_queue, {});
     m_irreversible->setVisible(mayLose);

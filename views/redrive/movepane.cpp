@@ -29,10 +29,10 @@ MovePane::MovePane(const QString &queue, Session *session, QWidget *parent)
     , m_bar(new QProgressBar(this))
     , m_text(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_note(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_stop(new QPushButton(tr("&Stop the move"), this))
+    , m_stop(new QPushButton(tr("&Stop redrive"), this))
 {
     setObjectName("moveProgress"_L1);
-    setWindowTitle(tr("Move out of %1").arg(visible(queue)));
+    setWindowTitle(tr("Server-side redrive: %1").arg(visible(queue)));
     buildLayout();
     connect(&session->moves(), &MoveWatch::changed, this, &MovePane::reflect);
     connect(session, &Session::permissionsChanged, this, &MovePane::reflect);
@@ -48,7 +48,7 @@ void MovePane::buildLayout()
     m_what->setObjectName("moveProgressWhat"_L1);
     m_bar->setObjectName("moveProgressBar"_L1);
     m_bar->setTextVisible(false);
-    m_bar->setAccessibleName(tr("How far the move is"));
+    m_bar->setAccessibleName(tr("Redrive progress"));
     m_text->setObjectName("moveProgressText"_L1);
     m_note->setObjectName("moveProgressNote"_L1);
     m_stop->setObjectName("moveProgressStop"_L1);
@@ -86,7 +86,7 @@ void MovePane::reflect()
     if (!task)
         return;
     m_what->setText(task->destination ? tr("From %1 to %2").arg(visible(m_queue), visible(*task->destination))
-                                      : tr("From %1, each back to the queue it came from").arg(visible(m_queue)));
+                                      : tr("From %1 to each message's source queue").arg(visible(m_queue)));
     const qint64 moved = task->moved.value_or(0);
     const qint64 all = std::max(moved, task->toMove.value_or(0));
     constexpr int steps = 1000;
@@ -105,7 +105,7 @@ void MovePane::reflect()
     m_stop->setEnabled(able && !lock && !task->hasEnded() && task->state != MoveState::Cancelling);
     m_stop->setToolTip(!able      ? sentences::whyNot(able.reason)
                            : lock ? sentences::whyNot(Reason::ReadOnlyConnection)
-                                  : tr("What was moved until then stays moved"));
+                                  : tr("Messages already redriven stay in their destination"));
     Q_EMIT progressed();
 }
 
@@ -113,19 +113,19 @@ void MovePane::reflectNotes(const MoveTask &task)
 {
     QStringList notes{movetexts::skipped(task)};
     if (task.joined)
-        notes.append(tr("This move was under way already, and the broker has one at a time: yours was not begun."));
+        notes.append(tr(
+            "Your redrive was not started: this one was already running, and the broker allows only one at a time."));
     if (!task.failure.isEmpty())
-        notes.append(tr("The broker says: %1").arg(visible(task.failure)));
+        notes.append(tr("Broker response: %1").arg(visible(task.failure)));
     if (m_session->info().capabilities.replayed.of(Trait::EnqueuedAt).fate == Fate::Kept)
-        notes.append(tr("Letters that are too old for the queue they go to are gone on arrival. The broker does not "
-                        "tell how many."));
+        notes.append(tr("Messages older than the destination's retention period expire on arrival. The broker does not "
+                        "report how many."));
     if (task.hasEnded())
         m_stopTrouble.clear();
     else if (const auto &error = m_session->moves().error())
-        notes.append(tr("The broker was asked and did not answer as it should: %1 It is asked again.")
-                         .arg(sentences::ofError(*error).what));
+        notes.append(tr("Status check failed: %1 Retrying…").arg(sentences::ofError(*error).what));
     else
-        notes.append(tr("The broker goes on when this program is closed."));
+        notes.append(tr("The redrive continues if you quit Dead Letter Office."));
     notes.append(m_stopTrouble);
     notes.removeAll(QString());
     m_note->setText(notes.join(u'\n'));
@@ -151,7 +151,7 @@ void MovePane::stop()
     m_stop->setEnabled(false);
     QCoro::connect(m_session->moves().cancel(m_queue), this, [this](const Result<void> &result) {
         if (!result)
-            m_stopTrouble = tr("It could not be stopped: %1").arg(sentences::ofError(result.error()).what);
+            m_stopTrouble = tr("Could not stop the redrive: %1").arg(sentences::ofError(result.error()).what);
         reflect();
     });
 }

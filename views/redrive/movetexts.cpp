@@ -28,7 +28,7 @@ QString state(const MoveTask &task)
 {
     switch (task.state) {
     case MoveState::Running:
-        return Tr::tr("Under way");
+        return Tr::tr("In progress");
     case MoveState::Cancelling:
         return Tr::tr("Stopping");
     case MoveState::Done:
@@ -36,32 +36,33 @@ QString state(const MoveTask &task)
     case MoveState::Cancelled:
         return Tr::tr("Stopped");
     case MoveState::Failed:
-        return Tr::tr("Failed part way");
+        return Tr::tr("Failed before completion");
     case MoveState::Lost:
         return Tr::tr("Outcome unknown");
     case MoveState::Unknown:
         break;
     }
-    return task.hasEnded() ? Tr::tr("Ended") : Tr::tr("The broker's answer is not understood, it is asked again");
+    return task.hasEnded() ? Tr::tr("Finished") : Tr::tr("Unrecognised status, checking again");
 }
 
 QString progress(const MoveTask &task)
 {
-    QString moved = Tr::tr("how many were moved is not told");
+    QString moved = Tr::tr("count not reported");
     if (task.moved && task.toMove)
-        moved = Tr::tr("%1 of about %2 moved").arg(counted(*task.moved), counted(std::max(*task.moved, *task.toMove)));
+        moved
+            = Tr::tr("%1 of about %2 redriven").arg(counted(*task.moved), counted(std::max(*task.moved, *task.toMove)));
     else if (task.moved)
-        moved = Tr::tr("%1 moved").arg(counted(*task.moved));
+        moved = Tr::tr("%1 redriven").arg(counted(*task.moved));
     QString text = Tr::tr("%1: %2", "the state of a move, and how far it is").arg(state(task), moved);
     if (task.skipped.value_or(0) > 0)
-        text = Tr::tr("%1, %2 left behind").arg(text, counted(*task.skipped));
+        text = Tr::tr("%1, %2 skipped").arg(text, counted(*task.skipped));
     return text;
 }
 
 QString skipped(const MoveTask &task)
 {
     return task.skipped.value_or(0) > 0
-        ? Tr::tr("Those left behind were being received by somebody just then, or the queue they came from is gone.")
+        ? Tr::tr("Skipped messages were in flight, or their source queue no longer exists.")
         : QString();
 }
 
@@ -70,11 +71,11 @@ sentences::Message ending(const MoveTask &task)
     if (!task.hasEnded())
         return {};
     if (task.state == MoveState::Done && task.skipped.value_or(0) == 0)
-        return {Tr::tr("The broker has finished the move."), {}};
+        return {Tr::tr("Server-side redrive completed."), {}};
     const bool isKnown = task.state != MoveState::Lost && task.state != MoveState::Unknown;
-    return {isKnown ? Tr::tr("Not all were moved. What was moved stays moved.")
-                    : Tr::tr("The broker does not tell how the move ended."),
-            Tr::tr("Look at the dead-letter queue to see what is left.")};
+    return {isKnown ? Tr::tr("The redrive is incomplete. Messages already redriven stay in their destination.")
+                    : Tr::tr("The broker did not report the outcome of the redrive."),
+            Tr::tr("Check the DLQ for remaining messages.")};
 }
 
 } // namespace dlo::movetexts

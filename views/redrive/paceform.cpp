@@ -51,39 +51,38 @@ void addLine(QVBoxLayout *to, const QList<QWidget *> &widgets)
 } // namespace
 
 PaceForm::PaceForm(bool triesFirst, QWidget *parent)
-    : QGroupBox(tr("How"), parent)
+    : QGroupBox(tr("Options"), parent)
     , m_atOnce(spinBox(this, "paceAtOnce", 1, RedrivePace::mostAtOnce, RedrivePace().atOnce))
-    , m_limited(checkBox(this, "paceLimited", tr("At &most")))
+    , m_limited(checkBox(this, "paceLimited", tr("Rate li&mit:")))
     , m_perSecond(spinBox(this, "pacePerSecond", 1, 10'000, 50))
-    , m_order(checkBox(this, "paceOrder", tr("Keep the &order inside each partition")))
-    , m_stopPartition(
-          checkBox(this, "paceStopPartition", tr("After one that is not done, leave the &rest of its partition alone")))
-    , m_failures(checkBox(this, "paceFailures", tr("&Pause when more than")))
+    , m_order(checkBox(this, "paceOrder", tr("Preserve &order within each partition")))
+    , m_stopPartition(checkBox(this, "paceStopPartition", tr("Stop a partition at its first failure")))
+    , m_failures(checkBox(this, "paceFailures", tr("Pa&use if the error rate exceeds")))
     , m_share(spinBox(this, "paceShare", 1, 100, 20))
-    , m_first(checkBox(this, "paceFirst", tr("Send &first")))
+    , m_first(checkBox(this, "paceFirst", tr("&Canary: send")))
     , m_firstLetters(spinBox(this, "paceFirstLetters", 1, 1000, 1))
     , m_firstSeconds(spinBox(this, "paceFirstSeconds", 1, 3600, 30))
 {
     setObjectName("paceForm"_L1);
     m_failures->setChecked(true);
-    m_share->setSuffix(u" %"_s);
+    m_share->setSuffix(tr("%", "suffix of a percentage"));
     auto *atOnce = new QLabel(tr("Co&ncurrency:"), this);
     atOnce->setBuddy(m_atOnce);
     auto *column = new QVBoxLayout(this);
     column->setSpacing(6);
-    addLine(column, {atOnce, m_atOnce, m_limited, m_perSecond, new QLabel(tr("a second"), this)});
-    addLine(column, {m_failures, m_share, new QLabel(tr("of the last 20 are not done as asked"), this)});
+    addLine(column, {atOnce, m_atOnce, m_limited, m_perSecond, new QLabel(tr("msg/s"), this)});
+    addLine(column, {m_failures, m_share, new QLabel(tr("(last 20 messages)"), this)});
     column->addWidget(m_order);
     column->addWidget(m_stopPartition);
-    auto *then = new QLabel(tr("and go on only if none died again within"), this);
-    auto *seconds = new QLabel(tr("seconds"), this);
+    auto *then = new QLabel(tr("and continue if none fails within"), this);
+    auto *seconds = new QLabel(tr("s"), this);
     addLine(column, {m_first, m_firstLetters, then, m_firstSeconds, seconds});
     for (auto *widget : std::initializer_list<QWidget *>{m_first, m_firstLetters, then, m_firstSeconds, seconds})
         widget->setVisible(triesFirst);
-    m_perSecond->setAccessibleName(tr("Most letters a second"));
-    m_share->setAccessibleName(tr("Share of failures at which it pauses"));
-    m_firstLetters->setAccessibleName(tr("Letters to be sent first"));
-    m_firstSeconds->setAccessibleName(tr("Seconds to wait after those"));
+    m_perSecond->setAccessibleName(tr("Rate limit in messages per second"));
+    m_share->setAccessibleName(tr("Error rate threshold"));
+    m_firstLetters->setAccessibleName(tr("Number of canary messages"));
+    m_firstSeconds->setAccessibleName(tr("Canary wait time in seconds"));
 
     const auto follow = [](const QCheckBox *box, const QList<QWidget *> &fields) {
         for (auto *field : fields) {

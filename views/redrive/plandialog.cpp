@@ -55,7 +55,7 @@ PlanDialog::PlanDialog(RedriveAction action, FrozenLetters letters, Session *ses
     , m_destinations(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_refusals(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_same(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_onlyFirst(new CheckBox(tr("Take &one of each message only; the others stay as they are"), this))
+    , m_onlyFirst(new CheckBox(tr("Sen&d one copy per message and skip the other dead letters"), this))
     , m_sentBefore(new SentBeforeForm(session->journal(), this))
     , m_samples(new SamplesView(
           pushes(), [this](const DeadLetter &letter) { return sentences::whyNot(forbids(letter)); }, session, this))
@@ -64,10 +64,10 @@ PlanDialog::PlanDialog(RedriveAction action, FrozenLetters letters, Session *ses
     , m_fidelity(new FidelityView(this))
     , m_pace(new PaceForm(action != RedriveAction::Remove, this))
     , m_start(new StartForm(this))
-    , m_elsewhere(new CheckBox(tr("Send them &somewhere else than where each came from"), this))
+    , m_elsewhere(new CheckBox(tr("Send &to a different queue"), this))
     , m_queue(new QLineEdit(this))
     , m_partition(new QLineEdit(this))
-    , m_remove(new CheckBox(tr("Remo&ve each dead letter after its message was accepted"), this))
+    , m_remove(new CheckBox(tr("Delete &each original from the DLQ"), this))
     , m_reason(new QLineEdit(this))
     , m_why(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_confirm(new QPushButton(this))
@@ -144,7 +144,7 @@ void PlanDialog::buildLayout()
     m_remove->setChecked(true);
     m_remove->setVisible(m_action == RedriveAction::Republish);
     m_reason->setObjectName("planReason"_L1);
-    m_reason->setPlaceholderText(tr("for example: test data, handled by hand, ticket 4711"));
+    m_reason->setPlaceholderText(tr("For example: test data, handled manually, ticket 4711"));
     fieldlimit::guard(m_reason, mostReason);
     m_why->setObjectName("planWhyNot"_L1);
     m_confirm->setObjectName("planConfirm"_L1);
@@ -189,7 +189,7 @@ QWidget *PlanDialog::buildBody()
     const bool hasDiff = m_action == RedriveAction::Republish; // that can use more room
     column->addWidget(m_samples, hasDiff ? 1 : 0);
     if (m_action == RedriveAction::Remove) {
-        auto *label = new QLabel(tr("&Why are they deleted? (kept in the journal)"), this);
+        auto *label = new QLabel(tr("&Reason (required, saved in the journal):"), this);
         label->setBuddy(m_reason);
         column->addWidget(label);
         column->addWidget(m_reason);
@@ -245,15 +245,14 @@ QWidget *PlanDialog::buildDestination()
     m_queue->setObjectName("planQueue"_L1);
     m_partition->setObjectName("planPartition"_L1);
     const bool hasGroups = m_session->info().capabilities.deadLetterQueues;
-    m_partition->setPlaceholderText(hasGroups ? tr("empty: each keeps its own")
-                                              : tr("empty: the partition of the same name"));
+    m_partition->setPlaceholderText(hasGroups ? tr("Same as the original") : tr("Same name as the original partition"));
     fieldlimit::guard(m_queue, mostName);
     fieldlimit::guard(m_partition, mostName);
     auto *fields = new QWidget(place);
     auto *form = new QFormLayout(fields);
     form->setContentsMargins(24, 0, 0, 0);
     form->addRow(tr("&Queue:"), m_queue);
-    form->addRow(hasGroups ? tr("FIFO group:") : tr("P&artition:"), m_partition);
+    form->addRow(hasGroups ? tr("FIFO group:") : tr("Part&ition:"), m_partition);
     fields->setVisible(false);
     connect(m_elsewhere, &QCheckBox::toggled, fields, &QWidget::setVisible);
     connect(m_elsewhere, &QCheckBox::toggled, this, [this](bool on) {
@@ -307,17 +306,17 @@ void PlanDialog::update()
         why = m_changeError;
 
     else if (std::ssize(m_letters) > planfile::mostLetters)
-        why = tr("One plan takes at most %1 letters. Select fewer, and the rest afterwards.")
+        why = tr("A run is limited to %1 messages. Select fewer and process the rest afterwards.")
                   .arg(QLocale().toString(planfile::mostLetters));
 
     else if (left == 0)
-        why = tr("There is nothing that could be done.");
+        why = tr("None of the messages can be processed.");
     else if (m_action == RedriveAction::Remove && m_reason->text().trimmed().isEmpty())
-        why = tr("Write down a reason first.");
+        why = tr("Enter a reason.");
     else if (fieldlimit::exceeds(m_reason, mostReason))
         why = fieldlimit::sentence(mostReason);
     else if (const auto to = destination(); to && to->queue.isEmpty())
-        why = tr("Name the queue first.");
+        why = tr("Enter a queue name.");
     else if (to && (fieldlimit::exceeds(m_queue, mostName) || fieldlimit::exceeds(m_partition, mostName)))
         why = fieldlimit::sentence(mostName);
     else

@@ -64,12 +64,12 @@ void PlanDialog::setNotice(const QString &text)
 
 void PlanDialog::addFileButtons(QDialogButtonBox *buttons)
 {
-    m_save = buttons->addButton(tr("Save p&lan…"), QDialogButtonBox::ActionRole);
+    m_save = buttons->addButton(tr("&Save plan…"), QDialogButtonBox::ActionRole);
     m_save->setObjectName("planSave"_L1);
-    m_save->setToolTip(tr("Writes these letters and what is to be done to them to a file"));
-    m_dryRun = buttons->addButton(tr("&Dry run"), QDialogButtonBox::ActionRole);
+    m_save->setToolTip(tr("Save the messages and the action to a file"));
+    m_dryRun = buttons->addButton(tr("Dr&y run…"), QDialogButtonBox::ActionRole);
     m_dryRun->setObjectName("planDryRun"_L1);
-    m_dryRun->setToolTip(tr("Does everything but send, and tells what would become of each"));
+    m_dryRun->setToolTip(tr("Check every message without sending or deleting"));
     for (auto *button : {m_save, m_dryRun})
         button->setAutoDefault(false);
     connect(m_save, &QPushButton::clicked, this, &PlanDialog::saveRequested);
@@ -78,9 +78,9 @@ void PlanDialog::addFileButtons(QDialogButtonBox *buttons)
 
 QWidget *PlanDialog::buildMoveOffer()
 {
-    auto *offer = new QPushButton(tr("Let the broker move the whole queue instead…"), this);
+    auto *offer = new QPushButton(tr("Use server-side redrive instead…"), this);
     offer->setObjectName("planMove"_L1);
-    offer->setToolTip(tr("All its dead letters, unchanged, and without passing through this computer"));
+    offer->setToolTip(tr("The broker redrives the whole DLQ unchanged. No message passes through this computer."));
     offer->setAutoDefault(false);
     const QString queue = m_all.front().address.queue;
     offer->setVisible(m_action == RedriveAction::Republish && m_session->info().capabilities.deadLetterQueues

@@ -56,14 +56,14 @@ void PlanFlow::openPlan()
 
 void PlanFlow::importLetters()
 {
-    chooseFile(tr("Import letters"), &PlanFlow::importFile);
+    chooseFile(tr("Import messages"), &PlanFlow::importFile);
 }
 
 void PlanFlow::chooseFile(const QString &title, void (PlanFlow::*then)(const QString &file))
 {
     if (!m_session)
         return;
-    auto *dialog = new QFileDialog(m_window, title, folder(), tr("Plans and letters (*.jsonl);;All files (*)"));
+    auto *dialog = new QFileDialog(m_window, title, folder(), tr("Plans and messages (*.jsonl);;All files (*)"));
     dialog->setObjectName("planChooseFile"_L1);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
@@ -86,7 +86,7 @@ void PlanFlow::importFile(const QString &file)
     const auto reading = [](const PlanOpening &what, const std::stop_token &stop, std::atomic<qint64> *done) {
         return dlo::importLetters(what, stop, done);
     };
-    read(tr("Import letters"), file, reading, &PlanFlow::takeLetters);
+    read(tr("Import messages"), file, reading, &PlanFlow::takeLetters);
 }
 
 void PlanFlow::read(const QString &title, const QString &file, const Reading &reading, Take take)

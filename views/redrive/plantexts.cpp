@@ -35,7 +35,7 @@ QString places(const QHash<QString, qsizetype> &counts)
         parts.append(
             Tr::tr("%1 (%2)", "a queue and how many dead letters").arg(visible(name), number(counts.value(name))));
     if (names.size() > most)
-        parts.append(Tr::tr("and %1 more queues").arg(number(names.size() - most)));
+        parts.append(Tr::tr("and %Ln more queue(s)", nullptr, int(names.size() - most)));
     return parts.join(u", "_s);
 }
 } // namespace
@@ -47,8 +47,14 @@ QString number(qsizetype count)
 
 QString summary(const PlanTotals &totals)
 {
-    QStringList lines{Tr::tr("%1 dead letters of %2, together %3. What comes into the list later is not taken in.")
-                          .arg(number(totals.letters), places(totals.queues), sentences::size(totals.bytes))};
+    const auto count = int(totals.letters);
+    const auto size = sentences::size(totals.bytes);
+    QStringList lines{
+        totals.queues.size() == 1
+            ? Tr::tr("%Ln message(s) from %1 (%2). New arrivals are not included.", nullptr, count)
+                  .arg(visible(*totals.queues.keyBegin()), size)
+            : Tr::tr("%Ln message(s) from %1, %2 in total. New arrivals are not included.", nullptr, count)
+                  .arg(places(totals.queues), size)};
     if (totals.oldest && totals.newest)
         lines.append(Tr::tr("Oldest failure: %1, newest: %2.")
                          .arg(sentences::localTime(*totals.oldest), sentences::localTime(*totals.newest)));
@@ -65,24 +71,25 @@ QString sources(const PlanTotals &totals, RedriveAction action)
     const auto untold = totals.letters - std::reduce(totals.sources.cbegin(), totals.sources.cend());
     QStringList parts;
     if (!totals.sources.isEmpty())
-        parts.append(Tr::tr("They came from %1.").arg(places(totals.sources)));
+        parts.append(Tr::tr("Source: %1.").arg(places(totals.sources)));
     if (!totals.sources.isEmpty() && action != RedriveAction::Remove)
-        parts.append(Tr::tr("Unless you name a queue they go there, and consumers get them."));
+        parts.append(
+            Tr::tr("Unless you specify a queue, messages return to their source and are delivered to its consumers."));
     if (untold > 0)
-        parts.append(Tr::tr("Of %1 the broker does not tell the source queue.").arg(number(untold)));
+        parts.append(Tr::tr("The source queue is not reported for %Ln message(s).", nullptr, int(untold)));
     if (untold > 0 && action != RedriveAction::Remove)
         parts.append(action == RedriveAction::Push
-                         ? Tr::tr("Unless you name a queue these go into their dead-letter queue.")
-                         : Tr::tr("Unless you name a queue these are refused."));
+                         ? Tr::tr("Unless you specify a queue, such messages go to their DLQ.")
+                         : Tr::tr("Unless you specify a queue, such messages are refused."));
     return parts.join(u' ');
 }
 
 QString sameMessage(qsizetype letters)
 {
     return u"⚠ "_s
-        + Tr::tr("%1 of them are dead letters of a message of which another consumer group's is among them too. Each "
-                 "makes a copy of its own, and every group gets every copy.")
-              .arg(number(letters));
+        + Tr::tr("%Ln dead letter(s) belong to a message that is also selected for another consumer group. Each dead "
+                 "letter publishes its own copy, and all consumer groups receive every copy.",
+                 nullptr, int(letters));
 }
 
 QString refusals(const QMap<QString, qsizetype> &reasons)
@@ -92,7 +99,7 @@ QString refusals(const QMap<QString, qsizetype> &reasons)
         lines.append(Tr::tr("%1 × %2").arg(number(count), reason));
     if (lines.isEmpty())
         return {};
-    return u"⚠ "_s + Tr::tr("Of these letters some are refused, and stay as they are:") + u'\n' + lines.join(u'\n');
+    return u"⚠ "_s + Tr::tr("Refused and left unchanged:") + u'\n' + lines.join(u'\n');
 }
 
 } // namespace dlo::plantexts

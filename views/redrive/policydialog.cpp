@@ -32,8 +32,8 @@ PolicyDialog::PolicyDialog(const QString &queue, Session *session, QWidget *pare
     , m_count(new QSpinBox(this))
     , m_now(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_note(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_set(new QPushButton(tr("&Set"), this))
-    , m_clear(new QPushButton(tr("&Remove the policy…"), this))
+    , m_set(new QPushButton(tr("&Save"), this))
+    , m_clear(new QPushButton(tr("&Remove policy…"), this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName("policyDialog"_L1);
@@ -76,7 +76,7 @@ void PolicyDialog::buildLayout()
     m_deadLetters->setObjectName("policyDeadLetters"_L1);
     m_count->setObjectName("policyCount"_L1);
     m_count->setRange(1, 1000);
-    m_count->setAccessibleName(tr("Deliveries before a message becomes a dead letter"));
+    m_count->setAccessibleName(tr("Maximum receives before a message goes to the DLQ"));
     m_now->setObjectName("policyNow"_L1);
     m_note->setObjectName("policyNote"_L1);
     m_set->setObjectName("policySet"_L1);
@@ -87,10 +87,10 @@ void PolicyDialog::buildLayout()
     buttons->addButton(m_clear, QDialogButtonBox::ActionRole);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     auto *form = new QFormLayout;
-    form->addRow(tr("Messages of the &queue:"), m_queue);
+    form->addRow(tr("Source &queue:"), m_queue);
     form->addRow(m_now);
-    form->addRow(tr("go to the &dead-letter queue:"), m_deadLetters);
-    form->addRow(tr("after so many d&eliveries:"), m_count);
+    form->addRow(tr("&DLQ:"), m_deadLetters);
+    form->addRow(tr("&Maximum receives:"), m_count);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(16, 16, 16, 16);
     column->setSpacing(8);
@@ -130,12 +130,12 @@ QString PolicyDialog::problem() const
     const Queue *from = queue(m_queue->currentText());
     const Queue *to = queue(m_deadLetters->currentText());
     if (!from || !to)
-        return tr("Choose the queue and its dead-letter queue.");
+        return tr("Select a source queue and a DLQ.");
     if (from == to)
-        return tr("A queue cannot be its own dead-letter queue.");
+        return tr("A queue cannot be its own DLQ.");
     if (from->fifo && to->fifo && *from->fifo != *to->fifo)
-        return *from->fifo ? tr("Dead letters of a FIFO queue can only go to a FIFO queue.")
-                           : tr("Dead letters of a standard queue can only go to a standard queue.");
+        return *from->fifo ? tr("The DLQ of a FIFO queue must also be a FIFO queue.")
+                           : tr("The DLQ of a standard queue must also be a standard queue.");
     return {};
 }
 
@@ -145,13 +145,13 @@ void PolicyDialog::update()
         return;
     const Queue *shown = queue(m_queue->currentText());
     const bool has = shown && shown->policy;
-    m_now->setText(has ? tr("Now: %1 after %n deliveries", nullptr, shown->policy->maxReceiveCount)
+    m_now->setText(has ? tr("Current policy: %1 after %Ln receive(s)", nullptr, shown->policy->maxReceiveCount)
                              .arg(visible(shown->policy->deadLetterQueue))
-                       : tr("Now: none. A message that fails is delivered again and again until it expires."));
+                       : tr("Current policy: none. Failing messages are redelivered until they expire."));
     // Without a list of queues, a queue may have a policy that cannot be read.
     const bool unknown = shown && !has && !m_session->info().capabilities.can(Ability::ListQueues);
     if (unknown)
-        m_now->setText(tr("Now: unknown. Setting a policy replaces the current one."));
+        m_now->setText(tr("Current policy: unknown. Saving replaces any existing policy."));
     const QString why = problem();
     m_set->setEnabled(why.isEmpty() && !m_busy);
     m_clear->setEnabled((has || unknown) && m_session->maySetPolicy() && !m_busy);
@@ -166,9 +166,8 @@ void PolicyDialog::askToClear()
         {.name = u"policyClear"_s,
          .title = tr("Redrive policy"),
          .subject = visible(m_queue->currentText()),
-         .lines = {tr("Without a policy, a message that fails is delivered again and again until it expires, and is "
-                      "lost then.")},
-         .confirm = tr("&Remove the policy"),
+         .lines = {tr("Without a policy, failing messages are redelivered until they expire and are then lost.")},
+         .confirm = tr("&Remove policy"),
          .whyNot
          = [session
             = m_session] { return sentences::whyNot(session ? session->maySetPolicy().reason : Reason::NotProbed); }},
@@ -180,12 +179,12 @@ void PolicyDialog::askToClear()
 void PolicyDialog::set(const std::optional<RedrivePolicy> &policy)
 {
     m_busy = true;
-    m_result = tr("The broker is being asked…");
+    m_result = tr("Saving…");
     update();
     QCoro::connect(m_session->setPolicy(m_queue->currentText(), policy), this, [this](const Result<void> &result) {
         m_busy = false;
         if (result) {
-            m_result = tr("Saved at the broker.");
+            m_result = tr("Saved on the broker.");
         } else {
             const auto message = sentences::ofError(result.error());
             m_result = result.error().mayHaveHappened ? message.what : tr("Nothing was changed. %1").arg(message.what);

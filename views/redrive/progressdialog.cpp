@@ -27,7 +27,7 @@ ProgressDialog::ProgressDialog(Session *session, QWidget *parent)
     auto bold = connection->font();
     bold.setBold(true);
     connection->setFont(bold);
-    m_tabs->setAccessibleName(tr("Run and moves of this connection"));
+    m_tabs->setAccessibleName(tr("Runs and server-side redrives on this connection"));
     m_tabs->setDocumentMode(true);
     m_tabs->setTabBarAutoHide(true);
     m_tabs->setElideMode(Qt::ElideMiddle);
@@ -115,7 +115,7 @@ QString ProgressDialog::line() const
     if (!pane)
         return {};
     const auto others = openPanes().size() - 1;
-    return others > 0 ? tr("%1 · other redrives under way: %2", "how far one redrive is, and how many others go on")
+    return others > 0 ? tr("%1 · %2 more in progress", "how far one redrive is, and how many others go on")
                             .arg(pane->line(), QLocale().toString(others))
                       : pane->line();
 }

@@ -33,13 +33,13 @@ PurgeDialog::PurgeDialog(const QString &queue, const QString &group, Session *se
     , m_group(new QComboBox(this))
     , m_count(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_ofExport(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_export(new QPushButton(tr("E&xport them first…"), this))
+    , m_export(new QPushButton(tr("E&xport first…"), this))
     , m_name(new QLineEdit(this))
     , m_why(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_confirm(new QPushButton(this))
 {
     setObjectName("purgeDialog"_L1);
-    setWindowTitle(tr("Purge dead letters"));
+    setWindowTitle(tr("Purge DLQ"));
     addGroups(group);
     buildLayout();
     connect(m_name, &QLineEdit::textChanged, this, &PurgeDialog::update);
@@ -92,21 +92,21 @@ void PurgeDialog::buildLayout()
     auto bold = connection->font();
     bold.setBold(true);
     connection->setFont(bold);
-    auto *what = new PlainLabel(
-        tr("The broker removes all dead letters of the queue %1 that are there when it is done, in one step. They are "
-           "not sent again, and also those go that arrive shortly before, or that nobody has listed.")
-            .arg(visible(m_queue)),
-        PlainLabel::Fit::Wrap, this);
+    auto *what = new PlainLabel(tr("The broker deletes all dead letters of %1 in one step, including any that have "
+                                   "just arrived or are not listed. They are not redelivered.")
+                                    .arg(visible(m_queue)),
+                                PlainLabel::Fit::Wrap, this);
     what->setObjectName("purgeText"_L1);
     if (const int seconds = m_session->info().capabilities.purgeSeconds; seconds > 0)
-        what->setText(
-            what->fullText() + u' '
-            + tr("It goes on for up to %1 seconds: what arrives in that time may go too, and no second purge is taken.")
-                  .arg(seconds));
-    auto *kept = new PlainLabel(u"⚠ "_s + tr("This cannot be undone.") + u' '
-                                    + tr("Nothing of them is kept here: the journal only notes the purge itself. To "
-                                         "have a copy, export them first, or delete them in the list instead."),
-                                PlainLabel::Fit::Wrap, this);
+        what->setText(what->fullText() + u' '
+                      + tr("The purge takes up to %Ln second(s). During that time, new arrivals may also be deleted "
+                           "and another purge is rejected.",
+                           nullptr, seconds));
+    auto *kept
+        = new PlainLabel(u"⚠ "_s + tr("This cannot be undone.") + u' '
+                             + tr("Nothing is kept in the trash, and the journal records only the purge. To keep "
+                                  "copies, export the messages first or delete them from the list instead."),
+                         PlainLabel::Fit::Wrap, this);
     kept->setObjectName("purgeNotKept"_L1);
     auto own = kept->palette();
     own.setColor(QPalette::WindowText, colours::accent(colours::State::Warning, palette()));
@@ -127,13 +127,13 @@ void PurgeDialog::buildLayout()
     buttons->addButton(m_confirm, QDialogButtonBox::ActionRole);
 
     auto *form = new QFormLayout;
-    form->addRow(tr("&Whose:"), m_group);
+    form->addRow(tr("Consumer &group:"), m_group);
     form->setRowVisible(m_group, !m_session->info().capabilities.deadLetterQueues);
-    form->addRow(tr("How many:"), m_count);
+    form->addRow(tr("Messages:"), m_count);
     auto *line = new QHBoxLayout;
     line->addWidget(m_export);
     line->addWidget(m_ofExport, 1);
-    auto *label = new QLabel(tr("&Type the name of the queue to confirm:"), this);
+    auto *label = new QLabel(tr("&Type the queue name to confirm:"), this);
     label->setBuddy(m_name);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(16, 16, 16, 16);
@@ -165,14 +165,13 @@ QString PurgeDialog::countText() const
     const auto known = m_session->deadLetters(m_queue, group());
     const auto number = known ? QLocale().toString(*known) : QString();
     if (m_counting)
-        return known ? tr("%1 (they are being counted again…)").arg(number) : tr("They are being counted…");
+        return known ? tr("%1 (updating…)").arg(number) : tr("Counting…");
     if (!known)
-        return group().isEmpty() ? tr("Not known: the broker did not tell it.")
-                                 : tr("Not known: the broker does not tell it for one group.");
+        return group().isEmpty() ? tr("Not reported") : tr("Not reported per consumer group");
     return m_countedAt > 0
-        ? tr("%1, counted at %2")
+        ? tr("%1 as of %2")
               .arg(number, QLocale().toString(QDateTime::fromMSecsSinceEpoch(m_countedAt).time(), QLocale::LongFormat))
-        : tr("%1 when it was last known; they could not be counted now").arg(number);
+        : tr("%1 (last known count; could not refresh)").arg(number);
 }
 
 //! The list that is shown is what can be exported.
@@ -182,13 +181,13 @@ QString PurgeDialog::whyNoExport(Session &session, const QString &queue, const Q
     const auto &query = loader.query();
     const bool covers = query.queue == queue && (!query.group || *query.group == group);
     if (!covers)
-        return tr("The list does not show all of them. Choose the queue in the tree to export them.");
+        return tr("The list does not show all affected messages. Select the queue in the tree to export them.");
     if (loader.state() == LetterLoader::State::Loading)
-        return tr("The list is still being read.");
+        return tr("The list is still loading.");
     if (!loader.tellsAll())
-        return tr("The list could not be read to its end.");
+        return tr("The list could not be fully loaded.");
     if (!session.letters().filter().isEmpty() || session.letters().failedBetween())
-        return tr("The list is filtered. Clear the filter to export all.");
+        return tr("Clear the list filter to export all messages.");
     return session.letters().rowCount() == 0 ? tr("The list is empty.") : QString();
 }
 
@@ -196,12 +195,11 @@ QString PurgeDialog::whyNot(const Session &session, const QString &queue, const 
 {
     const auto reason = session.mayPurge(queue, group).reason;
     if (reason == Reason::Busy)
-        return tr(
-            "An action is under way on this connection, or a run has dead letters left. Wait for it, or stop it.");
+        return tr("An action or run on this connection has not finished. Wait for it or stop it.");
     if (reason == Reason::UnknownOutcome)
-        return tr("An earlier action on this queue has an unknown outcome. Find out first what happened.");
+        return tr("An earlier action on this queue has an unknown outcome. Resolve it first.");
     if (reason == Reason::NothingSelected)
-        return tr("Choose a queue in the tree first.");
+        return tr("Select a queue in the tree.");
     return sentences::whyNot(reason);
 }
 
@@ -211,18 +209,16 @@ void PurgeDialog::update()
         return;
     const auto known = m_session->deadLetters(m_queue, group());
     m_count->setText(countText());
-    m_confirm->setText(known == 1                  ? tr("&Purge 1 dead letter")
-                           : known.value_or(0) > 1 ? tr("&Purge %1 dead letters").arg(QLocale().toString(*known))
-                                                   : tr("&Purge all dead letters"));
+    m_confirm->setText(known && *known > 0 ? tr("&Purge %Ln message(s)", nullptr, int(*known))
+                                           : tr("&Purge all messages"));
     const auto noExport = whyNoExport(*m_session, m_queue, group());
     m_export->setEnabled(noExport.isEmpty());
     m_ofExport->setText(noExport);
     auto why = whyNot(*m_session, m_queue, group());
     if (why.isEmpty() && m_countedAt > 0 && known == 0)
-        why = tr("There is no dead letter to purge.");
+        why = tr("There are no messages to purge.");
     if (why.isEmpty() && m_name->text() != m_queue)
-        why = m_name->text().isEmpty() ? tr("Type the name of the queue first.")
-                                       : tr("What is typed is not the name of the queue.");
+        why = m_name->text().isEmpty() ? tr("Enter the queue name to confirm.") : tr("The queue name does not match.");
     m_why->setText(why);
     m_why->setVisible(!why.isEmpty());
     m_confirm->setEnabled(why.isEmpty());

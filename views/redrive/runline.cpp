@@ -14,7 +14,7 @@ RunLine::RunLine(ManyFlow *flow, QWidget *parent)
 {
     setObjectName("runLine"_L1);
     setAutoRaise(true);
-    setToolTip(tr("Show the progress"));
+    setToolTip(tr("Show progress"));
     hide();
     connect(this, &QToolButton::clicked, flow, &ManyFlow::showProgress);
     connect(flow, &ManyFlow::lineChanged, this, [this, flow] {

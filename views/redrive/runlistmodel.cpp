@@ -91,17 +91,17 @@ QVariant RunListModel::headerData(int section, Qt::Orientation orientation, int 
         return {};
     switch (section) {
     case Begun:
-        return tr("Begun");
+        return tr("Started");
     case What:
-        return tr("What");
+        return tr("Action");
     case Connection:
         return tr("Connection");
     case State:
-        return tr("State");
+        return tr("Status");
     case Outcome:
         return tr("Outcome");
     case Who:
-        return tr("Who");
+        return tr("User");
     default:
         return {};
     }

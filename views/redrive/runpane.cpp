@@ -34,11 +34,11 @@ RunPane::RunPane(RedriveRunner *run, QWidget *parent)
     , m_empty(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_bar(new QProgressBar(this))
     , m_table(new QTableView(this))
-    , m_trouble(new CheckBox(tr("Only those that are &not done"), this))
-    , m_onlyDied(new CheckBox(tr("Only those that &died again"), this))
+    , m_trouble(new CheckBox(tr("Only pr&oblems"), this))
+    , m_onlyDied(new CheckBox(tr("Only repeat &failures"), this))
     , m_pause(new QPushButton(this))
     , m_stop(new QPushButton(tr("&Stop"), this))
-    , m_again(new QPushButton(tr("&Try the failed ones again…"), this))
+    , m_again(new QPushButton(tr("Re&try failed…"), this))
 {
     setObjectName("runPane"_L1);
     setWindowTitle(runtexts::title(run->plan().action, run->counts().matched()));
@@ -76,7 +76,7 @@ void RunPane::buildLayout()
     m_bar->setObjectName("runBar"_L1);
     m_bar->setTextVisible(false);
     m_table->setObjectName("runTable"_L1);
-    m_table->setAccessibleName(tr("Dead letters of this run"));
+    m_table->setAccessibleName(tr("Messages in this run"));
     m_table->setModel(m_rows);
     m_table->setItemDelegate(new VisibleDelegate(m_table));
     m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
@@ -196,9 +196,9 @@ void RunPane::showEnding()
 {
     auto message = runtexts::ending(*m_run);
     if (m_earlier.matched() > 0)
-        message.what += u' ' + tr("Before it was interrupted: %1.").arg(runtexts::counts(m_earlier, 0));
+        message.what += u' ' + tr("Before the interruption: %1.").arg(runtexts::counts(m_earlier, 0));
     if (m_died > 0)
-        message.what += u' ' + tr("%1 died again since.").arg(QLocale().toString(m_died));
+        message.what += u' ' + tr("%1 failed again.").arg(QLocale().toString(m_died));
     const bool isWell = m_run->counts().of(RowState::Done) == m_run->counts().matched() && m_died == 0
         && m_earlier.of(RowState::Done) == m_earlier.matched();
     m_banner->show(isWell ? Banner::Kind::Success : Banner::Kind::Warning, message);
@@ -240,8 +240,7 @@ QCoro::Task<void> RunPane::readDied()
 void RunPane::reflectTable()
 {
     const bool nothing = m_rows->rowCount() == 0;
-    m_empty->setText(m_onlyDied->isChecked() ? tr("There is none that died again, as far as is known.")
-                                             : tr("There is none that is not done, up to now."));
+    m_empty->setText(m_onlyDied->isChecked() ? tr("No repeat failures detected.") : tr("No problems so far."));
     m_empty->setVisible(nothing);
     m_table->setVisible(!nothing);
 }

@@ -32,9 +32,9 @@ RunsDialog::RunsDialog(Journal &journal, Session *session, QWidget *parent)
     , m_table(new QTableView(this))
     , m_empty(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_details(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_onlyDied(new CheckBox(tr("Only runs of which something &died again"), this))
-    , m_goOn(new QPushButton(tr("&Go on…"), this))
-    , m_giveUp(new QPushButton(tr("Give &up…"), this))
+    , m_onlyDied(new CheckBox(tr("Only runs with repeat &failures"), this))
+    , m_goOn(new QPushButton(tr("&Resume…"), this))
+    , m_giveUp(new QPushButton(tr("&Abandon…"), this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName("runsDialog"_L1);
@@ -89,9 +89,8 @@ void RunsDialog::buildLayout()
                                              {RunListModel::Outcome, 44}})
         header->resizeSection(column, width * characters);
     m_empty->setObjectName("runsEmpty"_L1);
-    m_empty->setText(tr("Nothing has been done to several dead letters at once yet. Select some in the list, then "
-                        "choose Replay, Republish or Delete: each such run is listed here, and can be gone on with "
-                        "when the program was ended in the middle of it."));
+    m_empty->setText(tr("No runs yet. To start one, select several messages and choose Replay, Republish or Delete. "
+                        "Interrupted runs can be resumed here."));
     m_details->setObjectName("runsDetails"_L1);
     m_onlyDied->setObjectName("runsOnlyDied"_L1);
     m_onlyDied->hide();
@@ -198,13 +197,13 @@ void RunsDialog::reflect()
     m_giveUp->setEnabled(interrupted);
     QStringList lines;
     if (run)
-        lines.append(interrupted ? tr("When it was last written down: %1").arg(runtexts::counts(run->counts))
+        lines.append(interrupted ? tr("Last recorded: %1").arg(runtexts::counts(run->counts))
                                  : runtexts::counts(run->counts));
     if (run && run->diedAgain > 0)
-        lines.append(tr("%n of what it sent died again, as far as is known.", nullptr, int(run->diedAgain)));
+        lines.append(tr("At least %Ln failed again.", nullptr, int(run->diedAgain)));
     if (interrupted)
-        lines.append(tr("It was interrupted: the program ended before all of it was done. What was begun then is under "
-                        "“Unfinished actions” if its outcome is not known."));
+        lines.append(tr("Dead Letter Office exited before this run finished. Any actions with an unknown outcome are "
+                        "in “Unfinished actions”."));
     if (interrupted && !whyNot.isEmpty())
         lines.append(whyNot);
     m_details->setText(lines.join(u'\n'));

@@ -100,22 +100,22 @@ void RunsFlow::askToGoOn(const RunKeeper::Rest &rest)
 {
     const auto left = qsizetype(rest.plan.letters.size());
     const QLocale locale;
-    QStringList lines{tr("Begun: %1").arg(sentences::localTime(rest.run.at))};
+    QStringList lines{tr("Started: %1").arg(sentences::localTime(rest.run.at))};
     if (rest.before.matched() > 0)
         lines.append(
-            tr("Before it was interrupted: %1. These are not touched again.").arg(runtexts::counts(rest.before)));
+            tr("Before the interruption: %1. These are not processed again.").arg(runtexts::counts(rest.before)));
     if (rest.before.of(RowState::Unknown) + rest.before.of(RowState::SentNotRemoved) > 0)
-        lines.append(tr("Those whose outcome is unknown, or that were sent and not removed, are under “Unfinished "
-                        "actions”."));
-    lines.append(
-        tr("To be done now: %1, the same way, with the same change, place and pace.").arg(locale.toString(left)));
+        lines.append(
+            tr("Messages that have an unknown outcome or were sent but not deleted are in “Unfinished actions”."));
+    lines.append(tr("Remaining: %1. The run resumes with the same changes, destination and options.")
+                     .arg(locale.toString(left)));
     if (rest.plan.leftOut > 0)
-        lines.append(tr("The payload of %1 of them had been decrypted and was not kept; where it would have to be "
-                        "sent, they are left alone.")
-                         .arg(locale.toString(rest.plan.leftOut)));
+        lines.append(tr("The stored plan omits %Ln decrypted payload(s). Messages are skipped if their payload is "
+                        "needed for sending.",
+                        nullptr, int(rest.plan.leftOut)));
     auto *dialog
         = new QuestionDialog({.name = u"goOn"_s,
-                              .title = tr("Go on with an interrupted run"),
+                              .title = tr("Resume interrupted run"),
                               .subject = sentences::connection(m_session->profile()),
                               .lines = lines,
                               .confirm = runtexts::confirm(rest.run.action, left),
@@ -148,12 +148,13 @@ void RunsFlow::askToGiveUp(const RunRecord &run)
         return;
     auto *dialog = new QuestionDialog(
         {.name = u"giveUp"_s,
-         .title = tr("Give up an interrupted run"),
+         .title = tr("Abandon interrupted run"),
          .subject = runtexts::title(run.action, run.counts.matched()),
-         .lines = {tr("What has not been done of it is not done, and its dead letters stay where they are."),
-                   tr("What was done stays done. Actions whose outcome is unknown stay under “Unfinished actions”."),
-                   tr("Only the journal is written now; nothing is asked of the broker.")},
-         .confirm = tr("Give it &up")},
+         .lines
+         = {tr("The remaining messages are not processed and stay where they are."),
+            tr("Completed actions are not undone. Actions with an unknown outcome stay in “Unfinished actions”."),
+            tr("Only the journal is updated. No request is sent to the broker.")},
+         .confirm = tr("&Abandon run")},
         m_session, m_dialog ? static_cast<QWidget *>(m_dialog) : m_window);
     m_question = dialog;
     connect(dialog, &CarefulDialog::confirmed, this, [this, run] { giveUp(run); });

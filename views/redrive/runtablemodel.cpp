@@ -177,7 +177,7 @@ QString RunTableModel::text(qsizetype letter, int column) const
     case Outcome:
         return m_died.isEmpty() || !m_died.contains(dead.key())
             ? m_outcome(row.state)
-            : tr("%1, died again", "the outcome of an action").arg(m_outcome(row.state));
+            : tr("%1, failed again", "the outcome of an action").arg(m_outcome(row.state));
     case Tries:
         return row.attempts == 0 ? QString() : QLocale().toString(row.attempts);
     default:
@@ -194,17 +194,17 @@ QVariant RunTableModel::headerData(int section, Qt::Orientation orientation, int
         return {};
     switch (section) {
     case Letter:
-        return tr("Dead letter");
+        return tr("Message");
     case Place:
-        return tr("From");
+        return tr("Source");
     case Outcome:
         return tr("Outcome");
     case Tries:
-        return tr("Tries");
+        return tr("Attempts");
     default:
         break;
     }
-    return tr("Why");
+    return tr("Details");
 }
 
 } // namespace dlo

@@ -30,7 +30,7 @@ QString counted(RowState state)
     case RowState::NotStarted:
         return Tr::tr("%1 not started");
     case RowState::UnderWay:
-        return Tr::tr("%1 under way");
+        return Tr::tr("%1 in progress");
     case RowState::Done:
         return Tr::tr("%1 done");
     case RowState::Refused:
@@ -38,20 +38,29 @@ QString counted(RowState state)
     case RowState::Failed:
         return Tr::tr("%1 failed");
     case RowState::Gone:
-        return Tr::tr("%1 gone");
+        return Tr::tr("%1 no longer in DLQ");
     case RowState::Duplicate:
-        return Tr::tr("%1 already there");
+        return Tr::tr("%1 already in queue");
     case RowState::SentNotRemoved:
-        return Tr::tr("%1 sent, not removed");
+        return Tr::tr("%1 sent, not deleted");
     case RowState::Unknown:
         return Tr::tr("%1 unknown");
     case RowState::Skipped:
-        return Tr::tr("%1 left alone");
+        return Tr::tr("%1 skipped");
     case RowState::Repeated:
     case RowState::StateCount:
         break;
     }
     return {};
+}
+
+QString allDone(RedriveAction action, int messages)
+{
+    if (action == RedriveAction::Replay)
+        return Tr::tr("%Ln message(s) replayed.", nullptr, messages);
+    if (action == RedriveAction::Remove)
+        return Tr::tr("%Ln message(s) deleted.", nullptr, messages);
+    return Tr::tr("%Ln message(s) republished.", nullptr, messages);
 }
 
 QString ofCode(const RedriveRow &row)
@@ -60,10 +69,10 @@ QString ofCode(const RedriveRow &row)
     if (auto known = sentences::ofRefusal({code, row.detail}); !known.isEmpty())
         return known;
     if (code == VerdictCode::Busy)
-        return Tr::tr("Left alone: another window, run or program works on it.");
+        return Tr::tr("Skipped: another window, run or process is using this message.");
     if (code == VerdictCode::Unresolved)
         return Tr::tr(
-            "Left alone: an earlier action on it has an unknown outcome. Find out under “Unfinished actions”.");
+            "Skipped: an earlier action on this message has an unknown outcome. Resolve it in “Unfinished actions”.");
     if (code == VerdictCode::Cancelled)
         return {};
     return codeName(row);
@@ -75,39 +84,34 @@ QString title(RedriveAction action, qsizetype letters)
 {
     switch (action) {
     case RedriveAction::Replay:
-        return letters == 1 ? Tr::tr("Replay 1 dead letter") : Tr::tr("Replay %Ln dead letters", nullptr, int(letters));
+        return Tr::tr("Replay %Ln message(s)", nullptr, int(letters));
     case RedriveAction::Republish:
-        return letters == 1 ? Tr::tr("Republish 1 dead letter")
-                            : Tr::tr("Republish %Ln dead letters", nullptr, int(letters));
+        return Tr::tr("Republish %Ln message(s)", nullptr, int(letters));
     case RedriveAction::Push:
-        return letters == 1 ? Tr::tr("Put back 1 dead letter")
-                            : Tr::tr("Put back %Ln dead letters", nullptr, int(letters));
+        return Tr::tr("Republish %Ln message(s) to queue", nullptr, int(letters));
     case RedriveAction::Purge: // are no runs
     case RedriveAction::MoveAll:
     case RedriveAction::Remove:
         break;
     }
-    return letters == 1 ? Tr::tr("Delete 1 dead letter") : Tr::tr("Delete %Ln dead letters", nullptr, int(letters));
+    return Tr::tr("Delete %Ln message(s)", nullptr, int(letters));
 }
 
 QString confirm(RedriveAction action, qsizetype letters)
 {
     switch (action) {
     case RedriveAction::Replay:
-        return letters == 1 ? Tr::tr("&Replay 1 dead letter")
-                            : Tr::tr("&Replay %Ln dead letters", nullptr, int(letters));
+        return Tr::tr("&Replay %Ln message(s)", nullptr, int(letters));
     case RedriveAction::Republish:
-        return letters == 1 ? Tr::tr("&Republish 1 dead letter")
-                            : Tr::tr("&Republish %Ln dead letters", nullptr, int(letters));
+        return Tr::tr("&Republish %Ln message(s)", nullptr, int(letters));
     case RedriveAction::Push:
-        return letters == 1 ? Tr::tr("&Put back 1 dead letter")
-                            : Tr::tr("&Put back %Ln dead letters", nullptr, int(letters));
+        return Tr::tr("&Republish %Ln message(s) to queue", nullptr, int(letters));
     case RedriveAction::Purge: // are no runs
     case RedriveAction::MoveAll:
     case RedriveAction::Remove:
         break;
     }
-    return letters == 1 ? Tr::tr("&Delete 1 dead letter") : Tr::tr("&Delete %Ln dead letters", nullptr, int(letters));
+    return Tr::tr("&Delete %Ln message(s)", nullptr, int(letters));
 }
 
 QString state(const RedriveRunner &run)
@@ -116,7 +120,7 @@ QString state(const RedriveRunner &run)
     case RedriveRunner::State::Ready:
         if (const auto at = run.startsAt())
             return Tr::tr("Starts at %1").arg(clockTime(*at));
-        return Tr::tr("Writing the plan to disk; nothing is sent before…");
+        return Tr::tr("Saving the plan before starting…");
     case RedriveRunner::State::Running:
         if (run.heldFor().count() > 0)
             return Tr::tr("Waiting for the broker");
@@ -126,7 +130,7 @@ QString state(const RedriveRunner &run)
         case RedriveAction::Republish:
             return Tr::tr("Republishing…");
         case RedriveAction::Push:
-            return Tr::tr("Putting back…");
+            return Tr::tr("Republishing to queue…");
         case RedriveAction::Purge: // are no runs
         case RedriveAction::MoveAll:
         case RedriveAction::Remove:
@@ -134,7 +138,7 @@ QString state(const RedriveRunner &run)
         }
         break;
     case RedriveRunner::State::Watching:
-        return Tr::tr("Waiting to see whether the first die again");
+        return Tr::tr("Monitoring the canary…");
     case RedriveRunner::State::Pausing:
         return Tr::tr("Pausing…");
     case RedriveRunner::State::Paused:
@@ -146,7 +150,7 @@ QString state(const RedriveRunner &run)
     case RedriveRunner::State::Finished:
         break;
     }
-    return Tr::tr("Ended");
+    return Tr::tr("Finished");
 }
 
 QString away(std::chrono::milliseconds time)
@@ -191,7 +195,7 @@ QString joined(const RedriveCounts &counts, QString (*words)(RowState), const QS
 
 QString counts(const RedriveCounts &counts)
 {
-    return joined(counts, counted, Tr::tr("%1 removed as a side effect"));
+    return joined(counts, counted, Tr::tr("%1 deleted as a side effect"));
 }
 
 QString prospects(const RedriveCounts &counts)
@@ -199,36 +203,34 @@ QString prospects(const RedriveCounts &counts)
     return joined(
         counts,
         [](RowState state) {
-            return state == RowState::Done      ? Tr::tr("%1 would be done")
-                : state == RowState::NotStarted ? Tr::tr("%1 not looked at")
+            return state == RowState::Done      ? Tr::tr("%1 ready")
+                : state == RowState::NotStarted ? Tr::tr("%1 not checked")
                                                 : counted(state);
         },
-        Tr::tr("%1 would be removed as a side effect"));
+        Tr::tr("%1 would be deleted as a side effect"));
 }
 
 QString prospect(RowState state)
 {
-    return state == RowState::Done      ? Tr::tr("Would be done")
-        : state == RowState::NotStarted ? QString()
-                                        : outcome(state);
+    return state == RowState::Done ? Tr::tr("Ready") : state == RowState::NotStarted ? QString() : outcome(state);
 }
 
 QString prospect(const Verdict &verdict)
 {
     QStringList parts;
     if (verdict.action != RedriveAction::Remove)
-        parts.append(Tr::tr("To %1.").arg(sentences::destination(verdict.to)));
+        parts.append(Tr::tr("Destination: %1.").arg(sentences::destination(verdict.to)));
     QMap<QString, qsizetype> groups;
     for (const QString &group : verdict.alsoRemoved)
         ++groups[group];
     if (!groups.isEmpty())
-        parts.append(Tr::tr("Also removes: %1.").arg(sentences::groupCounts(groups)));
+        parts.append(Tr::tr("Also deletes: %1.").arg(sentences::groupCounts(groups)));
     return parts.join(u' ');
 }
 
 QString diedAgain(qint64 letters)
 {
-    return letters > 0 ? Tr::tr("%n died again", nullptr, int(letters)) : QString();
+    return letters > 0 ? Tr::tr("%Ln failed again", nullptr, int(letters)) : QString();
 }
 
 QString counts(const RedriveCounts &counts, qint64 diedAgain)
@@ -249,10 +251,10 @@ QString pace(const RedriveRunner &run)
         return {};
     QStringList parts;
     if (const auto held = run.heldFor(); held.count() > 0)
-        parts.append(Tr::tr("nothing is sent for %1 s, as the broker asked")
+        parts.append(Tr::tr("throttled by the broker for %1 s")
                          .arg(number(qsizetype(std::ceil(double(held.count()) / 1000.0)))));
     if (const double rate = run.rate(); rate > 0)
-        parts.append(Tr::tr("%1 a second").arg(QLocale().toString(rate, 'f', rate < 10 ? 1 : 0)));
+        parts.append(Tr::tr("%1 msg/s").arg(QLocale().toString(rate, 'f', rate < 10 ? 1 : 0)));
     if (const auto left = run.timeLeft()) {
         const auto seconds = left->count();
         parts.append(seconds < 120 ? Tr::tr("about %1 s left").arg(number(seconds))
@@ -267,34 +269,34 @@ QString outcome(RowState state)
     case RowState::NotStarted:
         return Tr::tr("Not started");
     case RowState::UnderWay:
-        return Tr::tr("Under way");
+        return Tr::tr("In progress");
     case RowState::Done:
         return Tr::tr("Done");
     case RowState::Refused:
         return Tr::tr("Refused");
     case RowState::Failed:
-        return Tr::tr("Failed, nothing happened");
+        return Tr::tr("Failed");
     case RowState::Gone:
-        return Tr::tr("Gone");
+        return Tr::tr("No longer in DLQ");
     case RowState::Duplicate:
-        return Tr::tr("Already there");
+        return Tr::tr("Already in queue");
     case RowState::SentNotRemoved:
-        return Tr::tr("Sent, not removed");
+        return Tr::tr("Sent, not deleted");
     case RowState::Unknown:
         return Tr::tr("Unknown");
     case RowState::Skipped:
-        return Tr::tr("Left alone");
+        return Tr::tr("Skipped");
     case RowState::Repeated:
     case RowState::StateCount:
         break;
     }
-    return Tr::tr("Twice in the list");
+    return Tr::tr("Listed twice");
 }
 
 QString reason(const RedriveRow &row)
 {
     if (row.state == RowState::NotStarted && !codeName(row).isEmpty() && row.attempts > 0)
-        return Tr::tr("It is tried again. %1").arg(ofCode(row)).trimmed();
+        return Tr::tr("Waiting to retry. %1").arg(ofCode(row)).trimmed();
     if (row.state == RowState::Skipped || !row.verdict)
         return ofCode(row);
     if (row.state == RowState::NotStarted || row.state == RowState::UnderWay)
@@ -309,47 +311,45 @@ sentences::Message halt(const RedriveRunner &run)
     if (code == HaltReason::None)
         return {};
     if (code == HaltReason::Auth)
-        return {Tr::tr("Paused: the broker wants you to log in again."), Tr::tr("Log in. %1").arg(resume)};
+        return {Tr::tr("Paused: the broker requires you to log in again."), Tr::tr("Log in. %1").arg(resume)};
     if (code == HaltReason::NotConnected)
-        return {Tr::tr("Paused: the connection was closed."), Tr::tr("Connect again. %1").arg(resume)};
+        return {Tr::tr("Paused: the connection was closed."), Tr::tr("Reconnect. %1").arg(resume)};
     if (code == HaltReason::ReadOnly)
-        return {Tr::tr("Paused: the connection was locked."), Tr::tr("Unlock it. %1").arg(resume)};
+        return {Tr::tr("Paused: the connection is now read-only."), Tr::tr("Unlock it. %1").arg(resume)};
     if (code == HaltReason::OtherAccount)
-        return {Tr::tr("Paused: the connection is signed in to another account than the plan was made for."),
+        return {Tr::tr("Paused: the plan was created for a different account."),
                 Tr::tr("Connect to that account. %1").arg(resume)};
     if (code == HaltReason::SecondOperator)
-        return {Tr::tr("Paused: somebody else seems to be redriving the same dead letters."),
-                Tr::tr("Agree on who continues. %1").arg(resume)};
+        return {Tr::tr("Paused: someone else appears to be redriving the same messages."),
+                Tr::tr("Agree who will continue. %1").arg(resume)};
     if (code == HaltReason::FailureLimit)
-        return {Tr::tr("Paused: too many of the last ones were not done as asked."),
-                Tr::tr("Look below at why, and go on only if that is all right.")};
+        return {Tr::tr("Paused: the error rate exceeded the limit."),
+                Tr::tr("Review the errors in the run before you resume.")};
     if (code == HaltReason::CanaryDied)
-        return {Tr::tr("Paused: of those sent first, %n died again.", nullptr, run.canaryDied()),
-                Tr::tr("Repair what is wrong before more are sent.")};
+        return {Tr::tr("Paused: %Ln canary message(s) failed again.", nullptr, run.canaryDied()),
+                Tr::tr("Fix the cause before you send more.")};
     if (code == HaltReason::CanaryFailed)
-        return {Tr::tr("Paused: those to be sent first could not all be sent."), Tr::tr("Look below at why.")};
+        return {Tr::tr("Paused: not all canary messages could be sent."), Tr::tr("Review the errors in the run.")};
     if (code == HaltReason::PlanFileChanged)
-        return {
-            Tr::tr("Paused: the file that the letters are read from is not the one that was opened any more. Nothing "
-                   "was sent for those that are not started."),
-            Tr::tr("Stop this run and open the plan again.")};
+        return {Tr::tr("Paused: the source file has changed since it was opened. Messages marked “Not started” were "
+                       "not sent."),
+                Tr::tr("Stop this run and open the plan again.")};
     if (code == HaltReason::PlanFileNotRead)
-        return {Tr::tr("Paused: the file that the letters are read from cannot be read."),
-                Tr::tr("See to the file. %1").arg(resume)};
+        return {Tr::tr("Paused: the source file cannot be read."), Tr::tr("Check the file. %1").arg(resume)};
     if (code == HaltReason::CannotRemove)
-        return {Tr::tr("Paused: the broker takes the copies but refuses to remove the dead letters."),
-                Tr::tr("Check the rights of this credential. %1").arg(resume)};
+        return {Tr::tr("Paused: the broker accepts the copies but refuses to delete the originals."),
+                Tr::tr("Check the permissions of your credentials. %1").arg(resume)};
     if (code == HaltReason::HeldByAnother)
-        return {Tr::tr("Paused: the letters are held by another consumer, or still by a run that was interrupted."),
-                Tr::tr("Wait until their visibility time-out has ended. %1").arg(resume)};
+        return {Tr::tr("Paused: the messages are held by another consumer or an interrupted run."),
+                Tr::tr("Wait for their visibility timeout to expire. %1").arg(resume)};
     if (code == HaltReason::CanaryUnchecked)
-        return {Tr::tr("Paused: it could not be found out whether those sent first died again."),
-                Tr::tr("Look in the list of dead letters yourself. %1").arg(resume)};
+        return {Tr::tr("Paused: could not check whether the canary failed again."),
+                Tr::tr("Check the DLQ manually. %1").arg(resume)};
     auto why = run.haltError() ? sentences::ofError(*run.haltError()) : sentences::Message{};
     const auto what = code == HaltReason::Journal
-        ? Tr::tr("Paused: the journal cannot be written, and nothing is sent without it.")
-        : code == HaltReason::Tls ? Tr::tr("Paused: the broker's certificate was refused.")
-                                  : Tr::tr("Paused: the broker gives no answer, or asks to be left alone.");
+        ? Tr::tr("Paused: the journal cannot be written. Nothing is sent without it.")
+        : code == HaltReason::Tls ? Tr::tr("Paused: the broker's certificate was rejected.")
+                                  : Tr::tr("Paused: the broker is not responding or is throttling requests.");
     return {why.what.isEmpty() ? what : what + u' ' + why.what, why.next.isEmpty() ? resume : why.next + u' ' + resume};
 }
 
@@ -360,15 +360,16 @@ sentences::Message ending(const RedriveRunner &run)
     const auto again = counts.of(RowState::Failed);
     const auto done = counts.of(RowState::Done);
     auto what = run.state() == RedriveRunner::State::Cancelled ? Tr::tr("Stopped. ") : QString();
-    what += done == counts.matched() ? Tr::tr("All %1 are done.").arg(number(done))
-                                     : Tr::tr("%1 of %2 are done.").arg(number(done), number(counts.matched()));
+    what += done == counts.matched()
+        ? allDone(run.plan().action, int(done))
+        : Tr::tr("%1 of %Ln message(s) done.", nullptr, int(counts.matched())).arg(number(done));
     if (const auto besides = sentences::sideEffects(counts, run.alsoRemoved()); !besides.isEmpty())
         what += u' ' + besides;
     QStringList next;
     if (open > 0)
-        next.append(Tr::tr("Find out under “Unfinished actions” what became of %1.").arg(number(open)));
+        next.append(Tr::tr("Resolve %Ln message(s) in “Unfinished actions”.", nullptr, int(open)));
     if (again > 0)
-        next.append(Tr::tr("To %1 nothing happened: they can be tried again.").arg(number(again)));
+        next.append(Tr::tr("%Ln message(s) failed with no effect and can be retried.", nullptr, int(again)));
     return {what, next.join(u' ')};
 }
 

@@ -14,7 +14,6 @@
 #include "views/redrive/lookthrough.h"
 
 #include <QHeaderView>
-#include <QLocale>
 #include <QTreeWidget>
 #include <QVBoxLayout>
 #include <QtConcurrentRun>
@@ -54,8 +53,8 @@ SamplesView::SamplesView(bool showsPayload, WhyNot whyNot, Session *session, QWi
 {
     m_list->setObjectName("planSamples"_L1);
     const Capabilities &can = session->info().capabilities;
-    m_list->setHeaderLabels({tr("Dead letter"), can.deadLetterQueues ? tr("FIFO group") : tr("Partition"), tr("Group"),
-                             tr("Size"), tr("Error")});
+    m_list->setHeaderLabels({tr("Message"), can.deadLetterQueues ? tr("FIFO group") : tr("Partition"),
+                             tr("Consumer group"), tr("Size"), tr("Error")});
     m_list->setColumnHidden(2, !can.hasConsumerGroups());
     m_list->setRootIsDecorated(false);
     m_list->setUniformRowHeights(true);
@@ -90,9 +89,9 @@ void SamplesView::fillList(const std::vector<qsizetype> &samples)
     for (const auto index : samples)
         m_list->addTopLevelItem(itemOf(m_letters[std::size_t(index)], index));
     const auto count = std::ssize(samples);
-    m_list->setAccessibleName(tr("%n of them as examples", nullptr, int(count)));
+    m_list->setAccessibleName(tr("%Ln sample message(s)", nullptr, int(count)));
     if (const auto more = std::ssize(m_letters) - count; more > 0) {
-        auto *item = new QTreeWidgetItem({tr("and %1 more").arg(QLocale().toString(more))});
+        auto *item = new QTreeWidgetItem({tr("and %Ln more message(s)", nullptr, int(more))});
         item->setFlags(Qt::NoItemFlags);
         m_list->addTopLevelItem(item);
         item->setFirstColumnSpanned(true);
@@ -128,7 +127,7 @@ void SamplesView::setStale()
 {
     ++m_preview; // what is under way is of the change before
     if (m_diff->isVisibleTo(this))
-        m_words->setText(tr("This is how it was before your last change…"));
+        m_words->setText(tr("Preview is out of date. Updating…"));
 }
 
 std::optional<DeadLetter> SamplesView::chosen() const
@@ -206,14 +205,13 @@ QString SamplesView::words(const SamplePreview &preview) const
     using Trouble = SamplePreview::Trouble;
     switch (preview.trouble) {
     case Trouble::NotTold:
-        return tr("The broker's list told no payload: this one is left alone.");
+        return tr("The broker returned no payload. This message will be skipped.");
     case Trouble::NotRead:
-        return tr("Its payload is in the plan's file, which cannot be read any more or was changed.");
+        return tr("The payload is in the plan file, which has changed or cannot be read.");
     case Trouble::Closed:
-        return tr("Its payload is encrypted and was not opened: it is neither shown nor changed here, and this one is "
-                  "left alone.");
+        return tr("The payload was not decrypted, so it cannot be shown or changed. This message will be skipped.");
     case Trouble::DoesNotApply:
-        return tr("The change does not apply, so this one is left alone: %1")
+        return tr("The change does not apply, so this message will be skipped: %1")
             .arg(changesentences::ofRefusal(preview.refusal->code));
     case Trouble::BrokerRefuses:
         return sentences::refusal(*preview.brokerRefusal);
@@ -222,9 +220,9 @@ QString SamplesView::words(const SamplePreview &preview) const
     }
     const auto size = sentences::size(preview.sent.size());
     if (m_change && !preview.isChanged)
-        return tr("The change leaves it as it is: sent byte for byte as received (%1).").arg(size);
+        return tr("The change has no effect. The payload is sent byte for byte as received (%1).").arg(size);
     if (!m_change)
-        return tr("Sent byte for byte as received (%1).").arg(size);
+        return tr("The payload is sent byte for byte as received (%1).").arg(size);
     return {};
 }
 

@@ -41,8 +41,8 @@ SavePlanDialog::SavePlanDialog(SavedPlan plan, const QString &folder, QWidget *p
     , m_plan(std::move(plan))
     , m_name(new QLineEdit(m_plan.head.name, this))
     , m_file(new QLineEdit(this))
-    , m_decrypted(new CheckBox(tr("&Write the decrypted payloads to the file"), this))
-    , m_replace(new CheckBox(tr("&Replace the file that is there"), this))
+    , m_decrypted(new CheckBox(tr("Include &decrypted payloads"), this))
+    , m_replace(new CheckBox(tr("&Replace the existing file"), this))
     , m_why(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_save(new QPushButton(tr("&Save"), this))
 {
@@ -64,7 +64,7 @@ SavePlanDialog::SavePlanDialog(SavedPlan plan, const QString &folder, QWidget *p
 void SavePlanDialog::build(const QString &folder)
 {
     m_name->setObjectName("savePlanName"_L1);
-    m_name->setPlaceholderText(tr("for example: new currency, ticket 4711"));
+    m_name->setPlaceholderText(tr("For example: new currency, ticket 4711"));
     fieldlimit::guard(m_name, mostPlanName);
     m_file->setObjectName("savePlanFile"_L1);
     m_file->setText(QDir::toNativeSeparators(
@@ -88,8 +88,8 @@ void SavePlanDialog::build(const QString &folder)
     if (auto *label = qobject_cast<QLabel *>(fields->labelForField(file)))
         label->setBuddy(m_file);
     auto *note = new PlainLabel(PlainLabel::Fit::Wrap, this);
-    note->setText(tr("The file holds the letters with their payloads and what is to be done to them. Only you may read "
-                     "it on this computer."));
+    note->setText(
+        tr("The file contains the messages, their payloads and the action. On this computer, only you can read it."));
     auto *ofDecrypted = new PlainLabel(PlainLabel::Fit::Wrap, this);
     const auto tell = [this, ofDecrypted](qint64 count) {
         ofDecrypted->setText(u"⚠ "_s + planfiletexts::ofDecrypted(count));
@@ -127,7 +127,7 @@ QString SavePlanDialog::whyNot() const
 {
     if (fieldlimit::exceeds(m_name, mostPlanName))
         return fieldlimit::sentence(mostPlanName);
-    return m_file->text().trimmed().isEmpty() ? tr("Choose a file first.") : QString();
+    return m_file->text().trimmed().isEmpty() ? tr("Choose a file.") : QString();
 }
 
 void SavePlanDialog::reflectForm()
@@ -151,7 +151,7 @@ void SavePlanDialog::start()
     what.plan.head.name = m_name->text().trimmed();
     what.plan.head.madeAt = QDateTime::currentMSecsSinceEpoch();
     m_mayReplace.clear();
-    const auto work = begin(tr("Writing…"), qint64(what.plan.letters.size()));
+    const auto work = begin(tr("Saving…"), qint64(what.plan.letters.size()));
     QtConcurrent::run([what = std::move(what), work] {
         return std::pair(writePlan(what, work->stop.get_token(), &work->done), what.file);
     }).then(this, [this](const std::pair<PlanWritten, QString> &result) {

@@ -7,7 +7,6 @@
 #include "views/common/checkbox.h"
 #include "views/common/plainlabel.h"
 
-#include <QLocale>
 #include <QVBoxLayout>
 
 using namespace Qt::StringLiterals;
@@ -18,7 +17,7 @@ SentBeforeForm::SentBeforeForm(Journal &journal, QWidget *parent)
     : QWidget(parent)
     , m_journal(&journal)
     , m_words(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_anyway(new CheckBox(tr("Send t&hese all the same: a second copy of each"), this))
+    , m_anyway(new CheckBox(tr("Send even if sent &before (creates duplicates)"), this))
 {
     m_words->setObjectName("planSentBefore"_L1);
     m_anyway->setObjectName("planSendAnyway"_L1);
@@ -62,11 +61,9 @@ void SentBeforeForm::setWanted(bool wanted)
 
 void SentBeforeForm::reflect()
 {
-    const auto number = QLocale().toString(m_sent);
-    const auto sent = m_sent == 1
-        ? tr("1 of them was sent before, or may have been, as the journal knows.")
-        : tr("%1 of them were sent before, or may have been, as the journal knows.").arg(number);
-    const auto left = tr("Where sending it again would make a second copy, it is left alone.");
+    const auto sent
+        = tr("The journal shows that %Ln message(s) were or may have been sent before.", nullptr, int(m_sent));
+    const auto left = tr("A message is skipped if sending it again would create a duplicate.");
     m_words->setText(u"⚠ "_s + (m_anyway->isChecked() ? sent : sent + u' ' + left));
     m_words->setVisible(m_sent > 0);
     setVisible(m_sent > 0 || m_anyway->isChecked());

@@ -31,16 +31,16 @@ QDateTime proposal(EpochMs now)
 
 StartForm::StartForm(QWidget *parent)
     : QWidget(parent)
-    , m_later(new CheckBox(tr("Start &later, at"), this))
+    , m_later(new CheckBox(tr("Sc&hedule for"), this))
     , m_at(new QDateTimeEdit(this))
     , m_away(new PlainLabel(PlainLabel::Fit::Elide, this))
     , m_clock(&QDateTime::currentMSecsSinceEpoch)
 {
     setObjectName("startForm"_L1);
     m_later->setObjectName("startLater"_L1);
-    m_later->setToolTip(tr("The program waits for it, in its window or in the tray; if it is ended, nothing starts"));
+    m_later->setToolTip(tr("The run starts only if Dead Letter Office is still running, in its window or in the tray"));
     m_at->setObjectName("startAt"_L1);
-    m_at->setAccessibleName(tr("Date and time at which it starts"));
+    m_at->setAccessibleName(tr("Start date and time"));
     m_at->setCalendarPopup(true);
     m_away->setObjectName("startAway"_L1);
     auto *line = new QHBoxLayout(this);
@@ -92,9 +92,9 @@ void StartForm::reflect()
     const auto now = m_clock();
     QString problem;
     if (at && *at <= now)
-        problem = tr("The time at which it is to start has passed.");
+        problem = tr("The start time is in the past.");
     else if (at && *at > now + EpochMs(mostDays) * 24 * 3'600'000)
-        problem = tr("It can start at most %1 days from now.").arg(mostDays);
+        problem = tr("The start time must be within %1 days.").arg(mostDays);
     m_away->setText(at && problem.isEmpty() ? runtexts::away(std::chrono::milliseconds(*at - now)) : QString());
     if (std::exchange(m_problem, problem) != problem)
         Q_EMIT changed();

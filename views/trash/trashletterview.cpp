@@ -68,7 +68,7 @@ void TrashLetterView::buildLayout()
     m_note->setMargin(8);
     m_tabs->setObjectName("trashLetterTabs"_L1);
     m_tabs->setDocumentMode(true);
-    m_headers->setBlocked(tr("They are shown as they were kept."));
+    m_headers->setBlocked(tr("Headers in the trash are read-only."));
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(8, 0, 0, 0);
     column->setSpacing(6);
@@ -100,8 +100,7 @@ void TrashLetterView::showLetter(const TrashedLetter &letter)
     m_heading->setText(entrytexts::letterName(letter.letter.key()));
     m_what->setText(historytexts::when(letter.entry.at, letter.entry.who) + u'\n' + historytexts::action(letter.entry));
     m_what->show();
-    m_error->setText(letter.letter.error.isEmpty() ? QString()
-                                                   : tr("It had died of: %1").arg(visible(letter.letter.error)));
+    m_error->setText(letter.letter.error.isEmpty() ? QString() : tr("Error: %1").arg(visible(letter.letter.error)));
     m_error->setVisible(!letter.letter.error.isEmpty());
     m_tabs->show();
     m_headers->showHeaders(letter.letter.headers);
@@ -126,7 +125,7 @@ QCoro::Task<void> TrashLetterView::readPayload(TrashedLetter letter, quint64 gen
     if (!self || generation != m_generation)
         co_return;
     if (!whole) {
-        m_note->setText(tr("The payload cannot be read. %1").arg(sentences::ofError(whole.error()).what));
+        m_note->setText(tr("Cannot read the payload. %1").arg(sentences::ofError(whole.error()).what));
         m_note->show();
         m_payload->hide();
         co_return;

@@ -160,7 +160,7 @@ QString TrashModel::text(const TrashedLetter &letter, int column) const
         return dead.error.left(PlainLabel::maxShown);
     case Reason:
         if (wasTakenAlong(letter.entry))
-            return tr("Removed together with another dead letter");
+            return tr("Deleted as a side effect");
         return letter.entry.action == RedriveAction::Remove ? letter.entry.note : QString();
     case Who:
         return letter.entry.who;
@@ -171,12 +171,12 @@ QString TrashModel::text(const TrashedLetter &letter, int column) const
     case TrashKept::Whole:
         return sentences::size(letter.payloadBytes);
     case TrashKept::Emptied:
-        return tr("emptied", "in the place of a payload's size");
+        return tr("Erased", "in the place of a payload's size");
     case TrashKept::LeftOut:
     case TrashKept::NoPayload:
         break;
     }
-    return tr("not kept", "in the place of a payload's size");
+    return tr("Not stored", "in the place of a payload's size");
 }
 
 QVariant TrashModel::headerData(int section, Qt::Orientation orientation, int role) const
@@ -185,21 +185,21 @@ QVariant TrashModel::headerData(int section, Qt::Orientation orientation, int ro
         return {};
     switch (section) {
     case When:
-        return tr("When");
+        return tr("Time");
     case What:
-        return tr("What was done");
+        return tr("Action");
     case Queue:
         return tr("Queue");
     case Group:
-        return tr("Group");
+        return tr("Consumer group");
     case Letter:
-        return tr("Dead letter");
+        return tr("Message");
     case WhatError:
         return tr("Error");
     case Reason:
         return tr("Reason");
     case Who:
-        return tr("By");
+        return tr("User");
     default:
         break;
     }

@@ -23,14 +23,14 @@ constexpr int usualSize = 1024;
 
 TrashRuleDialog::TrashRuleDialog(const TrashRule &rule, QWidget *parent)
     : QDialog(parent)
-    , m_byAge(new CheckBox(tr("Empty what is &older than"), this))
+    , m_byAge(new CheckBox(tr("Delete messages &older than"), this))
     , m_days(new QSpinBox(this))
-    , m_bySize(new CheckBox(tr("Empty the oldest when there is &more than"), this))
+    , m_bySize(new CheckBox(tr("Delete the oldest when the trash &exceeds"), this))
     , m_size(new QSpinBox(this))
 {
     setObjectName("trashRuleDialog"_L1);
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Empty the trash by itself"));
+    setWindowTitle(tr("Trash retention"));
     m_byAge->setObjectName("trashRuleByAge"_L1);
     m_byAge->setChecked(rule.days.has_value());
     m_days->setObjectName("trashRuleDays"_L1);
@@ -52,15 +52,13 @@ TrashRuleDialog::TrashRuleDialog(const TrashRule &rule, QWidget *parent)
     connect(m_byAge, &QCheckBox::toggled, this, reflect);
     connect(m_bySize, &QCheckBox::toggled, this, reflect);
     reflect();
-    auto *what = new PlainLabel(tr("Payloads, headers and error texts are deleted at the start and then every hour, "
-                                   "which cannot be undone. That "
-                                   "a letter was sent, by whom and when, stays known, so that it is not sent twice. "
-                                   "Actions that are not over are "
-                                   "left alone."),
+    auto *what = new PlainLabel(tr("Payloads, headers and errors beyond these limits are permanently deleted at "
+                                   "startup and every hour. The journal still records who sent each message and when, "
+                                   "to prevent duplicates. Messages with unfinished actions are kept."),
                                 PlainLabel::Fit::Wrap, this);
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, this);
     buttons->button(QDialogButtonBox::Ok)->setObjectName("trashRuleOk"_L1);
-    buttons->button(QDialogButtonBox::Ok)->setText(tr("&Set"));
+    buttons->button(QDialogButtonBox::Ok)->setText(tr("&Save"));
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(buttons, &QDialogButtonBox::accepted, this, [this] {
         Q_EMIT chosen(this->rule());

@@ -54,10 +54,10 @@ TrashWindow::TrashWindow(Workspace &workspace, JournalArchive &archive, TrashKee
     , m_progress(new QProgressBar(this))
     , m_working(new PlainLabel(PlainLabel::Fit::Elide, this))
     , m_whyNot(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_putBack(new QPushButton(tr("Put &back…"), this))
+    , m_putBack(new QPushButton(tr("&Republish to queue…"), this))
     , m_export(new QPushButton(tr("E&xport journal…"), this))
-    , m_rule(new QPushButton(tr("Empty by &itself…"), this))
-    , m_emptyNow(new QPushButton(tr("&Empty…"), this))
+    , m_rule(new QPushButton(tr("Rete&ntion…"), this))
+    , m_emptyNow(new QPushButton(tr("&Empty trash…"), this))
     , m_stopWork(new QPushButton(tr("&Stop"), this))
 {
     setObjectName("trashWindow"_L1);
@@ -98,7 +98,7 @@ TrashWindow::~TrashWindow()
 void TrashWindow::buildTable()
 {
     m_table->setObjectName("trashTable"_L1);
-    m_table->setAccessibleName(tr("Letters in the trash"));
+    m_table->setAccessibleName(tr("Messages in the trash"));
     m_table->setModel(m_model);
     m_table->setItemDelegate(new VisibleDelegate(m_table));
     m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
@@ -122,15 +122,15 @@ QWidget *TrashWindow::buildSearch()
     auto *row = new QWidget(this);
     m_search->setObjectName("trashSearch"_L1);
     m_search->setClearButtonEnabled(true);
-    m_search->setPlaceholderText(tr("Words in queue, ids, error, reason, name or payload"));
-    m_search->setAccessibleName(tr("Find in the trash"));
+    m_search->setPlaceholderText(tr("Queue, ID, error, reason, user or payload"));
+    m_search->setAccessibleName(tr("Search the trash"));
     m_connection->setObjectName("trashConnection"_L1);
     m_connection->setAccessibleName(tr("Connection"));
     m_connection->addItem(tr("All connections"));
     for (const auto &profile : m_workspace.profiles().profiles())
         m_connection->addItem(visible(profile.name), profile.id);
     m_time->setObjectName("trashTime"_L1);
-    m_time->setAccessibleName(tr("Since when"));
+    m_time->setAccessibleName(tr("Time range"));
     m_time->addItem(tr("Any time"), 0);
     m_time->addItem(tr("Last 24 hours"), 1);
     m_time->addItem(tr("Last 7 days"), 7);
@@ -265,18 +265,17 @@ void TrashWindow::reflect()
     m_table->setVisible(!nothing);
     m_empty->setVisible(nothing);
     if (nothing)
-        m_empty->setText(state == State::Searching ? tr("Looking…")
-                             : asked               ? tr("Nothing in the trash has all of this.")
-                                     : tr("The trash is empty. Dead letters that are deleted, republished or replayed "
-                                          "here are kept in it, until it is emptied."));
+        m_empty->setText(state == State::Searching ? tr("Searching…")
+                             : asked               ? tr("No matches.")
+                                     : tr("The trash is empty. Messages that you delete, republish or replay are kept "
+                                          "here until you empty it or their retention ends."));
     const auto count = QLocale().toString(m_model->rowCount());
     if (state == State::Searching && m_model->reached() > 0)
-        m_state->setText(tr("%1 found, looking back to %2…").arg(count, sentences::localTime(m_model->reached())));
+        m_state->setText(tr("%1 found, searched back to %2…").arg(count, sentences::localTime(m_model->reached())));
     else if (state == State::Searching)
-        m_state->setText(tr("Looking…"));
+        m_state->setText(tr("Searching…"));
     else
-        m_state->setText(state == State::More ? tr("%1 shown, there are more below").arg(count)
-                                              : tr("%1 shown").arg(count));
+        m_state->setText(state == State::More ? tr("%1 shown, scroll for more").arg(count) : tr("%1 shown").arg(count));
     if (state == State::Failed)
         m_banner->show(Banner::Kind::Error, sentences::ofError(*m_model->error()));
     if (state == State::More || state == State::Complete)
@@ -292,9 +291,9 @@ void TrashWindow::reflectSelection()
     if (rows.size() == 1)
         m_letter->showLetter(m_model->at(rows.front()));
     else if (rows.empty())
-        m_letter->showNone(m_model->rowCount() == 0 ? QString() : tr("Select a letter to see what was kept of it."));
+        m_letter->showNone(m_model->rowCount() == 0 ? QString() : tr("Select a message to view it."));
     else
-        m_letter->showNone(tr("%n letters are selected.", nullptr, int(rows.size())));
+        m_letter->showNone(tr("%Ln message(s) selected.", nullptr, int(rows.size())));
     const auto why = whyNotPutBack();
     m_putBack->setEnabled(why.isEmpty() && !m_isWorking);
     m_putBack->setToolTip(why);

@@ -20,7 +20,6 @@
 #include <QDateTime>
 #include <QFileDialog>
 #include <QItemSelectionModel>
-#include <QLocale>
 #include <QMessageBox>
 #include <QProgressBar>
 #include <QPushButton>
@@ -75,19 +74,20 @@ QString TrashWindow::whyNotPutBack() const
 {
     const auto rows = selectedRows();
     if (rows.empty())
-        return tr("No letter is selected.");
+        return tr("No message is selected.");
     const auto *session = m_workspace.current();
     qint64 bytes = 0;
     for (const int row : rows) {
         const auto &letter = m_model->at(row);
         if (auto why = trashtexts::whyNotPutBack(letter); !why.isEmpty())
-            return rows.size() == 1 ? why : tr("At least one of them cannot be put back: %1").arg(why);
+            return rows.size() == 1 ? why : tr("At least one message cannot be republished: %1").arg(why);
         if (!session || session->broker() != letter.entry.broker)
-            return tr("Open the connection “%1” first: it came from there.").arg(visible(letter.entry.connectionName));
+            return tr("Open the source connection “%1” first.").arg(visible(letter.entry.connectionName));
         bytes += letter.payloadBytes;
     }
     if (bytes > mostBytes)
-        return tr("These are too many bytes to be put back at once (%1). Select fewer.").arg(sentences::size(bytes));
+        return tr("The selection is too large to republish at once (%1). Select fewer messages.")
+            .arg(sentences::size(bytes));
     const auto reason = session->may(RedriveAction::Push, nullptr).reason;
     return reason == Reason::NothingSelected ? QString() : sentences::whyNot(reason);
 }
@@ -101,7 +101,7 @@ QCoro::Task<void> TrashWindow::putBack()
     for (const int row : selectedRows())
         ids.push_back(m_model->at(row).entry.id);
     std::ranges::reverse(ids); // as they were removed
-    setWorking(tr("Reading the letters…"));
+    setWorking(tr("Loading messages…"));
     const auto stop = m_stop.get_token();
     std::vector<LetterStore::Entry> letters;
     for (const qint64 id : ids) {
@@ -113,8 +113,9 @@ QCoro::Task<void> TrashWindow::putBack()
             if (!letter)
                 m_banner->show(Banner::Kind::Error, sentences::ofError(letter.error()));
             else if (!stop.stop_requested())
-                m_banner->show(Banner::Kind::Warning,
-                               {tr("Nothing was put back: a payload was emptied out of the trash meanwhile."), {}});
+                m_banner->show(
+                    Banner::Kind::Warning,
+                    {tr("Nothing was republished: a selected payload has since been deleted from the trash."), {}});
             co_return;
         }
         letters.push_back(LetterStore::Entry::of(*std::move(letter)));
@@ -143,19 +144,18 @@ void TrashWindow::askToEmpty()
     box->setTextFormat(Qt::PlainText);
     QStringList lines{tr("In the trash: %1.").arg(trashtexts::amount(*m_survey))};
     if (!ids.empty())
-        lines << tr("Selected: %1, %2 of payload.").arg(QLocale().toString(qint64(ids.size())), sentences::size(bytes));
+        lines << tr("Selected: %Ln message(s), %1 of payload.", nullptr, int(ids.size())).arg(sentences::size(bytes));
     if (m_survey->open > 0)
-        lines << tr("Actions that are not over are left alone: %1.").arg(QLocale().toString(m_survey->open));
-    lines << tr(
-        "Payloads, headers and error texts are deleted. This cannot be undone, and the letters cannot be put back "
-        "any more. That they were sent or deleted, by whom and when, stays known.");
+        lines << tr("%Ln message(s) with an unfinished action will be kept.", nullptr, int(m_survey->open));
+    lines << tr("Payloads, headers and errors are permanently deleted, and the messages can no longer be republished. "
+                "This cannot be undone. The journal still records who sent or deleted them and when.");
     box->setInformativeText(lines.join("\n\n"_L1));
     if (!ids.empty()) {
-        auto *some = box->addButton(tr("Empty the &selected"), QMessageBox::DestructiveRole);
+        auto *some = box->addButton(tr("Delete &selected"), QMessageBox::DestructiveRole);
         some->setObjectName("trashEmptySelected"_L1);
         connect(some, &QPushButton::clicked, this, [this, ids] { empty(ids, false); });
     }
-    auto *all = box->addButton(tr("Empty &all"), QMessageBox::DestructiveRole);
+    auto *all = box->addButton(tr("Delete &all"), QMessageBox::DestructiveRole);
     all->setObjectName("trashEmptyAll"_L1);
     connect(all, &QPushButton::clicked, this, [this] { empty({}, true); });
     box->setDefaultButton(QMessageBox::Cancel);
@@ -167,7 +167,7 @@ QCoro::Task<void> TrashWindow::empty(std::vector<qint64> ids, bool all)
     if (m_isWorking || !m_archive)
         co_return;
     const QPointer self(this);
-    setWorking(tr("Emptying…"));
+    setWorking(tr("Emptying the trash…"));
     const auto stop = m_stop.get_token();
     const auto done = all ? co_await m_archive->emptyAll(stop) : co_await m_archive->empty(std::move(ids), stop);
     if (!self)
@@ -183,11 +183,11 @@ void TrashWindow::chooseFile()
 {
     if (m_isWorking)
         return;
-    auto *dialog = new QFileDialog(this, tr("Export the journal"));
+    auto *dialog = new QFileDialog(this, tr("Export journal"));
     dialog->setObjectName("trashFileDialog"_L1);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAcceptMode(QFileDialog::AcceptSave); // asks before it takes a name that is there
-    dialog->setNameFilters({tr("Everything, a line for each action (*.jsonl)"), tr("Table for spreadsheets (*.csv)")});
+    dialog->setNameFilters({tr("Full journal, JSON Lines (*.jsonl)"), tr("CSV table (*.csv)")});
     dialog->setDefaultSuffix(u"jsonl"_s);
     connect(dialog, &QFileDialog::filterSelected, dialog, [dialog](const QString &filter) {
         dialog->setDefaultSuffix(filter.contains("*.csv"_L1) ? u"csv"_s : u"jsonl"_s);
