@@ -54,8 +54,8 @@ Banner::Banner(QWidget *parent)
     m_close->setObjectName("bannerClose"_L1);
     m_close->setText(u"✕"_s);
     m_close->setAutoRaise(true);
-    m_close->setToolTip(tr("Close this message"));
-    m_close->setAccessibleName(tr("Close this message"));
+    m_close->setToolTip(tr("Dismiss"));
+    m_close->setAccessibleName(tr("Dismiss"));
     connect(m_close, &QToolButton::clicked, this, &Banner::dismiss);
 
     auto *words = new QVBoxLayout;

@@ -23,27 +23,27 @@ QString what(const ChangeError &error)
     const auto detail = visible(error.detail);
     switch (error.code) {
     case Code::NotJson:
-        return error.json ? sentences::jsonError(*error.json) : Tr::tr("This is not JSON.");
+        return error.json ? sentences::jsonError(*error.json) : Tr::tr("Invalid JSON.");
     case Code::TooLarge:
-        return Tr::tr("This is too long.");
+        return Tr::tr("The input is too long.");
     case Code::TooDeep:
-        return Tr::tr("This is nested too deep.");
+        return Tr::tr("The input is nested too deeply.");
     case Code::BadText:
-        return Tr::tr("The text has half a character, which cannot be written in UTF-8.");
+        return Tr::tr("The text contains an unpaired surrogate, which cannot be encoded as UTF-8.");
     case Code::NotAnArray:
-        return Tr::tr("A JSON Patch is an array of operations.");
+        return Tr::tr("A JSON Patch must be an array of operations.");
     case Code::OperationNotObject:
-        return Tr::tr("An operation is an object.");
+        return Tr::tr("An operation must be an object.");
     case Code::UnknownOperation:
-        return Tr::tr("“op” is one of add, remove, replace, move, copy and test.");
+        return Tr::tr("“op” must be add, remove, replace, move, copy or test.");
     case Code::MissingMember:
-        return Tr::tr("The member “%1” is missing.").arg(detail);
+        return Tr::tr("Field “%1” is missing.").arg(detail);
     case Code::DuplicateMember:
-        return Tr::tr("The member “%1” is there twice.").arg(detail);
+        return Tr::tr("Duplicate field “%1”.").arg(detail);
     case Code::WrongType:
-        return Tr::tr("The member “%1” is of the wrong type.").arg(detail);
+        return Tr::tr("Field “%1” has the wrong type.").arg(detail);
     case Code::TooManyOperations:
-        return Tr::tr("There are too many operations.");
+        return Tr::tr("Too many operations.");
     case Code::MovesIntoItself:
         return Tr::tr("A value cannot be moved into itself.");
     case Code::RemovesWholePayload:
@@ -55,37 +55,36 @@ QString what(const ChangeError &error)
     case Code::JsonPatchAsMergePatch:
         return Tr::tr("This looks like a JSON Patch. As a JSON Merge Patch it would replace the whole payload.");
     case Code::PatchReplacesPayload:
-        return Tr::tr("The empty path would replace the whole payload. Name a field, or put a “test” of the whole "
+        return Tr::tr("An empty path would replace the whole payload. Specify a field, or add a “test” of the whole "
                       "payload before it.");
     case Code::ValueReplacesPayload:
-        return Tr::tr("Name the field to set. Without one the value would replace the whole payload.");
+        return Tr::tr("Specify the field to set. Otherwise the value would replace the whole payload.");
     case Code::BadPointer:
-        return Tr::tr("This is no JSON Pointer. One looks like /order/lines/3.");
+        return Tr::tr("Invalid JSON Pointer. Example: /order/lines/3");
     case Code::BadPath:
-        return Tr::tr("This is no JSONPath, at character %1. One looks like $.order.lines[*].price.")
-            .arg(error.offset + 1);
+        return Tr::tr("Invalid JSONPath at character %1. Example: $.order.lines[*].price").arg(error.offset + 1);
     case Code::UnknownFunction:
-        return Tr::tr("There is no function “%1” in a JSONPath.").arg(detail);
+        return Tr::tr("Unknown JSONPath function “%1”.").arg(detail);
     case Code::WrongArgument:
-        return Tr::tr("A function in the JSONPath has a wrong argument.");
+        return Tr::tr("A JSONPath function has an invalid argument.");
     case Code::NotSingular:
-        return Tr::tr("The JSONPath compares what may be several values.");
+        return Tr::tr("A JSONPath comparison uses a query that can return several values.");
     case Code::NumberOutOfRange:
-        return Tr::tr("An index in the JSONPath is too large.");
+        return Tr::tr("A JSONPath index is too large.");
     case Code::NothingToFind:
-        return Tr::tr("Say what is to be found.");
+        return Tr::tr("Enter the text to find.");
     case Code::BadExpression:
-        return Tr::tr("This is no regular expression: %1.").arg(detail);
+        return Tr::tr("Invalid regular expression: %1.").arg(detail);
     case Code::BadReplacement:
-        return Tr::tr("In the replacement a backslash stands before a digit or another backslash.");
+        return Tr::tr("In the replacement, a backslash must be followed by a digit or another backslash.");
     case Code::NoSuchGroup:
-        return Tr::tr("The regular expression has fewer groups than the replacement names.");
+        return Tr::tr("The replacement refers to a capture group that does not exist.");
     case Code::UnknownVersion:
     case Code::UnknownKind:
     case Code::UnknownMember:
         break;
     }
-    return Tr::tr("This change was made by another version of this program.");
+    return Tr::tr("This change was created by another version of Dead Letter Office.");
 }
 
 } // namespace
@@ -104,21 +103,21 @@ QString ofRefusal(Refusal::Code code)
     case Code::NotJson:
         return Tr::tr("The payload is not JSON.");
     case Code::PayloadTooLarge:
-        return Tr::tr("The payload is too long to be changed this way.");
+        return Tr::tr("The payload is too large for this change.");
     case Code::PathNotFound:
-        return Tr::tr("There is nothing at this place.");
+        return Tr::tr("The path was not found.");
     case Code::NothingSelected:
-        return Tr::tr("The JSONPath selects nothing in it.");
+        return Tr::tr("The JSONPath matches nothing.");
     case Code::NothingFound:
-        return Tr::tr("What is to be replaced is not in it.");
+        return Tr::tr("The text to replace was not found.");
     case Code::TestFailed:
-        return Tr::tr("A test of the JSON Patch failed.");
+        return Tr::tr("A JSON Patch “test” operation failed.");
     case Code::Ambiguous:
-        return Tr::tr("A name is there twice, so that it is not clear which one is meant.");
+        return Tr::tr("A duplicate key makes the path ambiguous.");
     case Code::TooDeep:
-        return Tr::tr("The payload is nested too deep.");
+        return Tr::tr("The payload is nested too deeply.");
     case Code::ResultTooLarge:
-        return Tr::tr("What comes out of it is too long.");
+        return Tr::tr("The result is too large.");
     case Code::NotAnObject:
         return Tr::tr("The merge patch expects an object where the payload has an array or a single value, which "
                       "would be lost.");

@@ -32,32 +32,31 @@ QString fact(const DecodedFact &fact)
     const auto text = visible(QString::fromLatin1(fact.value.left(200)));
     switch (fact.name) {
     case Name::FileName:
-        return DecoderTr::tr("File name in it: %1.").arg(text);
+        return DecoderTr::tr("File name: %1.").arg(text);
     case Name::Comment:
-        return DecoderTr::tr("Comment in it: %1").arg(text);
+        return DecoderTr::tr("Comment: %1").arg(text);
     case Name::ModifiedAt:
-        return DecoderTr::tr("Last changed: %1.").arg(localTime(fact.value.toLongLong() * 1000));
+        return DecoderTr::tr("Modified: %1.").arg(localTime(fact.value.toLongLong() * 1000));
     case Name::Members:
-        return DecoderTr::tr("Made of %1 parts, one after the other.").arg(text);
+        return DecoderTr::tr("Concatenated parts: %1.").arg(text);
     case Name::ContentSize:
-        return DecoderTr::tr("Its header promises %1.").arg(size(fact.value.toLongLong()));
+        return DecoderTr::tr("Declared size: %1.").arg(size(fact.value.toLongLong()));
     case Name::DictionaryId:
-        return DecoderTr::tr("Needs the dictionary %1.").arg(text);
+        return DecoderTr::tr("Requires dictionary %1.").arg(text);
     case Name::SchemaId:
-        return DecoderTr::tr("Schema id %1.").arg(text);
+        return DecoderTr::tr("Schema ID: %1.").arg(text);
     case Name::Fingerprint:
-        return DecoderTr::tr("Fingerprint of the schema: %1.").arg(text);
+        return DecoderTr::tr("Schema fingerprint: %1.").arg(text);
     case Name::Algorithm:
-        return DecoderTr::tr("Says it is signed with %1.").arg(text);
+        return DecoderTr::tr("Declared signature algorithm: %1.").arg(text);
     case Name::TokenType:
         return DecoderTr::tr("Type: %1.").arg(text);
     case Name::SignatureBytes:
-        return fact.value == "0" ? DecoderTr::tr("There is no signature.")
-                                 : DecoderTr::tr("The signature has %1 bytes.").arg(text);
+        return fact.value == "0" ? DecoderTr::tr("No signature.") : DecoderTr::tr("Signature size: %1 B.").arg(text);
     case Name::PlusIsSpace:
-        return DecoderTr::tr("A plus was read as a space.");
+        return DecoderTr::tr("“+” was decoded as a space.");
     case Name::FramedStream:
-        return DecoderTr::tr("In the framing format.");
+        return DecoderTr::tr("Framed format.");
     }
     return {};
 }
@@ -68,13 +67,12 @@ QString note(Decoded::Note note)
     case Decoded::Note::None:
         return {};
     case Decoded::Note::NotVerified:
-        return DecoderTr::tr("Header and claims are shown as they are: nobody checked the signature.");
+        return DecoderTr::tr("The signature was not verified. The header and claims are shown as received.");
     case Decoded::Note::GuessedTypes:
         return DecoderTr::tr(
-            "Field numbers and wire types are certain; texts and nested messages are guesses, as there is no "
-            "schema.");
+            "Field numbers and wire types are exact. Without a schema, strings and nested messages are guessed.");
     case Decoded::Note::SchemaWouldTellMore:
-        return DecoderTr::tr("These are the bytes after the header. Choose Decode with a schema file to read them.");
+        return DecoderTr::tr("Showing the bytes after the header. To read them, decode with a schema file.");
     }
     return {};
 }
@@ -88,7 +86,7 @@ QString decoderName(DecoderId id)
     case DecoderId::Base64Url:
         return u"base64url"_s;
     case DecoderId::UrlEncoding:
-        return DecoderTr::tr("URL-encoding");
+        return DecoderTr::tr("URL encoding");
     case DecoderId::Gzip:
         return u"gzip"_s;
     case DecoderId::Zlib:
@@ -108,9 +106,9 @@ QString decoderName(DecoderId id)
     case DecoderId::Bson:
         return u"BSON"_s;
     case DecoderId::Xml:
-        return DecoderTr::tr("XML, indented");
+        return DecoderTr::tr("XML (formatted)");
     case DecoderId::JsonInString:
-        return DecoderTr::tr("a JSON string");
+        return DecoderTr::tr("JSON string");
     case DecoderId::Jwt:
         return u"JWT"_s;
     case DecoderId::Protobuf:
@@ -153,8 +151,8 @@ QString whyOnlyForLooking(const DecoderStack &stack)
     if (weak == layers.end())
         return {};
     if (weak->decoded.cutAtLimit)
-        return DecoderTr::tr("Only for looking: %1 holds more than was decoded.").arg(decoderName(weak->id));
-    return DecoderTr::tr("Only for looking: what %1 decodes cannot be put back exactly. To edit, take the decoder off.")
+        return DecoderTr::tr("Read-only: the %1 data was only partly decoded.").arg(decoderName(weak->id));
+    return DecoderTr::tr("Read-only: %1 cannot be re-encoded exactly. Remove the decoder to edit.")
         .arg(decoderName(weak->id));
 }
 
@@ -165,8 +163,7 @@ QString rewriting(std::span<const DecoderId> rewriting)
     QStringList names;
     for (const auto id : rewriting)
         names.append(decoderName(id));
-    return DecoderTr::tr(
-               "The compressed bytes (%1) will differ although the content is the same except for your changes.")
+    return DecoderTr::tr("The compressed bytes (%1) will differ. Apart from your changes, the content stays the same.")
         .arg(names.join(u", "_s));
 }
 
@@ -177,34 +174,33 @@ QString decodeProblem(DecoderId id, const DecodeProblem &problem)
     const auto at = number(problem.offset);
     switch (problem.code) {
     case Code::NotThis:
-        return DecoderTr::tr("These bytes are not %1.").arg(name);
+        return DecoderTr::tr("The data is not in %1 format.").arg(name);
     case Code::Truncated:
-        return DecoderTr::tr("Not all of it is there: as %1, the bytes end too early, at byte %2.").arg(name, at);
+        return DecoderTr::tr("The %1 data is truncated at byte %2.").arg(name, at);
     case Code::BadCharacter:
-        return DecoderTr::tr("This is not %1: the character at byte %2 has no place in it.").arg(name, at);
+        return DecoderTr::tr("Invalid %1 data: unexpected character at byte %2.").arg(name, at);
     case Code::BadChecksum:
-        return DecoderTr::tr("The data do not fit the checksum or length of %1, at byte %2: they were damaged.")
-            .arg(name, at);
+        return DecoderTr::tr("Corrupt %1 data: checksum or length mismatch at byte %2.").arg(name, at);
     case Code::Malformed:
-        return DecoderTr::tr("This breaks the rules of %1 at byte %2.").arg(name, at);
+        return DecoderTr::tr("Malformed %1 data at byte %2.").arg(name, at);
     case Code::TrailingBytes:
-        return DecoderTr::tr("After the end of %1, at byte %2, something else follows.").arg(name, at);
+        return DecoderTr::tr("Unexpected bytes after the end of the %1 data, at byte %2.").arg(name, at);
     case Code::TooDeep:
-        return DecoderTr::tr("As %1 this is nested deeper than %2 levels, at byte %3.")
+        return DecoderTr::tr("The %1 data is nested more than %2 levels deep at byte %3.")
             .arg(name, number(decoder::maxNesting), at);
     case Code::TooManyLayers:
-        return DecoderTr::tr("There are %1 decoders already, and no more can be put on top.")
+        return DecoderTr::tr("The limit of %1 decoders has been reached.")
             .arg(number(qsizetype(DecoderStack::maxLayers)));
     case Code::LimitReached:
-        return DecoderTr::tr("All layers together would be larger than %1.").arg(size(DecoderStack::maxTotal));
+        return DecoderTr::tr("The decoded layers would exceed %1 in total.").arg(size(DecoderStack::maxTotal));
     case Code::NeedsDictionary:
-        return DecoderTr::tr("This was compressed with a dictionary that is not in the data.");
+        return DecoderTr::tr("The data was compressed with an external dictionary.");
     case Code::NeedsSchema:
-        return DecoderTr::tr("%1 cannot be read without a schema.").arg(name);
+        return DecoderTr::tr("%1 cannot be decoded without a schema.").arg(name);
     case Code::BadSchema:
-        return DecoderTr::tr("The schema is not one, or names what it does not define, at its byte %1.").arg(at);
+        return DecoderTr::tr("The schema is invalid or uses an undefined name at byte %1.").arg(at);
     case Code::SchemaMismatch:
-        return DecoderTr::tr("The data were written with another schema than the one chosen.");
+        return DecoderTr::tr("The data was not written with the selected schema.");
     case Code::NotJson:
     case Code::BadValue:
     case Code::OneWay:
@@ -220,14 +216,13 @@ QString encodeProblem(DecoderId id, const DecodeProblem &problem)
     const auto at = number(problem.offset);
     switch (problem.code) {
     case Code::NotJson:
-        return DecoderTr::tr("What you typed is not JSON (byte %2 of it), so it cannot be written as %1.")
-            .arg(name, at);
+        return DecoderTr::tr("Cannot encode as %1: invalid JSON at byte %2 of the edited text.").arg(name, at);
     case Code::BadValue:
-        return DecoderTr::tr("The value at byte %2 of what you typed cannot be written as %1.").arg(name, at);
+        return DecoderTr::tr("Cannot encode as %1: unsupported value at byte %2 of the edited text.").arg(name, at);
     case Code::OneWay:
-        return DecoderTr::tr("What was decoded from %1 cannot be put back.").arg(name);
+        return DecoderTr::tr("Data decoded from %1 cannot be re-encoded.").arg(name);
     default:
-        return DecoderTr::tr("What you typed cannot be written as %1 (byte %2 of it).").arg(name, at);
+        return DecoderTr::tr("Cannot encode as %1: error at byte %2 of the edited text.").arg(name, at);
     }
 }
 

@@ -23,23 +23,23 @@ QString traitInside(Trait trait)
 {
     switch (trait) {
     case Trait::TransactionId:
-        return FidelityTr::tr("transaction id");
+        return FidelityTr::tr("transaction ID");
     case Trait::MessageId:
-        return FidelityTr::tr("message id");
+        return FidelityTr::tr("message ID");
     case Trait::Payload:
         return FidelityTr::tr("payload");
     case Trait::Headers:
         return FidelityTr::tr("headers");
     case Trait::EnqueuedAt:
-        return FidelityTr::tr("time and age");
+        return FidelityTr::tr("timestamp");
     case Trait::Position:
-        return FidelityTr::tr("place in the order");
+        return FidelityTr::tr("position");
     case Trait::Attempts:
-        return FidelityTr::tr("count of failures");
+        return FidelityTr::tr("retry count");
     case Trait::TraceId:
-        return FidelityTr::tr("trace id");
+        return FidelityTr::tr("trace ID");
     case Trait::Producer:
-        return FidelityTr::tr("sender");
+        return FidelityTr::tr("producer");
     case Trait::TraitCount:
         break;
     }
@@ -56,7 +56,7 @@ QString part(Fate fate, const QString &traits)
     case Fate::New:
         return FidelityTr::tr("New: %1.", "what of a message is new").arg(traits);
     case Fate::Unknown:
-        return FidelityTr::tr("Not known: %1.", "what of a message may differ").arg(traits);
+        return FidelityTr::tr("Unknown: %1.", "what of a message may differ").arg(traits);
     case Fate::Kept:
         break;
     }
@@ -68,23 +68,23 @@ QString trait(Trait trait)
 {
     switch (trait) {
     case Trait::TransactionId:
-        return FidelityTr::tr("Transaction id");
+        return FidelityTr::tr("Transaction ID");
     case Trait::MessageId:
-        return FidelityTr::tr("Message id");
+        return FidelityTr::tr("Message ID");
     case Trait::Payload:
         return FidelityTr::tr("Payload");
     case Trait::Headers:
         return FidelityTr::tr("Headers");
     case Trait::EnqueuedAt:
-        return FidelityTr::tr("Time and age");
+        return FidelityTr::tr("Timestamp");
     case Trait::Position:
-        return FidelityTr::tr("Place in the order");
+        return FidelityTr::tr("Position");
     case Trait::Attempts:
-        return FidelityTr::tr("Count of failures");
+        return FidelityTr::tr("Retry count");
     case Trait::TraceId:
-        return FidelityTr::tr("Trace id");
+        return FidelityTr::tr("Trace ID");
     case Trait::Producer:
-        return FidelityTr::tr("Sender");
+        return FidelityTr::tr("Producer");
     case Trait::TraitCount:
         break;
     }
@@ -95,7 +95,7 @@ QString fate(Fate fate)
 {
     switch (fate) {
     case Fate::Kept:
-        return FidelityTr::tr("stays");
+        return FidelityTr::tr("unchanged");
     case Fate::New:
         return FidelityTr::tr("new");
     case Fate::Lost:
@@ -103,7 +103,7 @@ QString fate(Fate fate)
     case Fate::Changed:
         return FidelityTr::tr("changed");
     case Fate::Unknown:
-        return FidelityTr::tr("not known");
+        return FidelityTr::tr("unknown");
     }
     return {};
 }
@@ -112,48 +112,44 @@ QString fateReason(FateReason why)
 {
     switch (why) {
     case FateReason::NotEstablished:
-        return FidelityTr::tr("What this broker does with it is not known.");
+        return FidelityTr::tr("This broker's behaviour is unknown.");
     case FateReason::BrokerMakesIt:
-        return FidelityTr::tr("The broker makes a new one.");
+        return FidelityTr::tr("Assigned by the broker.");
     case FateReason::FromRow:
-        return FidelityTr::tr(
-            "The broker makes it of the dead letter's own id. As long as it remembers it, doing the same "
-            "again makes no second copy.");
+        return FidelityTr::tr("Derived by the broker from the dead letter's ID. Repeating the action creates no "
+                              "duplicate while the broker remembers it.");
     case FateReason::DeduplicationId:
-        return FidelityTr::tr("A FIFO queue gets a new deduplication id: with the old one it might drop the message as "
-                              "a duplicate. Standard queues have none.");
+        return FidelityTr::tr("FIFO queues get a new deduplication ID, because the old one might cause the message to "
+                              "be dropped as a duplicate. Standard queues have none.");
     case FateReason::FromContent:
-        return FidelityTr::tr(
-            "This program makes it of the dead letter and what is sent: the broker would take the original "
-            "id for a duplicate.");
+        return FidelityTr::tr("Derived from the dead letter and the content sent. The broker would treat the original "
+                              "ID as a duplicate.");
     case FateReason::EndOfPartition:
-        return FidelityTr::tr("It goes to the end: where an order is kept, later messages stay ahead of it.");
+        return FidelityTr::tr("Appended at the end. In an ordered queue, newer messages stay ahead of it.");
     case FateReason::TimeOfArrival:
         return FidelityTr::tr(
-            "It is the time at which the broker gets it. The queue's delay and retention begin anew.");
+            "Set when the broker receives the message. The queue's delay and retention period restart.");
     case FateReason::CountedAnew:
-        return FidelityTr::tr("They are counted from zero again.");
+        return FidelityTr::tr("Reset to zero.");
     case FateReason::CountedByPartition:
-        return FidelityTr::tr(
-            "This broker counts by partition and group, and a dead letter does not set the count back: the "
-            "copy may die at its very first failure.");
+        return FidelityTr::tr("This broker counts retries per partition and consumer group, and dead-lettering does "
+                              "not reset the count. The copy may return to the DLQ on its first failure.");
     case FateReason::NotCarried:
-        return FidelityTr::tr("It is not carried over.");
+        return FidelityTr::tr("Not copied.");
     case FateReason::OwnSender:
-        return FidelityTr::tr("The broker names the user of this connection, or nobody.");
+        return FidelityTr::tr("The broker sets it to this connection's user or leaves it empty.");
     case FateReason::NotTold:
-        return FidelityTr::tr("The list does not tell whether there is one. It would not be carried over.");
+        return FidelityTr::tr("Not reported. If there is one, it is not copied.");
     case FateReason::BytesKept:
-        return FidelityTr::tr("As it is, byte for byte.");
+        return FidelityTr::tr("Identical, byte for byte.");
     case FateReason::Edited:
-        return FidelityTr::tr("You changed it.");
+        return FidelityTr::tr("Edited.");
     case FateReason::BrokerRewrites:
-        return FidelityTr::tr(
-            "This broker rewrites JSON when it stores it, and values can change: numbers beyond 64 bits or "
-            "17 digits are rounded, and of keys that occur twice only the last is kept. Key order, spaces "
-            "and the spelling of numbers change too.");
+        return FidelityTr::tr("This broker rewrites JSON when storing it, which can change values: numbers beyond 64 "
+                              "bits or 17 digits are rounded, and only the last of duplicate keys is kept. Key order, "
+                              "whitespace and number formatting also change.");
     case FateReason::ReservedNames:
-        return FidelityTr::tr("Those whose names only the broker gives are left out.");
+        return FidelityTr::tr("Headers with names reserved by the broker are omitted.");
     }
     return {};
 }

@@ -33,8 +33,7 @@ bool exceeds(const QLineEdit *edit, int most)
 
 QString sentence(int most)
 {
-    return Tr::tr("This is longer than the %1 characters that fit here, so it is not used.")
-        .arg(QLocale().toString(most));
+    return Tr::tr("The input exceeds the %1-character limit and is ignored.").arg(QLocale().toString(most));
 }
 
 } // namespace dlo::fieldlimit

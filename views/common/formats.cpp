@@ -17,17 +17,17 @@ namespace dlo::sentences {
 QString generation(const BrokerInfo &info)
 {
     if (info.product.isEmpty())
-        return Tr::tr("not known yet");
+        return Tr::tr("not detected yet");
     const auto name = info.generation.isEmpty() ? info.product : info.product + u' ' + info.generation;
-    return info.throughProxy ? Tr::tr("%1 through its proxy").arg(name) : name;
+    return info.throughProxy ? Tr::tr("%1 via proxy").arg(name) : name;
 }
 
 QString groupName(const QString &group)
 {
     if (group == "__QUEUE_MODE__"_L1)
-        return Tr::tr("no group (queue mode)");
+        return Tr::tr("no consumer group (queue mode)");
     if (group.isEmpty())
-        return Tr::tr("no group");
+        return Tr::tr("no consumer group");
     return visible(group);
 }
 
@@ -64,10 +64,10 @@ QString protection(Protection protection, const QString &keyName)
     case Protection::DecryptedByBroker:
         return Tr::tr("decrypted by the broker");
     case Protection::DecryptedHere:
-        return keyName.isEmpty() ? Tr::tr("decrypted here")
-                                 : Tr::tr("decrypted here with key “%1”").arg(visible(keyName));
+        return keyName.isEmpty() ? Tr::tr("decrypted locally")
+                                 : Tr::tr("decrypted locally with key “%1”").arg(visible(keyName));
     case Protection::Envelope:
-        return Tr::tr("encrypted, cannot be decrypted here");
+        return Tr::tr("encrypted, cannot be decrypted locally");
     }
     return {};
 }

@@ -31,13 +31,13 @@ QString quoted(const QString &text)
 QString limited(const QString &code, qint64 limit)
 {
     if (code == "headers-too-many"_L1)
-        return Tr::tr("There are more headers than the %1 that this broker takes.").arg(QLocale().toString(limit));
+        return Tr::tr("The number of headers exceeds this broker's limit of %1.").arg(QLocale().toString(limit));
     if (code == "headers-too-large"_L1)
-        return Tr::tr("The headers are larger than the %1 that this broker takes of them together.").arg(size(limit));
+        return Tr::tr("The total header size exceeds this broker's limit of %1.").arg(size(limit));
     if (code == "header-name-too-long"_L1)
-        return Tr::tr("The name is longer than the %1 that this broker takes.").arg(size(limit));
+        return Tr::tr("The name exceeds this broker's limit of %1.").arg(size(limit));
     if (code == "header-value-too-long"_L1)
-        return Tr::tr("The value is longer than the %1 that this broker takes.").arg(size(limit));
+        return Tr::tr("The value exceeds this broker's limit of %1.").arg(size(limit));
     return {};
 }
 
@@ -46,46 +46,46 @@ QString ofName(const QString &code)
     if (code == "header-name-empty"_L1)
         return Tr::tr("The name must not be empty.");
     if (code == "header-name-invalid"_L1)
-        return Tr::tr("The name has characters, or dots in places, that this broker does not take.");
+        return Tr::tr("The name contains characters or misplaced dots that this broker does not accept.");
     if (code == "header-name-reserved"_L1)
-        return Tr::tr("This name is reserved: the broker itself writes such headers.");
+        return Tr::tr("This name is reserved by the broker.");
     if (code == "header-name-repeated"_L1)
-        return Tr::tr("This name stands there already, and this broker takes each only once.");
+        return Tr::tr("This broker does not accept duplicate names.");
     if (code == "header-name-not-of-type"_L1)
-        return Tr::tr("There is no such property. Choose another name or another type.");
+        return Tr::tr("Unknown property. Choose another name or type.");
     return {};
 }
 
 QString ofValue(const QString &code)
 {
     if (code == "header-type-unknown"_L1)
-        return Tr::tr("This broker has no such type. Choose another one.");
+        return Tr::tr("This broker does not support this type. Choose another one.");
     if (code == "header-value-null"_L1)
-        return Tr::tr("The value is null, which this broker does not take.");
+        return Tr::tr("This broker does not accept null values.");
     if (code == "header-value-empty"_L1)
-        return Tr::tr("The value is empty, which this broker does not take.");
+        return Tr::tr("This broker does not accept empty values.");
     if (code == "header-value-not-text"_L1)
-        return Tr::tr("The value has bytes that are not UTF-8 text, which its type asks for.");
+        return Tr::tr("A value of this type must be valid UTF-8.");
     if (code == "header-value-not-integer"_L1)
-        return Tr::tr("The value has to be a whole number, of 64 bits at most.");
+        return Tr::tr("The value must be an integer of at most 64 bits.");
     if (code == "header-value-not-number"_L1)
-        return Tr::tr("The value has to be a number.");
+        return Tr::tr("The value must be a number.");
     if (code == "header-value-not-boolean"_L1)
-        return Tr::tr("The value has to be true or false.");
+        return Tr::tr("The value must be true or false.");
     if (code == "header-value-not-json"_L1)
-        return Tr::tr("The value has to be JSON.");
+        return Tr::tr("The value must be valid JSON.");
     return {};
 }
 
 QString problemText(const QString &code, qint64 limit)
 {
     if (code == "headers-not-carried"_L1)
-        return Tr::tr("What is pushed to this broker carries no headers.");
+        return Tr::tr("Messages published to this broker cannot have headers.");
     for (const auto &text : {limit > 0 ? limited(code, limit) : QString(), ofName(code), ofValue(code)}) {
         if (!text.isEmpty())
             return text;
     }
-    return Tr::tr("This broker would not take the headers (%1).").arg(code);
+    return Tr::tr("This broker would reject the headers (%1).").arg(code);
 }
 
 QString typeName(const QString &type)
@@ -127,7 +127,7 @@ QStringList linesOf(const HeaderChange &change, const std::vector<Header> &befor
         lines.append(Tr::tr("Changed: %1, %2", "a header, and what of it").arg(quoted(is.name), whatChanged(was, is)));
     if (change.moved)
         lines.append(
-            Tr::tr("Moved: %1, from place %2 to place %3")
+            Tr::tr("Moved: %1, from position %2 to %3")
                 .arg(quoted(is.name), QLocale().toString(change.before + 1), QLocale().toString(change.after + 1)));
     return lines;
 }

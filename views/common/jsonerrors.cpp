@@ -14,41 +14,41 @@ QString help(JsonError::Code code)
     using Code = JsonError::Code;
     switch (code) {
     case Code::Empty:
-        return Tr::tr("there is no value. An empty text is not JSON; write null, \"\" or {} if you mean one of these.");
+        return Tr::tr("empty input is not valid JSON. For an empty value, use null, \"\" or {}.");
     case Code::UnexpectedCharacter:
-        return Tr::tr("this character cannot stand here.");
+        return Tr::tr("unexpected character.");
     case Code::UnexpectedEnd:
-        return Tr::tr("the text ends too early: a bracket or a value is missing.");
+        return Tr::tr("unexpected end of input. A bracket or value is missing.");
     case Code::BadNumber:
-        return Tr::tr("this is not a number as JSON writes it (no leading zeros, no +, digits after the point).");
+        return Tr::tr("invalid number (no leading zeros or +; digits must follow the decimal point).");
     case Code::BadLiteral:
-        return Tr::tr("only true, false and null can stand without quotes.");
+        return Tr::tr("only true, false and null are allowed without quotes.");
     case Code::BadEscape:
-        return Tr::tr("this escape is not known. Write \\\\ for a backslash.");
+        return Tr::tr("invalid escape sequence. Use \\\\ for a backslash.");
     case Code::ControlInString:
-        return Tr::tr("a control character (tab, line end) stands in a text. Write \\t or \\n.");
+        return Tr::tr("control character (such as a tab or line break) in a string. Use \\t or \\n.");
     case Code::InvalidUtf8:
-        return Tr::tr("these bytes are not UTF-8.");
+        return Tr::tr("invalid UTF-8.");
     case Code::TrailingText:
-        return Tr::tr("there is more text after the end of the value.");
+        return Tr::tr("unexpected text after the value.");
     case Code::MissingComma:
-        return Tr::tr("a comma is missing before this.");
+        return Tr::tr("missing comma.");
     case Code::MissingColon:
-        return Tr::tr("a colon is missing after the name.");
+        return Tr::tr("missing colon after the key.");
     case Code::MissingValue:
-        return Tr::tr("a value is missing.");
+        return Tr::tr("missing value.");
     case Code::TrailingComma:
-        return Tr::tr("there is a comma too many before the bracket.");
+        return Tr::tr("trailing comma before the closing bracket.");
     case Code::UnclosedString:
-        return Tr::tr("this text has no closing quote.");
+        return Tr::tr("missing closing quote.");
     case Code::WrongBracket:
-        return Tr::tr("this bracket does not match the one that was opened.");
+        return Tr::tr("mismatched bracket.");
     case Code::KeyNotString:
-        return Tr::tr("a name must be in double quotes.");
+        return Tr::tr("keys must be in double quotes.");
     case Code::TooDeep:
-        return Tr::tr("the nesting is too deep.");
+        return Tr::tr("nested too deeply.");
     case Code::ByteOrderMark:
-        return Tr::tr("the text begins with a byte order mark, which JSON does not allow.");
+        return Tr::tr("JSON must not start with a byte order mark.");
     }
     return {};
 }

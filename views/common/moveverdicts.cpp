@@ -15,58 +15,57 @@ namespace {
 Message moveBegun(const Verdict &verdict)
 {
     const auto of = visible(verdict.letter.queue);
-    const auto look = Tr::tr("“Move all by the broker” shows how far it is.");
+    const auto look = Tr::tr("The server-side redrive dialog shows its progress.");
     if (verdict.code == VerdictCode::MoveJoined)
-        return {Tr::tr("A move of the dead letters of %1 was under way already, and the broker has one at a time: that "
-                       "one is shown. It may have another destination.")
+        return {Tr::tr("A server-side redrive of %1 was already running, and the broker allows only one at a time. "
+                       "That redrive is shown; its destination may differ.")
                     .arg(of),
                 look};
     if (verdict.code == VerdictCode::SettledByHand)
-        return {Tr::tr("Noted in the journal, as you said: the broker began to move the dead letters of %1.").arg(of),
-                {}};
+        return {Tr::tr("Resolved manually in the journal: the server-side redrive of %1 started.").arg(of), {}};
     if (verdict.to.queue.isEmpty())
-        return {Tr::tr("The broker began to move the dead letters of %1 back to the queues they came from.").arg(of),
-                look};
-    return {Tr::tr("The broker began to move the dead letters of %1 to %2.").arg(of, visible(verdict.to.queue)), look};
+        return {Tr::tr("Started a server-side redrive from %1 to the source queues.").arg(of), look};
+    return {Tr::tr("Started a server-side redrive from %1 to %2.").arg(of, visible(verdict.to.queue)), look};
 }
 
 Message moveRefused(const Verdict &verdict)
 {
     const auto &code = verdict.code;
     if (code == VerdictCode::ReadOnly)
-        return {Tr::tr("Nothing was moved: this connection is read-only."), Tr::tr("Unlock it, then do it again.")};
+        return {Tr::tr("Redrive not started: this connection is read-only."), Tr::tr("Unlock it and try again.")};
     if (code == VerdictCode::NotConnected)
-        return {Tr::tr("Nothing was moved: there is no connection to the broker."), Tr::tr("Connect again.")};
+        return {Tr::tr("Redrive not started: not connected to the broker."), Tr::tr("Reconnect.")};
     if (code == VerdictCode::NotPermitted)
-        return {Tr::tr("Nothing was moved: this broker or this credential does not allow it."), {}};
+        return {Tr::tr("Redrive not started: the broker or the credentials do not allow it."), {}};
     if (code == VerdictCode::Busy || code == VerdictCode::Claimed)
-        return {Tr::tr("Nothing was moved: an action on a dead letter of this queue is under way, here or in another "
-                       "window or program."),
-                Tr::tr("Wait until that is done, then do it again.")};
+        return {Tr::tr("Redrive not started: an action on a message in this queue is in progress, here or in another "
+                       "window or process."),
+                Tr::tr("Wait for it to finish, then try again.")};
     if (code == VerdictCode::Unresolved)
-        return {Tr::tr("Nothing was moved: an earlier action on this queue has an unknown outcome."),
-                Tr::tr("Find out first what happened, under “Unfinished actions”.")};
+        return {Tr::tr("Redrive not started: an earlier action on this queue has an unknown outcome."),
+                Tr::tr("Resolve it first under “Unfinished actions”.")};
     if (code == VerdictCode::Journal)
-        return {Tr::tr("Nothing was moved: the journal cannot be used."),
-                Tr::tr("Check the free space and the rights of the program's data folder.")};
+        return {Tr::tr("Redrive not started: the journal is unavailable."),
+                Tr::tr("Check the data folder's free space and permissions.")};
     const auto why = verdict.error ? ofError(*verdict.error) : Message{};
-    return {Tr::tr("The move was refused, nothing happened. %1").arg(why.what).trimmed(), why.next};
+    return {Tr::tr("The server-side redrive was refused. Nothing changed. %1").arg(why.what).trimmed(), why.next};
 }
 
 Message moveUnknown(const Verdict &verdict)
 {
     if (verdict.code == VerdictCode::TooEarly)
-        return {Tr::tr("The broker tells of no such move, but it was asked for so short ago that it may yet begin."),
-                Tr::tr("Wait a moment and find out again.")};
+        return {Tr::tr("The broker reports no matching server-side redrive, but the request is recent and it may still "
+                       "start."),
+                Tr::tr("Wait a moment, then resolve it again.")};
     if (verdict.code == VerdictCode::OtherMove)
-        return {Tr::tr("The broker tells of a move at about that time, but it may be another one."),
-                Tr::tr("Look at the queue, then say under “Unfinished actions” how it ended.")};
+        return {Tr::tr("The broker reports a server-side redrive at about that time, but it may be a different one."),
+                Tr::tr("Check the queue, then record the outcome under “Unfinished actions”.")};
     auto why = verdict.error ? *verdict.error : Error{};
     why.mayHaveHappened = false; // that is what the sentence says
-    return {Tr::tr("It is not known whether the broker has begun to move the dead letters of %1. %2")
+    return {Tr::tr("It is unknown whether the server-side redrive of %1 started. %2")
                 .arg(visible(verdict.letter.queue), verdict.error ? ofError(why).what : QString())
                 .trimmed(),
-            Tr::tr("Under “Unfinished actions” it can be found out what happened.")};
+            Tr::tr("Resolve the outcome under “Unfinished actions”.")};
 }
 
 } // namespace
@@ -80,8 +79,8 @@ Message ofMoveAll(const Verdict &verdict)
         return moveRefused(verdict);
     case Outcome::Failed: {
         const auto why = verdict.error ? ofError(*verdict.error) : Message{};
-        return {Tr::tr("The broker did not begin to move them, and nothing happened. %1").arg(why.what).trimmed(),
-                Tr::tr("It is safe to do it again.")};
+        return {Tr::tr("The server-side redrive failed to start. Nothing changed. %1").arg(why.what).trimmed(),
+                Tr::tr("It is safe to try again.")};
     }
     case Outcome::Gone:
     case Outcome::Duplicate:

@@ -20,13 +20,13 @@ namespace {
 QString plainText(const PreflightReport &report)
 {
     if (!report.destinationEncrypts)
-        return Tr::tr("The payload was encrypted at rest and travels in plain text; "
-                      "the destination queue decides whether it is encrypted at rest, which is not known here.");
+        return Tr::tr("The payload was encrypted at rest and is sent as plaintext. It is unknown whether the "
+                      "destination queue encrypts it at rest.");
     return *report.destinationEncrypts
-        ? Tr::tr("The payload was encrypted at rest and travels in plain text; the destination queue is set to encrypt "
-                 "it at rest again, which it does only while the broker has a key.")
-        : Tr::tr("The payload was encrypted at rest and travels in plain text; "
-                 "the destination queue does not encrypt, so it is stored in plain text.");
+        ? Tr::tr("The payload was encrypted at rest and is sent as plaintext. The destination queue encrypts it again, "
+                 "but only if the broker has a key.")
+        : Tr::tr("The payload was encrypted at rest and is sent as plaintext. The destination queue stores it "
+                 "unencrypted.");
 }
 
 QString quotedNames(const QStringList &names)
@@ -66,11 +66,11 @@ QString sideEffects(const RedriveCounts &counts, const QMap<QString, qsizetype> 
     // Of a run that was resumed only the number is known.
     const bool byGroup = std::reduce(alsoRemoved.cbegin(), alsoRemoved.cend()) == counts.alsoRemoved;
     if (counts.alsoRemoved > 0)
-        parts.append(Tr::tr("Dead letters outside the selection that were also removed, and are in the trash: %1.")
+        parts.append(Tr::tr("Unselected dead letters also deleted and kept in the trash: %1.")
                          .arg(byGroup ? groupCounts(alsoRemoved) : QLocale().toString(counts.alsoRemoved)));
     if (counts.possibleDuplicates > 0)
-        parts.append(Tr::tr("Messages that may have arrived twice, because somebody else redrove them too: %1.")
-                         .arg(QLocale().toString(counts.possibleDuplicates)));
+        parts.append(Tr::tr("%Ln message(s) may have arrived twice because of a concurrent redrive by someone else.",
+                            nullptr, int(counts.possibleDuplicates)));
     return parts.join(u' ');
 }
 
@@ -79,59 +79,58 @@ QString effect(Effect effect, const PreflightReport &report)
     const auto number = [](qsizetype count) { return QLocale().toString(count); };
     switch (effect) {
     case Effect::LiveQueue:
-        return Tr::tr("No queue is known to send its dead letters here: these may be live messages.");
+        return Tr::tr("No queue is known to use this one as its DLQ. These may be live messages.");
     case Effect::Irreversible:
-        return Tr::tr("This cannot be undone. Payloads that the trash will not have, because they are or may be "
-                      "encrypted, or the "
-                      "broker did not provide them: %1.")
-            .arg(number(report.irreversible));
+        return Tr::tr("This cannot be undone. The trash will not keep %Ln payload(s): encrypted, possibly encrypted, "
+                      "or not provided by the broker.",
+                      nullptr, int(report.irreversible));
     case Effect::OtherGroupsRowsGo:
-        return Tr::tr(
-                   "Also removes dead letters that are not selected: %1. The broker deletes by transaction id, for all "
-                   "consumer groups. They go to the trash.")
+        return Tr::tr("Also deletes unselected dead letters: %1. The broker deletes by transaction ID across all "
+                      "consumer groups. Copies are kept in the trash.")
             .arg(groupCounts(report.alsoRemoved));
     case Effect::OtherMessagesGo:
-        return Tr::tr("Different messages among them, which only share the transaction id and are not sent: %1.")
-            .arg(number(report.otherMessages));
+        return Tr::tr("This includes %Ln different message(s) that only share the transaction ID and will not be sent.",
+                      nullptr, int(report.otherMessages));
     case Effect::CreatesQueue:
-        return Tr::tr("The broker has no queue %1. Sending creates it, and no consumer may be reading it.")
+        return Tr::tr("The broker has no queue %1. Sending creates it, and it may have no consumers.")
             .arg(quotedNames(report.newQueues));
     case Effect::DropsFields:
-        return Tr::tr("The broker's rows have fields that this version does not know and a republish cannot carry: %1. "
-                      "Messages affected: %2. A replay keeps them.")
+        return Tr::tr("Republishing drops fields that this version does not recognise: %1. Messages affected: %2. A "
+                      "replay keeps these fields.")
             .arg(quotedNames(report.unknownFields), number(report.withUnknownFields));
     case Effect::Unordered:
-        return Tr::tr("Order is not kept: within a partition an older message may arrive after a newer one.");
+        return Tr::tr("Order is not preserved: within a partition, an older message may arrive after a newer one.");
     case Effect::SideEffectsUnchecked:
-        return Tr::tr("Not checked: the queue has unreadable rows. Any of them may be removed too, and would not be in "
+        return Tr::tr("Not checked: the queue has unreadable entries. Any of them may also be deleted, with no copy in "
                       "the trash.");
     case Effect::DestinationUnchecked:
         return Tr::tr("Not checked: whether the destination exists. If it does not, sending creates it.");
     case Effect::AccountUnchecked:
-        return Tr::tr("Not checked: the plan does not say which account it was made for.");
+        return Tr::tr("Not checked: the plan does not specify which account it is for.");
     case Effect::PresenceUnchecked:
-        return Tr::tr("Not checked: whether the dead letters are still in the queue.");
+        return Tr::tr("Not checked: whether the messages are still in the DLQ.");
     case Effect::AllGroupsSeeCopy:
-        return Tr::tr("Every consumer group of the destination receives the copy, also those that had succeeded.");
+        return Tr::tr("All consumer groups of the destination receive the copy, including those that already processed "
+                      "the message.");
     case Effect::LiveMessageGoes:
         return Tr::tr(
-            "Removing deletes the stored message itself: consumer groups that have not read it yet will never get it.");
+            "Also deletes the stored message itself. Consumer groups that have not read it yet will never receive it.");
     case Effect::ReceivesOthers:
-        return Tr::tr("To be removed, a dead letter is received. That hides others of its queue for a while and counts "
-                      "as a delivery of each.");
+        return Tr::tr("A message must be received before it can be deleted. This temporarily hides other messages in "
+                      "the queue and increases their receive count.");
     case Effect::NotAtomic:
         return Tr::tr(
-            "These are two steps, send and then remove: if the second fails, both exist until you finish it.");
+            "Publishes, then deletes. If the delete fails, the original stays in the DLQ until you finish the action.");
     case Effect::MayDuplicateOnRetry:
-        return Tr::tr("If the answer gets lost, repeating it may make a second copy.");
+        return Tr::tr("If the response is lost, retrying may create a duplicate.");
     case Effect::TravelsInPlainText:
         return plainText(report);
     case Effect::MovesEnvelope:
-        return Tr::tr("The broker has not decrypted the payload: it moves the envelope as it is. If its key is not the "
-                      "one it was encrypted with, consumers get the envelope, and a queue that encrypts wraps it once "
-                      "more.");
+        return Tr::tr(
+            "The broker has not decrypted the payload and sends the encrypted envelope unchanged. If the broker's key "
+            "does not match, consumers receive the envelope, and an encrypting queue encrypts it a second time.");
     case Effect::DestinationChanged:
-        return Tr::tr("It goes to another place than the one it came from.");
+        return Tr::tr("The destination differs from the source.");
     }
     return {};
 }
@@ -140,32 +139,34 @@ QString ofRefusal(const LetterRefusal &refusal)
 {
     switch (refusal.code) {
     case VerdictCode::PartitionStopped:
-        return Tr::tr("Left alone: one before it in its partition was not done.");
+        return Tr::tr("Skipped: an earlier message in its partition did not succeed.");
     case VerdictCode::NoPayload:
-        return Tr::tr("The broker did not provide its payload.");
+        return Tr::tr("The broker did not provide the payload.");
     case VerdictCode::BodyNotKept:
-        return Tr::tr("The broker did not keep its body, and will not replay it.");
+        return Tr::tr("The broker did not store the payload and cannot replay the message.");
     case VerdictCode::PlanOutdated:
-        return Tr::tr("The plan lacks its headers, or holds a body that the broker did not keep. Make a new plan.");
+        return Tr::tr("The plan lacks the message's headers or contains a payload that the broker did not store. "
+                      "Create a new plan.");
     case VerdictCode::NotDecryptable:
-        return Tr::tr("Its payload is encrypted, and neither the broker nor one of your keys can decrypt it.");
+        return Tr::tr("The payload is encrypted, and neither the broker nor your keys can decrypt it.");
     case VerdictCode::DoesNotApply:
         if (const auto cause = changeRefusalOf(refusal))
             return changesentences::ofRefusal(*cause);
-        return Tr::tr("The change does not apply to its payload.");
+        return Tr::tr("The change does not apply to this payload.");
     case VerdictCode::PayloadLeftOut:
-        return Tr::tr("Its decrypted payload was left out of the file.");
+        return Tr::tr("The decrypted payload was omitted from the file.");
     case VerdictCode::OtherAccount:
-        return Tr::tr("It belongs to another account than the one this connection is signed in to.");
+        return Tr::tr("The message belongs to a different account from the one this connection is signed in to.");
     case VerdictCode::InvalidDestination:
-        return Tr::tr("The destination's name begins or ends with a blank, or has a control character.");
+        return Tr::tr("The destination name has leading or trailing whitespace or contains a control character.");
     case VerdictCode::SideEffects:
-        return Tr::tr("Skipped: removing it would also remove dead letters that are not selected.");
+        return Tr::tr("Skipped: deleting it would also delete unselected dead letters.");
     case VerdictCode::SideEffectsUnknown:
-        return Tr::tr("Its queue has unreadable rows, so it is not known what else its removal would delete.");
+        return Tr::tr(
+            "The queue has unreadable entries, so it is unknown what else would be deleted with this message.");
     case VerdictCode::SharedId:
-        return Tr::tr("A different message has the same transaction id, and the broker would delete both. Select both, "
-                      "and republish or delete them.");
+        return Tr::tr("A different message has the same transaction ID, and the broker would delete both. Select both, "
+                      "then republish or delete them.");
     default:
         return {};
     }
@@ -188,12 +189,12 @@ QString ofRefusal(const LetterRefusal &refusal, const PreflightReport &report)
     case VerdictCode::ReceivingMovesLetters:
         return whyNot(Reason::ReceivingMovesLetters);
     case VerdictCode::NotPermitted:
-        return Tr::tr("This broker or this credential does not allow it.");
+        return Tr::tr("The broker or the credentials do not allow this action.");
     case VerdictCode::NoDestination:
     case VerdictCode::NoSource:
-        return Tr::tr("The broker does not tell which queue it came from. Name a destination.");
+        return Tr::tr("The broker does not report the source queue. Specify a destination.");
     case VerdictCode::SentBefore:
-        return Tr::tr("The journal says that it was sent before.");
+        return Tr::tr("The journal shows that this message was already sent.");
     default:
         return report.errors.contains(refusal) ? ofError(report.errors.value(refusal)).what : codeName(refusal);
     }

@@ -35,23 +35,23 @@ QString rule(const QString &keyword, const QString &expected)
     if (keyword == "maximum"_L1)
         return Tr::tr("must be at most %1.").arg(expected);
     if (keyword == "exclusiveMinimum"_L1)
-        return Tr::tr("must be more than %1.").arg(expected);
+        return Tr::tr("must be greater than %1.").arg(expected);
     if (keyword == "exclusiveMaximum"_L1)
         return Tr::tr("must be less than %1.").arg(expected);
     if (keyword == "multipleOf"_L1)
         return Tr::tr("must be a multiple of %1.").arg(expected);
     if (keyword == "minLength"_L1)
-        return Tr::tr("must be %1 characters long or longer.").arg(expected);
+        return Tr::tr("length must be at least %1.").arg(expected);
     if (keyword == "maxLength"_L1)
-        return Tr::tr("must be %1 characters long at most.").arg(expected);
+        return Tr::tr("length must be at most %1.").arg(expected);
     if (keyword == "minItems"_L1)
-        return Tr::tr("must have %1 elements or more.").arg(expected);
+        return Tr::tr("number of items must be at least %1.").arg(expected);
     if (keyword == "maxItems"_L1)
-        return Tr::tr("must have %1 elements at most.").arg(expected);
+        return Tr::tr("number of items must be at most %1.").arg(expected);
     if (keyword == "minProperties"_L1)
-        return Tr::tr("must have %1 members or more.").arg(expected);
+        return Tr::tr("number of properties must be at least %1.").arg(expected);
     if (keyword == "maxProperties"_L1)
-        return Tr::tr("must have %1 members at most.").arg(expected);
+        return Tr::tr("number of properties must be at most %1.").arg(expected);
     return {};
 }
 
@@ -59,22 +59,22 @@ QString whatIsWrong(const SchemaViolation &violation)
 {
     const auto &keyword = violation.keyword;
     if (keyword == "required"_L1 || keyword == "dependentRequired"_L1)
-        return Tr::tr("the member “%1” is missing.").arg(word(violation.detail));
+        return Tr::tr("required property “%1” is missing.").arg(word(violation.detail));
     if (keyword == "additionalProperties"_L1 || keyword == "unevaluatedProperties"_L1)
-        return Tr::tr("the schema does not allow this member.");
+        return Tr::tr("property is not allowed.");
     if (keyword == "uniqueItems"_L1)
-        return Tr::tr("two elements are the same.");
+        return Tr::tr("items must be unique.");
     if (keyword == "anyOf"_L1)
-        return Tr::tr("none of the alternatives that the schema allows fits.");
+        return Tr::tr("must match at least one of the schema's alternatives.");
     if (keyword == "oneOf"_L1)
-        return Tr::tr("exactly one of the alternatives that the schema allows must fit.");
+        return Tr::tr("must match exactly one of the schema's alternatives.");
     if (keyword == "not"_L1)
-        return Tr::tr("the schema forbids this.");
+        return Tr::tr("value is not allowed.");
     if (keyword == "false"_L1)
-        return Tr::tr("the schema allows nothing here.");
+        return Tr::tr("no value is allowed here.");
     if (const auto text = rule(keyword, word(violation.expected)); !text.isEmpty())
         return text;
-    return Tr::tr("the schema's rule “%1” is not kept.").arg(word(keyword));
+    return Tr::tr("violates the schema keyword “%1”.").arg(word(keyword));
 }
 
 QString ofSchema(const JsonSchemaCheck::Trouble &trouble)
@@ -83,27 +83,26 @@ QString ofSchema(const JsonSchemaCheck::Trouble &trouble)
     const auto detail = word(trouble.detail);
     switch (trouble.code) {
     case Code::NotASchema:
-        return Tr::tr("This is no JSON Schema: neither an object nor true or false.");
+        return Tr::tr("A JSON Schema must be an object, true or false.");
     case Code::TooLarge:
-        return Tr::tr("The schema is larger than what is checked here (%1, or %2 parts).")
+        return Tr::tr("The schema exceeds the size limit (%1 or %2 tokens).")
             .arg(size(JsonSchemaCheck::maxSchema))
             .arg(JsonSchemaCheck::maxSchemaTokens);
     case Code::TooDeep:
-        return Tr::tr("The schema is nested deeper than %1 levels.").arg(JsonSchemaCheck::maxSchemaDepth);
+        return Tr::tr("The schema is nested more than %1 levels deep.").arg(JsonSchemaCheck::maxSchemaDepth);
     case Code::UnknownDraft:
-        return Tr::tr("The schema says that it follows %1, which is not known here: 2020-12, 2019-09, 7, 6 and 4 are.")
-            .arg(detail);
+        return Tr::tr("Unsupported schema draft %1. Supported drafts: 2020-12, 2019-09, 7, 6 and 4.").arg(detail);
     case Code::NotLoaded:
-        return Tr::tr("The schema refers to %1, which is not loaded: nothing is fetched. Put what it needs into the "
-                      "schema itself.")
+        return Tr::tr("The schema refers to %1, but external references are not fetched. Include the definition in the "
+                      "schema.")
             .arg(detail);
     case Code::Undefined:
-        return Tr::tr("The schema refers to %1, and there is no such place in it.").arg(detail);
+        return Tr::tr("The schema refers to %1, which it does not define.").arg(detail);
     case Code::BadKeyword:
-        return Tr::tr("The schema is not one: %1 has a value that cannot stand there.")
-            .arg(trouble.pointer.isEmpty() ? Tr::tr("the whole") : word(trouble.pointer));
+        return Tr::tr("The schema has an invalid value at %1.")
+            .arg(trouble.pointer.isEmpty() ? Tr::tr("(root)") : word(trouble.pointer));
     case Code::BadPattern:
-        return Tr::tr("The schema has the pattern %1, which is no regular expression.").arg(detail);
+        return Tr::tr("The schema pattern %1 is not a valid regular expression.").arg(detail);
     default:
         return Tr::tr("The schema cannot be used: %1").arg(detail);
     }
@@ -114,7 +113,7 @@ QString schemaViolation(const SchemaViolation &violation)
 {
     const auto wrong = whatIsWrong(violation);
     return violation.pointer.isEmpty()
-        ? Tr::tr("The payload as a whole: %1", "a place, and what is wrong there").arg(wrong)
+        ? Tr::tr("(root): %1", "a place, and what is wrong there").arg(wrong)
         : Tr::tr("%1: %2", "a place, and what is wrong there").arg(word(violation.pointer), wrong);
 }
 
@@ -123,19 +122,19 @@ QString schemaTrouble(const JsonSchemaCheck::Trouble &trouble)
     using Code = JsonSchemaCheck::Trouble::Code;
     switch (trouble.code) {
     case Code::NotJson:
-        return Tr::tr("The schema is not JSON. %1").arg(trouble.json ? jsonError(*trouble.json) : QString());
+        return Tr::tr("The schema is not valid JSON. %1").arg(trouble.json ? jsonError(*trouble.json) : QString());
     case Code::PayloadNotJson:
-        return Tr::tr("Not checked against the schema: the payload is not JSON.");
+        return Tr::tr("Schema validation skipped: the payload is not JSON.");
     case Code::PayloadTooLarge:
-        return Tr::tr("Not checked against the schema: the payload is larger than %1.")
+        return Tr::tr("Schema validation skipped: the payload is larger than %1.")
             .arg(size(JsonSchemaCheck::maxPayload));
     case Code::PayloadTooDeep:
-        return Tr::tr("Not checked against the schema: the payload is nested deeper than %1 levels.")
+        return Tr::tr("Schema validation skipped: the payload is nested more than %1 levels deep.")
             .arg(JsonSchemaCheck::maxPayloadDepth);
     case Code::Endless:
-        return Tr::tr("Not checked: the schema refers to itself without end.");
+        return Tr::tr("Schema validation skipped: the schema has a circular reference.");
     case Code::TooExpensive:
-        return Tr::tr("Not checked: the schema asks for more work than is done for one payload.");
+        return Tr::tr("Schema validation skipped: it exceeds the work limit for one payload.");
     default:
         return ofSchema(trouble);
     }
@@ -144,8 +143,8 @@ QString schemaTrouble(const JsonSchemaCheck::Trouble &trouble)
 QString learningProblem(const learnschema::Problem &problem)
 {
     if (problem.code == learnschema::Problem::Code::NoSamples)
-        return Tr::tr("There is no payload to learn from.");
-    return Tr::tr("Sample %1 is not JSON. %2").arg(problem.sample + 1).arg(jsonError(problem.json));
+        return Tr::tr("No payloads to infer a schema from.");
+    return Tr::tr("Sample %1 is not valid JSON. %2").arg(problem.sample + 1).arg(jsonError(problem.json));
 }
 
 } // namespace dlo::sentences

@@ -13,34 +13,33 @@ QString ofSearchError(const SearchError &error)
     using Code = SearchError::Code;
     switch (error.code) {
     case Code::TooLong:
-        return Tr::tr("This line is too long to search with.");
+        return Tr::tr("The filter is too long.");
     case Code::TooDeep:
-        return Tr::tr("There are too many brackets in each other.");
+        return Tr::tr("Brackets are nested too deeply.");
     case Code::UnclosedQuote:
-        return Tr::tr("The quote is not closed.");
+        return Tr::tr("Missing closing quote.");
     case Code::UnclosedBracket:
-        return Tr::tr("The bracket is not closed. To look for a bracket, put it in quotes.");
+        return Tr::tr("Missing closing bracket. To search for a bracket, put it in quotes.");
     case Code::UnexpectedBracket:
-        return Tr::tr("There is no bracket to be closed. To look for a bracket, put it in quotes.");
+        return Tr::tr("Unexpected closing bracket. To search for a bracket, put it in quotes.");
     case Code::MissingTerm:
-        return Tr::tr(
-            "Something to look for is missing here. To look for \"and\", \"or\" or \"not\", put it in quotes.");
+        return Tr::tr("Missing search term. To search for \"and\", \"or\" or \"not\", put it in quotes.");
     case Code::MissingValue:
-        return Tr::tr("A value is missing here.");
+        return Tr::tr("Missing value.");
     case Code::BadNumber:
-        return Tr::tr("A number is needed, for example 3, >=3 or 1..3.");
+        return Tr::tr("Expected a number, such as 3, >=3 or 1..3.");
     case Code::BadSize:
-        return Tr::tr("A size is needed, for example >1MB, <500 or 1kB..2kB.");
+        return Tr::tr("Expected a size, such as >1MB, <500 or 1kB..2kB.");
     case Code::BadTime:
-        return Tr::tr("A time is needed, for example today, 2h, 2026-07-01 or 2026-07-01..2026-07-02T10:00.");
+        return Tr::tr("Expected a time, such as today, 2h, 2026-07-01 or 2026-07-01..2026-07-02T10:00.");
     case Code::BadPointer:
-        return Tr::tr("This is no JSON Pointer. One is for example /customer/id.");
+        return Tr::tr("Invalid JSON Pointer. Example: /customer/id");
     case Code::BadPath:
-        return Tr::tr("This is no JSONPath. One is for example $.customer.id or $.items[*].sku.");
+        return Tr::tr("Invalid JSONPath. Examples: $.customer.id, $.items[*].sku");
     case Code::BadExpression:
         break;
     }
-    return Tr::tr("This is no regular expression: %1.").arg(visible(error.reason));
+    return Tr::tr("Invalid regular expression: %1.").arg(visible(error.reason));
 }
 
 } // namespace dlo::sentences

@@ -37,84 +37,83 @@ QString ofUnusable(const Error &error)
 {
     switch (unusable(error)) {
     case Unusable::OtherForm:
-        return Tr::tr("The answer does not have the form that was expected.");
+        return Tr::tr("The response has an unexpected format.");
     case Unusable::Endless:
-        return Tr::tr("The broker sends the same dead letters again and again, so that the list does not end.");
+        return Tr::tr("The broker keeps returning the same messages, so the list never ends.");
     case Unusable::Packed:
-        return Tr::tr("The answer came compressed and could not be unpacked.");
+        return Tr::tr("The response could not be decompressed.");
     case Unusable::NotThisKind:
         break;
     }
-    return Tr::tr("What came back is not an answer of this kind of broker.");
+    return Tr::tr("The response is not from this type of broker.");
 }
 
 QString adviceForUnusable(const Error &error)
 {
     switch (unusable(error)) {
     case Unusable::OtherForm:
-        return Tr::tr("Refresh. If it stays, this version of the broker may not be known to the program.");
+        return Tr::tr("Refresh. If the error persists, this broker version may be unsupported.");
     case Unusable::Endless:
-        return Tr::tr("Choose a single queue or group, or try again in a moment.");
+        return Tr::tr("Select a single queue or consumer group, or try again shortly.");
     case Unusable::Packed:
-        return Tr::tr("Refresh. If it stays, look at what stands between here and the broker.");
+        return Tr::tr("Refresh. If the error persists, check any proxy or gateway in front of the broker.");
     case Unusable::NotThisKind:
         break;
     }
-    return Tr::tr("Check that the address belongs to a broker and not to another web page.");
+    return Tr::tr("Check that the address points to a broker, not a website.");
 }
 
 //! Those of ours, besides the broker's.
 QString ofConflict(const Error &error)
 {
     if (error.code == "claimed"_L1)
-        return Tr::tr("Another window is working on this dead letter.");
+        return Tr::tr("Another window is processing this message.");
     if (error.code == "busy"_L1)
-        return Tr::tr("An action is under way, so nothing was changed.");
+        return Tr::tr("An action is in progress. Nothing was changed.");
     if (error.code == "journal-in-use"_L1)
-        return Tr::tr(
-            "Another window or another run of this program works on the journal, so it was left where it is.");
+        return Tr::tr("The journal was not moved: another Dead Letter Office window or process is using it.");
     if (error.code == "journal-works"_L1)
-        return Tr::tr("The journal can be used again, so it was left where it is.");
-    return Tr::tr("The broker refused: this contradicts its present state.");
+        return Tr::tr("The journal is available again and was not moved.");
+    return Tr::tr("The broker rejected the request because it conflicts with the current state.");
 }
 
 QString ofKind(const Error &error)
 {
     switch (error.kind) {
     case ErrorKind::Network:
-        return Tr::tr("The broker could not be reached, or the connection broke.");
+        return Tr::tr("The broker could not be reached, or the connection was lost.");
     case ErrorKind::Timeout:
-        return Tr::tr("The broker did not answer in time.");
+        return Tr::tr("The request to the broker timed out.");
     case ErrorKind::Tls:
         return error.code == "tls-file"_L1 ? Tr::tr("A certificate or key file could not be read.")
-                                           : Tr::tr("No secure connection could be made.");
+                                           : Tr::tr("A TLS connection could not be established.");
     case ErrorKind::Auth:
-        return Tr::tr("The broker does not accept this credential.");
+        return Tr::tr("The broker rejected the credentials.");
     case ErrorKind::Forbidden:
-        return Tr::tr("This credential is not allowed to do that.");
+        return Tr::tr("The credentials lack permission for this action.");
     case ErrorKind::NotFound:
-        return Tr::tr("The broker does not have this any more.");
+        return Tr::tr("The item no longer exists on the broker.");
     case ErrorKind::RouteMissing:
-        return Tr::tr("This broker has no such call.");
+        return Tr::tr("The broker does not support this request.");
     case ErrorKind::Conflict:
         return ofConflict(error);
     case ErrorKind::RateLimited:
-        return Tr::tr("The broker asks for fewer requests.");
+        return Tr::tr("The broker is throttling requests.");
     case ErrorKind::Unavailable:
-        return isJournalTrouble(error.code) ? Tr::tr("The journal cannot be used, so nothing was sent.")
-                                            : Tr::tr("The broker cannot do this at the moment.");
+        return isJournalTrouble(error.code) ? Tr::tr("The journal is unavailable, so nothing was sent.")
+                                            : Tr::tr("The broker is temporarily unable to handle the request.");
     case ErrorKind::Rejected:
         if (error.code == "too-many-redirects"_L1)
-            return Tr::tr("The request was sent on to another address again and again, and given up.");
+            return Tr::tr("The request failed after too many redirects.");
         if (error.code == "redirect-refused"_L1)
-            return Tr::tr("The request was sent on to an address that is not one of a broker.");
-        return Tr::tr("The broker understood the request and refused it.");
+            return Tr::tr("The request was redirected to an address that is not a broker.");
+        return Tr::tr("The broker rejected the request.");
     case ErrorKind::Malformed:
         return ofUnusable(error);
     case ErrorKind::TooLarge:
-        return Tr::tr("The answer is larger than the limit.");
+        return Tr::tr("The response exceeds the size limit.");
     case ErrorKind::Cancelled:
-        return Tr::tr("The request was stopped.");
+        return Tr::tr("The request was cancelled.");
     }
     return {};
 }
@@ -122,46 +121,46 @@ QString ofKind(const Error &error)
 QString adviceForConflict(const Error &error)
 {
     if (error.code == "claimed"_L1)
-        return Tr::tr("Wait until that is done, then refresh.");
+        return Tr::tr("Wait for it to finish, then refresh.");
     if (error.code == "busy"_L1)
-        return Tr::tr("Wait until it has ended, then do it again.");
+        return Tr::tr("Wait for it to finish, then try again.");
     if (error.code == "journal-in-use"_L1)
-        return Tr::tr("Close the other windows of this program first.");
+        return Tr::tr("Close the other Dead Letter Office windows first.");
     if (error.code == "journal-works"_L1)
         return {};
-    return Tr::tr("Refresh, look again, and decide then.");
+    return Tr::tr("Refresh and review the current state.");
 }
 
 QString adviceFor(const Error &error)
 {
     switch (error.kind) {
     case ErrorKind::Network:
-        return Tr::tr("Check the address, the network and whether the broker runs; then refresh.");
+        return Tr::tr("Check the address, the network and that the broker is running, then refresh.");
     case ErrorKind::Timeout:
-        return Tr::tr("Refresh to see how things stand.");
+        return Tr::tr("Refresh to see the current state.");
     case ErrorKind::Tls:
-        return Tr::tr("Check the certificate settings of this connection.");
+        return Tr::tr("Check this connection's TLS settings.");
     case ErrorKind::Auth:
-        return Tr::tr("Enter the credential again: it may be wrong or have expired.");
+        return Tr::tr("Re-enter the credentials. They may be incorrect or expired.");
     case ErrorKind::Forbidden:
-        return Tr::tr("Use a credential with more rights, or ask whoever runs the broker.");
+        return Tr::tr("Use credentials with the required permission, or contact the broker's administrator.");
     case ErrorKind::NotFound:
-        return Tr::tr("Refresh: someone may have handled it.");
+        return Tr::tr("Refresh. Someone else may have handled it.");
     case ErrorKind::Conflict:
         return adviceForConflict(error);
     case ErrorKind::RateLimited:
     case ErrorKind::Unavailable:
         if (canBeKeptAside(error))
-            return Tr::tr("Do what the message at the top of the window says of the journal.");
+            return Tr::tr("See the journal notice at the top of the window.");
         if (isJournalTrouble(error.code))
-            return Tr::tr("Check the free space and the rights of the program's data folder.");
+            return Tr::tr("Check the data folder's free space and permissions.");
         if (error.retryAfter)
             return Tr::tr("Try again in %1 s.").arg((error.retryAfter->count() + 999) / 1000);
-        return Tr::tr("Try again in a moment.");
+        return Tr::tr("Try again shortly.");
     case ErrorKind::Malformed:
         return adviceForUnusable(error);
     case ErrorKind::TooLarge:
-        return Tr::tr("Choose a single queue or group, so that less is read at a time.");
+        return Tr::tr("Select a single queue or consumer group to load less at once.");
     case ErrorKind::RouteMissing:
     case ErrorKind::Rejected:
     case ErrorKind::Cancelled:
@@ -182,10 +181,10 @@ QString withServerWords(const QString &sentence, const Error &error)
         said = said.left(longest) + u'…';
     // One arg() for all: the server's words may hold "%1" themselves.
     if (error.kind == ErrorKind::Malformed && (error.code == "wrong-member"_L1 || error.code == "invalid-json"_L1))
-        return Tr::tr("%1 The place is “%2”.").arg(sentence, said); // our word for where it is, not the server's
+        return Tr::tr("%1 Location: “%2”.").arg(sentence, said); // our word for where it is, not the server's
     return error.httpStatus > 0
-        ? Tr::tr("%1 It said (HTTP %3): “%2”").arg(sentence, said, QString::number(error.httpStatus))
-        : Tr::tr("%1 Reason given: “%2”").arg(sentence, said);
+        ? Tr::tr("%1 Response (HTTP %3): “%2”").arg(sentence, said, QString::number(error.httpStatus))
+        : Tr::tr("%1 Reason: “%2”").arg(sentence, said);
 }
 
 //! Of the file with the saved connections; serverText is where it is, or why.
@@ -193,22 +192,20 @@ std::optional<Message> ofProfiles(const Error &error)
 {
     const auto &said = error.serverText;
     if (error.code == "profiles-not-saved"_L1)
-        return Message{
-            Tr::tr("The connections could not be saved, so nothing was changed. Reason given: “%1”").arg(said),
-            Tr::tr("Check the free space and the rights of the program's settings folder; another window may "
-                   "also be saving at this moment. Then try again.")};
+        return Message{Tr::tr("The connections could not be saved. Nothing was changed. Reason: “%1”").arg(said),
+                       Tr::tr("Check the settings folder's free space and permissions, then try again. Another window "
+                              "may also be saving.")};
     if (error.code != "profiles-unreadable"_L1)
         return std::nullopt;
     if (error.kind == ErrorKind::Malformed)
         return Message{
-            Tr::tr("The file with the saved connections is damaged. It was kept aside, unchanged, as “%1”, and "
-                   "the list begins empty.")
+            Tr::tr("The connections file is corrupt and was kept unchanged as “%1”. The connection list is now empty.")
                 .arg(said),
-            Tr::tr("Mend that file and put it back, or enter the connections again.")};
-    return Message{Tr::tr("The file with the saved connections cannot be read, and it is not written over: connections "
-                          "made now are not saved. Reason given: “%1”")
+            Tr::tr("Repair and restore the file, or add the connections again.")};
+    return Message{Tr::tr("The connections file cannot be read and will not be overwritten. New connections will not "
+                          "be saved. Reason: “%1”")
                        .arg(said),
-                   Tr::tr("Check the rights of the program's settings folder, then start the program again.")};
+                   Tr::tr("Check the settings folder's permissions, then restart Dead Letter Office.")};
 }
 } // namespace
 
@@ -222,8 +219,8 @@ Message ofError(const Error &error)
         return *known;
     Message message{withServerWords(ofKind(error), error), adviceFor(error)};
     if (error.mayHaveHappened) {
-        message.what = Tr::tr("%1 It is not known whether it was carried out.").arg(message.what);
-        message.next = Tr::tr("Do not repeat it yet: find out first what happened.");
+        message.what = Tr::tr("%1 It is unknown whether the request took effect.").arg(message.what);
+        message.next = Tr::tr("Do not retry until you have checked the outcome.");
     }
     return message;
 }
@@ -234,45 +231,42 @@ QString whyNot(Reason reason)
     case Reason::None:
         return {};
     case Reason::NotInThisVersion:
-        return Tr::tr("This version of the broker cannot do that.");
+        return Tr::tr("Not supported by this broker version.");
     case Reason::NotOfThisBroker:
-        return Tr::tr("This kind of broker cannot do that.");
+        return Tr::tr("Not supported by this broker type.");
     case Reason::NotDocumented:
-        return Tr::tr(
-            "How this broker does it is not documented. If you know that it works, switch it on in the settings "
-            "of this connection.");
+        return Tr::tr("This feature is undocumented for this broker. If you know that it works, enable it in the "
+                      "connection settings.");
     case Reason::CredentialMayNot:
-        return Tr::tr("The credential of this connection is not allowed to do that.");
+        return Tr::tr("This connection's credentials lack permission for this action.");
     case Reason::BlockedByProxy:
-        return Tr::tr("The proxy in front of the broker does not let this through.");
+        return Tr::tr("The broker's proxy blocks this request.");
     case Reason::NotProbed:
-        return Tr::tr("Not connected yet, so it is not known what the broker can do.");
+        return Tr::tr("Not connected yet, so the broker's capabilities are unknown.");
     case Reason::ReadOnlyConnection:
         return Tr::tr("This connection is read-only. Unlock it to send or delete.");
     case Reason::NothingSelected:
-        return Tr::tr("No dead letter is selected.");
+        return Tr::tr("No message is selected.");
     case Reason::SelectOne:
-        return Tr::tr("This works on one dead letter at a time: select a single one.");
+        return Tr::tr("Select a single message.");
     case Reason::CannotBeAddressed:
-        return Tr::tr(
-            "Its id has characters that this broker would take for something else, so another message could be hit.");
+        return Tr::tr("The message's ID contains characters that this broker would misinterpret, so a different "
+                      "message could be affected.");
     case Reason::PartitionReclaimed:
-        return Tr::tr("The broker has given up the partition of this dead letter: it can be read, but not acted on.");
+        return Tr::tr("The broker has reclaimed this message's partition. The message can only be read.");
     case Reason::ReceivingMovesLetters:
-        return Tr::tr("To remove it, messages of its queue must be received, and the queue's own redrive policy may "
-                      "then move them on.");
+        return Tr::tr("Deleting it requires receiving messages from its queue, whose own redrive policy may then move "
+                      "them to another queue.");
     case Reason::LiveQueue:
-        return Tr::tr("No queue is known to send its dead letters to this one: its messages may be waiting for a "
-                      "consumer.");
+        return Tr::tr("No queue is known to use this one as its DLQ. Its messages may be waiting for a consumer.");
     case Reason::NotDecryptable:
-        return Tr::tr("The payload is encrypted and cannot be decrypted here.");
+        return Tr::tr("The payload is encrypted and cannot be decrypted locally.");
     case Reason::Busy:
-        return Tr::tr("An action on this dead letter is under way.");
+        return Tr::tr("An action on this message is in progress.");
     case Reason::JournalUnusable:
-        return Tr::tr("The journal cannot be used, and nothing is sent or deleted without it.");
+        return Tr::tr("The journal is unavailable. Nothing can be sent or deleted without it.");
     case Reason::UnknownOutcome:
-        return Tr::tr(
-            "An earlier action on this dead letter is unfinished. Settle it first under “Unfinished actions”.");
+        return Tr::tr("An earlier action on this message is unfinished. Resolve it first under “Unfinished actions”.");
     }
     return {};
 }
@@ -280,26 +274,25 @@ QString whyNot(Reason reason)
 QString refusal(const Broker::Refusal &refusal)
 {
     if (refusal.code == "invalid-json"_L1)
-        return Tr::tr("The payload is not valid JSON, which this broker does not take.");
+        return Tr::tr("The payload is not valid JSON, which this broker requires.");
     if (refusal.code == "invalid-utf8"_L1)
-        return Tr::tr("The payload is not valid UTF-8 from byte %1 on, which can stop this broker.")
-            .arg(refusal.offset);
+        return Tr::tr("The payload has invalid UTF-8 at byte %1, which can stop this broker.").arg(refusal.offset);
     if (refusal.code == "lone-surrogate"_L1)
-        return Tr::tr("Half of a surrogate pair (\\ud800–\\udfff) at byte %1: this broker cannot store it.")
+        return Tr::tr("This broker cannot store the unpaired surrogate (\\ud800–\\udfff) at byte %1.")
             .arg(refusal.offset);
     if (refusal.code == "nul-character"_L1)
-        return Tr::tr("The character \\u0000 at byte %1: this broker cannot store it.").arg(refusal.offset);
+        return Tr::tr("This broker cannot store the character \\u0000 at byte %1.").arg(refusal.offset);
     if (refusal.code == "number-overflow"_L1)
-        return Tr::tr("The number at byte %1 is too large: this broker refuses it.").arg(refusal.offset);
+        return Tr::tr("The number at byte %1 is too large for this broker.").arg(refusal.offset);
     if (refusal.code == "too-large"_L1)
-        return Tr::tr("The payload is larger than this broker takes.");
+        return Tr::tr("The payload exceeds this broker's size limit.");
     if (refusal.code == "character-not-allowed"_L1)
-        return Tr::tr("This broker does not take the character at byte %1.").arg(refusal.offset);
+        return Tr::tr("This broker does not accept the character at byte %1.").arg(refusal.offset);
     if (refusal.code == "empty-payload"_L1)
-        return Tr::tr("This broker does not take an empty payload.");
+        return Tr::tr("This broker does not accept an empty payload.");
     if (refusal.code == "too-deep"_L1)
-        return Tr::tr("The payload is nested deeper than this broker takes, from byte %1 on.").arg(refusal.offset);
-    return Tr::tr("This broker would not take the payload (%1).").arg(refusal.code);
+        return Tr::tr("The payload exceeds this broker's nesting limit at byte %1.").arg(refusal.offset);
+    return Tr::tr("This broker would reject the payload (%1).").arg(refusal.code);
 }
 
 } // namespace dlo::sentences

@@ -30,10 +30,9 @@ QString namesThatWent(const Verdict &verdict)
         names.append(groupName(group));
     const auto list = names.join(u", "_s);
     if (verdict.otherGroupsMayBeMore && !othersTold(verdict))
-        return Tr::tr("Dead letters of other consumer groups for the same message went with it: %1, and perhaps more.")
+        return Tr::tr("Also deleted other consumer groups' dead letters for the same message: %1, and possibly more.")
             .arg(list);
-    return names.size() == 1 ? Tr::tr("The dead letter of %1 for the same message went with it.").arg(list)
-                             : Tr::tr("The dead letters of %1 for the same message went with it.").arg(list);
+    return Tr::tr("Also deleted the dead letter(s) of %1 for the same message.", nullptr, int(names.size())).arg(list);
 }
 
 //! Whose dead letters of the same message went along with the one that was removed; empty: nobody's.
@@ -44,12 +43,11 @@ QString othersThatWent(const Verdict &verdict)
     const auto told = othersTold(verdict);
     if (!verdict.otherGroups.isEmpty() && told.value_or(verdict.otherGroups.size()) == verdict.otherGroups.size())
         return namesThatWent(verdict);
-    if (told == 1)
-        return Tr::tr("The dead letter of another consumer group for the same message went with it.");
-    if (told > 1)
-        return Tr::tr("%1 dead letters of other consumer groups for the same message went with it.").arg(*told);
+    if (told && *told > 0)
+        return Tr::tr("Also deleted %Ln dead letter(s) of other consumer groups for the same message.", nullptr,
+                      int(*told));
     return !told && verdict.otherGroupsMayBeMore
-        ? Tr::tr("If other consumer groups had a dead letter of the same message, it went with it.")
+        ? Tr::tr("Any dead letters of other consumer groups for the same message were also deleted.")
         : QString();
 }
 
@@ -57,7 +55,7 @@ QString othersThatWent(const Verdict &verdict)
 QString removal(const Verdict &verdict)
 {
     if (verdict.removed)
-        return Tr::tr("The dead letter was removed.");
+        return Tr::tr("The dead letter was deleted.");
     const bool kept = verdict.action == RedriveAction::Republish && !verdict.letterGone;
     return kept ? Tr::tr("The dead letter was kept.") : QString();
 }
@@ -74,9 +72,9 @@ QString sentTo(const Verdict &verdict)
             parts.append(what);
     }
     if (verdict.letter.group.isEmpty() && !verdict.newMessageId.isEmpty()) // SQS and EZGH know it by nothing else
-        parts.append(Tr::tr("The new message id is %1.").arg(visible(verdict.newMessageId)));
+        parts.append(Tr::tr("New message ID: %1.").arg(visible(verdict.newMessageId)));
     else if (!verdict.newTransactionId.isEmpty())
-        parts.append(Tr::tr("The new transaction id is %1.").arg(visible(verdict.newTransactionId)));
+        parts.append(Tr::tr("New transaction ID: %1.").arg(visible(verdict.newTransactionId)));
     return parts.join(u' ');
 }
 
@@ -84,41 +82,38 @@ QString sentTo(const Verdict &verdict)
 Message removed(const Verdict &verdict)
 {
     if (verdict.code == VerdictCode::WasGone)
-        return {Tr::tr("The dead letter is no longer in the list: it is deleted, by this action or by somebody else."),
-                {}};
+        return {Tr::tr("The message is no longer in the DLQ. It was deleted by this action or by someone else."), {}};
     if (verdict.code == VerdictCode::SettledByHand)
-        return {Tr::tr("Noted in the journal, as you said: the dead letter was deleted."), {}};
+        return {Tr::tr("Resolved manually in the journal: the dead letter was deleted."), {}};
     const auto others = othersThatWent(verdict);
     if (others.isEmpty())
-        return {Tr::tr("Deleted. The dead letter is kept in the journal file; a payload that had been decrypted is not "
-                       "kept."),
-                {}};
-    return {Tr::tr("Deleted. %1 They are kept in the trash; a payload that had been decrypted is not.").arg(others),
-            {}};
+        return {Tr::tr("Deleted. A copy is kept in the trash; decrypted payloads are not kept."), {}};
+    return {Tr::tr("Deleted. %1 Copies are kept in the trash; decrypted payloads are not kept.").arg(others), {}};
 }
 
 } // namespace
 
 Message goneMeanwhile(const Verdict &verdict)
 {
-    return {Tr::tr("The message was sent to %1, but somebody else removed or replayed the dead letter meanwhile: there "
-                   "may be two copies.")
+    return {Tr::tr("The message was sent to %1, but someone else deleted or replayed the dead letter in the meantime. "
+                   "There may be a duplicate.")
                 .arg(placeOf(verdict)),
-            Tr::tr("Look in the destination whether the message is there twice.")};
+            Tr::tr("Check the destination for a duplicate.")};
 }
 
 Message goneUnproven(const Verdict &verdict)
 {
     if (verdict.action == RedriveAction::Remove)
-        return {Tr::tr("The dead letter is no longer in the list. Whether this action or somebody else removed it "
-                       "cannot be proven."),
-                Tr::tr("If it matters, ask who else works on this queue.")};
-    return {Tr::tr("The dead letter is no longer in the list, which does not prove that the message reached %1: "
-                   "somebody else may have removed it.")
+        return {
+            Tr::tr(
+                "The message is no longer in the DLQ. It is unknown whether this action or someone else deleted it."),
+            Tr::tr("If necessary, check who else works on this queue.")};
+    return {Tr::tr("The dead letter is no longer in the DLQ, but this does not prove that the message reached %1. "
+                   "Someone else may have deleted it.")
                 .arg(placeOf(verdict)),
             verdict.outcome == Outcome::Unknown
                 ? lookThere(verdict)
-                : Tr::tr("Look for the message in %1 before you believe that it arrived.").arg(placeOf(verdict))};
+                : Tr::tr("Check %1 to confirm that the message arrived.").arg(placeOf(verdict))};
 }
 
 Message ofDone(const Verdict &verdict)
@@ -130,34 +125,34 @@ Message ofDone(const Verdict &verdict)
         return goneUnproven(verdict);
     if (verdict.action == RedriveAction::Remove)
         return removed(verdict);
-    const auto again = Tr::tr("If the consumer rejects it again, it comes back as a new dead letter.");
+    const auto again = Tr::tr("If it fails again, it returns as a new dead letter.");
     if (code == VerdictCode::SettledByHand)
-        return {Tr::tr("Noted in the journal, as you said: the message arrived in %1.").arg(placeOf(verdict)), {}};
+        return {Tr::tr("Resolved manually in the journal: the message arrived in %1.").arg(placeOf(verdict)), {}};
     if (code == VerdictCode::RemovalDeferred)
-        return {Tr::tr("Sent to %1. The dead letter shares its transaction id with another selected message, and is "
-                       "removed together with that one.")
+        return {Tr::tr("Sent to %1. The dead letter shares its transaction ID with another selected message and is "
+                       "deleted together with it.")
                     .arg(placeOf(verdict)),
                 again};
     if (code == VerdictCode::ReplayFound)
-        return {Tr::tr("The message that the replay made is there, so it took place. %1").arg(sentTo(verdict)), again};
+        return {Tr::tr("The replayed message was found, so the replay succeeded. %1").arg(sentTo(verdict)), again};
     if (code == VerdictCode::AlreadyThere)
-        return {Tr::tr("The message was there already from an earlier attempt; no second copy was made. %1")
+        return {Tr::tr("The message had already arrived from an earlier attempt, and no duplicate was created. %1")
                     .arg(sentTo(verdict)),
                 again};
     if (code == VerdictCode::SameId)
-        return {Tr::tr("%1 It has the id of an earlier attempt: if the broker still remembered that one, it stored no "
-                       "second copy. It does not tell.")
+        return {Tr::tr("%1 The message has the same ID as an earlier attempt. If the broker still remembered that ID, "
+                       "it stored no duplicate, but it does not report this.")
                     .arg(sentTo(verdict)),
                 again};
     if (code == VerdictCode::SentNow)
-        return {Tr::tr("The first attempt had not been stored, so the message was sent now. %1").arg(sentTo(verdict)),
+        return {Tr::tr("The first attempt was not stored, so the message has now been sent. %1").arg(sentTo(verdict)),
                 again};
     if (code == VerdictCode::WasGone)
-        return {
-            verdict.action == RedriveAction::Replay
-                ? Tr::tr("The dead letter is no longer in the list, as it is after a replay. %1").arg(sentTo(verdict))
-                : Tr::tr("%1 The dead letter was gone already when it was to be removed.").arg(sentTo(verdict)),
-            again};
+        return {verdict.action == RedriveAction::Replay
+                    ? Tr::tr("The message is no longer in the DLQ, as expected after a replay. %1").arg(sentTo(verdict))
+                    : Tr::tr("%1 The dead letter had already left the DLQ before it could be deleted.")
+                          .arg(sentTo(verdict)),
+                again};
     return {sentTo(verdict), again};
 }
 
@@ -166,25 +161,29 @@ Message goneByUs(const EarlierTaking &earlier)
 {
     const auto when = localTime(earlier.at);
     const auto run = earlier.run > 0 ? Tr::tr(" (run %1)").arg(earlier.run) : QString();
-    const auto next = Tr::tr("Its history tells more. Refresh to see what is left.");
+    const auto next = Tr::tr("See the message's history for details. Refresh to update the list.");
     if (earlier.alongWithAnother)
-        return {Tr::tr("It went with another dead letter of the same message, which this program removed on %1%2. "
-                       "Nothing was done now.")
+        return {Tr::tr("Dead Letter Office already deleted it on %1%2, together with another dead letter for the same "
+                       "message. Nothing was done this time.")
                     .arg(when, run),
                 next};
     switch (earlier.action) {
     case RedriveAction::Replay:
-        return {Tr::tr("This program replayed it on %1%2. Nothing was done now.").arg(when, run), next};
+        return {Tr::tr("Dead Letter Office already replayed it on %1%2. Nothing was done this time.").arg(when, run),
+                next};
     case RedriveAction::Purge:
-        return {Tr::tr("This program purged its dead letters on %1. Nothing was done now.").arg(when), next};
+        return {Tr::tr("Dead Letter Office already purged its DLQ on %1. Nothing was done this time.").arg(when), next};
     case RedriveAction::Remove:
-        return {Tr::tr("This program deleted it on %1%2. Nothing was done now.").arg(when, run), next};
+        return {Tr::tr("Dead Letter Office already deleted it on %1%2. Nothing was done this time.").arg(when, run),
+                next};
     case RedriveAction::MoveAll: // does not say which letters it takes
     case RedriveAction::Republish:
     case RedriveAction::Push:
         break;
     }
-    return {Tr::tr("This program republished and removed it on %1%2. Nothing was done now.").arg(when, run), next};
+    return {Tr::tr("Dead Letter Office already republished and deleted it on %1%2. Nothing was done this time.")
+                .arg(when, run),
+            next};
 }
 } // namespace
 
@@ -197,12 +196,11 @@ Message ofGone(const Verdict &verdict)
     if (verdict.code == VerdictCode::GoneUnproven)
         return goneUnproven(verdict);
     if (verdict.code == VerdictCode::TakenAlong)
-        return {
-            Tr::tr("It goes with another dead letter of the same transaction id, whose removal takes it along. Nothing "
-                   "is sent for it."),
-            {}};
-    return {Tr::tr("Someone else had already replayed or removed this dead letter. Nothing was done here."),
-            Tr::tr("Refresh to see what is left.")};
+        return {Tr::tr("It is deleted together with another dead letter that has the same transaction ID. Nothing is "
+                       "sent for it."),
+                {}};
+    return {Tr::tr("Someone else already replayed or deleted this message. Nothing was done."),
+            Tr::tr("Refresh to update the list.")};
 }
 
 } // namespace dlo::sentences
