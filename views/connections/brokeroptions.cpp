@@ -67,7 +67,7 @@ void BrokerOptions::buildSqs()
     m_awsProfile->setObjectName(u"connectionAwsProfile"_s);
     m_awsProfile->setAccessibleName(tr("Profile"));
     m_awsProfile->setPlaceholderText(u"default"_s);
-    m_awsProfile->setToolTip(tr("A profile of the config and credentials files of the AWS tools on this computer"));
+    m_awsProfile->setToolTip(tr("A profile from this computer's AWS config and credentials files"));
     m_sqsForm = new QFormLayout(m_sqs);
     m_sqsForm->setContentsMargins(0, 0, 0, 0);
     m_sqsForm->addRow(tr("Re&gion:"), m_region);
@@ -92,23 +92,23 @@ void BrokerOptions::buildSqs()
 void BrokerOptions::buildEzgh()
 {
     auto *explanation = new PlainLabel(PlainLabel::Fit::Wrap, m_ezgh);
-    explanation->setText(tr("Reading and redriving are documented. How the following works here is not: switch "
-                            "on only what you know to work."));
+    explanation->setText(tr("Reading and redrive are documented for this broker; the operations below are not. Enable "
+                            "only those that you know work."));
     auto *column = new QVBoxLayout(m_ezgh);
     column->setContentsMargins(0, 0, 0, 0);
     m_queueIds->setObjectName(u"connectionQueueIds"_s);
     m_queueIds->setAccessibleName(tr("Queue IDs"));
     m_queueIds->setPlaceholderText(tr("Only needed if queues cannot be listed"));
-    m_queueIds->setToolTip(tr("IDs of dead-letter queues and their source queues, separated by spaces or commas"));
+    m_queueIds->setToolTip(tr("IDs of DLQs and their source queues, separated by spaces or commas"));
     fieldlimit::guard(m_queueIds);
     connect(m_queueIds, &QLineEdit::textChanged, this, &BrokerOptions::changed);
     auto *queues = new QFormLayout;
     queues->addRow(tr("Queue &IDs:"), m_queueIds);
     column->addLayout(queues);
     column->addWidget(explanation);
-    const std::pair<QString, QString> choices[] = {{u"confirmed.send"_s, tr("Se&nd messages")},
-                                                   {u"confirmed.receive"_s, tr("Recei&ve messages")},
-                                                   {u"confirmed.delete"_s, tr("Delete &messages")},
+    const std::pair<QString, QString> choices[] = {{u"confirmed.send"_s, tr("Sen&d messages")},
+                                                   {u"confirmed.receive"_s, tr("Receive &messages")},
+                                                   {u"confirmed.delete"_s, tr("Delete messa&ges")},
                                                    {u"confirmed.purge"_s, tr("Purge &queues")}};
     for (const auto &[option, text] : choices) {
         auto *box = new CheckBox(text, m_ezgh);
@@ -118,9 +118,9 @@ void BrokerOptions::buildEzgh()
         connect(box, &QCheckBox::toggled, this, &BrokerOptions::changed);
     }
     m_routes->setObjectName(u"connectionRoutes"_s);
-    m_routes->setAccessibleName(tr("Other paths and names"));
+    m_routes->setAccessibleName(tr("Route and field overrides"));
     m_routes->setPlaceholderText(
-        tr("Other paths and names, one a line, for example route.purge = POST /queues/{queue}/purge"));
+        tr("Route and field overrides, one per line, such as route.purge = POST /queues/{queue}/purge"));
     m_routes->setTabChangesFocus(true);
     m_routes->setFixedHeight(m_routes->fontMetrics().lineSpacing() * 4);
     column->addWidget(m_routes);
@@ -150,7 +150,7 @@ void BrokerOptions::setOptions(const Options &options)
     m_region->setText(options.value(u"region"_s));
     m_awsProfile->setText(options.value(u"profile"_s));
     m_account = options.value(accountOption);
-    m_accountText->setText(m_account.isEmpty() ? tr("Remembered at the first connection") : m_account);
+    m_accountText->setText(m_account.isEmpty() ? tr("Saved on first connection") : m_account);
     m_rebind->setChecked(false);
     m_sqsForm->setRowVisible(m_rebind, !m_account.isEmpty());
     for (QLineEdit *edit : {m_queueNames, m_queueIds})
@@ -199,13 +199,13 @@ QString BrokerOptions::problem() const
         static const QRegularExpression form(u"^[a-z0-9-]{1,64}$"_s);
         const QString region = m_region->text().trimmed();
         if (!region.isEmpty() && !form.match(region).hasMatch())
-            return tr("This is not the name of a region. It looks like eu-central-1.");
+            return tr("Invalid region. Example: eu-central-1.");
     }
     if (m_kind == "ezgh"_L1) {
         const QStringList lines = m_routes->toPlainText().split(u'\n', Qt::SkipEmptyParts);
         for (const QString &line : lines) {
             if (!line.trimmed().isEmpty() && !isRouteLine(line.trimmed()))
-                return tr("“%1” is not a path or a name: write route.NAME = PATH or field.NAME = NAME.")
+                return tr("Invalid override “%1”. Use route.NAME = PATH or field.NAME = NAME.")
                     .arg(line.trimmed().left(60));
         }
     }

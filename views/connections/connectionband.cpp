@@ -51,7 +51,7 @@ ConnectionBand::ConnectionBand(QAction *unlock, QAction *lock, QAction *refresh,
     m_text->setAccessibleName(tr("Connection"));
     m_readAt->setTextFormat(Qt::PlainText);
     m_readAt->setObjectName(u"bandReadAt"_s);
-    m_readAt->setAccessibleName(tr("Last read"));
+    m_readAt->setAccessibleName(tr("Last updated"));
     QFont bold = m_text->font();
     bold.setBold(true);
     m_text->setFont(bold);
@@ -95,7 +95,7 @@ QString ConnectionBand::text() const
         parts << tr("not connected");
         break;
     case Session::State::Closed:
-        parts << tr("closed");
+        parts << tr("disconnected");
         break;
     case Session::State::Ready:
         if (const QString generation = sentences::generation(m_session->info()); !generation.isEmpty())
@@ -103,7 +103,7 @@ QString ConnectionBand::text() const
         if (const QString &account = m_session->info().account; !account.isEmpty())
             parts << tr("account %1").arg(visible(account));
         if (m_session->isUnreachable())
-            parts << tr("not reachable at the moment");
+            parts << tr("offline");
         break;
     }
     if (m_session->isReadOnly())
@@ -136,11 +136,11 @@ void ConnectionBand::reflectReading()
     m_readAt->setVisible(m_session);
     m_refresh->setVisible(m_session);
     if (reading)
-        m_readAt->setText(tr("reading…"));
+        m_readAt->setText(tr("loading…"));
     else if (at == 0)
-        m_readAt->setText(tr("not read yet"));
+        m_readAt->setText(tr("not loaded yet"));
     else
-        m_readAt->setText(tr("read %1").arg(QDateTime::fromMSecsSinceEpoch(at).time().toString(u"HH:mm:ss"_s)));
+        m_readAt->setText(tr("updated %1").arg(QDateTime::fromMSecsSinceEpoch(at).time().toString(u"HH:mm:ss"_s)));
 }
 
 void ConnectionBand::paintIn(const colours::Pair &pair)

@@ -44,21 +44,21 @@ QString abilityName(Ability ability)
     case Ability::Remove:
         return ConnectionDialog::tr("delete");
     case Ability::Depth:
-        return ConnectionDialog::tr("count per queue");
+        return ConnectionDialog::tr("DLQ depth per queue");
     case Ability::GroupDepth:
-        return ConnectionDialog::tr("count per consumer group");
+        return ConnectionDialog::tr("DLQ depth per consumer group");
     case Ability::DecryptOnRead:
-        return ConnectionDialog::tr("decrypt a single payload on request");
+        return ConnectionDialog::tr("decrypt a payload on request");
     case Ability::Purge:
         return ConnectionDialog::tr("purge queues");
     case Ability::MoveAll:
-        return ConnectionDialog::tr("let the broker move all dead letters back");
+        return ConnectionDialog::tr("server-side redrive");
     case Ability::MoveAllElsewhere:
-        return ConnectionDialog::tr("let it move all to one queue");
+        return ConnectionDialog::tr("server-side redrive to a custom destination");
     case Ability::CancelMove:
-        return ConnectionDialog::tr("cancel such a move");
+        return ConnectionDialog::tr("cancel a server-side redrive");
     case Ability::SetPolicy:
-        return ConnectionDialog::tr("set where a queue's dead letters go");
+        return ConnectionDialog::tr("set a redrive policy");
     case Ability::AbilityCount:
         break;
     }
@@ -105,7 +105,7 @@ ConnectionDialog::ConnectionDialog(Workspace &workspace, const ConnectionProfile
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(profile.id.isEmpty() ? tr("New connection") : tr("Edit connection"));
     m_result->setObjectName(u"connectionTestResult"_s);
-    m_result->setAccessibleName(tr("Result of the test"));
+    m_result->setAccessibleName(tr("Test result"));
     m_problem->setObjectName(u"connectionProblem"_s);
     m_banner->setObjectName(u"connectionBanner"_s);
     m_banner->hide();
@@ -173,8 +173,8 @@ void ConnectionDialog::reflect()
     // The keychain gives a saved secret only to a connection that is opened.
     const bool secretMissing = needsSecret(m_form->profile().credentialKind) && !m_form->secretTyped();
     m_test->setEnabled(problem.isEmpty() && !secretMissing && !m_testing);
-    m_test->setToolTip(secretMissing ? tr("Type the password, token or key to test it")
-                                     : tr("Connect once and say what is there"));
+    m_test->setToolTip(secretMissing ? tr("Enter the password, token or key to test the connection")
+                                     : tr("Test the connection and list the available operations"));
     m_save->setEnabled(problem.isEmpty());
 }
 
@@ -206,11 +206,11 @@ void ConnectionDialog::showResult(const Result<BrokerInfo> &result)
 
 QString ConnectionDialog::findings(const BrokerInfo &info)
 {
-    QString text = tr("Found %1.").arg(sentences::generation(info));
+    QString text = tr("Connected to %1.").arg(sentences::generation(info));
     if (!info.version.isEmpty())
-        text += u' ' + tr("It calls itself version %1.").arg(info.version);
+        text += u' ' + tr("Version: %1.").arg(info.version);
     if (!info.account.isEmpty())
-        text += u' ' + tr("The credentials belong to account %1.").arg(info.account);
+        text += u' ' + tr("Account: %1.").arg(info.account);
     QStringList may;
     QStringList mayNot;
     for (size_t i = 0; i < size_t(Ability::AbilityCount); ++i) {
@@ -223,9 +223,10 @@ QString ConnectionDialog::findings(const BrokerInfo &info)
                           .arg(abilityName(ability), sentences::whyNot(permission.reason));
     }
     text += u'\n'
-        + (may.isEmpty() ? tr("You may do nothing with this credential.") : tr("You may: %1.").arg(may.join(u", "_s)));
+        + (may.isEmpty() ? tr("No operations are available with these credentials.")
+                         : tr("Available: %1.").arg(may.join(u", "_s)));
     if (!mayNot.isEmpty())
-        text += u'\n' + tr("Not possible:") + u"\n• "_s + mayNot.join(u"\n• "_s);
+        text += u'\n' + tr("Unavailable:") + u"\n• "_s + mayNot.join(u"\n• "_s);
     return text;
 }
 

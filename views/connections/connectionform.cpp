@@ -71,28 +71,28 @@ ConnectionForm::ConnectionForm(QWidget *parent)
     , m_url(lineEdit(u"connectionUrl"_s, tr("URL"), this))
     , m_urlNote(note(u"connectionUrlNote"_s, this))
     , m_options(new BrokerOptions(this))
-    , m_credential(comboBox(u"connectionCredential"_s, tr("Credential"), this))
-    , m_user(lineEdit(u"connectionUser"_s, tr("User"), this))
+    , m_credential(comboBox(u"connectionCredential"_s, tr("Authentication"), this))
+    , m_user(lineEdit(u"connectionUser"_s, tr("Username"), this))
     , m_secret(lineEdit(u"connectionSecret"_s, tr("Password or token"), this))
-    , m_remember(new CheckBox(tr("&Keep it in the keychain of this computer"), this))
-    , m_ca(new FileField(u"connectionCa"_s, tr("Certificate authority"),
-                         tr("Certificates (*.pem *.crt *.cer);;All files (*)"), this))
+    , m_remember(new CheckBox(tr("Save in the s&ystem keychain"), this))
+    , m_ca(new FileField(u"connectionCa"_s, tr("CA certificate"), tr("Certificates (*.pem *.crt *.cer);;All files (*)"),
+                         this))
     , m_clientCertificate(new FileField(u"connectionClientCertificate"_s, tr("Client certificate"),
                                         tr("Certificates (*.pem *.crt *.cer);;All files (*)"), this))
     , m_clientKey(
           new FileField(u"connectionClientKey"_s, tr("Client key"), tr("Keys (*.pem *.key);;All files (*)"), this))
     , m_tlsNote(note(u"connectionTlsNote"_s, this))
     , m_environment(comboBox(u"connectionEnvironment"_s, tr("Environment"), this))
-    , m_readOnly(new CheckBox(tr("&Read-only: nothing can be sent or deleted until it is unlocked"), this))
+    , m_readOnly(new CheckBox(tr("Read-&only (unlock to send or delete)"), this))
     , m_safetyNote(note(u"connectionSafetyNote"_s, this))
     , m_pace(new QSpinBox(this))
 {
     m_remember->setObjectName(u"connectionRemember"_s);
     m_readOnly->setObjectName(u"connectionReadOnly"_s);
     m_pace->setObjectName(u"connectionPace"_s);
-    m_pace->setAccessibleName(tr("Seconds between two readings of the depths"));
-    m_pace->setToolTip(tr("How often the number of dead letters is read while the connection is open. The program goes "
-                          "slower by itself when the broker asks for it or does not answer."));
+    m_pace->setAccessibleName(tr("Polling interval in seconds"));
+    m_pace->setToolTip(tr("How often the DLQ depth is polled while connected. Polling slows down if the broker "
+                          "throttles requests or does not respond."));
     m_pace->setRange(1, ConnectionProfile::slowestSamplePace);
     m_pace->setSuffix(tr(" s", "seconds, behind a number"));
     m_secret->setEchoMode(QLineEdit::Password);
@@ -114,17 +114,17 @@ void ConnectionForm::build()
     m_form->addRow(tr("&URL:"), m_url);
     m_form->addRow(QString(), m_urlNote);
     m_form->addRow(tr("&Name:"), m_name);
-    m_form->addRow(tr("C&redential:"), m_credential);
-    m_form->addRow(tr("U&ser:"), m_user);
+    m_form->addRow(tr("Aut&hentication:"), m_credential);
+    m_form->addRow(tr("Use&rname:"), m_user);
     m_form->addRow(tr("&Password:"), m_secret);
     m_form->addRow(QString(), m_remember);
     m_form->addRow(m_options);
     m_form->addRow(tr("&Environment:"), m_environment);
     m_form->addRow(QString(), m_readOnly);
     m_form->addRow(QString(), m_safetyNote);
-    m_form->addRow(tr("Read &depths every:"), m_pace);
+    m_form->addRow(tr("Polling inter&val:"), m_pace);
     setTabOrder({m_broker, m_url, m_name, m_credential, m_user, m_secret, m_remember});
-    auto *tls = new QGroupBox(tr("Own certificates"), this);
+    auto *tls = new QGroupBox(tr("TLS"), this);
     tls->setLayout(buildTls());
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
@@ -136,7 +136,7 @@ void ConnectionForm::build()
 QFormLayout *ConnectionForm::buildTls()
 {
     auto *form = new QFormLayout;
-    form->addRow(tr("Certificate &authority:"), m_ca);
+    form->addRow(tr("C&A certificate:"), m_ca);
     form->addRow(tr("Client &certificate:"), m_clientCertificate);
     form->addRow(tr("C&lient key:"), m_clientKey);
     form->addRow(QString(), m_tlsNote);
@@ -177,7 +177,7 @@ void ConnectionForm::setProfile(const ConnectionProfile &profile)
     m_environment->setCurrentIndex(m_environment->findData(int(profile.environment)));
     m_readOnly->setChecked(profile.readOnly);
     m_pace->setValue(profile.samplePace);
-    m_secret->setPlaceholderText(profile.id.isEmpty() ? QString() : tr("Unchanged when left empty"));
+    m_secret->setPlaceholderText(profile.id.isEmpty() ? QString() : tr("Leave empty to keep unchanged"));
     reflect();
 }
 
@@ -281,13 +281,13 @@ QString ConnectionForm::urlProblem() const
     case UrlInput::Problem::Empty:
         return {};
     case UrlInput::Problem::NotAnUrl:
-        return tr("This is not a URL. It looks like https://broker.example.com:6632.");
+        return tr("Invalid URL. Example: https://broker.example.com:6632.");
     case UrlInput::Problem::WrongScheme:
-        return tr("The URL has to begin with http:// or https://.");
+        return tr("The URL must start with http:// or https://.");
     case UrlInput::Problem::NoHost:
-        return tr("The URL names no host.");
+        return tr("The URL must include a host.");
     case UrlInput::Problem::HasQuery:
-        return tr("The URL of a broker has no part after “?” or “#”.");
+        return tr("The URL must not contain a query (“?”) or fragment (“#”).");
     }
     return {};
 }
@@ -295,8 +295,8 @@ QString ConnectionForm::urlProblem() const
 QString ConnectionForm::problem() const
 {
     if (m_url->text().trimmed().isEmpty() && url().isEmpty()) {
-        return m_broker->currentData().toString() == "sqs"_L1 ? tr("Enter the region, or the URL of a server.")
-                                                              : tr("Enter the URL of the broker.");
+        return m_broker->currentData().toString() == "sqs"_L1 ? tr("Enter a region or an endpoint URL.")
+                                                              : tr("Enter the broker URL.");
     }
     for (const QLineEdit *edit : {m_url, m_name, m_user, m_secret}) {
         if (fieldlimit::exceeds(edit))
@@ -306,15 +306,15 @@ QString ConnectionForm::problem() const
     if (const QString problem = urlProblem(); !problem.isEmpty())
         return problem;
     if (hasUser(kind()) && m_user->text().isEmpty())
-        return kind() == CredentialKind::AccessKey ? tr("Enter the id of the access key.") : tr("Enter the user.");
+        return kind() == CredentialKind::AccessKey ? tr("Enter the access key ID.") : tr("Enter the username.");
     if (const QString problem = m_options->problem(); !problem.isEmpty())
         return problem;
     for (const FileField *field : {m_ca, m_clientCertificate, m_clientKey}) {
         if (!field->file().isEmpty() && !QFileInfo(field->file()).isReadable())
-            return tr("The file %1 cannot be read.").arg(field->file());
+            return tr("Cannot read the file %1.").arg(field->file());
     }
     if (m_clientCertificate->file().isEmpty() != m_clientKey->file().isEmpty())
-        return tr("A client certificate and its key are needed together.");
+        return tr("Specify both the client certificate and its key.");
     return {};
 }
 
@@ -337,18 +337,17 @@ void ConnectionForm::reflect()
         label->setText(credentialtexts::userLabel(kind()));
     QString urlNote = urlProblem();
     if (urlNote.isEmpty() && UrlInput::exposesCredential(typed.url, kind()))
-        urlNote = tr(
-            "Careful: over http:// anyone on the way can read this credential. Use https:// if the broker offers it.");
+        urlNote = tr("Warning: http:// sends the credentials unencrypted. Use https:// if the broker supports it.");
     m_urlNote->setText(urlNote);
     m_form->setRowVisible(m_urlNote, !urlNote.isEmpty());
     const QString tlsNote = m_clientCertificate->file().isEmpty() != m_clientKey->file().isEmpty()
-        ? tr("A client certificate and its key are needed together.")
+        ? tr("Specify both the client certificate and its key.")
         : QString();
     m_tlsNote->setText(tlsNote);
     m_tlsNote->setVisible(!tlsNote.isEmpty());
     const bool production = typed.environment == Environment::Production;
     m_safetyNote->setText(
-        tr("Production always opens locked. Type the connection's name to unlock it for 15 minutes."));
+        tr("Production connections always open read-only. Typing the connection name unlocks them for 15 minutes."));
     m_form->setRowVisible(m_safetyNote, production);
     Q_EMIT changed();
 }

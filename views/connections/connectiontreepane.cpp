@@ -61,7 +61,7 @@ ConnectionTreePane::ConnectionTreePane(Workspace &workspace, QWidget *parent)
     , m_unlisted(new QWidget(this))
 {
     m_find->setObjectName(u"findConnection"_s);
-    m_find->setPlaceholderText(tr("Find a queue or group…"));
+    m_find->setPlaceholderText(tr("Find queue or consumer group…"));
     m_find->setAccessibleName(tr("Find a connection, queue or consumer group"));
     m_find->setClearButtonEnabled(true);
     fieldlimit::guard(m_find);
@@ -180,10 +180,7 @@ QWidget *ConnectionTreePane::buildEmptyState(QAction *newConnection, QAction *pr
 {
     auto *page = new QWidget(this);
     page->setObjectName(u"noConnections"_s);
-    auto *words
-        = new QLabel(tr("No connections yet. Add the broker whose dead letters you look after, or practise on one "
-                        "that runs inside this program."),
-                     page);
+    auto *words = new QLabel(tr("No connections yet. Add a broker or try practice mode."), page);
     words->setTextFormat(Qt::PlainText);
     words->setWordWrap(true);
     auto *column = new QVBoxLayout(page);
@@ -197,7 +194,8 @@ QWidget *ConnectionTreePane::buildEmptyState(QAction *newConnection, QAction *pr
 void ConnectionTreePane::buildUnlistedHint()
 {
     m_unlisted->setObjectName(u"unlistedQueues"_s);
-    auto *words = new QLabel(tr("This connection cannot list its queues. It shows those that you enter."), m_unlisted);
+    auto *words
+        = new QLabel(tr("This connection cannot list queues. Only the queues you enter are shown."), m_unlisted);
     words->setTextFormat(Qt::PlainText);
     words->setWordWrap(true);
     auto *enter = new QPushButton(tr("Enter queues…"), m_unlisted);

@@ -31,7 +31,7 @@ CredentialDialog::CredentialDialog(const ConnectionProfile &profile, const std::
     , m_profile(profile)
     , m_user(new QLineEdit(profile.user, this))
     , m_secret(new QLineEdit(this))
-    , m_remember(new CheckBox(tr("&Keep it in the keychain of this computer"), this))
+    , m_remember(new CheckBox(tr("Save in the s&ystem keychain"), this))
     , m_problem(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_confirm(nullptr)
 {
@@ -42,7 +42,7 @@ CredentialDialog::CredentialDialog(const ConnectionProfile &profile, const std::
     explanation->setObjectName(u"credentialWhy"_s);
     explanation->setMinimumWidth(360);
     m_user->setObjectName(u"credentialUser"_s);
-    m_user->setAccessibleName(tr("User"));
+    m_user->setAccessibleName(tr("Username"));
     m_secret->setObjectName(u"credentialSecret"_s);
     m_secret->setAccessibleName(tr("Password or token"));
     m_secret->setEchoMode(QLineEdit::Password);
@@ -52,7 +52,7 @@ CredentialDialog::CredentialDialog(const ConnectionProfile &profile, const std::
     const bool keychain = !reason || reason->code != noKeychain;
     m_remember->setEnabled(keychain);
     if (!keychain)
-        m_remember->setToolTip(tr("There is no keychain that could keep it"));
+        m_remember->setToolTip(tr("No keychain is available"));
 
     auto *form = new QFormLayout;
     const bool login = hasUser(profile.credentialKind);
@@ -83,20 +83,19 @@ CredentialDialog::CredentialDialog(const ConnectionProfile &profile, const std::
 QString CredentialDialog::why(const std::optional<Error> &reason) const
 {
     if (!reason || reason->kind == ErrorKind::NotFound)
-        return tr("No password, token or key of “%1” is saved. It is needed to connect.").arg(visible(m_profile.name));
+        return tr("No credentials are saved for “%1”. Enter them to connect.").arg(visible(m_profile.name));
     if (reason->code == noKeychain) {
-        QString text
-            = tr("This computer has no keychain that this program can use, so it asks each time it connects to "
-                 "“%1”. What you type is kept in memory only, never in a file.")
-                  .arg(visible(m_profile.name));
+        QString text = tr("No keychain is available, so “%1” asks for credentials each time you connect. They are kept "
+                          "in memory only, never in a file.")
+                           .arg(visible(m_profile.name));
         if (!reason->serverText.isEmpty())
-            text += u"\n\n"_s + tr("The system says: %1").arg(visible(reason->serverText.simplified()));
+            text += u"\n\n"_s + tr("System error: %1").arg(visible(reason->serverText.simplified()));
         return text;
     }
     if (reason->kind == ErrorKind::Auth) {
-        QString text = tr("“%1” did not accept this credential, or it has expired.").arg(visible(m_profile.name));
+        QString text = tr("“%1” rejected the credentials, or they have expired.").arg(visible(m_profile.name));
         if (!reason->serverText.isEmpty())
-            text += u"\n\n"_s + tr("The broker says: %1").arg(visible(reason->serverText.simplified()));
+            text += u"\n\n"_s + tr("Broker response: %1").arg(visible(reason->serverText.simplified()));
         return text;
     }
     return sentences::ofError(*reason).what;

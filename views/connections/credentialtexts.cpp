@@ -28,18 +28,18 @@ QString name(CredentialKind kind)
     case CredentialKind::ApiKey:
         return Tr::tr("API key");
     case CredentialKind::UserLogin:
-        return Tr::tr("User and password");
+        return Tr::tr("Username and password");
     case CredentialKind::AccessKey:
         return Tr::tr("Access key");
     case CredentialKind::Ambient:
-        return Tr::tr("As the AWS tools on this computer");
+        return Tr::tr("AWS profile or environment");
     }
     return {};
 }
 
 QString userLabel(CredentialKind kind)
 {
-    return kind == CredentialKind::AccessKey ? Tr::tr("Access key &id:") : Tr::tr("U&ser:");
+    return kind == CredentialKind::AccessKey ? Tr::tr("Access key &ID:") : Tr::tr("Use&rname:");
 }
 
 QString secretLabel(CredentialKind kind)
@@ -52,7 +52,7 @@ QString secretLabel(CredentialKind kind)
     case CredentialKind::AccessKey:
         return Tr::tr("Secret access &key:");
     default:
-        return Tr::tr("&Token:");
+        return Tr::tr("To&ken:");
     }
 }
 

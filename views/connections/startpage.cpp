@@ -67,10 +67,10 @@ void StartPage::build(QAction *newConnection, QAction *practice)
         QIcon(u":/icons/io.github.deadletteroffice.DeadLetterOffice.svg"_s).pixmap(QSize(72, 72), devicePixelRatio()));
     picture->setAccessibleName(tr("Dead Letter Office"));
     auto *title = heading(tr("Dead Letter Office"), 1.7, this);
-    auto *words = new PlainLabel(
-        tr("See which queues and consumer groups are bleeding, read why their messages died, repair them "
-           "and send them back safely: nothing is removed before its replacement was accepted."),
-        PlainLabel::Fit::Wrap, this);
+    auto *words
+        = new PlainLabel(tr("See which queues and consumer groups are failing, find the cause, then repair and redrive "
+                            "their messages. A redrive deletes nothing until its replacement is accepted."),
+                         PlainLabel::Fit::Wrap, this);
     auto *head = new QHBoxLayout;
     head->setSpacing(18);
     head->addWidget(picture, 0, Qt::AlignTop);
@@ -86,12 +86,10 @@ void StartPage::build(QAction *newConnection, QAction *practice)
     column->addSpacing(14);
     column->addWidget(m_connections);
     column->addWidget(beginning(newConnection, u"startNewConnection"_s, tr("New connection…"),
-                                tr("Point the program at Queen MQ, EZGH Cloud or Amazon SQS."), this));
-    column->addWidget(
-        beginning(practice, u"startPractice"_s, tr("Practice"),
-                  tr("Try everything on a broker with dead letters that runs inside this program. Nothing leaves "
-                     "this computer."),
-                  this));
+                                tr("Connect to Queen MQ, EZGH Cloud or Amazon SQS."), this));
+    column->addWidget(beginning(
+        practice, u"startPractice"_s, tr("Practice mode"),
+        tr("Try every feature on a simulated broker with sample dead letters. Nothing leaves this computer."), this));
     column->addStretch(3);
     m_list->setContentsMargins(0, 0, 0, 0);
     m_list->setSpacing(2);

@@ -75,7 +75,7 @@ void TreeRowDelegate::initStyleOption(QStyleOptionViewItem *option, const QModel
         if (state == Session::State::Connecting)
             option->text = tr("%1 – connecting…").arg(option->text);
         else if (state == Session::State::Failed)
-            option->text = tr("%1 – not reached").arg(option->text);
+            option->text = tr("%1 – connection failed").arg(option->text);
         break;
     }
     case QueueTreeModel::Kind::Queue:

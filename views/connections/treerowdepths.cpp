@@ -105,8 +105,8 @@ QString TreeRowDepths::growthInWords(const QModelIndex &index)
     if (change == 0)
         return tr("No change in the last 5 minutes");
     const int count = int(qMin(qAbs(change), qint64(INT_MAX)));
-    return change > 0 ? tr("%n more in the last 5 minutes", nullptr, count)
-                      : tr("%n fewer in the last 5 minutes", nullptr, count);
+    return change > 0 ? tr("%Ln more in the last 5 minutes", nullptr, count)
+                      : tr("%Ln fewer in the last 5 minutes", nullptr, count);
 }
 
 } // namespace dlo

@@ -37,9 +37,7 @@ QString ExpiryNotice::sentence(const ExpiryWatch::Figures &figures, EpochMs now)
     const auto at = QDateTime::fromMSecsSinceEpoch(figures.first.value_or(now));
     const bool today = at.date() == QDateTime::fromMSecsSinceEpoch(now).date();
     const QString time = today ? locale.toString(at.time(), u"HH:mm") : at.toString(u"yyyy-MM-dd HH:mm");
-    return figures.letters == 1
-        ? tr("1 letter expires within 24 hours, at %1.").arg(time)
-        : tr("%1 letters expire within 24 hours, the first at %2.").arg(locale.toString(figures.letters), time);
+    return tr("%Ln message(s) expire within 24 hours, the first at %1.", nullptr, int(figures.letters)).arg(time);
 }
 
 void ExpiryNotice::reflect()
@@ -53,7 +51,7 @@ void ExpiryNotice::reflect()
     const EpochMs left = *figures.first - m_watch->now();
     show(Kind::Warning,
          {sentence(figures, m_watch->now()),
-          tr("That is in about %1. The broker drops them then; export or republish them in time.")
+          tr("Time left: about %1. The broker deletes expired messages, so export or republish them first.")
               .arg(forecasttexts::duration({left, left, left}))});
 }
 

@@ -15,8 +15,7 @@ FailedChip::FailedChip(QWidget *parent)
     : QToolButton(parent)
 {
     setObjectName(u"lettersFailedBetween"_s);
-    setToolTip(tr("Only letters that failed in this time are shown, and none of which that is not known. Click to show "
-                  "all again"));
+    setToolTip(tr("Only messages known to have failed in this time range are shown. Click to clear"));
     connect(this, &QToolButton::clicked, this, [this] { setRange(std::nullopt); });
     hide();
 }
@@ -44,7 +43,7 @@ void FailedChip::reflect()
         = tr("Failed %1", "a range of time: 09:40 to 09:55")
               .arg(sentences::timeRange(range.first, range.second, QDateTime::currentMSecsSinceEpoch()));
     setText(words + u" ✕"_s);
-    setAccessibleName(tr("%1: show all again", "which letters are shown").arg(words));
+    setAccessibleName(tr("%1: clear time range", "which letters are shown").arg(words));
 }
 
 } // namespace dlo

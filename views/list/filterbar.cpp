@@ -54,13 +54,12 @@ FilterBar::FilterBar(QWidget *heading, QSettings &settings, QWidget *parent)
 void FilterBar::buildLine()
 {
     m_line->setObjectName(u"letterFilter"_s);
-    m_line->setPlaceholderText(tr("Filter: words, queue:orders, failed:2h, /amount > 100…"));
+    m_line->setPlaceholderText(tr("Filter: text, queue:orders, failed:2h, /amount > 100…"));
     m_line->setToolTip(
-        tr("Only letters that fit are shown (Ctrl+F or /). Words are looked for in the error, the ids, "
-           "the names and the payload.\nqueue:  group:  partition:  error:  payload:  id:  trace:  "
-           "size:>1MB  retries:>=3  failed:today  failed:2h  expires:24h\n/customer/id = 17  $.items[*].sku = \"A\"  "
-           "~\"regular expression\"  and  or  not  ( )"));
-    m_line->setAccessibleName(tr("Filter the dead letters"));
+        tr("Filter messages (Ctrl+F or /). Plain text matches errors, IDs, names and payloads.\nqueue:  group:  "
+           "partition:  error:  payload:  id:  trace:  size:>1MB  retries:>=3  failed:today  failed:2h  "
+           "expires:24h\n/customer/id = 17  $.items[*].sku = \"A\"  ~\"regular expression\"  and  or  not  ( )"));
+    m_line->setAccessibleName(tr("Message filter"));
     m_line->setClearButtonEnabled(true);
     fieldlimit::guard(m_line);
     auto *escape = new QShortcut(Qt::Key_Escape, m_line, this, [this] {
@@ -180,7 +179,7 @@ void FilterBar::showProblem()
     if (!error || m_letters->filter() != m_line->text())
         return;
     m_line->mark(*error);
-    m_problem->setText(tr("%1 The list is as it was before.").arg(sentences::ofSearchError(*error)));
+    m_problem->setText(tr("%1 The list is unchanged.").arg(sentences::ofSearchError(*error)));
     m_problem->show();
 }
 

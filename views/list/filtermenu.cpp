@@ -30,8 +30,8 @@ FilterMenu::FilterMenu(SearchMemory &memory, QWidget *parent)
     setFocusPolicy(Qt::StrongFocus);
     setPopupMode(QToolButton::InstantPopup);
     setMenu(m_menu);
-    setToolTip(tr("Saved filters, and filters that were used (Alt+Down in the filter line)"));
-    setAccessibleName(tr("Saved and used filters"));
+    setToolTip(tr("Saved and recent filters (Alt+Down in the filter field)"));
+    setAccessibleName(tr("Saved and recent filters"));
     m_menu->setObjectName(u"filterMenuEntries"_s);
     connect(m_menu, &QMenu::aboutToShow, this, &FilterMenu::fill);
 }
@@ -63,7 +63,7 @@ void FilterMenu::fill()
 void FilterMenu::addNamed()
 {
     if (m_memory.named().empty()) {
-        m_menu->addAction(tr("No filter is saved yet"))->setEnabled(false);
+        m_menu->addAction(tr("No saved filters"))->setEnabled(false);
         return;
     }
     for (const auto &[name, line] : m_memory.named()) {
@@ -75,14 +75,14 @@ void FilterMenu::addNamed()
 
 void FilterMenu::addChanges()
 {
-    QAction *save = m_menu->addAction(tr("&Save this filter…"));
+    QAction *save = m_menu->addAction(tr("&Save filter…"));
     save->setObjectName(u"filterSave"_s);
     save->setEnabled(m_readable && !m_line.trimmed().isEmpty());
     connect(save, &QAction::triggered, this, &FilterMenu::askToSave);
     if (m_memory.named().empty())
         return;
     QMenu *rename = addInner(tr("Re&name"), u"filterRename"_s);
-    QMenu *remove = addInner(tr("&Delete"), u"filterDelete"_s);
+    QMenu *remove = addInner(tr("&Remove"), u"filterDelete"_s);
     for (const auto &[name, line] : m_memory.named()) {
         connect(rename->addAction(actionText(name)), &QAction::triggered, this,
                 [this, which = name] { askToRename(which); });
@@ -93,11 +93,11 @@ void FilterMenu::addChanges()
 
 void FilterMenu::addHistory()
 {
-    QMenu *history = addInner(tr("&Used before"), u"filterHistory"_s);
+    QMenu *history = addInner(tr("Recent &filters"), u"filterHistory"_s);
     history->setEnabled(!m_memory.lines().isEmpty());
     for (const QString &line : m_memory.lines())
         connect(history->addAction(actionText(line)), &QAction::triggered, this, [this, line] { Q_EMIT chosen(line); });
-    QAction *forget = m_menu->addAction(tr("&Forget the history"));
+    QAction *forget = m_menu->addAction(tr("&Clear history"));
     forget->setObjectName(u"filterForget"_s);
     forget->setEnabled(!m_memory.lines().isEmpty());
     connect(forget, &QAction::triggered, &m_memory, &SearchMemory::forget);
@@ -121,12 +121,12 @@ void FilterMenu::askToRename(const QString &name)
 
 void FilterMenu::askToRemove(const QString &name)
 {
-    auto *box = new QMessageBox(QMessageBox::Question, tr("Delete filter"), {}, QMessageBox::Cancel, window());
+    auto *box = new QMessageBox(QMessageBox::Question, tr("Remove filter"), {}, QMessageBox::Cancel, window());
     box->setObjectName(u"filterDeleteQuestion"_s);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setTextFormat(Qt::PlainText);
-    box->setText(tr("Delete the saved filter “%1”?").arg(visible(name)));
-    const QPushButton *remove = box->addButton(tr("&Delete"), QMessageBox::DestructiveRole);
+    box->setText(tr("Remove the saved filter “%1”?").arg(visible(name)));
+    const QPushButton *remove = box->addButton(tr("&Remove"), QMessageBox::DestructiveRole);
     box->setDefaultButton(QMessageBox::Cancel);
     connect(remove, &QPushButton::clicked, this, [this, name] { m_memory.remove(name); });
     box->open();

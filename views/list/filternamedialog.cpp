@@ -35,7 +35,7 @@ FilterNameDialog::FilterNameDialog(const SearchMemory &memory, const QString &pr
 
 void FilterNameDialog::build()
 {
-    auto *label = new QLabel(tr("&Name of the filter:"), this);
+    auto *label = new QLabel(tr("&Name:"), this);
     label->setBuddy(m_name);
     m_name->setObjectName(u"filterName"_s);
     m_name->setMaxLength(int(SearchMemory::longestName));
@@ -74,18 +74,18 @@ void FilterNameDialog::reflect()
     m_save->setEnabled(SearchMemory::isName(name()) && !full && (isNew || !isTaken()));
     m_save->setDefault(true);
     if (full)
-        m_note->setText(tr("There are too many saved filters. Delete one first."));
+        m_note->setText(tr("Too many saved filters. Remove one first."));
     else if (!isNew && isTaken())
-        m_note->setText(tr("Another filter has this name."));
+        m_note->setText(tr("A filter with this name already exists."));
     else
-        m_note->setText(tr("It is offered on every connection."));
+        m_note->setText(tr("Saved filters are available on all connections."));
 }
 
 void FilterNameDialog::choose()
 {
     if (isTaken() && m_askedAbout != name()) {
         m_askedAbout = name();
-        m_note->setText(tr("There is a filter “%1” already. Shall this one take its place?").arg(visible(name())));
+        m_note->setText(tr("The filter “%1” already exists. Replace it?").arg(visible(name())));
         m_save->setText(tr("&Replace"));
         m_cancel->setDefault(true); // a held Enter replaces nothing
         m_cancel->setFocus();

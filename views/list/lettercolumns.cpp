@@ -70,8 +70,8 @@ LetterColumns::LetterColumns(QTableView *view)
     head->setDefaultAlignment(Qt::AlignLeading | Qt::AlignVCenter);
     head->setMinimumSectionSize(40);
     head->setContextMenuPolicy(Qt::CustomContextMenu);
-    head->setAccessibleName(tr("Columns of the dead letters"));
-    head->setToolTip(tr("Click to sort, drag to move, right click to choose columns"));
+    head->setAccessibleName(tr("Message list columns"));
+    head->setToolTip(tr("Click to sort, drag to reorder, right-click to choose columns"));
     connect(head, &QWidget::customContextMenuRequested, this, &LetterColumns::showMenu);
     connect(head, &QHeaderView::sectionMoved, this, &LetterColumns::note);
     connect(head, &QHeaderView::sortIndicatorChanged, this, &LetterColumns::note);
@@ -297,7 +297,8 @@ void LetterColumns::fillMenu()
     m_menu->addSeparator();
     addPathActions();
     m_menu->addSeparator();
-    connect(m_menu->addAction(tr("&Default columns")), &QAction::triggered, this, &LetterColumns::resetToDefaults);
+    connect(m_menu->addAction(tr("Restore &default columns")), &QAction::triggered, this,
+            &LetterColumns::resetToDefaults);
 }
 
 void LetterColumns::addColumnAction(int column)
@@ -322,13 +323,13 @@ void LetterColumns::addColumnAction(int column)
 
 void LetterColumns::addPathActions()
 {
-    QAction *add = m_menu->addAction(tr("Column from the &payload…"));
+    QAction *add = m_menu->addAction(tr("Add &payload column…"));
     add->setObjectName(u"addPayloadColumn"_s);
     add->setEnabled(qsizetype(m_paths.size()) < mostPaths);
     connect(add, &QAction::triggered, this, &LetterColumns::askForPath);
     if (m_paths.empty())
         return;
-    auto *remove = new QMenu(tr("&Remove a column from the payload"), m_menu);
+    auto *remove = new QMenu(tr("&Remove payload column"), m_menu);
     remove->setObjectName(u"removePayloadColumn"_s);
     m_menu->addMenu(remove);
     for (int at = 0; at < int(m_paths.size()); ++at) {

@@ -121,7 +121,7 @@ LettersPane::LettersPane(QSettings &settings, QWidget *parent)
 void LettersPane::build()
 {
     m_scope->setObjectName(u"lettersScope"_s);
-    m_scope->setAccessibleName(tr("Shown letters"));
+    m_scope->setAccessibleName(tr("Message list scope"));
     QFont bold = m_scope->font();
     bold.setBold(true);
     m_scope->setFont(bold);
@@ -134,9 +134,9 @@ void LettersPane::build()
     m_empty->setAlignment(Qt::AlignCenter);
     m_empty->setMargin(24);
     m_summary->setObjectName(u"lettersSummary"_s);
-    m_summary->setAccessibleName(tr("Summary of the dead letters"));
+    m_summary->setAccessibleName(tr("Message list summary"));
     m_progress->setObjectName(u"lettersProgress"_s);
-    m_progress->setAccessibleName(tr("Reading dead letters"));
+    m_progress->setAccessibleName(tr("Loading messages"));
     m_progress->setTextVisible(false);
     m_progress->setMaximumWidth(120);
     m_progress->setMaximumHeight(fontMetrics().height());
@@ -145,15 +145,15 @@ void LettersPane::build()
     m_stop->setIcon(lineIcon(u"stop"_s));
     m_stop->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_stop->setAutoRaise(true);
-    m_stop->setToolTip(tr("Stop reading; what was read stays shown"));
-    m_stop->setAccessibleName(tr("Stop reading"));
+    m_stop->setToolTip(tr("Stop loading and keep the messages loaded so far"));
+    m_stop->setAccessibleName(tr("Stop loading"));
     m_goOn->setObjectName(u"lettersGoOn"_s);
-    m_goOn->setText(tr("Go on reading"));
+    m_goOn->setText(tr("Resume loading"));
     m_goOn->setIcon(lineIcon(u"run"_s));
     m_goOn->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_goOn->setAutoRaise(true);
-    m_goOn->setToolTip(tr("Read on where the list was interrupted; what was read is not read again"));
-    m_goOn->setAccessibleName(tr("Go on reading"));
+    m_goOn->setToolTip(tr("Resume where loading stopped, without reading messages twice"));
+    m_goOn->setAccessibleName(tr("Resume loading"));
     m_goOn->hide();
     m_retry->setObjectName(u"lettersRetry"_s);
     m_retry->setToolTip(tr("Try again"));
@@ -301,11 +301,7 @@ void LettersPane::reflectNews()
         return;
     if (news == 0)
         return m_news->dismiss();
-    m_news->show(
-        Banner::Kind::Info,
-        {news == 1 ? tr("1 new dead letter in this list.") : tr("%1 new dead letters in this list.").arg(number(news)),
-         {}},
-        m_refresh);
+    m_news->show(Banner::Kind::Info, {tr("%Ln new message(s) for this list.", nullptr, int(news)), {}}, m_refresh);
 }
 
 QString LettersPane::scope() const
@@ -333,64 +329,61 @@ void LettersPane::reflectSummary()
     parts << (isCounted && loader.unseen().value_or(0) == 0 ? tr("%1 of %2") : tr("%1 of at least %2"))
                  .arg(number(shown), number(known));
     if (m_session->letters().isPartial())
-        parts << tr("looking for more…");
+        parts << tr("searching…");
     if (const auto &holes = loader.holes(); !holes.empty())
-        parts << tr("the broker answers with an error for row %1 of the list").arg(placesOf(holes));
+        parts << tr("broker error at row(s) %1", nullptr, int(holes.size())).arg(placesOf(holes));
     if (const qint64 unreadable = loader.unreadable() - qint64(loader.holes().size()); unreadable > 0)
-        parts << (unreadable == 1
-                      ? tr("1 row of this answer could not be read and is not shown")
-                      : tr("%1 rows of this answer could not be read and are not shown").arg(number(unreadable)));
+        parts << tr("%Ln unreadable row(s) not shown", nullptr, int(unreadable));
     if (const int selected = m_table->selectedCount(); selected > 0)
         parts << selectiontexts::of(selected, *m_tally, QDateTime::currentMSecsSinceEpoch());
     if (loader.state() == LetterLoader::State::Loading && m_loadingSince.isValid()) {
-        parts << tr("%1 read").arg(number(loader.read()));
+        parts << tr("%1 loaded").arg(number(loader.read()));
         if (m_loadingSince.elapsed() > 500)
-            parts << tr("%1 per second").arg(number(loader.read() * 1000 / m_loadingSince.elapsed()));
+            parts << tr("%1 msg/s").arg(number(loader.read() * 1000 / m_loadingSince.elapsed()));
     } else if (loader.state() == LetterLoader::State::Stopped) {
         parts << tr("stopped: there may be more");
     }
     if (const QString why = loader.spillFailure(); !why.isEmpty())
-        parts << tr("no room for the temporary file (%1): the letters stay in memory").arg(visible(why));
+        parts << tr("cannot write the temporary file (%1): messages stay in memory").arg(visible(why));
     if (loader.keptBeyondLimit())
-        parts << tr("over the memory limit: payloads that may have been encrypted are not written to a disk");
+        parts << tr("cache limit exceeded: payloads that may have been encrypted are not written to disk");
     if (m_filter->isFilteringByTime())
-        parts << tr("letters of which it is not known when they failed are not shown");
+        parts << tr("messages with no failure time are hidden");
     if (m_filter->isTooLong())
-        parts.prepend(tr("The filter: %1").arg(fieldlimit::sentence()));
+        parts.prepend(tr("Filter: %1").arg(fieldlimit::sentence()));
     m_summary->setText(parts.join(u" · "_s));
 }
 
 QString LettersPane::emptyText() const
 {
     if (!m_session)
-        return tr("Open a connection on the left to see its dead letters.");
+        return tr("Open a connection to see its dead letters.");
     if (m_session->state() == Session::State::Connecting)
         return tr("Connecting to %1…").arg(visible(m_session->profile().name));
     if (m_session->state() == Session::State::Failed)
-        return tr("%1 could not be reached.").arg(visible(m_session->profile().name));
+        return tr("Could not connect to %1.").arg(visible(m_session->profile().name));
     if (m_session->letters().total() > 0 && m_filter->isFilteringByTime())
-        return tr("None of the letters that were read failed in this time, as far as that is known. Click on the time "
-                  "above to show all again.");
+        return tr("No loaded message is known to have failed in this time range. Click the range above to clear it.");
     if (m_session->letters().total() > 0)
-        return tr("No letter fits the filter. Press Esc in the filter line to show all again.");
+        return tr("No matches. Press Esc in the filter field to clear it.");
     switch (m_session->loader().state()) {
     case LetterLoader::State::Loading:
-        return tr("Reading dead letters…");
+        return tr("Loading messages…");
     case LetterLoader::State::Complete:
         if (m_session->loader().unreadable() > 0)
-            return tr("The broker sent dead letters, but none of them could be read.");
+            return tr("The broker returned messages, but none of them is readable.");
         if (!m_session->loader().tellsAll())
-            return tr("There are dead letters, but none of them could be seen just now.");
-        return tr("No dead letters here. A message that a consumer gives up on will be listed in this place.");
+            return tr("The DLQ has messages, but none could be retrieved right now.");
+        return tr("No dead letters.");
     case LetterLoader::State::Failed:
-        return tr("The dead letters could not be read.");
+        return tr("Could not load the messages.");
     case LetterLoader::State::Held:
-        return tr("The dead letters are not read yet. What reading does here is said above.");
+        return tr("Messages have not been read yet. See the notice above.");
     case LetterLoader::State::Idle:
     case LetterLoader::State::Stopped:
         break;
     }
-    return tr("Choose a queue or a consumer group on the left to see its dead letters.");
+    return tr("Select a queue or consumer group to see its dead letters.");
 }
 
 //! Whenever it may be another one: adding up many takes a while.

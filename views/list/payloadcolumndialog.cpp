@@ -30,7 +30,7 @@ PayloadColumnDialog::PayloadColumnDialog(const LetterStore &letters, QWidget *pa
 {
     setObjectName(u"payloadColumnDialog"_s);
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Column from the payload"));
+    setWindowTitle(tr("Add payload column"));
     build();
     connect(m_path, &QLineEdit::textChanged, this, &PayloadColumnDialog::reflect);
     connect(m_list, &QListView::clicked, this,
@@ -47,7 +47,7 @@ PayloadColumnDialog::PayloadColumnDialog(const LetterStore &letters, QWidget *pa
 
 void PayloadColumnDialog::build()
 {
-    auto *label = new QLabel(tr("&Place in the payload:"), this);
+    auto *label = new QLabel(tr("&Path:"), this);
     label->setBuddy(m_path);
     m_path->setObjectName(u"payloadColumnPath"_s);
     m_path->setPlaceholderText(tr("/customer/id or $.items[0].sku"));
@@ -55,7 +55,7 @@ void PayloadColumnDialog::build()
     m_path->setClearButtonEnabled(true);
     m_path->installEventFilter(this);
     m_list->setObjectName(u"payloadColumnPlaces"_s);
-    m_list->setAccessibleName(tr("Places that occur in these letters"));
+    m_list->setAccessibleName(tr("Paths found in these messages"));
     m_list->setModel(m_offered);
     m_list->setItemDelegate(new VisibleDelegate(m_list));
     m_list->setEditTriggers(QAbstractItemView::NoEditTriggers);
@@ -93,8 +93,8 @@ void PayloadColumnDialog::reflect()
     if (m_offered->stringList() != fitting)
         m_offered->setStringList(fitting);
     m_add->setEnabled(fine);
-    m_note->setText(fine || typed.isEmpty() ? tr("Sorted by numbers, then texts; letters without it come last.")
-                                            : tr("This is no JSON Pointer and no JSONPath."));
+    m_note->setText(fine || typed.isEmpty() ? tr("Numbers sort before text. Messages without this field come last.")
+                                            : tr("Invalid path. Enter a JSON Pointer or JSONPath."));
 }
 
 void PayloadColumnDialog::choose()

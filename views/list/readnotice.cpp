@@ -17,7 +17,7 @@ namespace dlo {
 
 ReadNotice::ReadNotice(QWidget *parent)
     : Banner(parent)
-    , m_read(new QAction(tr("&Read them"), this))
+    , m_read(new QAction(tr("Read me&ssages"), this))
 {
     setObjectName(u"lettersReading"_s);
     m_read->setObjectName(u"lettersReadAllTheSame"_s);
@@ -55,32 +55,31 @@ void ReadNotice::reflect()
     switch (loader.held()) {
     case LetterLoader::Held::Audited:
         return show(Kind::Info,
-                    {tr("This broker writes down who reads messages, and when. Reading changes nothing else."),
-                     tr("Once you agree, a list is read when you choose it, refresh it, or act on its letters.")},
+                    {tr("This broker logs who reads messages and when. Reading has no other effect."),
+                     tr("Once you confirm, a list is read whenever you select it, refresh it or act on its messages.")},
                     m_read);
     case LetterLoader::Held::Received:
         return show(Kind::Warning,
-                    {tr("This broker has no way to look without receiving: reading hides the messages from other "
-                        "consumers for a moment and counts as a delivery of each."),
-                     tr("They are given back at once. Once you agree, a list is read when you choose it, refresh it, "
-                        "or act on its letters.")},
+                    {tr("This broker cannot peek at messages. Reading receives them, which briefly hides them from "
+                        "other consumers and counts as a delivery of each."),
+                     tr("They are released immediately. Once you confirm, a list is read whenever you select it, "
+                        "refresh it or act on its messages.")},
                     m_read);
     case LetterLoader::Held::Live:
-        return show(
-            Kind::Warning,
-            {sentences::whyNot(Reason::LiveQueue), tr("Read them only if you know that they are dead letters.")},
-            m_read);
+        return show(Kind::Warning,
+                    {sentences::whyNot(Reason::LiveQueue),
+                     tr("Read these messages only if you know that they are dead letters.")},
+                    m_read);
     case LetterLoader::Held::UnknownRole:
         return show(Kind::Warning,
-                    {tr("It could not be determined whether this is a dead-letter queue: its messages may be waiting "
-                        "for a consumer."),
-                     tr("Read them only if you know that they are dead letters.")},
+                    {tr("Could not determine whether this queue is a DLQ. Its messages may be waiting for a consumer."),
+                     tr("Read these messages only if you know that they are dead letters.")},
                     m_read);
     case LetterLoader::Held::MovesLetters:
         return show(Kind::Warning,
-                    {tr("This queue has a redrive policy of its own: a message that was received too often is moved on "
-                        "to another queue, also by being read here."),
-                     tr("Read them only if that may happen.")},
+                    {tr("This queue has its own redrive policy: a message that exceeds the maximum receive count goes "
+                        "to another queue. Reading here counts as a receive."),
+                     tr("Read these messages only if that is acceptable.")},
                     m_read);
     }
 }
@@ -95,10 +94,9 @@ void ReadNotice::tellUnseen()
     if (unseen <= 0)
         return dismiss();
     show(Kind::Info,
-         {unseen == 1 ? tr("About 1 more lies in this queue that could not be seen.")
-                      : tr("About %1 more lie in this queue that could not be seen.").arg(QLocale().toString(unseen)),
-          tr("They are hidden while another consumer has them, or they wait behind another one of their group. Refresh "
-             "later.")});
+         {tr("About %Ln more message(s) in this queue could not be retrieved.", nullptr, int(unseen)),
+          tr("Messages are hidden while in flight with another consumer or queued behind another in their message "
+             "group. Refresh later.")});
 }
 
 } // namespace dlo

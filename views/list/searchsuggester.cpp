@@ -67,7 +67,7 @@ void SearchSuggester::build()
     setAutoFillBackground(true);
     setFocusPolicy(Qt::NoFocus);
     m_list->setObjectName(u"searchSuggestionList"_s);
-    m_list->setAccessibleName(tr("Suggestions for the filter"));
+    m_list->setAccessibleName(tr("Filter suggestions"));
     m_list->setFocusPolicy(Qt::NoFocus);
     m_list->setFrameShape(QFrame::NoFrame);
     m_list->setModel(m_shown);

@@ -25,7 +25,7 @@ QStringList of(qint64 selected, const SelectionTally &tally, EpochMs now)
     QStringList parts{Tr::tr("%1 selected").arg(QLocale().toString(selected))};
     const auto &figures = tally.figures();
     if (!tally.isComplete() || figures.letters != selected)
-        return parts << Tr::tr("adding up…");
+        return parts << Tr::tr("calculating…");
     parts << sentences::size(figures.bytes);
     if (!figures.oldest)
         return parts;

@@ -40,11 +40,11 @@ ActivityPane::ActivityPane(QWidget *parent)
 {
     setObjectName(u"activityPane"_s);
     m_clear->setObjectName(u"activityClear"_s);
-    m_clear->setToolTip(tr("Forget what was sent and answered so far"));
+    m_clear->setToolTip(tr("Clear the activity log"));
     m_copy->setObjectName(u"activityCopy"_s);
     m_copy->setShortcut(QKeySequence::Copy);
     m_copy->setShortcutContext(Qt::WidgetShortcut);
-    m_copy->setToolTip(tr("Copy the selected exchange as text"));
+    m_copy->setToolTip(tr("Copy the selected request and response as text"));
     build();
     connect(m_clear, &QAction::triggered, this, [this] {
         if (m_session)
@@ -57,7 +57,7 @@ ActivityPane::ActivityPane(QWidget *parent)
 void ActivityPane::build()
 {
     m_table->setObjectName(u"activityTable"_s);
-    m_table->setAccessibleName(tr("Requests and answers"));
+    m_table->setAccessibleName(tr("Requests and responses"));
     m_table->setItemDelegate(new PlainTextDelegate(m_table));
     m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
@@ -78,11 +78,11 @@ void ActivityPane::build()
     connect(m_table->verticalScrollBar(), &QAbstractSlider::valueChanged, this,
             [this](int value) { m_following = value >= m_table->verticalScrollBar()->maximum(); });
     m_detail->setObjectName(u"activityDetail"_s);
-    m_detail->setAccessibleName(tr("What was sent and what was answered"));
+    m_detail->setAccessibleName(tr("Request and response details"));
     m_detail->setReadOnly(true);
     m_detail->setTabChangesFocus(true);
     m_detail->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
-    m_detail->setPlaceholderText(tr("Select a line to see what was sent and what was answered."));
+    m_detail->setPlaceholderText(tr("Select a row to see its request and response."));
     m_detail->setFrameShape(QFrame::NoFrame);
     m_empty->setObjectName(u"activityEmpty"_s);
     m_empty->setAlignment(Qt::AlignCenter);
@@ -164,8 +164,7 @@ void ActivityPane::reflectEmptiness()
 {
     const bool empty = !m_session || m_session->activity().rowCount() == 0;
     m_empty->setVisible(empty);
-    m_empty->setText(m_session ? tr("Nothing was sent yet. Each request and its answer will be listed here.")
-                               : tr("Requests and answers are listed here once a connection is open."));
+    m_empty->setText(m_session ? tr("No requests yet.") : tr("Open a connection to see its requests and responses."));
     m_clear->setEnabled(!empty);
     reflectDetail();
 }
@@ -187,19 +186,19 @@ QString ActivityPane::detailOf(int row) const
     const auto body = [](const QByteArray &preview, qint64 whole) {
         QString text = QString::fromUtf8(preview);
         if (whole > preview.size())
-            text += u'\n' + tr("… (%1 in all)").arg(sentences::size(whole));
+            text += u'\n' + tr("… (%1 total)").arg(sentences::size(whole));
         return text;
     };
     QString text
         = QString::fromLatin1(exchange->verb) + u' ' + exchange->url.toDisplayString(QUrl::FullyEncoded) + u'\n';
     if (exchange->sentBytes > 0)
-        text += u'\n' + tr("Sent:") + u'\n' + body(exchange->sentPreview, exchange->sentBytes) + u'\n';
+        text += u'\n' + tr("Request:") + u'\n' + body(exchange->sentPreview, exchange->sentBytes) + u'\n';
     if (exchange->error) {
         const sentences::Message message = sentences::ofError(*exchange->error);
         text += u'\n' + message.what + u'\n';
     }
     if (exchange->status != 0)
-        text += u'\n' + tr("Answered %1:").arg(exchange->status) + u'\n'
+        text += u'\n' + tr("Response %1:").arg(exchange->status) + u'\n'
             + body(exchange->receivedPreview, exchange->receivedBytes);
     return text;
 }

@@ -39,8 +39,7 @@ AlertsFlow::AlertsFlow(AlertWatch &watch, WindowActions &actions, ConnectionTree
 void AlertsFlow::reflect()
 {
     WindowActions::permit(m_actions.alertForQueue,
-                          m_tree.currentQueue().isEmpty() ? tr("Select a queue or a group in the tree first.")
-                                                          : QString());
+                          m_tree.currentQueue().isEmpty() ? tr("Select a queue or consumer group first.") : QString());
 }
 
 AlertRulesDialog *AlertsFlow::dialog()

@@ -136,7 +136,7 @@ QStringList AlertTray::lines() const
 {
     QStringList lines;
     const auto letters = total();
-    lines.append(letters ? tr("Dead letters: %1").arg(QLocale().toString(*letters)) : tr("Nothing is known yet."));
+    lines.append(letters ? tr("Dead letters: %1").arg(QLocale().toString(*letters)) : tr("No data yet."));
     const auto alerts = m_watch.alerts();
     int others = 0;
     for (const auto &alert : alerts) {
@@ -150,11 +150,11 @@ QStringList AlertTray::lines() const
         }
     }
     if (others > 0)
-        lines.append(tr("and %n other alert(s)", nullptr, others));
+        lines.append(tr("and %Ln more alert(s)", nullptr, others));
     if (const auto missing = m_start.notWatched(); !missing.isEmpty()) {
         QStringList names;
         std::ranges::transform(missing, std::back_inserter(names), &visible);
-        lines.append(tr("Not watched: %1", "names of connections").arg(names.join(", "_L1)));
+        lines.append(tr("Not monitored: %1", "names of connections").arg(names.join(", "_L1)));
     }
     return lines;
 }
@@ -187,7 +187,7 @@ void AlertTray::tell()
         const auto message = alerttexts::notification(toTell.front().first, toTell.front().second);
         icon->tell(message.what, message.next);
     } else {
-        icon->tell(tr("%n alert(s)", nullptr, int(toTell.size())), titles.join("; "_L1));
+        icon->tell(tr("%Ln alert(s)", nullptr, int(toTell.size())), titles.join("; "_L1));
     }
 }
 

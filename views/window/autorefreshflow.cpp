@@ -40,7 +40,7 @@ void AutoRefreshFlow::reflect()
     if (!m_session)
         whyNot = tr("No connection is open.");
     else if (!m_session->autoRefresh().isPossible())
-        whyNot = tr("At this broker each reading counts as a delivery of every message.");
+        whyNot = tr("On this broker, each refresh counts as a delivery of every message.");
     WindowActions::permit(m_action, whyNot);
     m_action->setChecked(whyNot.isEmpty() && m_session->autoRefresh().isOn());
 }

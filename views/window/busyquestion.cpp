@@ -46,19 +46,19 @@ void BusyQuestion::watch(Session *session)
 
 void BusyQuestion::ask(QWidget *window, const QStringList &also)
 {
-    m_box = new QMessageBox(QMessageBox::Warning, tr("An action is under way"), tr("An action is under way"),
+    m_box = new QMessageBox(QMessageBox::Warning, tr("Action in progress"), tr("Action in progress"),
                             QMessageBox::Cancel, window);
     m_box->setObjectName(u"busyQuestion"_s);
     m_box->setAttribute(Qt::WA_DeleteOnClose);
     m_box->setTextFormat(Qt::PlainText);
     const auto what = m_profileId.isEmpty()
-        ? tr("Its answer has not come yet. If you wait, the window closes when the action has ended well.")
-        : tr("Its answer has not come yet. If you wait, the connection closes when the action has ended well.");
-    const auto anyways = tr("%1\n\nIf you close anyway, its outcome stays unknown; it is then listed under "
-                            "“Unfinished actions”, where you can find out what happened.")
+        ? tr("The broker has not responded yet. If you wait, the window closes once the action succeeds.")
+        : tr("The broker has not responded yet. If you wait, the connection closes once the action succeeds.");
+    const auto anyways = tr("%1\n\nIf you close anyway, the outcome stays unknown. You can resolve it later under "
+                            "“Unfinished actions”.")
                              .arg(what);
     m_box->setInformativeText((QStringList{anyways} + also).join(u"\n\n"_s));
-    auto *wait = m_box->addButton(tr("&Wait for it"), QMessageBox::AcceptRole);
+    auto *wait = m_box->addButton(tr("&Wait"), QMessageBox::AcceptRole);
     wait->setObjectName(u"busyWait"_s);
     auto *anyway = m_box->addButton(tr("Close &anyway"), QMessageBox::DestructiveRole);
     anyway->setObjectName(u"busyAnyway"_s);

@@ -33,9 +33,9 @@ QString lineOf(const QString &connection, const RedriveRunner &run)
     const auto state = runtexts::state(run);
     const auto pace = runtexts::pace(run);
     const auto how = pace.isEmpty() ? state : state + u" · "_s + pace;
-    return ClosingFlow::tr("%1: %2 of %3 dead letters. %4",
-                           "a connection, how many have ended, of how many; how it goes")
-        .arg(connection, locale.toString(counts.ended()), locale.toString(counts.matched()), how);
+    return ClosingFlow::tr("%1: %2 of %Ln message(s). %3",
+                           "a connection, how many have ended, of how many; how it goes", int(counts.matched()))
+        .arg(connection, locale.toString(counts.ended()), how);
 }
 
 QString said(const sentences::Message &message)
@@ -74,7 +74,7 @@ QStringList ClosingFlow::lines() const
     for (const auto &[session, run] : m_workspace.openRuns())
         lines.append(lineOf(visible(session->profile().name), *run));
     if (m_exports.isExporting())
-        lines.append(tr("A file is being written: %1 %").arg(m_exports.percent()));
+        lines.append(tr("Exporting: %1%").arg(m_exports.percent()));
     return lines;
 }
 
@@ -236,7 +236,7 @@ void ClosingFlow::look()
             return std::ranges::find(states, each.second->state()) != states.end();
         });
     };
-    m_tray->show({.lines = lines.isEmpty() ? QStringList{tr("Nothing goes on any more.")} : lines,
+    m_tray->show({.lines = lines.isEmpty() ? QStringList{tr("No tasks running.")} : lines,
                   .canPause = inState({State::Running, State::Watching}),
                   .canResume = inState({State::Paused})});
     endIfDone();
@@ -257,11 +257,11 @@ void ClosingFlow::lookAt(Watched &watched)
     if (std::exchange(watched.told, state) == state)
         return;
     if (state == State::Paused && run.haltReason() != HaltReason::None) {
-        m_tray->tell(tr("Halted: %1").arg(watched.name), said(runtexts::halt(run)));
+        m_tray->tell(tr("Run paused: %1").arg(watched.name), said(runtexts::halt(run)));
     } else if (state == State::Finished || state == State::Cancelled) {
         watched.isOver = true;
         m_allDone = m_allDone && run.counts().of(RowState::Done) == run.counts().matched();
-        m_tray->tell(tr("Ended: %1").arg(watched.name), said(runtexts::ending(run)));
+        m_tray->tell(tr("Run ended: %1").arg(watched.name), said(runtexts::ending(run)));
     }
 }
 
@@ -269,7 +269,7 @@ void ClosingFlow::noteExport(bool written)
 {
     if (m_tray) {
         m_allDone = m_allDone && written;
-        m_tray->tell(tr("Export"), written ? tr("The file is written.") : tr("Not everything could be written."));
+        m_tray->tell(tr("Export"), written ? tr("Export complete.") : tr("Not everything could be exported."));
     }
     // Later, when the dialog has told whoever else listens.
     if (m_tray || m_stopping || m_question)

@@ -18,24 +18,24 @@ namespace dlo {
 ClosingQuestion::ClosingQuestion(bool hasTray, QWidget *parent)
     : QDialog(parent)
     , m_lines(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_ends(new CheckBox(tr("&End the program when all is done"), this))
+    , m_ends(new CheckBox(tr("&Quit when finished"), this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName("closingQuestion"_L1);
-    setWindowTitle(tr("Not finished yet"));
-    auto *what = new PlainLabel(tr("This goes on only while the program runs:"), PlainLabel::Fit::Wrap, this);
+    setWindowTitle(tr("Unfinished tasks"));
+    auto *what = new PlainLabel(tr("Dead Letter Office must keep running to finish:"), PlainLabel::Fit::Wrap, this);
     auto bold = what->font();
     bold.setBold(true);
     what->setFont(bold);
     m_lines->setObjectName("closingLines"_L1);
-    auto *tray = new PlainLabel(
-        hasTray ? tr("In the tray it goes on without a window. If it halts, or if something was not done, the program "
-                     "stays there and says so.")
-                : tr("This desktop has no tray, so the program cannot go on without its window."),
-        PlainLabel::Fit::Wrap, this);
+    auto *tray
+        = new PlainLabel(hasTray ? tr("Work can continue in the system tray. If a run pauses or anything is left "
+                                      "undone, Dead Letter Office stays there and notifies you.")
+                                 : tr("This desktop has no system tray, so the window must stay open to continue."),
+                         PlainLabel::Fit::Wrap, this);
     tray->setObjectName("closingOfTray"_L1);
-    auto *stop = new PlainLabel(tr("If it is stopped, what is under way is brought to its end, and the rest is not "
-                                   "started: it needs a new plan. A file that is being written is not kept."),
+    auto *stop = new PlainLabel(tr("If you stop, actions in flight finish. The remaining messages are not started and "
+                                   "need a new plan. An unfinished export is discarded."),
                                 PlainLabel::Fit::Wrap, this);
     m_ends->setObjectName("closingEnds"_L1);
     m_ends->setChecked(true);
@@ -48,7 +48,7 @@ ClosingQuestion::ClosingQuestion(bool hasTray, QWidget *parent)
         button->setAutoDefault(false);
         return button;
     };
-    auto *goOn = add(tr("Go on in the &tray"), "closingTray", QDialogButtonBox::ActionRole);
+    auto *goOn = add(tr("Continue in &tray"), "closingTray", QDialogButtonBox::ActionRole);
     goOn->setVisible(hasTray);
     auto *stopNow = add(tr("&Stop and close"), "closingStop", QDialogButtonBox::DestructiveRole);
     auto *stay = buttons->addButton(QDialogButtonBox::Cancel);

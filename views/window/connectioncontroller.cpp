@@ -27,21 +27,15 @@ using namespace Qt::StringLiterals;
 
 QStringList removalTexts(const Result<int> &unfinished)
 {
-    QStringList lines{ConnectionController::tr(
-        "Its address and its saved password or token are forgotten. Nothing changes at the broker.")};
+    QStringList lines{
+        ConnectionController::tr("Its address and saved credentials are removed. Nothing changes on the broker.")};
     if (!unfinished)
-        lines.append(ConnectionController::tr("The journal cannot be read, so it is not known whether actions at this "
-                                              "broker are unfinished."));
-    else if (*unfinished == 1)
+        lines.append(ConnectionController::tr(
+            "The journal cannot be read, so it is unknown whether this broker has unfinished actions."));
+    else if (*unfinished > 0)
         lines.append(
-            ConnectionController::tr("1 action at this broker has an unknown outcome or is half done. It stays "
-                                     "in the journal and is listed again with any connection to the same "
-                                     "address."));
-    else if (*unfinished > 1)
-        lines.append(
-            ConnectionController::tr("%n actions at this broker have an unknown outcome or are half done. They "
-                                     "stay in the journal and are listed again with any connection to the "
-                                     "same address.",
+            ConnectionController::tr("%Ln action(s) on this broker are incomplete or have an unknown outcome. They "
+                                     "stay in the journal and are listed for any connection to the same address.",
                                      nullptr, *unfinished));
     return lines;
 }
@@ -176,16 +170,16 @@ void ConnectionController::askToLeaveRun(const QString &profileId, const Redrive
     const auto &counts = run.counts();
     const QLocale locale;
     const auto what = run.state() == RedriveRunner::State::Ready
-        ? tr("A run of %1 dead letters of this connection is to start later.").arg(locale.toString(counts.matched()))
-        : tr("A run of this connection is paused: %1 of %2 have ended.")
+        ? tr("A run of %Ln message(s) is scheduled on this connection.", nullptr, int(counts.matched()))
+        : tr("A run on this connection is paused at %1 of %2.")
               .arg(locale.toString(counts.ended()), locale.toString(counts.matched()));
-    auto *box = new QMessageBox(QMessageBox::Question, tr("Close connection"), what, QMessageBox::Cancel, m_window);
+    auto *box = new QMessageBox(QMessageBox::Question, tr("Disconnect"), what, QMessageBox::Cancel, m_window);
     box->setObjectName(u"openRunQuestion"_s);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setTextFormat(Qt::PlainText);
-    box->setInformativeText(tr("When the connection is closed nothing more of it is sent. What is left can be gone on "
-                               "with later, from the list of runs."));
-    auto *close = box->addButton(tr("C&lose the connection"), QMessageBox::DestructiveRole);
+    box->setInformativeText(
+        tr("If you disconnect, no more messages are sent. You can resume the run later under “Runs”."));
+    auto *close = box->addButton(tr("&Disconnect"), QMessageBox::DestructiveRole);
     close->setObjectName(u"openRunClose"_s);
     box->setDefaultButton(QMessageBox::Cancel);
     connect(close, &QPushButton::clicked, this, [this, profileId] { this->close(profileId); });
@@ -237,9 +231,9 @@ QCoro::Task<void> ConnectionController::askRemoval()
 
 void ConnectionController::askRemoval(const ConnectionProfile &profile, const Result<int> &unfinished)
 {
-    auto *box = new QMessageBox(QMessageBox::Question, tr("Remove connection"),
-                                tr("Remove “%1” from this program?").arg(visible(profile.name)), QMessageBox::Cancel,
-                                m_window);
+    auto *box
+        = new QMessageBox(QMessageBox::Question, tr("Remove connection"),
+                          tr("Remove the connection “%1”?").arg(visible(profile.name)), QMessageBox::Cancel, m_window);
     box->setObjectName(u"removeConnectionQuestion"_s);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setTextFormat(Qt::PlainText);

@@ -43,7 +43,7 @@ void ExportFlow::reflect()
     if (!m_session)
         reason = tr("No connection is open.");
     else if (m_session->letters().rowCount() == 0)
-        reason = tr("No dead letter is shown.");
+        reason = tr("The message list is empty.");
     WindowActions::permit(m_action, reason);
 }
 

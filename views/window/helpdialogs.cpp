@@ -68,9 +68,8 @@ void openAboutDialog(QWidget *window)
     title->setFont(font);
     auto *words = new PlainLabel(
         HelpDialogs::tr(
-            "Reads, repairs and redrives dead letters of message brokers.\n\nCopyright: the Dead Letter Office "
-            "authors. Free software under the GNU General Public License, version 3 or later; it comes with no "
-            "warranty."),
+            "Inspect, repair and redrive messages in dead-letter queues.\n\nCopyright: the Dead Letter Office authors. "
+            "Free software under the GNU General Public License, version 3 or later. It comes with no warranty."),
         PlainLabel::Fit::Wrap, dialog);
     auto *libraries = new PlainLabel(
         HelpDialogs::tr(
@@ -100,7 +99,7 @@ void openShortcutsDialog(const QList<QAction *> &actions, QWidget *window)
     QDialog *dialog = emptyDialog(u"shortcutsDialog"_s, HelpDialogs::tr("Keyboard shortcuts"), window);
     auto *table = new QTableWidget(0, 2, dialog);
     table->setAccessibleName(dialog->windowTitle());
-    table->setHorizontalHeaderLabels({HelpDialogs::tr("Action"), HelpDialogs::tr("Keys")});
+    table->setHorizontalHeaderLabels({HelpDialogs::tr("Action"), HelpDialogs::tr("Shortcut")});
     table->verticalHeader()->hide();
     table->horizontalHeader()->setSectionResizeMode(0, QHeaderView::Stretch);
     table->horizontalHeader()->setSectionResizeMode(1, QHeaderView::ResizeToContents);
@@ -118,16 +117,16 @@ void openShortcutsDialog(const QList<QAction *> &actions, QWidget *window)
     };
     addActions(actions, u"%1"_s);
     const std::pair<QString, QString> inTheTable[] = {
-        {HelpDialogs::tr("In the table: next and previous letter"), u"J, K"_s},
-        {HelpDialogs::tr("In the table: edit the payload"), u"E, Enter"_s},
-        {HelpDialogs::tr("In the table: replay"), u"R"_s},
-        {HelpDialogs::tr("In the table: delete"), u"X"_s},
-        {HelpDialogs::tr("In the table: find out what happened"), u"U"_s},
-        {HelpDialogs::tr("In the table: go to the filter line"), u"/"_s},
+        {HelpDialogs::tr("Message list: Next, previous message"), u"J, K"_s},
+        {HelpDialogs::tr("Message list: Edit payload"), u"E, Enter"_s},
+        {HelpDialogs::tr("Message list: Replay"), u"R"_s},
+        {HelpDialogs::tr("Message list: Delete"), u"X"_s},
+        {HelpDialogs::tr("Message list: Resolve unknown outcome"), u"U"_s},
+        {HelpDialogs::tr("Message list: Filter"), u"/"_s},
     };
     for (const auto &[what, keys] : inTheTable)
         addRow(table, what, keys);
-    addActions(EditorActions().all(), HelpDialogs::tr("In the payload: %1"));
+    addActions(EditorActions().all(), HelpDialogs::tr("Payload editor: %1"));
     auto *column = new QVBoxLayout(dialog);
     column->addWidget(table);
     column->addWidget(closeButton(dialog));

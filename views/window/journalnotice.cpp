@@ -21,14 +21,14 @@ JournalNotice::JournalNotice(Workspace &workspace, QWidget *window)
     : Banner(window)
     , m_workspace(workspace)
     , m_window(window)
-    , m_retry(new QAction(tr("&Try again"), this))
-    , m_aside(new QAction(tr("&Keep it aside and begin a new one…"), this))
+    , m_retry(new QAction(tr("Re&try"), this))
+    , m_aside(new QAction(tr("&Start new journal…"), this))
 {
     setObjectName(u"journalNotice"_s);
     m_retry->setObjectName(u"actionJournalRetry"_s);
     m_retry->setToolTip(tr("Try to open the journal again"));
     m_aside->setObjectName(u"actionJournalAside"_s);
-    m_aside->setToolTip(tr("Rename the journal file and begin an empty one; asks first"));
+    m_aside->setToolTip(tr("Rename the journal file and start an empty one"));
     connect(m_retry, &QAction::triggered, this, [this] { m_workspace.journal().ready(); });
     connect(m_aside, &QAction::triggered, this, &JournalNotice::ask);
     connect(&workspace.journal(), &Journal::openErrorChanged, this, &JournalNotice::reflect);
@@ -68,9 +68,10 @@ QCoro::Task<void> JournalNotice::keepAside()
         setClosable(true);
         show(Kind::Success,
              {QFileInfo::exists(*kept)
-                  ? tr("A new journal was begun. The old file is kept as %1.").arg(QDir::toNativeSeparators(*kept))
-                  : tr("A new journal was begun. There was no old file any more."),
-              tr("What was sent before is not known any more: look before you send a dead letter again.")});
+                  ? tr("New journal started. The old file is kept as %1.").arg(QDir::toNativeSeparators(*kept))
+                  : tr("New journal started. The old file no longer existed."),
+              tr("Earlier actions are no longer tracked. Check whether a message was already sent before you redrive "
+                 "it.")});
         co_return;
     }
     // Still not usable (reflect() has said why), or usable by itself meanwhile.

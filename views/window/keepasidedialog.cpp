@@ -20,22 +20,21 @@ KeepAsideDialog::KeepAsideDialog(const QString &file, QWidget *parent)
     : CarefulDialog(parent)
 {
     setObjectName(u"keepAsideDialog"_s);
-    setWindowTitle(tr("Keep the journal aside?"));
+    setWindowTitle(tr("Start a new journal?"));
     const QStringList lines{
-        tr("The file %1 is renamed, together with what belongs to it, to a dated name beside it. Nothing of it is "
-           "changed or deleted. An empty journal takes its place.")
+        tr("%1 and its related files get a dated name in the same folder. Their contents are not changed or deleted. "
+           "An empty journal replaces them.")
             .arg(QDir::toNativeSeparators(file)),
-        tr("What is lost is the memory of this program: it no longer knows which dead letters were sent before, and "
-           "actions with an unknown outcome, or half done, are no longer listed. A dead letter of such an action can "
-           "then be sent a second time without a warning."),
-        tr("Dead letters that were deleted are kept in the old file only."),
+        tr("The new journal has no record of messages already sent. Actions that are incomplete or have an unknown "
+           "outcome are no longer listed, so their messages can be sent a second time without warning."),
+        tr("Deleted messages remain only in the old file."),
     };
     auto *text = new PlainLabel(lines.join(u"\n\n"_s), PlainLabel::Fit::Wrap, this);
     text->setObjectName(u"keepAsideText"_s);
     auto *buttons = new QDialogButtonBox(this);
     auto *cancel = buttons->addButton(QDialogButtonBox::Cancel);
     cancel->setObjectName(u"keepAsideCancel"_s);
-    auto *confirm = buttons->addButton(tr("&Keep aside and begin anew"), QDialogButtonBox::ActionRole);
+    auto *confirm = buttons->addButton(tr("&Start new journal"), QDialogButtonBox::ActionRole);
     confirm->setObjectName(u"keepAsideConfirm"_s);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(16, 16, 16, 16);

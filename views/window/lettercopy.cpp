@@ -49,7 +49,7 @@ void LetterCopy::reflect()
     if (!m_session)
         reason = tr("No connection is open.");
     else if (m_session->letters().rowCount() == 0)
-        reason = tr("No dead letter is shown.");
+        reason = tr("The message list is empty.");
     WindowActions::permit(m_asLetters, reason);
     WindowActions::permit(m_asTable, reason);
 }
@@ -77,17 +77,14 @@ void LetterCopy::finish(const CopyOutcome &copy)
 {
     const QString size = sentences::size(most);
     if (copy.error) {
-        Q_EMIT told(tr("More than %1 is too much to copy, so nothing was. Export it to a file instead.").arg(size));
+        Q_EMIT told(tr("Nothing was copied: the data exceeds %1. Export it to a file instead.").arg(size));
         return;
     }
     QGuiApplication::clipboard()->setText(QString::fromUtf8(copy.bytes));
     const qint64 letters = copy.outcome.written.letters;
-    QStringList parts{letters == 1 ? tr("1 dead letter was copied.")
-                                   : tr("%1 dead letters were copied.").arg(QLocale().toString(letters))};
+    QStringList parts{tr("%Ln message(s) copied.", nullptr, int(letters))};
     if (const qint64 left = copy.outcome.leftOut + copy.outcome.tooLarge; left > 0)
-        parts << (left == 1 ? tr("1 decrypted or too large payload was left out; an export can have it.")
-                            : tr("%1 decrypted or too large payloads were left out; an export can have them.")
-                                  .arg(QLocale().toString(left)));
+        parts << tr("%Ln decrypted or oversized payload(s) omitted. Use Export to include them.", nullptr, int(left));
     Q_EMIT told(parts.join(u' '));
 }
 

@@ -162,10 +162,10 @@ void MainWindow::buildPanes()
     setCorner(Qt::TopRightCorner, Qt::RightDockWidgetArea);
     m_docks = {
         addDock(m_tree, u"dockConnections"_s, tr("Connections"), "tree", Qt::LeftDockWidgetArea),
-        addDock(m_letter, u"dockLetter"_s, tr("Letter"), "letter", Qt::RightDockWidgetArea),
-        addDock(m_depth, u"dockDepth"_s, tr("Depth"), "depth", Qt::BottomDockWidgetArea),
+        addDock(m_letter, u"dockLetter"_s, tr("Message"), "letter", Qt::RightDockWidgetArea),
+        addDock(m_depth, u"dockDepth"_s, tr("DLQ depth"), "depth", Qt::BottomDockWidgetArea),
         addDock(m_activity, u"dockActivity"_s, tr("Activity"), "activity", Qt::BottomDockWidgetArea),
-        addDock(m_groups, u"dockGroups"_s, tr("Groups"), "group", Qt::TopDockWidgetArea),
+        addDock(m_groups, u"dockGroups"_s, tr("Failure causes"), "group", Qt::TopDockWidgetArea),
     };
     m_tree->setActions({m_actions->connectNow, m_actions->disconnectNow, m_actions->editConnection,
                         m_actions->removeConnection, m_actions->refresh},
@@ -183,7 +183,7 @@ QDockWidget *MainWindow::addDock(QWidget *content, const QString &name, const QS
     toggle->setIcon(lineIcon(QString::fromLatin1(icon)));
     toggle->setObjectName(u"toggle"_s + name);
     toggle->setShortcut(QKeySequence(u"Alt+%1"_s.arg(findChildren<QDockWidget *>().size())));
-    WindowActions::describe(toggle, tr("Show or hide the pane “%1”").arg(title));
+    WindowActions::describe(toggle, tr("Show or hide the “%1” pane").arg(title));
     addDockWidget(area, dock);
     return dock;
 }
@@ -220,8 +220,7 @@ void MainWindow::connectPanes()
     connect(m_letters, &LettersPane::retryRequested, m_controller, &ConnectionController::reconnect);
     connect(m_letters, &LettersPane::editRequested, m_letter->actions()->edit(), &QAction::trigger);
     connect(m_letters->table(), &LetterTableView::selectionDropped, this, [this] {
-        statusBar()->showMessage(
-            tr("Nothing is selected any more: the selected letters would lie in thousands of places now."), 15'000);
+        statusBar()->showMessage(tr("Selection cleared: it would be split into thousands of ranges."), 15'000);
     });
     m_letter->actions()->addTo(m_letters->table());
     connect(m_letter->actions(), &LetterActions::severalRequested, this,
@@ -254,7 +253,7 @@ void MainWindow::connectActions()
     connect(m_copy, &LetterCopy::told, this,
             [this](const QString &sentence) { statusBar()->showMessage(sentence, 10'000); });
     connect(m_closing, &ClosingFlow::stopping, this, [this](bool underWay) {
-        statusBar()->showMessage(underWay ? tr("The window closes when what is under way has ended.") : QString());
+        statusBar()->showMessage(underWay ? tr("The window closes once the actions in flight finish.") : QString());
     });
     connect(m_actions->practice, &QAction::triggered, this, &MainWindow::practiceRequested);
     connect(m_actions->decryptionKeys, &QAction::triggered, m_letter, &LetterPane::openKeys);

@@ -44,7 +44,7 @@ void MainWindow::askWhileBusy()
     const bool unsent = m_letter->hasUnsavedEdits();
     m_busyQuestion = new BusyQuestion(m_workspace, {}, this, unsent ? QStringList{unsentEdits()} : QStringList{});
     connect(m_busyQuestion, &BusyQuestion::waiting, this,
-            [this] { statusBar()->showMessage(tr("The window closes when the action under way has ended well.")); });
+            [this] { statusBar()->showMessage(tr("The window closes once the current action succeeds.")); });
     connect(m_busyQuestion, &QObject::destroyed, statusBar(), &QStatusBar::clearMessage);
     connect(m_busyQuestion, &BusyQuestion::closeNow, this, [this](bool anyway) {
         m_mayCutShort = anyway;
@@ -55,7 +55,7 @@ void MainWindow::askWhileBusy()
 
 QString MainWindow::unsentEdits()
 {
-    return tr("You have changed a payload and not sent it. What you typed is lost if the window is closed.");
+    return tr("A payload has unsent edits. They are lost if you close the window.");
 }
 
 void MainWindow::askBeforeClosing()

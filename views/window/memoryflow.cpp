@@ -63,16 +63,15 @@ void MemoryFlow::ask()
     auto *dialog = new QInputDialog(m_window);
     dialog->setObjectName(u"memoryDialog"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(tr("Memory for letters"));
-    dialog->setLabelText(
-        tr("Payloads of one connection's list are kept in memory up to so many MiB. What comes beyond that goes into a "
-           "temporary file that has no name and vanishes with the program.\nPayloads that came decrypted are never "
-           "written to a disk: they stay in memory.\nThe new limit counts when a list is read the next time."));
+    dialog->setWindowTitle(tr("Payload cache size"));
+    dialog->setLabelText(tr("Payloads beyond this limit go to an unnamed temporary file that is deleted on "
+                            "exit.\nDecrypted payloads stay in memory and are never written to disk.\nThe new limit "
+                            "applies the next time a list is loaded.\n\nMemory limit per connection (MiB):"));
     dialog->setInputMode(QInputDialog::IntInput);
     dialog->setIntRange(least, mostMemory);
     dialog->setIntStep(256);
     dialog->setIntValue(mebibytes());
-    dialog->setOkButtonText(tr("Keep this limit"));
+    dialog->setOkButtonText(tr("Save"));
     connect(dialog, &QInputDialog::intValueSelected, this, [this](int value) {
         m_settings.setValue(memoryKey, value);
         use();

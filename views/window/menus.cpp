@@ -72,7 +72,7 @@ void buildMenus(QMainWindow &window, const WindowActions &actions, const LetterA
     file->addSeparator();
     file->addAction(actions.quit);
 
-    QMenu *letters = addMenu(window, Menus::tr("&Letter"), u"menuLetter"_s);
+    QMenu *letters = addMenu(window, Menus::tr("&Message"), u"menuLetter"_s);
     letters->addActions({actions.refresh, actions.autoRefresh, actions.findLetters, actions.findQueue});
     letters->addSeparator();
     letters->addActions({letter.edit(), letter.revert(), actions.drafts});

@@ -32,7 +32,8 @@ void RunActions::reflect()
 {
     const bool has = !m_flow.line().isEmpty();
     if (has != m_actions.showProgress->isEnabled())
-        WindowActions::permit(m_actions.showProgress, has ? QString() : tr("This connection has no run and no move."));
+        WindowActions::permit(m_actions.showProgress,
+                              has ? QString() : tr("This connection has no run or server-side redrive."));
     m_plans->setSession(m_flow.session());
     for (auto *action : {m_actions.openPlan, m_actions.importLetters})
         WindowActions::permit(action, m_flow.session() ? QString() : tr("No connection is open."));

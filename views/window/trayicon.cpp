@@ -71,7 +71,7 @@ TrayIcon::TrayIcon(QObject *parent)
         return action;
     };
     m_menu->setObjectName("trayMenu"_L1);
-    m_menu->setDefaultAction(add("trayShow", tr("&Show the window"), &TrayIcon::showRequested));
+    m_menu->setDefaultAction(add("trayShow", tr("&Show window"), &TrayIcon::showRequested));
     m_pause = add("trayPause", tr("&Pause"), &TrayIcon::pauseRequested);
     m_resume = add("trayResume", tr("&Resume"), &TrayIcon::resumeRequested);
     m_menu->addSeparator();

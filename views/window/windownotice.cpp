@@ -82,13 +82,12 @@ void WindowNotice::tell()
     QStringList what;
     QStringList next;
     if (open > 0) {
-        what.append(open == 1 ? tr("1 action has an unknown outcome or is half done.")
-                              : tr("%n actions have an unknown outcome or are half done.", nullptr, int(open)));
-        next.append(tr("Find out what happened before anything is sent again."));
+        what.append(tr("%Ln action(s) are incomplete or have an unknown outcome.", nullptr, int(open)));
+        next.append(tr("Resolve unfinished actions before you send anything again."));
     }
     if (runs > 0) {
-        what.append(runs == 1 ? tr("1 run was interrupted.") : tr("%n runs were interrupted.", nullptr, runs));
-        next.append(tr("Under “Runs” you can go on with what was not done."));
+        what.append(tr("%Ln run(s) were interrupted.", nullptr, runs));
+        next.append(tr("You can resume under “Runs”."));
     }
     show(Kind::Warning, {what.join(u' '), next.join(u' ')}, open > 0 ? m_unfinished : m_listRuns,
          open > 0 && runs > 0 ? m_listRuns : nullptr);
