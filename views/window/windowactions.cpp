@@ -57,7 +57,7 @@ WindowActions::WindowActions(QObject *parent)
                 tr("Delete all dead letters of a queue or consumer group on the broker")))
     , moveAll(add("actionMoveAll", "replay-elsewhere", tr("Start ser&ver-side redrive…"), keys("Ctrl+Alt+V"),
                   tr("Have the broker redrive a whole DLQ, and track its progress")))
-    , redrivePolicy(add("actionRedrivePolicy", "queue", tr("Redrive polic&y…"), keys("Ctrl+Alt+Y"),
+    , redrivePolicy(add("actionRedrivePolicy", "queue", tr("Redrive &policy…"), keys("Ctrl+Alt+Y"),
                         tr("Set a queue's DLQ and maximum receive count")))
     , openPlan(add("actionOpenPlan", "open", tr("&Open plan…"), keys("Ctrl+Alt+O"),
                    tr("Open a saved plan for this connection")))
