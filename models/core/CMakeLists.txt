@@ -2,6 +2,8 @@ dlo_add_library(NAME core ROOT ${PROJECT_SOURCE_DIR}/models
     SOURCES
         accessmanager.cpp
         accessmanager.h
+        displaytime.cpp
+        displaytime.h
         error.h
         gzipinflater.cpp
         gzipinflater.h
