@@ -4,19 +4,15 @@
 <context>
     <name>PracticeBroker</name>
     <message>
-        <source>The practice broker was not started: port %1 is taken. Choose another one.</source>
-        <translation>Der Übungsbroker wurde nicht gestartet: Port %1 ist belegt. Wählen Sie einen anderen.</translation>
+        <source>Cannot start the practice broker: port %1 is in use. Choose another port.</source>
+        <translation>Der Übungsbroker kann nicht gestartet werden: Port %1 ist belegt. Wählen Sie einen anderen Port.</translation>
     </message>
 </context>
 <context>
     <name>Tr</name>
     <message>
         <source>Then choose Resume.</source>
-        <translation>Wählen Sie danach Fortsetzen.</translation>
-    </message>
-    <message>
-        <source>Paused: the broker wants you to log in again.</source>
-        <translation>Angehalten: Der Broker verlangt eine neue Anmeldung.</translation>
+        <translation>Wählen Sie dann „Fortsetzen“.</translation>
     </message>
     <message>
         <source>Log in. %1</source>
@@ -24,511 +20,71 @@
     </message>
     <message>
         <source>Paused: the connection was closed.</source>
-        <translation>Angehalten: Die Verbindung wurde geschlossen.</translation>
-    </message>
-    <message>
-        <source>Connect again. %1</source>
-        <translation>Verbinden Sie sich wieder. %1</translation>
-    </message>
-    <message>
-        <source>Paused: the connection was locked.</source>
-        <translation>Angehalten: Die Verbindung wurde gesperrt.</translation>
+        <translation>Pausiert: Die Verbindung wurde geschlossen.</translation>
     </message>
     <message>
         <source>Unlock it. %1</source>
         <translation>Entsperren Sie sie. %1</translation>
     </message>
     <message>
-        <source>Paused: too many of the last ones were not done as asked.</source>
-        <translation>Angehalten: Zu viele der letzten gelangen nicht wie gewünscht.</translation>
-    </message>
-    <message>
-        <source>Look below at why, and go on only if that is all right.</source>
-        <translation>Sehen Sie unten nach dem Grund und fahren Sie nur fort, wenn das in Ordnung ist.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Paused: of those sent first, %n died again.</source>
-        <translation>
-            <numerusform>Angehalten: Von den zuerst gesendeten ist %n wieder gescheitert.</numerusform>
-            <numerusform>Angehalten: Von den zuerst gesendeten sind %n wieder gescheitert.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Repair what is wrong before more are sent.</source>
-        <translation>Beheben Sie die Ursache, bevor weitere gesendet werden.</translation>
-    </message>
-    <message>
-        <source>Paused: those to be sent first could not all be sent.</source>
-        <translation>Angehalten: Die zuerst zu sendenden konnten nicht alle gesendet werden.</translation>
-    </message>
-    <message>
-        <source>Look below at why.</source>
-        <translation>Sehen Sie unten nach dem Grund.</translation>
-    </message>
-    <message>
-        <source>Paused: it could not be found out whether those sent first died again.</source>
-        <translation>Angehalten: Es ließ sich nicht feststellen, ob die zuerst gesendeten wieder gescheitert sind.</translation>
-    </message>
-    <message>
-        <source>Look in the list of dead letters yourself. %1</source>
-        <translation>Sehen Sie selbst in der Liste der Dead Letters nach. %1</translation>
-    </message>
-    <message>
-        <source>Paused: the journal cannot be written, and nothing is sent without it.</source>
-        <translation>Angehalten: Das Journal lässt sich nicht schreiben, und ohne es wird nichts gesendet.</translation>
-    </message>
-    <message>
-        <source>Paused: the broker&apos;s certificate was refused.</source>
-        <translation>Angehalten: Das Zertifikat des Brokers wurde abgelehnt.</translation>
-    </message>
-    <message>
-        <source>Paused: the broker gives no answer, or asks to be left alone.</source>
-        <translation>Angehalten: Der Broker antwortet nicht oder bittet um Ruhe.</translation>
-    </message>
-    <message>
         <source>Stopped. </source>
-        <translation>Abgebrochen. </translation>
-    </message>
-    <message>
-        <source>All %1 are done.</source>
-        <translation>Alle %1 sind erledigt.</translation>
-    </message>
-    <message>
-        <source>%1 of %2 are done.</source>
-        <translation>%1 von %2 sind erledigt.</translation>
-    </message>
-    <message>
-        <source>Find out under “Unfinished actions” what became of %1.</source>
-        <translation>Klären Sie unter „Unerledigte Aktionen“, was aus %1 geworden ist.</translation>
-    </message>
-    <message>
-        <source>To %1 nothing happened: they can be tried again.</source>
-        <translation>Mit %1 ist nichts geschehen: Sie können noch einmal versucht werden.</translation>
-    </message>
-    <message>
-        <source>Save the plan again with the program that wrote it, or open it with a newer version.</source>
-        <translation>Speichern Sie den Plan noch einmal mit dem Programm, das ihn geschrieben hat, oder öffnen Sie ihn mit einer neueren Version.</translation>
-    </message>
-    <message>
-        <source>The plan was not opened: its change of the payloads cannot be made. %1</source>
-        <translation>Der Plan wurde nicht geöffnet: Seine Änderung der Payloads ist nicht möglich. %1</translation>
-    </message>
-    <message>
-        <source>The plan was not opened: it has “%1”, which is not known here and may matter.</source>
-        <translation>Der Plan wurde nicht geöffnet: Er enthält „%1“; das ist hier nicht bekannt und könnte wichtig sein.</translation>
-    </message>
-    <message>
-        <source>The plan was not opened: “%1” is missing in it.</source>
-        <translation>Der Plan wurde nicht geöffnet: „%1“ fehlt darin.</translation>
-    </message>
-    <message>
-        <source>The plan was not opened: “%1” in it has a value that is not possible.</source>
-        <translation>Der Plan wurde nicht geöffnet: „%1“ hat darin einen Wert, der nicht möglich ist.</translation>
-    </message>
-    <message>
-        <source>Stopped. Nothing was opened.</source>
-        <translation>Abgebrochen. Nichts wurde geöffnet.</translation>
-    </message>
-    <message>
-        <source>The file was not opened: it is empty.</source>
-        <translation>Die Datei wurde nicht geöffnet: Sie ist leer.</translation>
+        <translation>Gestoppt. </translation>
     </message>
     <message>
         <source>Choose another file.</source>
         <translation>Wählen Sie eine andere Datei.</translation>
     </message>
     <message>
-        <source>The file was not opened: it holds dead letters, and no plan for them.</source>
-        <translation>Die Datei wurde nicht geöffnet: Sie enthält Dead Letters und keinen Plan für sie.</translation>
-    </message>
-    <message>
-        <source>Use “Import letters…” to put them into a queue.</source>
-        <translation>Mit „Dead Letters importieren …“ bringen Sie sie in eine Queue.</translation>
-    </message>
-    <message>
-        <source>The file was not opened: it is a plan.</source>
-        <translation>Die Datei wurde nicht geöffnet: Sie ist ein Plan.</translation>
-    </message>
-    <message>
         <source>Use “Open plan…”.</source>
-        <translation>Nehmen Sie „Plan öffnen …“.</translation>
-    </message>
-    <message>
-        <source>The file was not opened: it is no plan of Dead Letter Office.</source>
-        <translation>Die Datei wurde nicht geöffnet: Sie ist kein Plan von Dead Letter Office.</translation>
-    </message>
-    <message>
-        <source>The file was not opened: it is no letters file of Dead Letter Office.</source>
-        <translation>Die Datei wurde nicht geöffnet: Sie ist keine Dead-Letter-Datei von Dead Letter Office.</translation>
-    </message>
-    <message>
-        <source>The file was not opened: a newer version of the program wrote it.</source>
-        <translation>Die Datei wurde nicht geöffnet: Eine neuere Version des Programms hat sie geschrieben.</translation>
-    </message>
-    <message>
-        <source>Open it with that version.</source>
-        <translation>Öffnen Sie sie mit jener Version.</translation>
-    </message>
-    <message>
-        <source>The file was not opened: it was cut, its end is missing.</source>
-        <translation>Die Datei wurde nicht geöffnet: Sie ist abgeschnitten, ihr Ende fehlt.</translation>
-    </message>
-    <message>
-        <source>Copy it once more from where it was written.</source>
-        <translation>Kopieren Sie sie noch einmal von dort, wo sie geschrieben wurde.</translation>
-    </message>
-    <message>
-        <source>The plan was not opened: something in it is not as it was written%1. A part of a plan would be another plan.</source>
-        <translation>Der Plan wurde nicht geöffnet: Etwas darin ist nicht so, wie es geschrieben wurde%1. Ein Teil eines Plans wäre ein anderer Plan.</translation>
-    </message>
-    <message>
-        <source>Copy it once more from where it was written, or make the plan anew.</source>
-        <translation>Kopieren Sie ihn noch einmal von dort, wo er geschrieben wurde, oder machen Sie den Plan neu.</translation>
-    </message>
-    <message>
-        <source>The file was not opened: it holds more than can be worked with at once%1.</source>
-        <translation>Die Datei wurde nicht geöffnet: Sie enthält mehr, als sich auf einmal bearbeiten lässt%1.</translation>
-    </message>
-    <message>
-        <source>Make several smaller files of it.</source>
-        <translation>Machen Sie mehrere kleinere Dateien daraus.</translation>
-    </message>
-    <message>
-        <source>The file was not opened: something wrote to it while it was read.</source>
-        <translation>Die Datei wurde nicht geöffnet: Etwas hat in sie geschrieben, während sie gelesen wurde.</translation>
+        <translation>Verwenden Sie „Plan öffnen…“.</translation>
     </message>
     <message>
         <source>Try again.</source>
-        <translation>Versuchen Sie es noch einmal.</translation>
-    </message>
-    <message>
-        <source>This is a folder.</source>
-        <translation>Das ist ein Ordner.</translation>
+        <translation>Versuchen Sie es erneut.</translation>
     </message>
     <message>
         <source>Choose a file.</source>
         <translation>Wählen Sie eine Datei.</translation>
     </message>
     <message>
-        <source>The file was not opened: %1</source>
-        <translation>Die Datei wurde nicht geöffnet: %1</translation>
-    </message>
-    <message>
-        <source>See to the file, or choose another one.</source>
-        <translation>Sehen Sie nach der Datei, oder wählen Sie eine andere.</translation>
-    </message>
-    <message>
-        <source>The plan was saved, with %1 dead letters.</source>
-        <translation>Der Plan wurde gespeichert, Dead Letters darin: %1.</translation>
-    </message>
-    <message>
         <source>Nothing was saved.</source>
-        <translation>Nichts wurde gespeichert.</translation>
+        <translation>Es wurde nichts gespeichert.</translation>
     </message>
     <message>
         <source>Stopped. %1</source>
-        <translation>Abgebrochen. %1</translation>
-    </message>
-    <message>
-        <source>There is a file of this name. %1</source>
-        <translation>Eine Datei dieses Namens gibt es schon. %1</translation>
-    </message>
-    <message>
-        <source>Choose another name, or tick that it is to be replaced.</source>
-        <translation>Wählen Sie einen anderen Namen, oder erlauben Sie mit dem Häkchen, sie zu ersetzen.</translation>
-    </message>
-    <message>
-        <source>The letters of this plan are read from that very file. %1</source>
-        <translation>Die Dead Letters dieses Plans werden aus eben dieser Datei gelesen. %1</translation>
+        <translation>Gestoppt. %1</translation>
     </message>
     <message>
         <source>Choose another name.</source>
         <translation>Wählen Sie einen anderen Namen.</translation>
     </message>
     <message>
-        <source>This is a folder. %1</source>
-        <translation>Das ist ein Ordner. %1</translation>
-    </message>
-    <message>
-        <source>Name a file in it.</source>
-        <translation>Nennen Sie eine Datei darin.</translation>
-    </message>
-    <message>
-        <source>The file that the letters are read from is not the one that was opened any more. %1</source>
-        <translation>Die Datei, aus der die Dead Letters gelesen werden, ist nicht mehr die, die geöffnet wurde. %1</translation>
-    </message>
-    <message>
         <source>Open the plan again.</source>
-        <translation>Öffnen Sie den Plan noch einmal.</translation>
-    </message>
-    <message>
-        <source>The file could not be written: %1. %2</source>
-        <translation>Die Datei konnte nicht geschrieben werden: %1. %2</translation>
-    </message>
-    <message>
-        <source>Choose another place, or make room there.</source>
-        <translation>Wählen Sie einen anderen Ort, oder schaffen Sie dort Platz.</translation>
-    </message>
-    <message>
-        <source>The plan is too large for a file (%1). %2</source>
-        <translation>Der Plan ist zu groß für eine Datei (%1). %2</translation>
-    </message>
-    <message>
-        <source>Make several smaller plans of it.</source>
-        <translation>Machen Sie mehrere kleinere Pläne daraus.</translation>
-    </message>
-    <message>
-        <source>All %1 would be done. Nothing was sent.</source>
-        <translation>Alle %1 würden erledigt. Nichts wurde gesendet.</translation>
-    </message>
-    <message>
-        <source>%1 of %2 would be done. Nothing was sent.</source>
-        <translation>%1 von %2 würden erledigt. Nichts wurde gesendet.</translation>
+        <translation>Öffnen Sie den Plan erneut.</translation>
     </message>
     <message>
         <source>Stopped. Nothing was sent.</source>
-        <translation>Abgebrochen. Nichts wurde gesendet.</translation>
-    </message>
-    <message>
-        <source>Stopped: the file that the letters are read from is not the one that was opened any more.</source>
-        <translation>Abgebrochen: Die Datei, aus der die Dead Letters gelesen werden, ist nicht mehr die, die geöffnet wurde.</translation>
+        <translation>Gestoppt. Es wurde nichts gesendet.</translation>
     </message>
     <message>
         <source>Stopped: the connection was closed.</source>
-        <translation>Abgebrochen: Die Verbindung wurde geschlossen.</translation>
-    </message>
-    <message>
-        <source>Connect, and begin again.</source>
-        <translation>Verbinden Sie sich, und beginnen Sie noch einmal.</translation>
-    </message>
-    <message>
-        <source>Stopped: the journal cannot be read, and nothing is sent without it.</source>
-        <translation>Abgebrochen: Das Journal lässt sich nicht lesen, und ohne es wird nichts gesendet.</translation>
-    </message>
-    <message>
-        <source>Stopped: the broker&apos;s list could not be read.</source>
-        <translation>Abgebrochen: Die Liste des Brokers konnte nicht gelesen werden.</translation>
-    </message>
-    <message>
-        <source>The plan was not opened: it deletes dead letters of another broker, %1, and those are not here.</source>
-        <translation>Der Plan wurde nicht geöffnet: Er löscht Dead Letters eines anderen Brokers, %1, und die gibt es hier nicht.</translation>
-    </message>
-    <message>
-        <source>Open it while that connection is shown.</source>
-        <translation>Öffnen Sie ihn, während jene Verbindung gezeigt wird.</translation>
-    </message>
-    <message>
-        <source>There is no letter in this file that could be used.</source>
-        <translation>In dieser Datei ist kein Dead Letter, der sich verwenden ließe.</translation>
-    </message>
-    <message>
-        <source>Nothing was sent: what is to be done could not be written down, and without that it could not be told after a crash what was done. %1</source>
-        <translation>Nichts wurde gesendet: Was zu tun ist, konnte nicht aufgeschrieben werden, und ohne das ließe sich nach einem Absturz nicht sagen, was getan wurde. %1</translation>
-    </message>
-    <message>
-        <source>Check the free space and the rights of the program&apos;s data folder, then begin again.</source>
-        <translation>Prüfen Sie den freien Platz und die Rechte im Datenordner des Programms, und beginnen Sie dann noch einmal.</translation>
+        <translation>Gestoppt: Die Verbindung wurde geschlossen.</translation>
     </message>
     <message>
         <source>Nothing was sent.</source>
-        <translation>Nichts wurde gesendet.</translation>
-    </message>
-    <message>
-        <source>Another window or process works on this run. %1</source>
-        <translation>Ein anderes Fenster oder ein anderer Prozess arbeitet an diesem Lauf. %1</translation>
-    </message>
-    <message>
-        <source>Nothing of this run is left to be done. %1</source>
-        <translation>Von diesem Lauf ist nichts mehr zu tun. %1</translation>
-    </message>
-    <message>
-        <source>The plan of this run was too large to be kept. %1</source>
-        <translation>Der Plan dieses Laufs war zu groß, um aufbewahrt zu werden. %1</translation>
-    </message>
-    <message>
-        <source>Open the plan file once more: what was sent already is known and not sent again.</source>
-        <translation>Öffnen Sie die Plandatei noch einmal: Was schon gesendet wurde, ist bekannt und wird nicht noch einmal gesendet.</translation>
-    </message>
-    <message>
-        <source>Select what is left in the list of dead letters and begin a new run; then give this one up.</source>
-        <translation>Wählen Sie in der Liste der Dead Letters aus, was übrig ist, und beginnen Sie einen neuen Lauf; geben Sie dann diesen auf.</translation>
+        <translation>Es wurde nichts gesendet.</translation>
     </message>
     <message>
         <source>%1 %2</source>
         <translation>%1 %2</translation>
     </message>
     <message>
-        <source>Paused: the file that the letters are read from is not the one that was opened any more. Nothing was sent for those that are not started.</source>
-        <translation>Angehalten: Die Datei, aus der die Dead Letters gelesen werden, ist nicht mehr die, die geöffnet wurde. Für die noch nicht begonnenen wurde nichts gesendet.</translation>
-    </message>
-    <message>
         <source>Stop this run and open the plan again.</source>
-        <translation>Brechen Sie diesen Lauf ab, und öffnen Sie den Plan noch einmal.</translation>
-    </message>
-    <message>
-        <source>Paused: the file that the letters are read from cannot be read.</source>
-        <translation>Angehalten: Die Datei, aus der die Dead Letters gelesen werden, lässt sich nicht lesen.</translation>
-    </message>
-    <message>
-        <source>See to the file. %1</source>
-        <translation>Sehen Sie nach der Datei. %1</translation>
-    </message>
-    <message>
-        <source>Nothing was emptied.</source>
-        <translation>Nichts wurde geleert.</translation>
-    </message>
-    <message>
-        <source>%1 emptied, %2 given back.</source>
-        <translation>%1 geleert, %2 freigegeben.</translation>
-    </message>
-    <message>
-        <source>Left alone, because it is not certain yet what happened to them: %1.</source>
-        <translation>Nicht angerührt, weil noch nicht sicher ist, was mit ihnen geschah: %1.</translation>
-    </message>
-    <message>
-        <source>The export was stopped. No file was written.</source>
-        <translation>Der Export wurde abgebrochen. Es wurde keine Datei geschrieben.</translation>
-    </message>
-    <message>
-        <source>Not exported: %1 is a folder.</source>
-        <translation>Nicht exportiert: %1 ist ein Ordner.</translation>
-    </message>
-    <message>
-        <source>Not exported: %1 is there already.</source>
-        <translation>Nicht exportiert: %1 ist schon vorhanden.</translation>
-    </message>
-    <message>
-        <source>Not exported: %1 cannot be written: %2</source>
-        <translation>Nicht exportiert: %1 kann nicht geschrieben werden: %2</translation>
-    </message>
-    <message>
-        <source>The journal was exported to %1: %2 entries, %3.</source>
-        <translation>Das Journal wurde nach %1 exportiert: %2 Einträge, %3.</translation>
-    </message>
-    <message>
-        <source>Payloads that were encrypted at the broker are not in it: %1.</source>
-        <translation>Payloads, die beim Broker verschlüsselt waren, sind nicht dabei: %1.</translation>
+        <translation>Stoppen Sie diesen Lauf und öffnen Sie den Plan erneut.</translation>
     </message>
     <message>
         <source>Stopped after %1 of %2. No file was written.</source>
-        <translation>Nach %1 von %2 abgebrochen. Es wurde keine Datei geschrieben.</translation>
-    </message>
-    <message>
-        <source>There is a file %1 already, so nothing was written.</source>
-        <translation>Eine Datei %1 gibt es schon, darum wurde nichts geschrieben.</translation>
-    </message>
-    <message>
-        <source>Choose another name, or tick that it may be replaced.</source>
-        <translation>Wählen Sie einen anderen Namen, oder erlauben Sie mit dem Häkchen, sie zu ersetzen.</translation>
-    </message>
-    <message>
-        <source>%1 is a folder, so nothing was written.</source>
-        <translation>%1 ist ein Ordner, darum wurde nichts geschrieben.</translation>
-    </message>
-    <message>
-        <source>Add a name for the file.</source>
-        <translation>Fügen Sie einen Namen für die Datei hinzu.</translation>
-    </message>
-    <message>
-        <source>The name of this queue or group is too long for a letters file, so nothing was written.</source>
-        <translation>Der Name dieser Queue oder Gruppe ist zu lang für eine Dead-Letter-Datei, darum wurde nichts geschrieben.</translation>
-    </message>
-    <message>
-        <source>Export a table instead.</source>
-        <translation>Exportieren Sie stattdessen eine Tabelle.</translation>
-    </message>
-    <message>
-        <source>%1 could not be written. %2</source>
-        <translation>%1 konnte nicht geschrieben werden. %2</translation>
-    </message>
-    <message>
-        <source>%1 could not be written: it ended after %2 of %3. %4</source>
-        <translation>%1 konnte nicht geschrieben werden: Nach %2 von %3 war Schluss. %4</translation>
-    </message>
-    <message>
-        <source>Nothing is left of it, and a file that was there is as it was. Choose another place, or make room, and export again.</source>
-        <translation>Davon ist nichts übrig, und eine Datei, die schon da war, ist, wie sie war. Wählen Sie einen anderen Ort, oder schaffen Sie Platz, und exportieren Sie noch einmal.</translation>
-    </message>
-    <message>
-        <source>Nothing is left of it. Choose another place, or make room, and export again.</source>
-        <translation>Davon ist nichts übrig. Wählen Sie einen anderen Ort, oder schaffen Sie Platz, und exportieren Sie noch einmal.</translation>
-    </message>
-    <message>
-        <source>%1 written to %2 (%3).</source>
-        <translation>%1 in %2 geschrieben (%3).</translation>
-    </message>
-    <message>
-        <source>It could not be put aside either. Depths from before are not shown, and those of now are lost when the program ends.</source>
-        <translation>Sie ließ sich auch nicht beiseitelegen. Frühere Werte werden nicht gezeigt, und jetzige gehen verloren, wenn das Programm endet.</translation>
-    </message>
-    <message>
-        <source>It was kept as %1, and a new one was begun. Depths from before are not shown.</source>
-        <translation>Sie wurde als %1 aufbewahrt, und eine neue wurde begonnen. Frühere Werte werden nicht gezeigt.</translation>
-    </message>
-    <message>
-        <source>The file with the history of depths is damaged.</source>
-        <translation>Die Datei mit dem Verlauf der Anzahl ist beschädigt.</translation>
-    </message>
-    <message>
-        <source>The file with the history of depths was written by a newer version of this program.</source>
-        <translation>Die Datei mit dem Verlauf der Anzahl wurde von einer neueren Version dieses Programms geschrieben.</translation>
-    </message>
-    <message>
-        <source>The file with the history of depths belongs to another program.</source>
-        <translation>Die Datei mit dem Verlauf der Anzahl gehört zu einem anderen Programm.</translation>
-    </message>
-    <message>
-        <source>The history of depths is in use by another program.</source>
-        <translation>Der Verlauf der Anzahl wird von einem anderen Programm benutzt.</translation>
-    </message>
-    <message>
-        <source>Depths from before are not shown, and those of now are lost when the program ends.</source>
-        <translation>Frühere Werte werden nicht gezeigt, und jetzige gehen verloren, wenn das Programm endet.</translation>
-    </message>
-    <message>
-        <source>The history of depths cannot be written just now.</source>
-        <translation>Der Verlauf der Anzahl kann gerade nicht geschrieben werden.</translation>
-    </message>
-    <message>
-        <source>What is sampled waits in memory and is written later. Make room on the disk: what waits is lost when the program ends.</source>
-        <translation>Was erfasst wird, wartet im Speicher und wird später geschrieben. Schaffen Sie Platz auf der Platte: Was wartet, geht verloren, wenn das Programm endet.</translation>
-    </message>
-    <message>
-        <source>The file with the history of depths cannot be read or written.</source>
-        <translation>Die Datei mit dem Verlauf der Anzahl kann nicht gelesen oder geschrieben werden.</translation>
-    </message>
-    <message>
-        <source>Depths from before are not shown, and those of now are lost when the program ends. Look at the free space of the disk and at whose the file is.</source>
-        <translation>Frühere Werte werden nicht gezeigt, und jetzige gehen verloren, wenn das Programm endet. Prüfen Sie den freien Platz auf der Platte und wem die Datei gehört.</translation>
-    </message>
-    <message>
-        <source>Nothing was sent: the dead letters of this queue are being purged right now.</source>
-        <translation>Nichts wurde gesendet: Die Dead Letters dieser Queue werden gerade endgültig gelöscht.</translation>
-    </message>
-    <message>
-        <source>Wait until that is done, and refresh to see what is left.</source>
-        <translation>Warten Sie, bis das fertig ist, und frischen Sie auf, um zu sehen, was übrig ist.</translation>
-    </message>
-    <message>
-        <source>The command of the rule “%1” failed.</source>
-        <translation>Der Befehl der Regel „%1“ ist fehlgeschlagen.</translation>
-    </message>
-    <message>
-        <source>The webhook of the rule “%1” was not told.</source>
-        <translation>Der Webhook der Regel „%1“ wurde nicht benachrichtigt.</translation>
-    </message>
-    <message>
-        <source>Alerts cannot be kept: the journal cannot be used.</source>
-        <translation>Alarme können nicht aufbewahrt werden: Das Journal lässt sich nicht benutzen.</translation>
-    </message>
-    <message>
-        <source>They are shown until the program ends.</source>
-        <translation>Sie werden gezeigt, bis das Programm endet.</translation>
-    </message>
-    <message>
-        <source>%1 at %2</source>
-        <comment>queue, connection</comment>
-        <translation>%1 bei %2</translation>
+        <translation>Nach %1 von %2 gestoppt. Es wurde keine Datei geschrieben.</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -537,174 +93,535 @@
     </message>
     <message>
         <source>Test: %1</source>
-        <translation>Probe: %1</translation>
-    </message>
-    <message>
-        <source>The plan of this run cannot be read any more: its file is gone, locked or damaged. %1</source>
-        <translation>Der Plan dieses Laufs kann nicht mehr gelesen werden: Seine Datei fehlt, ist gesperrt oder beschädigt. %1</translation>
-    </message>
-    <message>
-        <source>The broker has finished the move.</source>
-        <translation>Der Broker hat das Verschieben beendet.</translation>
-    </message>
-    <message>
-        <source>Not all were moved. What was moved stays moved.</source>
-        <translation>Nicht alle wurden verschoben. Was verschoben wurde, bleibt verschoben.</translation>
-    </message>
-    <message>
-        <source>The broker does not tell how the move ended.</source>
-        <translation>Der Broker teilt nicht mit, wie das Verschieben endete.</translation>
-    </message>
-    <message>
-        <source>Look at the dead-letter queue to see what is left.</source>
-        <translation>Sehen Sie in der Dead-Letter-Queue nach, was übrig ist.</translation>
-    </message>
-    <message>
-        <source>Letters of this run would overtake one whose outcome is unknown. %1</source>
-        <translation>Dead Letters dieses Laufs würden einen überholen, dessen Ausgang unbekannt ist. %1</translation>
-    </message>
-    <message>
-        <source>Find out first what happened, under “Unfinished actions”.</source>
-        <translation>Klären Sie zuerst unter „Unerledigte Aktionen“, was geschehen ist.</translation>
-    </message>
-    <message>
-        <source>Paused: the broker takes the copies but refuses to remove the dead letters.</source>
-        <translation>Angehalten: Der Broker nimmt die Kopien an, lehnt aber das Entfernen der Dead Letters ab.</translation>
-    </message>
-    <message>
-        <source>Check the rights of this credential. %1</source>
-        <translation>Prüfen Sie die Rechte dieser Zugangsdaten. %1</translation>
-    </message>
-    <message>
-        <source>Paused: the letters are held by another consumer, or still by a run that was interrupted.</source>
-        <translation>Angehalten: Die Dead Letters hält ein anderer Consumer oder noch ein unterbrochener Lauf.</translation>
-    </message>
-    <message>
-        <source>Wait until their visibility time-out has ended. %1</source>
-        <translation>Warten Sie, bis ihr Sichtbarkeits-Timeout abgelaufen ist. %1</translation>
-    </message>
-    <message>
-        <source>Stopped: the plan was made for another account.</source>
-        <translation>Beendet: Der Plan wurde für ein anderes Konto erstellt.</translation>
-    </message>
-    <message>
-        <source>Paused: the connection is signed in to another account than the plan was made for.</source>
-        <translation>Angehalten: Die Verbindung ist bei einem anderen Konto angemeldet als dem, für das der Plan erstellt wurde.</translation>
+        <translation>Test: %1</translation>
     </message>
     <message>
         <source>Connect to that account. %1</source>
         <translation>Verbinden Sie sich mit diesem Konto. %1</translation>
     </message>
     <message>
-        <source>Paused: somebody else seems to be redriving the same dead letters.</source>
-        <translation>Angehalten: Offenbar sendet jemand anderes gerade dieselben Dead Letters zurück.</translation>
+        <source>The file could not be renamed. Earlier history is not shown, and new samples will be lost on exit.</source>
+        <translation>Die Datei konnte nicht umbenannt werden. Der bisherige Verlauf wird nicht angezeigt, neue Messwerte gehen beim Beenden verloren.</translation>
     </message>
     <message>
-        <source>Agree on who continues. %1</source>
-        <translation>Klären Sie, wer weitermacht. %1</translation>
+        <source>It was renamed to %1 and a new file was created. Earlier history is not shown.</source>
+        <translation>Sie wurde in %1 umbenannt und eine neue Datei angelegt. Der bisherige Verlauf wird nicht angezeigt.</translation>
+    </message>
+    <message>
+        <source>The depth history file is damaged.</source>
+        <translation>Die Verlaufsdatei der DLQ-Tiefe ist beschädigt.</translation>
+    </message>
+    <message>
+        <source>The depth history file was written by a newer version of Dead Letter Office.</source>
+        <translation>Die Verlaufsdatei der DLQ-Tiefe stammt von einer neueren Version von Dead Letter Office.</translation>
+    </message>
+    <message>
+        <source>The depth history file belongs to another application.</source>
+        <translation>Die Verlaufsdatei der DLQ-Tiefe gehört zu einer anderen Anwendung.</translation>
+    </message>
+    <message>
+        <source>The depth history file is in use by another application.</source>
+        <translation>Die Verlaufsdatei der DLQ-Tiefe wird von einer anderen Anwendung verwendet.</translation>
+    </message>
+    <message>
+        <source>Earlier history is not shown, and new samples will be lost on exit.</source>
+        <translation>Der bisherige Verlauf wird nicht angezeigt, neue Messwerte gehen beim Beenden verloren.</translation>
+    </message>
+    <message>
+        <source>The depth history cannot be saved at the moment.</source>
+        <translation>Der Verlauf der DLQ-Tiefe kann derzeit nicht gespeichert werden.</translation>
+    </message>
+    <message>
+        <source>New samples are kept in memory and saved later. Free up disk space: unsaved samples are lost on exit.</source>
+        <translation>Neue Messwerte bleiben im Arbeitsspeicher und werden später gespeichert. Geben Sie Speicherplatz frei: Ungespeicherte Messwerte gehen beim Beenden verloren.</translation>
+    </message>
+    <message>
+        <source>The depth history file cannot be read or written.</source>
+        <translation>Die Verlaufsdatei der DLQ-Tiefe kann nicht gelesen oder geschrieben werden.</translation>
+    </message>
+    <message>
+        <source>Earlier history is not shown, and new samples will be lost on exit. Check the free disk space and the file&apos;s owner and permissions.</source>
+        <translation>Der bisherige Verlauf wird nicht angezeigt, neue Messwerte gehen beim Beenden verloren. Prüfen Sie den freien Speicherplatz sowie Eigentümer und Berechtigungen der Datei.</translation>
+    </message>
+    <message>
+        <source>Server-side redrive completed.</source>
+        <translation>Serverseitiger Redrive abgeschlossen.</translation>
+    </message>
+    <message>
+        <source>The redrive is incomplete. Messages already redriven stay in their destination.</source>
+        <translation>Der Redrive ist unvollständig. Bereits zurückgesendete Nachrichten bleiben im Ziel.</translation>
+    </message>
+    <message>
+        <source>The broker did not report the outcome of the redrive.</source>
+        <translation>Der Broker hat das Ergebnis des Redrives nicht gemeldet.</translation>
+    </message>
+    <message>
+        <source>Check the DLQ for remaining messages.</source>
+        <translation>Prüfen Sie die DLQ auf verbliebene Nachrichten.</translation>
+    </message>
+    <message>
+        <source>Save the plan again with the program that created it, or open it in a newer version.</source>
+        <translation>Speichern Sie den Plan erneut mit dem Programm, das ihn erstellt hat, oder öffnen Sie ihn mit einer neueren Version.</translation>
+    </message>
+    <message>
+        <source>Cannot open the plan: its patch is invalid. %1</source>
+        <translation>Plan kann nicht geöffnet werden: Sein Patch ist ungültig. %1</translation>
+    </message>
+    <message>
+        <source>Cannot open the plan: the unknown field “%1” may affect the run.</source>
+        <translation>Plan kann nicht geöffnet werden: Das unbekannte Feld „%1“ könnte den Lauf beeinflussen.</translation>
+    </message>
+    <message>
+        <source>Cannot open the plan: the field “%1” is missing.</source>
+        <translation>Plan kann nicht geöffnet werden: Das Feld „%1“ fehlt.</translation>
+    </message>
+    <message>
+        <source>Cannot open the plan: the field “%1” has an invalid value.</source>
+        <translation>Plan kann nicht geöffnet werden: Das Feld „%1“ hat einen ungültigen Wert.</translation>
+    </message>
+    <message>
+        <source>Stopped. The file was not opened.</source>
+        <translation>Gestoppt. Die Datei wurde nicht geöffnet.</translation>
+    </message>
+    <message>
+        <source>The file is empty.</source>
+        <translation>Die Datei ist leer.</translation>
+    </message>
+    <message>
+        <source>The file contains exported messages, not a plan.</source>
+        <translation>Die Datei enthält exportierte Nachrichten, keinen Plan.</translation>
+    </message>
+    <message>
+        <source>Use “Import messages…” to publish them to a queue.</source>
+        <translation>Veröffentlichen Sie sie mit „Nachrichten importieren…“ in einer Queue.</translation>
+    </message>
+    <message>
+        <source>The file contains a plan, not exported messages.</source>
+        <translation>Die Datei enthält einen Plan, keine exportierten Nachrichten.</translation>
+    </message>
+    <message>
+        <source>The file is not a Dead Letter Office plan.</source>
+        <translation>Die Datei ist kein Plan von Dead Letter Office.</translation>
+    </message>
+    <message>
+        <source>The file is not a Dead Letter Office message export.</source>
+        <translation>Die Datei ist kein Nachrichtenexport von Dead Letter Office.</translation>
+    </message>
+    <message>
+        <source>Cannot open the file: it was created by a newer version of Dead Letter Office.</source>
+        <translation>Datei kann nicht geöffnet werden: Sie stammt aus einer neueren Version von Dead Letter Office.</translation>
+    </message>
+    <message>
+        <source>Open it in that version.</source>
+        <translation>Öffnen Sie sie mit dieser Version.</translation>
+    </message>
+    <message>
+        <source>Cannot open the file: it is truncated.</source>
+        <translation>Datei kann nicht geöffnet werden: Sie ist unvollständig.</translation>
+    </message>
+    <message>
+        <source>Copy it again from its source.</source>
+        <translation>Kopieren Sie sie erneut von der Quelle.</translation>
+    </message>
+    <message>
+        <source>Cannot open the plan: it is damaged or was modified%1. Partial plans are not run.</source>
+        <translation>Plan kann nicht geöffnet werden: Er ist beschädigt oder wurde verändert%1. Teile eines Plans werden nicht ausgeführt.</translation>
+    </message>
+    <message>
+        <source>Copy it again from its source, or create a new plan.</source>
+        <translation>Kopieren Sie ihn erneut von der Quelle oder erstellen Sie einen neuen Plan.</translation>
+    </message>
+    <message>
+        <source>Cannot open the file: it exceeds the size limit%1.</source>
+        <translation>Datei kann nicht geöffnet werden: Sie überschreitet die Größenbegrenzung%1.</translation>
+    </message>
+    <message>
+        <source>Split it into smaller files.</source>
+        <translation>Teilen Sie sie in kleinere Dateien auf.</translation>
+    </message>
+    <message>
+        <source>Cannot open the file: it changed while being read.</source>
+        <translation>Datei kann nicht geöffnet werden: Sie wurde während des Lesens geändert.</translation>
+    </message>
+    <message>
+        <source>The path is a folder.</source>
+        <translation>Der Pfad ist ein Ordner.</translation>
+    </message>
+    <message>
+        <source>Cannot open the file: %1</source>
+        <translation>Datei kann nicht geöffnet werden: %1</translation>
+    </message>
+    <message>
+        <source>Check the file or choose another.</source>
+        <translation>Prüfen Sie die Datei oder wählen Sie eine andere.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Plan saved with %Ln message(s).</source>
+        <translation>
+            <numerusform>Plan mit %Ln Nachricht gespeichert.</numerusform>
+            <numerusform>Plan mit %Ln Nachrichten gespeichert.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The file already exists. %1</source>
+        <translation>Die Datei existiert bereits. %1</translation>
+    </message>
+    <message>
+        <source>Choose another name or select “Replace the existing file”.</source>
+        <translation>Wählen Sie einen anderen Namen oder aktivieren Sie „Vorhandene Datei ersetzen“.</translation>
+    </message>
+    <message>
+        <source>This plan reads its messages from that file. %1</source>
+        <translation>Dieser Plan liest seine Nachrichten aus dieser Datei. %1</translation>
+    </message>
+    <message>
+        <source>The path is a folder. %1</source>
+        <translation>Der Pfad ist ein Ordner. %1</translation>
+    </message>
+    <message>
+        <source>Add a file name.</source>
+        <translation>Ergänzen Sie einen Dateinamen.</translation>
+    </message>
+    <message>
+        <source>The source file has changed since it was opened. %1</source>
+        <translation>Die Quelldatei wurde seit dem Öffnen geändert. %1</translation>
+    </message>
+    <message>
+        <source>Could not write the file: %1. %2</source>
+        <translation>Die Datei konnte nicht geschrieben werden: %1. %2</translation>
+    </message>
+    <message>
+        <source>Choose another location or free up disk space.</source>
+        <translation>Wählen Sie einen anderen Speicherort oder geben Sie Speicherplatz frei.</translation>
+    </message>
+    <message>
+        <source>The plan is too large to save (%1). %2</source>
+        <translation>Der Plan ist zu groß zum Speichern (%1). %2</translation>
+    </message>
+    <message>
+        <source>Split it into smaller plans.</source>
+        <translation>Teilen Sie ihn in kleinere Pläne auf.</translation>
+    </message>
+    <message>
+        <source>Dry run finished: %1 of %2 ready.</source>
+        <translation>Probelauf beendet: %1 von %2 bereit.</translation>
+    </message>
+    <message>
+        <source>Stopped: the source file has changed since it was opened.</source>
+        <translation>Gestoppt: Die Quelldatei wurde seit dem Öffnen geändert.</translation>
+    </message>
+    <message>
+        <source>Stopped: the plan was created for a different account.</source>
+        <translation>Gestoppt: Der Plan wurde für ein anderes Konto erstellt.</translation>
+    </message>
+    <message>
+        <source>Reconnect and try again.</source>
+        <translation>Stellen Sie die Verbindung wieder her und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>Stopped: the journal cannot be read. Nothing is sent without it.</source>
+        <translation>Gestoppt: Das Journal ist nicht lesbar. Ohne Journal wird nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>Stopped: could not load the message list from the broker.</source>
+        <translation>Gestoppt: Die Nachrichtenliste konnte nicht vom Broker geladen werden.</translation>
+    </message>
+    <message>
+        <source>Cannot open the plan: it deletes dead letters on a different broker, %1.</source>
+        <translation>Plan kann nicht geöffnet werden: Er löscht Dead Letters auf einem anderen Broker, %1.</translation>
+    </message>
+    <message>
+        <source>Switch to that connection and open the plan again.</source>
+        <translation>Wechseln Sie zu dieser Verbindung und öffnen Sie den Plan erneut.</translation>
+    </message>
+    <message>
+        <source>The file contains no usable messages.</source>
+        <translation>Die Datei enthält keine verwendbaren Nachrichten.</translation>
+    </message>
+    <message>
+        <source>Nothing was sent: the DLQ is being purged.</source>
+        <translation>Es wurde nichts gesendet: Die DLQ wird gerade geleert.</translation>
+    </message>
+    <message>
+        <source>Wait for the purge to finish, then refresh.</source>
+        <translation>Warten Sie, bis das Leeren beendet ist, und aktualisieren Sie dann.</translation>
+    </message>
+    <message>
+        <source>Nothing was sent: could not save the plan, which is required for crash recovery. %1</source>
+        <translation>Es wurde nichts gesendet: Der für die Wiederherstellung nach einem Absturz nötige Plan konnte nicht gespeichert werden. %1</translation>
+    </message>
+    <message>
+        <source>Check the free space and permissions of the data folder, then try again.</source>
+        <translation>Prüfen Sie Speicherplatz und Berechtigungen des Datenordners und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>Another window or process is using this run. %1</source>
+        <translation>Ein anderes Fenster oder ein anderer Prozess verwendet diesen Lauf. %1</translation>
+    </message>
+    <message>
+        <source>This run has no remaining messages. %1</source>
+        <translation>Dieser Lauf hat keine ausstehenden Nachrichten. %1</translation>
+    </message>
+    <message>
+        <source>Messages in this run would overtake one whose outcome is unknown. %1</source>
+        <translation>Nachrichten dieses Laufs würden eine Nachricht mit unbekanntem Ergebnis überholen. %1</translation>
+    </message>
+    <message>
+        <source>Resolve it first in “Unfinished actions”.</source>
+        <translation>Klären Sie das Ergebnis zuerst unter „Offene Aktionen“.</translation>
+    </message>
+    <message>
+        <source>This run&apos;s plan was too large to store. %1</source>
+        <translation>Der Plan dieses Laufs war zu groß zum Speichern. %1</translation>
+    </message>
+    <message>
+        <source>Open the plan file again. Messages already sent are not sent again.</source>
+        <translation>Öffnen Sie die Plandatei erneut. Bereits gesendete Nachrichten werden nicht noch einmal gesendet.</translation>
+    </message>
+    <message>
+        <source>Cannot read this run&apos;s plan: the file is missing, locked or damaged. %1</source>
+        <translation>Der Plan dieses Laufs ist nicht lesbar: Die Datei fehlt, ist gesperrt oder beschädigt. %1</translation>
+    </message>
+    <message>
+        <source>Select the remaining messages in the list and start a new run, then abandon this one.</source>
+        <translation>Wählen Sie die verbliebenen Nachrichten in der Liste aus, starten Sie einen neuen Lauf und verwerfen Sie dann diesen.</translation>
+    </message>
+    <message>
+        <source>Paused: the broker requires you to log in again.</source>
+        <translation>Pausiert: Der Broker verlangt eine erneute Anmeldung.</translation>
+    </message>
+    <message>
+        <source>Reconnect. %1</source>
+        <translation>Stellen Sie die Verbindung wieder her. %1</translation>
+    </message>
+    <message>
+        <source>Paused: the connection is now read-only.</source>
+        <translation>Pausiert: Die Verbindung ist jetzt schreibgeschützt.</translation>
+    </message>
+    <message>
+        <source>Paused: the plan was created for a different account.</source>
+        <translation>Pausiert: Der Plan wurde für ein anderes Konto erstellt.</translation>
+    </message>
+    <message>
+        <source>Paused: someone else appears to be redriving the same messages.</source>
+        <translation>Pausiert: Offenbar führt jemand anderes einen Redrive derselben Nachrichten aus.</translation>
+    </message>
+    <message>
+        <source>Agree who will continue. %1</source>
+        <translation>Stimmen Sie ab, wer fortfährt. %1</translation>
+    </message>
+    <message>
+        <source>Paused: the error rate exceeded the limit.</source>
+        <translation>Pausiert: Die Fehlerquote hat den Grenzwert überschritten.</translation>
+    </message>
+    <message>
+        <source>Review the errors in the run before you resume.</source>
+        <translation>Prüfen Sie vor dem Fortsetzen die Fehler des Laufs.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Paused: %Ln canary message(s) failed again.</source>
+        <translation>
+            <numerusform>Pausiert: %Ln Canary-Nachricht ist erneut fehlgeschlagen.</numerusform>
+            <numerusform>Pausiert: %Ln Canary-Nachrichten sind erneut fehlgeschlagen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Fix the cause before you send more.</source>
+        <translation>Beheben Sie die Ursache, bevor Sie weitere senden.</translation>
+    </message>
+    <message>
+        <source>Paused: not all canary messages could be sent.</source>
+        <translation>Pausiert: Nicht alle Canary-Nachrichten konnten gesendet werden.</translation>
+    </message>
+    <message>
+        <source>Review the errors in the run.</source>
+        <translation>Prüfen Sie die Fehler des Laufs.</translation>
+    </message>
+    <message>
+        <source>Paused: the source file has changed since it was opened. Messages marked “Not started” were not sent.</source>
+        <translation>Pausiert: Die Quelldatei wurde seit dem Öffnen geändert. Nachrichten mit „Nicht gestartet“ wurden nicht gesendet.</translation>
+    </message>
+    <message>
+        <source>Paused: the source file cannot be read.</source>
+        <translation>Pausiert: Die Quelldatei ist nicht lesbar.</translation>
+    </message>
+    <message>
+        <source>Check the file. %1</source>
+        <translation>Prüfen Sie die Datei. %1</translation>
+    </message>
+    <message>
+        <source>Paused: the broker accepts the copies but refuses to delete the originals.</source>
+        <translation>Pausiert: Der Broker nimmt die Kopien an, verweigert aber das Löschen der Originale.</translation>
+    </message>
+    <message>
+        <source>Check the permissions of your credentials. %1</source>
+        <translation>Prüfen Sie die Berechtigungen Ihrer Zugangsdaten. %1</translation>
+    </message>
+    <message>
+        <source>Paused: the messages are held by another consumer or an interrupted run.</source>
+        <translation>Pausiert: Die Nachrichten sind durch einen anderen Consumer oder einen unterbrochenen Lauf gesperrt.</translation>
+    </message>
+    <message>
+        <source>Wait for their visibility timeout to expire. %1</source>
+        <translation>Warten Sie, bis ihr Visibility Timeout abgelaufen ist. %1</translation>
+    </message>
+    <message>
+        <source>Paused: could not check whether the canary failed again.</source>
+        <translation>Pausiert: Ob der Canary erneut fehlgeschlagen ist, ließ sich nicht prüfen.</translation>
+    </message>
+    <message>
+        <source>Check the DLQ manually. %1</source>
+        <translation>Prüfen Sie die DLQ manuell. %1</translation>
+    </message>
+    <message>
+        <source>Paused: the journal cannot be written. Nothing is sent without it.</source>
+        <translation>Pausiert: Das Journal kann nicht geschrieben werden. Ohne Journal wird nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>Paused: the broker&apos;s certificate was rejected.</source>
+        <translation>Pausiert: Das Zertifikat des Brokers wurde zurückgewiesen.</translation>
+    </message>
+    <message>
+        <source>Paused: the broker is not responding or is throttling requests.</source>
+        <translation>Pausiert: Der Broker antwortet nicht oder drosselt Anfragen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln message(s) done.</source>
+        <translation>
+            <numerusform>%1 von %Ln Nachricht erledigt.</numerusform>
+            <numerusform>%1 von %Ln Nachrichten erledigt.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Resolve %Ln message(s) in “Unfinished actions”.</source>
+        <translation>
+            <numerusform>Klären Sie %Ln Nachricht unter „Offene Aktionen“.</numerusform>
+            <numerusform>Klären Sie %Ln Nachrichten unter „Offene Aktionen“.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) failed with no effect and can be retried.</source>
+        <translation>
+            <numerusform>%Ln Nachricht ist ohne Auswirkung fehlgeschlagen und kann wiederholt werden.</numerusform>
+            <numerusform>%Ln Nachrichten sind ohne Auswirkung fehlgeschlagen und können wiederholt werden.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing was deleted.</source>
+        <translation>Es wurde nichts gelöscht.</translation>
+    </message>
+    <message>
+        <source>%1 permanently deleted, %2 freed.</source>
+        <translation>%1 endgültig gelöscht, %2 freigegeben.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Kept %Ln message(s) with an unresolved outcome.</source>
+        <translation>
+            <numerusform>%Ln Nachricht mit ungeklärtem Ergebnis bleibt erhalten.</numerusform>
+            <numerusform>%Ln Nachrichten mit ungeklärtem Ergebnis bleiben erhalten.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Export stopped. No file was written.</source>
+        <translation>Export gestoppt. Es wurde keine Datei geschrieben.</translation>
+    </message>
+    <message>
+        <source>Export failed: %1 is a folder.</source>
+        <translation>Export fehlgeschlagen: %1 ist ein Ordner.</translation>
+    </message>
+    <message>
+        <source>Export failed: %1 already exists.</source>
+        <translation>Export fehlgeschlagen: %1 existiert bereits.</translation>
+    </message>
+    <message>
+        <source>Export failed: could not write %1: %2</source>
+        <translation>Export fehlgeschlagen: %1 konnte nicht geschrieben werden: %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>Exported %Ln journal record(s) to %1 (%2).</source>
+        <translation>
+            <numerusform>%Ln Journaleintrag nach %1 exportiert (%2).</numerusform>
+            <numerusform>%Ln Journaleinträge nach %1 exportiert (%2).</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The export omits %Ln payload(s) encrypted on the broker.</source>
+        <translation>
+            <numerusform>Im Export fehlt %Ln auf dem Broker verschlüsselte Payload.</numerusform>
+            <numerusform>Im Export fehlen %Ln auf dem Broker verschlüsselte Payloads.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The command for rule “%1” failed.</source>
+        <translation>Der Befehl der Regel „%1“ ist fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>The webhook for rule “%1” failed.</source>
+        <translation>Der Webhook der Regel „%1“ ist fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>Alerts cannot be saved: the journal is unavailable.</source>
+        <translation>Alarme können nicht gespeichert werden: Das Journal ist nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>They are shown until you quit.</source>
+        <translation>Sie werden bis zum Beenden angezeigt.</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <comment>queue, connection</comment>
+        <translation>%1 auf %2</translation>
+    </message>
+    <message>
+        <source>%1 already exists. Nothing was written.</source>
+        <translation>%1 existiert bereits. Es wurde nichts geschrieben.</translation>
+    </message>
+    <message>
+        <source>Choose a different name, or select “Replace the existing file”.</source>
+        <translation>Wählen Sie einen anderen Namen oder aktivieren Sie „Vorhandene Datei ersetzen“.</translation>
+    </message>
+    <message>
+        <source>%1 is a folder. Nothing was written.</source>
+        <translation>%1 ist ein Ordner. Es wurde nichts geschrieben.</translation>
+    </message>
+    <message>
+        <source>The queue or consumer group name is too long for a JSONL export. Nothing was written.</source>
+        <translation>Der Name der Queue oder Consumer-Gruppe ist für einen JSONL-Export zu lang. Es wurde nichts geschrieben.</translation>
+    </message>
+    <message>
+        <source>Export as CSV instead.</source>
+        <translation>Exportieren Sie stattdessen als CSV.</translation>
+    </message>
+    <message>
+        <source>Could not write %1. %2</source>
+        <translation>%1 konnte nicht geschrieben werden. %2</translation>
+    </message>
+    <message>
+        <source>Could not write %1: failed after %2 of %3. %4</source>
+        <translation>%1 konnte nicht geschrieben werden: Abbruch nach %2 von %3. %4</translation>
+    </message>
+    <message>
+        <source>No partial file remains, and any existing file is unchanged. Choose a different location or free up space, then export again.</source>
+        <translation>Es bleibt keine unvollständige Datei zurück, und eine vorhandene Datei ist unverändert. Wählen Sie einen anderen Ort oder geben Sie Speicherplatz frei und exportieren Sie erneut.</translation>
+    </message>
+    <message>
+        <source>No partial file remains. Choose a different location or free up space, then export again.</source>
+        <translation>Es bleibt keine unvollständige Datei zurück. Wählen Sie einen anderen Ort oder geben Sie Speicherplatz frei und exportieren Sie erneut.</translation>
+    </message>
+    <message>
+        <source>%1 exported to %2 (%3).</source>
+        <translation>%1 nach %2 exportiert (%3).</translation>
     </message>
 </context>
 <context>
     <name>alerttexts</name>
     <message>
-        <source>Name a program.</source>
-        <translation>Nennen Sie ein Programm.</translation>
-    </message>
-    <message>
-        <source>Give the whole path of the program, or its name alone.</source>
-        <translation>Geben Sie den ganzen Pfad des Programms an oder nur seinen Namen.</translation>
-    </message>
-    <message>
-        <source>A batch file reads its arguments as commands. Name another program.</source>
-        <translation>Eine Batchdatei liest ihre Argumente als Befehle. Nennen Sie ein anderes Programm.</translation>
-    </message>
-    <message>
-        <source>A name from a broker must not stand first, where it could be an option. Write something before it, as in queue={queue}.</source>
-        <translation>Ein Name von einem Broker darf nicht am Anfang stehen, wo er eine Option sein könnte. Schreiben Sie etwas davor, wie in queue={queue}.</translation>
-    </message>
-    <message>
-        <source>A name from a broker could become a command here. Use the variables DLO_QUEUE, DLO_GROUP, DLO_CONNECTION and DLO_RULE in the script instead.</source>
-        <translation>Ein Name von einem Broker könnte hier zu einem Befehl werden. Nehmen Sie stattdessen im Skript die Variablen DLO_QUEUE, DLO_GROUP, DLO_CONNECTION und DLO_RULE.</translation>
-    </message>
-    <message>
-        <source>These arguments are too many or too long.</source>
-        <translation>Diese Argumente sind zu viele oder zu lang.</translation>
-    </message>
-    <message>
-        <source>Only https, or http on this computer.</source>
-        <translation>Nur https, oder http auf diesem Rechner.</translation>
-    </message>
-    <message>
-        <source>The address is kept in a file, so it must not hold a user, a password or a query.</source>
-        <translation>Die Adresse wird in einer Datei aufbewahrt, darum darf sie weder Benutzer noch Passwort noch Abfrage enthalten.</translation>
-    </message>
-    <message>
-        <source>Write an address that begins with https://.</source>
-        <translation>Schreiben Sie eine Adresse, die mit https:// beginnt.</translation>
-    </message>
-    <message>
-        <source>The rule does not allow it; open it to see why.</source>
-        <translation>Die Regel erlaubt es nicht; öffnen Sie sie, um zu sehen, warum.</translation>
-    </message>
-    <message>
-        <source>The program could not be started: %1</source>
-        <translation>Das Programm konnte nicht gestartet werden: %1</translation>
-    </message>
-    <message>
-        <source>The program took longer than half a minute and was ended.</source>
-        <translation>Das Programm brauchte länger als eine halbe Minute und wurde beendet.</translation>
-    </message>
-    <message>
         <source>The program crashed.</source>
         <translation>Das Programm ist abgestürzt.</translation>
     </message>
     <message>
-        <source>The program ended with the number %1.</source>
-        <translation>Das Programm endete mit der Nummer %1.</translation>
-    </message>
-    <message>
-        <source>Too many others are under way.</source>
-        <translation>Zu viele andere sind unterwegs.</translation>
-    </message>
-    <message>
-        <source>The other side answered with status %1.</source>
-        <translation>Die Gegenseite antwortete mit Status %1.</translation>
-    </message>
-    <message>
-        <source>There was no answer: %1</source>
-        <translation>Es kam keine Antwort: %1</translation>
-    </message>
-    <message>
-        <source>Give the rule a name of at most %1 characters.</source>
-        <translation>Geben Sie der Regel einen Namen von höchstens %1 Zeichen.</translation>
-    </message>
-    <message>
-        <source>This name is too long.</source>
-        <translation>Dieser Name ist zu lang.</translation>
-    </message>
-    <message>
-        <source>This limit is not possible.</source>
-        <translation>Diese Grenze ist nicht möglich.</translation>
-    </message>
-    <message>
-        <source>An alert can only end at or below its limit.</source>
-        <translation>Ein Alarm kann nur bei seiner Grenze oder darunter enden.</translation>
-    </message>
-    <message>
-        <source>This time is too long.</source>
-        <translation>Diese Zeit ist zu lang.</translation>
-    </message>
-    <message>
-        <source>Quiet hours begin and end at different times.</source>
-        <translation>Anfang und Ende der Ruhezeit müssen verschieden sein.</translation>
-    </message>
-    <message>
         <source>any queue</source>
-        <translation>irgendeine Queue</translation>
-    </message>
-    <message>
-        <source>group “%1” of any queue</source>
-        <translation>die Gruppe „%1“ irgendeiner Queue</translation>
+        <translation>einer beliebigen Queue</translation>
     </message>
     <message>
         <source>“%1”</source>
@@ -712,132 +629,18 @@
         <translation>„%1“</translation>
     </message>
     <message>
-        <source>group “%1” of “%2”</source>
-        <comment>group, queue</comment>
-        <translation>die Gruppe „%1“ von „%2“</translation>
-    </message>
-    <message>
         <source>%1 / %2</source>
         <comment>queue / group</comment>
         <translation>%1 / %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n day(s)</source>
-        <translation>
-            <numerusform>%n Tag</numerusform>
-            <numerusform>%n Tage</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n hour(s)</source>
-        <translation>
-            <numerusform>%n Stunde</numerusform>
-            <numerusform>%n Stunden</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n minute(s)</source>
-        <translation>
-            <numerusform>%n Minute</numerusform>
-            <numerusform>%n Minuten</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n second(s)</source>
-        <translation>
-            <numerusform>%n Sekunde</numerusform>
-            <numerusform>%n Sekunden</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 dead letters, more than %2</source>
-        <translation>%1 Dead Letters, mehr als %2</translation>
-    </message>
-    <message>
-        <source>%1 dead letters a minute, more than %2</source>
-        <translation>%1 Dead Letters pro Minute, mehr als %2</translation>
-    </message>
-    <message>
-        <source>The oldest is there for %1, longer than %2</source>
-        <comment>durations</comment>
-        <translation>Der älteste ist schon %1 da, länger als %2</translation>
-    </message>
-    <message>
-        <source>%1 new errors, one of them: %2</source>
-        <translation>%1 neue Fehler, einer davon: %2</translation>
-    </message>
-    <message>
-        <source>New error: %1</source>
-        <translation>Neuer Fehler: %1</translation>
-    </message>
-    <message>
-        <source>%1 letters that were sent back died again</source>
-        <translation>%1 zurückgesendete Dead Letters sind wieder gescheitert</translation>
-    </message>
-    <message>
-        <source>A letter that was sent back died again: %1</source>
-        <comment>id of a letter</comment>
-        <translation>Ein zurückgesendeter Dead Letter ist wieder gescheitert: %1</translation>
     </message>
     <message>
         <source>you</source>
         <translation>Ihnen</translation>
     </message>
     <message>
-        <source>acknowledged by %1, ended</source>
-        <translation>quittiert von %1, beendet</translation>
-    </message>
-    <message>
-        <source>acknowledged by %1</source>
-        <translation>quittiert von %1</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <comment>state, note</comment>
         <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>ended %1</source>
-        <comment>when</comment>
-        <translation>beendet %1</translation>
-    </message>
-    <message>
-        <source>now</source>
-        <comment>an alert lasts</comment>
-        <translation>dauert an</translation>
-    </message>
-    <message>
-        <source>%1 at %2</source>
-        <comment>queue, connection</comment>
-        <translation>%1 bei %2</translation>
-    </message>
-    <message>
-        <source>Alert me when %1 has more than %2 dead letters for %3.</source>
-        <translation>Mich alarmieren, wenn %1 %3 lang mehr als %2 Dead Letters hat.</translation>
-    </message>
-    <message>
-        <source>Alert me when %1 has more than %2 dead letters.</source>
-        <translation>Mich alarmieren, wenn %1 mehr als %2 Dead Letters hat.</translation>
-    </message>
-    <message>
-        <source>Alert me when %1 gets more than %2 dead letters a minute for %3.</source>
-        <translation>Mich alarmieren, wenn %1 %3 lang mehr als %2 Dead Letters pro Minute bekommt.</translation>
-    </message>
-    <message>
-        <source>Alert me when %1 gets more than %2 dead letters a minute.</source>
-        <translation>Mich alarmieren, wenn %1 mehr als %2 Dead Letters pro Minute bekommt.</translation>
-    </message>
-    <message>
-        <source>Alert me when a dead letter lies in %1 for longer than %2.</source>
-        <translation>Mich alarmieren, wenn %1 einen Dead Letter länger als %2 enthält.</translation>
-    </message>
-    <message>
-        <source>Alert me when letters of %1 die of an error that was not seen before.</source>
-        <translation>Mich alarmieren, wenn %1 Dead Letters mit einem Fehler bekommt, der vorher nicht zu sehen war.</translation>
-    </message>
-    <message>
-        <source>Alert me when a letter of %1 dies again that was sent back from here.</source>
-        <translation>Mich alarmieren, wenn %1 einen Dead Letter wieder bekommt, der von hier zurückgesendet wurde.</translation>
     </message>
     <message>
         <source>Depth over %1</source>
@@ -852,111 +655,229 @@
         <translation>Älter als %1</translation>
     </message>
     <message>
-        <source>New error</source>
-        <translation>Neuer Fehler</translation>
+        <source>Enter a program.</source>
+        <translation>Geben Sie ein Programm an.</translation>
     </message>
     <message>
-        <source>Died again</source>
-        <translation>Wieder gescheitert</translation>
+        <source>Enter the program&apos;s absolute path or only its name.</source>
+        <translation>Geben Sie den absoluten Pfad oder nur den Namen des Programms an.</translation>
+    </message>
+    <message>
+        <source>Batch files interpret their arguments as commands. Choose another program.</source>
+        <translation>Batchdateien interpretieren ihre Argumente als Befehle. Wählen Sie ein anderes Programm.</translation>
+    </message>
+    <message>
+        <source>An argument must not start with a name from the broker, which could be read as an option. Add a prefix, as in queue={queue}.</source>
+        <translation>Ein Argument darf nicht mit einem Namen vom Broker beginnen, da er als Option gelten könnte. Stellen Sie etwas voran, z. B. queue={queue}.</translation>
+    </message>
+    <message>
+        <source>A name from the broker could be run as a command here. Use the environment variables DLO_QUEUE, DLO_GROUP, DLO_CONNECTION and DLO_RULE in the script instead.</source>
+        <translation>Ein Name vom Broker könnte hier als Befehl ausgeführt werden. Verwenden Sie im Skript stattdessen die Umgebungsvariablen DLO_QUEUE, DLO_GROUP, DLO_CONNECTION und DLO_RULE.</translation>
+    </message>
+    <message>
+        <source>There are too many arguments, or they are too long.</source>
+        <translation>Zu viele oder zu lange Argumente.</translation>
+    </message>
+    <message>
+        <source>Use HTTPS. HTTP is allowed only for this computer.</source>
+        <translation>Verwenden Sie HTTPS. HTTP ist nur für diesen Computer zulässig.</translation>
+    </message>
+    <message>
+        <source>The URL is saved in a file, so it must not contain a user name, password or query string.</source>
+        <translation>Die URL wird in einer Datei gespeichert und darf daher weder Benutzername noch Passwort oder Query-String enthalten.</translation>
+    </message>
+    <message>
+        <source>Enter a URL that starts with https://.</source>
+        <translation>Geben Sie eine URL ein, die mit https:// beginnt.</translation>
+    </message>
+    <message>
+        <source>The rule&apos;s settings are not allowed. Open the rule for details.</source>
+        <translation>Die Einstellungen der Regel sind nicht zulässig. Öffnen Sie die Regel für Details.</translation>
+    </message>
+    <message>
+        <source>Could not start the program: %1</source>
+        <translation>Das Programm konnte nicht gestartet werden: %1</translation>
+    </message>
+    <message>
+        <source>The program timed out after 30 seconds and was terminated.</source>
+        <translation>Zeitüberschreitung: Das Programm wurde nach 30 Sekunden beendet.</translation>
+    </message>
+    <message>
+        <source>The program exited with code %1.</source>
+        <translation>Das Programm wurde mit Exit-Code %1 beendet.</translation>
+    </message>
+    <message>
+        <source>Too many alert actions are already running.</source>
+        <translation>Es laufen bereits zu viele Alarmaktionen.</translation>
+    </message>
+    <message>
+        <source>The server responded with status %1.</source>
+        <translation>Der Server hat mit Status %1 geantwortet.</translation>
+    </message>
+    <message>
+        <source>No response: %1</source>
+        <translation>Keine Antwort: %1</translation>
+    </message>
+    <message>
+        <source>Enter a name of up to %1 characters.</source>
+        <translation>Geben Sie einen Namen mit höchstens %1 Zeichen ein.</translation>
+    </message>
+    <message>
+        <source>The name is too long.</source>
+        <translation>Der Name ist zu lang.</translation>
+    </message>
+    <message>
+        <source>The threshold is out of range.</source>
+        <translation>Der Schwellenwert liegt außerhalb des gültigen Bereichs.</translation>
+    </message>
+    <message>
+        <source>The recovery threshold must not exceed the threshold.</source>
+        <translation>Der Wert für „Behoben“ darf den Schwellenwert nicht überschreiten.</translation>
+    </message>
+    <message>
+        <source>The duration is too long.</source>
+        <translation>Die Dauer ist zu lang.</translation>
+    </message>
+    <message>
+        <source>Quiet hours must start and end at different times.</source>
+        <translation>Beginn und Ende der Ruhezeit müssen sich unterscheiden.</translation>
+    </message>
+    <message>
+        <source>consumer group “%1” of any queue</source>
+        <translation>Consumer-Gruppe „%1“ einer beliebigen Queue</translation>
+    </message>
+    <message>
+        <source>consumer group “%1” of “%2”</source>
+        <comment>group, queue</comment>
+        <translation>Consumer-Gruppe „%1“ von „%2“</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln day(s)</source>
+        <translation>
+            <numerusform>%Ln Tag</numerusform>
+            <numerusform>%Ln Tage</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln hour(s)</source>
+        <translation>
+            <numerusform>%Ln Stunde</numerusform>
+            <numerusform>%Ln Stunden</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln minute(s)</source>
+        <translation>
+            <numerusform>%Ln Minute</numerusform>
+            <numerusform>%Ln Minuten</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln second(s)</source>
+        <translation>
+            <numerusform>%Ln Sekunde</numerusform>
+            <numerusform>%Ln Sekunden</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>DLQ depth %1 exceeds %2</source>
+        <translation>DLQ-Tiefe %1 überschreitet %2</translation>
+    </message>
+    <message>
+        <source>Arrival rate %1/min exceeds %2/min</source>
+        <translation>Zugangsrate %1/min überschreitet %2/min</translation>
+    </message>
+    <message>
+        <source>Oldest message is %1 old (threshold: %2)</source>
+        <comment>durations</comment>
+        <translation>Älteste Nachricht ist %1 alt (Schwellenwert: %2)</translation>
+    </message>
+    <message>
+        <source>%1 new failure causes, including: %2</source>
+        <translation>%1 neue Fehlerursachen, darunter: %2</translation>
+    </message>
+    <message>
+        <source>New failure cause: %1</source>
+        <translation>Neue Fehlerursache: %1</translation>
+    </message>
+    <message>
+        <source>%1 redriven messages failed again</source>
+        <translation>%1 Nachrichten nach Redrive erneut fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Redriven message failed again: %1</source>
+        <comment>id of a letter</comment>
+        <translation>Nachricht nach Redrive erneut fehlgeschlagen: %1</translation>
+    </message>
+    <message>
+        <source>Recovered, acknowledged by %1</source>
+        <translation>Behoben, bestätigt von %1</translation>
+    </message>
+    <message>
+        <source>Acknowledged by %1</source>
+        <translation>Bestätigt von %1</translation>
+    </message>
+    <message>
+        <source>Recovered %1</source>
+        <comment>when</comment>
+        <translation>Behoben %1</translation>
+    </message>
+    <message>
+        <source>Firing</source>
+        <comment>an alert lasts</comment>
+        <translation>Aktiv</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <comment>queue, connection</comment>
+        <translation>%1 auf %2</translation>
+    </message>
+    <message>
+        <source>Alert when the DLQ depth of %1 exceeds %2 for %3.</source>
+        <translation>Alarm, wenn die DLQ-Tiefe in %1 für %3 über %2 liegt.</translation>
+    </message>
+    <message>
+        <source>Alert when the DLQ depth of %1 exceeds %2.</source>
+        <translation>Alarm, wenn die DLQ-Tiefe in %1 über %2 liegt.</translation>
+    </message>
+    <message>
+        <source>Alert when the DLQ arrival rate of %1 exceeds %2 per minute for %3.</source>
+        <translation>Alarm, wenn die DLQ-Zugangsrate in %1 für %3 über %2 pro Minute liegt.</translation>
+    </message>
+    <message>
+        <source>Alert when the DLQ arrival rate of %1 exceeds %2 per minute.</source>
+        <translation>Alarm, wenn die DLQ-Zugangsrate in %1 über %2 pro Minute liegt.</translation>
+    </message>
+    <message>
+        <source>Alert when a dead letter in %1 is older than %2.</source>
+        <translation>Alarm, wenn ein Dead Letter in %1 älter als %2 ist.</translation>
+    </message>
+    <message>
+        <source>Alert when a new failure cause appears in %1.</source>
+        <translation>Alarm, wenn in %1 eine neue Fehlerursache auftritt.</translation>
+    </message>
+    <message>
+        <source>Alert when a message redriven from here fails again in %1.</source>
+        <translation>Alarm, wenn eine Nachricht in %1 nach einem Redrive von hier erneut fehlschlägt.</translation>
+    </message>
+    <message>
+        <source>New failure cause</source>
+        <translation>Neue Fehlerursache</translation>
+    </message>
+    <message>
+        <source>Failed again</source>
+        <translation>Erneut fehlgeschlagen</translation>
     </message>
 </context>
 <context>
     <name>changesentences</name>
-    <message>
-        <source>This is not JSON.</source>
-        <translation>Das ist kein JSON.</translation>
-    </message>
-    <message>
-        <source>This is too long.</source>
-        <translation>Das ist zu lang.</translation>
-    </message>
-    <message>
-        <source>This is nested too deep.</source>
-        <translation>Das ist zu tief verschachtelt.</translation>
-    </message>
-    <message>
-        <source>The text has half a character, which cannot be written in UTF-8.</source>
-        <translation>Der Text enthält ein halbes Zeichen, das sich in UTF-8 nicht schreiben lässt.</translation>
-    </message>
-    <message>
-        <source>A JSON Patch is an array of operations.</source>
-        <translation>Ein JSON Patch ist ein Array von Operationen.</translation>
-    </message>
-    <message>
-        <source>An operation is an object.</source>
-        <translation>Eine Operation ist ein Objekt.</translation>
-    </message>
-    <message>
-        <source>“op” is one of add, remove, replace, move, copy and test.</source>
-        <translation>„op“ ist add, remove, replace, move, copy oder test.</translation>
-    </message>
-    <message>
-        <source>The member “%1” is missing.</source>
-        <translation>Das Element „%1“ fehlt.</translation>
-    </message>
-    <message>
-        <source>The member “%1” is there twice.</source>
-        <translation>Das Element „%1“ ist zweimal da.</translation>
-    </message>
-    <message>
-        <source>The member “%1” is of the wrong type.</source>
-        <translation>Das Element „%1“ hat den falschen Typ.</translation>
-    </message>
-    <message>
-        <source>There are too many operations.</source>
-        <translation>Es sind zu viele Operationen.</translation>
-    </message>
     <message>
         <source>A value cannot be moved into itself.</source>
         <translation>Ein Wert kann nicht in sich selbst verschoben werden.</translation>
     </message>
     <message>
         <source>The whole payload cannot be removed.</source>
-        <translation>Die ganze Payload kann nicht entfernt werden.</translation>
-    </message>
-    <message>
-        <source>This is no JSON Pointer. One looks like /order/lines/3.</source>
-        <translation>Das ist kein JSON Pointer. Einer sieht aus wie /order/lines/3.</translation>
-    </message>
-    <message>
-        <source>This is no JSONPath, at character %1. One looks like $.order.lines[*].price.</source>
-        <translation>Das ist kein JSONPath, bei Zeichen %1. Einer sieht aus wie $.order.lines[*].price.</translation>
-    </message>
-    <message>
-        <source>There is no function “%1” in a JSONPath.</source>
-        <translation>In einem JSONPath gibt es keine Funktion „%1“.</translation>
-    </message>
-    <message>
-        <source>A function in the JSONPath has a wrong argument.</source>
-        <translation>Eine Funktion im JSONPath hat ein falsches Argument.</translation>
-    </message>
-    <message>
-        <source>The JSONPath compares what may be several values.</source>
-        <translation>Der JSONPath vergleicht, was mehrere Werte sein können.</translation>
-    </message>
-    <message>
-        <source>An index in the JSONPath is too large.</source>
-        <translation>Ein Index im JSONPath ist zu groß.</translation>
-    </message>
-    <message>
-        <source>Say what is to be found.</source>
-        <translation>Geben Sie an, was gesucht wird.</translation>
-    </message>
-    <message>
-        <source>This is no regular expression: %1.</source>
-        <translation>Das ist kein regulärer Ausdruck: %1.</translation>
-    </message>
-    <message>
-        <source>In the replacement a backslash stands before a digit or another backslash.</source>
-        <translation>Im Ersatztext steht ein Backslash vor einer Ziffer oder einem weiteren Backslash.</translation>
-    </message>
-    <message>
-        <source>The regular expression has fewer groups than the replacement names.</source>
-        <translation>Der reguläre Ausdruck hat weniger Gruppen, als der Ersatztext nennt.</translation>
-    </message>
-    <message>
-        <source>This change was made by another version of this program.</source>
-        <translation>Diese Änderung stammt von einer anderen Version dieses Programms.</translation>
+        <translation>Die gesamte Payload kann nicht entfernt werden.</translation>
     </message>
     <message>
         <source>Operation %1: %2</source>
@@ -966,38 +887,6 @@
     <message>
         <source>The payload is not JSON.</source>
         <translation>Die Payload ist kein JSON.</translation>
-    </message>
-    <message>
-        <source>The payload is too long to be changed this way.</source>
-        <translation>Die Payload ist zu lang, um so geändert zu werden.</translation>
-    </message>
-    <message>
-        <source>There is nothing at this place.</source>
-        <translation>An dieser Stelle ist nichts.</translation>
-    </message>
-    <message>
-        <source>The JSONPath selects nothing in it.</source>
-        <translation>Der JSONPath wählt darin nichts aus.</translation>
-    </message>
-    <message>
-        <source>What is to be replaced is not in it.</source>
-        <translation>Was ersetzt werden soll, ist nicht darin.</translation>
-    </message>
-    <message>
-        <source>A test of the JSON Patch failed.</source>
-        <translation>Ein Test des JSON Patch schlug fehl.</translation>
-    </message>
-    <message>
-        <source>A name is there twice, so that it is not clear which one is meant.</source>
-        <translation>Ein Name ist zweimal da, sodass nicht klar ist, welcher gemeint ist.</translation>
-    </message>
-    <message>
-        <source>The payload is nested too deep.</source>
-        <translation>Die Payload ist zu tief verschachtelt.</translation>
-    </message>
-    <message>
-        <source>What comes out of it is too long.</source>
-        <translation>Was dabei herauskommt, ist zu lang.</translation>
     </message>
     <message>
         <source>The change takes too long for this payload.</source>
@@ -1016,107 +905,151 @@
         <translation>Das sieht nach einem JSON Patch aus. Als JSON Merge Patch würde er die gesamte Payload ersetzen.</translation>
     </message>
     <message>
-        <source>The empty path would replace the whole payload. Name a field, or put a “test” of the whole payload before it.</source>
-        <translation>Der leere Pfad würde die gesamte Payload ersetzen. Geben Sie ein Feld an oder stellen Sie einen „test“ der gesamten Payload voran.</translation>
-    </message>
-    <message>
-        <source>Name the field to set. Without one the value would replace the whole payload.</source>
-        <translation>Geben Sie das Feld an, das gesetzt werden soll. Sonst würde der Wert die gesamte Payload ersetzen.</translation>
-    </message>
-    <message>
         <source>The merge patch expects an object where the payload has an array or a single value, which would be lost.</source>
-        <translation>Der Merge Patch erwartet ein Objekt, wo die Payload ein Array oder einen einzelnen Wert hat; diese Daten gingen verloren.</translation>
+        <translation>Der Merge Patch erwartet ein Objekt, wo die Payload ein Array oder einen Einzelwert enthält. Dieser Inhalt ginge verloren.</translation>
     </message>
     <message>
         <source>The change would discard the whole payload.</source>
         <translation>Die Änderung würde die gesamte Payload verwerfen.</translation>
     </message>
+    <message>
+        <source>Invalid JSON.</source>
+        <translation>Ungültiges JSON.</translation>
+    </message>
+    <message>
+        <source>The input is too long.</source>
+        <translation>Die Eingabe ist zu lang.</translation>
+    </message>
+    <message>
+        <source>The input is nested too deeply.</source>
+        <translation>Die Eingabe ist zu tief verschachtelt.</translation>
+    </message>
+    <message>
+        <source>The text contains an unpaired surrogate, which cannot be encoded as UTF-8.</source>
+        <translation>Der Text enthält ein einzelnes Surrogat, das sich nicht als UTF-8 kodieren lässt.</translation>
+    </message>
+    <message>
+        <source>A JSON Patch must be an array of operations.</source>
+        <translation>Ein JSON Patch muss ein Array von Operationen sein.</translation>
+    </message>
+    <message>
+        <source>An operation must be an object.</source>
+        <translation>Eine Operation muss ein Objekt sein.</translation>
+    </message>
+    <message>
+        <source>“op” must be add, remove, replace, move, copy or test.</source>
+        <translation>„op“ muss add, remove, replace, move, copy oder test sein.</translation>
+    </message>
+    <message>
+        <source>Field “%1” is missing.</source>
+        <translation>Das Feld „%1“ fehlt.</translation>
+    </message>
+    <message>
+        <source>Duplicate field “%1”.</source>
+        <translation>Doppeltes Feld „%1“.</translation>
+    </message>
+    <message>
+        <source>Field “%1” has the wrong type.</source>
+        <translation>Das Feld „%1“ hat den falschen Typ.</translation>
+    </message>
+    <message>
+        <source>Too many operations.</source>
+        <translation>Zu viele Operationen.</translation>
+    </message>
+    <message>
+        <source>An empty path would replace the whole payload. Specify a field, or add a “test” of the whole payload before it.</source>
+        <translation>Ein leerer Pfad würde die gesamte Payload ersetzen. Geben Sie ein Feld an oder stellen Sie einen „test“ der gesamten Payload voran.</translation>
+    </message>
+    <message>
+        <source>Specify the field to set. Otherwise the value would replace the whole payload.</source>
+        <translation>Geben Sie das zu setzende Feld an. Sonst würde der Wert die gesamte Payload ersetzen.</translation>
+    </message>
+    <message>
+        <source>Invalid JSON Pointer. Example: /order/lines/3</source>
+        <translation>Ungültiger JSON Pointer. Beispiel: /order/lines/3</translation>
+    </message>
+    <message>
+        <source>Invalid JSONPath at character %1. Example: $.order.lines[*].price</source>
+        <translation>Ungültiger JSONPath bei Zeichen %1. Beispiel: $.order.lines[*].price</translation>
+    </message>
+    <message>
+        <source>Unknown JSONPath function “%1”.</source>
+        <translation>Unbekannte JSONPath-Funktion „%1“.</translation>
+    </message>
+    <message>
+        <source>A JSONPath function has an invalid argument.</source>
+        <translation>Eine JSONPath-Funktion hat ein ungültiges Argument.</translation>
+    </message>
+    <message>
+        <source>A JSONPath comparison uses a query that can return several values.</source>
+        <translation>Ein JSONPath-Vergleich verwendet eine Abfrage, die mehrere Werte liefern kann.</translation>
+    </message>
+    <message>
+        <source>A JSONPath index is too large.</source>
+        <translation>Ein JSONPath-Index ist zu groß.</translation>
+    </message>
+    <message>
+        <source>Enter the text to find.</source>
+        <translation>Geben Sie den Suchtext ein.</translation>
+    </message>
+    <message>
+        <source>Invalid regular expression: %1.</source>
+        <translation>Ungültiger regulärer Ausdruck: %1.</translation>
+    </message>
+    <message>
+        <source>In the replacement, a backslash must be followed by a digit or another backslash.</source>
+        <translation>In der Ersetzung muss auf einen Backslash eine Ziffer oder ein weiterer Backslash folgen.</translation>
+    </message>
+    <message>
+        <source>The replacement refers to a capture group that does not exist.</source>
+        <translation>Die Ersetzung verweist auf eine Erfassungsgruppe, die nicht existiert.</translation>
+    </message>
+    <message>
+        <source>This change was created by another version of Dead Letter Office.</source>
+        <translation>Diese Änderung stammt aus einer anderen Version von Dead Letter Office.</translation>
+    </message>
+    <message>
+        <source>The payload is too large for this change.</source>
+        <translation>Die Payload ist für diese Änderung zu groß.</translation>
+    </message>
+    <message>
+        <source>The path was not found.</source>
+        <translation>Der Pfad wurde nicht gefunden.</translation>
+    </message>
+    <message>
+        <source>The JSONPath matches nothing.</source>
+        <translation>Der JSONPath liefert keine Treffer.</translation>
+    </message>
+    <message>
+        <source>The text to replace was not found.</source>
+        <translation>Der zu ersetzende Text wurde nicht gefunden.</translation>
+    </message>
+    <message>
+        <source>A JSON Patch “test” operation failed.</source>
+        <translation>Eine „test“-Operation des JSON Patch ist fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>A duplicate key makes the path ambiguous.</source>
+        <translation>Der Pfad ist wegen eines doppelten Schlüssels mehrdeutig.</translation>
+    </message>
+    <message>
+        <source>The payload is nested too deeply.</source>
+        <translation>Die Payload ist zu tief verschachtelt.</translation>
+    </message>
+    <message>
+        <source>The result is too large.</source>
+        <translation>Das Ergebnis ist zu groß.</translation>
+    </message>
 </context>
 <context>
     <name>decoders</name>
-    <message>
-        <source>File name in it: %1.</source>
-        <translation>Dateiname darin: %1.</translation>
-    </message>
-    <message>
-        <source>Comment in it: %1</source>
-        <translation>Kommentar darin: %1</translation>
-    </message>
-    <message>
-        <source>Last changed: %1.</source>
-        <translation>Zuletzt geändert: %1.</translation>
-    </message>
-    <message>
-        <source>Made of %1 parts, one after the other.</source>
-        <translation>Besteht aus %1 Teilen hintereinander.</translation>
-    </message>
-    <message>
-        <source>Its header promises %1.</source>
-        <translation>Der Header verspricht %1.</translation>
-    </message>
-    <message>
-        <source>Needs the dictionary %1.</source>
-        <translation>Braucht das Wörterbuch %1.</translation>
-    </message>
-    <message>
-        <source>Schema id %1.</source>
-        <translation>Schema-ID %1.</translation>
-    </message>
-    <message>
-        <source>Fingerprint of the schema: %1.</source>
-        <translation>Fingerabdruck des Schemas: %1.</translation>
-    </message>
-    <message>
-        <source>Says it is signed with %1.</source>
-        <translation>Gibt an, mit %1 signiert zu sein.</translation>
-    </message>
     <message>
         <source>Type: %1.</source>
         <translation>Typ: %1.</translation>
     </message>
     <message>
-        <source>There is no signature.</source>
-        <translation>Es gibt keine Signatur.</translation>
-    </message>
-    <message>
-        <source>The signature has %1 bytes.</source>
-        <translation>Die Signatur hat %1 Bytes.</translation>
-    </message>
-    <message>
-        <source>A plus was read as a space.</source>
-        <translation>Ein Plus wurde als Leerzeichen gelesen.</translation>
-    </message>
-    <message>
-        <source>In the framing format.</source>
-        <translation>Im Framing-Format.</translation>
-    </message>
-    <message>
-        <source>Header and claims are shown as they are: nobody checked the signature.</source>
-        <translation>Header und Claims werden gezeigt, wie sie sind: Niemand hat die Signatur geprüft.</translation>
-    </message>
-    <message>
-        <source>Field numbers and wire types are certain; texts and nested messages are guesses, as there is no schema.</source>
-        <translation>Feldnummern und Wire-Typen sind sicher; Texte und verschachtelte Nachrichten sind geraten, weil es kein Schema gibt.</translation>
-    </message>
-    <message>
-        <source>These are the bytes after the header. Choose Decode with a schema file to read them.</source>
-        <translation>Das sind die Bytes nach dem Header. Um sie zu lesen, wählen Sie „Dekodieren“ mit einer Schemadatei.</translation>
-    </message>
-    <message>
-        <source>URL-encoding</source>
-        <translation>URL-Kodierung</translation>
-    </message>
-    <message>
-        <source>XML, indented</source>
-        <translation>XML, eingerückt</translation>
-    </message>
-    <message>
-        <source>a JSON string</source>
-        <translation>JSON-String</translation>
-    </message>
-    <message>
         <source>Avro single object</source>
-        <translation>Avro-Einzelobjekt</translation>
+        <translation>Avro Single Object</translation>
     </message>
     <message>
         <source>Confluent framing</source>
@@ -1133,100 +1066,164 @@
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>Only for looking: %1 holds more than was decoded.</source>
-        <translation>Nur zum Ansehen: %1 enthält mehr, als dekodiert wurde.</translation>
+        <source>File name: %1.</source>
+        <translation>Dateiname: %1.</translation>
     </message>
     <message>
-        <source>Only for looking: what %1 decodes cannot be put back exactly. To edit, take the decoder off.</source>
-        <translation>Nur zum Ansehen: Was %1 dekodiert, lässt sich nicht genau zurückverwandeln. Zum Bearbeiten nehmen Sie den Decoder ab.</translation>
+        <source>Comment: %1</source>
+        <translation>Kommentar: %1</translation>
     </message>
     <message>
-        <source>The compressed bytes (%1) will differ although the content is the same except for your changes.</source>
-        <translation>Die komprimierten Bytes (%1) werden anders sein, obwohl der Inhalt bis auf Ihre Änderungen gleich bleibt.</translation>
+        <source>Modified: %1.</source>
+        <translation>Geändert: %1.</translation>
     </message>
     <message>
-        <source>These bytes are not %1.</source>
-        <translation>Diese Bytes lassen sich nicht als %1 lesen.</translation>
+        <source>Concatenated parts: %1.</source>
+        <translation>Verkettete Teile: %1.</translation>
     </message>
     <message>
-        <source>Not all of it is there: as %1, the bytes end too early, at byte %2.</source>
-        <translation>Es ist nicht alles da: Als %1 gelesen, enden die Bytes zu früh, bei Byte %2.</translation>
+        <source>Declared size: %1.</source>
+        <translation>Angegebene Größe: %1.</translation>
     </message>
     <message>
-        <source>This is not %1: the character at byte %2 has no place in it.</source>
-        <translation>Das lässt sich nicht als %1 lesen: Das Zeichen bei Byte %2 hat darin nichts zu suchen.</translation>
+        <source>Requires dictionary %1.</source>
+        <translation>Erfordert Wörterbuch %1.</translation>
     </message>
     <message>
-        <source>The data do not fit the checksum or length of %1, at byte %2: they were damaged.</source>
-        <translation>Die Daten passen bei Byte %2 nicht zur Prüfsumme oder Länge (%1): Sie wurden beschädigt.</translation>
+        <source>Schema ID: %1.</source>
+        <translation>Schema-ID: %1.</translation>
     </message>
     <message>
-        <source>This breaks the rules of %1 at byte %2.</source>
-        <translation>Das verstößt bei Byte %2 gegen die Regeln (%1).</translation>
+        <source>Schema fingerprint: %1.</source>
+        <translation>Schema-Fingerabdruck: %1.</translation>
     </message>
     <message>
-        <source>After the end of %1, at byte %2, something else follows.</source>
-        <translation>Nach dem Ende (%1) folgt bei Byte %2 noch etwas anderes.</translation>
+        <source>Declared signature algorithm: %1.</source>
+        <translation>Angegebener Signaturalgorithmus: %1.</translation>
     </message>
     <message>
-        <source>As %1 this is nested deeper than %2 levels, at byte %3.</source>
-        <translation>Als %1 gelesen, ist das bei Byte %3 tiefer als %2 Ebenen verschachtelt.</translation>
+        <source>No signature.</source>
+        <translation>Keine Signatur.</translation>
     </message>
     <message>
-        <source>There are %1 decoders already, and no more can be put on top.</source>
-        <translation>Es sind schon %1 Decoder, und mehr lassen sich nicht daraufsetzen.</translation>
+        <source>Signature size: %1 B.</source>
+        <translation>Signaturgröße: %1 B.</translation>
     </message>
     <message>
-        <source>All layers together would be larger than %1.</source>
-        <translation>Alle Schichten zusammen wären größer als %1.</translation>
+        <source>“+” was decoded as a space.</source>
+        <translation>„+“ wurde als Leerzeichen dekodiert.</translation>
     </message>
     <message>
-        <source>This was compressed with a dictionary that is not in the data.</source>
-        <translation>Das wurde mit einem Wörterbuch komprimiert, das nicht in den Daten steht.</translation>
+        <source>Framed format.</source>
+        <translation>Frame-Format.</translation>
     </message>
     <message>
-        <source>%1 cannot be read without a schema.</source>
-        <translation>%1 lässt sich ohne Schema nicht lesen.</translation>
+        <source>The signature was not verified. The header and claims are shown as received.</source>
+        <translation>Die Signatur wurde nicht geprüft. Header und Claims werden wie empfangen angezeigt.</translation>
     </message>
     <message>
-        <source>The schema is not one, or names what it does not define, at its byte %1.</source>
-        <translation>Das Schema ist keines, oder es nennt etwas, das es nicht definiert (bei seinem Byte %1).</translation>
+        <source>Field numbers and wire types are exact. Without a schema, strings and nested messages are guessed.</source>
+        <translation>Feldnummern und Wire-Typen sind exakt. Zeichenketten und verschachtelte Nachrichten werden ohne Schema geraten.</translation>
     </message>
     <message>
-        <source>The data were written with another schema than the one chosen.</source>
-        <translation>Die Daten wurden mit einem anderen Schema geschrieben als dem gewählten.</translation>
+        <source>Showing the bytes after the header. To read them, decode with a schema file.</source>
+        <translation>Angezeigt werden die Bytes nach dem Header. Dekodieren Sie sie mit einer Schemadatei, um sie zu lesen.</translation>
     </message>
     <message>
-        <source>What you typed is not JSON (byte %2 of it), so it cannot be written as %1.</source>
-        <translation>Was Sie geschrieben haben, ist kein JSON (bei Byte %2) und lässt sich darum nicht als %1 schreiben.</translation>
+        <source>URL encoding</source>
+        <translation>URL-Kodierung</translation>
     </message>
     <message>
-        <source>The value at byte %2 of what you typed cannot be written as %1.</source>
-        <translation>In dem, was Sie geschrieben haben, lässt sich der Wert bei Byte %2 nicht als %1 schreiben.</translation>
+        <source>XML (formatted)</source>
+        <translation>XML (formatiert)</translation>
     </message>
     <message>
-        <source>What was decoded from %1 cannot be put back.</source>
-        <translation>Was aus %1 dekodiert wurde, lässt sich nicht zurückverwandeln.</translation>
+        <source>JSON string</source>
+        <translation>JSON-String</translation>
     </message>
     <message>
-        <source>What you typed cannot be written as %1 (byte %2 of it).</source>
-        <translation>Was Sie geschrieben haben, lässt sich nicht als %1 schreiben (bei Byte %2).</translation>
+        <source>Read-only: the %1 data was only partly decoded.</source>
+        <translation>Schreibgeschützt: Die Daten (%1) wurden nur teilweise dekodiert.</translation>
+    </message>
+    <message>
+        <source>Read-only: %1 cannot be re-encoded exactly. Remove the decoder to edit.</source>
+        <translation>Schreibgeschützt: %1 lässt sich nicht exakt neu kodieren. Entfernen Sie zum Bearbeiten den Decoder.</translation>
+    </message>
+    <message>
+        <source>The compressed bytes (%1) will differ. Apart from your changes, the content stays the same.</source>
+        <translation>Die komprimierten Bytes (%1) werden abweichen. Der Inhalt bleibt bis auf Ihre Änderungen gleich.</translation>
+    </message>
+    <message>
+        <source>The data is not in %1 format.</source>
+        <translation>Die Daten liegen nicht im Format %1 vor.</translation>
+    </message>
+    <message>
+        <source>The %1 data is truncated at byte %2.</source>
+        <translation>Die Daten (%1) brechen bei Byte %2 ab.</translation>
+    </message>
+    <message>
+        <source>Invalid %1 data: unexpected character at byte %2.</source>
+        <translation>Ungültige Daten (%1): unerwartetes Zeichen bei Byte %2.</translation>
+    </message>
+    <message>
+        <source>Corrupt %1 data: checksum or length mismatch at byte %2.</source>
+        <translation>Beschädigte Daten (%1): Prüfsumme oder Länge bei Byte %2 stimmt nicht.</translation>
+    </message>
+    <message>
+        <source>Malformed %1 data at byte %2.</source>
+        <translation>Fehlerhafte Daten (%1) bei Byte %2.</translation>
+    </message>
+    <message>
+        <source>Unexpected bytes after the end of the %1 data, at byte %2.</source>
+        <translation>Unerwartete Bytes nach dem Ende der Daten (%1), bei Byte %2.</translation>
+    </message>
+    <message>
+        <source>The %1 data is nested more than %2 levels deep at byte %3.</source>
+        <translation>Die Daten (%1) sind bei Byte %3 tiefer als %2 Ebenen verschachtelt.</translation>
+    </message>
+    <message>
+        <source>The limit of %1 decoders has been reached.</source>
+        <translation>Das Limit von %1 Decodern ist erreicht.</translation>
+    </message>
+    <message>
+        <source>The decoded layers would exceed %1 in total.</source>
+        <translation>Die dekodierten Ebenen würden zusammen %1 überschreiten.</translation>
+    </message>
+    <message>
+        <source>The data was compressed with an external dictionary.</source>
+        <translation>Die Daten wurden mit einem externen Wörterbuch komprimiert.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be decoded without a schema.</source>
+        <translation>%1 lässt sich ohne Schema nicht dekodieren.</translation>
+    </message>
+    <message>
+        <source>The schema is invalid or uses an undefined name at byte %1.</source>
+        <translation>Das Schema ist bei Byte %1 ungültig oder verwendet einen undefinierten Namen.</translation>
+    </message>
+    <message>
+        <source>The data was not written with the selected schema.</source>
+        <translation>Die Daten wurden nicht mit dem gewählten Schema geschrieben.</translation>
+    </message>
+    <message>
+        <source>Cannot encode as %1: invalid JSON at byte %2 of the edited text.</source>
+        <translation>Kodieren als %1 nicht möglich: ungültiges JSON bei Byte %2 des bearbeiteten Texts.</translation>
+    </message>
+    <message>
+        <source>Cannot encode as %1: unsupported value at byte %2 of the edited text.</source>
+        <translation>Kodieren als %1 nicht möglich: nicht unterstützter Wert bei Byte %2 des bearbeiteten Texts.</translation>
+    </message>
+    <message>
+        <source>Data decoded from %1 cannot be re-encoded.</source>
+        <translation>Aus %1 dekodierte Daten lassen sich nicht neu kodieren.</translation>
+    </message>
+    <message>
+        <source>Cannot encode as %1: error at byte %2 of the edited text.</source>
+        <translation>Kodieren als %1 nicht möglich: Fehler bei Byte %2 des bearbeiteten Texts.</translation>
     </message>
 </context>
 <context>
     <name>depthtexts</name>
-    <message numerus="yes">
-        <source>%n others</source>
-        <comment>queues or groups that are not drawn each for itself</comment>
-        <translation>
-            <numerusform>%n andere</numerusform>
-            <numerusform>%n andere</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>no samples</source>
-        <translation>keine Messwerte</translation>
-    </message>
     <message>
         <source>%1 to %2</source>
         <comment>the least and the most of a stretch of time</comment>
@@ -1265,50 +1262,51 @@
         <source>%n d</source>
         <comment>days</comment>
         <translation>
-            <numerusform>%n d</numerusform>
-            <numerusform>%n d</numerusform>
+            <numerusform>%n Tag</numerusform>
+            <numerusform>%n Tagen</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>dlo</name>
-    <message>
-        <source>Send them &amp;somewhere else than where each came from</source>
-        <translation>An eine andere &amp;Stelle senden als die, von der jeder kam</translation>
+    <message numerus="yes">
+        <source>%Ln other(s)</source>
+        <comment>queues or groups that are not drawn each for itself</comment>
+        <translation>
+            <numerusform>%Ln weitere</numerusform>
+            <numerusform>%Ln weitere</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Remo&amp;ve each dead letter after its message was accepted</source>
-        <translation>Jeden Dead Letter ent&amp;fernen, sobald seine Nachricht angenommen ist</translation>
+        <source>no data</source>
+        <translation>keine Daten</translation>
     </message>
 </context>
 <context>
     <name>dlo::AcknowledgeDialog</name>
     <message>
-        <source>Acknowledge</source>
-        <translation>Quittieren</translation>
+        <source>&amp;Acknowledge</source>
+        <translation>&amp;Bestätigen</translation>
+    </message>
+    <message>
+        <source>Acknowledge alert</source>
+        <translation>Alarm bestätigen</translation>
     </message>
     <message numerus="yes">
-        <source>%1, and %n other alert(s)</source>
+        <source>%1 and %Ln other alert(s)</source>
         <translation>
-            <numerusform>%1 und %n weiterer Alarm</numerusform>
-            <numerusform>%1 und %n weitere Alarme</numerusform>
+            <numerusform>%1 und %Ln weiterer Alarm</numerusform>
+            <numerusform>%1 und %Ln weitere Alarme</numerusform>
         </translation>
     </message>
     <message>
-        <source>What is known, and who sees to it</source>
+        <source>What is known and who is handling it</source>
         <translation>Was bekannt ist und wer sich darum kümmert</translation>
     </message>
     <message>
-        <source>&amp;Note (may be empty)</source>
-        <translation>&amp;Notiz (darf leer sein)</translation>
+        <source>&amp;Note (optional)</source>
+        <translation>&amp;Notiz (optional)</translation>
     </message>
     <message>
-        <source>It is kept with the alert under your name, and not told again while it lasts.</source>
-        <translation>Sie wird unter Ihrem Namen beim Alarm aufbewahrt, und er wird nicht wieder gemeldet, solange er andauert.</translation>
-    </message>
-    <message>
-        <source>&amp;Acknowledge</source>
-        <translation>&amp;Quittieren</translation>
+        <source>The note is saved with the alert under your name. This alert will not notify you again while it is firing.</source>
+        <translation>Die Notiz wird unter Ihrem Namen beim Alarm gespeichert. Solange er aktiv ist, werden Sie nicht erneut benachrichtigt.</translation>
     </message>
 </context>
 <context>
@@ -1322,16 +1320,8 @@
         <translation>Methode</translation>
     </message>
     <message>
-        <source>Address</source>
-        <translation>Adresse</translation>
-    </message>
-    <message>
         <source>Status</source>
         <translation>Status</translation>
-    </message>
-    <message>
-        <source>Took (ms)</source>
-        <translation>Dauer (ms)</translation>
     </message>
     <message>
         <source>Sent (bytes)</source>
@@ -1342,8 +1332,16 @@
         <translation>Empfangen (Bytes)</translation>
     </message>
     <message>
-        <source>Times</source>
+        <source>URL</source>
+        <translation>URL</translation>
+    </message>
+    <message>
+        <source>Count</source>
         <translation>Anzahl</translation>
+    </message>
+    <message>
+        <source>Duration (ms)</source>
+        <translation>Dauer (ms)</translation>
     </message>
 </context>
 <context>
@@ -1357,43 +1355,43 @@
         <translation>Kopieren</translation>
     </message>
     <message>
-        <source>Forget what was sent and answered so far</source>
-        <translation>Vergessen, was bisher gesendet und geantwortet wurde</translation>
+        <source>Clear the activity log</source>
+        <translation>Aktivitätsprotokoll leeren</translation>
     </message>
     <message>
-        <source>Copy the selected exchange as text</source>
-        <translation>Den gewählten Austausch als Text kopieren</translation>
+        <source>Copy the selected request and response as text</source>
+        <translation>Ausgewählte Anfrage und Antwort als Text kopieren</translation>
     </message>
     <message>
-        <source>Requests and answers</source>
+        <source>Requests and responses</source>
         <translation>Anfragen und Antworten</translation>
     </message>
     <message>
-        <source>What was sent and what was answered</source>
-        <translation>Was gesendet und was geantwortet wurde</translation>
+        <source>Request and response details</source>
+        <translation>Details zu Anfrage und Antwort</translation>
     </message>
     <message>
-        <source>Select a line to see what was sent and what was answered.</source>
-        <translation>Eine Zeile auswählen, um zu sehen, was gesendet und was geantwortet wurde.</translation>
+        <source>Select a row to see its request and response.</source>
+        <translation>Wählen Sie eine Zeile, um Anfrage und Antwort zu sehen.</translation>
     </message>
     <message>
-        <source>Nothing was sent yet. Each request and its answer will be listed here.</source>
-        <translation>Noch wurde nichts gesendet. Jede Anfrage und ihre Antwort wird hier aufgelistet.</translation>
+        <source>No requests yet.</source>
+        <translation>Noch keine Anfragen.</translation>
     </message>
     <message>
-        <source>Requests and answers are listed here once a connection is open.</source>
-        <translation>Anfragen und Antworten werden hier aufgelistet, sobald eine Verbindung offen ist.</translation>
+        <source>Open a connection to see its requests and responses.</source>
+        <translation>Öffnen Sie eine Verbindung, um Anfragen und Antworten zu sehen.</translation>
     </message>
     <message>
-        <source>… (%1 in all)</source>
+        <source>… (%1 total)</source>
         <translation>… (insgesamt %1)</translation>
     </message>
     <message>
-        <source>Sent:</source>
-        <translation>Gesendet:</translation>
+        <source>Request:</source>
+        <translation>Anfrage:</translation>
     </message>
     <message>
-        <source>Answered %1:</source>
+        <source>Response %1:</source>
         <translation>Antwort %1:</translation>
     </message>
 </context>
@@ -1404,132 +1402,16 @@
         <translation>Queue</translation>
     </message>
     <message>
-        <source>each queue</source>
-        <translation>jede Queue</translation>
-    </message>
-    <message>
-        <source>Group</source>
-        <translation>Gruppe</translation>
-    </message>
-    <message>
-        <source>the whole queue</source>
-        <translation>die ganze Queue</translation>
-    </message>
-    <message>
-        <source>Limit</source>
-        <translation>Grenze</translation>
-    </message>
-    <message>
         <source>Age</source>
         <translation>Alter</translation>
     </message>
     <message>
-        <source>&amp;Ends at or below</source>
-        <translation>&amp;Endet bei höchstens</translation>
-    </message>
-    <message>
-        <source>Ends at or below</source>
-        <translation>Endet bei höchstens</translation>
-    </message>
-    <message>
-        <source>For so long</source>
-        <translation>So lange</translation>
-    </message>
-    <message>
-        <source>Not again for</source>
-        <translation>Nicht wieder binnen</translation>
-    </message>
-    <message>
         <source>&amp;Quiet hours</source>
-        <translation>R&amp;uhezeit</translation>
-    </message>
-    <message>
-        <source>Show a &amp;message of the desktop</source>
-        <translation>Eine Mel&amp;dung auf dem Desktop zeigen</translation>
-    </message>
-    <message>
-        <source>Start a &amp;program</source>
-        <translation>Ein Pr&amp;ogramm starten</translation>
-    </message>
-    <message>
-        <source>Tell a &amp;webhook</source>
-        <translation>Einen Web&amp;hook benachrichtigen</translation>
-    </message>
-    <message>
-        <source>&amp;Name</source>
-        <translation>&amp;Name</translation>
-    </message>
-    <message>
-        <source>there are more dead letters than</source>
-        <translation>mehr Dead Letters da sind als</translation>
-    </message>
-    <message>
-        <source>more arrive in a minute than</source>
-        <translation>in einer Minute mehr ankommen als</translation>
-    </message>
-    <message>
-        <source>an error is new</source>
-        <translation>ein Fehler neu ist</translation>
-    </message>
-    <message>
-        <source>one lies there for longer than</source>
-        <translation>einer dort länger liegt als</translation>
-    </message>
-    <message>
-        <source>one dies again that was sent back from here</source>
-        <translation>einer wieder scheitert, der von hier zurückgesendet wurde</translation>
-    </message>
-    <message>
-        <source>Alert me &amp;when</source>
-        <translation>Mich alarmieren, &amp;wenn</translation>
-    </message>
-    <message>
-        <source>&amp;Limit</source>
-        <translation>&amp;Grenze</translation>
-    </message>
-    <message>
-        <source>Otherwise it ends at 80 % of the limit, so that a figure that goes up and down at the limit is one alert</source>
-        <translation>Sonst endet er bei 80 % der Grenze, damit ein Wert, der an der Grenze auf und ab geht, ein einziger Alarm ist</translation>
+        <translation>Ru&amp;hezeit</translation>
     </message>
     <message>
         <source>&amp;Connection</source>
         <translation>&amp;Verbindung</translation>
-    </message>
-    <message>
-        <source>Q&amp;ueue</source>
-        <translation>&amp;Queue</translation>
-    </message>
-    <message>
-        <source>&amp;Group</source>
-        <translation>Gru&amp;ppe</translation>
-    </message>
-    <message>
-        <source>It is raised when it was so for that long; what nobody saw does not count</source>
-        <translation>Er wird ausgelöst, wenn es so lange so war; was niemand gesehen hat, zählt nicht</translation>
-    </message>
-    <message>
-        <source>Fo&amp;r at least</source>
-        <translation>&amp;Mindestens</translation>
-    </message>
-    <message>
-        <source>For the same queue, after an alert of this rule ended</source>
-        <translation>Für dieselbe Queue, nachdem ein Alarm dieser Regel geendet hat</translation>
-    </message>
-    <message>
-        <source>Not &amp;again for</source>
-        <translation>Nicht wiede&amp;r binnen</translation>
-    </message>
-    <message>
-        <source>An alert is listed then, and told when they are over if it still lasts</source>
-        <translation>Ein Alarm wird dann aufgelistet und danach gemeldet, wenn er noch andauert</translation>
-    </message>
-    <message>
-        <source>Quiet from</source>
-        <translation>Ruhe von</translation>
-    </message>
-    <message>
-        <source>Quiet until</source>
-        <translation>Ruhe bis</translation>
     </message>
     <message>
         <source>to</source>
@@ -1537,47 +1419,163 @@
         <translation>bis</translation>
     </message>
     <message>
-        <source>Then</source>
-        <translation>Dann</translation>
+        <source>Any queue</source>
+        <translation>Beliebige Queue</translation>
     </message>
     <message>
-        <source>Progra&amp;m</source>
-        <translation>Progr&amp;amm</translation>
+        <source>Consumer group</source>
+        <translation>Consumer-Gruppe</translation>
     </message>
     <message>
-        <source>One argument on each line, for example queue={queue}</source>
-        <translation>Ein Argument je Zeile, zum Beispiel queue={queue}</translation>
+        <source>Entire queue</source>
+        <translation>Gesamte Queue</translation>
     </message>
     <message>
-        <source>Replaced are {queue}, {group}, {connection}, {rule}, {value} and {limit}. There is no shell: each line is one argument as it stands.</source>
-        <translation>Ersetzt werden {queue}, {group}, {connection}, {rule}, {value} und {limit}. Es gibt keine Shell: Jede Zeile ist ein Argument, wie sie dasteht.</translation>
+        <source>Threshold</source>
+        <translation>Schwellenwert</translation>
     </message>
     <message>
-        <source>Arg&amp;uments</source>
-        <translation>Argumen&amp;te</translation>
+        <source>Recover&amp;y threshold</source>
+        <translation>B&amp;ehoben bei höchstens</translation>
     </message>
     <message>
-        <source>A&amp;ddress</source>
-        <translation>Adre&amp;sse</translation>
+        <source>Recovery threshold</source>
+        <translation>Behoben bei höchstens</translation>
     </message>
     <message>
-        <source>Every connection</source>
-        <translation>Jede Verbindung</translation>
+        <source>For at least</source>
+        <translation>Mindestdauer</translation>
     </message>
     <message>
-        <source>(a connection that was removed)</source>
-        <translation>(eine Verbindung, die entfernt wurde)</translation>
+        <source>Cooldown</source>
+        <translation>Sperrzeit</translation>
     </message>
     <message>
-        <source>Where reading is audited or counts as a delivery, this is only seen when you read the list.</source>
-        <translation>Wo das Lesen protokolliert wird oder als Zustellung zählt, fällt das nur auf, wenn Sie die Liste lesen.</translation>
+        <source>Des&amp;ktop notification</source>
+        <translation>Des&amp;ktop-Benachrichtigung</translation>
+    </message>
+    <message>
+        <source>&amp;Run a program</source>
+        <translation>Programm a&amp;usführen</translation>
+    </message>
+    <message>
+        <source>Call a &amp;webhook</source>
+        <translation>&amp;Webhook aufrufen</translation>
+    </message>
+    <message>
+        <source>Na&amp;me</source>
+        <translation>Na&amp;me</translation>
+    </message>
+    <message>
+        <source>DLQ depth exceeds threshold</source>
+        <translation>DLQ-Tiefe über Schwellenwert</translation>
+    </message>
+    <message>
+        <source>Arrivals per minute exceed threshold</source>
+        <translation>Zugänge pro Minute über Schwellenwert</translation>
+    </message>
+    <message>
+        <source>New failure cause appears</source>
+        <translation>Neue Fehlerursache tritt auf</translation>
+    </message>
+    <message>
+        <source>Age of oldest message exceeds threshold</source>
+        <translation>Alter der ältesten Nachricht über Schwellenwert</translation>
+    </message>
+    <message>
+        <source>Message redriven from here fails again</source>
+        <translation>Nachricht schlägt nach Redrive von hier erneut fehl</translation>
+    </message>
+    <message>
+        <source>Con&amp;dition</source>
+        <translation>&amp;Bedingung</translation>
+    </message>
+    <message>
+        <source>T&amp;hreshold</source>
+        <translation>S&amp;chwellenwert</translation>
+    </message>
+    <message>
+        <source>By default, an alert recovers at 80% of the threshold, so a value that fluctuates around the threshold raises only one alert</source>
+        <translation>Standardmäßig gilt ein Alarm bei 80 % des Schwellenwerts als behoben, damit ein schwankender Wert nur einen Alarm auslöst</translation>
+    </message>
+    <message>
+        <source>Qu&amp;eue</source>
+        <translation>&amp;Queue</translation>
+    </message>
+    <message>
+        <source>Consumer &amp;group</source>
+        <translation>Consumer-&amp;Gruppe</translation>
+    </message>
+    <message>
+        <source>How long the condition must hold before the alert fires. Unmonitored time does not count.</source>
+        <translation>So lange muss die Bedingung gelten, bis der Alarm auslöst. Zeit ohne Überwachung zählt nicht.</translation>
+    </message>
+    <message>
+        <source>&amp;For at least</source>
+        <translation>Min&amp;destdauer</translation>
+    </message>
+    <message>
+        <source>How long after recovery this rule stays silent for the same queue</source>
+        <translation>So lange bleibt diese Regel nach einem behobenen Alarm für dieselbe Queue stumm</translation>
+    </message>
+    <message>
+        <source>Coo&amp;ldown</source>
+        <translation>Sperr&amp;zeit</translation>
+    </message>
+    <message>
+        <source>During quiet hours, alerts are only listed. Those still firing afterwards notify you then.</source>
+        <translation>In der Ruhezeit werden Alarme nur aufgelistet. Sind sie danach noch aktiv, folgt die Benachrichtigung.</translation>
+    </message>
+    <message>
+        <source>Start of quiet hours</source>
+        <translation>Beginn der Ruhezeit</translation>
+    </message>
+    <message>
+        <source>End of quiet hours</source>
+        <translation>Ende der Ruhezeit</translation>
+    </message>
+    <message>
+        <source>Actions</source>
+        <translation>Aktionen</translation>
+    </message>
+    <message>
+        <source>&amp;Program</source>
+        <translation>&amp;Programm</translation>
+    </message>
+    <message>
+        <source>One argument per line, for example queue={queue}</source>
+        <translation>Ein Argument pro Zeile, z. B. queue={queue}</translation>
+    </message>
+    <message>
+        <source>Placeholders: {queue}, {group}, {connection}, {rule}, {value} and {limit}. No shell is used: each line is passed literally as one argument.</source>
+        <translation>Platzhalter: {queue}, {group}, {connection}, {rule}, {value} und {limit}. Es wird keine Shell verwendet: Jede Zeile wird wörtlich als ein Argument übergeben.</translation>
+    </message>
+    <message>
+        <source>&amp;Arguments</source>
+        <translation>&amp;Argumente</translation>
+    </message>
+    <message>
+        <source>&amp;URL</source>
+        <translation>UR&amp;L</translation>
+    </message>
+    <message>
+        <source>All connections</source>
+        <translation>Alle Verbindungen</translation>
+    </message>
+    <message>
+        <source>(removed connection)</source>
+        <translation>(entfernte Verbindung)</translation>
+    </message>
+    <message>
+        <source>If reading is audited or counts as a delivery, this is detected only when you load the messages.</source>
+        <translation>Wird das Lesen protokolliert oder als Zustellung gezählt, wird dies erst erkannt, wenn Sie die Nachrichten laden.</translation>
     </message>
 </context>
 <context>
     <name>dlo::AlertRulesDialog</name>
     <message>
         <source>&amp;New rule</source>
-        <translation>Neue Rege&amp;l</translation>
+        <translation>&amp;Neue Regel</translation>
     </message>
     <message>
         <source>Remo&amp;ve</source>
@@ -1585,63 +1583,63 @@
     </message>
     <message>
         <source>Add &amp;suggested rules</source>
-        <translation>Vorges&amp;chlagene Regeln hinzufügen</translation>
-    </message>
-    <message>
-        <source>Start in the tray at log&amp;in</source>
-        <translation>Be&amp;im Anmelden im Infobereich starten</translation>
-    </message>
-    <message>
-        <source>&amp;Try it</source>
-        <translation>Auspro&amp;bieren</translation>
+        <translation>V&amp;orgeschlagene Regeln hinzufügen</translation>
     </message>
     <message>
         <source>Alert rules</source>
         <translation>Alarmregeln</translation>
     </message>
     <message>
-        <source>There is no rule yet, so nobody is alerted. Begin a new one, or add those that are suggested: more than 100 dead letters in a queue for two minutes, an error that is new, and a letter that dies again after it was sent back.</source>
-        <translation>Noch gibt es keine Regel, darum wird niemand alarmiert. Beginnen Sie eine neue, oder fügen Sie die vorgeschlagenen hinzu: mehr als 100 Dead Letters in einer Queue zwei Minuten lang, ein neuer Fehler und ein Dead Letter, der wieder scheitert, nachdem er zurückgesendet wurde.</translation>
+        <source>Start in the system tray at log&amp;in</source>
+        <translation>Bei der Anmeldung im &amp;Infobereich starten</translation>
     </message>
     <message>
-        <source>Shows a message, starts the program and tells the webhook as the rule says, marked as a test</source>
-        <translation>Zeigt eine Meldung, startet das Programm und benachrichtigt den Webhook, wie es die Regel sagt, als Probe gekennzeichnet</translation>
+        <source>&amp;Test rule</source>
+        <translation>Regel &amp;testen</translation>
     </message>
     <message>
-        <source>Then the connections that a rule names are watched without a window</source>
-        <translation>Dann werden die Verbindungen, die eine Regel nennt, ohne Fenster überwacht</translation>
+        <source>No rules yet, so no alerts will fire. Create a rule or add the suggested ones: more than 100 dead letters in a queue for two minutes, a new failure cause, and a redriven message that fails again.</source>
+        <translation>Noch keine Regeln, daher keine Alarme. Legen Sie eine Regel an oder fügen Sie die vorgeschlagenen hinzu: zwei Minuten lang mehr als 100 Dead Letters in einer Queue, eine neue Fehlerursache und eine nach dem Redrive erneut fehlgeschlagene Nachricht.</translation>
     </message>
     <message>
-        <source>Not on this system: add the program to what starts at login in the system&apos;s settings, with the option --tray.</source>
-        <translation>Nicht auf diesem System: Fügen Sie das Programm in den Systemeinstellungen mit der Option --tray dem hinzu, was beim Anmelden startet.</translation>
+        <source>Trigger the rule&apos;s notification, program and webhook, marked as a test</source>
+        <translation>Benachrichtigung, Programm und Webhook der Regel auslösen, als Test gekennzeichnet</translation>
     </message>
     <message>
-        <source>(no name)</source>
-        <translation>(kein Name)</translation>
+        <source>Monitor the connections named in rules without opening a window</source>
+        <translation>In Regeln genannte Verbindungen ohne Fenster überwachen</translation>
     </message>
     <message>
-        <source>A rule marked with ⚠ cannot be used as it is</source>
-        <translation>Eine mit ⚠ gekennzeichnete Regel lässt sich so nicht benutzen</translation>
+        <source>Not available on this system. Add Dead Letter Office with the --tray option to the login items in the system settings.</source>
+        <translation>Auf diesem System nicht verfügbar. Fügen Sie Dead Letter Office in den Systemeinstellungen mit der Option --tray zum Autostart hinzu.</translation>
     </message>
     <message>
-        <source>Nobody is told by this rule; its alerts are listed only.</source>
-        <translation>Diese Regel benachrichtigt niemanden; ihre Alarme werden nur aufgelistet.</translation>
+        <source>(unnamed)</source>
+        <translation>(unbenannt)</translation>
     </message>
     <message>
-        <source>Told as a test.</source>
-        <translation>Zur Probe gemeldet.</translation>
+        <source>Correct the rules marked ⚠ before saving</source>
+        <translation>Korrigieren Sie vor dem Speichern die mit ⚠ markierten Regeln</translation>
     </message>
     <message>
-        <source>Told as a test, and it went well.</source>
-        <translation>Zur Probe gemeldet, und alles ging gut.</translation>
+        <source>This rule has no actions. Its alerts are only listed.</source>
+        <translation>Diese Regel hat keine Aktionen. Ihre Alarme werden nur aufgelistet.</translation>
     </message>
     <message>
-        <source>What starts at login was not changed: %1</source>
-        <translation>Was beim Anmelden startet, wurde nicht geändert: %1</translation>
+        <source>Test alert triggered.</source>
+        <translation>Testalarm ausgelöst.</translation>
     </message>
     <message>
-        <source>Look after the permissions of %1.</source>
-        <translation>Prüfen Sie die Rechte von %1.</translation>
+        <source>Test succeeded.</source>
+        <translation>Test erfolgreich.</translation>
+    </message>
+    <message>
+        <source>Could not change the autostart setting: %1</source>
+        <translation>Der Autostart konnte nicht geändert werden: %1</translation>
+    </message>
+    <message>
+        <source>Check the permissions of %1.</source>
+        <translation>Prüfen Sie die Berechtigungen von %1.</translation>
     </message>
 </context>
 <context>
@@ -1651,47 +1649,43 @@
         <translation>Dead Letters: %1</translation>
     </message>
     <message>
-        <source>Nothing is known yet.</source>
-        <translation>Noch ist nichts bekannt.</translation>
-    </message>
-    <message>
         <source>%1 – %2</source>
         <comment>rule and queue, what was seen</comment>
         <translation>%1 – %2</translation>
     </message>
+    <message>
+        <source>No data yet.</source>
+        <translation>Noch keine Daten.</translation>
+    </message>
     <message numerus="yes">
-        <source>and %n other alert(s)</source>
+        <source>and %Ln more alert(s)</source>
         <translation>
-            <numerusform>und %n weiterer Alarm</numerusform>
-            <numerusform>und %n weitere Alarme</numerusform>
+            <numerusform>und %Ln weiterer Alarm</numerusform>
+            <numerusform>und %Ln weitere Alarme</numerusform>
         </translation>
     </message>
     <message>
-        <source>Not watched: %1</source>
+        <source>Not monitored: %1</source>
         <comment>names of connections</comment>
         <translation>Nicht überwacht: %1</translation>
     </message>
     <message numerus="yes">
-        <source>%n alert(s)</source>
+        <source>%Ln alert(s)</source>
         <translation>
-            <numerusform>%n Alarm</numerusform>
-            <numerusform>%n Alarme</numerusform>
+            <numerusform>%Ln Alarm</numerusform>
+            <numerusform>%Ln Alarme</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>dlo::AlertsFlow</name>
     <message>
-        <source>Select a queue or a group in the tree first.</source>
-        <translation>Wählen Sie zuerst eine Queue oder Gruppe im Baum aus.</translation>
+        <source>Select a queue or consumer group first.</source>
+        <translation>Wählen Sie zuerst eine Queue oder Consumer-Gruppe.</translation>
     </message>
 </context>
 <context>
     <name>dlo::AlertsModel</name>
-    <message>
-        <source>When</source>
-        <translation>Wann</translation>
-    </message>
     <message>
         <source>Connection</source>
         <translation>Verbindung</translation>
@@ -1701,84 +1695,88 @@
         <translation>Queue</translation>
     </message>
     <message>
-        <source>What</source>
-        <translation>Was</translation>
-    </message>
-    <message>
         <source>Rule</source>
         <translation>Regel</translation>
     </message>
     <message>
         <source>State</source>
-        <translation>Zustand</translation>
+        <translation>Status</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Details</translation>
     </message>
 </context>
 <context>
     <name>dlo::AlertsPane</name>
     <message>
         <source>&amp;Acknowledge…</source>
-        <translation>&amp;Quittieren …</translation>
-    </message>
-    <message>
-        <source>Say that you have seen it, with a note (Enter)</source>
-        <translation>Sagen, dass Sie ihn gesehen haben, mit einer Notiz (Eingabe)</translation>
-    </message>
-    <message>
-        <source>Show &amp;letters</source>
-        <translation>Dead &amp;Letters zeigen</translation>
-    </message>
-    <message>
-        <source>Show the dead letters of this queue</source>
-        <translation>Die Dead Letters dieser Queue zeigen</translation>
+        <translation>Be&amp;stätigen…</translation>
     </message>
     <message>
         <source>Show in &amp;chart</source>
-        <translation>Im &amp;Diagramm zeigen</translation>
-    </message>
-    <message>
-        <source>Show how the depth of this queue went</source>
-        <translation>Zeigen, wie die Anzahl in dieser Queue verlaufen ist</translation>
-    </message>
-    <message>
-        <source>Alert &amp;rules…</source>
-        <translation>Alarm&amp;regeln …</translation>
-    </message>
-    <message>
-        <source>Say when you want to be alerted, and how</source>
-        <translation>Sagen, wann und wie Sie alarmiert werden wollen</translation>
+        <translation>Im Dia&amp;gramm anzeigen</translation>
     </message>
     <message>
         <source>Alerts</source>
         <translation>Alarme</translation>
     </message>
     <message>
-        <source>No alert so far. When a queue grows too deep, dies of a new error, or something dies again that you sent back, it is listed here. A rule says when that is.</source>
-        <translation>Bisher kein Alarm. Wird eine Queue zu voll, scheitert in ihr etwas an einem neuen Fehler, oder scheitert etwas wieder, das Sie zurückgesendet haben, wird es hier aufgelistet. Eine Regel sagt, wann das so ist.</translation>
+        <source>Acknowledge with an optional note (Enter)</source>
+        <translation>Mit optionaler Notiz bestätigen (Eingabe)</translation>
+    </message>
+    <message>
+        <source>Show messa&amp;ges</source>
+        <translation>Nachr&amp;ichten anzeigen</translation>
+    </message>
+    <message>
+        <source>Show this queue&apos;s dead letters</source>
+        <translation>Dead Letters dieser Queue anzeigen</translation>
+    </message>
+    <message>
+        <source>Show this queue&apos;s DLQ depth over time</source>
+        <translation>Verlauf der DLQ-Tiefe dieser Queue anzeigen</translation>
+    </message>
+    <message>
+        <source>Alert r&amp;ules…</source>
+        <translation>A&amp;larmregeln…</translation>
+    </message>
+    <message>
+        <source>Configure alert conditions and actions</source>
+        <translation>Bedingungen und Aktionen für Alarme festlegen</translation>
+    </message>
+    <message>
+        <source>No alerts. Rules can alert you to a high DLQ depth, a new failure cause or a redriven message that fails again.</source>
+        <translation>Keine Alarme. Regeln können eine hohe DLQ-Tiefe, eine neue Fehlerursache oder eine nach dem Redrive erneut fehlgeschlagene Nachricht melden.</translation>
     </message>
 </context>
 <context>
     <name>dlo::Application</name>
     <message>
         <source>Practice</source>
-        <translation>Üben</translation>
+        <translation>Übungsmodus</translation>
     </message>
 </context>
 <context>
     <name>dlo::AutoRefreshFlow</name>
     <message>
         <source>No connection is open.</source>
-        <translation>Es ist keine Verbindung geöffnet.</translation>
+        <translation>Keine Verbindung geöffnet.</translation>
     </message>
     <message>
-        <source>At this broker each reading counts as a delivery of every message.</source>
-        <translation>Bei diesem Broker zählt jedes Lesen als Zustellung jeder Nachricht.</translation>
+        <source>On this broker, each refresh counts as a delivery of every message.</source>
+        <translation>Bei diesem Broker zählt jedes Aktualisieren als Zustellung jeder Nachricht.</translation>
     </message>
 </context>
 <context>
     <name>dlo::Banner</name>
     <message>
-        <source>Close this message</source>
-        <translation>Diese Meldung schließen</translation>
+        <source>Dismiss</source>
+        <translation>Ausblenden</translation>
     </message>
 </context>
 <context>
@@ -1792,10 +1790,6 @@
         <translation>Profil</translation>
     </message>
     <message>
-        <source>A profile of the config and credentials files of the AWS tools on this computer</source>
-        <translation>Ein Profil der Dateien config und credentials der AWS-Werkzeuge auf diesem Rechner</translation>
-    </message>
-    <message>
         <source>Re&amp;gion:</source>
         <translation>Re&amp;gion:</translation>
     </message>
@@ -1804,40 +1798,12 @@
         <translation>Pro&amp;fil:</translation>
     </message>
     <message>
-        <source>Se&amp;nd messages</source>
-        <translation>Nachrichten se&amp;nden</translation>
-    </message>
-    <message>
-        <source>Recei&amp;ve messages</source>
-        <translation>Nachrichten empfan&amp;gen</translation>
-    </message>
-    <message>
-        <source>Delete &amp;messages</source>
-        <translation>Nachrichten &amp;löschen</translation>
-    </message>
-    <message>
         <source>Purge &amp;queues</source>
-        <translation>&amp;Queues leeren</translation>
-    </message>
-    <message>
-        <source>Other paths and names</source>
-        <translation>Andere Pfade und Namen</translation>
-    </message>
-    <message>
-        <source>Other paths and names, one a line, for example route.purge = POST /queues/{queue}/purge</source>
-        <translation>Andere Pfade und Namen, einer je Zeile, zum Beispiel route.purge = POST /queues/{queue}/purge</translation>
-    </message>
-    <message>
-        <source>This is not the name of a region. It looks like eu-central-1.</source>
-        <translation>Das ist kein Name einer Region. Er sieht aus wie eu-central-1.</translation>
-    </message>
-    <message>
-        <source>“%1” is not a path or a name: write route.NAME = PATH or field.NAME = NAME.</source>
-        <translation>„%1“ ist weder Pfad noch Name: Schreiben Sie route.NAME = PFAD oder field.NAME = NAME.</translation>
+        <translation>Queues l&amp;eeren</translation>
     </message>
     <message>
         <source>Rebind to the account of the next login</source>
-        <translation>An das Konto der nächsten Anmeldung neu binden</translation>
+        <translation>An das Konto der nächsten Anmeldung binden</translation>
     </message>
     <message>
         <source>AWS account</source>
@@ -1853,7 +1819,7 @@
     </message>
     <message>
         <source>Only needed if queues cannot be listed</source>
-        <translation>Nur nötig, wenn Queues nicht aufgelistet werden können</translation>
+        <translation>Nur nötig, wenn Queues nicht auflistbar sind</translation>
     </message>
     <message>
         <source>Names, URLs or ARNs, separated by spaces or commas</source>
@@ -1864,267 +1830,305 @@
         <translation>&amp;Queues:</translation>
     </message>
     <message>
-        <source>Reading and redriving are documented. How the following works here is not: switch on only what you know to work.</source>
-        <translation>Lesen und Zurückbringen sind dokumentiert, das Folgende nicht: Schalten Sie nur ein, wovon Sie wissen, dass es funktioniert.</translation>
-    </message>
-    <message>
         <source>Queue IDs</source>
         <translation>Queue-IDs</translation>
     </message>
     <message>
-        <source>IDs of dead-letter queues and their source queues, separated by spaces or commas</source>
-        <translation>IDs von Dead-Letter-Queues und ihren Quell-Queues, durch Leerzeichen oder Kommas getrennt</translation>
-    </message>
-    <message>
         <source>Queue &amp;IDs:</source>
-        <translation>Queue-&amp;IDs:</translation>
+        <translation>&amp;Queue-IDs:</translation>
     </message>
     <message>
-        <source>Remembered at the first connection</source>
-        <translation>Wird bei der ersten Verbindung gespeichert</translation>
+        <source>A profile from this computer&apos;s AWS config and credentials files</source>
+        <translation>Ein Profil aus den AWS-Dateien „config“ und „credentials“ dieses Computers</translation>
+    </message>
+    <message>
+        <source>Reading and redrive are documented for this broker; the operations below are not. Enable only those that you know work.</source>
+        <translation>Lesen und Redrive sind für diesen Broker dokumentiert, die folgenden Operationen nicht. Aktivieren Sie nur, was nachweislich funktioniert.</translation>
+    </message>
+    <message>
+        <source>IDs of DLQs and their source queues, separated by spaces or commas</source>
+        <translation>IDs der DLQs und ihrer Quell-Queues, durch Leerzeichen oder Kommas getrennt</translation>
+    </message>
+    <message>
+        <source>Sen&amp;d messages</source>
+        <translation>Nachrichten sen&amp;den</translation>
+    </message>
+    <message>
+        <source>Receive &amp;messages</source>
+        <translation>Nachrichten emp&amp;fangen</translation>
+    </message>
+    <message>
+        <source>Delete messa&amp;ges</source>
+        <translation>Nachr&amp;ichten löschen</translation>
+    </message>
+    <message>
+        <source>Route and field overrides</source>
+        <translation>Abweichende Routen und Felder</translation>
+    </message>
+    <message>
+        <source>Route and field overrides, one per line, such as route.purge = POST /queues/{queue}/purge</source>
+        <translation>Abweichende Routen und Felder, eine Angabe pro Zeile, z. B. route.purge = POST /queues/{queue}/purge</translation>
+    </message>
+    <message>
+        <source>Saved on first connection</source>
+        <translation>Wird beim ersten Verbinden gespeichert</translation>
+    </message>
+    <message>
+        <source>Invalid region. Example: eu-central-1.</source>
+        <translation>Ungültige Region. Beispiel: eu-central-1.</translation>
+    </message>
+    <message>
+        <source>Invalid override “%1”. Use route.NAME = PATH or field.NAME = NAME.</source>
+        <translation>Ungültige Angabe „%1“. Verwenden Sie route.NAME = PFAD oder field.NAME = NAME.</translation>
     </message>
 </context>
 <context>
     <name>dlo::BrushBar</name>
     <message>
-        <source>Selected time</source>
-        <translation>Gewählter Zeitraum</translation>
-    </message>
-    <message>
         <source>Zoom in</source>
         <translation>Vergrößern</translation>
     </message>
     <message>
-        <source>Show only this time (Enter)</source>
-        <translation>Nur diesen Zeitraum zeigen (Eingabe)</translation>
+        <source>Selected time range</source>
+        <translation>Ausgewählter Zeitraum</translation>
     </message>
     <message>
-        <source>Show letters that failed then</source>
-        <translation>Damals gescheiterte Dead Letters zeigen</translation>
+        <source>Zoom to the selected time range (Enter)</source>
+        <translation>Auf den ausgewählten Zeitraum zoomen (Eingabetaste)</translation>
     </message>
     <message>
-        <source>Keep only the letters in the list that failed in this time</source>
-        <translation>Nur die Dead Letters in der Liste lassen, die in diesem Zeitraum gescheitert sind</translation>
+        <source>Show messages</source>
+        <translation>Nachrichten anzeigen</translation>
     </message>
     <message>
-        <source>Clear the selection (Esc)</source>
+        <source>Filter the list to messages that failed in this time range</source>
+        <translation>Liste auf Nachrichten filtern, die in diesem Zeitraum fehlgeschlagen sind</translation>
+    </message>
+    <message>
+        <source>Clear selection (Esc)</source>
         <translation>Auswahl aufheben (Esc)</translation>
     </message>
     <message>
-        <source>Clear the selection</source>
+        <source>Clear selection</source>
         <translation>Auswahl aufheben</translation>
     </message>
 </context>
 <context>
     <name>dlo::BusyQuestion</name>
     <message>
-        <source>An action is under way</source>
-        <translation>Eine Aktion läuft</translation>
+        <source>Close &amp;anyway</source>
+        <translation>&amp;Trotzdem schließen</translation>
     </message>
     <message>
-        <source>Its answer has not come yet. If you wait, the window closes when the action has ended well.</source>
-        <translation>Ihre Antwort ist noch nicht da. Wenn Sie warten, schließt sich das Fenster, sobald die Aktion gut ausgegangen ist.</translation>
+        <source>Action in progress</source>
+        <translation>Aktion läuft</translation>
     </message>
     <message>
-        <source>Its answer has not come yet. If you wait, the connection closes when the action has ended well.</source>
-        <translation>Ihre Antwort ist noch nicht da. Wenn Sie warten, schließt sich die Verbindung, sobald die Aktion gut ausgegangen ist.</translation>
+        <source>The broker has not responded yet. If you wait, the window closes once the action succeeds.</source>
+        <translation>Der Broker hat noch nicht geantwortet. Wenn Sie warten, wird das Fenster geschlossen, sobald die Aktion erfolgreich war.</translation>
+    </message>
+    <message>
+        <source>The broker has not responded yet. If you wait, the connection closes once the action succeeds.</source>
+        <translation>Der Broker hat noch nicht geantwortet. Wenn Sie warten, wird die Verbindung getrennt, sobald die Aktion erfolgreich war.</translation>
     </message>
     <message>
         <source>%1
 
-If you close anyway, its outcome stays unknown; it is then listed under “Unfinished actions”, where you can find out what happened.</source>
+If you close anyway, the outcome stays unknown. You can resolve it later under “Unfinished actions”.</source>
         <translation>%1
 
-Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter „Unerledigte Aktionen“, wo Sie herausfinden können, was geschah.</translation>
+Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es später unter „Offene Aktionen“ klären.</translation>
     </message>
     <message>
-        <source>&amp;Wait for it</source>
-        <translation>Auf sie &amp;warten</translation>
-    </message>
-    <message>
-        <source>Close &amp;anyway</source>
-        <translation>Trotzdem &amp;schließen</translation>
+        <source>&amp;Wait</source>
+        <translation>&amp;Warten</translation>
     </message>
 </context>
 <context>
     <name>dlo::ChangeForm</name>
     <message>
-        <source>What is sent</source>
-        <translation>Was gesendet wird</translation>
-    </message>
-    <message>
-        <source>Regular e&amp;xpression</source>
-        <translation>Regulärer &amp;Ausdruck</translation>
-    </message>
-    <message>
-        <source>Each payload as it is</source>
-        <translation>Jede Payload, wie sie ist</translation>
-    </message>
-    <message>
-        <source>With one value set</source>
-        <translation>Mit einem gesetzten Wert</translation>
-    </message>
-    <message>
-        <source>With text found and replaced</source>
-        <translation>Mit gesuchtem und ersetztem Text</translation>
-    </message>
-    <message>
-        <source>After a JSON Merge Patch</source>
-        <translation>Nach einem JSON Merge Patch</translation>
-    </message>
-    <message>
-        <source>After a JSON Patch</source>
-        <translation>Nach einem JSON Patch</translation>
-    </message>
-    <message>
         <source>Patch</source>
         <translation>Patch</translation>
     </message>
     <message>
-        <source>/order/currency, or $.lines[*].price</source>
-        <translation>/order/currency oder $.lines[*].price</translation>
-    </message>
-    <message>
         <source>Pay&amp;load:</source>
-        <translation>Pay&amp;load:</translation>
-    </message>
-    <message>
-        <source>&amp;At:</source>
-        <translation>&amp;An:</translation>
+        <translation>Pa&amp;yload:</translation>
     </message>
     <message>
         <source>&amp;Find:</source>
-        <translation>&amp;Suchen:</translation>
+        <translation>Suc&amp;hen:</translation>
     </message>
     <message>
-        <source>&amp;With:</source>
-        <translation>&amp;Mit:</translation>
+        <source>Changes</source>
+        <translation>Änderungen</translation>
     </message>
     <message>
-        <source>a JSON value: &quot;EUR&quot;, 12.50, null</source>
-        <translation>ein JSON-Wert: &quot;EUR&quot;, 12.50, null</translation>
+        <source>Re&amp;gular expression</source>
+        <translation>Re&amp;gulärer Ausdruck</translation>
     </message>
     <message>
-        <source>is changed as the plan says</source>
-        <translation>wird geändert, wie der Plan es sagt</translation>
+        <source>Unchanged</source>
+        <translation>Unverändert</translation>
+    </message>
+    <message>
+        <source>Set a field</source>
+        <translation>Feld setzen</translation>
+    </message>
+    <message>
+        <source>Find and replace</source>
+        <translation>Suchen und ersetzen</translation>
+    </message>
+    <message>
+        <source>Apply JSON Merge Patch</source>
+        <translation>JSON Merge Patch anwenden</translation>
+    </message>
+    <message>
+        <source>Apply JSON Patch</source>
+        <translation>JSON Patch anwenden</translation>
+    </message>
+    <message>
+        <source>/order/currency or $.lines[*].price</source>
+        <translation>/order/currency oder $.lines[*].price</translation>
+    </message>
+    <message>
+        <source>&amp;Path:</source>
+        <translation>&amp;Pfad:</translation>
+    </message>
+    <message>
+        <source>New &amp;value:</source>
+        <translation>&amp;Neuer Wert:</translation>
+    </message>
+    <message>
+        <source>JSON value, such as &quot;EUR&quot;, 12.50 or null</source>
+        <translation>JSON-Wert, z. B. &quot;EUR&quot;, 12.50 oder null</translation>
+    </message>
+    <message>
+        <source>Apply the plan&apos;s patch</source>
+        <translation>Patch des Plans anwenden</translation>
     </message>
 </context>
 <context>
     <name>dlo::ClosingFlow</name>
     <message>
-        <source>%1: %2 of %3 dead letters. %4</source>
-        <comment>a connection, how many have ended, of how many; how it goes</comment>
-        <translation>%1: %2 von %3 Dead Letters. %4</translation>
-    </message>
-    <message>
-        <source>A file is being written: %1 %</source>
-        <translation>Eine Datei wird geschrieben: %1 %</translation>
-    </message>
-    <message>
-        <source>Nothing goes on any more.</source>
-        <translation>Jetzt läuft nichts mehr.</translation>
-    </message>
-    <message>
-        <source>Halted: %1</source>
-        <translation>Angehalten: %1</translation>
-    </message>
-    <message>
-        <source>Ended: %1</source>
-        <translation>Beendet: %1</translation>
-    </message>
-    <message>
         <source>Export</source>
         <translation>Export</translation>
     </message>
-    <message>
-        <source>The file is written.</source>
-        <translation>Die Datei ist geschrieben.</translation>
+    <message numerus="yes">
+        <source>%1: %2 of %Ln message(s). %3</source>
+        <comment>a connection, how many have ended, of how many; how it goes</comment>
+        <translation>
+            <numerusform>%1: %2 von %Ln Nachricht. %3</numerusform>
+            <numerusform>%1: %2 von %Ln Nachrichten. %3</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Not everything could be written.</source>
-        <translation>Nicht alles konnte geschrieben werden.</translation>
+        <source>Exporting: %1%</source>
+        <translation>Export: %1 %</translation>
+    </message>
+    <message>
+        <source>No tasks running.</source>
+        <translation>Keine laufenden Vorgänge.</translation>
+    </message>
+    <message>
+        <source>Run paused: %1</source>
+        <translation>Lauf pausiert: %1</translation>
+    </message>
+    <message>
+        <source>Run ended: %1</source>
+        <translation>Lauf beendet: %1</translation>
+    </message>
+    <message>
+        <source>Export complete.</source>
+        <translation>Export abgeschlossen.</translation>
+    </message>
+    <message>
+        <source>Not everything could be exported.</source>
+        <translation>Nicht alles konnte exportiert werden.</translation>
     </message>
 </context>
 <context>
     <name>dlo::ClosingQuestion</name>
     <message>
-        <source>&amp;End the program when all is done</source>
-        <translation>Das Programm be&amp;enden, wenn alles erledigt ist</translation>
-    </message>
-    <message>
-        <source>Not finished yet</source>
-        <translation>Noch nicht fertig</translation>
-    </message>
-    <message>
-        <source>This goes on only while the program runs:</source>
-        <translation>Das läuft nur weiter, solange das Programm läuft:</translation>
-    </message>
-    <message>
-        <source>In the tray it goes on without a window. If it halts, or if something was not done, the program stays there and says so.</source>
-        <translation>Im Infobereich läuft es ohne Fenster weiter. Wird angehalten, oder wurde etwas nicht erledigt, bleibt das Programm dort und meldet es.</translation>
-    </message>
-    <message>
-        <source>This desktop has no tray, so the program cannot go on without its window.</source>
-        <translation>Dieser Desktop hat keinen Infobereich, darum kann das Programm nicht ohne sein Fenster weiterlaufen.</translation>
-    </message>
-    <message>
-        <source>Go on in the &amp;tray</source>
-        <translation>Im &amp;Infobereich weiterlaufen</translation>
-    </message>
-    <message>
         <source>&amp;Stop and close</source>
-        <translation>A&amp;bbrechen und schließen</translation>
+        <translation>&amp;Stoppen und schließen</translation>
     </message>
     <message>
-        <source>If it is stopped, what is under way is brought to its end, and the rest is not started: it needs a new plan. A file that is being written is not kept.</source>
-        <translation>Wird abgebrochen, kommt zu Ende, was schon läuft, und der Rest wird nicht begonnen: Er braucht einen neuen Plan. Eine Datei, die gerade geschrieben wird, wird nicht behalten.</translation>
+        <source>&amp;Quit when finished</source>
+        <translation>Nach Abschluss &amp;beenden</translation>
+    </message>
+    <message>
+        <source>Unfinished tasks</source>
+        <translation>Laufende Vorgänge</translation>
+    </message>
+    <message>
+        <source>Dead Letter Office must keep running to finish:</source>
+        <translation>Dead Letter Office muss hierfür weiterlaufen:</translation>
+    </message>
+    <message>
+        <source>Work can continue in the system tray. If a run pauses or anything is left undone, Dead Letter Office stays there and notifies you.</source>
+        <translation>Die Vorgänge können im Infobereich weiterlaufen. Pausiert ein Lauf oder bleibt etwas unerledigt, bleibt Dead Letter Office dort und benachrichtigt Sie.</translation>
+    </message>
+    <message>
+        <source>This desktop has no system tray, so the window must stay open to continue.</source>
+        <translation>Dieser Desktop hat keinen Infobereich. Zum Fortsetzen muss das Fenster geöffnet bleiben.</translation>
+    </message>
+    <message>
+        <source>If you stop, actions in flight finish. The remaining messages are not started and need a new plan. An unfinished export is discarded.</source>
+        <translation>Beim Stoppen werden laufende Aktionen abgeschlossen. Die übrigen Nachrichten werden nicht gestartet und benötigen einen neuen Plan. Ein unfertiger Export wird verworfen.</translation>
+    </message>
+    <message>
+        <source>Continue in &amp;tray</source>
+        <translation>Im &amp;Infobereich fortsetzen</translation>
     </message>
 </context>
 <context>
     <name>dlo::CommonDialog</name>
     <message>
-        <source>&amp;Filter by it</source>
-        <translation>Danach &amp;filtern</translation>
-    </message>
-    <message>
-        <source>What these letters have in common</source>
-        <translation>Was diese Dead Letters gemeinsam haben</translation>
-    </message>
-    <message>
-        <source>Show only letters with this in the list (Enter)</source>
-        <translation>Nur Dead Letters mit diesem Wert in der Liste zeigen (Eingabe)</translation>
-    </message>
-    <message>
         <source>Comparing…</source>
-        <translation>Wird verglichen …</translation>
+        <translation>Vergleich läuft…</translation>
     </message>
     <message>
-        <source>That is one letter: there is nothing to compare.</source>
-        <translation>Das ist ein einziger Dead Letter: Es gibt nichts zu vergleichen.</translation>
+        <source>&amp;Apply as filter</source>
+        <translation>Als &amp;Filter anwenden</translation>
     </message>
     <message>
-        <source>These are all the letters that were read: there are no others to compare them with.</source>
-        <translation>Das sind alle Dead Letters, die gelesen wurden: Es gibt keine anderen, mit denen sie sich vergleichen ließen.</translation>
+        <source>Common fields</source>
+        <translation>Gemeinsame Felder</translation>
     </message>
     <message>
-        <source>%1 letters were compared with %2 others.</source>
-        <translation>%1 Dead Letters wurden mit %2 anderen verglichen.</translation>
+        <source>Show only messages that match the selected row (Enter)</source>
+        <translation>Nur Nachrichten anzeigen, die zur ausgewählten Zeile passen (Eingabetaste)</translation>
     </message>
     <message>
-        <source>%1 of %2 letters were compared with %3 of %4 others, evenly spread.</source>
-        <translation>%1 von %2 Dead Letters wurden mit %3 von %4 anderen verglichen, gleichmäßig verteilt.</translation>
+        <source>At least two messages are needed to find common fields.</source>
+        <translation>Für gemeinsame Felder sind mindestens zwei Nachrichten nötig.</translation>
     </message>
     <message>
-        <source>They have nothing in common that is clearly rarer in the others.</source>
-        <translation>Sie haben nichts gemeinsam, das bei den anderen deutlich seltener ist.</translation>
+        <source>No other messages are loaded to compare these with.</source>
+        <translation>Es sind keine weiteren Nachrichten zum Vergleich geladen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Compared %1 messages with %Ln other(s).</source>
+        <translation>
+            <numerusform>%1 Nachrichten mit %Ln anderen verglichen.</numerusform>
+            <numerusform>%1 Nachrichten mit %Ln anderen verglichen.</numerusform>
+        </translation>
     </message>
     <message>
-        <source>At least 90 % of them have this, and clearly fewer of the others:</source>
-        <translation>Mindestens 90 % von ihnen haben das, und deutlich weniger der anderen:</translation>
+        <source>Compared evenly spaced samples: %1 of these %2 messages and %3 of the other %4.</source>
+        <translation>Gleichmäßig verteilte Stichproben verglichen: %1 dieser %2 Nachrichten und %3 der übrigen %4.</translation>
     </message>
     <message>
-        <source>The filter line has no words for this.</source>
-        <translation>Die Filterzeile kann das nicht ausdrücken.</translation>
+        <source>No common field sets them apart from the rest.</source>
+        <translation>Kein gemeinsames Feld unterscheidet sie deutlich von den übrigen.</translation>
+    </message>
+    <message>
+        <source>These fields match at least 90% of them and far fewer of the rest:</source>
+        <translation>Diese Felder treffen auf mindestens 90 % von ihnen zu und auf deutlich weniger der übrigen:</translation>
+    </message>
+    <message>
+        <source>This row cannot be expressed as a filter.</source>
+        <translation>Diese Zeile lässt sich nicht als Filter ausdrücken.</translation>
     </message>
 </context>
 <context>
@@ -2139,13 +2143,13 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
     </message>
     <message>
         <source>In these</source>
-        <comment>share of letters</comment>
-        <translation>Bei diesen</translation>
+        <comment>share of messages</comment>
+        <translation>In diesen</translation>
     </message>
     <message>
-        <source>In the others</source>
-        <comment>share of letters</comment>
-        <translation>Bei den anderen</translation>
+        <source>In others</source>
+        <comment>share of messages</comment>
+        <translation>In übrigen</translation>
     </message>
 </context>
 <context>
@@ -2155,24 +2159,16 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
         <translation>Verbindung</translation>
     </message>
     <message>
-        <source>Last read</source>
-        <translation>Zuletzt gelesen</translation>
-    </message>
-    <message>
         <source>Not connected</source>
         <translation>Nicht verbunden</translation>
     </message>
     <message>
         <source>connecting…</source>
-        <translation>verbindet…</translation>
+        <translation>wird verbunden…</translation>
     </message>
     <message>
         <source>not connected</source>
         <translation>nicht verbunden</translation>
-    </message>
-    <message>
-        <source>closed</source>
-        <translation>geschlossen</translation>
     </message>
     <message>
         <source>read-only</source>
@@ -2183,24 +2179,32 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
         <translation>entsperrt bis %1</translation>
     </message>
     <message>
-        <source>reading…</source>
-        <translation>liest…</translation>
-    </message>
-    <message>
-        <source>not read yet</source>
-        <translation>noch nicht gelesen</translation>
-    </message>
-    <message>
-        <source>read %1</source>
-        <translation>gelesen %1</translation>
-    </message>
-    <message>
-        <source>not reachable at the moment</source>
-        <translation>zurzeit nicht erreichbar</translation>
-    </message>
-    <message>
         <source>account %1</source>
         <translation>Konto %1</translation>
+    </message>
+    <message>
+        <source>Last updated</source>
+        <translation>Zuletzt aktualisiert</translation>
+    </message>
+    <message>
+        <source>disconnected</source>
+        <translation>getrennt</translation>
+    </message>
+    <message>
+        <source>offline</source>
+        <translation>offline</translation>
+    </message>
+    <message>
+        <source>loading…</source>
+        <translation>wird geladen…</translation>
+    </message>
+    <message>
+        <source>not loaded yet</source>
+        <translation>noch nicht geladen</translation>
+    </message>
+    <message>
+        <source>updated %1</source>
+        <translation>Stand %1</translation>
     </message>
 </context>
 <context>
@@ -2210,51 +2214,50 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
         <translation>Verbindung entfernen</translation>
     </message>
     <message>
-        <source>Remove “%1” from this program?</source>
-        <translation>„%1“ aus diesem Programm entfernen?</translation>
-    </message>
-    <message>
-        <source>Its address and its saved password or token are forgotten. Nothing changes at the broker.</source>
-        <translation>Die Adresse und das gespeicherte Passwort oder Token werden vergessen. Am Broker ändert sich nichts.</translation>
-    </message>
-    <message>
         <source>&amp;Remove</source>
         <translation>&amp;Entfernen</translation>
     </message>
     <message>
-        <source>The journal cannot be read, so it is not known whether actions at this broker are unfinished.</source>
-        <translation>Das Journal kann nicht gelesen werden, darum ist nicht bekannt, ob an diesem Broker Aktionen unerledigt sind.</translation>
+        <source>Its address and saved credentials are removed. Nothing changes on the broker.</source>
+        <translation>Adresse und gespeicherte Zugangsdaten werden entfernt. Auf dem Broker ändert sich nichts.</translation>
     </message>
     <message>
-        <source>1 action at this broker has an unknown outcome or is half done. It stays in the journal and is listed again with any connection to the same address.</source>
-        <translation>1 Aktion an diesem Broker hat einen unbekannten Ausgang oder ist halb erledigt. Sie bleibt im Journal und wird mit jeder Verbindung zu derselben Adresse wieder aufgelistet.</translation>
+        <source>The journal cannot be read, so it is unknown whether this broker has unfinished actions.</source>
+        <translation>Das Journal ist nicht lesbar. Daher ist unbekannt, ob es für diesen Broker offene Aktionen gibt.</translation>
     </message>
     <message numerus="yes">
-        <source>%n actions at this broker have an unknown outcome or are half done. They stay in the journal and are listed again with any connection to the same address.</source>
+        <source>%Ln action(s) on this broker are incomplete or have an unknown outcome. They stay in the journal and are listed for any connection to the same address.</source>
         <translation>
-            <numerusform>%n Aktion an diesem Broker hat einen unbekannten Ausgang oder ist halb erledigt. Sie bleibt im Journal und wird mit jeder Verbindung zu derselben Adresse wieder aufgelistet.</numerusform>
-            <numerusform>%n Aktionen an diesem Broker haben einen unbekannten Ausgang oder sind halb erledigt. Sie bleiben im Journal und werden mit jeder Verbindung zu derselben Adresse wieder aufgelistet.</numerusform>
+            <numerusform>%Ln Aktion auf diesem Broker ist unvollständig oder hat ein unbekanntes Ergebnis. Sie bleibt im Journal und wird bei jeder Verbindung zur selben Adresse angezeigt.</numerusform>
+            <numerusform>%Ln Aktionen auf diesem Broker sind unvollständig oder haben ein unbekanntes Ergebnis. Sie bleiben im Journal und werden bei jeder Verbindung zur selben Adresse angezeigt.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>A run of %Ln message(s) is scheduled on this connection.</source>
+        <translation>
+            <numerusform>Für diese Verbindung ist ein Lauf mit %Ln Nachricht geplant.</numerusform>
+            <numerusform>Für diese Verbindung ist ein Lauf mit %Ln Nachrichten geplant.</numerusform>
         </translation>
     </message>
     <message>
-        <source>A run of %1 dead letters of this connection is to start later.</source>
-        <translation>Ein Lauf mit %1 Dead Letters dieser Verbindung soll später beginnen.</translation>
+        <source>A run on this connection is paused at %1 of %2.</source>
+        <translation>Ein Lauf dieser Verbindung ist bei %1 von %2 pausiert.</translation>
     </message>
     <message>
-        <source>A run of this connection is paused: %1 of %2 have ended.</source>
-        <translation>Ein Lauf dieser Verbindung ist angehalten: %1 von %2 sind beendet.</translation>
+        <source>Disconnect</source>
+        <translation>Verbindung trennen</translation>
     </message>
     <message>
-        <source>Close connection</source>
-        <translation>Verbindung schließen</translation>
+        <source>If you disconnect, no more messages are sent. You can resume the run later under “Runs”.</source>
+        <translation>Nach dem Trennen werden keine weiteren Nachrichten gesendet. Sie können den Lauf später unter „Läufe“ fortsetzen.</translation>
     </message>
     <message>
-        <source>When the connection is closed nothing more of it is sent. What is left can be gone on with later, from the list of runs.</source>
-        <translation>Wird die Verbindung geschlossen, wird nichts mehr davon gesendet. Was übrig ist, lässt sich später aus der Liste der Läufe fortsetzen.</translation>
+        <source>&amp;Disconnect</source>
+        <translation>&amp;Trennen</translation>
     </message>
     <message>
-        <source>C&amp;lose the connection</source>
-        <translation>Verbindung &amp;schließen</translation>
+        <source>Remove the connection “%1”?</source>
+        <translation>Verbindung „%1“ entfernen?</translation>
     </message>
 </context>
 <context>
@@ -2273,11 +2276,11 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
     </message>
     <message>
         <source>replay</source>
-        <translation>erneut zustellen</translation>
+        <translation>Replay</translation>
     </message>
     <message>
         <source>replay to another queue</source>
-        <translation>in eine andere Queue zustellen</translation>
+        <translation>Replay in eine andere Queue</translation>
     </message>
     <message>
         <source>republish</source>
@@ -2288,14 +2291,6 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
         <translation>löschen</translation>
     </message>
     <message>
-        <source>count per queue</source>
-        <translation>je Queue zählen</translation>
-    </message>
-    <message>
-        <source>count per consumer group</source>
-        <translation>je Consumer-Gruppe zählen</translation>
-    </message>
-    <message>
         <source>New connection</source>
         <translation>Neue Verbindung</translation>
     </message>
@@ -2304,36 +2299,16 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
         <translation>Verbindung bearbeiten</translation>
     </message>
     <message>
-        <source>Result of the test</source>
-        <translation>Ergebnis der Prüfung</translation>
-    </message>
-    <message>
         <source>&amp;Test</source>
-        <translation>&amp;Prüfen</translation>
+        <translation>&amp;Testen</translation>
     </message>
     <message>
         <source>&amp;Save and connect</source>
         <translation>&amp;Speichern und verbinden</translation>
     </message>
     <message>
-        <source>Type the password, token or key to test it</source>
-        <translation>Zum Prüfen Passwort, Token oder Schlüssel eingeben</translation>
-    </message>
-    <message>
-        <source>Connect once and say what is there</source>
-        <translation>Einmal verbinden und sagen, was dort ist</translation>
-    </message>
-    <message>
         <source>Connecting…</source>
-        <translation>Verbindet…</translation>
-    </message>
-    <message>
-        <source>Found %1.</source>
-        <translation>Gefunden: %1.</translation>
-    </message>
-    <message>
-        <source>It calls itself version %1.</source>
-        <translation>Es nennt sich Version %1.</translation>
+        <translation>Verbindung wird hergestellt…</translation>
     </message>
     <message>
         <source>%1 – %2</source>
@@ -2341,44 +2316,72 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
         <translation>%1 – %2</translation>
     </message>
     <message>
-        <source>You may do nothing with this credential.</source>
-        <translation>Mit diesen Zugangsdaten dürfen Sie nichts tun.</translation>
-    </message>
-    <message>
-        <source>You may: %1.</source>
-        <translation>Sie dürfen: %1.</translation>
-    </message>
-    <message>
-        <source>Not possible:</source>
-        <translation>Nicht möglich:</translation>
-    </message>
-    <message>
         <source>purge queues</source>
         <translation>Queues leeren</translation>
     </message>
     <message>
-        <source>let the broker move all dead letters back</source>
-        <translation>alle Dead Letters vom Broker zurückbringen lassen</translation>
+        <source>DLQ depth per queue</source>
+        <translation>DLQ-Tiefe pro Queue</translation>
     </message>
     <message>
-        <source>let it move all to one queue</source>
-        <translation>alle in eine Queue bringen lassen</translation>
+        <source>DLQ depth per consumer group</source>
+        <translation>DLQ-Tiefe pro Consumer-Gruppe</translation>
     </message>
     <message>
-        <source>cancel such a move</source>
-        <translation>das abbrechen</translation>
+        <source>decrypt a payload on request</source>
+        <translation>Payload auf Anfrage entschlüsseln</translation>
     </message>
     <message>
-        <source>set where a queue&apos;s dead letters go</source>
-        <translation>festlegen, wohin die Dead Letters einer Queue gehen</translation>
+        <source>server-side redrive</source>
+        <translation>serverseitiger Redrive</translation>
     </message>
     <message>
-        <source>decrypt a single payload on request</source>
-        <translation>einzelne Payloads auf Anfrage entschlüsseln</translation>
+        <source>server-side redrive to a custom destination</source>
+        <translation>serverseitiger Redrive mit eigenem Ziel</translation>
     </message>
     <message>
-        <source>The credentials belong to account %1.</source>
-        <translation>Die Zugangsdaten gehören zum Konto %1.</translation>
+        <source>cancel a server-side redrive</source>
+        <translation>serverseitigen Redrive abbrechen</translation>
+    </message>
+    <message>
+        <source>set a redrive policy</source>
+        <translation>Redrive-Richtlinie festlegen</translation>
+    </message>
+    <message>
+        <source>Test result</source>
+        <translation>Testergebnis</translation>
+    </message>
+    <message>
+        <source>Enter the password, token or key to test the connection</source>
+        <translation>Geben Sie zum Testen Passwort, Token oder Schlüssel ein</translation>
+    </message>
+    <message>
+        <source>Test the connection and list the available operations</source>
+        <translation>Verbindung testen und verfügbare Operationen anzeigen</translation>
+    </message>
+    <message>
+        <source>Connected to %1.</source>
+        <translation>Verbunden mit %1.</translation>
+    </message>
+    <message>
+        <source>Version: %1.</source>
+        <translation>Version: %1.</translation>
+    </message>
+    <message>
+        <source>Account: %1.</source>
+        <translation>Konto: %1.</translation>
+    </message>
+    <message>
+        <source>No operations are available with these credentials.</source>
+        <translation>Mit diesen Zugangsdaten sind keine Operationen verfügbar.</translation>
+    </message>
+    <message>
+        <source>Available: %1.</source>
+        <translation>Verfügbar: %1.</translation>
+    </message>
+    <message>
+        <source>Unavailable:</source>
+        <translation>Nicht verfügbar:</translation>
     </message>
 </context>
 <context>
@@ -2396,24 +2399,8 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
         <translation>URL</translation>
     </message>
     <message>
-        <source>Credential</source>
-        <translation>Zugangsdaten</translation>
-    </message>
-    <message>
-        <source>User</source>
-        <translation>Benutzer</translation>
-    </message>
-    <message>
         <source>Password or token</source>
         <translation>Passwort oder Token</translation>
-    </message>
-    <message>
-        <source>&amp;Keep it in the keychain of this computer</source>
-        <translation>Im &amp;Schlüsselbund dieses Rechners aufbewahren</translation>
-    </message>
-    <message>
-        <source>Certificate authority</source>
-        <translation>Zertifizierungsstelle</translation>
     </message>
     <message>
         <source>Certificates (*.pem *.crt *.cer);;All files (*)</source>
@@ -2436,10 +2423,6 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
         <translation>Umgebung</translation>
     </message>
     <message>
-        <source>&amp;Read-only: nothing can be sent or deleted until it is unlocked</source>
-        <translation>Schreib&amp;geschützt: nichts wird gesendet oder gelöscht, bis entsperrt wird</translation>
-    </message>
-    <message>
         <source>&amp;URL:</source>
         <translation>&amp;URL:</translation>
     </message>
@@ -2452,80 +2435,20 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
         <translation>&amp;Broker:</translation>
     </message>
     <message>
-        <source>C&amp;redential:</source>
-        <translation>&amp;Zugangsdaten:</translation>
-    </message>
-    <message>
-        <source>U&amp;ser:</source>
-        <translation>Ben&amp;utzer:</translation>
-    </message>
-    <message>
         <source>&amp;Password:</source>
         <translation>&amp;Passwort:</translation>
     </message>
     <message>
         <source>&amp;Environment:</source>
-        <translation>Umgebun&amp;g:</translation>
-    </message>
-    <message>
-        <source>Own certificates</source>
-        <translation>Eigene Zertifikate</translation>
-    </message>
-    <message>
-        <source>Certificate &amp;authority:</source>
-        <translation>Zertifizierungs&amp;stelle:</translation>
+        <translation>U&amp;mgebung:</translation>
     </message>
     <message>
         <source>Client &amp;certificate:</source>
-        <translation>Client-&amp;Zertifikat:</translation>
+        <translation>&amp;Client-Zertifikat:</translation>
     </message>
     <message>
         <source>C&amp;lient key:</source>
         <translation>C&amp;lient-Schlüssel:</translation>
-    </message>
-    <message>
-        <source>Unchanged when left empty</source>
-        <translation>Unverändert, wenn leer</translation>
-    </message>
-    <message>
-        <source>This is not a URL. It looks like https://broker.example.com:6632.</source>
-        <translation>Das ist keine URL. Eine sieht so aus: https://broker.example.com:6632.</translation>
-    </message>
-    <message>
-        <source>The URL has to begin with http:// or https://.</source>
-        <translation>Die URL muss mit http:// oder https:// beginnen.</translation>
-    </message>
-    <message>
-        <source>The URL names no host.</source>
-        <translation>Die URL nennt keinen Rechner.</translation>
-    </message>
-    <message>
-        <source>The URL of a broker has no part after “?” or “#”.</source>
-        <translation>Die URL eines Brokers hat keinen Teil nach „?“ oder „#“.</translation>
-    </message>
-    <message>
-        <source>Enter the URL of the broker.</source>
-        <translation>Geben Sie die URL des Brokers ein.</translation>
-    </message>
-    <message>
-        <source>Enter the user.</source>
-        <translation>Geben Sie den Benutzer ein.</translation>
-    </message>
-    <message>
-        <source>The file %1 cannot be read.</source>
-        <translation>Die Datei %1 kann nicht gelesen werden.</translation>
-    </message>
-    <message>
-        <source>A client certificate and its key are needed together.</source>
-        <translation>Ein Client-Zertifikat und sein Schlüssel werden zusammen gebraucht.</translation>
-    </message>
-    <message>
-        <source>Careful: over http:// anyone on the way can read this credential. Use https:// if the broker offers it.</source>
-        <translation>Vorsicht: Über http:// kann jeder unterwegs diese Zugangsdaten lesen. Nehmen Sie https://, wenn der Broker es anbietet.</translation>
-    </message>
-    <message>
-        <source>Production always opens locked. Type the connection&apos;s name to unlock it for 15 minutes.</source>
-        <translation>Produktion öffnet immer gesperrt. Geben Sie den Namen der Verbindung ein, um sie für 15 Minuten zu entsperren.</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -2533,37 +2456,113 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>Seconds between two readings of the depths</source>
-        <translation>Sekunden zwischen zwei Lesungen der Anzahlen</translation>
-    </message>
-    <message>
-        <source>How often the number of dead letters is read while the connection is open. The program goes slower by itself when the broker asks for it or does not answer.</source>
-        <translation>Wie oft die Anzahl der Dead Letters gelesen wird, solange die Verbindung offen ist. Das Programm wird von selbst langsamer, wenn der Broker darum bittet oder nicht antwortet.</translation>
-    </message>
-    <message>
         <source> s</source>
         <comment>seconds, behind a number</comment>
         <translation> s</translation>
     </message>
     <message>
-        <source>Read &amp;depths every:</source>
-        <translation>Anzahlen &amp;lesen alle:</translation>
+        <source>Authentication</source>
+        <translation>Authentifizierung</translation>
     </message>
     <message>
-        <source>Enter the region, or the URL of a server.</source>
-        <translation>Geben Sie die Region ein oder die URL eines Servers.</translation>
+        <source>Username</source>
+        <translation>Benutzername</translation>
     </message>
     <message>
-        <source>Enter the id of the access key.</source>
-        <translation>Geben Sie die ID des Zugriffsschlüssels ein.</translation>
+        <source>Save in the s&amp;ystem keychain</source>
+        <translation>Im S&amp;ystem-Schlüsselbund speichern</translation>
+    </message>
+    <message>
+        <source>CA certificate</source>
+        <translation>CA-Zertifikat</translation>
+    </message>
+    <message>
+        <source>Read-&amp;only (unlock to send or delete)</source>
+        <translation>Sch&amp;reibgeschützt (zum Senden oder Löschen entsperren)</translation>
+    </message>
+    <message>
+        <source>Polling interval in seconds</source>
+        <translation>Abfrageintervall in Sekunden</translation>
+    </message>
+    <message>
+        <source>How often the DLQ depth is polled while connected. Polling slows down if the broker throttles requests or does not respond.</source>
+        <translation>Wie oft die DLQ-Tiefe bei offener Verbindung abgefragt wird. Drosselt der Broker oder antwortet er nicht, wird seltener abgefragt.</translation>
+    </message>
+    <message>
+        <source>Aut&amp;hentication:</source>
+        <translation>Aut&amp;hentifizierung:</translation>
+    </message>
+    <message>
+        <source>Use&amp;rname:</source>
+        <translation>Benut&amp;zername:</translation>
+    </message>
+    <message>
+        <source>Polling inter&amp;val:</source>
+        <translation>Abfrageinter&amp;vall:</translation>
+    </message>
+    <message>
+        <source>TLS</source>
+        <translation>TLS</translation>
+    </message>
+    <message>
+        <source>C&amp;A certificate:</source>
+        <translation>C&amp;A-Zertifikat:</translation>
+    </message>
+    <message>
+        <source>Leave empty to keep unchanged</source>
+        <translation>Zum Beibehalten leer lassen</translation>
+    </message>
+    <message>
+        <source>Invalid URL. Example: https://broker.example.com:6632.</source>
+        <translation>Ungültige URL. Beispiel: https://broker.example.com:6632.</translation>
+    </message>
+    <message>
+        <source>The URL must start with http:// or https://.</source>
+        <translation>Die URL muss mit http:// oder https:// beginnen.</translation>
+    </message>
+    <message>
+        <source>The URL must include a host.</source>
+        <translation>Die URL muss einen Host enthalten.</translation>
+    </message>
+    <message>
+        <source>The URL must not contain a query (“?”) or fragment (“#”).</source>
+        <translation>Die URL darf keine Query („?“) und kein Fragment („#“) enthalten.</translation>
+    </message>
+    <message>
+        <source>Enter a region or an endpoint URL.</source>
+        <translation>Geben Sie eine Region oder Endpunkt-URL ein.</translation>
+    </message>
+    <message>
+        <source>Enter the broker URL.</source>
+        <translation>Geben Sie die Broker-URL ein.</translation>
+    </message>
+    <message>
+        <source>Enter the access key ID.</source>
+        <translation>Geben Sie die Zugriffsschlüssel-ID ein.</translation>
+    </message>
+    <message>
+        <source>Enter the username.</source>
+        <translation>Geben Sie den Benutzernamen ein.</translation>
+    </message>
+    <message>
+        <source>Cannot read the file %1.</source>
+        <translation>Die Datei %1 ist nicht lesbar.</translation>
+    </message>
+    <message>
+        <source>Specify both the client certificate and its key.</source>
+        <translation>Geben Sie Client-Zertifikat und Schlüssel gemeinsam an.</translation>
+    </message>
+    <message>
+        <source>Warning: http:// sends the credentials unencrypted. Use https:// if the broker supports it.</source>
+        <translation>Achtung: http:// überträgt die Zugangsdaten unverschlüsselt. Verwenden Sie https://, wenn der Broker es unterstützt.</translation>
+    </message>
+    <message>
+        <source>Production connections always open read-only. Typing the connection name unlocks them for 15 minutes.</source>
+        <translation>Produktionsverbindungen öffnen immer schreibgeschützt. Die Eingabe des Verbindungsnamens entsperrt sie für 15 Minuten.</translation>
     </message>
 </context>
 <context>
     <name>dlo::ConnectionTreePane</name>
-    <message>
-        <source>Find a queue or group…</source>
-        <translation>Queue oder Gruppe suchen…</translation>
-    </message>
     <message>
         <source>Find a connection, queue or consumer group</source>
         <translation>Verbindung, Queue oder Consumer-Gruppe suchen</translation>
@@ -2573,63 +2572,67 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
         <translation>Verbindungen, Queues und Consumer-Gruppen</translation>
     </message>
     <message>
-        <source>No connections yet. Add the broker whose dead letters you look after, or practise on one that runs inside this program.</source>
-        <translation>Noch keine Verbindungen. Fügen Sie den Broker hinzu, um dessen Dead Letters Sie sich kümmern, oder üben Sie an einem, der in diesem Programm läuft.</translation>
-    </message>
-    <message>
-        <source>This connection cannot list its queues. It shows those that you enter.</source>
-        <translation>Diese Verbindung kann ihre Queues nicht auflisten. Sie zeigt die, die Sie eingeben.</translation>
-    </message>
-    <message>
         <source>Enter queues…</source>
-        <translation>Queues eingeben…</translation>
+        <translation>Queues eintragen…</translation>
+    </message>
+    <message>
+        <source>Find queue or consumer group…</source>
+        <translation>Queue oder Consumer-Gruppe…</translation>
+    </message>
+    <message>
+        <source>No connections yet. Add a broker or try practice mode.</source>
+        <translation>Noch keine Verbindungen. Fügen Sie einen Broker hinzu oder starten Sie den Übungsmodus.</translation>
+    </message>
+    <message>
+        <source>This connection cannot list queues. Only the queues you enter are shown.</source>
+        <translation>Diese Verbindung kann keine Queues auflisten. Nur eingetragene Queues werden angezeigt.</translation>
     </message>
 </context>
 <context>
     <name>dlo::CredentialDialog</name>
     <message>
-        <source>&amp;Keep it in the keychain of this computer</source>
-        <translation>Im &amp;Schlüsselbund dieses Rechners aufbewahren</translation>
-    </message>
-    <message>
         <source>Sign in</source>
         <translation>Anmelden</translation>
-    </message>
-    <message>
-        <source>User</source>
-        <translation>Benutzer</translation>
     </message>
     <message>
         <source>Password or token</source>
         <translation>Passwort oder Token</translation>
     </message>
     <message>
-        <source>There is no keychain that could keep it</source>
-        <translation>Es gibt keinen Schlüsselbund, der es aufbewahren könnte</translation>
-    </message>
-    <message>
         <source>&amp;Connect</source>
         <translation>&amp;Verbinden</translation>
     </message>
     <message>
-        <source>No password, token or key of “%1” is saved. It is needed to connect.</source>
-        <translation>Für „%1“ ist kein Passwort, Token oder Schlüssel gespeichert. Zum Verbinden wird eines gebraucht.</translation>
+        <source>Save in the s&amp;ystem keychain</source>
+        <translation>Im S&amp;ystem-Schlüsselbund speichern</translation>
     </message>
     <message>
-        <source>This computer has no keychain that this program can use, so it asks each time it connects to “%1”. What you type is kept in memory only, never in a file.</source>
-        <translation>Dieser Rechner hat keinen Schlüsselbund, den dieses Programm benutzen kann; darum fragt es bei jeder Verbindung mit „%1“. Was Sie eingeben, bleibt nur im Arbeitsspeicher, nie in einer Datei.</translation>
+        <source>Username</source>
+        <translation>Benutzername</translation>
     </message>
     <message>
-        <source>The system says: %1</source>
-        <translation>Das System sagt: %1</translation>
+        <source>No keychain is available</source>
+        <translation>Kein Schlüsselbund verfügbar</translation>
     </message>
     <message>
-        <source>“%1” did not accept this credential, or it has expired.</source>
-        <translation>„%1“ hat diese Zugangsdaten nicht angenommen, oder sie sind abgelaufen.</translation>
+        <source>No credentials are saved for “%1”. Enter them to connect.</source>
+        <translation>Für „%1“ sind keine Zugangsdaten gespeichert. Geben Sie sie zum Verbinden ein.</translation>
     </message>
     <message>
-        <source>The broker says: %1</source>
-        <translation>Der Broker sagt: %1</translation>
+        <source>No keychain is available, so “%1” asks for credentials each time you connect. They are kept in memory only, never in a file.</source>
+        <translation>Da kein Schlüsselbund verfügbar ist, werden die Zugangsdaten für „%1“ bei jedem Verbinden abgefragt. Sie liegen nur im Arbeitsspeicher, nie in einer Datei.</translation>
+    </message>
+    <message>
+        <source>System error: %1</source>
+        <translation>Systemfehler: %1</translation>
+    </message>
+    <message>
+        <source>“%1” rejected the credentials, or they have expired.</source>
+        <translation>„%1“ hat die Zugangsdaten abgelehnt, oder sie sind abgelaufen.</translation>
+    </message>
+    <message>
+        <source>Broker response: %1</source>
+        <translation>Antwort des Brokers: %1</translation>
     </message>
 </context>
 <context>
@@ -2647,24 +2650,8 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
         <translation>API-Schlüssel</translation>
     </message>
     <message>
-        <source>User and password</source>
-        <translation>Benutzer und Passwort</translation>
-    </message>
-    <message>
         <source>Access key</source>
         <translation>Zugriffsschlüssel</translation>
-    </message>
-    <message>
-        <source>As the AWS tools on this computer</source>
-        <translation>Wie die AWS-Werkzeuge auf diesem Rechner</translation>
-    </message>
-    <message>
-        <source>Access key &amp;id:</source>
-        <translation>&amp;ID des Zugriffsschlüssels:</translation>
-    </message>
-    <message>
-        <source>U&amp;ser:</source>
-        <translation>Be&amp;nutzer:</translation>
     </message>
     <message>
         <source>&amp;Password:</source>
@@ -2672,93 +2659,93 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
     </message>
     <message>
         <source>API &amp;key:</source>
-        <translation>API-&amp;Schlüssel:</translation>
+        <translation>A&amp;PI-Schlüssel:</translation>
     </message>
     <message>
         <source>Secret access &amp;key:</source>
-        <translation>Geheimer &amp;Schlüssel:</translation>
+        <translation>G&amp;eheimer Schlüssel:</translation>
     </message>
     <message>
-        <source>&amp;Token:</source>
-        <translation>&amp;Token:</translation>
+        <source>Username and password</source>
+        <translation>Benutzername und Passwort</translation>
+    </message>
+    <message>
+        <source>AWS profile or environment</source>
+        <translation>AWS-Profil oder -Umgebung</translation>
+    </message>
+    <message>
+        <source>Access key &amp;ID:</source>
+        <translation>Zugriffsschlüssel-&amp;ID:</translation>
+    </message>
+    <message>
+        <source>Use&amp;rname:</source>
+        <translation>Benut&amp;zername:</translation>
+    </message>
+    <message>
+        <source>To&amp;ken:</source>
+        <translation>To&amp;ken:</translation>
     </message>
 </context>
 <context>
     <name>dlo::DeleteDialog</name>
     <message>
-        <source>&amp;Delete the dead letter</source>
-        <translation>Den Dead Letter &amp;löschen</translation>
-    </message>
-    <message>
-        <source>Delete a dead letter</source>
-        <translation>Einen Dead Letter löschen</translation>
-    </message>
-    <message>
-        <source>for example: test data, handled by hand, ticket 4711</source>
-        <translation>zum Beispiel: Testdaten, von Hand erledigt, Ticket 4711</translation>
-    </message>
-    <message>
-        <source>&amp;Why is it deleted? (kept in the journal)</source>
-        <translation>&amp;Warum wird er gelöscht? (steht im Journal)</translation>
-    </message>
-    <message>
-        <source>Write down a reason first.</source>
-        <translation>Schreiben Sie zuerst einen Grund auf.</translation>
-    </message>
-    <message>
         <source>message %1</source>
         <translation>Nachricht %1</translation>
     </message>
     <message>
-        <source>The dead letter of %1 in %2 is deleted and not sent again. The trash keeps a record of it.</source>
-        <translation>Der Dead Letter von %1 in %2 wird gelöscht und nicht erneut gesendet. Der Papierkorb behält einen Eintrag dazu.</translation>
+        <source>&amp;Delete</source>
+        <translation>&amp;Löschen</translation>
+    </message>
+    <message>
+        <source>Delete message</source>
+        <translation>Nachricht löschen</translation>
+    </message>
+    <message>
+        <source>Deletes the dead letter (%1) from %2 without redriving it. The trash keeps a record of it.</source>
+        <translation>Löscht den Dead Letter (%1) ohne Redrive aus %2. Der Papierkorb behält einen Eintrag dazu.</translation>
+    </message>
+    <message>
+        <source>For example: test data, handled manually, ticket 4711</source>
+        <translation>Zum Beispiel: Testdaten, manuell erledigt, Ticket 4711</translation>
+    </message>
+    <message>
+        <source>&amp;Reason (required, saved in the journal):</source>
+        <translation>&amp;Grund (erforderlich, wird im Journal gespeichert):</translation>
+    </message>
+    <message>
+        <source>Enter a reason.</source>
+        <translation>Geben Sie einen Grund ein.</translation>
     </message>
 </context>
 <context>
     <name>dlo::DepthLayer</name>
     <message>
-        <source>Arrived (full) and sent back (hatched); the highest bar is %1</source>
-        <translation>Angekommen (gefüllt) und zurückgesendet (schraffiert); der höchste Balken steht für %1</translation>
+        <source>Arrived (solid), redriven (hatched) · peak: %1</source>
+        <translation>Eingang (gefüllt), Redrive (schraffiert) · Spitze: %1</translation>
     </message>
 </context>
 <context>
     <name>dlo::DepthLegend</name>
     <message>
-        <source>Lines of the depth chart</source>
-        <translation>Linien des Verlaufsdiagramms</translation>
-    </message>
-    <message>
-        <source>The space bar switches a line off and on</source>
-        <translation>Die Leertaste schaltet eine Linie aus und ein</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <comment>a queue and its depth</comment>
         <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Chart legend</source>
+        <translation>Diagrammlegende</translation>
+    </message>
+    <message>
+        <source>Press Space to show or hide a series</source>
+        <translation>Die Leertaste blendet eine Datenreihe ein oder aus</translation>
     </message>
 </context>
 <context>
     <name>dlo::DepthPane</name>
     <message>
-        <source>Depth of the dead letters over time</source>
-        <translation>Anzahl der Dead Letters über die Zeit</translation>
-    </message>
-    <message>
-        <source>Depth at the pointer</source>
-        <translation>Anzahl am Zeiger</translation>
-    </message>
-    <message>
-        <source>Depth over time is drawn here once a connection is open.</source>
-        <translation>Der Verlauf der Anzahl wird hier gezeichnet, sobald eine Verbindung offen ist.</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <comment>a queue and its depth</comment>
         <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>Depth is sampled while the program runs; nothing yet.</source>
-        <translation>Die Anzahl wird erfasst, während das Programm läuft; noch gibt es nichts zu zeigen.</translation>
     </message>
     <message>
         <source>%1 · %2</source>
@@ -2766,98 +2753,117 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
         <translation>%1 · %2</translation>
     </message>
     <message>
-        <source>The left and right arrow keys read out values, with Shift they select a time, with Ctrl they move along; plus and minus zoom; End goes back to the present</source>
-        <translation>Die Pfeiltasten links und rechts lesen Werte ab, mit Umschalt wählen sie einen Zeitraum, mit Strg verschieben sie den Ausschnitt; Plus und Minus vergrößern und verkleinern; Ende geht zurück zur Gegenwart</translation>
-    </message>
-    <message>
-        <source>%1 · Point at the chart to read values</source>
-        <comment>the time that is shown</comment>
-        <translation>%1 · Zeigen Sie auf das Diagramm, um Werte abzulesen</translation>
-    </message>
-    <message>
-        <source>%1 arrived, %2 sent back in %3</source>
-        <comment>numbers of letters, and a time such as 5 min</comment>
-        <translation>%1 angekommen, %2 zurückgesendet in %3</translation>
-    </message>
-    <message>
-        <source>together: %1</source>
-        <translation>zusammen: %1</translation>
-    </message>
-    <message>
-        <source>this lies ahead</source>
-        <translation>das liegt in der Zukunft</translation>
-    </message>
-    <message>
-        <source>no samples: nothing is known of this time</source>
-        <translation>keine Messwerte: Von dieser Zeit ist nichts bekannt</translation>
-    </message>
-    <message>
         <source>Selected: %1</source>
-        <translation>Gewählt: %1</translation>
+        <translation>Ausgewählt: %1</translation>
     </message>
     <message>
-        <source>Reading the history…</source>
-        <translation>Der Verlauf wird gelesen …</translation>
+        <source>DLQ depth over time</source>
+        <translation>DLQ-Tiefe im Zeitverlauf</translation>
     </message>
     <message>
-        <source>No samples from %1. Choose a longer time, or Now.</source>
-        <translation>Keine Messwerte von %1. Wählen Sie einen längeren Zeitraum oder „Jetzt“.</translation>
+        <source>Left and Right read values. Hold Shift to select a time range, or Ctrl to pan. Plus and Minus zoom. End returns to the current time.</source>
+        <translation>Links und Rechts lesen Werte ab, wählen mit Umschalt einen Zeitraum aus und verschieben mit Strg die Ansicht. Plus und Minus zoomen. Ende springt zur aktuellen Zeit.</translation>
+    </message>
+    <message>
+        <source>DLQ depth at the cursor</source>
+        <translation>DLQ-Tiefe am Cursor</translation>
+    </message>
+    <message>
+        <source>%1 · Hover over the chart for values</source>
+        <comment>the time that is shown</comment>
+        <translation>%1 · Für Werte auf das Diagramm zeigen</translation>
+    </message>
+    <message>
+        <source>%1 arrived, %2 redriven in %3</source>
+        <comment>numbers of messages, and a time such as 5 min</comment>
+        <translation>Eingang: %1, Redrive: %2 in %3</translation>
+    </message>
+    <message>
+        <source>Total: %1</source>
+        <translation>Gesamt: %1</translation>
+    </message>
+    <message>
+        <source>in the future</source>
+        <translation>in der Zukunft</translation>
+    </message>
+    <message>
+        <source>no data for this time</source>
+        <translation>keine Daten für diesen Zeitpunkt</translation>
+    </message>
+    <message>
+        <source>Connect to a broker to see DLQ depth over time.</source>
+        <translation>Verbinden Sie sich mit einem Broker, um den Verlauf der DLQ-Tiefe zu sehen.</translation>
+    </message>
+    <message>
+        <source>Loading history…</source>
+        <translation>Verlauf wird geladen…</translation>
+    </message>
+    <message>
+        <source>No data yet. DLQ depth is recorded while Dead Letter Office is running.</source>
+        <translation>Noch keine Daten. Die DLQ-Tiefe wird aufgezeichnet, solange Dead Letter Office läuft.</translation>
+    </message>
+    <message>
+        <source>No data from %1. Choose a longer time range or click Now.</source>
+        <translation>Keine Daten von %1. Wählen Sie einen längeren Zeitraum oder „Jetzt“.</translation>
     </message>
 </context>
 <context>
     <name>dlo::DepthSaver</name>
     <message>
-        <source>Picture (*.png)</source>
-        <translation>Bild (*.png)</translation>
-    </message>
-    <message>
-        <source>Drawing (*.svg)</source>
-        <translation>Zeichnung (*.svg)</translation>
-    </message>
-    <message>
-        <source>Table of the figures (*.csv)</source>
-        <translation>Tabelle der Werte (*.csv)</translation>
-    </message>
-    <message>
-        <source>Save the depth chart</source>
-        <translation>Verlaufsdiagramm speichern</translation>
-    </message>
-    <message>
         <source>depth</source>
         <comment>the name of a file</comment>
-        <translation>verlauf</translation>
+        <translation>tiefe</translation>
     </message>
     <message>
-        <source>Nothing was saved: the name %1 does not tell in which form.</source>
-        <translation>Nichts wurde gespeichert: Der Name %1 sagt nicht, in welcher Form.</translation>
+        <source>PNG image (*.png)</source>
+        <translation>PNG-Bild (*.png)</translation>
     </message>
     <message>
-        <source>Give the file a name that ends in .png, .svg or .csv.</source>
-        <translation>Geben Sie der Datei einen Namen, der auf .png, .svg oder .csv endet.</translation>
+        <source>SVG image (*.svg)</source>
+        <translation>SVG-Bild (*.svg)</translation>
     </message>
     <message>
-        <source>Give the file a name that ends in .png or .svg.</source>
-        <translation>Geben Sie der Datei einen Namen, der auf .png oder .svg endet.</translation>
+        <source>CSV data (*.csv)</source>
+        <translation>CSV-Daten (*.csv)</translation>
     </message>
     <message>
-        <source>The chart was saved as %1.</source>
-        <translation>Das Diagramm wurde als %1 gespeichert.</translation>
+        <source>Save DLQ depth chart</source>
+        <translation>Diagramm der DLQ-Tiefe speichern</translation>
     </message>
     <message>
-        <source>The chart could not be saved as %1: %2</source>
-        <translation>Das Diagramm konnte nicht als %1 gespeichert werden: %2</translation>
+        <source>Could not save %1: unknown file format.</source>
+        <translation>%1 konnte nicht gespeichert werden: unbekanntes Dateiformat.</translation>
     </message>
     <message>
-        <source>Choose another folder, or make room on the disk.</source>
-        <translation>Wählen Sie einen anderen Ordner, oder schaffen Sie Platz auf der Platte.</translation>
+        <source>Use the extension .png, .svg or .csv.</source>
+        <translation>Verwenden Sie die Endung .png, .svg oder .csv.</translation>
     </message>
     <message>
-        <source>%1 rows were saved as %2.</source>
-        <translation>%1 Zeilen wurden als %2 gespeichert.</translation>
+        <source>Use the extension .png or .svg.</source>
+        <translation>Verwenden Sie die Endung .png oder .svg.</translation>
     </message>
     <message>
-        <source>The figures could not be saved as %1: %2</source>
-        <translation>Die Werte konnten nicht als %1 gespeichert werden: %2</translation>
+        <source>Chart saved to %1.</source>
+        <translation>Diagramm in %1 gespeichert.</translation>
+    </message>
+    <message>
+        <source>Could not save the chart to %1: %2</source>
+        <translation>Das Diagramm konnte nicht in %1 gespeichert werden: %2</translation>
+    </message>
+    <message>
+        <source>Choose another folder or free up disk space.</source>
+        <translation>Wählen Sie einen anderen Ordner oder geben Sie Speicherplatz frei.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln row(s) saved to %1.</source>
+        <translation>
+            <numerusform>%Ln Zeile in %1 gespeichert.</numerusform>
+            <numerusform>%Ln Zeilen in %1 gespeichert.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Could not save the data to %1: %2</source>
+        <translation>Die Daten konnten nicht in %1 gespeichert werden: %2</translation>
     </message>
 </context>
 <context>
@@ -2868,7 +2874,7 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
     </message>
     <message>
         <source>Show the last 15 minutes</source>
-        <translation>Die letzten 15 Minuten zeigen</translation>
+        <translation>Letzte 15 Minuten anzeigen</translation>
     </message>
     <message>
         <source>1 h</source>
@@ -2876,7 +2882,7 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
     </message>
     <message>
         <source>Show the last hour</source>
-        <translation>Die letzte Stunde zeigen</translation>
+        <translation>Letzte Stunde anzeigen</translation>
     </message>
     <message>
         <source>6 h</source>
@@ -2884,7 +2890,7 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
     </message>
     <message>
         <source>Show the last 6 hours</source>
-        <translation>Die letzten 6 Stunden zeigen</translation>
+        <translation>Letzte 6 Stunden anzeigen</translation>
     </message>
     <message>
         <source>24 h</source>
@@ -2892,71 +2898,71 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
     </message>
     <message>
         <source>Show the last 24 hours</source>
-        <translation>Die letzten 24 Stunden zeigen</translation>
+        <translation>Letzte 24 Stunden anzeigen</translation>
     </message>
     <message>
         <source>7 d</source>
-        <translation>7 d</translation>
+        <translation>7 T</translation>
     </message>
     <message>
         <source>Show the last 7 days</source>
-        <translation>Die letzten 7 Tage zeigen</translation>
+        <translation>Letzte 7 Tage anzeigen</translation>
     </message>
     <message>
         <source>30 d</source>
-        <translation>30 d</translation>
+        <translation>30 T</translation>
     </message>
     <message>
         <source>Show the last 30 days</source>
-        <translation>Die letzten 30 Tage zeigen</translation>
+        <translation>Letzte 30 Tage anzeigen</translation>
     </message>
     <message>
         <source>90 d</source>
-        <translation>90 d</translation>
+        <translation>90 T</translation>
     </message>
     <message>
         <source>Show the last 90 days</source>
-        <translation>Die letzten 90 Tage zeigen</translation>
+        <translation>Letzte 90 Tage anzeigen</translation>
     </message>
     <message>
         <source>Now</source>
         <translation>Jetzt</translation>
     </message>
     <message>
-        <source>Follow the present again (End)</source>
-        <translation>Wieder der Gegenwart folgen (Ende)</translation>
-    </message>
-    <message>
         <source>Stacked</source>
         <translation>Gestapelt</translation>
     </message>
     <message>
-        <source>Put the lines on top of each other: the topmost is the sum</source>
-        <translation>Die Linien aufeinandersetzen: Die oberste ist die Summe</translation>
-    </message>
-    <message>
-        <source>Logarithmic</source>
-        <translation>Logarithmisch</translation>
-    </message>
-    <message>
-        <source>Give each power of ten the same height; not when stacked</source>
-        <translation>Jeder Zehnerpotenz dieselbe Höhe geben; nicht, wenn gestapelt</translation>
-    </message>
-    <message>
         <source>Arrivals</source>
-        <translation>Ankünfte</translation>
-    </message>
-    <message>
-        <source>Show beneath how many dead letters arrived and how many were sent back</source>
-        <translation>Darunter zeigen, wie viele Dead Letters angekommen sind und wie viele zurückgesendet wurden</translation>
+        <translation>Eingänge</translation>
     </message>
     <message>
         <source>Save…</source>
-        <translation>Speichern …</translation>
+        <translation>Speichern…</translation>
     </message>
     <message>
-        <source>Save the chart as a picture, or the figures as a table</source>
-        <translation>Das Diagramm als Bild speichern oder die Werte als Tabelle</translation>
+        <source>Follow the current time (End)</source>
+        <translation>Der aktuellen Zeit folgen (Ende)</translation>
+    </message>
+    <message>
+        <source>Stack the series so that the top line shows the total</source>
+        <translation>Datenreihen stapeln, sodass die oberste Linie die Summe zeigt</translation>
+    </message>
+    <message>
+        <source>Log scale</source>
+        <translation>Log. Skala</translation>
+    </message>
+    <message>
+        <source>Use a logarithmic scale (not available when stacked)</source>
+        <translation>Logarithmische Skala verwenden (nicht bei gestapelter Ansicht)</translation>
+    </message>
+    <message>
+        <source>Show how many dead letters arrived and how many were redriven</source>
+        <translation>Anzahl der eingegangenen und per Redrive gesendeten Dead Letters anzeigen</translation>
+    </message>
+    <message>
+        <source>Save the chart as an image or its data as CSV</source>
+        <translation>Diagramm als Bild oder seine Daten als CSV speichern</translation>
     </message>
 </context>
 <context>
@@ -2970,28 +2976,12 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
         <translation>Partition</translation>
     </message>
     <message>
-        <source>Partition id</source>
-        <translation>Partitions-ID</translation>
-    </message>
-    <message>
         <source>Consumer group</source>
         <translation>Consumer-Gruppe</translation>
     </message>
     <message>
-        <source>Transaction id</source>
-        <translation>Transaktions-ID</translation>
-    </message>
-    <message>
-        <source>Message id</source>
-        <translation>Nachrichten-ID</translation>
-    </message>
-    <message>
-        <source>Dead letter id</source>
-        <translation>Dead-Letter-ID</translation>
-    </message>
-    <message>
         <source>Failed at</source>
-        <translation>Gescheitert am</translation>
+        <translation>Fehlgeschlagen am</translation>
     </message>
     <message>
         <source>Enqueued at</source>
@@ -2999,19 +2989,11 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
     </message>
     <message>
         <source>Retries</source>
-        <translation>Versuche</translation>
+        <translation>Wiederholungen</translation>
     </message>
     <message>
         <source>Producer</source>
-        <translation>Erzeuger</translation>
-    </message>
-    <message>
-        <source>Trace id</source>
-        <translation>Trace-ID</translation>
-    </message>
-    <message>
-        <source>Protection</source>
-        <translation>Schutz</translation>
+        <translation>Producer</translation>
     </message>
     <message>
         <source>Size</source>
@@ -3030,16 +3012,8 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
         <translation>Kopieren: %1</translation>
     </message>
     <message>
-        <source>given up by the broker</source>
-        <translation>vom Broker aufgegeben</translation>
-    </message>
-    <message>
         <source>%1 (%2 bytes)</source>
-        <translation>%1 (%2 Bytes)</translation>
-    </message>
-    <message>
-        <source>not told by this broker</source>
-        <translation>von diesem Broker nicht genannt</translation>
+        <translation>%1 (%2 Byte)</translation>
     </message>
     <message>
         <source>%1
@@ -3048,16 +3022,8 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
 %2</translation>
     </message>
     <message>
-        <source>being worked out…</source>
-        <translation>wird berechnet…</translation>
-    </message>
-    <message>
-        <source>Came from queue</source>
-        <translation>Kam aus Queue</translation>
-    </message>
-    <message>
         <source>Expires at</source>
-        <translation>Verfällt am</translation>
+        <translation>Läuft ab am</translation>
     </message>
     <message>
         <source>FIFO group</source>
@@ -3069,37 +3035,70 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
     </message>
     <message>
         <source>State when read</source>
-        <translation>Zustand beim Lesen</translation>
+        <translation>Status beim Lesen</translation>
     </message>
     <message>
-        <source>in flight: a consumer has received it</source>
-        <translation>in Bearbeitung: Ein Consumer hat ihn empfangen</translation>
+        <source>Source queue</source>
+        <translation>Quell-Queue</translation>
     </message>
     <message>
-        <source>delayed: nobody gets it yet</source>
-        <translation>verzögert: Noch bekommt ihn niemand</translation>
+        <source>Partition ID</source>
+        <translation>Partitions-ID</translation>
     </message>
     <message>
-        <source>visible</source>
-        <translation>sichtbar</translation>
+        <source>Transaction ID</source>
+        <translation>Transaktions-ID</translation>
+    </message>
+    <message>
+        <source>Message ID</source>
+        <translation>Nachrichten-ID</translation>
+    </message>
+    <message>
+        <source>Dead letter ID</source>
+        <translation>Dead-Letter-ID</translation>
+    </message>
+    <message>
+        <source>Trace ID</source>
+        <translation>Trace-ID</translation>
+    </message>
+    <message>
+        <source>Encryption</source>
+        <translation>Verschlüsselung</translation>
+    </message>
+    <message>
+        <source>Removed by the broker</source>
+        <translation>Vom Broker entfernt</translation>
+    </message>
+    <message>
+        <source>In flight (received by a consumer)</source>
+        <translation>In Verarbeitung (von einem Consumer empfangen)</translation>
+    </message>
+    <message>
+        <source>Delayed (not yet available)</source>
+        <translation>Verzögert (noch nicht verfügbar)</translation>
+    </message>
+    <message>
+        <source>Visible</source>
+        <translation>Sichtbar</translation>
+    </message>
+    <message>
+        <source>Not reported</source>
+        <translation>Nicht gemeldet</translation>
+    </message>
+    <message>
+        <source>Calculating…</source>
+        <translation>Wird berechnet…</translation>
     </message>
 </context>
 <context>
     <name>dlo::DiffView</name>
     <message>
         <source>Comparing…</source>
-        <translation>Vergleicht…</translation>
-    </message>
-    <message numerus="yes">
-        <source>⋯ %1 unchanged lines left out</source>
-        <translation>
-            <numerusform>⋯ %1 unveränderte Zeile ausgelassen</numerusform>
-            <numerusform>⋯ %1 unveränderte Zeilen ausgelassen</numerusform>
-        </translation>
+        <translation>Wird verglichen…</translation>
     </message>
     <message>
         <source>Previous change</source>
-        <translation>Vorige Änderung</translation>
+        <translation>Vorherige Änderung</translation>
     </message>
     <message>
         <source>Next change</source>
@@ -3111,11 +3110,11 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
     </message>
     <message>
         <source>Inline</source>
-        <translation>Untereinander</translation>
+        <translation>Einspaltig</translation>
     </message>
     <message>
         <source>Previous change (Shift+F7)</source>
-        <translation>Vorige Änderung (Umschalt+F7)</translation>
+        <translation>Vorherige Änderung (Umschalt+F7)</translation>
     </message>
     <message>
         <source>Next change (F7)</source>
@@ -3126,93 +3125,100 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
         <translation>Vorher</translation>
     </message>
     <message>
-        <source>After: what is sent</source>
-        <translation>Nachher: was gesendet wird</translation>
-    </message>
-    <message>
-        <source>What will be stored</source>
-        <translation>Was gespeichert wird</translation>
-    </message>
-    <message>
-        <source>Changes, before and after</source>
-        <translation>Änderungen, vorher und nachher</translation>
-    </message>
-    <message>
-        <source>− removed   + added   ~ white space only   → stored otherwise   × not stored here</source>
-        <translation>− entfernt   + hinzugefügt   ~ nur Leerraum   → anders gespeichert   × hier nicht gespeichert</translation>
-    </message>
-    <message>
-        <source>What %1 will store</source>
-        <translation>Was %1 speichern wird</translation>
-    </message>
-    <message>
-        <source>You changed nothing. The broker will store it otherwise.</source>
-        <translation>Sie haben nichts geändert. Der Broker wird es anders speichern.</translation>
-    </message>
-    <message>
-        <source>Nothing changed: what is sent is what came.</source>
-        <translation>Nichts geändert: Gesendet wird, was ankam.</translation>
-    </message>
-    <message>
-        <source>Too different to compare line by line: all that is between the first and the last difference is shown as removed and added.</source>
-        <translation>Zu verschieden für einen Vergleich Zeile für Zeile: Alles zwischen dem ersten und dem letzten Unterschied ist als entfernt und hinzugefügt gezeigt.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Only white space changed, in %n place(s).</source>
-        <translation>
-            <numerusform>Nur Leerraum wurde geändert, an %n Stelle.</numerusform>
-            <numerusform>Nur Leerraum wurde geändert, an %n Stellen.</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Change %1 of %2.</source>
         <translation>Änderung %1 von %2.</translation>
     </message>
     <message numerus="yes">
-        <source>%n of them in white space only.</source>
+        <source>⋯ %Ln unchanged line(s) hidden</source>
         <translation>
-            <numerusform>%n davon nur im Leerraum.</numerusform>
-            <numerusform>%n davon nur im Leerraum.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The first %n of them are shown.</source>
-        <translation>
-            <numerusform>Die erste davon ist gezeigt.</numerusform>
-            <numerusform>Die ersten %n davon sind gezeigt.</numerusform>
+            <numerusform>⋯ %Ln unveränderte Zeile ausgeblendet</numerusform>
+            <numerusform>⋯ %Ln unveränderte Zeilen ausgeblendet</numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 does not keep a payload as it is sent.</source>
-        <translation>%1 behält eine Payload nicht so, wie sie gesendet wird.</translation>
+        <source>After (to be sent)</source>
+        <translation>Nachher (wird gesendet)</translation>
     </message>
     <message>
-        <source>It sorts the keys of objects.</source>
-        <translation>Er sortiert die Schlüssel von Objekten.</translation>
+        <source>As stored by the broker</source>
+        <translation>Wie vom Broker gespeichert</translation>
+    </message>
+    <message>
+        <source>Inline diff</source>
+        <translation>Einspaltiger Vergleich</translation>
+    </message>
+    <message>
+        <source>− removed   + added   ~ whitespace only   → stored differently   × not stored here</source>
+        <translation>− entfernt   + hinzugefügt   ~ nur Leerraum   → anders gespeichert   × hier nicht gespeichert</translation>
+    </message>
+    <message>
+        <source>As stored by %1</source>
+        <translation>Wie von %1 gespeichert</translation>
+    </message>
+    <message>
+        <source>No edits. The broker will store the payload in a different form.</source>
+        <translation>Keine Änderungen. Der Broker speichert die Payload in anderer Form.</translation>
+    </message>
+    <message>
+        <source>No changes. The payload is sent as received.</source>
+        <translation>Keine Änderungen. Die Payload wird wie empfangen gesendet.</translation>
+    </message>
+    <message>
+        <source>Too different to compare line by line. Everything from the first to the last difference is shown as removed and added.</source>
+        <translation>Zu verschieden für einen zeilenweisen Vergleich. Alles vom ersten bis zum letzten Unterschied erscheint als entfernt und hinzugefügt.</translation>
     </message>
     <message numerus="yes">
-        <source>Of equal keys only the last one stays: it drops %n.</source>
+        <source>%Ln change(s), whitespace only.</source>
         <translation>
-            <numerusform>Von gleichen Schlüsseln bleibt nur der letzte: Er lässt %n weg.</numerusform>
-            <numerusform>Von gleichen Schlüsseln bleibt nur der letzte: Er lässt %n weg.</numerusform>
+            <numerusform>%Ln Änderung, nur Leerraum.</numerusform>
+            <numerusform>%Ln Änderungen, nur Leerraum.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) in whitespace only.</source>
+        <translation>
+            <numerusform>%Ln Änderung betrifft nur Leerraum.</numerusform>
+            <numerusform>%Ln Änderungen betreffen nur Leerraum.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Showing the first %Ln change(s).</source>
+        <translation>
+            <numerusform>Nur die erste Änderung wird angezeigt.</numerusform>
+            <numerusform>Die ersten %Ln Änderungen werden angezeigt.</numerusform>
         </translation>
     </message>
     <message>
-        <source>It writes %1 as %2.</source>
-        <translation>Er schreibt %1 als %2.</translation>
+        <source>%1 does not store payloads exactly as sent.</source>
+        <translation>%1 speichert Payloads nicht genau wie gesendet.</translation>
+    </message>
+    <message>
+        <source>Object keys are sorted.</source>
+        <translation>Objektschlüssel werden sortiert.</translation>
     </message>
     <message numerus="yes">
-        <source>It writes %n more number(s) in another way.</source>
+        <source>%Ln duplicate key(s) will be dropped; the last occurrence is kept.</source>
         <translation>
-            <numerusform>Er schreibt %n weitere Zahl anders.</numerusform>
-            <numerusform>Er schreibt %n weitere Zahlen anders.</numerusform>
+            <numerusform>%Ln doppelter Schlüssel entfällt; das letzte Vorkommen bleibt.</numerusform>
+            <numerusform>%Ln doppelte Schlüssel entfallen; das letzte Vorkommen bleibt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is stored as %2.</source>
+        <translation>%1 wird als %2 gespeichert.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more number(s) will be rewritten.</source>
+        <translation>
+            <numerusform>%Ln weitere Zahl wird umgeschrieben.</numerusform>
+            <numerusform>%Ln weitere Zahlen werden umgeschrieben.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>It writes %n text(s) with other escapes, but the same characters.</source>
+        <source>%Ln string(s) will be escaped differently, with the same characters.</source>
         <translation>
-            <numerusform>Er schreibt %n Text mit anderen Escapes, aber denselben Zeichen.</numerusform>
-            <numerusform>Er schreibt %n Texte mit anderen Escapes, aber denselben Zeichen.</numerusform>
+            <numerusform>%Ln String erhält andere Escape-Sequenzen bei gleichen Zeichen.</numerusform>
+            <numerusform>%Ln Strings erhalten andere Escape-Sequenzen bei gleichen Zeichen.</numerusform>
         </translation>
     </message>
 </context>
@@ -3223,24 +3229,16 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
         <translation>Ö&amp;ffnen</translation>
     </message>
     <message>
-        <source>&amp;Copy payload</source>
-        <translation>Payload &amp;kopieren</translation>
-    </message>
-    <message>
         <source>&amp;Save to file…</source>
-        <translation>In Datei &amp;speichern …</translation>
+        <translation>In &amp;Datei speichern…</translation>
     </message>
     <message>
         <source>&amp;Delete…</source>
-        <translation>&amp;Löschen …</translation>
+        <translation>&amp;Löschen…</translation>
     </message>
     <message>
         <source>Drafts</source>
         <translation>Entwürfe</translation>
-    </message>
-    <message>
-        <source>Typed</source>
-        <translation>Geschrieben</translation>
     </message>
     <message>
         <source>Connection</source>
@@ -3251,52 +3249,8 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
         <translation>Queue</translation>
     </message>
     <message>
-        <source>Dead letter</source>
-        <translation>Dead Letter</translation>
-    </message>
-    <message>
-        <source>Is it still there?</source>
-        <translation>Ist er noch da?</translation>
-    </message>
-    <message>
-        <source>What you typed over payloads and did not send. It is kept until you send it, take it back or delete it.</source>
-        <translation>Was Sie in Payloads geschrieben und nicht gesendet haben. Es wird aufbewahrt, bis Sie es senden, zurücknehmen oder löschen.</translation>
-    </message>
-    <message>
         <source>Yes</source>
         <translation>Ja</translation>
-    </message>
-    <message>
-        <source>No, it is gone</source>
-        <translation>Nein, er ist weg</translation>
-    </message>
-    <message>
-        <source>Unknown: its list is not shown</source>
-        <translation>Unbekannt: Seine Liste wird nicht gezeigt</translation>
-    </message>
-    <message>
-        <source>Unknown: not connected</source>
-        <translation>Unbekannt: nicht verbunden</translation>
-    </message>
-    <message>
-        <source>(a connection that was removed)</source>
-        <translation>(eine Verbindung, die entfernt wurde)</translation>
-    </message>
-    <message>
-        <source>%1, not on disk</source>
-        <translation>%1, nicht auf der Platte</translation>
-    </message>
-    <message>
-        <source>There are no drafts. What you type over a payload is listed here until you send it or take it back.</source>
-        <translation>Es gibt keine Entwürfe. Was Sie in eine Payload schreiben, steht hier, bis Sie es senden oder zurücknehmen.</translation>
-    </message>
-    <message>
-        <source>The dead letter is gone. What you typed can still be copied or saved.</source>
-        <translation>Der Dead Letter ist weg. Was Sie geschrieben haben, lässt sich noch kopieren oder speichern.</translation>
-    </message>
-    <message>
-        <source>Show the dead letter with what you typed</source>
-        <translation>Den Dead Letter mit dem zeigen, was Sie geschrieben haben</translation>
     </message>
     <message>
         <source>Not copied: the payload is not text.</source>
@@ -3304,15 +3258,7 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
     </message>
     <message>
         <source>Save it to a file instead.</source>
-        <translation>Speichern Sie sie stattdessen in eine Datei.</translation>
-    </message>
-    <message>
-        <source>The payload is in the clipboard (%1).</source>
-        <translation>Die Payload ist in der Zwischenablage (%1).</translation>
-    </message>
-    <message>
-        <source>Save the payload as typed</source>
-        <translation>Die Payload speichern, wie sie geschrieben wurde</translation>
+        <translation>Speichern Sie sie stattdessen in einer Datei.</translation>
     </message>
     <message>
         <source>Saved as %1.</source>
@@ -3323,102 +3269,154 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
         <translation>Nicht gespeichert: %1</translation>
     </message>
     <message>
-        <source>This draft is not there any more: another window has dealt with it.</source>
-        <translation>Diesen Entwurf gibt es nicht mehr: Ein anderes Fenster hat ihn erledigt.</translation>
-    </message>
-    <message>
-        <source>This draft cannot be read. %1</source>
-        <translation>Dieser Entwurf kann nicht gelesen werden. %1</translation>
-    </message>
-    <message>
         <source>It stays in the list until you delete it.</source>
         <translation>Er bleibt in der Liste, bis Sie ihn löschen.</translation>
     </message>
     <message>
-        <source>Delete the draft?</source>
-        <translation>Den Entwurf löschen?</translation>
+        <source>Copy &amp;payload</source>
+        <translation>Payload &amp;kopieren</translation>
     </message>
     <message>
-        <source>What you typed on %1 cannot be brought back. The dead letter itself is left alone.</source>
-        <translation>Was Sie am %1 geschrieben haben, lässt sich nicht zurückholen. Der Dead Letter selbst wird nicht angerührt.</translation>
+        <source>Edited</source>
+        <translation>Bearbeitet</translation>
     </message>
     <message>
-        <source>&amp;Delete the draft</source>
-        <translation>Den Entwurf &amp;löschen</translation>
+        <source>Message</source>
+        <translation>Nachricht</translation>
+    </message>
+    <message>
+        <source>Still in DLQ</source>
+        <translation>Noch in der DLQ</translation>
+    </message>
+    <message>
+        <source>Drafts are unsent edits. They are kept until you send, revert or delete them.</source>
+        <translation>Entwürfe sind nicht gesendete Änderungen. Sie bleiben erhalten, bis Sie sie senden, zurücksetzen oder löschen.</translation>
+    </message>
+    <message>
+        <source>No</source>
+        <translation>Nein</translation>
+    </message>
+    <message>
+        <source>Unknown (not loaded)</source>
+        <translation>Unbekannt (nicht geladen)</translation>
+    </message>
+    <message>
+        <source>Unknown (not connected)</source>
+        <translation>Unbekannt (nicht verbunden)</translation>
+    </message>
+    <message>
+        <source>(removed connection)</source>
+        <translation>(entfernte Verbindung)</translation>
+    </message>
+    <message>
+        <source>%1 (not saved)</source>
+        <translation>%1 (nicht gespeichert)</translation>
+    </message>
+    <message>
+        <source>No drafts. Edit a payload to create one.</source>
+        <translation>Keine Entwürfe. Bearbeiten Sie eine Payload, um einen zu erstellen.</translation>
+    </message>
+    <message>
+        <source>The message is no longer in the DLQ. You can still copy or save the draft.</source>
+        <translation>Die Nachricht ist nicht mehr in der DLQ. Sie können den Entwurf noch kopieren oder speichern.</translation>
+    </message>
+    <message>
+        <source>Open the message with this draft</source>
+        <translation>Nachricht mit diesem Entwurf öffnen</translation>
+    </message>
+    <message>
+        <source>Payload copied to the clipboard (%1).</source>
+        <translation>Payload in die Zwischenablage kopiert (%1).</translation>
+    </message>
+    <message>
+        <source>Save draft payload</source>
+        <translation>Payload des Entwurfs speichern</translation>
+    </message>
+    <message>
+        <source>This draft no longer exists. It was sent or discarded in another window.</source>
+        <translation>Dieser Entwurf existiert nicht mehr. Er wurde in einem anderen Fenster gesendet oder verworfen.</translation>
+    </message>
+    <message>
+        <source>Could not read this draft. %1</source>
+        <translation>Dieser Entwurf konnte nicht gelesen werden. %1</translation>
+    </message>
+    <message>
+        <source>Delete draft?</source>
+        <translation>Entwurf löschen?</translation>
+    </message>
+    <message>
+        <source>The draft from %1 cannot be restored. The message in the DLQ is not affected.</source>
+        <translation>Der Entwurf vom %1 kann nicht wiederhergestellt werden. Die Nachricht in der DLQ bleibt unverändert.</translation>
+    </message>
+    <message>
+        <source>&amp;Delete draft</source>
+        <translation>Entwurf &amp;löschen</translation>
     </message>
 </context>
 <context>
     <name>dlo::DraftsNotice</name>
     <message>
-        <source>There is no room left for drafts.</source>
-        <translation>Für Entwürfe ist kein Platz mehr.</translation>
+        <source>No space is left for drafts.</source>
+        <translation>Für Entwürfe ist kein Platz mehr frei.</translation>
     </message>
     <message>
-        <source>Drafts cannot be saved: their file is damaged or newer than this program, and another window uses it.</source>
-        <translation>Entwürfe können nicht gespeichert werden: Ihre Datei ist beschädigt oder neuer als dieses Programm, und ein anderes Fenster benutzt sie.</translation>
+        <source>Cannot save drafts: the drafts file is damaged or from a newer version, and another window is using it.</source>
+        <translation>Entwürfe können nicht gespeichert werden: Die Entwurfsdatei ist beschädigt oder stammt aus einer neueren Version, und ein anderes Fenster verwendet sie.</translation>
     </message>
     <message>
-        <source>Drafts cannot be saved at the moment. %1</source>
-        <translation>Entwürfe können gerade nicht gespeichert werden. %1</translation>
+        <source>Cannot save drafts. %1</source>
+        <translation>Entwürfe können nicht gespeichert werden. %1</translation>
     </message>
     <message>
-        <source>What you type is kept until the program ends, and is lost then. The file is %1.</source>
-        <translation>Was Sie schreiben, wird aufbewahrt, bis das Programm endet, und geht dann verloren. Die Datei ist %1.</translation>
+        <source>Your edits will be lost on exit. Drafts file: %1</source>
+        <translation>Ihre Änderungen gehen beim Beenden verloren. Entwurfsdatei: %1</translation>
     </message>
     <message>
-        <source>The file with the drafts was written by a newer version of this program.</source>
-        <translation>Die Datei mit den Entwürfen wurde von einer neueren Version dieses Programms geschrieben.</translation>
+        <source>The drafts file is from a newer version of Dead Letter Office.</source>
+        <translation>Die Entwurfsdatei stammt aus einer neueren Version von Dead Letter Office.</translation>
     </message>
     <message>
-        <source>The file with the drafts belongs to another program.</source>
-        <translation>Die Datei mit den Entwürfen gehört zu einem anderen Programm.</translation>
+        <source>The drafts file belongs to another application.</source>
+        <translation>Die Entwurfsdatei gehört zu einer anderen Anwendung.</translation>
     </message>
     <message>
-        <source>The file with the drafts is damaged.</source>
-        <translation>Die Datei mit den Entwürfen ist beschädigt.</translation>
+        <source>The drafts file is damaged.</source>
+        <translation>Die Entwurfsdatei ist beschädigt.</translation>
     </message>
     <message>
-        <source>A new one was begun; the old file is kept as %1.</source>
-        <translation>Eine neue wurde begonnen; die alte Datei wird als %1 aufbewahrt.</translation>
+        <source>A new file was created. The old one is kept as %1.</source>
+        <translation>Eine neue Datei wurde angelegt. Die alte bleibt als %1 erhalten.</translation>
     </message>
     <message>
-        <source>%1 of %2</source>
+        <source>%1 (%2)</source>
         <comment>a dead letter; a date</comment>
-        <translation>%1 vom %2</translation>
-    </message>
-    <message>
-        <source>The oldest draft was deleted to make room.</source>
-        <translation>Der älteste Entwurf wurde gelöscht, um Platz zu schaffen.</translation>
+        <translation>%1 (%2)</translation>
     </message>
     <message numerus="yes">
-        <source>The %n oldest drafts were deleted to make room.</source>
+        <source>Deleted the %Ln oldest draft(s) to free up space.</source>
         <translation>
-            <numerusform>Der %n älteste Entwurf wurde gelöscht, um Platz zu schaffen.</numerusform>
-            <numerusform>Die %n ältesten Entwürfe wurden gelöscht, um Platz zu schaffen.</numerusform>
+            <numerusform>Der älteste Entwurf wurde gelöscht, um Platz zu schaffen.</numerusform>
+            <numerusform>Die %Ln ältesten Entwürfe wurden gelöscht, um Platz zu schaffen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Deleted %Ln draft(s) from disk because the broker encrypts the payload(s).</source>
+        <translation>
+            <numerusform>%Ln Entwurf wurde vom Datenträger gelöscht, da der Broker die Payload verschlüsselt.</numerusform>
+            <numerusform>%Ln Entwürfe wurden vom Datenträger gelöscht, da der Broker die Payloads verschlüsselt.</numerusform>
         </translation>
     </message>
     <message>
-        <source>A draft was taken off the disk, because its payload is encrypted at the broker.</source>
-        <translation>Ein Entwurf wurde von der Platte genommen, weil seine Payload beim Broker verschlüsselt ist.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n drafts were taken off the disk, because their payloads are encrypted at the broker.</source>
-        <translation>
-            <numerusform>%n Entwurf wurde von der Platte genommen, weil seine Payload beim Broker verschlüsselt ist.</numerusform>
-            <numerusform>%n Entwürfe wurden von der Platte genommen, weil ihre Payloads beim Broker verschlüsselt sind.</numerusform>
-        </translation>
+        <source>Your edits are kept only until you exit.</source>
+        <translation>Ihre Änderungen bleiben nur bis zum Beenden erhalten.</translation>
     </message>
     <message>
-        <source>What you typed is kept until the program ends.</source>
-        <translation>Was Sie geschrieben haben, wird aufbewahrt, bis das Programm endet.</translation>
+        <source>The message for this draft is no longer in the DLQ. It was redriven or deleted, here or by someone else.</source>
+        <translation>Die Nachricht zu diesem Entwurf ist nicht mehr in der DLQ. Sie wurde hier oder von anderer Seite per Redrive gesendet oder gelöscht.</translation>
     </message>
     <message>
-        <source>The dead letter of this draft is gone: it was replayed or removed, here or by someone else.</source>
-        <translation>Der Dead Letter dieses Entwurfs ist weg: Er wurde erneut zugestellt oder entfernt, hier oder von jemand anderem.</translation>
-    </message>
-    <message>
-        <source>What you typed can be copied or saved under “Drafts”.</source>
-        <translation>Was Sie geschrieben haben, lässt sich unter „Entwürfe“ kopieren oder speichern.</translation>
+        <source>You can copy or save the draft under “Drafts”.</source>
+        <translation>Sie können den Entwurf unter „Entwürfe“ kopieren oder speichern.</translation>
     </message>
 </context>
 <context>
@@ -3428,36 +3426,36 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
         <translation>Probelauf: %1</translation>
     </message>
     <message>
-        <source>Nothing is sent and nothing is changed. What the broker refuses by rules of its own, and what happens until the run, cannot be known before.</source>
-        <translation>Nichts wird gesendet und nichts geändert. Was der Broker nach eigenen Regeln ablehnt und was bis zum Lauf geschieht, lässt sich vorher nicht wissen.</translation>
-    </message>
-    <message>
-        <source>Only those that would &amp;not be done</source>
-        <translation>Nur die, die &amp;nicht erledigt würden</translation>
-    </message>
-    <message>
-        <source>Dead letters of this dry run</source>
-        <translation>Dead Letters dieses Probelaufs</translation>
-    </message>
-    <message>
-        <source>There is none that would not be done, up to now.</source>
-        <translation>Bisher gibt es keinen, der nicht erledigt würde.</translation>
-    </message>
-    <message>
         <source>&amp;Stop</source>
-        <translation>A&amp;bbrechen</translation>
+        <translation>&amp;Stoppen</translation>
     </message>
     <message>
         <source>&amp;Close</source>
         <translation>S&amp;chließen</translation>
     </message>
     <message>
-        <source>But nothing may be sent now: %1</source>
-        <translation>Aber jetzt darf nichts gesendet werden: %1</translation>
+        <source>Nothing is sent or changed. The broker may still reject messages in the real run, and the DLQ may change before then.</source>
+        <translation>Es wird nichts gesendet oder geändert. Im echten Lauf kann der Broker Nachrichten dennoch zurückweisen, und die DLQ kann sich bis dahin ändern.</translation>
     </message>
     <message>
-        <source>Example of the change, in dead letter %1:</source>
-        <translation>Beispiel der Änderung, in Dead Letter %1:</translation>
+        <source>Only &amp;problems</source>
+        <translation>Nur &amp;Probleme</translation>
+    </message>
+    <message>
+        <source>Messages in this dry run</source>
+        <translation>Nachrichten dieses Probelaufs</translation>
+    </message>
+    <message>
+        <source>No problems so far.</source>
+        <translation>Bisher keine Probleme.</translation>
+    </message>
+    <message>
+        <source>The real run cannot start now: %1</source>
+        <translation>Der echte Lauf kann derzeit nicht starten: %1</translation>
+    </message>
+    <message>
+        <source>Sample change in message %1:</source>
+        <translation>Beispieländerung in Nachricht %1:</translation>
     </message>
 </context>
 <context>
@@ -3488,47 +3486,31 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
     <name>dlo::EditorActions</name>
     <message>
         <source>&amp;Find…</source>
-        <translation>&amp;Suchen …</translation>
-    </message>
-    <message>
-        <source>&amp;Replace…</source>
-        <translation>&amp;Ersetzen …</translation>
+        <translation>&amp;Suchen…</translation>
     </message>
     <message>
         <source>Find &amp;next</source>
         <translation>&amp;Weitersuchen</translation>
     </message>
     <message>
-        <source>Find &amp;previous</source>
-        <translation>&amp;Rückwärts suchen</translation>
-    </message>
-    <message>
         <source>&amp;Go to line or JSON Pointer…</source>
-        <translation>&amp;Gehe zu Zeile oder JSON-Pointer …</translation>
-    </message>
-    <message>
-        <source>Go to the &amp;matching bracket</source>
-        <translation>Zur &amp;passenden Klammer</translation>
+        <translation>&amp;Gehe zu Zeile oder JSON Pointer…</translation>
     </message>
     <message>
         <source>Copy &amp;JSON Pointer</source>
-        <translation>&amp;JSON-Pointer kopieren</translation>
+        <translation>&amp;JSON Pointer kopieren</translation>
     </message>
     <message>
         <source>Next pro&amp;blem</source>
-        <translation>Nächstes Pro&amp;blem</translation>
+        <translation>&amp;Nächstes Problem</translation>
     </message>
     <message>
         <source>Previous problem</source>
-        <translation>Voriges Problem</translation>
+        <translation>Vorheriges Problem</translation>
     </message>
     <message>
         <source>F&amp;old</source>
-        <translation>&amp;Einklappen</translation>
-    </message>
-    <message>
-        <source>&amp;Unfold</source>
-        <translation>&amp;Ausklappen</translation>
+        <translation>E&amp;inklappen</translation>
     </message>
     <message>
         <source>Fold all</source>
@@ -3540,65 +3522,64 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
     </message>
     <message>
         <source>&amp;Wrap long lines</source>
-        <translation>Lange &amp;Zeilen umbrechen</translation>
+        <translation>Lange Zeilen u&amp;mbrechen</translation>
     </message>
     <message>
-        <source>Show &amp;invisible characters</source>
-        <translation>&amp;Unsichtbare Zeichen zeigen</translation>
+        <source>R&amp;eplace…</source>
+        <translation>&amp;Ersetzen…</translation>
     </message>
     <message>
-        <source>&amp;Larger text</source>
-        <translation>&amp;Größere Schrift</translation>
+        <source>Find pre&amp;vious</source>
+        <translation>Rü&amp;ckwärts suchen</translation>
     </message>
     <message>
-        <source>&amp;Smaller text</source>
-        <translation>&amp;Kleinere Schrift</translation>
+        <source>Go to &amp;matching bracket</source>
+        <translation>Gehe zur &amp;passenden Klammer</translation>
     </message>
     <message>
-        <source>Normal text si&amp;ze</source>
-        <translation>Nor&amp;male Schriftgröße</translation>
+        <source>Unfol&amp;d</source>
+        <translation>A&amp;usklappen</translation>
+    </message>
+    <message>
+        <source>S&amp;how invisible characters</source>
+        <translation>Unsicht&amp;bare Zeichen anzeigen</translation>
+    </message>
+    <message>
+        <source>&amp;Increase font size</source>
+        <translation>Schrift &amp;vergrößern</translation>
+    </message>
+    <message>
+        <source>Decrease font &amp;size</source>
+        <translation>Schri&amp;ft verkleinern</translation>
+    </message>
+    <message>
+        <source>Reset font si&amp;ze</source>
+        <translation>Schriftgröße &amp;zurücksetzen</translation>
     </message>
 </context>
 <context>
     <name>dlo::EffectsView</name>
     <message>
-        <source>Nothing else is touched.</source>
-        <translation>Sonst wird nichts berührt.</translation>
+        <source>No side effects.</source>
+        <translation>Keine Nebeneffekte.</translation>
     </message>
 </context>
 <context>
     <name>dlo::ExpiryNotice</name>
-    <message>
-        <source>1 letter expires within 24 hours, at %1.</source>
-        <translation>1 Dead Letter verfällt binnen 24 Stunden, um %1.</translation>
+    <message numerus="yes">
+        <source>%Ln message(s) expire within 24 hours, the first at %1.</source>
+        <translation>
+            <numerusform>%Ln Nachricht läuft innerhalb von 24 Stunden ab (%1).</numerusform>
+            <numerusform>%Ln Nachrichten laufen innerhalb von 24 Stunden ab (erste: %1).</numerusform>
+        </translation>
     </message>
     <message>
-        <source>%1 letters expire within 24 hours, the first at %2.</source>
-        <translation>%1 Dead Letters verfallen binnen 24 Stunden, der erste um %2.</translation>
-    </message>
-    <message>
-        <source>That is in about %1. The broker drops them then; export or republish them in time.</source>
-        <translation>Das ist in etwa %1. Dann verwirft der Broker sie; exportieren oder senden Sie sie rechtzeitig neu.</translation>
+        <source>Time left: about %1. The broker deletes expired messages, so export or republish them first.</source>
+        <translation>Restzeit: etwa %1. Der Broker löscht abgelaufene Nachrichten. Vorher exportieren oder neu veröffentlichen.</translation>
     </message>
 </context>
 <context>
     <name>dlo::ExportDialog</name>
-    <message>
-        <source>&amp;Letters file (JSONL)</source>
-        <translation>Dead-&amp;Letter-Datei (JSONL)</translation>
-    </message>
-    <message>
-        <source>&amp;Table for spreadsheets (CSV)</source>
-        <translation>&amp;Tabelle für die Tabellenkalkulation (CSV)</translation>
-    </message>
-    <message>
-        <source>&amp;Write the decrypted payloads to the file</source>
-        <translation>Die &amp;entschlüsselten Payloads in die Datei schreiben</translation>
-    </message>
-    <message>
-        <source>&amp;Replace the file that is there</source>
-        <translation>Die &amp;vorhandene Datei ersetzen</translation>
-    </message>
     <message>
         <source>E&amp;xport</source>
         <translation>E&amp;xportieren</translation>
@@ -3608,64 +3589,12 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
         <translation>Abbrechen</translation>
     </message>
     <message>
-        <source>Export dead letters</source>
-        <translation>Dead Letters exportieren</translation>
-    </message>
-    <message>
-        <source>The list was not read to its end when this was opened: there may be more at the broker.</source>
-        <translation>Die Liste war nicht zu Ende gelesen, als dieses Fenster geöffnet wurde: Beim Broker kann es mehr geben.</translation>
-    </message>
-    <message>
-        <source>Rows of the broker&apos;s answer that could not be read are not in the list: %1.</source>
-        <translation>Zeilen der Antwort des Brokers, die nicht gelesen werden konnten, sind nicht in der Liste: %1.</translation>
-    </message>
-    <message>
-        <source>Choose a file first.</source>
-        <translation>Wählen Sie zuerst eine Datei.</translation>
-    </message>
-    <message>
         <source>Stopping…</source>
-        <translation>Wird abgebrochen …</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <translation>A&amp;bbrechen</translation>
+        <translation>Wird gestoppt…</translation>
     </message>
     <message>
         <source>&amp;Close</source>
-        <translation>S&amp;chließen</translation>
-    </message>
-    <message>
-        <source>The &amp;selected letters (none is selected)</source>
-        <translation>Die au&amp;sgewählten Dead Letters (keiner ist ausgewählt)</translation>
-    </message>
-    <message>
-        <source>The 1 &amp;selected letter</source>
-        <translation>Den 1 au&amp;sgewählten Dead Letter</translation>
-    </message>
-    <message>
-        <source>The %1 &amp;selected letters</source>
-        <translation>Die %1 au&amp;sgewählten Dead Letters</translation>
-    </message>
-    <message>
-        <source>&amp;All %1 in this list</source>
-        <translation>&amp;Alle %1 in dieser Liste</translation>
-    </message>
-    <message>
-        <source>&amp;All %1 that the filter shows</source>
-        <translation>&amp;Alle %1, die der Filter zeigt</translation>
-    </message>
-    <message>
-        <source>They are stored encrypted; in the file they would be readable</source>
-        <translation>Sie sind verschlüsselt gespeichert; in der Datei wären sie lesbar</translation>
-    </message>
-    <message>
-        <source>Which letters</source>
-        <translation>Welche Dead Letters</translation>
-    </message>
-    <message>
-        <source>As what</source>
-        <translation>In welcher Form</translation>
+        <translation>&amp;Schließen</translation>
     </message>
     <message>
         <source>&amp;File:</source>
@@ -3676,162 +3605,208 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
         <translation>…</translation>
     </message>
     <message>
-        <source>Choose where to write the file</source>
-        <translation>Wählen, wohin die Datei geschrieben wird</translation>
-    </message>
-    <message>
         <source>Choose a file</source>
-        <translation>Datei wählen</translation>
+        <translation>Datei auswählen</translation>
     </message>
     <message>
-        <source>Writing the file</source>
-        <translation>Die Datei wird geschrieben</translation>
+        <source>Complete messages (&amp;JSONL)</source>
+        <translation>Vollständige Nachrichten (&amp;JSONL)</translation>
+    </message>
+    <message>
+        <source>&amp;Table (CSV)</source>
+        <translation>&amp;Tabelle (CSV)</translation>
+    </message>
+    <message>
+        <source>&amp;Include decrypted payloads</source>
+        <translation>Entschlüsselte &amp;Payloads einschließen</translation>
+    </message>
+    <message>
+        <source>&amp;Replace the existing file</source>
+        <translation>Vorhandene Datei &amp;ersetzen</translation>
+    </message>
+    <message>
+        <source>Export messages</source>
+        <translation>Nachrichten exportieren</translation>
+    </message>
+    <message>
+        <source>The list was not fully loaded when this dialog opened. The broker may have more messages.</source>
+        <translation>Die Liste war beim Öffnen dieses Dialogs nicht vollständig geladen. Der Broker hat möglicherweise weitere Nachrichten.</translation>
+    </message>
+    <message>
+        <source>Unreadable rows in the broker&apos;s response (not in the list): %1.</source>
+        <translation>Unlesbare Zeilen in der Antwort des Brokers (nicht in der Liste): %1.</translation>
+    </message>
+    <message>
+        <source>Choose a file.</source>
+        <translation>Wählen Sie eine Datei aus.</translation>
+    </message>
+    <message>
+        <source>St&amp;op</source>
+        <translation>&amp;Stoppen</translation>
+    </message>
+    <message>
+        <source>&amp;Selected messages (none)</source>
+        <translation>Aus&amp;gewählte Nachrichten (keine)</translation>
+    </message>
+    <message>
+        <source>&amp;Selected messages (%1)</source>
+        <translation>Aus&amp;gewählte Nachrichten (%1)</translation>
+    </message>
+    <message>
+        <source>&amp;All messages in the list (%1)</source>
+        <translation>&amp;Alle Nachrichten der Liste (%1)</translation>
+    </message>
+    <message>
+        <source>&amp;All messages matching the filter (%1)</source>
+        <translation>&amp;Alle Treffer des Filters (%1)</translation>
+    </message>
+    <message>
+        <source>These payloads are stored encrypted and would be exported as plain text</source>
+        <translation>Diese Payloads sind verschlüsselt gespeichert und würden im Klartext exportiert</translation>
+    </message>
+    <message>
+        <source>Scope</source>
+        <translation>Umfang</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>Format</translation>
+    </message>
+    <message>
+        <source>Choose where to save the file</source>
+        <translation>Speicherort der Datei auswählen</translation>
+    </message>
+    <message>
+        <source>Export progress</source>
+        <translation>Exportfortschritt</translation>
     </message>
 </context>
 <context>
     <name>dlo::ExportFlow</name>
     <message>
         <source>No connection is open.</source>
-        <translation>Keine Verbindung ist offen.</translation>
+        <translation>Keine Verbindung geöffnet.</translation>
     </message>
     <message>
-        <source>No dead letter is shown.</source>
-        <translation>Kein Dead Letter wird gezeigt.</translation>
+        <source>The message list is empty.</source>
+        <translation>Die Nachrichtenliste ist leer.</translation>
     </message>
 </context>
 <context>
     <name>dlo::FailedChip</name>
     <message>
-        <source>Only letters that failed in this time are shown, and none of which that is not known. Click to show all again</source>
-        <translation>Gezeigt werden nur Dead Letters, die in diesem Zeitraum gescheitert sind, und keine, von denen das nicht bekannt ist. Klicken, um wieder alle zu zeigen</translation>
-    </message>
-    <message>
         <source>Failed %1</source>
         <comment>a range of time: 09:40 to 09:55</comment>
-        <translation>Gescheitert %1</translation>
+        <translation>Fehlgeschlagen: %1</translation>
     </message>
     <message>
-        <source>%1: show all again</source>
+        <source>Only messages known to have failed in this time range are shown. Click to clear</source>
+        <translation>Zeigt nur Nachrichten, die nachweislich in diesem Zeitraum fehlgeschlagen sind. Zum Aufheben klicken</translation>
+    </message>
+    <message>
+        <source>%1: clear time range</source>
         <comment>which letters are shown</comment>
-        <translation>%1: wieder alle zeigen</translation>
+        <translation>%1: Zeitraum aufheben</translation>
     </message>
 </context>
 <context>
     <name>dlo::FailureBars</name>
     <message>
         <source>Failures over time</source>
-        <translation>Fehlschläge über die Zeit</translation>
+        <translation>Fehler im Zeitverlauf</translation>
     </message>
     <message>
-        <source>Drag over a stretch of time to see only what failed then. With the keyboard: arrow keys, with Shift to select, Esc to show all again</source>
-        <translation>Über einen Zeitraum ziehen, um nur zu sehen, was damals scheiterte. Mit der Tastatur: Pfeiltasten, mit Umschalt auswählen, Esc zeigt wieder alle</translation>
+        <source>Drag to filter by time range. Keyboard: arrow keys to move, Shift to select, Esc to clear</source>
+        <translation>Ziehen, um nach Zeitraum zu filtern. Tastatur: Pfeiltasten zum Bewegen, Umschalt zum Auswählen, Esc zum Aufheben</translation>
     </message>
-    <message>
-        <source>%1: 1 letter</source>
+    <message numerus="yes">
+        <source>%1: %Ln message(s)</source>
         <comment>a range of time</comment>
-        <translation>%1: 1 Dead Letter</translation>
+        <translation>
+            <numerusform>%1: %Ln Nachricht</numerusform>
+            <numerusform>%1: %Ln Nachrichten</numerusform>
+        </translation>
     </message>
     <message>
-        <source>%1: %2 letters</source>
-        <comment>a range of time</comment>
-        <translation>%1: %2 Dead Letters</translation>
-    </message>
-    <message>
-        <source>It is not known when these letters failed.</source>
-        <translation>Es ist nicht bekannt, wann diese Dead Letters scheiterten.</translation>
+        <source>Failure times not reported</source>
+        <translation>Fehlerzeitpunkte nicht gemeldet</translation>
     </message>
 </context>
 <context>
     <name>dlo::FailureStrip</name>
     <message>
         <source>Failures over time</source>
-        <translation>Fehlschläge über die Zeit</translation>
+        <translation>Fehler im Zeitverlauf</translation>
     </message>
     <message>
-        <source>Show or hide how many letters failed when</source>
-        <translation>Zeigen oder verbergen, wie viele Dead Letters wann scheiterten</translation>
+        <source>Show or hide the failure histogram</source>
+        <translation>Fehlerhistogramm ein- oder ausblenden</translation>
     </message>
     <message>
-        <source>Failures at the pointer</source>
-        <translation>Fehlschläge am Zeiger</translation>
+        <source>Failures at the cursor</source>
+        <translation>Fehler am Cursor</translation>
     </message>
     <message>
-        <source>Shown</source>
-        <translation>Gezeigt</translation>
+        <source>Expanded</source>
+        <translation>Ausgeklappt</translation>
     </message>
     <message>
-        <source>Hidden</source>
-        <translation>Verborgen</translation>
+        <source>Collapsed</source>
+        <translation>Eingeklappt</translation>
     </message>
 </context>
 <context>
     <name>dlo::FidelityView</name>
     <message>
-        <source>What will differ, and why</source>
-        <translation>Was anders wird, und warum</translation>
+        <source>Differences from the original</source>
+        <translation>Abweichungen vom Original</translation>
     </message>
     <message>
-        <source>Of the message</source>
-        <translation>An der Nachricht</translation>
+        <source>Property</source>
+        <translation>Eigenschaft</translation>
     </message>
     <message>
-        <source>What consumers get</source>
-        <translation>Was Consumer bekommen</translation>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
     </message>
     <message>
-        <source>Why</source>
+        <source>Reason</source>
         <translation>Grund</translation>
     </message>
     <message>
-        <source>What &amp;will differ…</source>
-        <translation>Was an&amp;ders wird …</translation>
+        <source>Sho&amp;w differences…</source>
+        <translation>Ab&amp;weichungen…</translation>
     </message>
     <message>
-        <source>In what the message that consumers get will differ from the dead letter, and why</source>
-        <translation>Worin sich die Nachricht, die Consumer bekommen, vom Dead Letter unterscheidet, und warum</translation>
+        <source>Show how and why the delivered message differs from the original</source>
+        <translation>Anzeigen, wie und warum die zugestellte Nachricht vom Original abweicht</translation>
     </message>
     <message>
-        <source>Nothing: it arrives as it was.</source>
-        <translation>Nichts: Sie kommt an, wie sie war.</translation>
+        <source>None. The message arrives unchanged.</source>
+        <translation>Keine. Die Nachricht kommt unverändert an.</translation>
     </message>
     <message>
-        <source>What will differ</source>
-        <translation>Was anders wird</translation>
-    </message>
-    <message>
-        <source>The message that consumers get is not the dead letter itself.</source>
-        <translation>Die Nachricht, die Consumer bekommen, ist nicht der Dead Letter selbst.</translation>
+        <source>Consumers receive a new message, not the dead letter itself.</source>
+        <translation>Consumer erhalten eine neue Nachricht, nicht den Dead Letter selbst.</translation>
     </message>
 </context>
 <context>
     <name>dlo::FieldsModel</name>
-    <message>
-        <source>text</source>
-        <translation>Text</translation>
-    </message>
     <message>
         <source>number</source>
         <translation>Zahl</translation>
     </message>
     <message>
         <source>boolean</source>
-        <translation>Wahrheitswert</translation>
+        <translation>Boolean</translation>
     </message>
     <message>
         <source>empty object</source>
         <translation>leeres Objekt</translation>
     </message>
     <message>
-        <source>empty list</source>
-        <translation>leere Liste</translation>
-    </message>
-    <message>
-        <source>(the whole payload)</source>
-        <translation>(die ganze Payload)</translation>
-    </message>
-    <message>
         <source>JSON Pointer</source>
-        <translation>JSON-Pointer</translation>
+        <translation>JSON Pointer</translation>
     </message>
     <message>
         <source>Type</source>
@@ -3840,6 +3815,18 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
     <message>
         <source>Value</source>
         <translation>Wert</translation>
+    </message>
+    <message>
+        <source>string</source>
+        <translation>String</translation>
+    </message>
+    <message>
+        <source>empty array</source>
+        <translation>leeres Array</translation>
+    </message>
+    <message>
+        <source>(root)</source>
+        <translation>(Wurzel)</translation>
     </message>
 </context>
 <context>
@@ -3854,54 +3841,57 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
     </message>
     <message>
         <source>&amp;Show in JSON</source>
-        <translation>In &amp;JSON zeigen</translation>
+        <translation>In &amp;JSON anzeigen</translation>
     </message>
     <message>
-        <source>Find fields</source>
-        <translation>Felder suchen</translation>
+        <source>Filter fields</source>
+        <translation>Felder filtern</translation>
     </message>
     <message>
-        <source>Find in pointers and values…</source>
-        <translation>In Pointern und Werten suchen …</translation>
+        <source>Filter by pointer or value</source>
+        <translation>Nach Pointer oder Wert filtern</translation>
     </message>
     <message>
-        <source>Fields of the payload</source>
-        <translation>Felder der Payload</translation>
+        <source>Payload fields</source>
+        <translation>Payload-Felder</translation>
     </message>
     <message>
-        <source>The fields are being read…</source>
-        <translation>Die Felder werden gelesen …</translation>
+        <source>Loading fields…</source>
+        <translation>Felder werden geladen…</translation>
     </message>
     <message>
-        <source>There are no fields to show, as this is not JSON. %1</source>
-        <translation>Es gibt keine Felder zu zeigen, weil das kein JSON ist. %1</translation>
+        <source>The payload is too large to list its fields. Use the JSON or Hex view.</source>
+        <translation>Die Payload ist zu groß für die Feldliste. Verwenden Sie die JSON- oder Hex-Ansicht.</translation>
     </message>
     <message>
-        <source>The first %1 of %2 fields. Find the others by a part of their pointer or value.</source>
-        <translation>Die ersten %1 von %2 Feldern. Die anderen finden Sie über einen Teil ihres Pointers oder Wertes.</translation>
+        <source>No fields: the payload is not valid JSON. %1</source>
+        <translation>Keine Felder: Die Payload ist kein gültiges JSON. %1</translation>
     </message>
     <message>
-        <source>%1 of %2 fields</source>
-        <translation>%1 von %2 Feldern</translation>
+        <source>Showing the first %1 of %2 fields. Filter by pointer or value to find the rest.</source>
+        <translation>Die ersten %1 von %2 Feldern. Filtern Sie nach Pointer oder Wert, um weitere zu finden.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln field(s)</source>
+        <translation>
+            <numerusform>%1 von %Ln Feld</numerusform>
+            <numerusform>%1 von %Ln Feldern</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Not changed: a value must be JSON, with quotes around a text. %1</source>
-        <translation>Nicht geändert: Ein Wert muss JSON sein, ein Text in Anführungszeichen. %1</translation>
+        <source>Not changed: the value must be valid JSON, with strings in quotes. %1</source>
+        <translation>Nicht geändert: Der Wert muss gültiges JSON sein, Strings in Anführungszeichen. %1</translation>
     </message>
     <message>
-        <source>Not changed: the payload is still being read. Try again in a moment.</source>
-        <translation>Nicht geändert: Die Payload wird noch gelesen. Versuchen Sie es gleich noch einmal.</translation>
-    </message>
-    <message>
-        <source>The payload is too long for its fields to be listed. JSON and Hex show all of it.</source>
-        <translation>Die Payload ist zu lang, um ihre Felder aufzulisten. JSON und Hex zeigen sie ganz.</translation>
+        <source>Not changed: the payload is still loading. Try again in a moment.</source>
+        <translation>Nicht geändert: Die Payload wird noch geladen. Versuchen Sie es gleich erneut.</translation>
     </message>
 </context>
 <context>
     <name>dlo::FileField</name>
     <message>
         <source>None</source>
-        <translation>Keine</translation>
+        <translation>Keine Datei</translation>
     </message>
     <message>
         <source>…</source>
@@ -3909,96 +3899,96 @@ Wenn Sie trotzdem schließen, bleibt ihr Ausgang unbekannt; sie steht dann unter
     </message>
     <message>
         <source>Choose a file</source>
-        <translation>Datei wählen</translation>
+        <translation>Datei auswählen</translation>
     </message>
     <message>
         <source>Choose a file: %1</source>
-        <translation>Datei wählen: %1</translation>
+        <translation>Datei auswählen: %1</translation>
     </message>
 </context>
 <context>
     <name>dlo::FileWorkDialog</name>
     <message>
-        <source>How far it is</source>
-        <translation>Fortschritt</translation>
-    </message>
-    <message>
         <source>Stopping…</source>
-        <translation>Wird abgebrochen …</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <translation>A&amp;bbrechen</translation>
+        <translation>Wird gestoppt…</translation>
     </message>
     <message>
         <source>&amp;Close</source>
         <translation>S&amp;chließen</translation>
     </message>
+    <message>
+        <source>Progress</source>
+        <translation>Fortschritt</translation>
+    </message>
+    <message>
+        <source>S&amp;top</source>
+        <translation>S&amp;toppen</translation>
+    </message>
 </context>
 <context>
     <name>dlo::FilterBar</name>
     <message>
-        <source>Filter: words, queue:orders, failed:2h, /amount &gt; 100…</source>
-        <translation>Filter: Wörter, queue:orders, failed:2h, /amount &gt; 100 …</translation>
+        <source>Filter: text, queue:orders, failed:2h, /amount &gt; 100…</source>
+        <translation>Filter: Text, queue:orders, failed:2h, /amount &gt; 100…</translation>
     </message>
     <message>
-        <source>Only letters that fit are shown (Ctrl+F or /). Words are looked for in the error, the ids, the names and the payload.
+        <source>Filter messages (Ctrl+F or /). Plain text matches errors, IDs, names and payloads.
 queue:  group:  partition:  error:  payload:  id:  trace:  size:&gt;1MB  retries:&gt;=3  failed:today  failed:2h  expires:24h
 /customer/id = 17  $.items[*].sku = &quot;A&quot;  ~&quot;regular expression&quot;  and  or  not  ( )</source>
-        <translation>Nur passende Dead Letters werden gezeigt (Strg+F oder /). Wörter werden im Fehler, in den IDs, den Namen und der Payload gesucht.
+        <translation>Nachrichten filtern (Strg+F oder /). Freitext wird in Fehlern, IDs, Namen und Payloads gesucht.
 queue:  group:  partition:  error:  payload:  id:  trace:  size:&gt;1MB  retries:&gt;=3  failed:today  failed:2h  expires:24h
 /customer/id = 17  $.items[*].sku = &quot;A&quot;  ~&quot;regulärer Ausdruck&quot;  and  or  not  ( )</translation>
     </message>
     <message>
-        <source>Filter the dead letters</source>
-        <translation>Die Dead Letters filtern</translation>
+        <source>Message filter</source>
+        <translation>Nachrichtenfilter</translation>
     </message>
     <message>
-        <source>%1 The list is as it was before.</source>
-        <translation>%1 Die Liste ist, wie sie vorher war.</translation>
+        <source>%1 The list is unchanged.</source>
+        <translation>%1 Die Liste bleibt unverändert.</translation>
     </message>
 </context>
 <context>
     <name>dlo::FilterMenu</name>
     <message>
-        <source>Saved filters, and filters that were used (Alt+Down in the filter line)</source>
-        <translation>Gespeicherte Filter und solche, die benutzt wurden (Alt+Pfeil unten in der Filterzeile)</translation>
-    </message>
-    <message>
-        <source>Saved and used filters</source>
-        <translation>Gespeicherte und benutzte Filter</translation>
-    </message>
-    <message>
-        <source>No filter is saved yet</source>
-        <translation>Noch ist kein Filter gespeichert</translation>
-    </message>
-    <message>
-        <source>&amp;Save this filter…</source>
-        <translation>Diesen Filter &amp;speichern …</translation>
-    </message>
-    <message>
         <source>Re&amp;name</source>
-        <translation>Um&amp;benennen</translation>
+        <translation>&amp;Umbenennen</translation>
     </message>
     <message>
-        <source>&amp;Delete</source>
-        <translation>&amp;Löschen</translation>
+        <source>Saved and recent filters (Alt+Down in the filter field)</source>
+        <translation>Gespeicherte und letzte Filter (Alt+Runter im Filterfeld)</translation>
     </message>
     <message>
-        <source>&amp;Used before</source>
-        <translation>Z&amp;uvor benutzt</translation>
+        <source>Saved and recent filters</source>
+        <translation>Gespeicherte und letzte Filter</translation>
     </message>
     <message>
-        <source>&amp;Forget the history</source>
-        <translation>Den &amp;Verlauf vergessen</translation>
+        <source>No saved filters</source>
+        <translation>Keine gespeicherten Filter</translation>
     </message>
     <message>
-        <source>Delete filter</source>
-        <translation>Filter löschen</translation>
+        <source>&amp;Save filter…</source>
+        <translation>Filter &amp;speichern…</translation>
     </message>
     <message>
-        <source>Delete the saved filter “%1”?</source>
-        <translation>Den gespeicherten Filter „%1“ löschen?</translation>
+        <source>&amp;Remove</source>
+        <translation>&amp;Entfernen</translation>
+    </message>
+    <message>
+        <source>Recent &amp;filters</source>
+        <translation>&amp;Letzte Filter</translation>
+    </message>
+    <message>
+        <source>&amp;Clear history</source>
+        <translation>&amp;Verlauf leeren</translation>
+    </message>
+    <message>
+        <source>Remove filter</source>
+        <translation>Filter entfernen</translation>
+    </message>
+    <message>
+        <source>Remove the saved filter “%1”?</source>
+        <translation>Gespeicherten Filter „%1“ entfernen?</translation>
     </message>
 </context>
 <context>
@@ -4012,55 +4002,47 @@ queue:  group:  partition:  error:  payload:  id:  trace:  size:&gt;1MB  retries
         <translation>Filter umbenennen</translation>
     </message>
     <message>
-        <source>&amp;Name of the filter:</source>
-        <translation>&amp;Name des Filters:</translation>
-    </message>
-    <message>
         <source>&amp;Save</source>
         <translation>&amp;Speichern</translation>
     </message>
     <message>
         <source>&amp;Rename</source>
-        <translation>Um&amp;benennen</translation>
-    </message>
-    <message>
-        <source>There are too many saved filters. Delete one first.</source>
-        <translation>Es gibt zu viele gespeicherte Filter. Löschen Sie zuerst einen.</translation>
-    </message>
-    <message>
-        <source>Another filter has this name.</source>
-        <translation>Ein anderer Filter hat diesen Namen.</translation>
-    </message>
-    <message>
-        <source>It is offered on every connection.</source>
-        <translation>Er wird bei jeder Verbindung angeboten.</translation>
-    </message>
-    <message>
-        <source>There is a filter “%1” already. Shall this one take its place?</source>
-        <translation>Es gibt schon einen Filter „%1“. Soll dieser an seine Stelle treten?</translation>
+        <translation>&amp;Umbenennen</translation>
     </message>
     <message>
         <source>&amp;Replace</source>
         <translation>&amp;Ersetzen</translation>
     </message>
+    <message>
+        <source>&amp;Name:</source>
+        <translation>&amp;Name:</translation>
+    </message>
+    <message>
+        <source>Too many saved filters. Remove one first.</source>
+        <translation>Zu viele gespeicherte Filter. Entfernen Sie zuerst einen.</translation>
+    </message>
+    <message>
+        <source>A filter with this name already exists.</source>
+        <translation>Ein Filter mit diesem Namen existiert bereits.</translation>
+    </message>
+    <message>
+        <source>Saved filters are available on all connections.</source>
+        <translation>Gespeicherte Filter sind in allen Verbindungen verfügbar.</translation>
+    </message>
+    <message>
+        <source>The filter “%1” already exists. Replace it?</source>
+        <translation>Der Filter „%1“ existiert bereits. Ersetzen?</translation>
+    </message>
 </context>
 <context>
     <name>dlo::FindBar</name>
-    <message>
-        <source>Match upper and lower case</source>
-        <translation>Groß- und Kleinschreibung beachten</translation>
-    </message>
     <message>
         <source>Whole words only</source>
         <translation>Nur ganze Wörter</translation>
     </message>
     <message>
-        <source>Regular expression; in the replacement \1 to \9 are its groups</source>
-        <translation>Regulärer Ausdruck; in der Ersetzung stehen \1 bis \9 für seine Gruppen</translation>
-    </message>
-    <message>
         <source>Previous match (Shift+F3)</source>
-        <translation>Voriger Treffer (Umschalt+F3)</translation>
+        <translation>Vorheriger Treffer (Umschalt+F3)</translation>
     </message>
     <message>
         <source>Next match (F3)</source>
@@ -4079,40 +4061,12 @@ queue:  group:  partition:  error:  payload:  id:  trace:  size:&gt;1MB  retries
         <translation>Alle ersetzen</translation>
     </message>
     <message>
-        <source>Find in the text</source>
-        <translation>Im Text suchen</translation>
-    </message>
-    <message>
         <source>Find</source>
         <translation>Suchen</translation>
     </message>
     <message>
         <source>Replace with</source>
         <translation>Ersetzen durch</translation>
-    </message>
-    <message>
-        <source>This is no regular expression: at character %1, %2.</source>
-        <translation>Das ist kein regulärer Ausdruck: bei Zeichen %1, %2.</translation>
-    </message>
-    <message>
-        <source>There are more matches than are counted.</source>
-        <translation>Es gibt mehr Treffer, als gezählt werden.</translation>
-    </message>
-    <message>
-        <source>The search was given up because this expression takes too long here. There may be more matches.</source>
-        <translation>Die Suche wurde aufgegeben, weil dieser Ausdruck hier zu lange braucht. Es kann mehr Treffer geben.</translation>
-    </message>
-    <message>
-        <source>Went on from the other end of the text.</source>
-        <translation>Am anderen Ende des Textes fortgesetzt.</translation>
-    </message>
-    <message>
-        <source>searching…</source>
-        <translation>sucht …</translation>
-    </message>
-    <message>
-        <source>no match</source>
-        <translation>kein Treffer</translation>
     </message>
     <message>
         <source>%1 of %2</source>
@@ -4125,50 +4079,82 @@ queue:  group:  partition:  error:  payload:  id:  trace:  size:&gt;1MB  retries
         <translation>%1 gefunden</translation>
     </message>
     <message>
-        <source>This text cannot be edited</source>
-        <translation>Dieser Text kann nicht bearbeitet werden</translation>
+        <source>Case sensitive</source>
+        <translation>Groß-/Kleinschreibung beachten</translation>
+    </message>
+    <message>
+        <source>Regular expression (use \1 to \9 for capture groups in the replacement)</source>
+        <translation>Regulärer Ausdruck (\1 bis \9 fügen beim Ersetzen die Gruppen ein)</translation>
+    </message>
+    <message>
+        <source>Find in text</source>
+        <translation>Im Text suchen</translation>
+    </message>
+    <message>
+        <source>Invalid regular expression at position %1: %2.</source>
+        <translation>Ungültiger regulärer Ausdruck an Position %1: %2.</translation>
+    </message>
+    <message>
+        <source>Too many matches to count.</source>
+        <translation>Zu viele Treffer zum Zählen.</translation>
+    </message>
+    <message>
+        <source>Search stopped: the expression takes too long. There may be more matches.</source>
+        <translation>Suche abgebrochen: Der Ausdruck braucht zu lange. Möglicherweise gibt es weitere Treffer.</translation>
+    </message>
+    <message>
+        <source>Search wrapped around.</source>
+        <translation>Suche am anderen Textende fortgesetzt.</translation>
+    </message>
+    <message>
+        <source>Searching…</source>
+        <translation>Suche läuft…</translation>
+    </message>
+    <message>
+        <source>No matches</source>
+        <translation>Keine Treffer</translation>
+    </message>
+    <message>
+        <source>The text is read-only</source>
+        <translation>Der Text ist schreibgeschützt</translation>
     </message>
     <message numerus="yes">
-        <source>%n matches were replaced.</source>
+        <source>%Ln match(es) replaced.</source>
         <translation>
-            <numerusform>%n Treffer wurde ersetzt.</numerusform>
-            <numerusform>%n Treffer wurden ersetzt.</numerusform>
+            <numerusform>%Ln Treffer ersetzt.</numerusform>
+            <numerusform>%Ln Treffer ersetzt.</numerusform>
         </translation>
     </message>
     <message>
-        <source>Nothing was replaced: there are too many matches to do it in one step.</source>
-        <translation>Nichts wurde ersetzt: Es sind zu viele Treffer für einen Schritt.</translation>
+        <source>Nothing replaced: too many matches for one operation.</source>
+        <translation>Nichts ersetzt: zu viele Treffer für einen Vorgang.</translation>
     </message>
     <message>
-        <source>Nothing was replaced: the expression takes too long here.</source>
-        <translation>Nichts wurde ersetzt: Der Ausdruck braucht hier zu lange.</translation>
+        <source>Nothing replaced: the expression takes too long.</source>
+        <translation>Nichts ersetzt: Der Ausdruck braucht zu lange.</translation>
     </message>
 </context>
 <context>
     <name>dlo::Folding</name>
     <message numerus="yes">
-        <source>… %n lines</source>
+        <source>… %Ln line(s)</source>
         <comment>folded away</comment>
         <translation>
-            <numerusform>… %n Zeile</numerusform>
-            <numerusform>… %n Zeilen</numerusform>
+            <numerusform>… %Ln Zeile</numerusform>
+            <numerusform>… %Ln Zeilen</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>… %n lines %1</source>
+        <source>… %Ln line(s) %1</source>
         <comment>folded away; and the closing bracket</comment>
         <translation>
-            <numerusform>… %n Zeile %1</numerusform>
-            <numerusform>… %n Zeilen %1</numerusform>
+            <numerusform>… %Ln Zeile %1</numerusform>
+            <numerusform>… %Ln Zeilen %1</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>dlo::GoToBar</name>
-    <message>
-        <source>Go to a line, or to a JSON Pointer</source>
-        <translation>Zu einer Zeile oder einem JSON-Pointer gehen</translation>
-    </message>
     <message>
         <source>Go to: 12, 12:5 or /items/0</source>
         <translation>Gehe zu: 12, 12:5 oder /items/0</translation>
@@ -4178,28 +4164,32 @@ queue:  group:  partition:  error:  payload:  id:  trace:  size:&gt;1MB  retries
         <translation>Schließen (Esc)</translation>
     </message>
     <message>
-        <source>Write a line (12), a line and a column (12:5), or a JSON Pointer that begins with /.</source>
-        <translation>Schreiben Sie eine Zeile (12), Zeile und Spalte (12:5) oder einen JSON-Pointer, der mit / beginnt.</translation>
+        <source>Go to line or JSON Pointer</source>
+        <translation>Gehe zu Zeile oder JSON Pointer</translation>
     </message>
     <message>
-        <source>This is no JSON Pointer: behind ~ must come 0 (for ~) or 1 (for /).</source>
-        <translation>Das ist kein JSON-Pointer: Nach ~ muss 0 (für ~) oder 1 (für /) kommen.</translation>
+        <source>Enter a line (12), a line and column (12:5) or a JSON Pointer starting with /.</source>
+        <translation>Geben Sie eine Zeile (12), Zeile und Spalte (12:5) oder einen JSON Pointer ein, der mit / beginnt.</translation>
     </message>
     <message>
-        <source>The text is still being read. Try again in a moment.</source>
-        <translation>Der Text wird noch gelesen. Versuchen Sie es gleich noch einmal.</translation>
+        <source>Invalid JSON Pointer: ~ must be followed by 0 (for ~) or 1 (for /).</source>
+        <translation>Ungültiger JSON Pointer: Auf ~ muss 0 (für ~) oder 1 (für /) folgen.</translation>
     </message>
     <message>
-        <source>Looking…</source>
-        <translation>Sucht …</translation>
+        <source>The text is still loading. Try again in a moment.</source>
+        <translation>Der Text wird noch geladen. Versuchen Sie es gleich erneut.</translation>
     </message>
     <message>
-        <source>No value has this pointer.</source>
-        <translation>Kein Wert hat diesen Pointer.</translation>
+        <source>Searching…</source>
+        <translation>Suche läuft…</translation>
     </message>
     <message>
-        <source>%1 of %2 values with this pointer: a name is given more than once. Enter goes to the next.</source>
-        <translation>%1 von %2 Werten mit diesem Pointer: Ein Name kommt mehrmals vor. Eingabe geht zum nächsten.</translation>
+        <source>No value at this pointer.</source>
+        <translation>Kein Wert an diesem Pointer.</translation>
+    </message>
+    <message>
+        <source>Value %1 of %2 at this pointer (duplicate key). Press Enter for the next one.</source>
+        <translation>Wert %1 von %2 an diesem Pointer (doppelter Schlüssel). Weiter mit der Eingabetaste.</translation>
     </message>
 </context>
 <context>
@@ -4222,27 +4212,27 @@ queue:  group:  partition:  error:  payload:  id:  trace:  size:&gt;1MB  retries
     </message>
     <message>
         <source>Payload field…</source>
-        <translation>Feld der Payload …</translation>
+        <translation>Payload-Feld…</translation>
     </message>
     <message>
         <source>Group by</source>
         <translation>Gruppieren nach</translation>
     </message>
     <message>
-        <source>What the letters of a group have in common. Errors are compared without ids, dates and numbers</source>
-        <translation>Was die Dead Letters einer Gruppe gemeinsam haben. Fehler werden ohne IDs, Daten und Zahlen verglichen</translation>
-    </message>
-    <message>
         <source>Payload field to group by</source>
-        <translation>Feld der Payload, nach dem gruppiert wird</translation>
-    </message>
-    <message>
-        <source>A JSON Pointer, /customer/country, or a JSONPath, $.items[0].sku. Enter groups by it</source>
-        <translation>Ein JSON Pointer, /customer/country, oder ein JSONPath, $.items[0].sku. Eingabe gruppiert danach</translation>
+        <translation>Payload-Feld für die Gruppierung</translation>
     </message>
     <message>
         <source>&amp;Group by</source>
         <translation>&amp;Gruppieren nach</translation>
+    </message>
+    <message>
+        <source>The field to group messages by. IDs, dates and numbers in errors are ignored</source>
+        <translation>Das Feld, nach dem Nachrichten gruppiert werden. IDs, Datumsangaben und Zahlen in Fehlern werden ignoriert</translation>
+    </message>
+    <message>
+        <source>JSON Pointer (/customer/country) or JSONPath ($.items[0].sku). Press Enter to apply</source>
+        <translation>JSON Pointer (/customer/country) oder JSONPath ($.items[0].sku). Mit der Eingabetaste anwenden</translation>
     </message>
 </context>
 <context>
@@ -4255,65 +4245,56 @@ queue:  group:  partition:  error:  payload:  id:  trace:  size:&gt;1MB  retries
 <context>
     <name>dlo::GroupRows</name>
     <message>
-        <source>It is not known when these failed</source>
-        <translation>Es ist nicht bekannt, wann diese scheiterten</translation>
-    </message>
-    <message>
-        <source>%1 letters, %2 of payload</source>
-        <translation>%1 Dead Letters, %2 Payload</translation>
-    </message>
-    <message>
-        <source>Most, %1, failed in %2</source>
-        <comment>a number, a range of time</comment>
-        <translation>Die meisten, %1, scheiterten %2</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <comment>column and cell</comment>
         <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>Letters</source>
-        <translation>Dead Letters</translation>
     </message>
     <message>
         <source>Share</source>
         <translation>Anteil</translation>
     </message>
     <message>
-        <source>First</source>
-        <translation>Erster</translation>
-    </message>
-    <message>
-        <source>Last</source>
-        <translation>Letzter</translation>
-    </message>
-    <message>
-        <source>Over time</source>
-        <translation>Über die Zeit</translation>
-    </message>
-    <message>
         <source>Note</source>
         <translation>Notiz</translation>
+    </message>
+    <message>
+        <source>Failure time not reported</source>
+        <translation>Fehlerzeitpunkt nicht gemeldet</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s), %1 of payload</source>
+        <translation>
+            <numerusform>%Ln Nachricht, %1 Payload</numerusform>
+            <numerusform>%Ln Nachrichten, %1 Payload</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Peak: %1 failed from %2</source>
+        <comment>a number, a range of time</comment>
+        <translation>Spitze: %1 fehlgeschlagen von %2</translation>
+    </message>
+    <message>
+        <source>Count</source>
+        <translation>Anzahl</translation>
+    </message>
+    <message>
+        <source>First seen</source>
+        <translation>Zuerst</translation>
+    </message>
+    <message>
+        <source>Last seen</source>
+        <translation>Zuletzt</translation>
+    </message>
+    <message>
+        <source>Trend</source>
+        <translation>Verlauf</translation>
     </message>
 </context>
 <context>
     <name>dlo::Groups</name>
     <message>
-        <source>(an object)</source>
-        <translation>(ein Objekt)</translation>
-    </message>
-    <message>
-        <source>(an array)</source>
-        <translation>(ein Array)</translation>
-    </message>
-    <message>
         <source>(missing)</source>
         <translation>(fehlt)</translation>
-    </message>
-    <message>
-        <source>(several values)</source>
-        <translation>(mehrere Werte)</translation>
     </message>
     <message>
         <source>(not JSON)</source>
@@ -4345,7 +4326,7 @@ queue:  group:  partition:  error:  payload:  id:  trace:  size:&gt;1MB  retries
     </message>
     <message>
         <source>Producer</source>
-        <translation>Erzeuger</translation>
+        <translation>Producer</translation>
     </message>
     <message>
         <source>Header %1</source>
@@ -4357,274 +4338,288 @@ queue:  group:  partition:  error:  payload:  id:  trace:  size:&gt;1MB  retries
         <translation>Payload %1</translation>
     </message>
     <message>
-        <source>(is there)</source>
-        <translation>(ist da)</translation>
+        <source>(no error text)</source>
+        <translation>(kein Fehlertext)</translation>
     </message>
     <message>
-        <source>(is missing)</source>
-        <translation>(fehlt)</translation>
+        <source>(object)</source>
+        <translation>(Objekt)</translation>
     </message>
     <message>
-        <source>&lt; 1 %</source>
+        <source>(array)</source>
+        <translation>(Array)</translation>
+    </message>
+    <message>
+        <source>(multiple values)</source>
+        <translation>(mehrere Werte)</translation>
+    </message>
+    <message>
+        <source>(present)</source>
+        <translation>(vorhanden)</translation>
+    </message>
+    <message>
+        <source>&lt; 1%</source>
         <translation>&lt; 1 %</translation>
     </message>
     <message>
-        <source>&gt; 99 %</source>
+        <source>&gt; 99%</source>
         <translation>&gt; 99 %</translation>
     </message>
     <message>
-        <source>%1 %</source>
+        <source>%1%</source>
         <comment>percent</comment>
         <translation>%1 %</translation>
     </message>
-    <message>
-        <source>1 letter</source>
-        <comment>of the groups</comment>
-        <translation>1 Dead Letter</translation>
+    <message numerus="yes">
+        <source>%Ln message(s)</source>
+        <translation>
+            <numerusform>%Ln Nachricht</numerusform>
+            <numerusform>%Ln Nachrichten</numerusform>
+        </translation>
     </message>
-    <message>
-        <source>%1 letters</source>
-        <comment>of the groups</comment>
-        <translation>%1 Dead Letters</translation>
+    <message numerus="yes">
+        <source>%Ln cause(s), %1</source>
+        <comment>%1 is a count of messages</comment>
+        <translation>
+            <numerusform>%Ln Ursache, %1</numerusform>
+            <numerusform>%Ln Ursachen, %1</numerusform>
+        </translation>
     </message>
-    <message>
-        <source>1 group of %1</source>
-        <comment>letters</comment>
-        <translation>1 Gruppe aus %1</translation>
+    <message numerus="yes">
+        <source>%Ln value(s), %1</source>
+        <comment>%1 is a count of messages</comment>
+        <translation>
+            <numerusform>%Ln Wert, %1</numerusform>
+            <numerusform>%Ln Werte, %1</numerusform>
+        </translation>
     </message>
-    <message>
-        <source>%1 groups of %2</source>
-        <comment>number, letters</comment>
-        <translation>%1 Gruppen aus %2</translation>
-    </message>
-    <message>
-        <source>%1; the largest %2 are listed, the others have %3 letters</source>
-        <translation>%1; die größten %2 sind aufgelistet, die anderen haben %3 Dead Letters</translation>
-    </message>
-    <message>
-        <source>(no error text)</source>
-        <translation>(kein Fehlertext)</translation>
+    <message numerus="yes">
+        <source>%1 (top %2 shown; %Ln message(s) in the rest)</source>
+        <translation>
+            <numerusform>%1 (Top %2 angezeigt; %Ln Nachricht in den übrigen)</numerusform>
+            <numerusform>%1 (Top %2 angezeigt; %Ln Nachrichten in den übrigen)</numerusform>
+        </translation>
     </message>
 </context>
 <context>
     <name>dlo::GroupsPane</name>
     <message>
-        <source>&amp;Filter to this group</source>
-        <translation>Auf diese Gruppe &amp;filtern</translation>
-    </message>
-    <message>
-        <source>Show only the letters of this group (Enter)</source>
-        <translation>Nur die Dead Letters dieser Gruppe zeigen (Eingabe)</translation>
-    </message>
-    <message>
-        <source>&amp;Select all of these</source>
-        <translation>Alle davon aus&amp;wählen</translation>
-    </message>
-    <message>
-        <source>Show only the letters of this group and select them all</source>
-        <translation>Nur die Dead Letters dieser Gruppe zeigen und alle auswählen</translation>
-    </message>
-    <message>
-        <source>&amp;What do these have in common…</source>
-        <translation>Was haben diese &amp;gemeinsam …</translation>
-    </message>
-    <message>
-        <source>Find fields that are the same in this group and not in the other letters</source>
-        <translation>Felder finden, die in dieser Gruppe gleich sind und bei den anderen Dead Letters nicht</translation>
-    </message>
-    <message>
-        <source>What do the selected &amp;letters have in common…</source>
-        <translation>Was haben die ausgewählten Dead &amp;Letters gemeinsam …</translation>
-    </message>
-    <message>
-        <source>The same for what is selected in the list of letters</source>
-        <translation>Dasselbe für das, was in der Liste der Dead Letters ausgewählt ist</translation>
-    </message>
-    <message>
-        <source>Edit the &amp;note</source>
-        <translation>Die &amp;Notiz bearbeiten</translation>
-    </message>
-    <message>
-        <source>Write down what you know about this group (F2)</source>
-        <translation>Aufschreiben, was Sie über diese Gruppe wissen (F2)</translation>
-    </message>
-    <message>
-        <source>All letters</source>
-        <translation>Alle Dead Letters</translation>
-    </message>
-    <message>
-        <source>Letters in the list</source>
-        <translation>Dead Letters in der Liste</translation>
-    </message>
-    <message>
-        <source>Which letters are grouped</source>
-        <translation>Welche Dead Letters gruppiert werden</translation>
-    </message>
-    <message>
-        <source>All letters that were read, or only those that fit the filter line and the time</source>
-        <translation>Alle Dead Letters, die gelesen wurden, oder nur die, die zu Filterzeile und Zeitraum passen</translation>
-    </message>
-    <message>
-        <source>Summary of the groups</source>
-        <translation>Übersicht über die Gruppen</translation>
-    </message>
-    <message>
         <source>&amp;Actions</source>
-        <translation>&amp;Aktionen</translation>
-    </message>
-    <message>
-        <source>What to do with the group</source>
-        <translation>Was mit der Gruppe zu tun ist</translation>
-    </message>
-    <message>
-        <source>Groups of letters</source>
-        <translation>Gruppen von Dead Letters</translation>
-    </message>
-    <message>
-        <source>Open a connection to see why its letters died, in groups.</source>
-        <translation>Öffnen Sie eine Verbindung, um zu sehen, woran ihre Dead Letters scheiterten, in Gruppen.</translation>
-    </message>
-    <message>
-        <source>This is no field of a payload. Write a JSON Pointer, /customer/country, or a JSONPath, $.items[0].sku.</source>
-        <translation>Das ist kein Feld einer Payload. Schreiben Sie einen JSON Pointer, /customer/country, oder einen JSONPath, $.items[0].sku.</translation>
-    </message>
-    <message>
-        <source>Write above which field of the payloads to group by, as /customer/country.</source>
-        <translation>Schreiben Sie oben, nach welchem Feld der Payloads gruppiert werden soll, etwa /customer/country.</translation>
+        <translation>A&amp;ktionen</translation>
     </message>
     <message>
         <source>Grouping…</source>
-        <translation>Wird gruppiert …</translation>
+        <translation>Wird gruppiert…</translation>
     </message>
     <message>
-        <source>No letter is in the list.</source>
-        <translation>Kein Dead Letter ist in der Liste.</translation>
+        <source>&amp;Filter to these messages</source>
+        <translation>Auf diese Nachrichten &amp;filtern</translation>
     </message>
     <message>
-        <source>The filter line has no words for this group.</source>
-        <translation>Die Filterzeile kann diese Gruppe nicht ausdrücken.</translation>
+        <source>Show only these messages in the list (Enter)</source>
+        <translation>Nur diese Nachrichten in der Liste anzeigen (Eingabetaste)</translation>
     </message>
     <message>
-        <source>Group by another field, or ask what these letters have in common.</source>
-        <translation>Gruppieren Sie nach einem anderen Feld, oder fragen Sie, was diese Dead Letters gemeinsam haben.</translation>
+        <source>&amp;Select these messages</source>
+        <translation>Diese Nachrichten &amp;auswählen</translation>
     </message>
     <message>
-        <source>Nothing was selected: some letters have several values in this field, and the filter cannot leave them out.</source>
-        <translation>Nichts wurde ausgewählt: Manche Dead Letters haben mehrere Werte in diesem Feld, und der Filter kann sie nicht weglassen.</translation>
+        <source>Show only these messages and select them all</source>
+        <translation>Nur diese Nachrichten anzeigen und alle auswählen</translation>
     </message>
     <message>
-        <source>Filter to this group and select in the list what you want.</source>
-        <translation>Filtern Sie auf diese Gruppe, und wählen Sie in der Liste aus, was Sie wollen.</translation>
+        <source>Find &amp;common fields…</source>
+        <translation>&amp;Gemeinsame Felder suchen…</translation>
     </message>
     <message>
-        <source>The list also has letters of other groups that have this value among several.</source>
-        <translation>Die Liste enthält auch Dead Letters anderer Gruppen, die diesen Wert unter mehreren haben.</translation>
+        <source>Find the fields that set these messages apart from the rest</source>
+        <translation>Felder suchen, die diese Nachrichten von den übrigen unterscheiden</translation>
     </message>
     <message>
-        <source>No letter is selected.</source>
-        <translation>Kein Dead Letter ist ausgewählt.</translation>
+        <source>Find common fields in se&amp;lection…</source>
+        <translation>Gemeinsame Felder der Aus&amp;wahl suchen…</translation>
     </message>
     <message>
-        <source>Select some in the list of letters first.</source>
-        <translation>Wählen Sie zuerst welche in der Liste der Dead Letters aus.</translation>
+        <source>Find the fields that set the messages selected in the list apart from the rest</source>
+        <translation>Felder suchen, die die in der Liste ausgewählten Nachrichten von den übrigen unterscheiden</translation>
     </message>
     <message>
-        <source>The selected letters</source>
-        <translation>Die ausgewählten Dead Letters</translation>
+        <source>Edit &amp;note</source>
+        <translation>&amp;Notiz bearbeiten</translation>
     </message>
     <message>
-        <source>The notes could not be read.</source>
-        <translation>Die Notizen konnten nicht gelesen werden.</translation>
+        <source>Add or edit the note for this row (F2)</source>
+        <translation>Notiz zu dieser Zeile hinzufügen oder bearbeiten (F2)</translation>
     </message>
     <message>
-        <source>The note could not be saved.</source>
+        <source>All messages</source>
+        <translation>Alle Nachrichten</translation>
+    </message>
+    <message>
+        <source>Filtered messages</source>
+        <translation>Gefilterte Nachrichten</translation>
+    </message>
+    <message>
+        <source>Messages to group</source>
+        <translation>Zu gruppierende Nachrichten</translation>
+    </message>
+    <message>
+        <source>Group all loaded messages, or only those that match the filter and time range</source>
+        <translation>Alle geladenen Nachrichten gruppieren oder nur die, die zu Filter und Zeitraum passen</translation>
+    </message>
+    <message>
+        <source>Summary of failure causes</source>
+        <translation>Zusammenfassung der Fehlerursachen</translation>
+    </message>
+    <message>
+        <source>Failure cause actions</source>
+        <translation>Aktionen für die Fehlerursache</translation>
+    </message>
+    <message>
+        <source>Failure causes</source>
+        <translation>Fehlerursachen</translation>
+    </message>
+    <message>
+        <source>Connect to a broker to see why messages failed.</source>
+        <translation>Verbinden Sie sich mit einem Broker, um Fehlerursachen zu sehen.</translation>
+    </message>
+    <message>
+        <source>Invalid path. Enter a JSON Pointer (/customer/country) or a JSONPath ($.items[0].sku).</source>
+        <translation>Ungültiger Pfad. Geben Sie einen JSON Pointer (/customer/country) oder JSONPath ($.items[0].sku) ein.</translation>
+    </message>
+    <message>
+        <source>Enter a payload field to group by, such as /customer/country.</source>
+        <translation>Geben Sie ein Payload-Feld für die Gruppierung ein, etwa /customer/country.</translation>
+    </message>
+    <message>
+        <source>No messages match the filter.</source>
+        <translation>Keine Nachricht passt zum Filter.</translation>
+    </message>
+    <message>
+        <source>No dead letters in the list. Failure causes appear here, most frequent first.</source>
+        <translation>Keine Dead Letters in der Liste. Fehlerursachen erscheinen hier, die häufigste zuerst.</translation>
+    </message>
+    <message>
+        <source>This row cannot be expressed as a filter.</source>
+        <translation>Diese Zeile lässt sich nicht als Filter ausdrücken.</translation>
+    </message>
+    <message>
+        <source>Group by another field, or use “Find common fields”.</source>
+        <translation>Gruppieren Sie nach einem anderen Feld oder verwenden Sie „Gemeinsame Felder suchen“.</translation>
+    </message>
+    <message>
+        <source>Nothing was selected: some messages have multiple values in this field, and the filter cannot exclude them.</source>
+        <translation>Nichts ausgewählt: Einige Nachrichten haben mehrere Werte in diesem Feld, und der Filter kann sie nicht ausschließen.</translation>
+    </message>
+    <message>
+        <source>Use “Filter to these messages”, then select messages in the list.</source>
+        <translation>Verwenden Sie „Auf diese Nachrichten filtern“ und wählen Sie dann Nachrichten in der Liste aus.</translation>
+    </message>
+    <message>
+        <source>The list also includes messages in which this is one of multiple values.</source>
+        <translation>Die Liste enthält auch Nachrichten, in denen dies einer von mehreren Werten ist.</translation>
+    </message>
+    <message>
+        <source>No messages selected.</source>
+        <translation>Keine Nachrichten ausgewählt.</translation>
+    </message>
+    <message>
+        <source>Select messages in the list first.</source>
+        <translation>Wählen Sie zuerst Nachrichten in der Liste aus.</translation>
+    </message>
+    <message>
+        <source>Selected messages</source>
+        <translation>Ausgewählte Nachrichten</translation>
+    </message>
+    <message>
+        <source>Could not load the notes.</source>
+        <translation>Die Notizen konnten nicht geladen werden.</translation>
+    </message>
+    <message>
+        <source>Could not save the note.</source>
         <translation>Die Notiz konnte nicht gespeichert werden.</translation>
     </message>
     <message>
-        <source>What you typed is kept until the program ends, and is tried again with the next note.</source>
-        <translation>Was Sie geschrieben haben, bleibt bis zum Ende des Programms erhalten und wird mit der nächsten Notiz erneut gespeichert.</translation>
+        <source>Your text is kept until you quit. Saving is retried with the next note.</source>
+        <translation>Ihr Text bleibt bis zum Beenden erhalten. Das Speichern wird mit der nächsten Notiz erneut versucht.</translation>
     </message>
     <message>
-        <source>The file with the notes is damaged. It was moved aside, and new notes go into a new one.</source>
-        <translation>Die Datei mit den Notizen ist beschädigt. Sie wurde beiseitegelegt, und neue Notizen kommen in eine neue.</translation>
+        <source>The notes file is damaged and was renamed. New notes are saved to a new file.</source>
+        <translation>Die Notizdatei ist beschädigt und wurde umbenannt. Neue Notizen werden in einer neuen Datei gespeichert.</translation>
     </message>
     <message>
-        <source>It is now %1</source>
+        <source>Damaged file: %1</source>
         <comment>a file</comment>
-        <translation>Sie ist jetzt %1</translation>
-    </message>
-    <message>
-        <source>No dead letters in the list. When there are some, their causes are listed here, the most frequent first.</source>
-        <translation>Keine Dead Letters in der Liste. Sobald es welche gibt, stehen hier ihre Ursachen, die häufigste zuerst.</translation>
+        <translation>Beschädigte Datei: %1</translation>
     </message>
 </context>
 <context>
     <name>dlo::HeaderChangesView</name>
     <message numerus="yes">
-        <source>%1 and %n more</source>
+        <source>%1 and %Ln more</source>
         <translation>
-            <numerusform>%1 und %n weiterer</numerusform>
-            <numerusform>%1 und %n weitere</numerusform>
+            <numerusform>%1 und %Ln weiterer</numerusform>
+            <numerusform>%1 und %Ln weitere</numerusform>
         </translation>
     </message>
     <message>
-        <source>Headers: this broker takes none with a push, so these are not sent: %1</source>
-        <translation>Header: Dieser Broker nimmt beim Senden keine an, darum werden diese nicht gesendet: %1</translation>
+        <source>Headers not supported by this broker: %1</source>
+        <translation>Von diesem Broker nicht unterstützte Header: %1</translation>
     </message>
     <message>
-        <source>Headers: as they came</source>
-        <translation>Header: wie empfangen</translation>
+        <source>Headers not sent (this broker accepts none when publishing): %1</source>
+        <translation>Nicht gesendete Header (dieser Broker nimmt beim Veröffentlichen keine an): %1</translation>
+    </message>
+    <message>
+        <source>Headers: unchanged</source>
+        <translation>Header: unverändert</translation>
     </message>
     <message numerus="yes">
-        <source>Headers: %1, %n as they came</source>
+        <source>Headers: %1, %Ln unchanged</source>
         <comment>what was changed; how many were not</comment>
         <translation>
-            <numerusform>Header: %1, %n wie empfangen</numerusform>
-            <numerusform>Header: %1, %n wie empfangen</numerusform>
+            <numerusform>Header: %1, %Ln unverändert</numerusform>
+            <numerusform>Header: %1, %Ln unverändert</numerusform>
         </translation>
     </message>
     <message>
-        <source>Changes to the headers</source>
-        <translation>Änderungen an den Headern</translation>
+        <source>Header changes</source>
+        <translation>Header-Änderungen</translation>
     </message>
     <message>
-        <source>Not sent along, because the broker itself writes them: %1</source>
-        <translation>Nicht mitgesendet, weil der Broker sie selbst schreibt: %1</translation>
-    </message>
-    <message>
-        <source>Headers that this broker does not support: %1</source>
-        <translation>Header, die dieser Broker nicht unterstützt: %1</translation>
+        <source>Not sent (set by the broker): %1</source>
+        <translation>Nicht gesendet (vom Broker gesetzt): %1</translation>
     </message>
 </context>
 <context>
     <name>dlo::HeaderDelegate</name>
     <message>
-        <source>Value of the header</source>
-        <translation>Wert des Headers</translation>
-    </message>
-    <message>
-        <source>Name of the header</source>
-        <translation>Name des Headers</translation>
-    </message>
-    <message>
-        <source>Not changed: the text has half a character (a surrogate without its other half).</source>
-        <translation>Nicht geändert: Im Text steht ein halbes Zeichen (ein Surrogat ohne seine andere Hälfte).</translation>
-    </message>
-    <message>
-        <source>Not taken: bytes are pairs of hexadecimal digits, as in 0a ff. Escape leaves them as they were.</source>
-        <translation>Nicht übernommen: Bytes sind Paare von Hexadezimalziffern, wie in 0a ff. Escape lässt sie, wie sie waren.</translation>
-    </message>
-    <message>
-        <source>The broker itself writes this header, so it is not sent along.</source>
-        <translation>Diesen Header schreibt der Broker selbst, darum wird er nicht mitgesendet.</translation>
-    </message>
-    <message>
         <source>Added.</source>
         <translation>Hinzugefügt.</translation>
     </message>
     <message>
-        <source>It was: %1</source>
-        <translation>Vorher: %1</translation>
+        <source>Header value</source>
+        <translation>Header-Wert</translation>
+    </message>
+    <message>
+        <source>Header name</source>
+        <translation>Header-Name</translation>
+    </message>
+    <message>
+        <source>Not changed: the text contains an unpaired Unicode surrogate.</source>
+        <translation>Nicht geändert: Der Text enthält ein unvollständiges Unicode-Surrogatpaar.</translation>
+    </message>
+    <message>
+        <source>Not changed: enter bytes as pairs of hex digits, such as 0a ff, or press Esc to cancel.</source>
+        <translation>Nicht geändert: Geben Sie Bytes als Paare von Hex-Ziffern ein, z. B. 0a ff, oder brechen Sie mit Esc ab.</translation>
+    </message>
+    <message>
+        <source>This header is set by the broker and is not sent.</source>
+        <translation>Dieser Header wird vom Broker gesetzt und nicht gesendet.</translation>
+    </message>
+    <message>
+        <source>Original: %1</source>
+        <translation>Original: %1</translation>
     </message>
 </context>
 <context>
@@ -4645,10 +4640,6 @@ queue:  group:  partition:  error:  payload:  id:  trace:  size:&gt;1MB  retries
 <context>
     <name>dlo::HeadersView</name>
     <message>
-        <source>This broker keeps no headers with a message.</source>
-        <translation>Dieser Broker bewahrt keine Header bei einer Nachricht auf.</translation>
-    </message>
-    <message>
         <source>Headers</source>
         <translation>Header</translation>
     </message>
@@ -4657,62 +4648,8 @@ queue:  group:  partition:  error:  payload:  id:  trace:  size:&gt;1MB  retries
         <translation>Wert</translation>
     </message>
     <message>
-        <source>Null, bytes, and what else can be done with the value of the current header</source>
-        <translation>Null, Bytes und was sich sonst mit dem Wert des aktuellen Headers tun lässt</translation>
-    </message>
-    <message>
-        <source>The whole value</source>
-        <translation>Der ganze Wert</translation>
-    </message>
-    <message>
-        <source>This dead letter has no headers. “Add” makes one.</source>
-        <translation>Dieser Dead Letter hat keine Header. „Hinzufügen“ macht einen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>… and %n more bytes</source>
-        <translation>
-            <numerusform>… und %n weiteres Byte</numerusform>
-            <numerusform>… und %n weitere Bytes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n headers</source>
-        <translation>
-            <numerusform>%n Header</numerusform>
-            <numerusform>%n Header</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>1 header</source>
-        <translation>1 Header</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n written by the broker itself and not sent along</source>
-        <comment>headers</comment>
-        <translation>
-            <numerusform>%n vom Broker selbst geschrieben und nicht mitgesendet</numerusform>
-            <numerusform>%n vom Broker selbst geschrieben und nicht mitgesendet</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>edited</source>
         <translation>bearbeitet</translation>
-    </message>
-    <message>
-        <source>What is pushed to this broker carries no headers: these can be looked at, and are not sent along.</source>
-        <translation>Was an diesen Broker gesendet wird, trägt keine Header: Diese lassen sich ansehen und werden nicht mitgesendet.</translation>
-    </message>
-    <message>
-        <source>Not to be edited now. %1</source>
-        <translation>Jetzt nicht zu bearbeiten. %1</translation>
-    </message>
-    <message>
-        <source>This value has NUL characters, line ends of several kinds, or others that a text editor would change: edit it as bytes.</source>
-        <translation>Dieser Wert hat NUL-Zeichen, verschiedene Zeilenenden oder andere Zeichen, die ein Texteditor ändern würde: Bearbeiten Sie ihn als Bytes.</translation>
-    </message>
-    <message>
-        <source>This value is too long to be edited here.</source>
-        <translation>Dieser Wert ist zu lang, um hier bearbeitet zu werden.</translation>
     </message>
     <message>
         <source>%1 (%2)</source>
@@ -4724,120 +4661,48 @@ queue:  group:  partition:  error:  payload:  id:  trace:  size:&gt;1MB  retries
         <translation>Hinzufügen</translation>
     </message>
     <message>
-        <source>Add a header below the current one</source>
-        <translation>Einen Header unter dem aktuellen hinzufügen</translation>
-    </message>
-    <message>
         <source>Remove</source>
         <translation>Entfernen</translation>
-    </message>
-    <message>
-        <source>Remove the current header</source>
-        <translation>Den aktuellen Header entfernen</translation>
     </message>
     <message>
         <source>Duplicate</source>
         <translation>Duplizieren</translation>
     </message>
     <message>
-        <source>Add a copy of the current header below it</source>
-        <translation>Eine Kopie des aktuellen Headers darunter hinzufügen</translation>
-    </message>
-    <message>
         <source>Up</source>
         <translation>Nach oben</translation>
-    </message>
-    <message>
-        <source>Move the current header up</source>
-        <translation>Den aktuellen Header nach oben schieben</translation>
     </message>
     <message>
         <source>Down</source>
         <translation>Nach unten</translation>
     </message>
     <message>
-        <source>Move the current header down</source>
-        <translation>Den aktuellen Header nach unten schieben</translation>
-    </message>
-    <message>
         <source>Set to null</source>
-        <translation>Auf Null setzen</translation>
-    </message>
-    <message>
-        <source>Give the current header no value, which is not an empty one</source>
-        <translation>Dem aktuellen Header keinen Wert geben; das ist nicht dasselbe wie ein leerer</translation>
+        <translation>Auf null setzen</translation>
     </message>
     <message>
         <source>Edit as bytes</source>
         <translation>Als Bytes bearbeiten</translation>
     </message>
     <message>
-        <source>Show and edit the value as hexadecimal bytes</source>
-        <translation>Den Wert als hexadezimale Bytes zeigen und bearbeiten</translation>
-    </message>
-    <message>
         <source>Undo</source>
         <translation>Rückgängig</translation>
-    </message>
-    <message>
-        <source>Take the last change back</source>
-        <translation>Die letzte Änderung zurücknehmen</translation>
     </message>
     <message>
         <source>Redo</source>
         <translation>Wiederherstellen</translation>
     </message>
     <message>
-        <source>Make the change again</source>
-        <translation>Die Änderung noch einmal machen</translation>
-    </message>
-    <message>
         <source>Copy value</source>
         <translation>Wert kopieren</translation>
-    </message>
-    <message>
-        <source>Copy the value of the current header</source>
-        <translation>Den Wert des aktuellen Headers kopieren</translation>
-    </message>
-    <message>
-        <source>Revert this header</source>
-        <translation>Diesen Header zurücksetzen</translation>
-    </message>
-    <message>
-        <source>Make the current header what it was when it came</source>
-        <translation>Den aktuellen Header wieder so machen, wie er empfangen wurde</translation>
     </message>
     <message>
         <source>Revert all</source>
         <translation>Alle zurücksetzen</translation>
     </message>
     <message>
-        <source>Go back to the headers as they came with the letter</source>
-        <translation>Zurück zu den Headern, wie sie mit dem Dead Letter empfangen wurden</translation>
-    </message>
-    <message>
-        <source>This broker does not keep the order of headers.</source>
-        <translation>Dieser Broker behält die Reihenfolge der Header nicht bei.</translation>
-    </message>
-    <message>
-        <source>Move the current header up (Alt+Up)</source>
-        <translation>Den aktuellen Header nach oben schieben (Alt+Auf)</translation>
-    </message>
-    <message>
-        <source>Move the current header down (Alt+Down)</source>
-        <translation>Den aktuellen Header nach unten schieben (Alt+Ab)</translation>
-    </message>
-    <message>
         <source>Set to empty</source>
         <translation>Auf leer setzen</translation>
-    </message>
-    <message>
-        <source>Null is no value at all, which is not an empty one (Ctrl+Backspace)</source>
-        <translation>Null ist gar kein Wert; das ist nicht dasselbe wie ein leerer (Strg+Rücktaste)</translation>
-    </message>
-    <message>
-        <source>This broker takes no header without a value.</source>
-        <translation>Dieser Broker nimmt keinen Header ohne Wert an.</translation>
     </message>
     <message>
         <source>Edit as text</source>
@@ -4845,7 +4710,133 @@ queue:  group:  partition:  error:  payload:  id:  trace:  size:&gt;1MB  retries
     </message>
     <message>
         <source>This broker does not support headers, so this message cannot be republished to it.</source>
-        <translation>Dieser Broker unterstützt keine Header, daher lässt sich diese Nachricht dort nicht neu veröffentlichen.</translation>
+        <translation>Dieser Broker unterstützt keine Header. Die Nachricht kann dort daher nicht neu veröffentlicht werden.</translation>
+    </message>
+    <message>
+        <source>More actions for the selected header&apos;s value</source>
+        <translation>Weitere Aktionen für den Wert des ausgewählten Headers</translation>
+    </message>
+    <message>
+        <source>Full value</source>
+        <translation>Vollständiger Wert</translation>
+    </message>
+    <message>
+        <source>This message has no headers. Choose “Add” to create one.</source>
+        <translation>Diese Nachricht hat keine Header. Mit „Hinzufügen“ legen Sie einen an.</translation>
+    </message>
+    <message>
+        <source>This broker does not support headers.</source>
+        <translation>Dieser Broker unterstützt keine Header.</translation>
+    </message>
+    <message numerus="yes">
+        <source>… and %Ln more byte(s)</source>
+        <translation>
+            <numerusform>… und %Ln weiteres Byte</numerusform>
+            <numerusform>… und %Ln weitere Bytes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln header(s)</source>
+        <translation>
+            <numerusform>%Ln Header</numerusform>
+            <numerusform>%Ln Header</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln set by the broker and not sent</source>
+        <comment>headers</comment>
+        <translation>
+            <numerusform>%Ln vom Broker gesetzt, wird nicht gesendet</numerusform>
+            <numerusform>%Ln vom Broker gesetzt, werden nicht gesendet</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Messages published to this broker carry no headers. These headers are read-only and are not sent.</source>
+        <translation>Bei diesem Broker veröffentlichte Nachrichten haben keine Header. Diese Header sind schreibgeschützt und werden nicht gesendet.</translation>
+    </message>
+    <message>
+        <source>Editing is unavailable. %1</source>
+        <translation>Bearbeiten ist derzeit nicht möglich. %1</translation>
+    </message>
+    <message>
+        <source>This value contains NUL characters, mixed line endings or other characters that a text editor would change. Edit it as bytes.</source>
+        <translation>Dieser Wert enthält NUL-Zeichen, gemischte Zeilenenden oder andere Zeichen, die ein Texteditor ändern würde. Bearbeiten Sie ihn als Bytes.</translation>
+    </message>
+    <message>
+        <source>This value is too long to edit.</source>
+        <translation>Dieser Wert ist zu lang zum Bearbeiten.</translation>
+    </message>
+    <message>
+        <source>Add a header below the selected one</source>
+        <translation>Header unter dem ausgewählten hinzufügen</translation>
+    </message>
+    <message>
+        <source>Remove the selected header</source>
+        <translation>Ausgewählten Header entfernen</translation>
+    </message>
+    <message>
+        <source>Duplicate the selected header</source>
+        <translation>Ausgewählten Header duplizieren</translation>
+    </message>
+    <message>
+        <source>Move the selected header up</source>
+        <translation>Ausgewählten Header nach oben verschieben</translation>
+    </message>
+    <message>
+        <source>Move the selected header down</source>
+        <translation>Ausgewählten Header nach unten verschieben</translation>
+    </message>
+    <message>
+        <source>Set the value to null, which is not the same as empty</source>
+        <translation>Wert auf null setzen (nicht dasselbe wie leer)</translation>
+    </message>
+    <message>
+        <source>Show and edit the value as hex bytes</source>
+        <translation>Wert als Hex-Bytes anzeigen und bearbeiten</translation>
+    </message>
+    <message>
+        <source>Undo the last change</source>
+        <translation>Letzte Änderung rückgängig machen</translation>
+    </message>
+    <message>
+        <source>Redo the last undone change</source>
+        <translation>Rückgängig gemachte Änderung wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Copy the selected header&apos;s value</source>
+        <translation>Wert des ausgewählten Headers kopieren</translation>
+    </message>
+    <message>
+        <source>Revert header</source>
+        <translation>Header zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Revert the selected header to the original</source>
+        <translation>Ausgewählten Header auf das Original zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Restore the message&apos;s original headers</source>
+        <translation>Ursprüngliche Header der Nachricht wiederherstellen</translation>
+    </message>
+    <message>
+        <source>This broker does not preserve header order.</source>
+        <translation>Dieser Broker behält die Reihenfolge der Header nicht bei.</translation>
+    </message>
+    <message>
+        <source>Move the selected header up (Alt+Up)</source>
+        <translation>Ausgewählten Header nach oben verschieben (Alt+Hoch)</translation>
+    </message>
+    <message>
+        <source>Move the selected header down (Alt+Down)</source>
+        <translation>Ausgewählten Header nach unten verschieben (Alt+Runter)</translation>
+    </message>
+    <message>
+        <source>Null means no value, which is not the same as empty (Ctrl+Backspace)</source>
+        <translation>null bedeutet „kein Wert“ und ist nicht dasselbe wie leer (Strg+Rücktaste)</translation>
+    </message>
+    <message>
+        <source>This broker does not accept null header values.</source>
+        <translation>Dieser Broker akzeptiert null nicht als Header-Wert.</translation>
     </message>
 </context>
 <context>
@@ -4853,14 +4844,6 @@ queue:  group:  partition:  error:  payload:  id:  trace:  size:&gt;1MB  retries
     <message>
         <source>About Dead Letter Office</source>
         <translation>Über Dead Letter Office</translation>
-    </message>
-    <message>
-        <source>Reads, repairs and redrives dead letters of message brokers.
-
-Copyright: the Dead Letter Office authors. Free software under the GNU General Public License, version 3 or later; it comes with no warranty.</source>
-        <translation>Liest, repariert und sendet Dead Letters von Message-Brokern zurück.
-
-Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU General Public License, Version 3 oder neuer; ohne jede Gewährleistung.</translation>
     </message>
     <message>
         <source>Keyboard shortcuts</source>
@@ -4871,40 +4854,48 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
         <translation>Aktion</translation>
     </message>
     <message>
-        <source>Keys</source>
-        <translation>Tasten</translation>
-    </message>
-    <message>
-        <source>In the table: next and previous letter</source>
-        <translation>In der Tabelle: nächster und voriger Dead Letter</translation>
-    </message>
-    <message>
-        <source>In the table: edit the payload</source>
-        <translation>In der Tabelle: Payload bearbeiten</translation>
-    </message>
-    <message>
-        <source>In the table: replay</source>
-        <translation>In der Tabelle: erneut zustellen</translation>
-    </message>
-    <message>
-        <source>In the table: delete</source>
-        <translation>In der Tabelle: löschen</translation>
-    </message>
-    <message>
-        <source>In the table: find out what happened</source>
-        <translation>In der Tabelle: herausfinden, was geschah</translation>
-    </message>
-    <message>
-        <source>In the table: go to the filter line</source>
-        <translation>In der Tabelle: zur Filterzeile</translation>
-    </message>
-    <message>
         <source>Built on Qt %1 (LGPL 3; Qt Charts: GPL 3), KDE Frameworks 6 Syntax Highlighting (MIT), QCoro (MIT), QtKeychain (BSD 3-clause), simdjson (Apache 2.0), jsoncons (Boost), OpenSSL (Apache 2.0), zlib (zlib), Zstandard, LZ4 and Snappy (BSD), and SQLite (public domain).</source>
-        <translation>Gebaut mit Qt %1 (LGPL 3; Qt Charts: GPL 3), KDE Frameworks 6 Syntax Highlighting (MIT), QCoro (MIT), QtKeychain (BSD 3-clause), simdjson (Apache 2.0), jsoncons (Boost), OpenSSL (Apache 2.0), zlib (zlib), Zstandard, LZ4 und Snappy (BSD) sowie SQLite (gemeinfrei).</translation>
+        <translation>Basiert auf Qt %1 (LGPL 3; Qt Charts: GPL 3), KDE Frameworks 6 Syntax Highlighting (MIT), QCoro (MIT), QtKeychain (BSD 3-Clause), simdjson (Apache 2.0), jsoncons (Boost), OpenSSL (Apache 2.0), zlib (zlib), Zstandard, LZ4 und Snappy (BSD) sowie SQLite (gemeinfrei).</translation>
     </message>
     <message>
-        <source>In the payload: %1</source>
-        <translation>In der Payload: %1</translation>
+        <source>Inspect, repair and redrive messages in dead-letter queues.
+
+Copyright: the Dead Letter Office authors. Free software under the GNU General Public License, version 3 or later. It comes with no warranty.</source>
+        <translation>Nachrichten in Dead-Letter-Queues untersuchen, korrigieren und erneut zustellen.
+
+Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU General Public License, Version 3 oder neuer. Ohne jede Gewährleistung.</translation>
+    </message>
+    <message>
+        <source>Shortcut</source>
+        <translation>Tastenkürzel</translation>
+    </message>
+    <message>
+        <source>Message list: Next, previous message</source>
+        <translation>Nachrichtenliste: Nächste, vorherige Nachricht</translation>
+    </message>
+    <message>
+        <source>Message list: Edit payload</source>
+        <translation>Nachrichtenliste: Payload bearbeiten</translation>
+    </message>
+    <message>
+        <source>Message list: Replay</source>
+        <translation>Nachrichtenliste: Replay ausführen</translation>
+    </message>
+    <message>
+        <source>Message list: Delete</source>
+        <translation>Nachrichtenliste: Löschen</translation>
+    </message>
+    <message>
+        <source>Message list: Resolve unknown outcome</source>
+        <translation>Nachrichtenliste: Unbekanntes Ergebnis klären</translation>
+    </message>
+    <message>
+        <source>Message list: Filter</source>
+        <translation>Nachrichtenliste: Filtern</translation>
+    </message>
+    <message>
+        <source>Payload editor: %1</source>
+        <translation>Payload-Editor: %1</translation>
     </message>
 </context>
 <context>
@@ -4914,20 +4905,8 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
         <translation>Payload in Hex</translation>
     </message>
     <message>
-        <source>Offset %1, at the end</source>
-        <translation>Offset %1, am Ende</translation>
-    </message>
-    <message>
         <source>Offset %1, byte %2</source>
         <translation>Offset %1, Byte %2</translation>
-    </message>
-    <message>
-        <source>That is too much for the clipboard. Select 8 MiB or less.</source>
-        <translation>Das ist zu viel für die Zwischenablage. Wählen Sie höchstens 8 MiB aus.</translation>
-    </message>
-    <message>
-        <source>What is on the clipboard is not bytes in hex. Go to the characters with Tab to paste text.</source>
-        <translation>In der Zwischenablage stehen keine Bytes in Hex. Um Text einzufügen, gehen Sie mit Tab zu den Zeichen.</translation>
     </message>
     <message>
         <source>&amp;Undo</source>
@@ -4935,11 +4914,11 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
     </message>
     <message>
         <source>&amp;Redo</source>
-        <translation>&amp;Wiederherstellen</translation>
+        <translation>Wieder&amp;herstellen</translation>
     </message>
     <message>
         <source>Copy as &amp;hex</source>
-        <translation>Als &amp;Hex kopieren</translation>
+        <translation>Als He&amp;x kopieren</translation>
     </message>
     <message>
         <source>Copy as &amp;text</source>
@@ -4955,120 +4934,132 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
     </message>
     <message>
         <source>Select &amp;all</source>
-        <translation>&amp;Alles auswählen</translation>
+        <translation>Alles a&amp;uswählen</translation>
     </message>
     <message>
-        <source>Some of these bytes are not text: they are not on the clipboard. Copy them as hex.</source>
-        <translation>Einige dieser Bytes sind kein Text: Sie sind nicht in der Zwischenablage. Kopieren Sie sie als Hex.</translation>
+        <source>Offset %1, end of payload</source>
+        <translation>Offset %1, Ende der Payload</translation>
+    </message>
+    <message>
+        <source>The selection is too large to copy. Select 8 MiB or less.</source>
+        <translation>Die Auswahl ist zu groß zum Kopieren. Wählen Sie höchstens 8 MiB aus.</translation>
+    </message>
+    <message>
+        <source>Not copied: the selection is not valid UTF-8. Copy it as hex.</source>
+        <translation>Nicht kopiert: Die Auswahl ist kein gültiges UTF-8. Kopieren Sie sie als Hex.</translation>
+    </message>
+    <message>
+        <source>The clipboard does not contain hex bytes. To paste text, press Tab to switch to the text column.</source>
+        <translation>Die Zwischenablage enthält keine Hex-Bytes. Wechseln Sie mit Tab in die Textspalte, um Text einzufügen.</translation>
     </message>
 </context>
 <context>
     <name>dlo::HistoryView</name>
     <message>
-        <source>History of the dead letter</source>
-        <translation>Historie des Dead Letters</translation>
+        <source>Message history</source>
+        <translation>Verlauf der Nachricht</translation>
     </message>
     <message>
-        <source>The history is being read…</source>
-        <translation>Die Historie wird gelesen …</translation>
+        <source>Loading history…</source>
+        <translation>Verlauf wird geladen…</translation>
     </message>
     <message>
-        <source>The history cannot be read. %1</source>
-        <translation>Die Historie kann nicht gelesen werden. %1</translation>
+        <source>Could not load the history. %1</source>
+        <translation>Der Verlauf konnte nicht geladen werden. %1</translation>
     </message>
     <message>
-        <source>The message was put into its queue.</source>
-        <translation>Die Nachricht wurde in ihre Queue eingereiht.</translation>
+        <source>Enqueued.</source>
+        <translation>In die Queue eingereiht.</translation>
     </message>
     <message>
-        <source>The message died: its consumer gave up on it.</source>
-        <translation>Die Nachricht starb: Ihr Consumer hat sie aufgegeben.</translation>
+        <source>Failed and moved to the DLQ.</source>
+        <translation>Fehlgeschlagen und in die DLQ verschoben.</translation>
     </message>
     <message>
-        <source>It was first shown here.</source>
-        <translation>Hier zum ersten Mal gezeigt.</translation>
+        <source>First viewed here.</source>
+        <translation>Hier erstmals angezeigt.</translation>
     </message>
     <message>
-        <source>It was edited here, and this was not sent yet.</source>
-        <translation>Hier bearbeitet; das wurde noch nicht gesendet.</translation>
+        <source>Draft edited, not sent yet.</source>
+        <translation>Entwurf bearbeitet, noch nicht gesendet.</translation>
     </message>
     <message>
-        <source>It died again and is in the list: %1</source>
-        <translation>Wieder gescheitert und in der Liste: %1</translation>
+        <source>Time not reported</source>
+        <translation>Zeit nicht gemeldet</translation>
     </message>
     <message>
-        <source>Time not told</source>
-        <translation>Zeit nicht genannt</translation>
+        <source>Failed again and is in the list: %1</source>
+        <translation>Erneut fehlgeschlagen und in der Liste: %1</translation>
     </message>
     <message>
-        <source>Nothing is known of this dead letter yet. What is done to it here will be listed.</source>
-        <translation>Über diesen Dead Letter ist noch nichts bekannt. Was hier mit ihm getan wird, wird aufgelistet.</translation>
+        <source>No history yet. Actions on this message appear here.</source>
+        <translation>Noch kein Verlauf. Aktionen zu dieser Nachricht erscheinen hier.</translation>
     </message>
     <message>
-        <source>There is more than can be listed here.</source>
-        <translation>Es gibt mehr, als hier aufgelistet werden kann.</translation>
+        <source>The history is too long to show in full.</source>
+        <translation>Der Verlauf ist zu lang und wird gekürzt angezeigt.</translation>
     </message>
     <message>
-        <source>Show that letter</source>
-        <translation>Diesen Dead Letter zeigen</translation>
+        <source>Show message</source>
+        <translation>Nachricht anzeigen</translation>
     </message>
     <message>
-        <source>Show the kept copy</source>
-        <translation>Die aufbewahrte Kopie zeigen</translation>
+        <source>Show in trash</source>
+        <translation>Im Papierkorb anzeigen</translation>
     </message>
 </context>
 <context>
     <name>dlo::JournalNotice</name>
     <message>
-        <source>&amp;Try again</source>
-        <translation>&amp;Noch einmal versuchen</translation>
-    </message>
-    <message>
-        <source>&amp;Keep it aside and begin a new one…</source>
-        <translation>Es &amp;beiseitelegen und ein neues beginnen…</translation>
-    </message>
-    <message>
         <source>Try to open the journal again</source>
-        <translation>Noch einmal versuchen, das Journal zu öffnen</translation>
+        <translation>Erneut versuchen, das Journal zu öffnen</translation>
     </message>
     <message>
-        <source>Rename the journal file and begin an empty one; asks first</source>
-        <translation>Die Journaldatei umbenennen und eine leere beginnen; fragt vorher nach</translation>
+        <source>Re&amp;try</source>
+        <translation>&amp;Wiederholen</translation>
     </message>
     <message>
-        <source>A new journal was begun. The old file is kept as %1.</source>
-        <translation>Ein neues Journal wurde begonnen. Die alte Datei wird als %1 aufbewahrt.</translation>
+        <source>&amp;Start new journal…</source>
+        <translation>Neues &amp;Journal anlegen…</translation>
     </message>
     <message>
-        <source>What was sent before is not known any more: look before you send a dead letter again.</source>
-        <translation>Was früher gesendet wurde, ist nicht mehr bekannt: Sehen Sie nach, bevor Sie einen Dead Letter noch einmal senden.</translation>
+        <source>Rename the journal file and start an empty one</source>
+        <translation>Journaldatei umbenennen und ein leeres Journal anlegen</translation>
     </message>
     <message>
-        <source>A new journal was begun. There was no old file any more.</source>
-        <translation>Ein neues Journal wurde begonnen. Eine alte Datei gab es nicht mehr.</translation>
+        <source>New journal started. The old file is kept as %1.</source>
+        <translation>Neues Journal angelegt. Die alte Datei bleibt als %1 erhalten.</translation>
+    </message>
+    <message>
+        <source>New journal started. The old file no longer existed.</source>
+        <translation>Neues Journal angelegt. Die alte Datei war nicht mehr vorhanden.</translation>
+    </message>
+    <message>
+        <source>Earlier actions are no longer tracked. Check whether a message was already sent before you redrive it.</source>
+        <translation>Frühere Aktionen sind nicht mehr bekannt. Prüfen Sie vor einem Redrive, ob die Nachricht bereits gesendet wurde.</translation>
     </message>
 </context>
 <context>
     <name>dlo::KeepAsideDialog</name>
     <message>
-        <source>Keep the journal aside?</source>
-        <translation>Das Journal beiseitelegen?</translation>
+        <source>Start a new journal?</source>
+        <translation>Neues Journal anlegen?</translation>
     </message>
     <message>
-        <source>The file %1 is renamed, together with what belongs to it, to a dated name beside it. Nothing of it is changed or deleted. An empty journal takes its place.</source>
-        <translation>Die Datei %1 wird mit allem, was zu ihr gehört, umbenannt: Sie bekommt daneben einen Namen mit Datum. Nichts davon wird geändert oder gelöscht. Ein leeres Journal tritt an ihre Stelle.</translation>
+        <source>%1 and its related files get a dated name in the same folder. Their contents are not changed or deleted. An empty journal replaces them.</source>
+        <translation>%1 und die zugehörigen Dateien erhalten im selben Ordner einen Namen mit Datum. Ihr Inhalt wird weder geändert noch gelöscht. Ein leeres Journal ersetzt sie.</translation>
     </message>
     <message>
-        <source>What is lost is the memory of this program: it no longer knows which dead letters were sent before, and actions with an unknown outcome, or half done, are no longer listed. A dead letter of such an action can then be sent a second time without a warning.</source>
-        <translation>Verloren geht das Gedächtnis dieses Programms: Es weiß nicht mehr, welche Dead Letters früher gesendet wurden, und Aktionen, deren Ausgang unbekannt ist oder die halb erledigt sind, werden nicht mehr aufgelistet. Ein Dead Letter einer solchen Aktion kann dann ohne Warnung ein zweites Mal gesendet werden.</translation>
+        <source>The new journal has no record of messages already sent. Actions that are incomplete or have an unknown outcome are no longer listed, so their messages can be sent a second time without warning.</source>
+        <translation>Das neue Journal kennt bereits gesendete Nachrichten nicht. Unvollständige Aktionen und solche mit unbekanntem Ergebnis werden nicht mehr angezeigt. Ihre Nachrichten können daher ohne Warnung ein zweites Mal gesendet werden.</translation>
     </message>
     <message>
-        <source>Dead letters that were deleted are kept in the old file only.</source>
-        <translation>Gelöschte Dead Letters sind nur in der alten Datei aufbewahrt.</translation>
+        <source>Deleted messages remain only in the old file.</source>
+        <translation>Gelöschte Nachrichten bleiben nur in der alten Datei erhalten.</translation>
     </message>
     <message>
-        <source>&amp;Keep aside and begin anew</source>
-        <translation>&amp;Beiseitelegen und neu beginnen</translation>
+        <source>&amp;Start new journal</source>
+        <translation>Neues &amp;Journal anlegen</translation>
     </message>
 </context>
 <context>
@@ -5079,7 +5070,7 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
     </message>
     <message>
         <source>Try the selected key earlier</source>
-        <translation>Den gewählten Schlüssel früher versuchen</translation>
+        <translation>Ausgewählten Schlüssel früher probieren</translation>
     </message>
     <message>
         <source>Move &amp;down</source>
@@ -5087,27 +5078,19 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
     </message>
     <message>
         <source>Try the selected key later</source>
-        <translation>Den gewählten Schlüssel später versuchen</translation>
+        <translation>Ausgewählten Schlüssel später probieren</translation>
     </message>
     <message>
         <source>Re&amp;name</source>
         <translation>Um&amp;benennen</translation>
     </message>
     <message>
-        <source>Give the selected key another name</source>
-        <translation>Dem gewählten Schlüssel einen anderen Namen geben</translation>
-    </message>
-    <message>
         <source>&amp;Remove…</source>
-        <translation>&amp;Entfernen …</translation>
-    </message>
-    <message>
-        <source>Forget the selected key</source>
-        <translation>Den gewählten Schlüssel vergessen</translation>
+        <translation>&amp;Entfernen…</translation>
     </message>
     <message>
         <source>&amp;Test</source>
-        <translation>&amp;Prüfen</translation>
+        <translation>&amp;Testen</translation>
     </message>
     <message>
         <source>&amp;Add</source>
@@ -5118,42 +5101,12 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
         <translation>Schlüssel zum Entschlüsseln</translation>
     </message>
     <message>
-        <source>Some payloads reach this program still encrypted: the broker has another key by now, or does not decrypt dead letters at all. The keys listed here are tried on them in turn, and what they open is shown with the name of the key.
-The keys are kept in the keychain of this computer and in memory, never in a file. Their names and order are kept in the settings of this program.</source>
-        <translation>Manche Payloads kommen bei diesem Programm noch verschlüsselt an: Der Broker hat inzwischen einen anderen Schlüssel oder entschlüsselt Dead Letters überhaupt nicht. Die Schlüssel dieser Liste werden der Reihe nach an ihnen versucht, und was sie öffnen, wird mit dem Namen des Schlüssels gezeigt.
-Die Schlüssel werden im Schlüsselbund dieses Rechners und im Arbeitsspeicher aufbewahrt, nie in einer Datei. Ihre Namen und ihre Reihenfolge stehen in den Einstellungen dieses Programms.</translation>
-    </message>
-    <message>
-        <source>Decryption keys, in the order in which they are tried</source>
-        <translation>Schlüssel zum Entschlüsseln, in der Reihenfolge, in der sie versucht werden</translation>
-    </message>
-    <message>
         <source>Key</source>
         <translation>Schlüssel</translation>
     </message>
     <message>
-        <source>Kept</source>
-        <translation>Aufbewahrt</translation>
-    </message>
-    <message>
         <source>Name of the new key</source>
         <translation>Name des neuen Schlüssels</translation>
-    </message>
-    <message>
-        <source>for example: orders, before March</source>
-        <translation>zum Beispiel: Bestellungen, vor März</translation>
-    </message>
-    <message>
-        <source>The new key, 64 hexadecimal digits</source>
-        <translation>Der neue Schlüssel, 64 Hexadezimalziffern</translation>
-    </message>
-    <message>
-        <source>64 hexadecimal digits, the broker&apos;s QUEEN_ENCRYPTION_KEY</source>
-        <translation>64 Hexadezimalziffern, QUEEN_ENCRYPTION_KEY des Brokers</translation>
-    </message>
-    <message>
-        <source>Add a key</source>
-        <translation>Einen Schlüssel hinzufügen</translation>
     </message>
     <message>
         <source>Na&amp;me:</source>
@@ -5161,141 +5114,171 @@ Die Schlüssel werden im Schlüsselbund dieses Rechners und im Arbeitsspeicher a
     </message>
     <message>
         <source>&amp;Key:</source>
-        <translation>&amp;Schlüssel:</translation>
-    </message>
-    <message>
-        <source>Key “%1” is not used any more, but the keychain still has it. %2</source>
-        <translation>Der Schlüssel „%1“ wird nicht mehr benutzt, aber der Schlüsselbund hat ihn noch. %2</translation>
-    </message>
-    <message>
-        <source>Remove it with the keychain&apos;s own program.</source>
-        <translation>Entfernen Sie ihn mit dem Programm des Schlüsselbunds.</translation>
-    </message>
-    <message>
-        <source>in the keychain</source>
-        <translation>im Schlüsselbund</translation>
-    </message>
-    <message>
-        <source>until the program ends</source>
-        <translation>bis das Programm endet</translation>
-    </message>
-    <message>
-        <source>being put into the keychain…</source>
-        <translation>wird in den Schlüsselbund gelegt …</translation>
-    </message>
-    <message>
-        <source>could not be read</source>
-        <translation>konnte nicht gelesen werden</translation>
-    </message>
-    <message>
-        <source>being read…</source>
-        <translation>wird gelesen …</translation>
-    </message>
-    <message>
-        <source>gone from the keychain</source>
-        <translation>nicht mehr im Schlüsselbund</translation>
-    </message>
-    <message>
-        <source>Select a dead letter whose payload the broker told encrypted</source>
-        <translation>Wählen Sie einen Dead Letter, dessen Payload der Broker verschlüsselt genannt hat</translation>
-    </message>
-    <message>
-        <source>Try the selected key on the dead letter on the screen</source>
-        <translation>Den gewählten Schlüssel am gezeigten Dead Letter versuchen</translation>
-    </message>
-    <message>
-        <source>No key is known yet. Add one below.</source>
-        <translation>Noch ist kein Schlüssel bekannt. Fügen Sie unten einen hinzu.</translation>
-    </message>
-    <message>
-        <source>This key works until the program ends and must be typed again then. %1</source>
-        <translation>Dieser Schlüssel gilt, bis das Programm endet, und muss dann neu eingegeben werden. %1</translation>
-    </message>
-    <message>
-        <source>The keychain does not have this key any more. Remove it here, and add it again if you have it.</source>
-        <translation>Der Schlüsselbund hat diesen Schlüssel nicht mehr. Entfernen Sie ihn hier, und fügen Sie ihn wieder hinzu, wenn Sie ihn haben.</translation>
-    </message>
-    <message>
-        <source>There is a line break in it. The broker does not cut it off either: with such a key it encrypts nothing at all. Paste the 64 digits alone.</source>
-        <translation>Darin ist ein Zeilenumbruch. Auch der Broker schneidet ihn nicht ab: Mit einem solchen Schlüssel verschlüsselt er gar nichts. Fügen Sie nur die 64 Ziffern ein.</translation>
-    </message>
-    <message>
-        <source>Only the digits 0 to 9 and the letters a to f can be in a key.</source>
-        <translation>In einem Schlüssel können nur die Ziffern 0 bis 9 und die Buchstaben a bis f stehen.</translation>
-    </message>
-    <message>
-        <source>A key has 64 digits, no more and no fewer.</source>
-        <translation>Ein Schlüssel hat 64 Ziffern, nicht mehr und nicht weniger.</translation>
-    </message>
-    <message>
-        <source>This is the key “%1”, which is there already.</source>
-        <translation>Das ist der Schlüssel „%1“, der schon da ist.</translation>
-    </message>
-    <message>
-        <source>Another key has this name.</source>
-        <translation>Ein anderer Schlüssel hat diesen Namen.</translation>
-    </message>
-    <message>
-        <source>Give the key a name.</source>
-        <translation>Geben Sie dem Schlüssel einen Namen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>More than %n keys are not kept. Remove one first.</source>
-        <translation>
-            <numerusform>Mehr als %n Schlüssel wird nicht aufbewahrt. Entfernen Sie zuerst einen.</numerusform>
-            <numerusform>Mehr als %n Schlüssel werden nicht aufbewahrt. Entfernen Sie zuerst einen.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The key was not renamed. %1</source>
-        <translation>Der Schlüssel wurde nicht umbenannt. %1</translation>
-    </message>
-    <message>
-        <source>Remove a key</source>
-        <translation>Einen Schlüssel entfernen</translation>
-    </message>
-    <message>
-        <source>Remove the key “%1”?</source>
-        <translation>Den Schlüssel „%1“ entfernen?</translation>
-    </message>
-    <message>
-        <source>It is removed from the keychain too, and cannot be brought back from here. Payloads encrypted with it stay closed until somebody adds it again.</source>
-        <translation>Er wird auch aus dem Schlüsselbund entfernt und lässt sich von hier nicht zurückholen. Payloads, die mit ihm verschlüsselt sind, bleiben verschlossen, bis ihn jemand wieder hinzufügt.</translation>
+        <translation>Sch&amp;lüssel:</translation>
     </message>
     <message>
         <source>&amp;Remove</source>
         <translation>&amp;Entfernen</translation>
     </message>
     <message>
-        <source>Key “%1” opens the payload on the screen.</source>
-        <translation>Der Schlüssel „%1“ öffnet die gezeigte Payload.</translation>
+        <source>Rename the selected key</source>
+        <translation>Ausgewählten Schlüssel umbenennen</translation>
     </message>
     <message>
-        <source>Key “%1” does not open the payload on the screen.</source>
-        <translation>Der Schlüssel „%1“ öffnet die gezeigte Payload nicht.</translation>
+        <source>Remove the selected key</source>
+        <translation>Ausgewählten Schlüssel entfernen</translation>
     </message>
     <message>
-        <source>It was encrypted with another key, or it is damaged.</source>
-        <translation>Sie wurde mit einem anderen Schlüssel verschlüsselt, oder sie ist beschädigt.</translation>
+        <source>Payloads arrive encrypted if the broker&apos;s key has changed or the broker does not decrypt dead letters. These keys are tried in order, and a decrypted payload is shown with the name of its key.
+Keys are stored in the system keychain and in memory, never in a file. Their names and order are stored in the settings.</source>
+        <translation>Payloads kommen verschlüsselt an, wenn der Broker inzwischen einen anderen Schlüssel hat oder Dead Letters nicht entschlüsselt. Diese Schlüssel werden der Reihe nach probiert; eine entschlüsselte Payload erscheint mit dem Namen ihres Schlüssels.
+Schlüssel liegen im Schlüsselbund des Systems und im Arbeitsspeicher, nie in einer Datei. Namen und Reihenfolge stehen in den Einstellungen.</translation>
+    </message>
+    <message>
+        <source>Decryption keys, in the order they are tried</source>
+        <translation>Schlüssel in der Reihenfolge ihrer Verwendung</translation>
+    </message>
+    <message>
+        <source>Storage</source>
+        <translation>Speicherort</translation>
+    </message>
+    <message>
+        <source>Example: orders, before March</source>
+        <translation>Beispiel: orders, vor März</translation>
+    </message>
+    <message>
+        <source>New key, 64 hex digits</source>
+        <translation>Neuer Schlüssel, 64 Hex-Ziffern</translation>
+    </message>
+    <message>
+        <source>64 hex digits (the broker&apos;s QUEEN_ENCRYPTION_KEY)</source>
+        <translation>64 Hex-Ziffern (QUEEN_ENCRYPTION_KEY des Brokers)</translation>
+    </message>
+    <message>
+        <source>Add key</source>
+        <translation>Schlüssel hinzufügen</translation>
+    </message>
+    <message>
+        <source>Key “%1” is no longer used, but is still in the keychain. %2</source>
+        <translation>Der Schlüssel „%1“ wird nicht mehr verwendet, liegt aber noch im Schlüsselbund. %2</translation>
+    </message>
+    <message>
+        <source>Remove it with the system&apos;s keychain manager.</source>
+        <translation>Entfernen Sie ihn mit der Schlüsselbundverwaltung des Systems.</translation>
+    </message>
+    <message>
+        <source>Keychain</source>
+        <translation>Schlüsselbund</translation>
+    </message>
+    <message>
+        <source>Memory only (until exit)</source>
+        <translation>Nur Arbeitsspeicher (bis zum Beenden)</translation>
+    </message>
+    <message>
+        <source>Saving to keychain…</source>
+        <translation>Wird im Schlüsselbund gespeichert…</translation>
+    </message>
+    <message>
+        <source>Could not be read</source>
+        <translation>Nicht lesbar</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Wird geladen…</translation>
+    </message>
+    <message>
+        <source>Missing from keychain</source>
+        <translation>Fehlt im Schlüsselbund</translation>
+    </message>
+    <message>
+        <source>Select a message whose payload the broker returned encrypted</source>
+        <translation>Wählen Sie eine Nachricht aus, deren Payload der Broker verschlüsselt geliefert hat</translation>
+    </message>
+    <message>
+        <source>Test the selected key on the current message</source>
+        <translation>Ausgewählten Schlüssel an der aktuellen Nachricht testen</translation>
+    </message>
+    <message>
+        <source>No keys yet. Add one below.</source>
+        <translation>Noch keine Schlüssel. Fügen Sie unten einen hinzu.</translation>
+    </message>
+    <message>
+        <source>This key is available until you quit and must then be entered again. %1</source>
+        <translation>Dieser Schlüssel ist bis zum Beenden verfügbar und muss danach erneut eingegeben werden. %1</translation>
+    </message>
+    <message>
+        <source>This key is no longer in the keychain. Remove it here, then add it again if you have it.</source>
+        <translation>Dieser Schlüssel liegt nicht mehr im Schlüsselbund. Entfernen Sie ihn hier und fügen Sie ihn erneut hinzu, falls Sie ihn haben.</translation>
+    </message>
+    <message>
+        <source>The key contains a line break. The broker does not trim it either, and encrypts nothing with such a key. Paste only the 64 digits.</source>
+        <translation>Der Schlüssel enthält einen Zeilenumbruch. Auch der Broker entfernt ihn nicht und verschlüsselt mit einem solchen Schlüssel nichts. Fügen Sie nur die 64 Ziffern ein.</translation>
+    </message>
+    <message>
+        <source>A key can contain only 0–9 and a–f.</source>
+        <translation>Ein Schlüssel darf nur 0–9 und a–f enthalten.</translation>
+    </message>
+    <message>
+        <source>A key must have exactly 64 digits.</source>
+        <translation>Ein Schlüssel muss genau 64 Ziffern haben.</translation>
+    </message>
+    <message>
+        <source>This key already exists as “%1”.</source>
+        <translation>Dieser Schlüssel ist bereits als „%1“ vorhanden.</translation>
+    </message>
+    <message>
+        <source>A key with this name already exists.</source>
+        <translation>Ein Schlüssel mit diesem Namen ist bereits vorhanden.</translation>
+    </message>
+    <message>
+        <source>Enter a name for the key.</source>
+        <translation>Geben Sie einen Namen für den Schlüssel ein.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The limit is %Ln key(s). Remove one first.</source>
+        <translation>
+            <numerusform>Höchstens %Ln Schlüssel ist möglich. Entfernen Sie zuerst einen.</numerusform>
+            <numerusform>Höchstens %Ln Schlüssel sind möglich. Entfernen Sie zuerst einen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Could not rename the key. %1</source>
+        <translation>Der Schlüssel konnte nicht umbenannt werden. %1</translation>
+    </message>
+    <message>
+        <source>Remove key</source>
+        <translation>Schlüssel entfernen</translation>
+    </message>
+    <message>
+        <source>Remove key “%1”?</source>
+        <translation>Schlüssel „%1“ entfernen?</translation>
+    </message>
+    <message>
+        <source>The key is also removed from the keychain. This cannot be undone. Payloads encrypted with it cannot be decrypted until it is added again.</source>
+        <translation>Der Schlüssel wird auch aus dem Schlüsselbund entfernt. Das lässt sich nicht rückgängig machen. Damit verschlüsselte Payloads sind erst wieder lesbar, wenn er erneut hinzugefügt wird.</translation>
+    </message>
+    <message>
+        <source>Key “%1” decrypts the current payload.</source>
+        <translation>Der Schlüssel „%1“ entschlüsselt die aktuelle Payload.</translation>
+    </message>
+    <message>
+        <source>Key “%1” does not decrypt the current payload.</source>
+        <translation>Der Schlüssel „%1“ entschlüsselt die aktuelle Payload nicht.</translation>
+    </message>
+    <message>
+        <source>The payload was encrypted with another key or is corrupt.</source>
+        <translation>Die Payload wurde mit einem anderen Schlüssel verschlüsselt oder ist beschädigt.</translation>
     </message>
 </context>
 <context>
     <name>dlo::LargeFindBar</name>
     <message>
-        <source>Match upper and lower case</source>
-        <translation>Groß- und Kleinschreibung beachten</translation>
-    </message>
-    <message>
         <source>Previous match (Shift+F3)</source>
-        <translation>Vorige Fundstelle (Umschalt+F3)</translation>
+        <translation>Vorheriger Treffer (Umschalt+F3)</translation>
     </message>
     <message>
         <source>Next match (F3)</source>
-        <translation>Nächste Fundstelle (F3)</translation>
-    </message>
-    <message>
-        <source>Find in the text</source>
-        <translation>Im Text suchen</translation>
+        <translation>Nächster Treffer (F3)</translation>
     </message>
     <message>
         <source>Find</source>
@@ -5304,14 +5287,6 @@ Die Schlüssel werden im Schlüsselbund dieses Rechners und im Arbeitsspeicher a
     <message>
         <source>Close (Esc)</source>
         <translation>Schließen (Esc)</translation>
-    </message>
-    <message>
-        <source>searching…</source>
-        <translation>wird gesucht …</translation>
-    </message>
-    <message>
-        <source>no match</source>
-        <translation>keine Fundstelle</translation>
     </message>
     <message>
         <source>%1 of %2</source>
@@ -5324,70 +5299,70 @@ Die Schlüssel werden im Schlüsselbund dieses Rechners und im Arbeitsspeicher a
         <translation>%1 gefunden</translation>
     </message>
     <message>
-        <source>There are more matches than are counted.</source>
-        <translation>Es gibt mehr Fundstellen, als gezählt werden.</translation>
+        <source>Case sensitive</source>
+        <translation>Groß-/Kleinschreibung beachten</translation>
     </message>
     <message>
-        <source>Went on from the other end of the text.</source>
-        <translation>Vom anderen Ende des Textes aus weitergesucht.</translation>
+        <source>Find in text</source>
+        <translation>Im Text suchen</translation>
+    </message>
+    <message>
+        <source>Searching…</source>
+        <translation>Suche läuft…</translation>
+    </message>
+    <message>
+        <source>No matches</source>
+        <translation>Keine Treffer</translation>
+    </message>
+    <message>
+        <source>Too many matches to count.</source>
+        <translation>Zu viele Treffer zum Zählen.</translation>
+    </message>
+    <message>
+        <source>Search wrapped around.</source>
+        <translation>Suche am anderen Textende fortgesetzt.</translation>
     </message>
 </context>
 <context>
     <name>dlo::LargeGoToBar</name>
     <message>
-        <source>Go to a line, or to a byte</source>
-        <translation>Zu einer Zeile oder einem Byte gehen</translation>
-    </message>
-    <message>
-        <source>Go to: line 12, or byte @4096</source>
-        <translation>Gehe zu: Zeile 12 oder Byte @4096</translation>
-    </message>
-    <message>
         <source>Close (Esc)</source>
         <translation>Schließen (Esc)</translation>
     </message>
     <message>
-        <source>Write a line (12), or the number of a byte behind an @ (@4096).</source>
-        <translation>Geben Sie eine Zeile (12) oder die Nummer eines Bytes hinter einem @ (@4096) an.</translation>
+        <source>Go to line or byte</source>
+        <translation>Gehe zu Zeile oder Byte</translation>
     </message>
     <message>
-        <source>Looking…</source>
-        <translation>Wird gesucht …</translation>
+        <source>Go to: 12 (line) or @4096 (byte)</source>
+        <translation>Gehe zu: 12 (Zeile) oder @4096 (Byte)</translation>
     </message>
     <message>
-        <source>There are not so many lines.</source>
-        <translation>So viele Zeilen gibt es nicht.</translation>
+        <source>Enter a line (12) or a byte offset (@4096).</source>
+        <translation>Geben Sie eine Zeile (12) oder einen Byte-Offset (@4096) ein.</translation>
+    </message>
+    <message>
+        <source>Searching…</source>
+        <translation>Suche läuft…</translation>
+    </message>
+    <message>
+        <source>The line number is out of range.</source>
+        <translation>Diese Zeile existiert nicht.</translation>
     </message>
 </context>
 <context>
     <name>dlo::LargeTextPane</name>
     <message>
         <source>&amp;Find…</source>
-        <translation>&amp;Suchen …</translation>
+        <translation>&amp;Suchen…</translation>
     </message>
     <message>
         <source>Find &amp;next</source>
         <translation>&amp;Weitersuchen</translation>
     </message>
     <message>
-        <source>Find &amp;previous</source>
-        <translation>&amp;Rückwärts suchen</translation>
-    </message>
-    <message>
         <source>&amp;Go to line or byte…</source>
-        <translation>&amp;Gehe zu Zeile oder Byte …</translation>
-    </message>
-    <message>
-        <source>&amp;Larger text</source>
-        <translation>Text &amp;größer</translation>
-    </message>
-    <message>
-        <source>&amp;Smaller text</source>
-        <translation>Text &amp;kleiner</translation>
-    </message>
-    <message>
-        <source>Normal text si&amp;ze</source>
-        <translation>&amp;Normale Textgröße</translation>
+        <translation>&amp;Gehe zu Zeile oder Byte…</translation>
     </message>
     <message>
         <source>Byte %1</source>
@@ -5401,6 +5376,22 @@ Die Schlüssel werden im Schlüsselbund dieses Rechners und im Arbeitsspeicher a
         <source>Ln %1, byte %2</source>
         <translation>Z. %1, Byte %2</translation>
     </message>
+    <message>
+        <source>Find pre&amp;vious</source>
+        <translation>Rü&amp;ckwärts suchen</translation>
+    </message>
+    <message>
+        <source>&amp;Increase font size</source>
+        <translation>Schrift &amp;vergrößern</translation>
+    </message>
+    <message>
+        <source>Decrease font &amp;size</source>
+        <translation>Schri&amp;ft verkleinern</translation>
+    </message>
+    <message>
+        <source>Reset font si&amp;ze</source>
+        <translation>Schriftgröße &amp;zurücksetzen</translation>
+    </message>
 </context>
 <context>
     <name>dlo::LargeTextView</name>
@@ -5410,19 +5401,7 @@ Die Schlüssel werden im Schlüsselbund dieses Rechners und im Arbeitsspeicher a
     </message>
     <message>
         <source>Offset %1: %2</source>
-        <translation>Position %1: %2</translation>
-    </message>
-    <message>
-        <source>Not put in: the text has half a character, which cannot be written in UTF-8.</source>
-        <translation>Nicht eingefügt: Der Text enthält ein halbes Zeichen, das sich in UTF-8 nicht schreiben lässt.</translation>
-    </message>
-    <message>
-        <source>That is too much for the clipboard. Select 8 MiB or less.</source>
-        <translation>Das ist zu viel für die Zwischenablage. Markieren Sie höchstens 8 MiB.</translation>
-    </message>
-    <message>
-        <source>Some of these bytes are not text: they are not on the clipboard. Hex copies all bytes.</source>
-        <translation>Einige dieser Bytes sind kein Text: Sie sind nicht in der Zwischenablage. Hex kopiert alle Bytes.</translation>
+        <translation>Offset %1: %2</translation>
     </message>
     <message>
         <source>&amp;Undo</source>
@@ -5430,7 +5409,7 @@ Die Schlüssel werden im Schlüsselbund dieses Rechners und im Arbeitsspeicher a
     </message>
     <message>
         <source>&amp;Redo</source>
-        <translation>&amp;Wiederholen</translation>
+        <translation>Wieder&amp;herstellen</translation>
     </message>
     <message>
         <source>Cu&amp;t</source>
@@ -5450,253 +5429,247 @@ Die Schlüssel werden im Schlüsselbund dieses Rechners und im Arbeitsspeicher a
     </message>
     <message>
         <source>Select &amp;all</source>
-        <translation>Alles &amp;markieren</translation>
+        <translation>Alles a&amp;uswählen</translation>
+    </message>
+    <message>
+        <source>Not inserted: the text contains an unpaired surrogate, which cannot be encoded in UTF-8.</source>
+        <translation>Nicht eingefügt: Der Text enthält ein unvollständiges Surrogatpaar, das sich nicht in UTF-8 kodieren lässt.</translation>
+    </message>
+    <message>
+        <source>The selection is too large to copy. Select 8 MiB or less.</source>
+        <translation>Die Auswahl ist zu groß zum Kopieren. Wählen Sie höchstens 8 MiB aus.</translation>
+    </message>
+    <message>
+        <source>Bytes that are not valid UTF-8 were not copied. Use the Hex view to copy all bytes.</source>
+        <translation>Bytes, die kein gültiges UTF-8 sind, wurden nicht kopiert. In der Hex-Ansicht lassen sich alle Bytes kopieren.</translation>
     </message>
 </context>
 <context>
     <name>dlo::LetterActions</name>
     <message>
-        <source>&amp;Replay</source>
-        <translation>Erneut &amp;zustellen</translation>
-    </message>
-    <message>
-        <source>Put the message back into its queue, unchanged</source>
-        <translation>Die Nachricht unverändert zurück in ihre Queue stellen</translation>
-    </message>
-    <message>
         <source>Replay &amp;to…</source>
-        <translation>Zustellen &amp;an…</translation>
-    </message>
-    <message>
-        <source>Put the message, unchanged, into another queue or partition</source>
-        <translation>Die Nachricht unverändert in eine andere Queue oder Partition stellen</translation>
-    </message>
-    <message>
-        <source>&amp;Edit the payload</source>
-        <translation>Payload &amp;bearbeiten</translation>
-    </message>
-    <message>
-        <source>Go to the editor</source>
-        <translation>Zum Editor gehen</translation>
-    </message>
-    <message>
-        <source>Edit and re&amp;publish…</source>
-        <translation>Bearbeiten und neu &amp;veröffentlichen…</translation>
-    </message>
-    <message>
-        <source>Send what the editor shows as a new message, then remove the dead letter</source>
-        <translation>Senden, was der Editor zeigt, als neue Nachricht, und danach den Dead Letter entfernen</translation>
+        <translation>Replay &amp;nach…</translation>
     </message>
     <message>
         <source>&amp;Delete…</source>
         <translation>&amp;Löschen…</translation>
     </message>
     <message>
-        <source>Find out &amp;what happened…</source>
-        <translation>&amp;Herausfinden, was geschah…</translation>
-    </message>
-    <message>
         <source>Re&amp;vert</source>
-        <translation>Zu&amp;rücksetzen</translation>
-    </message>
-    <message>
-        <source>Go back to the payload as it was received</source>
-        <translation>Zurück zur Payload, wie sie empfangen wurde</translation>
+        <translation>&amp;Zurücksetzen</translation>
     </message>
     <message>
         <source>&amp;Copy payload</source>
         <translation>Payload &amp;kopieren</translation>
     </message>
     <message>
-        <source>Copy the payload as it was received, every byte</source>
-        <translation>Die Payload kopieren, wie sie empfangen wurde, jedes Byte</translation>
-    </message>
-    <message>
         <source>Copy as c&amp;url</source>
         <translation>Als c&amp;url kopieren</translation>
     </message>
     <message>
-        <source>Copy a request as a command line; the token is left out</source>
-        <translation>Eine Anfrage als Befehlszeile kopieren; das Token bleibt weg</translation>
-    </message>
-    <message>
         <source>Copy &amp;address</source>
-        <translation>&amp;Adresse kopieren</translation>
-    </message>
-    <message>
-        <source>Copy queue, partition, group and ids</source>
-        <translation>Queue, Partition, Gruppe und IDs kopieren</translation>
-    </message>
-    <message>
-        <source>&amp;Read this dead letter</source>
-        <translation>Diesen Dead Letter &amp;lesen</translation>
-    </message>
-    <message>
-        <source>Re&amp;play it</source>
-        <translation>Ihn &amp;erneut zustellen</translation>
-    </message>
-    <message>
-        <source>&amp;Delete it</source>
-        <translation>Ihn &amp;löschen</translation>
-    </message>
-    <message>
-        <source>P&amp;ush its payload</source>
-        <translation>Seine Payload &amp;senden</translation>
-    </message>
-    <message>
-        <source>%1
-Not possible: %2</source>
-        <translation>%1
-Nicht möglich: %2</translation>
+        <translation>A&amp;dresse kopieren</translation>
     </message>
     <message>
         <source>%1 (%2)</source>
         <translation>%1 (%2)</translation>
     </message>
     <message>
-        <source>There is no payload.</source>
-        <translation>Es gibt keine Payload.</translation>
+        <source>&amp;Replay…</source>
+        <translation>&amp;Replay…</translation>
     </message>
     <message>
-        <source>Nothing was changed.</source>
-        <translation>Nichts wurde geändert.</translation>
+        <source>Return the message to its queue unchanged</source>
+        <translation>Nachricht unverändert in ihre Queue zurückgeben</translation>
     </message>
     <message>
-        <source>No action on this dead letter has an unknown outcome.</source>
-        <translation>Keine Aktion an diesem Dead Letter hat einen unbekannten Ausgang.</translation>
+        <source>Send the message unchanged to a different queue or partition</source>
+        <translation>Nachricht unverändert an eine andere Queue oder Partition senden</translation>
     </message>
     <message>
-        <source>queue: %1</source>
+        <source>&amp;Edit payload</source>
+        <translation>Payload &amp;bearbeiten</translation>
+    </message>
+    <message>
+        <source>Go to the payload editor</source>
+        <translation>Zum Payload-Editor wechseln</translation>
+    </message>
+    <message>
+        <source>Repu&amp;blish…</source>
+        <translation>Neu &amp;veröffentlichen…</translation>
+    </message>
+    <message>
+        <source>Publish the editor&apos;s content as a new message, then delete the original</source>
+        <translation>Inhalt des Editors als neue Nachricht veröffentlichen, dann das Original löschen</translation>
+    </message>
+    <message>
+        <source>Delete the message from the DLQ and keep a record in the trash</source>
+        <translation>Nachricht aus der DLQ löschen und einen Eintrag im Papierkorb behalten</translation>
+    </message>
+    <message>
+        <source>Resolve unkno&amp;wn outcome…</source>
+        <translation>Unbekanntes Ergebnis &amp;klären…</translation>
+    </message>
+    <message>
+        <source>Check the outcome of an earlier action on this message and complete it after confirmation</source>
+        <translation>Ergebnis einer früheren Aktion zu dieser Nachricht prüfen und sie nach Bestätigung abschließen</translation>
+    </message>
+    <message>
+        <source>Unfinished a&amp;ctions…</source>
+        <translation>&amp;Offene Aktionen…</translation>
+    </message>
+    <message>
+        <source>List and resolve actions with an unknown outcome</source>
+        <translation>Aktionen mit unbekanntem Ergebnis anzeigen und klären</translation>
+    </message>
+    <message>
+        <source>Revert to the original payload</source>
+        <translation>Ursprüngliche Payload wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Copy the original payload byte for byte</source>
+        <translation>Ursprüngliche Payload bytegenau kopieren</translation>
+    </message>
+    <message>
+        <source>Copy a request as a curl command, without the token</source>
+        <translation>Anfrage als curl-Befehl kopieren, ohne Token</translation>
+    </message>
+    <message>
+        <source>Copy the queue, partition, consumer group and IDs</source>
+        <translation>Queue, Partition, Consumer-Gruppe und IDs kopieren</translation>
+    </message>
+    <message>
+        <source>&amp;Read message</source>
+        <translation>Nachricht &amp;abrufen</translation>
+    </message>
+    <message>
+        <source>Re&amp;play message</source>
+        <translation>&amp;Replay ausführen</translation>
+    </message>
+    <message>
+        <source>&amp;Delete message</source>
+        <translation>Nachricht &amp;löschen</translation>
+    </message>
+    <message>
+        <source>P&amp;ublish payload</source>
+        <translation>Payload &amp;veröffentlichen</translation>
+    </message>
+    <message>
+        <source>%1
+Unavailable: %2</source>
+        <translation>%1
+Nicht verfügbar: %2</translation>
+    </message>
+    <message>
+        <source>The broker did not keep this message&apos;s payload and cannot replay it.</source>
+        <translation>Der Broker hat die Payload dieser Nachricht nicht aufbewahrt. Ein Replay ist nicht möglich.</translation>
+    </message>
+    <message>
+        <source>The message has no payload.</source>
+        <translation>Die Nachricht hat keine Payload.</translation>
+    </message>
+    <message>
+        <source>The payload is unchanged.</source>
+        <translation>Die Payload ist unverändert.</translation>
+    </message>
+    <message>
+        <source>Unfinished a&amp;ctions (%1)…</source>
+        <translation>&amp;Offene Aktionen (%1)…</translation>
+    </message>
+    <message>
+        <source>No action on this connection has an unknown outcome.</source>
+        <translation>Keine Aktion dieser Verbindung hat ein unbekanntes Ergebnis.</translation>
+    </message>
+    <message>
+        <source>No action on this message has an unknown outcome.</source>
+        <translation>Keine Aktion zu dieser Nachricht hat ein unbekanntes Ergebnis.</translation>
+    </message>
+    <message>
+        <source>Queue: %1</source>
         <translation>Queue: %1</translation>
     </message>
     <message>
-        <source>partition: %1</source>
+        <source>Partition: %1</source>
         <translation>Partition: %1</translation>
     </message>
     <message>
-        <source>partition id: %1</source>
+        <source>Partition ID: %1</source>
         <translation>Partitions-ID: %1</translation>
     </message>
     <message>
-        <source>group: %1</source>
-        <translation>Gruppe: %1</translation>
+        <source>Consumer group: %1</source>
+        <translation>Consumer-Gruppe: %1</translation>
     </message>
     <message>
-        <source>transaction id: %1</source>
+        <source>Transaction ID: %1</source>
         <translation>Transaktions-ID: %1</translation>
     </message>
     <message>
-        <source>dead letter id: %1</source>
+        <source>Dead letter ID: %1</source>
         <translation>Dead-Letter-ID: %1</translation>
-    </message>
-    <message>
-        <source>Delete the dead letter; it is kept in the journal file</source>
-        <translation>Den Dead Letter löschen; er wird in der Journaldatei aufbewahrt</translation>
-    </message>
-    <message>
-        <source>Find out how an earlier action on this dead letter ended, and finish it; asks first</source>
-        <translation>Herausfinden, wie eine frühere Aktion an diesem Dead Letter ausging, und sie abschließen; fragt vorher nach</translation>
-    </message>
-    <message>
-        <source>Un&amp;finished actions…</source>
-        <translation>U&amp;nerledigte Aktionen…</translation>
-    </message>
-    <message>
-        <source>List the actions whose outcome is not known, find out, or say how they ended</source>
-        <translation>Die Aktionen auflisten, deren Ausgang nicht bekannt ist, ihn herausfinden oder sagen, wie sie ausgingen</translation>
-    </message>
-    <message>
-        <source>Un&amp;finished actions (%1)…</source>
-        <translation>U&amp;nerledigte Aktionen (%1)…</translation>
-    </message>
-    <message>
-        <source>No action of this connection has an unknown outcome.</source>
-        <translation>Keine Aktion dieser Verbindung hat einen unbekannten Ausgang.</translation>
-    </message>
-    <message>
-        <source>The broker did not keep the body of this dead letter and cannot replay it.</source>
-        <translation>Der Broker hat den Inhalt dieses Dead Letters nicht gespeichert und kann ihn nicht erneut zustellen.</translation>
     </message>
 </context>
 <context>
     <name>dlo::LetterColumns</name>
     <message>
         <source>C&amp;olumns</source>
-        <translation>&amp;Spalten</translation>
+        <translation>Spal&amp;ten</translation>
     </message>
     <message>
-        <source>Columns of the dead letters</source>
-        <translation>Spalten der Dead Letters</translation>
+        <source>Message list columns</source>
+        <translation>Spalten der Nachrichtenliste</translation>
     </message>
     <message>
-        <source>Click to sort, drag to move, right click to choose columns</source>
-        <translation>Klicken zum Sortieren, ziehen zum Verschieben, rechts klicken zum Auswählen</translation>
+        <source>Click to sort, drag to reorder, right-click to choose columns</source>
+        <translation>Klicken zum Sortieren, Ziehen zum Verschieben, Rechtsklick zur Spaltenauswahl</translation>
     </message>
     <message>
-        <source>&amp;Default columns</source>
-        <translation>&amp;Übliche Spalten</translation>
+        <source>Restore &amp;default columns</source>
+        <translation>&amp;Standardspalten wiederherstellen</translation>
     </message>
     <message>
-        <source>Column from the &amp;payload…</source>
-        <translation>Spalte aus der &amp;Payload …</translation>
+        <source>Add &amp;payload column…</source>
+        <translation>&amp;Payload-Spalte hinzufügen…</translation>
     </message>
     <message>
-        <source>&amp;Remove a column from the payload</source>
-        <translation>Eine Spalte aus der Payload ent&amp;fernen</translation>
+        <source>&amp;Remove payload column</source>
+        <translation>Payload-Spalte &amp;entfernen</translation>
     </message>
 </context>
 <context>
     <name>dlo::LetterCopy</name>
     <message>
         <source>No connection is open.</source>
-        <translation>Keine Verbindung ist offen.</translation>
+        <translation>Keine Verbindung geöffnet.</translation>
     </message>
     <message>
-        <source>No dead letter is shown.</source>
-        <translation>Kein Dead Letter wird gezeigt.</translation>
+        <source>The message list is empty.</source>
+        <translation>Die Nachrichtenliste ist leer.</translation>
     </message>
     <message>
-        <source>More than %1 is too much to copy, so nothing was. Export it to a file instead.</source>
-        <translation>Mehr als %1 ist zu viel zum Kopieren, darum wurde nichts kopiert. Exportieren Sie es stattdessen in eine Datei.</translation>
+        <source>Nothing was copied: the data exceeds %1. Export it to a file instead.</source>
+        <translation>Nichts kopiert: Die Daten überschreiten %1. Exportieren Sie sie in eine Datei.</translation>
     </message>
-    <message>
-        <source>1 dead letter was copied.</source>
-        <translation>1 Dead Letter wurde kopiert.</translation>
+    <message numerus="yes">
+        <source>%Ln message(s) copied.</source>
+        <translation>
+            <numerusform>%Ln Nachricht kopiert.</numerusform>
+            <numerusform>%Ln Nachrichten kopiert.</numerusform>
+        </translation>
     </message>
-    <message>
-        <source>%1 dead letters were copied.</source>
-        <translation>%1 Dead Letters wurden kopiert.</translation>
-    </message>
-    <message>
-        <source>1 decrypted or too large payload was left out; an export can have it.</source>
-        <translation>1 entschlüsselte oder zu große Payload wurde weggelassen; ein Export kann sie enthalten.</translation>
-    </message>
-    <message>
-        <source>%1 decrypted or too large payloads were left out; an export can have them.</source>
-        <translation>%1 entschlüsselte oder zu große Payloads wurden weggelassen; ein Export kann sie enthalten.</translation>
+    <message numerus="yes">
+        <source>%Ln decrypted or oversized payload(s) omitted. Use Export to include them.</source>
+        <translation>
+            <numerusform>%Ln entschlüsselte oder zu große Payload ausgelassen. Ein Export kann sie enthalten.</numerusform>
+            <numerusform>%Ln entschlüsselte oder zu große Payloads ausgelassen. Ein Export kann sie enthalten.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
     <name>dlo::LetterHeading</name>
     <message>
-        <source>Why this message died</source>
-        <translation>Warum diese Nachricht starb</translation>
-    </message>
-    <message>
-        <source>The whole error text</source>
-        <translation>Der ganze Fehlertext</translation>
-    </message>
-    <message>
         <source>Queue, partition and consumer group</source>
         <translation>Queue, Partition und Consumer-Gruppe</translation>
-    </message>
-    <message>
-        <source>The broker gives no reason for this dead letter.</source>
-        <translation>Der Broker nennt keinen Grund für diesen Dead Letter.</translation>
-    </message>
-    <message>
-        <source>partition given up</source>
-        <translation>Partition aufgegeben</translation>
     </message>
     <message>
         <source>More</source>
@@ -5707,55 +5680,51 @@ Nicht möglich: %2</translation>
         <translation>Weniger</translation>
     </message>
     <message>
-        <source>Show the whole error text</source>
-        <translation>Den ganzen Fehlertext zeigen</translation>
+        <source>Error message</source>
+        <translation>Fehlermeldung</translation>
     </message>
     <message>
-        <source>Show its beginning only</source>
-        <translation>Nur den Anfang zeigen</translation>
+        <source>Full error text</source>
+        <translation>Vollständiger Fehlertext</translation>
     </message>
     <message>
-        <source>died %1</source>
-        <translation>gestorben %1</translation>
+        <source>No error reported</source>
+        <translation>Kein Fehler gemeldet</translation>
     </message>
     <message>
-        <source>died %1, without a retry</source>
-        <translation>gestorben %1, ohne weiteren Versuch</translation>
+        <source>partition removed</source>
+        <translation>Partition entfernt</translation>
     </message>
     <message>
-        <source>died %1, after 1 retry</source>
-        <translation>gestorben %1, nach 1 weiterem Versuch</translation>
+        <source>Show the full error text</source>
+        <translation>Vollständigen Fehlertext anzeigen</translation>
+    </message>
+    <message>
+        <source>Collapse the error text</source>
+        <translation>Fehlertext einklappen</translation>
+    </message>
+    <message>
+        <source>Failed %1</source>
+        <translation>Fehlgeschlagen: %1</translation>
+    </message>
+    <message>
+        <source>Failed %1, no retries</source>
+        <translation>Fehlgeschlagen: %1, ohne Wiederholung</translation>
     </message>
     <message numerus="yes">
-        <source>died %1, after %n retries</source>
+        <source>Failed %1, after %Ln retry(s)</source>
         <translation>
-            <numerusform>gestorben %1, nach %n weiterem Versuch</numerusform>
-            <numerusform>gestorben %1, nach %n weiteren Versuchen</numerusform>
+            <numerusform>Fehlgeschlagen: %1, nach %Ln Wiederholung</numerusform>
+            <numerusform>Fehlgeschlagen: %1, nach %Ln Wiederholungen</numerusform>
         </translation>
     </message>
     <message>
-        <source>The broker does not tell when it died.</source>
-        <translation>Der Broker sagt nicht, wann sie starb.</translation>
+        <source>Failure time not reported</source>
+        <translation>Fehlerzeitpunkt nicht gemeldet</translation>
     </message>
 </context>
 <context>
     <name>dlo::LetterPane</name>
-    <message>
-        <source>Select a dead letter to see why it died and what is in it.</source>
-        <translation>Wählen Sie einen Dead Letter, um zu sehen, warum er starb und was darin steht.</translation>
-    </message>
-    <message>
-        <source>Open a connection and select a dead letter: why it died and what is in it is shown here.</source>
-        <translation>Öffnen Sie eine Verbindung und wählen Sie einen Dead Letter: Hier steht dann, warum er starb und was darin ist.</translation>
-    </message>
-    <message>
-        <source>This dead letter is gone: it was replayed or removed, here or by someone else.</source>
-        <translation>Dieser Dead Letter ist weg: Er wurde zugestellt oder entfernt, hier oder von jemand anderem.</translation>
-    </message>
-    <message>
-        <source>What you typed is kept here. Copy it if you need it elsewhere.</source>
-        <translation>Was Sie geschrieben haben, bleibt hier. Kopieren Sie es, wenn Sie es anderswo brauchen.</translation>
-    </message>
     <message>
         <source>The broker did not decrypt the payload. %1</source>
         <translation>Der Broker hat die Payload nicht entschlüsselt. %1</translation>
@@ -5765,24 +5734,16 @@ Nicht möglich: %2</translation>
         <translation>&amp;Payload</translation>
     </message>
     <message>
-        <source>&amp;Headers</source>
-        <translation>&amp;Header</translation>
-    </message>
-    <message>
         <source>De&amp;tails</source>
         <translation>De&amp;tails</translation>
     </message>
     <message>
-        <source>An action on this dead letter is under way</source>
-        <translation>Eine Aktion an diesem Dead Letter läuft</translation>
-    </message>
-    <message>
         <source>&amp;Unlock…</source>
-        <translation>&amp;Entsperren…</translation>
+        <translation>Ent&amp;sperren…</translation>
     </message>
     <message>
         <source>Replay</source>
-        <translation>Erneut zustellen</translation>
+        <translation>Replay</translation>
     </message>
     <message>
         <source>Republish…</source>
@@ -5795,26 +5756,6 @@ Nicht möglich: %2</translation>
     <message>
         <source>Not sent. %1</source>
         <translation>Nicht gesendet. %1</translation>
-    </message>
-    <message>
-        <source>Correct the payload; nothing has left this program.</source>
-        <translation>Berichtigen Sie die Payload; nichts hat dieses Programm verlassen.</translation>
-    </message>
-    <message>
-        <source>This dead letter is gone.</source>
-        <translation>Dieser Dead Letter ist weg.</translation>
-    </message>
-    <message>
-        <source>The broker is being asked for the plain text of the payload.</source>
-        <translation>Der Broker wird nach dem Klartext der Payload gefragt.</translation>
-    </message>
-    <message>
-        <source>The payload is still being put into the editor.</source>
-        <translation>Die Payload wird noch in den Editor gestellt.</translation>
-    </message>
-    <message>
-        <source>The broker told no payload that could be sent.</source>
-        <translation>Der Broker hat keine Payload genannt, die gesendet werden könnte.</translation>
     </message>
     <message>
         <source>&amp;Payload •</source>
@@ -5833,224 +5774,260 @@ Nicht möglich: %2</translation>
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>Send it &amp;again…</source>
-        <translation>Noch einmal &amp;senden…</translation>
-    </message>
-    <message>
-        <source>What is to be sent is being worked out.</source>
-        <translation>Was gesendet werden soll, wird gerade ermittelt.</translation>
-    </message>
-    <message>
         <source>Decryption &amp;keys…</source>
-        <translation>S&amp;chlüssel zum Entschlüsseln …</translation>
-    </message>
-    <message>
-        <source>Show the &amp;plain text</source>
-        <translation>&amp;Klartext zeigen</translation>
-    </message>
-    <message>
-        <source>Key “%1” opens this payload. What you typed over the envelope is still shown.</source>
-        <translation>Der Schlüssel „%1“ öffnet diese Payload. Was Sie in den Umschlag geschrieben haben, wird noch gezeigt.</translation>
-    </message>
-    <message>
-        <source>Showing the plain text drops what you typed.</source>
-        <translation>Mit dem Zeigen des Klartexts geht verloren, was Sie geschrieben haben.</translation>
-    </message>
-    <message>
-        <source>This payload has the form of an encrypted one, but its parts are damaged or are something else.</source>
-        <translation>Diese Payload hat die Form einer verschlüsselten, aber ihre Teile sind beschädigt oder etwas anderes.</translation>
-    </message>
-    <message>
-        <source>No key can open it. If it was never encrypted, it can be sent as it is.</source>
-        <translation>Kein Schlüssel kann sie öffnen. War sie nie verschlüsselt, kann sie gesendet werden, wie sie ist.</translation>
-    </message>
-    <message>
-        <source>This payload is encrypted, the broker did not decrypt it, and no key is known here.</source>
-        <translation>Diese Payload ist verschlüsselt, der Broker hat sie nicht entschlüsselt, und hier ist kein Schlüssel bekannt.</translation>
-    </message>
-    <message>
-        <source>Add the key with which the broker encrypted it.</source>
-        <translation>Fügen Sie den Schlüssel hinzu, mit dem der Broker sie verschlüsselt hat.</translation>
-    </message>
-    <message>
-        <source>This payload is encrypted. The keychain is being asked for the keys.</source>
-        <translation>Diese Payload ist verschlüsselt. Der Schlüsselbund wird nach den Schlüsseln gefragt.</translation>
-    </message>
-    <message>
-        <source>A window of the system may be waiting for your answer.</source>
-        <translation>Vielleicht wartet ein Fenster des Systems auf Ihre Antwort.</translation>
+        <translation>Sch&amp;lüssel…</translation>
     </message>
     <message>
         <source>This payload is encrypted, and the keys could not be read. %1</source>
         <translation>Diese Payload ist verschlüsselt, und die Schlüssel konnten nicht gelesen werden. %1</translation>
     </message>
     <message>
-        <source>This payload is encrypted, and the key known here does not open it.</source>
-        <translation>Diese Payload ist verschlüsselt, und der hier bekannte Schlüssel öffnet sie nicht.</translation>
-    </message>
-    <message numerus="yes">
-        <source>This payload is encrypted, and none of the %n keys known here opens it.</source>
-        <translation>
-            <numerusform>Diese Payload ist verschlüsselt, und der %n hier bekannte Schlüssel öffnet sie nicht.</numerusform>
-            <numerusform>Diese Payload ist verschlüsselt, und keiner der %n hier bekannten Schlüssel öffnet sie.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Add the key with which it was encrypted; the queue may have had another one then. An envelope that was damaged opens with none.</source>
-        <translation>Fügen Sie den Schlüssel hinzu, mit dem sie verschlüsselt wurde; die Queue hatte damals vielleicht einen anderen. Ein beschädigter Umschlag lässt sich mit keinem öffnen.</translation>
-    </message>
-    <message>
-        <source>The decryption keys are being tried on the payload.</source>
-        <translation>Die Schlüssel werden gerade an der Payload versucht.</translation>
-    </message>
-    <message>
-        <source>&amp;Keep what I typed, on the present payload</source>
-        <translation>&amp;Geschriebenes behalten und auf die jetzige Payload übertragen</translation>
-    </message>
-    <message>
-        <source>Show &amp;it here</source>
-        <translation>Es h&amp;ier zeigen</translation>
-    </message>
-    <message>
-        <source>its payload is encrypted at the broker</source>
-        <translation>seine Payload ist beim Broker verschlüsselt</translation>
-    </message>
-    <message>
-        <source>its queue is an encrypted one</source>
-        <translation>seine Queue ist eine verschlüsselte</translation>
-    </message>
-    <message>
-        <source>this broker may have decrypted the payload without saying so</source>
-        <translation>dieser Broker hat die Payload vielleicht entschlüsselt, ohne es zu sagen</translation>
-    </message>
-    <message>
-        <source>the broker it comes from ends with the program</source>
-        <translation>der Broker, von dem er kommt, endet mit dem Programm</translation>
-    </message>
-    <message>
         <source>it is larger than %1</source>
-        <translation>der Entwurf ist größer als %1</translation>
-    </message>
-    <message>
-        <source>drafts of another window take up all the room there is</source>
-        <translation>Entwürfe eines anderen Fensters nehmen allen Platz ein</translation>
-    </message>
-    <message>
-        <source>the file with the drafts is damaged or newer, and another window uses it</source>
-        <translation>die Datei mit den Entwürfen ist beschädigt oder neuer, und ein anderes Fenster benutzt sie</translation>
-    </message>
-    <message>
-        <source>the file with the drafts cannot be written (%1)</source>
-        <translation>die Datei mit den Entwürfen kann nicht geschrieben werden (%1)</translation>
-    </message>
-    <message>
-        <source>Drafts of this dead letter are kept only until the program ends, because %1.</source>
-        <comment>a reason</comment>
-        <translation>Entwürfe zu diesem Dead Letter werden nur aufbewahrt, bis das Programm endet, denn %1.</translation>
-    </message>
-    <message>
-        <source>This message has failed before. What you typed over its payload then, on %1, is kept.</source>
-        <translation>Diese Nachricht ist schon einmal gescheitert. Was Sie damals, am %1, in ihre Payload geschrieben haben, ist aufbewahrt.</translation>
+        <translation>Er ist größer als %1</translation>
     </message>
     <message>
         <source>It has not been sent.</source>
-        <translation>Es wurde nicht gesendet.</translation>
-    </message>
-    <message>
-        <source>What you typed over this payload earlier could not be read.</source>
-        <translation>Was Sie früher in diese Payload geschrieben haben, konnte nicht gelesen werden.</translation>
-    </message>
-    <message>
-        <source>It is still listed under “Drafts”; typing here replaces it.</source>
-        <translation>Es steht noch unter „Entwürfe“; wenn Sie hier schreiben, wird es ersetzt.</translation>
-    </message>
-    <message>
-        <source>&amp;Start over from the present payload</source>
-        <translation>Mit der &amp;jetzigen Payload neu beginnen</translation>
-    </message>
-    <message>
-        <source>&amp;Discard what was typed</source>
-        <translation>Geschriebenes &amp;verwerfen</translation>
-    </message>
-    <message>
-        <source>Restored what you typed on %1. The payload has changed at the broker since.</source>
-        <translation>Wiederhergestellt ist, was Sie am %1 geschrieben haben. Die Payload hat sich seither beim Broker geändert.</translation>
-    </message>
-    <message>
-        <source>The payload has changed at the broker since you began to type.</source>
-        <translation>Die Payload hat sich beim Broker geändert, seit Sie zu schreiben begonnen haben.</translation>
-    </message>
-    <message>
-        <source>Shown is what you typed, compared with the payload as it was. Nothing has been sent.</source>
-        <translation>Gezeigt wird, was Sie geschrieben haben, verglichen mit der Payload, wie sie war. Nichts wurde gesendet.</translation>
-    </message>
-    <message>
-        <source>Restored what you typed on %1.</source>
-        <translation>Wiederhergestellt ist, was Sie am %1 geschrieben haben.</translation>
-    </message>
-    <message>
-        <source>What you typed cannot be written as a payload at the moment.</source>
-        <translation>Was Sie geschrieben haben, lässt sich gerade nicht als Payload schreiben.</translation>
-    </message>
-    <message>
-        <source>Correct it first, so that nothing of it is lost.</source>
-        <translation>Berichtigen Sie es zuerst, damit nichts davon verloren geht.</translation>
-    </message>
-    <message>
-        <source>&amp;Headers •</source>
-        <translation>&amp;Header •</translation>
-    </message>
-    <message>
-        <source>Correct the headers; nothing has left this program.</source>
-        <translation>Berichtigen Sie die Header; nichts hat dieses Programm verlassen.</translation>
-    </message>
-    <message>
-        <source>What you typed is being read.</source>
-        <translation>Was Sie geschrieben haben, wird gelesen.</translation>
-    </message>
-    <message>
-        <source>Sho&amp;w that letter</source>
-        <translation>Diesen Dead Letter &amp;zeigen</translation>
-    </message>
-    <message>
-        <source>The letter before (%1): %2</source>
-        <comment>which dead letter, and what happened to it</comment>
-        <translation>Der Dead Letter davor (%1): %2</translation>
-    </message>
-    <message>
-        <source>Another letter (%1): %2</source>
-        <comment>which dead letter, and what happened to it</comment>
-        <translation>Ein anderer Dead Letter (%1): %2</translation>
+        <translation>Er wurde nicht gesendet.</translation>
     </message>
     <message>
         <source>H&amp;istory</source>
-        <translation>Hist&amp;orie</translation>
+        <translation>&amp;Verlauf</translation>
+    </message>
+    <message>
+        <source>&amp;Send again…</source>
+        <translation>Erne&amp;ut senden…</translation>
+    </message>
+    <message>
+        <source>Sho&amp;w message</source>
+        <translation>Nachricht an&amp;zeigen</translation>
+    </message>
+    <message>
+        <source>Show p&amp;lain text</source>
+        <translation>Klarte&amp;xt anzeigen</translation>
+    </message>
+    <message>
+        <source>Select a message to see its error and payload.</source>
+        <translation>Wählen Sie eine Nachricht aus, um Fehler und Payload zu sehen.</translation>
+    </message>
+    <message>
+        <source>Open a connection and select a message to see its error and payload.</source>
+        <translation>Öffnen Sie eine Verbindung und wählen Sie eine Nachricht aus, um Fehler und Payload zu sehen.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln dead letters are selected. Put back or delete all of them, or select a single one to read or repair it.</source>
+        <source>%Ln message(s) selected. Use the Redrive menu to replay, republish or delete the selection.</source>
         <translation>
-            <numerusform>%Ln Dead Letter ist ausgewählt. Sie können ihn zurückbringen oder löschen.</numerusform>
-            <numerusform>%Ln Dead Letters sind ausgewählt. Bringen Sie alle zurück oder löschen Sie sie, oder wählen Sie einen einzelnen, um ihn zu lesen oder zu reparieren.</numerusform>
+            <numerusform>%Ln Nachricht ausgewählt. Replay, Neu veröffentlichen und Löschen finden Sie im Menü „Redrive“.</numerusform>
+            <numerusform>%Ln Nachrichten ausgewählt. Replay, Neu veröffentlichen und Löschen finden Sie im Menü „Redrive“.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>This message is no longer in the DLQ. It was redriven or deleted, here or by someone else.</source>
+        <translation>Diese Nachricht ist nicht mehr in der DLQ. Sie wurde hier oder von anderer Seite per Redrive gesendet oder gelöscht.</translation>
+    </message>
+    <message>
+        <source>Your draft is kept here and can be copied.</source>
+        <translation>Ihr Entwurf bleibt hier erhalten und kann kopiert werden.</translation>
+    </message>
+    <message>
+        <source>Keep draft &amp;on current payload</source>
+        <translation>Entwur&amp;f auf aktuelle Payload übertragen</translation>
+    </message>
+    <message>
+        <source>&amp;Open draft</source>
+        <translation>Entwurf ö&amp;ffnen</translation>
+    </message>
+    <message>
+        <source>the payload is encrypted on the broker</source>
+        <translation>Die Payload ist auf dem Broker verschlüsselt</translation>
+    </message>
+    <message>
+        <source>the queue is encrypted</source>
+        <translation>Die Queue ist verschlüsselt</translation>
+    </message>
+    <message>
+        <source>this broker may have decrypted the payload without reporting it</source>
+        <translation>Dieser Broker hat die Payload möglicherweise entschlüsselt, ohne es zu melden</translation>
+    </message>
+    <message>
+        <source>practice drafts are not saved</source>
+        <translation>Entwürfe im Übungsmodus werden nicht gespeichert</translation>
+    </message>
+    <message>
+        <source>another window&apos;s drafts use all the available space</source>
+        <translation>Die Entwürfe eines anderen Fensters belegen den gesamten Platz</translation>
+    </message>
+    <message>
+        <source>the drafts file is damaged or from a newer version, and another window is using it</source>
+        <translation>Die Entwurfsdatei ist beschädigt oder stammt aus einer neueren Version, und ein anderes Fenster verwendet sie</translation>
+    </message>
+    <message>
+        <source>the drafts file cannot be written (%1)</source>
+        <translation>Die Entwurfsdatei kann nicht geschrieben werden (%1)</translation>
+    </message>
+    <message>
+        <source>This draft is discarded on exit: %1.</source>
+        <comment>a reason</comment>
+        <translation>Dieser Entwurf wird beim Beenden verworfen: %1.</translation>
+    </message>
+    <message>
+        <source>This message has failed before. Your draft from %1 is still available.</source>
+        <translation>Diese Nachricht ist schon einmal fehlgeschlagen. Ihr Entwurf vom %1 ist noch vorhanden.</translation>
+    </message>
+    <message>
+        <source>Could not read the draft of this message.</source>
+        <translation>Der Entwurf dieser Nachricht konnte nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>It is still listed under “Drafts”. Editing the payload replaces it.</source>
+        <translation>Er steht weiterhin unter „Entwürfe“. Wenn Sie die Payload bearbeiten, wird er ersetzt.</translation>
+    </message>
+    <message>
+        <source>&amp;Discard draft and use current payload</source>
+        <translation>Ent&amp;wurf verwerfen, aktuelle Payload verwenden</translation>
+    </message>
+    <message>
+        <source>&amp;Discard draft</source>
+        <translation>Ent&amp;wurf verwerfen</translation>
+    </message>
+    <message>
+        <source>Restored your draft from %1. The payload has since changed on the broker.</source>
+        <translation>Entwurf vom %1 wiederhergestellt. Die Payload hat sich seitdem auf dem Broker geändert.</translation>
+    </message>
+    <message>
+        <source>The payload has changed on the broker since you started editing.</source>
+        <translation>Die Payload hat sich seit Beginn der Bearbeitung auf dem Broker geändert.</translation>
+    </message>
+    <message>
+        <source>Your draft is compared with the previous payload. Nothing has been sent.</source>
+        <translation>Ihr Entwurf wird mit der vorherigen Payload verglichen. Es wurde nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>Restored your draft from %1.</source>
+        <translation>Entwurf vom %1 wiederhergestellt.</translation>
+    </message>
+    <message>
+        <source>The draft cannot be encoded as a payload.</source>
+        <translation>Der Entwurf lässt sich nicht als Payload kodieren.</translation>
+    </message>
+    <message>
+        <source>Correct it first so that no edits are lost.</source>
+        <translation>Korrigieren Sie ihn zuerst, damit keine Änderungen verloren gehen.</translation>
+    </message>
+    <message>
+        <source>He&amp;aders •</source>
+        <translation>H&amp;eader •</translation>
+    </message>
+    <message>
+        <source>He&amp;aders</source>
+        <translation>H&amp;eader</translation>
+    </message>
+    <message>
+        <source>Correct the headers and try again.</source>
+        <translation>Korrigieren Sie die Header und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>Key “%1” decrypts this payload. Your edits to the encrypted envelope are still shown.</source>
+        <translation>Der Schlüssel „%1“ entschlüsselt diese Payload. Ihre Änderungen am verschlüsselten Envelope werden noch angezeigt.</translation>
+    </message>
+    <message>
+        <source>Showing the plain text discards your edits.</source>
+        <translation>Beim Anzeigen des Klartexts werden Ihre Änderungen verworfen.</translation>
+    </message>
+    <message>
+        <source>This payload looks encrypted, but its envelope is damaged or holds other data.</source>
+        <translation>Diese Payload sieht verschlüsselt aus, aber ihr Envelope ist beschädigt oder enthält andere Daten.</translation>
+    </message>
+    <message>
+        <source>No key can decrypt it. If it was never encrypted, you can send it unchanged.</source>
+        <translation>Kein Schlüssel kann sie entschlüsseln. War sie nie verschlüsselt, können Sie sie unverändert senden.</translation>
+    </message>
+    <message>
+        <source>This payload is encrypted. The broker did not decrypt it, and no key is configured.</source>
+        <translation>Diese Payload ist verschlüsselt. Der Broker hat sie nicht entschlüsselt, und es ist kein Schlüssel hinterlegt.</translation>
+    </message>
+    <message>
+        <source>Add the key that the broker used to encrypt it.</source>
+        <translation>Fügen Sie den Schlüssel hinzu, mit dem der Broker sie verschlüsselt hat.</translation>
+    </message>
+    <message>
+        <source>This payload is encrypted. Reading keys from the keychain…</source>
+        <translation>Diese Payload ist verschlüsselt. Schlüssel werden aus dem Schlüsselbund gelesen…</translation>
+    </message>
+    <message>
+        <source>A system dialog may be waiting for your input.</source>
+        <translation>Möglicherweise wartet ein Systemdialog auf Ihre Eingabe.</translation>
+    </message>
+    <message numerus="yes">
+        <source>This payload is encrypted, and none of the %Ln configured key(s) decrypts it.</source>
+        <translation>
+            <numerusform>Diese Payload ist verschlüsselt, und der hinterlegte Schlüssel passt nicht.</numerusform>
+            <numerusform>Diese Payload ist verschlüsselt, und keiner der %Ln hinterlegten Schlüssel passt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Add the key that encrypted it; the queue may have used a different key at the time. No key can decrypt a damaged envelope.</source>
+        <translation>Fügen Sie den passenden Schlüssel hinzu; die Queue hatte damals möglicherweise einen anderen. Ein beschädigter Envelope lässt sich mit keinem Schlüssel entschlüsseln.</translation>
+    </message>
+    <message>
+        <source>Action in progress</source>
+        <translation>Aktion läuft</translation>
+    </message>
+    <message>
+        <source>Replay…</source>
+        <translation>Replay…</translation>
+    </message>
+    <message>
+        <source>Previous message (%1): %2</source>
+        <comment>which dead letter, and what happened to it</comment>
+        <translation>Vorherige Nachricht (%1): %2</translation>
+    </message>
+    <message>
+        <source>Another message (%1): %2</source>
+        <comment>which dead letter, and what happened to it</comment>
+        <translation>Andere Nachricht (%1): %2</translation>
+    </message>
+    <message>
+        <source>This message is no longer in the DLQ.</source>
+        <translation>Diese Nachricht ist nicht mehr in der DLQ.</translation>
+    </message>
+    <message>
+        <source>Requesting the decrypted payload from the broker…</source>
+        <translation>Entschlüsselte Payload wird vom Broker abgerufen…</translation>
+    </message>
+    <message>
+        <source>Trying the decryption keys…</source>
+        <translation>Schlüssel werden ausprobiert…</translation>
+    </message>
+    <message>
+        <source>Preparing the message…</source>
+        <translation>Nachricht wird vorbereitet…</translation>
+    </message>
+    <message>
+        <source>Loading the draft…</source>
+        <translation>Entwurf wird geladen…</translation>
+    </message>
+    <message>
+        <source>Loading the payload…</source>
+        <translation>Payload wird geladen…</translation>
+    </message>
+    <message>
+        <source>The broker returned no payload to send.</source>
+        <translation>Der Broker hat keine Payload zum Senden geliefert.</translation>
+    </message>
+    <message>
+        <source>Correct the payload and try again.</source>
+        <translation>Korrigieren Sie die Payload und versuchen Sie es erneut.</translation>
     </message>
 </context>
 <context>
     <name>dlo::LetterTableModel</name>
     <message>
-        <source>Unknown: the broker does not tell it</source>
-        <translation>Unbekannt: Der Broker nennt es nicht</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>unknown</source>
-        <translation>unbekannt</translation>
-    </message>
-    <message>
         <source>Failed</source>
-        <translation>Gescheitert</translation>
+        <translation>Fehlgeschlagen</translation>
     </message>
     <message>
         <source>Error</source>
@@ -6061,16 +6038,12 @@ Nicht möglich: %2</translation>
         <translation>Queue</translation>
     </message>
     <message>
-        <source>Group</source>
-        <translation>Gruppe</translation>
-    </message>
-    <message>
         <source>Partition</source>
         <translation>Partition</translation>
     </message>
     <message>
         <source>Retries</source>
-        <translation>Versuche</translation>
+        <translation>Retries</translation>
     </message>
     <message>
         <source>Transaction ID</source>
@@ -6093,16 +6066,28 @@ Nicht möglich: %2</translation>
         <translation>Zeilen-ID</translation>
     </message>
     <message>
-        <source>You have changed its payload and not sent it.</source>
-        <translation>Sie haben seine Payload geändert und nicht gesendet.</translation>
-    </message>
-    <message>
-        <source>not in this payload</source>
-        <translation>nicht in dieser Payload</translation>
-    </message>
-    <message>
         <source>Expires</source>
-        <translation>Verfällt</translation>
+        <translation>Läuft ab</translation>
+    </message>
+    <message>
+        <source>Not in this payload</source>
+        <translation>Nicht in dieser Payload</translation>
+    </message>
+    <message>
+        <source>Not reported</source>
+        <translation>Nicht gemeldet</translation>
+    </message>
+    <message>
+        <source>not reported</source>
+        <translation>nicht gemeldet</translation>
+    </message>
+    <message>
+        <source>This message has an unsent draft.</source>
+        <translation>Diese Nachricht hat einen nicht gesendeten Entwurf.</translation>
+    </message>
+    <message>
+        <source>Consumer group</source>
+        <translation>Consumer-Gruppe</translation>
     </message>
 </context>
 <context>
@@ -6116,35 +6101,15 @@ Nicht möglich: %2</translation>
     <name>dlo::LettersPane</name>
     <message>
         <source>Retry</source>
-        <translation>Noch einmal</translation>
-    </message>
-    <message>
-        <source>Shown letters</source>
-        <translation>Gezeigte Dead Letters</translation>
-    </message>
-    <message>
-        <source>Summary of the dead letters</source>
-        <translation>Übersicht der Dead Letters</translation>
-    </message>
-    <message>
-        <source>Reading dead letters</source>
-        <translation>Liest Dead Letters</translation>
+        <translation>Wiederholen</translation>
     </message>
     <message>
         <source>Stop</source>
-        <translation>Anhalten</translation>
-    </message>
-    <message>
-        <source>Stop reading; what was read stays shown</source>
-        <translation>Nicht weiter lesen; was gelesen ist, bleibt stehen</translation>
-    </message>
-    <message>
-        <source>Stop reading</source>
-        <translation>Lesen anhalten</translation>
+        <translation>Stoppen</translation>
     </message>
     <message>
         <source>Try again</source>
-        <translation>Noch einmal versuchen</translation>
+        <translation>Erneut versuchen</translation>
     </message>
     <message>
         <source>All dead letters</source>
@@ -6155,120 +6120,141 @@ Nicht möglich: %2</translation>
         <translation>%1 von %2</translation>
     </message>
     <message>
-        <source>%1 read</source>
-        <translation>%1 gelesen</translation>
-    </message>
-    <message>
-        <source>%1 per second</source>
-        <translation>%1 je Sekunde</translation>
-    </message>
-    <message>
         <source>stopped: there may be more</source>
-        <translation>angehalten: es kann mehr geben</translation>
-    </message>
-    <message>
-        <source>Open a connection on the left to see its dead letters.</source>
-        <translation>Öffnen Sie links eine Verbindung, um ihre Dead Letters zu sehen.</translation>
+        <translation>gestoppt: möglicherweise unvollständig</translation>
     </message>
     <message>
         <source>Connecting to %1…</source>
-        <translation>Verbindet mit %1…</translation>
-    </message>
-    <message>
-        <source>%1 could not be reached.</source>
-        <translation>%1 war nicht zu erreichen.</translation>
-    </message>
-    <message>
-        <source>Reading dead letters…</source>
-        <translation>Liest Dead Letters…</translation>
-    </message>
-    <message>
-        <source>No dead letters here. A message that a consumer gives up on will be listed in this place.</source>
-        <translation>Hier sind keine Dead Letters. Eine Nachricht, die ein Consumer aufgibt, wird an dieser Stelle stehen.</translation>
-    </message>
-    <message>
-        <source>The dead letters could not be read.</source>
-        <translation>Die Dead Letters konnten nicht gelesen werden.</translation>
-    </message>
-    <message>
-        <source>Choose a queue or a consumer group on the left to see its dead letters.</source>
-        <translation>Wählen Sie links eine Queue oder Consumer-Gruppe, um ihre Dead Letters zu sehen.</translation>
-    </message>
-    <message>
-        <source>1 row of this answer could not be read and is not shown</source>
-        <translation>1 Zeile dieser Antwort konnte nicht gelesen werden und wird nicht gezeigt</translation>
-    </message>
-    <message>
-        <source>%1 rows of this answer could not be read and are not shown</source>
-        <translation>%1 Zeilen dieser Antwort konnten nicht gelesen werden und werden nicht gezeigt</translation>
-    </message>
-    <message>
-        <source>The filter: %1</source>
-        <translation>Der Filter: %1</translation>
-    </message>
-    <message>
-        <source>The broker sent dead letters, but none of them could be read.</source>
-        <translation>Der Broker hat Dead Letters gesendet, aber keiner davon konnte gelesen werden.</translation>
+        <translation>Verbindung zu %1 wird hergestellt…</translation>
     </message>
     <message>
         <source>Refresh</source>
         <translation>Aktualisieren</translation>
     </message>
     <message>
-        <source>1 new dead letter in this list.</source>
-        <translation>1 neuer Dead Letter in dieser Liste.</translation>
-    </message>
-    <message>
-        <source>%1 new dead letters in this list.</source>
-        <translation>%1 neue Dead Letters in dieser Liste.</translation>
-    </message>
-    <message>
-        <source>letters of which it is not known when they failed are not shown</source>
-        <translation>Dead Letters, von denen nicht bekannt ist, wann sie gescheitert sind, werden nicht gezeigt</translation>
-    </message>
-    <message>
-        <source>None of the letters that were read failed in this time, as far as that is known. Click on the time above to show all again.</source>
-        <translation>Keiner der gelesenen Dead Letters ist in diesem Zeitraum gescheitert, soweit das bekannt ist. Klicken Sie oben auf den Zeitraum, um wieder alle zu zeigen.</translation>
-    </message>
-    <message>
-        <source>No letter fits the filter. Press Esc in the filter line to show all again.</source>
-        <translation>Kein Dead Letter passt zum Filter. Drücken Sie Esc in der Filterzeile, um wieder alle zu zeigen.</translation>
-    </message>
-    <message>
-        <source>Go on reading</source>
-        <translation>Weiterlesen</translation>
-    </message>
-    <message>
-        <source>Read on where the list was interrupted; what was read is not read again</source>
-        <translation>Dort weiterlesen, wo die Liste unterbrochen wurde; was gelesen ist, wird nicht noch einmal gelesen</translation>
-    </message>
-    <message>
         <source>%1 of at least %2</source>
         <translation>%1 von mindestens %2</translation>
     </message>
     <message>
-        <source>looking for more…</source>
-        <translation>sucht weiter …</translation>
+        <source>Message list scope</source>
+        <translation>Umfang der Nachrichtenliste</translation>
     </message>
     <message>
-        <source>the broker answers with an error for row %1 of the list</source>
-        <translation>der Broker antwortet für Zeile %1 der Liste mit einem Fehler</translation>
+        <source>Message list summary</source>
+        <translation>Zusammenfassung der Nachrichtenliste</translation>
     </message>
     <message>
-        <source>no room for the temporary file (%1): the letters stay in memory</source>
-        <translation>kein Platz für die temporäre Datei (%1): die Dead Letters bleiben im Arbeitsspeicher</translation>
+        <source>Loading messages</source>
+        <translation>Nachrichten werden geladen</translation>
     </message>
     <message>
-        <source>The dead letters are not read yet. What reading does here is said above.</source>
-        <translation>Die Dead Letters sind noch nicht gelesen. Was das Lesen hier bewirkt, steht oben.</translation>
+        <source>Stop loading and keep the messages loaded so far</source>
+        <translation>Laden stoppen und bereits geladene Nachrichten behalten</translation>
     </message>
     <message>
-        <source>over the memory limit: payloads that may have been encrypted are not written to a disk</source>
-        <translation>über der Speichergrenze: Payloads, die verschlüsselt gewesen sein können, kommen auf keinen Datenträger</translation>
+        <source>Stop loading</source>
+        <translation>Laden stoppen</translation>
     </message>
     <message>
-        <source>There are dead letters, but none of them could be seen just now.</source>
-        <translation>Es gibt Dead Letters, aber gerade war keiner davon zu sehen.</translation>
+        <source>Resume loading</source>
+        <translation>Laden fortsetzen</translation>
+    </message>
+    <message>
+        <source>Resume where loading stopped, without reading messages twice</source>
+        <translation>An der unterbrochenen Stelle fortsetzen, ohne Nachrichten doppelt zu lesen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln new message(s) for this list.</source>
+        <translation>
+            <numerusform>%Ln neue Nachricht für diese Liste.</numerusform>
+            <numerusform>%Ln neue Nachrichten für diese Liste.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>searching…</source>
+        <translation>Suche läuft…</translation>
+    </message>
+    <message numerus="yes">
+        <source>broker error at row(s) %1</source>
+        <translation>
+            <numerusform>Broker-Fehler in Zeile %1</numerusform>
+            <numerusform>Broker-Fehler in den Zeilen %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln unreadable row(s) not shown</source>
+        <translation>
+            <numerusform>%Ln unlesbare Zeile nicht angezeigt</numerusform>
+            <numerusform>%Ln unlesbare Zeilen nicht angezeigt</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 loaded</source>
+        <translation>%1 geladen</translation>
+    </message>
+    <message>
+        <source>%1 msg/s</source>
+        <translation>%1 Nachr./s</translation>
+    </message>
+    <message>
+        <source>cannot write the temporary file (%1): messages stay in memory</source>
+        <translation>temporäre Datei nicht beschreibbar (%1): Nachrichten bleiben im Arbeitsspeicher</translation>
+    </message>
+    <message>
+        <source>cache limit exceeded: payloads that may have been encrypted are not written to disk</source>
+        <translation>Cache-Limit überschritten: möglicherweise entschlüsselte Payloads werden nicht ausgelagert</translation>
+    </message>
+    <message>
+        <source>messages with no failure time are hidden</source>
+        <translation>Nachrichten ohne Fehlerzeitpunkt sind ausgeblendet</translation>
+    </message>
+    <message>
+        <source>Filter: %1</source>
+        <translation>Filter: %1</translation>
+    </message>
+    <message>
+        <source>Open a connection to see its dead letters.</source>
+        <translation>Öffnen Sie eine Verbindung, um ihre Dead Letters zu sehen.</translation>
+    </message>
+    <message>
+        <source>Could not connect to %1.</source>
+        <translation>Verbindung zu %1 fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>No loaded message is known to have failed in this time range. Click the range above to clear it.</source>
+        <translation>Keine geladene Nachricht hat einen bekannten Fehlerzeitpunkt in diesem Zeitraum. Klicken Sie oben auf den Zeitraum, um ihn aufzuheben.</translation>
+    </message>
+    <message>
+        <source>No matches. Press Esc in the filter field to clear it.</source>
+        <translation>Keine Treffer. Esc im Filterfeld hebt den Filter auf.</translation>
+    </message>
+    <message>
+        <source>Loading messages…</source>
+        <translation>Nachrichten werden geladen…</translation>
+    </message>
+    <message>
+        <source>The broker returned messages, but none of them is readable.</source>
+        <translation>Der Broker hat Nachrichten geliefert, aber keine davon ist lesbar.</translation>
+    </message>
+    <message>
+        <source>The DLQ has messages, but none could be retrieved right now.</source>
+        <translation>Die DLQ enthält Nachrichten, aber derzeit ließ sich keine abrufen.</translation>
+    </message>
+    <message>
+        <source>No dead letters.</source>
+        <translation>Keine Dead Letters.</translation>
+    </message>
+    <message>
+        <source>Could not load the messages.</source>
+        <translation>Die Nachrichten konnten nicht geladen werden.</translation>
+    </message>
+    <message>
+        <source>Messages have not been read yet. See the notice above.</source>
+        <translation>Die Nachrichten wurden noch nicht gelesen. Beachten Sie den Hinweis oben.</translation>
+    </message>
+    <message>
+        <source>Select a queue or consumer group to see its dead letters.</source>
+        <translation>Wählen Sie eine Queue oder Consumer-Gruppe, um ihre Dead Letters zu sehen.</translation>
     </message>
 </context>
 <context>
@@ -6282,20 +6268,8 @@ Nicht möglich: %2</translation>
         <translation>Verbindungen</translation>
     </message>
     <message>
-        <source>Letter</source>
-        <translation>Dead Letter</translation>
-    </message>
-    <message>
-        <source>Depth</source>
-        <translation>Verlauf</translation>
-    </message>
-    <message>
         <source>Activity</source>
         <translation>Aktivität</translation>
-    </message>
-    <message>
-        <source>Show or hide the pane “%1”</source>
-        <translation>Den Bereich „%1“ zeigen oder verbergen</translation>
     </message>
     <message>
         <source>Connection</source>
@@ -6306,70 +6280,87 @@ Nicht möglich: %2</translation>
         <translation>%1 – Dead Letter Office</translation>
     </message>
     <message>
-        <source>You have changed a payload and not sent it. What you typed is lost if the window is closed.</source>
-        <translation>Sie haben eine Payload geändert und nicht gesendet. Was Sie geschrieben haben, geht verloren, wenn das Fenster geschlossen wird.</translation>
-    </message>
-    <message>
         <source>Close the window?</source>
-        <translation>Das Fenster schließen?</translation>
+        <translation>Fenster schließen?</translation>
     </message>
     <message>
         <source>C&amp;lose anyway</source>
-        <translation>Trotzdem &amp;schließen</translation>
-    </message>
-    <message>
-        <source>The window closes when the action under way has ended well.</source>
-        <translation>Das Fenster schließt sich, sobald die laufende Aktion gut ausgegangen ist.</translation>
-    </message>
-    <message>
-        <source>The window closes when what is under way has ended.</source>
-        <translation>Das Fenster schließt sich, sobald beendet ist, was gerade läuft.</translation>
+        <translation>&amp;Trotzdem schließen</translation>
     </message>
     <message>
         <source>Alerts</source>
         <translation>Alarme</translation>
     </message>
     <message>
-        <source>Groups</source>
-        <translation>Gruppen</translation>
+        <source>Message</source>
+        <translation>Nachricht</translation>
     </message>
     <message>
-        <source>Nothing is selected any more: the selected letters would lie in thousands of places now.</source>
-        <translation>Nichts ist mehr ausgewählt: Die ausgewählten Dead Letters lägen jetzt an Tausenden von Stellen.</translation>
+        <source>DLQ depth</source>
+        <translation>DLQ-Tiefe</translation>
+    </message>
+    <message>
+        <source>Failure causes</source>
+        <translation>Fehlerursachen</translation>
+    </message>
+    <message>
+        <source>Show or hide the “%1” pane</source>
+        <translation>Bereich „%1“ ein- oder ausblenden</translation>
+    </message>
+    <message>
+        <source>Selection cleared: it would be split into thousands of ranges.</source>
+        <translation>Auswahl aufgehoben: Sie würde in Tausende Bereiche zerfallen.</translation>
+    </message>
+    <message>
+        <source>The window closes once the actions in flight finish.</source>
+        <translation>Das Fenster wird geschlossen, sobald die laufenden Aktionen beendet sind.</translation>
+    </message>
+    <message>
+        <source>The window closes once the current action succeeds.</source>
+        <translation>Das Fenster wird geschlossen, sobald die laufende Aktion erfolgreich war.</translation>
+    </message>
+    <message>
+        <source>A payload has unsent edits. They are lost if you close the window.</source>
+        <translation>Eine Payload hat nicht gesendete Änderungen. Sie gehen beim Schließen des Fensters verloren.</translation>
     </message>
 </context>
 <context>
     <name>dlo::ManyFlow</name>
     <message>
-        <source>To these nothing happened. The same is done once more, with the same change, place and pace.</source>
-        <translation>Mit diesen ist nichts geschehen. Dasselbe wird noch einmal getan, mit derselben Änderung, an derselben Stelle und im selben Tempo.</translation>
+        <source>The list is not fully loaded. The broker may have more dead letters.</source>
+        <translation>Die Liste ist nicht vollständig geladen. Der Broker hat möglicherweise weitere Dead Letters.</translation>
     </message>
     <message>
-        <source>The list is not read to its end: the broker may have more dead letters than these.</source>
-        <translation>Die Liste ist nicht bis zum Ende gelesen: Der Broker kann mehr Dead Letters haben als diese.</translation>
+        <source>Some messages in the list have drafts, which a run ignores. Send those messages individually.</source>
+        <translation>Einige Nachrichten der Liste haben Entwürfe, die ein Lauf ignoriert. Senden Sie diese Nachrichten einzeln.</translation>
     </message>
     <message>
-        <source>Some letters of this list have drafts. A plan does not use them: send those letters one by one.</source>
-        <translation>Einige Dead Letters dieser Liste haben Entwürfe. Ein Plan verwendet sie nicht: Senden Sie diese einzeln.</translation>
+        <source>The failed attempts changed nothing. The retry uses the same changes, destination and options.</source>
+        <translation>Die fehlgeschlagenen Versuche haben nichts geändert. Die Wiederholung verwendet dieselben Änderungen, Ziele und Optionen.</translation>
     </message>
 </context>
 <context>
     <name>dlo::MemoryFlow</name>
     <message>
-        <source>Memory for letters</source>
-        <translation>Arbeitsspeicher für Dead Letters</translation>
+        <source>Payload cache size</source>
+        <translation>Größe des Payload-Caches</translation>
     </message>
     <message>
-        <source>Payloads of one connection&apos;s list are kept in memory up to so many MiB. What comes beyond that goes into a temporary file that has no name and vanishes with the program.
-Payloads that came decrypted are never written to a disk: they stay in memory.
-The new limit counts when a list is read the next time.</source>
-        <translation>Payloads der Liste einer Verbindung werden bis zu so vielen MiB im Arbeitsspeicher gehalten. Was darüber hinausgeht, kommt in eine temporäre Datei, die keinen Namen hat und mit dem Programm verschwindet.
-Payloads, die entschlüsselt ankamen, werden nie auf einen Datenträger geschrieben: Sie bleiben im Arbeitsspeicher.
-Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translation>
+        <source>Payloads beyond this limit go to an unnamed temporary file that is deleted on exit.
+Decrypted payloads stay in memory and are never written to disk.
+The new limit applies the next time a list is loaded.
+
+Memory limit per connection (MiB):</source>
+        <translation>Payloads über dem Limit werden in eine namenlose temporäre Datei ausgelagert,
+die beim Beenden gelöscht wird.
+Entschlüsselte Payloads bleiben im Arbeitsspeicher und werden nie ausgelagert.
+Das neue Limit gilt ab dem nächsten Laden einer Liste.
+
+Speicherlimit pro Verbindung (MiB):</translation>
     </message>
     <message>
-        <source>Keep this limit</source>
-        <translation>Diese Grenze behalten</translation>
+        <source>Save</source>
+        <translation>Speichern</translation>
     </message>
 </context>
 <context>
@@ -6379,12 +6370,8 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>&amp;Datei</translation>
     </message>
     <message>
-        <source>&amp;Letter</source>
-        <translation>Dead &amp;Letter</translation>
-    </message>
-    <message>
         <source>&amp;Redrive</source>
-        <translation>&amp;Zustellen</translation>
+        <translation>&amp;Redrive</translation>
     </message>
     <message>
         <source>&amp;View</source>
@@ -6398,197 +6385,179 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <source>Main toolbar</source>
         <translation>Hauptwerkzeugleiste</translation>
     </message>
+    <message>
+        <source>&amp;Message</source>
+        <translation>&amp;Nachricht</translation>
+    </message>
 </context>
 <context>
     <name>dlo::MoveDialog</name>
-    <message>
-        <source>Move all by the broker</source>
-        <translation>Alle vom Broker bewegen lassen</translation>
-    </message>
-    <message>
-        <source>Each back to the queue it came from</source>
-        <translation>Jeden zurück in die Queue, aus der er kam</translation>
-    </message>
-    <message>
-        <source>A move or another action is under way on this connection. Wait for it, or stop it.</source>
-        <translation>Auf dieser Verbindung läuft schon eine Bewegung oder etwas anderes. Warten Sie darauf oder halten Sie es an.</translation>
-    </message>
-    <message>
-        <source>An earlier action on this queue has an unknown outcome. Find out first what happened.</source>
-        <translation>Eine frühere Aktion an dieser Queue hat einen unbekannten Ausgang. Finden Sie zuerst heraus, was geschah.</translation>
-    </message>
-    <message>
-        <source>Choose a dead-letter queue in the tree first.</source>
-        <translation>Wählen Sie zuerst links eine Dead-Letter-Queue.</translation>
-    </message>
-    <message>
-        <source>No queue sends its dead letters to %1, so the broker does not know where they would go back to.</source>
-        <translation>Keine Queue schickt ihre Dead Letters nach %1, daher weiß der Broker nicht, wohin sie zurückgingen.</translation>
-    </message>
-    <message>
-        <source>It can be stopped; what was moved until then stays moved.</source>
-        <translation>Es lässt sich anhalten; was bis dahin bewegt ist, bleibt bewegt.</translation>
-    </message>
-    <message>
-        <source>Once begun it cannot be stopped from here.</source>
-        <translation>Einmal begonnen, lässt es sich von hier nicht anhalten.</translation>
-    </message>
-    <message>
-        <source>The broker itself moves all dead letters of the queue %1, as fast as it can.</source>
-        <translation>Der Broker selbst bewegt alle Dead Letters der Queue %1, so schnell er kann.</translation>
-    </message>
-    <message>
-        <source>&amp;Where to:</source>
-        <translation>&amp;Wohin:</translation>
-    </message>
-    <message>
-        <source>How many:</source>
-        <translation>Wie viele:</translation>
-    </message>
     <message>
         <source>About %1</source>
         <translation>Etwa %1</translation>
     </message>
     <message>
-        <source>Not known: the broker did not tell it.</source>
-        <translation>Nicht bekannt: Der Broker hat es nicht gesagt.</translation>
+        <source>This cannot be undone. Messages that expire on arrival are not kept in the trash.</source>
+        <translation>Dies kann nicht rückgängig gemacht werden. Nachrichten, die beim Eintreffen ablaufen, kommen nicht in den Papierkorb.</translation>
     </message>
     <message>
-        <source>&amp;Move all dead letters</source>
-        <translation>Alle Dead Letters &amp;bewegen</translation>
+        <source>E&amp;xport first…</source>
+        <translation>Zuerst e&amp;xportieren…</translation>
     </message>
     <message>
-        <source>%1 of the %2 letters in the list are older than the queue keeps where they go: they are gone on arrival. Export them first, or send them again instead.</source>
-        <translation>%1 der %2 Dead Letters in der Liste sind älter, als die Ziel-Queue aufbewahrt: Sie sind bei der Ankunft weg. Exportieren Sie sie zuerst, oder senden Sie sie stattdessen neu.</translation>
+        <source>I &amp;accept that expired messages will be lost</source>
+        <translation>Ich akzeptiere den &amp;Verlust abgelaufener Nachrichten</translation>
     </message>
     <message>
-        <source>Letters that are older than the queue keeps where they go are gone on arrival. Read the list first to have them counted.</source>
-        <translation>Was älter ist, als die Ziel-Queue aufbewahrt, ist bei der Ankunft verloren. Lesen Sie zuerst die Liste, damit es gezählt wird.</translation>
+        <source>Server-side redrive</source>
+        <translation>Serverseitiger Redrive</translation>
     </message>
     <message>
-        <source>For %1 it is not known whether they would expire on arrival.</source>
-        <translation>Bei %1 ist nicht bekannt, ob sie bei der Ankunft verfallen würden.</translation>
+        <source>Each message&apos;s source queue</source>
+        <translation>Jeweilige Quell-Queue</translation>
     </message>
     <message>
-        <source>I &amp;accept that letters which are too old are lost</source>
-        <translation>Ich nehme &amp;hin, dass zu alte Dead Letters verloren gehen</translation>
+        <source>A server-side redrive or another action is running on this connection. Wait for it to finish or stop it.</source>
+        <translation>Auf dieser Verbindung läuft ein serverseitiger Redrive oder eine andere Aktion. Warten Sie das Ende ab oder stoppen Sie den Vorgang.</translation>
     </message>
     <message>
-        <source>They go unchanged. You cannot pick among them, and of each single one there will be no line in the journal.</source>
-        <translation>Sie gehen unverändert. Sie können nicht unter ihnen auswählen, und für die einzelnen gibt es keine Zeile im Journal.</translation>
+        <source>An earlier action on this queue has an unknown outcome. Resolve it first.</source>
+        <translation>Das Ergebnis einer früheren Aktion für diese Queue ist unbekannt. Klären Sie es zuerst.</translation>
     </message>
     <message>
-        <source>The list is not read to its end, so many more may be lost. They are counted when it is.</source>
-        <translation>Die Liste ist nicht zu Ende gelesen, es können also viel mehr verloren gehen. Sie werden danach gezählt.</translation>
+        <source>Select a DLQ in the tree.</source>
+        <translation>Wählen Sie im Baum eine DLQ aus.</translation>
     </message>
     <message>
-        <source>This cannot be undone: messages that expire on arrival are not kept in the trash.</source>
-        <translation>Das lässt sich nicht rückgängig machen: Nachrichten, die bei der Ankunft ablaufen, kommen nicht in den Papierkorb.</translation>
+        <source>No queue uses %1 as its DLQ, so the broker has no source queue to redrive to.</source>
+        <translation>Keine Queue verwendet %1 als DLQ. Dem Broker fehlt daher die Quell-Queue für den Redrive.</translation>
     </message>
     <message>
-        <source>E&amp;xport them first…</source>
-        <translation>Zuerst e&amp;xportieren …</translation>
+        <source>Messages are sent unchanged. They cannot be selected individually, and the journal has no entry per message.</source>
+        <translation>Die Nachrichten werden unverändert gesendet. Sie lassen sich nicht einzeln auswählen und werden nicht einzeln im Journal erfasst.</translation>
+    </message>
+    <message>
+        <source>You can stop the redrive, but that does not undo it.</source>
+        <translation>Der Redrive lässt sich stoppen, wird dadurch aber nicht rückgängig gemacht.</translation>
+    </message>
+    <message>
+        <source>Once started, the redrive cannot be stopped from here.</source>
+        <translation>Nach dem Start lässt sich der Redrive von hier aus nicht stoppen.</translation>
+    </message>
+    <message>
+        <source>The broker redrives all dead letters in %1 at its maximum rate.</source>
+        <translation>Der Broker sendet alle Dead Letters in %1 mit maximaler Rate zurück.</translation>
+    </message>
+    <message>
+        <source>&amp;Destination:</source>
+        <translation>&amp;Ziel:</translation>
+    </message>
+    <message>
+        <source>Messages:</source>
+        <translation>Nachrichten:</translation>
+    </message>
+    <message>
+        <source>Messages older than the destination&apos;s retention period expire on arrival. Load the list to count them.</source>
+        <translation>Nachrichten, die älter als die Aufbewahrungsfrist des Ziels sind, laufen beim Eintreffen ab. Laden Sie die Liste, um sie zu zählen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) of %1 listed will expire on arrival: older than the destination&apos;s retention period. Export first, or republish instead.</source>
+        <translation>
+            <numerusform>%Ln von %1 gelisteten Nachrichten läuft beim Eintreffen ab: älter als die Aufbewahrungsfrist des Ziels. Zuerst exportieren oder stattdessen neu veröffentlichen.</numerusform>
+            <numerusform>%Ln von %1 gelisteten Nachrichten laufen beim Eintreffen ab: älter als die Aufbewahrungsfrist des Ziels. Zuerst exportieren oder stattdessen neu veröffentlichen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Expiry could not be checked for %Ln message(s).</source>
+        <translation>
+            <numerusform>Der Ablauf konnte für %Ln Nachricht nicht geprüft werden.</numerusform>
+            <numerusform>Der Ablauf konnte für %Ln Nachrichten nicht geprüft werden.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The list is not fully loaded, so many more messages may be lost. They are counted when loading finishes.</source>
+        <translation>Die Liste ist nicht vollständig geladen, daher können weit mehr Nachrichten verloren gehen. Sie werden nach dem Laden gezählt.</translation>
+    </message>
+    <message>
+        <source>Not reported</source>
+        <translation>Nicht gemeldet</translation>
+    </message>
+    <message>
+        <source>&amp;Redrive all messages</source>
+        <translation>&amp;Redrive aller Nachrichten starten</translation>
     </message>
 </context>
 <context>
     <name>dlo::MoveFlow</name>
     <message>
         <source>No connection is open.</source>
-        <translation>Es ist keine Verbindung offen.</translation>
+        <translation>Keine Verbindung geöffnet.</translation>
     </message>
 </context>
 <context>
     <name>dlo::MovePane</name>
     <message>
-        <source>&amp;Stop the move</source>
-        <translation>Bewegung &amp;anhalten</translation>
-    </message>
-    <message>
-        <source>How far the move is</source>
-        <translation>Wie weit die Bewegung ist</translation>
-    </message>
-    <message>
         <source>From %1 to %2</source>
         <translation>Von %1 nach %2</translation>
     </message>
     <message>
-        <source>From %1, each back to the queue it came from</source>
-        <translation>Von %1, jeder zurück in die Queue, aus der er kam</translation>
+        <source>&amp;Stop redrive</source>
+        <translation>Redrive &amp;stoppen</translation>
     </message>
     <message>
-        <source>The broker says: %1</source>
-        <translation>Der Broker sagt: %1</translation>
+        <source>Server-side redrive: %1</source>
+        <translation>Serverseitiger Redrive: %1</translation>
     </message>
     <message>
-        <source>The broker was asked and did not answer as it should: %1 It is asked again.</source>
-        <translation>Der Broker wurde gefragt und hat nicht geantwortet, wie er sollte: %1 Er wird wieder gefragt.</translation>
+        <source>Redrive progress</source>
+        <translation>Redrive-Fortschritt</translation>
     </message>
     <message>
-        <source>What was moved until then stays moved</source>
-        <translation>Was bis dahin bewegt ist, bleibt bewegt</translation>
+        <source>From %1 to each message&apos;s source queue</source>
+        <translation>Von %1 in die jeweilige Quell-Queue</translation>
     </message>
     <message>
-        <source>It could not be stopped: %1</source>
-        <translation>Es ließ sich nicht anhalten: %1</translation>
+        <source>Messages already redriven stay in their destination</source>
+        <translation>Bereits zurückgesendete Nachrichten bleiben im Ziel</translation>
     </message>
     <message>
-        <source>Move out of %1</source>
-        <translation>Verschieben aus %1</translation>
+        <source>Your redrive was not started: this one was already running, and the broker allows only one at a time.</source>
+        <translation>Ihr Redrive wurde nicht gestartet: Dieser lief bereits, und der Broker erlaubt nur einen gleichzeitig.</translation>
     </message>
     <message>
-        <source>This move was under way already, and the broker has one at a time: yours was not begun.</source>
-        <translation>Dieses Verschieben lief bereits, und der Broker führt nur eines zugleich aus: Ihres wurde nicht begonnen.</translation>
+        <source>Broker response: %1</source>
+        <translation>Antwort des Brokers: %1</translation>
     </message>
     <message>
-        <source>Letters that are too old for the queue they go to are gone on arrival. The broker does not tell how many.</source>
-        <translation>Dead Letters, die für ihre Ziel-Queue zu alt sind, verfallen bei der Ankunft. Der Broker teilt nicht mit, wie viele.</translation>
+        <source>Messages older than the destination&apos;s retention period expire on arrival. The broker does not report how many.</source>
+        <translation>Nachrichten, die älter als die Aufbewahrungsfrist des Ziels sind, laufen beim Eintreffen ab. Der Broker meldet ihre Anzahl nicht.</translation>
     </message>
     <message>
-        <source>The broker goes on when this program is closed.</source>
-        <translation>Der Broker macht weiter, wenn dieses Programm geschlossen wird.</translation>
+        <source>Status check failed: %1 Retrying…</source>
+        <translation>Statusabfrage fehlgeschlagen: %1 Neuer Versuch…</translation>
+    </message>
+    <message>
+        <source>The redrive continues if you quit Dead Letter Office.</source>
+        <translation>Der Redrive läuft weiter, wenn Sie Dead Letter Office beenden.</translation>
+    </message>
+    <message>
+        <source>Could not stop the redrive: %1</source>
+        <translation>Der Redrive konnte nicht gestoppt werden: %1</translation>
     </message>
 </context>
 <context>
     <name>dlo::MoveTexts</name>
     <message>
-        <source>Under way</source>
-        <translation>Im Gang</translation>
-    </message>
-    <message>
         <source>Stopping</source>
-        <translation>Hält an</translation>
+        <translation>Wird gestoppt</translation>
     </message>
     <message>
         <source>Done</source>
-        <translation>Fertig</translation>
+        <translation>Erledigt</translation>
     </message>
     <message>
         <source>Stopped</source>
-        <translation>Angehalten</translation>
-    </message>
-    <message>
-        <source>Failed part way</source>
-        <translation>Unterwegs gescheitert</translation>
-    </message>
-    <message>
-        <source>Ended</source>
-        <translation>Beendet</translation>
-    </message>
-    <message>
-        <source>The broker&apos;s answer is not understood, it is asked again</source>
-        <translation>Die Antwort des Brokers ist nicht verständlich, er wird wieder gefragt</translation>
-    </message>
-    <message>
-        <source>how many were moved is not told</source>
-        <translation>wie viele bewegt sind, wird nicht gesagt</translation>
-    </message>
-    <message>
-        <source>%1 of about %2 moved</source>
-        <translation>%1 von etwa %2 bewegt</translation>
-    </message>
-    <message>
-        <source>%1 moved</source>
-        <translation>%1 bewegt</translation>
+        <translation>Gestoppt</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -6596,16 +6565,44 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>%1, %2 left behind</source>
-        <translation>%1, %2 zurückgelassen</translation>
-    </message>
-    <message>
-        <source>Those left behind were being received by somebody just then, or the queue they came from is gone.</source>
-        <translation>Die zurückgelassenen wurden gerade von jemandem empfangen, oder die Queue, aus der sie kamen, gibt es nicht mehr.</translation>
-    </message>
-    <message>
         <source>Outcome unknown</source>
-        <translation>Ausgang unbekannt</translation>
+        <translation>Ergebnis unbekannt</translation>
+    </message>
+    <message>
+        <source>In progress</source>
+        <translation>Läuft</translation>
+    </message>
+    <message>
+        <source>Failed before completion</source>
+        <translation>Vor Abschluss fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Finished</source>
+        <translation>Beendet</translation>
+    </message>
+    <message>
+        <source>Unrecognised status, checking again</source>
+        <translation>Unbekannter Status, wird erneut abgefragt</translation>
+    </message>
+    <message>
+        <source>count not reported</source>
+        <translation>Anzahl nicht gemeldet</translation>
+    </message>
+    <message>
+        <source>%1 of about %2 redriven</source>
+        <translation>%1 von etwa %2 zurückgesendet</translation>
+    </message>
+    <message>
+        <source>%1 redriven</source>
+        <translation>%1 zurückgesendet</translation>
+    </message>
+    <message>
+        <source>%1, %2 skipped</source>
+        <translation>%1, %2 übersprungen</translation>
+    </message>
+    <message>
+        <source>Skipped messages were in flight, or their source queue no longer exists.</source>
+        <translation>Übersprungene Nachrichten wurden gerade empfangen, oder ihre Quell-Queue existiert nicht mehr.</translation>
     </message>
 </context>
 <context>
@@ -6616,7 +6613,7 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
     </message>
     <message>
         <source>closed</source>
-        <translation>geschlossen</translation>
+        <translation>getrennt</translation>
     </message>
 </context>
 <context>
@@ -6630,114 +6627,115 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
     <name>dlo::OverviewWindow</name>
     <message>
         <source>Overview – Dead Letter Office</source>
-        <translation>Überblick – Dead Letter Office</translation>
+        <translation>Übersicht – Dead Letter Office</translation>
     </message>
     <message>
         <source>Overview</source>
-        <translation>Überblick</translation>
+        <translation>Übersicht</translation>
     </message>
     <message>
         <source>&amp;Full screen</source>
         <translation>&amp;Vollbild</translation>
     </message>
     <message>
-        <source>&amp;Save a picture…</source>
-        <translation>&amp;Bild speichern …</translation>
-    </message>
-    <message>
-        <source>&amp;Close the overview</source>
-        <translation>Überblick &amp;schließen</translation>
-    </message>
-    <message>
-        <source>Save a picture of the overview</source>
-        <translation>Ein Bild des Überblicks speichern</translation>
-    </message>
-    <message>
-        <source>The picture was not saved: %1</source>
-        <translation>Das Bild wurde nicht gespeichert: %1</translation>
-    </message>
-    <message>
-        <source>Choose another folder or name.</source>
-        <translation>Wählen Sie einen anderen Ordner oder Namen.</translation>
-    </message>
-    <message>
-        <source>No connections yet. Those that you add in the main window appear here.</source>
-        <translation>Noch keine Verbindungen. Die Sie im Hauptfenster hinzufügen, erscheinen hier.</translation>
-    </message>
-    <message>
         <source>No connections yet</source>
         <translation>Noch keine Verbindungen</translation>
+    </message>
+    <message>
+        <source>&amp;Save as image…</source>
+        <translation>Als &amp;Bild speichern…</translation>
+    </message>
+    <message>
+        <source>&amp;Close overview</source>
+        <translation>Übersicht &amp;schließen</translation>
+    </message>
+    <message>
+        <source>Save overview as image</source>
+        <translation>Übersicht als Bild speichern</translation>
+    </message>
+    <message>
+        <source>Could not save the image: %1</source>
+        <translation>Das Bild konnte nicht gespeichert werden: %1</translation>
+    </message>
+    <message>
+        <source>Choose another folder or file name.</source>
+        <translation>Wählen Sie einen anderen Ordner oder Dateinamen.</translation>
+    </message>
+    <message>
+        <source>No connections yet. Add one in the main window.</source>
+        <translation>Noch keine Verbindungen. Fügen Sie im Hauptfenster eine hinzu.</translation>
     </message>
 </context>
 <context>
     <name>dlo::PaceForm</name>
     <message>
-        <source>How</source>
-        <translation>Wie</translation>
-    </message>
-    <message>
-        <source>At &amp;most</source>
-        <translation>&amp;Höchstens</translation>
-    </message>
-    <message>
-        <source>Keep the &amp;order inside each partition</source>
-        <translation>Die &amp;Reihenfolge in jeder Partition einhalten</translation>
-    </message>
-    <message>
-        <source>After one that is not done, leave the &amp;rest of its partition alone</source>
-        <translation>Nach einem, der nicht gelang, den Re&amp;st seiner Partition auslassen</translation>
-    </message>
-    <message>
-        <source>&amp;Pause when more than</source>
-        <translation>&amp;Anhalten, wenn mehr als</translation>
-    </message>
-    <message>
-        <source>Send &amp;first</source>
-        <translation>&amp;Zuerst senden:</translation>
-    </message>
-    <message>
-        <source>a second</source>
-        <translation>pro Sekunde</translation>
-    </message>
-    <message>
-        <source>of the last 20 are not done as asked</source>
-        <translation>der letzten 20 nicht wie gewünscht gelingen</translation>
-    </message>
-    <message>
-        <source>and go on only if none died again within</source>
-        <translation>und nur fortfahren, wenn keiner wieder scheitert binnen</translation>
-    </message>
-    <message>
-        <source>seconds</source>
-        <translation>Sekunden</translation>
-    </message>
-    <message>
-        <source>Most letters a second</source>
-        <translation>Höchstzahl pro Sekunde</translation>
-    </message>
-    <message>
-        <source>Share of failures at which it pauses</source>
-        <translation>Anteil der Fehlschläge, bei dem angehalten wird</translation>
-    </message>
-    <message>
-        <source>Letters to be sent first</source>
-        <translation>Zuerst zu sendende Dead Letters</translation>
-    </message>
-    <message>
-        <source>Seconds to wait after those</source>
-        <translation>Sekunden Wartezeit danach</translation>
-    </message>
-    <message>
         <source>Co&amp;ncurrency:</source>
         <translation>Paralleli&amp;tät:</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>Optionen</translation>
+    </message>
+    <message>
+        <source>Rate li&amp;mit:</source>
+        <translation>Ratenli&amp;mit:</translation>
+    </message>
+    <message>
+        <source>Preserve &amp;order within each partition</source>
+        <translation>Reihenf&amp;olge je Partition beibehalten</translation>
+    </message>
+    <message>
+        <source>Stop a partition at its first failure</source>
+        <translation>Partition beim ersten Fehler stoppen</translation>
+    </message>
+    <message>
+        <source>Pa&amp;use if the error rate exceeds</source>
+        <translation>Pausieren bei &amp;Fehlerquote über</translation>
+    </message>
+    <message>
+        <source>&amp;Canary: send</source>
+        <translation>&amp;Canary: zuerst</translation>
+    </message>
+    <message>
+        <source>%</source>
+        <comment>suffix of a percentage</comment>
+        <translation> %</translation>
+    </message>
+    <message>
+        <source>msg/s</source>
+        <translation>Nachr./s</translation>
+    </message>
+    <message>
+        <source>(last 20 messages)</source>
+        <translation>(letzte 20 Nachrichten)</translation>
+    </message>
+    <message>
+        <source>and continue if none fails within</source>
+        <translation>senden, fortsetzen nach fehlerfreien</translation>
+    </message>
+    <message>
+        <source>s</source>
+        <translation>s</translation>
+    </message>
+    <message>
+        <source>Rate limit in messages per second</source>
+        <translation>Ratenlimit in Nachrichten pro Sekunde</translation>
+    </message>
+    <message>
+        <source>Error rate threshold</source>
+        <translation>Schwellenwert der Fehlerquote</translation>
+    </message>
+    <message>
+        <source>Number of canary messages</source>
+        <translation>Anzahl der Canary-Nachrichten</translation>
+    </message>
+    <message>
+        <source>Canary wait time in seconds</source>
+        <translation>Canary-Wartezeit in Sekunden</translation>
     </message>
 </context>
 <context>
     <name>dlo::PayloadBar</name>
-    <message>
-        <source>Show the payload as</source>
-        <translation>Die Payload zeigen als</translation>
-    </message>
     <message>
         <source>JSON</source>
         <translation>JSON</translation>
@@ -6755,83 +6753,87 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>Felder</translation>
     </message>
     <message>
-        <source>Character set of the text</source>
-        <translation>Zeichensatz des Texts</translation>
-    </message>
-    <message>
         <source>Decode</source>
         <translation>Dekodieren</translation>
-    </message>
-    <message>
-        <source>Look into the payload through a decoder; the payload itself stays as it is</source>
-        <translation>Durch einen Decoder in die Payload sehen; die Payload selbst bleibt, wie sie ist</translation>
-    </message>
-    <message>
-        <source>payload</source>
-        <translation>Payload</translation>
-    </message>
-    <message>
-        <source>Take all decoders off</source>
-        <translation>Alle Decoder abnehmen</translation>
-    </message>
-    <message>
-        <source>%1 (a part)</source>
-        <translation>%1 (ein Teil)</translation>
-    </message>
-    <message>
-        <source>On top: %1</source>
-        <translation>Zuoberst: %1</translation>
-    </message>
-    <message>
-        <source>Take off what is on top of %1</source>
-        <translation>Abnehmen, was über %1 liegt</translation>
-    </message>
-    <message>
-        <source>Take %1 off</source>
-        <translation>%1 abnehmen</translation>
-    </message>
-    <message>
-        <source>Looks like</source>
-        <translation>Sieht aus wie</translation>
     </message>
     <message>
         <source>All decoders</source>
         <translation>Alle Decoder</translation>
     </message>
     <message>
-        <source>%1 with a schema file…</source>
-        <translation>%1 mit einer Schemadatei …</translation>
+        <source>Payload view</source>
+        <translation>Payload-Ansicht</translation>
+    </message>
+    <message>
+        <source>Character set</source>
+        <translation>Zeichensatz</translation>
+    </message>
+    <message>
+        <source>View the payload through a decoder without changing it</source>
+        <translation>Payload dekodiert anzeigen, ohne sie zu ändern</translation>
+    </message>
+    <message>
+        <source>Payload</source>
+        <translation>Payload</translation>
+    </message>
+    <message>
+        <source>Remove all decoders</source>
+        <translation>Alle Decoder entfernen</translation>
+    </message>
+    <message>
+        <source>%1 (partial)</source>
+        <translation>%1 (teilweise)</translation>
+    </message>
+    <message>
+        <source>Last decoder: %1</source>
+        <translation>Letzter Decoder: %1</translation>
+    </message>
+    <message>
+        <source>Remove the decoders after %1</source>
+        <translation>Decoder nach %1 entfernen</translation>
+    </message>
+    <message>
+        <source>Remove %1</source>
+        <translation>%1 entfernen</translation>
+    </message>
+    <message>
+        <source>Suggested</source>
+        <translation>Vorschläge</translation>
+    </message>
+    <message>
+        <source>%1 with schema file…</source>
+        <translation>%1 mit Schemadatei…</translation>
     </message>
 </context>
 <context>
     <name>dlo::PayloadColumnDialog</name>
     <message>
-        <source>Column from the payload</source>
-        <translation>Spalte aus der Payload</translation>
-    </message>
-    <message>
-        <source>&amp;Place in the payload:</source>
-        <translation>&amp;Stelle in der Payload:</translation>
-    </message>
-    <message>
         <source>/customer/id or $.items[0].sku</source>
         <translation>/customer/id oder $.items[0].sku</translation>
-    </message>
-    <message>
-        <source>Places that occur in these letters</source>
-        <translation>Stellen, die in diesen Dead Letters vorkommen</translation>
     </message>
     <message>
         <source>&amp;Add column</source>
         <translation>Spalte &amp;hinzufügen</translation>
     </message>
     <message>
-        <source>Sorted by numbers, then texts; letters without it come last.</source>
-        <translation>Sortiert nach Zahlen, dann Texten; Dead Letters ohne diese Stelle kommen zuletzt.</translation>
+        <source>Add payload column</source>
+        <translation>Payload-Spalte hinzufügen</translation>
     </message>
     <message>
-        <source>This is no JSON Pointer and no JSONPath.</source>
-        <translation>Das ist kein JSON Pointer und kein JSONPath.</translation>
+        <source>&amp;Path:</source>
+        <translation>&amp;Pfad:</translation>
+    </message>
+    <message>
+        <source>Paths found in these messages</source>
+        <translation>Pfade in diesen Nachrichten</translation>
+    </message>
+    <message>
+        <source>Numbers sort before text. Messages without this field come last.</source>
+        <translation>Zahlen werden vor Text sortiert. Nachrichten ohne dieses Feld stehen am Ende.</translation>
+    </message>
+    <message>
+        <source>Invalid path. Enter a JSON Pointer or JSONPath.</source>
+        <translation>Ungültiger Pfad. Geben Sie einen JSON Pointer oder JSONPath ein.</translation>
     </message>
 </context>
 <context>
@@ -6844,20 +6846,8 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
 <context>
     <name>dlo::PayloadPanel</name>
     <message>
-        <source>The payload is empty: 0 bytes.</source>
-        <translation>Die Payload ist leer: 0 Bytes.</translation>
-    </message>
-    <message>
-        <source>The payload is white space only.</source>
-        <translation>Die Payload besteht nur aus Leerraum.</translation>
-    </message>
-    <message>
         <source>The payload is the JSON value null.</source>
         <translation>Die Payload ist der JSON-Wert null.</translation>
-    </message>
-    <message>
-        <source>The payload is an empty JSON text, &quot;&quot;.</source>
-        <translation>Die Payload ist ein leerer JSON-Text, &quot;&quot;.</translation>
     </message>
     <message>
         <source>The payload is the JSON number 0.</source>
@@ -6868,95 +6858,24 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>Die Payload ist der JSON-Wert false.</translation>
     </message>
     <message>
-        <source>Go there</source>
-        <translation>Hingehen</translation>
-    </message>
-    <message>
-        <source>Put the cursor where the text stops being JSON</source>
-        <translation>Den Cursor dorthin setzen, wo der Text kein JSON mehr ist</translation>
-    </message>
-    <message>
-        <source>The broker told no payload for this dead letter, which is not the same as an empty one.</source>
-        <translation>Der Broker hat für diesen Dead Letter keine Payload genannt; das ist nicht dasselbe wie eine leere.</translation>
-    </message>
-    <message>
-        <source>The payload is encrypted. The broker is being asked for its plain text…</source>
-        <translation>Die Payload ist verschlüsselt. Der Broker wird nach ihrem Klartext gefragt…</translation>
-    </message>
-    <message>
         <source>This is the envelope of an encrypted payload. It cannot be decrypted here.</source>
-        <translation>Das ist der Umschlag einer verschlüsselten Payload. Sie kann hier nicht entschlüsselt werden.</translation>
+        <translation>Dies ist der Umschlag einer verschlüsselten Payload. Sie kann hier nicht entschlüsselt werden.</translation>
     </message>
     <message>
         <source>empty</source>
         <translation>leer</translation>
     </message>
     <message>
-        <source>These bytes are not UTF-8 text: they can be looked at, not edited here.</source>
-        <translation>Diese Bytes sind kein UTF-8-Text: Man kann sie ansehen, hier aber nicht bearbeiten.</translation>
-    </message>
-    <message>
-        <source>This is not JSON; it is shown as it is.</source>
-        <translation>Das ist kein JSON; es wird gezeigt, wie es ist.</translation>
-    </message>
-    <message>
-        <source>Still being read…</source>
-        <translation>Wird noch gelesen…</translation>
-    </message>
-    <message>
-        <source>Colours are off: the text is longer than %1 or has a line longer than %2.</source>
-        <translation>Ohne Farben: Der Text ist länger als %1 oder hat eine Zeile länger als %2.</translation>
-    </message>
-    <message>
         <source>edited</source>
         <translation>bearbeitet</translation>
     </message>
     <message>
-        <source>not valid JSON at the moment</source>
-        <translation>im Augenblick kein gültiges JSON</translation>
-    </message>
-    <message>
-        <source>1 byte changed, %1 identical</source>
-        <translation>1 Byte geändert, %1 gleich</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n bytes changed, %1 identical</source>
-        <translation>
-            <numerusform>%n Byte geändert, %1 gleich</numerusform>
-            <numerusform>%n Bytes geändert, %1 gleich</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>The payload begins with a byte order mark (EF BB BF), which JSON does not allow.</source>
-        <translation>Die Payload beginnt mit einer Bytereihenfolge-Marke (EF BB BF), die JSON nicht erlaubt.</translation>
-    </message>
-    <message>
-        <source>Not all bytes are text in this character set, so it can be looked at, not edited. Hex shows all bytes.</source>
-        <translation>Nicht alle Bytes sind in diesem Zeichensatz Text, darum kann man ihn ansehen, aber nicht bearbeiten. Hex zeigt alle Bytes.</translation>
-    </message>
-    <message>
-        <source>The text has NUL characters, line ends of several kinds, or others that a text editor would change: look at it here, edit it in Hex.</source>
-        <translation>Der Text hat NUL-Zeichen, Zeilenenden verschiedener Art oder andere Zeichen, die ein Texteditor ändern würde: Sehen Sie ihn hier an, und bearbeiten Sie ihn in Hex.</translation>
+        <translation>Die Payload beginnt mit einer Byte Order Mark (EF BB BF), die in JSON nicht zulässig ist.</translation>
     </message>
     <message>
         <source>encrypted</source>
         <translation>verschlüsselt</translation>
-    </message>
-    <message>
-        <source>not decryptable</source>
-        <translation>nicht entschlüsselbar</translation>
-    </message>
-    <message>
-        <source>cannot be written at the moment</source>
-        <translation>im Augenblick nicht zu schreiben</translation>
-    </message>
-    <message>
-        <source>The broker did not keep the body of this dead letter. It can be republished only while the original message still exists.</source>
-        <translation>Der Broker hat den Inhalt dieses Dead Letters nicht gespeichert. Er lässt sich nur neu veröffentlichen, solange die ursprüngliche Nachricht noch existiert.</translation>
-    </message>
-    <message>
-        <source>The broker did not keep the body of this dead letter. This payload was recovered from the original message: it can be republished, but not replayed.</source>
-        <translation>Der Broker hat den Inhalt dieses Dead Letters nicht gespeichert. Diese Payload stammt aus der ursprünglichen Nachricht: Sie lässt sich neu veröffentlichen, aber nicht erneut zustellen.</translation>
     </message>
     <message>
         <source>encryption unknown</source>
@@ -6964,7 +6883,86 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
     </message>
     <message>
         <source>The queue&apos;s encryption setting could not be read, so the payload is treated as decrypted and is not written to disk.</source>
-        <translation>Die Verschlüsselungseinstellung der Queue konnte nicht gelesen werden. Die Payload wird daher als entschlüsselt behandelt und nicht auf die Festplatte geschrieben.</translation>
+        <translation>Die Verschlüsselungseinstellung der Queue konnte nicht gelesen werden. Die Payload gilt daher als entschlüsselt und wird nicht auf den Datenträger geschrieben.</translation>
+    </message>
+    <message>
+        <source>The payload is empty (0 bytes).</source>
+        <translation>Die Payload ist leer (0 Bytes).</translation>
+    </message>
+    <message>
+        <source>The payload contains only whitespace.</source>
+        <translation>Die Payload enthält nur Leerraum.</translation>
+    </message>
+    <message>
+        <source>The payload is the empty JSON string &quot;&quot;.</source>
+        <translation>Die Payload ist der leere JSON-String &quot;&quot;.</translation>
+    </message>
+    <message>
+        <source>Go to error</source>
+        <translation>Zum Fehler</translation>
+    </message>
+    <message>
+        <source>Move the cursor to the JSON syntax error</source>
+        <translation>Cursor auf den JSON-Syntaxfehler setzen</translation>
+    </message>
+    <message>
+        <source>The broker did not keep this dead letter&apos;s payload. It can be republished only while the original message still exists.</source>
+        <translation>Der Broker hat die Payload dieses Dead Letters nicht gespeichert. Neu veröffentlichen ist nur möglich, solange die ursprüngliche Nachricht existiert.</translation>
+    </message>
+    <message>
+        <source>The broker returned no payload for this message. This is not the same as an empty payload.</source>
+        <translation>Der Broker hat für diese Nachricht keine Payload geliefert. Das ist nicht dasselbe wie eine leere Payload.</translation>
+    </message>
+    <message>
+        <source>The payload is encrypted. Requesting the plaintext from the broker…</source>
+        <translation>Die Payload ist verschlüsselt. Der Klartext wird beim Broker angefordert…</translation>
+    </message>
+    <message>
+        <source>The broker did not keep this dead letter&apos;s payload, so it was recovered from the original message. It can be republished, but not replayed.</source>
+        <translation>Der Broker hat die Payload dieses Dead Letters nicht gespeichert; sie stammt aus der ursprünglichen Nachricht. Neu veröffentlichen ist möglich, ein Replay nicht.</translation>
+    </message>
+    <message>
+        <source>Read-only: some bytes are not valid in this character set. The Hex view shows all bytes.</source>
+        <translation>Schreibgeschützt: Einige Bytes sind in diesem Zeichensatz ungültig. Die Hex-Ansicht zeigt alle Bytes.</translation>
+    </message>
+    <message>
+        <source>Read-only: the text contains NUL characters, mixed line endings or other characters that a text editor would change. Edit it in the Hex view.</source>
+        <translation>Schreibgeschützt: Der Text enthält NUL-Zeichen, gemischte Zeilenenden oder andere Zeichen, die ein Texteditor ändern würde. Bearbeiten Sie ihn in der Hex-Ansicht.</translation>
+    </message>
+    <message>
+        <source>Read-only in this view: the payload is not valid UTF-8.</source>
+        <translation>In dieser Ansicht schreibgeschützt: Die Payload ist kein gültiges UTF-8.</translation>
+    </message>
+    <message>
+        <source>Not valid JSON. Shown unformatted.</source>
+        <translation>Kein gültiges JSON. Anzeige ohne Formatierung.</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Wird geladen…</translation>
+    </message>
+    <message>
+        <source>Syntax highlighting is off: the text exceeds %1 or a line exceeds %2.</source>
+        <translation>Keine Syntaxhervorhebung: Der Text überschreitet %1 oder eine Zeile %2.</translation>
+    </message>
+    <message>
+        <source>cannot be decrypted</source>
+        <translation>nicht entschlüsselbar</translation>
+    </message>
+    <message>
+        <source>invalid JSON</source>
+        <translation>ungültiges JSON</translation>
+    </message>
+    <message>
+        <source>cannot be encoded</source>
+        <translation>nicht kodierbar</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln byte(s) changed, %1 identical</source>
+        <translation>
+            <numerusform>%Ln Byte geändert, %1 identisch</numerusform>
+            <numerusform>%Ln Bytes geändert, %1 identisch</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -6978,28 +6976,8 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>Mehr dekodieren</translation>
     </message>
     <message>
-        <source>Show what was decoded</source>
-        <translation>Dekodiertes zeigen</translation>
-    </message>
-    <message>
-        <source>%1 Correct it first, so that nothing you typed is lost.</source>
-        <translation>%1 Berichtigen Sie das zuerst, damit nichts verloren geht, was Sie geschrieben haben.</translation>
-    </message>
-    <message>
-        <source>Choose an Avro schema</source>
-        <translation>Ein Avro-Schema wählen</translation>
-    </message>
-    <message>
         <source>Avro schemas (*.avsc *.json);;All files (*)</source>
         <translation>Avro-Schemas (*.avsc *.json);;Alle Dateien (*)</translation>
-    </message>
-    <message>
-        <source>The schema was not used: the file is larger than 1 MiB.</source>
-        <translation>Das Schema wurde nicht benutzt: Die Datei ist größer als 1 MiB.</translation>
-    </message>
-    <message>
-        <source>The schema was not used: the file cannot be read.</source>
-        <translation>Das Schema wurde nicht benutzt: Die Datei kann nicht gelesen werden.</translation>
     </message>
     <message>
         <source>Ln %1, Col %2</source>
@@ -7010,151 +6988,179 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>Offset %1</translation>
     </message>
     <message>
-        <source>%1, inserting</source>
-        <translation>%1, einfügen</translation>
+        <source>Show partial result</source>
+        <translation>Teilergebnis anzeigen</translation>
     </message>
     <message>
-        <source>%1, overwriting</source>
-        <translation>%1, überschreiben</translation>
+        <source>%1 Correct this first to keep your edits.</source>
+        <translation>%1 Korrigieren Sie dies zuerst, damit Ihre Änderungen erhalten bleiben.</translation>
     </message>
     <message>
-        <source>Character %1 of the text cannot be written in %2.</source>
-        <translation>Zeichen %1 des Texts lässt sich in %2 nicht schreiben.</translation>
+        <source>Select Avro schema</source>
+        <translation>Avro-Schema auswählen</translation>
     </message>
     <message>
-        <source>This is the part that could be decoded, only for looking.</source>
-        <translation>Das ist der Teil, der sich dekodieren ließ, nur zum Ansehen.</translation>
+        <source>Could not load the schema: the file is larger than 1 MiB.</source>
+        <translation>Schema nicht geladen: Die Datei ist größer als 1 MiB.</translation>
     </message>
     <message>
-        <source>Back to the bytes</source>
-        <translation>Zurück zu den Bytes</translation>
+        <source>Could not load the schema: the file cannot be read.</source>
+        <translation>Schema nicht geladen: Die Datei ist nicht lesbar.</translation>
     </message>
     <message>
-        <source>The decoder stays on, and what you typed stays as it is. Correct it, or revert.</source>
-        <translation>Der Decoder bleibt, und was Sie geschrieben haben, bleibt, wie es ist. Berichtigen Sie es, oder setzen Sie es zurück.</translation>
+        <source>%1, insert mode</source>
+        <translation>%1, Einfügemodus</translation>
     </message>
     <message>
-        <source>The payload is as it was.</source>
-        <translation>Die Payload ist, wie sie war.</translation>
+        <source>%1, overwrite mode</source>
+        <translation>%1, Überschreibmodus</translation>
     </message>
     <message>
-        <source>There is more in it than these %1.</source>
-        <translation>Es ist mehr darin als diese %1.</translation>
+        <source>The character at position %1 cannot be encoded in %2.</source>
+        <translation>Das Zeichen an Position %1 lässt sich nicht in %2 kodieren.</translation>
     </message>
     <message>
-        <source>More than that is not decoded here.</source>
-        <translation>Mehr als das wird hier nicht dekodiert.</translation>
+        <source>Read-only: only this part could be decoded.</source>
+        <translation>Schreibgeschützt: Nur dieser Teil konnte dekodiert werden.</translation>
     </message>
     <message>
-        <source>Looks like %1.</source>
-        <translation>Sieht aus wie %1.</translation>
+        <source>Formatting and syntax highlighting are off: the payload exceeds %1.</source>
+        <translation>Keine Formatierung und Syntaxhervorhebung: Die Payload überschreitet %1.</translation>
     </message>
     <message>
-        <source>Shown as it came, not indented and without colours, because it is longer than %1.</source>
-        <translation>So gezeigt, wie sie kam, nicht eingerückt und ohne Farben, weil sie länger als %1 ist.</translation>
+        <source>Formatting and syntax highlighting are off: a line would exceed %1.</source>
+        <translation>Keine Formatierung und Syntaxhervorhebung: Eine Zeile würde %1 überschreiten.</translation>
     </message>
     <message>
-        <source>Shown as it came, not indented and without colours, because a line would be longer than %1.</source>
-        <translation>So gezeigt, wie sie kam, nicht eingerückt und ohne Farben, weil eine Zeile länger als %1 wäre.</translation>
+        <source>Syntax highlighting is off: the payload exceeds %1.</source>
+        <translation>Keine Syntaxhervorhebung: Die Payload überschreitet %1.</translation>
     </message>
     <message>
-        <source>Shown without colours because it is longer than %1.</source>
-        <translation>Ohne Farben gezeigt, weil sie länger als %1 ist.</translation>
+        <source>Syntax highlighting is off: a line exceeds %1.</source>
+        <translation>Keine Syntaxhervorhebung: Eine Zeile überschreitet %1.</translation>
     </message>
     <message>
-        <source>Shown without colours because it has a line longer than %1.</source>
-        <translation>Ohne Farben gezeigt, weil eine Zeile länger als %1 ist.</translation>
+        <source>Text of this size is always shown as UTF-8, regardless of its character set.</source>
+        <translation>Text dieser Größe wird unabhängig vom Zeichensatz als UTF-8 angezeigt.</translation>
     </message>
     <message>
-        <source>Text as long as this is shown as UTF-8 only, whatever its character set is.</source>
-        <translation>So langer Text wird nur als UTF-8 gezeigt, welchen Zeichensatz er auch hat.</translation>
+        <source>Validating JSON…</source>
+        <translation>JSON wird geprüft…</translation>
     </message>
     <message>
-        <source>Whether all of it is JSON is being found out…</source>
-        <translation>Ob alles davon JSON ist, wird noch festgestellt …</translation>
+        <source>Not valid JSON. Shown unformatted. %1</source>
+        <translation>Kein gültiges JSON. Anzeige ohne Formatierung. %1</translation>
     </message>
     <message>
-        <source>This is not JSON; it is shown as it is. %1</source>
-        <translation>Das ist kein JSON; es wird gezeigt, wie es ist. %1</translation>
+        <source>Not valid JSON. Shown unformatted.</source>
+        <translation>Kein gültiges JSON. Anzeige ohne Formatierung.</translation>
     </message>
     <message>
-        <source>This is not JSON; it is shown as it is.</source>
-        <translation>Das ist kein JSON; es wird gezeigt, wie es ist.</translation>
+        <source>Show undecoded bytes</source>
+        <translation>Undekodierte Bytes anzeigen</translation>
+    </message>
+    <message>
+        <source>The decoder and your edits are kept. Correct the error or revert.</source>
+        <translation>Der Decoder und Ihre Änderungen bleiben erhalten. Korrigieren Sie den Fehler oder setzen Sie die Änderungen zurück.</translation>
+    </message>
+    <message>
+        <source>The payload is unchanged.</source>
+        <translation>Die Payload ist unverändert.</translation>
+    </message>
+    <message>
+        <source>Decoded output is truncated at %1.</source>
+        <translation>Die dekodierte Ausgabe ist nach %1 abgeschnitten.</translation>
+    </message>
+    <message>
+        <source>This is the maximum decoded size.</source>
+        <translation>Mehr kann nicht dekodiert werden.</translation>
+    </message>
+    <message>
+        <source>Possible encoding: %1.</source>
+        <translation>Mögliche Kodierung: %1.</translation>
     </message>
 </context>
 <context>
     <name>dlo::PlanDialog</name>
     <message>
-        <source>for example: test data, handled by hand, ticket 4711</source>
-        <translation>zum Beispiel: Testdaten, von Hand erledigt, Ticket 4711</translation>
-    </message>
-    <message>
-        <source>&amp;Why are they deleted? (kept in the journal)</source>
-        <translation>&amp;Warum werden sie gelöscht? (steht im Journal)</translation>
-    </message>
-    <message>
-        <source>empty: the partition of the same name</source>
-        <translation>leer: die Partition gleichen Namens</translation>
-    </message>
-    <message>
         <source>&amp;Queue:</source>
         <translation>&amp;Queue:</translation>
     </message>
     <message>
-        <source>P&amp;artition:</source>
-        <translation>P&amp;artition:</translation>
-    </message>
-    <message>
-        <source>There is nothing that could be done.</source>
-        <translation>Es gibt nichts, was getan werden könnte.</translation>
-    </message>
-    <message>
-        <source>Write down a reason first.</source>
-        <translation>Schreiben Sie zuerst einen Grund auf.</translation>
-    </message>
-    <message>
-        <source>Name the queue first.</source>
-        <translation>Nennen Sie zuerst die Queue.</translation>
-    </message>
-    <message>
-        <source>Take &amp;one of each message only; the others stay as they are</source>
-        <translation>Von &amp;jeder Nachricht nur einen nehmen; die übrigen bleiben, wie sie sind</translation>
-    </message>
-    <message>
-        <source>Save p&amp;lan…</source>
-        <translation>P&amp;lan speichern …</translation>
-    </message>
-    <message>
-        <source>Writes these letters and what is to be done to them to a file</source>
-        <translation>Schreibt diese Dead Letters und was mit ihnen zu tun ist in eine Datei</translation>
-    </message>
-    <message>
-        <source>&amp;Dry run</source>
-        <translation>&amp;Probelauf</translation>
-    </message>
-    <message>
-        <source>Does everything but send, and tells what would become of each</source>
-        <translation>Tut alles außer senden, und sagt, was aus jedem würde</translation>
-    </message>
-    <message>
-        <source>Let the broker move the whole queue instead…</source>
-        <translation>Stattdessen die ganze Queue vom Broker verschieben lassen…</translation>
-    </message>
-    <message>
-        <source>All its dead letters, unchanged, and without passing through this computer</source>
-        <translation>Alle ihre Dead Letters, unverändert und ohne den Weg über diesen Rechner</translation>
-    </message>
-    <message>
-        <source>One plan takes at most %1 letters. Select fewer, and the rest afterwards.</source>
-        <translation>Ein Plan fasst höchstens %1 Dead Letters. Wählen Sie weniger aus, und den Rest danach.</translation>
-    </message>
-    <message>
-        <source>empty: each keeps its own</source>
-        <translation>leer: Jeder behält seine</translation>
-    </message>
-    <message>
         <source>FIFO group:</source>
         <translation>FIFO-Gruppe:</translation>
+    </message>
+    <message>
+        <source>Sen&amp;d one copy per message and skip the other dead letters</source>
+        <translation>Nur &amp;eine Kopie je Nachricht senden, übrige Dead Letters überspringen</translation>
+    </message>
+    <message>
+        <source>Send &amp;to a different queue</source>
+        <translation>An eine an&amp;dere Queue senden</translation>
+    </message>
+    <message>
+        <source>Delete &amp;each original from the DLQ</source>
+        <translation>&amp;Jedes Original aus der DLQ löschen</translation>
+    </message>
+    <message>
+        <source>For example: test data, handled manually, ticket 4711</source>
+        <translation>Zum Beispiel: Testdaten, manuell bearbeitet, Ticket 4711</translation>
+    </message>
+    <message>
+        <source>&amp;Reason (required, saved in the journal):</source>
+        <translation>&amp;Grund (erforderlich, wird im Journal gespeichert):</translation>
+    </message>
+    <message>
+        <source>Same as the original</source>
+        <translation>Wie im Original</translation>
+    </message>
+    <message>
+        <source>Same name as the original partition</source>
+        <translation>Gleicher Name wie die ursprüngliche Partition</translation>
+    </message>
+    <message>
+        <source>Part&amp;ition:</source>
+        <translation>Part&amp;ition:</translation>
+    </message>
+    <message>
+        <source>A run is limited to %1 messages. Select fewer and process the rest afterwards.</source>
+        <translation>Ein Lauf ist auf %1 Nachrichten begrenzt. Wählen Sie weniger aus und verarbeiten Sie den Rest danach.</translation>
+    </message>
+    <message>
+        <source>None of the messages can be processed.</source>
+        <translation>Keine der Nachrichten kann verarbeitet werden.</translation>
+    </message>
+    <message>
+        <source>Enter a reason.</source>
+        <translation>Geben Sie einen Grund ein.</translation>
+    </message>
+    <message>
+        <source>Enter a queue name.</source>
+        <translation>Geben Sie einen Queue-Namen ein.</translation>
+    </message>
+    <message>
+        <source>&amp;Save plan…</source>
+        <translation>Plan &amp;speichern…</translation>
+    </message>
+    <message>
+        <source>Save the messages and the action to a file</source>
+        <translation>Nachrichten und Aktion in einer Datei speichern</translation>
+    </message>
+    <message>
+        <source>Dr&amp;y run…</source>
+        <translation>Pro&amp;belauf…</translation>
+    </message>
+    <message>
+        <source>Check every message without sending or deleting</source>
+        <translation>Jede Nachricht prüfen, ohne zu senden oder zu löschen</translation>
+    </message>
+    <message>
+        <source>Use server-side redrive instead…</source>
+        <translation>Stattdessen serverseitigen Redrive verwenden…</translation>
+    </message>
+    <message>
+        <source>The broker redrives the whole DLQ unchanged. No message passes through this computer.</source>
+        <translation>Der Broker sendet die gesamte DLQ unverändert zurück. Keine Nachricht läuft über diesen Computer.</translation>
     </message>
 </context>
 <context>
@@ -7164,16 +7170,16 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>Plan öffnen</translation>
     </message>
     <message>
-        <source>Import letters</source>
-        <translation>Dead Letters importieren</translation>
-    </message>
-    <message>
-        <source>Plans and letters (*.jsonl);;All files (*)</source>
-        <translation>Pläne und Dead Letters (*.jsonl);;Alle Dateien (*)</translation>
-    </message>
-    <message>
         <source>Reading %1…</source>
-        <translation>%1 wird gelesen …</translation>
+        <translation>%1 wird gelesen…</translation>
+    </message>
+    <message>
+        <source>Import messages</source>
+        <translation>Nachrichten importieren</translation>
+    </message>
+    <message>
+        <source>Plans and messages (*.jsonl);;All files (*)</source>
+        <translation>Pläne und Nachrichten (*.jsonl);;Alle Dateien (*)</translation>
     </message>
 </context>
 <context>
@@ -7183,16 +7189,16 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>Pointer kopieren</translation>
     </message>
     <message>
-        <source>Copy the JSON Pointer of the place where the cursor is</source>
-        <translation>Den JSON-Pointer der Stelle kopieren, an der der Cursor steht</translation>
+        <source>Copy the JSON Pointer at the cursor</source>
+        <translation>JSON Pointer an der Cursorposition kopieren</translation>
     </message>
     <message>
-        <source>the whole value</source>
+        <source>(root)</source>
         <comment>where the JSON Pointer is empty</comment>
-        <translation>der ganze Wert</translation>
+        <translation>(Wurzel)</translation>
     </message>
     <message>
-        <source>%1 (%2 values have this pointer)</source>
+        <source>%1 (%2 values share this pointer)</source>
         <comment>a JSON Pointer; a name is given twice</comment>
         <translation>%1 (%2 Werte haben diesen Pointer)</translation>
     </message>
@@ -7200,284 +7206,286 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
 <context>
     <name>dlo::PolicyDialog</name>
     <message>
-        <source>&amp;Set</source>
-        <translation>&amp;Festlegen</translation>
-    </message>
-    <message>
-        <source>&amp;Remove the policy</source>
-        <translation>Regel &amp;entfernen</translation>
-    </message>
-    <message>
         <source>Redrive policy</source>
-        <translation>Dead-Letter-Regel</translation>
-    </message>
-    <message>
-        <source>Deliveries before a message becomes a dead letter</source>
-        <translation>Zustellungen, bevor eine Nachricht ein Dead Letter wird</translation>
-    </message>
-    <message>
-        <source>Messages of the &amp;queue:</source>
-        <translation>Nachrichten der &amp;Queue:</translation>
-    </message>
-    <message>
-        <source>go to the &amp;dead-letter queue:</source>
-        <translation>gehen in die &amp;Dead-Letter-Queue:</translation>
-    </message>
-    <message>
-        <source>after so many d&amp;eliveries:</source>
-        <translation>nach so vielen &amp;Zustellungen:</translation>
-    </message>
-    <message>
-        <source>Choose the queue and its dead-letter queue.</source>
-        <translation>Wählen Sie die Queue und ihre Dead-Letter-Queue.</translation>
-    </message>
-    <message>
-        <source>A queue cannot be its own dead-letter queue.</source>
-        <translation>Eine Queue kann nicht ihre eigene Dead-Letter-Queue sein.</translation>
-    </message>
-    <message>
-        <source>Dead letters of a FIFO queue can only go to a FIFO queue.</source>
-        <translation>Dead Letters einer FIFO-Queue können nur in eine FIFO-Queue gehen.</translation>
-    </message>
-    <message>
-        <source>Dead letters of a standard queue can only go to a standard queue.</source>
-        <translation>Dead Letters einer Standard-Queue können nur in eine Standard-Queue gehen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Now: %1 after %n deliveries</source>
-        <translation>
-            <numerusform>Jetzt: %1 nach %n Zustellung</numerusform>
-            <numerusform>Jetzt: %1 nach %n Zustellungen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Now: none. A message that fails is delivered again and again until it expires.</source>
-        <translation>Jetzt: keine. Eine Nachricht, die scheitert, wird wieder und wieder zugestellt, bis sie verfällt.</translation>
-    </message>
-    <message>
-        <source>The broker is being asked…</source>
-        <translation>Der Broker wird gefragt …</translation>
+        <translation>Redrive-Richtlinie</translation>
     </message>
     <message>
         <source>Nothing was changed. %1</source>
-        <translation>Nichts wurde geändert. %1</translation>
+        <translation>Es wurde nichts geändert. %1</translation>
     </message>
     <message>
-        <source>&amp;Remove the policy…</source>
-        <translation>Regel &amp;entfernen…</translation>
+        <source>&amp;Save</source>
+        <translation>&amp;Speichern</translation>
     </message>
     <message>
-        <source>Without a policy, a message that fails is delivered again and again until it expires, and is lost then.</source>
-        <translation>Ohne Regel wird eine scheiternde Nachricht immer wieder zugestellt, bis sie verfällt, und ist dann verloren.</translation>
+        <source>&amp;Remove policy…</source>
+        <translation>Richtlinie &amp;entfernen…</translation>
     </message>
     <message>
-        <source>Saved at the broker.</source>
-        <translation>Beim Broker gespeichert.</translation>
+        <source>Maximum receives before a message goes to the DLQ</source>
+        <translation>Maximale Empfangsanzahl, bevor eine Nachricht in die DLQ kommt</translation>
     </message>
     <message>
-        <source>Now: unknown. Setting a policy replaces the current one.</source>
-        <translation>Jetzt: unbekannt. Eine neue Regel ersetzt die bestehende.</translation>
+        <source>Source &amp;queue:</source>
+        <translation>&amp;Quell-Queue:</translation>
+    </message>
+    <message>
+        <source>&amp;DLQ:</source>
+        <translation>&amp;DLQ:</translation>
+    </message>
+    <message>
+        <source>&amp;Maximum receives:</source>
+        <translation>&amp;Maximale Empfangsanzahl:</translation>
+    </message>
+    <message>
+        <source>Select a source queue and a DLQ.</source>
+        <translation>Wählen Sie eine Quell-Queue und eine DLQ aus.</translation>
+    </message>
+    <message>
+        <source>A queue cannot be its own DLQ.</source>
+        <translation>Eine Queue kann nicht ihre eigene DLQ sein.</translation>
+    </message>
+    <message>
+        <source>The DLQ of a FIFO queue must also be a FIFO queue.</source>
+        <translation>Die DLQ einer FIFO-Queue muss ebenfalls eine FIFO-Queue sein.</translation>
+    </message>
+    <message>
+        <source>The DLQ of a standard queue must also be a standard queue.</source>
+        <translation>Die DLQ einer Standard-Queue muss ebenfalls eine Standard-Queue sein.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Current policy: %1 after %Ln receive(s)</source>
+        <translation>
+            <numerusform>Aktuelle Richtlinie: %1 nach %Ln Empfang</numerusform>
+            <numerusform>Aktuelle Richtlinie: %1 nach %Ln Empfängen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Current policy: none. Failing messages are redelivered until they expire.</source>
+        <translation>Aktuelle Richtlinie: keine. Fehlschlagende Nachrichten werden bis zu ihrem Ablauf erneut zugestellt.</translation>
+    </message>
+    <message>
+        <source>Current policy: unknown. Saving replaces any existing policy.</source>
+        <translation>Aktuelle Richtlinie: unbekannt. Speichern ersetzt eine vorhandene Richtlinie.</translation>
+    </message>
+    <message>
+        <source>Without a policy, failing messages are redelivered until they expire and are then lost.</source>
+        <translation>Ohne Richtlinie werden fehlschlagende Nachrichten bis zu ihrem Ablauf erneut zugestellt und gehen dann verloren.</translation>
+    </message>
+    <message>
+        <source>&amp;Remove policy</source>
+        <translation>Richtlinie &amp;entfernen</translation>
+    </message>
+    <message>
+        <source>Saving…</source>
+        <translation>Wird gespeichert…</translation>
+    </message>
+    <message>
+        <source>Saved on the broker.</source>
+        <translation>Auf dem Broker gespeichert.</translation>
     </message>
 </context>
 <context>
     <name>dlo::PreflightPanel</name>
     <message>
-        <source>Skip the messages that have side effects</source>
-        <translation>Nachrichten mit Nebenwirkungen überspringen</translation>
-    </message>
-    <message>
-        <source>Force it, and remove whatever shares the transaction id</source>
-        <translation>Erzwingen und alles mit derselben Transaktions-ID entfernen</translation>
-    </message>
-    <message>
         <source>Create the new queue</source>
-        <translation>Die neue Queue anlegen</translation>
+        <translation>Neue Queue erstellen</translation>
     </message>
     <message>
         <source>Delete payloads that cannot be restored</source>
-        <translation>Payloads löschen, die sich nicht wiederherstellen lassen</translation>
-    </message>
-    <message>
-        <source>Export first…</source>
-        <translation>Zuerst exportieren…</translation>
-    </message>
-    <message>
-        <source>Check again</source>
-        <translation>Erneut prüfen</translation>
-    </message>
-    <message>
-        <source>This dead letter is no longer in the queue.</source>
-        <translation>Dieser Dead Letter ist nicht mehr in der Queue.</translation>
-    </message>
-    <message>
-        <source>The plan was made for another account.</source>
-        <translation>Der Plan wurde für ein anderes Konto erstellt.</translation>
-    </message>
-    <message>
-        <source>The effects of this action could not be checked. %1</source>
-        <translation>Die Auswirkungen dieser Aktion ließen sich nicht prüfen. %1</translation>
+        <translation>Nicht wiederherstellbare Payloads löschen</translation>
     </message>
     <message>
         <source>Checking the effects of this action…</source>
-        <translation>Die Auswirkungen dieser Aktion werden geprüft…</translation>
-    </message>
-    <message>
-        <source>There is nothing that could be done.</source>
-        <translation>Es gibt nichts, was getan werden könnte.</translation>
-    </message>
-    <message>
-        <source>Correct the name of the queue, or confirm that it is to be created.</source>
-        <translation>Korrigieren Sie den Namen der Queue oder bestätigen Sie, dass sie angelegt werden soll.</translation>
+        <translation>Auswirkungen dieser Aktion werden geprüft…</translation>
     </message>
     <message>
         <source>Export the payloads first, or confirm that they cannot be restored.</source>
-        <translation>Exportieren Sie die Payloads zuerst oder bestätigen Sie, dass sie sich nicht wiederherstellen lassen.</translation>
+        <translation>Exportieren Sie die Payloads zuerst oder bestätigen Sie, dass sie nicht wiederherstellbar sind.</translation>
+    </message>
+    <message>
+        <source>S&amp;kip messages with side effects</source>
+        <translation>Nachrichten mit Nebeneffe&amp;kten überspringen</translation>
+    </message>
+    <message>
+        <source>Force: also delete messages with the same transaction ID</source>
+        <translation>Erzwingen: auch Nachrichten mit derselben Transaktions-ID löschen</translation>
+    </message>
+    <message>
+        <source>E&amp;xport first…</source>
+        <translation>Zuerst e&amp;xportieren…</translation>
+    </message>
+    <message>
+        <source>Check &amp;again</source>
+        <translation>Nochm&amp;als prüfen</translation>
+    </message>
+    <message>
+        <source>This message is no longer in the DLQ.</source>
+        <translation>Diese Nachricht ist nicht mehr in der DLQ.</translation>
+    </message>
+    <message>
+        <source>The plan was created for a different account.</source>
+        <translation>Der Plan wurde für ein anderes Konto erstellt.</translation>
+    </message>
+    <message>
+        <source>Could not check the effects of this action. %1</source>
+        <translation>Die Auswirkungen dieser Aktion konnten nicht geprüft werden. %1</translation>
+    </message>
+    <message>
+        <source>No message can be processed.</source>
+        <translation>Keine Nachricht kann verarbeitet werden.</translation>
+    </message>
+    <message>
+        <source>Correct the queue name, or confirm that you want to create the queue.</source>
+        <translation>Korrigieren Sie den Queue-Namen oder bestätigen Sie das Erstellen der Queue.</translation>
     </message>
 </context>
 <context>
     <name>dlo::ProgressDialog</name>
     <message>
-        <source>Run and moves of this connection</source>
-        <translation>Lauf und Verschiebungen dieser Verbindung</translation>
+        <source>Runs and server-side redrives on this connection</source>
+        <translation>Läufe und serverseitige Redrives dieser Verbindung</translation>
     </message>
     <message>
-        <source>%1 · other redrives under way: %2</source>
+        <source>%1 · %2 more in progress</source>
         <comment>how far one redrive is, and how many others go on</comment>
-        <translation>%1 · weitere laufende Redrives: %2</translation>
+        <translation>%1 · weitere aktiv: %2</translation>
     </message>
 </context>
 <context>
     <name>dlo::PurgeDialog</name>
     <message>
-        <source>E&amp;xport them first…</source>
-        <translation>Zuerst e&amp;xportieren …</translation>
-    </message>
-    <message>
-        <source>Purge dead letters</source>
-        <translation>Dead Letters endgültig löschen</translation>
-    </message>
-    <message>
         <source>All consumer groups</source>
         <translation>Alle Consumer-Gruppen</translation>
-    </message>
-    <message>
-        <source>The broker removes all dead letters of the queue %1 that are there when it is done, in one step. They are not sent again, and also those go that arrive shortly before, or that nobody has listed.</source>
-        <translation>Der Broker entfernt in einem Schritt alle Dead Letters der Queue %1, die in diesem Augenblick da sind. Sie werden nicht noch einmal gesendet, und auch die gehen verloren, die kurz vorher ankommen oder die niemand aufgelistet hat.</translation>
-    </message>
-    <message>
-        <source>Nothing of them is kept here: the journal only notes the purge itself. To have a copy, export them first, or delete them in the list instead.</source>
-        <translation>Hier wird nichts davon aufbewahrt: Das Journal vermerkt nur das endgültige Löschen selbst. Wenn Sie eine Kopie wollen, exportieren Sie sie zuerst, oder löschen Sie sie stattdessen in der Liste.</translation>
-    </message>
-    <message>
-        <source>&amp;Whose:</source>
-        <translation>&amp;Wessen:</translation>
-    </message>
-    <message>
-        <source>How many:</source>
-        <translation>Wie viele:</translation>
-    </message>
-    <message>
-        <source>&amp;Type the name of the queue to confirm:</source>
-        <translation>Geben Sie &amp;zur Bestätigung den Namen der Queue ein:</translation>
-    </message>
-    <message>
-        <source>%1 (they are being counted again…)</source>
-        <translation>%1 (sie werden neu gezählt …)</translation>
-    </message>
-    <message>
-        <source>They are being counted…</source>
-        <translation>Sie werden gezählt …</translation>
-    </message>
-    <message>
-        <source>Not known: the broker did not tell it.</source>
-        <translation>Nicht bekannt: Der Broker hat es nicht genannt.</translation>
-    </message>
-    <message>
-        <source>Not known: the broker does not tell it for one group.</source>
-        <translation>Nicht bekannt: Der Broker nennt es nicht für eine einzelne Gruppe.</translation>
-    </message>
-    <message>
-        <source>%1, counted at %2</source>
-        <translation>%1, gezählt um %2</translation>
-    </message>
-    <message>
-        <source>%1 when it was last known; they could not be counted now</source>
-        <translation>%1, als es zuletzt bekannt war; jetzt ließen sie sich nicht zählen</translation>
-    </message>
-    <message>
-        <source>The list does not show all of them. Choose the queue in the tree to export them.</source>
-        <translation>Die Liste zeigt nicht alle. Wählen Sie die Queue im Baum, um sie zu exportieren.</translation>
-    </message>
-    <message>
-        <source>The list is still being read.</source>
-        <translation>Die Liste wird noch gelesen.</translation>
-    </message>
-    <message>
-        <source>The list could not be read to its end.</source>
-        <translation>Die Liste konnte nicht zu Ende gelesen werden.</translation>
-    </message>
-    <message>
-        <source>The list is filtered. Clear the filter to export all.</source>
-        <translation>Die Liste ist gefiltert. Heben Sie den Filter auf, um alle zu exportieren.</translation>
     </message>
     <message>
         <source>The list is empty.</source>
         <translation>Die Liste ist leer.</translation>
     </message>
     <message>
-        <source>An action is under way on this connection, or a run has dead letters left. Wait for it, or stop it.</source>
-        <translation>Auf dieser Verbindung läuft gerade eine Aktion, oder ein Lauf hat noch Dead Letters übrig. Warten Sie, bis das beendet ist, oder brechen Sie es ab.</translation>
-    </message>
-    <message>
-        <source>An earlier action on this queue has an unknown outcome. Find out first what happened.</source>
-        <translation>Eine frühere Aktion an dieser Queue hat einen unbekannten Ausgang. Finden Sie zuerst heraus, was geschah.</translation>
-    </message>
-    <message>
-        <source>Choose a queue in the tree first.</source>
-        <translation>Wählen Sie zuerst eine Queue im Baum.</translation>
-    </message>
-    <message>
-        <source>&amp;Purge 1 dead letter</source>
-        <translation>1 Dead Letter endgültig &amp;löschen</translation>
-    </message>
-    <message>
-        <source>&amp;Purge %1 dead letters</source>
-        <translation>%1 Dead Letters endgültig &amp;löschen</translation>
-    </message>
-    <message>
-        <source>&amp;Purge all dead letters</source>
-        <translation>Alle Dead Letters endgültig &amp;löschen</translation>
-    </message>
-    <message>
-        <source>There is no dead letter to purge.</source>
-        <translation>Es gibt keinen Dead Letter, der zu löschen wäre.</translation>
-    </message>
-    <message>
-        <source>Type the name of the queue first.</source>
-        <translation>Geben Sie zuerst den Namen der Queue ein.</translation>
-    </message>
-    <message>
-        <source>What is typed is not the name of the queue.</source>
-        <translation>Was eingegeben ist, ist nicht der Name der Queue.</translation>
-    </message>
-    <message>
-        <source>It goes on for up to %1 seconds: what arrives in that time may go too, and no second purge is taken.</source>
-        <translation>Es dauert bis zu %1 Sekunden: Was in dieser Zeit ankommt, kann mit verschwinden, und ein zweites Leeren wird nicht angenommen.</translation>
-    </message>
-    <message>
         <source>This cannot be undone.</source>
-        <translation>Das lässt sich nicht rückgängig machen.</translation>
+        <translation>Dies kann nicht rückgängig gemacht werden.</translation>
+    </message>
+    <message>
+        <source>E&amp;xport first…</source>
+        <translation>Zuerst e&amp;xportieren…</translation>
+    </message>
+    <message>
+        <source>Purge DLQ</source>
+        <translation>DLQ leeren</translation>
+    </message>
+    <message>
+        <source>The broker deletes all dead letters of %1 in one step, including any that have just arrived or are not listed. They are not redelivered.</source>
+        <translation>Der Broker löscht alle Dead Letters von %1 in einem Schritt, auch gerade eingetroffene und nicht gelistete. Sie werden nicht erneut zugestellt.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The purge takes up to %Ln second(s). During that time, new arrivals may also be deleted and another purge is rejected.</source>
+        <translation>
+            <numerusform>Das Leeren dauert bis zu %Ln Sekunde. Währenddessen können auch neu eintreffende Nachrichten gelöscht werden, und erneutes Leeren wird zurückgewiesen.</numerusform>
+            <numerusform>Das Leeren dauert bis zu %Ln Sekunden. Währenddessen können auch neu eintreffende Nachrichten gelöscht werden, und erneutes Leeren wird zurückgewiesen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing is kept in the trash, and the journal records only the purge. To keep copies, export the messages first or delete them from the list instead.</source>
+        <translation>Nichts kommt in den Papierkorb, und das Journal erfasst nur das Leeren. Um Kopien zu behalten, exportieren Sie die Nachrichten zuerst oder löschen Sie sie stattdessen in der Liste.</translation>
+    </message>
+    <message>
+        <source>Consumer &amp;group:</source>
+        <translation>Consumer-&amp;Gruppe:</translation>
+    </message>
+    <message>
+        <source>Messages:</source>
+        <translation>Nachrichten:</translation>
+    </message>
+    <message>
+        <source>&amp;Type the queue name to confirm:</source>
+        <translation>Zur Bestätigung den &amp;Queue-Namen eingeben:</translation>
+    </message>
+    <message>
+        <source>%1 (updating…)</source>
+        <translation>%1 (wird aktualisiert…)</translation>
+    </message>
+    <message>
+        <source>Counting…</source>
+        <translation>Wird gezählt…</translation>
+    </message>
+    <message>
+        <source>Not reported</source>
+        <translation>Nicht gemeldet</translation>
+    </message>
+    <message>
+        <source>Not reported per consumer group</source>
+        <translation>Nicht je Consumer-Gruppe gemeldet</translation>
+    </message>
+    <message>
+        <source>%1 as of %2</source>
+        <translation>%1, Stand %2</translation>
+    </message>
+    <message>
+        <source>%1 (last known count; could not refresh)</source>
+        <translation>%1 (letzter bekannter Stand; Aktualisieren nicht möglich)</translation>
+    </message>
+    <message>
+        <source>The list does not show all affected messages. Select the queue in the tree to export them.</source>
+        <translation>Die Liste zeigt nicht alle betroffenen Nachrichten. Wählen Sie zum Exportieren die Queue im Baum aus.</translation>
+    </message>
+    <message>
+        <source>The list is still loading.</source>
+        <translation>Die Liste wird noch geladen.</translation>
+    </message>
+    <message>
+        <source>The list could not be fully loaded.</source>
+        <translation>Die Liste konnte nicht vollständig geladen werden.</translation>
+    </message>
+    <message>
+        <source>Clear the list filter to export all messages.</source>
+        <translation>Setzen Sie den Listenfilter zurück, um alle Nachrichten zu exportieren.</translation>
+    </message>
+    <message>
+        <source>An action or run on this connection has not finished. Wait for it or stop it.</source>
+        <translation>Eine Aktion oder ein Lauf auf dieser Verbindung ist nicht beendet. Warten Sie das Ende ab oder stoppen Sie den Vorgang.</translation>
+    </message>
+    <message>
+        <source>An earlier action on this queue has an unknown outcome. Resolve it first.</source>
+        <translation>Das Ergebnis einer früheren Aktion für diese Queue ist unbekannt. Klären Sie es zuerst.</translation>
+    </message>
+    <message>
+        <source>Select a queue in the tree.</source>
+        <translation>Wählen Sie im Baum eine Queue aus.</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Purge %Ln message(s)</source>
+        <translation>
+            <numerusform>DLQ &amp;leeren (%Ln Nachricht)</numerusform>
+            <numerusform>DLQ &amp;leeren (%Ln Nachrichten)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Purge all messages</source>
+        <translation>DLQ &amp;leeren (alle Nachrichten)</translation>
+    </message>
+    <message>
+        <source>There are no messages to purge.</source>
+        <translation>Es sind keine Nachrichten vorhanden.</translation>
+    </message>
+    <message>
+        <source>Enter the queue name to confirm.</source>
+        <translation>Geben Sie zur Bestätigung den Queue-Namen ein.</translation>
+    </message>
+    <message>
+        <source>The queue name does not match.</source>
+        <translation>Der Queue-Name stimmt nicht überein.</translation>
     </message>
 </context>
 <context>
     <name>dlo::PurgeFlow</name>
     <message>
         <source>No connection is open.</source>
-        <translation>Keine Verbindung ist offen.</translation>
+        <translation>Keine Verbindung geöffnet.</translation>
     </message>
     <message>
         <source>Nothing was purged. %1</source>
-        <translation>Nichts wurde endgültig gelöscht. %1</translation>
+        <translation>Es wurde nichts geleert. %1</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -7492,152 +7500,151 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>Queue</translation>
     </message>
     <message>
-        <source>Dead letters</source>
-        <translation>Dead Letters</translation>
-    </message>
-    <message>
         <source>Last 5 min</source>
         <translation>Letzte 5 min</translation>
+    </message>
+    <message>
+        <source>DLQ</source>
+        <translation>DLQ</translation>
     </message>
 </context>
 <context>
     <name>dlo::ReadNotice</name>
     <message>
-        <source>&amp;Read them</source>
-        <translation>Sie &amp;lesen</translation>
+        <source>Read me&amp;ssages</source>
+        <translation>Nachrichten &amp;lesen</translation>
     </message>
     <message>
-        <source>This broker writes down who reads messages, and when. Reading changes nothing else.</source>
-        <translation>Dieser Broker schreibt auf, wer wann Nachrichten liest. Sonst ändert das Lesen nichts.</translation>
+        <source>This broker logs who reads messages and when. Reading has no other effect.</source>
+        <translation>Dieser Broker protokolliert, wer wann Nachrichten liest. Sonst hat das Lesen keine Auswirkungen.</translation>
     </message>
     <message>
-        <source>This broker has no way to look without receiving: reading hides the messages from other consumers for a moment and counts as a delivery of each.</source>
-        <translation>Dieser Broker lässt nicht hineinsehen, ohne zu empfangen: Lesen verbirgt die Nachrichten einen Moment vor anderen Verbrauchern und zählt als Zustellung einer jeden.</translation>
+        <source>Once you confirm, a list is read whenever you select it, refresh it or act on its messages.</source>
+        <translation>Nach Ihrer Bestätigung wird eine Liste gelesen, wenn Sie sie auswählen, aktualisieren oder Aktionen auf ihre Nachrichten anwenden.</translation>
     </message>
     <message>
-        <source>This queue has a redrive policy of its own: a message that was received too often is moved on to another queue, also by being read here.</source>
-        <translation>Diese Queue hat selbst eine Dead-Letter-Regel: Eine Nachricht, die zu oft empfangen wurde, wandert in eine andere Queue weiter, auch dadurch, dass sie hier gelesen wird.</translation>
+        <source>This broker cannot peek at messages. Reading receives them, which briefly hides them from other consumers and counts as a delivery of each.</source>
+        <translation>Dieser Broker kann Nachrichten nur durch Empfangen lesen. Sie sind dabei kurz für andere Consumer unsichtbar, und jede zählt als zugestellt.</translation>
     </message>
     <message>
-        <source>Read them only if that may happen.</source>
-        <translation>Lesen Sie sie nur, wenn das geschehen darf.</translation>
+        <source>They are released immediately. Once you confirm, a list is read whenever you select it, refresh it or act on its messages.</source>
+        <translation>Sie werden sofort wieder freigegeben. Nach Ihrer Bestätigung wird eine Liste gelesen, wenn Sie sie auswählen, aktualisieren oder Aktionen auf ihre Nachrichten anwenden.</translation>
     </message>
     <message>
-        <source>About 1 more lies in this queue that could not be seen.</source>
-        <translation>Etwa 1 weiterer liegt in dieser Queue, der nicht zu sehen war.</translation>
+        <source>Read these messages only if you know that they are dead letters.</source>
+        <translation>Lesen Sie diese Nachrichten nur, wenn es sicher Dead Letters sind.</translation>
     </message>
     <message>
-        <source>About %1 more lie in this queue that could not be seen.</source>
-        <translation>Etwa %1 weitere liegen in dieser Queue, die nicht zu sehen waren.</translation>
+        <source>Could not determine whether this queue is a DLQ. Its messages may be waiting for a consumer.</source>
+        <translation>Ob diese Queue eine DLQ ist, ließ sich nicht feststellen. Ihre Nachrichten warten möglicherweise auf einen Consumer.</translation>
     </message>
     <message>
-        <source>They are hidden while another consumer has them, or they wait behind another one of their group. Refresh later.</source>
-        <translation>Sie sind verborgen, solange ein anderer Verbraucher sie hat, oder sie warten hinter einer anderen ihrer Gruppe. Aktualisieren Sie später.</translation>
+        <source>This queue has its own redrive policy: a message that exceeds the maximum receive count goes to another queue. Reading here counts as a receive.</source>
+        <translation>Diese Queue hat eine eigene Redrive-Richtlinie: Überschreitet eine Nachricht die maximale Empfangsanzahl, wird sie in eine andere Queue verschoben. Auch das Lesen hier zählt als Empfang.</translation>
     </message>
     <message>
-        <source>Read them only if you know that they are dead letters.</source>
-        <translation>Lesen Sie sie nur, wenn Sie wissen, dass es Dead Letters sind.</translation>
+        <source>Read these messages only if that is acceptable.</source>
+        <translation>Lesen Sie diese Nachrichten nur, wenn das vertretbar ist.</translation>
+    </message>
+    <message numerus="yes">
+        <source>About %Ln more message(s) in this queue could not be retrieved.</source>
+        <translation>
+            <numerusform>Etwa %Ln weitere Nachricht dieser Queue konnte nicht abgerufen werden.</numerusform>
+            <numerusform>Etwa %Ln weitere Nachrichten dieser Queue konnten nicht abgerufen werden.</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Once you agree, a list is read when you choose it, refresh it, or act on its letters.</source>
-        <translation>Sobald Sie zustimmen, wird eine Liste gelesen, wenn Sie sie wählen, auffrischen oder etwas mit ihren Dead Letters tun.</translation>
-    </message>
-    <message>
-        <source>They are given back at once. Once you agree, a list is read when you choose it, refresh it, or act on its letters.</source>
-        <translation>Sie werden sofort zurückgegeben. Sobald Sie zustimmen, wird eine Liste gelesen, wenn Sie sie wählen, auffrischen oder etwas mit ihren Dead Letters tun.</translation>
-    </message>
-    <message>
-        <source>It could not be determined whether this is a dead-letter queue: its messages may be waiting for a consumer.</source>
-        <translation>Es ließ sich nicht ermitteln, ob dies eine Dead-Letter-Queue ist: Ihre Nachrichten warten vielleicht auf einen Consumer.</translation>
+        <source>Messages are hidden while in flight with another consumer or queued behind another in their message group. Refresh later.</source>
+        <translation>Nachrichten sind unsichtbar, solange ein anderer Consumer sie verarbeitet oder sie in ihrer Nachrichtengruppe hinter einer anderen warten. Aktualisieren Sie später.</translation>
     </message>
 </context>
 <context>
     <name>dlo::RedriveFlow</name>
     <message>
-        <source>Find out what happened</source>
-        <translation>Herausfinden, was geschah</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>&amp;Find out now</source>
-        <translation>Jetzt &amp;herausfinden</translation>
+        <source>Resolve unknown outcome</source>
+        <translation>Unbekanntes Ergebnis klären</translation>
     </message>
     <message>
-        <source>&amp;It arrived</source>
-        <translation>&amp;Sie ist angekommen</translation>
+        <source>&amp;Resolve</source>
+        <translation>&amp;Klären</translation>
     </message>
     <message>
-        <source>It did &amp;not arrive</source>
-        <translation>Sie ist &amp;nicht angekommen</translation>
+        <source>Mark as &amp;sent</source>
+        <translation>Als &amp;gesendet markieren</translation>
     </message>
     <message>
-        <source>&amp;It was deleted</source>
-        <translation>Er wurde &amp;gelöscht</translation>
+        <source>Mark as &amp;not sent</source>
+        <translation>Als &amp;nicht gesendet markieren</translation>
     </message>
     <message>
-        <source>It was &amp;not deleted</source>
-        <translation>Er wurde &amp;nicht gelöscht</translation>
+        <source>Mark as &amp;purged</source>
+        <translation>Als &amp;geleert markieren</translation>
     </message>
     <message>
-        <source>&amp;It has been dealt with</source>
-        <translation>Er ist &amp;erledigt</translation>
+        <source>Mark as &amp;not purged</source>
+        <translation>Als &amp;nicht geleert markieren</translation>
     </message>
     <message>
-        <source>Say how it ended</source>
-        <translation>Sagen, wie es ausging</translation>
+        <source>Mark as &amp;started</source>
+        <translation>Als &amp;gestartet markieren</translation>
     </message>
     <message>
-        <source>Send it a second time?</source>
-        <translation>Ein zweites Mal senden?</translation>
+        <source>Mark as &amp;not started</source>
+        <translation>Als &amp;nicht gestartet markieren</translation>
     </message>
     <message>
-        <source>The journal knows that this dead letter was sent before.</source>
-        <translation>Das Journal weiß, dass dieser Dead Letter schon früher gesendet wurde.</translation>
+        <source>Mark as &amp;deleted</source>
+        <translation>Als &amp;gelöscht markieren</translation>
     </message>
     <message>
-        <source>Sending it again makes a second copy, which every consumer group of the destination receives, unless the broker still knows the transaction id.</source>
-        <translation>Ihn noch einmal zu senden, macht eine zweite Kopie, die jede Consumer-Gruppe des Ziels bekommt, außer wenn der Broker die Transaktions-ID noch kennt.</translation>
+        <source>Mark as &amp;not deleted</source>
+        <translation>Als &amp;nicht gelöscht markieren</translation>
     </message>
     <message>
-        <source>&amp;Send it again</source>
-        <translation>Noch einmal &amp;senden</translation>
+        <source>Mark as &amp;handled</source>
+        <translation>Als &amp;erledigt markieren</translation>
     </message>
     <message>
-        <source>&amp;They were purged</source>
-        <translation>Sie wurden endgültig &amp;gelöscht</translation>
+        <source>Set outcome manually</source>
+        <translation>Ergebnis manuell festlegen</translation>
     </message>
     <message>
-        <source>They were &amp;not purged</source>
-        <translation>Sie wurden &amp;nicht gelöscht</translation>
+        <source>Send again?</source>
+        <translation>Erneut senden?</translation>
     </message>
     <message>
-        <source>&amp;The move began</source>
-        <translation>&amp;Die Bewegung begann</translation>
+        <source>The journal shows that this message was already sent.</source>
+        <translation>Laut Journal wurde diese Nachricht bereits gesendet.</translation>
     </message>
     <message>
-        <source>It did &amp;not begin</source>
-        <translation>Sie begann &amp;nicht</translation>
+        <source>Sending it again delivers a duplicate to all consumer groups of the destination, unless the broker still recognises the transaction ID.</source>
+        <translation>Erneutes Senden stellt allen Consumer-Gruppen des Ziels ein Duplikat zu, sofern der Broker die Transaktions-ID nicht mehr kennt.</translation>
+    </message>
+    <message>
+        <source>&amp;Send again</source>
+        <translation>Erneut &amp;senden</translation>
     </message>
 </context>
 <context>
     <name>dlo::RunActions</name>
     <message>
         <source>No connection is open.</source>
-        <translation>Keine Verbindung ist offen.</translation>
+        <translation>Keine Verbindung geöffnet.</translation>
     </message>
     <message>
-        <source>This connection has no run and no move.</source>
-        <translation>Diese Verbindung hat keinen Lauf und keine Verschiebung.</translation>
+        <source>This connection has no run or server-side redrive.</source>
+        <translation>Diese Verbindung hat keinen Lauf und keinen serverseitigen Redrive.</translation>
     </message>
 </context>
 <context>
     <name>dlo::RunLine</name>
     <message>
-        <source>Show the progress</source>
-        <translation>Den Fortschritt zeigen</translation>
+        <source>Show progress</source>
+        <translation>Fortschritt anzeigen</translation>
     </message>
 </context>
 <context>
@@ -7648,68 +7655,52 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>Begun</source>
-        <translation>Begonnen</translation>
-    </message>
-    <message>
-        <source>What</source>
-        <translation>Was</translation>
-    </message>
-    <message>
         <source>Connection</source>
         <translation>Verbindung</translation>
     </message>
     <message>
-        <source>State</source>
-        <translation>Zustand</translation>
-    </message>
-    <message>
         <source>Outcome</source>
-        <translation>Ausgang</translation>
+        <translation>Ergebnis</translation>
     </message>
     <message>
-        <source>Who</source>
-        <translation>Wer</translation>
+        <source>Started</source>
+        <translation>Gestartet</translation>
+    </message>
+    <message>
+        <source>Action</source>
+        <translation>Aktion</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Status</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Benutzer</translation>
     </message>
 </context>
 <context>
     <name>dlo::RunMarks</name>
     <message numerus="yes">
-        <source>A run began: %n letters</source>
+        <source>Run started: %Ln message(s)</source>
         <translation>
-            <numerusform>Ein Lauf begann: %n Dead Letter</numerusform>
-            <numerusform>Ein Lauf begann: %n Dead Letters</numerusform>
+            <numerusform>Lauf gestartet: %Ln Nachricht</numerusform>
+            <numerusform>Lauf gestartet: %Ln Nachrichten</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>Run “%1” began: %n letters</source>
+        <source>Run “%1” started: %Ln message(s)</source>
         <translation>
-            <numerusform>Lauf „%1“ begann: %n Dead Letter</numerusform>
-            <numerusform>Lauf „%1“ begann: %n Dead Letters</numerusform>
+            <numerusform>Lauf „%1“ gestartet: %Ln Nachricht</numerusform>
+            <numerusform>Lauf „%1“ gestartet: %Ln Nachrichten</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>dlo::RunPane</name>
     <message>
-        <source>Only those that are &amp;not done</source>
-        <translation>Nur die &amp;nicht erledigten</translation>
-    </message>
-    <message>
         <source>&amp;Stop</source>
-        <translation>A&amp;bbrechen</translation>
-    </message>
-    <message>
-        <source>&amp;Try the failed ones again…</source>
-        <translation>Die fehlgeschlagenen noch einmal &amp;versuchen …</translation>
-    </message>
-    <message>
-        <source>Dead letters of this run</source>
-        <translation>Dead Letters dieses Laufs</translation>
-    </message>
-    <message>
-        <source>There is none that is not done, up to now.</source>
-        <translation>Bisher gibt es keinen, der nicht erledigt ist.</translation>
+        <translation>&amp;Stoppen</translation>
     </message>
     <message>
         <source>&amp;Resume</source>
@@ -7717,27 +7708,11 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
     </message>
     <message>
         <source>&amp;Pause</source>
-        <translation>An&amp;halten</translation>
+        <translation>&amp;Pausieren</translation>
     </message>
     <message>
         <source>Start &amp;now</source>
-        <translation>&amp;Jetzt beginnen</translation>
-    </message>
-    <message>
-        <source>Only those that &amp;died again</source>
-        <translation>Nur die &amp;wieder gescheiterten</translation>
-    </message>
-    <message>
-        <source>There is none that died again, as far as is known.</source>
-        <translation>Soweit bekannt, ist keiner wieder gescheitert.</translation>
-    </message>
-    <message>
-        <source>%1 died again since.</source>
-        <translation>Seither erneut gestorben: %1.</translation>
-    </message>
-    <message>
-        <source>Before it was interrupted: %1.</source>
-        <translation>Vor der Unterbrechung: %1.</translation>
+        <translation>&amp;Jetzt starten</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -7749,133 +7724,160 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <comment>what a run does, how many letters have ended, of how many</comment>
         <translation>%1 %2 von %3</translation>
     </message>
+    <message>
+        <source>Only pr&amp;oblems</source>
+        <translation>Nur Pr&amp;obleme</translation>
+    </message>
+    <message>
+        <source>Only repeat &amp;failures</source>
+        <translation>Nur &amp;erneut fehlgeschlagene</translation>
+    </message>
+    <message>
+        <source>Re&amp;try failed…</source>
+        <translation>Fehlgeschlagene &amp;wiederholen…</translation>
+    </message>
+    <message>
+        <source>Messages in this run</source>
+        <translation>Nachrichten dieses Laufs</translation>
+    </message>
+    <message>
+        <source>Before the interruption: %1.</source>
+        <translation>Vor der Unterbrechung: %1.</translation>
+    </message>
+    <message>
+        <source>%1 failed again.</source>
+        <translation>%1 erneut fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>No repeat failures detected.</source>
+        <translation>Keine erneuten Fehlschläge erkannt.</translation>
+    </message>
+    <message>
+        <source>No problems so far.</source>
+        <translation>Bisher keine Probleme.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::RunTableModel</name>
     <message>
-        <source>Dead letter</source>
-        <translation>Dead Letter</translation>
-    </message>
-    <message>
-        <source>From</source>
-        <translation>Aus</translation>
-    </message>
-    <message>
         <source>Outcome</source>
-        <translation>Ausgang</translation>
+        <translation>Ergebnis</translation>
     </message>
     <message>
-        <source>Tries</source>
+        <source>%1, failed again</source>
+        <comment>the outcome of an action</comment>
+        <translation>%1, erneut fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>Nachricht</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Quelle</translation>
+    </message>
+    <message>
+        <source>Attempts</source>
         <translation>Versuche</translation>
     </message>
     <message>
-        <source>Why</source>
-        <translation>Grund</translation>
-    </message>
-    <message>
-        <source>%1, died again</source>
-        <comment>the outcome of an action</comment>
-        <translation>%1, wieder gescheitert</translation>
+        <source>Details</source>
+        <translation>Details</translation>
     </message>
 </context>
 <context>
     <name>dlo::RunsDialog</name>
     <message>
-        <source>&amp;Go on…</source>
-        <translation>&amp;Fortsetzen …</translation>
-    </message>
-    <message>
-        <source>Give &amp;up…</source>
-        <translation>Auf&amp;geben …</translation>
-    </message>
-    <message>
         <source>Runs</source>
         <translation>Läufe</translation>
     </message>
     <message>
-        <source>Nothing has been done to several dead letters at once yet. Select some in the list, then choose Replay, Republish or Delete: each such run is listed here, and can be gone on with when the program was ended in the middle of it.</source>
-        <translation>Noch wurde nichts mit mehreren Dead Letters auf einmal getan. Wählen Sie in der Liste mehrere aus und dann „Erneut zustellen“, „Neu veröffentlichen“ oder „Löschen“: Jeder solche Lauf wird hier aufgelistet und lässt sich fortsetzen, wenn das Programm mittendrin beendet wurde.</translation>
+        <source>Only runs with repeat &amp;failures</source>
+        <translation>Nur Läufe mit &amp;erneuten Fehlschlägen</translation>
     </message>
     <message>
-        <source>It was interrupted: the program ended before all of it was done. What was begun then is under “Unfinished actions” if its outcome is not known.</source>
-        <translation>Er wurde unterbrochen: Das Programm endete, bevor alles erledigt war. Was dabei schon begonnen war, steht unter „Unerledigte Aktionen“, wenn sein Ausgang nicht bekannt ist.</translation>
+        <source>&amp;Resume…</source>
+        <translation>&amp;Fortsetzen…</translation>
     </message>
     <message>
-        <source>When it was last written down: %1</source>
-        <translation>Als es zuletzt festgehalten wurde: %1</translation>
+        <source>&amp;Abandon…</source>
+        <translation>&amp;Verwerfen…</translation>
     </message>
     <message>
-        <source>Only runs of which something &amp;died again</source>
-        <translation>Nur Läufe, von denen etwas &amp;wieder gescheitert ist</translation>
+        <source>No runs yet. To start one, select several messages and choose Replay, Republish or Delete. Interrupted runs can be resumed here.</source>
+        <translation>Noch keine Läufe. Wählen Sie mehrere Nachrichten aus und dann Replay, Neu veröffentlichen oder Löschen. Unterbrochene Läufe können hier fortgesetzt werden.</translation>
+    </message>
+    <message>
+        <source>Last recorded: %1</source>
+        <translation>Zuletzt erfasst: %1</translation>
     </message>
     <message numerus="yes">
-        <source>%n of what it sent died again, as far as is known.</source>
+        <source>At least %Ln failed again.</source>
         <translation>
-            <numerusform>Von dem, was er gesendet hat, ist %n wieder gescheitert, soweit bekannt.</numerusform>
-            <numerusform>Von dem, was er gesendet hat, sind %n wieder gescheitert, soweit bekannt.</numerusform>
+            <numerusform>Mindestens %Ln ist erneut fehlgeschlagen.</numerusform>
+            <numerusform>Mindestens %Ln sind erneut fehlgeschlagen.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Dead Letter Office exited before this run finished. Any actions with an unknown outcome are in “Unfinished actions”.</source>
+        <translation>Dead Letter Office wurde vor dem Ende dieses Laufs beendet. Etwaige Aktionen mit unbekanntem Ergebnis stehen unter „Offene Aktionen“.</translation>
     </message>
 </context>
 <context>
     <name>dlo::RunsFlow</name>
     <message>
-        <source>Begun: %1</source>
-        <translation>Begonnen: %1</translation>
+        <source>Started: %1</source>
+        <translation>Gestartet: %1</translation>
     </message>
     <message>
-        <source>Before it was interrupted: %1. These are not touched again.</source>
-        <translation>Vor der Unterbrechung: %1. Diese werden nicht noch einmal angerührt.</translation>
+        <source>Before the interruption: %1. These are not processed again.</source>
+        <translation>Vor der Unterbrechung: %1. Diese werden nicht erneut verarbeitet.</translation>
     </message>
     <message>
-        <source>Those whose outcome is unknown, or that were sent and not removed, are under “Unfinished actions”.</source>
-        <translation>Jene, deren Ausgang unbekannt ist oder die gesendet und nicht entfernt wurden, stehen unter „Unerledigte Aktionen“.</translation>
+        <source>Messages that have an unknown outcome or were sent but not deleted are in “Unfinished actions”.</source>
+        <translation>Nachrichten mit unbekanntem Ergebnis sowie gesendete, aber nicht gelöschte stehen unter „Offene Aktionen“.</translation>
     </message>
     <message>
-        <source>To be done now: %1, the same way, with the same change, place and pace.</source>
-        <translation>Jetzt zu erledigen: %1, auf dieselbe Weise, mit derselben Änderung, an derselben Stelle und im selben Tempo.</translation>
+        <source>Remaining: %1. The run resumes with the same changes, destination and options.</source>
+        <translation>Ausstehend: %1. Der Lauf wird mit denselben Änderungen, Zielen und Optionen fortgesetzt.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The stored plan omits %Ln decrypted payload(s). Messages are skipped if their payload is needed for sending.</source>
+        <translation>
+            <numerusform>Im gespeicherten Plan fehlt %Ln entschlüsselte Payload. Wird sie zum Senden benötigt, wird die Nachricht übersprungen.</numerusform>
+            <numerusform>Im gespeicherten Plan fehlen %Ln entschlüsselte Payloads. Werden sie zum Senden benötigt, werden die Nachrichten übersprungen.</numerusform>
+        </translation>
     </message>
     <message>
-        <source>The payload of %1 of them had been decrypted and was not kept; where it would have to be sent, they are left alone.</source>
-        <translation>Bei %1 davon war die Payload entschlüsselt worden und wurde nicht aufbewahrt; wo sie gesendet werden müsste, werden sie ausgelassen.</translation>
+        <source>Resume interrupted run</source>
+        <translation>Unterbrochenen Lauf fortsetzen</translation>
     </message>
     <message>
-        <source>Go on with an interrupted run</source>
-        <translation>Einen unterbrochenen Lauf fortsetzen</translation>
+        <source>Abandon interrupted run</source>
+        <translation>Unterbrochenen Lauf verwerfen</translation>
     </message>
     <message>
-        <source>Give up an interrupted run</source>
-        <translation>Einen unterbrochenen Lauf aufgeben</translation>
+        <source>The remaining messages are not processed and stay where they are.</source>
+        <translation>Die ausstehenden Nachrichten werden nicht verarbeitet und bleiben, wo sie sind.</translation>
     </message>
     <message>
-        <source>What has not been done of it is not done, and its dead letters stay where they are.</source>
-        <translation>Was davon nicht erledigt ist, wird nicht mehr getan, und die Dead Letters bleiben, wo sie sind.</translation>
+        <source>Completed actions are not undone. Actions with an unknown outcome stay in “Unfinished actions”.</source>
+        <translation>Erledigte Aktionen werden nicht rückgängig gemacht. Aktionen mit unbekanntem Ergebnis bleiben unter „Offene Aktionen“.</translation>
     </message>
     <message>
-        <source>What was done stays done. Actions whose outcome is unknown stay under “Unfinished actions”.</source>
-        <translation>Was erledigt ist, bleibt erledigt. Aktionen, deren Ausgang unbekannt ist, bleiben unter „Unerledigte Aktionen“.</translation>
+        <source>Only the journal is updated. No request is sent to the broker.</source>
+        <translation>Nur das Journal wird aktualisiert. An den Broker geht keine Anfrage.</translation>
     </message>
     <message>
-        <source>Only the journal is written now; nothing is asked of the broker.</source>
-        <translation>Jetzt wird nur ins Journal geschrieben; der Broker wird nichts gefragt.</translation>
-    </message>
-    <message>
-        <source>Give it &amp;up</source>
-        <translation>Ihn auf&amp;geben</translation>
+        <source>&amp;Abandon run</source>
+        <translation>Lauf &amp;verwerfen</translation>
     </message>
 </context>
 <context>
     <name>dlo::SamplesView</name>
     <message>
-        <source>Dead letter</source>
-        <translation>Dead Letter</translation>
-    </message>
-    <message>
         <source>Partition</source>
         <translation>Partition</translation>
-    </message>
-    <message>
-        <source>Group</source>
-        <translation>Gruppe</translation>
     </message>
     <message>
         <source>Size</source>
@@ -7885,48 +7887,59 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <source>Error</source>
         <translation>Fehler</translation>
     </message>
-    <message numerus="yes">
-        <source>%n of them as examples</source>
-        <translation>
-            <numerusform>%n davon als Beispiel</numerusform>
-            <numerusform>%n davon als Beispiele</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>and %1 more</source>
-        <translation>und %1 weitere</translation>
-    </message>
-    <message>
-        <source>This is how it was before your last change…</source>
-        <translation>So war es vor Ihrer letzten Änderung …</translation>
-    </message>
-    <message>
-        <source>The broker&apos;s list told no payload: this one is left alone.</source>
-        <translation>Die Liste des Brokers nannte keine Payload: Dieser Dead Letter wird ausgelassen.</translation>
-    </message>
-    <message>
-        <source>Its payload is encrypted and was not opened: it is neither shown nor changed here, and this one is left alone.</source>
-        <translation>Die Payload ist verschlüsselt und wurde nicht geöffnet: Sie wird hier weder gezeigt noch geändert, und dieser Dead Letter wird ausgelassen.</translation>
-    </message>
-    <message>
-        <source>The change does not apply, so this one is left alone: %1</source>
-        <translation>Die Änderung passt nicht, darum wird dieser Dead Letter ausgelassen: %1</translation>
-    </message>
-    <message>
-        <source>The change leaves it as it is: sent byte for byte as received (%1).</source>
-        <translation>Die Änderung lässt die Payload, wie sie ist: Byte für Byte gesendet wie empfangen (%1).</translation>
-    </message>
-    <message>
-        <source>Sent byte for byte as received (%1).</source>
-        <translation>Byte für Byte gesendet wie empfangen (%1).</translation>
-    </message>
-    <message>
-        <source>Its payload is in the plan&apos;s file, which cannot be read any more or was changed.</source>
-        <translation>Die Payload steht in der Plandatei, die sich nicht mehr lesen lässt oder geändert wurde.</translation>
-    </message>
     <message>
         <source>FIFO group</source>
         <translation>FIFO-Gruppe</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>Nachricht</translation>
+    </message>
+    <message>
+        <source>Consumer group</source>
+        <translation>Consumer-Gruppe</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln sample message(s)</source>
+        <translation>
+            <numerusform>%Ln Beispielnachricht</numerusform>
+            <numerusform>%Ln Beispielnachrichten</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>and %Ln more message(s)</source>
+        <translation>
+            <numerusform>und %Ln weitere Nachricht</numerusform>
+            <numerusform>und %Ln weitere Nachrichten</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Preview is out of date. Updating…</source>
+        <translation>Die Vorschau ist veraltet und wird aktualisiert…</translation>
+    </message>
+    <message>
+        <source>The broker returned no payload. This message will be skipped.</source>
+        <translation>Der Broker hat keine Payload geliefert. Diese Nachricht wird übersprungen.</translation>
+    </message>
+    <message>
+        <source>The payload is in the plan file, which has changed or cannot be read.</source>
+        <translation>Die Payload liegt in der Plandatei, die geändert wurde oder nicht lesbar ist.</translation>
+    </message>
+    <message>
+        <source>The payload was not decrypted, so it cannot be shown or changed. This message will be skipped.</source>
+        <translation>Die Payload wurde nicht entschlüsselt und kann weder angezeigt noch geändert werden. Diese Nachricht wird übersprungen.</translation>
+    </message>
+    <message>
+        <source>The change does not apply, so this message will be skipped: %1</source>
+        <translation>Die Änderung ist nicht anwendbar, daher wird diese Nachricht übersprungen: %1</translation>
+    </message>
+    <message>
+        <source>The change has no effect. The payload is sent byte for byte as received (%1).</source>
+        <translation>Die Änderung hat keine Wirkung. Die Payload wird bytegenau wie empfangen gesendet (%1).</translation>
+    </message>
+    <message>
+        <source>The payload is sent byte for byte as received (%1).</source>
+        <translation>Die Payload wird bytegenau wie empfangen gesendet (%1).</translation>
     </message>
 </context>
 <context>
@@ -7936,24 +7949,12 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>Plan speichern</translation>
     </message>
     <message>
-        <source>&amp;Write the decrypted payloads to the file</source>
-        <translation>Die &amp;entschlüsselten Payloads in die Datei schreiben</translation>
-    </message>
-    <message>
-        <source>&amp;Replace the file that is there</source>
-        <translation>Die &amp;vorhandene Datei ersetzen</translation>
-    </message>
-    <message>
         <source>&amp;Save</source>
         <translation>&amp;Speichern</translation>
     </message>
     <message>
-        <source>for example: new currency, ticket 4711</source>
-        <translation>zum Beispiel: neue Währung, Ticket 4711</translation>
-    </message>
-    <message>
         <source>&amp;Browse…</source>
-        <translation>D&amp;urchsuchen …</translation>
+        <translation>D&amp;urchsuchen…</translation>
     </message>
     <message>
         <source>&amp;Name:</source>
@@ -7964,228 +7965,232 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>&amp;Datei:</translation>
     </message>
     <message>
-        <source>The file holds the letters with their payloads and what is to be done to them. Only you may read it on this computer.</source>
-        <translation>Die Datei enthält die Dead Letters mit ihren Payloads und was mit ihnen zu tun ist. Auf diesem Computer dürfen nur Sie sie lesen.</translation>
+        <source>Include &amp;decrypted payloads</source>
+        <translation>&amp;Entschlüsselte Payloads einschließen</translation>
     </message>
     <message>
-        <source>Choose a file first.</source>
-        <translation>Wählen Sie zuerst eine Datei.</translation>
+        <source>&amp;Replace the existing file</source>
+        <translation>&amp;Vorhandene Datei ersetzen</translation>
     </message>
     <message>
-        <source>Writing…</source>
-        <translation>Wird geschrieben …</translation>
+        <source>For example: new currency, ticket 4711</source>
+        <translation>Zum Beispiel: neue Währung, Ticket 4711</translation>
+    </message>
+    <message>
+        <source>The file contains the messages, their payloads and the action. On this computer, only you can read it.</source>
+        <translation>Die Datei enthält die Nachrichten, ihre Payloads und die Aktion. Auf diesem Computer können nur Sie sie lesen.</translation>
+    </message>
+    <message>
+        <source>Choose a file.</source>
+        <translation>Wählen Sie eine Datei.</translation>
+    </message>
+    <message>
+        <source>Saving…</source>
+        <translation>Wird gespeichert…</translation>
     </message>
 </context>
 <context>
     <name>dlo::SchemaView</name>
     <message>
-        <source>&amp;Places</source>
-        <translation>&amp;Stellen</translation>
-    </message>
-    <message>
-        <source>Show the places that the schema does not allow</source>
-        <translation>Die Stellen zeigen, die das Schema nicht erlaubt</translation>
-    </message>
-    <message>
-        <source>Places that the schema does not allow</source>
-        <translation>Stellen, die das Schema nicht erlaubt</translation>
-    </message>
-    <message>
-        <source>Not checked against the schema: the payload is encrypted.</source>
-        <translation>Nicht gegen das Schema geprüft: Die Payload ist verschlüsselt.</translation>
-    </message>
-    <message>
-        <source>Not checked against the schema while the bytes are shown: choose JSON to check it.</source>
-        <translation>Nicht gegen das Schema geprüft, solange die Bytes gezeigt werden: Wählen Sie JSON, um zu prüfen.</translation>
-    </message>
-    <message>
         <source>The payload matches the schema.</source>
-        <translation>Die Payload passt zum Schema.</translation>
-    </message>
-    <message>
-        <source>%1 places or more do not match the schema.</source>
-        <translation>%1 Stellen oder mehr passen nicht zum Schema.</translation>
-    </message>
-    <message>
-        <source>1 place does not match the schema.</source>
-        <translation>1 Stelle passt nicht zum Schema.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n places do not match the schema.</source>
-        <translation>
-            <numerusform>%n Stelle passt nicht zum Schema.</numerusform>
-            <numerusform>%n Stellen passen nicht zum Schema.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Make a schema that fits what the editor shows</source>
-        <translation>Ein Schema machen, das zu dem passt, was der Editor zeigt</translation>
-    </message>
-    <message>
-        <source>This payload was encrypted, and what is learned is written to a file</source>
-        <translation>Diese Payload war verschlüsselt, und was gelernt wird, wird in eine Datei geschrieben</translation>
-    </message>
-    <message>
-        <source>The schema is being read…</source>
-        <translation>Das Schema wird gelesen …</translation>
-    </message>
-    <message>
-        <source>Sche&amp;ma</source>
-        <translation>Sche&amp;ma</translation>
-    </message>
-    <message>
-        <source>A JSON Schema for the payloads of this queue</source>
-        <translation>Ein JSON-Schema für die Payloads dieser Queue</translation>
+        <translation>Die Payload entspricht dem Schema.</translation>
     </message>
     <message>
         <source>&amp;Attach from file…</source>
-        <translation>Aus Datei &amp;zuordnen …</translation>
-    </message>
-    <message>
-        <source>Check the payloads of this queue against a JSON Schema</source>
-        <translation>Die Payloads dieser Queue gegen ein JSON-Schema prüfen</translation>
-    </message>
-    <message>
-        <source>Learn from a &amp;file with sample payloads…</source>
-        <translation>Aus einer Datei mit &amp;Beispielen lernen …</translation>
-    </message>
-    <message>
-        <source>A JSON text, a list of them, or one a line</source>
-        <translation>Ein JSON-Text, eine Liste davon oder einer je Zeile</translation>
-    </message>
-    <message>
-        <source>Learn from &amp;this payload</source>
-        <translation>Aus &amp;dieser Payload lernen</translation>
-    </message>
-    <message>
-        <source>&amp;Learn from payloads that were accepted</source>
-        <translation>Aus &amp;angenommenen Payloads lernen</translation>
-    </message>
-    <message>
-        <source>Those republished to this queue that the journal has kept</source>
-        <translation>Aus neu veröffentlichten dieser Queue, die das Journal aufbewahrt hat</translation>
+        <translation>Aus Datei &amp;zuordnen…</translation>
     </message>
     <message>
         <source>&amp;Save schema as…</source>
-        <translation>Schema &amp;speichern unter …</translation>
-    </message>
-    <message>
-        <source>Write the attached schema to a file of yours</source>
-        <translation>Das zugeordnete Schema in eine eigene Datei schreiben</translation>
+        <translation>Schema &amp;speichern unter…</translation>
     </message>
     <message>
         <source>&amp;Detach</source>
         <translation>Zuordnung auf&amp;heben</translation>
     </message>
     <message>
-        <source>Forget the schema of this queue</source>
-        <translation>Das Schema dieser Queue vergessen</translation>
-    </message>
-    <message>
-        <source>Attach a JSON Schema</source>
-        <translation>Ein JSON-Schema zuordnen</translation>
-    </message>
-    <message>
-        <source>Learn a schema from sample payloads</source>
-        <translation>Ein Schema aus Beispielen lernen</translation>
-    </message>
-    <message>
-        <source>Save the JSON Schema</source>
-        <translation>Das JSON-Schema speichern</translation>
-    </message>
-    <message>
         <source>JSON (*.json *.jsonl *.ndjson);;All files (*)</source>
         <translation>JSON (*.json *.jsonl *.ndjson);;Alle Dateien (*)</translation>
-    </message>
-    <message>
-        <source>Nothing was done: another queue is shown by now.</source>
-        <translation>Nichts wurde getan: Inzwischen wird eine andere Queue gezeigt.</translation>
-    </message>
-    <message>
-        <source>The file could not be read. The system says: %1</source>
-        <translation>Die Datei konnte nicht gelesen werden. Das System sagt: %1</translation>
-    </message>
-    <message>
-        <source>Nothing was attached. %1</source>
-        <translation>Nichts wurde zugeordnet. %1</translation>
-    </message>
-    <message>
-        <source>The schema is attached to this queue.</source>
-        <translation>Das Schema ist dieser Queue zugeordnet.</translation>
-    </message>
-    <message>
-        <source>The file is larger than %1. Nothing was learned.</source>
-        <translation>Die Datei ist größer als %1. Nichts wurde gelernt.</translation>
-    </message>
-    <message>
-        <source>The journal has kept no payload that was republished to this queue and accepted. It keeps none that was encrypted.</source>
-        <translation>Das Journal hat keine Payload aufbewahrt, die in dieser Queue neu veröffentlicht und angenommen wurde. Verschlüsselte bewahrt es nicht auf.</translation>
-    </message>
-    <message>
-        <source>Nothing was learned. %1</source>
-        <translation>Nichts wurde gelernt. %1</translation>
-    </message>
-    <message>
-        <source>Learned from 1 payload, and attached to this queue.</source>
-        <translation>Aus 1 Payload gelernt und dieser Queue zugeordnet.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Learned from %n payloads, and attached to this queue.</source>
-        <translation>
-            <numerusform>Aus %n Payload gelernt und dieser Queue zugeordnet.</numerusform>
-            <numerusform>Aus %n Payloads gelernt und dieser Queue zugeordnet.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>What was learned is larger than %1. Nothing was attached.</source>
-        <translation>Was gelernt wurde, ist größer als %1. Nichts wurde zugeordnet.</translation>
-    </message>
-    <message>
-        <source>Replace the schema</source>
-        <translation>Das Schema ersetzen</translation>
-    </message>
-    <message>
-        <source>Replace the schema that is attached to %1?</source>
-        <translation>Das Schema ersetzen, das %1 zugeordnet ist?</translation>
-    </message>
-    <message>
-        <source>The one that is there is forgotten. Save it first if you want to keep it.</source>
-        <translation>Das bisherige wird vergessen. Speichern Sie es zuerst, wenn Sie es behalten wollen.</translation>
     </message>
     <message>
         <source>&amp;Replace</source>
         <translation>&amp;Ersetzen</translation>
     </message>
     <message>
-        <source>The schema could not be kept. The system says: %1</source>
-        <translation>Das Schema konnte nicht aufbewahrt werden. Das System sagt: %1</translation>
+        <source>Vi&amp;olations</source>
+        <translation>&amp;Verstöße</translation>
     </message>
     <message>
-        <source>The schema was saved.</source>
-        <translation>Das Schema wurde gespeichert.</translation>
+        <source>Show schema violations</source>
+        <translation>Schemaverstöße anzeigen</translation>
     </message>
     <message>
-        <source>The schema was not saved. The system says: %1</source>
-        <translation>Das Schema wurde nicht gespeichert. Das System sagt: %1</translation>
+        <source>Schema violations</source>
+        <translation>Schemaverstöße</translation>
     </message>
     <message>
-        <source>The schema was detached. Payloads of this queue are not checked any more.</source>
-        <translation>Die Zuordnung des Schemas wurde aufgehoben. Payloads dieser Queue werden nicht mehr geprüft.</translation>
+        <source>Not validated against the schema: the payload is too large for the editor.</source>
+        <translation>Nicht gegen das Schema geprüft: Die Payload ist zu groß für den Editor.</translation>
     </message>
     <message>
-        <source>The schema was not detached. The system says: %1</source>
-        <translation>Die Zuordnung des Schemas wurde nicht aufgehoben. Das System sagt: %1</translation>
+        <source>Not validated against the schema: the payload is encrypted.</source>
+        <translation>Nicht gegen das Schema geprüft: Die Payload ist verschlüsselt.</translation>
     </message>
     <message>
-        <source>Not checked against the schema: the payload is too long for the editor.</source>
-        <translation>Nicht gegen das Schema geprüft: Die Payload ist zu lang für den Editor.</translation>
+        <source>Not validated against the schema. Switch to the JSON view to validate.</source>
+        <translation>Nicht gegen das Schema geprüft. Wechseln Sie dazu in die JSON-Ansicht.</translation>
+    </message>
+    <message>
+        <source>At least %1 schema violations.</source>
+        <translation>Mindestens %1 Schemaverstöße.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln schema violation(s).</source>
+        <translation>
+            <numerusform>%Ln Schemaverstoß.</numerusform>
+            <numerusform>%Ln Schemaverstöße.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Infer a schema from the editor&apos;s content</source>
+        <translation>Schema aus dem Inhalt des Editors ableiten</translation>
+    </message>
+    <message>
+        <source>Unavailable: this payload was encrypted, and inferred schemas are written to disk</source>
+        <translation>Nicht verfügbar: Diese Payload war verschlüsselt, und abgeleitete Schemas werden in einer Datei gespeichert</translation>
+    </message>
+    <message>
+        <source>Loading schema…</source>
+        <translation>Schema wird geladen…</translation>
+    </message>
+    <message>
+        <source>&amp;Schema</source>
+        <translation>S&amp;chema</translation>
+    </message>
+    <message>
+        <source>JSON Schema for this queue&apos;s payloads</source>
+        <translation>JSON Schema für die Payloads dieser Queue</translation>
+    </message>
+    <message>
+        <source>Validate this queue&apos;s payloads against a JSON Schema</source>
+        <translation>Payloads dieser Queue gegen ein JSON Schema prüfen</translation>
+    </message>
+    <message>
+        <source>Infer from sample &amp;file…</source>
+        <translation>Aus &amp;Beispieldatei ableiten…</translation>
+    </message>
+    <message>
+        <source>One JSON payload, an array of payloads or one payload per line</source>
+        <translation>Eine JSON-Payload, ein Array von Payloads oder eine Payload pro Zeile</translation>
+    </message>
+    <message>
+        <source>Infer from &amp;this payload</source>
+        <translation>Aus &amp;dieser Payload ableiten</translation>
+    </message>
+    <message>
+        <source>&amp;Infer from accepted payloads</source>
+        <translation>Aus &amp;angenommenen Payloads ableiten</translation>
+    </message>
+    <message>
+        <source>Use the payloads in the journal that were republished to this queue</source>
+        <translation>Payloads aus dem Journal verwenden, die in dieser Queue neu veröffentlicht wurden</translation>
+    </message>
+    <message>
+        <source>Save the attached schema to a file</source>
+        <translation>Zugeordnetes Schema in einer Datei speichern</translation>
+    </message>
+    <message>
+        <source>Remove the schema from this queue</source>
+        <translation>Schema von dieser Queue entfernen</translation>
+    </message>
+    <message>
+        <source>Attach JSON Schema</source>
+        <translation>JSON Schema zuordnen</translation>
+    </message>
+    <message>
+        <source>Infer schema from sample payloads</source>
+        <translation>Schema aus Beispiel-Payloads ableiten</translation>
+    </message>
+    <message>
+        <source>Save JSON Schema</source>
+        <translation>JSON Schema speichern</translation>
+    </message>
+    <message>
+        <source>Cancelled: a different queue is now shown.</source>
+        <translation>Abgebrochen: Inzwischen wird eine andere Queue angezeigt.</translation>
+    </message>
+    <message>
+        <source>Could not read the file: %1</source>
+        <translation>Die Datei konnte nicht gelesen werden: %1</translation>
+    </message>
+    <message>
+        <source>Could not attach the schema. %1</source>
+        <translation>Das Schema konnte nicht zugeordnet werden. %1</translation>
+    </message>
+    <message>
+        <source>Schema attached to this queue.</source>
+        <translation>Das Schema wurde dieser Queue zugeordnet.</translation>
+    </message>
+    <message>
+        <source>Could not infer a schema: the file is larger than %1.</source>
+        <translation>Kein Schema abgeleitet: Die Datei ist größer als %1.</translation>
+    </message>
+    <message>
+        <source>The journal has no payloads that were republished to this queue and accepted. It does not store payloads that were encrypted.</source>
+        <translation>Das Journal enthält keine Payloads, die in dieser Queue neu veröffentlicht und angenommen wurden. Payloads, die verschlüsselt waren, speichert es nicht.</translation>
+    </message>
+    <message>
+        <source>Could not infer a schema. %1</source>
+        <translation>Kein Schema abgeleitet. %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Schema inferred from %Ln payload(s) and attached to this queue.</source>
+        <translation>
+            <numerusform>Schema aus %Ln Payload abgeleitet und dieser Queue zugeordnet.</numerusform>
+            <numerusform>Schema aus %Ln Payloads abgeleitet und dieser Queue zugeordnet.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The inferred schema is larger than %1 and was not attached.</source>
+        <translation>Das abgeleitete Schema ist größer als %1 und wurde nicht zugeordnet.</translation>
+    </message>
+    <message>
+        <source>Replace schema</source>
+        <translation>Schema ersetzen</translation>
+    </message>
+    <message>
+        <source>Replace the schema attached to %1?</source>
+        <translation>Das Schema von %1 ersetzen?</translation>
+    </message>
+    <message>
+        <source>The current schema will be discarded. To keep it, save it first.</source>
+        <translation>Das bisherige Schema wird verworfen. Speichern Sie es zuerst, um es zu behalten.</translation>
+    </message>
+    <message>
+        <source>Could not store the schema: %1</source>
+        <translation>Das Schema konnte nicht gespeichert werden: %1</translation>
+    </message>
+    <message>
+        <source>Schema saved.</source>
+        <translation>Schema gespeichert.</translation>
+    </message>
+    <message>
+        <source>Could not save the schema: %1</source>
+        <translation>Das Schema konnte nicht gespeichert werden: %1</translation>
+    </message>
+    <message>
+        <source>Schema detached. This queue&apos;s payloads are no longer validated.</source>
+        <translation>Zuordnung aufgehoben. Die Payloads dieser Queue werden nicht mehr geprüft.</translation>
+    </message>
+    <message>
+        <source>Could not detach the schema: %1</source>
+        <translation>Die Zuordnung konnte nicht aufgehoben werden: %1</translation>
     </message>
 </context>
 <context>
     <name>dlo::SearchSuggester</name>
     <message>
-        <source>Suggestions for the filter</source>
-        <translation>Vorschläge für den Filter</translation>
+        <source>Filter suggestions</source>
+        <translation>Filtervorschläge</translation>
     </message>
 </context>
 <context>
@@ -8199,22 +8204,6 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>Partition</translation>
     </message>
     <message>
-        <source>&amp;Keep the dead letter (send a copy only)</source>
-        <translation>Den Dead Letter &amp;behalten (nur eine Kopie senden)</translation>
-    </message>
-    <message>
-        <source>Send the &amp;envelope itself, still encrypted</source>
-        <translation>Den &amp;Umschlag selbst senden, verschlüsselt wie er ist</translation>
-    </message>
-    <message>
-        <source>Replay a dead letter</source>
-        <translation>Einen Dead Letter erneut zustellen</translation>
-    </message>
-    <message>
-        <source>Republish a dead letter</source>
-        <translation>Einen Dead Letter neu veröffentlichen</translation>
-    </message>
-    <message>
         <source>&amp;Queue:</source>
         <translation>&amp;Queue:</translation>
     </message>
@@ -8223,87 +8212,16 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>&amp;Partition:</translation>
     </message>
     <message>
-        <source>chosen by the broker</source>
-        <translation>vom Broker gewählt</translation>
-    </message>
-    <message>
-        <source>New transaction id:</source>
-        <translation>Neue Transaktions-ID:</translation>
-    </message>
-    <message>
-        <source>not told by this broker</source>
-        <translation>von diesem Broker nicht genannt</translation>
-    </message>
-    <message>
         <source>Size:</source>
         <translation>Größe:</translation>
     </message>
     <message>
-        <source>What is sent</source>
-        <translation>Was gesendet wird</translation>
-    </message>
-    <message>
-        <source>Unchanged: sent byte for byte as received (1 byte)</source>
-        <translation>Unverändert: Byte für Byte gesendet wie empfangen (1 Byte)</translation>
-    </message>
-    <message numerus="yes">
-        <source>Unchanged: sent byte for byte as received (%n bytes)</source>
-        <translation>
-            <numerusform>Unverändert: Byte für Byte gesendet wie empfangen (%n Byte)</numerusform>
-            <numerusform>Unverändert: Byte für Byte gesendet wie empfangen (%n Bytes)</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The payload as the broker keeps it. What you changed in the editor is not sent: use “Republish” for that.</source>
-        <translation>Die Payload, wie der Broker sie hat. Was Sie im Editor geändert haben, wird nicht gesendet: Dafür gibt es „Neu veröffentlichen“.</translation>
-    </message>
-    <message>
-        <source>The payload as the broker keeps it, unchanged.</source>
-        <translation>Die Payload, wie der Broker sie hat, unverändert.</translation>
-    </message>
-    <message>
-        <source>What else happens</source>
-        <translation>Was sonst geschieht</translation>
-    </message>
-    <message>
-        <source>On this broker a dead letter cannot be removed alone: removing it deletes the stored message itself, with the dead letters of all consumer groups, and groups that have not read it yet never get it.</source>
-        <translation>Auf diesem Broker lässt sich ein Dead Letter nicht allein entfernen: Das Entfernen löscht die gespeicherte Nachricht selbst, mit den Dead Letters aller Consumer-Gruppen; Gruppen, die sie noch nicht gelesen haben, bekommen sie nie.</translation>
-    </message>
-    <message>
-        <source>Name a queue.</source>
-        <translation>Nennen Sie eine Queue.</translation>
-    </message>
-    <message>
-        <source>Name a partition.</source>
-        <translation>Nennen Sie eine Partition.</translation>
-    </message>
-    <message>
-        <source>&amp;Replay to this place</source>
-        <translation>Hierhin &amp;zustellen</translation>
-    </message>
-    <message>
         <source>&amp;Replay</source>
-        <translation>Erneut &amp;zustellen</translation>
-    </message>
-    <message>
-        <source>&amp;Republish and remove the dead letter</source>
-        <translation>Neu &amp;veröffentlichen und den Dead Letter entfernen</translation>
-    </message>
-    <message>
-        <source>&amp;Republish a copy, keep the dead letter</source>
-        <translation>Kopie &amp;veröffentlichen, den Dead Letter behalten</translation>
+        <translation>&amp;Replay ausführen</translation>
     </message>
     <message>
         <source>Ctrl+Enter</source>
         <translation>Strg+Eingabe</translation>
-    </message>
-    <message>
-        <source>The name of the queue begins or ends with a blank. Take it away.</source>
-        <translation>Der Name der Queue beginnt oder endet mit einem Leerzeichen. Nehmen Sie es weg.</translation>
-    </message>
-    <message>
-        <source>The name of the partition begins or ends with a blank. Take it away.</source>
-        <translation>Der Name der Partition beginnt oder endet mit einem Leerzeichen. Nehmen Sie es weg.</translation>
     </message>
     <message>
         <source>Queue:</source>
@@ -8314,32 +8232,8 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>Partition:</translation>
     </message>
     <message>
-        <source>given up by the broker</source>
-        <translation>vom Broker aufgegeben</translation>
-    </message>
-    <message>
-        <source>It goes back to where it came from. “Replay to…” is for another place.</source>
-        <translation>Sie geht dorthin zurück, woher sie kam. Für einen anderen Ort gibt es „Zustellen an…“.</translation>
-    </message>
-    <message>
-        <source>The name of the queue: %1</source>
-        <translation>Der Name der Queue: %1</translation>
-    </message>
-    <message>
-        <source>The name of the partition: %1</source>
-        <translation>Der Name der Partition: %1</translation>
-    </message>
-    <message>
-        <source>This name has characters that cannot be seen: %1</source>
-        <translation>Dieser Name hat Zeichen, die man nicht sehen kann: %1</translation>
-    </message>
-    <message>
         <source>Connection:</source>
         <translation>Verbindung:</translation>
-    </message>
-    <message>
-        <source>What would be sent has the form of an envelope, the broker&apos;s form of an encrypted payload. A consumer can only use it where the same key is known, and a queue that encrypts would encrypt it once more. Tick the box above if you mean it.</source>
-        <translation>Was gesendet würde, hat die Form eines Umschlags, der Form des Brokers für eine verschlüsselte Payload. Ein Consumer kann es nur dort brauchen, wo derselbe Schlüssel bekannt ist, und eine Queue, die verschlüsselt, würde es noch einmal verschlüsseln. Setzen Sie oben das Häkchen, wenn Sie das wollen.</translation>
     </message>
     <message>
         <source>&amp;FIFO group:</source>
@@ -8350,69 +8244,175 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>FIFO-Gruppe</translation>
     </message>
     <message>
-        <source>only a FIFO queue needs one</source>
-        <translation>nur eine FIFO-Queue braucht eine</translation>
+        <source>Keep the &amp;original in the DLQ</source>
+        <translation>&amp;Original in der DLQ behalten</translation>
     </message>
     <message>
-        <source>New deduplication id (FIFO):</source>
+        <source>Send the encrypted &amp;envelope as is</source>
+        <translation>Verschlüsselten &amp;Envelope unverändert senden</translation>
+    </message>
+    <message>
+        <source>Replay message</source>
+        <translation>Replay ausführen</translation>
+    </message>
+    <message>
+        <source>Republish message</source>
+        <translation>Nachricht neu veröffentlichen</translation>
+    </message>
+    <message>
+        <source>FIFO queues only</source>
+        <translation>Nur für FIFO-Queues</translation>
+    </message>
+    <message>
+        <source>Removed by the broker</source>
+        <translation>Vom Broker entfernt</translation>
+    </message>
+    <message>
+        <source>Assigned by the broker</source>
+        <translation>Vom Broker vergeben</translation>
+    </message>
+    <message>
+        <source>New deduplication ID (FIFO):</source>
         <translation>Neue Deduplizierungs-ID (FIFO):</translation>
     </message>
     <message>
-        <source>This is a FIFO queue: name a group.</source>
-        <translation>Dies ist eine FIFO-Queue: Nennen Sie eine Gruppe.</translation>
+        <source>New transaction ID:</source>
+        <translation>Neue Transaktions-ID:</translation>
+    </message>
+    <message>
+        <source>Not reported</source>
+        <translation>Nicht gemeldet</translation>
+    </message>
+    <message numerus="yes">
+        <source>Payload unchanged: sent byte for byte (%Ln byte(s))</source>
+        <translation>
+            <numerusform>Payload unverändert: wird bytegenau gesendet (%Ln Byte)</numerusform>
+            <numerusform>Payload unverändert: wird bytegenau gesendet (%Ln Byte)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Replay sends the payload stored on the broker, without your edits. To send them, use “Republish…”.</source>
+        <translation>Replay sendet die auf dem Broker gespeicherte Payload ohne Ihre Änderungen. Um diese zu senden, verwenden Sie „Neu veröffentlichen…“.</translation>
+    </message>
+    <message>
+        <source>The payload stored on the broker, unchanged.</source>
+        <translation>Die auf dem Broker gespeicherte Payload, unverändert.</translation>
+    </message>
+    <message>
+        <source>The message returns to its source. For a different destination, use “Replay to…”.</source>
+        <translation>Die Nachricht geht an ihre Quelle zurück. Für ein anderes Ziel verwenden Sie „Replay nach…“.</translation>
+    </message>
+    <message>
+        <source>Content</source>
+        <translation>Inhalt</translation>
+    </message>
+    <message>
+        <source>Effects</source>
+        <translation>Auswirkungen</translation>
+    </message>
+    <message>
+        <source>On this broker, deleting a dead letter also deletes the stored message and its dead letters in all consumer groups. Consumer groups that have not read it yet never receive it.</source>
+        <translation>Bei diesem Broker löscht das Löschen eines Dead Letters auch die gespeicherte Nachricht und ihre Dead Letters in allen Consumer-Gruppen. Consumer-Gruppen, die sie noch nicht gelesen haben, erhalten sie nie.</translation>
+    </message>
+    <message>
+        <source>The payload looks like an encrypted envelope. Consumers can use it only with the same key, and an encrypted queue would encrypt it again. To send it anyway, select the checkbox above.</source>
+        <translation>Die Payload sieht wie ein verschlüsselter Envelope aus. Consumer können sie nur mit demselben Schlüssel nutzen, und eine verschlüsselte Queue würde sie erneut verschlüsseln. Um sie trotzdem zu senden, aktivieren Sie die Option oben.</translation>
+    </message>
+    <message>
+        <source>Enter a queue.</source>
+        <translation>Geben Sie eine Queue ein.</translation>
+    </message>
+    <message>
+        <source>Enter a partition.</source>
+        <translation>Geben Sie eine Partition ein.</translation>
+    </message>
+    <message>
+        <source>This is a FIFO queue. Enter a FIFO group.</source>
+        <translation>Dies ist eine FIFO-Queue. Geben Sie eine FIFO-Gruppe ein.</translation>
+    </message>
+    <message>
+        <source>Queue name: %1</source>
+        <translation>Queue-Name: %1</translation>
+    </message>
+    <message>
+        <source>Partition name: %1</source>
+        <translation>Partitionsname: %1</translation>
+    </message>
+    <message>
+        <source>The queue name starts or ends with a space. Remove it.</source>
+        <translation>Der Queue-Name beginnt oder endet mit einem Leerzeichen. Entfernen Sie es.</translation>
+    </message>
+    <message>
+        <source>The partition name starts or ends with a space. Remove it.</source>
+        <translation>Der Partitionsname beginnt oder endet mit einem Leerzeichen. Entfernen Sie es.</translation>
+    </message>
+    <message>
+        <source>This name contains invisible characters: %1</source>
+        <translation>Dieser Name enthält unsichtbare Zeichen: %1</translation>
+    </message>
+    <message>
+        <source>&amp;Replay to this destination</source>
+        <translation>&amp;Replay an dieses Ziel</translation>
+    </message>
+    <message>
+        <source>&amp;Republish and delete original</source>
+        <translation>Neu &amp;veröffentlichen und Original löschen</translation>
+    </message>
+    <message>
+        <source>&amp;Republish and keep original</source>
+        <translation>Neu &amp;veröffentlichen und Original behalten</translation>
     </message>
 </context>
 <context>
     <name>dlo::SentBefore</name>
     <message>
-        <source>A dead letter with this content was sent back from here %1. This seems to be it: it died again.</source>
-        <translation>Ein Dead Letter mit diesem Inhalt wurde %1 von hier zurückgesendet. Das scheint er zu sein: Er ist wieder gescheitert.</translation>
+        <source>Probably failed again: a message with the same content was redriven from here %1.</source>
+        <translation>Vermutlich erneut fehlgeschlagen: Eine Nachricht mit gleichem Inhalt wurde %1 von hier per Redrive gesendet.</translation>
     </message>
     <message>
-        <source>It was sent back from here %1, and died again.</source>
-        <translation>Er wurde %1 von hier zurückgesendet und ist wieder gescheitert.</translation>
+        <source>Redriven from here %1 and failed again.</source>
+        <translation>Von hier %1 per Redrive gesendet und erneut fehlgeschlagen.</translation>
     </message>
 </context>
 <context>
     <name>dlo::SentBeforeForm</name>
     <message>
-        <source>Send t&amp;hese all the same: a second copy of each</source>
-        <translation>Diese &amp;trotzdem senden: von jedem eine zweite Kopie</translation>
+        <source>Send even if sent &amp;before (creates duplicates)</source>
+        <translation>Trotzdem senden (erzeugt Dup&amp;likate)</translation>
+    </message>
+    <message numerus="yes">
+        <source>The journal shows that %Ln message(s) were or may have been sent before.</source>
+        <translation>
+            <numerusform>Laut Journal wurde %Ln Nachricht sicher oder möglicherweise schon gesendet.</numerusform>
+            <numerusform>Laut Journal wurden %Ln Nachrichten sicher oder möglicherweise schon gesendet.</numerusform>
+        </translation>
     </message>
     <message>
-        <source>1 of them was sent before, or may have been, as the journal knows.</source>
-        <translation>1 davon wurde schon früher gesendet, oder vielleicht gesendet, wie das Journal weiß.</translation>
-    </message>
-    <message>
-        <source>%1 of them were sent before, or may have been, as the journal knows.</source>
-        <translation>%1 davon wurden schon früher gesendet, oder vielleicht gesendet, wie das Journal weiß.</translation>
-    </message>
-    <message>
-        <source>Where sending it again would make a second copy, it is left alone.</source>
-        <translation>Wo erneutes Senden eine zweite Kopie machen würde, wird der Dead Letter ausgelassen.</translation>
+        <source>A message is skipped if sending it again would create a duplicate.</source>
+        <translation>Eine Nachricht wird übersprungen, wenn erneutes Senden ein Duplikat erzeugen würde.</translation>
     </message>
 </context>
 <context>
     <name>dlo::StartForm</name>
     <message>
-        <source>Start &amp;later, at</source>
-        <translation>S&amp;päter beginnen, am</translation>
+        <source>Sc&amp;hedule for</source>
+        <translation>Start&amp;zeit:</translation>
     </message>
     <message>
-        <source>The program waits for it, in its window or in the tray; if it is ended, nothing starts</source>
-        <translation>Das Programm wartet darauf, in seinem Fenster oder im Infobereich; wird es beendet, beginnt nichts</translation>
+        <source>The run starts only if Dead Letter Office is still running, in its window or in the tray</source>
+        <translation>Der Lauf startet nur, wenn Dead Letter Office noch läuft, im Fenster oder im Infobereich</translation>
     </message>
     <message>
-        <source>Date and time at which it starts</source>
-        <translation>Datum und Uhrzeit des Beginns</translation>
+        <source>Start date and time</source>
+        <translation>Startdatum und -zeit</translation>
     </message>
     <message>
-        <source>The time at which it is to start has passed.</source>
-        <translation>Der Zeitpunkt, zu dem begonnen werden soll, ist vorbei.</translation>
+        <source>The start time is in the past.</source>
+        <translation>Die Startzeit liegt in der Vergangenheit.</translation>
     </message>
     <message>
-        <source>It can start at most %1 days from now.</source>
-        <translation>Der Beginn kann höchstens %1 Tage entfernt sein.</translation>
+        <source>The start time must be within %1 days.</source>
+        <translation>Die Startzeit muss innerhalb von %1 Tagen liegen.</translation>
     </message>
 </context>
 <context>
@@ -8422,28 +8422,28 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>Dead Letter Office</translation>
     </message>
     <message>
-        <source>See which queues and consumer groups are bleeding, read why their messages died, repair them and send them back safely: nothing is removed before its replacement was accepted.</source>
-        <translation>Sehen, welche Queues und Consumer-Gruppen bluten, lesen, warum ihre Nachrichten starben, sie reparieren und sicher zurücksenden: Nichts wird entfernt, bevor sein Ersatz angenommen ist.</translation>
-    </message>
-    <message>
         <source>New connection…</source>
         <translation>Neue Verbindung…</translation>
-    </message>
-    <message>
-        <source>Practice</source>
-        <translation>Üben</translation>
-    </message>
-    <message>
-        <source>Try everything on a broker with dead letters that runs inside this program. Nothing leaves this computer.</source>
-        <translation>Alles an einem Broker mit Dead Letters ausprobieren, der in diesem Programm läuft. Nichts verlässt diesen Rechner.</translation>
     </message>
     <message>
         <source>Connect to %1</source>
         <translation>Mit %1 verbinden</translation>
     </message>
     <message>
-        <source>Point the program at Queen MQ, EZGH Cloud or Amazon SQS.</source>
-        <translation>Das Programm auf Queen MQ, EZGH Cloud oder Amazon SQS richten.</translation>
+        <source>See which queues and consumer groups are failing, find the cause, then repair and redrive their messages. A redrive deletes nothing until its replacement is accepted.</source>
+        <translation>Fehler in Queues und Consumer-Gruppen erkennen, die Ursache finden, Nachrichten korrigieren und erneut zustellen. Ein Redrive löscht nichts, bevor der Ersatz angenommen wurde.</translation>
+    </message>
+    <message>
+        <source>Connect to Queen MQ, EZGH Cloud or Amazon SQS.</source>
+        <translation>Mit Queen MQ, EZGH Cloud oder Amazon SQS verbinden.</translation>
+    </message>
+    <message>
+        <source>Practice mode</source>
+        <translation>Übungsmodus</translation>
+    </message>
+    <message>
+        <source>Try every feature on a simulated broker with sample dead letters. Nothing leaves this computer.</source>
+        <translation>Alle Funktionen mit einem simulierten Broker und Beispieldaten ausprobieren. Nichts verlässt diesen Computer.</translation>
     </message>
 </context>
 <context>
@@ -8470,52 +8470,26 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
     </message>
     <message>
         <source>H&amp;istory</source>
-        <translation>Hist&amp;orie</translation>
+        <translation>&amp;Verlauf</translation>
     </message>
     <message>
-        <source>They are shown as they were kept.</source>
-        <translation>Sie werden gezeigt, wie sie aufbewahrt wurden.</translation>
+        <source>Headers in the trash are read-only.</source>
+        <translation>Header im Papierkorb sind schreibgeschützt.</translation>
     </message>
     <message>
-        <source>It had died of: %1</source>
-        <translation>Gescheitert an: %1</translation>
+        <source>Error: %1</source>
+        <translation>Fehler: %1</translation>
     </message>
     <message>
-        <source>The payload cannot be read. %1</source>
-        <translation>Die Payload kann nicht gelesen werden. %1</translation>
+        <source>Cannot read the payload. %1</source>
+        <translation>Die Payload ist nicht lesbar. %1</translation>
     </message>
 </context>
 <context>
     <name>dlo::TrashModel</name>
     <message>
-        <source>emptied</source>
-        <comment>in the place of a payload&apos;s size</comment>
-        <translation>geleert</translation>
-    </message>
-    <message>
-        <source>not kept</source>
-        <comment>in the place of a payload&apos;s size</comment>
-        <translation>nicht aufbewahrt</translation>
-    </message>
-    <message>
-        <source>When</source>
-        <translation>Wann</translation>
-    </message>
-    <message>
-        <source>What was done</source>
-        <translation>Was getan wurde</translation>
-    </message>
-    <message>
         <source>Queue</source>
         <translation>Queue</translation>
-    </message>
-    <message>
-        <source>Group</source>
-        <translation>Gruppe</translation>
-    </message>
-    <message>
-        <source>Dead letter</source>
-        <translation>Dead Letter</translation>
     </message>
     <message>
         <source>Error</source>
@@ -8526,39 +8500,53 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>Grund</translation>
     </message>
     <message>
-        <source>By</source>
-        <translation>Von wem</translation>
-    </message>
-    <message>
         <source>Payload</source>
         <translation>Payload</translation>
     </message>
     <message>
-        <source>Removed together with another dead letter</source>
-        <translation>Zusammen mit einem anderen Dead Letter entfernt</translation>
+        <source>Deleted as a side effect</source>
+        <translation>Als Nebeneffekt gelöscht</translation>
+    </message>
+    <message>
+        <source>Erased</source>
+        <comment>in the place of a payload&apos;s size</comment>
+        <translation>Gelöscht</translation>
+    </message>
+    <message>
+        <source>Not stored</source>
+        <comment>in the place of a payload&apos;s size</comment>
+        <translation>Nicht gespeichert</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>Action</source>
+        <translation>Aktion</translation>
+    </message>
+    <message>
+        <source>Consumer group</source>
+        <translation>Consumer-Gruppe</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>Nachricht</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Benutzer</translation>
     </message>
 </context>
 <context>
     <name>dlo::TrashRuleDialog</name>
-    <message>
-        <source>Empty what is &amp;older than</source>
-        <translation>&amp;Leeren, was älter ist als</translation>
-    </message>
-    <message>
-        <source>Empty the oldest when there is &amp;more than</source>
-        <translation>Das Älteste leeren bei &amp;mehr als</translation>
-    </message>
-    <message>
-        <source>Empty the trash by itself</source>
-        <translation>Den Papierkorb automatisch leeren</translation>
-    </message>
     <message>
         <source>Days</source>
         <translation>Tage</translation>
     </message>
     <message>
         <source> days</source>
-        <translation> Tage</translation>
+        <translation> Tagen</translation>
     </message>
     <message>
         <source>Size in mebibytes</source>
@@ -8569,51 +8557,39 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation> MiB</translation>
     </message>
     <message>
-        <source>Payloads, headers and error texts are deleted at the start and then every hour, which cannot be undone. That a letter was sent, by whom and when, stays known, so that it is not sent twice. Actions that are not over are left alone.</source>
-        <translation>Payloads, Header und Fehlertexte werden beim Start und danach jede Stunde gelöscht; das lässt sich nicht rückgängig machen. Dass ein Dead Letter gesendet wurde, von wem und wann, bleibt bekannt, damit er nicht zweimal gesendet wird. Aktionen, die nicht abgeschlossen sind, werden nicht angerührt.</translation>
+        <source>Delete messages &amp;older than</source>
+        <translation>Nachrichten &amp;löschen nach</translation>
     </message>
     <message>
-        <source>&amp;Set</source>
-        <translation>&amp;Festlegen</translation>
+        <source>Delete the oldest when the trash &amp;exceeds</source>
+        <translation>Älteste löschen bei &amp;mehr als</translation>
+    </message>
+    <message>
+        <source>Trash retention</source>
+        <translation>Aufbewahrung im Papierkorb</translation>
+    </message>
+    <message>
+        <source>Payloads, headers and errors beyond these limits are permanently deleted at startup and every hour. The journal still records who sent each message and when, to prevent duplicates. Messages with unfinished actions are kept.</source>
+        <translation>Payloads, Header und Fehlertexte jenseits dieser Grenzen werden beim Start und stündlich endgültig gelöscht. Um Duplikate zu verhindern, bleibt im Journal erfasst, wer eine Nachricht wann gesendet hat. Nachrichten mit offenen Aktionen bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>&amp;Save</source>
+        <translation>&amp;Speichern</translation>
     </message>
 </context>
 <context>
     <name>dlo::TrashWindow</name>
     <message>
-        <source>Put &amp;back…</source>
-        <translation>Zurück&amp;legen …</translation>
-    </message>
-    <message>
         <source>E&amp;xport journal…</source>
-        <translation>Journal e&amp;xportieren …</translation>
-    </message>
-    <message>
-        <source>Empty by &amp;itself…</source>
-        <translation>A&amp;utomatisch leeren …</translation>
-    </message>
-    <message>
-        <source>&amp;Empty…</source>
-        <translation>L&amp;eeren …</translation>
+        <translation>Journal e&amp;xportieren…</translation>
     </message>
     <message>
         <source>&amp;Stop</source>
-        <translation>A&amp;bbrechen</translation>
+        <translation>&amp;Stoppen</translation>
     </message>
     <message>
         <source>Trash and history</source>
-        <translation>Papierkorb und Historie</translation>
-    </message>
-    <message>
-        <source>Letters in the trash</source>
-        <translation>Dead Letters im Papierkorb</translation>
-    </message>
-    <message>
-        <source>Words in queue, ids, error, reason, name or payload</source>
-        <translation>Wörter in Queue, IDs, Fehler, Grund, Name oder Payload</translation>
-    </message>
-    <message>
-        <source>Find in the trash</source>
-        <translation>Im Papierkorb suchen</translation>
+        <translation>Papierkorb und Verlauf</translation>
     </message>
     <message>
         <source>Connection</source>
@@ -8622,10 +8598,6 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
     <message>
         <source>All connections</source>
         <translation>Alle Verbindungen</translation>
-    </message>
-    <message>
-        <source>Since when</source>
-        <translation>Seit wann</translation>
     </message>
     <message>
         <source>Any time</source>
@@ -8645,125 +8617,155 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
     </message>
     <message>
         <source>&amp;Find:</source>
-        <translation>&amp;Suchen:</translation>
-    </message>
-    <message>
-        <source>Looking…</source>
-        <translation>Wird gesucht …</translation>
-    </message>
-    <message>
-        <source>Nothing in the trash has all of this.</source>
-        <translation>Nichts im Papierkorb erfüllt all das.</translation>
-    </message>
-    <message>
-        <source>The trash is empty. Dead letters that are deleted, republished or replayed here are kept in it, until it is emptied.</source>
-        <translation>Der Papierkorb ist leer. Dead Letters, die hier gelöscht, neu veröffentlicht oder erneut zugestellt werden, werden darin aufbewahrt, bis er geleert wird.</translation>
-    </message>
-    <message>
-        <source>%1 found, looking back to %2…</source>
-        <translation>%1 gefunden, gesucht zurück bis %2 …</translation>
-    </message>
-    <message>
-        <source>%1 shown, there are more below</source>
-        <translation>%1 gezeigt, weiter unten gibt es mehr</translation>
+        <translation>S&amp;uchen:</translation>
     </message>
     <message>
         <source>%1 shown</source>
-        <translation>%1 gezeigt</translation>
-    </message>
-    <message>
-        <source>Select a letter to see what was kept of it.</source>
-        <translation>Wählen Sie einen Dead Letter, um zu sehen, was von ihm aufbewahrt wurde.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n letters are selected.</source>
-        <translation>
-            <numerusform>%n Dead Letter ist ausgewählt.</numerusform>
-            <numerusform>%n Dead Letters sind ausgewählt.</numerusform>
-        </translation>
+        <translation>%1 angezeigt</translation>
     </message>
     <message>
         <source>In the trash: %1.</source>
         <translation>Im Papierkorb: %1.</translation>
     </message>
     <message>
-        <source>No letter is selected.</source>
-        <translation>Kein Dead Letter ist ausgewählt.</translation>
-    </message>
-    <message>
-        <source>At least one of them cannot be put back: %1</source>
-        <translation>Mindestens einer davon kann nicht zurückgelegt werden: %1</translation>
-    </message>
-    <message>
-        <source>Open the connection “%1” first: it came from there.</source>
-        <translation>Öffnen Sie zuerst die Verbindung „%1“: Von dort kam er.</translation>
-    </message>
-    <message>
-        <source>These are too many bytes to be put back at once (%1). Select fewer.</source>
-        <translation>Das sind zu viele Bytes, um sie auf einmal zurückzulegen (%1). Wählen Sie weniger aus.</translation>
-    </message>
-    <message>
-        <source>Reading the letters…</source>
-        <translation>Die Dead Letters werden gelesen …</translation>
-    </message>
-    <message>
-        <source>Nothing was put back: a payload was emptied out of the trash meanwhile.</source>
-        <translation>Nichts wurde zurückgelegt: Eine Payload wurde inzwischen beim Leeren des Papierkorbs gelöscht.</translation>
-    </message>
-    <message>
         <source>Empty the trash?</source>
-        <translation>Den Papierkorb leeren?</translation>
-    </message>
-    <message>
-        <source>Selected: %1, %2 of payload.</source>
-        <translation>Ausgewählt: %1, %2 Payload.</translation>
-    </message>
-    <message>
-        <source>Actions that are not over are left alone: %1.</source>
-        <translation>Aktionen, die nicht abgeschlossen sind, werden nicht angerührt: %1.</translation>
-    </message>
-    <message>
-        <source>Payloads, headers and error texts are deleted. This cannot be undone, and the letters cannot be put back any more. That they were sent or deleted, by whom and when, stays known.</source>
-        <translation>Payloads, Header und Fehlertexte werden gelöscht. Das lässt sich nicht rückgängig machen, und die Dead Letters lassen sich nicht mehr zurücklegen. Dass sie gesendet oder gelöscht wurden, von wem und wann, bleibt bekannt.</translation>
-    </message>
-    <message>
-        <source>Empty the &amp;selected</source>
-        <translation>Aus&amp;gewählte leeren</translation>
-    </message>
-    <message>
-        <source>Empty &amp;all</source>
-        <translation>&amp;Alle leeren</translation>
-    </message>
-    <message>
-        <source>Emptying…</source>
-        <translation>Wird geleert …</translation>
-    </message>
-    <message>
-        <source>Export the journal</source>
-        <translation>Das Journal exportieren</translation>
-    </message>
-    <message>
-        <source>Everything, a line for each action (*.jsonl)</source>
-        <translation>Alles, eine Zeile je Aktion (*.jsonl)</translation>
-    </message>
-    <message>
-        <source>Table for spreadsheets (*.csv)</source>
-        <translation>Tabelle für die Tabellenkalkulation (*.csv)</translation>
+        <translation>Papierkorb leeren?</translation>
     </message>
     <message>
         <source>Exporting…</source>
-        <translation>Wird exportiert …</translation>
+        <translation>Wird exportiert…</translation>
+    </message>
+    <message>
+        <source>&amp;Republish to queue…</source>
+        <translation>In &amp;Queue neu veröffentlichen…</translation>
+    </message>
+    <message>
+        <source>Rete&amp;ntion…</source>
+        <translation>&amp;Aufbewahrung…</translation>
+    </message>
+    <message>
+        <source>&amp;Empty trash…</source>
+        <translation>Papierkorb &amp;leeren…</translation>
+    </message>
+    <message>
+        <source>Messages in the trash</source>
+        <translation>Nachrichten im Papierkorb</translation>
+    </message>
+    <message>
+        <source>Queue, ID, error, reason, user or payload</source>
+        <translation>Queue, ID, Fehler, Grund, Benutzer oder Payload</translation>
+    </message>
+    <message>
+        <source>Search the trash</source>
+        <translation>Papierkorb durchsuchen</translation>
+    </message>
+    <message>
+        <source>Time range</source>
+        <translation>Zeitraum</translation>
+    </message>
+    <message>
+        <source>Searching…</source>
+        <translation>Suche läuft…</translation>
+    </message>
+    <message>
+        <source>No matches.</source>
+        <translation>Keine Treffer.</translation>
+    </message>
+    <message>
+        <source>The trash is empty. Messages that you delete, republish or replay are kept here until you empty it or their retention ends.</source>
+        <translation>Der Papierkorb ist leer. Nach Löschen, Neuveröffentlichen oder Replay bleiben Nachrichten hier, bis Sie ihn leeren oder die Aufbewahrung endet.</translation>
+    </message>
+    <message>
+        <source>%1 found, searched back to %2…</source>
+        <translation>%1 gefunden, durchsucht bis %2…</translation>
+    </message>
+    <message>
+        <source>%1 shown, scroll for more</source>
+        <translation>%1 angezeigt, weitere beim Scrollen</translation>
+    </message>
+    <message>
+        <source>Select a message to view it.</source>
+        <translation>Wählen Sie eine Nachricht aus, um sie anzuzeigen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) selected.</source>
+        <translation>
+            <numerusform>%Ln Nachricht ausgewählt.</numerusform>
+            <numerusform>%Ln Nachrichten ausgewählt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No message is selected.</source>
+        <translation>Keine Nachricht ausgewählt.</translation>
+    </message>
+    <message>
+        <source>At least one message cannot be republished: %1</source>
+        <translation>Mindestens eine Nachricht kann nicht neu veröffentlicht werden: %1</translation>
+    </message>
+    <message>
+        <source>Open the source connection “%1” first.</source>
+        <translation>Öffnen Sie zuerst die Quellverbindung „%1“.</translation>
+    </message>
+    <message>
+        <source>The selection is too large to republish at once (%1). Select fewer messages.</source>
+        <translation>Die Auswahl ist zu groß, um sie auf einmal neu zu veröffentlichen (%1). Wählen Sie weniger Nachrichten aus.</translation>
+    </message>
+    <message>
+        <source>Loading messages…</source>
+        <translation>Nachrichten werden geladen…</translation>
+    </message>
+    <message>
+        <source>Nothing was republished: a selected payload has since been deleted from the trash.</source>
+        <translation>Es wurde nichts neu veröffentlicht: Eine ausgewählte Payload wurde inzwischen aus dem Papierkorb gelöscht.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Selected: %Ln message(s), %1 of payload.</source>
+        <translation>
+            <numerusform>Ausgewählt: %Ln Nachricht, %1 Payload.</numerusform>
+            <numerusform>Ausgewählt: %Ln Nachrichten, %1 Payload.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) with an unfinished action will be kept.</source>
+        <translation>
+            <numerusform>%Ln Nachricht mit offener Aktion bleibt erhalten.</numerusform>
+            <numerusform>%Ln Nachrichten mit offener Aktion bleiben erhalten.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Payloads, headers and errors are permanently deleted, and the messages can no longer be republished. This cannot be undone. The journal still records who sent or deleted them and when.</source>
+        <translation>Payloads, Header und Fehlertexte werden endgültig gelöscht, und die Nachrichten lassen sich nicht mehr neu veröffentlichen. Dies kann nicht rückgängig gemacht werden. Im Journal bleibt erfasst, wer sie wann gesendet oder gelöscht hat.</translation>
+    </message>
+    <message>
+        <source>Delete &amp;selected</source>
+        <translation>Au&amp;swahl löschen</translation>
+    </message>
+    <message>
+        <source>Delete &amp;all</source>
+        <translation>Alle &amp;löschen</translation>
+    </message>
+    <message>
+        <source>Emptying the trash…</source>
+        <translation>Papierkorb wird geleert…</translation>
+    </message>
+    <message>
+        <source>Export journal</source>
+        <translation>Journal exportieren</translation>
+    </message>
+    <message>
+        <source>Full journal, JSON Lines (*.jsonl)</source>
+        <translation>Vollständiges Journal, JSON Lines (*.jsonl)</translation>
+    </message>
+    <message>
+        <source>CSV table (*.csv)</source>
+        <translation>CSV-Tabelle (*.csv)</translation>
     </message>
 </context>
 <context>
     <name>dlo::TrayIcon</name>
     <message>
-        <source>&amp;Show the window</source>
-        <translation>Fenster &amp;zeigen</translation>
-    </message>
-    <message>
         <source>&amp;Pause</source>
-        <translation>An&amp;halten</translation>
+        <translation>&amp;Pausieren</translation>
     </message>
     <message>
         <source>&amp;Resume</source>
@@ -8771,22 +8773,26 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
     </message>
     <message>
         <source>&amp;Quit</source>
-        <translation>Be&amp;enden</translation>
+        <translation>&amp;Beenden</translation>
     </message>
     <message>
         <source>Dead Letter Office</source>
         <translation>Dead Letter Office</translation>
+    </message>
+    <message>
+        <source>&amp;Show window</source>
+        <translation>Fenster &amp;anzeigen</translation>
     </message>
 </context>
 <context>
     <name>dlo::TreeRowDelegate</name>
     <message>
         <source>%1 – connecting…</source>
-        <translation>%1 – verbindet…</translation>
+        <translation>%1 – wird verbunden…</translation>
     </message>
     <message>
-        <source>%1 – not reached</source>
-        <translation>%1 – nicht erreicht</translation>
+        <source>%1 – connection failed</source>
+        <translation>%1 – Verbindungsfehler</translation>
     </message>
 </context>
 <context>
@@ -8801,89 +8807,37 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>Keine Änderung in den letzten 5 Minuten</translation>
     </message>
     <message numerus="yes">
-        <source>%n more in the last 5 minutes</source>
+        <source>%Ln more in the last 5 minutes</source>
         <translation>
-            <numerusform>%n mehr in den letzten 5 Minuten</numerusform>
-            <numerusform>%n mehr in den letzten 5 Minuten</numerusform>
+            <numerusform>%Ln mehr in den letzten 5 Minuten</numerusform>
+            <numerusform>%Ln mehr in den letzten 5 Minuten</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n fewer in the last 5 minutes</source>
+        <source>%Ln fewer in the last 5 minutes</source>
         <translation>
-            <numerusform>%n weniger in den letzten 5 Minuten</numerusform>
-            <numerusform>%n weniger in den letzten 5 Minuten</numerusform>
+            <numerusform>%Ln weniger in den letzten 5 Minuten</numerusform>
+            <numerusform>%Ln weniger in den letzten 5 Minuten</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>dlo::UnfinishedBatchPane</name>
     <message>
-        <source>&amp;Stop</source>
-        <translation>An&amp;halten</translation>
-    </message>
-    <message>
         <source>Progress</source>
         <translation>Fortschritt</translation>
     </message>
     <message>
         <source>Unfinished actions</source>
-        <translation>Unerledigte Aktionen</translation>
-    </message>
-    <message>
-        <source>Find out what happened to %1 actions?</source>
-        <translation>Den Ausgang von %1 Aktionen ermitteln?</translation>
-    </message>
-    <message>
-        <source>Each dead letter is looked up at the broker, and removals that are still due are carried out.</source>
-        <translation>Jeder Dead Letter wird beim Broker gesucht, und ausstehende Löschungen werden ausgeführt.</translation>
-    </message>
-    <message>
-        <source>A message is pushed again under the same transaction id while the broker should still know that id. A queue without deduplication then gets a second copy.</source>
-        <translation>Eine Nachricht wird mit derselben Transaktions-ID erneut gesendet, solange der Broker diese ID noch kennen sollte. Eine Queue ohne Deduplizierung erhält dann eine zweite Kopie.</translation>
-    </message>
-    <message>
-        <source>&amp;Find out now</source>
-        <translation>Jetzt &amp;herausfinden</translation>
-    </message>
-    <message>
-        <source>Mark %1 actions as arrived?</source>
-        <translation>%1 Aktionen als angekommen markieren?</translation>
-    </message>
-    <message>
-        <source>Nothing is sent. The dead letters of republish and delete actions are removed now; other actions are only closed.</source>
-        <translation>Es wird nichts gesendet. Bei Neuveröffentlichungen und Löschungen werden die Dead Letters jetzt entfernt; andere Aktionen werden nur abgeschlossen.</translation>
-    </message>
-    <message>
-        <source>If a message did not arrive, it will be missing in the destination and only the trash has it, which keeps no decrypted payload. Check the destination first.</source>
-        <translation>Ist eine Nachricht nicht angekommen, fehlt sie im Ziel und liegt nur noch im Papierkorb, der keine entschlüsselte Payload aufbewahrt. Prüfen Sie zuerst das Ziel.</translation>
-    </message>
-    <message>
-        <source>&amp;Mark as arrived</source>
-        <translation>Als angekommen &amp;markieren</translation>
-    </message>
-    <message>
-        <source>Mark %1 actions as not arrived?</source>
-        <translation>%1 Aktionen als nicht angekommen markieren?</translation>
-    </message>
-    <message>
-        <source>The actions are closed and their dead letters can be sent again. Nothing is sent now.</source>
-        <translation>Die Aktionen werden abgeschlossen, und ihre Dead Letters können erneut gesendet werden. Jetzt wird nichts gesendet.</translation>
+        <translation>Offene Aktionen</translation>
     </message>
     <message>
         <source>If a message did arrive, sending it again delivers it twice. Check the destination first.</source>
-        <translation>Ist eine Nachricht doch angekommen, wird sie beim erneuten Senden doppelt zugestellt. Prüfen Sie zuerst das Ziel.</translation>
-    </message>
-    <message>
-        <source>Known to have arrived, and left open: %1.</source>
-        <translation>Nachweislich angekommen und weiter offen: %1.</translation>
-    </message>
-    <message>
-        <source>&amp;Mark as not arrived</source>
-        <translation>Als nicht angekommen &amp;markieren</translation>
+        <translation>Ist eine Nachricht doch angekommen, wird sie bei erneutem Senden doppelt zugestellt. Prüfen Sie zuerst das Ziel.</translation>
     </message>
     <message>
         <source>Closed: %1 of %2.</source>
-        <translation>Abgeschlossen: %1 von %2.</translation>
+        <translation>Geschlossen: %1 von %2.</translation>
     </message>
     <message>
         <source>Still open: %1.</source>
@@ -8891,7 +8845,7 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
     </message>
     <message>
         <source>Not started: %1.</source>
-        <translation>Nicht begonnen: %1.</translation>
+        <translation>Nicht gestartet: %1.</translation>
     </message>
     <message>
         <source>Resume the run or send the dead letters again.</source>
@@ -8901,24 +8855,68 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <source>Select an action to see why it is still open.</source>
         <translation>Wählen Sie eine Aktion aus, um zu sehen, warum sie noch offen ist.</translation>
     </message>
+    <message>
+        <source>S&amp;top</source>
+        <translation>&amp;Stoppen</translation>
+    </message>
+    <message>
+        <source>Resolve %1 actions?</source>
+        <translation>%1 Aktionen klären?</translation>
+    </message>
+    <message>
+        <source>Looks up each dead letter on the broker and completes pending deletions.</source>
+        <translation>Sucht jeden Dead Letter auf dem Broker und führt ausstehende Löschungen aus.</translation>
+    </message>
+    <message>
+        <source>Messages are published again with the same transaction ID as long as the broker should still recognise it. A queue without deduplication then gets a second copy.</source>
+        <translation>Nachrichten werden mit derselben Transaktions-ID erneut veröffentlicht, solange der Broker sie noch kennen sollte. Eine Queue ohne Deduplizierung erhält dann eine zweite Kopie.</translation>
+    </message>
+    <message>
+        <source>&amp;Resolve</source>
+        <translation>&amp;Klären</translation>
+    </message>
+    <message>
+        <source>Mark %1 actions as sent?</source>
+        <translation>%1 Aktionen als gesendet markieren?</translation>
+    </message>
+    <message>
+        <source>Nothing is sent. The dead letters of republish and delete actions are deleted now; other actions are only closed.</source>
+        <translation>Es wird nichts gesendet. Bei den Aktionen „Neu veröffentlichen“ und „Löschen“ werden die Dead Letters jetzt gelöscht; andere Aktionen werden nur geschlossen.</translation>
+    </message>
+    <message>
+        <source>A message that did not arrive will be missing from the destination. Its only copy is then in the trash, which does not keep decrypted payloads. Check the destination first.</source>
+        <translation>Eine nicht angekommene Nachricht fehlt im Ziel. Ihre einzige Kopie liegt dann im Papierkorb, der keine entschlüsselten Payloads aufbewahrt. Prüfen Sie zuerst das Ziel.</translation>
+    </message>
+    <message>
+        <source>Mark as &amp;sent</source>
+        <translation>Als &amp;gesendet markieren</translation>
+    </message>
+    <message>
+        <source>Mark %1 actions as not sent?</source>
+        <translation>%1 Aktionen als nicht gesendet markieren?</translation>
+    </message>
+    <message>
+        <source>Closes the actions so that their dead letters can be sent again. Nothing is sent now.</source>
+        <translation>Schließt die Aktionen, sodass ihre Dead Letters erneut gesendet werden können. Jetzt wird nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>Confirmed as sent and left open: %1.</source>
+        <translation>Nachweislich gesendet und weiter offen: %1.</translation>
+    </message>
+    <message>
+        <source>Mark as &amp;not sent</source>
+        <translation>Als &amp;nicht gesendet markieren</translation>
+    </message>
 </context>
 <context>
     <name>dlo::UnfinishedDialog</name>
     <message>
-        <source>&amp;Find out…</source>
-        <translation>&amp;Herausfinden…</translation>
-    </message>
-    <message>
         <source>Unfinished actions</source>
-        <translation>Unerledigte Aktionen</translation>
+        <translation>Offene Aktionen</translation>
     </message>
     <message>
         <source>Actions with an unknown outcome</source>
-        <translation>Aktionen mit unbekanntem Ausgang</translation>
-    </message>
-    <message>
-        <source>&amp;Actions that were begun and whose outcome is not known, or that are half done:</source>
-        <translation>Aktionen, die &amp;begonnen wurden und deren Ausgang nicht bekannt ist oder die halb erledigt sind:</translation>
+        <translation>Aktionen mit unbekanntem Ergebnis</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -8931,113 +8929,113 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>%1  %2: %3</translation>
     </message>
     <message>
-        <source>Nothing is unfinished.</source>
-        <translation>Nichts ist unerledigt.</translation>
-    </message>
-    <message>
-        <source>What: %1</source>
-        <translation>Was: %1</translation>
-    </message>
-    <message>
-        <source>Dead letter: %1</source>
-        <translation>Dead Letter: %1</translation>
-    </message>
-    <message>
-        <source>Where to: %1</source>
-        <translation>Wohin: %1</translation>
-    </message>
-    <message>
-        <source>Begun: %1 (%2)</source>
-        <translation>Begonnen: %1 (%2)</translation>
-    </message>
-    <message>
-        <source>New transaction id: %1</source>
-        <translation>Neue Transaktions-ID: %1</translation>
-    </message>
-    <message>
-        <source>Known: %1</source>
-        <translation>Bekannt: %1</translation>
-    </message>
-    <message>
-        <source>It was &amp;deleted…</source>
-        <translation>Er wurde &amp;gelöscht…</translation>
-    </message>
-    <message>
-        <source>It has been &amp;dealt with…</source>
-        <translation>Er ist &amp;erledigt…</translation>
-    </message>
-    <message>
-        <source>It &amp;arrived…</source>
-        <translation>Sie ist &amp;angekommen…</translation>
-    </message>
-    <message>
-        <source>It was &amp;not deleted…</source>
-        <translation>Er wurde &amp;nicht gelöscht…</translation>
-    </message>
-    <message>
-        <source>It did &amp;not arrive…</source>
-        <translation>Sie ist &amp;nicht angekommen…</translation>
-    </message>
-    <message>
-        <source>The broker accepted the message; only the removal is open.</source>
-        <translation>Der Broker hat die Nachricht angenommen; nur das Entfernen ist offen.</translation>
-    </message>
-    <message>
-        <source>Finding out is not possible: %1</source>
-        <translation>Herausfinden ist nicht möglich: %1</translation>
-    </message>
-    <message>
-        <source>Begun with another connection to this broker: %1</source>
-        <translation>Begonnen mit einer anderen Verbindung zu diesem Broker: %1</translation>
-    </message>
-    <message>
-        <source>(without a name)</source>
-        <translation>(ohne Namen)</translation>
-    </message>
-    <message>
-        <source>The move &amp;began…</source>
-        <translation>Die Bewegung &amp;begann …</translation>
-    </message>
-    <message>
-        <source>It did &amp;not begin…</source>
-        <translation>Sie begann &amp;nicht …</translation>
-    </message>
-    <message>
         <source>Selected: %1 of %2.</source>
         <translation>Ausgewählt: %1 von %2.</translation>
     </message>
     <message>
-        <source>They &amp;arrived…</source>
-        <translation>Sie sind &amp;angekommen …</translation>
+        <source>&amp;Resolve…</source>
+        <translation>&amp;Klären…</translation>
     </message>
     <message>
-        <source>They did &amp;not arrive…</source>
-        <translation>Sie sind &amp;nicht angekommen …</translation>
+        <source>&amp;Actions that are incomplete or have an unknown outcome:</source>
+        <translation>&amp;Aktionen, die unvollständig sind oder ein unbekanntes Ergebnis haben:</translation>
+    </message>
+    <message>
+        <source>No unfinished actions.</source>
+        <translation>Keine offenen Aktionen.</translation>
+    </message>
+    <message>
+        <source>Mark as &amp;sent…</source>
+        <translation>Als &amp;gesendet markieren…</translation>
+    </message>
+    <message>
+        <source>Mark as &amp;not sent…</source>
+        <translation>Als &amp;nicht gesendet markieren…</translation>
+    </message>
+    <message>
+        <source>Action: %1</source>
+        <translation>Aktion: %1</translation>
+    </message>
+    <message>
+        <source>Message: %1</source>
+        <translation>Nachricht: %1</translation>
+    </message>
+    <message>
+        <source>Destination: %1</source>
+        <translation>Ziel: %1</translation>
+    </message>
+    <message>
+        <source>Started from another connection to this broker: %1</source>
+        <translation>Über eine andere Verbindung zu diesem Broker gestartet: %1</translation>
+    </message>
+    <message>
+        <source>(unnamed)</source>
+        <translation>(unbenannt)</translation>
+    </message>
+    <message>
+        <source>Started: %1 (%2)</source>
+        <translation>Gestartet: %1 (%2)</translation>
+    </message>
+    <message>
+        <source>New transaction ID: %1</source>
+        <translation>Neue Transaktions-ID: %1</translation>
+    </message>
+    <message>
+        <source>Status: %1</source>
+        <translation>Status: %1</translation>
+    </message>
+    <message>
+        <source>Mark as &amp;started…</source>
+        <translation>Als &amp;gestartet markieren…</translation>
+    </message>
+    <message>
+        <source>Mark as &amp;deleted…</source>
+        <translation>Als &amp;gelöscht markieren…</translation>
+    </message>
+    <message>
+        <source>Mark as &amp;handled…</source>
+        <translation>Als &amp;erledigt markieren…</translation>
+    </message>
+    <message>
+        <source>Mark as &amp;not started…</source>
+        <translation>Als &amp;nicht gestartet markieren…</translation>
+    </message>
+    <message>
+        <source>Mark as &amp;not deleted…</source>
+        <translation>Als &amp;nicht gelöscht markieren…</translation>
+    </message>
+    <message>
+        <source>The broker accepted the message. Only deleting the original is pending.</source>
+        <translation>Der Broker hat die Nachricht angenommen. Nur das Löschen des Originals steht noch aus.</translation>
+    </message>
+    <message>
+        <source>Cannot resolve: %1</source>
+        <translation>Klären nicht möglich: %1</translation>
     </message>
 </context>
 <context>
     <name>dlo::UnlockDialog</name>
     <message numerus="yes">
-        <source>&amp;Unlock for %n minutes</source>
+        <source>&amp;Unlock for %Ln minute(s)</source>
         <translation>
-            <numerusform>Für %n Minute &amp;entsperren</numerusform>
-            <numerusform>Für %n Minuten &amp;entsperren</numerusform>
+            <numerusform>Für %Ln Minute &amp;entsperren</numerusform>
+            <numerusform>Für %Ln Minuten &amp;entsperren</numerusform>
         </translation>
     </message>
     <message>
-        <source>Unlock a connection</source>
-        <translation>Eine Verbindung entsperren</translation>
+        <source>Unlock connection</source>
+        <translation>Verbindung entsperren</translation>
     </message>
     <message numerus="yes">
-        <source>%1 (%2) is read-only, so that nothing is sent or deleted by mistake. To unlock it for %n minutes, type its name.</source>
+        <source>%1 (%2) is read-only to prevent accidental changes. To unlock it for %Ln minute(s), enter its name.</source>
         <translation>
-            <numerusform>%1 (%2) ist schreibgeschützt, damit nichts aus Versehen gesendet oder gelöscht wird. Um sie für %n Minute zu entsperren, geben Sie ihren Namen ein.</numerusform>
-            <numerusform>%1 (%2) ist schreibgeschützt, damit nichts aus Versehen gesendet oder gelöscht wird. Um sie für %n Minuten zu entsperren, geben Sie ihren Namen ein.</numerusform>
+            <numerusform>%1 (%2) ist zum Schutz vor versehentlichen Änderungen schreibgeschützt. Geben Sie den Namen ein, um die Verbindung für %Ln Minute zu entsperren.</numerusform>
+            <numerusform>%1 (%2) ist zum Schutz vor versehentlichen Änderungen schreibgeschützt. Geben Sie den Namen ein, um die Verbindung für %Ln Minuten zu entsperren.</numerusform>
         </translation>
     </message>
     <message>
-        <source>Name of the connection</source>
-        <translation>Name der Verbindung</translation>
+        <source>Connection name</source>
+        <translation>Verbindungsname</translation>
     </message>
 </context>
 <context>
@@ -9047,24 +9045,8 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
         <translation>&amp;Neue Verbindung…</translation>
     </message>
     <message>
-        <source>Add a broker</source>
-        <translation>Einen Broker hinzufügen</translation>
-    </message>
-    <message>
         <source>&amp;Edit connection…</source>
-        <translation>Verbindung &amp;bearbeiten…</translation>
-    </message>
-    <message>
-        <source>Change the selected connection</source>
-        <translation>Die gewählte Verbindung ändern</translation>
-    </message>
-    <message>
-        <source>&amp;Remove connection…</source>
-        <translation>Verbindung &amp;entfernen…</translation>
-    </message>
-    <message>
-        <source>Forget the selected connection; nothing changes at the broker</source>
-        <translation>Die gewählte Verbindung vergessen; am Broker ändert sich nichts</translation>
+        <translation>Verbindung b&amp;earbeiten…</translation>
     </message>
     <message>
         <source>&amp;Connect</source>
@@ -9072,7 +9054,7 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
     </message>
     <message>
         <source>Open the selected connection</source>
-        <translation>Die gewählte Verbindung öffnen</translation>
+        <translation>Ausgewählte Verbindung öffnen</translation>
     </message>
     <message>
         <source>&amp;Disconnect</source>
@@ -9080,115 +9062,35 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
     </message>
     <message>
         <source>Close the selected connection</source>
-        <translation>Die gewählte Verbindung schließen</translation>
-    </message>
-    <message>
-        <source>&amp;Practice</source>
-        <translation>&amp;Üben</translation>
-    </message>
-    <message>
-        <source>Try everything on a broker that runs inside this program</source>
-        <translation>Alles an einem Broker ausprobieren, der in diesem Programm läuft</translation>
+        <translation>Ausgewählte Verbindung trennen</translation>
     </message>
     <message>
         <source>&amp;Start page</source>
         <translation>&amp;Startseite</translation>
     </message>
     <message>
-        <source>Go back to the start page</source>
-        <translation>Zurück zur Startseite</translation>
-    </message>
-    <message>
         <source>&amp;Quit</source>
-        <translation>Be&amp;enden</translation>
-    </message>
-    <message>
-        <source>Close the window and end the program</source>
-        <translation>Das Fenster schließen und das Programm beenden</translation>
+        <translation>&amp;Beenden</translation>
     </message>
     <message>
         <source>&amp;Refresh</source>
-        <translation>&amp;Auffrischen</translation>
-    </message>
-    <message>
-        <source>Read queues, groups and dead letters again</source>
-        <translation>Queues, Gruppen und Dead Letters neu lesen</translation>
-    </message>
-    <message>
-        <source>&amp;Find in the dead letters</source>
-        <translation>In den Dead Letters &amp;suchen</translation>
-    </message>
-    <message>
-        <source>Go to the filter line</source>
-        <translation>Zur Filterzeile gehen</translation>
-    </message>
-    <message>
-        <source>Find a &amp;queue or group</source>
-        <translation>&amp;Queue oder Gruppe suchen</translation>
-    </message>
-    <message>
-        <source>Go to the search above the tree</source>
-        <translation>Zur Suche über dem Baum gehen</translation>
-    </message>
-    <message>
-        <source>&amp;Unlock…</source>
-        <translation>&amp;Entsperren…</translation>
+        <translation>&amp;Aktualisieren</translation>
     </message>
     <message>
         <source>Allow sending and deleting on this connection for 15 minutes</source>
-        <translation>Senden und Löschen auf dieser Verbindung für 15 Minuten erlauben</translation>
+        <translation>Senden und Löschen über diese Verbindung für 15 Minuten erlauben</translation>
     </message>
     <message>
         <source>&amp;Lock</source>
         <translation>&amp;Sperren</translation>
     </message>
     <message>
-        <source>Allow nothing to be sent or deleted any more</source>
-        <translation>Nichts mehr senden oder löschen lassen</translation>
-    </message>
-    <message>
-        <source>&amp;Larger text</source>
-        <translation>&amp;Größerer Text</translation>
-    </message>
-    <message>
-        <source>Make the text larger</source>
-        <translation>Den Text größer machen</translation>
-    </message>
-    <message>
-        <source>&amp;Smaller text</source>
-        <translation>&amp;Kleinerer Text</translation>
-    </message>
-    <message>
-        <source>Make the text smaller</source>
-        <translation>Den Text kleiner machen</translation>
-    </message>
-    <message>
-        <source>&amp;Normal text</source>
-        <translation>&amp;Normaler Text</translation>
-    </message>
-    <message>
-        <source>Make the text as large as at first</source>
-        <translation>Den Text so groß machen wie am Anfang</translation>
-    </message>
-    <message>
-        <source>&amp;Reset the layout</source>
-        <translation>&amp;Anordnung zurücksetzen</translation>
-    </message>
-    <message>
-        <source>Put all panes and columns where they were at first</source>
-        <translation>Alle Bereiche und Spalten dorthin setzen, wo sie am Anfang waren</translation>
-    </message>
-    <message>
         <source>&amp;Keyboard shortcuts</source>
         <translation>&amp;Tastenkürzel</translation>
     </message>
     <message>
-        <source>List every action with its keys</source>
-        <translation>Jede Aktion mit ihren Tasten auflisten</translation>
-    </message>
-    <message>
         <source>&amp;About Dead Letter Office</source>
-        <translation>&amp;Über Dead Letter Office</translation>
+        <translation>Ü&amp;ber Dead Letter Office</translation>
     </message>
     <message>
         <source>Version, licence and libraries</source>
@@ -9201,186 +9103,274 @@ Die neue Grenze gilt, wenn eine Liste das nächste Mal gelesen wird.</translatio
     </message>
     <message>
         <source>Decryption &amp;keys…</source>
-        <translation>S&amp;chlüssel zum Entschlüsseln …</translation>
-    </message>
-    <message>
-        <source>The keys with which this program opens encrypted payloads</source>
-        <translation>Die Schlüssel, mit denen dieses Programm verschlüsselte Payloads öffnet</translation>
+        <translation>Sch&amp;lüssel…</translation>
     </message>
     <message>
         <source>&amp;Drafts…</source>
-        <translation>Ent&amp;würfe …</translation>
-    </message>
-    <message>
-        <source>What you typed over payloads and did not send</source>
-        <translation>Was Sie in Payloads geschrieben und nicht gesendet haben</translation>
+        <translation>Ent&amp;würfe…</translation>
     </message>
     <message>
         <source>E&amp;xport…</source>
-        <translation>E&amp;xportieren …</translation>
-    </message>
-    <message>
-        <source>Write the selected dead letters, or all in the list, to a file</source>
-        <translation>Die ausgewählten Dead Letters, oder alle in der Liste, in eine Datei schreiben</translation>
+        <translation>E&amp;xportieren…</translation>
     </message>
     <message>
         <source>Ru&amp;ns…</source>
-        <translation>Lä&amp;ufe …</translation>
-    </message>
-    <message>
-        <source>List all runs, and go on with one that was interrupted</source>
-        <translation>Alle Läufe auflisten und einen unterbrochenen fortsetzen</translation>
-    </message>
-    <message>
-        <source>&amp;Trash and history…</source>
-        <translation>&amp;Papierkorb und Historie …</translation>
-    </message>
-    <message>
-        <source>Find what was deleted, republished or replayed here, put it back, or empty the trash</source>
-        <translation>Finden, was hier gelöscht, neu veröffentlicht oder erneut zugestellt wurde, es zurücklegen oder den Papierkorb leeren</translation>
-    </message>
-    <message>
-        <source>&amp;Purge dead letters…</source>
-        <translation>Dead Letters endgültig l&amp;öschen …</translation>
-    </message>
-    <message>
-        <source>Have the broker remove all dead letters of a queue, or of one group of it</source>
-        <translation>Den Broker alle Dead Letters einer Queue, oder einer Gruppe davon, entfernen lassen</translation>
+        <translation>Lä&amp;ufe…</translation>
     </message>
     <message>
         <source>&amp;Open plan…</source>
-        <translation>Plan ö&amp;ffnen …</translation>
-    </message>
-    <message>
-        <source>Open a file with dead letters and what is to be done to them, for this connection</source>
-        <translation>Eine Datei mit Dead Letters und dem, was mit ihnen zu tun ist, für diese Verbindung öffnen</translation>
-    </message>
-    <message>
-        <source>&amp;Import letters…</source>
-        <translation>Dead Letters &amp;importieren …</translation>
-    </message>
-    <message>
-        <source>Put dead letters from a file into queues of this connection</source>
-        <translation>Dead Letters aus einer Datei in Queues dieser Verbindung bringen</translation>
-    </message>
-    <message>
-        <source>%1
-Not possible: %2</source>
-        <translation>%1
-Nicht möglich: %2</translation>
+        <translation>&amp;Plan öffnen…</translation>
     </message>
     <message>
         <source>Alert r&amp;ules…</source>
-        <translation>Alarm&amp;regeln …</translation>
-    </message>
-    <message>
-        <source>Say when you want to be alerted, and how</source>
-        <translation>Sagen, wann und wie Sie alarmiert werden wollen</translation>
+        <translation>Alarm&amp;regeln…</translation>
     </message>
     <message>
         <source>New &amp;alert for this queue…</source>
-        <translation>Neuer Alarm für diese &amp;Queue …</translation>
-    </message>
-    <message>
-        <source>Begin a rule for the queue or group that is selected in the tree</source>
-        <translation>Eine Regel für die Queue oder Gruppe beginnen, die im Baum ausgewählt ist</translation>
+        <translation>&amp;Neuer Alarm für diese Queue…</translation>
     </message>
     <message>
         <source>&amp;Overview</source>
-        <translation>&amp;Überblick</translation>
-    </message>
-    <message>
-        <source>Show all connections and what is most urgent, for a second screen</source>
-        <translation>Alle Verbindungen und das Dringendste zeigen, für einen zweiten Bildschirm</translation>
-    </message>
-    <message>
-        <source>Copy as &amp;letters (JSONL)</source>
-        <translation>Als Dead &amp;Letters kopieren (JSONL)</translation>
-    </message>
-    <message>
-        <source>Copy the selected dead letters, or all that are shown, with everything that is known of them</source>
-        <translation>Die ausgewählten Dead Letters, oder alle gezeigten, mit allem kopieren, was von ihnen bekannt ist</translation>
-    </message>
-    <message>
-        <source>Copy as &amp;table (CSV)</source>
-        <translation>Als &amp;Tabelle kopieren (CSV)</translation>
-    </message>
-    <message>
-        <source>Copy the selected dead letters, or all that are shown, as rows for a spreadsheet</source>
-        <translation>Die ausgewählten Dead Letters, oder alle gezeigten, als Zeilen für eine Tabellenkalkulation kopieren</translation>
-    </message>
-    <message>
-        <source>&amp;Memory for letters…</source>
-        <translation>Ar&amp;beitsspeicher für Dead Letters …</translation>
-    </message>
-    <message>
-        <source>How much memory payloads may take before they go into a temporary file</source>
-        <translation>Wie viel Arbeitsspeicher Payloads belegen dürfen, bevor sie in eine temporäre Datei kommen</translation>
-    </message>
-    <message>
-        <source>&amp;Move all by the broker…</source>
-        <translation>Alle vom Broker &amp;bewegen lassen …</translation>
-    </message>
-    <message>
-        <source>Have the broker itself move all letters of a dead-letter queue back, and see how far it is</source>
-        <translation>Den Broker selbst alle Dead Letters einer Dead-Letter-Queue zurückbringen lassen und sehen, wie weit er ist</translation>
+        <translation>Über&amp;sicht</translation>
     </message>
     <message>
         <source>Redrive &amp;policy…</source>
-        <translation>Dead-Letter-&amp;Regel …</translation>
+        <translation>Redrive-Ri&amp;chtlinie…</translation>
     </message>
     <message>
-        <source>Say where messages of a queue go once they were received too often</source>
-        <translation>Sagen, wohin Nachrichten einer Queue gehen, wenn sie zu oft empfangen wurden</translation>
+        <source>Add a connection to a broker</source>
+        <translation>Verbindung zu einem Broker hinzufügen</translation>
     </message>
     <message>
-        <source>Refresh a&amp;utomatically</source>
-        <translation>Aut&amp;omatisch auffrischen</translation>
+        <source>Edit the selected connection</source>
+        <translation>Ausgewählte Verbindung bearbeiten</translation>
     </message>
     <message>
-        <source>Keep the list of this connection up to date; a broker that audits readings writes down each one</source>
-        <translation>Die Liste dieser Verbindung aktuell halten; ein Broker, der das Lesen protokolliert, vermerkt jedes Mal</translation>
+        <source>Re&amp;move connection…</source>
+        <translation>Verbindung ent&amp;fernen…</translation>
     </message>
     <message>
-        <source>Show the r&amp;un or move</source>
-        <translation>Lauf oder Verschiebung zei&amp;gen</translation>
+        <source>Remove the selected connection; nothing changes on the broker</source>
+        <translation>Ausgewählte Verbindung entfernen; auf dem Broker ändert sich nichts</translation>
     </message>
     <message>
-        <source>Show how far the run and the broker&apos;s moves of this connection are</source>
-        <translation>Zeigen, wie weit der Lauf und die Verschiebungen des Brokers in dieser Verbindung sind</translation>
+        <source>Manage the keys that decrypt payloads</source>
+        <translation>Schlüssel zum Entschlüsseln von Payloads verwalten</translation>
+    </message>
+    <message>
+        <source>Show unsent payload edits</source>
+        <translation>Nicht gesendete Payload-Änderungen anzeigen</translation>
+    </message>
+    <message>
+        <source>Copy as &amp;JSONL</source>
+        <translation>Als &amp;JSONL kopieren</translation>
+    </message>
+    <message>
+        <source>Copy the selected messages, or all shown, with their metadata</source>
+        <translation>Ausgewählte oder alle angezeigten Nachrichten mit Metadaten kopieren</translation>
+    </message>
+    <message>
+        <source>Copy as C&amp;SV</source>
+        <translation>Als C&amp;SV kopieren</translation>
+    </message>
+    <message>
+        <source>Copy the selected messages, or all shown, as spreadsheet rows</source>
+        <translation>Ausgewählte oder alle angezeigten Nachrichten als Tabellenzeilen kopieren</translation>
+    </message>
+    <message>
+        <source>Export the selected messages, or all shown, to a file</source>
+        <translation>Ausgewählte oder alle angezeigten Nachrichten in eine Datei exportieren</translation>
+    </message>
+    <message>
+        <source>Payload cache si&amp;ze…</source>
+        <translation>&amp;Größe des Payload-Caches…</translation>
+    </message>
+    <message>
+        <source>Set how much memory payloads use before they go to a temporary file</source>
+        <translation>Festlegen, ab welcher Größe Payloads in eine temporäre Datei ausgelagert werden</translation>
+    </message>
+    <message>
+        <source>&amp;Practice mode</source>
+        <translation>Übungs&amp;modus</translation>
+    </message>
+    <message>
+        <source>Try every feature on a simulated broker</source>
+        <translation>Alle Funktionen mit einem simulierten Broker ausprobieren</translation>
+    </message>
+    <message>
+        <source>Show the start page</source>
+        <translation>Startseite anzeigen</translation>
+    </message>
+    <message>
+        <source>Quit Dead Letter Office</source>
+        <translation>Dead Letter Office beenden</translation>
+    </message>
+    <message>
+        <source>Reload queues, consumer groups and messages</source>
+        <translation>Queues, Consumer-Gruppen und Nachrichten neu laden</translation>
+    </message>
+    <message>
+        <source>Aut&amp;o-refresh</source>
+        <translation>Auto&amp;matisch aktualisieren</translation>
+    </message>
+    <message>
+        <source>Keep this connection&apos;s list up to date; a broker that audits reads logs each refresh</source>
+        <translation>Liste dieser Verbindung aktuell halten; ein Broker mit Lese-Audit protokolliert jede Aktualisierung</translation>
+    </message>
+    <message>
+        <source>Show pro&amp;gress</source>
+        <translation>Fortschritt an&amp;zeigen</translation>
+    </message>
+    <message>
+        <source>Show the progress of this connection&apos;s run and server-side redrives</source>
+        <translation>Fortschritt des Laufs und der serverseitigen Redrives dieser Verbindung anzeigen</translation>
+    </message>
+    <message>
+        <source>List all runs and resume interrupted ones</source>
+        <translation>Alle Läufe anzeigen und unterbrochene fortsetzen</translation>
+    </message>
+    <message>
+        <source>Trash and &amp;history…</source>
+        <translation>Papierkor&amp;b und Verlauf…</translation>
+    </message>
+    <message>
+        <source>Browse deleted, republished and replayed messages, republish them or empty the trash</source>
+        <translation>Gelöschte und erneut gesendete Nachrichten durchsuchen, neu veröffentlichen oder den Papierkorb leeren</translation>
+    </message>
+    <message>
+        <source>Purge DL&amp;Q…</source>
+        <translation>DL&amp;Q leeren…</translation>
+    </message>
+    <message>
+        <source>Delete all dead letters of a queue or consumer group on the broker</source>
+        <translation>Alle Dead Letters einer Queue oder Consumer-Gruppe auf dem Broker löschen</translation>
+    </message>
+    <message>
+        <source>Start ser&amp;ver-side redrive…</source>
+        <translation>Serverseiti&amp;gen Redrive starten…</translation>
+    </message>
+    <message>
+        <source>Have the broker redrive a whole DLQ, and track its progress</source>
+        <translation>Redrive einer ganzen DLQ durch den Broker starten und verfolgen</translation>
+    </message>
+    <message>
+        <source>Set a queue&apos;s DLQ and maximum receive count</source>
+        <translation>DLQ und maximale Empfangsanzahl einer Queue festlegen</translation>
+    </message>
+    <message>
+        <source>Open a saved plan for this connection</source>
+        <translation>Gespeicherten Plan für diese Verbindung öffnen</translation>
+    </message>
+    <message>
+        <source>&amp;Import messages…</source>
+        <translation>Nachrichten &amp;importieren…</translation>
+    </message>
+    <message>
+        <source>Publish messages from a file to this connection&apos;s queues</source>
+        <translation>Nachrichten aus einer Datei in Queues dieser Verbindung veröffentlichen</translation>
+    </message>
+    <message>
+        <source>&amp;Filter messages</source>
+        <translation>Nachrichten &amp;filtern</translation>
+    </message>
+    <message>
+        <source>Go to the message filter</source>
+        <translation>Zum Nachrichtenfilter wechseln</translation>
+    </message>
+    <message>
+        <source>Find &amp;queue or consumer group</source>
+        <translation>&amp;Queue oder Consumer-Gruppe suchen</translation>
+    </message>
+    <message>
+        <source>Go to the search field of the Connections pane</source>
+        <translation>Zum Suchfeld im Bereich „Verbindungen“ wechseln</translation>
+    </message>
+    <message>
+        <source>Unloc&amp;k…</source>
+        <translation>&amp;Entsperren…</translation>
+    </message>
+    <message>
+        <source>Make this connection read-only again</source>
+        <translation>Schreibschutz dieser Verbindung wieder einschalten</translation>
+    </message>
+    <message>
+        <source>Set alert conditions and notifications</source>
+        <translation>Alarmbedingungen und Benachrichtigungen festlegen</translation>
+    </message>
+    <message>
+        <source>Create an alert rule for the selected queue or consumer group</source>
+        <translation>Alarmregel für die ausgewählte Queue oder Consumer-Gruppe erstellen</translation>
+    </message>
+    <message>
+        <source>Show all connections and the most urgent problems in a separate window</source>
+        <translation>Alle Verbindungen und die dringendsten Probleme in einem eigenen Fenster anzeigen</translation>
+    </message>
+    <message>
+        <source>Zoom &amp;in</source>
+        <translation>Ver&amp;größern</translation>
+    </message>
+    <message>
+        <source>Increase the text size</source>
+        <translation>Schrift vergrößern</translation>
+    </message>
+    <message>
+        <source>Zoom ou&amp;t</source>
+        <translation>Ver&amp;kleinern</translation>
+    </message>
+    <message>
+        <source>Decrease the text size</source>
+        <translation>Schrift verkleinern</translation>
+    </message>
+    <message>
+        <source>Reset &amp;zoom</source>
+        <translation>&amp;Zoom zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Restore the default text size</source>
+        <translation>Standardschriftgröße wiederherstellen</translation>
+    </message>
+    <message>
+        <source>&amp;Reset layout</source>
+        <translation>&amp;Layout zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Restore the default panes and columns</source>
+        <translation>Bereiche und Spalten auf den Standard zurücksetzen</translation>
+    </message>
+    <message>
+        <source>List all keyboard shortcuts</source>
+        <translation>Alle Tastenkürzel anzeigen</translation>
+    </message>
+    <message>
+        <source>%1
+Unavailable: %2</source>
+        <translation>%1
+Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
     <name>dlo::WindowNotice</name>
-    <message>
-        <source>1 action has an unknown outcome or is half done.</source>
-        <translation>1 Aktion hat einen unbekannten Ausgang oder ist halb erledigt.</translation>
-    </message>
     <message numerus="yes">
-        <source>%n actions have an unknown outcome or are half done.</source>
+        <source>%Ln action(s) are incomplete or have an unknown outcome.</source>
         <translation>
-            <numerusform>%n Aktion hat einen unbekannten Ausgang oder ist halb erledigt.</numerusform>
-            <numerusform>%n Aktionen haben einen unbekannten Ausgang oder sind halb erledigt.</numerusform>
+            <numerusform>%Ln Aktion ist unvollständig oder hat ein unbekanntes Ergebnis.</numerusform>
+            <numerusform>%Ln Aktionen sind unvollständig oder haben ein unbekanntes Ergebnis.</numerusform>
         </translation>
     </message>
     <message>
-        <source>Find out what happened before anything is sent again.</source>
-        <translation>Finden Sie heraus, was geschah, bevor etwas noch einmal gesendet wird.</translation>
-    </message>
-    <message>
-        <source>1 run was interrupted.</source>
-        <translation>1 Lauf wurde unterbrochen.</translation>
+        <source>Resolve unfinished actions before you send anything again.</source>
+        <translation>Klären Sie offene Aktionen, bevor Sie erneut senden.</translation>
     </message>
     <message numerus="yes">
-        <source>%n runs were interrupted.</source>
+        <source>%Ln run(s) were interrupted.</source>
         <translation>
-            <numerusform>%n Lauf wurde unterbrochen.</numerusform>
-            <numerusform>%n Läufe wurden unterbrochen.</numerusform>
+            <numerusform>%Ln Lauf wurde unterbrochen.</numerusform>
+            <numerusform>%Ln Läufe wurden unterbrochen.</numerusform>
         </translation>
     </message>
     <message>
-        <source>Under “Runs” you can go on with what was not done.</source>
-        <translation>Unter „Läufe“ können Sie fortsetzen, was nicht erledigt wurde.</translation>
+        <source>You can resume under “Runs”.</source>
+        <translation>Fortsetzen ist unter „Läufe“ möglich.</translation>
     </message>
 </context>
 <context>
@@ -9391,175 +9381,23 @@ Nicht möglich: %2</translation>
     </message>
     <message>
         <source>Replay</source>
-        <translation>Erneut zustellen</translation>
-    </message>
-    <message>
-        <source>Republish and remove</source>
-        <translation>Neu veröffentlichen und entfernen</translation>
+        <translation>Replay</translation>
     </message>
     <message>
         <source>Republish a copy</source>
-        <translation>Kopie veröffentlichen</translation>
+        <translation>Kopie neu veröffentlichen</translation>
     </message>
     <message>
         <source>Delete</source>
         <translation>Löschen</translation>
     </message>
     <message>
-        <source>The message was sent to %1. The removal of the dead letter was begun, and its answer never came.</source>
-        <translation>Die Nachricht wurde an %1 gesendet. Das Entfernen des Dead Letters wurde begonnen, und eine Antwort darauf kam nie.</translation>
-    </message>
-    <message>
-        <source>It was planned, and nothing was sent yet.</source>
-        <translation>Es war geplant, und noch wurde nichts gesendet.</translation>
-    </message>
-    <message>
-        <source>The request was begun, and its answer never came.</source>
-        <translation>Die Anfrage wurde begonnen, und eine Antwort darauf kam nie.</translation>
-    </message>
-    <message>
-        <source>The removal was begun, and its answer never came.</source>
-        <translation>Das Entfernen wurde begonnen, und eine Antwort darauf kam nie.</translation>
-    </message>
-    <message>
-        <source>%1 Noted: “%2”</source>
-        <translation>%1 Vermerkt: „%2“</translation>
-    </message>
-    <message>
-        <source>The broker&apos;s list is read to see whether the dead letter is still there.</source>
-        <translation>Die Liste des Brokers wird gelesen, um zu sehen, ob der Dead Letter noch da ist.</translation>
-    </message>
-    <message>
-        <source>Nothing is sent again and nothing is removed by this.</source>
-        <translation>Dabei wird nichts noch einmal gesendet und nichts entfernt.</translation>
-    </message>
-    <message>
-        <source>If it is, it is removed now: the message was sent already.</source>
-        <translation>Ist er noch da, wird er jetzt entfernt: Die Nachricht wurde schon gesendet.</translation>
-    </message>
-    <message>
-        <source>If it is, it is deleted now, as was planned.</source>
-        <translation>Ist er noch da, wird er jetzt gelöscht, wie geplant.</translation>
-    </message>
-    <message>
-        <source>Then the dead letter is removed, as was planned.</source>
-        <translation>Danach wird der Dead Letter entfernt, wie geplant.</translation>
-    </message>
-    <message>
-        <source>The dead letter is kept, as was planned.</source>
-        <translation>Der Dead Letter wird behalten, wie geplant.</translation>
-    </message>
-    <message>
-        <source>Only the journal is written now; nothing is asked of the broker.</source>
-        <translation>Jetzt wird nur ins Journal geschrieben; der Broker wird nichts gefragt.</translation>
-    </message>
-    <message>
-        <source>The message was sent. You say that the dead letter has been dealt with, so the action is closed and nobody is reminded of it any more.</source>
-        <translation>Die Nachricht wurde gesendet. Sie sagen, dass der Dead Letter erledigt ist; darum wird die Aktion abgeschlossen, und niemand wird mehr an sie erinnert.</translation>
-    </message>
-    <message>
-        <source>If the dead letter is still there, sending it again later makes a second copy.</source>
-        <translation>Ist der Dead Letter noch da, macht späteres erneutes Senden eine zweite Kopie.</translation>
-    </message>
-    <message>
-        <source>You say that the dead letter was deleted, so the action is closed.</source>
-        <translation>Sie sagen, dass der Dead Letter gelöscht wurde; darum wird die Aktion abgeschlossen.</translation>
-    </message>
-    <message>
-        <source>You say that the dead letter was not deleted, so it can be acted on again.</source>
-        <translation>Sie sagen, dass der Dead Letter nicht gelöscht wurde; darum kann man wieder etwas mit ihm tun.</translation>
-    </message>
-    <message>
-        <source>You say that the message did not arrive in %1, so the dead letter can be sent again.</source>
-        <translation>Sie sagen, dass die Nachricht nicht in %1 angekommen ist; darum kann der Dead Letter noch einmal gesendet werden.</translation>
-    </message>
-    <message>
-        <source>If it did arrive after all, sending it again makes a second copy. Look in the destination first.</source>
-        <translation>Ist sie doch angekommen, macht erneutes Senden eine zweite Kopie. Sehen Sie zuerst im Ziel nach.</translation>
-    </message>
-    <message>
-        <source>You say that the message arrived in %1.</source>
-        <translation>Sie sagen, dass die Nachricht in %1 angekommen ist.</translation>
-    </message>
-    <message>
-        <source>The dead letter is not removed by this: the action stays in this list, and “Find out…” removes it.</source>
-        <translation>Der Dead Letter wird dadurch nicht entfernt: Die Aktion bleibt in dieser Liste, und „Herausfinden…“ entfernt ihn.</translation>
-    </message>
-    <message>
-        <source>If it did not arrive after all, removing the dead letter loses the message. Look in the destination first.</source>
-        <translation>Ist sie doch nicht angekommen, geht die Nachricht mit dem Entfernen des Dead Letters verloren. Sehen Sie zuerst im Ziel nach.</translation>
-    </message>
-    <message>
-        <source>The action is closed. If it did not arrive after all, the message is missing there. Look in the destination first.</source>
-        <translation>Die Aktion wird abgeschlossen. Ist die Nachricht doch nicht angekommen, fehlt sie dort. Sehen Sie zuerst im Ziel nach.</translation>
-    </message>
-    <message>
-        <source>There is no connection to the broker.</source>
-        <translation>Es gibt keine Verbindung zum Broker.</translation>
-    </message>
-    <message>
-        <source>If it is, the message is pushed to %1 once more under the same transaction id %2. If the first attempt was stored, the broker knows the id and nothing new is sent, unless that queue is set to remember no ids: then a second copy is made. If it was not stored, the message is sent now.</source>
-        <translation>Ist er noch da, wird die Nachricht noch einmal unter derselben Transaktions-ID %2 an %1 gesendet. Wurde der erste Versuch gespeichert, kennt der Broker die ID, und nichts Neues wird gesendet, außer diese Queue ist so eingestellt, dass sie sich keine IDs merkt: dann entsteht eine zweite Kopie. Wurde er nicht gespeichert, wird die Nachricht jetzt gesendet.</translation>
-    </message>
-    <message>
         <source>%1 › %2, failed %3</source>
-        <translation>%1 › %2, gescheitert %3</translation>
-    </message>
-    <message>
-        <source>all dead letters of %1</source>
-        <translation>alle Dead Letters von %1</translation>
-    </message>
-    <message>
-        <source>all dead letters of %1 › %2</source>
-        <translation>alle Dead Letters von %1 › %2</translation>
+        <translation>%1 › %2, fehlgeschlagen %3</translation>
     </message>
     <message>
         <source>Purge</source>
-        <translation>Endgültiges Löschen</translation>
-    </message>
-    <message>
-        <source>Put back</source>
-        <translation>Zurücklegen</translation>
-    </message>
-    <message>
-        <source>The broker&apos;s list is read to see whether dead letters are left that failed before the purge.</source>
-        <translation>Die Liste des Brokers wird gelesen, um zu sehen, ob noch Dead Letters da sind, die vor dem endgültigen Löschen gescheitert sind.</translation>
-    </message>
-    <message>
-        <source>Nothing is purged again and nothing is sent by this.</source>
-        <translation>Dabei wird nichts noch einmal endgültig gelöscht und nichts gesendet.</translation>
-    </message>
-    <message>
-        <source>The message is pushed to %1 once more under the same transaction id %2. If the first attempt was stored, the broker knows the id and nothing new is sent, unless that queue is set to remember no ids: then a second copy is made. If it was not stored, the message is sent now.</source>
-        <translation>Die Nachricht wird noch einmal unter derselben Transaktions-ID %2 an %1 gesendet. Wurde der erste Versuch gespeichert, kennt der Broker die ID, und nichts Neues wird gesendet, außer diese Queue ist so eingestellt, dass sie sich keine IDs merkt: dann entsteht eine zweite Kopie. Wurde er nicht gespeichert, wird die Nachricht jetzt gesendet.</translation>
-    </message>
-    <message>
-        <source>You say that the dead letters were purged, so the action is closed.</source>
-        <translation>Sie sagen, dass die Dead Letters endgültig gelöscht wurden; darum wird die Aktion abgeschlossen.</translation>
-    </message>
-    <message>
-        <source>You say that nothing was purged, so it can be done again.</source>
-        <translation>Sie sagen, dass nichts endgültig gelöscht wurde; darum kann es noch einmal getan werden.</translation>
-    </message>
-    <message>
-        <source>Move by the broker</source>
-        <translation>Bewegung durch den Broker</translation>
-    </message>
-    <message>
-        <source>The broker is asked whether it knows of a move that began then.</source>
-        <translation>Der Broker wird gefragt, ob er von einer Bewegung weiß, die damals begann.</translation>
-    </message>
-    <message>
-        <source>No move is begun by this.</source>
-        <translation>Dadurch wird keine Bewegung begonnen.</translation>
-    </message>
-    <message>
-        <source>You say that the broker began the move, so the action is closed.</source>
-        <translation>Sie sagen, dass der Broker die Bewegung begann; die Aktion ist damit abgeschlossen.</translation>
-    </message>
-    <message>
-        <source>You say that no move began, so it can be asked for again.</source>
-        <translation>Sie sagen, dass keine Bewegung begann; sie lässt sich also wieder verlangen.</translation>
+        <translation>Leeren</translation>
     </message>
     <message>
         <source>%1, message %2</source>
@@ -9567,119 +9405,255 @@ Nicht möglich: %2</translation>
     </message>
     <message>
         <source>%1, failed %2</source>
-        <translation>%1, gescheitert %2</translation>
+        <translation>%1, fehlgeschlagen %2</translation>
+    </message>
+    <message>
+        <source>all dead letters in %1</source>
+        <translation>alle Dead Letters in %1</translation>
+    </message>
+    <message>
+        <source>all dead letters in %1 › %2</source>
+        <translation>alle Dead Letters in %1 › %2</translation>
+    </message>
+    <message>
+        <source>Republish and delete</source>
+        <translation>Neu veröffentlichen und löschen</translation>
+    </message>
+    <message>
+        <source>Server-side redrive</source>
+        <translation>Serverseitiger Redrive</translation>
+    </message>
+    <message>
+        <source>Republish to queue</source>
+        <translation>In Queue neu veröffentlichen</translation>
+    </message>
+    <message>
+        <source>The message was sent to %1. The request to delete the original got no response.</source>
+        <translation>Die Nachricht wurde an %1 gesendet. Die Anfrage zum Löschen des Originals blieb ohne Antwort.</translation>
+    </message>
+    <message>
+        <source>Planned; nothing has been sent yet.</source>
+        <translation>Geplant; es wurde noch nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>The request was started but got no response.</source>
+        <translation>Die Anfrage wurde gestartet, blieb aber ohne Antwort.</translation>
+    </message>
+    <message>
+        <source>The delete request was started but got no response.</source>
+        <translation>Die Löschanfrage wurde gestartet, blieb aber ohne Antwort.</translation>
+    </message>
+    <message>
+        <source>%1 Note: “%2”</source>
+        <translation>%1 Notiz: „%2“</translation>
+    </message>
+    <message>
+        <source>Checks whether the DLQ still holds messages that failed before the purge.</source>
+        <translation>Prüft, ob die DLQ noch Nachrichten enthält, die vor dem Leeren fehlgeschlagen sind.</translation>
+    </message>
+    <message>
+        <source>Nothing is purged or sent.</source>
+        <translation>Es wird nichts geleert oder gesendet.</translation>
+    </message>
+    <message>
+        <source>Checks whether the broker has a server-side redrive that started at that time.</source>
+        <translation>Prüft, ob der Broker einen serverseitigen Redrive kennt, der zu diesem Zeitpunkt gestartet wurde.</translation>
+    </message>
+    <message>
+        <source>No new redrive is started.</source>
+        <translation>Es wird kein neuer Redrive gestartet.</translation>
+    </message>
+    <message>
+        <source>Checks whether the dead letter is still in the DLQ.</source>
+        <translation>Prüft, ob der Dead Letter noch in der DLQ ist.</translation>
+    </message>
+    <message>
+        <source>Nothing is sent or deleted.</source>
+        <translation>Es wird nichts gesendet oder gelöscht.</translation>
+    </message>
+    <message>
+        <source>If so, it is deleted now, because the message was already sent.</source>
+        <translation>Falls ja, wird er jetzt gelöscht, da die Nachricht bereits gesendet wurde.</translation>
+    </message>
+    <message>
+        <source>If so, it is deleted now, as planned.</source>
+        <translation>Falls ja, wird er jetzt wie geplant gelöscht.</translation>
+    </message>
+    <message>
+        <source>The message is published to %1 again with the same transaction ID, %2. If the first attempt was stored, the broker ignores the duplicate, but a queue without deduplication gets a second copy. If it was not stored, the message is sent now.</source>
+        <translation>Die Nachricht wird mit derselben Transaktions-ID %2 erneut in %1 veröffentlicht. Wurde der erste Versuch gespeichert, ignoriert der Broker das Duplikat; eine Queue ohne Deduplizierung erhält jedoch eine zweite Kopie. Wurde er nicht gespeichert, wird die Nachricht jetzt gesendet.</translation>
+    </message>
+    <message>
+        <source>If so, the message is published to %1 again with the same transaction ID, %2. If the first attempt was stored, the broker ignores the duplicate, but a queue without deduplication gets a second copy. If it was not stored, the message is sent now.</source>
+        <translation>Falls ja, wird die Nachricht mit derselben Transaktions-ID %2 erneut in %1 veröffentlicht. Wurde der erste Versuch gespeichert, ignoriert der Broker das Duplikat; eine Queue ohne Deduplizierung erhält jedoch eine zweite Kopie. Wurde er nicht gespeichert, wird die Nachricht jetzt gesendet.</translation>
+    </message>
+    <message>
+        <source>The original is then deleted, as planned.</source>
+        <translation>Danach wird das Original wie geplant gelöscht.</translation>
+    </message>
+    <message>
+        <source>The original stays in the DLQ, as planned.</source>
+        <translation>Das Original bleibt wie geplant in der DLQ.</translation>
+    </message>
+    <message>
+        <source>This only updates the journal. No request is sent to the broker.</source>
+        <translation>Nur das Journal wird aktualisiert. An den Broker wird keine Anfrage gesendet.</translation>
+    </message>
+    <message>
+        <source>The message was sent. Marking the dead letter as handled closes the action and ends its reminders.</source>
+        <translation>Die Nachricht wurde gesendet. Wenn Sie den Dead Letter als erledigt markieren, wird die Aktion geschlossen und nicht mehr gemeldet.</translation>
+    </message>
+    <message>
+        <source>If the dead letter is still in the DLQ, sending it again later creates a duplicate.</source>
+        <translation>Ist der Dead Letter noch in der DLQ, erzeugt ein späteres erneutes Senden ein Duplikat.</translation>
+    </message>
+    <message>
+        <source>Records that the dead letters were purged and closes the action.</source>
+        <translation>Vermerkt, dass die DLQ geleert wurde, und schließt die Aktion.</translation>
+    </message>
+    <message>
+        <source>Records that nothing was purged. You can then purge again.</source>
+        <translation>Vermerkt, dass nichts geleert wurde. Danach können Sie erneut leeren.</translation>
+    </message>
+    <message>
+        <source>Records that the server-side redrive started and closes the action.</source>
+        <translation>Vermerkt, dass der serverseitige Redrive gestartet wurde, und schließt die Aktion.</translation>
+    </message>
+    <message>
+        <source>Records that the server-side redrive did not start. You can then start it again.</source>
+        <translation>Vermerkt, dass der serverseitige Redrive nicht gestartet wurde. Danach können Sie ihn erneut starten.</translation>
+    </message>
+    <message>
+        <source>Records that the dead letter was deleted and closes the action.</source>
+        <translation>Vermerkt, dass der Dead Letter gelöscht wurde, und schließt die Aktion.</translation>
+    </message>
+    <message>
+        <source>Records that the dead letter was not deleted. You can then redrive or delete it.</source>
+        <translation>Vermerkt, dass der Dead Letter nicht gelöscht wurde. Danach sind Redrive und Löschen wieder möglich.</translation>
+    </message>
+    <message>
+        <source>Records that the message did not reach %1. You can then send it again.</source>
+        <translation>Vermerkt, dass die Nachricht %1 nicht erreicht hat. Danach können Sie sie erneut senden.</translation>
+    </message>
+    <message>
+        <source>If it did arrive, sending it again creates a duplicate. Check the destination first.</source>
+        <translation>Ist sie doch angekommen, erzeugt erneutes Senden ein Duplikat. Prüfen Sie zuerst das Ziel.</translation>
+    </message>
+    <message>
+        <source>Records that the message reached %1.</source>
+        <translation>Vermerkt, dass die Nachricht %1 erreicht hat.</translation>
+    </message>
+    <message>
+        <source>This does not delete the original. The action stays in the list; use “Resolve…” to delete the original.</source>
+        <translation>Das Original wird dabei nicht gelöscht. Die Aktion bleibt in der Liste; „Klären…“ löscht das Original.</translation>
+    </message>
+    <message>
+        <source>If the message did not arrive, deleting the original loses it. Check the destination first.</source>
+        <translation>Ist die Nachricht nicht angekommen, geht sie mit dem Löschen des Originals verloren. Prüfen Sie zuerst das Ziel.</translation>
+    </message>
+    <message>
+        <source>This closes the action. If the message did not arrive, it will be missing from the destination. Check the destination first.</source>
+        <translation>Die Aktion wird geschlossen. Ist die Nachricht nicht angekommen, fehlt sie im Ziel. Prüfen Sie zuerst das Ziel.</translation>
+    </message>
+    <message>
+        <source>Not connected to the broker.</source>
+        <translation>Keine Verbindung zum Broker.</translation>
     </message>
 </context>
 <context>
     <name>exporttexts</name>
     <message>
-        <source>1 dead letter</source>
-        <translation>1 Dead Letter</translation>
-    </message>
-    <message>
-        <source>%1 dead letters</source>
-        <translation>%1 Dead Letters</translation>
-    </message>
-    <message>
-        <source>Reason given: “%1”</source>
-        <translation>Genannter Grund: „%1“</translation>
-    </message>
-    <message>
-        <source>1 dead letter is not in it, because it is too large for such a file: %1</source>
-        <translation>1 Dead Letter ist nicht dabei, weil er für eine solche Datei zu groß ist: %1</translation>
-    </message>
-    <message>
-        <source>%1 dead letters are not in it, because they are too large for such a file: %2</source>
-        <translation>%1 Dead Letters sind nicht dabei, weil sie für eine solche Datei zu groß sind: %2</translation>
-    </message>
-    <message>
-        <source>1 decrypted payload was left out; the rest of its letter is in the file.</source>
-        <translation>1 entschlüsselte Payload wurde weggelassen; der Rest ihres Dead Letters steht in der Datei.</translation>
-    </message>
-    <message>
-        <source>%1 decrypted payloads were left out; the rest of their letters is in the file.</source>
-        <translation>%1 entschlüsselte Payloads wurden weggelassen; der Rest ihrer Dead Letters steht in der Datei.</translation>
-    </message>
-    <message>
-        <source>1 text was too long for a cell of a spreadsheet and was cut.</source>
-        <translation>1 Text war zu lang für eine Zelle einer Tabellenkalkulation und wurde gekürzt.</translation>
-    </message>
-    <message>
-        <source>%1 texts were too long for a cell of a spreadsheet and were cut.</source>
-        <translation>%1 Texte waren zu lang für eine Zelle einer Tabellenkalkulation und wurden gekürzt.</translation>
-    </message>
-    <message>
-        <source>%1, %2 of payload</source>
-        <comment>12 dead letters, 4.0 KiB of payload</comment>
-        <translation>%1, %2 Payload</translation>
-    </message>
-    <message>
-        <source>Everything that is known of each letter, with its payload byte for byte. One JSON object a line; the file can be read in again.</source>
-        <translation>Alles, was von jedem Dead Letter bekannt ist, mit seiner Payload Byte für Byte. Ein JSON-Objekt je Zeile; die Datei kann wieder eingelesen werden.</translation>
-    </message>
-    <message>
-        <source>Id, queue, partition, group, time, error, retries and size; no payloads. For reading only. A text that begins with = + - or @ gets an apostrophe (&apos;) before it, so that no spreadsheet runs it as a formula.</source>
-        <translation>ID, Queue, Partition, Gruppe, Zeit, Fehler, Versuche und Größe; keine Payloads. Nur zum Lesen. Vor einen Text, der mit = + - oder @ beginnt, kommt ein Apostroph (&apos;), damit ihn keine Tabellenkalkulation als Formel ausführt.</translation>
-    </message>
-    <message>
-        <source>1 payload could not be decrypted here and is exported encrypted, as the list has it.</source>
-        <translation>1 Payload konnte hier nicht entschlüsselt werden und wird verschlüsselt exportiert, wie die Liste sie hat.</translation>
-    </message>
-    <message>
-        <source>%1 payloads could not be decrypted here and are exported encrypted, as the list has them.</source>
-        <translation>%1 Payloads konnten hier nicht entschlüsselt werden und werden verschlüsselt exportiert, wie die Liste sie hat.</translation>
-    </message>
-    <message>
-        <source>1 letter is exported without a payload: the broker&apos;s list told none.</source>
-        <translation>1 Dead Letter wird ohne Payload exportiert: Die Liste des Brokers nannte keine.</translation>
-    </message>
-    <message>
-        <source>%1 letters are exported without a payload: the broker&apos;s list told none.</source>
-        <translation>%1 Dead Letters werden ohne Payload exportiert: Die Liste des Brokers nannte keine.</translation>
-    </message>
-    <message>
-        <source>1 payload is stored encrypted and was decrypted for you. In the file it would be readable for everybody who gets hold of it. Without the tick its letter is exported without the payload.</source>
-        <translation>1 Payload ist verschlüsselt gespeichert und wurde für Sie entschlüsselt. In der Datei könnte sie jeder lesen, dem die Datei in die Hände kommt. Ohne das Häkchen wird ihr Dead Letter ohne die Payload exportiert.</translation>
-    </message>
-    <message>
-        <source>%1 payloads are stored encrypted and were decrypted for you. In the file they would be readable for everybody who gets hold of it. Without the tick their letters are exported without the payloads.</source>
-        <translation>%1 Payloads sind verschlüsselt gespeichert und wurden für Sie entschlüsselt. In der Datei könnte sie jeder lesen, dem die Datei in die Hände kommt. Ohne das Häkchen werden ihre Dead Letters ohne die Payloads exportiert.</translation>
-    </message>
-    <message>
         <source>%1 of %2</source>
         <translation>%1 von %2</translation>
-    </message>
-    <message>
-        <source>%1 per second</source>
-        <translation>%1 je Sekunde</translation>
     </message>
     <message>
         <source>about %1 s left</source>
         <translation>noch etwa %1 s</translation>
     </message>
-    <message>
-        <source>Besides, it has the columns that you added to the list.</source>
-        <translation>Dazu kommen die Spalten, die Sie der Liste hinzugefügt haben.</translation>
+    <message numerus="yes">
+        <source>%Ln message(s)</source>
+        <translation>
+            <numerusform>%Ln Nachricht</numerusform>
+            <numerusform>%Ln Nachrichten</numerusform>
+        </translation>
     </message>
     <message>
-        <source>1 payload was decrypted for you: its cells in the columns from the payload stay empty.</source>
-        <translation>1 Payload wurde für Sie entschlüsselt: Ihre Zellen in den Spalten aus der Payload bleiben leer.</translation>
+        <source>Reason: “%1”</source>
+        <translation>Grund: „%1“</translation>
+    </message>
+    <message numerus="yes">
+        <source>Omitted %Ln message(s) too large for this format: %1</source>
+        <translation>
+            <numerusform>%Ln Nachricht ausgelassen, da zu groß für dieses Format: %1</numerusform>
+            <numerusform>%Ln Nachrichten ausgelassen, da zu groß für dieses Format: %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Exported %Ln message(s) without the decrypted payload(s).</source>
+        <translation>
+            <numerusform>%Ln Nachricht ohne die entschlüsselte Payload exportiert.</numerusform>
+            <numerusform>%Ln Nachrichten ohne die entschlüsselten Payloads exportiert.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Truncated %Ln value(s) too long for a spreadsheet cell.</source>
+        <translation>
+            <numerusform>%Ln Wert gekürzt, da zu lang für eine Tabellenzelle.</numerusform>
+            <numerusform>%Ln Werte gekürzt, da zu lang für eine Tabellenzelle.</numerusform>
+        </translation>
     </message>
     <message>
-        <source>%1 payloads were decrypted for you: their cells in the columns from the payload stay empty.</source>
-        <translation>%1 Payloads wurden für Sie entschlüsselt: Ihre Zellen in den Spalten aus der Payload bleiben leer.</translation>
+        <source>%1, %2 of payload data</source>
+        <comment>12 messages, 4.0 KiB of payload data</comment>
+        <translation>%1, %2 Payload-Daten</translation>
+    </message>
+    <message>
+        <source>All message data, with payloads byte for byte. One JSON object per line. The file can be imported again.</source>
+        <translation>Alle Nachrichtendaten mit bytegenauen Payloads. Ein JSON-Objekt pro Zeile. Die Datei lässt sich wieder importieren.</translation>
+    </message>
+    <message>
+        <source>ID, queue, partition, consumer group, time, error, retries and size, without payloads. Cannot be imported. Text that starts with = + - or @ is prefixed with an apostrophe (&apos;) so that spreadsheets do not run it as a formula.</source>
+        <translation>ID, Queue, Partition, Consumer-Gruppe, Zeit, Fehler, Wiederholungen und Größe, ohne Payloads. Nicht importierbar. Text, der mit = + - oder @ beginnt, erhält einen Apostroph (&apos;) vorangestellt, damit Tabellenkalkulationen ihn nicht als Formel ausführen.</translation>
+    </message>
+    <message>
+        <source>Columns that you added to the list are included.</source>
+        <translation>Spalten, die Sie der Liste hinzugefügt haben, sind enthalten.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln payload(s) could not be decrypted and will be exported encrypted.</source>
+        <translation>
+            <numerusform>%Ln Payload konnte nicht entschlüsselt werden und wird verschlüsselt exportiert.</numerusform>
+            <numerusform>%Ln Payloads konnten nicht entschlüsselt werden und werden verschlüsselt exportiert.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) will be exported without a payload because the broker listed none.</source>
+        <translation>
+            <numerusform>%Ln Nachricht wird ohne Payload exportiert, da die Liste des Brokers keine enthielt.</numerusform>
+            <numerusform>%Ln Nachrichten werden ohne Payload exportiert, da die Liste des Brokers keine enthielt.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) with a decrypted payload. Decrypted payloads are omitted by default; if you include them, anyone with the file can read them.</source>
+        <translation>
+            <numerusform>%Ln Nachricht mit entschlüsselter Payload. Entschlüsselte Payloads werden standardmäßig ausgelassen; wenn Sie sie einschließen, sind sie für jeden mit Zugriff auf die Datei lesbar.</numerusform>
+            <numerusform>%Ln Nachrichten mit entschlüsselter Payload. Entschlüsselte Payloads werden standardmäßig ausgelassen; wenn Sie sie einschließen, sind sie für jeden mit Zugriff auf die Datei lesbar.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Payload columns stay empty for %Ln message(s) with a decrypted payload.</source>
+        <translation>
+            <numerusform>Payload-Spalten bleiben bei %Ln Nachricht mit entschlüsselter Payload leer.</numerusform>
+            <numerusform>Payload-Spalten bleiben bei %Ln Nachrichten mit entschlüsselter Payload leer.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 msg/s</source>
+        <translation>%1 Nachr./s</translation>
     </message>
 </context>
 <context>
     <name>fidelity</name>
-    <message>
-        <source>transaction id</source>
-        <translation>Transaktions-ID</translation>
-    </message>
-    <message>
-        <source>message id</source>
-        <translation>Nachrichten-ID</translation>
-    </message>
     <message>
         <source>payload</source>
         <translation>Payload</translation>
@@ -9689,29 +9663,9 @@ Nicht möglich: %2</translation>
         <translation>Header</translation>
     </message>
     <message>
-        <source>time and age</source>
-        <translation>Zeit und Alter</translation>
-    </message>
-    <message>
-        <source>place in the order</source>
-        <translation>Platz in der Reihenfolge</translation>
-    </message>
-    <message>
-        <source>count of failures</source>
-        <translation>Zahl der Fehlschläge</translation>
-    </message>
-    <message>
-        <source>trace id</source>
-        <translation>Trace-ID</translation>
-    </message>
-    <message>
-        <source>sender</source>
-        <translation>Absender</translation>
-    </message>
-    <message>
         <source>Lost: %1.</source>
         <comment>what of a message is lost</comment>
-        <translation>Verloren: %1.</translation>
+        <translation>Geht verloren: %1.</translation>
     </message>
     <message>
         <source>Changed: %1.</source>
@@ -9724,19 +9678,6 @@ Nicht möglich: %2</translation>
         <translation>Neu: %1.</translation>
     </message>
     <message>
-        <source>Not known: %1.</source>
-        <comment>what of a message may differ</comment>
-        <translation>Nicht bekannt: %1.</translation>
-    </message>
-    <message>
-        <source>Transaction id</source>
-        <translation>Transaktions-ID</translation>
-    </message>
-    <message>
-        <source>Message id</source>
-        <translation>Nachrichten-ID</translation>
-    </message>
-    <message>
         <source>Payload</source>
         <translation>Payload</translation>
     </message>
@@ -9745,168 +9686,181 @@ Nicht möglich: %2</translation>
         <translation>Header</translation>
     </message>
     <message>
-        <source>Time and age</source>
-        <translation>Zeit und Alter</translation>
-    </message>
-    <message>
-        <source>Place in the order</source>
-        <translation>Platz in der Reihenfolge</translation>
-    </message>
-    <message>
-        <source>Count of failures</source>
-        <translation>Zahl der Fehlschläge</translation>
-    </message>
-    <message>
-        <source>Trace id</source>
-        <translation>Trace-ID</translation>
-    </message>
-    <message>
-        <source>Sender</source>
-        <translation>Absender</translation>
-    </message>
-    <message>
-        <source>stays</source>
-        <translation>bleibt</translation>
-    </message>
-    <message>
         <source>new</source>
         <translation>neu</translation>
     </message>
     <message>
         <source>lost</source>
-        <translation>verloren</translation>
+        <translation>geht verloren</translation>
     </message>
     <message>
         <source>changed</source>
         <translation>geändert</translation>
     </message>
     <message>
-        <source>not known</source>
-        <translation>nicht bekannt</translation>
+        <source>transaction ID</source>
+        <translation>Transaktions-ID</translation>
     </message>
     <message>
-        <source>What this broker does with it is not known.</source>
-        <translation>Was dieser Broker damit macht, ist nicht bekannt.</translation>
+        <source>message ID</source>
+        <translation>Nachrichten-ID</translation>
     </message>
     <message>
-        <source>The broker makes a new one.</source>
-        <translation>Der Broker vergibt eine neue.</translation>
+        <source>timestamp</source>
+        <translation>Zeitstempel</translation>
     </message>
     <message>
-        <source>The broker makes it of the dead letter&apos;s own id. As long as it remembers it, doing the same again makes no second copy.</source>
-        <translation>Der Broker bildet sie aus der ID des Dead Letters selbst. Solange er sie sich merkt, macht eine Wiederholung keine zweite Kopie.</translation>
+        <source>position</source>
+        <translation>Position</translation>
     </message>
     <message>
-        <source>This program makes it of the dead letter and what is sent: the broker would take the original id for a duplicate.</source>
-        <translation>Dieses Programm bildet sie aus dem Dead Letter und dem, was gesendet wird: Die ursprüngliche ID hielte der Broker für ein Duplikat.</translation>
+        <source>retry count</source>
+        <translation>Wiederholungen</translation>
     </message>
     <message>
-        <source>It is the time at which the broker gets it. The queue&apos;s delay and retention begin anew.</source>
-        <translation>Es ist die Zeit, zu der der Broker die Nachricht bekommt. Verzögerung und Aufbewahrungsdauer der Queue beginnen neu.</translation>
+        <source>trace ID</source>
+        <translation>Trace-ID</translation>
     </message>
     <message>
-        <source>This broker counts by partition and group, and a dead letter does not set the count back: the copy may die at its very first failure.</source>
-        <translation>Dieser Broker zählt je Partition und Gruppe, und ein Dead Letter setzt die Zählung nicht zurück: Die Kopie kann schon beim allerersten Fehlschlag sterben.</translation>
+        <source>producer</source>
+        <translation>Producer</translation>
     </message>
     <message>
-        <source>It is not carried over.</source>
+        <source>Unknown: %1.</source>
+        <comment>what of a message may differ</comment>
+        <translation>Unbekannt: %1.</translation>
+    </message>
+    <message>
+        <source>Transaction ID</source>
+        <translation>Transaktions-ID</translation>
+    </message>
+    <message>
+        <source>Message ID</source>
+        <translation>Nachrichten-ID</translation>
+    </message>
+    <message>
+        <source>Timestamp</source>
+        <translation>Zeitstempel</translation>
+    </message>
+    <message>
+        <source>Position</source>
+        <translation>Position</translation>
+    </message>
+    <message>
+        <source>Retry count</source>
+        <translation>Wiederholungen</translation>
+    </message>
+    <message>
+        <source>Trace ID</source>
+        <translation>Trace-ID</translation>
+    </message>
+    <message>
+        <source>Producer</source>
+        <translation>Producer</translation>
+    </message>
+    <message>
+        <source>unchanged</source>
+        <translation>unverändert</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>This broker&apos;s behaviour is unknown.</source>
+        <translation>Das Verhalten dieses Brokers ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>Assigned by the broker.</source>
+        <translation>Wird vom Broker vergeben.</translation>
+    </message>
+    <message>
+        <source>Derived by the broker from the dead letter&apos;s ID. Repeating the action creates no duplicate while the broker remembers it.</source>
+        <translation>Wird vom Broker aus der ID des Dead Letters abgeleitet. Solange er sie kennt, erzeugt eine Wiederholung kein Duplikat.</translation>
+    </message>
+    <message>
+        <source>FIFO queues get a new deduplication ID, because the old one might cause the message to be dropped as a duplicate. Standard queues have none.</source>
+        <translation>FIFO-Queues erhalten eine neue Deduplizierungs-ID, da die Nachricht mit der alten als Duplikat verworfen werden könnte. Standard-Queues haben keine.</translation>
+    </message>
+    <message>
+        <source>Derived from the dead letter and the content sent. The broker would treat the original ID as a duplicate.</source>
+        <translation>Wird aus dem Dead Letter und dem gesendeten Inhalt abgeleitet. Die ursprüngliche ID würde der Broker als Duplikat behandeln.</translation>
+    </message>
+    <message>
+        <source>Appended at the end. In an ordered queue, newer messages stay ahead of it.</source>
+        <translation>Wird am Ende angehängt. In einer geordneten Queue bleiben neuere Nachrichten davor.</translation>
+    </message>
+    <message>
+        <source>Set when the broker receives the message. The queue&apos;s delay and retention period restart.</source>
+        <translation>Wird beim Eingang im Broker gesetzt. Verzögerung und Aufbewahrungsfrist der Queue beginnen neu.</translation>
+    </message>
+    <message>
+        <source>Reset to zero.</source>
+        <translation>Wird auf null zurückgesetzt.</translation>
+    </message>
+    <message>
+        <source>This broker counts retries per partition and consumer group, and dead-lettering does not reset the count. The copy may return to the DLQ on its first failure.</source>
+        <translation>Dieser Broker zählt Wiederholungen je Partition und Consumer-Gruppe; ein Dead Letter setzt den Zähler nicht zurück. Die Kopie kann schon beim ersten Fehler wieder in der DLQ landen.</translation>
+    </message>
+    <message>
+        <source>Not copied.</source>
         <translation>Wird nicht übernommen.</translation>
     </message>
     <message>
-        <source>The broker names the user of this connection, or nobody.</source>
-        <translation>Der Broker nennt den Benutzer dieser Verbindung oder niemanden.</translation>
+        <source>The broker sets it to this connection&apos;s user or leaves it empty.</source>
+        <translation>Der Broker trägt den Benutzer dieser Verbindung ein oder lässt das Feld leer.</translation>
     </message>
     <message>
-        <source>The list does not tell whether there is one. It would not be carried over.</source>
-        <translation>Die Liste sagt nicht, ob es das gibt. Es würde nicht übernommen.</translation>
+        <source>Not reported. If there is one, it is not copied.</source>
+        <translation>Nicht gemeldet. Ein vorhandener Wert wird nicht übernommen.</translation>
     </message>
     <message>
-        <source>As it is, byte for byte.</source>
-        <translation>Unverändert, Byte für Byte.</translation>
+        <source>Identical, byte for byte.</source>
+        <translation>Byte für Byte identisch.</translation>
     </message>
     <message>
-        <source>You changed it.</source>
-        <translation>Von Ihnen geändert.</translation>
+        <source>Edited.</source>
+        <translation>Bearbeitet.</translation>
     </message>
     <message>
-        <source>This broker rewrites JSON when it stores it, and values can change: numbers beyond 64 bits or 17 digits are rounded, and of keys that occur twice only the last is kept. Key order, spaces and the spelling of numbers change too.</source>
-        <translation>Dieser Broker schreibt JSON beim Speichern um, und Werte können sich ändern: Zahlen jenseits von 64 Bit oder 17 Stellen werden gerundet, und von doppelt vorkommenden Schlüsseln bleibt nur der letzte. Auch die Reihenfolge der Schlüssel, die Leerzeichen und die Schreibweise der Zahlen ändern sich.</translation>
+        <source>This broker rewrites JSON when storing it, which can change values: numbers beyond 64 bits or 17 digits are rounded, and only the last of duplicate keys is kept. Key order, whitespace and number formatting also change.</source>
+        <translation>Dieser Broker schreibt JSON beim Speichern um, wobei sich Werte ändern können: Zahlen über 64 Bit oder 17 Stellen werden gerundet, von doppelten Schlüsseln bleibt nur der letzte. Auch Schlüsselreihenfolge, Leerraum und Zahlenformat ändern sich.</translation>
     </message>
     <message>
-        <source>Those whose names only the broker gives are left out.</source>
-        <translation>Diejenigen, deren Namen nur der Broker vergibt, werden weggelassen.</translation>
-    </message>
-    <message>
-        <source>A FIFO queue gets a new deduplication id: with the old one it might drop the message as a duplicate. Standard queues have none.</source>
-        <translation>Eine FIFO-Queue bekommt eine neue Deduplizierungs-ID: Mit der alten könnte sie die Nachricht als Duplikat verwerfen. Standard-Queues haben keine.</translation>
-    </message>
-    <message>
-        <source>It goes to the end: where an order is kept, later messages stay ahead of it.</source>
-        <translation>Sie kommt ans Ende: Wo eine Reihenfolge gilt, bleiben spätere Nachrichten vor ihr.</translation>
-    </message>
-    <message>
-        <source>They are counted from zero again.</source>
-        <translation>Sie werden wieder von null an gezählt.</translation>
+        <source>Headers with names reserved by the broker are omitted.</source>
+        <translation>Header mit vom Broker reservierten Namen werden weggelassen.</translation>
     </message>
 </context>
 <context>
     <name>fieldlimit</name>
     <message>
-        <source>This is longer than the %1 characters that fit here, so it is not used.</source>
-        <translation>Das ist länger als die %1 Zeichen, die hier hineinpassen, darum wird es nicht benutzt.</translation>
+        <source>The input exceeds the %1-character limit and is ignored.</source>
+        <translation>Die Eingabe überschreitet das Limit von %1 Zeichen und wird ignoriert.</translation>
     </message>
 </context>
 <context>
     <name>forecasttexts</name>
     <message>
         <source>growing</source>
-        <translation>wächst</translation>
+        <translation>steigend</translation>
     </message>
     <message>
         <source>shrinking</source>
-        <translation>schrumpft</translation>
+        <translation>sinkend</translation>
     </message>
     <message>
         <source>steady</source>
-        <translation>bleibt gleich</translation>
-    </message>
-    <message numerus="yes">
-        <source>growing by about %Ln a minute</source>
-        <translation>
-            <numerusform>wächst um etwa %Ln pro Minute</numerusform>
-            <numerusform>wächst um etwa %Ln pro Minute</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>growing by about %Ln an hour</source>
-        <translation>
-            <numerusform>wächst um etwa %Ln pro Stunde</numerusform>
-            <numerusform>wächst um etwa %Ln pro Stunde</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>shrinking by about %Ln a minute</source>
-        <translation>
-            <numerusform>schrumpft um etwa %Ln pro Minute</numerusform>
-            <numerusform>schrumpft um etwa %Ln pro Minute</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>shrinking by about %Ln an hour</source>
-        <translation>
-            <numerusform>schrumpft um etwa %Ln pro Stunde</numerusform>
-            <numerusform>schrumpft um etwa %Ln pro Stunde</numerusform>
-        </translation>
+        <translation>stabil</translation>
     </message>
     <message>
         <source>doubles in about %1</source>
         <comment>a time, as in 11 min</comment>
-        <translation>verdoppelt sich in etwa %1</translation>
+        <translation>verdoppelt sich in ca. %1</translation>
     </message>
     <message>
         <source>empty in about %1</source>
         <comment>a time, as in 40 min</comment>
-        <translation>leer in etwa %1</translation>
+        <translation>leer in ca. %1</translation>
     </message>
     <message>
         <source>%1, %2</source>
@@ -9928,7 +9882,35 @@ Nicht möglich: %2</translation>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln days</source>
+        <source>growing by about %Ln/min</source>
+        <translation>
+            <numerusform>steigt um ca. %Ln/min</numerusform>
+            <numerusform>steigt um ca. %Ln/min</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>growing by about %Ln/h</source>
+        <translation>
+            <numerusform>steigt um ca. %Ln/h</numerusform>
+            <numerusform>steigt um ca. %Ln/h</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>shrinking by about %Ln/min</source>
+        <translation>
+            <numerusform>sinkt um ca. %Ln/min</numerusform>
+            <numerusform>sinkt um ca. %Ln/min</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>shrinking by about %Ln/h</source>
+        <translation>
+            <numerusform>sinkt um ca. %Ln/h</numerusform>
+            <numerusform>sinkt um ca. %Ln/h</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln day(s)</source>
         <translation>
             <numerusform>%Ln Tag</numerusform>
             <numerusform>%Ln Tagen</numerusform>
@@ -9943,49 +9925,49 @@ Nicht möglich: %2</translation>
         <translation>%1 · %2</translation>
     </message>
     <message>
-        <source>%1 was begun.</source>
-        <comment>the name of an action</comment>
-        <translation>Begonnen: %1.</translation>
-    </message>
-    <message>
-        <source>Noted: “%1”</source>
-        <translation>Vermerkt: „%1“</translation>
-    </message>
-    <message>
         <source>Reason: “%1”</source>
         <translation>Grund: „%1“</translation>
     </message>
     <message>
-        <source>Transaction id: %1</source>
+        <source>Deleted along with another dead letter with the same transaction ID.</source>
+        <translation>Zusammen mit einem anderen Dead Letter mit derselben Transaktions-ID gelöscht.</translation>
+    </message>
+    <message>
+        <source>Started: %1.</source>
+        <comment>the name of an action</comment>
+        <translation>Gestartet: %1.</translation>
+    </message>
+    <message>
+        <source>Note: “%1”</source>
+        <translation>Notiz: „%1“</translation>
+    </message>
+    <message>
+        <source>Transaction ID: %1</source>
         <translation>Transaktions-ID: %1</translation>
     </message>
     <message>
-        <source>%1 What was sent had been edited.</source>
-        <translation>%1 Was gesendet wurde, war bearbeitet worden.</translation>
+        <source>%1 The message was edited before sending.</source>
+        <translation>%1 Die Nachricht wurde vor dem Senden bearbeitet.</translation>
     </message>
     <message>
-        <source>It came of another dead letter that was sent again (%1): %2</source>
-        <translation>Entstanden aus einem anderen Dead Letter, der noch einmal gesendet wurde (%1): %2</translation>
+        <source>Redrive of an earlier dead letter (%1): %2</source>
+        <translation>Redrive eines früheren Dead Letters (%1): %2</translation>
     </message>
     <message>
-        <source>It had died again (%1): %2</source>
-        <translation>Wieder gescheitert (%1): %2</translation>
+        <source>After failing again (%1): %2</source>
+        <translation>Nach erneutem Fehlschlag (%1): %2</translation>
     </message>
     <message>
-        <source>A dead letter of the same content (%1): %2</source>
-        <translation>Ein Dead Letter mit demselben Inhalt (%1): %2</translation>
+        <source>Dead letter with the same content (%1): %2</source>
+        <translation>Dead Letter mit gleichem Inhalt (%1): %2</translation>
     </message>
     <message>
-        <source>What was sent seems to have died again, as no other dead letter has its content: %1</source>
-        <translation>Was gesendet wurde, scheint wieder gescheitert zu sein, denn kein anderer Dead Letter hat denselben Inhalt: %1</translation>
+        <source>Probably failed again (the only dead letter with the same content): %1</source>
+        <translation>Vermutlich erneut fehlgeschlagen (einziger Dead Letter mit gleichem Inhalt): %1</translation>
     </message>
     <message>
-        <source>What was sent died again: %1</source>
-        <translation>Was gesendet wurde, ist wieder gescheitert: %1</translation>
-    </message>
-    <message>
-        <source>Removed together with another dead letter that had the same transaction id.</source>
-        <translation>Zusammen mit einem anderen Dead Letter mit derselben Transaktions-ID entfernt.</translation>
+        <source>Failed again: %1</source>
+        <translation>Erneut fehlgeschlagen: %1</translation>
     </message>
 </context>
 <context>
@@ -9993,32 +9975,32 @@ Nicht möglich: %2</translation>
     <message>
         <source>%1 E</source>
         <comment>a count in quintillions</comment>
-        <translation>%1 E</translation>
+        <translation>%1 Trill.</translation>
     </message>
     <message>
         <source>%1 P</source>
         <comment>a count in quadrillions</comment>
-        <translation>%1 P</translation>
+        <translation>%1 Brd.</translation>
     </message>
     <message>
         <source>%1 T</source>
         <comment>a count in trillions</comment>
-        <translation>%1 T</translation>
+        <translation>%1 Bio.</translation>
     </message>
     <message>
         <source>%1 G</source>
         <comment>a count in billions</comment>
-        <translation>%1 G</translation>
+        <translation>%1 Mrd.</translation>
     </message>
     <message>
         <source>%1 M</source>
         <comment>a count in millions</comment>
-        <translation>%1 M</translation>
+        <translation>%1 Mio.</translation>
     </message>
     <message>
         <source>%1 k</source>
         <comment>a count in thousands</comment>
-        <translation>%1 k</translation>
+        <translation>%1 Tsd.</translation>
     </message>
     <message>
         <source>%1, %2</source>
@@ -10030,25 +10012,17 @@ Nicht möglich: %2</translation>
         <translation>Dead Letters: %1</translation>
     </message>
     <message>
-        <source>dead letters: not known</source>
-        <translation>Dead Letters: nicht bekannt</translation>
-    </message>
-    <message>
         <source>%1 / %2</source>
         <comment>queue and consumer group</comment>
         <translation>%1 / %2</translation>
     </message>
     <message>
-        <source>not known</source>
-        <translation>nicht bekannt</translation>
-    </message>
-    <message>
         <source>no change in the last 5 minutes</source>
-        <translation>keine Änderung in den letzten 5 Minuten</translation>
+        <translation>unverändert in den letzten 5 Minuten</translation>
     </message>
     <message>
         <source>no change</source>
-        <translation>keine Änderung</translation>
+        <translation>unverändert</translation>
     </message>
     <message numerus="yes">
         <source>%Ln more in the last 5 minutes</source>
@@ -10093,34 +10067,8 @@ Nicht möglich: %2</translation>
         </translation>
     </message>
     <message>
-        <source>an old figure</source>
-        <translation>ein alter Wert</translation>
-    </message>
-    <message>
-        <source>alert</source>
-        <translation>Alarm</translation>
-    </message>
-    <message>
-        <source>Not reached</source>
-        <translation>Nicht erreicht</translation>
-    </message>
-    <message>
-        <source>Not reached since %1 (%2)</source>
-        <comment>a time, and how long ago that is</comment>
-        <translation>Nicht erreicht seit %1 (%2)</translation>
-    </message>
-    <message>
-        <source>No new figures</source>
-        <translation>Keine neuen Werte</translation>
-    </message>
-    <message>
-        <source>No new figures since %1 (%2)</source>
-        <comment>a time, and how long ago</comment>
-        <translation>Keine neuen Werte seit %1 (%2)</translation>
-    </message>
-    <message>
         <source>Connecting…</source>
-        <translation>Verbindet…</translation>
+        <translation>Verbindung wird hergestellt…</translation>
     </message>
     <message>
         <source>No dead letters</source>
@@ -10133,18 +10081,6 @@ Nicht möglich: %2</translation>
     <message>
         <source>No queues</source>
         <translation>Keine Queues</translation>
-    </message>
-    <message>
-        <source>There is nothing to watch here yet</source>
-        <translation>Hier gibt es noch nichts zu überwachen</translation>
-    </message>
-    <message>
-        <source>Nothing is known yet</source>
-        <translation>Noch ist nichts bekannt</translation>
-    </message>
-    <message>
-        <source>The queues are being read</source>
-        <translation>Die Queues werden gelesen</translation>
     </message>
     <message numerus="yes">
         <source>and %Ln more</source>
@@ -10164,57 +10100,103 @@ Nicht möglich: %2</translation>
         <translation>nicht verbunden</translation>
     </message>
     <message>
-        <source>Nothing is connected</source>
-        <translation>Nichts ist verbunden</translation>
-    </message>
-    <message>
-        <source>All is well: no dead letters</source>
-        <translation>Alles in Ordnung: keine Dead Letters</translation>
-    </message>
-    <message>
-        <source>All is well</source>
-        <translation>Alles in Ordnung</translation>
-    </message>
-    <message>
         <source>Alerts: %1</source>
         <translation>Alarme: %1</translation>
     </message>
     <message>
-        <source>Not reached: %1</source>
-        <comment>how many connections</comment>
-        <translation>Nicht erreicht: %1</translation>
-    </message>
-    <message>
         <source>Growing: %1</source>
         <comment>how many queues</comment>
-        <translation>Wachsend: %1</translation>
+        <translation>Steigend: %1</translation>
     </message>
     <message>
         <source>Dead letters: %1</source>
         <translation>Dead Letters: %1</translation>
     </message>
     <message>
-        <source>%1 · nothing is growing</source>
-        <translation>%1 · nichts wächst</translation>
-    </message>
-    <message>
-        <source>the first expires in about %1</source>
-        <translation>der erste verfällt in etwa %1</translation>
-    </message>
-    <message>
         <source>expires in %1</source>
-        <translation>verfällt in %1</translation>
+        <translation>läuft in %1 ab</translation>
+    </message>
+    <message>
+        <source>dead letters: unknown</source>
+        <translation>Dead Letters: unbekannt</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>first message expires in about %1</source>
+        <translation>erste Nachricht läuft in ca. %1 ab</translation>
+    </message>
+    <message>
+        <source>out of date</source>
+        <translation>veraltet</translation>
+    </message>
+    <message>
+        <source>alert firing</source>
+        <translation>Alarm aktiv</translation>
+    </message>
+    <message>
+        <source>Offline</source>
+        <translation>Offline</translation>
+    </message>
+    <message>
+        <source>Offline since %1 (%2)</source>
+        <comment>a time, and how long ago that is</comment>
+        <translation>Offline seit %1 (%2)</translation>
+    </message>
+    <message>
+        <source>No updates</source>
+        <translation>Keine neuen Daten</translation>
+    </message>
+    <message>
+        <source>No updates since %1 (%2)</source>
+        <comment>a time, and how long ago</comment>
+        <translation>Keine neuen Daten seit %1 (%2)</translation>
+    </message>
+    <message>
+        <source>Nothing to monitor yet</source>
+        <translation>Noch nichts zu überwachen</translation>
+    </message>
+    <message>
+        <source>No data yet</source>
+        <translation>Noch keine Daten</translation>
+    </message>
+    <message>
+        <source>Loading queues…</source>
+        <translation>Queues werden geladen…</translation>
+    </message>
+    <message>
+        <source>No open connections</source>
+        <translation>Keine offenen Verbindungen</translation>
+    </message>
+    <message>
+        <source>All clear: no dead letters</source>
+        <translation>Alles in Ordnung: keine Dead Letters</translation>
+    </message>
+    <message>
+        <source>All clear</source>
+        <translation>Alles in Ordnung</translation>
+    </message>
+    <message>
+        <source>Offline: %1</source>
+        <comment>how many connections</comment>
+        <translation>Offline: %1</translation>
+    </message>
+    <message>
+        <source>%1 · no DLQ is growing</source>
+        <translation>%1 · keine DLQ wächst</translation>
     </message>
 </context>
 <context>
     <name>picturefile</name>
     <message>
-        <source>PNG picture (*.png)</source>
+        <source>PNG image (*.png)</source>
         <translation>PNG-Bild (*.png)</translation>
     </message>
     <message>
-        <source>SVG drawing (*.svg)</source>
-        <translation>SVG-Zeichnung (*.svg)</translation>
+        <source>SVG image (*.svg)</source>
+        <translation>SVG-Bild (*.svg)</translation>
     </message>
 </context>
 <context>
@@ -10229,64 +10211,85 @@ Nicht möglich: %2</translation>
         <translation>%1 (%2)</translation>
     </message>
     <message>
-        <source>Payloads that were decrypted, and left out of the file: %1. Those letters cannot be put back.</source>
-        <translation>Entschlüsselte Payloads, die in der Datei weggelassen wurden: %1. Diese Dead Letters können nicht zurückgelegt werden.</translation>
-    </message>
-    <message>
-        <source>%1 payloads were decrypted. Without the next tick they are left out, and such letters can be replayed and deleted, but not pushed. With it, everybody who reads the file reads them.</source>
-        <translation>%1 Payloads wurden entschlüsselt. Ohne das nächste Häkchen werden sie weggelassen, und solche Dead Letters lassen sich erneut zustellen und löschen, aber nicht als neue Nachricht senden. Mit dem Häkchen kann sie jeder lesen, der die Datei liest.</translation>
-    </message>
-    <message>
         <source>“%1”</source>
         <translation>„%1“</translation>
-    </message>
-    <message>
-        <source>made by %1</source>
-        <translation>gemacht von %1</translation>
     </message>
     <message>
         <source>for %1</source>
         <translation>für %1</translation>
     </message>
     <message>
-        <source>Plan from a file: %1</source>
-        <translation>Plan aus einer Datei: %1</translation>
+        <source>Dry run passed: %1 ready to replay.</source>
+        <translation>Probelauf bestanden: %1 bereit zum Replay.</translation>
     </message>
     <message>
-        <source>It was made for another broker. Its letters are not among the dead letters here: they can only be pushed into queues of this broker, as new messages.</source>
-        <translation>Er wurde für einen anderen Broker gemacht. Seine Dead Letters sind hier nicht vorhanden: Sie können nur als neue Nachrichten in Queues dieses Brokers gesendet werden.</translation>
+        <source>Dry run passed: %1 ready to delete.</source>
+        <translation>Probelauf bestanden: %1 bereit zum Löschen.</translation>
     </message>
     <message>
-        <source>Whoever made it wanted letters too that may have been sent before: there may be second copies.</source>
-        <translation>Wer ihn gemacht hat, wollte auch Dead Letters, die vielleicht schon früher gesendet wurden: Es kann zweite Kopien geben.</translation>
+        <source>Dry run passed: %1 ready to republish.</source>
+        <translation>Probelauf bestanden: %1 bereit zum Neuveröffentlichen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The file omits %Ln decrypted payload(s). Messages without a payload cannot be republished.</source>
+        <translation>
+            <numerusform>In der Datei fehlt %Ln entschlüsselte Payload. Nachrichten ohne Payload können nicht neu veröffentlicht werden.</numerusform>
+            <numerusform>In der Datei fehlen %Ln entschlüsselte Payloads. Nachrichten ohne Payload können nicht neu veröffentlicht werden.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln decrypted payload(s) will be omitted by default. Messages without a payload can be replayed or deleted, but not republished. Included payloads are visible to anyone who can read the file.</source>
+        <translation>
+            <numerusform>%Ln entschlüsselte Payload wird standardmäßig ausgelassen. Ohne Payload sind Replay und Löschen möglich, Neuveröffentlichen nicht. Gespeicherte Payloads sieht jeder, der die Datei lesen kann.</numerusform>
+            <numerusform>%Ln entschlüsselte Payloads werden standardmäßig ausgelassen. Ohne Payload sind Replay und Löschen möglich, Neuveröffentlichen nicht. Gespeicherte Payloads sieht jeder, der die Datei lesen kann.</numerusform>
+        </translation>
     </message>
     <message>
-        <source>The payloads are many: each is read from the file when its turn comes. A dry run tells to which the change applies. Leave the file as it is until the run has ended.</source>
-        <translation>Es sind viele Payloads: Jede wird aus der Datei gelesen, wenn sie an der Reihe ist. Ein Probelauf sagt, auf welche die Änderung passt. Lassen Sie die Datei, wie sie ist, bis der Lauf beendet ist.</translation>
+        <source>created by %1</source>
+        <translation>erstellt von %1</translation>
     </message>
     <message>
-        <source>Letters from a file, exported %1 from %2. Each is pushed as a new message; nothing is removed anywhere.</source>
-        <translation>Dead Letters aus einer Datei, exportiert %1 von %2. Jeder wird als neue Nachricht gesendet; nirgends wird etwas entfernt.</translation>
+        <source>Saved plan: %1</source>
+        <translation>Gespeicherter Plan: %1</translation>
     </message>
     <message>
-        <source>They come from another broker than this connection: look whether queues of these names are the right ones here.</source>
-        <translation>Sie kommen von einem anderen Broker als dem dieser Verbindung: Sehen Sie nach, ob Queues dieser Namen hier die richtigen sind.</translation>
+        <source>This plan was created for a different broker. Its messages are not in this broker&apos;s DLQs and can only be published here as new messages.</source>
+        <translation>Dieser Plan wurde für einen anderen Broker erstellt. Seine Nachrichten liegen nicht in den DLQs dieses Brokers und können hier nur als neue Nachrichten veröffentlicht werden.</translation>
     </message>
     <message>
-        <source>The file was cut: there may have been more letters in it.</source>
-        <translation>Die Datei ist abgeschnitten: Vielleicht waren mehr Dead Letters darin.</translation>
+        <source>This plan also sends messages that may have been sent before, which may create duplicates.</source>
+        <translation>Dieser Plan sendet auch Nachrichten, die möglicherweise schon gesendet wurden. Dabei können Duplikate entstehen.</translation>
     </message>
     <message>
-        <source>The file was changed after it was written. The payloads are as they were; look at the rest.</source>
-        <translation>Die Datei wurde geändert, nachdem sie geschrieben war. Die Payloads sind, wie sie waren; sehen Sie sich das Übrige an.</translation>
+        <source>Payloads are read from the file during the run. Do not change the file until the run ends. A dry run shows which messages the patch applies to.</source>
+        <translation>Die Payloads werden während des Laufs aus der Datei gelesen. Ändern Sie die Datei bis zu dessen Ende nicht. Ein Probelauf zeigt, auf welche Nachrichten der Patch anwendbar ist.</translation>
     </message>
     <message>
-        <source>Lines that gave no letter: %1, the first is line %2. They are not in this plan.</source>
-        <translation>Zeilen, die keinen Dead Letter ergaben: %1, die erste ist Zeile %2. Sie sind nicht in diesem Plan.</translation>
+        <source>Exported %1 from %2. Each message is published as a new message. Nothing is deleted.</source>
+        <translation>Exportiert am %1 aus %2. Jede Nachricht wird als neue Nachricht veröffentlicht. Es wird nichts gelöscht.</translation>
     </message>
     <message>
-        <source>The payloads are many: each is read from the file when its turn comes. Leave the file as it is until the run has ended.</source>
-        <translation>Es sind viele Payloads: Jede wird aus der Datei gelesen, wenn sie an der Reihe ist. Lassen Sie die Datei, wie sie ist, bis der Lauf beendet ist.</translation>
+        <source>The export is from a different broker. Check that the queue names are correct for this connection.</source>
+        <translation>Der Export stammt von einem anderen Broker. Prüfen Sie, ob die Queue-Namen für diese Verbindung stimmen.</translation>
+    </message>
+    <message>
+        <source>The file is truncated. Messages may be missing.</source>
+        <translation>Die Datei ist unvollständig. Möglicherweise fehlen Nachrichten.</translation>
+    </message>
+    <message>
+        <source>The file was modified after export. The payloads are unchanged; check the other fields.</source>
+        <translation>Die Datei wurde nach dem Export geändert. Die Payloads sind unverändert; prüfen Sie die übrigen Felder.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln invalid line(s), starting at line %1.</source>
+        <translation>
+            <numerusform>%Ln ungültige Zeile übersprungen (Zeile %1).</numerusform>
+            <numerusform>%Ln ungültige Zeilen übersprungen, zuerst Zeile %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Payloads are read from the file during the run. Do not change the file until the run ends.</source>
+        <translation>Die Payloads werden während des Laufs aus der Datei gelesen. Ändern Sie die Datei bis zu dessen Ende nicht.</translation>
     </message>
 </context>
 <context>
@@ -10297,63 +10300,78 @@ Nicht möglich: %2</translation>
         <translation>%1 (%2)</translation>
     </message>
     <message>
-        <source>and %1 more queues</source>
-        <translation>und %1 weitere Queues</translation>
-    </message>
-    <message>
-        <source>%1 dead letters of %2, together %3. What comes into the list later is not taken in.</source>
-        <translation>%1 Dead Letters aus %2, zusammen %3. Was später in die Liste kommt, ist nicht dabei.</translation>
-    </message>
-    <message>
         <source>Partitions: %1. Consumer groups: %2.</source>
         <translation>Partitionen: %1. Consumer-Gruppen: %2.</translation>
     </message>
     <message>
         <source>Oldest failure: %1, newest: %2.</source>
-        <translation>Ältester Fehlschlag: %1, neuester: %2.</translation>
-    </message>
-    <message>
-        <source>%1 of them are dead letters of a message of which another consumer group&apos;s is among them too. Each makes a copy of its own, and every group gets every copy.</source>
-        <translation>%1 davon gehören zu einer Nachricht, von der auch ein Dead Letter einer anderen Consumer-Gruppe dabei ist. Jeder macht eine eigene Kopie, und jede Gruppe bekommt jede Kopie.</translation>
+        <translation>Ältester Fehler: %1, neuester: %2.</translation>
     </message>
     <message>
         <source>%1 × %2</source>
         <translation>%1 × %2</translation>
     </message>
-    <message>
-        <source>Of these letters some are refused, and stay as they are:</source>
-        <translation>Von diesen Dead Letters werden einige abgelehnt und bleiben, wie sie sind:</translation>
+    <message numerus="yes">
+        <source>and %Ln more queue(s)</source>
+        <translation>
+            <numerusform>und %Ln weitere Queue</numerusform>
+            <numerusform>und %Ln weitere Queues</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) from %1 (%2). New arrivals are not included.</source>
+        <translation>
+            <numerusform>%Ln Nachricht aus %1 (%2). Neu eintreffende sind nicht enthalten.</numerusform>
+            <numerusform>%Ln Nachrichten aus %1 (%2). Neu eintreffende sind nicht enthalten.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) from %1, %2 in total. New arrivals are not included.</source>
+        <translation>
+            <numerusform>%Ln Nachricht aus %1, insgesamt %2. Neu eintreffende sind nicht enthalten.</numerusform>
+            <numerusform>%Ln Nachrichten aus %1, insgesamt %2. Neu eintreffende sind nicht enthalten.</numerusform>
+        </translation>
     </message>
     <message>
-        <source>They came from %1.</source>
-        <translation>Sie kamen aus %1.</translation>
+        <source>Source: %1.</source>
+        <translation>Quelle: %1.</translation>
     </message>
     <message>
-        <source>Unless you name a queue they go there, and consumers get them.</source>
-        <translation>Wenn Sie keine Queue nennen, gehen sie dorthin, und Consumer bekommen sie.</translation>
+        <source>Unless you specify a queue, messages return to their source and are delivered to its consumers.</source>
+        <translation>Ohne Angabe einer Queue gehen die Nachrichten an ihre Quelle zurück und werden deren Consumern zugestellt.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The source queue is not reported for %Ln message(s).</source>
+        <translation>
+            <numerusform>Für %Ln Nachricht ist keine Quell-Queue gemeldet.</numerusform>
+            <numerusform>Für %Ln Nachrichten ist keine Quell-Queue gemeldet.</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Of %1 the broker does not tell the source queue.</source>
-        <translation>Bei %1 nennt der Broker die Quell-Queue nicht.</translation>
+        <source>Unless you specify a queue, such messages go to their DLQ.</source>
+        <translation>Ohne Angabe einer Queue gehen solche Nachrichten in ihre DLQ.</translation>
     </message>
     <message>
-        <source>Unless you name a queue these go into their dead-letter queue.</source>
-        <translation>Wenn Sie keine Queue nennen, gehen diese in ihre Dead-Letter-Queue.</translation>
+        <source>Unless you specify a queue, such messages are refused.</source>
+        <translation>Ohne Angabe einer Queue werden solche Nachrichten abgelehnt.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln dead letter(s) belong to a message that is also selected for another consumer group. Each dead letter publishes its own copy, and all consumer groups receive every copy.</source>
+        <translation>
+            <numerusform>%Ln Dead Letter gehört zu einer Nachricht, die auch für eine andere Consumer-Gruppe ausgewählt ist. Jeder Dead Letter erzeugt eine eigene Kopie, und alle Consumer-Gruppen erhalten jede Kopie.</numerusform>
+            <numerusform>%Ln Dead Letters gehören zu Nachrichten, die auch für eine andere Consumer-Gruppe ausgewählt sind. Jeder Dead Letter erzeugt eine eigene Kopie, und alle Consumer-Gruppen erhalten jede Kopie.</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Unless you name a queue these are refused.</source>
-        <translation>Wenn Sie keine Queue nennen, werden diese abgelehnt.</translation>
+        <source>Refused and left unchanged:</source>
+        <translation>Abgelehnt und unverändert belassen:</translation>
     </message>
 </context>
 <context>
     <name>runtexts</name>
     <message>
         <source>%1 not started</source>
-        <translation>%1 nicht begonnen</translation>
-    </message>
-    <message>
-        <source>%1 under way</source>
-        <translation>%1 unterwegs</translation>
+        <translation>%1 nicht gestartet</translation>
     </message>
     <message>
         <source>%1 done</source>
@@ -10368,98 +10386,8 @@ Nicht möglich: %2</translation>
         <translation>%1 fehlgeschlagen</translation>
     </message>
     <message>
-        <source>%1 gone</source>
-        <translation>%1 nicht mehr da</translation>
-    </message>
-    <message>
-        <source>%1 already there</source>
-        <translation>%1 schon vorhanden</translation>
-    </message>
-    <message>
-        <source>%1 sent, not removed</source>
-        <translation>%1 gesendet, nicht entfernt</translation>
-    </message>
-    <message>
         <source>%1 unknown</source>
         <translation>%1 unbekannt</translation>
-    </message>
-    <message>
-        <source>%1 left alone</source>
-        <translation>%1 ausgelassen</translation>
-    </message>
-    <message>
-        <source>Left alone: another window, run or program works on it.</source>
-        <translation>Ausgelassen: Ein anderes Fenster, ein anderer Lauf oder ein anderes Programm arbeitet daran.</translation>
-    </message>
-    <message>
-        <source>Left alone: an earlier action on it has an unknown outcome. Find out under “Unfinished actions”.</source>
-        <translation>Ausgelassen: Der Ausgang einer früheren Aktion ist unbekannt. Klären Sie das unter „Unerledigte Aktionen“.</translation>
-    </message>
-    <message>
-        <source>Replay 1 dead letter</source>
-        <translation>1 Dead Letter erneut zustellen</translation>
-    </message>
-    <message numerus="yes">
-        <source>Replay %Ln dead letters</source>
-        <translation>
-            <numerusform>%Ln Dead Letter erneut zustellen</numerusform>
-            <numerusform>%Ln Dead Letters erneut zustellen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Republish 1 dead letter</source>
-        <translation>1 Dead Letter neu veröffentlichen</translation>
-    </message>
-    <message numerus="yes">
-        <source>Republish %Ln dead letters</source>
-        <translation>
-            <numerusform>%Ln Dead Letter neu veröffentlichen</numerusform>
-            <numerusform>%Ln Dead Letters neu veröffentlichen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Delete 1 dead letter</source>
-        <translation>1 Dead Letter löschen</translation>
-    </message>
-    <message numerus="yes">
-        <source>Delete %Ln dead letters</source>
-        <translation>
-            <numerusform>%Ln Dead Letter löschen</numerusform>
-            <numerusform>%Ln Dead Letters löschen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Replay 1 dead letter</source>
-        <translation>1 Dead Letter &amp;erneut zustellen</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Replay %Ln dead letters</source>
-        <translation>
-            <numerusform>%Ln Dead Letter &amp;erneut zustellen</numerusform>
-            <numerusform>%Ln Dead Letters &amp;erneut zustellen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Republish 1 dead letter</source>
-        <translation>1 Dead Letter ne&amp;u veröffentlichen</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Republish %Ln dead letters</source>
-        <translation>
-            <numerusform>%Ln Dead Letter ne&amp;u veröffentlichen</numerusform>
-            <numerusform>%Ln Dead Letters ne&amp;u veröffentlichen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Delete 1 dead letter</source>
-        <translation>1 Dead Letter &amp;löschen</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Delete %Ln dead letters</source>
-        <translation>
-            <numerusform>%Ln Dead Letter &amp;löschen</numerusform>
-            <numerusform>%Ln Dead Letters &amp;löschen</numerusform>
-        </translation>
     </message>
     <message>
         <source>Waiting for the broker</source>
@@ -10467,47 +10395,31 @@ Nicht möglich: %2</translation>
     </message>
     <message>
         <source>Replaying…</source>
-        <translation>Wird erneut zugestellt …</translation>
+        <translation>Replay läuft…</translation>
     </message>
     <message>
         <source>Republishing…</source>
-        <translation>Wird neu veröffentlicht …</translation>
+        <translation>Wird neu veröffentlicht…</translation>
     </message>
     <message>
         <source>Deleting…</source>
-        <translation>Wird gelöscht …</translation>
-    </message>
-    <message>
-        <source>Waiting to see whether the first die again</source>
-        <translation>Warten, ob die ersten wieder scheitern</translation>
+        <translation>Wird gelöscht…</translation>
     </message>
     <message>
         <source>Pausing…</source>
-        <translation>Wird angehalten …</translation>
+        <translation>Wird pausiert…</translation>
     </message>
     <message>
         <source>Paused</source>
-        <translation>Angehalten</translation>
+        <translation>Pausiert</translation>
     </message>
     <message>
         <source>Stopping…</source>
-        <translation>Wird abgebrochen …</translation>
+        <translation>Wird gestoppt…</translation>
     </message>
     <message>
         <source>Stopped</source>
-        <translation>Abgebrochen</translation>
-    </message>
-    <message>
-        <source>Ended</source>
-        <translation>Beendet</translation>
-    </message>
-    <message>
-        <source>nothing is sent for %1 s, as the broker asked</source>
-        <translation>%1 s lang wird nichts gesendet, wie vom Broker verlangt</translation>
-    </message>
-    <message>
-        <source>%1 a second</source>
-        <translation>%1 pro Sekunde</translation>
+        <translation>Gestoppt</translation>
     </message>
     <message>
         <source>about %1 s left</source>
@@ -10519,11 +10431,7 @@ Nicht möglich: %2</translation>
     </message>
     <message>
         <source>Not started</source>
-        <translation>Nicht begonnen</translation>
-    </message>
-    <message>
-        <source>Under way</source>
-        <translation>Unterwegs</translation>
+        <translation>Nicht gestartet</translation>
     </message>
     <message>
         <source>Done</source>
@@ -10534,82 +10442,16 @@ Nicht möglich: %2</translation>
         <translation>Abgelehnt</translation>
     </message>
     <message>
-        <source>Failed, nothing happened</source>
-        <translation>Fehlgeschlagen, nichts geschehen</translation>
-    </message>
-    <message>
-        <source>Gone</source>
-        <translation>Nicht mehr da</translation>
-    </message>
-    <message>
-        <source>Already there</source>
-        <translation>Schon vorhanden</translation>
-    </message>
-    <message>
-        <source>Sent, not removed</source>
-        <translation>Gesendet, nicht entfernt</translation>
-    </message>
-    <message>
         <source>Unknown</source>
         <translation>Unbekannt</translation>
     </message>
     <message>
-        <source>Left alone</source>
-        <translation>Ausgelassen</translation>
-    </message>
-    <message>
-        <source>Twice in the list</source>
-        <translation>Doppelt in der Liste</translation>
-    </message>
-    <message>
-        <source>It is tried again. %1</source>
-        <translation>Es wird noch einmal versucht. %1</translation>
-    </message>
-    <message>
-        <source>Put back 1 dead letter</source>
-        <translation>1 Dead Letter zurücklegen</translation>
-    </message>
-    <message numerus="yes">
-        <source>Put back %Ln dead letters</source>
-        <translation>
-            <numerusform>%Ln Dead Letter zurücklegen</numerusform>
-            <numerusform>%Ln Dead Letters zurücklegen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Put back 1 dead letter</source>
-        <translation>1 Dead Letter zurüc&amp;klegen</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Put back %Ln dead letters</source>
-        <translation>
-            <numerusform>%Ln Dead Letter zurüc&amp;klegen</numerusform>
-            <numerusform>%Ln Dead Letters zurüc&amp;klegen</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Starts at %1</source>
-        <translation>Beginn: %1</translation>
-    </message>
-    <message>
-        <source>Putting back…</source>
-        <translation>Wird zurückgelegt …</translation>
+        <translation>Start: %1</translation>
     </message>
     <message>
         <source>Interrupted</source>
         <translation>Unterbrochen</translation>
-    </message>
-    <message>
-        <source>Only a run that was interrupted can be gone on with.</source>
-        <translation>Nur ein unterbrochener Lauf lässt sich fortsetzen.</translation>
-    </message>
-    <message>
-        <source>It cannot be gone on with from here, because its plan was too large to be kept. Open the plan file once more: what was sent already is known and not sent again.</source>
-        <translation>Er lässt sich von hier nicht fortsetzen, weil sein Plan zu groß war, um aufbewahrt zu werden. Öffnen Sie die Plandatei noch einmal: Was schon gesendet wurde, ist bekannt und wird nicht noch einmal gesendet.</translation>
-    </message>
-    <message>
-        <source>Open the connection “%1”, or another one to the same broker, to go on with it.</source>
-        <translation>Öffnen Sie die Verbindung „%1“, oder eine andere zu demselben Broker, um ihn fortzusetzen.</translation>
     </message>
     <message>
         <source>in %1 s</source>
@@ -10628,43 +10470,212 @@ Nicht möglich: %2</translation>
         <translation>in %1 d %2 h</translation>
     </message>
     <message>
-        <source>%1 would be done</source>
-        <translation>%1 würden erledigt</translation>
+        <source>In progress</source>
+        <translation>Läuft</translation>
     </message>
     <message>
-        <source>%1 not looked at</source>
-        <translation>%1 nicht geprüft</translation>
+        <source>Finished</source>
+        <translation>Beendet</translation>
     </message>
     <message>
-        <source>Would be done</source>
-        <translation>Würde erledigt</translation>
+        <source>Only an interrupted run can be resumed.</source>
+        <translation>Nur ein unterbrochener Lauf kann fortgesetzt werden.</translation>
+    </message>
+    <message>
+        <source>This run cannot be resumed here because its plan was too large to store. Open the plan file again. Messages already sent are not sent again.</source>
+        <translation>Dieser Lauf kann hier nicht fortgesetzt werden, da sein Plan zu groß zum Speichern war. Öffnen Sie die Plandatei erneut. Bereits gesendete Nachrichten werden nicht noch einmal gesendet.</translation>
+    </message>
+    <message>
+        <source>To resume, open “%1” or another connection to the same broker.</source>
+        <translation>Öffnen Sie zum Fortsetzen „%1“ oder eine andere Verbindung zu demselben Broker.</translation>
+    </message>
+    <message>
+        <source>%1 in progress</source>
+        <translation>%1 in Bearbeitung</translation>
+    </message>
+    <message>
+        <source>%1 no longer in DLQ</source>
+        <translation>%1 nicht mehr in der DLQ</translation>
+    </message>
+    <message>
+        <source>%1 already in queue</source>
+        <translation>%1 bereits in der Queue</translation>
+    </message>
+    <message>
+        <source>%1 sent, not deleted</source>
+        <translation>%1 gesendet, nicht gelöscht</translation>
+    </message>
+    <message>
+        <source>%1 skipped</source>
+        <translation>%1 übersprungen</translation>
     </message>
     <message numerus="yes">
-        <source>%n died again</source>
+        <source>%Ln message(s) replayed.</source>
         <translation>
-            <numerusform>%n wieder gescheitert</numerusform>
-            <numerusform>%n wieder gescheitert</numerusform>
+            <numerusform>Replay für %Ln Nachricht ausgeführt.</numerusform>
+            <numerusform>Replay für %Ln Nachrichten ausgeführt.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) deleted.</source>
+        <translation>
+            <numerusform>%Ln Nachricht gelöscht.</numerusform>
+            <numerusform>%Ln Nachrichten gelöscht.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) republished.</source>
+        <translation>
+            <numerusform>%Ln Nachricht neu veröffentlicht.</numerusform>
+            <numerusform>%Ln Nachrichten neu veröffentlicht.</numerusform>
         </translation>
     </message>
     <message>
-        <source>Writing the plan to disk; nothing is sent before…</source>
-        <translation>Der Plan wird gespeichert; vorher wird nichts gesendet …</translation>
+        <source>Skipped: another window, run or process is using this message.</source>
+        <translation>Übersprungen: Ein anderes Fenster, ein anderer Lauf oder Prozess verwendet diese Nachricht.</translation>
     </message>
     <message>
-        <source>%1 removed as a side effect</source>
-        <translation>%1 als Nebenwirkung entfernt</translation>
+        <source>Skipped: an earlier action on this message has an unknown outcome. Resolve it in “Unfinished actions”.</source>
+        <translation>Übersprungen: Das Ergebnis einer früheren Aktion für diese Nachricht ist unbekannt. Klären Sie es unter „Offene Aktionen“.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Replay %Ln message(s)</source>
+        <translation>
+            <numerusform>Replay für %Ln Nachricht</numerusform>
+            <numerusform>Replay für %Ln Nachrichten</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Republish %Ln message(s)</source>
+        <translation>
+            <numerusform>%Ln Nachricht neu veröffentlichen</numerusform>
+            <numerusform>%Ln Nachrichten neu veröffentlichen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Republish %Ln message(s) to queue</source>
+        <translation>
+            <numerusform>%Ln Nachricht in Queue neu veröffentlichen</numerusform>
+            <numerusform>%Ln Nachrichten in Queue neu veröffentlichen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %Ln message(s)</source>
+        <translation>
+            <numerusform>%Ln Nachricht löschen</numerusform>
+            <numerusform>%Ln Nachrichten löschen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Replay %Ln message(s)</source>
+        <translation>
+            <numerusform>&amp;Replay für %Ln Nachricht ausführen</numerusform>
+            <numerusform>&amp;Replay für %Ln Nachrichten ausführen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Republish %Ln message(s)</source>
+        <translation>
+            <numerusform>%Ln Nach&amp;richt neu veröffentlichen</numerusform>
+            <numerusform>%Ln Nach&amp;richten neu veröffentlichen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Republish %Ln message(s) to queue</source>
+        <translation>
+            <numerusform>%Ln Nach&amp;richt in Queue neu veröffentlichen</numerusform>
+            <numerusform>%Ln Nach&amp;richten in Queue neu veröffentlichen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Delete %Ln message(s)</source>
+        <translation>
+            <numerusform>%Ln Nachricht &amp;löschen</numerusform>
+            <numerusform>%Ln Nachrichten &amp;löschen</numerusform>
+        </translation>
     </message>
     <message>
-        <source>To %1.</source>
-        <translation>Nach %1.</translation>
+        <source>Saving the plan before starting…</source>
+        <translation>Plan wird vor dem Start gespeichert…</translation>
     </message>
     <message>
-        <source>Also removes: %1.</source>
-        <translation>Entfernt außerdem: %1.</translation>
+        <source>Republishing to queue…</source>
+        <translation>Wird in Queue neu veröffentlicht…</translation>
     </message>
     <message>
-        <source>%1 would be removed as a side effect</source>
-        <translation>%1 würden als Nebenwirkung entfernt</translation>
+        <source>Monitoring the canary…</source>
+        <translation>Canary wird überwacht…</translation>
+    </message>
+    <message>
+        <source>%1 deleted as a side effect</source>
+        <translation>%1 als Nebeneffekt gelöscht</translation>
+    </message>
+    <message>
+        <source>%1 ready</source>
+        <translation>%1 bereit</translation>
+    </message>
+    <message>
+        <source>%1 not checked</source>
+        <translation>%1 nicht geprüft</translation>
+    </message>
+    <message>
+        <source>%1 would be deleted as a side effect</source>
+        <translation>%1 als Nebeneffekt zu löschen</translation>
+    </message>
+    <message>
+        <source>Ready</source>
+        <translation>Bereit</translation>
+    </message>
+    <message>
+        <source>Destination: %1.</source>
+        <translation>Ziel: %1.</translation>
+    </message>
+    <message>
+        <source>Also deletes: %1.</source>
+        <translation>Löscht auch: %1.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln failed again</source>
+        <translation>
+            <numerusform>%Ln erneut fehlgeschlagen</numerusform>
+            <numerusform>%Ln erneut fehlgeschlagen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>throttled by the broker for %1 s</source>
+        <translation>vom Broker für %1 s gedrosselt</translation>
+    </message>
+    <message>
+        <source>%1 msg/s</source>
+        <translation>%1 Nachr./s</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>No longer in DLQ</source>
+        <translation>Nicht mehr in der DLQ</translation>
+    </message>
+    <message>
+        <source>Already in queue</source>
+        <translation>Bereits in der Queue</translation>
+    </message>
+    <message>
+        <source>Sent, not deleted</source>
+        <translation>Gesendet, nicht gelöscht</translation>
+    </message>
+    <message>
+        <source>Skipped</source>
+        <translation>Übersprungen</translation>
+    </message>
+    <message>
+        <source>Listed twice</source>
+        <translation>Doppelt aufgeführt</translation>
+    </message>
+    <message>
+        <source>Waiting to retry. %1</source>
+        <translation>Neuer Versuch folgt. %1</translation>
     </message>
 </context>
 <context>
@@ -10674,38 +10685,22 @@ Nicht möglich: %2</translation>
         <translation>%1 ausgewählt</translation>
     </message>
     <message>
-        <source>adding up…</source>
-        <translation>wird addiert …</translation>
-    </message>
-    <message>
         <source>failed %1</source>
         <comment>a time</comment>
-        <translation>gescheitert %1</translation>
+        <translation>fehlgeschlagen: %1</translation>
     </message>
     <message>
         <source>failed %1</source>
         <comment>a range of time: 09:40 to 09:55</comment>
-        <translation>gescheitert %1</translation>
+        <translation>fehlgeschlagen: %1</translation>
+    </message>
+    <message>
+        <source>calculating…</source>
+        <translation>wird berechnet…</translation>
     </message>
 </context>
 <context>
     <name>sentences</name>
-    <message>
-        <source>not known yet</source>
-        <translation>noch nicht bekannt</translation>
-    </message>
-    <message>
-        <source>%1 through its proxy</source>
-        <translation>%1 über seinen Proxy</translation>
-    </message>
-    <message>
-        <source>no group (queue mode)</source>
-        <translation>keine Gruppe (Queue-Modus)</translation>
-    </message>
-    <message>
-        <source>no group</source>
-        <translation>keine Gruppe</translation>
-    </message>
     <message>
         <source>%1, partition %2</source>
         <translation>%1, Partition %2</translation>
@@ -10716,7 +10711,7 @@ Nicht möglich: %2</translation>
     </message>
     <message>
         <source>Staging</source>
-        <translation>Abnahme</translation>
+        <translation>Staging</translation>
     </message>
     <message>
         <source>Production</source>
@@ -10731,14 +10726,6 @@ Nicht möglich: %2</translation>
         <translation>vom Broker entschlüsselt</translation>
     </message>
     <message>
-        <source>decrypted here</source>
-        <translation>hier entschlüsselt</translation>
-    </message>
-    <message>
-        <source>encrypted, cannot be decrypted here</source>
-        <translation>verschlüsselt, hier nicht zu entschlüsseln</translation>
-    </message>
-    <message>
         <source>%1 B</source>
         <translation>%1 B</translation>
     </message>
@@ -10749,15 +10736,15 @@ Nicht möglich: %2</translation>
     <message numerus="yes">
         <source>%n min ago</source>
         <translation>
-            <numerusform>vor %n min</numerusform>
-            <numerusform>vor %n min</numerusform>
+            <numerusform>vor %n Min.</numerusform>
+            <numerusform>vor %n Min.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n h ago</source>
         <translation>
-            <numerusform>vor %n h</numerusform>
-            <numerusform>vor %n h</numerusform>
+            <numerusform>vor %n Std.</numerusform>
+            <numerusform>vor %n Std.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -10768,504 +10755,44 @@ Nicht möglich: %2</translation>
         </translation>
     </message>
     <message>
-        <source>there is no value. An empty text is not JSON; write null, &quot;&quot; or {} if you mean one of these.</source>
-        <translation>es gibt keinen Wert. Ein leerer Text ist kein JSON; schreiben Sie null, &quot;&quot; oder {}, wenn Sie eines davon meinen.</translation>
-    </message>
-    <message>
-        <source>this character cannot stand here.</source>
-        <translation>dieses Zeichen kann hier nicht stehen.</translation>
-    </message>
-    <message>
-        <source>the text ends too early: a bracket or a value is missing.</source>
-        <translation>der Text endet zu früh: Eine Klammer oder ein Wert fehlt.</translation>
-    </message>
-    <message>
-        <source>this is not a number as JSON writes it (no leading zeros, no +, digits after the point).</source>
-        <translation>das ist keine Zahl, wie JSON sie schreibt (keine führenden Nullen, kein +, Ziffern nach dem Punkt).</translation>
-    </message>
-    <message>
-        <source>only true, false and null can stand without quotes.</source>
-        <translation>nur true, false und null können ohne Anführungszeichen stehen.</translation>
-    </message>
-    <message>
-        <source>this escape is not known. Write \\ for a backslash.</source>
-        <translation>diese Maskierung ist nicht bekannt. Schreiben Sie \\ für einen Rückstrich.</translation>
-    </message>
-    <message>
-        <source>a control character (tab, line end) stands in a text. Write \t or \n.</source>
-        <translation>ein Steuerzeichen (Tabulator, Zeilenende) steht in einem Text. Schreiben Sie \t oder \n.</translation>
-    </message>
-    <message>
-        <source>these bytes are not UTF-8.</source>
-        <translation>diese Bytes sind kein UTF-8.</translation>
-    </message>
-    <message>
-        <source>there is more text after the end of the value.</source>
-        <translation>nach dem Ende des Werts steht noch Text.</translation>
-    </message>
-    <message>
-        <source>a comma is missing before this.</source>
-        <translation>davor fehlt ein Komma.</translation>
-    </message>
-    <message>
-        <source>a colon is missing after the name.</source>
-        <translation>nach dem Namen fehlt ein Doppelpunkt.</translation>
-    </message>
-    <message>
-        <source>a value is missing.</source>
-        <translation>ein Wert fehlt.</translation>
-    </message>
-    <message>
-        <source>there is a comma too many before the bracket.</source>
-        <translation>vor der Klammer steht ein Komma zu viel.</translation>
-    </message>
-    <message>
-        <source>this text has no closing quote.</source>
-        <translation>dieser Text hat kein schließendes Anführungszeichen.</translation>
-    </message>
-    <message>
-        <source>this bracket does not match the one that was opened.</source>
-        <translation>diese Klammer passt nicht zu der, die geöffnet wurde.</translation>
-    </message>
-    <message>
-        <source>a name must be in double quotes.</source>
-        <translation>ein Name muss in doppelten Anführungszeichen stehen.</translation>
-    </message>
-    <message>
-        <source>the nesting is too deep.</source>
-        <translation>die Verschachtelung ist zu tief.</translation>
-    </message>
-    <message>
-        <source>the text begins with a byte order mark, which JSON does not allow.</source>
-        <translation>der Text beginnt mit einer Byte-Order-Marke; JSON erlaubt sie nicht.</translation>
-    </message>
-    <message>
         <source>Line %1, column %2: %3</source>
         <translation>Zeile %1, Spalte %2: %3</translation>
-    </message>
-    <message>
-        <source>The broker could not be reached, or the connection broke.</source>
-        <translation>Der Broker war nicht zu erreichen, oder die Verbindung brach ab.</translation>
-    </message>
-    <message>
-        <source>The broker did not answer in time.</source>
-        <translation>Der Broker hat nicht rechtzeitig geantwortet.</translation>
     </message>
     <message>
         <source>A certificate or key file could not be read.</source>
         <translation>Eine Zertifikats- oder Schlüsseldatei konnte nicht gelesen werden.</translation>
     </message>
     <message>
-        <source>No secure connection could be made.</source>
-        <translation>Es kam keine sichere Verbindung zustande.</translation>
-    </message>
-    <message>
-        <source>The broker does not accept this credential.</source>
-        <translation>Der Broker nimmt diese Zugangsdaten nicht an.</translation>
-    </message>
-    <message>
-        <source>This credential is not allowed to do that.</source>
-        <translation>Diese Zugangsdaten dürfen das nicht.</translation>
-    </message>
-    <message>
-        <source>The broker does not have this any more.</source>
-        <translation>Der Broker hat das nicht mehr.</translation>
-    </message>
-    <message>
-        <source>This broker has no such call.</source>
-        <translation>Dieser Broker kennt diesen Aufruf nicht.</translation>
-    </message>
-    <message>
-        <source>Another window is working on this dead letter.</source>
-        <translation>Ein anderes Fenster arbeitet an diesem Dead Letter.</translation>
-    </message>
-    <message>
-        <source>The broker refused: this contradicts its present state.</source>
-        <translation>Der Broker hat abgelehnt: Das widerspricht seinem jetzigen Zustand.</translation>
-    </message>
-    <message>
-        <source>The broker asks for fewer requests.</source>
-        <translation>Der Broker bittet um weniger Anfragen.</translation>
-    </message>
-    <message>
-        <source>The broker cannot do this at the moment.</source>
-        <translation>Der Broker kann das im Augenblick nicht.</translation>
-    </message>
-    <message>
-        <source>The broker understood the request and refused it.</source>
-        <translation>Der Broker hat die Anfrage verstanden und abgelehnt.</translation>
-    </message>
-    <message>
-        <source>What came back is not an answer of this kind of broker.</source>
-        <translation>Was zurückkam, ist keine Antwort eines solchen Brokers.</translation>
-    </message>
-    <message>
-        <source>The answer is larger than the limit.</source>
-        <translation>Die Antwort ist größer als die Grenze.</translation>
-    </message>
-    <message>
-        <source>The request was stopped.</source>
-        <translation>Die Anfrage wurde angehalten.</translation>
-    </message>
-    <message>
-        <source>Check the address, the network and whether the broker runs; then refresh.</source>
-        <translation>Prüfen Sie die Adresse, das Netz und ob der Broker läuft; dann frischen Sie auf.</translation>
-    </message>
-    <message>
-        <source>Refresh to see how things stand.</source>
-        <translation>Frischen Sie auf, um den Stand zu sehen.</translation>
-    </message>
-    <message>
-        <source>Check the certificate settings of this connection.</source>
-        <translation>Prüfen Sie die Zertifikate dieser Verbindung.</translation>
-    </message>
-    <message>
-        <source>Enter the credential again: it may be wrong or have expired.</source>
-        <translation>Geben Sie die Zugangsdaten noch einmal ein: Sie sind vielleicht falsch oder abgelaufen.</translation>
-    </message>
-    <message>
-        <source>Use a credential with more rights, or ask whoever runs the broker.</source>
-        <translation>Nehmen Sie Zugangsdaten mit mehr Rechten, oder fragen Sie den Betreiber des Brokers.</translation>
-    </message>
-    <message>
-        <source>Refresh: someone may have handled it.</source>
-        <translation>Frischen Sie auf: Vielleicht hat sich jemand darum gekümmert.</translation>
-    </message>
-    <message>
-        <source>Wait until that is done, then refresh.</source>
-        <translation>Warten Sie, bis das fertig ist, und frischen Sie dann auf.</translation>
-    </message>
-    <message>
-        <source>Refresh, look again, and decide then.</source>
-        <translation>Frischen Sie auf, sehen Sie noch einmal hin, und entscheiden Sie dann.</translation>
-    </message>
-    <message>
-        <source>Check the free space and the rights of the program&apos;s data folder.</source>
-        <translation>Prüfen Sie den freien Platz und die Rechte im Datenordner des Programms.</translation>
-    </message>
-    <message>
         <source>Try again in %1 s.</source>
-        <translation>Versuchen Sie es in %1 s noch einmal.</translation>
-    </message>
-    <message>
-        <source>Try again in a moment.</source>
-        <translation>Versuchen Sie es gleich noch einmal.</translation>
-    </message>
-    <message>
-        <source>Check that the address belongs to a broker and not to another web page.</source>
-        <translation>Prüfen Sie, ob die Adresse zu einem Broker gehört und nicht zu einer anderen Webseite.</translation>
-    </message>
-    <message>
-        <source>Choose a single queue or group, so that less is read at a time.</source>
-        <translation>Wählen Sie eine einzelne Queue oder Gruppe, damit weniger auf einmal gelesen wird.</translation>
+        <translation>Versuchen Sie es in %1 s erneut.</translation>
     </message>
     <message>
         <source>%1 (HTTP %2)</source>
         <translation>%1 (HTTP %2)</translation>
     </message>
     <message>
-        <source>%1 It said (HTTP %3): “%2”</source>
-        <translation>%1 Er sagte (HTTP %3): „%2“</translation>
-    </message>
-    <message>
-        <source>%1 Reason given: “%2”</source>
-        <translation>%1 Genannter Grund: „%2“</translation>
-    </message>
-    <message>
-        <source>%1 It is not known whether it was carried out.</source>
-        <translation>%1 Es ist nicht bekannt, ob es ausgeführt wurde.</translation>
-    </message>
-    <message>
-        <source>Do not repeat it yet: find out first what happened.</source>
-        <translation>Wiederholen Sie es noch nicht: Finden Sie zuerst heraus, was geschah.</translation>
-    </message>
-    <message>
-        <source>This version of the broker cannot do that.</source>
-        <translation>Diese Version des Brokers kann das nicht.</translation>
-    </message>
-    <message>
-        <source>The credential of this connection is not allowed to do that.</source>
-        <translation>Die Zugangsdaten dieser Verbindung dürfen das nicht.</translation>
-    </message>
-    <message>
-        <source>The proxy in front of the broker does not let this through.</source>
-        <translation>Der Proxy vor dem Broker lässt das nicht durch.</translation>
-    </message>
-    <message>
-        <source>Not connected yet, so it is not known what the broker can do.</source>
-        <translation>Noch nicht verbunden, darum ist nicht bekannt, was der Broker kann.</translation>
-    </message>
-    <message>
         <source>This connection is read-only. Unlock it to send or delete.</source>
-        <translation>Diese Verbindung ist schreibgeschützt. Entsperren Sie sie, um zu senden oder zu löschen.</translation>
-    </message>
-    <message>
-        <source>No dead letter is selected.</source>
-        <translation>Kein Dead Letter ist ausgewählt.</translation>
-    </message>
-    <message>
-        <source>This works on one dead letter at a time: select a single one.</source>
-        <translation>Das geht mit einem Dead Letter auf einmal: Wählen Sie einen einzelnen.</translation>
-    </message>
-    <message>
-        <source>Its id has characters that this broker would take for something else, so another message could be hit.</source>
-        <translation>Seine ID hat Zeichen, die dieser Broker für etwas anderes hielte; es könnte eine andere Nachricht treffen.</translation>
-    </message>
-    <message>
-        <source>The broker has given up the partition of this dead letter: it can be read, but not acted on.</source>
-        <translation>Der Broker hat die Partition dieses Dead Letters aufgegeben: Man kann ihn lesen, aber nichts mit ihm tun.</translation>
-    </message>
-    <message>
-        <source>The payload is encrypted and cannot be decrypted here.</source>
-        <translation>Die Payload ist verschlüsselt und kann hier nicht entschlüsselt werden.</translation>
-    </message>
-    <message>
-        <source>An action on this dead letter is under way.</source>
-        <translation>Eine Aktion an diesem Dead Letter läuft.</translation>
-    </message>
-    <message>
-        <source>Every consumer group of the destination receives the copy, also those that had succeeded.</source>
-        <translation>Jede Consumer-Gruppe des Ziels bekommt die Kopie, auch jene, die erfolgreich waren.</translation>
-    </message>
-    <message>
-        <source>Removing deletes the stored message itself: consumer groups that have not read it yet will never get it.</source>
-        <translation>Das Entfernen löscht die gespeicherte Nachricht selbst: Consumer-Gruppen, die sie noch nicht gelesen haben, bekommen sie nie.</translation>
-    </message>
-    <message>
-        <source>These are two steps, send and then remove: if the second fails, both exist until you finish it.</source>
-        <translation>Das sind zwei Schritte, senden und dann entfernen: Scheitert der zweite, gibt es beide, bis Sie ihn nachholen.</translation>
-    </message>
-    <message>
-        <source>If the answer gets lost, repeating it may make a second copy.</source>
-        <translation>Geht die Antwort verloren, kann eine Wiederholung eine zweite Kopie machen.</translation>
-    </message>
-    <message>
-        <source>It goes to another place than the one it came from.</source>
-        <translation>Sie geht an einen anderen Ort als den, von dem sie kam.</translation>
-    </message>
-    <message>
-        <source>The payload is not valid JSON, which this broker does not take.</source>
-        <translation>Die Payload ist kein gültiges JSON; dieser Broker nimmt sie nicht an.</translation>
-    </message>
-    <message>
-        <source>The payload is not valid UTF-8 from byte %1 on, which can stop this broker.</source>
-        <translation>Die Payload ist ab Byte %1 kein gültiges UTF-8; das kann diesen Broker anhalten.</translation>
-    </message>
-    <message>
-        <source>Half of a surrogate pair (\ud800–\udfff) at byte %1: this broker cannot store it.</source>
-        <translation>Ein halbes Surrogatpaar (\ud800–\udfff) bei Byte %1: Dieser Broker kann es nicht speichern.</translation>
-    </message>
-    <message>
-        <source>The character \u0000 at byte %1: this broker cannot store it.</source>
-        <translation>Das Zeichen \u0000 bei Byte %1: Dieser Broker kann es nicht speichern.</translation>
-    </message>
-    <message>
-        <source>The payload is larger than this broker takes.</source>
-        <translation>Die Payload ist größer, als dieser Broker annimmt.</translation>
-    </message>
-    <message>
-        <source>The payload is nested deeper than this broker takes, from byte %1 on.</source>
-        <translation>Die Payload ist ab Byte %1 tiefer verschachtelt, als dieser Broker annimmt.</translation>
-    </message>
-    <message>
-        <source>This broker would not take the payload (%1).</source>
-        <translation>Dieser Broker würde die Payload nicht annehmen (%1).</translation>
+        <translation>Diese Verbindung ist schreibgeschützt. Entsperren Sie sie zum Senden oder Löschen.</translation>
     </message>
     <message>
         <source>Replayed to %1.</source>
-        <translation>Erneut zugestellt an %1.</translation>
+        <translation>Replay nach %1 ausgeführt.</translation>
     </message>
     <message>
         <source>Republished to %1.</source>
-        <translation>Neu veröffentlicht in %1.</translation>
-    </message>
-    <message>
-        <source>If the consumer rejects it again, it comes back as a new dead letter.</source>
-        <translation>Lehnt der Consumer sie wieder ab, kommt sie als neuer Dead Letter zurück.</translation>
-    </message>
-    <message>
-        <source>Nothing was sent: an action on this dead letter is already under way.</source>
-        <translation>Nichts wurde gesendet: Eine Aktion an diesem Dead Letter läuft schon.</translation>
-    </message>
-    <message>
-        <source>Nothing was sent: another window is working on this dead letter.</source>
-        <translation>Nichts wurde gesendet: Ein anderes Fenster arbeitet an diesem Dead Letter.</translation>
-    </message>
-    <message>
-        <source>Nothing was sent: an earlier action on this dead letter has an unknown outcome.</source>
-        <translation>Nichts wurde gesendet: Eine frühere Aktion an diesem Dead Letter hat einen unbekannten Ausgang.</translation>
-    </message>
-    <message>
-        <source>Find out first what happened.</source>
-        <translation>Finden Sie zuerst heraus, was geschah.</translation>
+        <translation>In %1 neu veröffentlicht.</translation>
     </message>
     <message>
         <source>Nothing was sent. %1</source>
-        <translation>Nichts wurde gesendet. %1</translation>
+        <translation>Es wurde nichts gesendet. %1</translation>
     </message>
     <message>
         <source>It is safe to try again.</source>
-        <translation>Ein neuer Versuch ist gefahrlos.</translation>
-    </message>
-    <message>
-        <source> (transaction id %1)</source>
-        <translation> (Transaktions-ID %1)</translation>
-    </message>
-    <message>
-        <source>The broker took the message into a buffer and has not stored it yet: it may never arrive. The dead letter was left alone.</source>
-        <translation>Der Broker hat die Nachricht in einen Puffer genommen und noch nicht gespeichert: Sie kommt vielleicht nie an. Der Dead Letter wurde nicht angerührt.</translation>
-    </message>
-    <message>
-        <source>Find out what happened before you send it again.</source>
-        <translation>Finden Sie heraus, was geschah, bevor Sie sie noch einmal senden.</translation>
-    </message>
-    <message>
-        <source>It is not known whether the dead letter was deleted.</source>
-        <translation>Es ist nicht bekannt, ob der Dead Letter gelöscht wurde.</translation>
-    </message>
-    <message>
-        <source>It is not known whether the message was sent.</source>
-        <translation>Es ist nicht bekannt, ob die Nachricht gesendet wurde.</translation>
-    </message>
-    <message>
-        <source>Someone else had already replayed or removed this dead letter. Nothing was done here.</source>
-        <translation>Jemand anders hatte diesen Dead Letter schon zugestellt oder entfernt. Hier wurde nichts getan.</translation>
-    </message>
-    <message>
-        <source>Refresh to see what is left.</source>
-        <translation>Frischen Sie auf, um zu sehen, was übrig ist.</translation>
-    </message>
-    <message>
-        <source>Finish the removal; do not send it again.</source>
-        <translation>Holen Sie das Entfernen nach; senden Sie sie nicht noch einmal.</translation>
-    </message>
-    <message>
-        <source>Refresh and look, then say under “Unfinished actions” how it ended.</source>
-        <translation>Frischen Sie auf und sehen Sie nach; sagen Sie dann unter „Unerledigte Aktionen“, wie es ausging.</translation>
-    </message>
-    <message>
-        <source>Look for the message in %1, then say under “Unfinished actions” whether it arrived.</source>
-        <translation>Suchen Sie die Nachricht in %1; sagen Sie dann unter „Unerledigte Aktionen“, ob sie angekommen ist.</translation>
-    </message>
-    <message>
-        <source>Look for the transaction id %2 in %1, then say under “Unfinished actions” whether it arrived.</source>
-        <translation>Suchen Sie die Transaktions-ID %2 in %1; sagen Sie dann unter „Unerledigte Aktionen“, ob die Nachricht angekommen ist.</translation>
-    </message>
-    <message>
-        <source>The message was sent to %1, but somebody else removed or replayed the dead letter meanwhile: there may be two copies.</source>
-        <translation>Die Nachricht wurde an %1 gesendet, aber jemand anders hat den Dead Letter inzwischen entfernt oder zugestellt: Vielleicht gibt es zwei Kopien.</translation>
-    </message>
-    <message>
-        <source>Look in the destination whether the message is there twice.</source>
-        <translation>Sehen Sie im Ziel nach, ob die Nachricht doppelt da ist.</translation>
-    </message>
-    <message>
-        <source>The dead letter is no longer in the list. Whether this action or somebody else removed it cannot be proven.</source>
-        <translation>Der Dead Letter ist nicht mehr in der Liste. Ob diese Aktion oder jemand anders ihn entfernt hat, lässt sich nicht beweisen.</translation>
-    </message>
-    <message>
-        <source>If it matters, ask who else works on this queue.</source>
-        <translation>Wenn es darauf ankommt, fragen Sie, wer sonst an dieser Queue arbeitet.</translation>
-    </message>
-    <message>
-        <source>The dead letter is no longer in the list, which does not prove that the message reached %1: somebody else may have removed it.</source>
-        <translation>Der Dead Letter ist nicht mehr in der Liste; das beweist nicht, dass die Nachricht %1 erreicht hat: Vielleicht hat ihn jemand anders entfernt.</translation>
-    </message>
-    <message>
-        <source>Look for the message in %1 before you believe that it arrived.</source>
-        <translation>Suchen Sie die Nachricht in %1, bevor Sie glauben, dass sie angekommen ist.</translation>
-    </message>
-    <message>
-        <source>The dead letter is no longer in the list: it is deleted, by this action or by somebody else.</source>
-        <translation>Der Dead Letter ist nicht mehr in der Liste: Er ist gelöscht, durch diese Aktion oder von jemand anderem.</translation>
-    </message>
-    <message>
-        <source>Noted in the journal, as you said: the dead letter was deleted.</source>
-        <translation>Im Journal vermerkt, wie Sie gesagt haben: Der Dead Letter wurde gelöscht.</translation>
-    </message>
-    <message>
-        <source>Deleted. The dead letter is kept in the journal file; a payload that had been decrypted is not kept.</source>
-        <translation>Gelöscht. Der Dead Letter wird in der Journaldatei aufbewahrt; eine Payload, die entschlüsselt worden war, wird nicht aufbewahrt.</translation>
-    </message>
-    <message>
-        <source>Noted in the journal, as you said: the message arrived in %1.</source>
-        <translation>Im Journal vermerkt, wie Sie gesagt haben: Die Nachricht ist in %1 angekommen.</translation>
-    </message>
-    <message>
-        <source>The message that the replay made is there, so it took place. %1</source>
-        <translation>Die Nachricht aus der erneuten Zustellung ist da; die Zustellung hat also stattgefunden. %1</translation>
-    </message>
-    <message>
-        <source>The first attempt had not been stored, so the message was sent now. %1</source>
-        <translation>Der erste Versuch war nicht gespeichert worden, darum wurde die Nachricht jetzt gesendet. %1</translation>
-    </message>
-    <message>
-        <source>The dead letter is no longer in the list, as it is after a replay. %1</source>
-        <translation>Der Dead Letter ist nicht mehr in der Liste, wie es nach einer erneuten Zustellung ist. %1</translation>
-    </message>
-    <message>
-        <source>%1 The dead letter was gone already when it was to be removed.</source>
-        <translation>%1 Der Dead Letter war schon weg, als er entfernt werden sollte.</translation>
+        <translation>Sie können es gefahrlos erneut versuchen.</translation>
     </message>
     <message>
         <source>Nothing was done: this connection is read-only.</source>
-        <translation>Nichts wurde getan: Diese Verbindung ist schreibgeschützt.</translation>
-    </message>
-    <message>
-        <source>Unlock it, then do it again.</source>
-        <translation>Entsperren Sie sie, und tun Sie es dann noch einmal.</translation>
-    </message>
-    <message>
-        <source>Nothing was done: there is no connection to the broker.</source>
-        <translation>Nichts wurde getan: Es gibt keine Verbindung zum Broker.</translation>
-    </message>
-    <message>
-        <source>Connect again, then look at the dead letter once more.</source>
-        <translation>Verbinden Sie neu, und sehen Sie sich dann den Dead Letter noch einmal an.</translation>
-    </message>
-    <message>
-        <source>Nothing was done: this broker or this credential does not allow it.</source>
-        <translation>Nichts wurde getan: Dieser Broker oder diese Zugangsdaten erlauben es nicht.</translation>
-    </message>
-    <message>
-        <source>Nothing was sent: no queue was named to send it to.</source>
-        <translation>Nichts wurde gesendet: Es wurde keine Queue als Ziel genannt.</translation>
-    </message>
-    <message>
-        <source>Name a queue.</source>
-        <translation>Nennen Sie eine Queue.</translation>
-    </message>
-    <message>
-        <source>Nothing was done: that action has been settled meanwhile, nothing of it is open.</source>
-        <translation>Nichts wurde getan: Diese Aktion wurde inzwischen abgeschlossen, nichts an ihr ist offen.</translation>
-    </message>
-    <message>
-        <source>If you do want a second copy, send it again knowingly.</source>
-        <translation>Wenn Sie wirklich eine zweite Kopie wollen, senden Sie ihn bewusst noch einmal.</translation>
-    </message>
-    <message>
-        <source>Refused, nothing happened.%1</source>
-        <translation>Abgelehnt, nichts ist geschehen.%1</translation>
-    </message>
-    <message>
-        <source>The dead letter is still in the list, so the replay did not take place.</source>
-        <translation>Der Dead Letter ist noch in der Liste; die erneute Zustellung hat also nicht stattgefunden.</translation>
-    </message>
-    <message>
-        <source>Noted in the journal, as you said: the dead letter was not deleted.</source>
-        <translation>Im Journal vermerkt, wie Sie gesagt haben: Der Dead Letter wurde nicht gelöscht.</translation>
-    </message>
-    <message>
-        <source>Noted in the journal, as you said: the message did not arrive.</source>
-        <translation>Im Journal vermerkt, wie Sie gesagt haben: Die Nachricht ist nicht angekommen.</translation>
-    </message>
-    <message>
-        <source>It can be tried again.</source>
-        <translation>Es kann noch einmal versucht werden.</translation>
-    </message>
-    <message>
-        <source>The dead letter is still in the list and cannot be removed from here. %1</source>
-        <translation>Der Dead Letter ist noch in der Liste und kann von hier nicht entfernt werden. %1</translation>
+        <translation>Nicht ausgeführt: Diese Verbindung ist schreibgeschützt.</translation>
     </message>
     <message>
         <source>The connection was closed before anything was sent.</source>
@@ -11277,239 +10804,11 @@ Nicht möglich: %2</translation>
     </message>
     <message>
         <source>Unlock it and try again.</source>
-        <translation>Entsperren Sie sie, und versuchen Sie es noch einmal.</translation>
-    </message>
-    <message>
-        <source>It did not work, and nothing happened: the dead letter was left alone.%1</source>
-        <translation>Es ging nicht, und nichts ist geschehen: Der Dead Letter wurde nicht angerührt.%1</translation>
-    </message>
-    <message>
-        <source>The message was sent to %1. Whether the dead letter was removed is not known.%2</source>
-        <translation>Die Nachricht wurde an %1 gesendet. Ob der Dead Letter entfernt wurde, ist nicht bekannt.%2</translation>
-    </message>
-    <message>
-        <source>The message was sent to %1. The journal could not be written, so the removal of the dead letter was not begun.</source>
-        <translation>Die Nachricht wurde an %1 gesendet. Das Journal konnte nicht geschrieben werden, darum wurde das Entfernen des Dead Letters nicht begonnen.</translation>
-    </message>
-    <message>
-        <source>Check the free space and the rights of the program&apos;s data folder, then finish the removal; do not send it again.</source>
-        <translation>Prüfen Sie den freien Platz und die Rechte im Datenordner des Programms, und holen Sie dann das Entfernen nach; senden Sie sie nicht noch einmal.</translation>
-    </message>
-    <message>
-        <source>The message was sent to %1. The connection was closed before the dead letter was removed.</source>
-        <translation>Die Nachricht wurde an %1 gesendet. Die Verbindung wurde geschlossen, bevor der Dead Letter entfernt war.</translation>
-    </message>
-    <message>
-        <source>The message was sent to %1. The dead letter cannot be removed from here. %2</source>
-        <translation>Die Nachricht wurde an %1 gesendet. Der Dead Letter kann von hier nicht entfernt werden. %2</translation>
-    </message>
-    <message>
-        <source>Do not send it again. Settle it under “Unfinished actions” once it has been dealt with.</source>
-        <translation>Senden Sie sie nicht noch einmal. Schließen Sie die Aktion unter „Unerledigte Aktionen“ ab, sobald der Dead Letter erledigt ist.</translation>
-    </message>
-    <message>
-        <source>Noted in the journal, as you said: the message arrived in %1. The dead letter has not been removed yet.</source>
-        <translation>Im Journal vermerkt, wie Sie gesagt haben: Die Nachricht ist in %1 angekommen. Der Dead Letter ist noch nicht entfernt.</translation>
-    </message>
-    <message>
-        <source>The first attempt had not been stored, so the message was sent to %1 now. The dead letter was not removed.%2</source>
-        <translation>Der erste Versuch war nicht gespeichert worden, darum wurde die Nachricht jetzt an %1 gesendet. Der Dead Letter wurde nicht entfernt.%2</translation>
-    </message>
-    <message>
-        <source>The message was sent to %1, but the dead letter was not removed.%2</source>
-        <translation>Die Nachricht wurde an %1 gesendet, aber der Dead Letter wurde nicht entfernt.%2</translation>
-    </message>
-    <message>
-        <source>The dead letter is still in the list. On this broker that does not tell whether a copy was sent.</source>
-        <translation>Der Dead Letter ist noch in der Liste. Auf diesem Broker sagt das nicht, ob eine Kopie gesendet wurde.</translation>
-    </message>
-    <message>
-        <source>The dead letter is still in the list, but the replay was begun so short ago that it may yet take place.</source>
-        <translation>Der Dead Letter ist noch in der Liste, aber die erneute Zustellung wurde erst vor so kurzer Zeit begonnen, dass sie noch stattfinden kann.</translation>
-    </message>
-    <message>
-        <source>Wait a moment and find out again.</source>
-        <translation>Warten Sie einen Augenblick, und finden Sie es dann noch einmal heraus.</translation>
-    </message>
-    <message>
-        <source>The connection was locked before it was found out what happened. Nothing was sent.</source>
-        <translation>Die Verbindung wurde gesperrt, bevor sich herausfinden ließ, was geschah. Nichts wurde gesendet.</translation>
-    </message>
-    <message>
-        <source>Unlock it and find out then.</source>
-        <translation>Entsperren Sie sie, und finden Sie es dann heraus.</translation>
-    </message>
-    <message>
-        <source>The dead letter is no longer in the list: somebody removed or replayed it. Whether the message of this action arrived is not known, and it was not sent again.</source>
-        <translation>Der Dead Letter ist nicht mehr in der Liste: Jemand hat ihn entfernt oder zugestellt. Ob die Nachricht dieser Aktion angekommen ist, ist nicht bekannt, und sie wurde nicht noch einmal gesendet.</translation>
-    </message>
-    <message>
-        <source>The payload of this action was encrypted and is not kept, so the same message cannot be sent again to find out. Nothing was sent.</source>
-        <translation>Die Payload dieser Aktion war verschlüsselt und wird nicht aufbewahrt; darum kann dieselbe Nachricht nicht noch einmal gesendet werden, um es herauszufinden. Nichts wurde gesendet.</translation>
-    </message>
-    <message>
-        <source>The broker answered for another transaction id than the one that was sent, so it is not known whether the message was stored.</source>
-        <translation>Der Broker hat für eine andere Transaktions-ID geantwortet als die gesendete, darum ist nicht bekannt, ob die Nachricht gespeichert wurde.</translation>
-    </message>
-    <message>
-        <source>The connection was closed before it was found out what happened.</source>
-        <translation>Die Verbindung wurde geschlossen, bevor sich herausfinden ließ, was geschah.</translation>
-    </message>
-    <message>
-        <source>Connect again and find out then.</source>
-        <translation>Verbinden Sie neu, und finden Sie es dann heraus.</translation>
-    </message>
-    <message>
-        <source>%1 The journal could not be written and still counts this action as unfinished.</source>
-        <translation>%1 Das Journal konnte nicht geschrieben werden und zählt diese Aktion noch als unerledigt.</translation>
-    </message>
-    <message>
-        <source>Dead letters can be read, but nothing can be sent or deleted.</source>
-        <translation>Dead Letters können gelesen werden, aber nichts kann gesendet oder gelöscht werden.</translation>
-    </message>
-    <message>
-        <source>The journal %1 is damaged. %2</source>
-        <translation>Das Journal %1 ist beschädigt. %2</translation>
-    </message>
-    <message>
-        <source>Put a whole copy of the file in its place and refresh, or keep it aside and begin a new one.</source>
-        <translation>Setzen Sie eine heile Kopie der Datei an ihre Stelle und frischen Sie auf, oder legen Sie es beiseite und beginnen Sie ein neues.</translation>
-    </message>
-    <message>
-        <source>The file %1, where the journal belongs, is a database of another program. %2</source>
-        <translation>Die Datei %1, wo das Journal hingehört, ist eine Datenbank eines anderen Programms. %2</translation>
-    </message>
-    <message>
-        <source>Put the journal back in its place and refresh, or keep that file aside and begin a new one.</source>
-        <translation>Setzen Sie das Journal zurück an seine Stelle und frischen Sie auf, oder legen Sie diese Datei beiseite und beginnen Sie ein neues.</translation>
-    </message>
-    <message>
-        <source>The journal %1 was written by a newer version of this program. %2</source>
-        <translation>Das Journal %1 wurde von einer neueren Version dieses Programms geschrieben. %2</translation>
-    </message>
-    <message>
-        <source>Use the newer version, or keep the journal aside and begin a new one.</source>
-        <translation>Nehmen Sie die neuere Version, oder legen Sie das Journal beiseite und beginnen Sie ein neues.</translation>
-    </message>
-    <message>
-        <source>The journal %1 was written by an early development version, which did not note at which broker its actions were begun. %2</source>
-        <translation>Das Journal %1 wurde von einer frühen Entwicklungsversion geschrieben, die nicht vermerkte, an welchem Broker ihre Aktionen begonnen wurden. %2</translation>
-    </message>
-    <message>
-        <source>Keep it aside and begin a new one.</source>
-        <translation>Legen Sie es beiseite und beginnen Sie ein neues.</translation>
+        <translation>Entsperren Sie sie und versuchen Sie es erneut.</translation>
     </message>
     <message>
         <source>The journal %1 cannot be opened or written. %2</source>
-        <translation>Das Journal %1 kann nicht geöffnet oder nicht geschrieben werden. %2</translation>
-    </message>
-    <message>
-        <source>Check the free space and the rights of that folder, then try again.</source>
-        <translation>Prüfen Sie den freien Platz und die Rechte in diesem Ordner, und versuchen Sie es dann noch einmal.</translation>
-    </message>
-    <message>
-        <source>The answer does not have the form that was expected.</source>
-        <translation>Die Antwort hat nicht die Form, die erwartet wurde.</translation>
-    </message>
-    <message>
-        <source>The broker sends the same dead letters again and again, so that the list does not end.</source>
-        <translation>Der Broker sendet immer wieder dieselben Dead Letters, sodass die Liste nicht endet.</translation>
-    </message>
-    <message>
-        <source>The answer came compressed and could not be unpacked.</source>
-        <translation>Die Antwort kam komprimiert und konnte nicht entpackt werden.</translation>
-    </message>
-    <message>
-        <source>Refresh. If it stays, this version of the broker may not be known to the program.</source>
-        <translation>Frischen Sie auf. Bleibt es so, kennt das Programm diese Version des Brokers vielleicht nicht.</translation>
-    </message>
-    <message>
-        <source>Choose a single queue or group, or try again in a moment.</source>
-        <translation>Wählen Sie eine einzelne Queue oder Gruppe, oder versuchen Sie es gleich noch einmal.</translation>
-    </message>
-    <message>
-        <source>Refresh. If it stays, look at what stands between here and the broker.</source>
-        <translation>Frischen Sie auf. Bleibt es so, sehen Sie nach, was zwischen hier und dem Broker steht.</translation>
-    </message>
-    <message>
-        <source>An action is under way, so nothing was changed.</source>
-        <translation>Eine Aktion läuft, darum wurde nichts geändert.</translation>
-    </message>
-    <message>
-        <source>Another window or another run of this program works on the journal, so it was left where it is.</source>
-        <translation>Ein anderes Fenster oder ein anderer Lauf dieses Programms arbeitet mit dem Journal, darum wurde es gelassen, wo es ist.</translation>
-    </message>
-    <message>
-        <source>The journal can be used again, so it was left where it is.</source>
-        <translation>Das Journal kann wieder benutzt werden, darum wurde es gelassen, wo es ist.</translation>
-    </message>
-    <message>
-        <source>The journal cannot be used, so nothing was sent.</source>
-        <translation>Das Journal kann nicht benutzt werden, darum wurde nichts gesendet.</translation>
-    </message>
-    <message>
-        <source>Wait until it has ended, then do it again.</source>
-        <translation>Warten Sie, bis sie beendet ist, und tun Sie es dann noch einmal.</translation>
-    </message>
-    <message>
-        <source>Close the other windows of this program first.</source>
-        <translation>Schließen Sie zuerst die anderen Fenster dieses Programms.</translation>
-    </message>
-    <message>
-        <source>Do what the message at the top of the window says of the journal.</source>
-        <translation>Tun Sie, was die Meldung oben im Fenster zum Journal sagt.</translation>
-    </message>
-    <message>
-        <source>%1 The place is “%2”.</source>
-        <translation>%1 Die Stelle ist „%2“.</translation>
-    </message>
-    <message>
-        <source>The connections could not be saved, so nothing was changed. Reason given: “%1”</source>
-        <translation>Die Verbindungen konnten nicht gespeichert werden, darum wurde nichts geändert. Genannter Grund: „%1“</translation>
-    </message>
-    <message>
-        <source>Check the free space and the rights of the program&apos;s settings folder; another window may also be saving at this moment. Then try again.</source>
-        <translation>Prüfen Sie den freien Platz und die Rechte im Einstellungsordner des Programms; vielleicht speichert auch gerade ein anderes Fenster. Versuchen Sie es dann noch einmal.</translation>
-    </message>
-    <message>
-        <source>The file with the saved connections is damaged. It was kept aside, unchanged, as “%1”, and the list begins empty.</source>
-        <translation>Die Datei mit den gespeicherten Verbindungen ist beschädigt. Sie wurde unverändert als „%1“ beiseitegelegt, und die Liste beginnt leer.</translation>
-    </message>
-    <message>
-        <source>Mend that file and put it back, or enter the connections again.</source>
-        <translation>Reparieren Sie diese Datei und setzen Sie sie zurück, oder geben Sie die Verbindungen neu ein.</translation>
-    </message>
-    <message>
-        <source>The file with the saved connections cannot be read, and it is not written over: connections made now are not saved. Reason given: “%1”</source>
-        <translation>Die Datei mit den gespeicherten Verbindungen kann nicht gelesen werden, und sie wird nicht überschrieben: Verbindungen, die Sie jetzt anlegen, werden nicht gespeichert. Genannter Grund: „%1“</translation>
-    </message>
-    <message>
-        <source>Check the rights of the program&apos;s settings folder, then start the program again.</source>
-        <translation>Prüfen Sie die Rechte im Einstellungsordner des Programms, und starten Sie dann das Programm neu.</translation>
-    </message>
-    <message>
-        <source>The journal cannot be used, and nothing is sent or deleted without it.</source>
-        <translation>Das Journal kann nicht benutzt werden, und ohne das Journal wird nichts gesendet oder gelöscht.</translation>
-    </message>
-    <message>
-        <source>Nothing was done: that action was begun at another broker.</source>
-        <translation>Nichts wurde getan: Diese Aktion wurde an einem anderen Broker begonnen.</translation>
-    </message>
-    <message>
-        <source>Open a connection to that broker and find out there.</source>
-        <translation>Öffnen Sie eine Verbindung zu jenem Broker, und finden Sie es dort heraus.</translation>
-    </message>
-    <message>
-        <source>To find out, the same message would have to be sent again under the same id. The broker may not know that id any more, or keeps no ids, so that a second copy could result. Nothing was sent.</source>
-        <translation>Um es herauszufinden, müsste dieselbe Nachricht noch einmal unter derselben ID gesendet werden. Der Broker kennt diese ID vielleicht nicht mehr oder bewahrt keine IDs auf, sodass eine zweite Kopie entstehen könnte. Nichts wurde gesendet.</translation>
-    </message>
-    <message>
-        <source>The number at byte %1 is too large: this broker refuses it.</source>
-        <translation>Die Zahl bei Byte %1 ist zu groß: Dieser Broker weist sie ab.</translation>
-    </message>
-    <message>
-        <source>decrypted here with key “%1”</source>
-        <translation>hier entschlüsselt mit dem Schlüssel „%1“</translation>
+        <translation>Das Journal %1 kann nicht geöffnet oder geschrieben werden. %2</translation>
     </message>
     <message>
         <source>must be of type %1.</source>
@@ -11517,7 +10816,7 @@ Nicht möglich: %2</translation>
     </message>
     <message>
         <source>must be one of %1.</source>
-        <translation>muss eines von %1 sein.</translation>
+        <translation>muss einer der Werte %1 sein.</translation>
     </message>
     <message>
         <source>must be %1.</source>
@@ -11525,7 +10824,7 @@ Nicht möglich: %2</translation>
     </message>
     <message>
         <source>must match the pattern %1.</source>
-        <translation>muss zum Muster %1 passen.</translation>
+        <translation>muss dem Muster %1 entsprechen.</translation>
     </message>
     <message>
         <source>must be at least %1.</source>
@@ -11536,10 +10835,6 @@ Nicht möglich: %2</translation>
         <translation>darf höchstens %1 sein.</translation>
     </message>
     <message>
-        <source>must be more than %1.</source>
-        <translation>muss größer als %1 sein.</translation>
-    </message>
-    <message>
         <source>must be less than %1.</source>
         <translation>muss kleiner als %1 sein.</translation>
     </message>
@@ -11548,105 +10843,8 @@ Nicht möglich: %2</translation>
         <translation>muss ein Vielfaches von %1 sein.</translation>
     </message>
     <message>
-        <source>must be %1 characters long or longer.</source>
-        <translation>muss mindestens %1 Zeichen lang sein.</translation>
-    </message>
-    <message>
-        <source>must be %1 characters long at most.</source>
-        <translation>darf höchstens %1 Zeichen lang sein.</translation>
-    </message>
-    <message>
-        <source>must have %1 elements or more.</source>
-        <translation>die Zahl der Elemente muss mindestens %1 sein.</translation>
-    </message>
-    <message>
-        <source>must have %1 elements at most.</source>
-        <translation>die Zahl der Elemente darf höchstens %1 sein.</translation>
-    </message>
-    <message>
-        <source>must have %1 members or more.</source>
-        <translation>die Zahl der Eigenschaften muss mindestens %1 sein.</translation>
-    </message>
-    <message>
-        <source>must have %1 members at most.</source>
-        <translation>die Zahl der Eigenschaften darf höchstens %1 sein.</translation>
-    </message>
-    <message>
-        <source>the member “%1” is missing.</source>
-        <translation>die Eigenschaft „%1“ fehlt.</translation>
-    </message>
-    <message>
-        <source>the schema does not allow this member.</source>
-        <translation>das Schema erlaubt diese Eigenschaft nicht.</translation>
-    </message>
-    <message>
-        <source>two elements are the same.</source>
-        <translation>zwei Elemente sind gleich.</translation>
-    </message>
-    <message>
-        <source>none of the alternatives that the schema allows fits.</source>
-        <translation>keine der Möglichkeiten, die das Schema erlaubt, passt.</translation>
-    </message>
-    <message>
-        <source>exactly one of the alternatives that the schema allows must fit.</source>
-        <translation>genau eine der Möglichkeiten, die das Schema erlaubt, muss passen.</translation>
-    </message>
-    <message>
-        <source>the schema forbids this.</source>
-        <translation>das Schema verbietet das.</translation>
-    </message>
-    <message>
-        <source>the schema allows nothing here.</source>
-        <translation>das Schema erlaubt hier nichts.</translation>
-    </message>
-    <message>
-        <source>the schema&apos;s rule “%1” is not kept.</source>
-        <translation>die Regel „%1“ des Schemas ist nicht eingehalten.</translation>
-    </message>
-    <message>
-        <source>This is no JSON Schema: neither an object nor true or false.</source>
-        <translation>Das ist kein JSON-Schema: weder ein Objekt noch true oder false.</translation>
-    </message>
-    <message>
-        <source>The schema is larger than what is checked here (%1, or %2 parts).</source>
-        <translation>Das Schema ist größer, als hier geprüft wird (%1 oder %2 Teile).</translation>
-    </message>
-    <message>
-        <source>The schema is nested deeper than %1 levels.</source>
-        <translation>Das Schema ist tiefer als %1 Ebenen verschachtelt.</translation>
-    </message>
-    <message>
-        <source>The schema says that it follows %1, which is not known here: 2020-12, 2019-09, 7, 6 and 4 are.</source>
-        <translation>Das Schema gibt an, sich nach %1 zu richten; das ist hier nicht bekannt. Bekannt sind 2020-12, 2019-09, 7, 6 und 4.</translation>
-    </message>
-    <message>
-        <source>The schema refers to %1, which is not loaded: nothing is fetched. Put what it needs into the schema itself.</source>
-        <translation>Das Schema verweist auf %1; das wird nicht geladen: Von außen wird nichts geholt. Nehmen Sie in das Schema selbst auf, was es braucht.</translation>
-    </message>
-    <message>
-        <source>The schema refers to %1, and there is no such place in it.</source>
-        <translation>Das Schema verweist auf %1, und eine solche Stelle gibt es darin nicht.</translation>
-    </message>
-    <message>
-        <source>The schema is not one: %1 has a value that cannot stand there.</source>
-        <translation>Das Schema ist keines: %1 hat einen Wert, der dort nicht stehen kann.</translation>
-    </message>
-    <message>
-        <source>the whole</source>
-        <translation>das Ganze</translation>
-    </message>
-    <message>
-        <source>The schema has the pattern %1, which is no regular expression.</source>
-        <translation>Das Schema hat das Muster %1; das ist kein regulärer Ausdruck.</translation>
-    </message>
-    <message>
         <source>The schema cannot be used: %1</source>
-        <translation>Das Schema kann nicht benutzt werden: %1</translation>
-    </message>
-    <message>
-        <source>The payload as a whole: %1</source>
-        <comment>a place, and what is wrong there</comment>
-        <translation>Die Payload als Ganzes: %1</translation>
+        <translation>Das Schema ist nicht verwendbar: %1</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -11654,132 +10852,12 @@ Nicht möglich: %2</translation>
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>The schema is not JSON. %1</source>
-        <translation>Das Schema ist kein JSON. %1</translation>
-    </message>
-    <message>
-        <source>Not checked against the schema: the payload is not JSON.</source>
-        <translation>Nicht gegen das Schema geprüft: Die Payload ist kein JSON.</translation>
-    </message>
-    <message>
-        <source>Not checked against the schema: the payload is larger than %1.</source>
-        <translation>Nicht gegen das Schema geprüft: Die Payload ist größer als %1.</translation>
-    </message>
-    <message>
-        <source>Not checked against the schema: the payload is nested deeper than %1 levels.</source>
-        <translation>Nicht gegen das Schema geprüft: Die Payload ist tiefer als %1 Ebenen verschachtelt.</translation>
-    </message>
-    <message>
-        <source>Not checked: the schema refers to itself without end.</source>
-        <translation>Nicht geprüft: Das Schema verweist ohne Ende auf sich selbst.</translation>
-    </message>
-    <message>
-        <source>Not checked: the schema asks for more work than is done for one payload.</source>
-        <translation>Nicht geprüft: Das Schema verlangt mehr Arbeit, als für eine Payload getan wird.</translation>
-    </message>
-    <message>
-        <source>There is no payload to learn from.</source>
-        <translation>Es gibt keine Payload, aus der gelernt werden kann.</translation>
-    </message>
-    <message>
-        <source>Sample %1 is not JSON. %2</source>
-        <translation>Beispiel %1 ist kein JSON. %2</translation>
-    </message>
-    <message>
-        <source>The payload was encrypted at rest and travels in plain text; the destination queue decides whether it is encrypted at rest, which is not known here.</source>
-        <translation>Die Payload war verschlüsselt gespeichert und wird im Klartext übertragen; ob sie wieder verschlüsselt gespeichert wird, entscheidet die Ziel-Queue, und das ist hier nicht bekannt.</translation>
-    </message>
-    <message>
-        <source>The payload was encrypted at rest and travels in plain text; the destination queue is set to encrypt it at rest again, which it does only while the broker has a key.</source>
-        <translation>Die Payload war verschlüsselt gespeichert und wird im Klartext übertragen; die Ziel-Queue soll sie wieder verschlüsselt speichern, was sie nur tut, solange der Broker einen Schlüssel hat.</translation>
-    </message>
-    <message>
-        <source>The payload was encrypted at rest and travels in plain text; the destination queue does not encrypt, so it is stored in plain text.</source>
-        <translation>Die Payload war verschlüsselt gespeichert und wird im Klartext übertragen; die Ziel-Queue verschlüsselt nicht, darum wird sie im Klartext gespeichert.</translation>
-    </message>
-    <message>
-        <source>The broker has not decrypted the payload: it moves the envelope as it is. If its key is not the one it was encrypted with, consumers get the envelope, and a queue that encrypts wraps it once more.</source>
-        <translation>Der Broker hat die Payload nicht entschlüsselt: Er verschiebt den Umschlag, wie er ist. Ist sein Schlüssel nicht der, mit dem sie verschlüsselt wurde, bekommen Consumer den Umschlag, und eine Queue, die verschlüsselt, packt ihn noch einmal ein.</translation>
-    </message>
-    <message>
         <source>“%1”</source>
         <translation>„%1“</translation>
     </message>
     <message>
-        <source>There are more headers than the %1 that this broker takes.</source>
-        <translation>Es sind mehr Header als die %1, die dieser Broker annimmt.</translation>
-    </message>
-    <message>
-        <source>The headers are larger than the %1 that this broker takes of them together.</source>
-        <translation>Die Header sind zusammen größer als die %1, die dieser Broker annimmt.</translation>
-    </message>
-    <message>
-        <source>The name is longer than the %1 that this broker takes.</source>
-        <translation>Der Name ist länger als die %1, die dieser Broker annimmt.</translation>
-    </message>
-    <message>
-        <source>The value is longer than the %1 that this broker takes.</source>
-        <translation>Der Wert ist länger als die %1, die dieser Broker annimmt.</translation>
-    </message>
-    <message>
         <source>The name must not be empty.</source>
         <translation>Der Name darf nicht leer sein.</translation>
-    </message>
-    <message>
-        <source>The name has characters, or dots in places, that this broker does not take.</source>
-        <translation>Der Name hat Zeichen, oder Punkte an Stellen, die dieser Broker nicht annimmt.</translation>
-    </message>
-    <message>
-        <source>This name is reserved: the broker itself writes such headers.</source>
-        <translation>Dieser Name ist reserviert: Solche Header schreibt der Broker selbst.</translation>
-    </message>
-    <message>
-        <source>This name stands there already, and this broker takes each only once.</source>
-        <translation>Dieser Name steht schon da, und dieser Broker nimmt jeden nur einmal an.</translation>
-    </message>
-    <message>
-        <source>There is no such property. Choose another name or another type.</source>
-        <translation>Eine solche Eigenschaft gibt es nicht. Wählen Sie einen anderen Namen oder einen anderen Typ.</translation>
-    </message>
-    <message>
-        <source>This broker has no such type. Choose another one.</source>
-        <translation>Einen solchen Typ hat dieser Broker nicht. Wählen Sie einen anderen.</translation>
-    </message>
-    <message>
-        <source>The value is null, which this broker does not take.</source>
-        <translation>Der Wert ist null; das nimmt dieser Broker nicht an.</translation>
-    </message>
-    <message>
-        <source>The value is empty, which this broker does not take.</source>
-        <translation>Der Wert ist leer; das nimmt dieser Broker nicht an.</translation>
-    </message>
-    <message>
-        <source>The value has bytes that are not UTF-8 text, which its type asks for.</source>
-        <translation>Der Wert hat Bytes, die kein UTF-8-Text sind; sein Typ verlangt aber solchen.</translation>
-    </message>
-    <message>
-        <source>The value has to be a whole number, of 64 bits at most.</source>
-        <translation>Der Wert muss eine ganze Zahl mit höchstens 64 Bits sein.</translation>
-    </message>
-    <message>
-        <source>The value has to be a number.</source>
-        <translation>Der Wert muss eine Zahl sein.</translation>
-    </message>
-    <message>
-        <source>The value has to be true or false.</source>
-        <translation>Der Wert muss true oder false sein.</translation>
-    </message>
-    <message>
-        <source>The value has to be JSON.</source>
-        <translation>Der Wert muss JSON sein.</translation>
-    </message>
-    <message>
-        <source>What is pushed to this broker carries no headers.</source>
-        <translation>Was an diesen Broker gesendet wird, trägt keine Header.</translation>
-    </message>
-    <message>
-        <source>This broker would not take the headers (%1).</source>
-        <translation>Dieser Broker würde die Header nicht annehmen (%1).</translation>
     </message>
     <message>
         <source>none</source>
@@ -11820,10 +10898,6 @@ Nicht möglich: %2</translation>
         <source>Changed: %1, %2</source>
         <comment>a header, and what of it</comment>
         <translation>Geändert: %1, %2</translation>
-    </message>
-    <message>
-        <source>Moved: %1, from place %2 to place %3</source>
-        <translation>Verschoben: %1, von Platz %2 an Platz %3</translation>
     </message>
     <message>
         <source>null</source>
@@ -11881,284 +10955,28 @@ Nicht möglich: %2</translation>
         </translation>
     </message>
     <message>
-        <source>The journal %1 was removed or replaced while it was in use. %2</source>
-        <translation>Das Journal %1 wurde entfernt oder ersetzt, während es in Gebrauch war. %2</translation>
-    </message>
-    <message>
-        <source>Put the file back in its place and refresh, or keep aside what lies there now and begin a new one.</source>
-        <translation>Legen Sie die Datei an ihren Platz zurück und frischen Sie auf, oder legen Sie beiseite, was jetzt dort liegt, und beginnen Sie ein neues.</translation>
-    </message>
-    <message>
-        <source>The request was sent on to another address again and again, and given up.</source>
-        <translation>Die Anfrage wurde immer wieder an eine andere Adresse weitergeleitet und aufgegeben.</translation>
-    </message>
-    <message>
-        <source>The request was sent on to an address that is not one of a broker.</source>
-        <translation>Die Anfrage wurde an eine Adresse weitergeleitet, die keine eines Brokers ist.</translation>
-    </message>
-    <message>
-        <source>Nothing was sent: the journal cannot be used.</source>
-        <translation>Nichts wurde gesendet: Das Journal kann nicht benutzt werden.</translation>
-    </message>
-    <message>
-        <source>Nothing was sent, because of a header. %1</source>
-        <translation>Nichts wurde gesendet, und zwar wegen eines Headers. %1</translation>
-    </message>
-    <message>
-        <source>Correct the headers, then send it again.</source>
-        <translation>Berichtigen Sie die Header, dann senden Sie noch einmal.</translation>
-    </message>
-    <message>
-        <source>Find out what happened before you do anything else with it.</source>
-        <translation>Finden Sie heraus, was geschah, bevor Sie sonst etwas mit ihm tun.</translation>
-    </message>
-    <message>
-        <source>Dead letters of other consumer groups for the same message went with it: %1, and perhaps more.</source>
-        <translation>Dead Letters anderer Consumer-Gruppen zu derselben Nachricht gingen mit: %1, und vielleicht weitere.</translation>
-    </message>
-    <message>
-        <source>The dead letter of %1 for the same message went with it.</source>
-        <translation>Der Dead Letter von %1 zu derselben Nachricht ging mit.</translation>
-    </message>
-    <message>
-        <source>The dead letters of %1 for the same message went with it.</source>
-        <translation>Die Dead Letters von %1 zu derselben Nachricht gingen mit.</translation>
-    </message>
-    <message>
-        <source>The dead letter of another consumer group for the same message went with it.</source>
-        <translation>Der Dead Letter einer anderen Consumer-Gruppe zu derselben Nachricht ging mit.</translation>
-    </message>
-    <message>
-        <source>%1 dead letters of other consumer groups for the same message went with it.</source>
-        <translation>%1 Dead Letters anderer Consumer-Gruppen zu derselben Nachricht gingen mit.</translation>
-    </message>
-    <message>
-        <source>If other consumer groups had a dead letter of the same message, it went with it.</source>
-        <translation>Hatten andere Consumer-Gruppen einen Dead Letter derselben Nachricht, ging er mit.</translation>
-    </message>
-    <message>
-        <source>The dead letter was removed.</source>
-        <translation>Der Dead Letter wurde entfernt.</translation>
-    </message>
-    <message>
         <source>The dead letter was kept.</source>
-        <translation>Der Dead Letter wurde behalten.</translation>
-    </message>
-    <message>
-        <source>The new transaction id is %1.</source>
-        <translation>Die neue Transaktions-ID ist %1.</translation>
-    </message>
-    <message>
-        <source>No dead letter of %1 is left that failed before the purge: they were purged, or somebody else removed them.</source>
-        <translation>Von %1 ist kein Dead Letter mehr da, der vor dem endgültigen Löschen gescheitert ist: Sie wurden endgültig gelöscht, oder jemand anders hat sie entfernt.</translation>
-    </message>
-    <message>
-        <source>Noted in the journal, as you said: the dead letters of %1 were purged.</source>
-        <translation>Im Journal vermerkt, wie Sie gesagt haben: Die Dead Letters von %1 wurden endgültig gelöscht.</translation>
-    </message>
-    <message>
-        <source>The dead letters of %1 were purged. The broker did not say how many.</source>
-        <translation>Die Dead Letters von %1 wurden endgültig gelöscht. Der Broker hat nicht gesagt, wie viele.</translation>
-    </message>
-    <message>
-        <source>There was no dead letter of %1 left to purge.</source>
-        <translation>Von %1 war kein Dead Letter mehr da, der zu löschen gewesen wäre.</translation>
-    </message>
-    <message>
-        <source>1 dead letter of %1 was purged.</source>
-        <translation>1 Dead Letter von %1 wurde endgültig gelöscht.</translation>
-    </message>
-    <message>
-        <source>%2 dead letters of %1 were purged.</source>
-        <translation>%2 Dead Letters von %1 wurden endgültig gelöscht.</translation>
+        <translation>Der Dead Letter bleibt erhalten.</translation>
     </message>
     <message>
         <source>Nothing was purged: this connection is read-only.</source>
-        <translation>Nichts wurde endgültig gelöscht: Diese Verbindung ist schreibgeschützt.</translation>
-    </message>
-    <message>
-        <source>Nothing was purged: there is no connection to the broker.</source>
-        <translation>Nichts wurde endgültig gelöscht: Es gibt keine Verbindung zum Broker.</translation>
-    </message>
-    <message>
-        <source>Connect again.</source>
-        <translation>Verbinden Sie sich wieder.</translation>
-    </message>
-    <message>
-        <source>Nothing was purged: this broker or this credential does not allow it.</source>
-        <translation>Nichts wurde endgültig gelöscht: Dieser Broker oder diese Zugangsdaten erlauben es nicht.</translation>
-    </message>
-    <message>
-        <source>Nothing was purged: an action on a dead letter of this queue is under way, here or in another window or program.</source>
-        <translation>Nichts wurde endgültig gelöscht: An einem Dead Letter dieser Queue läuft gerade eine Aktion, hier oder in einem anderen Fenster oder Programm.</translation>
-    </message>
-    <message>
-        <source>Wait until that is done, then do it again.</source>
-        <translation>Warten Sie, bis das erledigt ist, und tun Sie es dann noch einmal.</translation>
+        <translation>Nicht geleert: Diese Verbindung ist schreibgeschützt.</translation>
     </message>
     <message>
         <source>Nothing was purged: an earlier action on this queue has an unknown outcome.</source>
-        <translation>Nichts wurde endgültig gelöscht: Eine frühere Aktion an dieser Queue hat einen unbekannten Ausgang.</translation>
-    </message>
-    <message>
-        <source>Find out first what happened, under “Unfinished actions”.</source>
-        <translation>Finden Sie zuerst unter „Unerledigte Aktionen“ heraus, was geschah.</translation>
-    </message>
-    <message>
-        <source>Nothing was purged: the journal cannot be used.</source>
-        <translation>Nichts wurde endgültig gelöscht: Das Journal kann nicht benutzt werden.</translation>
-    </message>
-    <message>
-        <source>The purge was refused, nothing happened. %1</source>
-        <translation>Das endgültige Löschen wurde abgelehnt, nichts ist geschehen. %1</translation>
-    </message>
-    <message>
-        <source>Dead letters of %1 are left that failed before the purge, so it did not take place.</source>
-        <translation>Von %1 sind noch Dead Letters da, die vor dem endgültigen Löschen gescheitert sind; es hat also nicht stattgefunden.</translation>
-    </message>
-    <message>
-        <source>It is safe to do it again.</source>
-        <translation>Es noch einmal zu tun, ist gefahrlos.</translation>
-    </message>
-    <message>
-        <source>Noted in the journal, as you said: nothing was purged.</source>
-        <translation>Im Journal vermerkt, wie Sie gesagt haben: Nichts wurde endgültig gelöscht.</translation>
-    </message>
-    <message>
-        <source>It can be done again.</source>
-        <translation>Es kann noch einmal getan werden.</translation>
-    </message>
-    <message>
-        <source>The purge did not work, and nothing happened. %1</source>
-        <translation>Das endgültige Löschen ging nicht, und nichts ist geschehen. %1</translation>
-    </message>
-    <message>
-        <source>Look at the list, then say under “Unfinished actions” how it ended.</source>
-        <translation>Sehen Sie sich die Liste an; sagen Sie dann unter „Unerledigte Aktionen“, wie es ausging.</translation>
-    </message>
-    <message>
-        <source>Dead letters are left that failed before the purge, but it was begun so short ago that it may yet take place.</source>
-        <translation>Es sind noch Dead Letters da, die vor dem endgültigen Löschen gescheitert sind, aber es wurde erst vor so kurzer Zeit begonnen, dass es noch stattfinden kann.</translation>
-    </message>
-    <message>
-        <source>Dead letters are left that failed at about the time of the purge. Whether it took place before or not at all does not show from them.</source>
-        <translation>Es sind noch Dead Letters da, die etwa zur Zeit des endgültigen Löschens gescheitert sind. Ob es davor stattgefunden hat oder gar nicht, lässt sich an ihnen nicht erkennen.</translation>
-    </message>
-    <message>
-        <source>It is not known whether the dead letters of %1 were purged. %2</source>
-        <translation>Es ist nicht bekannt, ob die Dead Letters von %1 endgültig gelöscht wurden. %2</translation>
-    </message>
-    <message>
-        <source>Refresh and look at the list. Under “Unfinished actions” it can be found out what happened.</source>
-        <translation>Frischen Sie auf, und sehen Sie sich die Liste an. Unter „Unerledigte Aktionen“ lässt sich herausfinden, was geschah.</translation>
+        <translation>Nicht geleert: Das Ergebnis einer früheren Aktion für diese Queue ist unbekannt.</translation>
     </message>
     <message>
         <source>Sent to %1.</source>
-        <translation>Gesendet an %1.</translation>
-    </message>
-    <message>
-        <source>The rules for alerts were written by a newer version of this program, and are not used.</source>
-        <translation>Die Alarmregeln wurden von einer neueren Version dieses Programms geschrieben und werden nicht benutzt.</translation>
+        <translation>An %1 gesendet.</translation>
     </message>
     <message>
         <source>The file was kept as %1.</source>
         <translation>Die Datei wurde als %1 aufbewahrt.</translation>
     </message>
     <message>
-        <source>Some rules for alerts could not be read, and were left out.</source>
-        <translation>Einige Alarmregeln konnten nicht gelesen werden und wurden weggelassen.</translation>
-    </message>
-    <message>
-        <source>A copy of the file was kept as %1.</source>
-        <translation>Eine Kopie der Datei wurde als %1 aufbewahrt.</translation>
-    </message>
-    <message>
-        <source>The rules for alerts could not be read. There are none now.</source>
-        <translation>Die Alarmregeln konnten nicht gelesen werden. Jetzt gibt es keine.</translation>
-    </message>
-    <message>
-        <source>The file with the rules for alerts cannot be used, and is not written over: %1</source>
-        <translation>Die Datei mit den Alarmregeln lässt sich nicht benutzen und wird nicht überschrieben: %1</translation>
-    </message>
-    <message>
-        <source>Look after its permissions, and start the program again.</source>
-        <translation>Prüfen Sie ihre Rechte, und starten Sie das Programm neu.</translation>
-    </message>
-    <message>
-        <source>The rules were not saved: %1</source>
-        <translation>Die Regeln wurden nicht gespeichert: %1</translation>
-    </message>
-    <message>
         <source>Nothing was changed. Try again.</source>
-        <translation>Nichts wurde geändert. Versuchen Sie es noch einmal.</translation>
-    </message>
-    <message>
-        <source>There are too many rules.</source>
-        <translation>Es gibt zu viele Regeln.</translation>
-    </message>
-    <message>
-        <source>Remove one first.</source>
-        <translation>Entfernen Sie zuerst eine.</translation>
-    </message>
-    <message>
-        <source>A rule cannot be used as it is.</source>
-        <translation>Eine Regel lässt sich so nicht benutzen.</translation>
-    </message>
-    <message>
-        <source>Look for the message at one of its fields.</source>
-        <translation>Sehen Sie nach der Meldung an einem ihrer Felder.</translation>
-    </message>
-    <message>
-        <source>This line is too long to search with.</source>
-        <translation>Diese Zeile ist zu lang, um damit zu suchen.</translation>
-    </message>
-    <message>
-        <source>There are too many brackets in each other.</source>
-        <translation>Zu viele Klammern stehen ineinander.</translation>
-    </message>
-    <message>
-        <source>The quote is not closed.</source>
-        <translation>Das Anführungszeichen ist nicht geschlossen.</translation>
-    </message>
-    <message>
-        <source>The bracket is not closed. To look for a bracket, put it in quotes.</source>
-        <translation>Die Klammer ist nicht geschlossen. Um nach einer Klammer zu suchen, setzen Sie sie in Anführungszeichen.</translation>
-    </message>
-    <message>
-        <source>There is no bracket to be closed. To look for a bracket, put it in quotes.</source>
-        <translation>Es gibt keine Klammer, die zu schließen wäre. Um nach einer Klammer zu suchen, setzen Sie sie in Anführungszeichen.</translation>
-    </message>
-    <message>
-        <source>Something to look for is missing here. To look for &quot;and&quot;, &quot;or&quot; or &quot;not&quot;, put it in quotes.</source>
-        <translation>Hier fehlt etwas, wonach gesucht wird. Um nach &quot;and&quot;, &quot;or&quot; oder &quot;not&quot; zu suchen, setzen Sie es in Anführungszeichen.</translation>
-    </message>
-    <message>
-        <source>A value is missing here.</source>
-        <translation>Hier fehlt ein Wert.</translation>
-    </message>
-    <message>
-        <source>A number is needed, for example 3, &gt;=3 or 1..3.</source>
-        <translation>Eine Zahl wird gebraucht, zum Beispiel 3, &gt;=3 oder 1..3.</translation>
-    </message>
-    <message>
-        <source>A size is needed, for example &gt;1MB, &lt;500 or 1kB..2kB.</source>
-        <translation>Eine Größe wird gebraucht, zum Beispiel &gt;1MB, &lt;500 oder 1kB..2kB.</translation>
-    </message>
-    <message>
-        <source>A time is needed, for example today, 2h, 2026-07-01 or 2026-07-01..2026-07-02T10:00.</source>
-        <translation>Eine Zeit wird gebraucht, zum Beispiel today, 2h, 2026-07-01 oder 2026-07-01..2026-07-02T10:00.</translation>
-    </message>
-    <message>
-        <source>This is no JSON Pointer. One is for example /customer/id.</source>
-        <translation>Das ist kein JSON-Pointer. Einer ist zum Beispiel /customer/id.</translation>
-    </message>
-    <message>
-        <source>This is no JSONPath. One is for example $.customer.id or $.items[*].sku.</source>
-        <translation>Das ist kein JSONPath. Einer ist zum Beispiel $.customer.id oder $.items[*].sku.</translation>
-    </message>
-    <message>
-        <source>This is no regular expression: %1.</source>
-        <translation>Das ist kein regulärer Ausdruck: %1.</translation>
+        <translation>Es wurde nichts geändert. Versuchen Sie es erneut.</translation>
     </message>
     <message>
         <source>%1 to %2</source>
@@ -12166,348 +10984,20 @@ Nicht möglich: %2</translation>
         <translation>%1 bis %2</translation>
     </message>
     <message>
-        <source>Look at the message there. If it is as you want it, delete the dead letter.</source>
-        <translation>Sehen Sie sich die Nachricht dort an. Ist sie so, wie Sie sie wollen, löschen Sie den Dead Letter.</translation>
-    </message>
-    <message>
-        <source>%1 already holds the message of this replay%2, from an earlier attempt or somebody else&apos;s. No second copy was made, and the dead letter was left alone.</source>
-        <translation>%1 enthält die Nachricht dieser erneuten Zustellung schon%2, von einem früheren Versuch oder dem von jemand anderem. Es wurde keine zweite Kopie gemacht, und der Dead Letter wurde nicht angerührt.</translation>
-    </message>
-    <message>
-        <source>The message was there already from an earlier attempt; no second copy was made. The dead letter was not removed.%1</source>
-        <translation>Die Nachricht war von einem früheren Versuch schon da; es wurde keine zweite Kopie gemacht. Der Dead Letter wurde nicht entfernt.%1</translation>
-    </message>
-    <message>
-        <source>Nothing was sent, but that could not be written to the journal, which counts this action as unknown.</source>
-        <translation>Nichts wurde gesendet, aber das ließ sich nicht ins Journal schreiben; dort gilt der Ausgang dieser Aktion als unbekannt.</translation>
-    </message>
-    <message>
-        <source>Check the free space and the rights of the program&apos;s data folder, then find out under “Unfinished actions”.</source>
-        <translation>Prüfen Sie den freien Platz und die Rechte im Datenordner des Programms, und klären Sie es dann unter „Unerledigte Aktionen“.</translation>
-    </message>
-    <message>
-        <source>The message was there already from an earlier attempt; no second copy was made. %1</source>
-        <translation>Die Nachricht war von einem früheren Versuch schon da; es wurde keine zweite Kopie gemacht. %1</translation>
-    </message>
-    <message>
         <source> (run %1)</source>
         <translation> (Lauf %1)</translation>
     </message>
     <message>
-        <source>Its history tells more. Refresh to see what is left.</source>
-        <translation>Die Historie sagt mehr. Frischen Sie auf, um zu sehen, was übrig ist.</translation>
-    </message>
-    <message>
-        <source>It went with another dead letter of the same message, which this program removed on %1%2. Nothing was done now.</source>
-        <translation>Er ging mit einem anderen Dead Letter zu derselben Nachricht mit, den dieses Programm am %1%2 entfernt hat. Jetzt wurde nichts getan.</translation>
-    </message>
-    <message>
-        <source>This program replayed it on %1%2. Nothing was done now.</source>
-        <translation>Dieses Programm hat ihn am %1%2 erneut zugestellt. Jetzt wurde nichts getan.</translation>
-    </message>
-    <message>
-        <source>This program purged its dead letters on %1. Nothing was done now.</source>
-        <translation>Dieses Programm hat am %1 die Dead Letters, zu denen er gehörte, endgültig gelöscht. Jetzt wurde nichts getan.</translation>
-    </message>
-    <message>
-        <source>This program deleted it on %1%2. Nothing was done now.</source>
-        <translation>Dieses Programm hat ihn am %1%2 gelöscht. Jetzt wurde nichts getan.</translation>
-    </message>
-    <message>
-        <source>This program republished and removed it on %1%2. Nothing was done now.</source>
-        <translation>Dieses Programm hat ihn am %1%2 neu veröffentlicht und entfernt. Jetzt wurde nichts getan.</translation>
-    </message>
-    <message>
-        <source>How this broker does it is not documented. If you know that it works, switch it on in the settings of this connection.</source>
-        <translation>Wie dieser Broker das macht, ist nicht dokumentiert. Wenn Sie wissen, dass es geht, schalten Sie es in den Einstellungen dieser Verbindung ein.</translation>
-    </message>
-    <message>
-        <source>“Move all by the broker” shows how far it is.</source>
-        <translation>„Alle vom Broker bewegen lassen“ zeigt, wie weit er ist.</translation>
-    </message>
-    <message>
-        <source>A move of the dead letters of %1 was under way already, and the broker has one at a time: that one is shown. It may have another destination.</source>
-        <translation>Eine Bewegung der Dead Letters von %1 war schon im Gang, und der Broker hat eine zur Zeit: Gezeigt wird diese. Sie kann ein anderes Ziel haben.</translation>
-    </message>
-    <message>
-        <source>Noted in the journal, as you said: the broker began to move the dead letters of %1.</source>
-        <translation>Im Journal vermerkt, wie Sie sagten: Der Broker begann, die Dead Letters von %1 zu bewegen.</translation>
-    </message>
-    <message>
-        <source>Nothing was moved: this connection is read-only.</source>
-        <translation>Nichts wurde bewegt: Diese Verbindung ist schreibgeschützt.</translation>
-    </message>
-    <message>
-        <source>Nothing was moved: there is no connection to the broker.</source>
-        <translation>Nichts wurde bewegt: Es gibt keine Verbindung zum Broker.</translation>
-    </message>
-    <message>
-        <source>Nothing was moved: this broker or this credential does not allow it.</source>
-        <translation>Nichts wurde bewegt: Dieser Broker oder diese Anmeldung erlaubt es nicht.</translation>
-    </message>
-    <message>
-        <source>Nothing was moved: an action on a dead letter of this queue is under way, here or in another window or program.</source>
-        <translation>Nichts wurde bewegt: An einem Dead Letter dieser Queue ist etwas im Gang, hier oder in einem anderen Fenster oder Programm.</translation>
-    </message>
-    <message>
-        <source>Nothing was moved: an earlier action on this queue has an unknown outcome.</source>
-        <translation>Nichts wurde bewegt: Eine frühere Aktion an dieser Queue hat einen unbekannten Ausgang.</translation>
-    </message>
-    <message>
-        <source>Nothing was moved: the journal cannot be used.</source>
-        <translation>Nichts wurde bewegt: Das Journal ist nicht benutzbar.</translation>
-    </message>
-    <message>
-        <source>The move was refused, nothing happened. %1</source>
-        <translation>Die Bewegung wurde abgelehnt, nichts ist geschehen. %1</translation>
-    </message>
-    <message>
-        <source>The broker tells of no such move, but it was asked for so short ago that it may yet begin.</source>
-        <translation>Der Broker weiß von keiner solchen Bewegung, aber sie wurde vor so kurzer Zeit verlangt, dass sie noch beginnen kann.</translation>
-    </message>
-    <message>
-        <source>It is not known whether the broker has begun to move the dead letters of %1. %2</source>
-        <translation>Es ist nicht bekannt, ob der Broker begonnen hat, die Dead Letters von %1 zu bewegen. %2</translation>
-    </message>
-    <message>
-        <source>Under “Unfinished actions” it can be found out what happened.</source>
-        <translation>Unter „Unerledigte Aktionen“ lässt sich herausfinden, was geschah.</translation>
-    </message>
-    <message>
-        <source>The broker did not begin to move them, and nothing happened. %1</source>
-        <translation>Der Broker hat nicht begonnen, sie zu bewegen, und nichts ist geschehen. %1</translation>
-    </message>
-    <message>
-        <source>The clock of this computer is %1 minutes behind that of the broker, which refuses requests for that.</source>
-        <translation>Die Uhr dieses Rechners geht gegenüber der des Brokers %1 Minuten nach, und deshalb lehnt er Anfragen ab.</translation>
-    </message>
-    <message>
-        <source>The clock of this computer is %1 minutes ahead of that of the broker, which refuses requests for that.</source>
-        <translation>Die Uhr dieses Rechners geht gegenüber der des Brokers %1 Minuten vor, und deshalb lehnt er Anfragen ab.</translation>
-    </message>
-    <message>
-        <source>Set the clock, then connect again.</source>
-        <translation>Stellen Sie die Uhr und verbinden Sie dann neu.</translation>
-    </message>
-    <message>
-        <source>No credentials for AWS were found on this computer.</source>
-        <translation>Auf diesem Rechner fand sich keine Anmeldung für AWS.</translation>
-    </message>
-    <message>
-        <source>Log in with the AWS tools, choose a profile that has some, or enter an access key.</source>
-        <translation>Melden Sie sich mit den AWS-Werkzeugen an, wählen Sie ein Profil, das eine hat, oder geben Sie einen Zugriffsschlüssel ein.</translation>
-    </message>
-    <message>
-        <source>The files of the AWS tools have no profile %1.</source>
-        <translation>Die Dateien der AWS-Werkzeuge haben kein Profil %1.</translation>
-    </message>
-    <message>
-        <source>Correct the name in the connection.</source>
-        <translation>Berichtigen Sie den Namen in der Verbindung.</translation>
-    </message>
-    <message>
-        <source>The profile %1 cannot be used: something is missing in it, it refers to itself, or its credentials come from a program, which is not started from here.</source>
-        <translation>Das Profil %1 ist nicht benutzbar: Etwas fehlt darin, es verweist auf sich selbst, oder seine Anmeldung kommt aus einem Programm, das von hier nicht gestartet wird.</translation>
-    </message>
-    <message>
-        <source>Mend the profile, choose another one, or enter an access key.</source>
-        <translation>Bringen Sie das Profil in Ordnung, wählen Sie ein anderes, oder geben Sie einen Zugriffsschlüssel ein.</translation>
-    </message>
-    <message>
-        <source>A file of the AWS tools cannot be read: %1</source>
-        <translation>Eine Datei der AWS-Werkzeuge ist nicht lesbar: %1</translation>
-    </message>
-    <message>
-        <source>Check its rights.</source>
-        <translation>Prüfen Sie ihre Rechte.</translation>
-    </message>
-    <message>
-        <source>The login of the AWS tools (SSO) has ended.</source>
-        <translation>Die Anmeldung der AWS-Werkzeuge (SSO) ist abgelaufen.</translation>
-    </message>
-    <message>
-        <source>Log in again with “aws sso login”, then connect again.</source>
-        <translation>Melden Sie sich mit „aws sso login“ neu an und verbinden Sie dann neu.</translation>
-    </message>
-    <message>
-        <source>The role that the profile names was refused. %1</source>
-        <translation>Die Rolle, die das Profil nennt, wurde verweigert. %1</translation>
-    </message>
-    <message>
-        <source>Ask for the right to take that role.</source>
-        <translation>Bitten Sie um das Recht, diese Rolle anzunehmen.</translation>
-    </message>
-    <message>
-        <source>It is not known in which region the queues are.</source>
-        <translation>Es ist nicht bekannt, in welcher Region die Queues sind.</translation>
-    </message>
-    <message>
-        <source>Enter the region in the connection.</source>
-        <translation>Geben Sie die Region in der Verbindung ein.</translation>
-    </message>
-    <message>
         <source>Try again later.</source>
-        <translation>Versuchen Sie es später noch einmal.</translation>
-    </message>
-    <message>
-        <source>It could not be got hold of: another consumer has received messages of this queue and may have this one. Nothing was deleted.</source>
-        <translation>Sie war nicht zu bekommen: Ein anderer Verbraucher hat Nachrichten dieser Queue empfangen und hat vielleicht diese. Nichts wurde gelöscht.</translation>
-    </message>
-    <message>
-        <source>It could not be got hold of: others of its FIFO group come first. Nothing was deleted.</source>
-        <translation>Sie war nicht zu bekommen: Andere ihrer FIFO-Gruppe kommen vorher. Nichts wurde gelöscht.</translation>
-    </message>
-    <message>
-        <source>It could not be got hold of: the broker did not hand it out. Nothing was deleted.</source>
-        <translation>Sie war nicht zu bekommen: Der Broker hat sie nicht herausgegeben. Nichts wurde gelöscht.</translation>
-    </message>
-    <message>
-        <source>This queue has a redrive policy of its own: reading it may move messages on to another queue.</source>
-        <translation>Diese Queue hat selbst eine Dead-Letter-Regel: Sie zu lesen kann Nachrichten in eine andere Queue weiterwandern lassen.</translation>
-    </message>
-    <message>
-        <source>In the window it can be read all the same.</source>
-        <translation>Im Fenster lässt sie sich trotzdem lesen.</translation>
-    </message>
-    <message>
-        <source>That queue is in another region or account, which this connection does not reach.</source>
-        <translation>Diese Queue ist in einer anderen Region oder einem anderen Konto, das diese Verbindung nicht erreicht.</translation>
-    </message>
-    <message>
-        <source>Make a connection to that region.</source>
-        <translation>Legen Sie eine Verbindung zu dieser Region an.</translation>
-    </message>
-    <message>
-        <source>The check sum of a message does not fit what came: it was changed on the way.</source>
-        <translation>Die Prüfsumme einer Nachricht passt nicht zu dem, was kam: Sie wurde unterwegs verändert.</translation>
-    </message>
-    <message>
-        <source>A queue cannot be its own dead-letter queue.</source>
-        <translation>Eine Queue kann nicht ihre eigene Dead-Letter-Queue sein.</translation>
-    </message>
-    <message>
-        <source>A queue and its dead-letter queue have to be of one type, standard or FIFO.</source>
-        <translation>Eine Queue und ihre Dead-Letter-Queue müssen von einer Art sein, Standard oder FIFO.</translation>
-    </message>
-    <message>
-        <source>The number of deliveries has to be from 1 to 1,000.</source>
-        <translation>Die Zahl der Zustellungen muss von 1 bis 1.000 sein.</translation>
-    </message>
-    <message>
-        <source>There is no such queue any more.</source>
-        <translation>Diese Queue gibt es nicht mehr.</translation>
+        <translation>Versuchen Sie es später erneut.</translation>
     </message>
     <message>
         <source>Refresh.</source>
-        <translation>Aktualisieren Sie.</translation>
-    </message>
-    <message>
-        <source>A path or name in the settings of this connection cannot be used: %1</source>
-        <translation>Ein Pfad oder Name in den Einstellungen dieser Verbindung ist nicht benutzbar: %1</translation>
-    </message>
-    <message>
-        <source>Correct it in the connection.</source>
-        <translation>Berichtigen Sie ihn in der Verbindung.</translation>
-    </message>
-    <message>
-        <source>Not all dead letters of the queue could be seen, so it is not known whether this one is among them.</source>
-        <translation>Nicht alle Dead Letters der Queue waren zu sehen; daher ist nicht bekannt, ob dieser darunter ist.</translation>
-    </message>
-    <message>
-        <source>To remove it, messages of its queue must be received, and the queue&apos;s own redrive policy may then move them on.</source>
-        <translation>Zum Entfernen müssen Nachrichten seiner Queue empfangen werden, und deren eigene Dead-Letter-Regel kann sie dann weiterwandern lassen.</translation>
-    </message>
-    <message>
-        <source>The broker tells of a move at about that time, but it may be another one.</source>
-        <translation>Der Broker nennt ein Verschieben zu etwa dieser Zeit, aber es kann ein anderes sein.</translation>
-    </message>
-    <message>
-        <source>Look at the queue, then say under “Unfinished actions” how it ended.</source>
-        <translation>Sehen Sie sich die Queue an, und geben Sie dann unter „Unerledigte Aktionen“ an, wie es ausging.</translation>
-    </message>
-    <message>
-        <source>Nothing was sent: the broker does not tell which queue it came from.</source>
-        <translation>Nichts wurde gesendet: Der Broker sagt nicht, aus welcher Queue die Nachricht kam.</translation>
-    </message>
-    <message>
-        <source>This kind of broker cannot do that.</source>
-        <translation>Diese Art von Broker kann das nicht.</translation>
-    </message>
-    <message>
-        <source>To be removed, a dead letter is received. That hides others of its queue for a while and counts as a delivery of each.</source>
-        <translation>Zum Entfernen wird ein Dead Letter empfangen. Das verbirgt andere seiner Queue für eine Weile und zählt für jeden als Zustellung.</translation>
-    </message>
-    <message>
-        <source>%1 It has the id of an earlier attempt: if the broker still remembered that one, it stored no second copy. It does not tell.</source>
-        <translation>%1 Die Nachricht hat die ID eines früheren Versuchs: Kannte der Broker ihn noch, hat er keine zweite Kopie gespeichert. Er sagt es nicht.</translation>
-    </message>
-    <message>
-        <source>An earlier action on this dead letter is unfinished. Settle it first under “Unfinished actions”.</source>
-        <translation>Eine frühere Aktion an diesem Dead Letter ist unerledigt. Klären Sie sie zuerst unter „Unerledigte Aktionen“.</translation>
-    </message>
-    <message>
-        <source>The broker began to move the dead letters of %1 back to the queues they came from.</source>
-        <translation>Der Broker hat begonnen, die Dead Letters von %1 in die Queues zurückzubringen, aus denen sie kamen.</translation>
-    </message>
-    <message>
-        <source>The broker began to move the dead letters of %1 to %2.</source>
-        <translation>Der Broker hat begonnen, die Dead Letters von %1 nach %2 zu bewegen.</translation>
-    </message>
-    <message>
-        <source>Nothing was sent: the journal knows that this message was sent before, for this or another consumer group. Sending it again makes a second copy.</source>
-        <translation>Nichts wurde gesendet: Das Journal weiß, dass diese Nachricht schon früher gesendet wurde, für diese oder eine andere Consumer-Gruppe. Sie noch einmal zu senden, macht eine zweite Kopie.</translation>
-    </message>
-    <message>
-        <source>It could not be got hold of: others in its queue or FIFO group come first. Nothing was deleted.</source>
-        <translation>Er war nicht zu bekommen: Andere in seiner Queue oder FIFO-Gruppe kommen zuerst. Nichts wurde gelöscht.</translation>
-    </message>
-    <message>
-        <source>Deal with the older ones first.</source>
-        <translation>Erledigen Sie zuerst die älteren.</translation>
-    </message>
-    <message>
-        <source>A FIFO queue takes a message only with a group.</source>
-        <translation>Eine FIFO-Queue nimmt eine Nachricht nur mit einer Gruppe an.</translation>
-    </message>
-    <message>
-        <source>Name a FIFO group.</source>
-        <translation>Nennen Sie eine FIFO-Gruppe.</translation>
-    </message>
-    <message>
-        <source>Payload and attributes together are larger than this queue takes.</source>
-        <translation>Payload und Attribute sind zusammen größer, als diese Queue annimmt.</translation>
-    </message>
-    <message>
-        <source>Make it smaller, or choose another queue.</source>
-        <translation>Verkleinern Sie sie, oder wählen Sie eine andere Queue.</translation>
-    </message>
-    <message>
-        <source>The request was refused, and the answer is not the broker&apos;s: perhaps a proxy&apos;s.</source>
-        <translation>Die Anfrage wurde abgelehnt, und die Antwort stammt nicht vom Broker: vielleicht von einem Proxy.</translation>
+        <translation>Aktualisieren Sie die Ansicht.</translation>
     </message>
     <message>
         <source>Check the address and the proxy.</source>
         <translation>Prüfen Sie die Adresse und den Proxy.</translation>
-    </message>
-    <message>
-        <source>This broker does not take the character at byte %1.</source>
-        <translation>Dieser Broker nimmt das Zeichen bei Byte %1 nicht an.</translation>
-    </message>
-    <message>
-        <source>This broker does not take an empty payload.</source>
-        <translation>Dieser Broker nimmt keine leere Payload an.</translation>
-    </message>
-    <message>
-        <source>The new message id is %1.</source>
-        <translation>Die neue Nachrichten-ID ist %1.</translation>
-    </message>
-    <message>
-        <source>An AWS file has an invalid line, or repeats a section or key: %1</source>
-        <translation>Eine AWS-Datei enthält eine ungültige Zeile oder wiederholt einen Abschnitt oder Schlüssel: %1</translation>
-    </message>
-    <message>
-        <source>Correct that line, then connect again.</source>
-        <translation>Korrigieren Sie diese Zeile und verbinden Sie sich dann erneut.</translation>
     </message>
     <message>
         <source>AWS_ACCESS_KEY_ID is set, but AWS_SECRET_ACCESS_KEY is not.</source>
@@ -12522,336 +11012,1849 @@ Nicht möglich: %2</translation>
         <translation>Diese Verbindung ist an das AWS-Konto %1 gebunden, die Zugangsdaten gehören aber zum Konto %2.</translation>
     </message>
     <message>
-        <source>Switch back to credentials for that account, or edit the connection and rebind it.</source>
-        <translation>Wechseln Sie zu Zugangsdaten dieses Kontos zurück, oder bearbeiten Sie die Verbindung und binden Sie sie neu.</translation>
-    </message>
-    <message>
         <source>This connection is bound to AWS account %1, and the account of the credentials could not be determined.</source>
-        <translation>Diese Verbindung ist an das AWS-Konto %1 gebunden, und das Konto der Zugangsdaten ließ sich nicht ermitteln.</translation>
+        <translation>Diese Verbindung ist an das AWS-Konto %1 gebunden, und das Konto der Zugangsdaten konnte nicht ermittelt werden.</translation>
     </message>
     <message>
         <source>Allow ListQueues or make STS reachable, or edit the connection and rebind it.</source>
-        <translation>Erlauben Sie ListQueues oder machen Sie STS erreichbar, oder bearbeiten Sie die Verbindung und binden Sie sie neu.</translation>
-    </message>
-    <message>
-        <source>Use --read-anyway to read it regardless.</source>
-        <translation>Mit --read-anyway wird sie trotzdem gelesen.</translation>
-    </message>
-    <message>
-        <source>It could not be determined whether this is a dead-letter queue: its messages may be waiting for a consumer.</source>
-        <translation>Es ließ sich nicht ermitteln, ob dies eine Dead-Letter-Queue ist: Ihre Nachrichten warten vielleicht auf einen Consumer.</translation>
+        <translation>Erlauben Sie ListQueues, machen Sie STS erreichbar oder bearbeiten Sie die Verbindung und binden Sie sie neu.</translation>
     </message>
     <message>
         <source>The queue URL points to %1, which is not part of this connection.</source>
-        <translation>Die Queue-URL verweist auf %1, was nicht zu dieser Verbindung gehört.</translation>
-    </message>
-    <message>
-        <source>Use the queue&apos;s name, or choose the connection that it belongs to.</source>
-        <translation>Verwenden Sie den Namen der Queue, oder wählen Sie die Verbindung, zu der sie gehört.</translation>
+        <translation>Die Queue-URL verweist auf %1, das nicht zu dieser Verbindung gehört.</translation>
     </message>
     <message>
         <source>The queue URL belongs to AWS account %1, not to this connection&apos;s account. To use a queue in another account, give its ARN.</source>
-        <translation>Die Queue-URL gehört zum AWS-Konto %1, nicht zum Konto dieser Verbindung. Geben Sie für eine Queue in einem anderen Konto ihren ARN an.</translation>
-    </message>
-    <message>
-        <source>This name or ID is not valid for this kind of broker, so the request was not sent.</source>
-        <translation>Dieser Name oder diese ID ist für diese Art von Broker ungültig; die Anfrage wurde nicht gesendet.</translation>
+        <translation>Die Queue-URL gehört zum AWS-Konto %1, nicht zum Konto dieser Verbindung. Geben Sie für eine Queue in einem anderen Konto den ARN an.</translation>
     </message>
     <message>
         <source>Check the spelling.</source>
         <translation>Prüfen Sie die Schreibweise.</translation>
     </message>
     <message>
-        <source>The message was not sent: group and deduplication IDs must be 1 to 128 ASCII letters, digits or punctuation marks.</source>
-        <translation>Die Nachricht wurde nicht gesendet: Gruppen- und Deduplizierungs-IDs müssen aus 1 bis 128 ASCII-Buchstaben, Ziffern oder Satzzeichen bestehen.</translation>
-    </message>
-    <message>
-        <source>Queue depths are not available, because this server does not list its queues.</source>
-        <translation>Queue-Tiefen sind nicht verfügbar, weil dieser Server seine Queues nicht auflistet.</translation>
-    </message>
-    <message>
-        <source>The server at this address has no route for listing queues.</source>
-        <translation>Der Server unter dieser Adresse hat keine Route zum Auflisten von Queues.</translation>
-    </message>
-    <message>
         <source>Check the URL, or edit the connection and enter the queue IDs.</source>
-        <translation>Prüfen Sie die URL, oder bearbeiten Sie die Verbindung und geben Sie die Queue-IDs ein.</translation>
+        <translation>Prüfen Sie die URL oder tragen Sie die Queue-IDs in der Verbindung ein.</translation>
     </message>
     <message>
         <source>Check the destination.</source>
         <translation>Prüfen Sie das Ziel.</translation>
     </message>
     <message>
-        <source>The broker did not keep the body of this dead letter and cannot replay it.</source>
-        <translation>Der Broker hat den Inhalt dieses Dead Letters nicht gespeichert und kann ihn nicht erneut zustellen.</translation>
-    </message>
-    <message>
         <source>Republish it while the original message still exists.</source>
-        <translation>Veröffentlichen Sie ihn neu, solange die ursprüngliche Nachricht noch existiert.</translation>
-    </message>
-    <message>
-        <source>The cluster refuses headers until all its nodes are upgraded. Nothing was sent.</source>
-        <translation>Der Cluster lehnt Header ab, bis alle Knoten aktualisiert sind. Es wurde nichts gesendet.</translation>
+        <translation>Veröffentlichen Sie ihn neu, solange die Originalnachricht noch existiert.</translation>
     </message>
     <message>
         <source>Try again after the upgrade.</source>
-        <translation>Versuchen Sie es nach der Aktualisierung erneut.</translation>
+        <translation>Versuchen Sie es nach dem Upgrade erneut.</translation>
     </message>
     <message>
         <source>The queue or partition name is blank.</source>
-        <translation>Der Name der Queue oder Partition ist leer.</translation>
+        <translation>Der Queue- oder Partitionsname ist leer.</translation>
     </message>
     <message>
         <source>The queue or partition name contains control characters or invalid text.</source>
-        <translation>Der Name der Queue oder Partition enthält Steuerzeichen oder ungültigen Text.</translation>
+        <translation>Der Queue- oder Partitionsname enthält Steuerzeichen oder ungültigen Text.</translation>
     </message>
     <message>
         <source>The queue and partition names are too long for this broker.</source>
-        <translation>Die Namen von Queue und Partition sind für diesen Broker zu lang.</translation>
+        <translation>Queue- und Partitionsname sind für diesen Broker zu lang.</translation>
     </message>
     <message>
         <source>encryption unknown, treated as decrypted</source>
-        <translation>Verschlüsselung unbekannt, wird als entschlüsselt behandelt</translation>
+        <translation>Verschlüsselung unbekannt, gilt als entschlüsselt</translation>
     </message>
     <message>
         <source>Destination: %1</source>
         <translation>Ziel: %1</translation>
     </message>
     <message>
-        <source>Dead letters outside the selection that were also removed, and are in the trash: %1.</source>
-        <translation>Dead Letters außerhalb der Auswahl, die ebenfalls entfernt wurden und im Papierkorb liegen: %1.</translation>
-    </message>
-    <message>
-        <source>Messages that may have arrived twice, because somebody else redrove them too: %1.</source>
-        <translation>Nachrichten, die doppelt angekommen sein können, weil jemand anderes sie ebenfalls zurückgesendet hat: %1.</translation>
-    </message>
-    <message>
-        <source>No queue is known to send its dead letters here: these may be live messages.</source>
-        <translation>Es ist keine Queue bekannt, die ihre Dead Letters hierher sendet: Dies können aktive Nachrichten sein.</translation>
-    </message>
-    <message>
-        <source>Also removes dead letters that are not selected: %1. The broker deletes by transaction id, for all consumer groups. They go to the trash.</source>
-        <translation>Entfernt auch nicht ausgewählte Dead Letters: %1. Der Broker löscht nach Transaktions-ID, für alle Consumer-Gruppen. Sie kommen in den Papierkorb.</translation>
-    </message>
-    <message>
-        <source>Different messages among them, which only share the transaction id and are not sent: %1.</source>
-        <translation>Davon andere Nachrichten, die nur dieselbe Transaktions-ID haben und nicht gesendet werden: %1.</translation>
-    </message>
-    <message>
-        <source>The broker has no queue %1. Sending creates it, and no consumer may be reading it.</source>
-        <translation>Der Broker hat keine Queue %1. Das Senden legt sie an, und möglicherweise liest sie kein Consumer.</translation>
-    </message>
-    <message>
-        <source>The broker&apos;s rows have fields that this version does not know and a republish cannot carry: %1. Messages affected: %2. A replay keeps them.</source>
-        <translation>Die Zeilen des Brokers haben Felder, die diese Version nicht kennt und beim erneuten Veröffentlichen nicht mitsenden kann: %1. Betroffene Nachrichten: %2. Ein Replay behält sie.</translation>
-    </message>
-    <message>
-        <source>Order is not kept: within a partition an older message may arrive after a newer one.</source>
-        <translation>Die Reihenfolge bleibt nicht erhalten: In einer Partition kann eine ältere Nachricht nach einer neueren ankommen.</translation>
-    </message>
-    <message>
-        <source>Not checked: the queue has unreadable rows. Any of them may be removed too, and would not be in the trash.</source>
-        <translation>Nicht geprüft: Die Queue hat unlesbare Zeilen. Jede davon kann mit entfernt werden und wäre nicht im Papierkorb.</translation>
-    </message>
-    <message>
         <source>Not checked: whether the destination exists. If it does not, sending creates it.</source>
-        <translation>Nicht geprüft: ob das Ziel existiert. Falls nicht, legt das Senden es an.</translation>
-    </message>
-    <message>
-        <source>Not checked: the plan does not say which account it was made for.</source>
-        <translation>Nicht geprüft: Der Plan nennt nicht das Konto, für das er erstellt wurde.</translation>
-    </message>
-    <message>
-        <source>Not checked: whether the dead letters are still in the queue.</source>
-        <translation>Nicht geprüft: ob die Dead Letters noch in der Queue sind.</translation>
-    </message>
-    <message>
-        <source>Left alone: one before it in its partition was not done.</source>
-        <translation>Ausgelassen: Einer davor in seiner Partition gelang nicht.</translation>
-    </message>
-    <message>
-        <source>The broker did not provide its payload.</source>
-        <translation>Der Broker hat die Payload nicht geliefert.</translation>
-    </message>
-    <message>
-        <source>The broker did not keep its body, and will not replay it.</source>
-        <translation>Der Broker hat den Inhalt nicht aufbewahrt und führt dafür kein Replay aus.</translation>
-    </message>
-    <message>
-        <source>The plan lacks its headers, or holds a body that the broker did not keep. Make a new plan.</source>
-        <translation>Dem Plan fehlen die Header, oder er enthält einen Inhalt, den der Broker nicht aufbewahrt hat. Erstellen Sie einen neuen Plan.</translation>
-    </message>
-    <message>
-        <source>Its payload is encrypted, and neither the broker nor one of your keys can decrypt it.</source>
-        <translation>Die Payload ist verschlüsselt, und weder der Broker noch einer Ihrer Schlüssel kann sie entschlüsseln.</translation>
-    </message>
-    <message>
-        <source>The change does not apply to its payload.</source>
-        <translation>Die Änderung passt nicht auf die Payload.</translation>
-    </message>
-    <message>
-        <source>Its decrypted payload was left out of the file.</source>
-        <translation>Die entschlüsselte Payload wurde in der Datei weggelassen.</translation>
-    </message>
-    <message>
-        <source>It belongs to another account than the one this connection is signed in to.</source>
-        <translation>Das gehört zu einem anderen Konto als dem, bei dem diese Verbindung angemeldet ist.</translation>
-    </message>
-    <message>
-        <source>The destination&apos;s name begins or ends with a blank, or has a control character.</source>
-        <translation>Der Name des Ziels beginnt oder endet mit einem Leerzeichen oder enthält ein Steuerzeichen.</translation>
-    </message>
-    <message>
-        <source>Skipped: removing it would also remove dead letters that are not selected.</source>
-        <translation>Übersprungen: Das Entfernen würde auch nicht ausgewählte Dead Letters entfernen.</translation>
-    </message>
-    <message>
-        <source>Its queue has unreadable rows, so it is not known what else its removal would delete.</source>
-        <translation>Die Queue hat unlesbare Zeilen; daher ist nicht bekannt, was das Entfernen außerdem löschen würde.</translation>
-    </message>
-    <message>
-        <source>A different message has the same transaction id, and the broker would delete both. Select both, and republish or delete them.</source>
-        <translation>Eine andere Nachricht hat dieselbe Transaktions-ID, und der Broker würde beide löschen. Wählen Sie beide aus und veröffentlichen Sie sie erneut oder löschen Sie sie.</translation>
-    </message>
-    <message>
-        <source>This broker or this credential does not allow it.</source>
-        <translation>Dieser Broker oder diese Zugangsdaten erlauben das nicht.</translation>
-    </message>
-    <message>
-        <source>The broker does not tell which queue it came from. Name a destination.</source>
-        <translation>Der Broker nennt die ursprüngliche Queue nicht. Geben Sie ein Ziel an.</translation>
-    </message>
-    <message>
-        <source>The journal says that it was sent before.</source>
-        <translation>Laut Journal wurde die Nachricht schon einmal gesendet.</translation>
-    </message>
-    <message>
-        <source>No queue is known to send its dead letters to this one: its messages may be waiting for a consumer.</source>
-        <translation>Es ist keine Queue bekannt, die ihre Dead Letters hierher sendet: Die Nachrichten warten vielleicht auf einen Consumer.</translation>
+        <translation>Nicht geprüft: ob das Ziel existiert. Falls nicht, wird es beim Senden angelegt.</translation>
     </message>
     <message>
         <source>Nothing was done. %1</source>
-        <translation>Es wurde nichts getan. %1</translation>
+        <translation>Nicht ausgeführt. %1</translation>
     </message>
     <message>
-        <source>Its message is sent once in this run, for another consumer group&apos;s dead letter. It is removed together with that one.</source>
-        <translation>Die Nachricht wird in diesem Lauf einmal gesendet, für den Dead Letter einer anderen Consumer-Gruppe. Dieser hier wird zusammen mit jenem entfernt.</translation>
+        <source>The alert rules were saved by a newer version of Dead Letter Office and are ignored.</source>
+        <translation>Die Alarmregeln stammen aus einer neueren Version von Dead Letter Office und werden ignoriert.</translation>
     </message>
     <message>
-        <source>%1 holds this message once%2. This dead letter was not sent before, as the journal has it: another consumer group&apos;s of the same message was, somebody else sent the same repair, or a proxy repeated the request. No second copy was made, and the dead letter was left alone.</source>
-        <translation>%1 enthält diese Nachricht einmal%2. Laut Journal wurde dieser Dead Letter noch nicht gesendet: Entweder wurde der einer anderen Consumer-Gruppe gesendet, jemand anderes hat dieselbe Reparatur gesendet, oder ein Proxy hat die Anfrage wiederholt. Es entstand keine zweite Kopie, und der Dead Letter blieb unberührt.</translation>
+        <source>Some alert rules could not be read and were skipped.</source>
+        <translation>Einige Alarmregeln waren nicht lesbar und wurden übersprungen.</translation>
     </message>
     <message>
-        <source>Deleted. %1 They are kept in the trash; a payload that had been decrypted is not.</source>
-        <translation>Gelöscht. %1 Sie liegen im Papierkorb; eine entschlüsselte Payload wird nicht aufbewahrt.</translation>
+        <source>The file was backed up as %1.</source>
+        <translation>Die Datei wurde als %1 gesichert.</translation>
     </message>
     <message>
-        <source>Sent to %1. The dead letter shares its transaction id with another selected message, and is removed together with that one.</source>
-        <translation>Nach %1 gesendet. Der Dead Letter hat dieselbe Transaktions-ID wie eine andere ausgewählte Nachricht und wird zusammen mit ihr entfernt.</translation>
+        <source>The alert rules could not be read. No rules are active.</source>
+        <translation>Die Alarmregeln konnten nicht gelesen werden. Es sind keine Regeln aktiv.</translation>
     </message>
     <message>
-        <source>It goes with another dead letter of the same transaction id, whose removal takes it along. Nothing is sent for it.</source>
-        <translation>Er wird zusammen mit einem anderen Dead Letter mit derselben Transaktions-ID entfernt. Für ihn wird nichts gesendet.</translation>
+        <source>The alert rules file cannot be used and will not be overwritten: %1</source>
+        <translation>Die Datei mit den Alarmregeln ist nicht verwendbar und wird nicht überschrieben: %1</translation>
     </message>
     <message>
-        <source>This cannot be undone. Payloads that the trash will not have, because they are or may be encrypted, or the broker did not provide them: %1.</source>
-        <translation>Das lässt sich nicht rückgängig machen. Payloads, die nicht in den Papierkorb kommen, weil sie (möglicherweise) verschlüsselt sind oder der Broker sie nicht geliefert hat: %1.</translation>
+        <source>Check its permissions, then restart Dead Letter Office.</source>
+        <translation>Prüfen Sie die Dateirechte und starten Sie Dead Letter Office neu.</translation>
+    </message>
+    <message>
+        <source>The rules could not be saved: %1</source>
+        <translation>Die Regeln konnten nicht gespeichert werden: %1</translation>
+    </message>
+    <message>
+        <source>Too many rules.</source>
+        <translation>Zu viele Regeln.</translation>
+    </message>
+    <message>
+        <source>Remove a rule first.</source>
+        <translation>Entfernen Sie zuerst eine Regel.</translation>
+    </message>
+    <message>
+        <source>A rule is invalid.</source>
+        <translation>Eine Regel ist ungültig.</translation>
+    </message>
+    <message>
+        <source>Correct the field that shows an error.</source>
+        <translation>Korrigieren Sie das Feld mit der Fehlermeldung.</translation>
+    </message>
+    <message>
+        <source>The broker rejects requests because this computer&apos;s clock is %1 minutes behind the broker&apos;s.</source>
+        <translation>Der Broker weist Anfragen zurück, weil die Uhr dieses Computers ihm gegenüber %1 Minuten nachgeht.</translation>
+    </message>
+    <message>
+        <source>The broker rejects requests because this computer&apos;s clock is %1 minutes ahead of the broker&apos;s.</source>
+        <translation>Der Broker weist Anfragen zurück, weil die Uhr dieses Computers ihm gegenüber %1 Minuten vorgeht.</translation>
+    </message>
+    <message>
+        <source>Correct the clock, then reconnect.</source>
+        <translation>Stellen Sie die Uhr und verbinden Sie sich erneut.</translation>
+    </message>
+    <message>
+        <source>No AWS credentials were found on this computer.</source>
+        <translation>Auf diesem Computer wurden keine AWS-Zugangsdaten gefunden.</translation>
+    </message>
+    <message>
+        <source>Sign in with the AWS CLI, choose a profile with credentials, or enter an access key.</source>
+        <translation>Melden Sie sich mit der AWS CLI an, wählen Sie ein Profil mit Zugangsdaten oder geben Sie einen Zugriffsschlüssel ein.</translation>
+    </message>
+    <message>
+        <source>AWS profile %1 was not found.</source>
+        <translation>Das AWS-Profil %1 wurde nicht gefunden.</translation>
+    </message>
+    <message>
+        <source>Correct the profile name in the connection settings.</source>
+        <translation>Korrigieren Sie den Profilnamen in den Verbindungseinstellungen.</translation>
+    </message>
+    <message>
+        <source>AWS profile %1 cannot be used: it is incomplete, refers to itself, or gets its credentials from an external process, which is not supported.</source>
+        <translation>Das AWS-Profil %1 ist nicht verwendbar: Es ist unvollständig, verweist auf sich selbst oder bezieht Zugangsdaten von einem externen Prozess, was nicht unterstützt wird.</translation>
+    </message>
+    <message>
+        <source>Correct the profile, choose another one, or enter an access key.</source>
+        <translation>Korrigieren Sie das Profil, wählen Sie ein anderes oder geben Sie einen Zugriffsschlüssel ein.</translation>
+    </message>
+    <message>
+        <source>An AWS configuration file cannot be read: %1</source>
+        <translation>Eine AWS-Konfigurationsdatei ist nicht lesbar: %1</translation>
+    </message>
+    <message>
+        <source>Check its permissions.</source>
+        <translation>Prüfen Sie die Dateirechte.</translation>
+    </message>
+    <message>
+        <source>An AWS configuration file has an invalid line or a duplicate section or key: %1</source>
+        <translation>Eine AWS-Konfigurationsdatei enthält eine ungültige Zeile oder einen doppelten Abschnitt oder Schlüssel: %1</translation>
+    </message>
+    <message>
+        <source>Correct that line, then reconnect.</source>
+        <translation>Korrigieren Sie die Zeile und verbinden Sie sich erneut.</translation>
+    </message>
+    <message>
+        <source>The AWS SSO session has expired.</source>
+        <translation>Die AWS-SSO-Sitzung ist abgelaufen.</translation>
+    </message>
+    <message>
+        <source>Run “aws sso login”, then reconnect.</source>
+        <translation>Führen Sie „aws sso login“ aus und verbinden Sie sich erneut.</translation>
+    </message>
+    <message>
+        <source>The profile&apos;s role could not be assumed. %1</source>
+        <translation>Die Rolle des Profils konnte nicht übernommen werden. %1</translation>
+    </message>
+    <message>
+        <source>Request permission to assume the role.</source>
+        <translation>Fordern Sie die Berechtigung für diese Rolle an.</translation>
+    </message>
+    <message>
+        <source>No region is set.</source>
+        <translation>Es ist keine Region festgelegt.</translation>
+    </message>
+    <message>
+        <source>Enter the region in the connection settings.</source>
+        <translation>Geben Sie die Region in den Verbindungseinstellungen an.</translation>
+    </message>
+    <message>
+        <source>Use credentials for the bound account, or edit the connection and rebind it.</source>
+        <translation>Verwenden Sie Zugangsdaten des gebundenen Kontos oder bearbeiten Sie die Verbindung und binden Sie sie neu.</translation>
+    </message>
+    <message>
+        <source>Use --read-anyway to read it.</source>
+        <translation>Mit --read-anyway wird sie trotzdem gelesen.</translation>
+    </message>
+    <message>
+        <source>Could not determine whether this queue is a DLQ. Its messages may be waiting for a consumer.</source>
+        <translation>Ob diese Queue eine DLQ ist, konnte nicht ermittelt werden. Ihre Nachrichten warten möglicherweise auf einen Consumer.</translation>
+    </message>
+    <message>
+        <source>Use the queue name, or choose the connection that the queue belongs to.</source>
+        <translation>Verwenden Sie den Queue-Namen oder wählen Sie die Verbindung, zu der die Queue gehört.</translation>
+    </message>
+    <message>
+        <source>The name or ID is not valid for this broker type. The request was not sent.</source>
+        <translation>Der Name oder die ID ist für diesen Broker-Typ ungültig. Die Anfrage wurde nicht gesendet.</translation>
+    </message>
+    <message>
+        <source>The message was not sent: message group and deduplication IDs must be 1 to 128 ASCII letters, digits or punctuation marks.</source>
+        <translation>Die Nachricht wurde nicht gesendet: Nachrichtengruppen- und Deduplizierungs-IDs müssen aus 1 bis 128 ASCII-Buchstaben, Ziffern oder Satzzeichen bestehen.</translation>
+    </message>
+    <message>
+        <source>Queue depths are unavailable because this server does not list its queues.</source>
+        <translation>Queue-Tiefen sind nicht verfügbar, weil dieser Server seine Queues nicht auflistet.</translation>
+    </message>
+    <message>
+        <source>The server at this address has no endpoint for listing queues.</source>
+        <translation>Der Server unter dieser Adresse hat keinen Endpunkt zum Auflisten von Queues.</translation>
+    </message>
+    <message>
+        <source>The message could not be received: another consumer has received messages from this queue and may hold it. Nothing was deleted.</source>
+        <translation>Die Nachricht konnte nicht empfangen werden: Ein anderer Consumer hat Nachrichten dieser Queue empfangen und hält sie möglicherweise. Es wurde nichts gelöscht.</translation>
+    </message>
+    <message>
+        <source>Not all messages in the DLQ were visible, so it is unknown whether this one is there.</source>
+        <translation>Nicht alle Nachrichten der DLQ waren sichtbar. Ob diese darunter ist, ist daher unbekannt.</translation>
+    </message>
+    <message>
+        <source>The message could not be received: others in its FIFO message group are ahead of it. Nothing was deleted.</source>
+        <translation>Die Nachricht konnte nicht empfangen werden: Andere ihrer FIFO-Nachrichtengruppe stehen vor ihr. Es wurde nichts gelöscht.</translation>
+    </message>
+    <message>
+        <source>The message could not be received: others in its queue or FIFO message group are ahead of it. Nothing was deleted.</source>
+        <translation>Die Nachricht konnte nicht empfangen werden: Andere ihrer Queue oder FIFO-Nachrichtengruppe stehen vor ihr. Es wurde nichts gelöscht.</translation>
+    </message>
+    <message>
+        <source>Handle the older messages first.</source>
+        <translation>Bearbeiten Sie zuerst die älteren Nachrichten.</translation>
+    </message>
+    <message>
+        <source>The message could not be received: the broker did not deliver it. Nothing was deleted.</source>
+        <translation>Die Nachricht konnte nicht empfangen werden: Der Broker hat sie nicht zugestellt. Es wurde nichts gelöscht.</translation>
+    </message>
+    <message>
+        <source>This queue has its own redrive policy. Reading it may move messages to another queue.</source>
+        <translation>Diese Queue hat eine eigene Redrive-Richtlinie. Das Lesen kann Nachrichten in eine andere Queue verschieben.</translation>
+    </message>
+    <message>
+        <source>You can still choose to read it in the window.</source>
+        <translation>Im Fenster können Sie sie trotzdem lesen.</translation>
+    </message>
+    <message>
+        <source>The queue is in a region or account that this connection cannot access.</source>
+        <translation>Die Queue liegt in einer Region oder einem Konto, auf das diese Verbindung nicht zugreifen kann.</translation>
+    </message>
+    <message>
+        <source>Add a connection for that region.</source>
+        <translation>Fügen Sie eine Verbindung für diese Region hinzu.</translation>
+    </message>
+    <message>
+        <source>Checksum mismatch: a message was altered in transit.</source>
+        <translation>Prüfsummenfehler: Eine Nachricht wurde bei der Übertragung verändert.</translation>
+    </message>
+    <message>
+        <source>A FIFO queue requires a message group ID.</source>
+        <translation>Eine FIFO-Queue erfordert eine Nachrichtengruppen-ID.</translation>
+    </message>
+    <message>
+        <source>Specify a message group ID.</source>
+        <translation>Geben Sie eine Nachrichtengruppen-ID an.</translation>
+    </message>
+    <message>
+        <source>The payload and attributes exceed this queue&apos;s maximum message size.</source>
+        <translation>Payload und Attribute überschreiten die maximale Nachrichtengröße dieser Queue.</translation>
+    </message>
+    <message>
+        <source>Reduce the size or choose another queue.</source>
+        <translation>Verkleinern Sie die Nachricht oder wählen Sie eine andere Queue.</translation>
+    </message>
+    <message>
+        <source>The request was rejected by something other than the broker, possibly a proxy.</source>
+        <translation>Die Anfrage wurde zurückgewiesen, aber nicht vom Broker, sondern möglicherweise von einem Proxy.</translation>
+    </message>
+    <message>
+        <source>The broker did not store this dead letter&apos;s payload and cannot replay it.</source>
+        <translation>Der Broker hat die Payload dieses Dead Letters nicht gespeichert und kann kein Replay ausführen.</translation>
+    </message>
+    <message>
+        <source>The cluster rejects headers until all its nodes are upgraded. Nothing was sent.</source>
+        <translation>Der Cluster weist Header zurück, bis alle Knoten aktualisiert sind. Es wurde nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>A queue cannot be its own DLQ.</source>
+        <translation>Eine Queue kann nicht ihre eigene DLQ sein.</translation>
+    </message>
+    <message>
+        <source>A queue and its DLQ must be of the same type, standard or FIFO.</source>
+        <translation>Eine Queue und ihre DLQ müssen denselben Typ haben: Standard oder FIFO.</translation>
+    </message>
+    <message>
+        <source>The maximum receive count must be between 1 and 1,000.</source>
+        <translation>Die maximale Empfangsanzahl muss zwischen 1 und 1.000 liegen.</translation>
+    </message>
+    <message>
+        <source>The queue no longer exists.</source>
+        <translation>Die Queue existiert nicht mehr.</translation>
+    </message>
+    <message>
+        <source>A path or name in the connection settings is invalid: %1</source>
+        <translation>Ein Pfad oder Name in den Verbindungseinstellungen ist ungültig: %1</translation>
+    </message>
+    <message>
+        <source>Edit the connection to correct it.</source>
+        <translation>Korrigieren Sie ihn in der Verbindung.</translation>
+    </message>
+    <message>
+        <source>not detected yet</source>
+        <translation>noch nicht erkannt</translation>
+    </message>
+    <message>
+        <source>%1 via proxy</source>
+        <translation>%1 über Proxy</translation>
+    </message>
+    <message>
+        <source>no consumer group (queue mode)</source>
+        <translation>keine Consumer-Gruppe (Queue-Modus)</translation>
+    </message>
+    <message>
+        <source>no consumer group</source>
+        <translation>keine Consumer-Gruppe</translation>
+    </message>
+    <message>
+        <source>decrypted locally</source>
+        <translation>lokal entschlüsselt</translation>
+    </message>
+    <message>
+        <source>decrypted locally with key “%1”</source>
+        <translation>lokal mit Schlüssel „%1“ entschlüsselt</translation>
+    </message>
+    <message>
+        <source>encrypted, cannot be decrypted locally</source>
+        <translation>verschlüsselt, lokal nicht entschlüsselbar</translation>
+    </message>
+    <message>
+        <source>The number of headers exceeds this broker&apos;s limit of %1.</source>
+        <translation>Die Anzahl der Header überschreitet das Broker-Limit von %1.</translation>
+    </message>
+    <message>
+        <source>The total header size exceeds this broker&apos;s limit of %1.</source>
+        <translation>Die Gesamtgröße der Header überschreitet das Broker-Limit von %1.</translation>
+    </message>
+    <message>
+        <source>The name exceeds this broker&apos;s limit of %1.</source>
+        <translation>Der Name überschreitet das Broker-Limit von %1.</translation>
+    </message>
+    <message>
+        <source>The value exceeds this broker&apos;s limit of %1.</source>
+        <translation>Der Wert überschreitet das Broker-Limit von %1.</translation>
+    </message>
+    <message>
+        <source>The name contains characters or misplaced dots that this broker does not accept.</source>
+        <translation>Der Name enthält Zeichen oder falsch platzierte Punkte, die dieser Broker nicht akzeptiert.</translation>
+    </message>
+    <message>
+        <source>This name is reserved by the broker.</source>
+        <translation>Dieser Name ist vom Broker reserviert.</translation>
+    </message>
+    <message>
+        <source>This broker does not accept duplicate names.</source>
+        <translation>Dieser Broker akzeptiert keine doppelten Namen.</translation>
+    </message>
+    <message>
+        <source>Unknown property. Choose another name or type.</source>
+        <translation>Unbekannte Eigenschaft. Wählen Sie einen anderen Namen oder Typ.</translation>
+    </message>
+    <message>
+        <source>This broker does not support this type. Choose another one.</source>
+        <translation>Dieser Broker unterstützt diesen Typ nicht. Wählen Sie einen anderen.</translation>
+    </message>
+    <message>
+        <source>This broker does not accept null values.</source>
+        <translation>Dieser Broker akzeptiert keine null-Werte.</translation>
+    </message>
+    <message>
+        <source>This broker does not accept empty values.</source>
+        <translation>Dieser Broker akzeptiert keine leeren Werte.</translation>
+    </message>
+    <message>
+        <source>A value of this type must be valid UTF-8.</source>
+        <translation>Ein Wert dieses Typs muss gültiges UTF-8 sein.</translation>
+    </message>
+    <message>
+        <source>The value must be an integer of at most 64 bits.</source>
+        <translation>Der Wert muss eine Ganzzahl mit höchstens 64 Bit sein.</translation>
+    </message>
+    <message>
+        <source>The value must be a number.</source>
+        <translation>Der Wert muss eine Zahl sein.</translation>
+    </message>
+    <message>
+        <source>The value must be true or false.</source>
+        <translation>Der Wert muss true oder false sein.</translation>
+    </message>
+    <message>
+        <source>The value must be valid JSON.</source>
+        <translation>Der Wert muss gültiges JSON sein.</translation>
+    </message>
+    <message>
+        <source>Messages published to this broker cannot have headers.</source>
+        <translation>An diesen Broker gesendete Nachrichten können keine Header haben.</translation>
+    </message>
+    <message>
+        <source>This broker would reject the headers (%1).</source>
+        <translation>Dieser Broker würde die Header zurückweisen (%1).</translation>
+    </message>
+    <message>
+        <source>Moved: %1, from position %2 to %3</source>
+        <translation>Verschoben: %1, von Position %2 nach %3</translation>
+    </message>
+    <message>
+        <source>%1 Reason: “%2”</source>
+        <translation>%1 Grund: „%2“</translation>
+    </message>
+    <message>
+        <source>Messages can be read, but not sent or deleted.</source>
+        <translation>Nachrichten können gelesen, aber nicht gesendet oder gelöscht werden.</translation>
+    </message>
+    <message>
+        <source>The journal %1 is corrupt. %2</source>
+        <translation>Das Journal %1 ist beschädigt. %2</translation>
+    </message>
+    <message>
+        <source>Restore an intact copy and refresh, or set the file aside and start a new journal.</source>
+        <translation>Stellen Sie eine intakte Kopie wieder her und aktualisieren Sie, oder legen Sie ein neues Journal an; die alte Datei wird aufbewahrt.</translation>
+    </message>
+    <message>
+        <source>The journal %1 was deleted or replaced while in use. %2</source>
+        <translation>Das Journal %1 wurde im laufenden Betrieb gelöscht oder ersetzt. %2</translation>
+    </message>
+    <message>
+        <source>Restore the journal and refresh, or set aside any file in its place and start a new journal.</source>
+        <translation>Stellen Sie das Journal wieder her und aktualisieren Sie, oder legen Sie ein neues Journal an; eine dort liegende Datei wird aufbewahrt.</translation>
+    </message>
+    <message>
+        <source>The journal file %1 is another program&apos;s database. %2</source>
+        <translation>Die Journaldatei %1 ist die Datenbank eines anderen Programms. %2</translation>
+    </message>
+    <message>
+        <source>Restore the journal and refresh, or set the file aside and start a new journal.</source>
+        <translation>Stellen Sie das Journal wieder her und aktualisieren Sie, oder legen Sie ein neues Journal an; die alte Datei wird aufbewahrt.</translation>
+    </message>
+    <message>
+        <source>The journal %1 was written by a newer version of Dead Letter Office. %2</source>
+        <translation>Das Journal %1 stammt aus einer neueren Version von Dead Letter Office. %2</translation>
+    </message>
+    <message>
+        <source>Use the newer version, or set the file aside and start a new journal.</source>
+        <translation>Verwenden Sie die neuere Version, oder legen Sie ein neues Journal an; die alte Datei wird aufbewahrt.</translation>
+    </message>
+    <message>
+        <source>The journal %1 was written by an early development version that did not record the broker of each action. %2</source>
+        <translation>Das Journal %1 stammt aus einer frühen Entwicklungsversion, die den Broker einer Aktion nicht aufgezeichnet hat. %2</translation>
+    </message>
+    <message>
+        <source>Set the file aside and start a new journal.</source>
+        <translation>Legen Sie ein neues Journal an; die alte Datei wird aufbewahrt.</translation>
+    </message>
+    <message>
+        <source>Check the folder&apos;s free space and permissions, then try again.</source>
+        <translation>Prüfen Sie Speicherplatz und Berechtigungen des Ordners und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>empty input is not valid JSON. For an empty value, use null, &quot;&quot; or {}.</source>
+        <translation>Eine leere Eingabe ist kein gültiges JSON. Verwenden Sie null, &quot;&quot; oder {} für einen leeren Wert.</translation>
+    </message>
+    <message>
+        <source>unexpected character.</source>
+        <translation>Unerwartetes Zeichen.</translation>
+    </message>
+    <message>
+        <source>unexpected end of input. A bracket or value is missing.</source>
+        <translation>Unerwartetes Ende der Eingabe. Eine Klammer oder ein Wert fehlt.</translation>
+    </message>
+    <message>
+        <source>invalid number (no leading zeros or +; digits must follow the decimal point).</source>
+        <translation>Ungültige Zahl (keine führenden Nullen, kein +; auf den Dezimalpunkt müssen Ziffern folgen).</translation>
+    </message>
+    <message>
+        <source>only true, false and null are allowed without quotes.</source>
+        <translation>Nur true, false und null sind ohne Anführungszeichen erlaubt.</translation>
+    </message>
+    <message>
+        <source>invalid escape sequence. Use \\ for a backslash.</source>
+        <translation>Ungültige Escape-Sequenz. Verwenden Sie \\ für einen Backslash.</translation>
+    </message>
+    <message>
+        <source>control character (such as a tab or line break) in a string. Use \t or \n.</source>
+        <translation>Steuerzeichen (etwa Tabulator oder Zeilenumbruch) in einer Zeichenkette. Verwenden Sie \t oder \n.</translation>
+    </message>
+    <message>
+        <source>invalid UTF-8.</source>
+        <translation>Ungültiges UTF-8.</translation>
+    </message>
+    <message>
+        <source>unexpected text after the value.</source>
+        <translation>Unerwarteter Text nach dem Wert.</translation>
+    </message>
+    <message>
+        <source>missing comma.</source>
+        <translation>Komma fehlt.</translation>
+    </message>
+    <message>
+        <source>missing colon after the key.</source>
+        <translation>Doppelpunkt nach dem Schlüssel fehlt.</translation>
+    </message>
+    <message>
+        <source>missing value.</source>
+        <translation>Wert fehlt.</translation>
+    </message>
+    <message>
+        <source>trailing comma before the closing bracket.</source>
+        <translation>Überzähliges Komma vor der schließenden Klammer.</translation>
+    </message>
+    <message>
+        <source>missing closing quote.</source>
+        <translation>Schließendes Anführungszeichen fehlt.</translation>
+    </message>
+    <message>
+        <source>mismatched bracket.</source>
+        <translation>Klammer passt nicht zur öffnenden Klammer.</translation>
+    </message>
+    <message>
+        <source>keys must be in double quotes.</source>
+        <translation>Schlüssel müssen in doppelten Anführungszeichen stehen.</translation>
+    </message>
+    <message>
+        <source>nested too deeply.</source>
+        <translation>Zu tief verschachtelt.</translation>
+    </message>
+    <message>
+        <source>JSON must not start with a byte order mark.</source>
+        <translation>JSON darf nicht mit einer Byte Order Mark beginnen.</translation>
+    </message>
+    <message>
+        <source>The server-side redrive dialog shows its progress.</source>
+        <translation>Der Dialog für den serverseitigen Redrive zeigt den Fortschritt.</translation>
+    </message>
+    <message>
+        <source>A server-side redrive of %1 was already running, and the broker allows only one at a time. That redrive is shown; its destination may differ.</source>
+        <translation>Ein serverseitiger Redrive von %1 lief bereits, und der Broker erlaubt nur einen gleichzeitig. Dieser wird angezeigt; sein Ziel kann abweichen.</translation>
+    </message>
+    <message>
+        <source>Resolved manually in the journal: the server-side redrive of %1 started.</source>
+        <translation>Im Journal manuell geklärt: Der serverseitige Redrive von %1 wurde gestartet.</translation>
+    </message>
+    <message>
+        <source>Started a server-side redrive from %1 to the source queues.</source>
+        <translation>Serverseitiger Redrive von %1 in die Quell-Queues gestartet.</translation>
+    </message>
+    <message>
+        <source>Started a server-side redrive from %1 to %2.</source>
+        <translation>Serverseitiger Redrive von %1 nach %2 gestartet.</translation>
+    </message>
+    <message>
+        <source>Redrive not started: this connection is read-only.</source>
+        <translation>Redrive nicht gestartet: Diese Verbindung ist schreibgeschützt.</translation>
+    </message>
+    <message>
+        <source>Redrive not started: not connected to the broker.</source>
+        <translation>Redrive nicht gestartet: keine Verbindung zum Broker.</translation>
+    </message>
+    <message>
+        <source>Reconnect.</source>
+        <translation>Verbinden Sie sich erneut.</translation>
+    </message>
+    <message>
+        <source>Redrive not started: the broker or the credentials do not allow it.</source>
+        <translation>Redrive nicht gestartet: Der Broker oder die Zugangsdaten erlauben es nicht.</translation>
+    </message>
+    <message>
+        <source>Redrive not started: an action on a message in this queue is in progress, here or in another window or process.</source>
+        <translation>Redrive nicht gestartet: Für eine Nachricht dieser Queue läuft eine Aktion, hier oder in einem anderen Fenster oder Prozess.</translation>
+    </message>
+    <message>
+        <source>Wait for it to finish, then try again.</source>
+        <translation>Warten Sie den Abschluss ab und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>Redrive not started: an earlier action on this queue has an unknown outcome.</source>
+        <translation>Redrive nicht gestartet: Das Ergebnis einer früheren Aktion für diese Queue ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>Resolve it first under “Unfinished actions”.</source>
+        <translation>Klären Sie es zuerst unter „Offene Aktionen“.</translation>
+    </message>
+    <message>
+        <source>Redrive not started: the journal is unavailable.</source>
+        <translation>Redrive nicht gestartet: Das Journal ist nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>Check the data folder&apos;s free space and permissions.</source>
+        <translation>Prüfen Sie Speicherplatz und Berechtigungen des Datenordners.</translation>
+    </message>
+    <message>
+        <source>The server-side redrive was refused. Nothing changed. %1</source>
+        <translation>Der serverseitige Redrive wurde abgelehnt. Es wurde nichts geändert. %1</translation>
+    </message>
+    <message>
+        <source>The broker reports no matching server-side redrive, but the request is recent and it may still start.</source>
+        <translation>Der Broker meldet keinen passenden serverseitigen Redrive. Da die Anfrage erst kurz zurückliegt, kann er noch starten.</translation>
+    </message>
+    <message>
+        <source>Wait a moment, then resolve it again.</source>
+        <translation>Warten Sie kurz und klären Sie das Ergebnis erneut.</translation>
+    </message>
+    <message>
+        <source>The broker reports a server-side redrive at about that time, but it may be a different one.</source>
+        <translation>Der Broker meldet etwa zu dieser Zeit einen serverseitigen Redrive, es kann aber ein anderer sein.</translation>
+    </message>
+    <message>
+        <source>Check the queue, then record the outcome under “Unfinished actions”.</source>
+        <translation>Prüfen Sie die Queue und tragen Sie das Ergebnis unter „Offene Aktionen“ ein.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether the server-side redrive of %1 started. %2</source>
+        <translation>Es ist unbekannt, ob der serverseitige Redrive von %1 gestartet wurde. %2</translation>
+    </message>
+    <message>
+        <source>Resolve the outcome under “Unfinished actions”.</source>
+        <translation>Klären Sie das Ergebnis unter „Offene Aktionen“.</translation>
+    </message>
+    <message>
+        <source>The server-side redrive failed to start. Nothing changed. %1</source>
+        <translation>Der serverseitige Redrive konnte nicht gestartet werden. Es wurde nichts geändert. %1</translation>
+    </message>
+    <message>
+        <source>The payload was encrypted at rest and is sent as plaintext. It is unknown whether the destination queue encrypts it at rest.</source>
+        <translation>Die Payload war verschlüsselt gespeichert und wird im Klartext gesendet. Ob die Ziel-Queue sie verschlüsselt speichert, ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>The payload was encrypted at rest and is sent as plaintext. The destination queue encrypts it again, but only if the broker has a key.</source>
+        <translation>Die Payload war verschlüsselt gespeichert und wird im Klartext gesendet. Die Ziel-Queue verschlüsselt sie wieder, aber nur, wenn der Broker einen Schlüssel hat.</translation>
+    </message>
+    <message>
+        <source>The payload was encrypted at rest and is sent as plaintext. The destination queue stores it unencrypted.</source>
+        <translation>Die Payload war verschlüsselt gespeichert und wird im Klartext gesendet. Die Ziel-Queue speichert sie unverschlüsselt.</translation>
+    </message>
+    <message>
+        <source>Unselected dead letters also deleted and kept in the trash: %1.</source>
+        <translation>Ebenfalls gelöschte, nicht ausgewählte Dead Letters (im Papierkorb): %1.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) may have arrived twice because of a concurrent redrive by someone else.</source>
+        <translation>
+            <numerusform>%Ln Nachricht ist wegen eines gleichzeitigen fremden Redrives möglicherweise doppelt angekommen.</numerusform>
+            <numerusform>%Ln Nachrichten sind wegen eines gleichzeitigen fremden Redrives möglicherweise doppelt angekommen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No queue is known to use this one as its DLQ. These may be live messages.</source>
+        <translation>Keine bekannte Queue nutzt diese als DLQ. Es können Live-Nachrichten sein.</translation>
+    </message>
+    <message numerus="yes">
+        <source>This cannot be undone. The trash will not keep %Ln payload(s): encrypted, possibly encrypted, or not provided by the broker.</source>
+        <translation>
+            <numerusform>Dies lässt sich nicht rückgängig machen. %Ln Payload wird nicht im Papierkorb aufbewahrt: verschlüsselt, möglicherweise verschlüsselt oder vom Broker nicht geliefert.</numerusform>
+            <numerusform>Dies lässt sich nicht rückgängig machen. %Ln Payloads werden nicht im Papierkorb aufbewahrt: verschlüsselt, möglicherweise verschlüsselt oder vom Broker nicht geliefert.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Also deletes unselected dead letters: %1. The broker deletes by transaction ID across all consumer groups. Copies are kept in the trash.</source>
+        <translation>Löscht auch nicht ausgewählte Dead Letters: %1. Der Broker löscht nach Transaktions-ID für alle Consumer-Gruppen. Kopien bleiben im Papierkorb.</translation>
+    </message>
+    <message numerus="yes">
+        <source>This includes %Ln different message(s) that only share the transaction ID and will not be sent.</source>
+        <translation>
+            <numerusform>Darunter ist %Ln andere Nachricht, die nur dieselbe Transaktions-ID hat und nicht gesendet wird.</numerusform>
+            <numerusform>Darunter sind %Ln andere Nachrichten, die nur dieselbe Transaktions-ID haben und nicht gesendet werden.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The broker has no queue %1. Sending creates it, and it may have no consumers.</source>
+        <translation>Der Broker hat keine Queue %1. Das Senden legt sie an; sie hat möglicherweise keine Consumer.</translation>
+    </message>
+    <message>
+        <source>Republishing drops fields that this version does not recognise: %1. Messages affected: %2. A replay keeps these fields.</source>
+        <translation>Beim Neuveröffentlichen gehen Felder verloren, die diese Version nicht kennt: %1. Betroffene Nachrichten: %2. Ein Replay behält diese Felder.</translation>
+    </message>
+    <message>
+        <source>Order is not preserved: within a partition, an older message may arrive after a newer one.</source>
+        <translation>Die Reihenfolge bleibt nicht erhalten: In einer Partition kann eine ältere Nachricht nach einer neueren ankommen.</translation>
+    </message>
+    <message>
+        <source>Not checked: the queue has unreadable entries. Any of them may also be deleted, with no copy in the trash.</source>
+        <translation>Nicht geprüft: Die Queue enthält unlesbare Einträge. Jeder davon kann mitgelöscht werden, ohne Kopie im Papierkorb.</translation>
+    </message>
+    <message>
+        <source>Not checked: the plan does not specify which account it is for.</source>
+        <translation>Nicht geprüft: Der Plan gibt nicht an, für welches Konto er gilt.</translation>
+    </message>
+    <message>
+        <source>Not checked: whether the messages are still in the DLQ.</source>
+        <translation>Nicht geprüft: ob die Nachrichten noch in der DLQ sind.</translation>
+    </message>
+    <message>
+        <source>All consumer groups of the destination receive the copy, including those that already processed the message.</source>
+        <translation>Alle Consumer-Gruppen des Ziels erhalten die Kopie, auch solche, die die Nachricht bereits verarbeitet haben.</translation>
+    </message>
+    <message>
+        <source>Also deletes the stored message itself. Consumer groups that have not read it yet will never receive it.</source>
+        <translation>Löscht auch die gespeicherte Nachricht selbst. Consumer-Gruppen, die sie noch nicht gelesen haben, erhalten sie nie.</translation>
+    </message>
+    <message>
+        <source>A message must be received before it can be deleted. This temporarily hides other messages in the queue and increases their receive count.</source>
+        <translation>Zum Löschen muss eine Nachricht empfangen werden. Das verbirgt andere Nachrichten der Queue vorübergehend und erhöht deren Empfangsanzahl.</translation>
+    </message>
+    <message>
+        <source>Publishes, then deletes. If the delete fails, the original stays in the DLQ until you finish the action.</source>
+        <translation>Veröffentlicht zuerst und löscht dann. Schlägt das Löschen fehl, bleibt das Original in der DLQ, bis Sie die Aktion abschließen.</translation>
+    </message>
+    <message>
+        <source>If the response is lost, retrying may create a duplicate.</source>
+        <translation>Geht die Antwort verloren, kann eine Wiederholung ein Duplikat erzeugen.</translation>
+    </message>
+    <message>
+        <source>The broker has not decrypted the payload and sends the encrypted envelope unchanged. If the broker&apos;s key does not match, consumers receive the envelope, and an encrypting queue encrypts it a second time.</source>
+        <translation>Der Broker hat die Payload nicht entschlüsselt und sendet den verschlüsselten Umschlag unverändert. Passt sein Schlüssel nicht, erhalten Consumer den Umschlag, und eine verschlüsselnde Queue verschlüsselt ihn ein zweites Mal.</translation>
+    </message>
+    <message>
+        <source>The destination differs from the source.</source>
+        <translation>Das Ziel weicht von der Quelle ab.</translation>
+    </message>
+    <message>
+        <source>Skipped: an earlier message in its partition did not succeed.</source>
+        <translation>Übersprungen: Eine frühere Nachricht derselben Partition war nicht erfolgreich.</translation>
+    </message>
+    <message>
+        <source>The broker did not provide the payload.</source>
+        <translation>Der Broker hat die Payload nicht geliefert.</translation>
+    </message>
+    <message>
+        <source>The broker did not store the payload and cannot replay the message.</source>
+        <translation>Der Broker hat die Payload nicht gespeichert und kann kein Replay ausführen.</translation>
+    </message>
+    <message>
+        <source>The plan lacks the message&apos;s headers or contains a payload that the broker did not store. Create a new plan.</source>
+        <translation>Im Plan fehlen die Header der Nachricht, oder er enthält eine Payload, die der Broker nicht gespeichert hat. Erstellen Sie einen neuen Plan.</translation>
+    </message>
+    <message>
+        <source>The payload is encrypted, and neither the broker nor your keys can decrypt it.</source>
+        <translation>Die Payload ist verschlüsselt und lässt sich weder vom Broker noch mit Ihren Schlüsseln entschlüsseln.</translation>
+    </message>
+    <message>
+        <source>The change does not apply to this payload.</source>
+        <translation>Die Änderung ist auf diese Payload nicht anwendbar.</translation>
+    </message>
+    <message>
+        <source>The decrypted payload was omitted from the file.</source>
+        <translation>Die entschlüsselte Payload wurde nicht in die Datei aufgenommen.</translation>
+    </message>
+    <message>
+        <source>The message belongs to a different account from the one this connection is signed in to.</source>
+        <translation>Die Nachricht gehört nicht zu dem Konto, bei dem diese Verbindung angemeldet ist.</translation>
+    </message>
+    <message>
+        <source>The destination name has leading or trailing whitespace or contains a control character.</source>
+        <translation>Der Zielname beginnt oder endet mit Leerraum oder enthält ein Steuerzeichen.</translation>
+    </message>
+    <message>
+        <source>Skipped: deleting it would also delete unselected dead letters.</source>
+        <translation>Übersprungen: Das Löschen würde auch nicht ausgewählte Dead Letters löschen.</translation>
+    </message>
+    <message>
+        <source>The queue has unreadable entries, so it is unknown what else would be deleted with this message.</source>
+        <translation>Die Queue enthält unlesbare Einträge. Daher ist unbekannt, was mit dieser Nachricht noch gelöscht würde.</translation>
+    </message>
+    <message>
+        <source>A different message has the same transaction ID, and the broker would delete both. Select both, then republish or delete them.</source>
+        <translation>Eine andere Nachricht hat dieselbe Transaktions-ID, und der Broker würde beide löschen. Wählen Sie beide aus, um sie neu zu veröffentlichen oder zu löschen.</translation>
+    </message>
+    <message>
+        <source>The broker or the credentials do not allow this action.</source>
+        <translation>Der Broker oder die Zugangsdaten erlauben diese Aktion nicht.</translation>
+    </message>
+    <message>
+        <source>The broker does not report the source queue. Specify a destination.</source>
+        <translation>Der Broker meldet die Quell-Queue nicht. Geben Sie ein Ziel an.</translation>
+    </message>
+    <message>
+        <source>The journal shows that this message was already sent.</source>
+        <translation>Laut Journal wurde diese Nachricht bereits gesendet.</translation>
+    </message>
+    <message>
+        <source>No dead letters from before the purge remain in %1. They were purged, or someone else deleted them.</source>
+        <translation>In %1 gibt es keine Dead Letters aus der Zeit vor dem Leeren mehr. Sie wurden durch das Leeren oder von jemand anderem gelöscht.</translation>
+    </message>
+    <message>
+        <source>Resolved manually in the journal: the dead letters of %1 were purged.</source>
+        <translation>Im Journal manuell geklärt: Die DLQ von %1 wurde geleert.</translation>
+    </message>
+    <message>
+        <source>Purged the dead letters of %1. The broker did not report how many.</source>
+        <translation>DLQ von %1 geleert. Der Broker hat keine Anzahl gemeldet.</translation>
+    </message>
+    <message>
+        <source>No dead letters to purge in %1.</source>
+        <translation>Die DLQ von %1 war bereits leer.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Purged %Ln dead letter(s) from %1.</source>
+        <translation>
+            <numerusform>DLQ von %1 geleert: %Ln Dead Letter gelöscht.</numerusform>
+            <numerusform>DLQ von %1 geleert: %Ln Dead Letters gelöscht.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing was purged: not connected to the broker.</source>
+        <translation>Nicht geleert: keine Verbindung zum Broker.</translation>
+    </message>
+    <message>
+        <source>Nothing was purged: the broker or the credentials do not allow it.</source>
+        <translation>Nicht geleert: Der Broker oder die Zugangsdaten erlauben es nicht.</translation>
+    </message>
+    <message>
+        <source>Nothing was purged: an action on a message in this queue is in progress, here or in another window or process.</source>
+        <translation>Nicht geleert: Für eine Nachricht dieser Queue läuft eine Aktion, hier oder in einem anderen Fenster oder Prozess.</translation>
+    </message>
+    <message>
+        <source>Nothing was done: the action has already been resolved.</source>
+        <translation>Nicht ausgeführt: Die Aktion wurde bereits geklärt.</translation>
+    </message>
+    <message>
+        <source>Nothing was done: the action was started on another broker.</source>
+        <translation>Nicht ausgeführt: Die Aktion wurde auf einem anderen Broker gestartet.</translation>
+    </message>
+    <message>
+        <source>Connect to that broker to resolve it.</source>
+        <translation>Verbinden Sie sich mit diesem Broker, um sie zu klären.</translation>
+    </message>
+    <message>
+        <source>Nothing was purged: the journal is unavailable.</source>
+        <translation>Nicht geleert: Das Journal ist nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>The purge was refused. Nothing changed. %1</source>
+        <translation>Das Leeren wurde abgelehnt. Es wurde nichts geändert. %1</translation>
+    </message>
+    <message>
+        <source>Dead letters from before the purge remain in %1, so the purge did not take effect.</source>
+        <translation>In %1 gibt es noch Dead Letters aus der Zeit vor dem Leeren. Es wurde also nicht ausgeführt.</translation>
+    </message>
+    <message>
+        <source>Resolved manually in the journal: nothing was purged.</source>
+        <translation>Im Journal manuell geklärt: Es wurde nichts geleert.</translation>
+    </message>
+    <message>
+        <source>You can try again.</source>
+        <translation>Sie können es erneut versuchen.</translation>
+    </message>
+    <message>
+        <source>The purge failed. Nothing changed. %1</source>
+        <translation>Das Leeren ist fehlgeschlagen. Es wurde nichts geändert. %1</translation>
+    </message>
+    <message>
+        <source>Check the DLQ, then record the outcome under “Unfinished actions”.</source>
+        <translation>Prüfen Sie die DLQ und tragen Sie das Ergebnis unter „Offene Aktionen“ ein.</translation>
+    </message>
+    <message>
+        <source>Dead letters from before the purge remain, but the request is recent and may still take effect.</source>
+        <translation>Es gibt noch Dead Letters aus der Zeit vor dem Leeren. Da die Anfrage erst kurz zurückliegt, kann sie noch wirksam werden.</translation>
+    </message>
+    <message>
+        <source>Dead letters from about the time of the purge remain. They do not show whether the purge ran before they failed or did not run at all.</source>
+        <translation>Es gibt noch Dead Letters etwa vom Zeitpunkt des Leerens. Sie zeigen nicht, ob davor oder gar nicht geleert wurde.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether the dead letters of %1 were purged. %2</source>
+        <translation>Es ist unbekannt, ob die DLQ von %1 geleert wurde. %2</translation>
+    </message>
+    <message>
+        <source>Refresh and check the DLQ, then resolve the outcome under “Unfinished actions”.</source>
+        <translation>Aktualisieren und prüfen Sie die DLQ. Klären Sie dann das Ergebnis unter „Offene Aktionen“.</translation>
+    </message>
+    <message>
+        <source>must be greater than %1.</source>
+        <translation>muss größer als %1 sein.</translation>
+    </message>
+    <message>
+        <source>length must be at least %1.</source>
+        <translation>Länge muss mindestens %1 sein.</translation>
+    </message>
+    <message>
+        <source>length must be at most %1.</source>
+        <translation>Länge darf höchstens %1 sein.</translation>
+    </message>
+    <message>
+        <source>number of items must be at least %1.</source>
+        <translation>Anzahl der Elemente muss mindestens %1 sein.</translation>
+    </message>
+    <message>
+        <source>number of items must be at most %1.</source>
+        <translation>Anzahl der Elemente darf höchstens %1 sein.</translation>
+    </message>
+    <message>
+        <source>number of properties must be at least %1.</source>
+        <translation>Anzahl der Eigenschaften muss mindestens %1 sein.</translation>
+    </message>
+    <message>
+        <source>number of properties must be at most %1.</source>
+        <translation>Anzahl der Eigenschaften darf höchstens %1 sein.</translation>
+    </message>
+    <message>
+        <source>required property “%1” is missing.</source>
+        <translation>erforderliche Eigenschaft „%1“ fehlt.</translation>
+    </message>
+    <message>
+        <source>property is not allowed.</source>
+        <translation>Eigenschaft ist nicht erlaubt.</translation>
+    </message>
+    <message>
+        <source>items must be unique.</source>
+        <translation>Elemente müssen eindeutig sein.</translation>
+    </message>
+    <message>
+        <source>must match at least one of the schema&apos;s alternatives.</source>
+        <translation>muss mindestens einer Alternative des Schemas entsprechen.</translation>
+    </message>
+    <message>
+        <source>must match exactly one of the schema&apos;s alternatives.</source>
+        <translation>muss genau einer Alternative des Schemas entsprechen.</translation>
+    </message>
+    <message>
+        <source>value is not allowed.</source>
+        <translation>Wert ist nicht erlaubt.</translation>
+    </message>
+    <message>
+        <source>no value is allowed here.</source>
+        <translation>hier ist kein Wert erlaubt.</translation>
+    </message>
+    <message>
+        <source>violates the schema keyword “%1”.</source>
+        <translation>verletzt das Schema-Schlüsselwort „%1“.</translation>
+    </message>
+    <message>
+        <source>A JSON Schema must be an object, true or false.</source>
+        <translation>Ein JSON Schema muss ein Objekt, true oder false sein.</translation>
+    </message>
+    <message>
+        <source>The schema exceeds the size limit (%1 or %2 tokens).</source>
+        <translation>Das Schema überschreitet das Größenlimit (%1 oder %2 Token).</translation>
+    </message>
+    <message>
+        <source>The schema is nested more than %1 levels deep.</source>
+        <translation>Das Schema ist tiefer als %1 Ebenen verschachtelt.</translation>
+    </message>
+    <message>
+        <source>Unsupported schema draft %1. Supported drafts: 2020-12, 2019-09, 7, 6 and 4.</source>
+        <translation>Schemaversion %1 wird nicht unterstützt. Unterstützt: 2020-12, 2019-09, 7, 6 und 4.</translation>
+    </message>
+    <message>
+        <source>The schema refers to %1, but external references are not fetched. Include the definition in the schema.</source>
+        <translation>Das Schema verweist auf %1, externe Verweise werden aber nicht geladen. Nehmen Sie die Definition in das Schema auf.</translation>
+    </message>
+    <message>
+        <source>The schema refers to %1, which it does not define.</source>
+        <translation>Das Schema verweist auf %1, definiert es aber nicht.</translation>
+    </message>
+    <message>
+        <source>The schema has an invalid value at %1.</source>
+        <translation>Das Schema enthält bei %1 einen ungültigen Wert.</translation>
+    </message>
+    <message>
+        <source>(root)</source>
+        <translation>(Wurzel)</translation>
+    </message>
+    <message>
+        <source>The schema pattern %1 is not a valid regular expression.</source>
+        <translation>Das Muster %1 im Schema ist kein gültiger regulärer Ausdruck.</translation>
+    </message>
+    <message>
+        <source>(root): %1</source>
+        <comment>a place, and what is wrong there</comment>
+        <translation>(Wurzel): %1</translation>
+    </message>
+    <message>
+        <source>The schema is not valid JSON. %1</source>
+        <translation>Das Schema ist kein gültiges JSON. %1</translation>
+    </message>
+    <message>
+        <source>Schema validation skipped: the payload is not JSON.</source>
+        <translation>Schemaprüfung übersprungen: Die Payload ist kein JSON.</translation>
+    </message>
+    <message>
+        <source>Schema validation skipped: the payload is larger than %1.</source>
+        <translation>Schemaprüfung übersprungen: Die Payload ist größer als %1.</translation>
+    </message>
+    <message>
+        <source>Schema validation skipped: the payload is nested more than %1 levels deep.</source>
+        <translation>Schemaprüfung übersprungen: Die Payload ist tiefer als %1 Ebenen verschachtelt.</translation>
+    </message>
+    <message>
+        <source>Schema validation skipped: the schema has a circular reference.</source>
+        <translation>Schemaprüfung übersprungen: Das Schema enthält einen Zirkelbezug.</translation>
+    </message>
+    <message>
+        <source>Schema validation skipped: it exceeds the work limit for one payload.</source>
+        <translation>Schemaprüfung übersprungen: Sie überschreitet das Aufwandslimit für eine Payload.</translation>
+    </message>
+    <message>
+        <source>No payloads to infer a schema from.</source>
+        <translation>Keine Payloads, aus denen sich ein Schema ableiten lässt.</translation>
+    </message>
+    <message>
+        <source>Sample %1 is not valid JSON. %2</source>
+        <translation>Beispiel %1 ist kein gültiges JSON. %2</translation>
+    </message>
+    <message>
+        <source>The filter is too long.</source>
+        <translation>Der Filter ist zu lang.</translation>
+    </message>
+    <message>
+        <source>Brackets are nested too deeply.</source>
+        <translation>Die Klammern sind zu tief verschachtelt.</translation>
+    </message>
+    <message>
+        <source>Missing closing quote.</source>
+        <translation>Schließendes Anführungszeichen fehlt.</translation>
+    </message>
+    <message>
+        <source>Missing closing bracket. To search for a bracket, put it in quotes.</source>
+        <translation>Schließende Klammer fehlt. Setzen Sie eine Klammer in Anführungszeichen, um sie zu suchen.</translation>
+    </message>
+    <message>
+        <source>Unexpected closing bracket. To search for a bracket, put it in quotes.</source>
+        <translation>Unerwartete schließende Klammer. Setzen Sie eine Klammer in Anführungszeichen, um sie zu suchen.</translation>
+    </message>
+    <message>
+        <source>Missing search term. To search for &quot;and&quot;, &quot;or&quot; or &quot;not&quot;, put it in quotes.</source>
+        <translation>Suchbegriff fehlt. Setzen Sie &quot;and&quot;, &quot;or&quot; oder &quot;not&quot; in Anführungszeichen, um danach zu suchen.</translation>
+    </message>
+    <message>
+        <source>Missing value.</source>
+        <translation>Wert fehlt.</translation>
+    </message>
+    <message>
+        <source>Expected a number, such as 3, &gt;=3 or 1..3.</source>
+        <translation>Zahl erwartet, z. B. 3, &gt;=3 oder 1..3.</translation>
+    </message>
+    <message>
+        <source>Expected a size, such as &gt;1MB, &lt;500 or 1kB..2kB.</source>
+        <translation>Größe erwartet, z. B. &gt;1MB, &lt;500 oder 1kB..2kB.</translation>
+    </message>
+    <message>
+        <source>Expected a time, such as today, 2h, 2026-07-01 or 2026-07-01..2026-07-02T10:00.</source>
+        <translation>Zeitangabe erwartet, z. B. today, 2h, 2026-07-01 oder 2026-07-01..2026-07-02T10:00.</translation>
+    </message>
+    <message>
+        <source>Invalid JSON Pointer. Example: /customer/id</source>
+        <translation>Ungültiger JSON Pointer. Beispiel: /customer/id</translation>
+    </message>
+    <message>
+        <source>Invalid JSONPath. Examples: $.customer.id, $.items[*].sku</source>
+        <translation>Ungültiger JSONPath. Beispiele: $.customer.id, $.items[*].sku</translation>
+    </message>
+    <message>
+        <source>Invalid regular expression: %1.</source>
+        <translation>Ungültiger regulärer Ausdruck: %1.</translation>
+    </message>
+    <message>
+        <source>The response has an unexpected format.</source>
+        <translation>Die Antwort hat ein unerwartetes Format.</translation>
+    </message>
+    <message>
+        <source>The broker keeps returning the same messages, so the list never ends.</source>
+        <translation>Der Broker liefert immer wieder dieselben Nachrichten, sodass die Liste nicht endet.</translation>
+    </message>
+    <message>
+        <source>The response could not be decompressed.</source>
+        <translation>Die Antwort konnte nicht entpackt werden.</translation>
+    </message>
+    <message>
+        <source>The response is not from this type of broker.</source>
+        <translation>Die Antwort stammt nicht von diesem Broker-Typ.</translation>
+    </message>
+    <message>
+        <source>Refresh. If the error persists, this broker version may be unsupported.</source>
+        <translation>Aktualisieren Sie. Bleibt der Fehler, wird diese Broker-Version möglicherweise nicht unterstützt.</translation>
+    </message>
+    <message>
+        <source>Select a single queue or consumer group, or try again shortly.</source>
+        <translation>Wählen Sie eine einzelne Queue oder Consumer-Gruppe oder versuchen Sie es gleich erneut.</translation>
+    </message>
+    <message>
+        <source>Refresh. If the error persists, check any proxy or gateway in front of the broker.</source>
+        <translation>Aktualisieren Sie. Bleibt der Fehler, prüfen Sie Proxys und Gateways vor dem Broker.</translation>
+    </message>
+    <message>
+        <source>Check that the address points to a broker, not a website.</source>
+        <translation>Prüfen Sie, ob die Adresse auf einen Broker und nicht auf eine Website verweist.</translation>
+    </message>
+    <message>
+        <source>Another window is processing this message.</source>
+        <translation>Ein anderes Fenster verarbeitet diese Nachricht.</translation>
+    </message>
+    <message>
+        <source>An action is in progress. Nothing was changed.</source>
+        <translation>Eine Aktion läuft. Es wurde nichts geändert.</translation>
+    </message>
+    <message>
+        <source>The journal was not moved: another Dead Letter Office window or process is using it.</source>
+        <translation>Das Journal wurde nicht verschoben: Ein anderes Fenster oder ein anderer Prozess von Dead Letter Office verwendet es.</translation>
+    </message>
+    <message>
+        <source>The journal is available again and was not moved.</source>
+        <translation>Das Journal ist wieder verfügbar und wurde nicht verschoben.</translation>
+    </message>
+    <message>
+        <source>The broker rejected the request because it conflicts with the current state.</source>
+        <translation>Der Broker hat die Anfrage wegen eines Konflikts mit dem aktuellen Zustand zurückgewiesen.</translation>
+    </message>
+    <message>
+        <source>The broker could not be reached, or the connection was lost.</source>
+        <translation>Der Broker ist nicht erreichbar, oder die Verbindung wurde unterbrochen.</translation>
+    </message>
+    <message>
+        <source>The request to the broker timed out.</source>
+        <translation>Zeitüberschreitung bei der Anfrage an den Broker.</translation>
+    </message>
+    <message>
+        <source>A TLS connection could not be established.</source>
+        <translation>Es konnte keine TLS-Verbindung hergestellt werden.</translation>
+    </message>
+    <message>
+        <source>The broker rejected the credentials.</source>
+        <translation>Der Broker hat die Zugangsdaten zurückgewiesen.</translation>
+    </message>
+    <message>
+        <source>The credentials lack permission for this action.</source>
+        <translation>Den Zugangsdaten fehlt die Berechtigung für diese Aktion.</translation>
+    </message>
+    <message>
+        <source>The item no longer exists on the broker.</source>
+        <translation>Das Objekt existiert auf dem Broker nicht mehr.</translation>
+    </message>
+    <message>
+        <source>The broker does not support this request.</source>
+        <translation>Der Broker unterstützt diese Anfrage nicht.</translation>
+    </message>
+    <message>
+        <source>The broker is throttling requests.</source>
+        <translation>Der Broker drosselt Anfragen.</translation>
+    </message>
+    <message>
+        <source>The journal is unavailable, so nothing was sent.</source>
+        <translation>Das Journal ist nicht verfügbar, daher wurde nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>The broker is temporarily unable to handle the request.</source>
+        <translation>Der Broker kann die Anfrage vorübergehend nicht bearbeiten.</translation>
+    </message>
+    <message>
+        <source>The request failed after too many redirects.</source>
+        <translation>Die Anfrage ist nach zu vielen Weiterleitungen fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>The request was redirected to an address that is not a broker.</source>
+        <translation>Die Anfrage wurde an eine Adresse weitergeleitet, die kein Broker ist.</translation>
+    </message>
+    <message>
+        <source>The broker rejected the request.</source>
+        <translation>Der Broker hat die Anfrage zurückgewiesen.</translation>
+    </message>
+    <message>
+        <source>The response exceeds the size limit.</source>
+        <translation>Die Antwort überschreitet das Größenlimit.</translation>
+    </message>
+    <message>
+        <source>The request was cancelled.</source>
+        <translation>Die Anfrage wurde abgebrochen.</translation>
+    </message>
+    <message>
+        <source>Wait for it to finish, then refresh.</source>
+        <translation>Warten Sie den Abschluss ab und aktualisieren Sie.</translation>
+    </message>
+    <message>
+        <source>Close the other Dead Letter Office windows first.</source>
+        <translation>Schließen Sie zuerst die anderen Fenster von Dead Letter Office.</translation>
+    </message>
+    <message>
+        <source>Refresh and review the current state.</source>
+        <translation>Aktualisieren Sie und prüfen Sie den aktuellen Zustand.</translation>
+    </message>
+    <message>
+        <source>Check the address, the network and that the broker is running, then refresh.</source>
+        <translation>Prüfen Sie Adresse, Netzwerk und ob der Broker läuft. Aktualisieren Sie dann.</translation>
+    </message>
+    <message>
+        <source>Refresh to see the current state.</source>
+        <translation>Aktualisieren Sie, um den aktuellen Zustand zu sehen.</translation>
+    </message>
+    <message>
+        <source>Check this connection&apos;s TLS settings.</source>
+        <translation>Prüfen Sie die TLS-Einstellungen dieser Verbindung.</translation>
+    </message>
+    <message>
+        <source>Re-enter the credentials. They may be incorrect or expired.</source>
+        <translation>Geben Sie die Zugangsdaten erneut ein. Sie sind möglicherweise falsch oder abgelaufen.</translation>
+    </message>
+    <message>
+        <source>Use credentials with the required permission, or contact the broker&apos;s administrator.</source>
+        <translation>Verwenden Sie Zugangsdaten mit der nötigen Berechtigung oder wenden Sie sich an den Administrator des Brokers.</translation>
+    </message>
+    <message>
+        <source>Refresh. Someone else may have handled it.</source>
+        <translation>Aktualisieren Sie. Möglicherweise hat es jemand anderes bearbeitet.</translation>
+    </message>
+    <message>
+        <source>See the journal notice at the top of the window.</source>
+        <translation>Beachten Sie den Hinweis zum Journal oben im Fenster.</translation>
+    </message>
+    <message>
+        <source>Try again shortly.</source>
+        <translation>Versuchen Sie es gleich erneut.</translation>
+    </message>
+    <message>
+        <source>Select a single queue or consumer group to load less at once.</source>
+        <translation>Wählen Sie eine einzelne Queue oder Consumer-Gruppe, um weniger auf einmal zu laden.</translation>
+    </message>
+    <message>
+        <source>%1 Location: “%2”.</source>
+        <translation>%1 Stelle: „%2“.</translation>
+    </message>
+    <message>
+        <source>%1 Response (HTTP %3): “%2”</source>
+        <translation>%1 Antwort (HTTP %3): „%2“</translation>
+    </message>
+    <message>
+        <source>The connections could not be saved. Nothing was changed. Reason: “%1”</source>
+        <translation>Die Verbindungen konnten nicht gespeichert werden. Es wurde nichts geändert. Grund: „%1“</translation>
+    </message>
+    <message>
+        <source>Check the settings folder&apos;s free space and permissions, then try again. Another window may also be saving.</source>
+        <translation>Prüfen Sie Speicherplatz und Berechtigungen des Einstellungsordners und versuchen Sie es erneut. Möglicherweise speichert gerade auch ein anderes Fenster.</translation>
+    </message>
+    <message>
+        <source>The connections file is corrupt and was kept unchanged as “%1”. The connection list is now empty.</source>
+        <translation>Die Verbindungsdatei ist beschädigt und wurde unverändert als „%1“ aufbewahrt. Die Verbindungsliste ist jetzt leer.</translation>
+    </message>
+    <message>
+        <source>Repair and restore the file, or add the connections again.</source>
+        <translation>Reparieren Sie die Datei und stellen Sie sie wieder her, oder legen Sie die Verbindungen neu an.</translation>
+    </message>
+    <message>
+        <source>The connections file cannot be read and will not be overwritten. New connections will not be saved. Reason: “%1”</source>
+        <translation>Die Verbindungsdatei ist nicht lesbar und wird nicht überschrieben. Neue Verbindungen werden nicht gespeichert. Grund: „%1“</translation>
+    </message>
+    <message>
+        <source>Check the settings folder&apos;s permissions, then restart Dead Letter Office.</source>
+        <translation>Prüfen Sie die Berechtigungen des Einstellungsordners und starten Sie Dead Letter Office neu.</translation>
+    </message>
+    <message>
+        <source>%1 It is unknown whether the request took effect.</source>
+        <translation>%1 Es ist unbekannt, ob die Anfrage ausgeführt wurde.</translation>
+    </message>
+    <message>
+        <source>Do not retry until you have checked the outcome.</source>
+        <translation>Wiederholen Sie sie erst, wenn Sie das Ergebnis geprüft haben.</translation>
+    </message>
+    <message>
+        <source>Not supported by this broker version.</source>
+        <translation>Von dieser Broker-Version nicht unterstützt.</translation>
+    </message>
+    <message>
+        <source>Not supported by this broker type.</source>
+        <translation>Von diesem Broker-Typ nicht unterstützt.</translation>
+    </message>
+    <message>
+        <source>This feature is undocumented for this broker. If you know that it works, enable it in the connection settings.</source>
+        <translation>Diese Funktion ist für diesen Broker nicht dokumentiert. Wenn Sie wissen, dass sie funktioniert, aktivieren Sie sie in den Verbindungseinstellungen.</translation>
+    </message>
+    <message>
+        <source>This connection&apos;s credentials lack permission for this action.</source>
+        <translation>Den Zugangsdaten dieser Verbindung fehlt die Berechtigung für diese Aktion.</translation>
+    </message>
+    <message>
+        <source>The broker&apos;s proxy blocks this request.</source>
+        <translation>Der Proxy des Brokers blockiert diese Anfrage.</translation>
+    </message>
+    <message>
+        <source>Not connected yet, so the broker&apos;s capabilities are unknown.</source>
+        <translation>Noch nicht verbunden, daher ist der Funktionsumfang des Brokers unbekannt.</translation>
+    </message>
+    <message>
+        <source>No message is selected.</source>
+        <translation>Keine Nachricht ausgewählt.</translation>
+    </message>
+    <message>
+        <source>Select a single message.</source>
+        <translation>Wählen Sie eine einzelne Nachricht aus.</translation>
+    </message>
+    <message>
+        <source>The message&apos;s ID contains characters that this broker would misinterpret, so a different message could be affected.</source>
+        <translation>Die ID der Nachricht enthält Zeichen, die dieser Broker falsch interpretieren würde. Eine andere Nachricht könnte betroffen sein.</translation>
+    </message>
+    <message>
+        <source>The broker has reclaimed this message&apos;s partition. The message can only be read.</source>
+        <translation>Der Broker hat die Partition dieser Nachricht freigegeben. Die Nachricht kann nur gelesen werden.</translation>
+    </message>
+    <message>
+        <source>Deleting it requires receiving messages from its queue, whose own redrive policy may then move them to another queue.</source>
+        <translation>Zum Löschen müssen Nachrichten der Queue empfangen werden. Deren eigene Redrive-Richtlinie kann sie dann in eine andere Queue verschieben.</translation>
+    </message>
+    <message>
+        <source>No queue is known to use this one as its DLQ. Its messages may be waiting for a consumer.</source>
+        <translation>Keine bekannte Queue nutzt diese als DLQ. Ihre Nachrichten warten möglicherweise auf einen Consumer.</translation>
+    </message>
+    <message>
+        <source>The payload is encrypted and cannot be decrypted locally.</source>
+        <translation>Die Payload ist verschlüsselt und lässt sich lokal nicht entschlüsseln.</translation>
+    </message>
+    <message>
+        <source>An action on this message is in progress.</source>
+        <translation>Für diese Nachricht läuft eine Aktion.</translation>
+    </message>
+    <message>
+        <source>The journal is unavailable. Nothing can be sent or deleted without it.</source>
+        <translation>Das Journal ist nicht verfügbar. Ohne Journal kann nichts gesendet oder gelöscht werden.</translation>
+    </message>
+    <message>
+        <source>An earlier action on this message is unfinished. Resolve it first under “Unfinished actions”.</source>
+        <translation>Eine frühere Aktion für diese Nachricht ist noch offen. Klären Sie sie zuerst unter „Offene Aktionen“.</translation>
+    </message>
+    <message>
+        <source>The payload is not valid JSON, which this broker requires.</source>
+        <translation>Die Payload ist kein gültiges JSON, das dieser Broker aber verlangt.</translation>
+    </message>
+    <message>
+        <source>The payload has invalid UTF-8 at byte %1, which can stop this broker.</source>
+        <translation>Die Payload enthält bei Byte %1 ungültiges UTF-8, das diesen Broker zum Stillstand bringen kann.</translation>
+    </message>
+    <message>
+        <source>This broker cannot store the unpaired surrogate (\ud800–\udfff) at byte %1.</source>
+        <translation>Dieser Broker kann das einzelne Surrogat (\ud800–\udfff) bei Byte %1 nicht speichern.</translation>
+    </message>
+    <message>
+        <source>This broker cannot store the character \u0000 at byte %1.</source>
+        <translation>Dieser Broker kann das Zeichen \u0000 bei Byte %1 nicht speichern.</translation>
+    </message>
+    <message>
+        <source>The number at byte %1 is too large for this broker.</source>
+        <translation>Die Zahl bei Byte %1 ist für diesen Broker zu groß.</translation>
+    </message>
+    <message>
+        <source>The payload exceeds this broker&apos;s size limit.</source>
+        <translation>Die Payload überschreitet das Größenlimit dieses Brokers.</translation>
+    </message>
+    <message>
+        <source>This broker does not accept the character at byte %1.</source>
+        <translation>Dieser Broker akzeptiert das Zeichen bei Byte %1 nicht.</translation>
+    </message>
+    <message>
+        <source>This broker does not accept an empty payload.</source>
+        <translation>Dieser Broker akzeptiert keine leere Payload.</translation>
+    </message>
+    <message>
+        <source>The payload exceeds this broker&apos;s nesting limit at byte %1.</source>
+        <translation>Die Payload ist ab Byte %1 für diesen Broker zu tief verschachtelt.</translation>
+    </message>
+    <message>
+        <source>This broker would reject the payload (%1).</source>
+        <translation>Dieser Broker würde die Payload zurückweisen (%1).</translation>
+    </message>
+    <message>
+        <source>Refresh and check the DLQ, then record the outcome under “Unfinished actions”.</source>
+        <translation>Aktualisieren und prüfen Sie die DLQ. Tragen Sie dann das Ergebnis unter „Offene Aktionen“ ein.</translation>
+    </message>
+    <message>
+        <source>Look for the message in %1, then record whether it arrived under “Unfinished actions”.</source>
+        <translation>Suchen Sie die Nachricht in %1 und tragen Sie unter „Offene Aktionen“ ein, ob sie angekommen ist.</translation>
+    </message>
+    <message>
+        <source>Look for transaction ID %2 in %1, then record whether it arrived under “Unfinished actions”.</source>
+        <translation>Suchen Sie die Transaktions-ID %2 in %1 und tragen Sie unter „Offene Aktionen“ ein, ob die Nachricht angekommen ist.</translation>
+    </message>
+    <message>
+        <source>Nothing was done: not connected to the broker.</source>
+        <translation>Nicht ausgeführt: keine Verbindung zum Broker.</translation>
+    </message>
+    <message>
+        <source>Reconnect, then check the message again.</source>
+        <translation>Verbinden Sie sich erneut und prüfen Sie die Nachricht noch einmal.</translation>
+    </message>
+    <message>
+        <source>Nothing was done: the broker or the credentials do not allow it.</source>
+        <translation>Nicht ausgeführt: Der Broker oder die Zugangsdaten erlauben es nicht.</translation>
+    </message>
+    <message>
+        <source>Nothing was sent: no destination queue was specified.</source>
+        <translation>Nicht gesendet: Es wurde keine Ziel-Queue angegeben.</translation>
+    </message>
+    <message>
+        <source>Specify a queue.</source>
+        <translation>Geben Sie eine Queue an.</translation>
+    </message>
+    <message>
+        <source>Nothing was sent: the broker does not report the source queue.</source>
+        <translation>Nicht gesendet: Der Broker meldet die Quell-Queue nicht.</translation>
+    </message>
+    <message>
+        <source>Nothing was sent: the journal shows that this message was already sent, for this or another consumer group. Sending it again creates a duplicate.</source>
+        <translation>Nicht gesendet: Laut Journal wurde diese Nachricht bereits gesendet, für diese oder eine andere Consumer-Gruppe. Erneutes Senden erzeugt ein Duplikat.</translation>
+    </message>
+    <message>
+        <source>If you want a duplicate, confirm that it should be sent again.</source>
+        <translation>Wenn Sie ein Duplikat möchten, bestätigen Sie das erneute Senden.</translation>
+    </message>
+    <message>
+        <source>Nothing was sent: an action on this message is already in progress.</source>
+        <translation>Nicht gesendet: Für diese Nachricht läuft bereits eine Aktion.</translation>
+    </message>
+    <message>
+        <source>Nothing was sent: another window is processing this message.</source>
+        <translation>Nicht gesendet: Ein anderes Fenster verarbeitet diese Nachricht.</translation>
+    </message>
+    <message>
+        <source>Nothing was sent: an earlier action on this message has an unknown outcome.</source>
+        <translation>Nicht gesendet: Das Ergebnis einer früheren Aktion für diese Nachricht ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>Resolve it first.</source>
+        <translation>Klären Sie es zuerst.</translation>
+    </message>
+    <message>
+        <source>Nothing was sent: the journal is unavailable.</source>
+        <translation>Nicht gesendet: Das Journal ist nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>Nothing was sent: a header is invalid. %1</source>
+        <translation>Nicht gesendet: Ein Header ist ungültig. %1</translation>
+    </message>
+    <message>
+        <source>Correct the headers and try again.</source>
+        <translation>Korrigieren Sie die Header und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>Refused. Nothing changed.%1</source>
+        <translation>Abgelehnt. Es wurde nichts geändert.%1</translation>
+    </message>
+    <message>
+        <source>The message is still in the DLQ, so it was not replayed.</source>
+        <translation>Die Nachricht ist noch in der DLQ. Das Replay wurde also nicht ausgeführt.</translation>
+    </message>
+    <message>
+        <source>Resolved manually in the journal: the dead letter was not deleted.</source>
+        <translation>Im Journal manuell geklärt: Der Dead Letter wurde nicht gelöscht.</translation>
+    </message>
+    <message>
+        <source>Resolved manually in the journal: the message did not arrive.</source>
+        <translation>Im Journal manuell geklärt: Die Nachricht ist nicht angekommen.</translation>
+    </message>
+    <message>
+        <source>The message is still in the DLQ and cannot be deleted from here. %1</source>
+        <translation>Die Nachricht ist noch in der DLQ und kann von hier aus nicht gelöscht werden. %1</translation>
+    </message>
+    <message>
+        <source>The action failed. Nothing changed, and the dead letter was kept.%1</source>
+        <translation>Die Aktion ist fehlgeschlagen. Es wurde nichts geändert, der Dead Letter bleibt erhalten.%1</translation>
+    </message>
+    <message>
+        <source> (transaction ID %1)</source>
+        <translation> (Transaktions-ID %1)</translation>
+    </message>
+    <message>
+        <source>Check the message in the destination. If it is correct, delete the dead letter.</source>
+        <translation>Prüfen Sie die Nachricht im Ziel. Ist sie korrekt, löschen Sie den Dead Letter.</translation>
+    </message>
+    <message>
+        <source>This run sends the message once, for another consumer group&apos;s dead letter. Both dead letters are deleted together.</source>
+        <translation>Dieser Lauf sendet die Nachricht einmal, für den Dead Letter einer anderen Consumer-Gruppe. Beide Dead Letters werden zusammen gelöscht.</translation>
+    </message>
+    <message>
+        <source>%1 already contains the replayed message%2, from an earlier attempt or someone else&apos;s replay. No duplicate was created, and the dead letter was kept.</source>
+        <translation>%1 enthält die Nachricht dieses Replays bereits%2, aus einem früheren Versuch oder von jemand anderem. Es entstand kein Duplikat, der Dead Letter bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>%1 already contains one copy of this message%2. The journal shows no earlier send of this dead letter: it was sent for another consumer group, someone else sent the same fix, or a proxy repeated the request. No duplicate was created, and the dead letter was kept.</source>
+        <translation>%1 enthält diese Nachricht bereits einmal%2. Laut Journal wurde dieser Dead Letter noch nicht gesendet: Die Nachricht wurde für eine andere Consumer-Gruppe gesendet, jemand anderes hat dieselbe Korrektur gesendet, oder ein Proxy hat die Anfrage wiederholt. Es entstand kein Duplikat, der Dead Letter bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>Finish deleting the dead letter. Do not send it again.</source>
+        <translation>Schließen Sie das Löschen des Dead Letters ab. Senden Sie ihn nicht erneut.</translation>
+    </message>
+    <message>
+        <source>The message was sent to %1. It is unknown whether the dead letter was deleted.%2</source>
+        <translation>Die Nachricht wurde an %1 gesendet. Ob der Dead Letter gelöscht wurde, ist unbekannt.%2</translation>
+    </message>
+    <message>
+        <source>The message was sent to %1. The dead letter was not deleted because the journal could not be written.</source>
+        <translation>Die Nachricht wurde an %1 gesendet. Der Dead Letter wurde nicht gelöscht, weil das Journal nicht geschrieben werden konnte.</translation>
+    </message>
+    <message>
+        <source>Check the data folder&apos;s free space and permissions, then finish deleting the dead letter. Do not send it again.</source>
+        <translation>Prüfen Sie Speicherplatz und Berechtigungen des Datenordners und schließen Sie dann das Löschen des Dead Letters ab. Senden Sie ihn nicht erneut.</translation>
+    </message>
+    <message>
+        <source>The message was sent to %1. The connection was closed before the dead letter was deleted.</source>
+        <translation>Die Nachricht wurde an %1 gesendet. Die Verbindung wurde geschlossen, bevor der Dead Letter gelöscht wurde.</translation>
+    </message>
+    <message>
+        <source>The message was sent to %1. The dead letter cannot be deleted from here. %2</source>
+        <translation>Die Nachricht wurde an %1 gesendet. Der Dead Letter kann von hier aus nicht gelöscht werden. %2</translation>
+    </message>
+    <message>
+        <source>Do not send it again. Once it has been handled, resolve it under “Unfinished actions”.</source>
+        <translation>Senden Sie ihn nicht erneut. Klären Sie die Aktion unter „Offene Aktionen“, sobald er bearbeitet ist.</translation>
+    </message>
+    <message>
+        <source>Resolved manually in the journal: the message arrived in %1. The dead letter has not been deleted yet.</source>
+        <translation>Im Journal manuell geklärt: Die Nachricht ist in %1 angekommen. Der Dead Letter wurde noch nicht gelöscht.</translation>
+    </message>
+    <message>
+        <source>The message had already arrived from an earlier attempt, and no duplicate was created. The dead letter was not deleted.%1</source>
+        <translation>Die Nachricht war schon bei einem früheren Versuch angekommen; es entstand kein Duplikat. Der Dead Letter wurde nicht gelöscht.%1</translation>
+    </message>
+    <message>
+        <source>The first attempt was not stored, so the message has now been sent to %1. The dead letter was not deleted.%2</source>
+        <translation>Der erste Versuch wurde nicht gespeichert, daher wurde die Nachricht jetzt an %1 gesendet. Der Dead Letter wurde nicht gelöscht.%2</translation>
+    </message>
+    <message>
+        <source>The message was sent to %1, but the dead letter was not deleted.%2</source>
+        <translation>Die Nachricht wurde an %1 gesendet, der Dead Letter aber nicht gelöscht.%2</translation>
+    </message>
+    <message>
+        <source>The broker buffered the message but has not stored it yet, so it may never arrive. The dead letter was kept.</source>
+        <translation>Der Broker hat die Nachricht gepuffert, aber noch nicht gespeichert. Sie kommt möglicherweise nie an. Der Dead Letter bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>Resolve the outcome before sending it again.</source>
+        <translation>Klären Sie das Ergebnis, bevor Sie erneut senden.</translation>
+    </message>
+    <message>
+        <source>The message is still in the DLQ. On this broker, that does not show whether a copy was sent.</source>
+        <translation>Die Nachricht ist noch in der DLQ. Bei diesem Broker zeigt das nicht, ob eine Kopie gesendet wurde.</translation>
+    </message>
+    <message>
+        <source>Nothing was sent, but the journal could not be updated and lists the outcome as unknown.</source>
+        <translation>Es wurde nichts gesendet, aber das Journal konnte nicht geschrieben werden und führt das Ergebnis als unbekannt.</translation>
+    </message>
+    <message>
+        <source>Check the data folder&apos;s free space and permissions, then resolve the outcome under “Unfinished actions”.</source>
+        <translation>Prüfen Sie Speicherplatz und Berechtigungen des Datenordners und klären Sie dann das Ergebnis unter „Offene Aktionen“.</translation>
+    </message>
+    <message>
+        <source>The message is still in the DLQ, but the replay request is recent and may still take effect.</source>
+        <translation>Die Nachricht ist noch in der DLQ. Da die Anfrage erst kurz zurückliegt, kann das Replay noch ausgeführt werden.</translation>
+    </message>
+    <message>
+        <source>The connection was locked before the outcome was resolved. Nothing was sent.</source>
+        <translation>Die Verbindung wurde gesperrt, bevor das Ergebnis geklärt war. Es wurde nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>Unlock it, then resolve the outcome.</source>
+        <translation>Entsperren Sie sie und klären Sie dann das Ergebnis.</translation>
+    </message>
+    <message>
+        <source>The dead letter is no longer in the DLQ: someone deleted or replayed it. It is unknown whether this action&apos;s message arrived, and it was not sent again.</source>
+        <translation>Der Dead Letter ist nicht mehr in der DLQ: Jemand hat ihn gelöscht oder ein Replay ausgeführt. Ob die Nachricht dieser Aktion angekommen ist, ist unbekannt; sie wurde nicht erneut gesendet.</translation>
+    </message>
+    <message>
+        <source>Resolving requires resending the message with the same ID. That could create a duplicate, because the broker may have forgotten the ID or may not track IDs. Nothing was sent.</source>
+        <translation>Zum Klären müsste die Nachricht mit derselben ID erneut gesendet werden. Das könnte ein Duplikat erzeugen, da der Broker die ID möglicherweise nicht mehr kennt oder keine IDs speichert. Es wurde nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>The payload was encrypted and was not kept, so the message cannot be resent to resolve the outcome. Nothing was sent.</source>
+        <translation>Die Payload war verschlüsselt und wurde nicht aufbewahrt. Die Nachricht kann daher nicht zum Klären erneut gesendet werden. Es wurde nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>The broker responded with a different transaction ID, so it is unknown whether the message was stored.</source>
+        <translation>Der Broker hat mit einer anderen Transaktions-ID geantwortet. Ob die Nachricht gespeichert wurde, ist daher unbekannt.</translation>
+    </message>
+    <message>
+        <source>The connection was closed before the outcome was resolved.</source>
+        <translation>Die Verbindung wurde geschlossen, bevor das Ergebnis geklärt war.</translation>
+    </message>
+    <message>
+        <source>Reconnect, then resolve the outcome.</source>
+        <translation>Verbinden Sie sich erneut und klären Sie dann das Ergebnis.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether the dead letter was deleted.</source>
+        <translation>Es ist unbekannt, ob der Dead Letter gelöscht wurde.</translation>
+    </message>
+    <message>
+        <source>Resolve the outcome before any further action on it.</source>
+        <translation>Klären Sie das Ergebnis vor jeder weiteren Aktion.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether the message was sent.</source>
+        <translation>Es ist unbekannt, ob die Nachricht gesendet wurde.</translation>
+    </message>
+    <message>
+        <source>%1 The journal could not be updated and still lists this action as unfinished.</source>
+        <translation>%1 Das Journal konnte nicht geschrieben werden und führt diese Aktion weiter als offen.</translation>
+    </message>
+    <message>
+        <source>Also deleted other consumer groups&apos; dead letters for the same message: %1, and possibly more.</source>
+        <translation>Auch Dead Letters anderer Consumer-Gruppen zu derselben Nachricht wurden gelöscht: %1 und möglicherweise weitere.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Also deleted the dead letter(s) of %1 for the same message.</source>
+        <translation>
+            <numerusform>Auch der Dead Letter von %1 zu derselben Nachricht wurde gelöscht.</numerusform>
+            <numerusform>Auch die Dead Letters von %1 zu derselben Nachricht wurden gelöscht.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Also deleted %Ln dead letter(s) of other consumer groups for the same message.</source>
+        <translation>
+            <numerusform>Auch %Ln Dead Letter einer anderen Consumer-Gruppe zu derselben Nachricht wurde gelöscht.</numerusform>
+            <numerusform>Auch %Ln Dead Letters anderer Consumer-Gruppen zu derselben Nachricht wurden gelöscht.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Any dead letters of other consumer groups for the same message were also deleted.</source>
+        <translation>Etwaige Dead Letters anderer Consumer-Gruppen zu derselben Nachricht wurden ebenfalls gelöscht.</translation>
+    </message>
+    <message>
+        <source>The dead letter was deleted.</source>
+        <translation>Der Dead Letter wurde gelöscht.</translation>
+    </message>
+    <message>
+        <source>New message ID: %1.</source>
+        <translation>Neue Nachrichten-ID: %1.</translation>
+    </message>
+    <message>
+        <source>New transaction ID: %1.</source>
+        <translation>Neue Transaktions-ID: %1.</translation>
+    </message>
+    <message>
+        <source>The message is no longer in the DLQ. It was deleted by this action or by someone else.</source>
+        <translation>Die Nachricht ist nicht mehr in der DLQ. Sie wurde durch diese Aktion oder von jemand anderem gelöscht.</translation>
+    </message>
+    <message>
+        <source>Resolved manually in the journal: the dead letter was deleted.</source>
+        <translation>Im Journal manuell geklärt: Der Dead Letter wurde gelöscht.</translation>
+    </message>
+    <message>
+        <source>Deleted. A copy is kept in the trash; decrypted payloads are not kept.</source>
+        <translation>Gelöscht. Eine Kopie liegt im Papierkorb; entschlüsselte Payloads werden nicht aufbewahrt.</translation>
+    </message>
+    <message>
+        <source>Deleted. %1 Copies are kept in the trash; decrypted payloads are not kept.</source>
+        <translation>Gelöscht. %1 Kopien liegen im Papierkorb; entschlüsselte Payloads werden nicht aufbewahrt.</translation>
+    </message>
+    <message>
+        <source>The message was sent to %1, but someone else deleted or replayed the dead letter in the meantime. There may be a duplicate.</source>
+        <translation>Die Nachricht wurde an %1 gesendet, aber inzwischen hat jemand anderes den Dead Letter gelöscht oder ein Replay ausgeführt. Möglicherweise gibt es ein Duplikat.</translation>
+    </message>
+    <message>
+        <source>Check the destination for a duplicate.</source>
+        <translation>Prüfen Sie das Ziel auf ein Duplikat.</translation>
+    </message>
+    <message>
+        <source>The message is no longer in the DLQ. It is unknown whether this action or someone else deleted it.</source>
+        <translation>Die Nachricht ist nicht mehr in der DLQ. Ob diese Aktion oder jemand anderes sie gelöscht hat, ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>If necessary, check who else works on this queue.</source>
+        <translation>Prüfen Sie bei Bedarf, wer noch an dieser Queue arbeitet.</translation>
+    </message>
+    <message>
+        <source>The dead letter is no longer in the DLQ, but this does not prove that the message reached %1. Someone else may have deleted it.</source>
+        <translation>Der Dead Letter ist nicht mehr in der DLQ. Das beweist nicht, dass die Nachricht %1 erreicht hat: Jemand anderes kann ihn gelöscht haben.</translation>
+    </message>
+    <message>
+        <source>Check %1 to confirm that the message arrived.</source>
+        <translation>Prüfen Sie in %1, ob die Nachricht angekommen ist.</translation>
+    </message>
+    <message>
+        <source>If it fails again, it returns as a new dead letter.</source>
+        <translation>Schlägt die Nachricht erneut fehl, erscheint sie als neuer Dead Letter.</translation>
+    </message>
+    <message>
+        <source>Resolved manually in the journal: the message arrived in %1.</source>
+        <translation>Im Journal manuell geklärt: Die Nachricht ist in %1 angekommen.</translation>
+    </message>
+    <message>
+        <source>Sent to %1. The dead letter shares its transaction ID with another selected message and is deleted together with it.</source>
+        <translation>An %1 gesendet. Der Dead Letter hat dieselbe Transaktions-ID wie eine andere ausgewählte Nachricht und wird mit ihr zusammen gelöscht.</translation>
+    </message>
+    <message>
+        <source>The replayed message was found, so the replay succeeded. %1</source>
+        <translation>Die Nachricht des Replays wurde gefunden, es war also erfolgreich. %1</translation>
+    </message>
+    <message>
+        <source>The message had already arrived from an earlier attempt, and no duplicate was created. %1</source>
+        <translation>Die Nachricht war schon bei einem früheren Versuch angekommen; es entstand kein Duplikat. %1</translation>
+    </message>
+    <message>
+        <source>%1 The message has the same ID as an earlier attempt. If the broker still remembered that ID, it stored no duplicate, but it does not report this.</source>
+        <translation>%1 Die Nachricht hat dieselbe ID wie ein früherer Versuch. Kannte der Broker diese ID noch, hat er kein Duplikat gespeichert; er meldet das aber nicht.</translation>
+    </message>
+    <message>
+        <source>The first attempt was not stored, so the message has now been sent. %1</source>
+        <translation>Der erste Versuch wurde nicht gespeichert, daher wurde die Nachricht jetzt gesendet. %1</translation>
+    </message>
+    <message>
+        <source>The message is no longer in the DLQ, as expected after a replay. %1</source>
+        <translation>Die Nachricht ist nicht mehr in der DLQ, wie nach einem Replay zu erwarten. %1</translation>
+    </message>
+    <message>
+        <source>%1 The dead letter had already left the DLQ before it could be deleted.</source>
+        <translation>%1 Der Dead Letter war schon vor dem Löschen nicht mehr in der DLQ.</translation>
+    </message>
+    <message>
+        <source>See the message&apos;s history for details. Refresh to update the list.</source>
+        <translation>Details stehen im Verlauf der Nachricht. Aktualisieren Sie die Liste.</translation>
+    </message>
+    <message>
+        <source>Dead Letter Office already deleted it on %1%2, together with another dead letter for the same message. Nothing was done this time.</source>
+        <translation>Dead Letter Office hat ihn bereits am %1%2 gelöscht, zusammen mit einem anderen Dead Letter derselben Nachricht. Diesmal wurde nichts ausgeführt.</translation>
+    </message>
+    <message>
+        <source>Dead Letter Office already replayed it on %1%2. Nothing was done this time.</source>
+        <translation>Dead Letter Office hat das Replay bereits am %1%2 ausgeführt. Diesmal wurde nichts ausgeführt.</translation>
+    </message>
+    <message>
+        <source>Dead Letter Office already purged its DLQ on %1. Nothing was done this time.</source>
+        <translation>Dead Letter Office hat die DLQ bereits am %1 geleert. Diesmal wurde nichts ausgeführt.</translation>
+    </message>
+    <message>
+        <source>Dead Letter Office already deleted it on %1%2. Nothing was done this time.</source>
+        <translation>Dead Letter Office hat die Nachricht bereits am %1%2 gelöscht. Diesmal wurde nichts ausgeführt.</translation>
+    </message>
+    <message>
+        <source>Dead Letter Office already republished and deleted it on %1%2. Nothing was done this time.</source>
+        <translation>Dead Letter Office hat die Nachricht bereits am %1%2 neu veröffentlicht und gelöscht. Diesmal wurde nichts ausgeführt.</translation>
+    </message>
+    <message>
+        <source>It is deleted together with another dead letter that has the same transaction ID. Nothing is sent for it.</source>
+        <translation>Wird zusammen mit einem anderen Dead Letter derselben Transaktions-ID gelöscht. Dafür wird nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>Someone else already replayed or deleted this message. Nothing was done.</source>
+        <translation>Jemand anderes hat diese Nachricht bereits gelöscht oder ein Replay ausgeführt. Es wurde nichts geändert.</translation>
+    </message>
+    <message>
+        <source>Refresh to update the list.</source>
+        <translation>Aktualisieren Sie die Liste.</translation>
     </message>
 </context>
 <context>
     <name>trashtexts</name>
     <message>
-        <source>1 letter</source>
-        <translation>1 Dead Letter</translation>
-    </message>
-    <message>
-        <source>%1 letters</source>
-        <translation>%1 Dead Letters</translation>
-    </message>
-    <message>
-        <source>Republished and removed</source>
-        <translation>Neu veröffentlicht und entfernt</translation>
-    </message>
-    <message>
         <source>Deleted</source>
         <translation>Gelöscht</translation>
     </message>
     <message>
-        <source>Republished; may have been removed</source>
-        <translation>Neu veröffentlicht; vielleicht entfernt</translation>
-    </message>
-    <message>
         <source>May have been deleted</source>
-        <translation>Vielleicht gelöscht</translation>
-    </message>
-    <message>
-        <source>Moved by a replay</source>
-        <translation>Durch erneute Zustellung verschoben</translation>
-    </message>
-    <message>
-        <source>May have been moved by a replay</source>
-        <translation>Vielleicht durch erneute Zustellung verschoben</translation>
-    </message>
-    <message>
-        <source>The payload was encrypted at the broker. Its plain text is never written down, so it was not kept.</source>
-        <translation>Die Payload war beim Broker verschlüsselt. Ihr Klartext wird nie aufgeschrieben, darum wurde sie nicht aufbewahrt.</translation>
-    </message>
-    <message>
-        <source>The broker told no payload, so none was kept.</source>
-        <translation>Der Broker nannte keine Payload, darum wurde keine aufbewahrt.</translation>
-    </message>
-    <message>
-        <source>The payload, the headers and the error text were emptied out of the trash.</source>
-        <translation>Payload, Header und Fehlertext wurden beim Leeren des Papierkorbs gelöscht.</translation>
-    </message>
-    <message>
-        <source>It was moved back into a queue by a replay: putting it back would make a second copy.</source>
-        <translation>Er wurde durch eine erneute Zustellung zurück in eine Queue verschoben: Ihn zurückzulegen, würde eine zweite Kopie machen.</translation>
-    </message>
-    <message>
-        <source>It may have been moved back into a queue by a replay. Find out first what happened.</source>
-        <translation>Er wurde vielleicht durch eine erneute Zustellung zurück in eine Queue verschoben. Finden Sie zuerst heraus, was geschah.</translation>
-    </message>
-    <message>
-        <source>It is not certain that it was removed. Find out first what happened.</source>
-        <translation>Es ist nicht sicher, dass er entfernt wurde. Finden Sie zuerst heraus, was geschah.</translation>
-    </message>
-    <message>
-        <source>Nothing is kept.</source>
-        <translation>Nichts ist aufbewahrt.</translation>
-    </message>
-    <message>
-        <source>%1, %2</source>
-        <comment>12 letters, 4.0 MiB</comment>
-        <translation>%1, %2</translation>
-    </message>
-    <message>
-        <source>%1 and copies of %2 that were not removed, %3</source>
-        <comment>12 letters and copies of 3 ..., 4.0 MiB</comment>
-        <translation>%1 und Kopien von %2, die nicht entfernt wurden, %3</translation>
+        <translation>Möglicherweise gelöscht</translation>
     </message>
     <message numerus="yes">
-        <source>older than %n days</source>
+        <source>%Ln message(s)</source>
         <translation>
-            <numerusform>älter als %n Tag</numerusform>
-            <numerusform>älter als %n Tage</numerusform>
+            <numerusform>%Ln Nachricht</numerusform>
+            <numerusform>%Ln Nachrichten</numerusform>
         </translation>
     </message>
     <message>
-        <source>Emptied by itself: what is %1, and the oldest beyond %2.</source>
-        <translation>Automatisch geleert wird, was %1 ist, und das Älteste über %2 hinaus.</translation>
+        <source>Republished and deleted</source>
+        <translation>Neu veröffentlicht und gelöscht</translation>
     </message>
     <message>
-        <source>Emptied by itself: what is %1.</source>
-        <translation>Automatisch geleert wird, was %1 ist.</translation>
+        <source>Republished; may have been deleted</source>
+        <translation>Neu veröffentlicht; möglicherweise gelöscht</translation>
     </message>
     <message>
-        <source>Emptied by itself: the oldest beyond %1.</source>
-        <translation>Automatisch geleert wird das Älteste über %1 hinaus.</translation>
+        <source>Replayed</source>
+        <translation>Replay ausgeführt</translation>
     </message>
     <message>
-        <source>Nothing is emptied by itself.</source>
-        <translation>Nichts wird automatisch geleert.</translation>
+        <source>May have been replayed</source>
+        <translation>Replay möglicherweise ausgeführt</translation>
+    </message>
+    <message>
+        <source>The payload was not stored: it was encrypted on the broker, and decrypted payloads are never saved to the trash.</source>
+        <translation>Die Payload wurde nicht gespeichert: Sie war auf dem Broker verschlüsselt, und entschlüsselte Payloads kommen nie in den Papierkorb.</translation>
+    </message>
+    <message>
+        <source>The broker returned no payload, so none was stored.</source>
+        <translation>Der Broker hat keine Payload geliefert, daher wurde keine gespeichert.</translation>
+    </message>
+    <message>
+        <source>The payload, headers and error were permanently deleted from the trash.</source>
+        <translation>Payload, Header und Fehlertext wurden endgültig aus dem Papierkorb gelöscht.</translation>
+    </message>
+    <message>
+        <source>The message was replayed. Republishing it would create a duplicate.</source>
+        <translation>Für die Nachricht wurde ein Replay ausgeführt. Neuveröffentlichen würde ein Duplikat erzeugen.</translation>
+    </message>
+    <message>
+        <source>The message may have been replayed. Resolve the outcome first.</source>
+        <translation>Für die Nachricht wurde möglicherweise ein Replay ausgeführt. Klären Sie zuerst das Ergebnis.</translation>
+    </message>
+    <message>
+        <source>The message may still be in the DLQ. Resolve the outcome first.</source>
+        <translation>Die Nachricht liegt möglicherweise noch in der DLQ. Klären Sie zuerst das Ergebnis.</translation>
+    </message>
+    <message>
+        <source>no messages</source>
+        <translation>keine Nachrichten</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <comment>12 messages, 4.0 MiB</comment>
+        <translation>%1, %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 and copies of %Ln message(s) not deleted from the DLQ, %2</source>
+        <comment>12 messages and copies of 3 ..., 4.0 MiB</comment>
+        <translation>
+            <numerusform>%1 und die Kopie von %Ln nicht aus der DLQ gelöschten Nachricht, %2</numerusform>
+            <numerusform>%1 und Kopien von %Ln nicht aus der DLQ gelöschten Nachrichten, %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln day(s)</source>
+        <translation>
+            <numerusform>%Ln Tag</numerusform>
+            <numerusform>%Ln Tage</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Retention: %1, up to %2.</source>
+        <translation>Aufbewahrung: %1, höchstens %2.</translation>
+    </message>
+    <message>
+        <source>Retention: %1.</source>
+        <translation>Aufbewahrung: %1.</translation>
+    </message>
+    <message>
+        <source>Retention: up to %1.</source>
+        <translation>Aufbewahrung: höchstens %1.</translation>
+    </message>
+    <message>
+        <source>Kept indefinitely.</source>
+        <translation>Unbegrenzte Aufbewahrung.</translation>
     </message>
 </context>
 </TS>

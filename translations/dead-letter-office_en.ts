@@ -1,4 +1,1171 @@
 <?xml version="1.0" encoding="utf-8"?>
 <!DOCTYPE TS>
 <TS version="2.1" language="en" sourcelanguage="en">
+<context>
+    <name>Tr</name>
+    <message numerus="yes">
+        <source>Plan saved with %Ln message(s).</source>
+        <translation>
+            <numerusform>Plan saved with %Ln message.</numerusform>
+            <numerusform>Plan saved with %Ln messages.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Paused: %Ln canary message(s) failed again.</source>
+        <translation>
+            <numerusform>Paused: %Ln canary message failed again.</numerusform>
+            <numerusform>Paused: %Ln canary messages failed again.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln message(s) done.</source>
+        <translation>
+            <numerusform>%1 of %Ln message done.</numerusform>
+            <numerusform>%1 of %Ln messages done.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Resolve %Ln message(s) in “Unfinished actions”.</source>
+        <translation>
+            <numerusform>Resolve %Ln message in “Unfinished actions”.</numerusform>
+            <numerusform>Resolve %Ln messages in “Unfinished actions”.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) failed with no effect and can be retried.</source>
+        <translation>
+            <numerusform>%Ln message failed with no effect and can be retried.</numerusform>
+            <numerusform>%Ln messages failed with no effect and can be retried.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Kept %Ln message(s) with an unresolved outcome.</source>
+        <translation>
+            <numerusform>Kept %Ln message with an unresolved outcome.</numerusform>
+            <numerusform>Kept %Ln messages with an unresolved outcome.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Exported %Ln journal record(s) to %1 (%2).</source>
+        <translation>
+            <numerusform>Exported %Ln journal record to %1 (%2).</numerusform>
+            <numerusform>Exported %Ln journal records to %1 (%2).</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The export omits %Ln payload(s) encrypted on the broker.</source>
+        <translation>
+            <numerusform>The export omits %Ln payload encrypted on the broker.</numerusform>
+            <numerusform>The export omits %Ln payloads encrypted on the broker.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>alerttexts</name>
+    <message numerus="yes">
+        <source>%Ln day(s)</source>
+        <translation>
+            <numerusform>%Ln day</numerusform>
+            <numerusform>%Ln days</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln hour(s)</source>
+        <translation>
+            <numerusform>%Ln hour</numerusform>
+            <numerusform>%Ln hours</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln minute(s)</source>
+        <translation>
+            <numerusform>%Ln minute</numerusform>
+            <numerusform>%Ln minutes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln second(s)</source>
+        <translation>
+            <numerusform>%Ln second</numerusform>
+            <numerusform>%Ln seconds</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>depthtexts</name>
+    <message numerus="yes">
+        <source>%Ln other(s)</source>
+        <comment>queues or groups that are not drawn each for itself</comment>
+        <translation>
+            <numerusform>%Ln other</numerusform>
+            <numerusform>%Ln others</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n s</source>
+        <comment>seconds</comment>
+        <translation>
+            <numerusform>%n s</numerusform>
+            <numerusform>%n s</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n min</source>
+        <comment>minutes</comment>
+        <translation>
+            <numerusform>%n min</numerusform>
+            <numerusform>%n min</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n h</source>
+        <comment>hours</comment>
+        <translation>
+            <numerusform>%n h</numerusform>
+            <numerusform>%n h</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n d</source>
+        <comment>days</comment>
+        <translation>
+            <numerusform>%n d</numerusform>
+            <numerusform>%n d</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::AcknowledgeDialog</name>
+    <message numerus="yes">
+        <source>%1 and %Ln other alert(s)</source>
+        <translation>
+            <numerusform>%1 and %Ln other alert</numerusform>
+            <numerusform>%1 and %Ln other alerts</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::AlertTray</name>
+    <message numerus="yes">
+        <source>and %Ln more alert(s)</source>
+        <translation>
+            <numerusform>and %Ln more alert</numerusform>
+            <numerusform>and %Ln more alerts</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln alert(s)</source>
+        <translation>
+            <numerusform>%Ln alert</numerusform>
+            <numerusform>%Ln alerts</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::ClosingFlow</name>
+    <message numerus="yes">
+        <source>%1: %2 of %Ln message(s). %3</source>
+        <comment>a connection, how many have ended, of how many; how it goes</comment>
+        <translation>
+            <numerusform>%1: %2 of %Ln message. %3</numerusform>
+            <numerusform>%1: %2 of %Ln messages. %3</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::CommonDialog</name>
+    <message numerus="yes">
+        <source>Compared %1 messages with %Ln other(s).</source>
+        <translation>
+            <numerusform>Compared %1 messages with %Ln other.</numerusform>
+            <numerusform>Compared %1 messages with %Ln others.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::ConnectionController</name>
+    <message numerus="yes">
+        <source>%Ln action(s) on this broker are incomplete or have an unknown outcome. They stay in the journal and are listed for any connection to the same address.</source>
+        <translation>
+            <numerusform>%Ln action on this broker is incomplete or has an unknown outcome. It stays in the journal and is listed for any connection to the same address.</numerusform>
+            <numerusform>%Ln actions on this broker are incomplete or have an unknown outcome. They stay in the journal and are listed for any connection to the same address.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>A run of %Ln message(s) is scheduled on this connection.</source>
+        <translation>
+            <numerusform>A run of %Ln message is scheduled on this connection.</numerusform>
+            <numerusform>A run of %Ln messages is scheduled on this connection.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::DepthSaver</name>
+    <message numerus="yes">
+        <source>%Ln row(s) saved to %1.</source>
+        <translation>
+            <numerusform>%Ln row saved to %1.</numerusform>
+            <numerusform>%Ln rows saved to %1.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::DiffView</name>
+    <message numerus="yes">
+        <source>⋯ %Ln unchanged line(s) hidden</source>
+        <translation>
+            <numerusform>⋯ %Ln unchanged line hidden</numerusform>
+            <numerusform>⋯ %Ln unchanged lines hidden</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s), whitespace only.</source>
+        <translation>
+            <numerusform>%Ln change, whitespace only.</numerusform>
+            <numerusform>%Ln changes, whitespace only.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) in whitespace only.</source>
+        <translation>
+            <numerusform>%Ln change in whitespace only.</numerusform>
+            <numerusform>%Ln changes in whitespace only.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Showing the first %Ln change(s).</source>
+        <translation>
+            <numerusform>Showing the first change.</numerusform>
+            <numerusform>Showing the first %Ln changes.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln duplicate key(s) will be dropped; the last occurrence is kept.</source>
+        <translation>
+            <numerusform>%Ln duplicate key will be dropped; the last occurrence is kept.</numerusform>
+            <numerusform>%Ln duplicate keys will be dropped; the last occurrence is kept.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more number(s) will be rewritten.</source>
+        <translation>
+            <numerusform>%Ln more number will be rewritten.</numerusform>
+            <numerusform>%Ln more numbers will be rewritten.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln string(s) will be escaped differently, with the same characters.</source>
+        <translation>
+            <numerusform>%Ln string will be escaped differently, with the same characters.</numerusform>
+            <numerusform>%Ln strings will be escaped differently, with the same characters.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::DraftsNotice</name>
+    <message numerus="yes">
+        <source>Deleted the %Ln oldest draft(s) to free up space.</source>
+        <translation>
+            <numerusform>Deleted the oldest draft to free up space.</numerusform>
+            <numerusform>Deleted the %Ln oldest drafts to free up space.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Deleted %Ln draft(s) from disk because the broker encrypts the payload(s).</source>
+        <translation>
+            <numerusform>Deleted %Ln draft from disk because the broker encrypts the payload.</numerusform>
+            <numerusform>Deleted %Ln drafts from disk because the broker encrypts the payloads.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::ExpiryNotice</name>
+    <message numerus="yes">
+        <source>%Ln message(s) expire within 24 hours, the first at %1.</source>
+        <translation>
+            <numerusform>%Ln message expires within 24 hours, at %1.</numerusform>
+            <numerusform>%Ln messages expire within 24 hours, the first at %1.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::FailureBars</name>
+    <message numerus="yes">
+        <source>%1: %Ln message(s)</source>
+        <comment>a range of time</comment>
+        <translation>
+            <numerusform>%1: %Ln message</numerusform>
+            <numerusform>%1: %Ln messages</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::FieldsView</name>
+    <message numerus="yes">
+        <source>%1 of %Ln field(s)</source>
+        <translation>
+            <numerusform>%1 of %Ln field</numerusform>
+            <numerusform>%1 of %Ln fields</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::FindBar</name>
+    <message numerus="yes">
+        <source>%Ln match(es) replaced.</source>
+        <translation>
+            <numerusform>%Ln match replaced.</numerusform>
+            <numerusform>%Ln matches replaced.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::Folding</name>
+    <message numerus="yes">
+        <source>… %Ln line(s)</source>
+        <comment>folded away</comment>
+        <translation>
+            <numerusform>… %Ln line</numerusform>
+            <numerusform>… %Ln lines</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>… %Ln line(s) %1</source>
+        <comment>folded away; and the closing bracket</comment>
+        <translation>
+            <numerusform>… %Ln line %1</numerusform>
+            <numerusform>… %Ln lines %1</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::GroupRows</name>
+    <message numerus="yes">
+        <source>%Ln message(s), %1 of payload</source>
+        <translation>
+            <numerusform>%Ln message, %1 of payload</numerusform>
+            <numerusform>%Ln messages, %1 of payload</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::Groups</name>
+    <message numerus="yes">
+        <source>%Ln message(s)</source>
+        <translation>
+            <numerusform>%Ln message</numerusform>
+            <numerusform>%Ln messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln cause(s), %1</source>
+        <comment>%1 is a count of messages</comment>
+        <translation>
+            <numerusform>%Ln cause, %1</numerusform>
+            <numerusform>%Ln causes, %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln value(s), %1</source>
+        <comment>%1 is a count of messages</comment>
+        <translation>
+            <numerusform>%Ln value, %1</numerusform>
+            <numerusform>%Ln values, %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (top %2 shown; %Ln message(s) in the rest)</source>
+        <translation>
+            <numerusform>%1 (top %2 shown; %Ln message in the rest)</numerusform>
+            <numerusform>%1 (top %2 shown; %Ln messages in the rest)</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::HeaderChangesView</name>
+    <message numerus="yes">
+        <source>%1 and %Ln more</source>
+        <translation>
+            <numerusform>%1 and %Ln more</numerusform>
+            <numerusform>%1 and %Ln more</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Headers: %1, %Ln unchanged</source>
+        <comment>what was changed; how many were not</comment>
+        <translation>
+            <numerusform>Headers: %1, %Ln unchanged</numerusform>
+            <numerusform>Headers: %1, %Ln unchanged</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::HeadersView</name>
+    <message numerus="yes">
+        <source>… and %Ln more byte(s)</source>
+        <translation>
+            <numerusform>… and %Ln more byte</numerusform>
+            <numerusform>… and %Ln more bytes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln header(s)</source>
+        <translation>
+            <numerusform>%Ln header</numerusform>
+            <numerusform>%Ln headers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln set by the broker and not sent</source>
+        <comment>headers</comment>
+        <translation>
+            <numerusform>%Ln set by the broker and not sent</numerusform>
+            <numerusform>%Ln set by the broker and not sent</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::KeysDialog</name>
+    <message numerus="yes">
+        <source>The limit is %Ln key(s). Remove one first.</source>
+        <translation>
+            <numerusform>The limit is %Ln key. Remove one first.</numerusform>
+            <numerusform>The limit is %Ln keys. Remove one first.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::LetterCopy</name>
+    <message numerus="yes">
+        <source>%Ln message(s) copied.</source>
+        <translation>
+            <numerusform>%Ln message copied.</numerusform>
+            <numerusform>%Ln messages copied.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln decrypted or oversized payload(s) omitted. Use Export to include them.</source>
+        <translation>
+            <numerusform>%Ln decrypted or oversized payload omitted. Use Export to include it.</numerusform>
+            <numerusform>%Ln decrypted or oversized payloads omitted. Use Export to include them.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::LetterHeading</name>
+    <message numerus="yes">
+        <source>Failed %1, after %Ln retry(s)</source>
+        <translation>
+            <numerusform>Failed %1, after %Ln retry</numerusform>
+            <numerusform>Failed %1, after %Ln retries</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::LetterPane</name>
+    <message numerus="yes">
+        <source>%Ln message(s) selected. Use the Redrive menu to replay, republish or delete the selection.</source>
+        <translation>
+            <numerusform>%Ln message selected. Use the Redrive menu to replay, republish or delete the selection.</numerusform>
+            <numerusform>%Ln messages selected. Use the Redrive menu to replay, republish or delete the selection.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This payload is encrypted, and none of the %Ln configured key(s) decrypts it.</source>
+        <translation>
+            <numerusform>This payload is encrypted, and the configured key does not decrypt it.</numerusform>
+            <numerusform>This payload is encrypted, and none of the %Ln configured keys decrypts it.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::LettersPane</name>
+    <message numerus="yes">
+        <source>%Ln new message(s) for this list.</source>
+        <translation>
+            <numerusform>%Ln new message for this list.</numerusform>
+            <numerusform>%Ln new messages for this list.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>broker error at row(s) %1</source>
+        <translation>
+            <numerusform>broker error at row %1</numerusform>
+            <numerusform>broker error at rows %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln unreadable row(s) not shown</source>
+        <translation>
+            <numerusform>%Ln unreadable row not shown</numerusform>
+            <numerusform>%Ln unreadable rows not shown</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::MoveDialog</name>
+    <message numerus="yes">
+        <source>%Ln message(s) of %1 listed will expire on arrival: older than the destination&apos;s retention period. Export first, or republish instead.</source>
+        <translation>
+            <numerusform>%Ln message of %1 listed will expire on arrival: older than the destination&apos;s retention period. Export first, or republish instead.</numerusform>
+            <numerusform>%Ln messages of %1 listed will expire on arrival: older than the destination&apos;s retention period. Export first, or republish instead.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Expiry could not be checked for %Ln message(s).</source>
+        <translation>
+            <numerusform>Expiry could not be checked for %Ln message.</numerusform>
+            <numerusform>Expiry could not be checked for %Ln messages.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::PayloadPanel</name>
+    <message numerus="yes">
+        <source>%Ln byte(s) changed, %1 identical</source>
+        <translation>
+            <numerusform>%Ln byte changed, %1 identical</numerusform>
+            <numerusform>%Ln bytes changed, %1 identical</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::PolicyDialog</name>
+    <message numerus="yes">
+        <source>Current policy: %1 after %Ln receive(s)</source>
+        <translation>
+            <numerusform>Current policy: %1 after %Ln receive</numerusform>
+            <numerusform>Current policy: %1 after %Ln receives</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::PurgeDialog</name>
+    <message numerus="yes">
+        <source>The purge takes up to %Ln second(s). During that time, new arrivals may also be deleted and another purge is rejected.</source>
+        <translation>
+            <numerusform>The purge takes up to %Ln second. During that time, new arrivals may also be deleted and another purge is rejected.</numerusform>
+            <numerusform>The purge takes up to %Ln seconds. During that time, new arrivals may also be deleted and another purge is rejected.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Purge %Ln message(s)</source>
+        <translation>
+            <numerusform>&amp;Purge %Ln message</numerusform>
+            <numerusform>&amp;Purge %Ln messages</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::ReadNotice</name>
+    <message numerus="yes">
+        <source>About %Ln more message(s) in this queue could not be retrieved.</source>
+        <translation>
+            <numerusform>About %Ln more message in this queue could not be retrieved.</numerusform>
+            <numerusform>About %Ln more messages in this queue could not be retrieved.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::RunMarks</name>
+    <message numerus="yes">
+        <source>Run started: %Ln message(s)</source>
+        <translation>
+            <numerusform>Run started: %Ln message</numerusform>
+            <numerusform>Run started: %Ln messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Run “%1” started: %Ln message(s)</source>
+        <translation>
+            <numerusform>Run “%1” started: %Ln message</numerusform>
+            <numerusform>Run “%1” started: %Ln messages</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::RunsDialog</name>
+    <message numerus="yes">
+        <source>At least %Ln failed again.</source>
+        <translation>
+            <numerusform>At least %Ln failed again.</numerusform>
+            <numerusform>At least %Ln failed again.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::RunsFlow</name>
+    <message numerus="yes">
+        <source>The stored plan omits %Ln decrypted payload(s). Messages are skipped if their payload is needed for sending.</source>
+        <translation>
+            <numerusform>The stored plan omits %Ln decrypted payload. The message is skipped if its payload is needed for sending.</numerusform>
+            <numerusform>The stored plan omits %Ln decrypted payloads. Those messages are skipped if their payload is needed for sending.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::SamplesView</name>
+    <message numerus="yes">
+        <source>%Ln sample message(s)</source>
+        <translation>
+            <numerusform>%Ln sample message</numerusform>
+            <numerusform>%Ln sample messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>and %Ln more message(s)</source>
+        <translation>
+            <numerusform>and %Ln more message</numerusform>
+            <numerusform>and %Ln more messages</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::SchemaView</name>
+    <message numerus="yes">
+        <source>%Ln schema violation(s).</source>
+        <translation>
+            <numerusform>%Ln schema violation.</numerusform>
+            <numerusform>%Ln schema violations.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Schema inferred from %Ln payload(s) and attached to this queue.</source>
+        <translation>
+            <numerusform>Schema inferred from %Ln payload and attached to this queue.</numerusform>
+            <numerusform>Schema inferred from %Ln payloads and attached to this queue.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::SendDialog</name>
+    <message numerus="yes">
+        <source>Payload unchanged: sent byte for byte (%Ln byte(s))</source>
+        <translation>
+            <numerusform>Payload unchanged: sent byte for byte (%Ln byte)</numerusform>
+            <numerusform>Payload unchanged: sent byte for byte (%Ln bytes)</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::SentBeforeForm</name>
+    <message numerus="yes">
+        <source>The journal shows that %Ln message(s) were or may have been sent before.</source>
+        <translation>
+            <numerusform>The journal shows that %Ln message was or may have been sent before.</numerusform>
+            <numerusform>The journal shows that %Ln messages were or may have been sent before.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::TrashWindow</name>
+    <message numerus="yes">
+        <source>%Ln message(s) selected.</source>
+        <translation>
+            <numerusform>%Ln message selected.</numerusform>
+            <numerusform>%Ln messages selected.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Selected: %Ln message(s), %1 of payload.</source>
+        <translation>
+            <numerusform>Selected: %Ln message, %1 of payload.</numerusform>
+            <numerusform>Selected: %Ln messages, %1 of payload.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) with an unfinished action will be kept.</source>
+        <translation>
+            <numerusform>%Ln message with an unfinished action will be kept.</numerusform>
+            <numerusform>%Ln messages with an unfinished action will be kept.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::TreeRowDepths</name>
+    <message numerus="yes">
+        <source>%Ln more in the last 5 minutes</source>
+        <translation>
+            <numerusform>%Ln more in the last 5 minutes</numerusform>
+            <numerusform>%Ln more in the last 5 minutes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln fewer in the last 5 minutes</source>
+        <translation>
+            <numerusform>%Ln fewer in the last 5 minutes</numerusform>
+            <numerusform>%Ln fewer in the last 5 minutes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::UnlockDialog</name>
+    <message numerus="yes">
+        <source>&amp;Unlock for %Ln minute(s)</source>
+        <translation>
+            <numerusform>&amp;Unlock for %Ln minute</numerusform>
+            <numerusform>&amp;Unlock for %Ln minutes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (%2) is read-only to prevent accidental changes. To unlock it for %Ln minute(s), enter its name.</source>
+        <translation>
+            <numerusform>%1 (%2) is read-only to prevent accidental changes. To unlock it for %Ln minute, enter its name.</numerusform>
+            <numerusform>%1 (%2) is read-only to prevent accidental changes. To unlock it for %Ln minutes, enter its name.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::WindowNotice</name>
+    <message numerus="yes">
+        <source>%Ln action(s) are incomplete or have an unknown outcome.</source>
+        <translation>
+            <numerusform>%Ln action is incomplete or has an unknown outcome.</numerusform>
+            <numerusform>%Ln actions are incomplete or have an unknown outcome.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln run(s) were interrupted.</source>
+        <translation>
+            <numerusform>%Ln run was interrupted.</numerusform>
+            <numerusform>%Ln runs were interrupted.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>exporttexts</name>
+    <message numerus="yes">
+        <source>%Ln message(s)</source>
+        <translation>
+            <numerusform>%Ln message</numerusform>
+            <numerusform>%Ln messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Omitted %Ln message(s) too large for this format: %1</source>
+        <translation>
+            <numerusform>Omitted %Ln message too large for this format: %1</numerusform>
+            <numerusform>Omitted %Ln messages too large for this format: %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Exported %Ln message(s) without the decrypted payload(s).</source>
+        <translation>
+            <numerusform>Exported %Ln message without the decrypted payload.</numerusform>
+            <numerusform>Exported %Ln messages without the decrypted payloads.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Truncated %Ln value(s) too long for a spreadsheet cell.</source>
+        <translation>
+            <numerusform>Truncated %Ln value too long for a spreadsheet cell.</numerusform>
+            <numerusform>Truncated %Ln values too long for a spreadsheet cell.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln payload(s) could not be decrypted and will be exported encrypted.</source>
+        <translation>
+            <numerusform>%Ln payload could not be decrypted and will be exported encrypted.</numerusform>
+            <numerusform>%Ln payloads could not be decrypted and will be exported encrypted.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) will be exported without a payload because the broker listed none.</source>
+        <translation>
+            <numerusform>%Ln message will be exported without a payload because the broker listed none.</numerusform>
+            <numerusform>%Ln messages will be exported without a payload because the broker listed none.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) with a decrypted payload. Decrypted payloads are omitted by default; if you include them, anyone with the file can read them.</source>
+        <translation>
+            <numerusform>%Ln message with a decrypted payload. Decrypted payloads are omitted by default; if you include them, anyone with the file can read them.</numerusform>
+            <numerusform>%Ln messages with a decrypted payload. Decrypted payloads are omitted by default; if you include them, anyone with the file can read them.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Payload columns stay empty for %Ln message(s) with a decrypted payload.</source>
+        <translation>
+            <numerusform>Payload columns stay empty for %Ln message with a decrypted payload.</numerusform>
+            <numerusform>Payload columns stay empty for %Ln messages with a decrypted payload.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>forecasttexts</name>
+    <message numerus="yes">
+        <source>growing by about %Ln/min</source>
+        <translation>
+            <numerusform>growing by about %Ln/min</numerusform>
+            <numerusform>growing by about %Ln/min</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>growing by about %Ln/h</source>
+        <translation>
+            <numerusform>growing by about %Ln/h</numerusform>
+            <numerusform>growing by about %Ln/h</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>shrinking by about %Ln/min</source>
+        <translation>
+            <numerusform>shrinking by about %Ln/min</numerusform>
+            <numerusform>shrinking by about %Ln/min</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>shrinking by about %Ln/h</source>
+        <translation>
+            <numerusform>shrinking by about %Ln/h</numerusform>
+            <numerusform>shrinking by about %Ln/h</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln min</source>
+        <translation>
+            <numerusform>%Ln min</numerusform>
+            <numerusform>%Ln min</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln h</source>
+        <translation>
+            <numerusform>%Ln h</numerusform>
+            <numerusform>%Ln h</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln day(s)</source>
+        <translation>
+            <numerusform>%Ln day</numerusform>
+            <numerusform>%Ln days</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>overviewtexts</name>
+    <message numerus="yes">
+        <source>%Ln more in the last 5 minutes</source>
+        <translation>
+            <numerusform>%Ln more in the last 5 minutes</numerusform>
+            <numerusform>%Ln more in the last 5 minutes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more in 5 min</source>
+        <translation>
+            <numerusform>%Ln more in 5 min</numerusform>
+            <numerusform>%Ln more in 5 min</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more</source>
+        <translation>
+            <numerusform>%Ln more</numerusform>
+            <numerusform>%Ln more</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln fewer in the last 5 minutes</source>
+        <translation>
+            <numerusform>%Ln fewer in the last 5 minutes</numerusform>
+            <numerusform>%Ln fewer in the last 5 minutes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln fewer in 5 min</source>
+        <translation>
+            <numerusform>%Ln fewer in 5 min</numerusform>
+            <numerusform>%Ln fewer in 5 min</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln fewer</source>
+        <translation>
+            <numerusform>%Ln fewer</numerusform>
+            <numerusform>%Ln fewer</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>and %Ln more</source>
+        <comment>queues that are not shown</comment>
+        <translation>
+            <numerusform>and %Ln more</numerusform>
+            <numerusform>and %Ln more</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>planfiletexts</name>
+    <message numerus="yes">
+        <source>The file omits %Ln decrypted payload(s). Messages without a payload cannot be republished.</source>
+        <translation>
+            <numerusform>The file omits %Ln decrypted payload. Messages without a payload cannot be republished.</numerusform>
+            <numerusform>The file omits %Ln decrypted payloads. Messages without a payload cannot be republished.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln decrypted payload(s) will be omitted by default. Messages without a payload can be replayed or deleted, but not republished. Included payloads are visible to anyone who can read the file.</source>
+        <translation>
+            <numerusform>%Ln decrypted payload will be omitted by default. Messages without a payload can be replayed or deleted, but not republished. Included payloads are visible to anyone who can read the file.</numerusform>
+            <numerusform>%Ln decrypted payloads will be omitted by default. Messages without a payload can be replayed or deleted, but not republished. Included payloads are visible to anyone who can read the file.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln invalid line(s), starting at line %1.</source>
+        <translation>
+            <numerusform>Skipped %Ln invalid line (line %1).</numerusform>
+            <numerusform>Skipped %Ln invalid lines, starting at line %1.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>plantexts</name>
+    <message numerus="yes">
+        <source>and %Ln more queue(s)</source>
+        <translation>
+            <numerusform>and %Ln more queue</numerusform>
+            <numerusform>and %Ln more queues</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) from %1 (%2). New arrivals are not included.</source>
+        <translation>
+            <numerusform>%Ln message from %1 (%2). New arrivals are not included.</numerusform>
+            <numerusform>%Ln messages from %1 (%2). New arrivals are not included.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) from %1, %2 in total. New arrivals are not included.</source>
+        <translation>
+            <numerusform>%Ln message from %1, %2 in total. New arrivals are not included.</numerusform>
+            <numerusform>%Ln messages from %1, %2 in total. New arrivals are not included.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The source queue is not reported for %Ln message(s).</source>
+        <translation>
+            <numerusform>The source queue is not reported for %Ln message.</numerusform>
+            <numerusform>The source queue is not reported for %Ln messages.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln dead letter(s) belong to a message that is also selected for another consumer group. Each dead letter publishes its own copy, and all consumer groups receive every copy.</source>
+        <translation>
+            <numerusform>%Ln dead letter belongs to a message that is also selected for another consumer group. Each dead letter publishes its own copy, and all consumer groups receive every copy.</numerusform>
+            <numerusform>%Ln dead letters belong to messages that are also selected for another consumer group. Each dead letter publishes its own copy, and all consumer groups receive every copy.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>runtexts</name>
+    <message numerus="yes">
+        <source>%Ln message(s) replayed.</source>
+        <translation>
+            <numerusform>%Ln message replayed.</numerusform>
+            <numerusform>%Ln messages replayed.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) deleted.</source>
+        <translation>
+            <numerusform>%Ln message deleted.</numerusform>
+            <numerusform>%Ln messages deleted.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) republished.</source>
+        <translation>
+            <numerusform>%Ln message republished.</numerusform>
+            <numerusform>%Ln messages republished.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Replay %Ln message(s)</source>
+        <translation>
+            <numerusform>Replay %Ln message</numerusform>
+            <numerusform>Replay %Ln messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Republish %Ln message(s)</source>
+        <translation>
+            <numerusform>Republish %Ln message</numerusform>
+            <numerusform>Republish %Ln messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Republish %Ln message(s) to queue</source>
+        <translation>
+            <numerusform>Republish %Ln message to queue</numerusform>
+            <numerusform>Republish %Ln messages to queue</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %Ln message(s)</source>
+        <translation>
+            <numerusform>Delete %Ln message</numerusform>
+            <numerusform>Delete %Ln messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Replay %Ln message(s)</source>
+        <translation>
+            <numerusform>&amp;Replay %Ln message</numerusform>
+            <numerusform>&amp;Replay %Ln messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Republish %Ln message(s)</source>
+        <translation>
+            <numerusform>&amp;Republish %Ln message</numerusform>
+            <numerusform>&amp;Republish %Ln messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Republish %Ln message(s) to queue</source>
+        <translation>
+            <numerusform>&amp;Republish %Ln message to queue</numerusform>
+            <numerusform>&amp;Republish %Ln messages to queue</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Delete %Ln message(s)</source>
+        <translation>
+            <numerusform>&amp;Delete %Ln message</numerusform>
+            <numerusform>&amp;Delete %Ln messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln failed again</source>
+        <translation>
+            <numerusform>%Ln failed again</numerusform>
+            <numerusform>%Ln failed again</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>sentences</name>
+    <message numerus="yes">
+        <source>%n min ago</source>
+        <translation>
+            <numerusform>%n min ago</numerusform>
+            <numerusform>%n min ago</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n h ago</source>
+        <translation>
+            <numerusform>%n h ago</numerusform>
+            <numerusform>%n h ago</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n d ago</source>
+        <translation>
+            <numerusform>%n d ago</numerusform>
+            <numerusform>%n d ago</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n added</source>
+        <comment>headers</comment>
+        <translation>
+            <numerusform>%n added</numerusform>
+            <numerusform>%n added</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n changed</source>
+        <comment>headers</comment>
+        <translation>
+            <numerusform>%n changed</numerusform>
+            <numerusform>%n changed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n moved</source>
+        <comment>headers</comment>
+        <translation>
+            <numerusform>%n moved</numerusform>
+            <numerusform>%n moved</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n removed</source>
+        <comment>headers</comment>
+        <translation>
+            <numerusform>%n removed</numerusform>
+            <numerusform>%n removed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) may have arrived twice because of a concurrent redrive by someone else.</source>
+        <translation>
+            <numerusform>%Ln message may have arrived twice because of a concurrent redrive by someone else.</numerusform>
+            <numerusform>%Ln messages may have arrived twice because of a concurrent redrive by someone else.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This cannot be undone. The trash will not keep %Ln payload(s): encrypted, possibly encrypted, or not provided by the broker.</source>
+        <translation>
+            <numerusform>This cannot be undone. The trash will not keep %Ln payload: encrypted, possibly encrypted, or not provided by the broker.</numerusform>
+            <numerusform>This cannot be undone. The trash will not keep %Ln payloads: encrypted, possibly encrypted, or not provided by the broker.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This includes %Ln different message(s) that only share the transaction ID and will not be sent.</source>
+        <translation>
+            <numerusform>This includes %Ln different message that only shares the transaction ID and will not be sent.</numerusform>
+            <numerusform>This includes %Ln different messages that only share the transaction ID and will not be sent.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Purged %Ln dead letter(s) from %1.</source>
+        <translation>
+            <numerusform>Purged %Ln dead letter from %1.</numerusform>
+            <numerusform>Purged %Ln dead letters from %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Also deleted the dead letter(s) of %1 for the same message.</source>
+        <translation>
+            <numerusform>Also deleted the dead letter of %1 for the same message.</numerusform>
+            <numerusform>Also deleted the dead letters of %1 for the same message.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Also deleted %Ln dead letter(s) of other consumer groups for the same message.</source>
+        <translation>
+            <numerusform>Also deleted %Ln dead letter of another consumer group for the same message.</numerusform>
+            <numerusform>Also deleted %Ln dead letters of other consumer groups for the same message.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>trashtexts</name>
+    <message numerus="yes">
+        <source>%Ln message(s)</source>
+        <translation>
+            <numerusform>%Ln message</numerusform>
+            <numerusform>%Ln messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 and copies of %Ln message(s) not deleted from the DLQ, %2</source>
+        <comment>12 messages and copies of 3 ..., 4.0 MiB</comment>
+        <translation>
+            <numerusform>%1 and a copy of %Ln message not deleted from the DLQ, %2</numerusform>
+            <numerusform>%1 and copies of %Ln messages not deleted from the DLQ, %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln day(s)</source>
+        <translation>
+            <numerusform>%Ln day</numerusform>
+            <numerusform>%Ln days</numerusform>
+        </translation>
+    </message>
+</context>
 </TS>
