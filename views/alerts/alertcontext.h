@@ -10,7 +10,7 @@ namespace dlo::alerttexts {
 //! The context under which the files of this namespace are translated.
 struct Tr
 {
-    Q_DECLARE_TR_FUNCTIONS(alerttexts)
+    Q_DECLARE_TR_FUNCTIONS(Tr)
 };
 
 } // namespace dlo::alerttexts

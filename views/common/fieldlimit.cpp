@@ -12,7 +12,7 @@ namespace dlo::fieldlimit {
 namespace {
 struct Tr
 {
-    Q_DECLARE_TR_FUNCTIONS(fieldlimit)
+    Q_DECLARE_TR_FUNCTIONS(Tr)
 };
 } // namespace
 

@@ -10,7 +10,7 @@ namespace dlo::sentences {
 //! The context under which the files of this namespace are translated.
 struct Tr
 {
-    Q_DECLARE_TR_FUNCTIONS(sentences)
+    Q_DECLARE_TR_FUNCTIONS(Tr)
 };
 
 } // namespace dlo::sentences

@@ -13,7 +13,7 @@ namespace {
 
 struct Tr
 {
-    Q_DECLARE_TR_FUNCTIONS(dlo::CredentialTexts)
+    Q_DECLARE_TR_FUNCTIONS(Tr)
 };
 
 } // namespace

@@ -18,7 +18,7 @@ namespace {
 
 struct Tr
 {
-    Q_DECLARE_TR_FUNCTIONS(depthtexts)
+    Q_DECLARE_TR_FUNCTIONS(Tr)
 };
 
 QString number(qint64 value)

@@ -17,7 +17,7 @@ using Kind = Forecast::Kind;
 
 struct Tr
 {
-    Q_DECLARE_TR_FUNCTIONS(forecasttexts)
+    Q_DECLARE_TR_FUNCTIONS(Tr)
 };
 
 constexpr double perMinuteFrom = 1000; //!< an hour; from there on the minute is the better unit

@@ -26,7 +26,7 @@ using State = OverviewConnection::State;
 
 struct Tr
 {
-    Q_DECLARE_TR_FUNCTIONS(overviewtexts)
+    Q_DECLARE_TR_FUNCTIONS(Tr)
 };
 
 constexpr qsizetype longestName = 200; //!< more of one could not be read

@@ -19,7 +19,7 @@ namespace {
 
 struct Tr
 {
-    Q_DECLARE_TR_FUNCTIONS(picturefile)
+    Q_DECLARE_TR_FUNCTIONS(Tr)
 };
 
 QByteArray svg(QWidget &widget)

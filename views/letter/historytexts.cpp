@@ -17,7 +17,7 @@ namespace {
 
 struct Tr
 {
-    Q_DECLARE_TR_FUNCTIONS(historytexts)
+    Q_DECLARE_TR_FUNCTIONS(Tr)
 };
 
 constexpr qsizetype longestNote = 300;

@@ -16,7 +16,7 @@ namespace dlo::selectiontexts {
 namespace {
 struct Tr
 {
-    Q_DECLARE_TR_FUNCTIONS(selectiontexts)
+    Q_DECLARE_TR_FUNCTIONS(Tr)
 };
 } // namespace
 

@@ -16,7 +16,7 @@ namespace {
 
 struct Tr
 {
-    Q_DECLARE_TR_FUNCTIONS(dlo::DiffView)
+    Q_DECLARE_TR_FUNCTIONS(Tr)
 };
 
 using Mark = DiffDisplayLine::Mark;

@@ -14,7 +14,7 @@ namespace {
 
 struct Tr
 {
-    Q_DECLARE_TR_FUNCTIONS(dlo::MoveTexts)
+    Q_DECLARE_TR_FUNCTIONS(Tr)
 };
 
 QString counted(qint64 number)

@@ -17,7 +17,7 @@ namespace {
 
 struct Tr
 {
-    Q_DECLARE_TR_FUNCTIONS(planfiletexts)
+    Q_DECLARE_TR_FUNCTIONS(Tr)
 };
 
 QString number(qint64 count)

@@ -19,7 +19,7 @@ namespace dlo::plantexts {
 namespace {
 struct Tr
 {
-    Q_DECLARE_TR_FUNCTIONS(plantexts)
+    Q_DECLARE_TR_FUNCTIONS(Tr)
 };
 
 //! "orders (9), payments (3)", the most first; of many only some.

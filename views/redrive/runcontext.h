@@ -10,7 +10,7 @@ namespace dlo::runtexts {
 //! The context under which the files of this namespace are translated.
 struct Tr
 {
-    Q_DECLARE_TR_FUNCTIONS(runtexts)
+    Q_DECLARE_TR_FUNCTIONS(Tr)
 };
 
 } // namespace dlo::runtexts

@@ -18,7 +18,7 @@ namespace dlo::entrytexts {
 namespace {
 struct Tr
 {
-    Q_DECLARE_TR_FUNCTIONS(entrytexts)
+    Q_DECLARE_TR_FUNCTIONS(Tr)
 };
 
 Outcome outcomeOf(Step step)

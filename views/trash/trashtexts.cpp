@@ -16,7 +16,7 @@ namespace {
 
 struct Tr
 {
-    Q_DECLARE_TR_FUNCTIONS(trashtexts)
+    Q_DECLARE_TR_FUNCTIONS(Tr)
 };
 
 QString letters(qint64 count)
