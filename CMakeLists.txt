@@ -3,7 +3,7 @@
 cmake_minimum_required(VERSION 3.25)
 
 project(dead-letter-office VERSION 0.1.0 LANGUAGES CXX
-        DESCRIPTION "Read, repair and redrive dead letters of message brokers")
+        DESCRIPTION "Inspect, repair and redrive messages in dead-letter queues")
 
 option(DLO_WARNINGS_AS_ERRORS "Stop on any warning (the presets switch it on)" OFF)
 option(DLO_BUILD_TESTS "Build the tests (the presets switch it on)" OFF)

@@ -12,11 +12,12 @@
 #include "tour/tour.h"
 #include "views/window/windowstyle.h"
 #include "views/window/mainwindow.h"
+#include "views/window/preferences.h"
 
 #include <QApplication>
 #include <QFileInfo>
 #include <QIcon>
-#include <QLocale>
+#include <QSettings>
 #include <QStandardPaths>
 
 #include <cerrno>
@@ -63,6 +64,12 @@ int tell(const QString &text)
         return 0;
     print(stderr, u"dead-letter-office: Cannot write to standard output: "_s + qt_error_string(errno));
     return int(dlo::ExitCode::Output);
+}
+
+void applyPreferences()
+{
+    QSettings settings(dlo::Application::userFolders().config + u"/window.ini"_s, QSettings::IniFormat);
+    dlo::Preferences(settings).applyAtStart();
 }
 
 int showWindow(QApplication &app, const CommandLine &wanted)
@@ -119,6 +126,6 @@ int main(int argc, char **argv)
     QApplication::setWindowIcon(QIcon(u":/icons/io.github.deadletteroffice.DeadLetterOffice.svg"_s));
     if (wanted->mode == CommandLine::Mode::Tour)
         return dlo::runTour(app, *wanted);
-    dlo::language::install(QLocale());
+    applyPreferences();
     return showWindow(app, *wanted);
 }

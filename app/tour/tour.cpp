@@ -11,7 +11,7 @@
 #include "session/secretstore.h"
 #include "session/workspace.h"
 #include "tour/hand.h"
-#include "tour/tourpalette.h"
+#include "views/common/theme.h"
 #include "views/send/carefuldialog.h"
 #include "views/send/readingtime.h"
 #include "views/window/mainwindow.h"
@@ -383,7 +383,7 @@ int runTour(QApplication &app, const CommandLine &wanted)
     if (!own.isValid())
         return 1;
     if (wanted.dark) // before there is a widget: as long as the loop does not run, none is told
-        QApplication::setPalette(darkPalette());
+        theme::apply(theme::Choice::Dark);
     Application office({.config = own.filePath(u"config"_s), .data = own.filePath(u"data"_s)},
                        std::make_unique<MemorySecretStore>(), wanted.practice);
     office.window().resize(1440, 900);

@@ -10,7 +10,7 @@
 #include "session/queuetreemodel.h"
 #include "session/workspace.h"
 #include "tour/hand.h"
-#include "tour/tourpalette.h"
+#include "views/common/theme.h"
 #include "views/depth/overviewcell.h"
 #include "views/depth/overviewtile.h"
 #include "views/depth/overviewwindow.h"
@@ -76,7 +76,7 @@ QCoro::Task<void> Tour::overviewPictures()
     OverviewWindow &window = *m_office.window().overview()->window();
     const QPalette own = window.palette();
     for (const bool dark : {false, true}) {
-        window.setPalette(dark ? darkPalette() : lightPalette());
+        window.setPalette(dark ? theme::darkPalette() : theme::lightPalette());
         co_await settle();
         for (const int scale : {1, 2}) {
             QPixmap picture(window.size() * scale);

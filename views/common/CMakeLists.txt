@@ -52,4 +52,6 @@ dlo_add_library(NAME views_common ROOT ${PROJECT_SOURCE_DIR}
         visiblelines.h
         visibletext.cpp
         visibletext.h
+        theme.cpp
+        theme.h
     LINK dlo_plan dlo_session dlo_resources Qt6::Svg Qt6::Widgets)

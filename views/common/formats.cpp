@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "core/displaytime.h"
 #include "views/common/sentences.h"
 
 #include "views/common/visibletext.h"
@@ -100,7 +101,7 @@ QString ago(EpochMs then, EpochMs now)
 
 QString localTime(EpochMs time)
 {
-    return QDateTime::fromMSecsSinceEpoch(time).toString(u"yyyy-MM-dd HH:mm:ss.zzz t"_s);
+    return DisplayTime::at(time).toString(u"yyyy-MM-dd HH:mm:ss.zzz t"_s);
 }
 
 QString utcTime(EpochMs time)

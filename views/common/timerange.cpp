@@ -3,6 +3,8 @@
 
 #include "views/common/timerange.h"
 
+#include "core/displaytime.h"
+
 #include <QCoreApplication>
 #include <QDateTime>
 
@@ -13,9 +15,9 @@ namespace dlo::sentences {
 QString timeRange(EpochMs from, EpochMs to, EpochMs now)
 {
     constexpr EpochMs shortTime = EpochMs(5) * 60 * 1000;
-    const auto first = QDateTime::fromMSecsSinceEpoch(from);
-    const auto last = QDateTime::fromMSecsSinceEpoch(to);
-    const auto today = QDateTime::fromMSecsSinceEpoch(now).date();
+    const auto first = DisplayTime::at(from);
+    const auto last = DisplayTime::at(to);
+    const auto today = DisplayTime::at(now).date();
     const QString time = to - from < shortTime ? u"HH:mm:ss"_s : u"HH:mm"_s;
     const QString full = u"yyyy-MM-dd "_s + time;
     const bool isToday = first.date() == today && last.date() == today;

@@ -9,7 +9,7 @@
 
 namespace dlo::sentences {
 
-//! "09:40 to 09:55", in the zone of this computer; with the day unless both are of that of \a now, and with seconds
+//! "09:40 to 09:55", in the zone of DisplayTime; with the day unless both are of that of \a now, and with seconds
 //! when it is short.
 [[nodiscard]] QString timeRange(EpochMs from, EpochMs to, EpochMs now);
 

@@ -56,4 +56,6 @@ dlo_add_library(NAME views_window ROOT ${PROJECT_SOURCE_DIR}
         windownotice.h
         windowstyle.cpp
         windowstyle.h
+        preferences.cpp
+        preferences.h
     LINK dlo_views_alerts dlo_views_connections dlo_views_drafts dlo_views_export dlo_views_trash)

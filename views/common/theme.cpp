@@ -1,9 +1,32 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "tour/tourpalette.h"
+#include "views/common/theme.h"
 
-namespace dlo {
+#include <QApplication>
+#include <QStyleHints>
+
+namespace dlo::theme {
+
+// The colour scheme is a request that most Linux platform themes ignore, so the palette is set as well.
+void apply(Choice choice)
+{
+    QStyleHints *hints = QApplication::styleHints();
+    switch (choice) {
+    case Choice::System:
+        hints->unsetColorScheme();
+        QApplication::setPalette(QPalette()); // overrides no role
+        break;
+    case Choice::Light:
+        hints->setColorScheme(Qt::ColorScheme::Light);
+        QApplication::setPalette(lightPalette());
+        break;
+    case Choice::Dark:
+        hints->setColorScheme(Qt::ColorScheme::Dark);
+        QApplication::setPalette(darkPalette());
+        break;
+    }
+}
 
 QPalette darkPalette()
 {
@@ -24,7 +47,9 @@ QPalette lightPalette()
     palette.setColor(QPalette::AlternateBase, QColor(0xf5, 0xf5, 0xf5));
     palette.setColor(QPalette::Highlight, QColor(0x30, 0x8c, 0xc6));
     palette.setColor(QPalette::HighlightedText, Qt::white);
+    palette.setColor(QPalette::PlaceholderText, QColor(0x6e, 0x6e, 0x6e));
+    palette.setColor(QPalette::Link, QColor(0x1a, 0x5f, 0xb4));
     return palette;
 }
 
-} // namespace dlo
+} // namespace dlo::theme

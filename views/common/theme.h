@@ -1,0 +1,25 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include <QPalette>
+
+#include <cstdint>
+
+namespace dlo::theme {
+
+enum class Choice : std::uint8_t
+{
+    System,
+    Light,
+    Dark
+};
+
+//! Changes the palette of every window, open or not. GUI thread.
+void apply(Choice choice);
+
+[[nodiscard]] QPalette darkPalette();
+[[nodiscard]] QPalette lightPalette();
+
+} // namespace dlo::theme
