@@ -38,4 +38,12 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         sessiontrouble.cpp
         workspace.cpp
         workspace.h
+        groupmonitor.cpp
+        groupmonitor.h
+        consumergroupmodel.cpp
+        consumergroupmodel.h
+        savedfixes.cpp
+        savedfixes.h
+        savedfixesfile.cpp
+        savedfixesfile.h
     LINK dlo_letters dlo_redrive dlo_drafts dlo_depth Qt6::Concurrent Qt6Keychain::Qt6Keychain)

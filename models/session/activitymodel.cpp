@@ -3,6 +3,8 @@
 
 #include "session/activitymodel.h"
 
+#include "core/displaytime.h"
+
 #include <QLocale>
 
 using namespace Qt::StringLiterals;
@@ -33,12 +35,12 @@ QString statusText(const HttpExchange &exchange)
 
 } // namespace
 
-//! True when it is one more of the last row, or of the one before it: a depth can take two calls.
+//! True when it repeats one of the last three rows: a poll takes up to two calls for depths and one for groups.
 bool ActivityModel::repeat(const HttpExchange &exchange)
 {
     if (!isQuietReading(exchange))
         return false;
-    for (int row = rowCount() - 1; row >= std::max(0, rowCount() - 2); --row) {
+    for (int row = rowCount() - 1; row >= std::max(0, rowCount() - 3); --row) {
         auto &known = m_rows[size_t(row)];
         if (!isQuietReading(known.exchange))
             return false;
@@ -112,7 +114,7 @@ QVariant ActivityModel::data(const QModelIndex &index, int role) const
     const QLocale locale;
     switch (index.column()) {
     case At:
-        return found->startedAt.toLocalTime().toString(u"HH:mm:ss.zzz"_s);
+        return DisplayTime::at(found->startedAt.toMSecsSinceEpoch()).toString(u"HH:mm:ss.zzz"_s);
     case Verb:
         return QString::fromLatin1(found->verb);
     case Url:
@@ -140,7 +142,7 @@ QVariant ActivityModel::headerData(int section, Qt::Orientation orientation, int
         return {};
     switch (section) {
     case At:
-        return tr("Time");
+        return tr("Time (%1)").arg(DisplayTime::zoneName());
     case Verb:
         return tr("Method");
     case Url:

@@ -24,6 +24,7 @@ struct QueueTreeModel::Wanted
     std::optional<qint64> growth = std::nullopt;
     int environment = 0;
     int state = 0;
+    bool offline = false; //!< of a connection
 
     bool operator==(const Wanted &) const = default;
 };
@@ -104,8 +105,10 @@ void QueueTreeModel::updateConnections()
         Wanted row{.key = profile.id, .name = profile.name, .environment = int(profile.environment)};
         const Session *session = m_open.contains(profile.id) ? m_workspace.session(profile.id) : nullptr;
         const Node *node = child(m_root.get(), profile.id);
-        if (session != nullptr)
+        if (session != nullptr) {
             row.state = int(session->state());
+            row.offline = session->isUnreachable();
+        }
         if (session != nullptr && node != nullptr) {
             for (const auto &queue : node->children) {
                 if (queue->shown.depth)
@@ -125,6 +128,8 @@ void QueueTreeModel::updateSession(const QString &profileId)
     Node *connection = child(m_root.get(), profileId);
     if (session == nullptr || connection == nullptr)
         return;
+    if (session->isUnreachable() && !connection->children.empty())
+        return updateConnections();
     QHash<QString, std::vector<Wanted>> groups;
     QSet<std::pair<QString, QString>> seen;
     const auto addGroup = [&](const QString &queue, const QString &group) {
@@ -356,6 +361,8 @@ QVariant QueueTreeModel::data(const QModelIndex &index, int role) const
         return node.level == 1 ? QVariant(node.shown.environment) : QVariant();
     case StateRole:
         return node.level == 1 ? QVariant(node.shown.state) : QVariant();
+    case OfflineRole:
+        return node.at(1).shown.offline;
     default:
         return {};
     }

@@ -39,6 +39,7 @@ public:
         GrowthRole, //!< change in the last 5 minutes, qint64, or invalid
         EnvironmentRole, //!< int(Environment), for connections
         StateRole, //!< int(Session::State), for connections; Closed when not open
+        OfflineRole, //!< bool: the broker does not answer; figures and order are the last known ones
     };
     enum class Kind : std::uint8_t
     {

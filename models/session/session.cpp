@@ -7,7 +7,9 @@
 
 #include "brokers/brokerregistry.h"
 #include "brokers/endpointoptions.h"
+#include "core/displaytime.h"
 #include "session/brokerkey.h"
+#include "session/groupmonitor.h"
 
 #include <QDateTime>
 #include <QPointer>
@@ -68,11 +70,23 @@ Session::Session(ConnectionProfile profile, Journal &journal, QThreadPool *pool,
         noteReach();
         onDepths();
     });
+    m_groupMonitor = std::make_unique<GroupMonitor>(*this);
+    connect(m_groupMonitor.get(), &GroupMonitor::counted, this,
+            [this](const QString &queue, const QSet<LetterKey> &letters) {
+                m_groupCounts.count(queue, letters);
+                Q_EMIT dataChanged();
+            });
     connect(&m_moves, &MoveWatch::changed, this, &Session::permissionsChanged);
     connect(&m_moves, &MoveWatch::ended, this, [this](const MoveTask &task) {
         m_depth.sampleNow();
         if (listCovers(task.queue))
             m_loader.refresh();
+    });
+    connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, [this] {
+        constexpr int at = ActivityModel::At;
+        Q_EMIT m_activity.headerDataChanged(Qt::Horizontal, at, at);
+        if (const int rows = m_activity.rowCount(); rows > 0)
+            Q_EMIT m_activity.dataChanged(m_activity.index(0, at), m_activity.index(rows - 1, at));
     });
     equip(m_redriver);
     m_depth.setInterval(std::chrono::seconds(m_profile.samplePace));
@@ -82,6 +96,7 @@ Session::~Session()
 {
     ++m_generation;
     m_census.setBroker(nullptr);
+    m_groupMonitor->setBroker(nullptr);
     m_loader.setBroker(nullptr);
     m_depth.setBroker(nullptr);
     m_moves.setBroker(nullptr);
@@ -191,7 +206,10 @@ void Session::releaseBroker()
     ++m_generation;
     m_waiting.reset();
     m_unreachable = false;
+    m_reachChangedAt = 0;
+    m_groupsAnswered = m_groupsRead;
     m_census.setBroker(nullptr);
+    m_groupMonitor->setBroker(nullptr);
     m_loader.setBroker(nullptr);
     m_depth.setBroker(nullptr);
     m_moves.setBroker(nullptr);
@@ -222,6 +240,7 @@ QCoro::Task<void> Session::connectBroker(quint64 generation)
     m_queuesError.reset();
     m_groupsError.reset();
     m_census.setBroker(m_broker.get());
+    m_groupMonitor->setBroker(m_broker.get());
     m_loader.setBroker(m_broker.get());
     m_depth.setBroker(m_broker.get());
     m_moves.setBroker(m_broker.get());
@@ -246,6 +265,12 @@ void Session::refresh()
     m_loader.refresh();
     readCounts();
     readUnresolved();
+}
+
+void Session::refreshGroups()
+{
+    if (m_state == State::Ready && m_broker && !isReadingGroups() && m_info.capabilities.can(Ability::ListGroups))
+        readGroups(m_generation);
 }
 
 void Session::readCounts()
@@ -288,6 +313,7 @@ QCoro::Task<void> Session::readGroups(quint64 generation)
     auto read = co_await m_broker->groups();
     if (!self || generation != m_generation || mine != m_groupsRead)
         co_return;
+    m_groupsAnswered = mine;
     if (!read) {
         noteReadError(m_groupsError, read.error());
         co_return;

@@ -34,6 +34,7 @@ class QThreadPool;
 
 namespace dlo {
 
+class GroupMonitor;
 class Preflight;
 class RedriveRunner;
 
@@ -62,6 +63,8 @@ public:
     [[nodiscard]] State state() const { return m_state; }
     //! True while the broker gives no answer at all, although it was reached before: what is shown is old.
     [[nodiscard]] bool isUnreachable() const { return m_state == State::Ready && m_unreachable; }
+    //! When isUnreachable() last changed, by the clock of depth(); 0: not since the connection was opened.
+    [[nodiscard]] EpochMs reachChangedAt() const { return m_reachChangedAt; }
     [[nodiscard]] const std::optional<Error> &error() const
     {
         return m_error;
@@ -81,9 +84,14 @@ public:
     void close();
     //! Reads queues, groups and the shown letters again; keeps what is there when it fails.
     void refresh();
+    //! Reads only the consumer groups again, unless such a request is in flight.
+    void refreshGroups();
 
     [[nodiscard]] const std::vector<Queue> &queues() const { return m_queues; }
     [[nodiscard]] const std::vector<ConsumerGroup> &groups() const { return m_groups; }
+    [[nodiscard]] const std::optional<Error> &groupsError() const { return m_groupsError; } //!< of the last reading
+    [[nodiscard]] bool isReadingGroups() const { return m_groupsAnswered != m_groupsRead; }
+    [[nodiscard]] GroupMonitor &groupMonitor() { return *m_groupMonitor; }
     //! What is listed when \a queue is chosen: its dead-letter queue where it is a live one that has one, else itself.
     [[nodiscard]] QString listedFor(const QString &queue) const;
     [[nodiscard]] EpochMs readAt() const { return m_readAt; } //!< when queues were last read, 0: never
@@ -247,10 +255,12 @@ private:
     quint64 m_generation = 0; //!< of the broker: late answers of an earlier one are dropped
     quint64 m_queuesRead = 0;
     quint64 m_groupsRead = 0;
+    quint64 m_groupsAnswered = 0;
     quint64 m_unresolvedRead = 0;
     bool m_credentialAsked = false;
     bool m_errorOfCall = false; //!< m_error is the 401 of a single call, until a later one succeeds
     bool m_unreachable = false;
+    EpochMs m_reachChangedAt = 0;
     std::chrono::milliseconds m_unlockFor;
     QDeadlineTimer m_unlockedUntil{0};
     EpochMs m_unlockedAt = 0;
@@ -263,6 +273,7 @@ private:
     Redriver m_redriver;
     MoveWatch m_moves;
     AutoRefresh m_autoRefresh{*this};
+    std::unique_ptr<GroupMonitor> m_groupMonitor;
     std::vector<QPointer<RedriveRunner>> m_runs;
     QTimer m_lockTimer;
     QTimer m_countTimer;

@@ -51,8 +51,24 @@ void Session::noteReach()
     const auto &error = m_depth.error();
     const bool unreachable = error
         && (error->kind == ErrorKind::Network || error->kind == ErrorKind::Timeout || error->kind == ErrorKind::Tls);
-    if (std::exchange(m_unreachable, unreachable) != unreachable)
-        Q_EMIT stateChanged();
+    if (std::exchange(m_unreachable, unreachable) == unreachable)
+        return;
+    m_reachChangedAt = m_depth.now();
+    const QPointer<Session> self(this);
+    Q_EMIT stateChanged();
+    if (!self || error || m_state != State::Ready)
+        return;
+    // Back online: repeat what failed meanwhile, so that its error goes. A list with side effects is left to the user.
+    if (m_queuesError)
+        readQueues(m_generation);
+    if (m_groupsError)
+        refreshGroups();
+    if (m_loader.state() != LetterLoader::State::Failed || m_info.capabilities.reading != ReadEffect::None)
+        return;
+    if (m_loader.canResume())
+        m_loader.resume();
+    else
+        m_loader.refresh();
 }
 
 void Session::noteSuccess()
