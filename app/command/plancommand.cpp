@@ -51,6 +51,8 @@ QString whyNotWritten(const Error &error)
         return u"it is a folder"_s;
     if (error.code == "head-too-large"_L1)
         return u"the payload change is too large"_s;
+    if (error.code == "change-decrypted"_L1)
+        return u"the change contains decrypted values; use --decrypted to write them"_s;
     if (error.code == "letter-too-large"_L1)
         return u"a message exceeds the line size limit"_s;
     if (error.code == "plan-too-many-letters"_L1)

@@ -45,4 +45,12 @@ dlo_add_library(NAME change ROOT ${PROJECT_SOURCE_DIR}/models
         textreplacement.cpp
         textreplacement.h
         work.h
+        decodedpayload.cpp
+        decodedpayload.h
+        derivedfix.cpp
+        derivedfix.h
+        fixsummary.cpp
+        fixsummary.h
+        guardeddiff.cpp
+        guardeddiff.h
     LINK dlo_payload dlo_core)

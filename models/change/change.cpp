@@ -4,16 +4,34 @@
 #include "change/change.h"
 
 #include "change/changejson.h"
+#include "change/decodedpayload.h"
 #include "change/jsonpatch.h"
 #include "change/mergepatch.h"
 #include "change/replacement.h"
 #include "change/specificationtext.h"
+
+#include <algorithm>
 
 namespace dlo {
 
 static_assert(Change::maxPayload == JsonIndex::maxText);
 static_assert(Change::maxSpecification == specificationtext::maxText);
 static_assert(Change::maxSpecificationDepth == specificationtext::maxDepth);
+
+namespace {
+
+bool decodersAreUsable(const ChangeSpecification &specification)
+{
+    using Kind = ChangeSpecification::Kind;
+    const auto &decoders = specification.decoders;
+    if (specification.kind == Kind::None || specification.kind == Kind::Payload) {
+        return decoders.empty();
+    }
+    return decoders.size() <= DecoderStack::maxLayers && !std::ranges::contains(decoders, DecoderId::Jwt)
+        && !std::ranges::contains(decoders, DecoderId::Protobuf);
+}
+
+} // namespace
 
 struct Change::Made
 {
@@ -24,6 +42,7 @@ struct Change::Made
 
     [[nodiscard]] std::optional<ChangeError> discardsPayloads() const;
     [[nodiscard]] std::expected<Changed, Refusal> apply(const QByteArray &payload) const;
+    [[nodiscard]] std::expected<Changed, Refusal> applyToJson(const QByteArray &json) const;
     template <typename Patch>
     [[nodiscard]] static std::expected<Changed, Refusal> edit(const Patch &patch, const JsonIndex &document);
 };
@@ -63,10 +82,24 @@ std::expected<Changed, Refusal> Change::Made::apply(const QByteArray &payload) c
     if (specification.kind == ChangeSpecification::Kind::Payload) {
         return Changed{.bytes = specification.text, .places = payload == specification.text ? 0 : 1};
     }
-    if (payload.size() > maxPayload) {
-        return std::unexpected(Refusal{.code = Refusal::Code::PayloadTooLarge});
+    const auto decoded = DecodedPayload::of(payload, specification.decoders);
+    if (!decoded) {
+        return std::unexpected(Refusal{.code = decoded.error()});
     }
-    const auto document = JsonIndex::of(payload);
+    const auto changed = applyToJson(decoded->text());
+    if (!changed) {
+        return std::unexpected(changed.error());
+    }
+    auto encoded = decoded->encode(changed->bytes);
+    if (!encoded) {
+        return std::unexpected(Refusal{.code = encoded.error()});
+    }
+    return Changed{.bytes = std::move(*encoded), .places = changed->places};
+}
+
+std::expected<Changed, Refusal> Change::Made::applyToJson(const QByteArray &json) const
+{
+    const auto document = JsonIndex::of(json);
     if (!document) {
         const bool tooDeep = document.error().code == JsonError::Code::TooDeep;
         return std::unexpected(
@@ -103,6 +136,9 @@ std::expected<Change, ChangeError> Change::of(const ChangeSpecification &specifi
 std::expected<Change, ChangeError> Change::parse(const ChangeSpecification &specification)
 {
     using Kind = ChangeSpecification::Kind;
+    if (!decodersAreUsable(specification)) {
+        return std::unexpected(ChangeError{.code = ChangeError::Code::BadDecoders});
+    }
     Made made{.specification = specification};
     std::optional<ChangeError> error;
     const auto keep = [&](auto &&result, auto &place) {
@@ -153,7 +189,7 @@ std::expected<Changed, Refusal> Change::apply(const QByteArray &payload) const
 
 QByteArray Change::toJson() const
 {
-    return changejson::write(specification());
+    return changejson::write(specification(), m_made->patch && m_made->patch->usesExtensions());
 }
 
 std::expected<Change, ChangeError> Change::fromJson(QByteArrayView saved)

@@ -36,6 +36,9 @@ struct Changed
    Never a guess: where an object on the way to a place has that name twice, the payload is refused. Numbers are
    compared as decimals of any length and exponent, strings by what their escapes mean, lone surrogates among them.
 
+   With decoders, the change applies to the decoded text. The result is encoded in the style of the original and decoded
+   once more as a check. Compression rewrites all of its bytes; a payload that the change leaves as it is keeps them.
+
    A payload is never discarded by accident. A patch or value that would replace every payload with a constant is
    rejected by of(), and a payload that a merge patch or a text replacement would wipe out is refused. Kind Payload is
    the explicit way to send one payload in place of all.
@@ -67,7 +70,9 @@ public:
     /*! As a JSON object on one line, a part of a saved plan:
        {"version":1,"kind":"none"}, "payload" with "text" or, where that is not UTF-8 or shorter so, "base64",
        "jsonPatch" and "mergePatch" with "text", "replace" with "where" (pointer, path), "place", "find" (anything,
-       value, text, expression), "what", "ignoreCase", "with". Texts are strings, so that their spelling survives. */
+       value, text, expression), "what", "ignoreCase", "with". Texts are strings, so that their spelling survives.
+       The version is 2 only for a change that needs it: one with "decoders", with "decrypted", or with a "create" or
+       "rename" operation. */
     [[nodiscard]] QByteArray toJson() const;
     //! Refuses what it does not know whole: another version, another member. A change that of() rejects only
     //! because it discards payloads is read, since release 0.1.0 saved such plans, and refuses every payload.

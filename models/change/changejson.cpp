@@ -7,6 +7,8 @@
 #include "change/jsonindex.h"
 #include "payload/utf8.h"
 
+#include <QByteArrayList>
+
 #include <array>
 #include <map>
 
@@ -31,6 +33,22 @@ constexpr std::array kinds{Word{"none", Kind::None}, Word{"payload", Kind::Paylo
 constexpr std::array wheres{Word{"pointer", Where::Pointer}, Word{"path", Where::Path}};
 constexpr std::array finds{Word{"anything", Find::Anything}, Word{"value", Find::Value}, Word{"text", Find::Text},
                            Word{"expression", Find::Expression}};
+constexpr std::array decoderWords{Word{"base64", DecoderId::Base64},
+                                  Word{"base64Url", DecoderId::Base64Url},
+                                  Word{"urlEncoding", DecoderId::UrlEncoding},
+                                  Word{"gzip", DecoderId::Gzip},
+                                  Word{"zlib", DecoderId::Zlib},
+                                  Word{"deflate", DecoderId::Deflate},
+                                  Word{"zstd", DecoderId::Zstd},
+                                  Word{"lz4", DecoderId::Lz4},
+                                  Word{"snappy", DecoderId::Snappy},
+                                  Word{"cbor", DecoderId::Cbor},
+                                  Word{"messagePack", DecoderId::MessagePack},
+                                  Word{"bson", DecoderId::Bson},
+                                  Word{"xml", DecoderId::Xml},
+                                  Word{"jsonInString", DecoderId::JsonInString},
+                                  Word{"avroSingleObject", DecoderId::AvroSingleObject},
+                                  Word{"confluent", DecoderId::Confluent}};
 
 template <typename Words, typename Value>
 QByteArrayView wordOf(const Words &words, Value value)
@@ -77,8 +95,9 @@ public:
     std::expected<ChangeSpecification, ChangeError> read()
     {
         ChangeSpecification result;
-        if (takeMembers() && takeVersion() && takeWord("kind", kinds, Code::UnknownKind, result.kind)) {
-            body(result);
+        if (takeMembers() && takeVersion() && takeWord("kind", kinds, Code::UnknownKind, result.kind) && body(result)
+            && m_isVersion2) {
+            takeMembersOfVersion2(result);
         }
         if (!m_error && !m_members.empty()) {
             const auto &[name, value] = *m_members.begin();
@@ -127,7 +146,9 @@ private:
     bool takeVersion()
     {
         const auto value = take("version");
-        return value && (m_index.token(*value) == "1" || fail(Code::UnknownVersion, *value, detailOf(*value)));
+        m_isVersion2 = value && m_index.token(*value) == "2";
+        return value
+            && (m_isVersion2 || m_index.token(*value) == "1" || fail(Code::UnknownVersion, *value, detailOf(*value)));
     }
 
     [[nodiscard]] QByteArray detailOf(Token value) const
@@ -202,6 +223,33 @@ private:
         return flag || m_index.token(*value) == "false" || fail(Code::WrongType, *value, name);
     }
 
+    void takeMembersOfVersion2(ChangeSpecification &result)
+    {
+        if (m_members.contains("decrypted")) {
+            takeFlag("decrypted", result.decrypted);
+        }
+        const auto list = m_members.contains("decoders") ? take("decoders") : std::nullopt;
+        if (!list) {
+            return;
+        }
+        if (!m_index.isArray(*list)) {
+            fail(Code::WrongType, *list, "decoders");
+            return;
+        }
+        m_index.forEach(*list, [&](Token /*name*/, Token value) {
+            if (!m_index.isString(value)) {
+                return fail(Code::WrongType, value, "decoders");
+            }
+            for (const auto &[word, id] : decoderWords) {
+                if (exactstring::means(m_index.token(value), word)) {
+                    result.decoders.push_back(id);
+                    return true;
+                }
+            }
+            return fail(Code::UnknownKind, value, detailOf(value));
+        });
+    }
+
     bool body(ChangeSpecification &result)
     {
         switch (result.kind) {
@@ -224,13 +272,15 @@ private:
     const JsonIndex &m_index;
     std::map<QByteArray, Token> m_members; //!< that nobody took yet
     std::optional<ChangeError> m_error;
+    bool m_isVersion2 = false;
 };
 
 } // namespace
 
-QByteArray write(const ChangeSpecification &specification)
+QByteArray write(const ChangeSpecification &specification, bool extendedPatch)
 {
-    QByteArray result("{\"version\":1");
+    const bool needsVersion2 = extendedPatch || !specification.decoders.empty() || specification.decrypted;
+    QByteArray result(needsVersion2 ? "{\"version\":2" : "{\"version\":1");
     addText(result, "kind", wordOf(kinds, specification.kind));
     switch (specification.kind) {
     case Kind::None:
@@ -252,6 +302,16 @@ QByteArray write(const ChangeSpecification &specification)
         addText(result, "with", replace.with.toUtf8());
         break;
     }
+    }
+    if (!specification.decoders.empty()) {
+        QByteArrayList words;
+        for (const DecoderId id : specification.decoders) {
+            words += exactstring::quoted(wordOf(decoderWords, id));
+        }
+        add(result, "decoders", QByteArray('[' + words.join(',') + ']'));
+    }
+    if (specification.decrypted) {
+        add(result, "decrypted", "true");
     }
     return result + '}';
 }

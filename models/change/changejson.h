@@ -10,7 +10,8 @@
 /*! How a change is saved; Change::toJson says what it looks like. Part of Change. */
 namespace dlo::changejson {
 
-[[nodiscard]] QByteArray write(const ChangeSpecification &specification);
+//! In the oldest version that can express it. \a extendedPatch: see JsonPatch::usesExtensions().
+[[nodiscard]] QByteArray write(const ChangeSpecification &specification, bool extendedPatch);
 [[nodiscard]] std::expected<ChangeSpecification, ChangeError> read(QByteArrayView saved);
 
 } // namespace dlo::changejson

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "payload/decode/decoder.h"
 #include "payload/jsontext.h"
 
 #include <QByteArray>
@@ -10,6 +11,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <vector>
 
 namespace dlo {
 
@@ -47,13 +49,18 @@ struct ChangeSpecification
     {
         None, //!< every payload as it is
         Payload, //!< text is the payload for all, any bytes
-        JsonPatch, //!< text is a JSON Patch (RFC 6902)
+        JsonPatch, //!< text is a JSON Patch (RFC 6902), with the extensions in jsonpatch.h
         MergePatch, //!< text is a JSON Merge Patch (RFC 7396)
         Replace //!< see replace
     };
     Kind kind = Kind::None;
     QByteArray text = {};
     ReplaceSpecification replace = {};
+    //! For JsonPatch, MergePatch and Replace: the payload is decoded with these, outermost first, then changed and
+    //! encoded again.
+    std::vector<DecoderId> decoders = {};
+    //! The change contains values from a decrypted payload, so it is written to disk only on request.
+    bool decrypted = false;
 
     bool operator==(const ChangeSpecification &) const = default;
 };
@@ -98,7 +105,9 @@ struct ChangeError
         // a saved change
         UnknownVersion, //!< detail: which
         UnknownKind, //!< detail: which
-        UnknownMember //!< detail: which
+        UnknownMember, //!< detail: which
+        RenamesAcrossObjects, //!< "from" and "path" of a "rename" are not members of the same object
+        BadDecoders //!< too many, one that cannot encode, or any for kind None or Payload
     };
     enum class Part : std::uint8_t
     {

@@ -263,4 +263,9 @@ JsonEdit::Outcome<JsonEdit::Content> JsonEdit::take(const Slot &slot)
     return result;
 }
 
+void JsonEdit::rename(const Slot &slot, const QByteArray &name)
+{
+    lead(child(slot)).name = name;
+}
+
 } // namespace dlo

@@ -78,6 +78,8 @@ public:
     //! Where insert() would put it.
     [[nodiscard]] Outcome<Slot> place(const Slot &container, size_t position);
     [[nodiscard]] Outcome<Content> take(const Slot &slot); //!< not the root
+    //! \a slot is a member, which stays where it is; \a name is a JSON string token.
+    void rename(const Slot &slot, const QByteArray &name);
 
     [[nodiscard]] Outcome<jsonequal::Answer> compare(const Slot &slot, const JsonIndex &source, Token value);
     [[nodiscard]] Outcome<QByteArray> result();

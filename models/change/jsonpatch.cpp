@@ -6,6 +6,9 @@
 #include "change/exactstring.h"
 #include "change/specificationtext.h"
 
+#include <algorithm>
+#include <array>
+
 using namespace Qt::StringLiterals;
 
 namespace dlo {
@@ -103,18 +106,36 @@ private:
         return std::move(*result);
     }
 
+    std::optional<QByteArray> optionalText(Token object, QLatin1StringView name)
+    {
+        bool present = false;
+        m_index.forEach(object, [&](Token at, Token /*value*/) {
+            present = exactstring::means(m_index.token(at), QByteArrayView(name.data(), name.size()));
+            return !present;
+        });
+        const auto value = present ? text(object, name) : std::nullopt;
+        return value.transform([&](Token token) { return exactstring::unescape(m_index.token(token)); });
+    }
+
+    static bool areSiblings(std::span<const QByteArray> a, std::span<const QByteArray> b)
+    {
+        return !a.empty() && a.size() == b.size() && pointerpath::isInside(a, b.first(b.size() - 1));
+    }
+
     std::optional<Kind> kind(Token object)
     {
         const auto value = text(object, "op"_L1);
         if (!value) {
             return std::nullopt;
         }
-        static constexpr std::array<std::pair<const char *, Kind>, 6> names{{{"add", Kind::Add},
+        static constexpr std::array<std::pair<const char *, Kind>, 8> names{{{"add", Kind::Add},
                                                                              {"remove", Kind::Remove},
                                                                              {"replace", Kind::Replace},
                                                                              {"move", Kind::Move},
                                                                              {"copy", Kind::Copy},
-                                                                             {"test", Kind::Test}}};
+                                                                             {"test", Kind::Test},
+                                                                             {"create", Kind::Create},
+                                                                             {"rename", Kind::Rename}}};
         for (const auto &[name, kind] : names) {
             if (exactstring::means(m_index.token(*value), name)) {
                 return kind;
@@ -133,7 +154,7 @@ private:
         }
         result.kind = *kindOfIt;
         result.path = pointer(object, "path"_L1);
-        if (result.kind == Kind::Move || result.kind == Kind::Copy) {
+        if (result.kind == Kind::Move || result.kind == Kind::Copy || result.kind == Kind::Rename) {
             result.from = pointer(object, "from"_L1);
         } else if (result.kind != Kind::Remove) {
             if (const auto value = member(object, "value"_L1); value && !m_error) {
@@ -145,6 +166,15 @@ private:
         }
         if (result.kind == Kind::Move && pointerpath::isInside(result.path, result.from)) {
             fail(ChangeError::Code::MovesIntoItself, object);
+        }
+        if (result.kind == Kind::Rename && !areSiblings(result.path, result.from)) {
+            fail(ChangeError::Code::RenamesAcrossObjects, object);
+        }
+        if (result.kind == Kind::Create) {
+            result.before = optionalText(object, "before"_L1);
+            if (result.path.empty()) {
+                fail(ChangeError::Code::BadPointer, object, "path"_L1);
+            }
         }
         return result;
     }
@@ -182,6 +212,10 @@ public:
         case Kind::Move:
         case Kind::Copy:
             return relocate(operation);
+        case Kind::Create:
+            return create(operation);
+        case Kind::Rename:
+            return rename(operation);
         case Kind::Test:
             break;
         }
@@ -307,6 +341,52 @@ private:
         });
     }
 
+    //! The object in which \a path, which is not the root, names a member that does not exist yet.
+    JsonEdit::Outcome<Slot> objectWithout(const pointerpath::Segments &path)
+    {
+        const auto parent = m_document.find(std::span(path).first(path.size() - 1));
+        if (!parent) {
+            return parent;
+        }
+        if (!m_document.isObject(*parent)) {
+            return std::unexpected(Code::PathNotFound);
+        }
+        const auto found = m_document.member(*parent, path.back());
+        if (!found) {
+            return std::unexpected(found.error());
+        }
+        return *found ? std::unexpected(Code::AlreadyExists) : parent;
+    }
+
+    JsonEdit::Outcome<bool> create(const Operation &operation)
+    {
+        const auto parent = objectWithout(operation.path);
+        if (!parent) {
+            return std::unexpected(parent.error());
+        }
+        // The position has no meaning in JSON, so a neighbour that is missing or ambiguous is no reason to refuse.
+        const auto next
+            = operation.before ? m_document.member(*parent, *operation.before).value_or(std::nullopt) : std::nullopt;
+        return m_document.size(*parent)
+            .and_then([&](size_t size) { return m_document.place(*parent, next ? next->position : size); })
+            .and_then([&](const Slot &slot) {
+                return add({.slot = slot, .isNew = true, .name = exactstring::quoted(operation.path.back())},
+                           operation.value);
+            });
+    }
+
+    JsonEdit::Outcome<bool> rename(const Operation &operation)
+    {
+        if (const auto parent = objectWithout(operation.path); !parent) {
+            return std::unexpected(parent.error());
+        }
+        m_concerned = operation.from;
+        return m_document.find(operation.from).transform([&](const Slot &slot) {
+            m_document.rename(slot, exactstring::quoted(operation.path.back()));
+            return true;
+        });
+    }
+
     JsonEdit::Outcome<bool> test(const Operation &operation)
     {
         const auto answer = m_document.find(operation.path).and_then([&](const Slot &slot) {
@@ -373,6 +453,13 @@ std::optional<ChangeError> JsonPatch::discardsPayloads() const
         }
     }
     return std::nullopt;
+}
+
+bool JsonPatch::usesExtensions() const
+{
+    return std::ranges::any_of(m_operations, [](const Operation &operation) {
+        return operation.kind == Kind::Create || operation.kind == Kind::Rename;
+    });
 }
 
 std::expected<int, Refusal> JsonPatch::apply(JsonEdit &document) const

@@ -29,7 +29,10 @@ struct Refusal
         ResultTooLarge, //!< more than Change::maxPayload bytes, or as much was written on the way
         TooExpensive, //!< more work than is done for one payload, by a regular expression for example
         NotAnObject, //!< a merge patch would merge an object into an array or a scalar, and so replace it
-        DiscardsPayload //!< nothing of the payload would be left
+        DiscardsPayload, //!< nothing of the payload would be left
+        AlreadyExists, //!< "create" or "rename" would overwrite a member
+        NotDecodable, //!< one of the change's decoders cannot read the payload
+        NotEncodable //!< the result cannot be encoded again without altering it
     };
     Code code = Code::NotJson;
     int operation = -1; //!< of JSON Patch, from 0

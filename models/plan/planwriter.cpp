@@ -36,6 +36,8 @@ std::optional<Error> whyNot(const PlanWriting &what)
         return errorOf(ErrorKind::Conflict, u"plan-file-in-use"_s);
     if (!what.replace && (there.exists() || there.isSymLink()))
         return errorOf(ErrorKind::Conflict, u"file-exists"_s);
+    if (what.plan.head.change.specification().decrypted && !what.decrypted)
+        return errorOf(ErrorKind::Rejected, u"change-decrypted"_s);
     if (qint64(what.plan.letters.size()) > planfile::mostLetters)
         return errorOf(ErrorKind::TooLarge, u"plan-too-many-letters"_s);
     return std::nullopt;

@@ -37,9 +37,10 @@ struct PlanWritten
    written beside its place and renamed, and only its owner may read it.
 
     Errors: Conflict "file-exists", "plan-file-in-use" (the plan's letters are read from that file: another name is
-   needed); Unavailable "file-is-folder", "file-not-written" with the operating system's words; TooLarge
-   "head-too-large", "letter-too-large", "plan-too-many-letters"; and, as Unavailable, the codes of
-   RedrivePlan::LetterFor. A letter is never left out of a plan. */
+   needed); Rejected "change-decrypted" (the change contains decrypted values, and these were not asked for);
+   Unavailable "file-is-folder", "file-not-written" with the operating system's words; TooLarge "head-too-large",
+   "letter-too-large", "plan-too-many-letters"; and, as Unavailable, the codes of RedrivePlan::LetterFor. A letter is
+   never left out of a plan. */
 [[nodiscard]] PlanWritten writePlan(const PlanWriting &what, const std::stop_token &stop = {},
                                     std::atomic<qint64> *done = nullptr);
 

@@ -106,9 +106,11 @@ Result<void> makeFolder(const QString &folder)
 }
 
 //! Gives what reads the payloads from the kept file, if the run is to read them from there: the file that the plan came
-//! from may be replaced meanwhile.
+//! from may be replaced meanwhile. Without a file name nothing is kept.
 Result<RedrivePlan::LetterFor> writeKept(const PlanWriting &what)
 {
+    if (what.file.isEmpty())
+        return RedrivePlan::LetterFor();
     if (auto made = makeFolder(QFileInfo(what.file).absolutePath()); !made)
         return fail(made.error());
     const auto written = writePlan(what);
@@ -157,7 +159,8 @@ QCoro::Task<Result<void>> RunKeeper::begin(SavedPlan plan)
         co_return free;
     if (!self)
         co_return fail({.kind = ErrorKind::Cancelled, .code = u"stopped"_s});
-    const QString file = keptplan::newName(keptplan::folderOf(*m_journal));
+    const QString folder = keptplan::folderOf(*m_journal);
+    const QString file = plan.head.change.specification().decrypted ? QString() : keptplan::newName(folder);
     auto writing = QtConcurrent::run(writeKept, PlanWriting{.file = file, .plan = std::move(plan)});
     const auto written = co_await qCoro(writing).takeResult();
     if (!written)
@@ -169,7 +172,7 @@ QCoro::Task<Result<void>> RunKeeper::begin(SavedPlan plan)
         const auto counts = m_record.counts;
         const auto id = co_await journal->beginRun(m_record);
         if (!id) {
-            QFile::remove(file);
+            keptplan::forget(file, folder);
             co_return fail(id.error());
         }
         if (self && m_run) {
@@ -180,7 +183,7 @@ QCoro::Task<Result<void>> RunKeeper::begin(SavedPlan plan)
         if (journal)
             co_await journal->noteRun(*id, RunRecord::State::Stopped, counts);
     }
-    QFile::remove(file);
+    keptplan::forget(file, folder);
     co_return fail({.kind = ErrorKind::Cancelled, .code = u"stopped"_s});
 }
 

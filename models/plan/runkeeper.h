@@ -42,7 +42,9 @@ public:
 
     /*! Before the run is started. When it fails nothing was kept, and the run should not be started: what it did could
         not be told from what it did not after a crash. Codes of Journal::ready() and of writePlan(); Conflict
-       "being-purged": a purge of its letters is under way. The kept plan never holds decrypted payloads. */
+       "being-purged": a purge of its letters is under way. The kept plan never holds decrypted payloads. When the
+       change contains decrypted values no plan is kept at all: the run is journalled, but cannot be resumed after a
+       crash. */
     QCoro::Task<Result<void>> begin(SavedPlan plan);
     //! The same for what goes on: \a rest as take() gave it.
     void goOn(const Rest &rest);
@@ -53,9 +55,9 @@ public:
 
     /*! Takes over an interrupted run and reads what is left of it: no letters, when nothing is; then it is Ended now
         and not held any more. Conflict "claimed" (another process works on it), "settled" (it has ended before, or
-        there is none), "run-not-kept" (0.1.0 kept no large plans), "order-in-doubt" (RedrivePace::stopPartition, and
-       letters wait behind one of unknown outcome); the codes of PlanFault when the plan's file cannot be read. After an
-       error it is as it was. */
+        there is none), "run-not-kept" (see begin(); 0.1.0 also kept no large plans), "order-in-doubt"
+       (RedrivePace::stopPartition, and letters wait behind one of unknown outcome); the codes of PlanFault when the
+       plan's file cannot be read. After an error it is as it was. */
     static QCoro::Task<Result<Rest>> take(QPointer<Journal> journal, qint64 id);
     //! Ends an interrupted run for good; its letters are left as they are. Conflict as take().
     static QCoro::Task<Result<void>> giveUp(QPointer<Journal> journal, qint64 id);

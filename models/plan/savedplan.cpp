@@ -14,17 +14,21 @@ RedrivePlan::PayloadFor payloadByChange(const Change &change)
         if (!own)
             return own;
         auto changed = change.apply(*own);
-        if (!changed)
-            return std::unexpected(
-                LetterRefusal{VerdictCode::DoesNotApply, QString::number(int(changed.error().code))});
-        return std::move(changed->bytes);
+        if (changed)
+            return std::move(changed->bytes);
+        // Reports count refusals by their detail. A JSON Patch has few paths; other changes can have one per payload.
+        const Refusal &why = changed.error();
+        const QString pointer = why.operation >= 0 ? why.pointer : QString();
+        return std::unexpected(LetterRefusal{VerdictCode::DoesNotApply, QString::number(int(why.code)) + pointer});
     };
 }
 
-std::optional<Refusal::Code> changeRefusalOf(const LetterRefusal &refusal)
+std::optional<Refusal> changeRefusalOf(const LetterRefusal &refusal)
 {
-    const bool isOfChange = refusal.code == VerdictCode::DoesNotApply && !refusal.detail.isEmpty();
-    return isOfChange ? std::optional(Refusal::Code(refusal.detail.toInt())) : std::nullopt;
+    if (refusal.code != VerdictCode::DoesNotApply || refusal.detail.isEmpty())
+        return std::nullopt;
+    const QString code = refusal.detail.section(u'/', 0, 0);
+    return Refusal{.code = Refusal::Code(code.toInt()), .pointer = refusal.detail.sliced(code.size())};
 }
 
 RedrivePlan SavedPlan::redrivePlan() const

@@ -21,7 +21,8 @@ void apply(const Change &change, const QByteArray &payload)
     }
     fuzz::require(result->bytes == again->bytes && result->unchanged == (result->bytes == payload));
     const auto kind = change.specification().kind;
-    if (kind != ChangeSpecification::Kind::None && kind != ChangeSpecification::Kind::Payload) {
+    if (kind != ChangeSpecification::Kind::None && kind != ChangeSpecification::Kind::Payload
+        && change.specification().decoders.empty()) {
         fuzz::require(jsontext::validate(result->bytes).has_value());
     }
 }

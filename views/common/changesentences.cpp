@@ -3,10 +3,13 @@
 
 #include "views/common/changesentences.h"
 
+#include "session/savedfixesfile.h"
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"
 
 #include <QCoreApplication>
+
+using namespace Qt::StringLiterals;
 
 namespace dlo::changesentences {
 
@@ -14,7 +17,7 @@ namespace {
 
 struct Tr
 {
-    Q_DECLARE_TR_FUNCTIONS(changesentences)
+    Q_DECLARE_TR_FUNCTIONS(Tr)
 };
 
 QString what(const ChangeError &error)
@@ -79,6 +82,10 @@ QString what(const ChangeError &error)
         return Tr::tr("In the replacement, a backslash must be followed by a digit or another backslash.");
     case Code::NoSuchGroup:
         return Tr::tr("The replacement refers to a capture group that does not exist.");
+    case Code::RenamesAcrossObjects:
+        return Tr::tr("“rename” needs two fields of the same object. Use “move” instead.");
+    case Code::BadDecoders:
+        return Tr::tr("The change cannot be applied through these decoders.");
     case Code::UnknownVersion:
     case Code::UnknownKind:
     case Code::UnknownMember:
@@ -123,10 +130,85 @@ QString ofRefusal(Refusal::Code code)
                       "would be lost.");
     case Code::DiscardsPayload:
         return Tr::tr("The change would discard the whole payload.");
+    case Code::AlreadyExists:
+        return Tr::tr("The field already exists.");
+    case Code::NotDecodable:
+        return Tr::tr("The payload is not in the encoding that the change expects.");
+    case Code::NotEncodable:
+        return Tr::tr("The changed payload cannot be encoded again without altering it.");
     case Code::TooExpensive:
         break;
     }
     return Tr::tr("The change takes too long for this payload.");
+}
+
+QString ofRefusal(const Refusal &refusal)
+{
+    if (refusal.pointer.isEmpty())
+        return ofRefusal(refusal.code);
+    const QString path = visible(refusal.pointer);
+    switch (refusal.code) {
+    case Refusal::Code::TestFailed:
+        return Tr::tr("%1 has a different value.", "a JSON Pointer").arg(path);
+    case Refusal::Code::AlreadyExists:
+        return Tr::tr("%1 already exists.", "a JSON Pointer").arg(path);
+    case Refusal::Code::PathNotFound:
+        return Tr::tr("%1 was not found.", "a JSON Pointer").arg(path);
+    default:
+        return ofRefusal(refusal.code);
+    }
+}
+
+QString ofNoFix(NoFix reason)
+{
+    switch (reason) {
+    case NoFix::Unchanged:
+        return Tr::tr("The payload has not been edited.");
+    case NoFix::FormattingOnly:
+        return Tr::tr("The edit changes only the formatting or the order of fields.");
+    case NoFix::OriginalNotJson:
+        return Tr::tr("A fix needs a JSON payload. If this one is encoded, add a decoder.");
+    case NoFix::EditedNotJson:
+        return Tr::tr("The edited payload is not valid JSON.");
+    case NoFix::WholeValue:
+        return Tr::tr("The edit replaces the whole payload. A fix can only change its fields.");
+    case NoFix::DuplicateName:
+        return Tr::tr("A duplicate key makes the edit ambiguous.");
+    case NoFix::NotDecodable:
+        return Tr::tr("The decoders cannot read both the original and the edited payload.");
+    case NoFix::NotReversible:
+        return ofRefusal(Refusal::Code::NotEncodable);
+    case NoFix::TooLarge:
+        return Tr::tr("The edit is too large for a fix.");
+    case NoFix::NotReproducible:
+        break;
+    }
+    return Tr::tr("The edit cannot be expressed as a patch.");
+}
+
+QString ofSavedFixesError(const Error &error)
+{
+    const QString text = visible(error.serverText);
+    if (error.code == "fixes-damaged"_L1)
+        return Tr::tr("The saved fixes in %1 are damaged. Repair or remove the file; it has not been changed.")
+            .arg(text);
+    if (error.code == "fixes-newer"_L1)
+        return Tr::tr("The saved fixes in %1 need a newer version of Dead Letter Office.").arg(text);
+    if (error.code == "fixes-unreadable"_L1)
+        return Tr::tr("The saved fixes could not be read: %1").arg(text);
+    if (error.code == "fixes-locked"_L1)
+        return Tr::tr("Another process is writing the saved fixes. Try again.");
+    if (error.code == "fixes-too-large"_L1)
+        return Tr::tr("The saved fixes exceed the size limit.");
+    if (error.code == "fix-name-invalid"_L1)
+        return Tr::tr("Enter a name of at most %1 characters.").arg(SavedFix::longestName);
+    if (error.code == "fix-name-taken"_L1)
+        return Tr::tr("A fix with this name already exists.");
+    if (error.code == "fix-not-found"_L1)
+        return Tr::tr("The fix no longer exists.");
+    if (error.code == "fix-decrypted"_L1)
+        return Tr::tr("The fix contains decrypted values, which would be saved unencrypted.");
+    return Tr::tr("The saved fixes could not be written: %1").arg(text);
 }
 
 } // namespace dlo::changesentences

@@ -3,7 +3,8 @@
 
 #pragma once
 
-#include "change/change.h"
+#include "change/derivedfix.h"
+#include "core/error.h"
 
 #include <QString>
 
@@ -14,5 +15,11 @@ namespace dlo::changesentences {
 [[nodiscard]] QString ofError(const ChangeError &error);
 //! Why a payload is left alone; the same for all payloads that are left alone for the same reason.
 [[nodiscard]] QString ofRefusal(Refusal::Code code);
+//! The same, naming the value that failed a guard.
+[[nodiscard]] QString ofRefusal(const Refusal &refusal);
+//! Why an edit cannot be applied to other messages.
+[[nodiscard]] QString ofNoFix(NoFix reason);
+//! An error from SavedFixes.
+[[nodiscard]] QString ofSavedFixesError(const Error &error);
 
 } // namespace dlo::changesentences

@@ -9,6 +9,12 @@
 
 namespace dlo::test {
 
+//! JSON written with single quotes, which need no escapes in a table.
+inline QByteArray requoted(QByteArray text)
+{
+    return text.replace('\'', '"');
+}
+
 inline std::expected<Change, ChangeError> made(ChangeSpecification::Kind kind, const QByteArray &text)
 {
     return Change::of({.kind = kind, .text = text});

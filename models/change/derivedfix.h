@@ -1,0 +1,52 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "change/change.h"
+
+#include <cstdint>
+#include <expected>
+#include <vector>
+
+namespace dlo {
+
+//! An edit of one payload. Both byte arrays are whole payloads, still encoded.
+struct PayloadEdit
+{
+    QByteArray original = {}; //!< as received, after decryption: PayloadDocument::payload()
+    QByteArray edited = {}; //!< as it would be sent: PayloadDocument::composed().bytes
+    std::vector<DecoderId> decoders = {}; //!< that the user edited through, outermost first
+    bool decrypted = false; //!< the message is encrypted; becomes ChangeSpecification::decrypted
+
+    bool operator==(const PayloadEdit &) const = default;
+};
+
+//! Why an edit cannot be applied to other messages.
+enum class NoFix : std::uint8_t
+{
+    Unchanged,
+    FormattingOnly, //!< only white space, the order of members or the encoding differs
+    OriginalNotJson,
+    EditedNotJson,
+    WholeValue, //!< the payload is a single value, or was replaced by a value of another type
+    DuplicateName, //!< the edit concerns a name that occurs twice in its object
+    NotDecodable, //!< a decoder cannot read the original or the edited payload
+    NotReversible, //!< the result cannot be encoded again without altering it
+    TooLarge, //!< too many bytes, levels or operations
+    NotReproducible //!< a patch would not give the edited payload
+};
+
+/*! The JSON Patch that repeats \a edit on other messages. Every operation is guarded, so a message with other values is
+   refused and never overwritten:
+
+    - a value is replaced or removed only where it equals the old one (7.0 equals 7, "7" does not);
+    - a member is added only where it is absent;
+    - a member is renamed whatever its value is, but only where the new name is absent;
+    - array elements are inserted or reordered only where the whole array equals the old one.
+
+   The fix is checked before it is returned: applied to the original it gives the edited document, apart from white
+   space and reordered members. Pure; takes time in proportion to the payload, so call it on a worker. */
+[[nodiscard]] std::expected<Change, NoFix> deriveFix(const PayloadEdit &edit);
+
+} // namespace dlo

@@ -1,0 +1,85 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "change/fixsummary.h"
+
+#include "change/exactstring.h"
+#include "change/jsonpatch.h"
+
+#include <algorithm>
+
+namespace dlo {
+
+namespace {
+
+QString summaryOf(const JsonIndex &value)
+{
+    QString text = exactstring::shown(jsontext::minify(value.text()).value_or(value.text()));
+    if (text.size() <= FixOperation::longestValue) {
+        return text;
+    }
+    const qsizetype kept = FixOperation::longestValue - 1;
+    text.truncate(text.at(kept).isLowSurrogate() ? kept - 1 : kept);
+    return text + u'…';
+}
+
+} // namespace
+
+std::vector<FixOperation> summariseFix(const Change &change)
+{
+    using Kind = FixOperation::Kind;
+    using Operation = JsonPatch::Operation;
+    if (change.specification().kind != ChangeSpecification::Kind::JsonPatch) {
+        return {};
+    }
+    const auto patch = JsonPatch::of(change.specification().text);
+    if (!patch) {
+        return {};
+    }
+    std::vector<FixOperation> steps;
+    std::vector<const Operation *> testedArrays;
+    const Operation *previous = nullptr;
+    for (const Operation &operation : patch->operations()) {
+        const QString path = pointerpath::write(operation.path);
+        const auto isParent = [&](const Operation *test) {
+            return operation.path.size() == test->path.size() + 1 && pointerpath::isInside(operation.path, test->path);
+        };
+        switch (operation.kind) {
+        case JsonPatch::Kind::Test:
+            steps.push_back({.kind = Kind::Require, .path = path, .oldValue = summaryOf(operation.value)});
+            if (operation.value.isArray(0)) {
+                testedArrays.push_back(&operation);
+            }
+            break;
+        case JsonPatch::Kind::Replace:
+        case JsonPatch::Kind::Remove:
+            if (!previous || previous->kind != JsonPatch::Kind::Test || previous->path != operation.path) {
+                return {};
+            }
+            steps.back().kind = Kind::Remove;
+            if (operation.kind == JsonPatch::Kind::Replace) {
+                steps.back().kind = Kind::Replace;
+                steps.back().newValue = summaryOf(operation.value);
+            }
+            break;
+        case JsonPatch::Kind::Add: // in an object it could overwrite a member
+            if (std::ranges::none_of(testedArrays, isParent)) {
+                return {};
+            }
+            [[fallthrough]];
+        case JsonPatch::Kind::Create:
+            steps.push_back({.kind = Kind::Add, .path = path, .newValue = summaryOf(operation.value)});
+            break;
+        case JsonPatch::Kind::Rename:
+            steps.push_back({.kind = Kind::Rename, .path = pointerpath::write(operation.from), .newPath = path});
+            break;
+        case JsonPatch::Kind::Move:
+        case JsonPatch::Kind::Copy:
+            return {};
+        }
+        previous = &operation;
+    }
+    return steps;
+}
+
+} // namespace dlo

@@ -1,0 +1,27 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "fuzzinput.h"
+
+#include "change/derivedfix.h"
+#include "change/fixsummary.h"
+
+//! The original payload, a NUL, and the edited payload.
+int LLVMFuzzerTestOneInput(const std::uint8_t *data, std::size_t size)
+{
+    using namespace dlo;
+    const auto parts = fuzz::view(data, size).toByteArray().split('\0');
+    const PayloadEdit edit{.original = parts.value(0), .edited = parts.value(1)};
+    const auto fix = deriveFix(edit);
+    if (!fix) {
+        // Without decoders this reason would mean that the diff is wrong.
+        fuzz::require(fix.error() != NoFix::NotReproducible);
+        return 0;
+    }
+    fuzz::require(!summariseFix(*fix).empty());
+    const auto saved = Change::fromJson(fix->toJson());
+    fuzz::require(saved && *saved == *fix);
+    const auto changed = fix->apply(edit.original);
+    fuzz::require(changed && !changed->unchanged && jsontext::validate(changed->bytes));
+    return 0;
+}
