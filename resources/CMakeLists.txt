@@ -16,6 +16,7 @@ qt_add_resources(dlo_resources icons PREFIX / FILES
     icons/connection.svg
     icons/copy.svg
     icons/curl.svg
+    icons/cut.svg
     icons/delete.svg
     icons/depth.svg
     icons/disconnect.svg
@@ -24,6 +25,7 @@ qt_add_resources(dlo_resources icons PREFIX / FILES
     icons/find.svg
     icons/float.svg
     icons/group.svg
+    icons/help.svg
     icons/history.svg
     icons/import.svg
     icons/info.svg
@@ -36,10 +38,13 @@ qt_add_resources(dlo_resources icons PREFIX / FILES
     icons/new.svg
     icons/open.svg
     icons/overview.svg
+    icons/paste.svg
     icons/practice.svg
+    icons/preferences.svg
     icons/purge.svg
     icons/queue.svg
     icons/quit.svg
+    icons/redo.svg
     icons/refresh.svg
     icons/remove.svg
     icons/replay-elsewhere.svg
@@ -48,6 +53,7 @@ qt_add_resources(dlo_resources icons PREFIX / FILES
     icons/resolve.svg
     icons/revert.svg
     icons/run.svg
+    icons/select-all.svg
     icons/stop.svg
     icons/tree.svg
     icons/unlock.svg

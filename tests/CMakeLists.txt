@@ -51,6 +51,7 @@ dlo_add_suite(views/redrive LINK dlo_views_redrive dlo_fakebroker)
 dlo_add_suite(views/trash LINK dlo_views_trash dlo_fakebroker)
 dlo_add_suite(views/alerts LINK dlo_views_alerts dlo_fakebroker)
 dlo_add_suite(views/groups LINK dlo_views_groups dlo_fakebroker)
+dlo_add_suite(views/help LINK dlo_views_help DEFINE DLO_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 dlo_add_suite(views/window LINK dlo_views_window dlo_practice dlo_fakebroker dlo_sqsstub)
 
 dlo_add_suite(app LINK dlo_app

@@ -85,8 +85,7 @@ QString effect(Effect effect, const PreflightReport &report)
                       "or not provided by the broker.",
                       nullptr, int(report.irreversible));
     case Effect::OtherGroupsRowsGo:
-        return Tr::tr("Also deletes unselected dead letters: %1. The broker deletes by transaction ID across all "
-                      "consumer groups. Copies are kept in the trash.")
+        return Tr::tr("Also deletes unselected dead letters of the same messages: %1. The trash keeps copies.")
             .arg(groupCounts(report.alsoRemoved));
     case Effect::OtherMessagesGo:
         return Tr::tr("This includes %Ln different message(s) that only share the transaction ID and will not be sent.",
@@ -110,8 +109,7 @@ QString effect(Effect effect, const PreflightReport &report)
     case Effect::PresenceUnchecked:
         return Tr::tr("Not checked: whether the messages are still in the DLQ.");
     case Effect::AllGroupsSeeCopy:
-        return Tr::tr("All consumer groups of the destination receive the copy, including those that already processed "
-                      "the message.");
+        return Tr::tr("All consumer groups receive the copy, even those that already processed it.");
     case Effect::LiveMessageGoes:
         return Tr::tr(
             "Also deletes the stored message itself. Consumer groups that have not read it yet will never receive it.");
@@ -119,8 +117,7 @@ QString effect(Effect effect, const PreflightReport &report)
         return Tr::tr("A message must be received before it can be deleted. This temporarily hides other messages in "
                       "the queue and increases their receive count.");
     case Effect::NotAtomic:
-        return Tr::tr(
-            "Publishes, then deletes. If the delete fails, the original stays in the DLQ until you finish the action.");
+        return Tr::tr("Publishes, then deletes. If the delete fails, the original stays in the DLQ.");
     case Effect::MayDuplicateOnRetry:
         return Tr::tr("If the response is lost, retrying may create a duplicate.");
     case Effect::TravelsInPlainText:

@@ -22,8 +22,6 @@ dlo_add_library(NAME views_window ROOT ${PROJECT_SOURCE_DIR}
         exportflow.h
         groupsflow.cpp
         groupsflow.h
-        helpdialogs.cpp
-        helpdialogs.h
         journalnotice.cpp
         journalnotice.h
         keepasidedialog.cpp
@@ -32,10 +30,6 @@ dlo_add_library(NAME views_window ROOT ${PROJECT_SOURCE_DIR}
         lettercopy.h
         mainwindow.cpp
         mainwindow.h
-        mainwindowalerts.cpp
-        mainwindowclosing.cpp
-        memoryflow.cpp
-        memoryflow.h
         menus.cpp
         menus.h
         moveflow.cpp
@@ -58,4 +52,34 @@ dlo_add_library(NAME views_window ROOT ${PROJECT_SOURCE_DIR}
         windowstyle.h
         preferences.cpp
         preferences.h
-    LINK dlo_views_alerts dlo_views_connections dlo_views_drafts dlo_views_export dlo_views_trash)
+        consumergroupsflow.cpp
+        consumergroupsflow.h
+        aboutdialog.cpp
+        aboutdialog.h
+        closeguard.cpp
+        closeguard.h
+        commandpalette.cpp
+        commandpalette.h
+        dockgrip.cpp
+        dockgrip.h
+        editcommands.cpp
+        editcommands.h
+        panenavigator.cpp
+        panenavigator.h
+        payloadcachelimit.cpp
+        payloadcachelimit.h
+        preferencesdialog.cpp
+        preferencesdialog.h
+        statusline.cpp
+        statusline.h
+        windowlayout.cpp
+        windowlayout.h
+        fixflow.cpp
+        fixflow.h
+        fixoffer.cpp
+        fixoffer.h
+        fixofferbar.cpp
+        fixofferbar.h
+        savedfixesdialog.cpp
+        savedfixesdialog.h
+    LINK dlo_views_alerts dlo_views_connections dlo_views_consumers dlo_views_drafts dlo_views_export dlo_views_help dlo_views_trash)

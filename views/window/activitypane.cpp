@@ -12,6 +12,7 @@
 
 #include <QAction>
 #include <QClipboard>
+#include <QEvent>
 #include <QFontDatabase>
 #include <QGuiApplication>
 #include <QHeaderView>
@@ -28,6 +29,8 @@ namespace dlo {
 
 namespace {
 using namespace Qt::StringLiterals;
+
+constexpr int cellPadding = 14;
 } // namespace
 
 ActivityPane::ActivityPane(QWidget *parent)
@@ -129,7 +132,8 @@ void ActivityPane::setSession(Session *session)
     m_following = true;
     if (session) {
         ActivityModel &model = session->activity();
-        connect(&model, &QAbstractItemModel::rowsInserted, this, [this] {
+        connect(&model, &QAbstractItemModel::rowsInserted, this, [this](const QModelIndex &, int first, int last) {
+            fitStatus(first, last);
             reflectEmptiness();
             if (m_following)
                 m_table->scrollToBottom();
@@ -148,7 +152,7 @@ void ActivityPane::setSession(Session *session)
 void ActivityPane::sizeColumns()
 {
     const QFontMetrics metrics = fontMetrics();
-    const std::array widest{u"00:00:00.000"_s, u"DELETE"_s, QString(),       u"no-route"_s,
+    const std::array widest{u"00:00:00.000"_s, u"DELETE"_s, QString(),       u"200"_s,
                             u"9,999"_s,        u"99,999"_s, u"99,999,999"_s, u"99,999,999"_s};
     QHeaderView *header = m_table->horizontalHeader();
     for (int column = 0; column < ActivityModel::ColumnCount; ++column) {
@@ -156,8 +160,30 @@ void ActivityPane::sizeColumns()
         const int width = qMax(metrics.horizontalAdvance(title), metrics.horizontalAdvance(widest[size_t(column)]));
         header->setSectionResizeMode(column,
                                      column == ActivityModel::Url ? QHeaderView::Stretch : QHeaderView::Interactive);
-        m_table->setColumnWidth(column, width + 14);
+        m_table->setColumnWidth(column, width + cellPadding);
     }
+    fitStatus(0, m_session->activity().rowCount() - 1);
+}
+
+// Without a response, the status is an error code of any length.
+void ActivityPane::fitStatus(int firstRow, int lastRow)
+{
+    int width = m_table->columnWidth(ActivityModel::Status);
+    for (int row = firstRow; row <= lastRow; ++row) {
+        const QString status = m_session->activity().index(row, ActivityModel::Status).data().toString();
+        width = qMax(width, fontMetrics().horizontalAdvance(status) + cellPadding);
+    }
+    m_table->setColumnWidth(ActivityModel::Status, width);
+}
+
+void ActivityPane::changeEvent(QEvent *event)
+{
+    if (event->type() == QEvent::FontChange) {
+        m_table->verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 6);
+        if (m_session)
+            sizeColumns();
+    }
+    QWidget::changeEvent(event);
 }
 
 void ActivityPane::reflectEmptiness()

@@ -25,11 +25,15 @@ public:
 
     void setSession(Session *session);
 
+protected:
+    void changeEvent(QEvent *event) override;
+
 private:
     void build();
     QWidget *buildButtons();
     void reflectDetail();
     void sizeColumns();
+    void fitStatus(int firstRow, int lastRow);
     void reflectEmptiness();
     void copySelected() const;
     [[nodiscard]] QString detailOf(int row) const;

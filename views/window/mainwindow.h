@@ -4,18 +4,15 @@
 #pragma once
 
 #include <QMainWindow>
-#include <QPointer>
 
 class QSettings;
-class QStackedWidget;
 
 namespace dlo {
 
 class ActivityPane;
 class AlertTray;
 class AlertWatch;
-class Banner;
-class BusyQuestion;
+class CloseGuard;
 class ClosingFlow;
 class ConnectionBand;
 class ConnectionController;
@@ -24,10 +21,10 @@ class DecryptionKeys;
 class DepthFlow;
 class DepthKeeper;
 class DepthPane;
-class DraftsNotice;
+class DiedAgainWatch;
+class EditCommands;
 struct Error;
 class ExportFlow;
-class GroupsPane;
 class LetterPane;
 class ManyFlow;
 class RunsFlow;
@@ -35,15 +32,18 @@ class LetterCopy;
 class LettersPane;
 class OverviewFlow;
 class MoveFlow;
+class PaneNavigator;
 class PurgeFlow;
+class RunCard;
 class Session;
+class TrashFlow;
 class WindowActions;
+class WindowLayout;
 class WindowNotice;
 class Workspace;
 
-/*! The window: a band that names the connection, the tree on the left, the letters in the middle, one letter on the
-   right, depth and activity below. It makes the panes, connects them with one another and remembers their places; it
-   decides nothing about letters. objectName "mainWindow". */
+/*! Creates the panes and the classes behind the menus, and connects them with one another. WindowLayout places the
+    panes. objectName "mainWindow". */
 class MainWindow final : public QMainWindow
 {
     Q_OBJECT
@@ -57,6 +57,8 @@ public:
     void setAlerts(AlertWatch &watch);
     //! Where the chart and the overview have the past from; outlives the window.
     void setDepthKeeper(DepthKeeper &keeper);
+    //! Tells the verification card whether redriven messages failed again.
+    void setDiedAgainWatch(DiedAgainWatch &watch);
     [[nodiscard]] AlertTray *alertTray() const { return m_alertTray; } //!< null: no alerts were set
     //! A trouble of the program itself, not of one connection, above the panes.
     void showError(const Error &error);
@@ -72,57 +74,45 @@ protected:
     void closeEvent(QCloseEvent *event) override;
 
 private:
-    void buildPanes();
-    QDockWidget *addDock(QWidget *content, const QString &name, const QString &title, const char *icon,
-                         Qt::DockWidgetArea area);
-    void buildBand();
-    void connectPanes();
-    void connectActions();
+    [[nodiscard]] QString dataFile(const QString &name) const;
+    void addConnectionPanes();
+    void addMessagePanes();
+    void addCausesAndConsumerGroups();
+    void addStatusLine();
+    void addMenusAndBars();
+    void connectRuns();
+    void connectWindowActions();
+    void connectPreferences();
     void showSession(Session *session);
-    void leaveStartPage();
-    void arrangeDocks();
-    void resetLayout();
-    void restoreLayout();
-    void saveLayout();
-    void zoom(int percent);
-    void askBeforeClosing();
-    void askWhileBusy();
-    [[nodiscard]] static QString unsentEdits();
-    [[nodiscard]] bool onStartPage() const;
 
     Workspace &m_workspace;
     QSettings &m_settings;
     DecryptionKeys *m_keys;
     WindowActions *m_actions;
-    QStackedWidget *m_centre;
-    QWidget *m_start = nullptr;
+    EditCommands *m_edit;
+    WindowLayout *m_layout;
+    PaneNavigator *m_navigator;
     ConnectionTreePane *m_tree;
     LettersPane *m_letters;
     LetterPane *m_letter;
     DepthPane *m_depth;
     ActivityPane *m_activity;
-    GroupsPane *m_groups;
-    AlertTray *m_alertTray = nullptr;
-    DraftsNotice *m_drafts = nullptr;
-    ConnectionBand *m_band = nullptr;
+    ConnectionBand *m_band;
     ConnectionController *m_controller;
     ManyFlow *m_many;
     RunsFlow *m_runs;
+    RunCard *m_runCard;
     WindowNotice *m_notice;
     ExportFlow *m_export;
     LetterCopy *m_copy;
     ClosingFlow *m_closing;
+    CloseGuard *m_closeGuard;
     PurgeFlow *m_purge;
     MoveFlow *m_moves;
+    TrashFlow *m_trash;
     OverviewFlow *m_overview;
     DepthFlow *m_depthFlow;
-    QList<QDockWidget *> m_docks; //!< tree, letter, depth, activity, groups, and alerts where there are any
-    QByteArray m_workLayout; //!< of the panes that are hidden while the start page is shown
-    QPointer<QWidget> m_question;
-    QPointer<BusyQuestion> m_busyQuestion;
-    int m_zoom = 100;
-    bool m_mayClose = false;
-    bool m_mayCutShort = false; //!< the next closing may cut an action short
+    AlertTray *m_alertTray = nullptr;
 };
 
 } // namespace dlo

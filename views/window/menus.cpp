@@ -5,6 +5,7 @@
 
 #include "views/letter/letteractions.h"
 #include "views/common/icons.h"
+#include "views/window/editcommands.h"
 #include "views/window/windowactions.h"
 
 #include <QCoreApplication>
@@ -27,73 +28,59 @@ struct Menus
     Q_DECLARE_TR_FUNCTIONS(dlo::Menus)
 };
 
-QMenu *addMenu(QMainWindow &window, const QString &title, const QString &name)
+//! \a groups are divided by separators.
+QMenu *addMenu(QMainWindow &window, const QString &title, const QString &name, const QList<QList<QAction *>> &groups)
 {
     QMenu *menu = window.menuBar()->addMenu(title);
     menu->setObjectName(name);
     menu->setToolTipsVisible(true); // a disabled action says in its tooltip why
-    return menu;
-}
-
-//! By what it is about, a group each: the letters that are selected, runs and plans, what has been, the connection.
-void addRedriveMenu(QMainWindow &window, const WindowActions &actions, const LetterActions &letter)
-{
-    QMenu *menu = addMenu(window, Menus::tr("&Redrive"), u"menuRedrive"_s);
-    const QList<QList<QAction *>> groups{
-        {letter.replay(), letter.replayElsewhere(), letter.republish()},
-        {letter.remove()},
-        {actions.showProgress, actions.listRuns},
-        {actions.openPlan, actions.importLetters},
-        {letter.resolve(), letter.unfinished(), actions.trash},
-        {actions.moveAll, actions.redrivePolicy},
-        {actions.purge},
-        {actions.unlock, actions.lock},
-    };
     for (const QList<QAction *> &group : groups) {
         if (!menu->isEmpty())
             menu->addSeparator();
         menu->addActions(group);
     }
+    return menu;
 }
 
 } // namespace
 
-void buildMenus(QMainWindow &window, const WindowActions &actions, const LetterActions &letter,
-                const QList<QAction *> &docks)
+void buildMenus(QMainWindow &window, const WindowActions &actions, const LetterActions &letter, const MenuParts &parts)
 {
-    QMenu *file = addMenu(window, Menus::tr("&File"), u"menuFile"_s);
-    file->addActions({actions.newConnection, actions.editConnection, actions.removeConnection});
-    file->addSeparator();
-    file->addActions({actions.connectNow, actions.disconnectNow});
-    file->addSeparator();
-    file->addAction(actions.decryptionKeys);
-    file->addSeparator();
-    file->addActions({actions.practice, actions.startPage});
-    file->addSeparator();
-    file->addAction(actions.quit);
-
-    QMenu *letters = addMenu(window, Menus::tr("&Message"), u"menuLetter"_s);
-    letters->addActions({actions.refresh, actions.autoRefresh, actions.findLetters, actions.findQueue});
-    letters->addSeparator();
-    letters->addActions({letter.edit(), letter.revert(), actions.drafts});
-    letters->addSeparator();
-    letters->addActions({letter.copyPayload(), letter.copyCurl(), letter.copyAddress()});
-    letters->addSeparator();
-    letters->addActions({actions.copyAsLetters, actions.copyAsTable, actions.exportLetters, actions.memory});
-
-    addRedriveMenu(window, actions, letter);
-
-    QMenu *view = addMenu(window, Menus::tr("&View"), u"menuView"_s);
-    view->addActions(docks);
-    view->addSeparator();
-    view->addActions({actions.overview, actions.alertRules, actions.alertForQueue});
-    view->addSeparator();
-    view->addActions({actions.zoomIn, actions.zoomOut, actions.zoomReset});
-    view->addSeparator();
-    view->addAction(actions.resetLayout);
-
-    QMenu *help = addMenu(window, Menus::tr("&Help"), u"menuHelp"_s);
-    help->addActions({actions.shortcuts, actions.about});
+    addMenu(window, Menus::tr("&File"), u"menuFile"_s,
+            {{actions.newConnection, actions.editConnection, actions.removeConnection},
+             {actions.connectNow, actions.disconnectNow},
+             {actions.decryptionKeys},
+             {actions.practice, actions.startPage},
+             {actions.quit}});
+    const QMenu *edit = addMenu(window, Menus::tr("&Edit"), u"menuEdit"_s,
+                                {parts.edit.historyActions(),
+                                 parts.edit.selectionActions(),
+                                 {actions.findLetters, actions.findQueue},
+                                 {actions.preferences}});
+    QObject::connect(edit, &QMenu::aboutToShow, &parts.edit, &EditCommands::update);
+    addMenu(window, Menus::tr("&Message"), u"menuLetter"_s,
+            {{actions.refresh, actions.autoRefresh},
+             {letter.edit(), letter.revert(), actions.drafts},
+             {letter.copyPayload(), letter.copyCurl(), letter.copyAddress()},
+             {actions.copyAsLetters, actions.copyAsTable, actions.exportLetters}});
+    addMenu(window, Menus::tr("&Redrive"), u"menuRedrive"_s,
+            {{letter.replay(), letter.replayElsewhere(), letter.republish(), letter.remove()},
+             parts.fixes,
+             {actions.showProgress, actions.listRuns, actions.openPlan, actions.importLetters},
+             {letter.resolve(), letter.unfinished(), actions.trash},
+             {actions.moveAll, actions.redrivePolicy},
+             {actions.purge},
+             {actions.unlock, actions.lock}});
+    auto *goTo = new QMenu(Menus::tr("&Go to"), window.menuBar());
+    goTo->setObjectName(u"menuGoTo"_s);
+    goTo->addActions(parts.goTo);
+    addMenu(window, Menus::tr("&View"), u"menuView"_s,
+            {{goTo->menuAction()},
+             parts.docks,
+             {actions.overview, actions.alertRules, actions.alertForQueue},
+             {actions.zoomIn, actions.zoomOut, actions.zoomReset},
+             {actions.resetLayout}});
+    addMenu(window, Menus::tr("&Help"), u"menuHelp"_s, {{actions.manual, actions.commandPalette}, {actions.about}});
 }
 
 QToolBar *buildToolBar(QMainWindow &window, const WindowActions &actions, const LetterActions &letter)

@@ -11,12 +11,21 @@ class QToolBar;
 
 namespace dlo {
 
+class EditCommands;
 class LetterActions;
 class WindowActions;
 
-//! The menus File, Letter, Redrive, View and Help of \a window. \a docks: the actions that show and hide the panes.
-void buildMenus(QMainWindow &window, const WindowActions &actions, const LetterActions &letter,
-                const QList<QAction *> &docks);
+//! The actions that other classes contribute to the menus.
+struct MenuParts
+{
+    EditCommands &edit;
+    QList<QAction *> docks; //!< show or hide one
+    QList<QAction *> goTo;
+    QList<QAction *> fixes;
+};
+
+//! The menus File, Edit, Message, Redrive, View and Help of \a window.
+void buildMenus(QMainWindow &window, const WindowActions &actions, const LetterActions &letter, const MenuParts &parts);
 //! The main actions as a toolbar, objectName "mainToolBar".
 QToolBar *buildToolBar(QMainWindow &window, const WindowActions &actions, const LetterActions &letter);
 //! The letter's actions come with icons of their own; here they get those that follow the palette.

@@ -3,11 +3,31 @@
 
 #pragma once
 
+#include <QObject>
+
 class QMainWindow;
+class QSettings;
 
 namespace dlo {
 
-//! Shows the text of \a window, that of its editors too, at \a percent of the size the system asks for.
-void zoomText(QMainWindow &window, int percent);
+class WindowActions;
+
+//! The text size of the window and its editors, as a percentage of the system's. Carries out the zoom actions and
+//! remembers the result.
+class TextZoom final : public QObject
+{
+    Q_OBJECT
+public:
+    TextZoom(const WindowActions &actions, QSettings &settings, QMainWindow &window);
+
+    void setPercent(int percent);
+    void apply(); //!< again, for editors that were added since
+
+private:
+    const WindowActions &m_actions;
+    QSettings &m_settings;
+    QMainWindow &m_window;
+    int m_percent;
+};
 
 } // namespace dlo

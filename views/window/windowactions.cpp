@@ -37,9 +37,9 @@ WindowActions::WindowActions(QObject *parent)
                       tr("Copy the selected messages, or all shown, as spreadsheet rows")))
     , exportLetters(add("actionExport", "export", tr("E&xport…"), keys("Ctrl+Shift+S"),
                         tr("Export the selected messages, or all shown, to a file")))
-    , memory(add("actionMemory", "letter", tr("Payload cache si&ze…"), keys("Ctrl+Alt+M"),
-                 tr("Set how much memory payloads use before they go to a temporary file")))
-    , practice(add("actionPractice", "practice", tr("&Practice mode"), keys("Ctrl+Shift+P"),
+    , preferences(add("actionPreferences", "preferences", tr("Prefere&nces…"), keys("Ctrl+,"),
+                      tr("Set the theme, language, time zone, payload cache, trash retention and autostart")))
+    , practice(add("actionPractice", "practice", tr("&Practice mode"), keys("Ctrl+Shift+M"),
                    tr("Try every feature on a simulated broker")))
     , startPage(add("actionStartPage", "letter", tr("&Start page"), keys("Alt+Home"), tr("Show the start page")))
     , quit(add("actionQuit", "quit", tr("&Quit"), QKeySequence(Qt::CTRL | Qt::Key_Q), tr("Quit Dead Letter Office")))
@@ -63,8 +63,8 @@ WindowActions::WindowActions(QObject *parent)
                    tr("Open a saved plan for this connection")))
     , importLetters(add("actionImportLetters", "import", tr("&Import messages…"), keys("Ctrl+Shift+I"),
                         tr("Publish messages from a file to this connection's queues")))
-    , findLetters(
-          add("actionFindLetters", "find", tr("&Filter messages"), QKeySequence::Find, tr("Go to the message filter")))
+    , findLetters(add("actionFindLetters", "find", tr("&Find"), QKeySequence::Find,
+                      tr("Filter the messages, or find text in the payload editor")))
     , findQueue(add("actionFindQueue", "tree", tr("Find &queue or consumer group"), keys("Ctrl+K"),
                     tr("Go to the search field of the Connections pane")))
     , unlock(add("actionUnlock", "unlock", tr("Unloc&k…"), keys("Ctrl+L"),
@@ -82,13 +82,16 @@ WindowActions::WindowActions(QObject *parent)
           add("actionZoomReset", "zoom-reset", tr("Reset &zoom"), keys("Ctrl+0"), tr("Restore the default text size")))
     , resetLayout(add("actionResetLayout", "layout", tr("&Reset layout"), keys("Ctrl+Alt+0"),
                       tr("Restore the default panes and columns")))
-    , shortcuts(
-          add("actionShortcuts", "keyboard", tr("&Keyboard shortcuts"), keys("F1"), tr("List all keyboard shortcuts")))
+    , manual(add("actionManual", "help", tr("&Manual"), keys("F1"),
+                 tr("Read and search the manual, with all keyboard shortcuts")))
+    , commandPalette(add("actionCommandPalette", "keyboard", tr("&Command palette…"), keys("Ctrl+Shift+P"),
+                         tr("Find and run any command")))
     , about(add("actionAbout", "info", tr("&About Dead Letter Office"), keys("Shift+F1"),
                 tr("Version, licence and libraries")))
 {
     newConnection->setMenuRole(QAction::NoRole);
     quit->setMenuRole(QAction::QuitRole);
+    preferences->setMenuRole(QAction::PreferencesRole);
     about->setMenuRole(QAction::AboutRole);
 }
 
@@ -116,6 +119,12 @@ void WindowActions::permit(QAction *action, const QString &reason)
     describe(action, action->statusTip());
     if (!reason.isEmpty())
         action->setToolTip(tr("%1\nUnavailable: %2").arg(action->statusTip(), reason));
+}
+
+QString WindowActions::whyDisabled(const QAction &action)
+{
+    const QString reason = action.toolTip().section(u'\n', 1); // as permit() and LetterActions write it
+    return reason.isEmpty() ? tr("Unavailable at the moment.") : reason;
 }
 
 } // namespace dlo

@@ -26,7 +26,7 @@ public:
     QAction *copyAsLetters;
     QAction *copyAsTable;
     QAction *exportLetters;
-    QAction *memory;
+    QAction *preferences;
     QAction *practice;
     QAction *startPage;
     QAction *quit;
@@ -51,12 +51,15 @@ public:
     QAction *zoomOut;
     QAction *zoomReset;
     QAction *resetLayout;
-    QAction *shortcuts;
+    QAction *manual;
+    QAction *commandPalette;
     QAction *about;
 
     //! Enables \a action when there is no \a reason against it, and says it in the tooltip otherwise. Our own words
     //! only.
     static void permit(QAction *action, const QString &reason);
+    //! What the tooltip of a disabled \a action gives as the reason.
+    [[nodiscard]] static QString whyDisabled(const QAction &action);
     //! \a tip as tooltip (with the keys) and status tip, for an action made elsewhere.
     static void describe(QAction *action, const QString &tip);
 

@@ -83,7 +83,7 @@ void TestHeaderSentences::changes()
                                     {.name = u"new"_s, .type = u"int"_s, .value = ""}};
     const auto changes = headers::difference(before, after, {1, 0, 2, -1});
     QCOMPARE(sentences::headerSummary(changes), u"1 added, 1 changed, 1 moved, 1 removed"_s);
-    const QStringList expected{u"Moved: “b”, from place 2 to place 1"_s,
+    const QStringList expected{u"Moved: “b”, from position 2 to 1"_s,
                                u"Changed: “a”, type “int” → “long”, value “1” → null"_s,
                                u"Added: “new”, type “int”, value empty"_s, u"Removed: “gone”, value “x”"_s};
     QCOMPARE(sentences::headerChanges(before, after, changes), expected);

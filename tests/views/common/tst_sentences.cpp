@@ -44,8 +44,8 @@ private Q_SLOTS:
     void whatMayHaveHappenedIsNotCalledAFailure()
     {
         const auto message = sentences::ofError({.kind = ErrorKind::Timeout, .mayHaveHappened = true});
-        QVERIFY(message.what.contains(u"not known"_s));
-        QVERIFY(message.next.contains(u"Do not repeat"_s));
+        QVERIFY(message.what.contains(u"is unknown"_s));
+        QVERIFY(message.next.contains(u"Do not retry"_s));
     }
 
     void serverWordsAreQuotedAndNeverAFormat()
@@ -61,7 +61,7 @@ private Q_SLOTS:
         const auto refused = sentences::ofError({.kind = ErrorKind::Rejected, .httpStatus = 302}).what;
         for (const char *code : {"too-many-redirects", "redirect-refused"}) {
             const auto what = sentences::ofError({.kind = ErrorKind::Rejected, .code = QString::fromLatin1(code)}).what;
-            QVERIFY(what.contains(u"sent on"_s));
+            QVERIFY(what.contains(u"redirect"_s));
             QVERIFY(what != refused);
         }
     }
@@ -84,15 +84,15 @@ private Q_SLOTS:
         QFETCH(const bool, otherPage);
         const auto message = sentences::ofError({.kind = ErrorKind::Malformed, .code = code});
         QVERIFY(!message.next.isEmpty());
-        QCOMPARE(message.next.contains(u"web page"_s), otherPage);
-        QCOMPARE(message.what.contains(u"not an answer of this kind"_s), otherPage);
+        QCOMPARE(message.next.contains(u"website"_s), otherPage);
+        QCOMPARE(message.what.contains(u"not from this type of broker"_s), otherPage);
     }
     void ourWordForAPlaceIsNotTheServers()
     {
         const auto message = sentences::ofError(
             {.kind = ErrorKind::Malformed, .httpStatus = 200, .code = u"wrong-member"_s, .serverText = u"messages"_s});
         QVERIFY(message.what.contains(u"“messages”"_s));
-        QVERIFY(!message.what.contains(u"It said"_s));
+        QVERIFY(!message.what.contains(u"Response (HTTP"_s));
     }
 
     void aRetryTimeIsSaid()
@@ -109,7 +109,7 @@ private Q_SLOTS:
         const auto row = [](const char *name, ErrorKind kind, const QString &code, const QString &says) {
             QTest::newRow(name) << Error{.kind = kind, .code = code, .serverText = u"/a place/%1"_s} << says;
         };
-        row("damaged", ErrorKind::Malformed, u"profiles-unreadable"_s, u"damaged. It was kept aside, unchanged"_s);
+        row("damaged", ErrorKind::Malformed, u"profiles-unreadable"_s, u"corrupt and was kept unchanged"_s);
         row("cannot be read", ErrorKind::Unavailable, u"profiles-unreadable"_s, u"cannot be read"_s);
         row("not saved", ErrorKind::Unavailable, u"profiles-not-saved"_s, u"could not be saved"_s);
     }
@@ -131,11 +131,11 @@ private Q_SLOTS:
             const Error error{.kind = ErrorKind::Unavailable, .code = QString::fromLatin1(code), .serverText = u"%2"_s};
             const auto message = sentences::ofJournal(error, u"/data/%1.sqlite"_s);
             QVERIFY2(message.what.contains(u"/data/%1.sqlite"_s), code);
-            QVERIFY2(message.what.contains(u"can be read, but nothing can be sent"_s), code);
+            QVERIFY2(message.what.contains(u"can be read, but not sent"_s), code);
             QVERIFY2(!message.next.isEmpty() && !seen.contains(message.what), code);
             seen.insert(message.what);
             QCOMPARE(sentences::canBeKeptAside(error), error.code != u"journal"_s);
-            QCOMPARE(message.next.contains(u"eep "_s), error.code != u"journal"_s);
+            QCOMPARE(message.next.contains(u"start a new journal"_s), error.code != u"journal"_s);
             QVERIFY2(sentences::ofError(error).what.contains(u"nothing was sent"_s), code);
         }
         // Refusals of ours are not the broker's.
@@ -152,26 +152,27 @@ private Q_SLOTS:
         verdict.outcome = Outcome::SentNotRemoved;
         verdict.error = Error{.kind = ErrorKind::Timeout, .mayHaveHappened = true};
         auto what = sentences::ofVerdict(verdict).what;
-        QVERIFY2(what.contains(u"Whether the dead letter was removed is not known"_s), qPrintable(what));
-        QVERIFY2(!what.contains(u"still there"_s) && !what.contains(u"not removed"_s), qPrintable(what));
+        QVERIFY2(what.contains(u"It is unknown whether the dead letter was deleted"_s), qPrintable(what));
+        QVERIFY2(!what.contains(u"still in the DLQ"_s) && !what.contains(u"not deleted"_s), qPrintable(what));
         // The removal was asked for, and only its last line could not be written.
         verdict.code = VerdictCode::Journal;
         what = sentences::ofVerdict(verdict).what;
-        QVERIFY2(what.contains(u"is not known"_s) && !what.contains(u"not begun"_s), qPrintable(what));
+        QVERIFY2(what.contains(u"is unknown"_s) && !what.contains(u"not deleted because the journal"_s),
+                 qPrintable(what));
         verdict.error = Error{.kind = ErrorKind::Unavailable, .code = u"journal"_s};
         what = sentences::ofVerdict(verdict).what;
-        QVERIFY2(what.contains(u"not begun"_s), qPrintable(what));
+        QVERIFY2(what.contains(u"not deleted because the journal"_s), qPrintable(what));
         verdict.code = VerdictCode::None;
         verdict.outcome = Outcome::Refused;
         verdict.error = Error{.kind = ErrorKind::NotFound, .httpStatus = 404};
         what = sentences::ofVerdict(verdict).what;
-        QVERIFY2(!what.contains(u"still there"_s), qPrintable(what));
+        QVERIFY2(!what.contains(u"still in the DLQ"_s), qPrintable(what));
         // A payload that was decrypted is not in the journal.
         verdict = {};
         verdict.action = RedriveAction::Remove;
         verdict.outcome = Outcome::Done;
         what = sentences::ofVerdict(verdict).what;
-        QVERIFY2(!what.contains(u"whole"_s) && !what.contains(u"trash"_s), qPrintable(what));
+        QVERIFY2(what.contains(u"decrypted payloads are not kept"_s), qPrintable(what));
         // C++ 0.15 rounds.
         QVERIFY(sentences::fateReason(FateReason::BrokerRewrites).contains(u"rounded"_s));
     }
@@ -186,7 +187,7 @@ private Q_SLOTS:
         }
         const PreflightReport report{.alsoRemoved = {{u"audit"_s, 24}, {u"__QUEUE_MODE__"_s, 1}}};
         const auto text = sentences::effect(Effect::OtherGroupsRowsGo, report);
-        QVERIFY(text.contains(u"audit (24)"_s) && text.contains(u"no group (queue mode)"_s));
+        QVERIFY(text.contains(u"audit (24)"_s) && text.contains(u"no consumer group (queue mode)"_s));
     }
 
     void everyDifferenceIsSaid()
@@ -208,7 +209,7 @@ private Q_SLOTS:
                                                    {Trait::Payload, Fate::Kept, FateReason::BytesKept},
                                                    {Trait::MessageId, Fate::New, FateReason::BrokerMakesIt},
                                                    {Trait::TraceId, Fate::Lost, FateReason::NotCarried}});
-        QCOMPARE(line, u"Lost: trace id. New: transaction id, message id."_s);
+        QCOMPARE(line, u"Lost: trace ID. New: transaction ID, message ID."_s);
     }
 
     void jsonErrorsNameThePlace()
@@ -229,7 +230,7 @@ private Q_SLOTS:
     {
         QCOMPARE(sentences::generation({.product = u"Queen"_s, .generation = u"C++ 0.15"_s}), u"Queen C++ 0.15"_s);
         QCOMPARE(sentences::generation({.product = u"Queen"_s, .generation = u"1.6"_s, .throughProxy = true}),
-                 u"Queen 1.6 through its proxy"_s);
+                 u"Queen 1.6 via proxy"_s);
     }
 
     void quantities()

@@ -32,17 +32,17 @@ private Q_SLOTS:
             QTest::newRow(name) << int(action) << int(outcome) << says << advice;
         };
         row("replayed", RedriveAction::Replay, Outcome::Done, u"Replayed to orders, partition 8812"_s, true);
-        row("republished", RedriveAction::Republish, Outcome::Done, u"transaction id is fix-1"_s, true);
+        row("republished", RedriveAction::Republish, Outcome::Done, u"transaction ID: fix-1"_s, true);
         row("deleted", RedriveAction::Remove, Outcome::Done, u"Deleted"_s, false);
-        row("refused", RedriveAction::Replay, Outcome::Refused, u"nothing happened"_s, false);
-        row("failed", RedriveAction::Republish, Outcome::Failed, u"nothing happened"_s, true);
+        row("refused", RedriveAction::Replay, Outcome::Refused, u"Nothing changed"_s, false);
+        row("failed", RedriveAction::Republish, Outcome::Failed, u"Nothing changed"_s, true);
         row("gone", RedriveAction::Replay, Outcome::Gone, u"Someone else"_s, true);
         row("duplicate", RedriveAction::Republish, Outcome::Duplicate, u"a proxy repeated the request"_s, true);
-        row("duplicate replay", RedriveAction::Replay, Outcome::Duplicate, u"somebody else's"_s, true);
-        row("half", RedriveAction::Republish, Outcome::SentNotRemoved, u"was not removed"_s, true);
-        row("unknown send", RedriveAction::Replay, Outcome::Unknown, u"not known whether the message was sent"_s, true);
+        row("duplicate replay", RedriveAction::Replay, Outcome::Duplicate, u"someone else's"_s, true);
+        row("half", RedriveAction::Republish, Outcome::SentNotRemoved, u"was not deleted"_s, true);
+        row("unknown send", RedriveAction::Replay, Outcome::Unknown, u"unknown whether the message was sent"_s, true);
         row("unknown removal", RedriveAction::Remove, Outcome::Unknown,
-            u"not known whether the dead letter was deleted"_s, true);
+            u"unknown whether the dead letter was deleted"_s, true);
     }
 
     void verdictsSayWhatHappened()
@@ -73,30 +73,31 @@ private Q_SLOTS:
         const auto two = QStringList{u"audit"_s, u"__QUEUE_MODE__"_s};
         const auto row = [&](const char *name, const QStringList &groups, bool more, qint64 rows, const QString &says) {
             QTest::newRow(name) << republish << groups << more << rows
-                                << u"Republished to orders, partition 8812. The dead letter was removed. "_s + says
-                    + u"The new transaction id is fix-1."_s;
+                                << u"Republished to orders, partition 8812. The dead letter was deleted. "_s + says
+                    + u"New transaction ID: fix-1."_s;
         };
         row("alone", {}, false, -1, {});
         row("alone, counted", one, false, 1, {});
-        row("one", one, false, -1, u"The dead letter of audit for the same message went with it. "_s);
+        row("one", one, false, -1, u"Also deleted the dead letter of audit for the same message. "_s);
         row("two", two, false, 3,
-            u"The dead letters of audit, no group (queue mode) for the same message went with it. "_s);
+            u"Also deleted the dead letters of audit, no consumer group (queue mode) for the same message. "_s);
         row("perhaps more", one, true, -1,
-            u"Dead letters of other consumer groups for the same message went with it: audit, and perhaps more. "_s);
-        row("more, counted", one, true, 2, u"The dead letter of audit for the same message went with it. "_s);
+            u"Also deleted other consumer groups' dead letters for the same message: audit, and possibly more. "_s);
+        row("more, counted", one, true, 2, u"Also deleted the dead letter of audit for the same message. "_s);
         row("only a count", {}, true, 2,
-            u"The dead letter of another consumer group for the same message went with it. "_s);
+            u"Also deleted 1 dead letter of another consumer group for the same message. "_s);
         row("count beside names", one, true, 4,
-            u"3 dead letters of other consumer groups for the same message went with it. "_s);
+            u"Also deleted 3 dead letters of other consumer groups for the same message. "_s);
         row("not known", {}, true, -1,
-            u"If other consumer groups had a dead letter of the same message, it went with it. "_s);
+            u"Any dead letters of other consumer groups for the same message were also deleted. "_s);
         QTest::newRow("deleted") << int(RedriveAction::Remove) << one << false << qint64(-1)
-                                 << u"Deleted. The dead letter of audit for the same message went with it. They are "
-                                    "kept in the trash; a payload that had been decrypted is not."_s;
-        QTest::newRow("replayed") << int(RedriveAction::Replay) << one << false << qint64(-1)
-                                  << u"Replayed to orders, partition 8812. The dead letter was removed. The dead "
-                                     "letter of audit for the same message went with it. The new transaction id is "
-                                     "fix-1."_s;
+                                 << u"Deleted. Also deleted the dead letter of audit for the same message. Copies are "
+                                    "kept in the trash; decrypted payloads are not kept."_s;
+        QTest::newRow("replayed")
+            << int(RedriveAction::Replay) << one << false << qint64(-1)
+            << u"Replayed to orders, partition 8812. The dead letter was deleted. Also deleted the dead "
+               "letter of audit for the same message. New transaction ID: "
+               "fix-1."_s;
     }
 
     void aRemovalAndWhatWentWithItIsSaid()
@@ -116,7 +117,7 @@ private Q_SLOTS:
             verdict.rowsRemoved = rows;
         QTEST(sentences::ofVerdict(verdict).what, "says");
         verdict.takesOthers = false;
-        QVERIFY(!sentences::ofVerdict(verdict).what.contains(u"went with it"_s));
+        QVERIFY(!sentences::ofVerdict(verdict).what.contains(u"for the same message"_s));
         verdict.removed = verdict.letterGone = false;
         QCOMPARE(sentences::ofVerdict(verdict).what.contains(u"The dead letter was kept."_s),
                  action == int(RedriveAction::Republish));
@@ -137,53 +138,54 @@ private Q_SLOTS:
         const auto republish = RedriveAction::Republish;
         const auto remove = RedriveAction::Remove;
         row(republish, Refused, u"read-only"_s, u"read-only"_s);
-        row(republish, Refused, u"not-connected"_s, u"no connection"_s);
-        row(republish, SentNotRemoved, u"not-connected"_s, u"closed before the dead letter was removed"_s);
-        row(republish, Unknown, u"not-connected"_s, u"closed before it was found out"_s);
+        row(republish, Refused, u"not-connected"_s, u"not connected"_s);
+        row(republish, SentNotRemoved, u"not-connected"_s, u"closed before the dead letter was deleted"_s);
+        row(republish, Unknown, u"not-connected"_s, u"closed before the outcome was resolved"_s);
         row(republish, Failed, u"not-connected"_s, u"closed before anything was sent"_s);
-        row(republish, Refused, u"not-permitted"_s, u"does not allow"_s);
+        row(republish, Refused, u"not-permitted"_s, u"do not allow"_s);
         row(republish, Refused, u"other-broker"_s, u"another broker"_s);
-        row(republish, Refused, u"no-destination"_s, u"no queue was named"_s);
-        row(republish, Refused, u"settled"_s, u"settled meanwhile"_s);
-        row(republish, Refused, u"sent-before"_s, u"sent before"_s);
-        row(republish, Refused, u"journal"_s, u"journal cannot be used"_s);
-        row(republish, Refused, u"busy"_s, u"already under way"_s);
+        row(republish, Refused, u"no-destination"_s, u"no destination queue"_s);
+        row(republish, Refused, u"settled"_s, u"already been resolved"_s);
+        row(republish, Refused, u"sent-before"_s, u"already sent"_s);
+        row(republish, Refused, u"journal"_s, u"journal is unavailable"_s);
+        row(republish, Refused, u"busy"_s, u"already in progress"_s);
         row(republish, Refused, u"claimed"_s, u"another window"_s);
         row(republish, Refused, u"unresolved"_s, u"unknown outcome"_s);
-        row(republish, Refused, u"not-addressable"_s, u"another message could be hit"_s);
-        row(republish, Done, u"settled-by-hand"_s, u"as you said: the message arrived"_s);
-        row(remove, Done, u"settled-by-hand"_s, u"as you said: the dead letter was deleted"_s);
-        row(republish, Failed, u"settled-by-hand"_s, u"as you said: the message did not arrive"_s);
-        row(remove, Failed, u"settled-by-hand"_s, u"as you said: the dead letter was not deleted"_s);
-        row(republish, SentNotRemoved, u"settled-by-hand"_s, u"has not been removed yet"_s);
-        row(republish, Done, u"was-gone"_s, u"gone already"_s);
-        row(replay, Done, u"was-gone"_s, u"no longer in the list"_s);
-        row(remove, Done, u"was-gone"_s, u"by somebody else"_s);
-        row(republish, Done, u"already-there"_s, u"no second copy was made"_s);
-        row(republish, SentNotRemoved, u"already-there"_s, u"no second copy was made"_s);
-        row(republish, Unknown, u"journal-behind"_s, u"counts this action as unknown"_s);
-        row(republish, Gone, u"taken-along"_s, u"takes it along"_s);
-        row(republish, Done, u"sent-now"_s, u"was sent now"_s);
-        row(republish, SentNotRemoved, u"sent-now"_s, u"now. The dead letter was not removed"_s);
-        row(replay, Failed, u"still-there"_s, u"did not take place"_s);
-        row(replay, Unknown, u"still-there"_s, u"does not tell"_s);
-        row(replay, Done, u"replay-found"_s, u"the replay made is there"_s);
-        row(replay, Unknown, u"too-early"_s, u"so short ago"_s);
-        row(republish, Unknown, u"read-only"_s, u"locked before it was found out"_s);
+        row(republish, Refused, u"not-addressable"_s, u"a different message could be affected"_s);
+        row(republish, Done, u"settled-by-hand"_s, u"manually in the journal: the message arrived"_s);
+        row(remove, Done, u"settled-by-hand"_s, u"manually in the journal: the dead letter was deleted"_s);
+        row(republish, Failed, u"settled-by-hand"_s, u"manually in the journal: the message did not arrive"_s);
+        row(remove, Failed, u"settled-by-hand"_s, u"manually in the journal: the dead letter was not deleted"_s);
+        row(republish, SentNotRemoved, u"settled-by-hand"_s, u"has not been deleted yet"_s);
+        row(republish, Done, u"was-gone"_s, u"already left the DLQ"_s);
+        row(replay, Done, u"was-gone"_s, u"no longer in the DLQ"_s);
+        row(remove, Done, u"was-gone"_s, u"by someone else"_s);
+        row(republish, Done, u"already-there"_s, u"no duplicate was created"_s);
+        row(republish, SentNotRemoved, u"already-there"_s, u"no duplicate was created"_s);
+        row(republish, Unknown, u"journal-behind"_s, u"lists the outcome as unknown"_s);
+        row(republish, Gone, u"taken-along"_s, u"deleted together with another"_s);
+        row(republish, Done, u"sent-now"_s, u"has now been sent"_s);
+        row(republish, SentNotRemoved, u"sent-now"_s,
+            u"now been sent to orders, partition 8812. The dead letter was not deleted"_s);
+        row(replay, Failed, u"still-there"_s, u"was not replayed"_s);
+        row(replay, Unknown, u"still-there"_s, u"does not show whether"_s);
+        row(replay, Done, u"replay-found"_s, u"replayed message was found"_s);
+        row(replay, Unknown, u"too-early"_s, u"request is recent"_s);
+        row(republish, Unknown, u"read-only"_s, u"locked before the outcome was resolved"_s);
         row(republish, Failed, u"read-only"_s, u"locked before anything was sent"_s);
-        row(republish, Unknown, u"row-gone"_s, u"removed or replayed it"_s);
-        row(republish, Unknown, u"too-late"_s, u"may not know that id"_s);
-        row(republish, Unknown, u"payload-not-kept"_s, u"encrypted and is not kept"_s);
-        row(republish, Unknown, u"buffered"_s, u"into a buffer"_s);
-        row(republish, Unknown, u"other-transaction"_s, u"another transaction id"_s);
-        row(republish, Unknown, u"journal"_s, u"still counts this action as unfinished"_s);
-        row(republish, Done, u"journal"_s, u"still counts this action as unfinished"_s);
-        row(republish, SentNotRemoved, u"journal"_s, u"was not begun"_s);
-        row(republish, Done, u"gone-meanwhile"_s, u"there may be two copies"_s);
-        row(republish, SentNotRemoved, u"gone-meanwhile"_s, u"there may be two copies"_s);
-        row(republish, Unknown, u"gone-meanwhile"_s, u"there may be two copies"_s);
+        row(republish, Unknown, u"row-gone"_s, u"deleted or replayed it"_s);
+        row(republish, Unknown, u"too-late"_s, u"may have forgotten the ID"_s);
+        row(republish, Unknown, u"payload-not-kept"_s, u"encrypted and was not kept"_s);
+        row(republish, Unknown, u"buffered"_s, u"buffered the message"_s);
+        row(republish, Unknown, u"other-transaction"_s, u"different transaction ID"_s);
+        row(republish, Unknown, u"journal"_s, u"still lists this action as unfinished"_s);
+        row(republish, Done, u"journal"_s, u"still lists this action as unfinished"_s);
+        row(republish, SentNotRemoved, u"journal"_s, u"not deleted because the journal"_s);
+        row(republish, Done, u"gone-meanwhile"_s, u"There may be a duplicate"_s);
+        row(republish, SentNotRemoved, u"gone-meanwhile"_s, u"There may be a duplicate"_s);
+        row(republish, Unknown, u"gone-meanwhile"_s, u"There may be a duplicate"_s);
         row(replay, Unknown, u"gone-unproven"_s, u"does not prove"_s);
-        row(remove, Done, u"gone-unproven"_s, u"cannot be proven"_s);
+        row(remove, Done, u"gone-unproven"_s, u"unknown whether this action or someone else"_s);
         row(republish, Gone, u"gone-unproven"_s, u"does not prove"_s);
     }
 
@@ -212,11 +214,11 @@ private Q_SLOTS:
     {
         QTest::addColumn<int>("action");
         QTest::addColumn<QString>("says");
-        QTest::newRow("replayed") << int(RedriveAction::Replay) << u"This program replayed it on "_s;
-        QTest::newRow("deleted") << int(RedriveAction::Remove) << u"This program deleted it on "_s;
+        QTest::newRow("replayed") << int(RedriveAction::Replay) << u"Dead Letter Office already replayed it on "_s;
+        QTest::newRow("deleted") << int(RedriveAction::Remove) << u"Dead Letter Office already deleted it on "_s;
         QTest::newRow("republished") << int(RedriveAction::Republish)
-                                     << u"This program republished and removed it on "_s;
-        QTest::newRow("purged") << int(RedriveAction::Purge) << u"This program purged its dead letters on "_s;
+                                     << u"Dead Letter Office already republished and deleted it on "_s;
+        QTest::newRow("purged") << int(RedriveAction::Purge) << u"Dead Letter Office already purged its DLQ on "_s;
     }
     void goneByUs()
     {
@@ -227,7 +229,7 @@ private Q_SLOTS:
         verdict.earlier = EarlierTaking{.entry = 7, .action = RedriveAction(action), .at = at, .run = 0};
         const QString single = sentences::ofVerdict(verdict).what;
         QVERIFY2(single.startsWith(says + sentences::localTime(at)), qPrintable(single));
-        QVERIFY(single.endsWith(u"Nothing was done now."_s));
+        QVERIFY(single.endsWith(u"Nothing was done this time."_s));
         QVERIFY(!single.contains(u"omeone else"_s) && !single.contains(u"run"_s));
         verdict.earlier->run = 12;
         QCOMPARE(sentences::ofVerdict(verdict).what.contains(u"(run 12)"_s), action != int(RedriveAction::Purge));

@@ -114,7 +114,7 @@ private Q_SLOTS:
         sample(open({u"orders"_s, u"mail"_s}, 3));
         QTRY_VERIFY(m_tray->icon() && m_tray->icon()->toolTip().contains(u"Dead letters: 6"_s));
         const auto tip = m_tray->icon()->toolTip();
-        QVERIFY2(tip.contains(u"Not watched: clo‹s›ed"_s) && !tip.contains(u'<'), qPrintable(tip));
+        QVERIFY2(tip.contains(u"Not monitored: clo‹s›ed"_s) && !tip.contains(u'<'), qPrintable(tip));
     }
 
     void oneAlertIsOneMessageAndOneClick()
@@ -126,8 +126,8 @@ private Q_SLOTS:
         QTRY_COMPARE(m_watch->unacknowledged(), 1);
         QSignalSpy told(m_tray->icon(), &TrayIcon::told);
         QTRY_COMPARE(told.size(), 1);
-        QCOMPARE(told.at(0).at(0).toString(), u"Depth: orders at pay‹b›ments"_s);
-        QCOMPARE(told.at(0).at(1).toString(), u"3 dead letters, more than 2"_s);
+        QCOMPARE(told.at(0).at(0).toString(), u"Depth: orders on pay‹b›ments"_s);
+        QCOMPARE(told.at(0).at(1).toString(), u"DLQ depth 3 exceeds 2"_s);
         QSignalSpy letters(m_tray, &AlertTray::lettersRequested);
         Q_EMIT m_tray->icon()->messageClicked();
         QTRY_COMPARE(letters.size(), 1);

@@ -162,7 +162,7 @@ private Q_SLOTS:
         QVERIFY(!window().close());
         QVERIFY(question());
         const auto text = question()->informativeText();
-        QVERIFY2(text.contains(u"outcome stays unknown"_s) && text.contains(u"What you typed is lost"_s),
+        QVERIFY2(text.contains(u"outcome stays unknown"_s) && text.contains(u"unsent edits. They are lost"_s),
                  qPrintable(text));
         click("busyAnyway");
         QTRY_VERIFY(!window().isVisible()); // no second question
@@ -204,7 +204,7 @@ private Q_SLOTS:
         m_fixture->find<QAction>("actionDisconnect")->trigger();
         QVERIFY(asked());
         QCOMPARE(asked()->defaultButton(), asked()->button(QMessageBox::Cancel));
-        QVERIFY2(asked()->text().contains(u"1 of 2 have ended"_s), qPrintable(asked()->text()));
+        QVERIFY2(asked()->text().contains(u"paused at 1 of 2"_s), qPrintable(asked()->text()));
         QTest::mouseClick(asked()->button(QMessageBox::Cancel), Qt::LeftButton);
         QTRY_VERIFY(!asked());
         QVERIFY(m_fixture->workspace.session(m_id));
@@ -218,8 +218,8 @@ private Q_SLOTS:
         QTest::addColumn<int>("unfinished");
         QTest::addColumn<QString>("words"); // empty: not spoken of
         QTest::newRow("none") << 0 << QString();
-        QTest::newRow("one") << 1 << u"1 action at this broker has"_s;
-        QTest::newRow("two") << 2 << u"2 actions at this broker have"_s;
+        QTest::newRow("one") << 1 << u"1 action on this broker is"_s;
+        QTest::newRow("two") << 2 << u"2 actions on this broker are"_s;
     }
 
     void removingTellsWhatIsUnfinished()
@@ -237,7 +237,7 @@ private Q_SLOTS:
         QTRY_VERIFY(window().findChild<QMessageBox *>(u"removeConnectionQuestion"_s));
         const auto *box = window().findChild<QMessageBox *>(u"removeConnectionQuestion"_s);
         const QString text = box->informativeText();
-        QCOMPARE(text.contains(u"at this broker"_s), unfinished > 0);
+        QCOMPARE(text.contains(u"on this broker"_s), unfinished > 0);
         QVERIFY2(text.contains(words), qPrintable(text));
         QCOMPARE(text.contains(u"stay"_s), unfinished > 0);
         QTest::mouseClick(box->findChild<QPushButton *>(u"removeConnectionConfirm"_s), Qt::LeftButton);

@@ -110,8 +110,8 @@ private Q_SLOTS:
         QVERIFY(!error(1, LetterTableModel::HasDraftRole).toBool());
         type(1, u"typed "_s);
         QTRY_VERIFY_WITH_TIMEOUT(error(1, LetterTableModel::HasDraftRole).toBool(), 3000);
-        QVERIFY(error(1, Qt::AccessibleTextRole).toString().contains(u"not sent"_s));
-        QVERIFY(error(1, Qt::ToolTipRole).toString().contains(u"not sent"_s));
+        QVERIFY(error(1, Qt::AccessibleTextRole).toString().contains(u"unsent draft"_s));
+        QVERIFY(error(1, Qt::ToolTipRole).toString().contains(u"unsent draft"_s));
         QVERIFY(!error(0, LetterTableModel::HasDraftRole).toBool());
         const auto cell = table()->visualRect(table()->model()->index(1, LetterTableModel::Error));
         const auto other = table()->visualRect(table()->model()->index(0, LetterTableModel::Error));
@@ -153,7 +153,7 @@ private Q_SLOTS:
         QTRY_COMPARE(list()->topLevelItemCount(), 1);
         QVERIFY(list()->topLevelItem(0)->text(4).startsWith(u"Unknown"_s));
         m_fixture->open(m_id, letters);
-        QTRY_COMPARE(list()->topLevelItem(0)->text(4), u"No, it is gone"_s);
+        QTRY_COMPARE(list()->topLevelItem(0)->text(4), u"No"_s);
         QVERIFY(!button("draftsOpen")->isEnabled());
         QGuiApplication::clipboard()->clear();
         button("draftsCopy")->click();

@@ -169,7 +169,7 @@ private Q_SLOTS:
         auto *filter = m_fixture->find<QLineEdit>("letterFilter");
         filter->setText(QString(fieldlimit::longest + 10, u'q'));
         auto *summary = m_fixture->find<PlainLabel>("lettersSummary");
-        QTRY_VERIFY(summary->fullText().startsWith(u"The filter: This is longer than the 32,767"_s));
+        QTRY_VERIFY(summary->fullText().startsWith(u"Filter: The input exceeds the 32,767"_s));
         QCOMPARE(table->model()->rowCount(), 3);
         filter->clear();
         QTRY_VERIFY(!summary->fullText().contains(u"longer"_s));

@@ -74,7 +74,7 @@ private Q_SLOTS:
         QVERIFY(!closable());
         for (const char *name : {"actionReplay", "actionRepublish", "actionDelete", "actionReplayElsewhere"}) {
             QTRY_VERIFY(!m_fixture->find<QAction>(name)->isEnabled());
-            QVERIFY2(m_fixture->find<QAction>(name)->toolTip().contains(u"journal cannot be used"_s), name);
+            QVERIFY2(m_fixture->find<QAction>(name)->toolTip().contains(u"journal is unavailable"_s), name);
         }
     }
 

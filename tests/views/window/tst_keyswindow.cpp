@@ -88,7 +88,7 @@ void TestKeysWindow::fromTheMenuToTheCorrectedLetter()
     QVERIFY(letter);
     auto *pane = practice.window->letterPane();
     pane->showLetter(letter->key());
-    QTRY_COMPARE(practice.badge(), u"not decryptable"_s);
+    QTRY_COMPARE(practice.badge(), u"cannot be decrypted"_s);
     practice.practiced.clearFaults();
 
     practice.find<QAction>("actionKeys")->trigger();
@@ -100,9 +100,9 @@ void TestKeysWindow::fromTheMenuToTheCorrectedLetter()
         dialog->findChild<QPushButton *>(u"keysAdd"_s)->click();
     };
     add(u"rotated"_s, foreignKey);
-    QCOMPARE(practice.badge(), u"not decryptable"_s);
+    QCOMPARE(practice.badge(), u"cannot be decrypted"_s);
     add(u"broker"_s, practiceKey);
-    QTRY_COMPARE(practice.badge(), u"decrypted here with key “broker”"_s);
+    QTRY_COMPARE(practice.badge(), u"decrypted locally with key “broker”"_s);
     dialog->close();
     const auto plain = pane->letter()->payload.bytes();
     QVERIFY(plain != letter->payload.bytes());

@@ -5,22 +5,18 @@
 #include "support/await.h"
 #include "views/common/plainlabel.h"
 #include "views/letter/letterpane.h"
-#include "views/window/helpdialogs.h"
 #include "views/list/lettertableview.h"
 #include "windowfixture.h"
 
 #include <QCloseEvent>
-#include <QDockWidget>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
-#include <QMenuBar>
 #include <QMessageBox>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QStyle>
-#include <QTableWidget>
 #include <QToolButton>
 #include <QTreeView>
 
@@ -109,7 +105,7 @@ private Q_SLOTS:
         replay->trigger();
         auto *question = window().findChild<QDialog *>(u"planDialog"_s);
         QVERIFY(question && question->isVisible());
-        QCOMPARE(question->windowTitle(), u"Replay 5 dead letters"_s);
+        QCOMPARE(question->windowTitle(), u"Replay 5 messages"_s);
         QVERIFY(!window().findChild<QDialog *>(u"sendDialog"_s));
     }
 
@@ -119,7 +115,7 @@ private Q_SLOTS:
         auto *action = m_fixture->find<QAction>("actionShowRun");
         QVERIFY(m_fixture->find<QMenu>("menuRedrive")->actions().contains(action));
         QVERIFY(!action->isEnabled());
-        QVERIFY2(action->toolTip().contains(u"This connection has no run and no move."_s),
+        QVERIFY2(action->toolTip().contains(u"This connection has no run or server-side redrive."_s),
                  qPrintable(action->toolTip()));
         auto *table = m_fixture->find<LetterTableView>("letterTable");
         QTRY_COMPARE(table->model()->rowCount(), 3);
@@ -131,9 +127,9 @@ private Q_SLOTS:
         auto *confirm = m_fixture->find<QPushButton>("planConfirm");
         QTRY_VERIFY(confirm->isEnabled());
         confirm->click();
-        auto *run = m_fixture->find<QDialog>("progressDialog");
         QTRY_VERIFY(m_fixture->broker->lettersThere().empty());
-        run->close();
+        QVERIFY(m_fixture->find<QWidget>("runCard")->isVisible());
+        const auto *run = m_fixture->find<QDialog>("progressDialog");
         QVERIFY(!run->isVisible());
         QTRY_VERIFY(action->isEnabled());
         window().activateWindow();
@@ -163,7 +159,7 @@ private Q_SLOTS:
         auto *notice = m_fixture->find<QWidget>("windowNotice");
         QTRY_VERIFY(notice->isVisible());
         const auto text = notice->findChild<QLabel *>(u"bannerText"_s)->text();
-        QVERIFY2(text.startsWith(u"2 actions have an unknown outcome"_s), qPrintable(text));
+        QVERIFY2(text.startsWith(u"2 actions are incomplete or have an unknown outcome"_s), qPrintable(text));
         auto *button = notice->findChild<QToolButton *>(u"bannerAction"_s);
         QVERIFY(button && button->defaultAction() == action);
         button->click();
@@ -209,7 +205,7 @@ private Q_SLOTS:
         QVERIFY(band().contains(u"read-only"_s));
         QVERIFY(m_fixture->find<QToolButton>("bandUnlock")->isVisible());
         QCOMPARE(m_fixture->find<QLabel>("bandText")->textFormat(), Qt::PlainText);
-        QTRY_VERIFY(m_fixture->find<QLabel>("bandReadAt")->text().startsWith(u"read "_s));
+        QTRY_VERIFY(m_fixture->find<QLabel>("bandReadAt")->text().startsWith(u"updated "_s));
     }
 
     void unlockingIsSeenInTheBand()
@@ -256,44 +252,6 @@ private Q_SLOTS:
         QTRY_VERIFY(!window().isVisible());
     }
 
-    void everyActionIsInAMenuWithWordsAndKeys()
-    {
-        QSet<QKeySequence> keys;
-        int count = 0;
-        for (const QAction *menu : window().menuBar()->actions()) {
-            for (const QAction *action : menu->menu()->actions()) {
-                if (action->isSeparator())
-                    continue;
-                ++count;
-                const std::string kept = action->objectName().toStdString();
-                const char *name = kept.c_str();
-                QVERIFY2(!kept.empty(), qPrintable(action->text()));
-                QVERIFY2(!action->toolTip().isEmpty(), name);
-                QVERIFY2(!action->statusTip().isEmpty(), name);
-                QVERIFY2(!action->icon().isNull(), name);
-                QVERIFY2(!action->shortcut().isEmpty(), name);
-                for (const QKeySequence &sequence : action->shortcuts()) {
-                    QVERIFY2(!keys.contains(sequence), name);
-                    keys.insert(sequence);
-                }
-            }
-        }
-        QVERIFY(count >= 28);
-    }
-
-    void allKeysAreListed()
-    {
-        openShortcutsDialog({}, &window());
-        const auto *table = window().findChild<QDialog *>(u"shortcutsDialog"_s)->findChild<QTableWidget *>();
-        QMap<QString, QString> keys;
-        for (int row = 0; row < table->rowCount(); ++row)
-            keys.insert(table->item(row, 0)->text(), table->item(row, 1)->text());
-        QCOMPARE(keys.value(u"In the table: replay"_s), u"R"_s);
-        QCOMPARE(keys.value(u"In the payload: Find"_s), u"Ctrl+F"_s);
-        QCOMPARE(keys.value(u"In the payload: Next problem"_s), u"F8"_s);
-        QVERIFY(!keys.contains(u"In the payload: Fold all"_s)); // has none
-    }
-
     void everythingHasAnAccessibleName()
     {
         m_fixture->open(m_fixture->addProfile(u"pay"_s), test::sampleLetters(2));
@@ -311,22 +269,6 @@ private Q_SLOTS:
             QVERIFY2(named,
                      qPrintable(QLatin1StringView(widget->metaObject()->className()) + u' ' + widget->objectName()));
         }
-    }
-
-    void theLayoutIsRemembered()
-    {
-        m_fixture->open(m_fixture->addProfile(u"pay"_s), test::sampleLetters(1));
-        auto *dock = m_fixture->find<QDockWidget>("dockActivity");
-        QVERIFY(!dock->isHidden());
-        dock->toggleViewAction()->trigger();
-        QVERIFY(dock->isHidden());
-        QVERIFY(window().close());
-        m_fixture->makeWindow();
-        window().show();
-        QVERIFY(m_fixture->find<QDockWidget>("dockActivity")->isHidden());
-        QVERIFY(!m_fixture->find<QDockWidget>("dockLetter")->isHidden());
-        m_fixture->find<QAction>("actionResetLayout")->trigger();
-        QVERIFY(!m_fixture->find<QDockWidget>("dockActivity")->isHidden());
     }
 
     void textCanBeMadeLarger()

@@ -101,7 +101,7 @@ private Q_SLOTS:
         startRun();
         QVERIFY(!window().close());
         QVERIFY(question() && question()->isVisible());
-        QVERIFY2(text("closingLines").startsWith(u"pay<b>ments: 0 of 40 dead letters."_s),
+        QVERIFY2(text("closingLines").startsWith(u"pay<b>ments: 0 of 40 messages."_s),
                  qPrintable(text("closingLines")));
         QCOMPARE(m_fixture->find<QLabel>("closingLines")->textFormat(), Qt::PlainText);
         QVERIFY(m_fixture->find<QPushButton>("closingStay")->isDefault());
@@ -176,8 +176,8 @@ private Q_SLOTS:
         QTRY_COMPARE(m_quits, 1);
         QVERIFY(broker().lettersThere().empty());
         QCOMPARE(told.size(), 1);
-        QCOMPARE(told.at(0).at(0).toString(), u"Ended: pay‹b›ments"_s);
-        QVERIFY2(told.at(0).at(1).toString().startsWith(u"All 40 are done."_s),
+        QCOMPARE(told.at(0).at(0).toString(), u"Run ended: pay‹b›ments"_s);
+        QVERIFY2(told.at(0).at(1).toString().startsWith(u"40 messages replayed."_s),
                  qPrintable(told.at(0).at(1).toString()));
     }
 
@@ -189,7 +189,7 @@ private Q_SLOTS:
         press("closingTray");
         QTRY_VERIFY(flow()->isInTray());
         broker().openAll();
-        QTRY_VERIFY(flow()->tray()->toolTip().contains(u"Nothing goes on any more."_s));
+        QTRY_VERIFY(flow()->tray()->toolTip().contains(u"No tasks running."_s));
         QTest::qWait(0);
         QCOMPARE(m_quits, 0);
         inTray("trayQuit")->trigger();
@@ -205,15 +205,16 @@ private Q_SLOTS:
         QSignalSpy told(flow()->tray(), &TrayIcon::told);
         broker().openAll();
         QTRY_COMPARE(told.size(), 1);
-        QVERIFY2(told.at(0).at(1).toString().startsWith(u"39 of 40 are done."_s),
+        QVERIFY2(told.at(0).at(1).toString().startsWith(u"39 of 40 messages done."_s),
                  qPrintable(told.at(0).at(1).toString()));
-        QTRY_VERIFY(flow()->tray()->toolTip().contains(u"Nothing goes on any more."_s));
+        QTRY_VERIFY(flow()->tray()->toolTip().contains(u"No tasks running."_s));
         QCOMPARE(m_quits, 0);
         inTray("trayShow")->trigger();
         QTRY_VERIFY(window().isVisible());
         QVERIFY(!flow()->isInTray());
         QVERIFY(QGuiApplication::quitOnLastWindowClosed());
-        QVERIFY(m_fixture->find<QDialog>("progressDialog")->isVisible());
+        QTRY_VERIFY(m_fixture->find<QLabel>("runCardText")->isVisible());
+        QVERIFY2(text("runCardText").contains(u"39"_s), qPrintable(text("runCardText")));
     }
 
     void haltIsToldAndResumed()
@@ -226,7 +227,7 @@ private Q_SLOTS:
         run()->redriver().setLocked(true);
         broker().openAll();
         QTRY_COMPARE(told.size(), 1);
-        QCOMPARE(told.at(0).at(0).toString(), u"Halted: pay‹b›ments"_s);
+        QCOMPARE(told.at(0).at(0).toString(), u"Run paused: pay‹b›ments"_s);
         QCOMPARE(m_quits, 0);
         QTRY_VERIFY(inTray("trayResume")->isVisible());
         QVERIFY(!inTray("trayPause")->isVisible());
@@ -267,7 +268,7 @@ private Q_SLOTS:
         QVERIFY(!window().close());
         QVERIFY(!m_fixture->find<QPushButton>("closingTray")->isVisible());
         QVERIFY(!m_fixture->find<QCheckBox>("closingEnds")->isVisible());
-        QVERIFY(text("closingOfTray").contains(u"no tray"_s));
+        QVERIFY(text("closingOfTray").contains(u"no system tray"_s));
     }
 
     //! The panel has crashed: the window is the only way to the program.
@@ -297,7 +298,7 @@ private Q_SLOTS:
         QTRY_VERIFY(start->isEnabled());
         start->click();
         QVERIFY(!window().close()); // its end is told by the event loop only
-        QVERIFY2(text("closingLines").contains(u"A file is being written"_s), qPrintable(text("closingLines")));
+        QVERIFY2(text("closingLines").contains(u"Exporting:"_s), qPrintable(text("closingLines")));
         m_fixture->find<QPushButton>(stop ? "closingStop" : "closingTray")->click();
         if (stop) {
             QTRY_VERIFY(!window().isVisible());

@@ -189,9 +189,9 @@ private Q_SLOTS:
         const QString text = ConnectionDialog::findings(info);
         QVERIFY(text.contains(u"Queen 1.6"_s));
         QVERIFY(text.contains(u"1.6.3"_s));
-        QVERIFY(text.contains(u"You may: "_s));
-        QVERIFY(text.section(u"Not possible:"_s, 1).contains(u"delete"_s));
-        QVERIFY(!text.section(u"Not possible:"_s, 0, 0).contains(u"delete"_s));
+        QVERIFY(text.contains(u"Available: "_s));
+        QVERIFY(text.section(u"Unavailable:"_s, 1).contains(u"delete"_s));
+        QVERIFY(!text.section(u"Unavailable:"_s, 0, 0).contains(u"delete"_s));
     }
 };
 

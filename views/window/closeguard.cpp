@@ -1,16 +1,14 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-// What the window asks before it closes.
-
-#include "views/window/mainwindow.h"
+#include "views/window/closeguard.h"
 
 #include "session/workspace.h"
 #include "views/letter/letterpane.h"
 #include "views/window/busyquestion.h"
 #include "views/window/closingflow.h"
 
-#include <QCloseEvent>
+#include <QMainWindow>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QStatusBar>
@@ -21,44 +19,57 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-void MainWindow::closeEvent(QCloseEvent *event)
+CloseGuard::CloseGuard(Workspace &workspace, LetterPane &letter, ClosingFlow &runs, QMainWindow *window)
+    : QObject(window)
+    , m_workspace(workspace)
+    , m_letter(letter)
+    , m_runs(runs)
+    , m_window(window)
 {
-    m_letter->keepDrafts(); // written while the program ends
-    if (m_closing->holdsBack())
-        return event->ignore();
-    const bool busy = m_workspace.isBusy() && !std::exchange(m_mayCutShort, false);
-    if (!m_mayClose && (busy || m_letter->hasUnsavedEdits())) {
-        event->ignore();
-        return busy ? askWhileBusy() : askBeforeClosing();
-    }
-    m_mayClose = false;
-    saveLayout();
-    QMainWindow::closeEvent(event);
+    connect(&runs, &ClosingFlow::stopping, this, [window](bool underWay) {
+        window->statusBar()->showMessage(underWay ? tr("The window closes once the actions in flight finish.")
+                                                  : QString());
+    });
 }
 
-void MainWindow::askWhileBusy()
+bool CloseGuard::allowsClosing()
+{
+    m_letter.keepDrafts(); // written while the program ends
+    if (m_runs.holdsBack())
+        return false;
+    const bool busy = m_workspace.isBusy() && !std::exchange(m_mayCutShort, false);
+    if (std::exchange(m_mayClose, false) || !(busy || m_letter.hasUnsavedEdits()))
+        return true;
+    if (busy)
+        askWhileBusy();
+    else
+        askAboutEdits();
+    return false;
+}
+
+void CloseGuard::askWhileBusy()
 {
     if (m_busyQuestion && !m_busyQuestion->isWaiting())
         return m_busyQuestion->raise();
     delete m_busyQuestion;
-    const bool unsent = m_letter->hasUnsavedEdits();
-    m_busyQuestion = new BusyQuestion(m_workspace, {}, this, unsent ? QStringList{unsentEdits()} : QStringList{});
+    const bool unsent = m_letter.hasUnsavedEdits();
+    m_busyQuestion = new BusyQuestion(m_workspace, {}, m_window, unsent ? QStringList{unsentEdits()} : QStringList{});
     connect(m_busyQuestion, &BusyQuestion::waiting, this,
-            [this] { statusBar()->showMessage(tr("The window closes once the current action succeeds.")); });
-    connect(m_busyQuestion, &QObject::destroyed, statusBar(), &QStatusBar::clearMessage);
+            [this] { m_window->statusBar()->showMessage(tr("The window closes once the current action succeeds.")); });
+    connect(m_busyQuestion, &QObject::destroyed, m_window->statusBar(), &QStatusBar::clearMessage);
     connect(m_busyQuestion, &BusyQuestion::closeNow, this, [this](bool anyway) {
         m_mayCutShort = anyway;
         m_mayClose = anyway; // the question has named what was typed, too; while one waits more may be typed
-        close();
+        m_window->close();
     });
 }
 
-QString MainWindow::unsentEdits()
+QString CloseGuard::unsentEdits()
 {
     return tr("A payload has unsent edits. They are lost if you close the window.");
 }
 
-void MainWindow::askBeforeClosing()
+void CloseGuard::askAboutEdits()
 {
     if (m_question) {
         m_question->raise();
@@ -66,7 +77,7 @@ void MainWindow::askBeforeClosing()
         return;
     }
     auto *box = new QMessageBox(QMessageBox::Warning, tr("Close the window?"), tr("Close the window?"),
-                                QMessageBox::Cancel, this);
+                                QMessageBox::Cancel, m_window);
     box->setObjectName(u"closeQuestion"_s);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setTextFormat(Qt::PlainText);
@@ -77,7 +88,7 @@ void MainWindow::askBeforeClosing()
     connect(close, &QPushButton::clicked, this, [this] {
         m_mayClose = true;
         // After the question itself has closed.
-        QMetaObject::invokeMethod(this, &QWidget::close, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(m_window, &QWidget::close, Qt::QueuedConnection);
     });
     m_question = box;
     box->open();

@@ -1,0 +1,39 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/window/statusline.h"
+
+#include "views/common/plainlabel.h"
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+// QStatusBar paints a message over its normal widgets and before its permanent ones. With only permanent widgets, of
+// which one stretches, that area is empty and the label shows the message instead.
+StatusLine::StatusLine(QWidget *parent)
+    : QStatusBar(parent)
+    , m_message(new PlainLabel(PlainLabel::Fit::Elide, this))
+{
+    setSizeGripEnabled(false);
+    m_message->setObjectName(u"statusMessage"_s);
+    m_message->setFocusPolicy(Qt::NoFocus);
+    m_message->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    addPermanentWidget(m_message, 2);
+    connect(this, &QStatusBar::messageChanged, m_message, &PlainLabel::setText);
+}
+
+void StatusLine::setLeading(QWidget *widget)
+{
+    insertPermanentWidget(0, widget);
+}
+
+void StatusLine::setTrailing(QWidget *widget)
+{
+    const bool hidden = widget->isHidden() && widget->testAttribute(Qt::WA_WState_ExplicitShowHide);
+    addPermanentWidget(widget, 5);
+    if (hidden)
+        widget->hide();
+}
+
+} // namespace dlo

@@ -1,0 +1,27 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include <QStatusBar>
+
+namespace dlo {
+
+class PlainLabel;
+
+/*! The window's last line: a widget at the start, one at the end, and status messages between them. A message covers
+    neither widget and takes only the room that they leave. objectName of the message: "statusMessage". */
+class StatusLine final : public QStatusBar
+{
+    Q_OBJECT
+public:
+    explicit StatusLine(QWidget *parent);
+
+    void setLeading(QWidget *widget);
+    void setTrailing(QWidget *widget); //!< stretches
+
+private:
+    PlainLabel *m_message;
+};
+
+} // namespace dlo

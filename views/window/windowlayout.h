@@ -1,0 +1,93 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include <QMap>
+#include <QObject>
+
+#include <cstdint>
+
+class QAction;
+class QDockWidget;
+class QMainWindow;
+class QSettings;
+class QStackedWidget;
+class QTabWidget;
+class QVBoxLayout;
+
+namespace dlo {
+
+//! In the order of their shortcuts, from 1. Messages and ConsumerGroups are tabs in the centre; the others are docks.
+enum class Pane : std::uint8_t
+{
+    Connections,
+    Causes,
+    Messages,
+    ConsumerGroups,
+    Message,
+    Depth,
+    Activity,
+    Alerts
+};
+
+/*! Where the panes of the main window are: the default arrangement, the start page that replaces it, and the
+    arrangement and geometry that the user left. The object names of the docks are part of stored layouts. */
+class WindowLayout final : public QObject
+{
+    Q_OBJECT
+public:
+    //! \a settings outlives \a window, which owns this.
+    WindowLayout(QMainWindow &window, QSettings &settings);
+
+    void setPane(Pane pane, QWidget *content);
+    void setStartPage(QWidget *page);
+    void addNotice(QWidget *notice); //!< above the centre, below those added earlier
+    [[nodiscard]] QWidget *content(Pane pane) const { return m_contents.value(pane); } //!< null: not set
+    [[nodiscard]] static QString title(Pane pane);
+    [[nodiscard]] static QIcon icon(Pane pane);
+    void setAlertCount(int firing);
+    //! Show and hide the docks. The action of a dock without content is invisible.
+    [[nodiscard]] QList<QAction *> toggleActions() const;
+
+    //! Opens \a pane and brings it to the front, leaving the start page if that covers it.
+    void show(Pane pane);
+    void hide(Pane pane);
+    //! Open, and not behind another tab.
+    [[nodiscard]] bool isShown(Pane pane) const;
+
+    void showStartPage();
+    void leaveStartPage();
+    [[nodiscard]] bool onStartPage() const;
+
+    //! Without a stored geometry the window fits the screen, and opens maximised on a small one.
+    void restoreGeometry();
+    void restorePanes();
+    void reset();
+    void save();
+
+Q_SIGNALS:
+    void changed(); //!< isShown() or onStartPage()
+
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
+private:
+    void addDock(Pane pane, const QString &name);
+    void arrangeDocks();
+    void sizeDocks();
+    void hideWorkDocks();
+
+    QMainWindow &m_window;
+    QSettings &m_settings;
+    QVBoxLayout *m_column;
+    QStackedWidget *m_centre;
+    QTabWidget *m_tabs;
+    QMap<Pane, QDockWidget *> m_docks;
+    QMap<Pane, QWidget *> m_contents;
+    QByteArray m_workLayout; //!< what the start page has hidden
+    QSize m_maximiseAt; //!< maximise on the first show, unless the window no longer has this size
+    bool m_awaitsSize = true; //!< the default arrangement has not been fitted to the visible window yet
+};
+
+} // namespace dlo
