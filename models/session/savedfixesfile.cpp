@@ -1,0 +1,254 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "session/savedfixesfile.h"
+
+#include "change/exactstring.h"
+#include "change/jsonindex.h"
+
+#include <QDir>
+#include <QFileInfo>
+#include <QLockFile>
+#include <QSaveFile>
+#include <QSet>
+#include <QStringDecoder>
+
+#include <algorithm>
+#include <map>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+namespace {
+
+constexpr QByteArrayView fixesFormat("dead-letter-office/fixes");
+constexpr int fixesVersion = 1;
+constexpr std::chrono::seconds fixesLockWait{5};
+
+std::unexpected<Error> fixesError(ErrorKind kind, const QString &code, const QString &text = {})
+{
+    return fail({.kind = kind, .code = code, .serverText = text});
+}
+
+//! Reads all of a file or nothing: whatever it passed over would be lost at the next write.
+class FixesReader
+{
+public:
+    enum class Fault : std::uint8_t
+    {
+        Damaged,
+        Newer
+    };
+
+    static std::expected<SavedFixesFile::Fixes, Fault> read(const QByteArray &bytes)
+    {
+        const auto index = JsonIndex::of(withoutByteOrderMark(bytes));
+        return index ? FixesReader(*index).fixes() : std::unexpected(Fault::Damaged);
+    }
+
+private:
+    using Token = JsonIndex::Token;
+    using Members = std::map<QByteArray, Token>;
+
+    explicit FixesReader(const JsonIndex &index)
+        : m_index(index)
+    { }
+
+    //! Windows editors add a mark, and some save as UTF-16. Empty when the text is not what its mark says.
+    static QByteArray withoutByteOrderMark(const QByteArray &bytes)
+    {
+        const auto encoding = QStringConverter::encodingForData(bytes);
+        if (!encoding)
+            return bytes;
+        QStringDecoder decoder(*encoding);
+        const QString text = decoder(bytes);
+        return decoder.hasError() || !text.isValidUtf16() ? QByteArray() : text.toUtf8();
+    }
+
+    //! Empty for anything but an object with distinct names.
+    [[nodiscard]] Members membersOf(Token object) const
+    {
+        Members members;
+        bool distinct = m_index.isObject(object);
+        if (distinct) {
+            m_index.forEach(object, [&](Token name, Token value) {
+                distinct = members.try_emplace(exactstring::unescape(m_index.token(name)), value).second;
+                return distinct;
+            });
+        }
+        return distinct ? members : Members();
+    }
+
+    [[nodiscard]] std::optional<QString> textOf(const Members &members, const QByteArray &name) const
+    {
+        const auto found = members.find(name);
+        if (found == members.end() || !m_index.isString(found->second))
+            return std::nullopt;
+        return exactstring::shown(exactstring::unescape(m_index.token(found->second)));
+    }
+
+    [[nodiscard]] std::expected<SavedFix, Fault> fixAt(Token object) const
+    {
+        const Members members = membersOf(object);
+        const auto name = textOf(members, "name");
+        const auto queue = textOf(members, "queue");
+        const auto cause = textOf(members, "cause");
+        if (!name || !queue || !cause || !members.contains("change") || members.size() != 4)
+            return std::unexpected(Fault::Damaged);
+        auto change = Change::fromJson(m_index.value(members.at("change")));
+        if (!change)
+            return std::unexpected(change.error().code == ChangeError::Code::UnknownVersion ? Fault::Newer
+                                                                                            : Fault::Damaged);
+        return SavedFix{.name = *name, .queue = *queue, .cause = *cause, .change = *std::move(change)};
+    }
+
+    [[nodiscard]] std::expected<SavedFixesFile::Fixes, Fault> fixes() const
+    {
+        const Members members = membersOf(0);
+        if (textOf(members, "format") != QString::fromLatin1(fixesFormat) || !members.contains("version"))
+            return std::unexpected(Fault::Damaged);
+        const qlonglong version = m_index.token(members.at("version")).toLongLong();
+        if (version > fixesVersion)
+            return std::unexpected(Fault::Newer);
+        if (version < 1 || members.size() != 3 || !members.contains("fixes") || !m_index.isArray(members.at("fixes")))
+            return std::unexpected(Fault::Damaged);
+        SavedFixesFile::Fixes result;
+        QSet<QString> names;
+        std::optional<Fault> fault;
+        m_index.forEach(members.at("fixes"), [&](Token /*name*/, Token value) {
+            auto fix = fixAt(value);
+            if (!fix || names.contains(fix->name)) {
+                fault = fix ? Fault::Damaged : fix.error();
+                return false;
+            }
+            names.insert(fix->name);
+            result.push_back(*std::move(fix));
+            return true;
+        });
+        if (fault)
+            return std::unexpected(*fault);
+        return result;
+    }
+
+    const JsonIndex &m_index;
+};
+
+QByteArray fixesText(const SavedFixesFile::Fixes &fixes)
+{
+    const auto quoted = [](const QString &text) { return exactstring::quoted(text.toUtf8()); };
+    QByteArray text = "{\n  \"format\": " + exactstring::quoted(fixesFormat)
+        + ",\n  \"version\": " + QByteArray::number(fixesVersion) + ",\n  \"fixes\": [";
+    for (const SavedFix &fix : fixes) {
+        text += &fix == &fixes.front() ? "\n" : ",\n";
+        text += "    {\n      \"name\": " + quoted(fix.name);
+        text += ",\n      \"queue\": " + quoted(fix.queue);
+        text += ",\n      \"cause\": " + quoted(fix.cause);
+        text += ",\n      \"change\": " + fix.change.toJson() + "\n    }";
+    }
+    return text + "\n  ]\n}\n";
+}
+
+Result<QString> validFixName(const QString &typed)
+{
+    QString name = typed.trimmed();
+    if (name.isEmpty() || name.size() > SavedFix::longestName || !name.isValidUtf16())
+        return fixesError(ErrorKind::Rejected, u"fix-name-invalid"_s);
+    return name;
+}
+
+} // namespace
+
+SavedFixesFile::SavedFixesFile(QString file)
+    : m_file(std::move(file))
+{ }
+
+Result<SavedFixesFile::Fixes> SavedFixesFile::read() const
+{
+    if (!QFileInfo::exists(m_file))
+        return Fixes();
+    QFile file(m_file);
+    if (!file.open(QIODevice::ReadOnly))
+        return fixesError(ErrorKind::Unavailable, u"fixes-unreadable"_s, file.errorString());
+    const QByteArray bytes = file.read(std::min<qint64>(file.size(), largest) + 1);
+    if (file.error() != QFileDevice::NoError)
+        return fixesError(ErrorKind::Unavailable, u"fixes-unreadable"_s, file.errorString());
+    if (bytes.size() > largest)
+        return fixesError(ErrorKind::TooLarge, u"fixes-too-large"_s);
+    auto fixes = FixesReader::read(bytes);
+    if (!fixes) {
+        const bool newer = fixes.error() == FixesReader::Fault::Newer;
+        return fixesError(ErrorKind::Malformed, newer ? u"fixes-newer"_s : u"fixes-damaged"_s, m_file);
+    }
+    return *std::move(fixes);
+}
+
+template <typename Edit>
+Result<SavedFixesFile::Fixes> SavedFixesFile::update(Edit edit) const
+{
+    QDir().mkpath(QFileInfo(m_file).absolutePath());
+    QLockFile lock(m_file + ".lock"_L1);
+    if (!lock.tryLock(fixesLockWait)) {
+        const bool held = lock.error() == QLockFile::LockFailedError;
+        return fixesError(ErrorKind::Unavailable, held ? u"fixes-locked"_s : u"fixes-not-saved"_s, lock.fileName());
+    }
+    auto fixes = read();
+    if (!fixes)
+        return fixes;
+    if (const Result<void> edited = edit(*fixes); !edited)
+        return fail(edited.error());
+    const QByteArray bytes = fixesText(*fixes);
+    if (bytes.size() > largest)
+        return fixesError(ErrorKind::TooLarge, u"fixes-too-large"_s);
+    QSaveFile file(m_file);
+    if (!file.open(QIODevice::WriteOnly))
+        return fixesError(ErrorKind::Unavailable, u"fixes-not-saved"_s, file.errorString());
+    file.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner);
+    if (file.write(bytes) != bytes.size() || !file.commit())
+        return fixesError(ErrorKind::Unavailable, u"fixes-not-saved"_s, file.errorString());
+    return fixes;
+}
+
+Result<SavedFixesFile::Fixes> SavedFixesFile::save(SavedFix fix, SaveFixOptions options) const
+{
+    const auto name = validFixName(fix.name);
+    if (!name)
+        return fail(name.error());
+    if (fix.change.specification().decrypted && !options.decrypted)
+        return fixesError(ErrorKind::Rejected, u"fix-decrypted"_s);
+    fix.name = *name;
+    return update([&](Fixes &fixes) -> Result<void> {
+        const auto replaced = std::erase_if(fixes, [&](const SavedFix &other) { return other.name == *name; });
+        if (replaced > 0 && !options.replace)
+            return fixesError(ErrorKind::Conflict, u"fix-name-taken"_s);
+        fixes.push_back(std::move(fix));
+        return {};
+    });
+}
+
+Result<SavedFixesFile::Fixes> SavedFixesFile::rename(const QString &name, const QString &newName) const
+{
+    const auto wanted = validFixName(newName);
+    if (!wanted)
+        return fail(wanted.error());
+    return update([&](Fixes &fixes) -> Result<void> {
+        const auto fix = std::ranges::find(fixes, name, &SavedFix::name);
+        if (fix == fixes.end())
+            return fixesError(ErrorKind::NotFound, u"fix-not-found"_s);
+        if (*wanted != name && std::ranges::contains(fixes, *wanted, &SavedFix::name))
+            return fixesError(ErrorKind::Conflict, u"fix-name-taken"_s);
+        fix->name = *wanted;
+        return {};
+    });
+}
+
+Result<SavedFixesFile::Fixes> SavedFixesFile::remove(const QString &name) const
+{
+    return update([&](Fixes &fixes) -> Result<void> {
+        if (std::erase_if(fixes, [&](const SavedFix &fix) { return fix.name == name; }) == 0)
+            return fixesError(ErrorKind::NotFound, u"fix-not-found"_s);
+        return {};
+    });
+}
+
+} // namespace dlo
