@@ -1,0 +1,15 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "letters/letterlist.h"
+
+namespace dlo {
+
+//! The other messages in \a all (a LetterStore::snapshot()) with the queue, consumer group and failure cause
+//! (errorSignature()) of \a letter, in the order of \a all. \a letter need not be in the list any more. Pure; reads
+//! every message, so call it on a worker.
+[[nodiscard]] LetterList similarLetters(const EntryList &all, const DeadLetter &letter);
+
+} // namespace dlo
