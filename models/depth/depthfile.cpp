@@ -105,6 +105,8 @@ Result<void> DepthFile::open()
 {
     if (m_db.isOpen())
         return {};
+    if (m_file.isEmpty())
+        return openInMemory();
     auto opened = openFile();
     if (!opened && isToPutAside(opened.error().code)) {
         const Error why = opened.error();

@@ -33,6 +33,7 @@ public:
     static constexpr int applicationId = 0x444c4f48; // "DLOH": a database of something else is left alone
     static constexpr int schemaVersion = 1;
 
+    //! An empty \a file name gives a database in memory.
     explicit DepthFile(QString file, std::chrono::milliseconds busyTime = std::chrono::seconds(5));
     ~DepthFile();
     DepthFile(const DepthFile &) = delete;

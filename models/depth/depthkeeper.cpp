@@ -17,7 +17,7 @@ DepthKeeper::DepthKeeper(const QString &file, QObject *parent)
     , m_worker(std::make_unique<DepthWorker>(file, DepthHistory::Limits()))
 {
     // What is wrong with the file is to be known before somebody looks at a chart.
-    ask([](DepthHistory &history) { return history.open(); });
+    ask(m_worker.get(), [](DepthHistory &history) { return history.open(); });
 }
 
 DepthKeeper::~DepthKeeper() = default;
@@ -30,13 +30,19 @@ void DepthKeeper::note(const std::optional<DepthTrouble> &trouble)
     Q_EMIT troubleChanged();
 }
 
+DepthWorker *DepthKeeper::workerOf(const QString &broker) const
+{
+    const auto found = m_simulations.find(broker);
+    return found != m_simulations.end() ? found->second.worker.get() : m_worker.get();
+}
+
 template <typename Call>
-QCoro::Task<std::invoke_result_t<Call, DepthHistory &>> DepthKeeper::ask(Call call)
+QCoro::Task<std::invoke_result_t<Call, DepthHistory &>> DepthKeeper::ask(DepthWorker *worker, Call call)
 {
     const QPointer<DepthKeeper> self(this);
-    auto future = m_worker->run(std::move(call));
+    auto future = worker->run(std::move(call));
     auto told = co_await qCoro(future).takeResult();
-    if (self)
+    if (self && worker == m_worker.get())
         note(told.trouble);
     co_return std::move(told.answer);
 }
@@ -51,31 +57,52 @@ QCoro::Task<void> DepthKeeper::write(QString broker, EpochMs at, std::vector<Dep
                                      EpochMs gapLimit)
 {
     const QPointer<DepthKeeper> self(this);
-    auto future = m_worker->keep(
+    DepthWorker *worker = workerOf(broker);
+    auto future = worker->keep(
         {.broker = broker, .at = at, .samples = std::move(samples), .temporary = temporary, .gapLimit = gapLimit});
     const auto told = co_await qCoro(future).takeResult();
-    if (self)
+    if (self && worker == m_worker.get())
         note(told.trouble);
     if (self && told.answer)
         Q_EMIT kept(broker, at);
 }
 
+void DepthKeeper::simulate(const QString &broker, EpochMs until, std::function<std::vector<DepthReadingOf>()> make)
+{
+    m_simulations[broker]
+        = {.until = until, .worker = std::make_unique<DepthWorker>(QString(), DepthHistory::Limits())};
+    // The worker keeps the order of its calls, so no query sees half of the history.
+    ask(workerOf(broker), [make = std::move(make)](DepthHistory &history) { return history.keep(make()); });
+    Q_EMIT simulated(broker);
+}
+
+std::optional<EpochMs> DepthKeeper::simulatedUntil(const QString &broker) const
+{
+    const auto found = m_simulations.find(broker);
+    return found != m_simulations.end() ? std::optional(found->second.until) : std::nullopt;
+}
+
 QCoro::Task<Result<std::vector<DepthCurve>>> DepthKeeper::curves(QString broker, QList<DepthKey> keys, EpochMs from,
                                                                  EpochMs to, int mostPoints, std::stop_token stop)
 {
-    return ask([broker = std::move(broker), keys = std::move(keys), from, to, mostPoints, stop = std::move(stop)](
+    DepthWorker *worker = workerOf(broker);
+    return ask(worker,
+               [broker = std::move(broker), keys = std::move(keys), from, to, mostPoints, stop = std::move(stop)](
                    DepthHistory &history) { return history.curves(broker, keys, from, to, mostPoints, stop); });
 }
 
 QCoro::Task<Result<std::vector<DepthKey>>> DepthKeeper::keys(QString broker)
 {
-    return ask([broker = std::move(broker)](DepthHistory &history) { return history.keys(broker); });
+    DepthWorker *worker = workerOf(broker);
+    return ask(worker, [broker = std::move(broker)](DepthHistory &history) { return history.keys(broker); });
 }
 
 QCoro::Task<Result<qint64>> DepthKeeper::exportCsv(QString broker, EpochMs from, EpochMs to, QString file,
                                                    std::stop_token stop)
 {
-    return ask([broker = std::move(broker), from, to, file = std::move(file), stop = std::move(stop)](
+    DepthWorker *worker = workerOf(broker);
+    return ask(worker,
+               [broker = std::move(broker), from, to, file = std::move(file), stop = std::move(stop)](
                    DepthHistory &history) { return history.exportCsv(broker, from, to, file, stop); });
 }
 

@@ -11,6 +11,8 @@
 #include <QList>
 #include <QObject>
 
+#include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <stop_token>
@@ -21,6 +23,7 @@ namespace dlo {
 
 class DepthHistory;
 class DepthWorker;
+struct DepthReadingOf;
 
 /*! The depths of all brokers over the last 90 days, in one file (DepthHistory) that a worker thread of its own writes
    and reads. Brokers are told apart by Session::broker(). A file that is damaged or of a newer version is put aside and
@@ -40,6 +43,12 @@ public:
     void keep(const QString &broker, EpochMs at, std::vector<DepthSample> samples, bool temporary = false,
               EpochMs gapLimit = defaultGapLimit);
     static constexpr EpochMs defaultGapLimit = 120'000;
+
+    //! Replaces the history of \a broker with the readings that \a make returns, which end at \a until. \a make runs on
+    //! a worker thread. These readings, and all later ones of this broker, stay in memory and never reach the file.
+    void simulate(const QString &broker, EpochMs until, std::function<std::vector<DepthReadingOf>()> make);
+    //! The end of the simulated part of the history, if \a broker has one.
+    [[nodiscard]] std::optional<EpochMs> simulatedUntil(const QString &broker) const;
 
     //! Of \a keys (empty: of all there are), those of which there is something to draw, in order of their keys; from
     //! the finest that is kept and fits: at most about \a mostPoints of each, the least and the most of what is drawn
@@ -62,16 +71,25 @@ public:
 
 Q_SIGNALS:
     void kept(const QString &broker, qint64 at); //!< curves() can tell it
+    void simulated(const QString &broker); //!< curves read earlier are out of date
     void troubleChanged();
 
 private:
+    struct Simulation
+    {
+        EpochMs until = 0;
+        std::unique_ptr<DepthWorker> worker;
+    };
+
+    [[nodiscard]] DepthWorker *workerOf(const QString &broker) const;
     void note(const std::optional<DepthTrouble> &trouble);
     QCoro::Task<void> write(QString broker, EpochMs at, std::vector<DepthSample> samples, bool temporary,
                             EpochMs gapLimit);
     template <typename Call>
-    QCoro::Task<std::invoke_result_t<Call, DepthHistory &>> ask(Call call);
+    QCoro::Task<std::invoke_result_t<Call, DepthHistory &>> ask(DepthWorker *worker, Call call);
 
     std::unique_ptr<DepthWorker> m_worker;
+    std::map<QString, Simulation> m_simulations; //!< by broker
     std::optional<Trouble> m_trouble;
 };
 

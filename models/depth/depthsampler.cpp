@@ -7,6 +7,7 @@
 #include <QSet>
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 using namespace std::chrono_literals;
@@ -131,6 +132,24 @@ void DepthSampler::take(const std::vector<DepthReading> &readings)
     for (auto series = m_series.begin(); series != m_series.end(); ++series) {
         if (!told.contains(series.key())) {
             series->add(now, std::nullopt);
+        }
+    }
+}
+
+void DepthSampler::backfill(const std::vector<DepthCurve> &curves)
+{
+    for (const DepthCurve &curve : curves) {
+        const auto series = m_series.find(curve.key);
+        if (series == m_series.end()) {
+            continue;
+        }
+        for (const auto &run : std::views::reverse(curve.runs)) {
+            for (const DepthPoint &point : std::views::reverse(run)) {
+                series->prepend(point.until, point.last);
+            }
+            if (&run != &curve.runs.front()) {
+                series->prepend(run.front().at - 1, std::nullopt);
+            }
         }
     }
 }

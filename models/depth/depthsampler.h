@@ -44,6 +44,9 @@ public:
     void setClock(std::function<EpochMs()> clock) { m_clock = std::move(clock); }
     //! Now, unless one is under way.
     void sampleNow();
+    //! Extends the existing series into the past. Neither readings() nor the latest values change, and nothing is
+    //! emitted.
+    void backfill(const std::vector<DepthCurve> &curves);
     //! What the last sampling told; empty when it failed.
     [[nodiscard]] const std::vector<DepthReading> &readings() const { return m_readings; }
     [[nodiscard]] EpochMs sampledAt() const

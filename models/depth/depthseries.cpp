@@ -61,6 +61,13 @@ void DepthSeries::add(EpochMs at, std::optional<qint64> depth)
     }
 }
 
+void DepthSeries::prepend(EpochMs at, std::optional<qint64> depth)
+{
+    if (size() < m_capacity && (m_samples.empty() || at < m_samples.front().at)) {
+        m_samples.push_front({.at = at, .depth = depth});
+    }
+}
+
 std::optional<qint64> DepthSeries::last() const
 {
     return m_samples.empty() ? std::nullopt : m_samples.back().depth;

@@ -31,6 +31,8 @@ public:
     [[nodiscard]] EpochMs gapLimit() const { return m_gapLimit; }
     //! Times that go backwards are dropped; the same time again replaces.
     void add(EpochMs at, std::optional<qint64> depth);
+    //! Adds a sample before the first one. Ignored if it is not earlier, or if the series is full.
+    void prepend(EpochMs at, std::optional<qint64> depth);
     [[nodiscard]] qsizetype size() const { return qsizetype(m_samples.size()); }
     [[nodiscard]] const Sample &at(qsizetype i) const { return m_samples[size_t(i)]; }
     [[nodiscard]] std::optional<qint64> last() const;

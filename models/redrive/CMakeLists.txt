@@ -96,4 +96,6 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         unfinishedbatch.cpp
         unfinishedbatch.h
         verdict.h
+        runqueues.cpp
+        runqueues.h
     LINK dlo_brokers dlo_letters dlo_payload Qt6::Sql Qt6::Concurrent)

@@ -12,7 +12,7 @@ dlo_add_library(NAME views_depth ROOT ${PROJECT_SOURCE_DIR}
         depthloader.cpp depthloader.h
         depthmark.h
         depthpane.cpp depthpane.h
-        depthpanedrawing.cpp
+        depthcontent.cpp depthcontent.h
         depthpicture.cpp depthpicture.h
         depthplot.h
         depthsaver.cpp depthsaver.h
@@ -40,4 +40,6 @@ dlo_add_library(NAME views_depth ROOT ${PROJECT_SOURCE_DIR}
         wallbutton.cpp wallbutton.h
         timeaxis.cpp timeaxis.h
         walltext.cpp walltext.h
+        depthstrip.cpp depthstrip.h
+        depthstripfeed.cpp depthstripfeed.h
     LINK dlo_views_common Qt6::Charts Qt6::Concurrent Qt6::Svg)

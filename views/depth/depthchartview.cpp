@@ -3,6 +3,7 @@
 
 #include "views/depth/depthchartview.h"
 
+#include "views/common/plainlabel.h"
 #include "views/depth/depthframe.h"
 #include "views/depth/depthlayer.h"
 
@@ -13,6 +14,7 @@
 #include <QMouseEvent>
 #include <QNativeGestureEvent>
 #include <QPainter>
+#include <QToolTip>
 
 #include <algorithm>
 #include <cmath>
@@ -58,7 +60,7 @@ void DepthChartView::show(const Scale &scale)
     const double height = size.height() * (scale.bars ? 0.7 : 0.9);
     plot.axis
         = DepthAxis::of(scale.largest, scale.logarithmic, std::min(9, m_frame->mostDepths({size.width(), height})));
-    plot.area = m_frame->area(size, plot.axis);
+    plot.area = m_frame->area(size, plot.axis, m_layer->labelsWidth());
     plot.barsHeight = scale.bars ? std::round(plot.area.height() * 0.25) : 0;
     const bool differs = plot != m_layer->plot();
     m_frame->show(plot);
@@ -202,6 +204,12 @@ void DepthChartView::wheelEvent(QWheelEvent *event)
 
 bool DepthChartView::viewportEvent(QEvent *event)
 {
+    if (event->type() == QEvent::ToolTip) {
+        const auto *help = static_cast<QHelpEvent *>(event);
+        const QString text = m_layer->toolTipAt(help->pos());
+        QToolTip::showText(help->globalPos(), text.isEmpty() ? text : PlainLabel::literalToolTip(text), viewport());
+        return true;
+    }
     if (event->type() == QEvent::NativeGesture) {
         const auto *gesture = static_cast<QNativeGestureEvent *>(event);
         if (gesture->gestureType() == Qt::ZoomNativeGesture) {

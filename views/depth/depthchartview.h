@@ -40,7 +40,7 @@ public:
     void show(const Scale &scale);
     using QChartView::show;
     void setDrawing(std::shared_ptr<const DepthDrawing> drawing);
-    void setZone(const QTimeZone &zone); //!< of the labels; for tests
+    void setZone(const QTimeZone &zone); //!< of the time axis, from the next show()
     void applyLook();
 
     [[nodiscard]] const DepthPlot &plot() const;

@@ -3,9 +3,12 @@
 
 #include "views/depth/depthframe.h"
 
+#include "core/displaytime.h"
+
 #include <QCategoryAxis>
 #include <QChart>
 #include <QFontMetricsF>
+#include <QGraphicsSimpleTextItem>
 #include <QLocale>
 #include <QPalette>
 
@@ -19,7 +22,12 @@ namespace {
 
 using namespace Qt::StringLiterals;
 
-constexpr double gap = 6; //!< between label and plot
+constexpr double labelGap = 6; //!< between label and plot
+
+double widestTimeLabel(const QFontMetricsF &metrics)
+{
+    return metrics.horizontalAdvance(u"0000-00-00"_s);
+}
 
 void clear(QCategoryAxis *axis)
 {
@@ -43,7 +51,8 @@ DepthFrame::DepthFrame(QChart *chart, QObject *parent)
     , m_chart(chart)
     , m_time(new QCategoryAxis(this))
     , m_depth(new QCategoryAxis(this))
-    , m_zone(QTimeZone::systemTimeZone())
+    , m_zoneLabel(new QGraphicsSimpleTextItem(chart))
+    , m_zone(DisplayTime::timeZone().asBackendZone())
 {
     for (QCategoryAxis *axis : {m_time, m_depth}) {
         axis->setLabelsPosition(QCategoryAxis::AxisLabelsPositionOnValue);
@@ -65,9 +74,16 @@ void DepthFrame::setLook(const QPalette &palette, const QFont &font)
         axis->setGridLineColor(grid);
         axis->setLinePen(QPen(grid));
     }
+    m_zoneLabel->setBrush(text);
+    m_zoneLabel->setFont(font);
 }
 
-QRectF DepthFrame::area(const QSizeF &size, const DepthAxis &axis) const
+QString DepthFrame::zoneLabel() const
+{
+    return m_zoneLabel->text();
+}
+
+QRectF DepthFrame::area(const QSizeF &size, const DepthAxis &axis, double right) const
 {
     const QFontMetricsF metrics(m_time->labelsFont());
     double widest = 0;
@@ -75,10 +91,12 @@ QRectF DepthFrame::area(const QSizeF &size, const DepthAxis &axis) const
         widest = std::max(widest, metrics.horizontalAdvance(QLocale().toString(tick)));
     // In steps, so that the plot does not change its width with every digit.
     const double step = metrics.averageCharWidth() * 3;
-    const double left = std::ceil((widest + 2 * gap) / step) * step;
-    const QRectF area(QPointF(std::ceil(left), std::ceil(metrics.height() / 2 + 4)),
-                      QPointF(std::floor(size.width() - metrics.averageCharWidth() * 4),
-                              std::floor(size.height() - metrics.height() - 2 * gap)));
+    const double overhang = widestTimeLabel(metrics) / 2; // of a time label at either end
+    const double left = std::max(overhang, std::ceil((widest + 2 * labelGap) / step) * step);
+    right = std::max(right, overhang + metrics.horizontalAdvance(u"+00:00"_s) + 2 * labelGap);
+    const QRectF area(
+        QPointF(std::ceil(left), std::ceil(metrics.height() / 2 + 4)),
+        QPointF(std::floor(size.width() - right), std::floor(size.height() - metrics.height() - 2 * labelGap)));
     return area.isValid() ? area : QRectF();
 }
 
@@ -116,7 +134,7 @@ void DepthFrame::showTimes(const DepthPlot &plot)
 {
     const DepthSpan &span = plot.span;
     const QFontMetricsF metrics(m_time->labelsFont());
-    const double widest = metrics.horizontalAdvance(u"00:00:00"_s) + 3 * gap;
+    const double widest = widestTimeLabel(metrics) + labelGap;
     const auto most = std::max(1, int(plot.area.width() / widest));
     auto ticks = timeTicks(span, most, m_zone);
     if (ticks != m_ticks) {
@@ -131,6 +149,13 @@ void DepthFrame::showTimes(const DepthPlot &plot)
         }
     }
     m_time->setRange(double(span.from), double(span.to));
+    // Zones without an abbreviation are called "UTC+05:45" or "+0545".
+    QString zone = m_zone.abbreviation(QDateTime::fromMSecsSinceEpoch(span.to, QTimeZone::UTC));
+    if (zone.size() > 6)
+        zone = zone.right(6);
+    m_zoneLabel->setText(zone);
+    m_zoneLabel->setVisible(!plot.area.isEmpty());
+    m_zoneLabel->setPos(plot.area.right() + widestTimeLabel(metrics) / 2 + labelGap, plot.area.bottom() + labelGap);
 }
 
 } // namespace dlo

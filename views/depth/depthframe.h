@@ -12,6 +12,7 @@
 class QCategoryAxis;
 class QChart;
 class QFont;
+class QGraphicsSimpleTextItem;
 class QPalette;
 
 namespace dlo {
@@ -23,15 +24,17 @@ class DepthFrame : public QObject
 public:
     DepthFrame(QChart *chart, QObject *parent);
 
-    //! Of local times; that of this computer unless a test sets another.
-    void setZone(const QTimeZone &zone) { m_zone = zone; }
+    //! Of the time axis, which names it at its right end. At first that of DisplayTime.
+    void setZone(const QTimeZone &zone) { m_zone = zone.asBackendZone(); }
     void setLook(const QPalette &palette, const QFont &font);
-    //! Where the plot is when the chart has \a size, with room for the labels of \a axis.
-    [[nodiscard]] QRectF area(const QSizeF &size, const DepthAxis &axis) const;
+    //! Where the plot is when the chart has \a size, with room for the labels of \a axis and at least \a right
+    //! pixels to its right.
+    [[nodiscard]] QRectF area(const QSizeF &size, const DepthAxis &axis, double right) const;
     //! How many labels of depths fit on top of each other.
     [[nodiscard]] int mostDepths(const QSizeF &size) const;
     void show(const DepthPlot &plot);
     [[nodiscard]] QList<TimeTick> ticks() const { return m_ticks; }
+    [[nodiscard]] QString zoneLabel() const;
 
 private:
     void showTimes(const DepthPlot &plot);
@@ -40,6 +43,7 @@ private:
     QChart *m_chart;
     QCategoryAxis *m_time;
     QCategoryAxis *m_depth;
+    QGraphicsSimpleTextItem *m_zoneLabel; //!< owned by the chart
     QTimeZone m_zone;
     QList<TimeTick> m_ticks;
     DepthAxis m_shown;

@@ -21,6 +21,27 @@ namespace {
 
 constexpr double reach = 6; //!< of a mark, in pixels to each side
 constexpr double markSize = 5;
+constexpr double labelPadding = 6;
+
+QString thresholdText(qint64 depth, bool aboveAxis)
+{
+    const QString text = QCoreApplication::translate("dlo::DepthLayer", "Alert > %1").arg(QLocale().toString(depth));
+    return aboveAxis ? text + QStringLiteral(" ↑") : text;
+}
+
+//! The kinds differ in shape as well as in colour.
+QPolygonF markHead(DepthMark::Kind kind)
+{
+    switch (kind) {
+    case DepthMark::Kind::Run:
+        return {{-markSize, -markSize}, {markSize, -markSize}, {0, markSize}};
+    case DepthMark::Kind::RunFailedAgain:
+        return {{-markSize, markSize}, {markSize, markSize}, {0, -markSize}};
+    case DepthMark::Kind::Alert:
+        break;
+    }
+    return {{0, -markSize}, {markSize, 0}, {0, markSize}, {-markSize, 0}};
+}
 
 } // namespace
 
@@ -33,6 +54,7 @@ DepthLayer::DepthLayer(QGraphicsItem *parent)
 
 void DepthLayer::setDrawing(std::shared_ptr<const DepthDrawing> drawing)
 {
+    prepareGeometryChange();
     m_drawing = drawing;
     m_tiles.setDrawing(std::move(drawing));
     update();
@@ -48,6 +70,7 @@ void DepthLayer::setPlot(const DepthPlot &plot)
 
 void DepthLayer::setLook(const QPalette &palette, const QFont &font)
 {
+    prepareGeometryChange();
     m_palette = palette;
     m_font = font;
     m_tiles.setPalette(palette);
@@ -67,9 +90,67 @@ const DepthMark *DepthLayer::markAt(double x) const
     return nearest;
 }
 
+//! A run is never green: the chart does not know that its messages stayed fixed.
+QColor DepthLayer::colourOf(DepthMark::Kind kind, const QPalette &palette)
+{
+    return colours::accent(kind == DepthMark::Kind::Run ? colours::State::Info : colours::State::Error, palette);
+}
+
+//! Highest first. None in a stack, because a threshold applies to a single queue.
+QList<DepthThreshold> DepthLayer::thresholds() const
+{
+    if (!m_drawing || (m_drawing->stacked && m_drawing->lines.size() > 1))
+        return {};
+    QList<DepthThreshold> sorted = m_drawing->thresholds;
+    std::ranges::stable_sort(sorted, std::ranges::greater(), &DepthThreshold::depth);
+    return sorted;
+}
+
+double DepthLayer::labelsWidth() const
+{
+    const auto all = thresholds();
+    return all.isEmpty()
+        ? 0
+        : QFontMetricsF(m_font).horizontalAdvance(thresholdText(all.first().depth, true)) + 2 * labelPadding;
+}
+
+QList<DepthLayer::ThresholdLabel> DepthLayer::thresholdLabels() const
+{
+    const QFontMetricsF metrics(m_font);
+    const QRectF area = m_plot.curves();
+    QList<ThresholdLabel> labels;
+    for (const DepthThreshold &threshold : thresholds()) {
+        const bool above = threshold.depth > m_plot.axis.largest;
+        const QString text = thresholdText(threshold.depth, above);
+        double top = (above ? area.top() : m_plot.y(double(threshold.depth))) - metrics.height() / 2;
+        if (!labels.isEmpty())
+            top = std::max(top, labels.last().rect.bottom());
+        if (labels.isEmpty() || (labels.last().text != text && top + metrics.height() / 2 <= area.bottom() + 1))
+            labels.append(
+                {.rect = {area.right() + labelPadding, top, metrics.horizontalAdvance(text), metrics.height()},
+                 .text = text});
+        labels.last().rules.append(visible(threshold.text));
+    }
+    return labels;
+}
+
+QString DepthLayer::toolTipAt(const QPointF &point) const
+{
+    for (const ThresholdLabel &label : thresholdLabels()) {
+        if (label.rect.contains(point))
+            return label.rules.join(QStringLiteral(", "));
+    }
+    const auto isPointedAt = [&](const DepthSpan &gap) { return gap.contains(m_plot.at(point.x())); };
+    if (m_drawing && m_plot.area.contains(point) && std::ranges::any_of(m_drawing->gaps, isPointedAt))
+        return QCoreApplication::translate("dlo::DepthLayer",
+                                           "No data: the connection was closed, or the broker did not respond.");
+    return {};
+}
+
 QRectF DepthLayer::boundingRect() const
 {
-    return m_plot.area.adjusted(0, -2 * markSize, 0, 0);
+    const double overhang = std::max(2 * markSize, QFontMetricsF(m_font).height() / 2);
+    return m_plot.area.adjusted(0, -overhang, std::max(markSize, labelsWidth()), overhang);
 }
 
 void DepthLayer::paint(QPainter *painter, const QStyleOptionGraphicsItem * /*option*/, QWidget * /*widget*/)
@@ -88,46 +169,32 @@ void DepthLayer::paint(QPainter *painter, const QStyleOptionGraphicsItem * /*opt
 
 void DepthLayer::paintThresholds(QPainter *painter) const
 {
-    if (m_drawing->stacked && m_drawing->lines.size() > 1)
-        return; // it is one of a single queue
     const QRectF area = m_plot.curves();
-    const QFontMetricsF metrics(m_font);
-    const QColor tone = colours::accent(colours::State::Error, m_palette);
-    for (const DepthThreshold &threshold : m_drawing->thresholds) {
-        const bool above = threshold.depth > m_plot.axis.largest;
-        const double y = above ? area.top() : m_plot.y(double(threshold.depth));
-        painter->setPen(QPen(tone, 1, Qt::DashDotLine));
-        if (!above)
-            painter->drawLine(QPointF(area.left(), y), QPointF(area.right(), y));
-        const QString limit = QLocale().toString(threshold.depth);
-        const QString text = metrics.elidedText(visible(threshold.text) + u' ' + (above ? u'↑' + limit : limit),
-                                                Qt::ElideMiddle, area.width() / 2);
-        const double baseline
-            = y - metrics.height() < area.top() ? y + metrics.ascent() + 2 : y - metrics.descent() - 1;
-        painter->setPen(m_palette.color(QPalette::Text));
-        painter->drawText(QPointF(area.right() - metrics.horizontalAdvance(text) - 4, baseline), text);
+    painter->setPen(QPen(colours::accent(colours::State::Error, m_palette), 1, Qt::DashDotLine));
+    for (const DepthThreshold &threshold : thresholds()) {
+        const double y = m_plot.y(double(threshold.depth));
+        if (threshold.depth <= m_plot.axis.largest)
+            painter->drawLine(QPointF(area.left(), y), QPointF(area.right() + labelPadding / 2, y));
     }
+    painter->setPen(m_palette.color(QPalette::Text));
+    for (const ThresholdLabel &label : thresholdLabels())
+        painter->drawText(label.rect, Qt::AlignVCenter | Qt::TextDontClip, label.text);
 }
 
-//! A run is a triangle that points down, an alert a diamond.
 void DepthLayer::paintMarks(QPainter *painter) const
 {
     painter->setRenderHint(QPainter::Antialiasing);
     for (const DepthMark &mark : m_drawing->marks) {
         if (!m_plot.span.contains(mark.at))
             continue;
-        const bool run = mark.kind == DepthMark::Kind::Run;
-        const QColor tone = colours::accent(run ? colours::State::Success : colours::State::Error, m_palette);
+        const QColor tone = colourOf(mark.kind, m_palette);
         const double x = m_plot.x(mark.at);
         const double y = m_plot.area.top();
         painter->setPen(QPen(tone, 1, Qt::DotLine));
         painter->drawLine(QPointF(x, y), QPointF(x, m_plot.area.bottom()));
         painter->setPen(Qt::NoPen);
         painter->setBrush(tone);
-        QPolygonF head{{x - markSize, y - markSize}, {x + markSize, y - markSize}, {x, y + markSize}};
-        if (!run)
-            head = QPolygonF{{x, y - markSize}, {x + markSize, y}, {x, y + markSize}, {x - markSize, y}};
-        painter->drawPolygon(head);
+        painter->drawPolygon(markHead(mark.kind).translated(x, y));
     }
 }
 

@@ -14,6 +14,14 @@ namespace dlo {
 class DepthLayer final : public QGraphicsItem
 {
 public:
+    //! The label of the alert thresholds at one depth. It stands to the right of the plot, clear of the curves.
+    struct ThresholdLabel
+    {
+        QRectF rect = {};
+        QString text = {};
+        QStringList rules = {}; //!< their names, with those of any label that had no room
+    };
+
     explicit DepthLayer(QGraphicsItem *parent);
 
     void setDrawing(std::shared_ptr<const DepthDrawing> drawing);
@@ -23,6 +31,10 @@ public:
     void setSharp(bool sharp) { m_sharp = sharp; }
     //! The mark within a few pixels of \a x; null: none.
     [[nodiscard]] const DepthMark *markAt(double x) const;
+    [[nodiscard]] QList<ThresholdLabel> thresholdLabels() const;
+    [[nodiscard]] double labelsWidth() const; //!< that thresholdLabels() need
+    [[nodiscard]] QString toolTipAt(const QPointF &point) const; //!< plain text; empty: none
+    [[nodiscard]] static QColor colourOf(DepthMark::Kind kind, const QPalette &palette);
     [[nodiscard]] const DepthPlot &plot() const { return m_plot; }
     [[nodiscard]] const DepthTiles &tiles() const { return m_tiles; }
 
@@ -30,6 +42,7 @@ public:
     void paint(QPainter *painter, const QStyleOptionGraphicsItem *option, QWidget *widget) override;
 
 private:
+    [[nodiscard]] QList<DepthThreshold> thresholds() const;
     void paintThresholds(QPainter *painter) const;
     void paintMarks(QPainter *painter) const;
     void paintBarsLegend(QPainter *painter) const;

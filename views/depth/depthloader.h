@@ -43,6 +43,7 @@ public:
     [[nodiscard]] bool hasSource() const { return m_source != nullptr; }
     //! Empty: all queues. A group of which nothing is told stands for its queue.
     void setKeys(const QList<DepthKey> &keys);
+    [[nodiscard]] const QList<DepthKey> &keys() const { return m_keys; }
     //! \a pixels wide; one point for each is enough.
     void read(const DepthSpan &span, int pixels);
     [[nodiscard]] bool isReading() const { return m_reading; }

@@ -3,8 +3,9 @@
 
 #pragma once
 
-#include "brokers/values.h"
+#include "depth/depthpoint.h"
 
+#include <QSet>
 #include <QString>
 
 #include <cstdint>
@@ -17,12 +18,14 @@ struct DepthMark
     enum class Kind : std::uint8_t
     {
         Run, //!< of a plan
+        RunFailedAgain, //!< some of its messages returned to the DLQ
         Alert,
     };
 
     EpochMs at = 0;
     QString text = {}; //!< for the person; shown as plain text
     Kind kind = Kind::Run;
+    QSet<DepthKey> keys = {}; //!< the queues and groups concerned; empty: shown only for the whole connection
 
     bool operator==(const DepthMark &) const = default;
 };
@@ -33,6 +36,7 @@ struct DepthThreshold
     qint64 depth = 0;
     QString text = {}; //!< which rule; shown as plain text
     QString queue = {}; //!< drawn only beside a line of this queue; empty: of any
+    QString group = {}; //!< likewise
 
     bool operator==(const DepthThreshold &) const = default;
 };

@@ -3,14 +3,17 @@
 
 #include "views/depth/depthpane.h"
 
+#include "core/displaytime.h"
 #include "depth/depthkeeper.h"
 #include "session/session.h"
 #include "views/common/banner.h"
 #include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
 #include "views/common/timerange.h"
+#include "views/common/visibletext.h"
 #include "views/depth/brushbar.h"
 #include "views/depth/depthchartview.h"
+#include "views/depth/depthcontent.h"
 #include "views/depth/depthlegend.h"
 #include "views/depth/depthloader.h"
 #include "views/depth/depthsaver.h"
@@ -35,6 +38,7 @@ using namespace std::chrono_literals;
 
 constexpr EpochMs fastest = 1000; //!< reading anew because of new samples
 constexpr EpochMs slowest = 60'000;
+constexpr EpochMs simulatedRange = 3'600'000; //!< has the bad deploy of practice mode and the calm before it
 
 } // namespace
 
@@ -42,6 +46,7 @@ DepthPane::DepthPane(QWidget *parent)
     : QWidget(parent)
     , m_clock(&QDateTime::currentMSecsSinceEpoch)
     , m_loader(new DepthLoader(this))
+    , m_content(std::make_unique<DepthContent>(*m_loader))
     , m_tools(new DepthTools(this))
     , m_view(new DepthChartView(this))
     , m_legend(new DepthLegend(this))
@@ -52,14 +57,10 @@ DepthPane::DepthPane(QWidget *parent)
     , m_brush(new BrushBar(this))
     , m_saver(new DepthSaver(
           [this] {
-              QList<DepthLegend::Row> rows;
-              for (const auto &series : m_loader->loaded().series)
-                  rows.append({series.slot, depthtexts::name(series), !isHidden(series)});
-              const QString range = sentences::timeRange(m_span.from, m_span.to, m_clock());
-              return DepthPicture(*m_view, rows,
-                                  m_session ? tr("%1 · %2", "a connection and a range of time")
-                                                  .arg(sentences::connection(m_session->profile()), range)
-                                            : range);
+              QStringList title = caption();
+              if (m_session)
+                  title.prepend(sentences::connection(m_session->profile()));
+              return DepthPicture(*m_view, m_content->legendRows(), title.join(u" · "_s));
           },
           this))
 {
@@ -160,12 +161,14 @@ void DepthPane::connectParts()
         const auto &series = m_loader->loaded().series;
         if (row >= int(series.size()))
             return;
-        const DepthKey &key = series[size_t(row)].curve.key;
-        if (isOn)
-            m_hidden.remove(key);
-        else
-            m_hidden.insert(key);
+        m_content->setHidden(series[size_t(row)].curve.key, !isOn);
         compose();
+    });
+    connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, [this] {
+        m_view->setZone(DisplayTime::timeZone());
+        compose();
+        reflectBrush();
+        reflectEmptiness();
     });
     connect(m_saver, &DepthSaver::saved, this,
             [this](const sentences::Message &message) { m_notice->show(Banner::Kind::Success, message); });
@@ -189,6 +192,10 @@ void DepthPane::setKeeper(DepthKeeper *keeper)
             if (broker == m_broker)
                 onSamples();
         });
+        connect(keeper, &DepthKeeper::simulated, this, [this](const QString &broker) {
+            if (broker == m_broker)
+                chooseSource();
+        });
     }
     reflectTrouble();
     chooseSource();
@@ -201,7 +208,7 @@ void DepthPane::setSession(Session *session)
         m_session->depth().disconnect(this);
     }
     m_session = session;
-    m_hidden.clear();
+    m_content->showAll();
     m_loader->setKeys({});
     if (session) {
         connect(&session->depth(), &DepthSampler::sampled, this, [this] {
@@ -223,12 +230,22 @@ void DepthPane::setSession(Session *session)
 void DepthPane::chooseSource()
 {
     m_broker = m_session ? m_session->broker() : QString();
+    const auto simulatedUntil = m_keeper ? m_keeper->simulatedUntil(m_broker) : std::nullopt;
+    if (std::exchange(m_simulatedUntil, simulatedUntil) != simulatedUntil) {
+        m_following = true;
+        lookAt(DepthSpan::last(simulatedUntil ? simulatedRange : m_tools->window(), m_clock()));
+    }
+    setSource(makeSource());
+    Q_EMIT scopeChanged();
+}
+
+std::unique_ptr<DepthSource> DepthPane::makeSource() const
+{
     if (!m_session)
-        setSource(nullptr);
-    else if (m_keeper)
-        setSource(std::make_unique<KeeperSource>(*m_keeper, m_broker));
-    else
-        setSource(std::make_unique<SamplerSource>(m_session->depth()));
+        return nullptr;
+    if (m_keeper)
+        return std::make_unique<KeeperSource>(*m_keeper, m_broker);
+    return std::make_unique<SamplerSource>(m_session->depth());
 }
 
 void DepthPane::setSource(std::unique_ptr<DepthSource> source)
@@ -244,18 +261,23 @@ void DepthPane::setKeys(const QList<DepthKey> &keys)
     m_loader->setKeys(keys);
     m_largest = 0;
     read();
+    Q_EMIT scopeChanged();
+}
+
+const QList<DepthKey> &DepthPane::keys() const
+{
+    return m_loader->keys();
 }
 
 void DepthPane::setMarks(const QList<DepthMark> &marks)
 {
-    m_marks = marks;
-    std::ranges::sort(m_marks, {}, &DepthMark::at);
+    m_content->setMarks(marks);
     compose();
 }
 
 void DepthPane::setThresholds(const QList<DepthThreshold> &thresholds)
 {
-    m_thresholds = thresholds;
+    m_content->setThresholds(thresholds);
     compose();
 }
 
@@ -288,6 +310,7 @@ void DepthPane::lookAt(const DepthSpan &span)
     m_span = span;
     m_tools->reflect(span.length(), m_following);
     place();
+    reflectValues();
     settleSoon();
 }
 
@@ -308,6 +331,8 @@ void DepthPane::follow()
 //! New samples are of interest when they can be seen: not more often than a pixel of time goes by.
 void DepthPane::onSamples()
 {
+    if (!isVisible())
+        return;
     const EpochMs pixel = m_span.length() / std::max(1, m_view->width());
     const EpochMs since = m_clock() - m_readAt;
     const bool due = since < 0 || since >= std::clamp(pixel, fastest, slowest) || m_loader->loaded().isEmpty();
@@ -327,7 +352,8 @@ bool DepthPane::needsReading() const
 //! A wheel turns in many steps.
 void DepthPane::settleSoon()
 {
-    if (!m_settle.isActive() && (needsReading() || m_tools->hasArrivals() || largest() != m_largest))
+    if (isVisible() && !m_settle.isActive()
+        && (needsReading() || m_tools->hasArrivals() || m_content->largest(m_span) != m_largest))
         m_settle.start();
 }
 
@@ -368,7 +394,7 @@ void DepthPane::showEvent(QShowEvent *event)
     if (m_following)
         m_span = DepthSpan::last(m_span.length(), m_clock());
     read();
-    place();
+    compose();
 }
 
 void DepthPane::hideEvent(QHideEvent *event)
@@ -399,6 +425,109 @@ void DepthPane::resizeEvent(QResizeEvent *event)
 void DepthPane::fitLegend()
 {
     m_legend->setFixedWidth(std::min(m_legend->sizeHint().width(), width() * 2 / 5));
+}
+
+void DepthPane::compose()
+{
+    if (!isVisible())
+        return;
+    m_content->compose({.span = m_span,
+                        .now = m_clock(),
+                        .width = m_view->viewport()->width(),
+                        .stacked = m_tools->isStacked(),
+                        .arrivals = m_tools->hasArrivals()});
+    m_view->setDrawing(m_content->drawing());
+    m_largest = 0;
+    place();
+    reflectValues();
+}
+
+void DepthPane::place()
+{
+    if (!isVisible())
+        return;
+    m_largest = std::max(m_largest, m_content->largest(m_span));
+    m_view->show({.span = m_span,
+                  .largest = m_largest,
+                  .logarithmic = m_tools->isLogarithmic(),
+                  .bars = m_tools->hasArrivals()});
+}
+
+void DepthPane::reflectLegend()
+{
+    const auto rows = m_content->legendRows();
+    m_legend->setRows(rows);
+    m_legend->setVisible(!rows.isEmpty());
+    m_tools->setCanSave(!m_loader->loaded().isEmpty());
+}
+
+//! The time range, and what a reader must know about the data in it.
+QStringList DepthPane::caption() const
+{
+    QStringList parts{sentences::timeRange(m_span.from, m_span.to, m_clock())};
+    if (m_simulatedUntil && m_span.from < *m_simulatedUntil)
+        parts.append(tr("Simulated history until %1").arg(DisplayTime::minute(*m_simulatedUntil)));
+    if (m_content->hasGap(m_span))
+        parts.append(tr("Hatched: no data recorded"));
+    return parts;
+}
+
+void DepthPane::reflectValues()
+{
+    const auto at = m_view->pointedTime();
+    m_legend->setValues(m_content->legendValues(at, m_clock()));
+    if (m_loader->loaded().isEmpty())
+        return m_readout->setText({});
+    QStringList parts;
+    if (at) {
+        parts.append(depthtexts::moment(*at, m_clock()));
+        if (m_simulatedUntil && *at < *m_simulatedUntil)
+            parts.append(tr("simulated"));
+        if (const DepthMark *mark = m_view->pointedMark())
+            parts.append(visible(mark->text));
+        parts.append(m_content->readout(*at, m_clock()));
+    } else {
+        parts = caption();
+        parts.append(tr("Hover over the chart for values"));
+    }
+    m_readout->setText(parts.join(u" · "_s));
+}
+
+void DepthPane::reflectBrush()
+{
+    const auto brush = m_view->brush();
+    m_brush->setVisible(brush.has_value());
+    if (brush)
+        m_brush->setRange(tr("Selected: %1").arg(sentences::timeRange(brush->from, brush->to, m_clock())));
+}
+
+void DepthPane::reflectEmptiness()
+{
+    const bool empty = m_loader->loaded().isEmpty();
+    m_empty->setVisible(empty);
+    if (!m_loader->hasSource())
+        m_empty->setText(tr("Connect to a broker to see DLQ depth over time."));
+    else if (m_loader->loaded().series.empty() && m_loader->isReading())
+        m_empty->setText(tr("Loading history…"));
+    else if (m_loader->loaded().series.empty())
+        m_empty->setText(tr("No data yet. DLQ depth is recorded while Dead Letter Office is running."));
+    else
+        m_empty->setText(tr("No data from %1. Choose a longer time range or click Now.")
+                             .arg(sentences::timeRange(m_span.from, m_span.to, m_clock())));
+    const auto failed = [](const std::optional<Error> &error) { return error && error->kind != ErrorKind::Cancelled; };
+    const auto &asked = m_session ? m_session->depth().error() : std::nullopt;
+    if (failed(m_loader->error()) && m_keeper)
+        m_banner->show(Banner::Kind::Warning, depthtexts::trouble({.code = m_loader->error()->code}));
+    else if (failed(asked) && empty)
+        m_banner->show(Banner::Kind::Warning, sentences::ofError(*asked));
+    else
+        m_banner->dismiss();
+}
+
+void DepthPane::reflectTrouble()
+{
+    if (m_keeper && m_keeper->trouble())
+        m_notice->show(Banner::Kind::Warning, depthtexts::trouble(*m_keeper->trouble()));
 }
 
 } // namespace dlo

@@ -4,11 +4,10 @@
 #pragma once
 
 #include "views/depth/depthchoice.h"
-#include "views/depth/depthdrawing.h"
+#include "views/depth/depthmark.h"
 
 #include <QList>
 #include <QPointer>
-#include <QSet>
 #include <QTimer>
 #include <QWidget>
 
@@ -23,6 +22,7 @@ namespace dlo {
 class Banner;
 class BrushBar;
 class DepthChartView;
+class DepthContent;
 class DepthKeeper;
 class DepthLegend;
 class DepthLoader;
@@ -51,7 +51,7 @@ public:
     void setSession(Session *session); //!< null: none
     //! Empty: all queues.
     void setKeys(const QList<DepthKey> &keys);
-    //! In any order.
+    //! In any order. Only those of the selected queues and groups are drawn.
     void setMarks(const QList<DepthMark> &marks);
     void setThresholds(const QList<DepthThreshold> &thresholds);
     //! Curves from elsewhere than from the session, for tests and benchmarks.
@@ -60,6 +60,9 @@ public:
     void setClock(std::function<EpochMs()> clock);
 
     [[nodiscard]] QPointer<Session> session() const { return m_session; }
+    [[nodiscard]] const QList<DepthKey> &keys() const;
+    //! Another source of the session's curves; null without a session.
+    [[nodiscard]] std::unique_ptr<DepthSource> makeSource() const;
     [[nodiscard]] DepthChartView *view() { return m_view; }
     //! Those that are drawn each for itself, sorted.
     [[nodiscard]] QList<DepthKey> shownKeys() const;
@@ -70,6 +73,7 @@ public:
 Q_SIGNALS:
     //! The letters that failed then are wanted.
     void rangeChosen(qint64 from, qint64 to);
+    void scopeChanged(); //!< the session, the keys or the source; also while hidden
 
 protected:
     void showEvent(QShowEvent *event) override;
@@ -91,17 +95,13 @@ private:
     void read();
     void onLoaded();
     void compose(); //!< what is drawn
-    void addBars(DepthDrawing &drawing) const;
     void place(); //!< where it is drawn
-    [[nodiscard]] qint64 largest() const;
     void reflectLegend();
     void reflectValues();
     void reflectBrush();
     void reflectEmptiness();
     void reflectTrouble();
-    [[nodiscard]] QString readout(EpochMs at) const;
-    [[nodiscard]] bool isHidden(const DepthSeriesShown &series) const;
-    [[nodiscard]] std::vector<const DepthCurve *> drawnCurves() const;
+    [[nodiscard]] QStringList caption() const;
 
     std::function<EpochMs()> m_clock;
     QPointer<Session> m_session;
@@ -109,17 +109,14 @@ private:
     QString m_broker; //!< of which the history is shown
     DepthSpan m_span;
     bool m_following = true;
-    QSet<DepthKey> m_hidden; //!< switched off; the others: a key without a queue
-    QList<DepthMark> m_marks;
-    QList<DepthThreshold> m_thresholds;
+    std::optional<EpochMs> m_simulatedUntil;
     bool m_samplesWait = false; //!< came too soon after the last reading, and may be the last for long
-    std::shared_ptr<const DepthDrawing> m_drawing;
-    std::vector<DepthCurve> m_stack; //!< what is drawn when stacked
     qint64 m_largest = 0; //!< of the axis; grows at once and shrinks at rest
     EpochMs m_readAt = 0;
     QTimer m_tick;
     QTimer m_settle;
     DepthLoader *m_loader;
+    std::unique_ptr<DepthContent> m_content;
     DepthTools *m_tools;
     DepthChartView *m_view;
     DepthLegend *m_legend;

@@ -3,12 +3,12 @@
 
 #include "views/depth/depthtexts.h"
 
+#include "core/displaytime.h"
 #include "views/common/visibletext.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
 #include <QLocale>
-#include <QTimeZone>
 
 using namespace Qt::StringLiterals;
 
@@ -67,13 +67,9 @@ QString shortDepth(const DepthPoint *point)
 
 QString moment(EpochMs at, EpochMs now)
 {
-    const auto local = QDateTime::fromMSecsSinceEpoch(at);
-    const auto utc = local.toUTC();
-    const bool today = local.date() == QDateTime::fromMSecsSinceEpoch(now).date();
-    const QString format = today ? u"HH:mm:ss"_s : u"yyyy-MM-dd HH:mm:ss"_s;
-    return Tr::tr("%1 (%2 UTC)", "a local time and the same in UTC")
-        .arg(local.toString(format),
-             utc.toString(local.date() == utc.date() ? u"HH:mm:ss"_s : u"yyyy-MM-dd HH:mm:ss"_s));
+    const QDateTime shown = DisplayTime::at(at);
+    const bool today = shown.date() == DisplayTime::at(now).date();
+    return (today ? DisplayTime::time(at) : DisplayTime::dateTime(at)) + u' ' + shown.timeZoneAbbreviation();
 }
 
 QString length(EpochMs length)

@@ -20,7 +20,7 @@ namespace dlo::depthtexts {
 [[nodiscard]] QString depth(const DepthPoint *point);
 //! The same where there is little room: "3–40", "–".
 [[nodiscard]] QString shortDepth(const DepthPoint *point);
-//! With the day unless it is that of \a now: "09:41:07 (08:41:07 UTC)".
+//! With the day unless it is that of \a now: "09:41:07 CET".
 [[nodiscard]] QString moment(EpochMs at, EpochMs now);
 //! "5 min", "3 h", "2 d".
 [[nodiscard]] QString length(EpochMs length);

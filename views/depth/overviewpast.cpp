@@ -11,7 +11,7 @@
 namespace dlo {
 
 namespace {
-constexpr int mostPoints = 400; //!< wider than the chart of a cell on most screens
+constexpr int mostPastPoints = 400; //!< wider than the chart of a cell on most screens
 }
 
 OverviewPast::OverviewPast(Workspace &workspace, DepthKeeper &keeper, OverviewModel &model)
@@ -53,8 +53,8 @@ QCoro::Task<void> OverviewPast::read(QString profileId, QString broker)
 {
     const QPointer<OverviewPast> self = this;
     const EpochMs now = m_model.now();
-    const auto curves
-        = co_await m_keeper.curves(broker, {}, now - OverviewModel::chartWindow, now, mostPoints, m_stop.get_token());
+    const auto curves = co_await m_keeper.curves(broker, {}, now - OverviewModel::chartWindow, now, mostPastPoints,
+                                                 m_stop.get_token());
     // Without a history the charts begin when the connection was opened.
     if (self && curves && m_read.value(profileId) == broker)
         m_model.setPast(profileId, *curves);

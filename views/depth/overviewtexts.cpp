@@ -3,6 +3,7 @@
 
 #include "views/depth/overviewtexts.h"
 
+#include "core/displaytime.h"
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"
 #include "views/depth/forecasttexts.h"
@@ -52,10 +53,8 @@ QString compact(qint64 depth)
 
 QString clock(EpochMs at, EpochMs now)
 {
-    const auto then = QDateTime::fromMSecsSinceEpoch(at);
-    const bool today = then.date() == QDateTime::fromMSecsSinceEpoch(now).date();
-    return today ? QLocale().toString(then.time(), QLocale::ShortFormat)
-                 : QLocale().toString(then, QLocale::ShortFormat);
+    const bool today = DisplayTime::at(at).date() == DisplayTime::at(now).date();
+    return today ? DisplayTime::minute(at) : DisplayTime::dateAndMinute(at);
 }
 
 QString ended(const QString &sentence, const QStringList &more)

@@ -3,6 +3,7 @@
 
 #include "views/depth/overviewwindow.h"
 
+#include "core/displaytime.h"
 #include "views/common/banner.h"
 #include "views/common/colours.h"
 #include "views/depth/overviewband.h"
@@ -13,10 +14,8 @@
 #include "views/depth/picturefile.h"
 
 #include <QAction>
-#include <QDateTime>
 #include <QFileDialog>
 #include <QKeyEvent>
-#include <QLocale>
 #include <QPainter>
 #include <QStyle>
 
@@ -42,6 +41,7 @@ OverviewWindow::OverviewWindow(Workspace &workspace, QWidget *parent)
     m_banner->hide();
     addActions();
     connect(&m_model, &OverviewModel::changed, this, &OverviewWindow::reflect);
+    connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &OverviewWindow::reflect);
 }
 
 void OverviewWindow::addActions()
@@ -202,7 +202,7 @@ void OverviewWindow::layOutHeadline(const QRect &place)
     const int padding = place.height() / 4;
     const int pixels = overviewlayout::linePixels(place.height());
     const QRect inner = place.adjusted(padding, 0, -padding, 0);
-    const int clockWidth = qMin(inner.width() / 3, pixels * 5);
+    const int clockWidth = qMin(inner.width() / 3, pixels * 6);
     const auto mirrored = [this](const QRect &each) { return QStyle::visualRect(layoutDirection(), rect(), each); };
     const Qt::Alignment begin = isRightToLeft() ? Qt::AlignRight : Qt::AlignLeft;
     const Qt::Alignment end = isRightToLeft() ? Qt::AlignLeft : Qt::AlignRight;
@@ -211,9 +211,9 @@ void OverviewWindow::layOutHeadline(const QRect &place)
     m_texts.append(WallText::fitted(headline.words, bold, mirrored(inner.adjusted(0, 0, -clockWidth - padding, 0)),
                                     pixels, text, begin));
     // That it goes on says that the figures are of now.
-    const QTime now = QDateTime::fromMSecsSinceEpoch(m_model.now()).time();
+    const QString now = DisplayTime::minute(m_model.now());
     m_texts.append(WallText::fitted(
-        {QLocale().toString(now, QLocale::ShortFormat)}, font(),
+        {now + u' ' + DisplayTime::zoneName(), now}, font(),
         mirrored(QRect(inner.right() + 1 - clockWidth, inner.top(), clockWidth, inner.height())), pixels, text, end));
     setAccessibleDescription(headline.words.first());
     if (m_model.connections().empty()) {

@@ -4,9 +4,12 @@
 #include "views/depth/runmarks.h"
 
 #include "redrive/journal.h"
+#include "redrive/runqueues.h"
 #include "session/session.h"
 #include "views/common/visibletext.h"
 #include "views/depth/depthpane.h"
+
+#include <QEvent>
 
 namespace dlo {
 
@@ -19,7 +22,8 @@ RunMarks::RunMarks(Journal &journal, DepthPane &pane, QObject *parent)
 {
     m_soon.setSingleShot(true);
     m_soon.setInterval(1s); // a run writes with every letter
-    connect(&m_soon, &QTimer::timeout, this, [this] { QCoro::connect(read(), this, [] { }); });
+    connect(&m_soon, &QTimer::timeout, this, &RunMarks::refresh);
+    pane.installEventFilter(this);
     connect(&journal, &Journal::changed, this, [this] {
         if (!m_soon.isActive())
             m_soon.start();
@@ -31,8 +35,9 @@ void RunMarks::setSession(Session *session)
     m_session = session;
     m_runs.clear();
     m_alerts.clear();
+    m_scopes.clear();
     show();
-    QCoro::connect(read(), this, [] { });
+    refresh();
 }
 
 void RunMarks::setAlerts(const QList<DepthMark> &alerts)
@@ -41,29 +46,70 @@ void RunMarks::setAlerts(const QList<DepthMark> &alerts)
     show();
 }
 
-DepthMark RunMarks::markOf(const RunRecord &run)
+bool RunMarks::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() == QEvent::Show)
+        refresh();
+    return QObject::eventFilter(watched, event);
+}
+
+//! A run in progress is looked up again each time its progress has doubled, which keeps the total work linear.
+bool RunMarks::knowsScopeOf(const RunRecord &run) const
+{
+    const auto scope = m_scopes.constFind(run.id);
+    if (scope == m_scopes.cend() || scope->state != run.state)
+        return false;
+    return run.state != RunRecord::State::Open || (!scope->keys.isEmpty() && run.counts.ended() <= 2 * scope->ended);
+}
+
+DepthMark RunMarks::markOf(const RunRecord &run) const
 {
     const auto letters = int(run.counts.matched());
-    return {run.at,
-            run.name.isEmpty() ? tr("Run started: %Ln message(s)", nullptr, letters)
-                               : tr("Run “%1” started: %Ln message(s)", nullptr, letters).arg(visible(run.name)),
-            DepthMark::Kind::Run};
+    DepthMark mark{.at = run.at,
+                   .text = run.name.isEmpty()
+                       ? tr("Run started: %Ln message(s)", nullptr, letters)
+                       : tr("Run “%1” started: %Ln message(s)", nullptr, letters).arg(visible(run.name)),
+                   .keys = m_scopes.value(run.id).keys};
+    if (run.diedAgain > 0) {
+        mark.kind = DepthMark::Kind::RunFailedAgain;
+        mark.text += QStringLiteral(" · ") + tr("%Ln failed again", nullptr, int(run.diedAgain));
+    }
+    return mark;
+}
+
+void RunMarks::refresh()
+{
+    if (!m_session || !m_pane.isVisible())
+        return;
+    if (m_reading)
+        return m_soon.start();
+    m_reading = true;
+    QCoro::connect(read(), this, [this] { m_reading = false; });
 }
 
 QCoro::Task<void> RunMarks::read()
 {
     const QPointer<RunMarks> self(this);
-    const auto number = ++m_reading;
-    if (!m_session)
-        co_return;
+    const QPointer<Session> session = m_session;
+    const QString broker = session->broker();
+    const auto isLate = [&] { return !self || !session || session != m_session; };
     const auto runs = co_await m_journal.runs();
-    if (!self || number != m_reading || !m_session || !runs)
+    if (isLate() || !runs)
         co_return;
-    m_runs.clear();
+    QList<DepthMark> marks;
     for (const RunRecord &run : *runs) {
-        if (run.broker == m_session->broker())
-            m_runs.append(markOf(run));
+        if (run.broker != broker)
+            continue;
+        if (!knowsScopeOf(run)) {
+            const auto keys = co_await queuesOfRun(&m_journal, run.id);
+            if (isLate())
+                co_return;
+            if (keys)
+                m_scopes.insert(run.id, {.keys = *keys, .state = run.state, .ended = run.counts.ended()});
+        }
+        marks.append(markOf(run));
     }
+    m_runs = marks;
     show();
 }
 

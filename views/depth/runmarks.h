@@ -7,6 +7,7 @@
 #include "views/depth/depthmark.h"
 
 #include <QCoroTask>
+#include <QHash>
 #include <QList>
 #include <QObject>
 #include <QPointer>
@@ -18,8 +19,8 @@ class DepthPane;
 class Journal;
 class Session;
 
-//! Marks in the depth chart when a run of a plan was begun at the broker that is shown, as the journal knows it,
-//! besides marks from elsewhere.
+//! Marks the start of each run of the session's broker in the depth chart, together with the alerts. Reads the journal
+//! only while the chart is visible.
 class RunMarks : public QObject
 {
     Q_OBJECT
@@ -31,10 +32,22 @@ public:
     //! Alerts of the same broker.
     void setAlerts(const QList<DepthMark> &alerts);
     [[nodiscard]] QList<DepthMark> marks() const { return m_runs + m_alerts; }
-    //! "Run “repair” began: 31 letters".
-    [[nodiscard]] static DepthMark markOf(const RunRecord &run);
+
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
+    //! The queues of a run, and its progress when they were looked up.
+    struct Scope
+    {
+        QSet<DepthKey> keys = {};
+        RunRecord::State state = RunRecord::State::Open;
+        qsizetype ended = 0;
+    };
+
+    [[nodiscard]] bool knowsScopeOf(const RunRecord &run) const;
+    [[nodiscard]] DepthMark markOf(const RunRecord &run) const;
+    void refresh();
     QCoro::Task<void> read();
     void show();
 
@@ -44,7 +57,8 @@ private:
     QList<DepthMark> m_runs;
     QList<DepthMark> m_alerts;
     QTimer m_soon;
-    quint64 m_reading = 0; //!< number of the newest; others are late
+    QHash<qint64, Scope> m_scopes; //!< by run
+    bool m_reading = false;
 };
 
 } // namespace dlo

@@ -3,7 +3,6 @@
 
 #include "views/depth/timeaxis.h"
 
-#include <QCoreApplication>
 #include <QDateTime>
 #include <QLocale>
 
@@ -63,13 +62,6 @@ std::vector<Stretch> stretches(const DepthSpan &span, const QTimeZone &zone)
     return result;
 }
 
-QString dayLabel(QDate date)
-{
-    return QLocale().toString(
-        date,
-        QCoreApplication::translate("dlo::TimeAxis", "d MMM", "day and month on a time axis, as QLocale writes them"));
-}
-
 //! Of the days: every one, or those from which on \a step days are counted; weeks begin where the calendar says.
 bool isRoundDay(QDate date, EpochMs step)
 {
@@ -91,7 +83,7 @@ QList<TimeTick> dayTicks(const DepthSpan &span, EpochMs step, const QTimeZone &z
             continue;
         const EpochMs at = date.startOfDay(zone).toMSecsSinceEpoch();
         if (span.contains(at))
-            ticks.append({at, dayLabel(date), true});
+            ticks.append({at, date.toString(Qt::ISODate), true});
     }
     return ticks;
 }
@@ -106,10 +98,10 @@ QList<TimeTick> clockTicks(const std::vector<Stretch> &parts, EpochMs step, cons
             // Wall clock as if it were UTC: no zone has to be asked for each label.
             const QDateTime shown = QDateTime::fromMSecsSinceEpoch(wall, QTimeZone::UTC);
             const bool midnight = wall % day == 0;
-            ticks.append(
-                {wall - part.offset,
-                 midnight ? dayLabel(shown.date()) : shown.toString(step < minute ? u"HH:mm:ss"_s : u"HH:mm"_s),
-                 midnight});
+            ticks.append({wall - part.offset,
+                          midnight ? shown.date().toString(Qt::ISODate)
+                                   : shown.toString(step < minute ? u"HH:mm:ss"_s : u"HH:mm"_s),
+                          midnight});
             local.append(wall);
         }
     }

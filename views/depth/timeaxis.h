@@ -23,7 +23,7 @@ struct TimeTick
 
 /*! At most about \a most round local times within \a span. The axis is one of UTC: on the nights on which clocks
     change it shows what they show, with the zone's abbreviation where they show a time twice. At midnight the label is
-    the day. Labels are in the language of the default QLocale. Pure but for that. */
+    the day. Weeks begin as the default QLocale says. */
 [[nodiscard]] QList<TimeTick> timeTicks(const DepthSpan &span, int most, const QTimeZone &zone);
 
 } // namespace dlo

@@ -7,8 +7,9 @@
 #include "session/profilestore.h"
 #include "session/workspace.h"
 #include "views/alerts/alerttexts.h"
-#include "views/common/visibletext.h"
 #include "views/depth/depthpane.h"
+#include "views/depth/depthstrip.h"
+#include "views/depth/depthstripfeed.h"
 #include "views/depth/runmarks.h"
 #include "views/list/letterspane.h"
 #include "views/window/overviewflow.h"
@@ -28,7 +29,9 @@ DepthFlow::DepthFlow(Workspace &workspace, QSettings &settings, DepthPane &pane,
     , m_pane(pane)
     , m_overview(overview)
     , m_marks(new RunMarks(workspace.journal(), pane, this))
+    , m_strip(new DepthStrip)
 {
+    new DepthStripFeed(pane, *m_strip);
     pane.setSettings(&settings);
     connect(&pane, &DepthPane::rangeChosen, &letters, &LettersPane::showFailedBetween);
     connect(&workspace, &Workspace::currentChanged, this, &DepthFlow::follow);
@@ -39,7 +42,16 @@ DepthFlow::DepthFlow(Workspace &workspace, QSettings &settings, DepthPane &pane,
     follow(workspace.current());
 }
 
-DepthFlow::~DepthFlow() = default;
+DepthFlow::~DepthFlow()
+{
+    if (m_strip && !m_strip->parent())
+        delete m_strip;
+}
+
+DepthStrip *DepthFlow::strip() const
+{
+    return m_strip;
+}
 
 void DepthFlow::setKeeper(DepthKeeper &keeper)
 {
@@ -76,7 +88,10 @@ void DepthFlow::reflectAlerts()
         if (alert.broker != session->broker())
             continue;
         const auto message = alerttexts::notification(alert, false);
-        marks.append({.at = alert.at, .text = message.what + u": "_s + message.next, .kind = DepthMark::Kind::Alert});
+        marks.append({.at = alert.at,
+                      .text = message.what + u": "_s + message.next,
+                      .kind = DepthMark::Kind::Alert,
+                      .keys = {DepthKey(alert.queue, alert.group)}});
     }
     m_marks->setAlerts(marks);
 }
@@ -89,7 +104,8 @@ void DepthFlow::reflectLimits()
     if (m_alerts && session) {
         for (const AlertRule &rule : m_alerts->rules().rules()) {
             const bool concerns = rule.connection.isEmpty() || rule.connection == session->profile().id;
-            const DepthThreshold limit{.depth = rule.limit, .text = visible(rule.name), .queue = rule.queue};
+            const DepthThreshold limit{
+                .depth = rule.limit, .text = rule.name, .queue = rule.queue, .group = rule.group};
             if (rule.enabled && concerns && rule.kind == AlertKind::Depth && !limits.contains(limit))
                 limits.append(limit);
         }

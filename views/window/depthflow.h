@@ -4,6 +4,7 @@
 #pragma once
 
 #include <QObject>
+#include <QPointer>
 
 class QSettings;
 
@@ -12,6 +13,7 @@ namespace dlo {
 class AlertWatch;
 class DepthKeeper;
 class DepthPane;
+class DepthStrip;
 class LettersPane;
 class OverviewFlow;
 class RunMarks;
@@ -29,6 +31,8 @@ public:
               QObject *parent);
     ~DepthFlow() override;
 
+    //! The one-line summary of the chart. The caller places it in a layout, which then owns it.
+    [[nodiscard]] DepthStrip *strip() const;
     void setKeeper(DepthKeeper &keeper);
     //! Alerts are marked in the chart and the overview, and the limits of the rules drawn.
     void setAlerts(AlertWatch &alerts);
@@ -43,6 +47,7 @@ private:
     DepthPane &m_pane;
     OverviewFlow &m_overview;
     RunMarks *m_marks;
+    QPointer<DepthStrip> m_strip;
     AlertWatch *m_alerts = nullptr;
 };
 

@@ -92,7 +92,7 @@ private Q_SLOTS:
         QVERIFY(dialog->nameFilters().last().contains(u"*.csv"_s));
         Q_EMIT dialog->fileSelected(m_dir->filePath(u"depth.csv"_s));
         dialog->close();
-        QTRY_VERIFY2(noticed().contains(u"rows were saved"_s), qPrintable(noticed()));
+        QTRY_VERIFY2(noticed().contains(u"rows saved to"_s), qPrintable(noticed()));
         QFile file(m_dir->filePath(u"depth.csv"_s));
         QVERIFY(file.open(QIODevice::ReadOnly));
         QVERIFY(file.readAll().contains("billing"));
@@ -106,8 +106,8 @@ private Q_SLOTS:
         file.close();
         show();
         QTRY_VERIFY(m_keeper->trouble());
-        QTRY_VERIFY2(noticed().contains(u"history of depths"_s), qPrintable(noticed()));
-        QVERIFY2(noticed().contains(u"It was kept as "_s), qPrintable(noticed()));
+        QTRY_VERIFY2(noticed().contains(u"depth history file is damaged"_s), qPrintable(noticed()));
+        QVERIFY2(noticed().contains(u"It was renamed to "_s), qPrintable(noticed()));
         QVERIFY(m_pane->findChild<QWidget *>(u"depthNotice"_s)->isVisible());
     }
 

@@ -1,16 +1,20 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "core/displaytime.h"
 #include "madesource.h"
 #include "support/loopwatch.h"
 #include "views/common/plainlabel.h"
 #include "views/depth/depthchartview.h"
+#include "views/common/colours.h"
+#include "views/depth/depthframe.h"
 #include "views/depth/depthlayer.h"
 #include "views/depth/depthlegend.h"
 #include "views/depth/depthpane.h"
 
 #include <QAction>
 #include <QDateTime>
+#include <QScopeGuard>
 #include <QSettings>
 #include <QSignalSpy>
 #include <QTemporaryDir>
@@ -194,10 +198,11 @@ private Q_SLOTS:
         QTRY_VERIFY(!readout().isEmpty());
         QVERIFY2(readout().startsWith(u"11:45 to 12:00"_s), qPrintable(readout()));
         point(m_now - 448 * second);
-        QVERIFY2(readout().contains(u"11:52:3"_s) && readout().contains(u" UTC)"_s), qPrintable(readout()));
+        QVERIFY2(readout().contains(u"11:52:3"_s) && readout().contains(DisplayTime::at(m_now).timeZoneAbbreviation()),
+                 qPrintable(readout()));
         QVERIFY2(readout().contains(u"<b>00</b>: 3 to 40"_s), qPrintable(readout()));
         QVERIFY2(readout().contains(u"<b>01</b>: 1"_s), qPrintable(readout()));
-        QVERIFY2(readout().contains(u"7 arrived, 2 sent back"_s), qPrintable(readout()));
+        QVERIFY2(readout().contains(u"7 arrived, 2 redriven"_s), qPrintable(readout()));
         QCOMPARE(legendText(0, 1), u"3–40"_s);
         m_pane->setMarks({{m_now - 448 * second, u"Run <i>x</i>"_s}});
         point(m_now - 448 * second);
@@ -209,9 +214,16 @@ private Q_SLOTS:
         make(1);
         auto &runs = m_made->curves[0].runs;
         runs = {{runs[0].begin(), runs[0].begin() + 30}, {runs[0].begin() + 60, runs[0].end()}};
+        QTest::mouseMove(m_pane.get(), {1, 1});
         give();
+        QTRY_VERIFY2(readout().contains(u"Hatched: no data recorded"_s), qPrintable(readout()));
+        const auto tipAt = [this](EpochMs at) {
+            return view()->layer().toolTipAt({view()->plot().x(at), view()->plot().area.center().y()});
+        };
+        QVERIFY(tipAt(m_now - 450 * second).startsWith(u"No data"_s));
+        QCOMPARE(tipAt(m_now - minute), QString());
         point(m_now - 450 * second);
-        QTRY_VERIFY2(readout().contains(u"no samples"_s), qPrintable(readout()));
+        QTRY_VERIFY2(readout().contains(u"no data for this time"_s), qPrintable(readout()));
         QCOMPARE(legendText(0, 1), u"–"_s);
     }
 
@@ -221,7 +233,7 @@ private Q_SLOTS:
         give();
         find<QAction>("depthStacked")->trigger();
         point(m_now - 5 * minute);
-        QTRY_VERIFY2(readout().contains(u"together: 3"_s), qPrintable(readout()));
+        QTRY_VERIFY2(readout().contains(u"Total: 3"_s), qPrintable(readout()));
         QCOMPARE(view()->plot().axis.largest, 4);
     }
 
@@ -235,7 +247,7 @@ private Q_SLOTS:
         QCOMPARE(legend()->topLevelItem(2)->checkState(0), Qt::Unchecked);
         find<QAction>("depthStacked")->trigger();
         point(m_now - 5 * minute);
-        QTRY_VERIFY2(readout().contains(u"together: 1"_s) && !readout().contains(u"queue-02"_s), qPrintable(readout()));
+        QTRY_VERIFY2(readout().contains(u"Total: 1"_s) && !readout().contains(u"queue-02"_s), qPrintable(readout()));
         // Also when it is read anew.
         find<QAction>("depthWindow60")->trigger();
         QTRY_COMPARE(m_made->asked.back().from, m_now - 2 * hour);
@@ -283,16 +295,120 @@ private Q_SLOTS:
         QVERIFY(!m_pane->grab().isNull());
     }
 
+    void thresholdLabelsStandClearOfTheCurves()
+    {
+        make(8);
+        give();
+        m_pane->resize(1200, 220);
+        m_pane->setThresholds({{5, u"Depth over 5"_s},
+                               {5, u"again"_s},
+                               {6, u"near"_s},
+                               {2'000'000, u"far"_s},
+                               {4, u"of a group"_s, u"queue-03"_s, u"billing"_s}});
+        QTRY_COMPARE(view()->layer().thresholdLabels().size(), 3);
+        const auto labels = view()->layer().thresholdLabels();
+        QVERIFY(labels[0].text.endsWith(u'↑'));
+        QCOMPARE(labels[2].text, u"Alert > 5"_s);
+        QCOMPARE(view()->layer().toolTipAt(labels[2].rect.center()), u"Depth over 5, again"_s);
+        QRectF above;
+        for (const auto &label : labels) {
+            QVERIFY(!label.rect.intersects(view()->plot().area) && !label.rect.intersects(above));
+            QVERIFY(QRectF(view()->viewport()->rect()).contains(label.rect));
+            above = label.rect;
+        }
+    }
+
+    void marksBelongToTheQueueShown_data()
+    {
+        QTest::addColumn<QList<DepthKey>>("selected");
+        QTest::addColumn<QString>("shown");
+        const DepthKey customers(u"customers"_s, QString());
+        const DepthKey billing(u"orders"_s, u"billing"_s);
+        QTest::newRow("connection") << QList<DepthKey>() << u"billing,orders,customers,unknown"_s;
+        QTest::newRow("queue") << QList{DepthKey(u"orders"_s, QString())} << u"billing,orders"_s;
+        QTest::newRow("other queue") << QList{customers} << u"customers"_s;
+        QTest::newRow("group") << QList{billing} << u"billing,orders"_s;
+        QTest::newRow("other group") << QList{DepthKey(u"orders"_s, u"audit"_s)} << u"orders"_s;
+        QTest::newRow("several") << QList{customers, billing} << u"billing,orders,customers"_s;
+    }
+
+    void marksBelongToTheQueueShown()
+    {
+        QFETCH(const QList<DepthKey>, selected);
+        QFETCH(const QString, shown);
+        for (const QString &queue : {u"orders"_s, u"customers"_s})
+            m_made->curves.push_back(madeCurve(queue, m_now - 15 * minute, 10 * second, 91, [](int) { return 3; }));
+        give();
+        using Kind = DepthMark::Kind;
+        const QList<DepthMark> marks{{m_now - 12 * minute, u"billing"_s, Kind::Run, {{u"orders"_s, u"billing"_s}}},
+                                     {m_now - 9 * minute, u"orders"_s, Kind::Alert, {{u"orders"_s, QString()}}},
+                                     {m_now - 6 * minute, u"customers"_s, Kind::Run, {{u"customers"_s, u"crm"_s}}},
+                                     {m_now - 3 * minute, u"unknown"_s}};
+        m_pane->setMarks(marks);
+        m_pane->setKeys(selected);
+        const auto drawn = [&] {
+            QStringList texts;
+            for (const DepthMark &mark : marks) {
+                if (const DepthMark *found = view()->layer().markAt(view()->plot().x(mark.at)))
+                    texts.append(found->text);
+            }
+            return texts.join(u',');
+        };
+        QTRY_COMPARE(drawn(), shown);
+    }
+
+    void aRunThatFailedAgainIsNotGreen()
+    {
+        const QPalette palette = m_pane->palette();
+        const QColor failed = DepthLayer::colourOf(DepthMark::Kind::RunFailedAgain, palette);
+        QCOMPARE(failed, colours::accent(colours::State::Error, palette));
+        QVERIFY(failed != DepthLayer::colourOf(DepthMark::Kind::Run, palette));
+    }
+
+    void followsTheDisplayZone()
+    {
+        const QByteArray zone = qgetenv("TZ");
+        const auto restore = qScopeGuard([&zone] {
+            zone.isNull() ? qunsetenv("TZ") : qputenv("TZ", zone);
+            DisplayTime::setZone(DisplayTime::Zone::Local);
+        });
+        DisplayTime::setZone(DisplayTime::Zone::Utc);
+        qputenv("TZ", "America/New_York");
+        m_now = QDateTime(QDate(2026, 6, 3), QTime(12, 0), QTimeZone::UTC).toMSecsSinceEpoch();
+        m_pane->setClock([this] { return m_now; });
+        make(1);
+        give();
+        point(m_now - 450 * second);
+        QCOMPARE(view()->frame().zoneLabel(), u"UTC"_s);
+        QCOMPARE(view()->frame().ticks().last().label, u"12:00"_s);
+        QVERIFY2(readout().startsWith(u"11:52:"_s) && readout().contains(u" UTC"_s), qPrintable(readout()));
+        DisplayTime::setZone(DisplayTime::Zone::Local);
+        QCOMPARE(view()->frame().zoneLabel(), u"EDT"_s);
+        QCOMPARE(view()->frame().ticks().last().label, u"08:00"_s);
+        QVERIFY2(readout().startsWith(u"07:52:"_s) && readout().contains(u" EDT"_s), qPrintable(readout()));
+    }
+
+    void isUsableWhenLow()
+    {
+        make(5);
+        give();
+        m_pane->resize(1366, 220);
+        QTRY_COMPARE(m_pane->height(), 220);
+        QTRY_VERIFY(view()->height() < 220);
+        QVERIFY2(view()->plot().area.height() >= 120, qPrintable(QString::number(view()->plot().area.height())));
+        QVERIFY(view()->plot().axis.ticks.size() >= 3);
+    }
+
     void saysWhatIsMissing()
     {
         auto *empty = find<QLabel>("depthEmpty");
         QVERIFY(empty->isVisible());
-        QVERIFY2(empty->text().contains(u"connection"_s), qPrintable(empty->text()));
+        QVERIFY2(empty->text().contains(u"Connect to a broker"_s), qPrintable(empty->text()));
         give();
-        QTRY_VERIFY2(empty->text().contains(u"nothing yet"_s), qPrintable(empty->text()));
+        QTRY_VERIFY2(empty->text().contains(u"No data yet"_s), qPrintable(empty->text()));
         m_made->curves = {DepthCurve{.key = {u"a"_s, QString()}}};
         give();
-        QTRY_VERIFY2(empty->text().contains(u"No samples from 11:45 to 12:00"_s), qPrintable(empty->text()));
+        QTRY_VERIFY2(empty->text().contains(u"No data from 11:45 to 12:00"_s), qPrintable(empty->text()));
         QVERIFY(!find<QAction>("depthSave")->isEnabled());
         make(1);
         give();

@@ -3,8 +3,10 @@
 
 #include "madesource.h"
 #include "redrive/journal.h"
+#include "redrive/runqueues.h"
 #include "session/session.h"
 #include "support/await.h"
+#include "support/fakebroker.h"
 #include "views/depth/depthchartview.h"
 #include "views/depth/depthpane.h"
 #include "views/depth/runmarks.h"
@@ -86,8 +88,8 @@ private Q_SLOTS:
 
     void whatCannotBeWritten()
     {
-        QVERIFY(save(u"no/such/folder/chart.png"_s).contains(u"could not be saved"_s));
-        QVERIFY(save(u"chart.txt"_s).contains(u"Nothing was saved"_s));
+        QVERIFY(save(u"no/such/folder/chart.png"_s).contains(u"Could not save the chart"_s));
+        QVERIFY(save(u"chart.txt"_s).contains(u"unknown file format"_s));
         QVERIFY(!QFile::exists(m_dir.filePath(u"chart.txt"_s)));
     }
 
@@ -111,6 +113,38 @@ private Q_SLOTS:
         QCOMPARE(marks.marks().size(), 2);
         marks.setSession(nullptr);
         QVERIFY(marks.marks().isEmpty());
+    }
+
+    void aRunMarkHasItsQueuesAndRepeatFailures()
+    {
+        QThreadPool pool;
+        Journal journal(m_dir.filePath(u"scope.sqlite"_s));
+        Session session({.id = u"p"_s, .name = u"pay"_s, .url = QUrl(u"http://127.0.0.1:1"_s)}, journal, &pool);
+        const auto run = test::await(journal.beginRun({.broker = session.broker()}));
+        QVERIFY(run);
+        const QSet<DepthKey> keys{{u"orders/eu ü"_s, u"billing"_s}, {u"mail"_s, u"100%"_s}};
+        qint64 entry = 0;
+        DeadLetter letter;
+        for (const auto &[queue, group] : keys) {
+            letter = test::sampleLetter(int(entry) + 1, queue, group);
+            const auto claimed
+                = test::await(journal.claim({.broker = session.broker(), .letter = letter.key(), .run = *run}, letter));
+            QVERIFY(claimed);
+            entry = *claimed;
+            QVERIFY(test::await(journal.release(entry, Step::Done)));
+        }
+        QCOMPARE(test::await(queuesOfRun(&journal, *run + 1)).value().size(), 0);
+
+        m_pane->hide();
+        RunMarks marks(journal, *m_pane);
+        marks.setSession(&session);
+        m_pane->show();
+        QTRY_COMPARE(marks.marks().size(), 1);
+        QCOMPARE(marks.marks().first().keys, keys);
+        QCOMPARE(marks.marks().first().kind, DepthMark::Kind::Run);
+        QVERIFY(test::await(journal.noteDiedAgain(entry, letter.key(), 1)).value_or(false));
+        QTRY_COMPARE(marks.marks().first().kind, DepthMark::Kind::RunFailedAgain);
+        QVERIFY(marks.marks().first().text.endsWith(u"1 failed again"_s));
     }
 };
 

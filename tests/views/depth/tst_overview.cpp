@@ -176,7 +176,7 @@ private Q_SLOTS:
         QTRY_COMPARE(m_window->tiles().first()->cells().size(), 2);
         const OverviewTile *tile = m_window->tiles().first();
         QCOMPARE(tile->cells()[0]->accessibleName(), u"orders, dead letters: 1,234"_s);
-        QCOMPARE(tile->cells()[1]->accessibleName(), u"mail, dead letters: not known"_s);
+        QCOMPARE(tile->cells()[1]->accessibleName(), u"mail, dead letters: unknown"_s);
         QCOMPARE(tile->band()->accessibleName(),
                  u"PRODUCTION · payments, dead letters: 1,234, without dead letters: 1"_s);
         const auto *interface = QAccessible::queryAccessibleInterface(tile->cells()[0]);

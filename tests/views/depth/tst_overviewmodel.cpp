@@ -166,8 +166,8 @@ private Q_SLOTS:
         QCOMPARE(connection.entries.front().forecast, Forecast());
         QVERIFY(!connection.isCalm());
         const QString notice = overviewtexts::notice(connection, m_fixture->now).first();
-        QVERIFY2(notice.startsWith(u"Not reached since "_s) && notice.contains(u"12 min ago"_s), qPrintable(notice));
-        QVERIFY(overviewtexts::spoken(connection.entries.front(), true).contains(u"old"_s));
+        QVERIFY2(notice.startsWith(u"Offline since "_s) && notice.contains(u"12 min ago"_s), qPrintable(notice));
+        QVERIFY(overviewtexts::spoken(connection.entries.front(), true).contains(u"out of date"_s));
     }
 
     void saysWhatIsStale()
@@ -179,8 +179,7 @@ private Q_SLOTS:
         m_model->setActive(true);
         QCOMPARE(m_model->find(id)->state, State::Stale);
         QVERIFY(!m_model->find(id)->isCalm());
-        QVERIFY(
-            overviewtexts::notice(*m_model->find(id), m_fixture->now).first().startsWith(u"No new figures since "_s));
+        QVERIFY(overviewtexts::notice(*m_model->find(id), m_fixture->now).first().startsWith(u"No updates since "_s));
         QVERIFY(overviewtexts::emptiness(*m_model->find(id)).isEmpty()); // not "nothing is wrong"
     }
 
@@ -211,7 +210,7 @@ private Q_SLOTS:
     {
         const QString id = m_fixture->addProfile(u"payments"_s);
         QTRY_COMPARE(m_model->connections().size(), 1U);
-        QCOMPARE(overviewtexts::headline(m_model->connections()).words.first(), u"Nothing is connected"_s);
+        QCOMPARE(overviewtexts::headline(m_model->connections()).words.first(), u"No open connections"_s);
         m_fixture->open(id, {{u"orders"_s, {}, 0}, {u"mail"_s, {}, 0}});
         QTRY_VERIFY(m_model->find(id)->isCalm());
         QCOMPARE(overviewtexts::emptiness(*m_model->find(id)), (QStringList{u"No dead letters"_s, u"Queues: 2"_s}));
@@ -279,20 +278,20 @@ private Q_SLOTS:
         QTest::addColumn<QString>("words");
         QTest::newRow("unknown") << Forecast() << QString();
         QTest::newRow("steady") << Forecast{.kind = Kind::Steady} << u"steady"_s;
-        QTest::newRow("growing") << growing(12.3, 10, 14) << u"growing by about 12 an hour"_s;
-        QTest::newRow("wide") << growing(123, 60, 190) << u"growing by about 100 an hour"_s;
-        QTest::newRow("by the minute") << growing(7380, 7000, 7900) << u"growing by about 120 a minute"_s;
-        QTest::newRow("thousands") << growing(74'040, 70'000, 79'000) << u"growing by about 1,200 a minute"_s;
+        QTest::newRow("growing") << growing(12.3, 10, 14) << u"growing by about 12/h"_s;
+        QTest::newRow("wide") << growing(123, 60, 190) << u"growing by about 100/h"_s;
+        QTest::newRow("by the minute") << growing(7380, 7000, 7900) << u"growing by about 120/min"_s;
+        QTest::newRow("thousands") << growing(74'040, 70'000, 79'000) << u"growing by about 1,200/min"_s;
         QTest::newRow("doubles") << growing(12, 11, 13, 11 * minute + 20'000)
-                                 << u"growing by about 12 an hour, doubles in about 11 min"_s;
-        QTest::newRow("soon") << growing(12, 11, 13, 9000) << u"growing by about 12 an hour, doubles in about 1 min"_s;
+                                 << u"growing by about 12/h, doubles in about 11 min"_s;
+        QTest::newRow("soon") << growing(12, 11, 13, 9000) << u"growing by about 12/h, doubles in about 1 min"_s;
         QTest::newRow("empty") << growing(-130, -140, -120, 41 * minute)
-                               << u"shrinking by about 130 an hour, empty in about 40 min"_s;
+                               << u"shrinking by about 130/h, empty in about 40 min"_s;
         QTest::newRow("hours") << growing(-130, -140, -120, 185 * minute)
-                               << u"shrinking by about 130 an hour, empty in about 3 h"_s;
+                               << u"shrinking by about 130/h, empty in about 3 h"_s;
         QTest::newRow("days") << growing(-130, -140, -120, EpochMs(50) * 60 * minute)
-                              << u"shrinking by about 130 an hour, empty in about 2 days"_s;
-        QTest::newRow("beyond counting") << growing(6e20, 5e20, 7e20) << u"growing by about 2,147,483,647 a minute"_s;
+                              << u"shrinking by about 130/h, empty in about 2 days"_s;
+        QTest::newRow("beyond counting") << growing(6e20, 5e20, 7e20) << u"growing by about 2,147,483,647/min"_s;
     }
 
     void words()
@@ -320,7 +319,7 @@ private Q_SLOTS:
         session->loader().load({.queue = u"orders"_s});
         QTRY_VERIFY(m_model->find(id) && m_model->find(id)->entries.size() == 2);
         QTRY_COMPARE(overviewtexts::movement(m_model->find(id)->entries.front()).value(0),
-                     u"the first expires in about 40 min"_s);
+                     u"first message expires in about 40 min"_s);
         QVERIFY(!m_model->find(id)->entries.back().expiresIn);
     }
 };

@@ -78,7 +78,8 @@ private Q_SLOTS:
     {
         const EpochMs from = utc(u"2026-06-30T20:00:00"_s); // 22:00 in Berlin
         const auto ticks = timeTicks({from, from + 5 * hour}, 6, m_berlin);
-        QCOMPARE(labels(ticks), QStringList({u"22:00"_s, u"23:00"_s, u"1 Jul"_s, u"01:00"_s, u"02:00"_s, u"03:00"_s}));
+        QCOMPARE(labels(ticks),
+                 QStringList({u"22:00"_s, u"23:00"_s, u"2026-07-01"_s, u"01:00"_s, u"02:00"_s, u"03:00"_s}));
         QVERIFY(ticks[2].isDate);
         const auto seconds = timeTicks({from, from + minute}, 7, m_berlin);
         QCOMPARE(seconds[1].label, u"22:00:10"_s);
@@ -94,8 +95,8 @@ private Q_SLOTS:
         const EpochMs from = utc(u"2026-10-24T22:00:00"_s); // midnight in Berlin
         const auto ticks = timeTicks({from, from + 6 * hour}, 8, m_berlin);
         QCOMPARE(labels(ticks),
-                 QStringList(
-                     {u"25 Oct"_s, u"01:00"_s, u"02:00 CEST"_s, u"02:00 CET"_s, u"03:00"_s, u"04:00"_s, u"05:00"_s}));
+                 QStringList({u"2026-10-25"_s, u"01:00"_s, u"02:00 CEST"_s, u"02:00 CET"_s, u"03:00"_s, u"04:00"_s,
+                              u"05:00"_s}));
         for (qsizetype i = 1; i < ticks.size(); ++i)
             QCOMPARE(ticks[i].at - ticks[i - 1].at, hour);
     }
@@ -104,11 +105,11 @@ private Q_SLOTS:
     {
         const EpochMs from = utc(u"2026-03-28T23:00:00"_s); // midnight in Berlin
         const auto ticks = timeTicks({from, from + 4 * hour}, 6, m_berlin);
-        QCOMPARE(labels(ticks), QStringList({u"29 Mar"_s, u"01:00"_s, u"03:00"_s, u"04:00"_s, u"05:00"_s}));
+        QCOMPARE(labels(ticks), QStringList({u"2026-03-29"_s, u"01:00"_s, u"03:00"_s, u"04:00"_s, u"05:00"_s}));
         QCOMPARE(ticks[2].at - ticks[1].at, hour);
         // In steps of three hours one of them is shorter.
         const auto wide = timeTicks({from, from + 12 * hour}, 5, m_berlin);
-        QCOMPARE(wide[0].label, u"29 Mar"_s);
+        QCOMPARE(wide[0].label, u"2026-03-29"_s);
         QCOMPARE(wide[1].label, u"03:00"_s);
         QCOMPARE(wide[1].at - wide[0].at, 2 * hour);
         QCOMPARE(wide[2].at - wide[1].at, 3 * hour);
@@ -118,7 +119,8 @@ private Q_SLOTS:
     {
         const EpochMs from = utc(u"2026-10-22T22:00:00"_s); // midnight in Berlin
         const auto ticks = timeTicks({from, from + 5 * day}, 7, m_berlin);
-        QCOMPARE(labels(ticks), QStringList({u"23 Oct"_s, u"24 Oct"_s, u"25 Oct"_s, u"26 Oct"_s, u"27 Oct"_s}));
+        QCOMPARE(labels(ticks),
+                 QStringList({u"2026-10-23"_s, u"2026-10-24"_s, u"2026-10-25"_s, u"2026-10-26"_s, u"2026-10-27"_s}));
         QCOMPARE(ticks[3].at - ticks[2].at, 25 * hour);
         QCOMPARE(ticks[4].at - ticks[3].at, day);
     }
