@@ -3,6 +3,7 @@
 
 #include "redrivefixture.h"
 
+#include "change/derivedfix.h"
 #include "plan/planreader.h"
 #include "plan/planwriter.h"
 
@@ -62,6 +63,28 @@ private Q_SLOTS:
         QCOMPARE(messages().size(), size_t(1));
         QCOMPARE(messages().front().payload, R"({"n":0,"v":3})");
         QCOMPARE(m_broker->deadPayloads(u"refunds"_s), std::vector{R"(["pointer",{"key":"k"}])"_ba});
+    }
+
+    void aFixAppliesThroughDecodersAndKeepsItsValuesOffTheDisk()
+    {
+        const auto wrapped
+            = [](int version) -> QByteArray { return "\"{\\\"v\\\": " + QByteArray::number(version) + "}\""; };
+        m_broker->addDeadLetter(u"refunds"_s, u"8"_s, u"g"_s, u"seven"_s, wrapped(7), u"e"_s);
+        m_broker->addDeadLetter(u"refunds"_s, u"9"_s, u"g"_s, u"eight"_s, wrapped(8), u"e"_s);
+        const auto fix = deriveFix(
+            {.original = wrapped(7), .edited = wrapped(3), .decoders = {DecoderId::JsonInString}, .decrypted = true});
+        const QString file = fileWith(fix.value().toJson());
+        const auto unasked = plan(u"republish"_s, {u"--change"_s, file});
+        QVERIFY2(unasked.code != 0 && unasked.error.contains("--decrypted"), unasked.error.constData());
+        QVERIFY(!QFile::exists(m_plan));
+
+        QCOMPARE(plan(u"republish"_s, {u"--change"_s, file, u"--decrypted"_s}).code, 0);
+        const auto ended = redrive();
+        QCOMPARE(ended.code, 6);
+        QCOMPARE(sumOf(ended)["refused"_L1].toInt(), 2);
+        QCOMPARE(messages().size(), size_t(1));
+        QCOMPARE(messages().front().payload, wrapped(3));
+        QCOMPARE(m_broker->deadLetters(u"refunds"_s), 2);
     }
 
     void aStoredPlanThatWouldDiscardOpensAndRefuses()
