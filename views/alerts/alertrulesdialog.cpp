@@ -8,7 +8,6 @@
 #include "views/alerts/alertruleform.h"
 #include "views/alerts/alerttexts.h"
 #include "views/common/banner.h"
-#include "views/common/checkbox.h"
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
 #include "views/common/visibletext.h"
@@ -50,10 +49,9 @@ protected:
 
 } // namespace
 
-AlertRulesDialog::AlertRulesDialog(AlertWatch &watch, QWidget *parent, Autostart autostart)
+AlertRulesDialog::AlertRulesDialog(AlertWatch &watch, QWidget *parent)
     : QDialog(parent)
     , m_watch(watch)
-    , m_autostart(std::move(autostart))
     , m_rules(watch.rules().rules())
     , m_banner(new Banner(this))
     , m_list(new QListWidget(this))
@@ -63,8 +61,6 @@ AlertRulesDialog::AlertRulesDialog(AlertWatch &watch, QWidget *parent, Autostart
     , m_area(new QScrollArea(this))
     , m_form(new AlertRuleForm(watch.workspace(), this))
     , m_empty(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_atLogin(new CheckBox(tr("Start in the system tray at log&in"), this))
-    , m_notAtLogin(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_try(new QPushButton(tr("&Test rule"), this))
 {
     setObjectName("alertRulesDialog"_L1);
@@ -131,14 +127,6 @@ void AlertRulesDialog::buildLayout()
     m_area->setFrameShape(QFrame::NoFrame);
     m_try->setObjectName("alertTry"_L1);
     m_try->setToolTip(tr("Trigger the rule's notification, program and webhook, marked as a test"));
-    m_atLogin->setObjectName("alertAtLogin"_L1);
-    m_atLogin->setChecked(m_autostart.isOn());
-    m_atLogin->setEnabled(Autostart::isSupported());
-    m_atLogin->setToolTip(tr("Monitor the connections named in rules without opening a window"));
-    m_notAtLogin->setText(Autostart::isSupported() ? QString()
-                                                   : tr("Not available on this system. Add Dead Letter Office with the "
-                                                        "--tray option to the login items in the system settings."));
-    m_notAtLogin->setVisible(!m_notAtLogin->fullText().isEmpty());
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Save | QDialogButtonBox::Cancel, this);
     m_save = buttons->button(QDialogButtonBox::Save);
     m_save->setObjectName("alertSave"_L1);
@@ -160,8 +148,6 @@ void AlertRulesDialog::buildLayout()
     column->setSpacing(8);
     column->addWidget(m_banner);
     column->addLayout(middle, 1);
-    column->addWidget(m_atLogin);
-    column->addWidget(m_notAtLogin);
     column->addWidget(buttons);
 }
 
@@ -286,18 +272,6 @@ void AlertRulesDialog::noteTried(const AlertRecord &alert, const QString &code, 
         m_banner->show(Banner::Kind::Error, alerttexts::failure(alert, code, detail));
 }
 
-bool AlertRulesDialog::setAutostart()
-{
-    if (!Autostart::isSupported() || m_atLogin->isChecked() == m_autostart.isOn())
-        return true;
-    const auto done = m_atLogin->isChecked() ? m_autostart.switchOn(Autostart::thisProgram()) : m_autostart.switchOff();
-    if (!done)
-        m_banner->show(Banner::Kind::Error,
-                       {tr("Could not change the autostart setting: %1").arg(visible(done.error().serverText)),
-                        tr("Check the permissions of %1.").arg(visible(m_autostart.file()))});
-    return done.has_value();
-}
-
 //! Only what was changed here is written: another window may have changed other rules.
 void AlertRulesDialog::save()
 {
@@ -315,8 +289,7 @@ void AlertRulesDialog::save()
     }
     if (!saved)
         return m_banner->show(Banner::Kind::Error, alerttexts::ofError(saved.error()));
-    if (setAutostart())
-        accept();
+    accept();
 }
 
 } // namespace dlo

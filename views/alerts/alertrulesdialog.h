@@ -4,13 +4,11 @@
 #pragma once
 
 #include "alerts/alertrule.h"
-#include "watch/autostart.h"
 
 #include <QDialog>
 
 #include <vector>
 
-class QCheckBox;
 class QListWidget;
 class QPushButton;
 class QScrollArea;
@@ -22,13 +20,13 @@ class AlertWatch;
 class Banner;
 class PlainLabel;
 
-/*! The rules for alerts: a list, the chosen one as a form, a button that tries it out, and whether the program starts
-   at login. Nothing is kept before "Save". Deletes itself when closed. objectName "alertRulesDialog". */
+/*! The rules for alerts: a list, the chosen one as a form, and a button that tests it. Nothing is kept before "Save".
+ * Deletes itself when closed. objectName "alertRulesDialog". */
 class AlertRulesDialog final : public QDialog
 {
     Q_OBJECT
 public:
-    explicit AlertRulesDialog(AlertWatch &watch, QWidget *parent, Autostart autostart = Autostart::ofUser());
+    AlertRulesDialog(AlertWatch &watch, QWidget *parent);
 
     //! Begins a new rule for this place; empty: all.
     void addRuleFor(const QString &connection, const QString &queue, const QString &group);
@@ -45,12 +43,10 @@ private:
     void tryOut();
     void noteTried(const AlertRecord &alert, const QString &code, const QString &detail);
     void save();
-    [[nodiscard]] bool setAutostart();
     void reflect();
     [[nodiscard]] QString nameOf(const AlertRule &rule) const;
 
     AlertWatch &m_watch;
-    Autostart m_autostart;
     std::vector<AlertRule> m_rules; //!< as they would be saved
     Banner *m_banner;
     QListWidget *m_list;
@@ -60,8 +56,6 @@ private:
     QScrollArea *m_area;
     AlertRuleForm *m_form;
     PlainLabel *m_empty;
-    QCheckBox *m_atLogin;
-    PlainLabel *m_notAtLogin;
     QPushButton *m_try;
     QPushButton *m_save = nullptr;
     QString m_tried; //!< id of the rule that is tried out

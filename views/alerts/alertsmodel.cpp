@@ -3,12 +3,12 @@
 
 #include "views/alerts/alertsmodel.h"
 
+#include "core/displaytime.h"
 #include "views/alerts/alerttexts.h"
 #include "views/common/plainlabel.h"
 #include "views/common/visibletext.h"
 
-#include <QDateTime>
-#include <QLocale>
+#include <QFont>
 
 #include <algorithm>
 
@@ -83,7 +83,7 @@ QString AlertsModel::text(const AlertRecord &alert, int column)
 {
     switch (column) {
     case When:
-        return QLocale().toString(QDateTime::fromMSecsSinceEpoch(alert.at), QLocale::ShortFormat);
+        return DisplayTime::dateTime(alert.at);
     case Connection:
         return visible(alert.connectionName);
     case Queue:
@@ -131,7 +131,7 @@ QVariant AlertsModel::headerData(int section, Qt::Orientation orientation, int r
         return {};
     switch (section) {
     case When:
-        return tr("Time");
+        return tr("Time (%1)").arg(DisplayTime::zoneName());
     case Connection:
         return tr("Connection");
     case Queue:

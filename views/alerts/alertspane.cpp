@@ -3,6 +3,7 @@
 
 #include "views/alerts/alertspane.h"
 
+#include "core/displaytime.h"
 #include "views/alerts/acknowledgedialog.h"
 #include "views/alerts/alerttexts.h"
 #include "views/common/banner.h"
@@ -10,12 +11,9 @@
 #include "watch/alertwatch.h"
 
 #include <QAction>
-#include <QDateTime>
-#include <QFontMetrics>
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QKeyEvent>
-#include <QLocale>
 #include <QStackedLayout>
 #include <QTableView>
 #include <QToolButton>
@@ -127,14 +125,12 @@ void AlertsPane::buildTable()
     m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
     m_table->addActions({m_acknowledge, m_letters, m_chart, m_rules});
     m_table->installEventFilter(this);
-    const int wide = m_table->fontMetrics().averageCharWidth();
-    for (const auto &[column, characters] : {std::pair(AlertsModel::Connection, 20), std::pair(AlertsModel::Queue, 26),
-                                             std::pair(AlertsModel::What, 48), std::pair(AlertsModel::Rule, 22)})
-        m_table->setColumnWidth(column, wide * characters);
-    auto bold = m_table->font();
-    bold.setBold(true);
-    const auto when = QLocale().toString(QDateTime(QDate(2028, 12, 28), QTime(20, 58, 58)), QLocale::ShortFormat);
-    m_table->setColumnWidth(AlertsModel::When, QFontMetrics(bold).horizontalAdvance(when) + wide * 2);
+    m_table->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
+    m_table->horizontalHeader()->setResizeContentsPrecision(50);
+    connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, [this] {
+        refill();
+        Q_EMIT m_model.headerDataChanged(Qt::Horizontal, AlertsModel::When, AlertsModel::When);
+    });
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, &AlertsPane::reflect);
     connect(m_table->selectionModel(), &QItemSelectionModel::currentChanged, this, &AlertsPane::reflect);
     connect(m_table, &QTableView::doubleClicked, m_letters, &QAction::trigger);

@@ -3,6 +3,7 @@
 
 #include "views/alerts/alerttexts.h"
 
+#include "core/displaytime.h"
 #include "views/common/visibletext.h"
 #include "views/alerts/alertcontext.h"
 
@@ -35,10 +36,8 @@ int counted(qint64 value)
 
 QString clockTime(EpochMs at)
 {
-    const auto then = QDateTime::fromMSecsSinceEpoch(at);
-    const auto today = QDate::currentDate();
-    return then.date() == today ? QLocale().toString(then.time(), QLocale::ShortFormat)
-                                : QLocale().toString(then, QLocale::ShortFormat);
+    const bool today = DisplayTime::at(at).date() == DisplayTime::at(QDateTime::currentMSecsSinceEpoch()).date();
+    return today ? DisplayTime::minute(at) : DisplayTime::dateAndMinute(at);
 }
 
 QString subject(const AlertRule &rule)

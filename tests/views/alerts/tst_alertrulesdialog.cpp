@@ -29,10 +29,9 @@ class TestAlertRulesDialog : public QObject
     std::unique_ptr<test::AlertsFixture> m_fixture;
     QPointer<AlertRulesDialog> m_dialog;
 
-    Autostart autostart() { return Autostart(m_fixture->dir.filePath(u"config"_s)); }
     void openDialog()
     {
-        m_dialog = new AlertRulesDialog(*m_fixture->watch, nullptr, autostart());
+        m_dialog = new AlertRulesDialog(*m_fixture->watch, nullptr);
         m_dialog->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_dialog));
     }
@@ -108,7 +107,7 @@ private Q_SLOTS:
         find<QSpinBox>("alertLimit")->selectAll();
         QTest::keyClicks(find<QSpinBox>("alertLimit"), u"250"_s);
         QCOMPARE(find<QLabel>("alertSentence")->text(),
-                 u"Alert me when “orders” at pay<b>ments has more than 250 dead letters for 2 minute(s)."_s);
+                 u"Alert when the DLQ depth of “orders” on pay<b>ments exceeds 250 for 2 minutes."_s);
         QCOMPARE(find<QLabel>("alertSentence")->textFormat(), Qt::PlainText);
         QCOMPARE(find<QSpinBox>("alertClear")->value(), 200);
         QTest::keyClick(find<QCheckBox>("alertHasHours"), Qt::Key_Space);
@@ -191,7 +190,7 @@ private Q_SLOTS:
         find<QCheckBox>("alertPosts")->click();
         QVERIFY(!problem(Fault::Webhook).isEmpty());
         type("alertUrl", u"http://example.org/"_s);
-        QVERIFY(problem(Fault::Webhook).contains(u"https"_s));
+        QVERIFY(problem(Fault::Webhook).contains(u"Use HTTPS"_s));
         type("alertUrl", u"https://example.org/?key=1"_s);
         QVERIFY(problem(Fault::Webhook).contains(u"query"_s));
         type("alertUrl", u"https://example.org/hook"_s);
@@ -278,30 +277,10 @@ private Q_SLOTS:
         type("alertProgram", u"true"_s);
         press("alertTry");
         auto *text = banner->findChild<QLabel *>(u"bannerText"_s);
-        QTRY_VERIFY(text->text().contains(u"went well"_s));
+        QTRY_VERIFY(text->text().contains(u"Test succeeded"_s));
         type("alertProgram", u"false"_s);
         press("alertTry");
         QTRY_VERIFY(text->text().contains(u"failed"_s));
-    }
-
-    void startsAtLogin()
-    {
-        if (!Autostart::isSupported())
-            QSKIP("This system has no desktop entries");
-        openDialog();
-        auto *box = find<QCheckBox>("alertAtLogin");
-        QVERIFY(!box->isChecked());
-        QTest::keyClick(box, Qt::Key_Space);
-        QVERIFY(!autostart().isOn()); // not before Save
-        press("alertSave");
-        QTRY_VERIFY(!m_dialog);
-        QVERIFY(autostart().isOn());
-        openDialog();
-        QVERIFY(find<QCheckBox>("alertAtLogin")->isChecked());
-        QTest::keyClick(find<QCheckBox>("alertAtLogin"), Qt::Key_Space);
-        press("alertSave");
-        QTRY_VERIFY(!m_dialog);
-        QVERIFY(!autostart().isOn());
     }
 
     void ruleForAPlace()

@@ -110,13 +110,13 @@ private Q_SLOTS:
             alert.detail = detail;
             QTest::newRow(name) << alert << what;
         };
-        row("depth", AlertKind::Depth, 117, 100, {}, u"117 dead letters, more than 100"_s);
-        row("arrivals", AlertKind::Arrivals, 12, 10, {}, u"12 dead letters a minute, more than 10"_s);
-        row("oldest", AlertKind::Oldest, 7200, 3600, {}, u"The oldest is there for 2 hour(s), longer than 1 hour(s)"_s);
-        row("error", AlertKind::NewSignature, 1, 0, u"<b>no\u202E</b>"_s, u"New error: <b>no⟨U+202E⟩</b>"_s);
-        row("errors", AlertKind::NewSignature, 3, 0, u"no"_s, u"3 new errors, one of them: no"_s);
-        row("died", AlertKind::DiedAgain, 1, 0, u"tx-1"_s, u"A letter that was sent back died again: tx-1"_s);
-        row("several died", AlertKind::DiedAgain, 2, 0, u"tx-1"_s, u"2 letters that were sent back died again"_s);
+        row("depth", AlertKind::Depth, 117, 100, {}, u"DLQ depth 117 exceeds 100"_s);
+        row("arrivals", AlertKind::Arrivals, 12, 10, {}, u"Arrival rate 12/min exceeds 10/min"_s);
+        row("oldest", AlertKind::Oldest, 7200, 3600, {}, u"Oldest message is 2 hours old (threshold: 1 hour)"_s);
+        row("error", AlertKind::NewSignature, 1, 0, u"<b>no\u202E</b>"_s, u"New failure cause: <b>no⟨U+202E⟩</b>"_s);
+        row("errors", AlertKind::NewSignature, 3, 0, u"no"_s, u"3 new failure causes, including: no"_s);
+        row("died", AlertKind::DiedAgain, 1, 0, u"tx-1"_s, u"Redriven message failed again: tx-1"_s);
+        row("several died", AlertKind::DiedAgain, 2, 0, u"tx-1"_s, u"2 redriven messages failed again"_s);
     }
     void sentences()
     {
@@ -127,15 +127,15 @@ private Q_SLOTS:
     void states()
     {
         auto alert = alertOf(1);
-        QCOMPARE(alerttexts::state(alert), u"now"_s);
+        QCOMPARE(alerttexts::state(alert), u"Firing"_s);
         alert.acknowledgedAt = alert.at;
         alert.acknowledgedBy = u"ann"_s;
-        QCOMPARE(alerttexts::state(alert), u"acknowledged by ann"_s);
+        QCOMPARE(alerttexts::state(alert), u"Acknowledged by ann"_s);
         alert.note = u"I see\nto it"_s;
-        QCOMPARE(alerttexts::state(alert), u"acknowledged by ann: I see to it"_s);
+        QCOMPARE(alerttexts::state(alert), u"Acknowledged by ann: I see to it"_s);
         alert.acknowledgedAt.reset();
         alert.endedAt = alert.at;
-        QVERIFY(alerttexts::state(alert).startsWith(u"ended "_s));
+        QVERIFY(alerttexts::state(alert).startsWith(u"Recovered "_s));
     }
 
     void emptySaysHowToMakeARule()
@@ -158,7 +158,7 @@ private Q_SLOTS:
         QTRY_COMPARE(table->model()->rowCount(), 2);
         QVERIFY(table->isVisible());
         QCOMPARE(cell(0, AlertsModel::Connection), u"pay<b>ments"_s);
-        QCOMPARE(cell(0, AlertsModel::State), u"now"_s);
+        QCOMPARE(cell(0, AlertsModel::State), u"Firing"_s);
         table->setFocus();
         table->setCurrentIndex(table->model()->index(0, 0));
         const auto queue = cell(0, AlertsModel::Queue);
@@ -173,7 +173,7 @@ private Q_SLOTS:
         QTest::keyClick(dialog->findChild<QLineEdit *>(u"acknowledgeNote"_s), Qt::Key_Return);
         QTRY_VERIFY(cell(0, AlertsModel::State).endsWith(u": on it"_s));
         QCOMPARE(cell(0, AlertsModel::Queue), queue);
-        QCOMPARE(cell(1, AlertsModel::State), u"now"_s);
+        QCOMPARE(cell(1, AlertsModel::State), u"Firing"_s);
         QVERIFY(!find<QAction>("alertsAcknowledge")->isEnabled());
         QCOMPARE(m_fixture->watch->unacknowledged(), 1);
     }
