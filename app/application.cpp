@@ -7,6 +7,7 @@
 #include "depth/depthkeeper.h"
 #include "firstpaint.h"
 #include "practice/practicebroker.h"
+#include "practicehistory.h"
 #include "redrive/journal.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
@@ -63,12 +64,17 @@ Application::Application(const Folders &folders, std::unique_ptr<SecretStore> se
     const auto rules = m_alertRules->load();
     m_alerts = std::make_unique<AlertWatch>(*m_workspace, *m_alertRules);
     m_recorder = std::make_unique<DepthRecorder>(*m_workspace, *m_depths);
+    connect(m_workspace.get(), &Workspace::sessionOpened, this, [this](Session *session) {
+        if (m_practice && session->profile().id == practiceId)
+            new PracticeHistory(*session, *m_depths, *m_practice);
+    });
     m_diedAgain = std::make_unique<DiedAgainWatch>(*m_workspace, m_pool.get());
     connect(m_diedAgain.get(), &DiedAgainWatch::diedAgain, m_alerts.get(),
             [this](Session *session, const DiedAgain &what) { m_alerts->takeDiedAgain(session, what.letter); });
     m_window = std::make_unique<MainWindow>(*m_workspace, *m_settings);
     m_window->setDepthKeeper(*m_depths);
     m_window->setAlerts(*m_alerts);
+    m_window->setDiedAgainWatch(*m_diedAgain);
     if (!rules)
         m_window->showError(rules.error());
     if (!loaded)

@@ -64,8 +64,8 @@ private:
     std::unique_ptr<ProfileStore> m_profiles;
     std::unique_ptr<SecretStore> m_secrets;
     std::unique_ptr<Journal> m_journal;
+    std::unique_ptr<practice::PracticeBroker> m_practice; //!< outlives m_depths, whose worker reads from it
     std::unique_ptr<DepthKeeper> m_depths;
-    std::unique_ptr<practice::PracticeBroker> m_practice;
     std::unique_ptr<Workspace> m_workspace;
     std::unique_ptr<AlertRuleStore> m_alertRules;
     std::unique_ptr<AlertWatch> m_alerts;

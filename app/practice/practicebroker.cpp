@@ -12,6 +12,7 @@
 #include <QThread>
 
 #include <algorithm>
+#include <ranges>
 
 namespace dlo::practice {
 
@@ -129,6 +130,17 @@ int PracticeBroker::deadLetters(const QString &queue, const QString &group) cons
     if (!group.isEmpty())
         filter.group = group.toUtf8();
     return d->world.state.letters().count(filter);
+}
+
+PracticeBroker::FailureTimes PracticeBroker::failureTimes() const
+{
+    const std::lock_guard lock(d->world.mutex);
+    const auto newestFirst = d->world.state.letters().list({});
+    FailureTimes times;
+    for (const DeadLetter *letter : std::views::reverse(newestFirst))
+        times[{QString::fromUtf8(letter->partition->queue->name), QString::fromUtf8(letter->group)}].push_back(
+            letter->failedUs / 1000);
+    return times;
 }
 
 std::vector<QByteArray> PracticeBroker::deadPayloads(const QString &queue) const

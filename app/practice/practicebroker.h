@@ -49,6 +49,9 @@ public:
         const QString &queue) const; //!< log of accepted pushes and replays, oldest first; without what was seeded or
                                      //!< put in by addDeadLetter()
     [[nodiscard]] int deadLetters(const QString &queue = {}, const QString &group = {}) const;
+    //! When the dead letters failed, by queue and consumer group: milliseconds since the epoch, ascending.
+    using FailureTimes = std::map<std::pair<QString, QString>, std::vector<qint64>>;
+    [[nodiscard]] FailureTimes failureTimes() const;
     [[nodiscard]] int requests() const; //!< served so far
     //! Payloads of the dead letters of \a queue, one for each group's.
     [[nodiscard]] std::vector<QByteArray> deadPayloads(const QString &queue) const;

@@ -1,0 +1,149 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "application.h"
+
+#include "alerts/alertrulestore.h"
+#include "depth/depthhistory.h"
+#include "depth/forecast.h"
+#include "practice/practicebroker.h"
+#include "redrive/journal.h"
+#include "session/secretstore.h"
+#include "session/workspace.h"
+#include "support/await.h"
+#include "views/common/plainlabel.h"
+#include "views/depth/depthpane.h"
+#include "views/depth/depthsource.h"
+#include "views/window/mainwindow.h"
+
+#include <QDockWidget>
+#include <QSignalSpy>
+#include <QStandardPaths>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace dlo;
+
+class TestPracticeHistory : public QObject
+{
+    Q_OBJECT
+
+    std::unique_ptr<QTemporaryDir> m_dir;
+    std::unique_ptr<Application> m_office;
+
+    Session &session() { return *m_office->workspace().session(u"practice"_s); }
+    DepthPane &pane() { return *m_office->window().findChild<DepthPane *>(); }
+    bool isBackfilled()
+    {
+        const DepthSeries *series = session().depth().series(u"orders"_s);
+        return series && series->at(0).at < session().depth().now() - depthHour;
+    }
+    void start(const practice::Options &options = {})
+    {
+        m_office = std::make_unique<Application>(Application::Folders{.config = m_dir->path(), .data = m_dir->path()},
+                                                 std::make_unique<MemorySecretStore>(), options);
+        m_office->openPractice();
+        QTRY_VERIFY_WITH_TIMEOUT(isBackfilled(), 30'000);
+    }
+
+private Q_SLOTS:
+    void initTestCase() { QStandardPaths::setTestModeEnabled(true); }
+    void init() { m_dir = std::make_unique<QTemporaryDir>(); }
+    void cleanup() { m_office.reset(); }
+
+    void followsTheFailuresToThePresentDepths_data()
+    {
+        using enum practice::Profile;
+        QTest::addColumn<int>("profile");
+        QTest::addColumn<int>("letters");
+        QTest::newRow("cpp-0.15") << int(Cpp015) << 300;
+        QTest::newRow("pg-1.4") << int(Pg14) << 1;
+        QTest::newRow("pg-1.6") << int(Pg16) << 3000;
+        QTest::newRow("raft-2") << int(Raft2) << 40;
+        QTest::newRow("raft-2.7") << int(Raft27) << 300;
+    }
+
+    void followsTheFailuresToThePresentDepths()
+    {
+        QFETCH(const int, profile);
+        QFETCH(const int, letters);
+        start({.profile = practice::Profile(profile), .letters = letters});
+        const EpochMs now = session().depth().now();
+        const auto curves = test::await(pane().makeSource()->curves({}, now - 2 * depthDay, now, 1'000'000, {}));
+        QVERIFY(curves);
+        QCOMPARE(qsizetype(curves->size()), session().depth().keys().size());
+        const auto failures = m_office->practiceBroker()->failureTimes();
+        qint64 total = 0;
+        for (const DepthCurve &curve : *curves) {
+            const auto &[queue, group] = curve.key;
+            QCOMPARE(curve.runs.size(), 1U);
+            const auto &points = curve.runs.front();
+            QVERIFY(points.front().at <= now - depthDay + depthHour);
+            QCOMPARE(points.back().last, m_office->practiceBroker()->deadLetters(queue, group));
+            total += group.isEmpty() ? points.back().last : 0;
+            for (const DepthPoint &point : points) {
+                qint64 failed = 0;
+                for (const auto &[key, times] : failures) {
+                    if (key.first == queue && (group.isEmpty() || key.second == group))
+                        failed += std::ranges::upper_bound(times, point.until) - times.begin();
+                }
+                QCOMPARE(point.last, failed);
+            }
+        }
+        QCOMPARE(total, letters);
+    }
+
+    void showsTheDeployAtOnce()
+    {
+        start();
+        const DepthSeries &orders = *session().depth().series(u"orders"_s);
+        const EpochMs now = session().depth().now();
+        QCOMPARE(forecast(orders, now).kind, Forecast::Kind::Growing);
+        QVERIFY(orders.growth(now, 45 * depthMinute).value_or(0) > 50);
+        QCOMPARE(pane().span().length(), depthHour);
+        m_office->window().show();
+        m_office->window().findChild<QDockWidget *>(u"dockDepth"_s)->show();
+        const auto *readout = pane().findChild<PlainLabel *>(u"depthReadout"_s);
+        QTRY_VERIFY2(readout->fullText().contains(u"Simulated history until"_s), qPrintable(readout->fullText()));
+        QVERIFY2(!readout->fullText().contains(u"Hatched"_s), qPrintable(readout->fullText()));
+    }
+
+    void survivesReconnecting()
+    {
+        start();
+        QVERIFY(m_office->workspace().close(u"practice"_s));
+        m_office->openPractice();
+        QTRY_VERIFY(isBackfilled());
+    }
+
+    void staysOutOfTheHistoryFile()
+    {
+        const EpochMs began = QDateTime::currentMSecsSinceEpoch();
+        start();
+        const QString broker = session().broker();
+        m_office.reset();
+        DepthHistory file(m_dir->filePath(u"depth.sqlite"_s));
+        const auto curves = file.curves(broker, {}, 0, began - 1, 1000);
+        QVERIFY(curves);
+        QCOMPARE(curves->size(), 0U);
+    }
+
+    void firesNoAlerts()
+    {
+        AlertRuleStore rules(m_dir->filePath(u"alerts.json"_s));
+        QVERIFY(rules.load());
+        QVERIFY(rules.put({.id = u"a"_s, .name = u"arrivals"_s, .kind = AlertKind::Arrivals, .limit = 0}));
+        QVERIFY(rules.put({.id = u"b"_s, .name = u"control"_s, .queue = u"orders"_s, .limit = 1}));
+        start();
+        QSignalSpy sampled(&session().depth(), &DepthSampler::sampled);
+        QTRY_VERIFY(sampled.size() >= 2);
+        const auto alerts = test::await(session().journal().alerts());
+        QVERIFY(alerts);
+        QCOMPARE(alerts->size(), 1U);
+        QCOMPARE(alerts->front().ruleName, u"control"_s);
+    }
+};
+
+QTEST_MAIN(TestPracticeHistory)
+#include "tst_practicehistory.moc"
