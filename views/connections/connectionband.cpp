@@ -3,11 +3,13 @@
 
 #include "views/connections/connectionband.h"
 
+#include "core/displaytime.h"
 #include "session/session.h"
 #include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"
 
+#include <QAccessible>
 #include <QAction>
 #include <QDateTime>
 #include <QEvent>
@@ -34,11 +36,28 @@ QToolButton *button(QAction *action, const QString &name, Qt::ToolButtonStyle st
     return made;
 }
 
+constexpr EpochMs recoveryShownFor = 30'000;
+
+void paintIn(QWidget *widget, const colours::Pair &pair)
+{
+    QPalette palette = QGuiApplication::palette();
+    for (const auto role : {QPalette::Window, QPalette::Button})
+        palette.setColor(role, pair.background);
+    for (const auto group : {QPalette::Active, QPalette::Inactive}) {
+        for (const auto role : {QPalette::WindowText, QPalette::ButtonText, QPalette::Text})
+            palette.setColor(group, role, pair.text);
+    }
+    widget->setPalette(palette);
+}
+
 } // namespace
 
 ConnectionBand::ConnectionBand(QAction *unlock, QAction *lock, QAction *refresh, QWidget *parent)
     : QWidget(parent)
+    , m_environment(new QLabel(this))
     , m_text(new PlainLabel(PlainLabel::Fit::Elide, this))
+    , m_status(new QLabel(this))
+    , m_alerts(new QToolButton(this))
     , m_readAt(new QLabel(this))
     , m_unlock(button(unlock, u"bandUnlock"_s, Qt::ToolButtonTextOnly, this))
     , m_lock(button(lock, u"bandLock"_s, Qt::ToolButtonTextOnly, this))
@@ -52,13 +71,31 @@ ConnectionBand::ConnectionBand(QAction *unlock, QAction *lock, QAction *refresh,
     m_readAt->setTextFormat(Qt::PlainText);
     m_readAt->setObjectName(u"bandReadAt"_s);
     m_readAt->setAccessibleName(tr("Last updated"));
-    QFont bold = m_text->font();
+    m_environment->setObjectName(u"bandEnvironment"_s);
+    m_status->setObjectName(u"bandStatus"_s);
+    for (QLabel *label : {m_environment, m_status}) {
+        label->setTextFormat(Qt::PlainText);
+        label->setAutoFillBackground(true);
+        label->setContentsMargins(8, 0, 8, 0);
+    }
+    m_alerts->setObjectName(u"bandAlerts"_s);
+    m_alerts->setToolTip(tr("Show the alerts that are firing"));
+    m_alerts->hide();
+    connect(m_alerts, &QToolButton::clicked, this, &ConnectionBand::alertsRequested);
+    QFont bold;
     bold.setBold(true);
-    m_text->setFont(bold);
+    for (QWidget *widget : std::initializer_list<QWidget *>{m_environment, m_text, m_status, m_alerts})
+        widget->setFont(bold);
+    m_tick.setInterval(250); // often enough that the countdown skips no second
+    connect(&m_tick, &QTimer::timeout, this, &ConnectionBand::reflectStatus);
+    connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &ConnectionBand::reflect);
 
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(12, 3, 6, 3);
+    row->addWidget(m_environment);
     row->addWidget(m_text, 1);
+    row->addWidget(m_status);
+    row->addWidget(m_alerts);
     row->addWidget(m_unlock);
     row->addWidget(m_lock);
     row->addSpacing(8);
@@ -81,12 +118,39 @@ void ConnectionBand::setSession(Session *session)
     reflect();
 }
 
+void ConnectionBand::setFiringAlerts(int count)
+{
+    m_alerts->setText(tr("Alerts (%1)").arg(QLocale().toString(count)));
+    m_alerts->setAccessibleName(m_alerts->text());
+    m_alerts->setVisible(count > 0);
+}
+
+QString ConnectionBand::status() const
+{
+    if (!m_session || m_session->state() != Session::State::Ready || m_session->reachChangedAt() == 0)
+        return {};
+    const DepthSampler &sampler = m_session->depth();
+    const EpochMs changedAt = m_session->reachChangedAt();
+    const EpochMs now = sampler.now();
+    const bool today = DisplayTime::at(changedAt).date() == DisplayTime::at(now).date();
+    const QString when = today ? DisplayTime::minute(changedAt) : DisplayTime::dateAndMinute(changedAt);
+    if (!m_session->isUnreachable())
+        return !sampler.error() && now - changedAt < recoveryShownFor ? tr("Reconnected at %1").arg(when) : QString();
+    if (sampler.isStandingStill())
+        return tr("Offline since %1, refresh to retry").arg(when);
+    const EpochMs left = sampler.sampledAt() + sampler.nextDelay().count() - now;
+    return left > 0 ? tr("Offline since %1, retrying in %2 s").arg(when, QLocale().toString((left + 999) / 1000))
+                    : tr("Offline since %1, retrying…").arg(when);
+}
+
 QString ConnectionBand::text() const
 {
     if (!m_session)
         return tr("Not connected");
-    QStringList parts{sentences::environment(m_session->profile().environment).toUpper(),
-                      visible(m_session->profile().name)};
+    QStringList parts;
+    if (!m_session->isUnreachable())
+        parts << sentences::environment(m_session->profile().environment).toUpper();
+    parts << visible(m_session->profile().name);
     switch (m_session->state()) {
     case Session::State::Connecting:
         parts << tr("connecting…");
@@ -102,31 +166,57 @@ QString ConnectionBand::text() const
             parts << generation;
         if (const QString &account = m_session->info().account; !account.isEmpty())
             parts << tr("account %1").arg(visible(account));
-        if (m_session->isUnreachable())
-            parts << tr("offline");
         break;
     }
     if (m_session->isReadOnly())
         parts << tr("read-only");
     else if (const auto left = m_session->unlockedFor(); left.count() > 0)
-        parts << tr("unlocked until %1")
-                     .arg(QLocale().toString(QDateTime::currentDateTime().addMSecs(left.count()).time(),
-                                             QLocale::ShortFormat));
+        parts << tr("unlocked until %1").arg(DisplayTime::minute(QDateTime::currentMSecsSinceEpoch() + left.count()));
     return parts.join(u" · "_s);
 }
 
 void ConnectionBand::reflect()
 {
-    const QString shown = text();
-    m_text->setText(shown);
+    m_text->setText(text());
     m_unlock->setVisible(m_session && m_session->isReadOnly());
     m_lock->setVisible(m_session && !m_session->isReadOnly() && m_session->unlockedFor().count() > 0);
     reflectReading();
-    if (!m_session || m_session->state() == Session::State::Closed)
-        paintIn({.background = QGuiApplication::palette().color(QPalette::Window),
-                 .text = QGuiApplication::palette().color(QPalette::WindowText)});
-    else
-        paintIn(colours::environment(m_session->profile().environment, QGuiApplication::palette()));
+    const bool offline = m_session && m_session->isUnreachable();
+    const bool wasOffline = !m_environment->isHidden();
+    m_environment->setText(offline ? sentences::environment(m_session->profile().environment).toUpper() : QString());
+    m_environment->setVisible(offline);
+    reflectStatus();
+    reflectColours();
+    if (offline != wasOffline && !m_status->isHidden()) {
+        QAccessibleAnnouncementEvent announcement(this, m_status->text());
+        QAccessible::updateAccessibility(&announcement);
+    }
+}
+
+void ConnectionBand::reflectStatus()
+{
+    const QString shown = status();
+    m_status->setText(shown);
+    m_status->setVisible(!shown.isEmpty());
+    if (shown.isEmpty())
+        m_tick.stop();
+    else if (!m_tick.isActive())
+        m_tick.start();
+}
+
+void ConnectionBand::reflectColours()
+{
+    const QPalette base = QGuiApplication::palette();
+    const bool offline = m_session && m_session->isUnreachable();
+    const colours::Pair usual = m_session && m_session->state() != Session::State::Closed
+        ? colours::environment(m_session->profile().environment, base)
+        : colours::Pair{.background = base.color(QPalette::Window), .text = base.color(QPalette::WindowText)};
+    const colours::Pair notice = colours::state(offline ? colours::State::Warning : colours::State::Success, base);
+    paintIn(this, offline ? notice : usual);
+    paintIn(m_environment, usual);
+    // Inverted: the pale warning colour alone is too close to that of staging.
+    paintIn(m_status, offline ? colours::Pair{.background = notice.text, .text = notice.background} : notice);
+    paintIn(m_alerts, colours::state(colours::State::Error, base));
 }
 
 void ConnectionBand::reflectReading()
@@ -140,19 +230,7 @@ void ConnectionBand::reflectReading()
     else if (at == 0)
         m_readAt->setText(tr("not loaded yet"));
     else
-        m_readAt->setText(tr("updated %1").arg(QDateTime::fromMSecsSinceEpoch(at).time().toString(u"HH:mm:ss"_s)));
-}
-
-void ConnectionBand::paintIn(const colours::Pair &pair)
-{
-    QPalette palette = QGuiApplication::palette();
-    for (const auto role : {QPalette::Window, QPalette::Button})
-        palette.setColor(role, pair.background);
-    for (const auto group : {QPalette::Active, QPalette::Inactive}) {
-        for (const auto role : {QPalette::WindowText, QPalette::ButtonText, QPalette::Text})
-            palette.setColor(group, role, pair.text);
-    }
-    setPalette(palette);
+        m_readAt->setText(tr("updated %1").arg(DisplayTime::time(at)));
 }
 
 bool ConnectionBand::event(QEvent *event)

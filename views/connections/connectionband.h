@@ -6,6 +6,7 @@
 #include "views/common/colours.h"
 
 #include <QPointer>
+#include <QTimer>
 #include <QWidget>
 
 class QAction;
@@ -17,8 +18,9 @@ namespace dlo {
 class PlainLabel;
 class Session;
 
-/*! The coloured line that says where one is: "PRODUCTION · payments · Queen 1.6 · read-only", in words and in a colour,
-   and when it was last read. objectName "connectionBand"; its labels are "bandText" and "bandReadAt". */
+/*! The coloured line that names the connection, "PRODUCTION · payments · Queen 1.6 · read-only", and says when it was
+   last read. During an outage it takes the warning colour, and a label keeps the environment's. objectName
+   "connectionBand"; its parts are "bandEnvironment", "bandText", "bandStatus", "bandAlerts" and "bandReadAt". */
 class ConnectionBand final : public QWidget
 {
     Q_OBJECT
@@ -27,6 +29,10 @@ public:
     ConnectionBand(QAction *unlock, QAction *lock, QAction *refresh, QWidget *parent = nullptr);
 
     void setSession(Session *session);
+    void setFiringAlerts(int count); //!< of all connections; 0 hides the button
+
+Q_SIGNALS:
+    void alertsRequested();
 
 protected:
     bool event(QEvent *event) override;
@@ -35,14 +41,20 @@ private:
     void reflect();
     void reflectReading();
     [[nodiscard]] QString text() const;
-    void paintIn(const colours::Pair &pair);
+    void reflectStatus();
+    void reflectColours();
+    [[nodiscard]] QString status() const;
 
     QPointer<Session> m_session;
+    QLabel *m_environment;
     PlainLabel *m_text;
+    QLabel *m_status;
+    QToolButton *m_alerts;
     QLabel *m_readAt;
     QToolButton *m_unlock;
     QToolButton *m_lock;
     QToolButton *m_refresh;
+    QTimer m_tick; //!< runs while a status is shown
 };
 
 } // namespace dlo

@@ -184,6 +184,7 @@ void ConnectionDialog::test()
     const quint64 run = ++m_testRun;
     m_result->setText(tr("Connecting…"));
     m_result->show();
+    m_save->setFocus(); // disabling Test would pass the focus, and with it Enter, to Cancel
     reflect();
     QCoro::connect(m_workspace.test(m_form->profile(), m_form->credential()), this,
                    [this, run](const Result<BrokerInfo> &result) {

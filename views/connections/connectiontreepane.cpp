@@ -13,6 +13,7 @@
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMenu>
 #include <QPushButton>
 #include <QRegularExpression>
 #include <QStackedLayout>
@@ -36,6 +37,26 @@ qint64 largestCount(const QueueTreeModel &model, const QModelIndex &parent)
         largest = qMax(largest, qMax(index.data(QueueTreeModel::DepthRole).toLongLong(), largestCount(model, index)));
     }
     return largest;
+}
+
+//! The first row whose name is \a words, otherwise the first that contains them; higher levels first.
+QModelIndex bestMatch(const QAbstractItemModel &model, const QString &words)
+{
+    QModelIndex partial;
+    QModelIndexList parents{QModelIndex()};
+    while (!parents.isEmpty()) {
+        const QModelIndex parent = parents.takeFirst();
+        for (int row = 0; row < model.rowCount(parent); ++row) {
+            const QModelIndex index = model.index(row, QueueTreeModel::Name, parent);
+            const QString name = index.data().toString();
+            if (name.compare(words, Qt::CaseInsensitive) == 0)
+                return index;
+            if (!partial.isValid() && name.contains(words, Qt::CaseInsensitive))
+                partial = index;
+            parents.append(index);
+        }
+    }
+    return partial;
 }
 
 QToolButton *offer(QAction *action, QWidget *parent)
@@ -112,7 +133,7 @@ void ConnectionTreePane::buildTree()
     m_tree->setItemDelegate(new TreeRowDelegate(m_depths, m_tree));
     m_tree->setUniformRowHeights(true);
     m_tree->setSelectionMode(QAbstractItemView::ExtendedSelection);
-    m_tree->setContextMenuPolicy(Qt::ActionsContextMenu);
+    m_tree->setContextMenuPolicy(Qt::CustomContextMenu);
     m_tree->setFrameShape(QFrame::NoFrame);
     m_tree->setTextElideMode(Qt::ElideRight);
     m_tree->setEditTriggers(QAbstractItemView::NoEditTriggers);
@@ -124,9 +145,10 @@ void ConnectionTreePane::buildTree()
     m_tree->header()->setSectionResizeMode(QueueTreeModel::Growth, QHeaderView::Fixed);
     m_tree->header()->setMinimumSectionSize(30);
     m_tree->setHeaderHidden(true);
-    m_tree->installEventFilter(this);
+    connect(m_tree, &QWidget::customContextMenuRequested, this, &ConnectionTreePane::showMenu);
     connect(m_tree->selectionModel(), &QItemSelectionModel::currentChanged, this, [this] {
         showCurrent();
+        showSelectedDepths(); // again, now that the chart shows this row's connection
         Q_EMIT currentProfileChanged();
     });
     connect(m_tree->selectionModel(), &QItemSelectionModel::selectionChanged, this,
@@ -166,7 +188,7 @@ void ConnectionTreePane::changeEvent(QEvent *event)
 
 void ConnectionTreePane::setActions(const QList<QAction *> &contextMenu, QAction *newConnection, QAction *practice)
 {
-    m_tree->addActions(contextMenu);
+    m_connectionActions = contextMenu;
     m_stack->addWidget(buildEmptyState(newConnection, practice));
     reflectEmptiness();
 }
@@ -174,6 +196,34 @@ void ConnectionTreePane::setActions(const QList<QAction *> &contextMenu, QAction
 void ConnectionTreePane::addTreeAction(QAction *action)
 {
     m_tree->addAction(action);
+}
+
+void ConnectionTreePane::setPlaceActions(const QList<QAction *> &actions)
+{
+    m_placeActions = actions;
+}
+
+void ConnectionTreePane::setFiringAlerts(const QList<TreeAlert> &alerts)
+{
+    m_proxy.setAlerts(alerts);
+    m_tree->viewport()->update();
+}
+
+void ConnectionTreePane::showMenu(const QPoint &at)
+{
+    auto *menu = new QMenu(this);
+    menu->setObjectName(u"connectionTreeMenu"_s);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    menu->setToolTipsVisible(true);
+    if (currentQueue().isEmpty()) {
+        menu->addActions(m_connectionActions);
+    } else {
+        select(m_tree->currentIndex()); // the actions concern this row alone
+        menu->addActions(m_placeActions);
+        menu->addSeparator();
+        menu->addActions(m_tree->actions());
+    }
+    menu->popup(m_tree->viewport()->mapToGlobal(at));
 }
 
 QWidget *ConnectionTreePane::buildEmptyState(QAction *newConnection, QAction *practice)
@@ -235,6 +285,7 @@ void ConnectionTreePane::watch(Session *session)
     });
     connect(session, &Session::stateChanged, this, &ConnectionTreePane::reflectUnlisted);
     connect(session, &Session::dataChanged, this, &ConnectionTreePane::expandReady);
+    connect(&session->depth(), &DepthSampler::sampled, this, &ConnectionTreePane::expandReady);
     connect(&session->depth(), &DepthSampler::sampled, m_tree->viewport(), qOverload<>(&QWidget::update));
 }
 
@@ -246,12 +297,50 @@ void ConnectionTreePane::expandReady()
         const QString id = index.data(QueueTreeModel::ProfileIdRole).toString();
         if (m_proxy.rowCount(index) == 0) {
             m_opened.remove(id);
+            m_deepestOpened.remove(id);
         } else if (!m_opened.contains(id)) {
             m_opened.insert(id);
             m_tree->expand(index);
         }
+        expandDeepestQueue(index);
     }
     reflectEmptiness();
+}
+
+//! Once, as soon as its depth and its groups are known. The model lists that queue first.
+void ConnectionTreePane::expandDeepestQueue(const QModelIndex &connection)
+{
+    const QString id = connection.data(QueueTreeModel::ProfileIdRole).toString();
+    const QModelIndex queue = m_proxy.index(0, 0, connection);
+    if (m_deepestOpened.contains(id) || queue.data(QueueTreeModel::DepthRole).toLongLong() == 0
+        || m_proxy.rowCount(queue) == 0)
+        return;
+    m_deepestOpened.insert(id);
+    m_tree->expand(queue);
+}
+
+//! QTreeView::setCurrentIndex() would extend or toggle the selection while a modifier key is held.
+void ConnectionTreePane::select(const QModelIndex &index)
+{
+    m_tree->selectionModel()->setCurrentIndex(index, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+}
+
+void ConnectionTreePane::acceptMatch()
+{
+    const QString words = m_find->text().trimmed();
+    const QModelIndex match = m_proxy.mapToSource(words.isEmpty() ? m_tree->currentIndex() : bestMatch(m_proxy, words));
+    if (!match.isValid())
+        return;
+    const QString id = match.data(QueueTreeModel::ProfileIdRole).toString();
+    const QString queue = match.data(QueueTreeModel::QueueRole).toString();
+    const QString group = match.data(QueueTreeModel::GroupRole).toString();
+    m_find->clear();
+    selectPlace(id, queue, group);
+    const Session *session = m_workspace.session(id);
+    if (!session || session->state() == Session::State::Failed)
+        Q_EMIT connectRequested(id);
+    else
+        Q_EMIT listFocusRequested();
 }
 
 QString ConnectionTreePane::currentProfileId() const
@@ -276,7 +365,7 @@ bool ConnectionTreePane::selectPlace(const QString &profileId, const QString &qu
         return false;
     if (!m_proxy.mapFromSource(source).isValid())
         m_find->clear(); // it was filtered out
-    m_tree->setCurrentIndex(m_proxy.mapFromSource(source));
+    select(m_proxy.mapFromSource(source));
     m_tree->scrollTo(m_tree->currentIndex());
     showCurrent();
     return true;
@@ -287,7 +376,7 @@ void ConnectionTreePane::selectConnection(const QString &profileId)
     if (currentProfileId() == profileId)
         return showCurrent();
     if (const QModelIndex index = m_proxy.mapFromSource(m_model.find(profileId)); index.isValid())
-        m_tree->setCurrentIndex(index);
+        select(index);
 }
 
 void ConnectionTreePane::selectNearest(const QString &profileId, const QString &queue, const QString &group)
@@ -349,7 +438,11 @@ bool ConnectionTreePane::eventFilter(QObject *watched, QEvent *event)
 {
     if (watched == m_find && event->type() == QEvent::KeyPress) {
         const auto *key = static_cast<QKeyEvent *>(event);
-        if (key->key() == Qt::Key_Down || key->key() == Qt::Key_Return || key->key() == Qt::Key_Enter) {
+        if (key->key() == Qt::Key_Return || key->key() == Qt::Key_Enter) {
+            acceptMatch();
+            return true;
+        }
+        if (key->key() == Qt::Key_Down) {
             m_tree->setFocus(Qt::OtherFocusReason);
             return true;
         }

@@ -30,10 +30,11 @@ class ConnectionTreePane final : public QWidget
 public:
     explicit ConnectionTreePane(Workspace &workspace, QWidget *parent = nullptr);
 
-    //! Offered in the context menu and, the first two, in the empty state: new, practice, connect, disconnect, edit,
-    //! remove, refresh.
+    //! \a contextMenu is offered on connections; the other two in the empty state.
     void setActions(const QList<QAction *> &contextMenu, QAction *newConnection, QAction *practice);
-    void addTreeAction(QAction *action); //!< one more in the context menu
+    void setPlaceActions(const QList<QAction *> &actions); //!< first in the context menu of queues and groups
+    void addTreeAction(QAction *action); //!< one more in that menu
+    void setFiringAlerts(const QList<TreeAlert> &alerts);
     [[nodiscard]] QString currentProfileId() const; //!< empty: nothing is selected
     [[nodiscard]] QString currentQueue() const; //!< empty: a connection is selected, or nothing
     [[nodiscard]] QString currentGroup() const; //!< empty: none is
@@ -47,6 +48,7 @@ public:
 
 Q_SIGNALS:
     void currentProfileChanged();
+    void listFocusRequested(); //!< Enter in the find field has selected a row
     void connectRequested(const QString &profileId);
     //! The user wants to enter the queues of a connection that cannot list them.
     void enterQueuesRequested(const QString &profileId);
@@ -69,7 +71,11 @@ private:
     void watch(Session *session);
     void reflectEmptiness();
     void expandReady();
+    void expandDeepestQueue(const QModelIndex &connection);
     void filter(const QString &words);
+    void select(const QModelIndex &index);
+    void acceptMatch();
+    void showMenu(const QPoint &at);
 
     Workspace &m_workspace;
     QueueTreeModel m_model;
@@ -81,6 +87,9 @@ private:
     QWidget *m_unlisted; //!< shown for a connection that cannot list its queues
     QTimer m_sizing;
     QSet<QString> m_opened; //!< profile ids whose queues were opened out
+    QSet<QString> m_deepestOpened; //!< profile ids whose queue with the most dead letters was
+    QList<QAction *> m_connectionActions;
+    QList<QAction *> m_placeActions;
 };
 
 } // namespace dlo

@@ -17,8 +17,31 @@ ConnectionTreeProxy::ConnectionTreeProxy(TreeRowDepths &depths, QObject *parent)
     setFilterCaseSensitivity(Qt::CaseInsensitive);
 }
 
+QString ConnectionTreeProxy::alertsOf(const QModelIndex &index) const
+{
+    if (m_alerts.isEmpty())
+        return {};
+    const QString connection = index.data(QueueTreeModel::ProfileIdRole).toString();
+    const QString queue = index.data(QueueTreeModel::QueueRole).toString();
+    const QString group = index.data(QueueTreeModel::GroupRole).toString();
+    QStringList lines;
+    for (const TreeAlert &alert : m_alerts) {
+        if (alert.connection == connection && alert.queue == queue && (group.isEmpty() || alert.group == group))
+            lines.append(tr("Alert firing: %1").arg(alert.text));
+    }
+    return lines.join(u'\n');
+}
+
 QVariant ConnectionTreeProxy::data(const QModelIndex &index, int role) const
 {
+    if (role == AlertsRole)
+        return alertsOf(index);
+    if (role == Qt::AccessibleTextRole && index.isValid() && index.column() == QueueTreeModel::Name) {
+        if (const QString alerts = alertsOf(index); !alerts.isEmpty())
+            return QString(index.data().toString() + u'\n' + alerts);
+    }
+    if (role == Qt::AccessibleDescriptionRole && index.data(QueueTreeModel::OfflineRole).toBool())
+        return tr("Offline: last known value");
     // Asked for by screen readers only, of the row that they are at.
     if (role == Qt::AccessibleTextRole && index.isValid() && index.column() == QueueTreeModel::Growth) {
         if (const QString words = m_depths.words(index); !words.isEmpty())

@@ -9,18 +9,36 @@ namespace dlo {
 
 class TreeRowDepths;
 
-//! What is found in the connection tree. Tells screen readers in words what the growth column shows as a line and an
-//! arrow.
+//! An alert that is firing. \c group is empty if it concerns the whole queue.
+struct TreeAlert
+{
+    QString connection = {};
+    QString queue = {};
+    QString group = {};
+    QString text = {};
+
+    bool operator==(const TreeAlert &) const = default;
+};
+
+//! Filters the connection tree and adds firing alerts. Gives screen readers the alerts, sparklines and arrows as text.
 class ConnectionTreeProxy final : public QSortFilterProxyModel
 {
     Q_OBJECT
 public:
+    //! "Alert firing: …", one line for each alert of the row; a queue also has those of its groups. Empty: none.
+    static constexpr int AlertsRole = Qt::UserRole + 100;
+
     explicit ConnectionTreeProxy(TreeRowDepths &depths, QObject *parent = nullptr);
+
+    void setAlerts(const QList<TreeAlert> &alerts) { m_alerts = alerts; } //!< the caller repaints the view
 
     QVariant data(const QModelIndex &index, int role) const override;
 
 private:
+    [[nodiscard]] QString alertsOf(const QModelIndex &index) const;
+
     TreeRowDepths &m_depths;
+    QList<TreeAlert> m_alerts;
 };
 
 } // namespace dlo

@@ -5,9 +5,11 @@
 
 #include "session/queuetreemodel.h"
 #include "session/session.h"
+#include "views/common/colours.h"
 #include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
 #include "views/common/icons.h"
+#include "views/connections/connectiontreeproxy.h"
 #include "views/connections/treerowdepths.h"
 
 #include <QAbstractItemView>
@@ -46,6 +48,32 @@ QPalette::ColorGroup groupOf(const QStyleOptionViewItem &option)
     return option.state & QStyle::State_Active ? QPalette::Active : QPalette::Inactive;
 }
 
+//! An exclamation mark on a disc, in place of the row's icon.
+QIcon alertMark(const QStyleOptionViewItem &option)
+{
+    constexpr int side = 64;
+    QPixmap mark(side, side);
+    mark.fill(Qt::transparent);
+    QPainter painter(&mark);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(colours::accent(colours::State::Error, option.palette));
+    painter.drawEllipse(mark.rect());
+    painter.setBrush(option.palette.color(QPalette::Base));
+    painter.drawRoundedRect(27, 12, 10, 26, 4, 4);
+    painter.drawEllipse(26, 42, 12, 12);
+    painter.end();
+    QIcon icon(mark);
+    icon.addPixmap(mark, QIcon::Selected); // not tinted
+    return icon;
+}
+
+QColor figureColour(const QStyleOptionViewItem &option, const QModelIndex &index)
+{
+    return index.data(QueueTreeModel::OfflineRole).toBool() ? colours::muted(option.palette)
+                                                            : option.palette.color(groupOf(option), QPalette::Text);
+}
+
 } // namespace
 
 TreeRowDelegate::TreeRowDelegate(TreeRowDepths &depths, QObject *parent)
@@ -62,6 +90,7 @@ void TreeRowDelegate::initStyleOption(QStyleOptionViewItem *option, const QModel
     PlainTextDelegate::initStyleOption(option, index);
     if (index.column() != QueueTreeModel::Name) {
         option->textElideMode = Qt::ElideNone; // a cut figure is another figure
+        option->palette.setColor(QPalette::Text, figureColour(*option, index));
         return;
     }
     if (!QUuid::fromString(option->text).isNull())
@@ -76,6 +105,8 @@ void TreeRowDelegate::initStyleOption(QStyleOptionViewItem *option, const QModel
             option->text = tr("%1 – connecting…").arg(option->text);
         else if (state == Session::State::Failed)
             option->text = tr("%1 – connection failed").arg(option->text);
+        else if (index.data(QueueTreeModel::OfflineRole).toBool())
+            option->text = tr("%1 – offline").arg(option->text);
         break;
     }
     case QueueTreeModel::Kind::Queue:
@@ -86,6 +117,8 @@ void TreeRowDelegate::initStyleOption(QStyleOptionViewItem *option, const QModel
         option->text = sentences::groupName(index.data(QueueTreeModel::GroupRole).toString().left(longestName));
         break;
     }
+    if (!index.data(ConnectionTreeProxy::AlertsRole).toString().isEmpty())
+        option->icon = alertMark(*option);
 }
 
 void TreeRowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
@@ -108,7 +141,8 @@ void TreeRowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &optio
 void TreeRowDelegate::paintGrowth(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
     const bool selected = option.state & QStyle::State_Selected;
-    const QColor color = option.palette.color(groupOf(option), selected ? QPalette::HighlightedText : QPalette::Text);
+    const QColor color
+        = selected ? option.palette.color(groupOf(option), QPalette::HighlightedText) : figureColour(option, index);
     const QRect inner = option.rect.adjusted(4, 3, -4, -3);
     const int arrowWidth = option.fontMetrics.horizontalAdvance(u'↗') + 4;
     const QRect arrowLogical(inner.right() - arrowWidth, inner.top(), arrowWidth, inner.height());
@@ -133,7 +167,7 @@ void TreeRowDelegate::paintGrowth(QPainter *painter, const QStyleOptionViewItem 
 QSize TreeRowDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
     QSize size = PlainTextDelegate::sizeHint(option, index);
-    size.setHeight(qMax(size.height(), option.fontMetrics.height() + 8));
+    size.setHeight(qMax(size.height(), option.fontMetrics.height() + 6));
     if (index.column() == QueueTreeModel::Growth)
         size.setWidth(growthWidth(option.fontMetrics));
     return size;
@@ -154,7 +188,12 @@ int TreeRowDelegate::countWidth(const QWidget *view, qint64 largest)
 bool TreeRowDelegate::helpEvent(QHelpEvent *event, QAbstractItemView *view, const QStyleOptionViewItem &option,
                                 const QModelIndex &index)
 {
-    const QString words = index.column() == QueueTreeModel::Name ? QString() : m_depths.words(index);
+    QString words;
+    if (index.column() != QueueTreeModel::Name)
+        words = index.data(QueueTreeModel::OfflineRole).toBool() ? index.data(Qt::AccessibleDescriptionRole).toString()
+                                                                 : m_depths.words(index);
+    else if (!index.data(ConnectionTreeProxy::AlertsRole).toString().isEmpty())
+        words = index.data(Qt::AccessibleTextRole).toString();
     if (event->type() != QEvent::ToolTip || words.isEmpty())
         return PlainTextDelegate::helpEvent(event, view, option, index);
     QToolTip::showText(event->globalPos(), PlainLabel::literalToolTip(words), view->viewport(), option.rect);

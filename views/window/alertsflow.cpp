@@ -6,11 +6,14 @@
 #include "session/workspace.h"
 #include "views/alerts/alertrulesdialog.h"
 #include "views/alerts/alertspane.h"
+#include "views/alerts/alerttexts.h"
 #include "views/connections/connectiontreepane.h"
 #include "views/window/windowactions.h"
 #include "watch/alertwatch.h"
 
 #include <QMainWindow>
+
+#include <utility>
 
 namespace dlo {
 
@@ -33,7 +36,22 @@ AlertsFlow::AlertsFlow(AlertWatch &watch, WindowActions &actions, ConnectionTree
                 Q_EMIT chartRequested();
             });
     connect(&watch.workspace(), &Workspace::sessionOpened, this, &AlertsFlow::follow);
+    connect(&watch, &AlertWatch::changed, this, &AlertsFlow::reflectFiring);
+    QMetaObject::invokeMethod(this, &AlertsFlow::reflectFiring, Qt::QueuedConnection);
     reflect();
+}
+
+void AlertsFlow::reflectFiring()
+{
+    QList<TreeAlert> firing;
+    for (const AlertRecord &alert : m_watch.alerts()) {
+        if (!alert.endedAt && !alert.acknowledgedAt)
+            firing.append({alert.connection, alert.queue, alert.group, alerttexts::what(alert)});
+    }
+    m_tree.setFiringAlerts(firing);
+    const int count = int(firing.size());
+    if (std::exchange(m_firing, count) != count)
+        Q_EMIT firingCountChanged(count);
 }
 
 void AlertsFlow::reflect()

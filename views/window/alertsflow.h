@@ -33,6 +33,8 @@ public:
     void showLetters(const QString &connection, const QString &queue, const QString &group);
 
 Q_SIGNALS:
+    //! Of alerts that have neither recovered nor been acknowledged. Also sent soon after construction, unless it is 0.
+    void firingCountChanged(int count);
     void connectRequested(const QString &connection);
     void chartRequested(); //!< of what is selected now
 
@@ -45,6 +47,7 @@ private:
     };
     AlertRulesDialog *dialog();
     void reflect();
+    void reflectFiring();
     void follow(Session *session);
     void selectPending();
 
@@ -53,6 +56,7 @@ private:
     ConnectionTreePane &m_tree;
     QMainWindow *m_window;
     QPointer<AlertRulesDialog> m_dialog;
+    int m_firing = 0;
     Place m_pending; //!< to be shown when its connection has listed its queues
 };
 

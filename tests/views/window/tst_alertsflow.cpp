@@ -13,6 +13,7 @@
 #include <QDockWidget>
 #include <QLineEdit>
 #include <QSignalSpy>
+#include <QToolButton>
 #include <QTreeView>
 
 using namespace Qt::StringLiterals;
@@ -54,11 +55,14 @@ private Q_SLOTS:
         auto *dock = m_fixture->find<QDockWidget>("dockAlerts");
         QVERIFY(!dock->isVisible()); // on the start page there is nothing to show
         m_fixture->open(m_fixture->addProfile(u"payments"_s), test::sampleLetters(3));
-        QTRY_VERIFY(!dock->isHidden());
-        const auto *depth = m_fixture->find<QDockWidget>("dockDepth");
-        QVERIFY(window().tabifiedDockWidgets(dock).contains(depth));
+        QVERIFY(dock->isHidden()); // until it is asked for
         auto *toggle = m_fixture->find<QAction>("toggledockAlerts");
         QVERIFY(!toggle->shortcut().isEmpty());
+        toggle->trigger();
+        QTRY_VERIFY(dock->isVisible());
+        auto *depth = m_fixture->find<QDockWidget>("dockDepth");
+        depth->show();
+        QTRY_VERIFY(window().tabifiedDockWidgets(dock).contains(depth));
         toggle->trigger();
         QVERIFY(dock->isHidden());
     }
@@ -113,6 +117,32 @@ private Q_SLOTS:
         auto *session = m_fixture->open(id, test::sampleLetters(3));
         session->refresh();
         QTRY_COMPARE(tree().currentQueue(), u"orders"_s);
+    }
+
+    void aFiringAlertShowsInBandAndTree()
+    {
+        auto *button = m_fixture->find<QToolButton>("bandAlerts");
+        AlertRule rule;
+        rule.id = u"deep"_s;
+        rule.name = u"Deep"_s;
+        rule.limit = 2;
+        rule.holdFor = {};
+        rule.notify = false;
+        QVERIFY(m_rules->put(rule));
+        QVERIFY(button->isHidden());
+        auto *session = m_fixture->open(m_fixture->addProfile(u"payments"_s), test::sampleLetters(3));
+        QTRY_VERIFY(m_watch->isReady());
+        session->depth().sampleNow();
+        QTRY_VERIFY(button->isVisible());
+        QCOMPARE(button->text(), u"Alerts (1)"_s);
+        const QAbstractItemModel *model = m_fixture->find<QTreeView>("connectionTree")->model();
+        const QPersistentModelIndex orders = model->index(0, 0, model->index(0, 0));
+        QCOMPARE(orders.data(Qt::AccessibleTextRole).toString(), u"orders\nAlert firing: DLQ depth 3 exceeds 2"_s);
+        button->click();
+        QTRY_VERIFY(m_fixture->find<QWidget>("alertsTable")->isVisible());
+        m_watch->acknowledge(m_watch->alerts().front().id, {});
+        QTRY_VERIFY(button->isHidden());
+        QCOMPARE(orders.data(ConnectionTreeProxy::AlertsRole).toString(), QString());
     }
 
     void rulesByKeyboard()

@@ -75,7 +75,7 @@ private Q_SLOTS:
             QVERIFY2(part<QPushButton>("connectionSave")->isEnabled(), field);
             edit->setText(url + u'/' + QString(40'000, u'x'));
             QVERIFY2(!part<QPushButton>("connectionSave")->isEnabled(), field);
-            QVERIFY2(label("connectionProblem").contains(u"longer than the 32,767"_s), field);
+            QVERIFY2(label("connectionProblem").contains(u"exceeds the 32,767-character limit"_s), field);
             edit->setText(before);
         }
         QVERIFY(part<QPushButton>("connectionSave")->isEnabled());
@@ -150,7 +150,19 @@ private Q_SLOTS:
         QVERIFY(part<QLabel>("connectionTestResult")->isVisible());
         QTRY_VERIFY(part<QPushButton>("connectionTest")->isEnabled());
         QVERIFY(!label("connectionTestResult").isEmpty());
-        QVERIFY(!label("connectionTestResult").contains(u"Found"_s));
+        QVERIFY(!label("connectionTestResult").contains(u"Connected to"_s));
+    }
+
+    void enterAfterATestSaves()
+    {
+        QVERIFY(QTest::qWaitForWindowActive(m_dialog));
+        part<QLineEdit>("connectionUrl")->setText(u"http://127.0.0.1:1"_s);
+        part<QPushButton>("connectionTest")->setFocus();
+        QTest::mouseClick(part<QPushButton>("connectionTest"), Qt::LeftButton);
+        QTRY_VERIFY(part<QPushButton>("connectionTest")->isEnabled());
+        QTest::keyClick(m_dialog->focusWidget(), Qt::Key_Return);
+        QCOMPARE(m_fixture->profiles.profiles().size(), size_t(1));
+        QVERIFY(m_fixture->workspace.session(m_fixture->profiles.profiles().front().id));
     }
 
     void closingWhileTheTestRunsIsHarmless()

@@ -133,7 +133,7 @@ private Q_SLOTS:
             sample(readings(100 + 2 * i, 7));
         m_session->depth().setClock(&QDateTime::currentMSecsSinceEpoch);
         const QString orders = m_depths->words(row(u"orders"_s));
-        QVERIFY2(orders.contains(u"growing by about 720 an hour, doubles in about"_s), qPrintable(orders));
+        QVERIFY2(orders.contains(u"growing by about 720/h, doubles in about"_s), qPrintable(orders));
         QCOMPARE(m_depths->forecast(row(u"mail"_s)).kind, Forecast::Kind::Steady);
         QVERIFY(m_depths->words(row(u"mail"_s)).contains(u"steady"_s));
         QCOMPARE(m_depths->forecast(row()).kind, Forecast::Kind::Growing); // the connection

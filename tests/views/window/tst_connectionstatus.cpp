@@ -1,0 +1,138 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "core/displaytime.h"
+#include "views/common/colours.h"
+#include "views/common/plainlabel.h"
+#include "views/connections/connectiontreepane.h"
+#include "windowfixture.h"
+
+#include <QApplication>
+#include <QLineEdit>
+#include <QSignalSpy>
+#include <QTreeView>
+
+using namespace Qt::StringLiterals;
+using namespace dlo;
+
+//! What the band and the tree say about a connection, and finding a queue by keyboard.
+class TestConnectionStatus : public QObject
+{
+    Q_OBJECT
+
+    std::unique_ptr<test::WindowFixture> m_fixture;
+    Session *m_session = nullptr;
+    EpochMs m_now = 0;
+
+    QTreeView *tree() { return m_fixture->find<QTreeView>("connectionTree"); }
+    QModelIndex queueRow(int row) { return tree()->model()->index(row, 0, tree()->model()->index(0, 0)); }
+    QString status() { return m_fixture->find<QLabel>("bandStatus")->text(); }
+    QColor ground(const char *name) { return m_fixture->find<QWidget>(name)->palette().color(QPalette::Window); }
+    void open(const QString &name = u"payments"_s)
+    {
+        auto letters = test::sampleLetters(3);
+        letters.push_back(test::sampleLetter(9, u"orders"_s, u"audit"_s));
+        letters.push_back(test::sampleLetter(10, u"emails"_s, u"mailer"_s));
+        m_session = m_fixture->open(m_fixture->addProfile(name, Environment::Production), letters);
+        QTRY_COMPARE(queueRow(0).data(QueueTreeModel::DepthRole).toInt(), 4);
+    }
+
+private Q_SLOTS:
+    void initTestCase() { QStandardPaths::setTestModeEnabled(true); }
+    void init()
+    {
+        m_fixture = std::make_unique<test::WindowFixture>();
+        m_fixture->window->resize(1366, 768);
+        m_fixture->window->show();
+        QVERIFY(QTest::qWaitForWindowActive(m_fixture->window.get()));
+    }
+    void cleanup()
+    {
+        m_fixture.reset();
+        DisplayTime::setZone(DisplayTime::Zone::Local);
+    }
+
+    void anOutageAndItsEnd()
+    {
+        open();
+        DisplayTime::setZone(DisplayTime::Zone::Utc);
+        m_now = QDateTime(QDate::currentDate().addDays(2), QTime(9, 27), QTimeZone::UTC).toMSecsSinceEpoch();
+        m_session->depth().setClock([this] { return m_now; });
+        const Error down{.kind = ErrorKind::Network};
+        m_fixture->broker->depths.failNext(down);
+        m_fixture->broker->queueLists.failNext(down);
+        m_fixture->broker->pages.failNext(down);
+        m_session->refresh();
+        QTRY_COMPARE(status(), u"Offline since 09:27, retrying in 20 s"_s);
+        QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Failed);
+        m_now += 7000;
+        QTRY_COMPARE(status(), u"Offline since 09:27, retrying in 13 s"_s);
+        const QPalette palette = QApplication::palette();
+        const QColor production = colours::environment(Environment::Production, palette).background;
+        QCOMPARE(ground("connectionBand"), colours::state(colours::State::Warning, palette).background);
+        QCOMPARE(ground("bandEnvironment"), production);
+        QCOMPARE(m_fixture->find<QLabel>("bandEnvironment")->text(), u"PRODUCTION"_s);
+        QCOMPARE(queueRow(0).data().toString(), u"orders"_s);
+        QCOMPARE(tree()->model()->index(0, 0, queueRow(0)).data().toString(), u"billing"_s);
+        QCOMPARE(queueRow(0).data(QueueTreeModel::DepthRole).toInt(), 4);
+        QVERIFY(queueRow(0).data(QueueTreeModel::OfflineRole).toBool());
+
+        m_now += 120'000;
+        m_session->depth().sampleNow();
+        QTRY_COMPARE(status(), u"Reconnected at 09:29"_s);
+        QCOMPARE(ground("connectionBand"), production);
+        QVERIFY(!queueRow(0).data(QueueTreeModel::OfflineRole).toBool());
+        QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Complete);
+        QTRY_VERIFY(!m_session->error());
+        m_now += 60'000;
+        QTRY_VERIFY(!m_fixture->find<QLabel>("bandStatus")->isVisible());
+    }
+
+    void aLongNameIsElided()
+    {
+        open(u"payments-eu-central-1 "_s.repeated(9).trimmed());
+        const auto *text = m_fixture->find<PlainLabel>("bandText");
+        QTRY_VERIFY(text->text().endsWith(u'…'));
+        QVERIFY(text->fontMetrics().horizontalAdvance(text->text()) <= text->width());
+        QVERIFY(text->toolTip().contains(u"read-only"_s));
+        const auto *refresh = m_fixture->find<QWidget>("bandRefresh");
+        QVERIFY(
+            m_fixture->window->rect().contains(refresh->mapTo(m_fixture->window.get(), refresh->rect().bottomRight())));
+    }
+
+    void theDeepestQueueIsExpandedOnce()
+    {
+        open();
+        QTRY_VERIFY(tree()->isExpanded(queueRow(0)));
+        QVERIFY(!tree()->isExpanded(queueRow(1)));
+        tree()->collapse(queueRow(0));
+        QSignalSpy read(m_session, &Session::dataChanged);
+        m_session->refresh();
+        QVERIFY(read.wait());
+        QVERIFY(!tree()->isExpanded(queueRow(0)));
+    }
+
+    void enterSelectsTheMatch()
+    {
+        open();
+        auto *pane = m_fixture->window->findChild<ConnectionTreePane *>();
+        const QSignalSpy charted(pane, &ConnectionTreePane::depthOf);
+        auto *find = m_fixture->find<QLineEdit>("findConnection");
+        QTest::keyClick(m_fixture->window.get(), Qt::Key_K, Qt::ControlModifier);
+        QVERIFY(find->hasFocus());
+        QTest::keyClicks(find, u"no such queue"_s);
+        QTest::keyClick(find, Qt::Key_Return);
+        QVERIFY(find->hasFocus());
+        find->clear();
+        QTest::keyClicks(find, u"emails"_s);
+        QTest::keyClick(find, Qt::Key_Return);
+        QCOMPARE(tree()->selectionModel()->selectedRows(), QModelIndexList{queueRow(1)});
+        QCOMPARE(m_session->loader().query().queue, u"emails"_s);
+        const QList<DepthSampler::SeriesKey> keys{{u"emails"_s, {}}};
+        QCOMPARE(charted.last().first().value<QList<DepthSampler::SeriesKey>>(), keys);
+        QTRY_VERIFY(QApplication::focusWidget() && QApplication::focusWidget()->inherits("dlo::LetterTableView"));
+    }
+};
+
+QTEST_MAIN(TestConnectionStatus)
+#include "tst_connectionstatus.moc"
