@@ -2,7 +2,6 @@ dlo_add_library(NAME views_export ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
         exportdialog.cpp
         exportdialog.h
-        exportdialoglayout.cpp
         exporttexts.cpp
         exporttexts.h
         lettercsvcolumns.cpp

@@ -26,7 +26,8 @@ ExportFlow::ExportFlow(QAction *action, LettersPane &pane, QSettings &settings, 
     , m_settings(settings)
     , m_window(window)
 {
-    connect(action, &QAction::triggered, this, [this] { open(true); });
+    connect(action, &QAction::triggered, this,
+            [this] { open(m_pane.table()->selectedLetters(), m_pane.table()->shownLetters(), {}); });
     connect(&pane, &LettersPane::shownChanged, this, &ExportFlow::reflect);
     reflect();
 }
@@ -49,10 +50,15 @@ void ExportFlow::reflect()
 
 void ExportFlow::openForAll()
 {
-    open(false);
+    open({}, m_pane.table()->shownLetters(), {});
 }
 
-void ExportFlow::open(bool offerSelected)
+void ExportFlow::openForPlace(const QString &place, const LetterList &letters)
+{
+    open({}, letters, place);
+}
+
+void ExportFlow::open(const LetterList &selected, const LetterList &all, const QString &place)
 {
     if (m_dialog && m_dialog->isExporting()) {
         m_dialog->raise();
@@ -60,18 +66,21 @@ void ExportFlow::open(bool offerSelected)
         return;
     }
     delete m_dialog;
-    if (!m_session || m_session->letters().rowCount() == 0)
+    if (!m_session || all.empty())
         return;
     const LetterLoader &loader = m_session->loader();
     ExportDialog::Offer offer{
         .connection = m_session->profile(),
-        .selected = offerSelected ? m_pane.table()->selectedLetters() : LetterList(),
-        .shown = m_pane.table()->shownLetters(),
+        .selected = selected,
+        .shown = all,
         .head = headOf(*m_session),
         .columns = columnsOf(m_pane),
         .isComplete = loader.state() == LetterLoader::State::Complete && loader.unseen().value_or(0) == 0,
         .unreadable = loader.unreadable(),
+        .place = place,
     };
+    if (!place.isEmpty())
+        offer.head.filter.clear();
     m_dialog = new ExportDialog(std::move(offer), m_settings, m_window);
     connect(m_dialog, &ExportDialog::ended, this, &ExportFlow::ended);
     m_dialog->show();

@@ -16,6 +16,7 @@ namespace dlo {
 
 class ExportDialog;
 class CsvColumns;
+class LetterList;
 class LettersPane;
 class Session;
 struct LettersHead;
@@ -33,6 +34,8 @@ public:
     void stop(); //!< leaves no file
     //! Opens the dialog for all letters in the list, whatever is selected; or brings the one that writes to the front.
     void openForAll();
+    //! The same for \a letters, which are all dead letters of the listed queue or group, called \a place.
+    void openForPlace(const QString &place, const LetterList &letters);
     //! What is written about the list itself, without the time.
     [[nodiscard]] static LettersHead headOf(Session &session);
     //! What a table has besides its own columns, as the pane shows it.
@@ -43,7 +46,7 @@ Q_SIGNALS:
 
 private:
     void reflect();
-    void open(bool offerSelected);
+    void open(const LetterList &selected, const LetterList &all, const QString &place);
 
     QAction *m_action;
     LettersPane &m_pane;

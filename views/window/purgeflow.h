@@ -27,13 +27,13 @@ public:
     PurgeFlow(QAction *action, ExportFlow &exports, QWidget *window);
 
     void setSession(Session *session); //!< whose letters are shown; null: none
+    void open(); //!< asks about the queue or group that is listed
 
 Q_SIGNALS:
     void told(dlo::Banner::Kind kind, const dlo::sentences::Message &message);
 
 private:
     void reflect();
-    void open();
     QCoro::Task<void> purge(QString queue, QString group);
     [[nodiscard]] QString queue() const;
     [[nodiscard]] QString group() const;

@@ -121,12 +121,12 @@ private Q_SLOTS:
         QVERIFY(!action()->isEnabled());
         QVERIFY(action()->toolTip().contains(u"No connection is open."_s));
         openWith({});
-        QTRY_VERIFY(action()->toolTip().contains(u"No dead letter is shown."_s));
+        QTRY_VERIFY(action()->toolTip().contains(u"The message list is empty."_s));
         QVERIFY(!action()->isEnabled());
         m_fixture->broker->setLetters(test::sampleLetters(3));
         m_fixture->find<QAction>("actionRefresh")->trigger();
         QTRY_VERIFY(action()->isEnabled());
-        QVERIFY(!action()->toolTip().contains(u"Not possible"_s));
+        QVERIFY(!action()->toolTip().contains(u"Unavailable"_s));
         QVERIFY(m_table->actions().contains(action()));
         m_fixture->find<QAction>("actionDisconnect")->trigger();
         QTRY_VERIFY(!action()->isEnabled());
@@ -140,14 +140,14 @@ private Q_SLOTS:
         QCOMPARE(m_table->selectedCount(), 3);
         openDialog();
         QVERIFY(part<QRadioButton>("exportSelected")->isChecked());
-        QCOMPARE(part<QRadioButton>("exportSelected")->text(), u"The 3 &selected letters"_s);
-        QCOMPARE(part<QRadioButton>("exportShown")->text(), u"&All 20 in this list"_s);
-        QVERIFY(part<PlainLabel>("exportNote")->fullText().startsWith(u"3 dead letters, "_s));
+        QCOMPARE(part<QRadioButton>("exportSelected")->text(), u"&Selected messages (3)"_s);
+        QCOMPARE(part<QRadioButton>("exportShown")->text(), u"&All messages in the list (20)"_s);
+        QVERIFY(part<PlainLabel>("exportNote")->fullText().startsWith(u"3 messages, "_s));
         const auto name = u"dead-letters-%1.jsonl"_s.arg(QDate::currentDate().toString(Qt::ISODate)); // of all queues
         QCOMPARE(part<QLineEdit>("exportFile")->text(), path(name));
         type(path());
         const auto said = run();
-        QVERIFY2(said.contains(u"3 dead letters written to "_s + path()), qPrintable(said));
+        QVERIFY2(said.contains(u"3 messages exported to "_s + path()), qPrintable(said));
         const auto letters = read(path());
         QCOMPARE(letters.size(), 3U);
         for (int row = 0; row < 3; ++row) {
@@ -173,8 +173,8 @@ private Q_SLOTS:
         m_table->selectRow(0); // one letter is what one looks at, not what one has chosen
         openDialog();
         QVERIFY(part<QRadioButton>("exportShown")->isChecked());
-        QCOMPARE(part<QRadioButton>("exportShown")->text(), u"&All %1 that the filter shows"_s.arg(shown));
-        QCOMPARE(part<QRadioButton>("exportSelected")->text(), u"The 1 &selected letter"_s);
+        QCOMPARE(part<QRadioButton>("exportShown")->text(), u"&All messages matching the filter (%1)"_s.arg(shown));
+        QCOMPARE(part<QRadioButton>("exportSelected")->text(), u"&Selected messages (1)"_s);
         // What it counts is what it writes, whatever becomes of the list meanwhile.
         m_session->letters().setFilter({});
         QTRY_COMPARE(m_table->model()->rowCount(), 200);
@@ -194,25 +194,26 @@ private Q_SLOTS:
         openDialog();
         QVERIFY(part<QCheckBox>("exportDecrypted")->isVisible());
         QVERIFY(!part<QCheckBox>("exportDecrypted")->isChecked());
-        QVERIFY(part<PlainLabel>("exportOfDecrypted")->fullText().contains(u"2 payloads are stored encrypted"_s));
+        QVERIFY(part<PlainLabel>("exportOfDecrypted")->fullText().contains(u"2 messages with a decrypted payload"_s));
         QVERIFY(part<PlainLabel>("exportOfPayloads")->fullText().contains(u"1 payload could not be decrypted"_s));
-        QVERIFY(part<PlainLabel>("exportOfPayloads")->fullText().contains(u"1 letter is exported without"_s));
+        QVERIFY(part<PlainLabel>("exportOfPayloads")->fullText().contains(u"1 message will be exported without"_s));
         type(path());
         auto said = run();
-        QVERIFY2(said.contains(u"2 decrypted payloads were left out"_s), qPrintable(said));
+        QVERIFY2(said.contains(u"Exported 2 messages without the decrypted payloads"_s), qPrintable(said));
         QCOMPARE(part<Banner>("exportBanner")->kind(), Banner::Kind::Warning);
         QVERIFY(!contentOf(path()).contains("secret"));
         QCOMPARE(read(path()).size(), 4U);
 
         QTest::keyClick(part<QCheckBox>("exportDecrypted"), Qt::Key_Space);
         said = run();
-        QVERIFY2(said.contains(u"There is a file"_s), qPrintable(said));
+        QVERIFY2(said.contains(u"already exists"_s), qPrintable(said));
         QVERIFY(!contentOf(path()).contains("secret")); // not yet
         QVERIFY(part<QCheckBox>("exportReplace")->hasFocus());
         QTRY_VERIFY(!part<QScrollArea>("exportScroll")->verticalScrollBar()->isVisible()); // it has grown
         QTest::keyClick(part<QCheckBox>("exportReplace"), Qt::Key_Space);
         said = run();
-        QVERIFY2(said.contains(u"4 dead letters written"_s) && !said.contains(u"left out"_s), qPrintable(said));
+        QVERIFY2(said.contains(u"4 messages exported"_s) && !said.contains(u"without the decrypted"_s),
+                 qPrintable(said));
         QVERIFY(contentOf(path()).contains("secret"));
         QVERIFY(!part<QCheckBox>("exportReplace")->isVisible()); // it is asked each time
         for (const auto *label : dialog()->findChildren<PlainLabel *>())
@@ -247,14 +248,14 @@ private Q_SLOTS:
         openDialog();
         type(path(u"missing/out.jsonl"_s));
         auto said = run();
-        QVERIFY2(said.contains(u"could not be written"_s) && said.contains(u"Reason given"_s), qPrintable(said));
+        QVERIFY2(said.contains(u"Could not write"_s) && said.contains(u"Reason: "_s), qPrintable(said));
         QCOMPARE(part<Banner>("exportBanner")->kind(), Banner::Kind::Error);
         type(m_out.path());
         said = run();
         QVERIFY2(said.contains(u"is a folder"_s), qPrintable(said));
         part<QLineEdit>("exportFile")->clear();
         QVERIFY(!part<QPushButton>("exportStart")->isEnabled());
-        QCOMPARE(part<PlainLabel>("exportWhyNot")->fullText(), u"Choose a file first."_s);
+        QCOMPARE(part<PlainLabel>("exportWhyNot")->fullText(), u"Choose a file."_s);
         QCOMPARE(files(), QStringList());
     }
 
@@ -273,9 +274,9 @@ private Q_SLOTS:
         chooser->reject();
         QCOMPARE(part<QLineEdit>("exportFile")->text(), path(u"there.jsonl"_s));
         const auto said = run();
-        QVERIFY2(said.contains(u"3 dead letters written"_s), qPrintable(said));
+        QVERIFY2(said.contains(u"3 messages exported"_s), qPrintable(said));
         type(path(u"there.jsonl"_s));
-        QVERIFY(run().contains(u"There is a file"_s)); // once only
+        QVERIFY(run().contains(u"already exists"_s)); // once only
     }
 
     void stopLeavesNoFile()
@@ -291,7 +292,7 @@ private Q_SLOTS:
         QVERIFY(dialog()->isExporting());
         QTRY_VERIFY(part<QProgressBar>("exportProgress")->value() > 3);
         QVERIFY(part<PlainLabel>("exportOfProgress")->fullText().contains(u" of 300"_s));
-        QCOMPARE(part<QPushButton>("exportCancel")->text(), u"&Stop"_s);
+        QCOMPARE(part<QPushButton>("exportCancel")->text(), u"St&op"_s);
         QTest::keyClick(dialog(), Qt::Key_Escape);
         QVERIFY(dialog()); // it stays and says what became of it
         QTRY_VERIFY(!dialog()->isExporting());

@@ -87,8 +87,7 @@ private Q_SLOTS:
         QVERIFY2(action()->toolTip().contains(u"No connection is open."_s), qPrintable(action()->toolTip()));
         QVERIFY(m_fixture->find<QMenu>("menuRedrive")->actions().contains(action()));
         open();
-        QTRY_VERIFY2(action()->toolTip().contains(u"Choose a queue in the tree first."_s),
-                     qPrintable(action()->toolTip()));
+        QTRY_VERIFY2(action()->toolTip().contains(u"Select a queue in the tree."_s), qPrintable(action()->toolTip()));
         QVERIFY(!action()->isEnabled());
         list({.queue = u"orders"_s}, 5);
         QTRY_VERIFY(action()->isEnabled());
@@ -103,20 +102,20 @@ private Q_SLOTS:
         QVERIFY(!confirm->isEnabled());
         QVERIFY(!confirm->isDefault());
         QVERIFY(m_fixture->find<QLineEdit>("purgeName")->hasFocus());
-        QTRY_VERIFY2(text("purgeCount").startsWith(u"5, counted at "_s), qPrintable(text("purgeCount")));
-        QCOMPARE(confirm->text(), u"&Purge 5 dead letters"_s);
-        QCOMPARE(text("purgeWhyNot"), u"Type the name of the queue first."_s);
+        QTRY_VERIFY2(text("purgeCount").startsWith(u"5 as of "_s), qPrintable(text("purgeCount")));
+        QCOMPARE(confirm->text(), u"&Purge 5 messages"_s);
+        QCOMPARE(text("purgeWhyNot"), u"Enter the queue name to confirm."_s);
         for (const auto &wrong : {u"Orders"_s, u"order"_s, u"orders "_s, u"emails"_s}) {
             type(wrong);
             QVERIFY2(!confirm->isEnabled(), qPrintable(wrong));
-            QCOMPARE(text("purgeWhyNot"), u"What is typed is not the name of the queue."_s);
+            QCOMPARE(text("purgeWhyNot"), u"The queue name does not match."_s);
         }
-        QVERIFY(text("purgeNotKept").contains(u"This cannot be undone. Nothing of them is kept here"_s));
+        QVERIFY(text("purgeNotKept").contains(u"This cannot be undone. Nothing is kept in the trash"_s));
         type(u"orders"_s);
         QVERIFY(confirm->isEnabled());
         QVERIFY(broker().purges.calls().empty());
         confirmByKeyboard();
-        QTRY_COMPARE(notice(), u"5 dead letters of orders were purged."_s);
+        QTRY_COMPARE(notice(), u"Purged 5 dead letters from orders."_s);
         QCOMPARE(broker().purges.calls().size(), size_t(1));
         QCOMPARE(std::get<1>(broker().purges.calls().front()), std::nullopt);
         QCOMPARE(broker().lettersThere().size(), size_t(1));
@@ -135,14 +134,14 @@ private Q_SLOTS:
         auto *groups = m_fixture->find<QComboBox>("purgeGroup");
         QCOMPARE(groups->currentData().toString(), u"audit"_s);
         QCOMPARE(groups->count(), 3); // all, audit, billing
-        QTRY_VERIFY(text("purgeCount").startsWith(u"2, counted at "_s));
+        QTRY_VERIFY(text("purgeCount").startsWith(u"2 as of "_s));
         groups->setFocus();
         QTest::keyClick(groups, Qt::Key_Down);
         QCOMPARE(dialog()->group(), u"billing"_s);
-        QTRY_VERIFY(text("purgeCount").startsWith(u"3, counted at "_s));
+        QTRY_VERIFY(text("purgeCount").startsWith(u"3 as of "_s));
         type(u"orders"_s);
         confirmByKeyboard();
-        QTRY_COMPARE(notice(), u"3 dead letters of orders › billing were purged."_s);
+        QTRY_COMPARE(notice(), u"Purged 3 dead letters from orders › billing."_s);
         QCOMPARE(std::get<1>(broker().purges.calls().front()), std::optional(u"billing"_s));
         QCOMPARE(broker().lettersThere().size(), size_t(3));
     }
@@ -153,8 +152,8 @@ private Q_SLOTS:
         broker().depths.always([] { return fail({.kind = ErrorKind::Network}); });
         list({.queue = u"orders"_s}, 5);
         ask();
-        QTRY_VERIFY2(text("purgeCount").contains(u"could not be counted now"_s)
-                         || text("purgeCount").startsWith(u"Not known"_s),
+        QTRY_VERIFY2(text("purgeCount").contains(u"could not refresh"_s)
+                         || text("purgeCount").startsWith(u"Not reported"_s),
                      qPrintable(text("purgeCount")));
     }
 
@@ -167,7 +166,7 @@ private Q_SLOTS:
         QVERIFY(exports->isEnabled());
         m_fixture->find<QComboBox>("purgeGroup")->setCurrentIndex(0);
         QVERIFY(!exports->isEnabled()); // the list shows one group only
-        QVERIFY(text("purgeOfExport").contains(u"The list does not show all of them."_s));
+        QVERIFY(text("purgeOfExport").contains(u"The list does not show all affected messages."_s));
         dialog()->reject();
         QTRY_VERIFY(!dialog());
         list({.queue = u"orders"_s}, 5);
@@ -206,7 +205,8 @@ private Q_SLOTS:
         auto *run = m_session->makeRun({.letters = {test::sampleLetter(1)}});
         run->startAt(QDateTime::currentMSecsSinceEpoch() + 3'600'000);
         QVERIFY(!m_fixture->find<QPushButton>("purgeConfirm")->isEnabled());
-        QVERIFY2(text("purgeWhyNot").contains(u"a run has dead letters left"_s), qPrintable(text("purgeWhyNot")));
+        QVERIFY2(text("purgeWhyNot").contains(u"run on this connection has not finished"_s),
+                 qPrintable(text("purgeWhyNot")));
         QVERIFY(!action()->isEnabled());
         run->cancel();
         QTRY_VERIFY(m_fixture->find<QPushButton>("purgeConfirm")->isEnabled());
@@ -221,7 +221,7 @@ private Q_SLOTS:
         ask();
         type(u"orders"_s);
         confirmByKeyboard();
-        QTRY_VERIFY2(notice().startsWith(u"It is not known whether the dead letters of orders were purged."_s),
+        QTRY_VERIFY2(notice().startsWith(u"It is unknown whether the dead letters of orders were purged."_s),
                      qPrintable(notice()));
         auto *unfinished = m_fixture->find<QAction>("actionUnfinished");
         QTRY_VERIFY(unfinished->isEnabled());
@@ -229,7 +229,7 @@ private Q_SLOTS:
         unfinished->trigger();
         auto *list = m_fixture->find<QDialog>("unfinishedDialog")->findChild<QListWidget *>();
         QCOMPARE(list->count(), 1);
-        QVERIFY2(list->item(0)->text().endsWith(u"Purge: all dead letters of orders"_s),
+        QVERIFY2(list->item(0)->text().endsWith(u"Purge: all dead letters in orders"_s),
                  qPrintable(list->item(0)->text()));
     }
 

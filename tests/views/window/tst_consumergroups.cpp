@@ -1,0 +1,237 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "session/consumergroupmodel.h"
+#include "views/common/plainlabel.h"
+#include "views/connections/connectiontreepane.h"
+#include "views/redrive/plandialog.h"
+#include "views/redrive/purgedialog.h"
+#include "views/window/consumergroupsflow.h"
+#include "windowfixture.h"
+
+#include <QAction>
+#include <QHeaderView>
+#include <QMenu>
+#include <QRadioButton>
+#include <QSignalSpy>
+#include <QTabWidget>
+#include <QTableView>
+#include <QToolButton>
+#include <QTreeView>
+
+using namespace Qt::StringLiterals;
+using namespace dlo;
+
+//! The "Consumer groups" pane, and the actions that it shares with the tree.
+class TestConsumerGroups : public QObject
+{
+    Q_OBJECT
+
+    std::unique_ptr<test::WindowFixture> m_fixture;
+    Session *m_session = nullptr;
+    QString m_id;
+
+    MainWindow &window() { return *m_fixture->window; }
+    ConnectionTreePane &tree() { return *window().findChild<ConnectionTreePane *>(); }
+    ConsumerGroupsFlow *flow() { return window().findChild<ConsumerGroupsFlow *>(); }
+    QTableView *table() { return m_fixture->find<QTableView>("consumerGroupsTable"); }
+    QAction *action(const char *name) { return m_fixture->find<QAction>(name); }
+    QToolButton *button(const char *name) { return m_fixture->find<QToolButton>(name); }
+    QString label(const char *name) { return m_fixture->find<PlainLabel>(name)->fullText(); }
+    QString selected() { return table()->selectionModel()->selectedRows().value(0).data().toString(); }
+
+    void open(Environment environment = Environment::Development)
+    {
+        auto letters = test::sampleLetters(5);
+        for (int number = 11; number < 14; ++number)
+            letters.push_back(test::sampleLetter(number, u"orders"_s, u"audit"_s));
+        letters.push_back(test::sampleLetter(20, u"emails"_s, u"mailer"_s));
+        m_id = m_fixture->addProfile(u"payments"_s, environment);
+        m_session = m_fixture->open(m_id, letters);
+        for (auto *tabs : window().findChildren<QTabWidget *>()) {
+            if (tabs->indexOf(flow()->pane()) >= 0)
+                tabs->setCurrentWidget(flow()->pane());
+        }
+        QTRY_VERIFY(table()->isVisible());
+        QTRY_COMPARE(table()->model()->rowCount(), 3);
+        QTRY_COMPARE(table()->model()->index(1, 0).data().toString(), u"audit"_s);
+        table()->selectRow(1);
+    }
+    QList<QAction *> treeMenu()
+    {
+        Q_EMIT m_fixture->find<QTreeView>("connectionTree")->customContextMenuRequested({});
+        auto *menu = m_fixture->find<QMenu>("connectionTreeMenu");
+        auto actions = menu->actions();
+        actions.removeIf([](const QAction *entry) { return entry->isSeparator(); });
+        delete menu;
+        return actions;
+    }
+
+private Q_SLOTS:
+    void initTestCase() { QStandardPaths::setTestModeEnabled(true); }
+    void init()
+    {
+        m_fixture = std::make_unique<test::WindowFixture>();
+        window().resize(1366, 768);
+        window().show();
+        QVERIFY(QTest::qWaitForWindowExposed(&window()));
+        QVERIFY(flow());
+    }
+    void cleanup() { m_fixture.reset(); }
+
+    void followsTheTree()
+    {
+        open();
+        QVERIFY(tree().selectPlace(m_id, u"emails"_s, {}));
+        QCOMPARE(table()->model()->rowCount(), 1);
+        QVERIFY(tree().selectPlace(m_id, u"orders"_s, u"billing"_s));
+        QCOMPARE(table()->model()->rowCount(), 2);
+        QCOMPARE(selected(), u"billing"_s);
+    }
+
+    void aRefreshKeepsSelectionAndOrder()
+    {
+        open();
+        table()->sortByColumn(ConsumerGroupModel::Members, Qt::DescendingOrder);
+        m_fixture->broker->setGroups({{.name = u"mailer"_s, .queue = u"emails"_s, .members = 10},
+                                      {.name = u"billing"_s, .queue = u"orders"_s, .members = 9},
+                                      {.name = u"audit"_s, .queue = u"orders"_s, .members = 1}});
+        m_session->refresh();
+        QTRY_COMPARE(table()->currentIndex().row(), 2);
+        QCOMPARE(selected(), u"audit"_s);
+        QCOMPARE(table()->model()->index(0, 0).data().toString(), u"mailer"_s);
+    }
+
+    void enterShowsTheMessages()
+    {
+        open();
+        const QSignalSpy requested(flow(), &ConsumerGroupsFlow::messagesRequested);
+        QTest::keyClick(table(), Qt::Key_Return);
+        QCOMPARE(requested.size(), 1);
+        QCOMPARE(tree().currentGroup(), u"audit"_s);
+        QTRY_COMPARE(m_session->letters().rowCount(), 3);
+    }
+
+    void redriveWaitsForTheWholeGroup_data()
+    {
+        QTest::addColumn<QByteArray>("name");
+        QTest::newRow("replay") << "consumerGroupReplayButton"_ba;
+        QTest::newRow("republish") << "consumerGroupRepublishButton"_ba;
+    }
+    void redriveWaitsForTheWholeGroup()
+    {
+        QFETCH(QByteArray, name);
+        open();
+        m_fixture->broker->setPageSize(1);
+        m_fixture->broker->pages.hold();
+        QTest::mouseClick(button(name.constData()), Qt::LeftButton);
+        m_session->letters().setFilter(u"nothing-matches-this"_s);
+        QTRY_VERIFY(m_fixture->broker->pages.waiting() > 0);
+        m_fixture->broker->pages.release();
+        QVERIFY(label("consumerGroupsNote").contains(u"orders › audit"_s));
+        QVERIFY(!window().findChild<PlanDialog *>());
+        m_fixture->broker->openAll();
+        QTRY_VERIFY(window().findChild<PlanDialog *>());
+        const QString title = window().findChild<PlanDialog *>()->windowTitle();
+        QVERIFY2(title.contains(u" 3 "_s), qPrintable(title));
+    }
+
+    void exportTakesNewArrivalsAndIgnoresTheFilter()
+    {
+        open();
+        QVERIFY(tree().selectPlace(m_id, u"orders"_s, u"audit"_s));
+        QTRY_VERIFY(m_session->loader().tellsAll());
+        m_session->letters().setFilter(u"nothing-matches-this"_s);
+        m_fixture->broker->setLetters(test::sampleLetters(4, u"orders"_s, u"audit"_s));
+        action("treeExport")->trigger();
+        QTRY_VERIFY(window().findChild<QDialog *>(u"exportDialog"_s));
+        QCOMPARE(m_fixture->find<QRadioButton>("exportShown")->text(), u"&All dead letters of orders › audit (4)"_s);
+    }
+
+    void refusesAnIncompleteList_data()
+    {
+        QTest::addColumn<bool>("fails");
+        QTest::newRow("failed") << true;
+        QTest::newRow("unreadable row") << false;
+    }
+    void refusesAnIncompleteList()
+    {
+        QFETCH(bool, fails);
+        open();
+        const LetterPage page{.letters = {test::sampleLetter(11, u"orders"_s, u"audit"_s)},
+                              .unreadable = {LetterKey{.rowId = u"x"_s}}};
+        m_fixture->broker->pages.alwaysAnswer(fails ? Result<LetterPage>(fail({.kind = ErrorKind::Network})) : page);
+        action("consumerGroupReplay")->trigger();
+        const auto *notice = m_fixture->find<QWidget>("windowNotice");
+        QTRY_COMPARE(notice->findChild<QLabel *>(u"bannerText"_s)->text(), u"The action was not started."_s);
+        QVERIFY(!window().findChild<PlanDialog *>());
+    }
+
+    void cancellingOrMovingOnDropsTheRequest()
+    {
+        open();
+        for (const bool cancel : {true, false}) {
+            m_fixture->broker->pages.hold();
+            action("consumerGroupReplay")->trigger();
+            QVERIFY(button("consumerGroupsCancel")->isVisible());
+            if (cancel)
+                button("consumerGroupsCancel")->click();
+            else
+                QVERIFY(tree().selectPlace(m_id, u"orders"_s, {}));
+            m_fixture->broker->openAll();
+            QTRY_VERIFY(m_session->loader().tellsAll());
+            QVERIFY(!window().findChild<PlanDialog *>());
+        }
+    }
+
+    void purgeAsksAboutTheGroup()
+    {
+        open();
+        action("consumerGroupPurge")->trigger();
+        QCOMPARE(m_fixture->find<PurgeDialog>("purgeDialog")->group(), u"audit"_s);
+    }
+
+    void readOnlyDisablesWithTheReason()
+    {
+        open(Environment::Production);
+        for (const char *name : {"consumerGroupReplay", "consumerGroupRepublish", "consumerGroupPurge"}) {
+            QVERIFY2(!action(name)->isEnabled(), name);
+            QVERIFY2(action(name)->toolTip().contains(u"read-only"_s), name);
+        }
+        QVERIFY(label("consumerGroupsNote").contains(u"read-only"_s));
+        QVERIFY(action("consumerGroupExport")->isEnabled());
+        QVERIFY(m_session->unlock(u"payments"_s));
+        QVERIFY(action("consumerGroupReplay")->isEnabled());
+    }
+
+    void theTreeMenuFitsTheRow()
+    {
+        open();
+        QVERIFY(treeMenu().contains(action("actionRemoveConnection")));
+        QVERIFY(!treeMenu().contains(action("treePurge")));
+        for (const QString &group : {QString(), u"billing"_s}) {
+            QVERIFY(tree().selectPlace(m_id, u"orders"_s, group));
+            const auto menu = treeMenu();
+            QVERIFY(!menu.contains(action("actionRemoveConnection")));
+            for (const char *name : {"treeShowMessages", "treeReplay", "treeRepublish", "treeExport", "treePurge"})
+                QVERIFY2(menu.contains(action(name)) && action(name)->isEnabled(), name);
+        }
+    }
+
+    void explainsABrokerWithoutGroups()
+    {
+        open();
+        auto broker = std::make_unique<test::FakeBroker>();
+        BrokerInfo info = broker->info();
+        info.capabilities.set(Ability::ListGroups, Reason::NotOfThisBroker);
+        broker->setInfo(info);
+        const QString id = m_fixture->addProfile(u"cloud"_s);
+        m_fixture->workspace.open(id, Credential{}, false);
+        m_fixture->workspace.session(id)->open(std::move(broker));
+        QTRY_VERIFY(label("consumerGroupsEmpty").startsWith(u"This broker has no consumer groups"_s));
+        QVERIFY(!table()->isVisible());
+    }
+};
+
+QTEST_MAIN(TestConsumerGroups)
+#include "tst_consumergroups.moc"

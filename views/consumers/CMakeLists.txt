@@ -1,0 +1,9 @@
+dlo_add_library(NAME views_consumers ROOT ${PROJECT_SOURCE_DIR}
+    SOURCES
+        consumergroupdelegate.cpp
+        consumergroupdelegate.h
+        consumergroupspane.cpp
+        consumergroupspane.h
+        deadletteractions.cpp
+        deadletteractions.h
+    LINK dlo_views_depth)

@@ -1,0 +1,259 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/consumers/consumergroupspane.h"
+
+#include "session/session.h"
+#include "views/common/plainlabel.h"
+#include "views/common/sentences.h"
+#include "views/consumers/consumergroupdelegate.h"
+
+#include <QAction>
+#include <QHeaderView>
+#include <QKeyEvent>
+#include <QMenu>
+#include <QStackedLayout>
+#include <QTableView>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+ConsumerGroupsPane::ConsumerGroupsPane(QWidget *parent)
+    : QWidget(parent)
+    , m_actions(u"consumerGroup"_s, this)
+    , m_table(new QTableView(this))
+    , m_empty(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_stack(new QStackedLayout)
+    , m_note(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_cancel(new QToolButton(this))
+{
+    setObjectName(u"consumerGroupsPane"_s);
+    buildTable();
+    setFocusProxy(m_table);
+    m_empty->setObjectName(u"consumerGroupsEmpty"_s);
+    m_empty->setAlignment(Qt::AlignCenter);
+    m_empty->setMargin(16);
+    m_stack->addWidget(m_table);
+    m_stack->addWidget(m_empty);
+    m_note->setObjectName(u"consumerGroupsNote"_s);
+    m_cancel->setObjectName(u"consumerGroupsCancel"_s);
+    m_cancel->setText(tr("Cancel"));
+    m_cancel->setAccessibleName(tr("Cancel"));
+    connect(m_cancel, &QToolButton::clicked, this, &ConsumerGroupsPane::cancelRequested);
+
+    auto *status = new QHBoxLayout;
+    status->addWidget(m_note, 1);
+    status->addWidget(m_cancel);
+    auto *buttons = new QHBoxLayout;
+    for (QAction *action : m_actions.all()) {
+        auto *button = new QToolButton(this);
+        button->setDefaultAction(action);
+        button->setObjectName(action->objectName() + "Button"_L1);
+        button->setToolButtonStyle(Qt::ToolButtonTextOnly);
+        button->setAccessibleName(action->iconText().remove(u'…'));
+        buttons->addWidget(button);
+    }
+    buttons->addStretch(1);
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(4, 4, 4, 4);
+    column->setSpacing(4);
+    column->addLayout(m_stack, 1);
+    column->addLayout(status);
+    column->addLayout(buttons);
+
+    m_sizing.setSingleShot(true);
+    connect(&m_sizing, &QTimer::timeout, this, &ConsumerGroupsPane::sizeColumns);
+    connect(&m_model, &ConsumerGroupModel::updated, this, &ConsumerGroupsPane::reflect);
+    connect(&m_actions, &DeadLetterActions::permissionsChanged, this, &ConsumerGroupsPane::reflectNote);
+    reflect();
+}
+
+ConsumerGroupsPane::~ConsumerGroupsPane()
+{
+    delete m_table; // before the model, whose end would make it signal
+}
+
+void ConsumerGroupsPane::buildTable()
+{
+    m_table->setObjectName(u"consumerGroupsTable"_s);
+    m_table->setAccessibleName(tr("Consumer groups"));
+    m_table->setModel(&m_model);
+    m_table->setItemDelegate(new ConsumerGroupDelegate(m_model, m_table));
+    m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
+    m_table->setSelectionMode(QAbstractItemView::SingleSelection);
+    m_table->setEditTriggers(QAbstractItemView::NoEditTriggers);
+    m_table->setAlternatingRowColors(true);
+    m_table->setShowGrid(false);
+    m_table->setWordWrap(false);
+    m_table->setTabKeyNavigation(false);
+    m_table->setFrameShape(QFrame::NoFrame);
+    m_table->setHorizontalScrollMode(QAbstractItemView::ScrollPerPixel);
+    m_table->verticalHeader()->hide();
+    QHeaderView *header = m_table->horizontalHeader();
+    header->setSectionResizeMode(QHeaderView::Fixed);
+    header->setHighlightSections(false);
+    header->setSortIndicator(ConsumerGroupModel::DeadLetters, Qt::DescendingOrder);
+    m_table->setSortingEnabled(true);
+    m_table->setContextMenuPolicy(Qt::CustomContextMenu);
+    m_table->installEventFilter(this);
+    m_table->viewport()->installEventFilter(this);
+    connect(header, &QHeaderView::sortIndicatorChanged, this, [this] { m_sizing.start(); });
+    connect(m_table, &QWidget::customContextMenuRequested, this, &ConsumerGroupsPane::showMenu);
+    connect(m_table, &QTableView::doubleClicked, m_actions.action(DeadLetterActions::Kind::ShowMessages),
+            &QAction::trigger);
+    connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
+            &ConsumerGroupsPane::selectionChanged);
+}
+
+void ConsumerGroupsPane::setScope(Session *session, const QString &queue, const QString &group)
+{
+    m_session = session;
+    m_model.setScope(session, queue);
+    if (const int row = m_model.rowOf(queue, group); row >= 0)
+        m_table->selectionModel()->setCurrentIndex(m_model.index(row, 0),
+                                                   QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+    reflect();
+}
+
+QModelIndex ConsumerGroupsPane::selectedRow() const
+{
+    return m_table->selectionModel()->selectedRows().value(0);
+}
+
+QString ConsumerGroupsPane::selectedQueue() const
+{
+    return selectedRow().data(ConsumerGroupModel::QueueRole).toString();
+}
+
+QString ConsumerGroupsPane::selectedGroup() const
+{
+    return selectedRow().data(ConsumerGroupModel::GroupRole).toString();
+}
+
+void ConsumerGroupsPane::setProgress(const QString &text)
+{
+    m_progress = text;
+    reflectNote();
+}
+
+QString ConsumerGroupsPane::whyEmpty() const
+{
+    if (!m_session || m_session->state() != Session::State::Ready)
+        return tr("Connect to a broker to see its consumer groups.");
+    const Capabilities &can = m_session->info().capabilities;
+    if (!can.hasConsumerGroups())
+        return tr("This broker has no consumer groups: all consumers of a queue share its messages and its DLQ.");
+    if (const Permission able = can.can(Ability::ListGroups); !able)
+        return tr("Consumer groups cannot be listed. %1").arg(sentences::whyNot(able.reason));
+    if (const auto &error = m_session->groupsError())
+        return tr("Consumer groups cannot be listed. %1").arg(sentences::ofError(*error).what);
+    return m_session->isReadingGroups() ? tr("Loading…") : tr("No consumer groups.");
+}
+
+void ConsumerGroupsPane::reflect()
+{
+    const bool empty = m_model.rowCount() == 0;
+    m_empty->setText(empty ? whyEmpty() : QString());
+    m_stack->setCurrentIndex(empty ? 1 : 0);
+    reflectNote();
+    if (isVisible())
+        m_sizing.start();
+}
+
+//! The reasons are in the tooltips too, but those are out of reach of the keyboard.
+void ConsumerGroupsPane::reflectNote()
+{
+    const QString reasons = m_model.rowCount() > 0 ? m_actions.reasons().join(u' ') : QString();
+    m_note->setText(m_progress.isEmpty() ? reasons : m_progress);
+    m_note->setVisible(!m_note->fullText().isEmpty());
+    m_cancel->setVisible(!m_progress.isEmpty());
+}
+
+//! Values get the width they need; the two names share the rest and are elided.
+void ConsumerGroupsPane::sizeColumns()
+{
+    const QHeaderView *header = m_table->horizontalHeader();
+    const QFontMetrics metrics = header->fontMetrics();
+    const int margins = 2 * style()->pixelMetric(QStyle::PM_HeaderMargin, nullptr, header) + 4;
+    const auto titleWidth = [&](int column) {
+        const QString title = m_model.headerData(column, Qt::Horizontal, Qt::DisplayRole).toString();
+        return metrics.horizontalAdvance(title) + margins
+            + (column == header->sortIndicatorSection() ? metrics.height() : 0);
+    };
+    const auto wanted = [&](int column) {
+        const QAbstractItemView *view = m_table; // where sizeHintForColumn() is public
+        return std::max(titleWidth(column), view->sizeHintForColumn(column));
+    };
+    int rest = m_table->viewport()->width();
+    for (int column = ConsumerGroupModel::State; column < ConsumerGroupModel::ColumnCount; ++column) {
+        m_table->setColumnWidth(column, wanted(column));
+        rest -= m_table->columnWidth(column);
+    }
+    const int forQueue = wanted(ConsumerGroupModel::Queue);
+    const int forGroup = wanted(ConsumerGroupModel::Group);
+    const int queue = std::max(
+        {titleWidth(ConsumerGroupModel::Queue), std::min(forQueue, rest / 2), std::min(forQueue, rest - forGroup)});
+    m_table->setColumnWidth(ConsumerGroupModel::Queue, queue);
+    m_table->setColumnWidth(ConsumerGroupModel::Group, std::max(titleWidth(ConsumerGroupModel::Group), rest - queue));
+    m_table->verticalHeader()->setDefaultSectionSize(m_table->fontMetrics().height() + 8);
+}
+
+void ConsumerGroupsPane::showMenu(const QPoint &at)
+{
+    auto *menu = new QMenu(this);
+    menu->setObjectName(u"consumerGroupsMenu"_s);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    menu->setToolTipsVisible(true);
+    menu->addActions(m_actions.all());
+    menu->addSeparator();
+    QMenu *sortBy = menu->addMenu(tr("&Sort by")); // the header takes no keys
+    const QHeaderView *header = m_table->horizontalHeader();
+    for (int column = 0; column < ConsumerGroupModel::ColumnCount; ++column) {
+        const bool current = column == header->sortIndicatorSection();
+        const bool descending
+            = current ? header->sortIndicatorOrder() == Qt::AscendingOrder : column >= ConsumerGroupModel::State;
+        QAction *action = sortBy->addAction(m_model.headerData(column, Qt::Horizontal, Qt::DisplayRole).toString());
+        action->setCheckable(true);
+        action->setChecked(current);
+        connect(action, &QAction::triggered, m_table, [this, column, descending] {
+            m_table->sortByColumn(column, descending ? Qt::DescendingOrder : Qt::AscendingOrder);
+        });
+    }
+    menu->popup(m_table->viewport()->mapToGlobal(at));
+}
+
+bool ConsumerGroupsPane::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() == QEvent::Resize || event->type() == QEvent::FontChange)
+        m_sizing.start();
+    if (watched == m_table && event->type() == QEvent::KeyPress) {
+        const int key = static_cast<QKeyEvent *>(event)->key();
+        if (key == Qt::Key_Return || key == Qt::Key_Enter) {
+            m_actions.action(DeadLetterActions::Kind::ShowMessages)->trigger();
+            return true;
+        }
+    }
+    return QWidget::eventFilter(watched, event);
+}
+
+void ConsumerGroupsPane::showEvent(QShowEvent *event)
+{
+    QWidget::showEvent(event);
+    if (!selectedRow().isValid() && m_model.rowCount() > 0)
+        m_table->selectRow(0);
+    m_sizing.start();
+    m_model.setPolling(true);
+}
+
+void ConsumerGroupsPane::hideEvent(QHideEvent *event)
+{
+    QWidget::hideEvent(event);
+    m_model.setPolling(false);
+}
+
+} // namespace dlo
