@@ -16,8 +16,9 @@ std::vector<SeenError> KnownErrors::take(const std::vector<SeenError> &seen)
             m_since = std::max(m_since.value_or(0), each.newest.value_or(0));
         if (m_known.contains(each.signature) || m_known.size() >= most)
             continue;
+        const bool wasReported = m_known.intersects(each.legacySignatures);
         m_known.insert(each.signature);
-        if (!first && (!each.newest || *each.newest > *m_since))
+        if (!first && !wasReported && (!each.newest || *each.newest > *m_since))
             fresh.push_back(each);
     }
     if (!m_since)

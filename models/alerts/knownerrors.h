@@ -18,6 +18,7 @@ struct SeenError
 {
     QString signature = {};
     std::optional<EpochMs> newest = std::nullopt; //!< when the newest letter with it failed, by the broker's clock
+    QSet<QString> legacySignatures = {}; //!< under which release 0.1.0 may have reported the same messages
 };
 
 /*! Which errors of one queue, or one group of it, are no news. What the first look finds is not new, and neither is

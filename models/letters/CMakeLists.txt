@@ -107,4 +107,7 @@ dlo_add_library(NAME letters ROOT ${PROJECT_SOURCE_DIR}/models
         search/textpattern.h
         textorder.cpp
         textorder.h
+        groups/similarletters.cpp
+        groups/similarletters.h
+        groups/legacycauses.cpp groups/legacycauses.h
     LINK dlo_brokers dlo_payload dlo_change Qt6::Concurrent)

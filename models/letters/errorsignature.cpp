@@ -3,8 +3,12 @@
 
 #include "letters/errorsignature.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 #include <array>
+#include <utility>
+#include <vector>
 
 using namespace Qt::StringLiterals;
 
@@ -150,19 +154,142 @@ QString beginning(const QString &text)
     return text.first(at);
 }
 
+QString readPart(QStringView error)
+{
+    return error.trimmed().first(std::min(error.trimmed().size(), longestRead)).toString();
+}
+
+QString withoutIdsAndNumbers(QString text)
+{
+    text = replaced(text, uuidAt, u"<id>");
+    text = wordsReplaced(text, isHex, shortestHexId, u"<id>");
+    text = replaced(text, dateAt, u"<date>");
+    return wordsReplaced(text, isDigit, 1, u"<n>");
+}
+
+QString legacySignatureOf(const QString &text)
+{
+    return text.isEmpty() ? u"(no message)"_s : beginning(withoutIdsAndNumbers(text).simplified());
+}
+
+//! A stretch of an error that the rules for IDs and numbers do not apply to.
+struct SpecialStretch
+{
+    qsizetype from = 0;
+    qsizetype to = 0;
+    QStringView mask = {}; //!< empty: the stretch stays as it is
+};
+using SpecialStretches = std::vector<SpecialStretch>;
+
+//! Adds the first capture group of each match.
+void addStretches(SpecialStretches &stretches, const QRegularExpression &rule, const QString &text, QStringView mask)
+{
+    for (const QRegularExpressionMatch &match : rule.globalMatch(text))
+        stretches.push_back({.from = match.capturedStart(1), .to = match.capturedEnd(1), .mask = mask});
+}
+
+//! Has a word of three to five digits. Much cheaper than the expressions that it guards.
+bool mayHaveCode(QStringView text)
+{
+    for (qsizetype i = 0; i < text.size(); ++i) {
+        const qsizetype from = i;
+        while (i < text.size() && isDigit(text[i]))
+            ++i;
+        if (i - from >= 3 && i - from <= 5 && (i == text.size() || !isWord(text[i]))
+            && (from == 0 || !isWord(text[from - 1])))
+            return true;
+    }
+    return false;
+}
+
+void addCodes(SpecialStretches &stretches, const QString &text)
+{
+    static const QRegularExpression code(
+        uR"re(\b(?|([245]\d\d[ -]#?[245]\.\d{1,3}\.\d{1,3})\b(?!\.\d))re" // SMTP, RFC 3463
+        uR"re(|(?i:HTTP(?:/[\d.]{1,3})?|SMTP|(?:HTTP|response)[ _]?(?:code|error)|status(?:[ _]?code)?))re"
+        uR"re(["':= ]{1,3}([1-5]\d\d)\b(?![.,:-]\d))re"
+        uR"re(|([45]\d\d) \(?(?:Bad (?:Request|Gateway)|Unauthorized|Forbidden|Not Found|Conflict|Gone)re"
+        uR"re(|Unprocessable|Too Many Requests|Internal Server Error|Service Unavailable|(?:Gateway|Request) Time))re"
+        uR"re(|(?:ISO|RFC)[ -](\d{3,5})\b))re"_s);
+    if (mayHaveCode(text))
+        addStretches(stretches, code, text, {});
+}
+
+void addAddresses(SpecialStretches &stretches, const QString &text)
+{
+    // An SMTP reply names the rejected recipient before a colon, however malformed it is.
+    static const QRegularExpression recipient(
+        uR"re(\b[245]\d\d[ -][245]\.\d{1,3}\.\d{1,3} ((?:[^\s:]{1,64} )?[^\s:@]{0,64}(?:@|\(at\))[^\s:]{0,255}): )re"_s);
+    // The domain ends in letters: "Order@1b6d3586" and "left-pad@1.3.0" are not addresses.
+    static const QRegularExpression address(
+        uR"re((?<![\p{L}\d._%+-])([\p{L}\d._%+-]{1,64}(?:@|\(at\))(?:localhost|(?:[\p{L}\d-]{1,63}\.){1,8}\p{L}{2,63}))(?![\p{L}\d]))re"_s);
+    if (!text.contains(u'@') && !text.contains(u"(at)"))
+        return;
+    addStretches(stretches, recipient, text, u"<email>");
+    addStretches(stretches, address, text, u"<email>");
+}
+
+//! "NAME VALUE is not a valid …" at the start of a clause. After "field" or "the" comes a name, which is not masked.
+void addRejectedValues(SpecialStretches &stretches, const QString &text)
+{
+    static const QRegularExpression rejected(
+        uR"re((?:^|: )(?!(?i:the|an?|this|field|property|attribute|parameter|argument|key|column|header) ))re"
+        uR"re([A-Za-z][\w.]{0,63} (\S{0,64}) is not an? (?:valid|ISO|RFC)\b)re"_s);
+    if (text.contains(u" is not a"))
+        addStretches(stretches, rejected, text, u"<value>");
+}
+
+//! In the order of the text; they may overlap.
+SpecialStretches specialStretches(const QString &text)
+{
+    SpecialStretches stretches;
+    addCodes(stretches, text);
+    addAddresses(stretches, text);
+    addRejectedValues(stretches, text);
+    std::ranges::sort(stretches, {}, [](const SpecialStretch &each) { return std::pair(each.from, -each.to); });
+    return stretches;
+}
+
+QString signatureWith(const QString &text, const SpecialStretches &stretches)
+{
+    if (stretches.empty())
+        return legacySignatureOf(text);
+    QString result;
+    qsizetype done = 0;
+    for (const auto &[from, to, mask] : stretches) {
+        if (from < done)
+            continue;
+        result += withoutIdsAndNumbers(text.sliced(done, from - done));
+        result += mask.isEmpty() ? QStringView(text).sliced(from, to - from) : mask;
+        done = to;
+    }
+    result += withoutIdsAndNumbers(text.sliced(done));
+    return beginning(result.simplified());
+}
+
 } // namespace
 
 QString errorSignature(QStringView error)
 {
-    auto text = error.trimmed().first(std::min(error.trimmed().size(), longestRead)).toString();
-    if (text.isEmpty()) {
-        return u"(no message)"_s;
+    const QString text = readPart(error);
+    return signatureWith(text, specialStretches(text));
+}
+
+QString legacyErrorSignature(QStringView error)
+{
+    return legacySignatureOf(readPart(error));
+}
+
+ErrorSignatures errorSignatures(QStringView error)
+{
+    const QString text = readPart(error);
+    const SpecialStretches stretches = specialStretches(text);
+    ErrorSignatures signatures{.current = signatureWith(text, stretches)};
+    if (!stretches.empty()) {
+        if (QString legacy = legacySignatureOf(text); legacy != signatures.current)
+            signatures.legacy = std::move(legacy);
     }
-    text = replaced(text, uuidAt, u"<id>");
-    text = wordsReplaced(text, isHex, shortestHexId, u"<id>");
-    text = replaced(text, dateAt, u"<date>");
-    text = wordsReplaced(text, isDigit, 1, u"<n>");
-    return beginning(text.simplified());
+    return signatures;
 }
 
 } // namespace dlo

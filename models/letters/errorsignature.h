@@ -5,10 +5,25 @@
 
 #include <QString>
 
+#include <optional>
+
 namespace dlo {
 
-//! Folds what varies in an error text, so that equal causes look equal: the rules of queen-http.md section 2
-//! ("dlq-signatures, Folding"). Reads at most the first 16,384 characters. Any thread.
+/*! Masks what varies in an error text, so that equal causes look equal: IDs, dates, numbers, e-mail addresses and the
+   rejected value in "currency EURO is not a valid code". HTTP and SMTP status codes and the numbers of standards stay.
+   Reads at most the first 16,384 characters. Any thread. */
 [[nodiscard]] QString errorSignature(QStringView error);
+
+/*! The signature as release 0.1.0 stored it in notes, alerts and filters: IDs, dates and every number masked, as in
+   queen-http.md section 2 ("dlq-signatures, Folding"). Any thread. */
+[[nodiscard]] QString legacyErrorSignature(QStringView error);
+
+struct ErrorSignatures
+{
+    QString current = {};
+    std::optional<QString> legacy = std::nullopt; //!< only if it differs
+};
+//! Both signatures, for most errors at the cost of one. Any thread.
+[[nodiscard]] ErrorSignatures errorSignatures(QStringView error);
 
 } // namespace dlo

@@ -3,6 +3,7 @@
 
 #include "letters/lettercell.h"
 
+#include "core/displaytime.h"
 #include "letters/lettertablemodel.h"
 
 #include <QDateTime>
@@ -29,9 +30,9 @@ QString firstLine(const QString &text)
     return begin.first(std::min<qsizetype>(end - begin.begin(), longestCell)).toString();
 }
 
-QString localTime(std::optional<EpochMs> time)
+QString timeCell(std::optional<EpochMs> time)
 {
-    return time ? QDateTime::fromMSecsSinceEpoch(*time).toString(u"yyyy-MM-dd HH:mm:ss") : QString();
+    return time ? DisplayTime::dateTime(*time) : QString();
 }
 
 template <typename T>
@@ -51,11 +52,11 @@ QString text(const DeadLetter &letter, int column)
 {
     switch (column) {
     case LetterTableModel::FailedAt:
-        return localTime(letter.failedAt);
+        return timeCell(letter.failedAt);
     case LetterTableModel::EnqueuedAt:
-        return localTime(letter.enqueuedAt);
+        return timeCell(letter.enqueuedAt);
     case LetterTableModel::ExpiresAt:
-        return localTime(letter.expiresAt);
+        return timeCell(letter.expiresAt);
     case LetterTableModel::Retries:
         return letter.retries ? QString::number(*letter.retries) : QString();
     case LetterTableModel::Size:

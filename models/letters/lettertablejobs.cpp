@@ -5,6 +5,7 @@
 
 #include "letters/lettertablemodel.h"
 
+#include "core/displaytime.h"
 #include "letters/letterordering.h"
 #include "letters/lettersorter.h"
 #include "letters/payloadcells.h"
@@ -46,6 +47,13 @@ LetterTableModel::LetterTableModel(QThreadPool *pool, QObject *parent)
     , m_cells(std::make_unique<PayloadCells>(*m_pool))
 {
     connect(m_cells.get(), &PayloadCells::found, this, &LetterTableModel::showPayloadCells);
+    connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, [this] {
+        Q_EMIT headerDataChanged(Qt::Horizontal, 0, ColumnCount - 1);
+        if (rowCount() > 0) {
+            Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1), {Qt::DisplayRole});
+        }
+        setFilter(std::exchange(m_filter, {})); // times without a zone now mean other moments
+    });
 }
 
 LetterTableModel::~LetterTableModel()

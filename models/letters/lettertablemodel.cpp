@@ -3,6 +3,7 @@
 
 #include "letters/lettertablemodel.h"
 
+#include "core/displaytime.h"
 #include "letters/lettercell.h"
 #include "letters/letterdifference.h"
 
@@ -183,7 +184,7 @@ void LetterTableModel::setFilter(const QString &line)
         return;
     }
     m_filter = line;
-    const auto search = LetterSearch::read(line, QDateTime::currentDateTime());
+    const auto search = LetterSearch::read(line, QDateTime::currentDateTime(DisplayTime::timeZone()));
     m_filterError = search ? std::nullopt : std::optional(search.error());
     if (search) {
         m_search = *search;
@@ -274,6 +275,9 @@ QVariant LetterTableModel::headerData(int section, Qt::Orientation orientation, 
     if (role == Qt::TextAlignmentRole) {
         return int(Qt::AlignVCenter | (lettercell::isNumber(section) ? Qt::AlignRight : Qt::AlignLeft));
     }
+    if (role == Qt::ToolTipRole && section == TransactionId) {
+        return tr("Transaction ID");
+    }
     if (role != Qt::DisplayRole) {
         return {};
     }
@@ -282,7 +286,7 @@ QVariant LetterTableModel::headerData(int section, Qt::Orientation orientation, 
     }
     switch (Column(section)) {
     case FailedAt:
-        return tr("Failed");
+        return tr("Failed (%1)", "a time zone").arg(DisplayTime::zoneName());
     case Error:
         return tr("Error");
     case Queue:
@@ -294,9 +298,9 @@ QVariant LetterTableModel::headerData(int section, Qt::Orientation orientation, 
     case Retries:
         return tr("Retries");
     case TransactionId:
-        return tr("Transaction ID");
+        return tr("ID");
     case EnqueuedAt:
-        return tr("Enqueued");
+        return tr("Enqueued (%1)", "a time zone").arg(DisplayTime::zoneName());
     case Size:
         return tr("Size");
     case MessageId:
@@ -304,7 +308,7 @@ QVariant LetterTableModel::headerData(int section, Qt::Orientation orientation, 
     case RowId:
         return tr("Row ID");
     case ExpiresAt:
-        return tr("Expires");
+        return tr("Expires (%1)", "a time zone").arg(DisplayTime::zoneName());
     case ColumnCount:
         break;
     }

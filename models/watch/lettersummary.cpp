@@ -15,14 +15,17 @@ namespace {
 
 struct Collected
 {
-    QHash<QString, std::optional<EpochMs>> newest; //!< by signature
+    QHash<QString, SeenError> errors; //!< by signature
     std::optional<EpochMs> oldest;
     bool allTell = true;
 
-    void take(const QString &signature, std::optional<EpochMs> failedAt)
+    void take(const ErrorSignatures &signatures, std::optional<EpochMs> failedAt)
     {
-        auto &known = newest[signature];
-        known = std::max(known, failedAt);
+        SeenError &seen = errors[signatures.current];
+        seen.signature = signatures.current;
+        seen.newest = std::max(seen.newest, failedAt);
+        if (signatures.legacy)
+            seen.legacySignatures.insert(*signatures.legacy);
         if (!failedAt)
             allTell = false;
         else
@@ -34,13 +37,13 @@ struct Collected
 
 std::map<DepthKey, LetterSummary> summarise(const EntryList &letters)
 {
-    QHash<QString, QString> signatures; // most letters died of the same few errors
+    QHash<QString, ErrorSignatures> signatures; // most letters died of the same few errors
     QHash<DepthKey, Collected> collected;
     for (const auto &letter : letters) {
         const QString error = letter.error();
         auto signature = signatures.constFind(error);
         if (signature == signatures.cend())
-            signature = signatures.insert(error, errorSignature(error));
+            signature = signatures.insert(error, errorSignatures(error));
         collected[{letter.queue(), {}}].take(*signature, letter.failedAt());
         if (!letter.group().isEmpty())
             collected[{letter.queue(), letter.group()}].take(*signature, letter.failedAt());
@@ -49,8 +52,7 @@ std::map<DepthKey, LetterSummary> summarise(const EntryList &letters)
     for (auto each = collected.cbegin(); each != collected.cend(); ++each) {
         auto &summary = result[each.key()];
         summary.oldest = each->allTell ? each->oldest : std::nullopt;
-        for (auto error = each->newest.cbegin(); error != each->newest.cend(); ++error)
-            summary.errors.push_back({.signature = error.key(), .newest = *error});
+        summary.errors.assign(each->errors.cbegin(), each->errors.cend());
         std::ranges::sort(summary.errors, std::ranges::greater(),
                           [](const SeenError &error) { return std::pair(error.newest, error.signature); });
     }

@@ -3,6 +3,7 @@
 
 #include "letters/groups/lettersnapshot.h"
 
+#include "core/displaytime.h"
 #include "letters/lettertablemodel.h"
 
 #include <QDateTime>
@@ -14,7 +15,7 @@ LetterSnapshot LetterSnapshot::of(const LetterTableModel &model, Of of, const QS
     LetterSnapshot snapshot{.letters = model.store().snapshot()};
     if (of == Of::All)
         return snapshot;
-    if (const auto search = LetterSearch::read(line, QDateTime::currentDateTime()))
+    if (const auto search = LetterSearch::read(line, QDateTime::currentDateTime(DisplayTime::timeZone())))
         snapshot.search = *search;
     if (of == Of::Shown)
         snapshot.failedBetween = model.failedBetween();

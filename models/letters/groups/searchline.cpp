@@ -113,17 +113,55 @@ std::optional<Clause> ofField(const LetterGroups &groups, const GroupValue &valu
     return Clause{.line = *line, .isExact = groups.untoldGroups == 0 && !groups.hasSeveral()};
 }
 
-//! A part of the text is enough where no other group has it too: that reads better.
+/*! A part of the text is enough where no other group has it too: that reads better. A signature term also matches the
+   legacy signature, in which status codes are masked and addresses and rejected values are not. */
 Clause ofSignature(const LetterGroups &groups, const GroupValue &value)
 {
     const QString text = value.kind == GroupValue::Kind::Unknown ? errorSignature({}) : value.text;
-    const auto hasIt = [&](const LetterGroup &other) {
-        return !(other.value == value) && other.value.text.contains(text, Qt::CaseInsensitive);
-    };
-    const bool isOnlyOne = groups.untoldGroups == 0 && std::ranges::none_of(groups.groups, hasIt);
-    if (isOnlyOne && !hasHidden(text))
-        return {.line = u"signature:"_s + quoted(text)};
-    return {.line = u"signature:~"_s + exactly(text)};
+    const bool hasNumber = text.contains(u"<n>");
+    const bool isOneWord = !text.contains(u' ');
+    bool isOnlyOne = groups.untoldGroups == 0 && !hasHidden(text);
+    QString exclusions;
+    for (const LetterGroup &group : groups.groups) {
+        if (group.value == value)
+            continue;
+        const QString &other = group.value.text;
+        const QString legacy = hasNumber ? legacyErrorSignature(other) : QString();
+        if (other.contains(text, Qt::CaseInsensitive) || legacy.contains(text, Qt::CaseInsensitive)
+            || (isOneWord && (other.contains(u"<email>") || other.contains(u"<value>"))))
+            isOnlyOne = false;
+        if (legacy == text)
+            exclusions += u" and not signature:~"_s + exactly(other);
+    }
+    return {.line = isOnlyOne ? u"signature:"_s + quoted(text) : u"signature:~"_s + exactly(text) + exclusions};
+}
+
+std::optional<SearchNode::Kind> rootKindOf(QStringView line)
+{
+    const auto node = SearchParser(line, QDateTime::currentDateTime()).read();
+    return node ? std::optional(node->kind) : std::nullopt;
+}
+
+//! The terms on both sides of a clause, joined; nothing if the clause is part of one of them.
+std::optional<QString> joinedTerms(QStringView before, QStringView after)
+{
+    if ((!before.isEmpty() && !before.back().isSpace()) || (!after.isEmpty() && !after.front().isSpace()))
+        return std::nullopt;
+    before = before.trimmed();
+    after = after.trimmed();
+    if (before.endsWith(u" and", Qt::CaseInsensitive))
+        before = before.chopped(4).trimmed();
+    if (after.startsWith(u"and ", Qt::CaseInsensitive))
+        after = after.sliced(4).trimmed();
+    const bool isCompared = !after.isEmpty() && QStringView(u"=<>!").contains(after.front());
+    if (isCompared || !rootKindOf(before) || !rootKindOf(after))
+        return std::nullopt;
+    if (!before.isEmpty() && !after.isEmpty())
+        return before.toString() + u" and "_s + after.toString();
+    const QStringView rest = before.isEmpty() ? after : before;
+    const bool wasBracketed = rest.startsWith(u'(') && rest.endsWith(u')') // by narrowed()
+        && rootKindOf(rest.sliced(1).chopped(1)) == SearchNode::Kind::Or;
+    return (wasBracketed ? rest.sliced(1).chopped(1) : rest).toString();
 }
 
 Clause ofName(const QString &field, const LetterGroups &groups, const GroupValue &value)
@@ -272,6 +310,33 @@ QString narrowed(const QString &line, const QString &previous, const QString &cl
     if (!node)
         return clause;
     return (node->kind == SearchNode::Kind::Or ? u"("_s + before + u")"_s : before) + u" and "_s + clause;
+}
+
+std::optional<QString> without(const QString &line, const QString &clause)
+{
+    if (clause.isEmpty() || !line.contains(clause)
+        || rootKindOf(line).value_or(SearchNode::Kind::Or) == SearchNode::Kind::Or)
+        return std::nullopt;
+    for (qsizetype at = line.indexOf(clause); at >= 0; at = line.indexOf(clause, at + 1)) {
+        if (auto rest = joinedTerms(QStringView(line).first(at), QStringView(line).sliced(at + clause.size())))
+            return rest;
+    }
+    return std::nullopt;
+}
+
+const LetterGroup *groupIn(const QString &line, const LetterGroups &groups)
+{
+    if (line.isEmpty())
+        return nullptr;
+    // Making a clause compares a group with all others, so it is made only for values that the line spells out.
+    const QString unescaped = QString(line).remove(u'\\');
+    for (const LetterGroup &group : groups.groups) {
+        if (!unescaped.contains(QString(group.value.text).remove(u'\\')))
+            continue;
+        if (const auto clause = ofGroup(groups, group.value); clause && without(line, clause->line))
+            return &group;
+    }
+    return nullptr;
 }
 
 } // namespace dlo::searchline

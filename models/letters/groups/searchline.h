@@ -40,4 +40,11 @@ struct Clause
 //! gives way.
 [[nodiscard]] QString narrowed(const QString &line, const QString &previous, const QString &clause);
 
+//! \a line without \a clause. Nothing unless the clause is one of the terms that must all hold: not negated, quoted,
+//! in brackets or one side of an "or".
+[[nodiscard]] std::optional<QString> without(const QString &line, const QString &clause);
+
+//! The group whose clause is such a term of \a line; null if there is none.
+[[nodiscard]] const LetterGroup *groupIn(const QString &line, const LetterGroups &groups);
+
 } // namespace dlo::searchline

@@ -31,6 +31,13 @@ bool hasHeader(const LetterEntry &letter, const TextPattern &pattern)
     });
 }
 
+//! Filters that release 0.1.0 saved name the legacy signature.
+bool hasSignature(const LetterEntry &letter, const TextPattern &pattern)
+{
+    const ErrorSignatures signatures = errorSignatures(letter.error());
+    return pattern.matches(signatures.current) || (signatures.legacy && pattern.matches(*signatures.legacy));
+}
+
 bool hasAnywhere(const LetterEntry &letter, const TextPattern &pattern)
 {
     return hasPayload(letter, pattern) || pattern.matches(letter.error()) || hasId(letter, pattern)
@@ -52,7 +59,7 @@ bool hasText(const LetterEntry &letter, SearchField field, const TextPattern &pa
     case SearchField::Error:
         return pattern.matches(letter.error());
     case SearchField::Signature:
-        return pattern.matches(errorSignature(letter.error()));
+        return hasSignature(letter, pattern);
     case SearchField::Id:
         return hasId(letter, pattern);
     case SearchField::Trace:

@@ -15,6 +15,8 @@ class ErrorSignatureTest : public QObject
 private Q_SLOTS:
     void folds_data();
     void folds();
+    void refines_data();
+    void refines();
     void cutsLongTexts();
 };
 
@@ -55,6 +57,52 @@ void ErrorSignatureTest::folds()
 {
     QFETCH(QString, error);
     QTEST(errorSignature(error), "signature");
+    QTEST(legacyErrorSignature(error), "signature");
+    QVERIFY(!errorSignatures(error).legacy);
+}
+
+void ErrorSignatureTest::refines_data()
+{
+    QTest::addColumn<QString>("error");
+    QTest::addColumn<QString>("signature");
+    QTest::addColumn<QString>("legacy");
+    const auto row = [](const char *error, const char *signature, const char *legacy) {
+        QTest::newRow(error) << QString::fromUtf8(error) << QString::fromUtf8(signature) << QString::fromUtf8(legacy);
+    };
+    const auto unchanged = [&](const char *error, const char *signature) { row(error, signature, signature); };
+    row("HTTP 503 after 300 ms", "HTTP 503 after <n> ms", "HTTP <n> after <n> ms");
+    row("HTTP/1.1 404", "HTTP/<n>.<n> 404", "HTTP/<n>.<n> <n>");
+    row("failed with status code 429", "failed with status code 429", "failed with status code <n>");
+    row("statusCode=500", "statusCode=500", "statusCode=<n>");
+    row("got 502 Bad Gateway", "got 502 Bad Gateway", "got <n> Bad Gateway");
+    row("550 5.1.3 ana@localhost: bad", "550 5.1.3 <email>: bad", "<n> <n>.<n>.<n> ana@localhost: bad");
+    row("550 5.1.3 jan k@example.org: bad", "550 5.1.3 <email>: bad", "<n> <n>.<n>.<n> jan k@example.org: bad");
+    row("550 5.1.3 @example.org: bad", "550 5.1.3 <email>: bad", "<n> <n>.<n>.<n> @example.org: bad");
+    row("550 5.1.3 z.m(at)example.org: bad", "550 5.1.3 <email>: bad", "<n> <n>.<n>.<n> z.m(at)example.org: bad");
+    row("no user zoë+7@mail.example.org.", "no user <email>.", "no user zoë+<n>@mail.example.org.");
+    row("order 1: currency US$ is not an ISO 4217 code", "order <n>: currency <value> is not an ISO 4217 code",
+        "order <n>: currency US$ is not an ISO <n> code");
+    row("order 1: currency  is not an ISO 4217 code", "order <n>: currency <value> is not an ISO 4217 code",
+        "order <n>: currency is not an ISO <n> code");
+    row("state XY is not a valid state", "state <value> is not a valid state", "state XY is not a valid state");
+    unchanged("unknown payload version 503", "unknown payload version <n>");
+    unchanged("order 503 not found", "order <n> not found");
+    unchanged("HTTP 5030", "HTTP <n>");
+    unchanged("status 200.50", "status <n>.<n>");
+    unchanged("host 250 4.3.2.1", "host <n> <n>.<n>.<n>.<n>");
+    unchanged("Order@1b6d3586 left-pad@1.3.0 @NotNull", "Order@1b6d3586 left-pad@<n>.<n>.<n> @NotNull");
+    unchanged("field cc is not a valid address", "field cc is not a valid address");
+    unchanged("customer name is not a string", "customer name is not a string");
+}
+
+void ErrorSignatureTest::refines()
+{
+    QFETCH(QString, error);
+    QTEST(errorSignature(error), "signature");
+    QTEST(legacyErrorSignature(error), "legacy");
+    const ErrorSignatures both = errorSignatures(error);
+    QTEST(both.current, "signature");
+    QTEST(both.legacy.value_or(both.current), "legacy");
 }
 
 void ErrorSignatureTest::cutsLongTexts()

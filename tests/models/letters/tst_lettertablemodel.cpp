@@ -69,8 +69,8 @@ void LetterTableModelTest::showsUnknown()
     for (const int column : {Model::FailedAt, Model::Error, Model::Partition, Model::Retries, Model::EnqueuedAt,
                              Model::Size, Model::MessageId}) {
         QCOMPARE(cell(0, column), u"–"_s);
-        QVERIFY(cell(0, column, Qt::ToolTipRole).startsWith(u"Unknown"_s));
-        QVERIFY(cell(0, column, Qt::AccessibleTextRole).endsWith(u"unknown"_s));
+        QVERIFY(cell(0, column, Qt::ToolTipRole).startsWith(u"Not reported"_s));
+        QVERIFY(cell(0, column, Qt::AccessibleTextRole).endsWith(u"not reported"_s));
         QVERIFY(!m_model->index(0, column).data(Model::SortRole).isValid());
     }
     letter.payload = Slice::of({});

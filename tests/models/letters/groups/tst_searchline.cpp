@@ -52,6 +52,55 @@ private Q_SLOTS:
         }
     }
 
+    //! A signature term matches legacy signatures too, which must not widen the clause of a group.
+    void legacySignaturesDoNotWidenAClause()
+    {
+        LetterSnapshot snapshot;
+        for (const char *error : {"HTTP 7", "HTTP 503", "HTTP 404", "late: 5 times", "x late: HTTP 500 times", "root",
+                                  "no user root@example.org", "7 Bad Gateway!", "a 502 Bad Gateway!"}) {
+            DeadLetter letter;
+            letter.error = QString::fromUtf8(error);
+            test::add(snapshot, test::entryOf(letter));
+        }
+        const LetterGroups groups = test::grouped(snapshot, {}, m_pool);
+        QCOMPARE(groups.groups.size(), 9U);
+        for (const LetterGroup &group : groups.groups) {
+            const QString line = searchline::ofGroup(groups, group.value)->line;
+            const LetterSearch search = read(line);
+            for (const auto &letter : *snapshot.letters)
+                QVERIFY2(search.matches(letter) == (GroupReader::valueOf({}, letter) == group.value), qPrintable(line));
+            QCOMPARE(searchline::groupIn(u"size:>1 "_s + line, groups), &group);
+        }
+    }
+
+    void legacyFiltersFindTheSameMessages()
+    {
+        DeadLetter letter;
+        letter.error = u"550 5.1.3 ana@localhost: bad"_s;
+        const auto entry = test::entryOf(letter);
+        QVERIFY(read(u"signature:\"<n> <n>.<n>.<n> ana@localhost: bad\""_s).matches(entry));
+        QVERIFY(read(u"signature:~"_s + searchline::exactly(u"<n> <n>.<n>.<n> ana@localhost: bad"_s)).matches(entry));
+        QVERIFY(!read(u"signature:\"<n> <n>.<n>.<n> bob@localhost: bad\""_s).matches(entry));
+        QVERIFY(read(u"signature:\"550 5.1.3 <email>\""_s).matches(entry));
+    }
+
+    void removesOnlyWholeTerms()
+    {
+        const auto rest = [](const char *line) {
+            return searchline::without(QString::fromUtf8(line), u"queue:b"_s).value_or(u"(not a term)"_s);
+        };
+        QCOMPARE(rest(" queue:b "), QString());
+        QCOMPARE(rest("x and queue:b"), u"x"_s);
+        QCOMPARE(rest("queue:b AND x"), u"x"_s);
+        QCOMPARE(rest("x queue:b y"), u"x and y"_s);
+        QCOMPARE(rest("(x or y) and queue:b"), u"x or y"_s);
+        QCOMPARE(rest("(x) (y or z) queue:b"), u"(x) (y or z)"_s);
+        QCOMPARE(rest("queue:bb queue:b"), u"queue:bb"_s);
+        for (const char *line : {"", "queue:bb", "not queue:b", "x or queue:b", "x queue:b y or z", "( x queue:b y )",
+                                 "\"x queue:b y\"", "/a = queue:b", "queue:b retries:many"})
+            QCOMPARE(rest(line), u"(not a term)"_s);
+    }
+
     void saysWhenItFindsMore()
     {
         LetterSnapshot snapshot;

@@ -1,0 +1,42 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "alerts/knownerrors.h"
+#include "support/fakebroker.h"
+#include "watch/lettersummary.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace dlo;
+
+class TestLegacySignatures : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void whatTheFirstReleaseReportedIsNotNew()
+    {
+        KnownErrors known;
+        known.know(u"gateway answered HTTP <n>"_s);
+        known.know(u"<n> <n>.<n>.<n> ana@localhost: bad address"_s);
+        known.takeNone();
+        EntryList letters;
+        for (const QString &error : {u"gateway answered HTTP 503"_s, u"550 5.1.3 bob@example.org: bad address"_s,
+                                     u"550 5.1.3 ana@localhost: bad address"_s, u"shop answered HTTP 503"_s}) {
+            DeadLetter letter = test::sampleLetter(int(letters.size()));
+            letter.error = error;
+            letters.push_back(LetterEntry::of(letter));
+        }
+        const auto seen = summarise(letters).at({u"orders"_s, {}}).errors;
+        QCOMPARE(seen.size(), 3U);
+        const auto fresh = known.take(seen);
+        QCOMPARE(fresh.size(), 1U);
+        QCOMPARE(fresh.front().signature, u"shop answered HTTP 503"_s);
+        // The cause stays known when the message that linked it to the old alert is gone.
+        QVERIFY(known.take({{.signature = u"550 5.1.3 <email>: bad address"_s, .newest = 1}}).empty());
+    }
+};
+
+QTEST_GUILESS_MAIN(TestLegacySignatures)
+#include "tst_legacysignatures.moc"
