@@ -3,6 +3,7 @@
 
 #include "views/drafts/draftsdialog.h"
 
+#include "core/displaytime.h"
 #include "drafts/draftstore.h"
 #include "session/profilestore.h"
 #include "session/workspace.h"
@@ -62,6 +63,11 @@ DraftsDialog::DraftsDialog(Workspace &workspace, DraftStore &store, LetterPane &
     connect(m_save, &QPushButton::clicked, this, &DraftsDialog::chooseFile);
     connect(m_delete, &QPushButton::clicked, this, &DraftsDialog::askToDelete);
     connect(&store, &DraftStore::changed, this, &DraftsDialog::fill);
+    const auto nameZone
+        = [this] { m_list->headerItem()->setText(0, tr("Edited (%1)", "a time zone").arg(DisplayTime::zoneName())); };
+    nameZone();
+    connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, nameZone);
+    connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &DraftsDialog::fill);
     connect(&letter, &LetterPane::draftsChanged, this, &DraftsDialog::fill);
     for (const auto &profile : workspace.profiles().profiles()) {
         if (auto *session = workspace.session(profile.id))
@@ -82,7 +88,7 @@ void DraftsDialog::buildLayout()
     m_banner->setObjectName("draftsBanner"_L1);
     m_list->setObjectName("draftsList"_L1);
     m_list->setAccessibleName(tr("Drafts"));
-    m_list->setHeaderLabels({tr("Edited"), tr("Connection"), tr("Queue"), tr("Message"), tr("Still in DLQ")});
+    m_list->setHeaderLabels({QString(), tr("Connection"), tr("Queue"), tr("Message"), tr("Still in DLQ")});
     m_list->setRootIsDecorated(false);
     m_list->setAlternatingRowColors(true);
     m_list->setUniformRowHeights(true);
@@ -189,7 +195,7 @@ void DraftsDialog::fill()
         m_list->clear();
         for (const auto &row : std::as_const(m_rows)) {
             const auto &id = row.letter.transactionId.isEmpty() ? row.letter.rowId : row.letter.transactionId;
-            const auto when = draftrecords::typedAt(row.at);
+            const auto when = DisplayTime::dateAndMinute(row.at);
             m_list->addTopLevelItem(
                 new QTreeWidgetItem({row.onDisk ? when : tr("%1 (not saved)").arg(when), connectionName(row.connection),
                                      row.letter.queue, id, stateText(row)}));
@@ -336,7 +342,7 @@ void DraftsDialog::askToDelete()
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setTextFormat(Qt::PlainText);
     box->setInformativeText(tr("The draft from %1 cannot be restored. The message in the DLQ is not affected.")
-                                .arg(draftrecords::typedAt(row->at)));
+                                .arg(DisplayTime::dateAndMinute(row->at)));
     auto *remove = box->addButton(tr("&Delete draft"), QMessageBox::DestructiveRole);
     remove->setObjectName("draftsDeleteConfirm"_L1);
     box->setDefaultButton(QMessageBox::Cancel);

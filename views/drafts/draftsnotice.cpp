@@ -3,11 +3,12 @@
 
 #include "views/drafts/draftsnotice.h"
 
+#include "core/displaytime.h"
 #include "drafts/draftstore.h"
 #include "session/profilestore.h"
 #include "session/workspace.h"
 #include "views/common/visibletext.h"
-#include "views/letter/draftrecords.h"
+#include "views/payload/drafts.h"
 #include "views/letter/letterpane.h"
 #include "views/drafts/draftsdialog.h"
 #include "views/list/letterspane.h"
@@ -69,7 +70,7 @@ void DraftsNotice::connectStore()
         constexpr std::size_t most = 5;
         for (std::size_t i = 0; i < std::min(entries.size(), most); ++i)
             names.append(tr("%1 (%2)", "a dead letter; a date")
-                             .arg(visible(entries[i].letter.queue), draftrecords::typedAt(entries[i].savedAt)));
+                             .arg(visible(entries[i].letter.queue), DisplayTime::dateAndMinute(entries[i].savedAt)));
         if (entries.size() > most)
             names.append(u"…"_s);
         show(Kind::Warning,

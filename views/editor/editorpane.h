@@ -29,6 +29,7 @@ public:
     [[nodiscard]] TextEditor *editor() const { return m_editor; }
     [[nodiscard]] EditorActions *actions() const { return m_actions; }
     [[nodiscard]] Finder *finder() const { return m_finder; }
+    [[nodiscard]] PointerLine *pointerLine() const { return m_pointer; } //!< may be moved into a status line
 
 protected:
     bool event(QEvent *event) override;

@@ -3,6 +3,7 @@
 
 #include "views/editor/pointerline.h"
 
+#include "views/common/icons.h"
 #include "views/common/plainlabel.h"
 #include "views/common/visibletext.h"
 #include "views/editor/cursorplace.h"
@@ -26,13 +27,15 @@ PointerLine::PointerLine(TextEditor *editor, QWidget *parent)
     m_pointer->setObjectName("payloadPointer"_L1);
     m_copy->setObjectName("payloadCopyPointer"_L1);
     m_copy->setText(tr("Copy pointer"));
+    m_copy->setAccessibleName(m_copy->text());
+    m_copy->setIcon(lineIcon(u"copy"_s));
     m_copy->setToolTip(tr("Copy the JSON Pointer at the cursor"));
     m_copy->setAutoRaise(true);
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(8);
-    row->addWidget(m_pointer, 1);
+    row->setSpacing(2);
     row->addWidget(m_copy);
+    row->addWidget(m_pointer, 1);
     connect(m_copy, &QToolButton::clicked, this, &PointerLine::copy);
     connect(editor->place(), &CursorPlace::changed, this, &PointerLine::update);
     connect(editor, &TextEditor::snapshotChanged, this, &PointerLine::update);

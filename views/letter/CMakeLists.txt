@@ -1,24 +1,41 @@
 dlo_add_library(NAME views_letter ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
+        currentletter.cpp
+        currentletter.h
+        decryptioncontroller.cpp
+        decryptioncontroller.h
         detailsview.cpp
         detailsview.h
+        draftcontroller.cpp
+        draftcontroller.h
         draftrecords.cpp
         draftrecords.h
+        edittracker.cpp
+        edittracker.h
         historytexts.cpp
         historytexts.h
         historyview.cpp
         historyview.h
+        letteractionbar.cpp
+        letteractionbar.h
         letteractions.cpp
         letteractions.h
         letterheading.cpp
         letterheading.h
+        letternotice.h
         letterpane.cpp
         letterpane.h
-        letterpanedrafts.cpp
-        letterpaneheaders.cpp
-        letterpanekeys.cpp
-        letterpanelayout.cpp
-        letterpanesending.cpp
+        messageedit.h
+        sendcontroller.cpp
+        sendcontroller.h
         sentbefore.cpp
         sentbefore.h
+        siblinglookup.cpp
+        siblinglookup.h
+        verdictbanner.cpp
+        verdictbanner.h
+        verdictcontroller.cpp
+        verdictcontroller.h
+        viewmemory.cpp
+        viewmemory.h
     LINK dlo_views_send dlo_archive)

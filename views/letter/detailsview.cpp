@@ -3,9 +3,11 @@
 
 #include "views/letter/detailsview.h"
 
+#include "core/displaytime.h"
 #include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"
+#include "views/letter/siblinglookup.h"
 
 #include <QClipboard>
 #include <QCryptographicHash>
@@ -52,6 +54,7 @@ DetailsView::DetailsView(QWidget *parent)
     addRow(grid, u"state"_s, tr("State when read"));
     addRow(grid, u"partitionId"_s, tr("Partition ID"));
     addRow(grid, u"group"_s, tr("Consumer group"));
+    addRow(grid, u"siblings"_s, tr("Also failed in"));
     addRow(grid, u"transactionId"_s, tr("Transaction ID"));
     addRow(grid, u"messageId"_s, tr("Message ID"));
     addRow(grid, u"rowId"_s, tr("Dead letter ID"));
@@ -66,6 +69,7 @@ DetailsView::DetailsView(QWidget *parent)
     addRow(grid, u"sha256"_s, tr("SHA-256"));
     grid->setRowStretch(int(m_rows.size()), 1);
     setWidget(content);
+    connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &DetailsView::showTimes);
 }
 
 void DetailsView::addRow(QGridLayout *grid, const QString &id, const QString &title)
@@ -113,6 +117,27 @@ void DetailsView::showPlace(const DeadLetter &letter)
     setRowVisible(u"partition"_s, hasPartition);
     setRowVisible(u"partitionId"_s, hasPartition);
     setRowVisible(u"group"_s, !address.group.isEmpty());
+    setRowVisible(u"siblings"_s, !address.group.isEmpty());
+}
+
+void DetailsView::showSiblings(const SiblingGroups &siblings)
+{
+    QStringList names;
+    for (const auto &group : siblings.groups)
+        names.append(isolated(sentences::groupName(group)));
+    auto text = names.join(u", "_s);
+    if (names.isEmpty())
+        text = siblings.complete ? tr("No other consumer group") : tr("Not checked");
+    else if (!siblings.complete)
+        text = tr("%1, and possibly others", "consumer groups").arg(text);
+    set(u"siblings"_s, text, siblings.groups.join(u", "_s));
+}
+
+void DetailsView::showTimes()
+{
+    setTime(u"failedAt"_s, m_failedAt);
+    setTime(u"enqueuedAt"_s, m_enqueuedAt);
+    setTime(u"expiresAt"_s, m_expiresAt);
 }
 
 void DetailsView::showState(LetterState state)
@@ -140,9 +165,10 @@ void DetailsView::showLetter(const DeadLetter &letter)
     setOrNotTold(u"transactionId"_s, letter.transactionId);
     setOrNotTold(u"messageId"_s, letter.messageId);
     setOrNotTold(u"rowId"_s, letter.rowId);
-    setTime(u"failedAt"_s, letter.failedAt);
-    setTime(u"enqueuedAt"_s, letter.enqueuedAt);
-    setTime(u"expiresAt"_s, letter.expiresAt);
+    m_failedAt = letter.failedAt;
+    m_enqueuedAt = letter.enqueuedAt;
+    m_expiresAt = letter.expiresAt;
+    showTimes();
     setOrNotTold(u"retries"_s, letter.retries ? QString::number(*letter.retries) : QString());
     setOrNotTold(u"producer"_s, letter.producer);
     setOrNotTold(u"trace"_s, letter.traceId);
@@ -203,7 +229,8 @@ void DetailsView::setTime(const QString &id, const std::optional<EpochMs> &time)
         return;
     }
     const auto utc = sentences::utcTime(*time);
-    set(id, tr("%1\n%2").arg(sentences::localTime(*time), utc), utc);
+    const auto shown = sentences::localTime(*time);
+    set(id, DisplayTime::zone() == DisplayTime::Zone::Utc ? shown : shown + u'\n' + utc, utc);
 }
 
 void DetailsView::updateHash()

@@ -15,6 +15,7 @@ class QToolButton;
 namespace dlo {
 
 class PlainLabel;
+struct SiblingGroups;
 
 //! All that is known of a letter as rows of name and value, each with a copy button. What the broker does not tell says
 //! so.
@@ -24,6 +25,7 @@ class DetailsView : public QScrollArea
 public:
     explicit DetailsView(QWidget *parent = nullptr);
     void showLetter(const DeadLetter &letter);
+    void showSiblings(const SiblingGroups &siblings);
 
     //! For tests and copying: the value of a row as it would be copied; empty when it is not known.
     [[nodiscard]] QString value(const QString &row) const;
@@ -47,10 +49,14 @@ private:
     void setRowVisible(const QString &id, bool shown);
     void setOrNotTold(const QString &id, const QString &value);
     void setTime(const QString &id, const std::optional<EpochMs> &time);
+    void showTimes();
     void updateHash();
     void showHash(const QByteArray &hash);
 
     std::vector<Row> m_rows;
+    std::optional<EpochMs> m_failedAt;
+    std::optional<EpochMs> m_enqueuedAt;
+    std::optional<EpochMs> m_expiresAt;
     Slice m_payload;
     bool m_hashWanted = false;
     quint64 m_generation = 0; //!< of the letter

@@ -3,8 +3,6 @@
 
 #include "views/letter/draftrecords.h"
 
-#include <QDateTime>
-
 namespace dlo::draftrecords {
 
 DraftRecord recordOf(const Draft &draft, const QString &connection, const LetterKey &letter)
@@ -48,11 +46,6 @@ std::expected<Draft, DecodeProblem> draftOf(const DraftRecord &record)
     if (record.bytes)
         draft.bytes = ByteBuffer(before, *record.bytes);
     return draft;
-}
-
-QString typedAt(EpochMs time)
-{
-    return QDateTime::fromMSecsSinceEpoch(time).toString(u"yyyy-MM-dd HH:mm");
 }
 
 } // namespace dlo::draftrecords

@@ -18,9 +18,6 @@ namespace draftrecords {
 //! The problem: a decoder does not read what it did.
 [[nodiscard]] std::expected<Draft, DecodeProblem> draftOf(const DraftRecord &record);
 
-//! When it was typed, to the minute, in the zone of this computer.
-[[nodiscard]] QString typedAt(EpochMs time);
-
 } // namespace draftrecords
 
 } // namespace dlo

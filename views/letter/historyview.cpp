@@ -3,6 +3,7 @@
 
 #include "views/letter/historyview.h"
 
+#include "core/displaytime.h"
 #include "archive/journalarchive.h"
 #include "letters/lettertablemodel.h"
 #include "views/common/colours.h"
@@ -38,6 +39,7 @@ HistoryView::HistoryView(QWidget *parent)
     m_later.setSingleShot(true);
     m_later.setInterval(150ms); // moving through a list with the keyboard reads the last one only
     connect(&m_later, &QTimer::timeout, this, &HistoryView::read);
+    connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &HistoryView::readSoon);
     say({});
 }
 

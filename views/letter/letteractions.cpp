@@ -108,8 +108,11 @@ QList<QAction *> LetterActions::all() const
 void LetterActions::addTo(QWidget *widget)
 {
     widget->addActions(all());
-    const std::pair<Qt::Key, QAction *> keys[]
-        = {{Qt::Key_R, m_replay}, {Qt::Key_E, m_edit}, {Qt::Key_X, m_delete}, {Qt::Key_U, m_resolve}};
+    const std::pair<Qt::Key, QAction *> keys[] = {{Qt::Key_R, m_replay},
+                                                  {Qt::Key_E, m_edit},
+                                                  {Qt::Key_X, m_delete},
+                                                  {Qt::Key_Delete, m_delete},
+                                                  {Qt::Key_U, m_resolve}};
     for (const auto &[key, action] : keys) {
         auto *shortcut = new QShortcut(key, widget);
         shortcut->setContext(Qt::WidgetShortcut);

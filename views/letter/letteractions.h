@@ -43,7 +43,7 @@ public:
     [[nodiscard]] QAction *revert() const { return m_revert; }
     [[nodiscard]] QAction *resolve() const { return m_resolve; }
     [[nodiscard]] QList<QAction *> all() const;
-    //! Offers the actions in \a widget's context menu, and single keys while it has the focus: r, e, x, u.
+    //! Offers the actions in \a widget's context menu, and single keys while it has the focus: r, e, x, Delete, u.
     void addTo(QWidget *widget);
 
     void setSession(Session *session);

@@ -3,6 +3,8 @@
 
 #include "views/letter/letterheading.h"
 
+#include "core/displaytime.h"
+#include "views/common/badge.h"
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
@@ -31,6 +33,13 @@ QString firstWords(const QString &error)
     const auto line = error.trimmed().section(u'\n', 0, 0).simplified();
     return visible(line.size() > foldedLength ? line.left(foldedLength).trimmed() + u'…' : line);
 }
+
+//! A name cut to \a longest characters (the Details tab has all of it), and isolated so that a right-to-left script
+//! cannot reorder its neighbours.
+QString shortName(const QString &name, qsizetype longest = 40)
+{
+    return QChar(0x2068) + visible(name.size() > longest ? name.left(longest - 1) + u'…' : name) + QChar(0x2069);
+}
 } // namespace
 
 LetterHeading::LetterHeading(QWidget *parent)
@@ -38,9 +47,9 @@ LetterHeading::LetterHeading(QWidget *parent)
     , m_error(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_whole(new QPlainTextEdit(this))
     , m_more(new QToolButton(this))
-    , m_when(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_facts(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_siblings(new Badge(this))
     , m_sentBefore(new SentBefore(this))
-    , m_address(new PlainLabel(PlainLabel::Fit::Elide, this))
 {
     m_error->setObjectName("letterError"_L1);
     m_error->setAccessibleDescription(tr("Error message"));
@@ -52,26 +61,31 @@ LetterHeading::LetterHeading(QWidget *parent)
     m_more->setObjectName("letterErrorMore"_L1);
     m_more->setCheckable(true);
     m_more->setAutoRaise(true);
-    m_when->setObjectName("letterWhen"_L1);
-    m_address->setObjectName("letterAddress"_L1);
-    m_address->setAccessibleDescription(tr("Queue, partition and consumer group"));
+    m_facts->setObjectName("letterFacts"_L1);
+    m_facts->setAccessibleDescription(tr("Failure time, retries, queue, partition and consumer group"));
+    m_siblings->setObjectName("letterSiblings"_L1);
+    m_siblings->setContentsMargins(6, 0, 6, 0);
 
     auto *top = new QHBoxLayout;
     top->setSpacing(8);
     top->addWidget(m_error, 1);
     top->addWidget(m_more, 0, Qt::AlignTop);
+    auto *facts = new QHBoxLayout;
+    facts->setSpacing(4);
+    facts->addWidget(m_facts, 1);
+    facts->addWidget(m_siblings, 0, Qt::AlignTop);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(4);
+    column->setSpacing(2);
     column->addLayout(top);
     column->addWidget(m_whole);
-    column->addWidget(m_when);
+    column->addLayout(facts);
     column->addWidget(m_sentBefore);
-    column->addWidget(m_address);
 
     connect(m_more, &QToolButton::toggled, this, [this](bool open) { fold(!open); });
     m_clock.setInterval(30s);
-    connect(&m_clock, &QTimer::timeout, this, &LetterHeading::updateWhen);
+    connect(&m_clock, &QTimer::timeout, this, &LetterHeading::updateFacts);
+    connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &LetterHeading::updateFacts);
     m_clock.start();
     applyStyle();
     fold(true);
@@ -91,15 +105,31 @@ void LetterHeading::showLetter(const DeadLetter &letter)
         m_more->setChecked(false);
     }
     const auto &address = letter.address;
-    // Each part isolated: a name in a right-to-left script must not change the order of the three.
-    const auto isolated = [](const QString &text) { return QChar(0x2068) + text + QChar(0x2069); };
-    QStringList parts{isolated(visible(address.queue))};
+    QStringList parts{shortName(address.queue)};
     if (address.partition != QString()) // a standard queue of SQS or EZGH has neither partitions nor groups
-        parts << isolated(address.partition ? visible(*address.partition) : tr("partition removed"));
+        parts << (address.partition ? shortName(*address.partition) : tr("partition removed"));
     if (!address.group.isEmpty())
-        parts << isolated(sentences::groupName(address.group));
-    m_address->setText(parts.join(u" / "_s));
-    updateWhen();
+        parts << shortName(sentences::groupName(address.group));
+    m_address = parts.join(u" / "_s);
+    updateFacts();
+}
+
+void LetterHeading::showSiblings(const QStringList &groups)
+{
+    if (groups.isEmpty())
+        return m_siblings->hide();
+    constexpr qsizetype longest = 20; // a badge cannot wrap
+    QStringList names;
+    for (const auto &group : groups)
+        names.append(sentences::groupName(group));
+    const auto all = names.join(u", "_s);
+    auto brief = all;
+    if (all.size() > longest)
+        brief
+            = shortName(names.first(), longest - 4) + (names.size() > 1 ? u" +%1"_s.arg(names.size() - 1) : QString());
+    m_siblings->show(colours::State::Warning, tr("Also failed in: %1", "consumer groups").arg(brief));
+    m_siblings->setAccessibleName(tr("Also failed in: %1", "consumer groups").arg(all));
+    m_siblings->setToolTip(PlainLabel::literalToolTip(m_siblings->accessibleName()));
 }
 
 void LetterHeading::fold(bool folded)
@@ -109,23 +139,15 @@ void LetterHeading::fold(bool folded)
     m_more->setToolTip(folded ? tr("Show the full error text") : tr("Collapse the error text"));
 }
 
-void LetterHeading::updateWhen()
+void LetterHeading::updateFacts()
 {
-    QString text;
-    if (m_failedAt) {
-        const auto ago = sentences::ago(*m_failedAt, QDateTime::currentMSecsSinceEpoch());
-        if (!m_retries)
-            text = tr("Failed %1").arg(ago);
-        else if (*m_retries == 0)
-            text = tr("Failed %1, no retries").arg(ago);
-        else
-            text = tr("Failed %1, after %Ln retry(s)", nullptr, *m_retries).arg(ago);
-        m_when->setToolTip(sentences::localTime(*m_failedAt) + u'\n' + sentences::utcTime(*m_failedAt));
-    } else {
-        text = tr("Failure time not reported");
-        m_when->setToolTip({});
-    }
-    m_when->setText(text);
+    QStringList facts{m_failedAt ? sentences::ago(*m_failedAt, QDateTime::currentMSecsSinceEpoch())
+                                 : tr("Failure time not reported")};
+    if (m_retries)
+        facts << (*m_retries == 0 ? tr("no retries") : tr("%Ln retry(s)", nullptr, *m_retries));
+    facts << m_address;
+    m_facts->setText(facts.join(u" · "_s));
+    m_facts->setToolTip(m_failedAt ? tr("Failed at %1").arg(sentences::localTime(*m_failedAt)) : QString());
 }
 
 void LetterHeading::applyStyle()
@@ -134,13 +156,12 @@ void LetterHeading::applyStyle()
         return;
     m_styling = true;
     auto big = font();
-    big.setPointSizeF(big.pointSizeF() * 1.3);
+    big.setPointSizeF(big.pointSizeF() * 1.15);
     big.setWeight(QFont::DemiBold);
     m_error->setFont(big);
     auto quiet = palette();
     quiet.setColor(QPalette::WindowText, colours::muted(palette()));
-    m_when->setPalette(quiet);
-    m_address->setPalette(quiet);
+    m_facts->setPalette(quiet);
     m_styling = false;
 }
 

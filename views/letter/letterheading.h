@@ -13,16 +13,18 @@ class QPlainTextEdit;
 
 namespace dlo {
 
+class Badge;
 class PlainLabel;
 class SentBefore;
 
-//! The head of the letter pane: the error in plain words first, then when it died and where it lies.
+//! The top of the message pane: the error, then one line that says when and where the message failed.
 class LetterHeading : public QWidget
 {
     Q_OBJECT
 public:
     explicit LetterHeading(QWidget *parent = nullptr);
     void showLetter(const DeadLetter &letter);
+    void showSiblings(const QStringList &groups); //!< other consumer groups in which the message failed
     [[nodiscard]] SentBefore *sentBefore() const { return m_sentBefore; }
 
 protected:
@@ -30,18 +32,19 @@ protected:
 
 private:
     void fold(bool folded);
-    void updateWhen();
+    void updateFacts();
     void applyStyle();
 
     QString m_errorText;
+    QString m_address;
     std::optional<EpochMs> m_failedAt;
     std::optional<int> m_retries;
     PlainLabel *m_error;
     QPlainTextEdit *m_whole;
     QToolButton *m_more;
-    PlainLabel *m_when;
+    PlainLabel *m_facts;
+    Badge *m_siblings;
     SentBefore *m_sentBefore;
-    PlainLabel *m_address;
     QTimer m_clock;
     bool m_styling = false;
 };

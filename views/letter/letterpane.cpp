@@ -3,355 +3,450 @@
 
 #include "views/letter/letterpane.h"
 
-#include "drafts/draftstore.h"
 #include "session/session.h"
-#include "views/common/banner.h"
 #include "views/common/plainlabel.h"
-#include "views/common/sentences.h"
+#include "views/letter/decryptioncontroller.h"
 #include "views/letter/detailsview.h"
-#include "views/payload/headersview.h"
+#include "views/letter/draftcontroller.h"
+#include "views/letter/edittracker.h"
 #include "views/letter/historyview.h"
-#include "views/letter/sentbefore.h"
+#include "views/letter/letteractionbar.h"
 #include "views/letter/letteractions.h"
 #include "views/letter/letterheading.h"
+#include "views/letter/letternotice.h"
+#include "views/letter/sendcontroller.h"
+#include "views/letter/sentbefore.h"
+#include "views/letter/siblinglookup.h"
+#include "views/letter/verdictbanner.h"
+#include "views/letter/verdictcontroller.h"
+#include "views/payload/headersview.h"
+#include "views/payload/payloadeditor.h"
 #include "views/payload/payloadpanel.h"
-#include "views/send/redriveflow.h"
 #include "views/payload/schemaview.h"
-#include "views/send/unfinisheddialog.h"
+#include "views/send/redriveflow.h"
+#include "views/send/unlockdialog.h"
 
 #include <QAction>
-#include <QDateTime>
 #include <QStackedWidget>
-
-#include <chrono>
+#include <QTabWidget>
+#include <QVBoxLayout>
 
 using namespace Qt::StringLiterals;
-using namespace std::chrono_literals;
 
 namespace dlo {
-
-namespace {
-bool isDecrypted(Protection protection)
-{
-    return protection == Protection::DecryptedByBroker || protection == Protection::DecryptedHere;
-}
-
-//! The row with what only a single read tells. Error and retries stay the row's: the single read may answer with
-//! another group's (pitfalls Q11).
-DeadLetter merged(DeadLetter row, const DeadLetter &details)
-{
-    if (details.enqueuedAt)
-        row.enqueuedAt = details.enqueuedAt;
-    if (details.expiresAt)
-        row.expiresAt = details.expiresAt;
-    if (row.messageId.isEmpty())
-        row.messageId = details.messageId;
-    if (row.producer.isEmpty())
-        row.producer = details.producer;
-    if (row.traceId.isEmpty())
-        row.traceId = details.traceId;
-    if (row.headers.empty())
-        row.headers = details.headers;
-    const bool opened = row.protection == Protection::Envelope && isDecrypted(details.protection);
-    if ((opened || !row.payload.isPresent()) && details.payload.isPresent()) {
-        row.payload = details.payload;
-        row.protection = details.protection;
-        row.protectionAssumed = details.protectionAssumed;
-    }
-    return row;
-}
-} // namespace
 
 LetterPane::LetterPane(QWidget *parent)
     : QWidget(parent)
     , m_actions(new LetterActions(this))
     , m_flow(new RedriveFlow(this))
-    , m_sendAgain(new QAction(tr("&Send again…"), this))
-    , m_showThat(new QAction(tr("Sho&w message"), this))
-    , m_openKeys(new QAction(tr("Decryption &keys…"), this))
-    , m_showOpened(new QAction(tr("Show p&lain text"), this))
+    , m_verdictBanner(new VerdictBanner(this))
+    , m_pages(new QStackedWidget(this))
+    , m_empty(new PlainLabel(PlainLabel::Fit::Wrap, m_pages))
+    , m_page(new QWidget(m_pages))
+    , m_heading(new LetterHeading(m_page))
+    , m_notice(new LetterNotice(m_page))
+    , m_keysBanner(new Banner(m_page))
+    , m_draftBanner(new Banner(m_page))
+    , m_tabs(new QTabWidget(m_page))
+    , m_payload(new PayloadPanel(m_tabs))
+    , m_schema(new SchemaView(m_payload->editor(), m_payload))
+    , m_headers(new HeadersView(m_tabs))
+    , m_details(new DetailsView(m_tabs))
+    , m_history(new HistoryView(m_tabs))
+    , m_draftWarning(new PlainLabel(PlainLabel::Fit::Wrap, m_page))
+    , m_actionBar(new LetterActionBar(m_actions, this))
+    , m_current(std::make_unique<CurrentLetter>([this] { return m_payload->isEdited(); }))
+    , m_siblings(std::make_unique<SiblingLookup>())
 {
     setObjectName("letterPane"_L1);
+    buildTabs();
     buildLayout();
-    connectActions();
-    buildDrafts();
-    m_detailsTimer.setSingleShot(true);
-    m_detailsTimer.setInterval(80ms); // moving through a list with the keyboard asks for the last one only
-    connect(&m_detailsTimer, &QTimer::timeout, this, [this] {
-        if (m_session && m_row)
-            fetchDetails(*m_row, m_generation);
-    });
-    connect(m_payload, &PayloadPanel::stateChanged, this, &LetterPane::updateState);
-    connect(m_payload, &PayloadPanel::editedChanged, this, [this](bool edited) {
-        if (!edited)
-            keepDraft(); // forgets it; what was typed is taken when another letter is shown
-        saveSoon();
-    });
-    connect(m_payload, &PayloadPanel::composedChanged, this, &LetterPane::lookWhetherCorrected);
-    connect(m_payload, &PayloadPanel::composedChanged, this, &LetterPane::prepareToRepublish);
-    connect(m_payload, &PayloadPanel::typed, this, &LetterPane::stopPreparing);
-    connect(m_headers, &HeadersView::changed, this, &LetterPane::onHeadersChanged);
-    connect(m_payload, &PayloadPanel::typed, this, [this] {
-        ++m_moves;
-        if (!m_payload->views()->isRestoring())
-            m_typedAt = QDateTime::currentMSecsSinceEpoch();
-        saveSoon();
-    });
-    connect(m_payload, &PayloadPanel::composedChanged, this, &LetterPane::saveSoon);
-    setSession(nullptr);
+
+    m_drafts = std::make_unique<DraftController>(*m_current, *m_payload, *m_headers, *m_draftBanner, *m_notice);
+    m_decryption = std::make_unique<DecryptionController>(*m_current, *m_payload, *m_drafts, *m_keysBanner, this);
+    m_edits = std::make_unique<EditTracker>(*m_current, *m_payload, *m_headers);
+    m_sending = std::make_unique<SendController>(*m_current, *m_payload, *m_headers, *m_drafts, *m_edits, *m_actions,
+                                                 *m_flow, *m_notice);
+    m_verdicts = std::make_unique<VerdictController>(*m_current, *m_actions, *m_flow, *m_verdictBanner, this);
+    connectControllers();
+    connectWidgets();
+    showLetter(std::nullopt);
 }
 
-LetterPane::~LetterPane() = default;
+LetterPane::~LetterPane()
+{
+    // The children outlive the controllers, and some emit signals while they are destroyed.
+    const auto descendants = findChildren<QObject *>();
+    for (auto *child : descendants)
+        child->disconnect(this);
+}
+
+void LetterPane::buildTabs()
+{
+    m_tabs->setObjectName("letterTabs"_L1);
+    m_tabs->setDocumentMode(true);
+    m_payload->setRevertAction(m_actions->revert());
+    m_payload->addTool(m_schema->menuButton());
+    m_payload->addBelow(m_schema);
+    m_history->setNotesSeen(true);
+    m_tabs->addTab(m_payload, tr("&Payload"));
+    m_tabs->addTab(m_headers, tr("He&aders"));
+    m_tabs->addTab(m_details, tr("De&tails"));
+    m_tabs->addTab(m_history, tr("H&istory"));
+}
+
+void LetterPane::buildLayout()
+{
+    m_empty->setObjectName("letterEmpty"_L1);
+    m_empty->setAlignment(Qt::AlignCenter);
+    m_empty->setMargin(24);
+    m_notice->setObjectName("letterNotice"_L1);
+    m_keysBanner->setObjectName("letterKeysNotice"_L1);
+    m_draftBanner->setObjectName("letterDraftNotice"_L1);
+    m_draftWarning->setObjectName("letterDraftStatus"_L1);
+
+    auto *page = new QVBoxLayout(m_page);
+    page->setContentsMargins(8, 4, 8, 0);
+    page->setSpacing(4);
+    page->addWidget(m_heading);
+    page->addWidget(m_notice);
+    page->addWidget(m_keysBanner);
+    page->addWidget(m_draftBanner);
+    page->addWidget(m_tabs, 1);
+    page->addWidget(m_draftWarning);
+    m_pages->addWidget(m_empty);
+    m_pages->addWidget(m_page);
+    m_footer = new QVBoxLayout;
+    m_footer->setContentsMargins(8, 2, 8, 4);
+    m_footer->setSpacing(2);
+    m_footer->addWidget(m_actionBar);
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(m_verdictBanner);
+    column->addWidget(m_pages, 1);
+    column->addLayout(m_footer);
+}
+
+void LetterPane::connectControllers()
+{
+    const auto *current = m_current.get();
+    connect(current, &CurrentLetter::shownChanged, this, &LetterPane::updateFacts);
+    connect(current, &CurrentLetter::goneChanged, this, &LetterPane::onGoneChanged);
+    connect(current, &CurrentLetter::refreshed, this, &LetterPane::updateState);
+    connect(current, &CurrentLetter::refreshed, this, &LetterPane::updateSiblings);
+    connect(current, &CurrentLetter::detailsRead, this, &LetterPane::updateState);
+    connect(current, &CurrentLetter::decryptionFailed, this, [this](const Error &error) {
+        const auto why = sentences::ofError(error);
+        m_notice->post(LetterNotice::Topic::Other, Banner::Kind::Warning,
+                       {tr("The broker did not decrypt the payload. %1").arg(why.what), why.next});
+    });
+    connect(m_drafts.get(), &DraftController::stateChanged, this, &LetterPane::updateState);
+    connect(m_drafts.get(), &DraftController::warningChanged, this, &LetterPane::updateDraftWarning);
+    connect(m_drafts.get(), &DraftController::draftsChanged, this, &LetterPane::draftsChanged);
+    connect(m_drafts.get(), &DraftController::evicted, this, &LetterPane::draftsNotKeptAnyMore);
+    connect(m_decryption.get(), &DecryptionController::stateChanged, this, &LetterPane::updateState);
+    connect(m_edits.get(), &EditTracker::changed, this, &LetterPane::editChanged);
+    connect(m_sending.get(), &SendController::stateChanged, this, &LetterPane::updateState);
+    connect(m_sending.get(), &SendController::attentionNeeded, m_tabs, &QTabWidget::setCurrentWidget);
+    connect(m_sending.get(), &SendController::editSent, this, &LetterPane::editSent);
+    connect(m_verdicts.get(), &VerdictController::letterRequested, this, &LetterPane::letterRequested);
+    connect(m_verdicts.get(), &VerdictController::trashRequested, this, [this] { Q_EMIT keptRequested(0); });
+    connect(m_verdicts.get(), &VerdictController::batchEntryEnded, this, &LetterPane::onEnded);
+    connect(m_flow, &RedriveFlow::ended, this, &LetterPane::onEnded);
+    connect(m_flow, &RedriveFlow::exportRequested, this, &LetterPane::exportRequested);
+}
+
+void LetterPane::connectWidgets()
+{
+    addActions(m_actions->all());
+    connect(m_actions->edit(), &QAction::triggered, this, &LetterPane::focusEditor);
+    connect(m_actions->revert(), &QAction::triggered, m_payload, &PayloadPanel::revert);
+    connect(m_actionBar, &LetterActionBar::unlockRequested, this, [this] {
+        if (auto *session = m_current->session())
+            (new UnlockDialog(session, this))->open(); // deletes itself when closed
+    });
+    connect(m_payload, &PayloadPanel::stateChanged, this, &LetterPane::updateState);
+    connect(m_payload, &PayloadPanel::leaveRequested, this, &LetterPane::leaveEditor);
+    connect(m_schema, &SchemaView::marksChanged, this,
+            [this] { m_payload->editor()->setViolations(m_schema->marks()); });
+    connect(m_headers, &HeadersView::changed, this, &LetterPane::updateHeaders);
+    connect(m_headers, &HeadersView::leaveRequested, this, &LetterPane::leaveEditor);
+    connect(m_history, &HistoryView::letterRequested, this, &LetterPane::letterRequested);
+    connect(m_history, &HistoryView::keptRequested, this, &LetterPane::keptRequested);
+}
+
+void LetterPane::setSession(Session *session)
+{
+    auto *previous = m_current->session();
+    if (session && session == previous)
+        return;
+    showLetter(std::nullopt); // saves the draft under the previous connection and its rules
+    if (previous) {
+        previous->disconnect(this);
+        previous->loader().disconnect(this);
+        previous->redriver().disconnect(this);
+    }
+    m_current->setSession(session);
+    m_flow->setSession(session);
+    m_actions->setSession(session);
+    if (session) {
+        const auto onData = [this] {
+            m_drafts->evictEncrypted();
+            updateSiblings();
+        };
+        connect(&session->loader(), &LetterLoader::changed, this, onData);
+        connect(session, &Session::dataChanged, this, onData);
+        connect(session, &Session::permissionsChanged, this, &LetterPane::updateState);
+        connect(session, &Session::stateChanged, this, &LetterPane::updateState);
+        connect(&session->redriver(), &Redriver::busyChanged, this, &LetterPane::updateState);
+        connect(session, &QObject::destroyed, this, [this] { setSession(nullptr); });
+    }
+    m_verdicts->clear();
+    showLetter(std::nullopt);
+}
 
 void LetterPane::setSettings(QSettings *settings)
 {
     m_flow->setSettings(settings);
 }
 
-void LetterPane::setSession(Session *session)
+void LetterPane::setDecryptionKeys(DecryptionKeys *keys)
 {
-    const bool same = m_session == session && session;
-    // While it is still the old connection's: what was typed is kept there, by the rules of that broker.
-    if (!same)
-        showLetter(std::nullopt);
-    if (m_session && m_session != session) {
-        m_session->disconnect(this);
-        m_session->letters().disconnect(this);
-        m_session->loader().disconnect(this);
-        m_session->redriver().disconnect(this);
+    m_decryption->setKeys(keys);
+}
+
+void LetterPane::openKeys()
+{
+    m_decryption->openKeysDialog();
+}
+
+void LetterPane::setSchemaStore(SchemaStore *schemas)
+{
+    m_schema->setStore(schemas);
+}
+
+void LetterPane::setArchive(JournalArchive *archive)
+{
+    m_history->setArchive(archive);
+    m_heading->sentBefore()->setArchive(archive);
+}
+
+void LetterPane::setDraftStore(DraftStore *store)
+{
+    m_drafts->setStore(store);
+}
+
+void LetterPane::setOffer(QWidget *offer)
+{
+    m_footer->insertWidget(0, offer);
+    // The offer is last in the window's tab order, but belongs before the buttons. Qt can only move a control behind
+    // another one, so put its controls behind the first button and then that button behind them.
+    auto *const firstButton = m_actionBar->findChild<QWidget *>("buttonReplay"_L1);
+    QWidget *previous = firstButton;
+    const auto controls = QList<QWidget *>{offer} + offer->findChildren<QWidget *>();
+    for (auto *control : controls) {
+        if (control->window() == window() && (control->focusPolicy() & Qt::TabFocus)) {
+            setTabOrder(previous, control);
+            previous = control;
+        }
     }
-    m_session = session;
-    m_flow->setSession(session);
-    m_actions->setSession(session);
-    if (same)
-        return;
-    if (session) {
-        m_connection = session->profile().id;
-        auto &letters = session->letters();
-        connect(&letters, &QAbstractItemModel::dataChanged, this, &LetterPane::lookAgain);
-        connect(&letters, &QAbstractItemModel::rowsRemoved, this, &LetterPane::lookAgain);
-        connect(&letters, &QAbstractItemModel::rowsInserted, this, &LetterPane::lookAgain);
-        connect(&letters, &QAbstractItemModel::modelReset, this, &LetterPane::lookAgain);
-        connect(&letters, &LetterTableModel::totalChanged, this, &LetterPane::lookAgain);
-        connect(&session->loader(), &LetterLoader::changed, this, &LetterPane::lookAgain);
-        connect(&session->loader(), &LetterLoader::changed, this, &LetterPane::lookForEncrypted);
-        connect(session, &Session::dataChanged, this, &LetterPane::lookForEncrypted);
-        connect(session, &Session::permissionsChanged, this, &LetterPane::updateState);
-        connect(session, &Session::stateChanged, this, &LetterPane::updateState);
-        connect(&session->redriver(), &Redriver::busyChanged, this, &LetterPane::updateState);
-        connect(session, &QObject::destroyed, this, [this] { setSession(nullptr); });
-    }
-    if (m_unfinished)
-        m_unfinished->reject(); // it lists another connection's
-    m_verdicts.clear();
-    m_againKey.reset();
-    m_ended.reset();
-    m_banner->dismiss();
-    showLetter(std::nullopt);
+    if (previous != firstButton)
+        setTabOrder(previous, firstButton);
 }
 
 void LetterPane::showLetter(const std::optional<LetterKey> &key)
 {
-    if (key && key == m_key && !m_gone) {
-        m_actions->setSeveral(false);
-        m_pages->setCurrentWidget(m_page);
-        lookAgain();
-        return;
-    }
+    if (key && key == m_current->key() && !m_current->isGone())
+        return m_current->refresh();
     m_headers->commit();
-    keepDrafts();
-    stopPreparing();
-    ++m_generation;
-    m_detailsTimer.stop();
-    m_key.reset();
-    m_row.reset();
-    m_shown.reset();
-    m_gone = false;
-    m_noticeOf = Notice::Other;
-    m_decrypting = false;
+    m_drafts->flush();
+    m_sending->cancel();
     m_notice->dismiss();
-    m_draftNotice->dismiss();
-    m_restoredAt.reset();
-    m_readingDraft = false;
-    m_hadDraft = false;
-    m_recalling = false;
     m_actions->setSeveral(false);
-    m_opened.reset();
+    m_edits->reset();
+    m_current->select(key);
 
-    const auto found = key && m_session ? m_session->letters().store().find(*key) : -1;
-    if (found < 0) {
-        m_payload->clear();
-        m_headers->showHeaders({});
-        m_history->clear();
-        m_empty->setText(m_session ? tr("Select a message to see its error and payload.")
-                                   : tr("Open a connection and select a message to see its error and payload."));
-        m_pages->setCurrentWidget(m_empty);
+    auto *session = m_current->session();
+    const auto &letter = m_current->listed();
+    if (letter) {
+        m_history->setListed(&session->letters());
+        updateFacts();
+        updateSiblings();
     } else {
-        m_key = key;
-        fillFrom(m_session->letters().store().at(found));
-        m_pages->setCurrentWidget(m_page);
-        m_detailsTimer.start();
+        m_history->clear();
+        m_empty->setText(session ? tr("Select a message to see its error and payload.")
+                                 : tr("Open a connection and select a message to see its error and payload."));
     }
-    tryKeys();
-    m_schema->setQueue(m_session, m_row ? m_row->address.queue : QString());
-    showRememberedVerdict();
+    m_drafts->load();
+    m_pages->setCurrentWidget(letter ? m_page : m_empty);
+    m_actionBar->setVisible(letter.has_value());
+    m_decryption->decrypt();
+    m_schema->setQueue(session, letter ? letter->address.queue : QString());
+    m_verdicts->showForCurrent();
     updateState();
 }
 
 void LetterPane::showSeveral(qsizetype count)
 {
     showLetter(std::nullopt);
-    m_empty->setText(tr("%Ln message(s) selected. Use the Redrive menu to replay, republish or delete the selection.",
-                        nullptr, int(count)));
+    m_empty->setText(tr("%Ln message(s) selected", nullptr, int(count)));
     m_actions->setSeveral(true);
-    updateReasons();
+    m_actionBar->show();
 }
 
-void LetterPane::fillFrom(const DeadLetter &row)
+std::optional<DeadLetter> LetterPane::letter() const
 {
-    m_row = row;
-    m_shown = row;
-    m_now = row;
-    m_heading->showLetter(row);
-    m_heading->sentBefore()->showLetter(m_session->broker(), row.key());
-    m_details->showLetter(row);
-    m_history->setListed(&m_session->letters());
-    m_history->showLetter(m_session->broker(), row);
-    auto draft = m_drafts.find(m_connection, *m_key);
-    m_readingDraft = !draft && m_store && m_store->find({m_connection, *m_key});
-    m_headers->showHeaders(row.headers, draft ? draft->headers : std::nullopt);
-    if (draft && !draft->editsPayload())
-        draft.reset(); // the payload itself may be better known by now
-    m_decrypting = !draft && row.protection == Protection::Envelope
-        && m_session->info().capabilities.can(Ability::DecryptOnRead);
-    if (draft) {
-        putBack(*draft);
-    } else if (m_readingDraft) {
-        m_payload->clear();
-        readDraft({m_connection, *m_key}, m_generation);
-    } else {
-        showFresh(m_decrypting);
-        offerEarlierDraft();
-    }
+    return m_current->shown();
 }
 
-//! What is shown, without any draft.
-void LetterPane::showFresh(bool decrypting)
+bool LetterPane::isEdited() const
 {
-    m_payload->showPayload(*m_shown, decrypting);
-    if (!decrypting)
-        recallLook();
+    return m_drafts->isEdited();
 }
 
-void LetterPane::keepDraft()
+std::optional<MessageEdit> LetterPane::edit() const
 {
-    if (!m_key || m_readingDraft)
-        return;
-    if (m_payload->isEdited()) {
-        if (auto draft = m_payload->draft()) {
-            draft->at = m_typedAt;
-            draft->headers = m_headers->edited();
-            m_drafts.keep(m_connection, *m_key, *draft);
-        }
-    } else if (m_headers->isEdited()) {
-        m_drafts.keep(m_connection, *m_key, {.headers = m_headers->edited(), .at = m_typedAt});
-    } else if (!m_payload->isLoading()) {
-        m_drafts.forget(m_connection, *m_key);
-    }
-    Q_EMIT draftsChanged();
+    return m_edits->edit();
+}
+
+const Drafts &LetterPane::drafts() const
+{
+    return m_drafts->drafts();
+}
+
+void LetterPane::keepDrafts()
+{
+    m_drafts->flush();
+}
+
+void LetterPane::deleteDraft(const QString &connection, const LetterKey &key)
+{
+    m_drafts->remove({connection, key});
 }
 
 bool LetterPane::hasUnsentEdits() const
 {
-    return !m_drafts.isEmpty() || m_payload->isEdited() || m_headers->isEdited();
+    return !drafts().isEmpty() || isEdited();
 }
 
-void LetterPane::dropNotice(Notice of)
+bool LetterPane::hasUnsavedEdits() const
 {
-    if (m_noticeOf != of)
-        return;
-    m_noticeOf = Notice::Other;
-    m_notice->dismiss();
+    return m_drafts->hasUnsavedEdits();
 }
 
-void LetterPane::lookAgain()
+void LetterPane::onEnded(const Verdict &verdict, const QString &connection)
 {
-    if (!m_session || !m_key || !m_row)
-        return;
-    const auto &store = m_session->letters().store();
-    const auto found = store.find(*m_key);
-    if (found >= 0) {
-        if (std::exchange(m_gone, false))
-            dropNotice(Notice::Gone);
-        const auto &row = store.at(found);
-        if (row.error != m_row->error || row.retries != m_row->retries || row.failedAt != m_row->failedAt) {
-            m_row->error = m_shown->error = row.error;
-            m_row->retries = m_shown->retries = row.retries;
-            m_heading->showLetter(*m_shown);
-            m_details->showLetter(*m_shown);
-        }
-        // What is in the editor is left alone; that there is another payload now is said.
-        if (m_payload->isEdited() && row.payload.isPresent() && row.protection == m_now->protection
-            && row.payload.view() != m_now->payload.view()) {
-            m_now->payload = row.payload;
-            compareDraft();
-        }
-        updateState();
-        return;
-    }
-    const auto &loader = m_session->loader();
-    const bool stillReading = loader.state() == LetterLoader::State::Loading;
-    const bool otherList = !loader.query().matches(*m_row);
-    if (m_gone || stillReading || otherList)
-        return;
-    m_gone = true;
-    if (!m_handled.contains(*m_key)) {
-        m_noticeOf = Notice::Gone;
-        const bool typed = m_payload->isEdited() || m_headers->isEdited();
-        m_notice->show(
-            Banner::Kind::Warning,
+    m_sending->finish(verdict, connection);
+    m_verdicts->add(verdict, connection);
+    updateState();
+    Q_EMIT letterHandled(verdict);
+}
+
+void LetterPane::onGoneChanged(bool gone)
+{
+    if (!gone)
+        m_notice->withdraw(LetterNotice::Topic::Gone);
+    else if (!m_verdicts->wasHandled(*m_current->key()))
+        m_notice->post(
+            LetterNotice::Topic::Gone, Banner::Kind::Warning,
             {tr("This message is no longer in the DLQ. It was redriven or deleted, here or by someone else."),
-             typed ? tr("Your draft is kept here and can be copied.") : QString()});
-    }
-    updateState();
+             isEdited() ? tr("Your draft is kept here and can be copied.") : QString()});
 }
 
-QCoro::Task<void> LetterPane::fetchDetails(DeadLetter row, quint64 generation)
+void LetterPane::updateFacts()
 {
-    const QPointer self(this);
-    const auto details = co_await m_session->details(row);
-    if (!self || generation != m_generation || !m_row)
-        co_return;
-    const bool waited = std::exchange(m_decrypting, false);
-    auto shown = details ? merged(*m_row, *details) : *m_row;
-    m_now = shown;
-    const bool openedHere
-        = m_shown->protection == Protection::DecryptedHere && shown.protection == Protection::Envelope;
-    if (m_payload->isEdited() || openedHere) {
-        shown.payload = m_shown->payload; // what the draft was typed on
-        shown.protection = m_shown->protection;
-        shown.keyName = m_shown->keyName;
+    const auto &letter = *m_current->shown();
+    m_heading->showLetter(letter);
+    m_details->showLetter(letter);
+    if (const auto *session = m_current->session()) {
+        m_heading->sentBefore()->showLetter(session->broker(), *m_current->key());
+        m_history->showLetter(session->broker(), letter);
     }
-    const bool opened
-        = shown.protection != m_shown->protection || (shown.payload.isPresent() && !m_shown->payload.isPresent());
-    m_shown = shown;
-    m_details->showLetter(shown);
-    m_history->showLetter(m_session->broker(), shown);
-    m_headers->updateOwn(shown.headers);
-    m_row->headers = shown.headers; // which the list did not tell: a push carries them along
-    if ((waited || opened) && !m_readingDraft)
-        showFresh(false);
-    if (waited || opened)
-        tryKeys();
-    if (m_payload->isEdited())
-        compareDraft();
-    if (waited && !details && m_shown->protection == Protection::Envelope) {
-        const auto why = sentences::ofError(details.error());
-        m_noticeOf = Notice::Other;
-        m_notice->show(Banner::Kind::Warning,
-                       {tr("The broker did not decrypt the payload. %1").arg(why.what), why.next});
-    }
-    updateState();
+}
+
+void LetterPane::updateSiblings()
+{
+    auto *session = m_current->session();
+    if (!session || !m_current->key())
+        return;
+    const auto siblings = m_siblings->find(*session, *m_current->listed());
+    m_heading->showSiblings(siblings.groups);
+    m_details->showSiblings(siblings);
+}
+
+QString LetterPane::whyNotRepublish() const
+{
+    if (!m_current->key())
+        return {};
+    if (m_current->isDecrypting())
+        return tr("Requesting the decrypted payload from the broker…");
+    if (m_decryption->isRunning())
+        return tr("Trying the decryption keys…");
+    if (m_sending->isPreparing())
+        return tr("Preparing the message…");
+    if (m_drafts->isLoading())
+        return tr("Loading the draft…");
+    if (m_payload->isLoading())
+        return tr("Loading the payload…");
+    return m_payload->hasPayload() ? QString() : tr("The broker returned no payload to send.");
+}
+
+void LetterPane::updateState()
+{
+    const auto *session = m_current->session();
+    const auto &key = m_current->key();
+    m_schema->setProtection(m_payload->protection());
+    m_schema->setEditorShown(m_payload->isTextShown());
+    m_actionBar->setBusy(m_current->isBusy() || m_sending->isPreparing());
+    m_actionBar->setLocked(session && session->isReadOnly());
+    m_actions->setState({.letter = m_current->shown(),
+                         .blocked = m_current->isGone() ? tr("This message is no longer in the DLQ.") : QString(),
+                         .republishBlocked = whyNotRepublish(),
+                         .edited = m_payload->isEdited(),
+                         .unresolved = session && key && session->unresolved(*key)});
+    updateDraftWarning();
+    m_history->setDraft(m_drafts->editedAt());
+    m_tabs->setTabText(m_tabs->indexOf(m_payload), m_payload->isEdited() ? tr("&Payload •") : tr("&Payload"));
+    updateHeaders();
+}
+
+void LetterPane::updateHeaders()
+{
+    const auto *session = m_current->session();
+    m_headers->setRules(session ? session->info().capabilities.headers : HeaderRules());
+    auto blocked = m_current->isBusy() ? Reason::Busy : Reason::None;
+    if (session && session->isReadOnly())
+        blocked = Reason::ReadOnlyConnection;
+    m_headers->setBlocked(sentences::whyNot(blocked));
+    m_tabs->setTabText(m_tabs->indexOf(m_headers), m_headers->isEdited() ? tr("He&aders •") : tr("He&aders"));
+    if (m_notice->isAbout(LetterNotice::Topic::InvalidHeaders) && m_headers->whyNotSendable().isEmpty())
+        m_notice->dismiss();
+}
+
+void LetterPane::updateDraftWarning()
+{
+    const auto warning = m_drafts->warning();
+    m_draftWarning->setText(warning);
+    m_draftWarning->setVisible(!warning.isEmpty());
+}
+
+void LetterPane::focusEditor()
+{
+    if (!m_current->key())
+        return;
+    if (auto *before = window()->focusWidget(); before && !isAncestorOf(before))
+        m_focusBeforeEditor = before;
+    m_tabs->setCurrentWidget(m_payload);
+    m_payload->focusView();
+}
+
+void LetterPane::leaveEditor()
+{
+    if (m_focusBeforeEditor && m_focusBeforeEditor->isVisible())
+        m_focusBeforeEditor->setFocus(Qt::OtherFocusReason);
+    else
+        m_tabs->setFocus(Qt::OtherFocusReason);
 }
 
 } // namespace dlo

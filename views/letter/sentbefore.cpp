@@ -4,6 +4,7 @@
 #include "views/letter/sentbefore.h"
 
 #include "archive/journalarchive.h"
+#include "core/displaytime.h"
 #include "views/common/sentences.h"
 #include "views/letter/historytexts.h"
 
@@ -25,6 +26,7 @@ SentBefore::SentBefore(QWidget *parent)
     m_clock.setInterval(30s);
     connect(&m_later, &QTimer::timeout, this, &SentBefore::read);
     connect(&m_clock, &QTimer::timeout, this, &SentBefore::updateText);
+    connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &SentBefore::updateText);
     hide();
 }
 

@@ -85,8 +85,14 @@ void HeadersView::buildBar()
         row->addWidget(button);
         return button;
     };
-    for (auto *action : {m_add, m_remove, m_duplicate, m_up, m_down})
+    for (auto *action : {m_add, m_remove, m_duplicate})
         addButton(action);
+    for (auto *action : {m_up, m_down}) { // arrows keep the bar narrow
+        auto *button = addButton(action);
+        button->setToolButtonStyle(Qt::ToolButtonIconOnly);
+        button->setArrowType(action == m_up ? Qt::UpArrow : Qt::DownArrow);
+        button->setAccessibleName(action->iconText());
+    }
     auto *value = addButton(nullptr);
     value->setObjectName("headersValueMenu"_L1);
     value->setText(tr("Value"));
@@ -151,7 +157,7 @@ void HeadersView::buildLayout()
     statusRow->addWidget(m_status, 1);
     statusRow->addWidget(m_revertButton, 0, Qt::AlignTop);
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(8, 8, 8, 8);
+    column->setContentsMargins(0, 3, 0, 0);
     column->setSpacing(6);
     column->addWidget(m_bar);
     column->addWidget(m_pages, 1);

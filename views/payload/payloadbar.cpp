@@ -77,6 +77,12 @@ void PayloadBar::addTool(QWidget *tool)
     layout()->addWidget(tool);
 }
 
+void PayloadBar::addBadge(QWidget *badge)
+{
+    auto *row = static_cast<QHBoxLayout *>(layout());
+    row->insertWidget(row->indexOf(m_decode), badge);
+}
+
 void PayloadBar::setView(PayloadView view)
 {
     m_view->setCurrentIndex(m_view->findData(int(view)));

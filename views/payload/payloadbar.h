@@ -31,6 +31,7 @@ public:
     void setSuggested(const std::vector<DecoderId> &ids);
     void setDecodable(bool decodable);
     void addTool(QWidget *tool); //!< at the end
+    void addBadge(QWidget *badge); //!< before the tools
 
 Q_SIGNALS:
     void viewChosen(dlo::PayloadView view);

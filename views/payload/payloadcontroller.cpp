@@ -228,8 +228,7 @@ void PayloadController::revert()
     setDocument(document);
 }
 
-PayloadController::Edited PayloadController::composed(PayloadDocument document, const PayloadEdit &edit,
-                                                      bool mustBeJson)
+PayloadController::Edited PayloadController::composed(PayloadDocument document, const ViewEdit &edit, bool mustBeJson)
 {
     std::optional<qsizetype> unwritable;
     if (edit.bytes) {
@@ -263,7 +262,7 @@ PayloadController::Edited PayloadController::composed(PayloadDocument document, 
     return result;
 }
 
-void PayloadController::edit(const PayloadEdit &edit)
+void PayloadController::edit(const ViewEdit &edit)
 {
     if (!canEdit())
         return;
@@ -281,7 +280,7 @@ void PayloadController::edit(const PayloadEdit &edit)
         compose(edit);
 }
 
-void PayloadController::compose(const PayloadEdit &edit)
+void PayloadController::compose(const ViewEdit &edit)
 {
     m_workerComposes = true;
     const bool guessed = !m_looks.isSure;

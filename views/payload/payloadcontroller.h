@@ -24,7 +24,7 @@ struct ComposedPayload
 };
 
 //! What a person changed in a view.
-struct PayloadEdit
+struct ViewEdit
 {
     QByteArray text = {}; //!< UTF-8, to be written in charset
     TextCharset charset = TextCharset::Utf8;
@@ -77,7 +77,7 @@ public:
     void decodeMore(); //!< up to eight times as much
     void revert();
 
-    void edit(const PayloadEdit &edit);
+    void edit(const ViewEdit &edit);
     [[nodiscard]] const ComposedPayload &lastComposed() const { return m_composed; }
     [[nodiscard]] bool isComposedCurrent() const { return !m_composing; }
     //! Counts up with each change of what is shown.
@@ -117,13 +117,13 @@ private:
     void run(bool atOnce, const Work &work);
     void took(const Done &done);
     void lookAtAll();
-    void compose(const PayloadEdit &edit);
+    void compose(const ViewEdit &edit);
     void tookEdit(const Edited &edited);
     void suggest();
     [[nodiscard]] bool isShort() const;
     [[nodiscard]] static Done pushed(PayloadDocument document, const std::vector<DecoderId> &ids,
                                      const DecodeOptions &options);
-    [[nodiscard]] static Edited composed(PayloadDocument document, const PayloadEdit &edit, bool mustBeJson);
+    [[nodiscard]] static Edited composed(PayloadDocument document, const ViewEdit &edit, bool mustBeJson);
     [[nodiscard]] static ComposedPayload composedOf(const PayloadDocument &document);
     [[nodiscard]] static Suggestions suggestionsFor(const QByteArray &bytes, bool isXml);
 
@@ -134,7 +134,7 @@ private:
     Suggestions m_suggestions;
     quint64 m_generation = 0; //!< of documents
     quint64 m_edition = 0; //!< of edits
-    std::optional<PayloadEdit> m_next; //!< while a worker composes the one before: only the last counts
+    std::optional<ViewEdit> m_next; //!< while a worker composes the one before: only the last counts
     quint64 m_revision = 0;
     bool m_fresh = false; //!< a document that nobody has seen
     bool m_working = false;

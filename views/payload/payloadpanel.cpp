@@ -5,13 +5,16 @@
 
 #include "payload/utf8.h"
 #include "views/common/badge.h"
+#include "views/common/icons.h"
 #include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
 #include "views/editor/editorpane.h"
+#include "views/editor/pointerline.h"
 #include "views/payload/drafts.h"
 #include "views/payload/payloadeditor.h"
 #include "views/payload/payloadviews.h"
 
+#include <QAction>
 #include <QHBoxLayout>
 #include <QLocale>
 #include <QToolButton>
@@ -57,38 +60,49 @@ bool isUtf8(const QByteArray &bytes)
 PayloadPanel::PayloadPanel(QWidget *parent)
     : QWidget(parent)
     , m_editor(new PayloadEditor(this))
-    , m_views(new PayloadViews(m_editor, new EditorPane(m_editor, this), this))
+    , m_editorPane(new EditorPane(m_editor, this))
+    , m_views(new PayloadViews(m_editor, m_editorPane, this))
     , m_note(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_error(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_goToError(new QToolButton(this))
     , m_badge(new Badge(this))
-    , m_edited(new Badge(this))
+    , m_pointerArea(new QWidget(this))
     , m_revert(new QToolButton(this))
     , m_status(new PlainLabel(PlainLabel::Fit::Elide, this))
 {
     m_note->setObjectName("payloadNote"_L1);
     m_error->setObjectName("payloadError"_L1);
     m_badge->setObjectName("payloadProtection"_L1);
-    m_edited->setObjectName("payloadEdited"_L1);
+    m_revert->setObjectName("payloadRevert"_L1);
     m_status->setObjectName("payloadStatus"_L1);
     m_goToError->setObjectName("payloadGoToError"_L1);
     m_goToError->setText(tr("Go to error"));
     m_goToError->setToolTip(tr("Move the cursor to the JSON syntax error"));
     m_revert->setAutoRaise(true);
+    m_revert->setIcon(lineIcon(u"revert"_s));
+    m_status->setAlignment(Qt::AlignTrailing | Qt::AlignVCenter);
+    m_status->setMinimumHeight(m_revert->sizeHint().height()); // the editor keeps its height when a button appears
+    m_views->addBadge(m_badge);
 
     auto *errorRow = new QHBoxLayout;
     errorRow->setSpacing(8);
     errorRow->addWidget(m_error, 1);
     errorRow->addWidget(m_goToError, 0, Qt::AlignTop);
+    auto *pointerRow = new QHBoxLayout(m_pointerArea);
+    pointerRow->setContentsMargins(0, 0, 0, 0);
+    m_editorPane->layout()->removeWidget(m_editorPane->pointerLine());
+    pointerRow->addWidget(m_editorPane->pointerLine());
+    m_pointerArea->setMinimumWidth(80);
+    // The status gets the width of its text, which is its maximum, and the pointer gets the rest.
     auto *statusRow = new QHBoxLayout;
-    statusRow->setSpacing(8);
-    statusRow->addWidget(m_badge);
-    statusRow->addWidget(m_edited);
-    statusRow->addWidget(m_status, 1);
+    statusRow->setSpacing(4);
+    statusRow->addWidget(m_pointerArea, 1);
+    statusRow->addStretch();
+    statusRow->addWidget(m_status, 100);
     statusRow->addWidget(m_revert);
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(8, 8, 8, 8);
-    column->setSpacing(8);
+    column->setContentsMargins(0, 3, 0, 0);
+    column->setSpacing(2);
     column->addWidget(m_note);
     column->addWidget(m_views, 1);
     column->addLayout(errorRow);
@@ -123,8 +137,9 @@ PayloadPanel::~PayloadPanel() = default;
 
 void PayloadPanel::setRevertAction(QAction *action)
 {
+    action->setIcon(m_revert->icon());
     m_revert->setDefaultAction(action);
-    m_revert->setToolButtonStyle(Qt::ToolButtonTextOnly);
+    m_revert->setAccessibleName(action->iconText());
 }
 
 void PayloadPanel::addBelow(QWidget *widget)
@@ -354,10 +369,7 @@ void PayloadPanel::updateError()
 void PayloadPanel::updateStatus()
 {
     const bool edited = m_views->isEdited();
-    if (edited)
-        m_edited->show(colours::State::Info, tr("edited"));
-    else
-        m_edited->hide();
+    m_pointerArea->setVisible(m_views->showsEditor());
     m_revert->setVisible(edited);
     const auto &composed = m_views->lastComposed();
     const bool known = m_hasPayload && !m_views->controller().isWorking();
@@ -367,15 +379,17 @@ void PayloadPanel::updateStatus()
         parts.append(tr("invalid JSON")); // a count of bytes would mean nothing
     } else if (known && edited && (composed.problem || composed.unwritable >= 0)) {
         parts.append(tr("cannot be encoded"));
+    } else if (known && !edited) {
+        parts.append(sentences::size(composed.bytes.size()));
     } else if (known) {
-        if (!edited) // narrow panes: the two counts below say as much
-            parts.append(sentences::size(composed.bytes.size()));
         const auto identical = locale.toString(composed.identicalBytes);
         parts.append(tr("%Ln byte(s) changed, %1 identical", nullptr, int(composed.changedBytes)).arg(identical));
     }
     if (const auto position = m_views->position(); !position.isEmpty())
         parts.append(position);
-    m_status->setText(parts.join(u" · "_s));
+    const auto status = parts.join(u" · "_s);
+    m_status->setMaximumWidth(m_status->fontMetrics().horizontalAdvance(status) + 4);
+    m_status->setText(status);
 }
 
 } // namespace dlo

@@ -18,6 +18,7 @@ namespace dlo {
 struct ComposedPayload;
 struct Draft;
 class Badge;
+class EditorPane;
 class PayloadEditor;
 class PayloadViews;
 class PlainLabel;
@@ -85,12 +86,13 @@ private:
     void updateStatus();
 
     PayloadEditor *m_editor;
+    EditorPane *m_editorPane;
     PayloadViews *m_views;
     PlainLabel *m_note;
     PlainLabel *m_error;
     QToolButton *m_goToError;
     Badge *m_badge;
-    Badge *m_edited;
+    QWidget *m_pointerArea;
     QToolButton *m_revert;
     PlainLabel *m_status;
     Protection m_protection = Protection::Plain;

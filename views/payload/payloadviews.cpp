@@ -53,13 +53,14 @@ PayloadViews::PayloadViews(PayloadEditor *editor, QWidget *editorPage, QWidget *
     m_stack->addWidget(m_fields);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(6);
+    column->setSpacing(3);
     column->addWidget(m_bar);
     column->addWidget(m_hint);
     column->addWidget(m_stack, 1);
     m_bytesTimer.setSingleShot(true);
     m_bytesTimer.setInterval(200ms);
     connect(&m_bytesTimer, &QTimer::timeout, this, &PayloadViews::composeBytes);
+    connect(m_stack, &QStackedWidget::currentChanged, this, &PayloadViews::positionChanged);
     connectBar();
     connectViews();
     connectLarge();
@@ -70,6 +71,16 @@ PayloadViews::~PayloadViews() = default;
 void PayloadViews::addTool(QWidget *tool)
 {
     m_bar->addTool(tool);
+}
+
+void PayloadViews::addBadge(QWidget *badge)
+{
+    m_bar->addBadge(badge);
+}
+
+bool PayloadViews::showsEditor() const
+{
+    return m_stack->currentWidget() == m_editorPage;
 }
 
 void PayloadViews::connectBar()

@@ -43,8 +43,10 @@ public:
     void showDraft(const Draft &draft);
     void clear();
     void addTool(QWidget *tool); //!< above the payload, at the end
+    void addBadge(QWidget *badge); //!< above the payload, before the tools
 
     [[nodiscard]] PayloadView view() const { return m_view; }
+    [[nodiscard]] bool showsEditor() const; //!< and not the hex, fields or large text view
     [[nodiscard]] const PayloadController &controller() const { return m_controller; }
     //! Something is being read, decoded or put into the editor: nothing can be sent yet.
     [[nodiscard]] bool isLoading() const;

@@ -271,7 +271,7 @@ void PayloadViews::onEditorComposed()
         && composed.bytes.constData() == present.constData();
     if (same && !composed.error && m_controller.isComposedCurrent() && !lastComposed().error)
         return; // just put in
-    PayloadEdit edit{.text = composed.bytes, .charset = charset, .error = composed.error};
+    ViewEdit edit{.text = composed.bytes, .charset = charset, .error = composed.error};
     const auto &document = m_controller.document();
     if (document.options().empty() && m_editor->base().original().constData() == document.payload().constData())
         edit.counted = {composed.changedBytes, composed.identicalBytes};

@@ -22,11 +22,12 @@ dlo_add_library(NAME views_send ROOT ${PROJECT_SOURCE_DIR}
         redriveflow.h
         senddialog.cpp
         senddialog.h
-        senddialogheaders.cpp
         unfinishedbatchpane.cpp
         unfinishedbatchpane.h
         unfinisheddialog.cpp
         unfinisheddialog.h
         unlockdialog.cpp
         unlockdialog.h
+        dialogbody.cpp
+        dialogbody.h
     LINK dlo_views_payload)

@@ -9,7 +9,7 @@
 #include "views/common/sentences.h"
 #include "views/send/preflightpanel.h"
 #include "views/common/visibletext.h"
-#include "views/common/growtofit.h"
+#include "views/send/dialogbody.h"
 
 #include <QDialogButtonBox>
 #include <QLineEdit>
@@ -29,6 +29,7 @@ DeleteDialog::DeleteDialog(const DeadLetter &letter, const DeadLetter &row, Sess
     : CarefulDialog(parent)
     , m_row(row)
     , m_session(session)
+    , m_body(new DialogBody(this))
     , m_preflight(new PreflightPanel(session, u"deleteEffects"_s, this))
     , m_reason(new QLineEdit(this))
     , m_why(new PlainLabel(PlainLabel::Fit::Wrap, this))
@@ -65,14 +66,15 @@ DeleteDialog::DeleteDialog(const DeadLetter &letter, const DeadLetter &row, Sess
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(16, 16, 16, 16);
     column->setSpacing(8);
-    column->addWidget(connection);
-    column->addWidget(which);
-    column->addWidget(m_preflight);
+    m_body->column()->addWidget(connection);
+    m_body->column()->addWidget(which);
+    m_body->column()->addWidget(m_preflight);
+    m_body->column()->addStretch(1);
+    column->addWidget(m_body, 1);
     column->addSpacing(8);
     column->addWidget(label);
     column->addWidget(m_reason);
     column->addWidget(m_why);
-    column->addStretch(1);
     column->addWidget(buttons);
     setButtons(m_confirm, cancel);
     m_reason->setFocus();
@@ -88,7 +90,8 @@ DeleteDialog::DeleteDialog(const DeadLetter &letter, const DeadLetter &row, Sess
     auto plan = RedrivePlan::of(request());
     plan.account = session->info().account;
     m_preflight->check(std::move(plan));
-    resize(520, sizeHint().height());
+    resize(520, height());
+    m_body->fitDialog();
 }
 
 RedriveRequest DeleteDialog::request() const
@@ -118,7 +121,7 @@ void DeleteDialog::update()
     m_why->setVisible(!why.isEmpty());
     m_confirm->setEnabled(why.isEmpty());
     if (isVisible())
-        growToFit(*this);
+        m_body->fitDialog();
 }
 
 } // namespace dlo

@@ -12,6 +12,7 @@ class QLineEdit;
 
 namespace dlo {
 
+class DialogBody;
 class PlainLabel;
 class PreflightPanel;
 class Session;
@@ -35,6 +36,7 @@ private:
 
     DeadLetter m_row;
     QPointer<Session> m_session;
+    DialogBody *m_body;
     PreflightPanel *m_preflight;
     QLineEdit *m_reason;
     PlainLabel *m_why;

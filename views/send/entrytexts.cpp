@@ -3,6 +3,7 @@
 
 #include "views/send/entrytexts.h"
 
+#include "core/displaytime.h"
 #include "session/session.h"
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"
@@ -60,10 +61,9 @@ QString letterInShort(const LetterKey &key)
 {
     if (key.failedAt == 0)
         return letterName(key);
-    const auto failed = QDateTime::fromMSecsSinceEpoch(key.failedAt);
-    const bool today = failed.date() == QDate::currentDate();
-    const auto when = today ? QLocale().toString(failed.time(), QLocale::ShortFormat)
-                            : QLocale().toString(failed, QLocale::ShortFormat);
+    const bool today
+        = DisplayTime::at(key.failedAt).date() == DisplayTime::at(QDateTime::currentMSecsSinceEpoch()).date();
+    const auto when = today ? DisplayTime::time(key.failedAt) : DisplayTime::dateTime(key.failedAt);
     if (key.group.isEmpty())
         return Tr::tr("%1, failed %2").arg(visible(key.queue), when);
     return Tr::tr("%1 › %2, failed %3").arg(visible(key.queue), sentences::groupName(key.group), when);

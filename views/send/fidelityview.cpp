@@ -62,19 +62,18 @@ QTableWidget *tableOf(const Fidelity &fidelity, QWidget *parent)
 
 FidelityView::FidelityView(QWidget *parent)
     : QWidget(parent)
-    , m_line(new PlainLabel(PlainLabel::Fit::Elide, this))
+    , m_line(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_more(new QPushButton(tr("Sho&w differences…"), this))
 {
     m_line->setObjectName("fidelityLine"_L1);
-    m_line->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred);
     m_more->setObjectName("fidelityMore"_L1);
     m_more->setAutoDefault(false);
     m_more->setToolTip(tr("Show how and why the delivered message differs from the original"));
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(8);
-    row->addWidget(m_more);
     row->addWidget(m_line, 1);
+    row->addWidget(m_more, 0, Qt::AlignTop);
     hide();
     connect(m_more, &QPushButton::clicked, this, &FidelityView::openTable);
 }

@@ -15,7 +15,7 @@ namespace dlo {
 
 class PlainLabel;
 
-/*! In what the message that consumers get will differ from the dead letter: one line, and a button that opens a small
+/*! In what the message that consumers get will differ from the dead letter: a summary, and a button that opens a small
    table with the reasons. Hidden when there is no message. Object names: fidelityLine, fidelityMore; of the dialog
    fidelityDialog, with fidelityTable. */
 class FidelityView : public QWidget

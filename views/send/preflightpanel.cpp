@@ -8,6 +8,7 @@
 #include "views/common/plainlabel.h"
 #include "views/common/preflightsentences.h"
 #include "views/common/sentences.h"
+#include "views/common/visibletext.h"
 #include "views/send/effectsview.h"
 
 #include <QPushButton>
@@ -17,6 +18,19 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
+namespace {
+//! A check box cannot wrap, so long and numerous names are cut; the effects above it list them in full.
+QString createQueuesText(const QStringList &queues)
+{
+    constexpr qsizetype longest = 60;
+    auto names = queues.join(u", "_s);
+    if (names.size() > longest)
+        names = names.left(longest) + u'…';
+    return PreflightPanel::tr("Create the new queue(s) “%1”", nullptr, int(queues.size()))
+        .arg(visible(names).replace(u'&', u"&&"_s));
+}
+} // namespace
+
 PreflightPanel::PreflightPanel(Session *session, const QString &effectsName, QWidget *parent)
     : QWidget(parent)
     , m_session(session)
@@ -24,7 +38,7 @@ PreflightPanel::PreflightPanel(Session *session, const QString &effectsName, QWi
     , m_outcome(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_skip(new CheckBox(tr("S&kip messages with side effects"), this))
     , m_force(new CheckBox(tr("Force: also delete messages with the same transaction ID"), this))
-    , m_create(new CheckBox(tr("Create the new queue"), this))
+    , m_create(new CheckBox(QString(), this))
     , m_accept(new CheckBox(tr("Delete payloads that cannot be restored"), this))
     , m_export(new QPushButton(tr("E&xport first…"), this))
     , m_retry(new QPushButton(tr("Check &again"), this))
@@ -100,6 +114,12 @@ void PreflightPanel::check(RedrivePlan plan)
     restart();
 }
 
+void PreflightPanel::readQueue()
+{
+    m_mode = Preflight::Mode::DryRun;
+    restart();
+}
+
 void PreflightPanel::invalidate()
 {
     m_plan.reset();
@@ -119,7 +139,7 @@ void PreflightPanel::restart()
             m_readings->queues = m_session->queues();
         m_plan->sideEffects = policy();
         m_preflight = m_session->makePreflight(*m_plan, this);
-        m_preflight->setMode(Preflight::Mode::Preview);
+        m_preflight->setMode(m_mode);
         m_preflight->setReadings(m_readings);
         connect(m_preflight, &Preflight::stateChanged, this, &PreflightPanel::showReport);
         m_preflight->start();
@@ -150,6 +170,7 @@ void PreflightPanel::showReport()
     // An answer holds for what it was given to.
     if (std::exchange(m_newQueues, found->newQueues) != found->newQueues)
         m_create->setChecked(false);
+    m_create->setText(createQueuesText(m_newQueues));
     m_create->setVisible(!m_newQueues.isEmpty());
     const bool deletes = m_plan->action == RedriveAction::Remove || found->otherMessages > 0;
     const qsizetype irreversible = deletes ? found->irreversible : 0;

@@ -44,6 +44,9 @@ public:
     [[nodiscard]] SideEffectPolicy confirmedPolicy() const;
     //! Payloads that were decrypted or fetched for the check.
     [[nodiscard]] const PayloadRecovery::Recovered &recovered() const { return *m_readings->payloads; }
+    [[nodiscard]] const Preflight *preflight() const { return m_preflight; } //!< null while no plan is checked
+    //! From now on, also checks that the messages are still there on brokers where reading has side effects.
+    void readQueue();
 
 Q_SIGNALS:
     void changed(); //!< report() or whyNot()
@@ -67,6 +70,7 @@ private:
     QCheckBox *m_accept;
     QPushButton *m_export;
     QPushButton *m_retry;
+    Preflight::Mode m_mode = Preflight::Mode::Preview;
 };
 
 } // namespace dlo

@@ -15,7 +15,9 @@
 #include "views/send/preflightpanel.h"
 #include "views/send/fidelityview.h"
 #include "brokers/queueroles.h"
-#include "views/common/growtofit.h"
+#include "views/common/headersentences.h"
+#include "views/send/dialogbody.h"
+#include "views/send/headerchangesview.h"
 
 #include <QAbstractItemView>
 #include <QCheckBox>
@@ -26,7 +28,6 @@
 #include <QFormLayout>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QScrollArea>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -76,6 +77,7 @@ SendDialog::SendDialog(const SendPlan &plan, Session *session, QSettings *settin
     : CarefulDialog(parent)
     , m_plan(plan)
     , m_session(session)
+    , m_body(new DialogBody(this))
     , m_queue(editableCombo(u"sendQueue"_s, tr("Queue"), this))
     , m_partition(editableCombo(u"sendPartition"_s, tr("Partition"), this))
     , m_hidden(new PlainLabel(PlainLabel::Fit::Wrap, this))
@@ -105,9 +107,11 @@ SendDialog::SendDialog(const SendPlan &plan, Session *session, QSettings *settin
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(16, 16, 16, 16);
     column->setSpacing(8);
-    column->addLayout(form);
-    column->addWidget(m_hidden);
-    addChoices(column, settings);
+    column->addWidget(m_body, 1);
+    column->addWidget(m_reason);
+    m_body->column()->addLayout(form);
+    m_body->column()->addWidget(m_hidden);
+    addChoices(m_body->column(), settings);
 
     auto *buttons = new QDialogButtonBox(this);
     auto *cancel = buttons->addButton(QDialogButtonBox::Cancel);
@@ -134,7 +138,8 @@ SendDialog::SendDialog(const SendPlan &plan, Session *session, QSettings *settin
                                     .storedOtherwise = isStoredOtherwise()};
     m_fidelity->showFidelity(fidelityOf(plan.letter, question, session->info().capabilities));
     recheck();
-    resize(plan.edited && plan.action != RedriveAction::Replay ? 860 : 640, sizeHint().height());
+    resize(plan.edited && plan.action != RedriveAction::Replay ? 860 : 640, height());
+    m_body->fitDialog();
 }
 
 void SendDialog::addDestination(QFormLayout *form)
@@ -259,6 +264,16 @@ void SendDialog::addWhatIsSent(QVBoxLayout *column, QSettings *settings)
                            PlainLabel::Fit::Wrap, this));
 }
 
+void SendDialog::addHeaders(QVBoxLayout *column)
+{
+    if (m_plan.action == RedriveAction::Replay)
+        return; // the broker's own move leaves them alone
+    auto *changes
+        = new HeaderChangesView(m_plan.letter.headers, m_plan.headers, m_session->info().capabilities.headers, this);
+    changes->setVisible(changes->hasSomethingToSay());
+    column->addWidget(changes);
+}
+
 void SendDialog::addChoices(QVBoxLayout *column, QSettings *settings)
 {
     const bool replay = m_plan.action == RedriveAction::Replay;
@@ -291,7 +306,6 @@ void SendDialog::addChoices(QVBoxLayout *column, QSettings *settings)
         plainly->setContentsMargins(24, 0, 0, 0);
         column->addWidget(plainly);
     }
-    column->addWidget(m_reason);
     column->addStretch(replay || !m_plan.edited ? 1 : 0);
 }
 
@@ -366,6 +380,14 @@ QString SendDialog::whyNot() const
     return m_preflight->whyNot();
 }
 
+QString SendDialog::whyNotHeaders() const
+{
+    const auto &own = m_plan.letter.headers;
+    const auto &sent = m_plan.headers ? *m_plan.headers : own;
+    const auto problems = headerrules::problems(m_session->info().capabilities.headers, sent, own);
+    return problems.empty() ? QString() : sentences::headerProblem(problems.front(), sent);
+}
+
 QString SendDialog::whyNotThere(const Destination &to) const
 {
     if (to.queue.trimmed().isEmpty())
@@ -421,7 +443,7 @@ void SendDialog::update()
     m_confirm->setMinimumWidth(m_confirm->fontMetrics().horizontalAdvance(m_confirm->text()) + 32);
     m_confirm->setToolTip(why.isEmpty() ? tr("Ctrl+Enter") : why);
     if (isVisible())
-        growToFit(*this);
+        m_body->fitDialog();
 }
 
 } // namespace dlo

@@ -20,8 +20,7 @@ class QVBoxLayout;
 namespace dlo {
 
 struct ConnectionProfile;
-class DiffView;
-
+class DialogBody;
 class FidelityView;
 class PlainLabel;
 class PreflightPanel;
@@ -82,6 +81,7 @@ private:
 
     SendPlan m_plan;
     QPointer<Session> m_session;
+    DialogBody *m_body;
     QComboBox *m_queue;
     QComboBox *m_partition;
     PlainLabel *m_hidden; //!< what cannot be seen of the names

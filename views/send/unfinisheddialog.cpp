@@ -3,6 +3,7 @@
 
 #include "views/send/unfinisheddialog.h"
 
+#include "core/displaytime.h"
 #include "session/session.h"
 #include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
@@ -39,6 +40,7 @@ UnfinishedDialog::UnfinishedDialog(Session *session, QWidget *parent)
     setObjectName("unfinishedDialog"_L1);
     setWindowTitle(tr("Unfinished actions"));
     buildLayout();
+    connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &UnfinishedDialog::fill);
     connect(m_findOut, &QPushButton::clicked, this, [this] { request(UnfinishedBatch::Mode::FindOut); });
     connect(m_arrived, &QPushButton::clicked, this, [this] { request(UnfinishedBatch::Mode::Sent); });
     connect(m_notArrived, &QPushButton::clicked, this, [this] { request(UnfinishedBatch::Mode::NotSent); });
@@ -210,7 +212,7 @@ void UnfinishedDialog::showCurrent()
     if (m_session && entry->connection != m_session->profile().id)
         lines.append(tr("Started from another connection to this broker: %1")
                          .arg(entry->connectionName.isEmpty() ? tr("(unnamed)") : entry->connectionName));
-    lines.append(tr("Started: %1 (%2)").arg(sentences::localTime(entry->at), sentences::utcTime(entry->at)));
+    lines.append(tr("Started: %1").arg(sentences::localTime(entry->at)));
     if (!entry->newTransactionId.isEmpty())
         lines.append(tr("New transaction ID: %1").arg(visible(entry->newTransactionId)));
     lines.append(tr("Status: %1").arg(entrytexts::known(*entry)));

@@ -1,0 +1,183 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/letter/currentletter.h"
+
+#include "session/session.h"
+
+#include <chrono>
+
+using namespace std::chrono_literals;
+
+namespace dlo {
+
+namespace {
+bool isDecrypted(Protection protection)
+{
+    return protection == Protection::DecryptedByBroker || protection == Protection::DecryptedHere;
+}
+
+//! The row with what only a single read tells. Error and retries stay the row's: the single read may answer with
+//! another group's (pitfalls Q11).
+DeadLetter merged(DeadLetter row, const DeadLetter &details)
+{
+    if (details.enqueuedAt)
+        row.enqueuedAt = details.enqueuedAt;
+    if (details.expiresAt)
+        row.expiresAt = details.expiresAt;
+    if (row.messageId.isEmpty())
+        row.messageId = details.messageId;
+    if (row.producer.isEmpty())
+        row.producer = details.producer;
+    if (row.traceId.isEmpty())
+        row.traceId = details.traceId;
+    if (row.headers.empty())
+        row.headers = details.headers;
+    const bool opened = row.protection == Protection::Envelope && isDecrypted(details.protection);
+    if ((opened || !row.payload.isPresent()) && details.payload.isPresent()) {
+        row.payload = details.payload;
+        row.protection = details.protection;
+        row.protectionAssumed = details.protectionAssumed;
+    }
+    return row;
+}
+} // namespace
+
+CurrentLetter::CurrentLetter(std::function<bool()> isPayloadEdited)
+    : m_isPayloadEdited(std::move(isPayloadEdited))
+{
+    m_detailsTimer.setSingleShot(true);
+    m_detailsTimer.setInterval(80ms); // moving through the list with the keyboard reads only the last message
+    connect(&m_detailsTimer, &QTimer::timeout, this, &CurrentLetter::readDetails);
+}
+
+Session *CurrentLetter::session() const
+{
+    return m_session;
+}
+
+std::optional<LetterId> CurrentLetter::id() const
+{
+    return m_key ? std::optional(LetterId(m_connection, *m_key)) : std::nullopt;
+}
+
+bool CurrentLetter::isBusy() const
+{
+    return m_session && m_key && m_session->redriver().isBusy(*m_key);
+}
+
+void CurrentLetter::setSession(Session *session)
+{
+    if (m_session) {
+        m_session->letters().disconnect(this);
+        m_session->loader().disconnect(this);
+    }
+    m_session = session;
+    if (!session)
+        return;
+    m_connection = session->profile().id;
+    const auto *letters = &session->letters();
+    connect(letters, &QAbstractItemModel::dataChanged, this, &CurrentLetter::refresh);
+    connect(letters, &QAbstractItemModel::rowsRemoved, this, &CurrentLetter::refresh);
+    connect(letters, &QAbstractItemModel::rowsInserted, this, &CurrentLetter::refresh);
+    connect(letters, &QAbstractItemModel::modelReset, this, &CurrentLetter::refresh);
+    connect(letters, &LetterTableModel::totalChanged, this, &CurrentLetter::refresh);
+    connect(&session->loader(), &LetterLoader::changed, this, &CurrentLetter::refresh);
+}
+
+void CurrentLetter::select(const std::optional<LetterKey> &key)
+{
+    ++m_generation;
+    m_detailsTimer.stop();
+    m_gone = false;
+    m_decrypting = false;
+    const auto row = key && m_session ? m_session->letters().store().find(*key) : -1;
+    if (row < 0) {
+        m_key.reset();
+        m_listed = m_latest = m_shown = std::nullopt;
+        return;
+    }
+    m_key = key;
+    m_listed = m_latest = m_shown = m_session->letters().store().at(row);
+    m_decrypting
+        = m_listed->protection == Protection::Envelope && m_session->info().capabilities.can(Ability::DecryptOnRead);
+    m_detailsTimer.start();
+}
+
+void CurrentLetter::setShownPayload(const QByteArray &payload, Protection protection, const QString &keyName)
+{
+    m_shown->payload = Slice::of(payload);
+    m_shown->protection = protection;
+    m_shown->keyName = keyName;
+    Q_EMIT shownChanged();
+}
+
+void CurrentLetter::showLatest()
+{
+    m_shown = m_latest;
+    Q_EMIT shownChanged();
+}
+
+void CurrentLetter::refresh()
+{
+    if (!m_session || !m_key)
+        return;
+    const auto &store = m_session->letters().store();
+    if (const auto row = store.find(*m_key); row >= 0) {
+        follow(store.at(row));
+    } else {
+        const auto &loader = m_session->loader();
+        if (m_gone || loader.state() == LetterLoader::State::Loading || !loader.query().matches(*m_listed))
+            return;
+        m_gone = true;
+        Q_EMIT goneChanged(true);
+    }
+    Q_EMIT refreshed();
+}
+
+void CurrentLetter::follow(const DeadLetter &row)
+{
+    if (std::exchange(m_gone, false))
+        Q_EMIT goneChanged(false);
+    if (row.error != m_listed->error || row.retries != m_listed->retries) {
+        m_listed->error = m_latest->error = m_shown->error = row.error;
+        m_listed->retries = m_latest->retries = m_shown->retries = row.retries;
+        Q_EMIT shownChanged();
+    }
+    if (m_isPayloadEdited() && row.payload.isPresent() && row.protection == m_latest->protection
+        && row.payload.view() != m_latest->payload.view()) {
+        m_latest->payload = row.payload;
+        Q_EMIT latestPayloadChanged();
+    }
+}
+
+QCoro::Task<void> CurrentLetter::readDetails()
+{
+    if (!m_session || !m_listed)
+        co_return;
+    const QPointer self(this);
+    const auto generation = m_generation;
+    const auto details = co_await m_session->details(*m_listed);
+    if (!self || generation != m_generation)
+        co_return;
+    const bool waited = std::exchange(m_decrypting, false);
+    auto shown = details ? merged(*m_listed, *details) : *m_listed;
+    m_latest = shown;
+    const bool decryptedHere
+        = m_shown->protection == Protection::DecryptedHere && shown.protection == Protection::Envelope;
+    if (m_isPayloadEdited() || decryptedHere) {
+        shown.payload = m_shown->payload;
+        shown.protection = m_shown->protection;
+        shown.keyName = m_shown->keyName;
+    }
+    const bool newPayload
+        = shown.protection != m_shown->protection || (shown.payload.isPresent() && !m_shown->payload.isPresent());
+    m_shown = shown;
+    m_listed->headers = shown.headers; // the list may lack them, and a republish must send them
+    Q_EMIT shownChanged();
+    Q_EMIT detailsRead(waited || newPayload);
+    if (waited && !details && m_shown && m_shown->protection == Protection::Envelope)
+        Q_EMIT decryptionFailed(details.error());
+}
+
+} // namespace dlo

@@ -1,0 +1,60 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/letter/edittracker.h"
+
+#include "views/letter/currentletter.h"
+#include "views/payload/headersview.h"
+#include "views/payload/payloadpanel.h"
+#include "views/payload/payloadviews.h"
+
+#include <chrono>
+
+using namespace std::chrono_literals;
+
+namespace dlo {
+
+EditTracker::EditTracker(const CurrentLetter &current, const PayloadPanel &payload, const HeadersView &headers)
+    : m_current(current)
+    , m_payload(payload)
+    , m_headers(headers)
+{
+    m_timer.setSingleShot(true);
+    m_timer.setInterval(50ms); // the editor has already waited for a pause in typing
+    connect(&m_timer, &QTimer::timeout, this, &EditTracker::changed);
+    connect(&payload, &PayloadPanel::stateChanged, &m_timer, qOverload<>(&QTimer::start));
+    connect(&headers, &HeadersView::changed, &m_timer, qOverload<>(&QTimer::start));
+    connect(&payload, &PayloadPanel::typed, this, [this] { m_decoders = activeDecoders(); });
+}
+
+void EditTracker::reset()
+{
+    m_decoders.reset();
+    m_timer.start();
+}
+
+std::vector<DecoderId> EditTracker::activeDecoders() const
+{
+    std::vector<DecoderId> ids;
+    for (const auto &layer : m_payload.views()->controller().document().stack().layers())
+        ids.push_back(layer.id);
+    return ids;
+}
+
+std::optional<MessageEdit> EditTracker::edit() const
+{
+    const auto &letter = m_current.shown();
+    if (!letter || !m_payload.hasPayload() || (!m_payload.isEdited() && !m_headers.isEdited()))
+        return std::nullopt;
+    if (m_payload.isLoading() || !m_payload.isComposedCurrent() || !m_payload.whyNotSendable().isEmpty())
+        return std::nullopt;
+    return MessageEdit{.letter = *letter,
+                       .payload = {.original = m_payload.views()->controller().document().payload(),
+                                   .edited = m_payload.lastComposed().bytes,
+                                   .decoders = m_decoders.value_or(activeDecoders()),
+                                   .decrypted = letter->protection != Protection::Plain
+                                       || m_current.listed()->protection != Protection::Plain},
+                       .headersEdited = m_headers.isEdited()};
+}
+
+} // namespace dlo

@@ -1,0 +1,110 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/letter/verdictbanner.h"
+
+#include "views/common/colours.h"
+#include "views/common/plainlabel.h"
+
+#include <QAction>
+#include <QEvent>
+#include <QHBoxLayout>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+VerdictBanner::VerdictBanner(QWidget *parent)
+    : QWidget(parent)
+    , m_line(new QWidget(this))
+    , m_summary(new PlainLabel(PlainLabel::Fit::Wrap, m_line))
+    , m_action(new QToolButton(m_line))
+    , m_details(new QToolButton(m_line))
+    , m_full(new Banner(this))
+{
+    setObjectName("verdictBanner"_L1);
+    m_line->setAutoFillBackground(true);
+    m_summary->setObjectName("verdictSummary"_L1);
+    m_action->setObjectName("verdictAction"_L1);
+    m_action->setToolButtonStyle(Qt::ToolButtonTextOnly);
+    m_details->setObjectName("verdictDetails"_L1);
+    m_details->setText(tr("Details"));
+    m_details->setAccessibleName(tr("Details of the result"));
+    m_details->setCheckable(true);
+    auto *close = new QToolButton(m_line);
+    close->setObjectName("verdictClose"_L1);
+    close->setText(u"✕"_s);
+    close->setToolTip(tr("Dismiss"));
+    close->setAccessibleName(close->toolTip());
+
+    auto *row = new QHBoxLayout(m_line);
+    row->setContentsMargins(8, 1, 4, 1);
+    row->setSpacing(2);
+    row->addWidget(m_summary, 1);
+    for (auto *button : {m_action, m_details, close}) {
+        button->setAutoRaise(true);
+        row->addWidget(button);
+    }
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(m_line);
+    column->addWidget(m_full);
+
+    connect(m_details, &QToolButton::toggled, m_full, &QWidget::setVisible);
+    connect(close, &QToolButton::clicked, this, &VerdictBanner::dismiss);
+    connect(m_full, &Banner::dismissed, this, &QWidget::hide);
+    hide();
+}
+
+void VerdictBanner::showFull(Banner::Kind kind, const sentences::Message &message, QAction *action)
+{
+    m_details->setChecked(false);
+    m_line->hide();
+    show();
+    m_full->setClosable(true);
+    m_full->show(kind, message, action);
+    setAccessibleName(m_full->accessibleName());
+}
+
+void VerdictBanner::showSummary(const QString &summary, const sentences::Message &message, QAction *action)
+{
+    showFull(Banner::Kind::Success, message, nullptr); // announces the full text to screen readers
+    m_full->setClosable(false);
+    m_full->hide();
+    m_summary->setText(summary);
+    if (auto *previous = m_action->defaultAction())
+        m_action->removeAction(previous);
+    m_action->setDefaultAction(action);
+    m_action->setVisible(action != nullptr);
+    applyColours();
+    m_line->show();
+}
+
+void VerdictBanner::dismiss()
+{
+    m_full->dismiss();
+    hide();
+}
+
+void VerdictBanner::changeEvent(QEvent *event)
+{
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::PaletteChange)
+        applyColours();
+}
+
+void VerdictBanner::applyColours()
+{
+    const auto pair = colours::state(colours::State::Success, palette());
+    auto own = palette();
+    for (const auto role : {QPalette::Window, QPalette::Button})
+        own.setColor(role, pair.background);
+    for (const auto role : {QPalette::WindowText, QPalette::ButtonText, QPalette::Text})
+        own.setColor(role, pair.text);
+    m_line->setPalette(own);
+}
+
+} // namespace dlo

@@ -1,0 +1,198 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/letter/verdictcontroller.h"
+
+#include "session/session.h"
+#include "views/common/visibletext.h"
+#include "views/letter/currentletter.h"
+#include "views/letter/letteractions.h"
+#include "views/letter/verdictbanner.h"
+#include "views/send/entrytexts.h"
+#include "views/send/redriveflow.h"
+#include "views/send/unfinisheddialog.h"
+
+#include <QAction>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+namespace {
+Banner::Kind kindOf(const Verdict &verdict)
+{
+    // These need attention whatever the outcome.
+    for (const auto warns : {VerdictCode::GoneMeanwhile, VerdictCode::GoneUnproven, VerdictCode::SentBefore}) {
+        if (verdict.code == warns)
+            return Banner::Kind::Warning;
+    }
+    switch (verdict.outcome) {
+    case Outcome::Done:
+        return verdict.code == VerdictCode::Journal ? Banner::Kind::Warning : Banner::Kind::Success;
+    case Outcome::Gone:
+    case Outcome::Duplicate:
+        return Banner::Kind::Info;
+    case Outcome::SentNotRemoved:
+    case Outcome::Unknown:
+        return Banner::Kind::Warning;
+    case Outcome::Refused:
+        return Banner::Kind::Error;
+    case Outcome::Failed: // a resolved outcome is not an error
+        return verdict.code == VerdictCode::SettledByHand || verdict.code == VerdictCode::StillThere
+            ? Banner::Kind::Info
+            : Banner::Kind::Error;
+    }
+    return Banner::Kind::Error;
+}
+
+//! One line for a plain success. Empty if the user should read the whole verdict.
+QString summaryOf(const Verdict &verdict)
+{
+    if (verdict.outcome != Outcome::Done || verdict.code != VerdictCode::None)
+        return {};
+    constexpr qsizetype longestId = 20;
+    const auto &key = verdict.letter;
+    const auto &whole = key.transactionId.isEmpty() ? key.rowId : key.transactionId;
+    const auto id = visible(whole.size() > longestId ? whole.left(longestId - 1) + u'…' : whole);
+    QString summary;
+    if (verdict.action == RedriveAction::Replay)
+        summary = VerdictController::tr("Replayed %1.", "a message ID").arg(id);
+    else if (verdict.action == RedriveAction::Remove)
+        summary = VerdictController::tr("Deleted %1.", "a message ID").arg(id);
+    else if (verdict.action != RedriveAction::Republish)
+        return {};
+    else if (verdict.removed || verdict.letterGone)
+        summary = VerdictController::tr("Republished %1.", "a message ID").arg(id);
+    else
+        summary = VerdictController::tr("Republished %1. Original kept.", "a message ID").arg(id);
+    if (!verdict.removed || !verdict.takesOthers)
+        return summary;
+
+    // The side effect belongs in the line. If it cannot be named exactly, the full text explains what is known.
+    const qint64 named = verdict.otherGroups.size();
+    if (verdict.rowsRemoved ? *verdict.rowsRemoved != named + 1 : verdict.otherGroupsMayBeMore)
+        return {};
+    if (named == 0)
+        return summary;
+    QStringList groups;
+    for (const auto &group : verdict.otherGroups)
+        groups.append(sentences::groupName(group));
+    return VerdictController::tr("%1 Also deleted in: %2", "a result; consumer groups")
+        .arg(summary, groups.join(u", "_s));
+}
+} // namespace
+
+VerdictController::VerdictController(const CurrentLetter &current, const LetterActions &actions, RedriveFlow &flow,
+                                     VerdictBanner &banner, QWidget *dialogParent)
+    : m_current(current)
+    , m_actions(actions)
+    , m_flow(flow)
+    , m_banner(banner)
+    , m_dialogParent(dialogParent)
+    , m_sendAgain(new QAction(tr("&Send again…"), &banner))
+    , m_showLetter(new QAction(tr("Sho&w message"), &banner))
+    , m_showTrash(new QAction(tr("Show in trash"), &banner))
+{
+    m_sendAgain->setObjectName("actionSendAgain"_L1);
+    m_showLetter->setObjectName("actionShowThatLetter"_L1);
+    m_showTrash->setObjectName("actionShowInTrash"_L1);
+    connect(m_sendAgain, &QAction::triggered, this, [this] { m_flow.askToSendAgain(m_subject); });
+    connect(m_showLetter, &QAction::triggered, this, [this] { Q_EMIT letterRequested(LetterKey(m_subject)); });
+    connect(m_showTrash, &QAction::triggered, this, &VerdictController::trashRequested);
+    connect(actions.unfinished(), &QAction::triggered, this, &VerdictController::openUnfinished);
+    connect(&flow, &RedriveFlow::begun, this, [this] {
+        m_lingering.reset();
+        m_banner.dismiss();
+    });
+}
+
+void VerdictController::add(const Verdict &verdict, const QString &connection)
+{
+    const bool sameConnection = connection == m_current.connection();
+    const bool isCurrent = sameConnection && m_current.key() == verdict.letter;
+    if (sameConnection && verdict.outcome == Outcome::Done) {
+        m_handled.insert(verdict.letter);
+        m_failures.remove(verdict.letter);
+    } else if (sameConnection) {
+        m_failures.insert(verdict.letter, verdict);
+    }
+    show(verdict, isCurrent ? Subject::Current : Subject::Other);
+    if (m_unfinished && sameConnection)
+        m_unfinished->showVerdict(kindOf(verdict), verdict);
+    m_lingering.reset();
+    if (isCurrent && (verdict.outcome == Outcome::Done || verdict.letterGone))
+        m_lingering = verdict;
+}
+
+void VerdictController::showForCurrent()
+{
+    const auto &key = m_current.key();
+    if (key && m_failures.contains(*key))
+        show(m_failures.value(*key), Subject::Current);
+    else if (const auto previous = std::exchange(m_lingering, std::nullopt); !previous)
+        m_banner.dismiss();
+    else if (key && key != previous->letter && !m_banner.isHidden())
+        show(*previous, Subject::Previous);
+}
+
+void VerdictController::clear()
+{
+    if (m_unfinished)
+        m_unfinished->reject();
+    m_failures.clear();
+    m_lingering.reset();
+    m_banner.dismiss();
+}
+
+void VerdictController::show(const Verdict &verdict, Subject subject)
+{
+    m_subject = verdict.letter;
+    auto message = sentences::ofVerdict(verdict);
+    if (subject == Subject::Previous)
+        message.what = tr("Previous message (%1): %2", "which dead letter, and what happened to it")
+                           .arg(entrytexts::letterInShort(verdict.letter), message.what);
+    else if (subject == Subject::Other)
+        message.what = tr("Another message (%1): %2", "which dead letter, and what happened to it")
+                           .arg(entrytexts::letterName(verdict.letter), message.what);
+    if (const auto summary = summaryOf(verdict); summary.isEmpty())
+        m_banner.showFull(kindOf(verdict), message, actionFor(verdict, subject));
+    else
+        m_banner.showSummary(summary, message, actionFor(verdict, subject));
+}
+
+QAction *VerdictController::actionFor(const Verdict &verdict, Subject subject) const
+{
+    if (verdict.code == VerdictCode::SentBefore && m_flow.canSendAgain(verdict.letter))
+        return m_sendAgain;
+    if (verdict.outcome == Outcome::Unknown || verdict.outcome == Outcome::SentNotRemoved)
+        return subject == Subject::Current ? m_actions.resolve() : m_actions.unfinished();
+    if (verdict.outcome == Outcome::Done && verdict.action == RedriveAction::Remove)
+        return m_showTrash;
+    auto *session = m_current.session();
+    const bool isListed = session && session->letters().rowOf(verdict.letter) >= 0;
+    return subject != Subject::Current && isListed ? m_showLetter : nullptr;
+}
+
+void VerdictController::openUnfinished()
+{
+    if (!m_current.session())
+        return;
+    if (!m_unfinished) {
+        auto *dialog = new UnfinishedDialog(m_current.session(), m_dialogParent); // deletes itself when closed
+        connect(dialog, &UnfinishedDialog::findOutRequested, this,
+                [this, dialog](const JournalEntry &entry) { m_flow.askToResolve(entry, dialog); });
+        connect(
+            dialog, &UnfinishedDialog::settleRequested, this,
+            [this, dialog](const JournalEntry &entry, bool happened) { m_flow.askToSettle(entry, happened, dialog); });
+        connect(dialog, &UnfinishedDialog::batchEntryEnded, this,
+                [this, connection = m_current.connection()](const Verdict &verdict) {
+                    Q_EMIT batchEntryEnded(verdict, connection);
+                });
+        m_unfinished = dialog;
+    }
+    m_unfinished->show();
+    m_unfinished->raise();
+    m_unfinished->activateWindow();
+}
+
+} // namespace dlo

@@ -1,0 +1,71 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "redrive/verdict.h"
+
+#include <QHash>
+#include <QObject>
+#include <QPointer>
+#include <QSet>
+
+#include <optional>
+
+class QAction;
+
+namespace dlo {
+
+class CurrentLetter;
+class LetterActions;
+class RedriveFlow;
+class UnfinishedDialog;
+class VerdictBanner;
+
+/*! Decides which result the banner shows and which action it offers. A failure is shown again with its message; a
+   success stays while the list moves on to the next message. Also opens the list of unfinished actions. */
+class VerdictController : public QObject
+{
+    Q_OBJECT
+public:
+    VerdictController(const CurrentLetter &current, const LetterActions &actions, RedriveFlow &flow,
+                      VerdictBanner &banner, QWidget *dialogParent);
+
+    void add(const Verdict &verdict, const QString &connection);
+    void showForCurrent(); //!< after the selection has changed
+    void clear(); //!< after the connection has changed
+    //! An action on \a letter succeeded here, so its disappearance needs no warning.
+    [[nodiscard]] bool wasHandled(const LetterKey &letter) const { return m_handled.contains(letter); }
+
+Q_SIGNALS:
+    void letterRequested(const dlo::LetterKey &key);
+    void trashRequested();
+    void batchEntryEnded(const dlo::Verdict &verdict, const QString &connection); //!< in the unfinished actions
+
+private:
+    enum class Subject : std::uint8_t
+    {
+        Current,
+        Previous, //!< the list has moved on
+        Other
+    };
+    void show(const Verdict &verdict, Subject subject);
+    [[nodiscard]] QAction *actionFor(const Verdict &verdict, Subject subject) const;
+    void openUnfinished();
+
+    const CurrentLetter &m_current;
+    const LetterActions &m_actions;
+    RedriveFlow &m_flow;
+    VerdictBanner &m_banner;
+    QWidget *m_dialogParent;
+    QAction *m_sendAgain;
+    QAction *m_showLetter;
+    QAction *m_showTrash;
+    QPointer<UnfinishedDialog> m_unfinished;
+    LetterKey m_subject; //!< of the banner
+    QHash<LetterKey, Verdict> m_failures;
+    QSet<LetterKey> m_handled;
+    std::optional<Verdict> m_lingering; //!< survives one change of selection
+};
+
+} // namespace dlo
