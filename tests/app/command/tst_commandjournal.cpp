@@ -103,7 +103,7 @@ private Q_SLOTS:
         QCOMPARE(journal.out, QByteArray());
         const Ended resolve = m_program->run({u"resolve"_s, u"--all"_s});
         QCOMPARE(resolve.code, 0);
-        QVERIFY(resolve.error.contains("Nothing is unfinished"));
+        QVERIFY(resolve.error.contains("No unfinished entries"));
     }
 
     void findsOut()

@@ -50,7 +50,7 @@ private Q_SLOTS:
         QTest::newRow("unknown") << QStringList{u"a"_s, u"--nonsense"_s} << u"--nonsense"_s;
         QTest::newRow("short") << QStringList{u"a"_s, u"-n"_s} << u"\"-n\""_s;
         QTest::newRow("one dash") << QStringList{u"a"_s, u"-name"_s} << u"\"-name\""_s;
-        QTest::newRow("no value") << QStringList{u"a"_s, u"--name"_s} << u"--name wants"_s;
+        QTest::newRow("no value") << QStringList{u"a"_s, u"--name"_s} << u"--name requires"_s;
         QTest::newRow("a value") << QStringList{u"a"_s, u"--flag=1"_s} << u"--flag takes"_s;
         QTest::newRow("twice") << QStringList{u"a"_s, u"--name=1"_s, u"--name=2"_s} << u"twice"_s;
     }

@@ -93,7 +93,7 @@ private Q_SLOTS:
         QCOMPARE(plan(u"replay"_s, {u"--group=g"_s, u"--rate=1000"_s, u"--keep-order"_s}).code, 0);
         const Ended text = run(redriveWords());
         QVERIFY2(text.code == 0, text.error.constData());
-        QVERIFY2(text.out.contains("Run 1: 6 letters = 6 done"), text.out.constData());
+        QVERIFY2(text.out.contains("Run 1: 6 messages = 6 done"), text.out.constData());
         QCOMPARE(different(), 6);
         QCOMPARE(m_broker->deadLetters(u"refunds"_s), 0);
         const Ended runs = m_program->run({u"runs"_s, u"--json"_s});
@@ -136,7 +136,7 @@ private Q_SLOTS:
         QCOMPARE(made["copiesLeftOut"_L1].toInt(), 1);
         QCOMPARE(object(planned.error)["warning"_L1]["code"_L1].toString(), u"same-message"_s);
         const Ended text = plan(u"replay"_s);
-        QVERIFY2(text.error.contains("only the first of each message is taken"), text.error.constData());
+        QVERIFY2(text.error.contains("only the first dead letter of each message is included"), text.error.constData());
 
         const Ended all = plan(u"replay"_s, {u"--json"_s, u"--all-copies"_s});
         QCOMPARE(object(all.out)["plan"_L1]["letters"_L1].toInt(), 4);
@@ -171,7 +171,7 @@ private Q_SLOTS:
             QCOMPARE(sumOf(each)["done"_L1].toInt(), 3);
             QCOMPARE(sumOf(each)["gone"_L1].toInt(), 1);
             QVERIFY(each.out.contains("taken-along"));
-            QVERIFY(each.error.contains("told as gone, taken along"));
+            QVERIFY(each.error.contains("reported as gone"));
         }
         QCOMPARE(messages().size(), size_t(3));
         QCOMPARE(m_broker->deadLetters(u"refunds"_s), 0);

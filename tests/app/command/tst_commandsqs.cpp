@@ -59,7 +59,7 @@ private Q_SLOTS:
         test::StubbedSqs sqs(3);
         sqs.stub.queue(u"orders-dlq"_s).messages.front().elsewhere = true;
         const auto ended = run(sqs.stub, u"orders-dlq"_s);
-        QVERIFY2(ended.error.contains("about 1."), ended.error.constData());
+        QVERIFY2(ended.error.contains("about 1 message "), ended.error.constData());
         QCOMPARE(ended.code, codeWithUnseen);
     }
 };

@@ -66,9 +66,9 @@ private Q_SLOTS:
         QTest::newRow("unknown") << u"connection"_s << u"Payments"_s << u"\"payments\", \"orders\""_s;
         QTest::newRow("ambiguous") << u"connection"_s << u"orders"_s << u"id-2 (http://orders.example), id-3"_s;
         QTest::newRow("none named") << u"json"_s << QString() << u"\"payments\", \"orders\""_s;
-        QTest::newRow("no address") << u"url"_s << u"queen"_s << u"--url wants"_s;
-        QTest::newRow("a file") << u"url"_s << u"file:///etc"_s << u"--url wants"_s;
-        QTest::newRow("a query") << u"url"_s << u"https://queen.example?x=1"_s << u"--url wants"_s;
+        QTest::newRow("no address") << u"url"_s << u"queen"_s << u"--url must be"_s;
+        QTest::newRow("a file") << u"url"_s << u"file:///etc"_s << u"--url must be"_s;
+        QTest::newRow("a query") << u"url"_s << u"https://queen.example?x=1"_s << u"--url must be"_s;
     }
     void says()
     {
