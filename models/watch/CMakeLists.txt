@@ -38,4 +38,13 @@ dlo_add_library(NAME watch ROOT ${PROJECT_SOURCE_DIR}/models
         watchstart.h
         webhooksender.cpp
         webhooksender.h
-    LINK dlo_alerts dlo_session)
+        checktracker.cpp
+        checktracker.h
+        latestredrive.cpp
+        latestredrive.h
+        redrivesummary.cpp
+        redrivesummary.h
+        runnote.cpp
+        runnote.h
+        repeatcheck.h
+    LINK dlo_alerts dlo_plan dlo_session)

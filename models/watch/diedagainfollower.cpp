@@ -5,6 +5,7 @@
 
 #include "redrive/journal.h"
 #include "session/session.h"
+#include "watch/redrivesummary.h"
 
 #include <QDateTime>
 
@@ -56,6 +57,9 @@ DiedAgainFollower::DiedAgainFollower(Session &session, Journal &journal, QThread
     connect(&journal, &Journal::changed, this, &DiedAgainFollower::readSoon);
     connect(&session.loader(), &LetterLoader::changed, this, &DiedAgainFollower::onList);
     connect(&m_looks, &QueueLooks::seen, this, &DiedAgainFollower::take);
+    connect(&m_looks, &QueueLooks::began, this, [this] { m_addedBeforeLook = m_checks.added(); });
+    connect(&m_looks, &QueueLooks::read, this,
+            [this](const DlqReading &reading) { m_readings.emplace_back(reading, m_addedBeforeLook); });
     connect(&m_looks, &QueueLooks::ended, this, &DiedAgainFollower::tellIdle);
     connect(&m_matcher, &LetterMatcher::found, this, [this](const std::vector<LetterMatcher::Match> &matches) {
         m_found.insert(m_found.end(), matches.cbegin(), matches.cend());
@@ -71,8 +75,41 @@ bool DiedAgainFollower::isIdle() const
     return m_hasRead && !m_stale && !m_reading && !m_noting && !m_looks.isLooking() && !m_matcher.isBusy();
 }
 
+CheckState DiedAgainFollower::checkState(RedriveId redrive) const
+{
+    const CheckState ofBroker = m_looks.state();
+    return ofBroker == CheckState::Possible ? m_checks.stateOf(redrive) : ofBroker;
+}
+
+bool DiedAgainFollower::canCheckNow(RedriveId redrive) const
+{
+    return m_looks.canLookNow() && !m_checks.queuesOf(redrive).isEmpty();
+}
+
+void DiedAgainFollower::checkNow(RedriveId redrive)
+{
+    m_looks.lookNow(m_checks.queuesOf(redrive));
+}
+
+//! A reading is a check only once its letters are matched and the repeat failures among them are in the journal.
+QCoro::Task<void> DiedAgainFollower::recordChecks()
+{
+    if (m_readings.empty() || m_reading || m_noting || m_matcher.isBusy() || !m_waiting.empty())
+        co_return;
+    std::vector<RepeatCheck> checks;
+    for (const auto &[reading, addedBefore] : std::exchange(m_readings, {}))
+        std::ranges::move(m_checks.finish(reading, addedBefore), std::back_inserter(checks));
+    if (checks.empty() || !m_journal)
+        co_return;
+    const QPointer self(this);
+    const auto stored = co_await redrivesummary::storeChecks(*m_journal, std::move(checks));
+    if (self && stored)
+        Q_EMIT checked();
+}
+
 void DiedAgainFollower::tellIdle()
 {
+    recordChecks();
     if (isIdle())
         Q_EMIT idle();
 }
@@ -125,7 +162,9 @@ void DiedAgainFollower::follow(const std::vector<JournalEntry> &entries, const S
             continue;
         sent.push_back(sentOf(entry));
         const QString &queue = sent.back().queue;
-        m_followed.insert(entry.id, {entry.at, queue});
+        const RedriveId redrive{.run = entry.run, .entry = entry.run == 0 ? entry.id : 0};
+        m_followed.insert(entry.id, {entry.at, queue, redrive});
+        m_checks.add(redrive, queue, entry.at, !entry.newTransactionId.isEmpty() || !entry.newMessageId.isEmpty());
         ++m_perQueue[queue];
         m_looks.noteSent(queue, entry.at, m_hasRead);
     }
@@ -138,7 +177,8 @@ void DiedAgainFollower::drop(qint64 id)
     const auto followed = m_followed.constFind(id);
     if (followed == m_followed.cend())
         return;
-    const QString queue = followed->second;
+    const QString queue = followed->queue;
+    m_checks.remove(followed->redrive, queue);
     m_followed.erase(followed);
     if (--m_perQueue[queue] > 0)
         return;
@@ -154,7 +194,7 @@ void DiedAgainFollower::letGo()
     const EpochMs before = QDateTime::currentMSecsSinceEpoch() - m_pace.followFor.count();
     std::vector<qint64> old;
     for (auto it = m_followed.cbegin(); it != m_followed.cend(); ++it) {
-        if (it->first < before)
+        if (it->at < before)
             old.push_back(it.key());
     }
     for (const qint64 id : old)
@@ -272,6 +312,8 @@ void DiedAgainFollower::followAgain(const LetterMatcher::Match &match)
 {
     if (!m_journal)
         return;
+    m_readings.clear();
+    m_addedBeforeLook = 0; // the look in progress may be the one that found it
     m_matcher.follow({match.sent}, m_journal->idKey());
     m_looks.noteSent(match.sent.queue, match.sent.at, true);
 }

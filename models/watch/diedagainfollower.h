@@ -4,6 +4,7 @@
 #pragma once
 
 #include "redrive/diedagain.h"
+#include "watch/checktracker.h"
 #include "watch/lettermatcher.h"
 #include "watch/queuelooks.h"
 
@@ -44,11 +45,24 @@ public:
     //! Nothing is being read, compared or written.
     [[nodiscard]] bool isIdle() const;
 
+    [[nodiscard]] CheckState checkState(RedriveId redrive) const;
+    [[nodiscard]] bool canCheckNow(RedriveId redrive) const;
+    //! Reads the DLQs of \a redrive back to its first message. Only if canCheckNow().
+    void checkNow(RedriveId redrive);
+
 Q_SIGNALS:
     void diedAgain(const dlo::DiedAgain &what);
+    void checked(); //!< a completed check is in the journal, after the repeat failures that it found
     void idle();
 
 private:
+    struct Followed
+    {
+        EpochMs at = 0;
+        QString queue = {};
+        RedriveId redrive = {};
+    };
+
     void readSoon();
     QCoro::Task<void> read();
     void follow(const std::vector<JournalEntry> &entries, const Secret &key);
@@ -63,6 +77,7 @@ private:
     QCoro::Task<std::vector<LetterMatcher::Match>> write(std::vector<LetterMatcher::Match> matches);
     QCoro::Task<void> tell(LetterMatcher::Match match);
     void followAgain(const LetterMatcher::Match &match);
+    QCoro::Task<void> recordChecks();
     void tellIdle();
 
     Session &m_session;
@@ -71,7 +86,10 @@ private:
     FollowPace m_pace;
     LetterMatcher m_matcher;
     QueueLooks m_looks;
-    QHash<qint64, std::pair<EpochMs, QString>> m_followed; //!< when and to which queue, by the entry's id
+    CheckTracker m_checks;
+    quint64 m_addedBeforeLook = 0; //!< CheckTracker::added() when the current look began
+    std::vector<std::pair<DlqReading, quint64>> m_readings; //!< whose letters are still being matched
+    QHash<qint64, Followed> m_followed; //!< by the entry's id
     QHash<QString, qsizetype> m_perQueue;
     FollowedPlace m_place; //!< up to which the journal was read
     EpochMs m_tickedAt = 0; //!< m_place at the last tick

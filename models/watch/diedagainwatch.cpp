@@ -31,6 +31,7 @@ void DiedAgainWatch::begin(Session *session)
     auto follower = std::make_unique<DiedAgainFollower>(*session, m_workspace.journal(), m_pool, m_pace);
     connect(follower.get(), &DiedAgainFollower::diedAgain, this,
             [this, session](const DiedAgain &what) { Q_EMIT diedAgain(session, what); });
+    connect(follower.get(), &DiedAgainFollower::checked, this, [this, session] { Q_EMIT checked(session); });
     m_followers.insert_or_assign(session, std::move(follower));
 }
 

@@ -36,6 +36,7 @@ public:
 
 Q_SIGNALS:
     void diedAgain(dlo::Session *session, const dlo::DiedAgain &what);
+    void checked(dlo::Session *session); //!< DiedAgainFollower::checked()
 
 private:
     void begin(Session *session);

@@ -4,6 +4,7 @@
 #include "watch/lookplan.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace dlo {
 
@@ -24,6 +25,18 @@ void LookPlan::noteSent(const QString &queue, EpochMs at, bool isNews, Time now)
     if (isNews)
         state.sentAt = now;
     want(state, isNews ? now + m_settling : now);
+}
+
+void LookPlan::request(const QString &queue, EpochMs since, Time now)
+{
+    const auto found = m_queues.find(queue);
+    if (found == m_queues.end())
+        return;
+    found->since = std::min(found->since, since);
+    found->sentMeanwhile = true; // a look in progress must not advance "since"
+    if (found->dueAt && *found->dueAt > now)
+        found->dueAfterRequest = found->dueAt;
+    found->dueAt = now;
 }
 
 void LookPlan::noteDepth(const QString &queue, std::optional<qint64> depth, Time now)
@@ -56,7 +69,7 @@ std::optional<LookPlan::Look> LookPlan::begin(Time now)
     }
     if (first == m_queues.end())
         return std::nullopt;
-    first->dueAt.reset();
+    first->dueAt = std::exchange(first->dueAfterRequest, std::nullopt);
     first->begunAt = now;
     first->sentMeanwhile = false;
     return Look{.queue = first.key(), .since = first->since};

@@ -6,6 +6,7 @@
 #include "redrive/kinship.h"
 #include "session/session.h"
 
+#include <QDateTime>
 #include <QPointer>
 
 #include <algorithm>
@@ -32,6 +33,7 @@ void QueueLooks::onState()
 {
     if (m_session.state() == Session::State::Connecting) {
         m_refused = false;
+        m_hasFailed = false;
         m_troubleUntil.reset();
     }
     lookNext();
@@ -55,6 +57,37 @@ bool QueueLooks::mayLook() const
         && (!m_troubleUntil || *m_troubleUntil <= now());
 }
 
+CheckState QueueLooks::state() const
+{
+    if (m_session.state() != Session::State::Ready || m_session.isUnreachable())
+        return CheckState::Offline;
+    const Capabilities &can = m_session.info().capabilities;
+    // With separate DLQs, a repeat failure is not in the queue that a look reads.
+    if (can.reading != ReadEffect::None || can.deadLetterQueues)
+        return CheckState::Unsupported;
+    if (m_refused || !can.can(Ability::ListLetters))
+        return CheckState::Forbidden;
+    return m_hasFailed || m_session.depth().error() ? CheckState::Failed : CheckState::Possible;
+}
+
+bool QueueLooks::canLookNow() const
+{
+    const CheckState current = state();
+    const bool isThrottled = m_isThrottled && m_troubleUntil && *m_troubleUntil > now();
+    return (current == CheckState::Possible || current == CheckState::Failed) && !m_session.depth().error()
+        && !isThrottled;
+}
+
+void QueueLooks::lookNow(const QHash<QString, EpochMs> &queues)
+{
+    if (!canLookNow())
+        return;
+    m_troubleUntil.reset();
+    for (const auto &[queue, since] : queues.asKeyValueRange())
+        m_plan.request(queue, since, now());
+    lookNext();
+}
+
 //! What is in the way now passes with a sampling or a change of the session's state, which both come here.
 void QueueLooks::lookNext()
 {
@@ -72,9 +105,13 @@ QCoro::Task<void> QueueLooks::look(LookPlan::Look what)
 {
     const QPointer self(this);
     m_looking = true;
+    DlqReading reading{.queue = what.queue, .beganAt = QDateTime::currentMSecsSinceEpoch()};
+    Q_EMIT began();
     LetterQuery query;
     query.queue = what.queue;
     std::optional<EpochMs> newest;
+    std::optional<EpochMs> oldest;
+    bool sawAllRows = true;
     std::optional<LetterCursor> cursor = LetterCursor();
     bool whole = true;
     for (int pages = 0; cursor && whole && pages < m_pace.mostPages; ++pages) {
@@ -86,6 +123,7 @@ QCoro::Task<void> QueueLooks::look(LookPlan::Look what)
             noteError(page.error());
             break;
         }
+        sawAllRows = sawAllRows && page->tellsAll();
         bool isFarEnough = false;
         std::vector<DeadLetter> letters;
         for (DeadLetter &letter : page->letters) {
@@ -93,6 +131,7 @@ QCoro::Task<void> QueueLooks::look(LookPlan::Look what)
                 continue;
             if (letter.failedAt) {
                 newest = std::max(newest.value_or(*letter.failedAt), *letter.failedAt);
+                oldest = std::min(oldest.value_or(*letter.failedAt), *letter.failedAt);
                 isFarEnough = isFarEnough || !kinship::failedAfter(*letter.failedAt, what.since);
             }
             letters.push_back(std::move(letter));
@@ -102,10 +141,19 @@ QCoro::Task<void> QueueLooks::look(LookPlan::Look what)
         if (!self)
             co_return;
     }
-    if (whole)
+    m_hasFailed = !whole;
+    if (whole) {
         m_plan.done(what.queue, newest);
-    else
+        reading.isComplete = sawAllRows && !cursor;
+        if (reading.isComplete)
+            reading.coversFrom = what.since;
+        else if (sawAllRows && oldest)
+            reading.coversFrom = *oldest + kinship::clockTolerance + 1;
+        if (!m_session.info().capabilities.deadLetterQueues)
+            Q_EMIT read(reading);
+    } else {
         m_plan.failed(what.queue);
+    }
     m_looking = false;
     Q_EMIT ended();
     if (self)
@@ -116,6 +164,7 @@ void QueueLooks::noteError(const Error &error)
 {
     m_refused
         = error.kind == ErrorKind::Auth || error.kind == ErrorKind::Forbidden || error.kind == ErrorKind::RouteMissing;
+    m_isThrottled = error.kind == ErrorKind::RateLimited || error.retryAfter;
     m_troubleUntil = now() + std::max(m_pace.trouble, error.retryAfter.value_or(0ms));
 }
 

@@ -6,6 +6,7 @@
 #include "letters/letterstore.h"
 #include "watch/followpace.h"
 #include "watch/lookplan.h"
+#include "watch/repeatcheck.h"
 
 #include <QCoroTask>
 #include <QElapsedTimer>
@@ -38,8 +39,17 @@ public:
     void lookNext();
     [[nodiscard]] bool isLooking() const { return m_looking; }
 
+    //! Possible, or what keeps it from looking.
+    [[nodiscard]] CheckState state() const;
+    //! False where a look would have side effects or be refused, and while the broker asks for fewer requests.
+    [[nodiscard]] bool canLookNow() const;
+    //! Looks into each of \a queues back to its time, without waiting for the pace. Only if canLookNow().
+    void lookNow(const QHash<QString, EpochMs> &queues);
+
 Q_SIGNALS:
     void seen(const std::vector<dlo::LetterStore::Entry> &letters); //!< a page
+    void began(); //!< a look
+    void read(const dlo::DlqReading &reading); //!< before ended(), unless the look failed
     void ended(); //!< a look
 
 private:
@@ -56,6 +66,8 @@ private:
     QElapsedTimer m_clock;
     QTimer m_timer;
     std::optional<LookPlan::Time> m_troubleUntil;
+    bool m_isThrottled = false; //!< until m_troubleUntil
+    bool m_hasFailed = false; //!< the last look
     bool m_refused = false;
     bool m_looking = false;
 };

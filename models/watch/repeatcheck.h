@@ -1,0 +1,54 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "brokers/values.h"
+
+#include <compare>
+#include <cstdint>
+#include <optional>
+
+namespace dlo {
+
+//! A run, or a single redrive outside any run.
+struct RedriveId
+{
+    qint64 run = 0; //!< RunRecord::id, or 0
+    qint64 entry = 0; //!< JournalEntry::id, if there is no run
+
+    auto operator<=>(const RedriveId &) const = default;
+};
+
+//! Whether a redrive can be checked for repeat failures now.
+enum class CheckState : std::uint8_t
+{
+    Possible,
+    Offline,
+    Unsupported, //!< reading the DLQ has side effects on this broker, so it is never read unasked
+    Forbidden,
+    Failed, //!< the last attempt
+    Incomplete, //!< the last check could not read all recent dead letters
+    Untraceable, //!< the broker reported no ID for a message that was sent
+};
+
+//! One reading of a DLQ, from the newest dead letter backwards.
+struct DlqReading
+{
+    QString queue = {};
+    EpochMs beganAt = 0;
+    //! Every message that was sent at or after this time and had failed again was seen. Nothing: rows were unreadable.
+    std::optional<EpochMs> coversFrom = std::nullopt;
+    bool isComplete = false; //!< it went back as far as the previous reading left necessary
+};
+
+//! Every message of a redrive was looked for in a reading that began at \c at or later.
+struct RepeatCheck
+{
+    RedriveId redrive = {};
+    EpochMs at = 0;
+
+    bool operator==(const RepeatCheck &) const = default;
+};
+
+} // namespace dlo

@@ -1,0 +1,33 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "change/changespecification.h"
+
+#include <QStringList>
+
+namespace dlo {
+
+struct SavedPlan;
+
+//! What the journal keeps of a run's plan after the plan file is gone.
+struct RunNote
+{
+    static constexpr qsizetype mostQueues = 5;
+    //! Characters. The note outlives the trash, so longer values, which may be personal data, are left out.
+    static constexpr qsizetype longestValue = 8;
+    static constexpr qsizetype longestPatch = 300;
+
+    QStringList queues = {}; //!< the destinations, or the queues deleted from
+    bool mayHaveMoreQueues = false;
+    //! Nothing: not recorded, as for runs of the command line.
+    std::optional<ChangeSpecification::Kind> change = std::nullopt;
+    QString patch = {}; //!< "/version: 7 → 3". Empty if any message is encrypted.
+
+    //! Goes through all messages and parses the patch: call it on a worker.
+    [[nodiscard]] static RunNote of(const SavedPlan &plan);
+    void addQueue(const QString &queue);
+};
+
+} // namespace dlo
