@@ -2,8 +2,6 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
         changeform.cpp
         changeform.h
-        dryrundialog.cpp
-        dryrundialog.h
         fileworkdialog.cpp
         fileworkdialog.h
         lookthrough.h
@@ -19,8 +17,6 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         paceform.h
         plandialog.cpp
         plandialog.h
-        plandialogletters.cpp
-        plandialogsaved.cpp
         planfiletexts.cpp
         planfiletexts.h
         planflow.cpp
@@ -36,8 +32,6 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         purgedialog.cpp
         purgedialog.h
         runcontext.h
-        runline.cpp
-        runline.h
         runlistmodel.cpp
         runlistmodel.h
         runpane.cpp
@@ -61,4 +55,22 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         sentbeforeform.h
         startform.cpp
         startform.h
-    LINK dlo_views_send dlo_change dlo_plan)
+        columnfitter.cpp
+        columnfitter.h
+        runcard.cpp
+        runcard.h
+        runstatus.cpp
+        runstatus.h
+        advancedform.cpp
+        advancedform.h
+        dryrunview.cpp
+        dryrunview.h
+        fixform.cpp
+        fixform.h
+        fixtexts.cpp
+        fixtexts.h
+        leftoutmodel.cpp
+        leftoutmodel.h
+        planscope.cpp
+        planscope.h
+    LINK dlo_views_send dlo_change dlo_plan dlo_watch)

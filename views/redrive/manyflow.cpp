@@ -12,6 +12,7 @@
 #include "views/redrive/runtexts.h"
 #include "views/redrive/progressdialog.h"
 #include "views/redrive/movepane.h"
+#include "watch/redrivesummary.h"
 
 #include <QWidget>
 
@@ -72,6 +73,27 @@ void ManyFlow::askPlan(const SavedPlan &plan, const QString &notice)
     openQuestion(dialog);
 }
 
+void ManyFlow::review(PlanDialog *dialog)
+{
+    if (isFree())
+        openQuestion(dialog);
+    else
+        dialog->deleteLater();
+}
+
+void ManyFlow::confirm(CarefulDialog *dialog, std::function<SavedPlan()> plan)
+{
+    if (!isFree())
+        return dialog->deleteLater();
+    m_question = dialog;
+    connect(dialog, &CarefulDialog::confirmed, this, [this, plan = std::move(plan)] { begin(plan()); });
+    connect(dialog, &QDialog::finished, this, [this, dialog] {
+        if (m_question == dialog) // it is deleted later, and may hand over to another question first
+            m_question = nullptr;
+    });
+    dialog->open();
+}
+
 bool ManyFlow::isFree()
 {
     if (!m_session || m_question)
@@ -90,7 +112,6 @@ void ManyFlow::openQuestion(PlanDialog *dialog)
     connect(dialog, &PlanDialog::moveRequested, this, &ManyFlow::moveRequested);
     connect(dialog, &PlanDialog::exportRequested, this, &ManyFlow::exportRequested);
     connect(dialog, &PlanDialog::saveRequested, this, [this, dialog] { Q_EMIT saveRequested(dialog); });
-    connect(dialog, &PlanDialog::dryRunRequested, this, [this, dialog] { Q_EMIT dryRunRequested(dialog); });
     connect(dialog, &CarefulDialog::confirmed, this,
             [this, dialog] { begin(dialog->confirmedPlan(), dialog->startsAt()); });
     dialog->open();
@@ -101,7 +122,7 @@ void ManyFlow::begin(const SavedPlan &plan, std::optional<EpochMs> at)
     if (!m_session)
         return;
     auto *launcher = RunLauncher::create(plan, runnerMaker(), m_journal, RunKeeper::Attended::Yes);
-    launch(openRun(&launcher->runner(), plan), launcher, at);
+    launch(openRun(&launcher->runner(), plan), launcher, at, plan);
 }
 
 RunLauncher::MakeRunner ManyFlow::runnerMaker() const
@@ -109,7 +130,7 @@ RunLauncher::MakeRunner ManyFlow::runnerMaker() const
     return std::bind_front(&Session::makeRun, m_session.data());
 }
 
-void ManyFlow::goOn(const RunKeeper::Rest &rest)
+void ManyFlow::resume(const RunKeeper::Rest &rest)
 {
     const bool busy = current() && current()->isOpen();
     if (!m_session || m_session->broker() != rest.run.broker || busy) {
@@ -119,7 +140,7 @@ void ManyFlow::goOn(const RunKeeper::Rest &rest)
     auto *launcher = RunLauncher::create(rest, runnerMaker(), m_journal, RunKeeper::Attended::Yes);
     auto *pane = openRun(&launcher->runner(), rest.plan);
     pane->setEarlier(rest.before);
-    launch(pane, launcher, std::nullopt);
+    launch(pane, launcher, std::nullopt, std::nullopt);
 }
 
 RunPane *ManyFlow::openRun(RedriveRunner *run, const SavedPlan &plan)
@@ -134,15 +155,20 @@ RunPane *ManyFlow::openRun(RedriveRunner *run, const SavedPlan &plan)
         failed.letters = pane->run()->planFor({RowState::Failed}).letters;
         askAgain(failed);
     });
+    connect(pane, &RunPane::trashRequested, this, &ManyFlow::trashRequested);
     progress()->setRun(pane);
-    showRun();
+    Q_EMIT runStarted(run);
     return pane;
 }
 
 // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
-QCoro::Task<void> ManyFlow::launch(QPointer<RunPane> pane, RunLauncher *launcher, std::optional<EpochMs> at)
+QCoro::Task<void> ManyFlow::launch(QPointer<RunPane> pane, RunLauncher *launcher, std::optional<EpochMs> at,
+                                   std::optional<SavedPlan> plan)
 {
+    const QPointer journal(&m_journal);
     const auto launched = co_await launcher->launch(at);
+    if (launched && plan && pane && pane->run())
+        redrivesummary::storeNote(journal, pane->run()->run(), *std::move(plan));
     if (launched || !pane || !pane->run() || pane->run()->state() != RedriveRunner::State::Ready)
         co_return;
     pane->run()->cancel();
@@ -221,6 +247,11 @@ void ManyFlow::showMove(const QString &queue)
 {
     if (auto *dialog = progress())
         dialog->present(dialog->moveOf(queue));
+}
+
+ProgressPane *ManyFlow::foremost() const
+{
+    return progress() ? progress()->foremost() : nullptr;
 }
 
 QString ManyFlow::line() const

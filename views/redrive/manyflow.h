@@ -9,6 +9,7 @@
 #include <QObject>
 #include <QPointer>
 
+#include <functional>
 #include <optional>
 #include <vector>
 
@@ -20,12 +21,13 @@ class CarefulDialog;
 class Journal;
 class PlanDialog;
 class ProgressDialog;
+class ProgressPane;
 class RunPane;
 class Session;
 struct SavedPlan;
 
-/*! From "do this to all of them" to the run: asks in a PlanDialog, lets the session carry the plan out, and shows the
-   run, beside the moves of the broker. One run for each connection at a time. GUI thread. */
+/*! From "do this to all of them" to the run: asks in a PlanDialog, lets the session carry the plan out, and keeps the
+   progress dialog, which opens only on request. One run for each connection at a time. GUI thread. */
 class ManyFlow : public QObject
 {
     Q_OBJECT
@@ -40,21 +42,31 @@ public:
     void ask(RedriveAction action, const LetterList &letters);
     //! A plan from a file, for the session that is set; \a notice: what is to be known of where it comes from.
     void askPlan(const SavedPlan &plan, const QString &notice);
+    //! Opens a dialog that the caller has prepared, and runs its plan like ask(). Takes ownership; deletes it unseen
+    //! while a run or another question is open.
+    void review(PlanDialog *dialog);
+    //! The same for any other confirmation. \a plan is called when it is confirmed.
+    void confirm(CarefulDialog *dialog, std::function<SavedPlan()> plan);
     //! The run and the moves of the connection that is shown.
     void showProgress();
+    void showRun();
     void showMove(const QString &queue); //!< the same, with the move out of \a queue in front
-    //! Goes on with an interrupted run of the connection that is shown.
-    void goOn(const RunKeeper::Rest &rest);
+    //! Resumes an interrupted run of the connection that is shown.
+    void resume(const RunKeeper::Rest &rest);
     //! "Replaying… 340 of 12,000", of the connection that is shown; empty: there is no run and no move.
     [[nodiscard]] QString line() const;
+    [[nodiscard]] ProgressPane *foremost() const; //!< that line() is about; may be null
+    [[nodiscard]] RunPane *current() const; //!< the latest run since the connection was opened; may be null
 
 Q_SIGNALS:
     void lineChanged();
+    void runStarted(dlo::RedriveRunner *run);
+    void runsRequested();
+    void trashRequested();
     void moveRequested(); //!< PlanDialog::moveRequested()
     void exportRequested(); //!< PlanDialog::exportRequested()
     //! By the open question, which lives on.
     void saveRequested(dlo::PlanDialog *question);
-    void dryRunRequested(dlo::PlanDialog *question);
 
 private:
     //! True when a question can be opened now; otherwise what is in the way is shown.
@@ -65,11 +77,11 @@ private:
     void begin(const SavedPlan &plan, std::optional<EpochMs> at = std::nullopt);
     [[nodiscard]] RunLauncher::MakeRunner runnerMaker() const;
     RunPane *openRun(RedriveRunner *run, const SavedPlan &plan);
-    static QCoro::Task<void> launch(QPointer<RunPane> pane, RunLauncher *launcher, std::optional<EpochMs> at);
-    void showRun();
+    //! \a plan: to note in the journal; nothing for a resumed run.
+    QCoro::Task<void> launch(QPointer<RunPane> pane, RunLauncher *launcher, std::optional<EpochMs> at,
+                             std::optional<SavedPlan> plan);
     void followMoves();
     // Of the session that is set.
-    [[nodiscard]] RunPane *current() const;
     [[nodiscard]] ProgressDialog *progress() const; //!< null: nothing was begun yet
     ProgressDialog &ensureProgress();
 

@@ -74,10 +74,36 @@ bool MovePane::isOpen() const
     return m_session && m_session->moves().isRunning(m_queue);
 }
 
-QString MovePane::line() const
+RunStatus MovePane::status() const
 {
+    using Kind = RunStatus::Kind;
     const auto known = task();
-    return known ? movetexts::progress(*known) : QString();
+    if (!known)
+        return {};
+    const QString progress = movetexts::progress(*known);
+    if (!known->hasEnded()) {
+        if (!m_stopTrouble.isEmpty())
+            return {Kind::Failed, progress + u" · "_s + m_stopTrouble};
+        if (m_session->moves().error())
+            return {Kind::Incomplete, tr("%1 · status check failed, retrying").arg(progress)};
+        return {Kind::Running, progress};
+    }
+    const auto ending = movetexts::ending(*known);
+    if (ending.next.isEmpty())
+        return {Kind::Unchecked, tr("%1 · repeat failures not checked").arg(progress),
+                tr("Messages moved by a server-side redrive cannot be tracked. Watch the DLQ depth.")};
+    const bool isUnknown = known->state == MoveState::Lost || known->state == MoveState::Unknown;
+    return {isUnknown                               ? Kind::Unknown
+                : known->state == MoveState::Failed ? Kind::Failed
+                                                    : Kind::Incomplete,
+            progress, ending.next};
+}
+
+ProgressPane::Controls MovePane::controls() const
+{
+    const bool isKnown = m_bar->maximum() > 0;
+    return {.share = isKnown ? std::optional(double(m_bar->value()) / m_bar->maximum()) : std::nullopt,
+            .canStop = m_stop->isEnabled()};
 }
 
 void MovePane::reflect()
@@ -145,10 +171,11 @@ void MovePane::reflectEnding(const MoveTask &task)
 
 void MovePane::stop()
 {
-    if (!m_session)
+    if (!m_session || !m_stop->isEnabled())
         return;
     m_stopTrouble.clear();
     m_stop->setEnabled(false);
+    Q_EMIT progressed();
     QCoro::connect(m_session->moves().cancel(m_queue), this, [this](const Result<void> &result) {
         if (!result)
             m_stopTrouble = tr("Could not stop the redrive: %1").arg(sentences::ofError(result.error()).what);

@@ -26,7 +26,9 @@ public:
     MovePane(const QString &queue, Session *session, QWidget *parent);
 
     [[nodiscard]] bool isOpen() const override;
-    [[nodiscard]] QString line() const override;
+    [[nodiscard]] RunStatus status() const override;
+    [[nodiscard]] Controls controls() const override;
+    void stop() override;
 
 private:
     void buildLayout();
@@ -34,7 +36,6 @@ private:
     void reflect();
     void reflectNotes(const MoveTask &task);
     void reflectEnding(const MoveTask &task);
-    void stop();
 
     QString m_queue;
     QPointer<Session> m_session;

@@ -12,6 +12,8 @@
 #include <QTabWidget>
 #include <QVBoxLayout>
 
+#include <algorithm>
+
 using namespace Qt::StringLiterals;
 
 namespace dlo {
@@ -65,7 +67,8 @@ void ProgressDialog::setRun(RunPane *pane)
     delete m_run;
     m_run = pane;
     add(pane);
-    resize(size().expandedTo({860, 520})); // for its table
+    m_tabs->setCurrentWidget(pane);
+    resize(size().expandedTo({1000, 520})); // for its table
 }
 
 void ProgressDialog::addMoves()
@@ -92,21 +95,35 @@ void ProgressDialog::present(ProgressPane *pane)
     activateWindow();
 }
 
+QList<ProgressPane *> ProgressDialog::panes() const
+{
+    QList<ProgressPane *> all;
+    for (int tab = 0; tab < m_tabs->count(); ++tab) {
+        if (auto *pane = qobject_cast<ProgressPane *>(m_tabs->widget(tab)))
+            all.append(pane);
+    }
+    return all;
+}
+
 QList<ProgressPane *> ProgressDialog::openPanes() const
 {
-    QList<ProgressPane *> panes;
-    for (int tab = 0; tab < m_tabs->count(); ++tab) {
-        if (auto *pane = qobject_cast<ProgressPane *>(m_tabs->widget(tab)); pane && pane->isOpen())
-            panes.append(pane);
-    }
-    return panes;
+    auto open = panes();
+    open.removeIf([](const ProgressPane *pane) { return !pane->isOpen(); });
+    return open;
 }
 
 ProgressPane *ProgressDialog::foremost() const
 {
+    const auto open = openPanes();
+    if (open.isEmpty()) {
+        const auto all = panes();
+        return all.isEmpty() ? nullptr : std::ranges::max(all, {}, &ProgressPane::endedAt);
+    }
+    const auto urgent = std::ranges::find_if(open, [](const ProgressPane *pane) { return pane->status().isUrgent(); });
+    if (urgent != open.cend())
+        return *urgent;
     auto *inFront = qobject_cast<ProgressPane *>(m_tabs->currentWidget());
-    const auto panes = openPanes();
-    return panes.isEmpty() || panes.contains(inFront) ? inFront : panes.first();
+    return open.contains(inFront) ? inFront : open.first();
 }
 
 QString ProgressDialog::line() const
@@ -116,8 +133,8 @@ QString ProgressDialog::line() const
         return {};
     const auto others = openPanes().size() - 1;
     return others > 0 ? tr("%1 · %2 more in progress", "how far one redrive is, and how many others go on")
-                            .arg(pane->line(), QLocale().toString(others))
-                      : pane->line();
+                            .arg(pane->status().text, QLocale().toString(others))
+                      : pane->status().text;
 }
 
 } // namespace dlo

@@ -35,7 +35,9 @@ public:
 
     //! Comes to the front with \a pane; null: with the one that line() tells of.
     void present(ProgressPane *pane = nullptr);
-    //! Of the pane in front, unless that has ended and another has not; empty: there is none.
+    //! The one that matters most: one that needs the user, else one in progress, else the last to end. May be null.
+    [[nodiscard]] ProgressPane *foremost() const;
+    //! The status text of foremost(), and how many others are in progress; empty: there is none.
     [[nodiscard]] QString line() const;
 
 Q_SIGNALS:
@@ -43,8 +45,8 @@ Q_SIGNALS:
 
 private:
     void add(ProgressPane *pane);
+    [[nodiscard]] QList<ProgressPane *> panes() const;
     [[nodiscard]] QList<ProgressPane *> openPanes() const;
-    [[nodiscard]] ProgressPane *foremost() const;
 
     QPointer<Session> m_session;
     QTabWidget *m_tabs;

@@ -3,10 +3,22 @@
 
 #include "views/redrive/progresspane.h"
 
+#include <QDateTime>
 #include <QDialogButtonBox>
 #include <QPushButton>
 
 namespace dlo {
+
+ProgressPane::ProgressPane(QWidget *parent)
+    : QWidget(parent)
+{
+    connect(this, &ProgressPane::progressed, this, [this] {
+        if (isOpen())
+            m_endedAt = 0;
+        else if (m_endedAt == 0)
+            m_endedAt = QDateTime::currentMSecsSinceEpoch();
+    });
+}
 
 QWidget *ProgressPane::buttonRow(const QList<QPushButton *> &actions)
 {

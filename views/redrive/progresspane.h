@@ -3,6 +3,8 @@
 
 #pragma once
 
+#include "views/redrive/runstatus.h"
+
 #include <QWidget>
 
 class QPushButton;
@@ -14,20 +16,36 @@ class ProgressPane : public QWidget
 {
     Q_OBJECT
 public:
-    using QWidget::QWidget;
+    //! What can be done while it is open.
+    struct Controls
+    {
+        std::optional<double> share = std::nullopt; //!< done, from 0 to 1; nothing: not known
+        QString toggle = {}; //!< what toggle() does now, without a mnemonic; empty: it is not offered
+        bool canStop = false;
+    };
+
+    explicit ProgressPane(QWidget *parent);
 
     //! Neither ended nor stopped.
     [[nodiscard]] virtual bool isOpen() const = 0;
-    //! For the status bar: "Replaying… 340 of 12,000".
-    [[nodiscard]] virtual QString line() const = 0;
+    //! "Replaying… 340 of 12,000".
+    [[nodiscard]] virtual RunStatus status() const = 0;
+    [[nodiscard]] virtual Controls controls() const = 0;
+    virtual void toggle() { } //!< pauses, resumes or starts early
+    virtual void stop() = 0;
+    //! In ms since the epoch; 0 while it is open.
+    [[nodiscard]] qint64 endedAt() const { return m_endedAt; }
 
 Q_SIGNALS:
-    void progressed(); //!< line() may be another
+    void progressed(); //!< status() or controls() may have changed
     void closeRequested();
 
 protected:
     //! \a actions beside "Close". None of them is pressed by a stray Return.
     [[nodiscard]] QWidget *buttonRow(const QList<QPushButton *> &actions);
+
+private:
+    qint64 m_endedAt = 0;
 };
 
 } // namespace dlo

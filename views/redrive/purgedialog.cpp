@@ -3,6 +3,7 @@
 
 #include "views/redrive/purgedialog.h"
 
+#include "core/displaytime.h"
 #include "session/session.h"
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
@@ -169,8 +170,7 @@ QString PurgeDialog::countText() const
     if (!known)
         return group().isEmpty() ? tr("Not reported") : tr("Not reported per consumer group");
     return m_countedAt > 0
-        ? tr("%1 as of %2")
-              .arg(number, QLocale().toString(QDateTime::fromMSecsSinceEpoch(m_countedAt).time(), QLocale::LongFormat))
+        ? tr("%1 as of %2").arg(number, DisplayTime::time(m_countedAt) + u' ' + DisplayTime::zoneName())
         : tr("%1 (last known count; could not refresh)").arg(number);
 }
 

@@ -3,8 +3,14 @@
 
 #include "views/redrive/runlistmodel.h"
 
+#include "core/displaytime.h"
 #include "views/common/visibletext.h"
+#include "views/redrive/runstatus.h"
 #include "views/redrive/runtexts.h"
+
+#include <QApplication>
+#include <QPalette>
+#include <QPixmap>
 
 #include <algorithm>
 
@@ -12,10 +18,33 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-void RunListModel::setRuns(std::vector<RunRecord> runs)
+namespace {
+
+QPixmap runMark(const RedriveSummary &summary)
+{
+    const auto kind = runstatus::of(summary, CheckState::Possible, QDateTime::currentMSecsSinceEpoch()).kind;
+    const QPalette palette = QApplication::palette();
+    const auto state = runstatus::colourOf(kind);
+    return runstatus::icon(kind, state ? colours::accent(*state, palette) : colours::muted(palette),
+                           QFontMetrics(QApplication::font()).height(), qApp->devicePixelRatio());
+}
+
+} // namespace
+
+RunListModel::RunListModel(QObject *parent)
+    : QAbstractTableModel(parent)
+{
+    connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, [this] {
+        Q_EMIT headerDataChanged(Qt::Horizontal, Begun, Begun);
+        if (!m_runs.empty())
+            Q_EMIT dataChanged(index(0, Begun), index(rowCount() - 1, Begun));
+    });
+}
+
+void RunListModel::setRuns(std::vector<RedriveSummary> runs)
 {
     // The same ones with other figures keep selection and scroll position.
-    if (std::ranges::equal(m_runs, runs, {}, &RunRecord::id, &RunRecord::id)) {
+    if (std::ranges::equal(m_runs, runs, {}, &RedriveSummary::id, &RedriveSummary::id)) {
         m_runs = std::move(runs);
         if (!m_runs.empty())
             Q_EMIT dataChanged(index(0, 0), index(int(m_runs.size()) - 1, ColumnCount - 1));
@@ -28,7 +57,7 @@ void RunListModel::setRuns(std::vector<RunRecord> runs)
 
 int RunListModel::rowOf(qint64 id) const
 {
-    const auto found = std::ranges::find(m_runs, id, &RunRecord::id);
+    const auto found = std::ranges::find(m_runs, RedriveId{.run = id}, &RedriveSummary::id);
     return found == m_runs.cend() ? -1 : int(found - m_runs.cbegin());
 }
 
@@ -42,21 +71,28 @@ int RunListModel::columnCount(const QModelIndex &parent) const
     return parent.isValid() ? 0 : int(ColumnCount);
 }
 
-QString RunListModel::text(const RunRecord &run, int column)
+QString RunListModel::text(const RedriveSummary &summary, int column)
 {
+    const RunRecord &run = summary.run;
     switch (column) {
     case Begun:
-        return runtexts::clockTime(run.at);
+        return DisplayTime::dateTime(run.at);
     case What: {
         const auto what = runtexts::title(run.action, run.counts.matched());
         return run.name.isEmpty() ? what : tr("%1: %2", "name of a plan, what it does").arg(visible(run.name), what);
     }
-    case Connection:
-        return visible(run.connectionName);
+    case Queue:
+        return runtexts::queues(summary.note);
+    case Patch:
+        return run.action == RedriveAction::Remove ? QString() : runtexts::patch(summary.note);
+    case Outcome:
+        return runstatus::outcome(summary);
+    case Repeats:
+        return runstatus::verification(summary, CheckState::Possible, QDateTime::currentMSecsSinceEpoch());
     case State:
         return runtexts::state(run);
-    case Outcome:
-        return runtexts::counts(run.counts, run.diedAgain);
+    case Connection:
+        return visible(run.connectionName);
     case Who:
         return visible(run.who);
     default:
@@ -68,7 +104,9 @@ QVariant RunListModel::data(const QModelIndex &index, int role) const
 {
     if (!checkIndex(index, CheckIndexOption::IndexIsValid | CheckIndexOption::ParentIsInvalid))
         return {};
-    const auto words = text(run(index.row()), index.column());
+    if (role == Qt::DecorationRole)
+        return index.column() == Begun ? QVariant(runMark(summary(index.row()))) : QVariant();
+    const auto words = text(summary(index.row()), index.column());
     switch (role) {
     case Qt::DisplayRole:
         return words.isEmpty() ? u"–"_s : words;
@@ -91,9 +129,15 @@ QVariant RunListModel::headerData(int section, Qt::Orientation orientation, int 
         return {};
     switch (section) {
     case Begun:
-        return tr("Started");
+        return tr("Started (%1)", "a time zone").arg(DisplayTime::zoneName());
     case What:
         return tr("Action");
+    case Queue:
+        return tr("Queue");
+    case Patch:
+        return tr("Patch");
+    case Repeats:
+        return tr("Repeat failures");
     case Connection:
         return tr("Connection");
     case State:

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "redrive/runrecord.h"
+#include "watch/redrivesummary.h"
 
 #include <QAbstractTableModel>
 
@@ -20,16 +20,20 @@ public:
     {
         Begun,
         What,
-        Connection,
-        State,
+        Queue,
+        Patch,
         Outcome,
+        Repeats,
+        State,
+        Connection,
         Who,
         ColumnCount
     };
-    using QAbstractTableModel::QAbstractTableModel;
+    explicit RunListModel(QObject *parent = nullptr);
 
-    void setRuns(std::vector<RunRecord> runs);
-    [[nodiscard]] const RunRecord &run(int row) const { return m_runs[std::size_t(row)]; }
+    void setRuns(std::vector<RedriveSummary> runs);
+    [[nodiscard]] const RedriveSummary &summary(int row) const { return m_runs[std::size_t(row)]; }
+    [[nodiscard]] const RunRecord &run(int row) const { return summary(row).run; }
     [[nodiscard]] int rowOf(qint64 id) const; //!< -1: not here
     //! Its process has died or was closed, and letters of it wait still.
     [[nodiscard]] static bool isInterrupted(const RunRecord &run)
@@ -43,9 +47,9 @@ public:
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 private:
-    [[nodiscard]] static QString text(const RunRecord &run, int column);
+    [[nodiscard]] static QString text(const RedriveSummary &summary, int column);
 
-    std::vector<RunRecord> m_runs;
+    std::vector<RedriveSummary> m_runs;
 };
 
 } // namespace dlo

@@ -7,11 +7,15 @@
 #include "views/common/banner.h"
 #include "views/common/plainlabel.h"
 #include "views/common/visibledelegate.h"
+#include "views/redrive/columnfitter.h"
 #include "views/redrive/runtablemodel.h"
 #include "views/redrive/runtexts.h"
 #include "views/common/checkbox.h"
+#include "watch/redrivesummary.h"
 
+#include <QAction>
 #include <QCheckBox>
+#include <QDateTime>
 #include <QHeaderView>
 #include <QProgressBar>
 #include <QPushButton>
@@ -39,6 +43,7 @@ RunPane::RunPane(RedriveRunner *run, QWidget *parent)
     , m_pause(new QPushButton(this))
     , m_stop(new QPushButton(tr("&Stop"), this))
     , m_again(new QPushButton(tr("Re&try failed…"), this))
+    , m_showTrash(new QAction(tr("Show in trash"), this))
 {
     setObjectName("runPane"_L1);
     setWindowTitle(runtexts::title(run->plan().action, run->counts().matched()));
@@ -49,6 +54,7 @@ RunPane::RunPane(RedriveRunner *run, QWidget *parent)
     connect(m_pause, &QPushButton::clicked, this, &RunPane::toggle);
     connect(m_stop, &QPushButton::clicked, run, &RedriveRunner::cancel);
     connect(m_again, &QPushButton::clicked, this, &RunPane::againRequested);
+    connect(m_showTrash, &QAction::triggered, this, &RunPane::trashRequested);
     connect(m_trouble, &QCheckBox::toggled, this, [this](bool on) {
         if (on)
             m_onlyDied->setChecked(false);
@@ -75,6 +81,7 @@ void RunPane::buildLayout()
     m_counts->setObjectName("runCounts"_L1);
     m_bar->setObjectName("runBar"_L1);
     m_bar->setTextVisible(false);
+    m_bar->setAccessibleName(tr("Redrive progress"));
     m_table->setObjectName("runTable"_L1);
     m_table->setAccessibleName(tr("Messages in this run"));
     m_table->setModel(m_rows);
@@ -87,13 +94,8 @@ void RunPane::buildLayout()
     constexpr int margin = 8;
     m_table->verticalHeader()->setDefaultSectionSize(m_table->fontMetrics().height() + margin);
     m_table->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
-    m_table->horizontalHeader()->setStretchLastSection(true);
     m_table->horizontalHeader()->setHighlightSections(false);
-    const auto width = m_table->fontMetrics().averageCharWidth();
-    m_table->setColumnWidth(RunTableModel::Letter, 26 * width);
-    m_table->setColumnWidth(RunTableModel::Place, 24 * width);
-    m_table->setColumnWidth(RunTableModel::Outcome, 22 * width);
-    m_table->setColumnWidth(RunTableModel::Tries, 8 * width);
+    new ColumnFitter(m_table, RunTableModel::Why);
     m_empty->setObjectName("runEmpty"_L1);
     m_trouble->setObjectName("runTrouble"_L1);
     m_onlyDied->setObjectName("runOnlyDied"_L1);
@@ -126,24 +128,83 @@ bool RunPane::isOpen() const
         && m_run->state() != RedriveRunner::State::Cancelled;
 }
 
-QString RunPane::line() const
+RunStatus RunPane::status() const
+{
+    using Kind = RunStatus::Kind;
+    if (!m_run)
+        return {};
+    if (!m_notBegun.what.isEmpty())
+        return {Kind::Halted, m_notBegun.what, m_notBegun.next};
+    if (!isOpen())
+        return finalStatus();
+    const auto &counts = m_run->counts();
+    if (m_run->startsAt())
+        return {Kind::Running,
+                tr("%1: %2", "when a run starts, and what it does")
+                    .arg(runtexts::state(*m_run), runtexts::title(m_run->plan().action, counts.matched()))};
+    if (const auto why = runtexts::halt(*m_run); m_run->state() == RedriveRunner::State::Paused && !why.what.isEmpty())
+        return {Kind::Halted, why.what, why.next};
+    const QLocale locale;
+    QString text
+        = tr("%1 %2 of %3", "what a run does, how many letters have ended, of how many")
+              .arg(runtexts::state(*m_run), locale.toString(counts.ended()), locale.toString(counts.matched()));
+    RedriveCounts problems;
+    for (const RowState state : {RowState::Refused, RowState::Failed, RowState::SentNotRemoved, RowState::Unknown})
+        problems.set(state, counts.of(state));
+    if (problems.matched() > 0)
+        text += u" · "_s + runtexts::counts(problems);
+    if (m_died > 0)
+        text += u" · "_s + tr("%Ln failed again", nullptr, int(m_died));
+    if (counts.of(RowState::Unknown) > 0)
+        return {Kind::Unknown, text};
+    return {m_died > 0 ? Kind::FailedAgain : problems.matched() > 0 ? Kind::Incomplete : Kind::Running, text};
+}
+
+//! Until the journal has it.
+RunStatus RunPane::finalStatus() const
+{
+    const bool isStopped = m_run->state() == RedriveRunner::State::Cancelled;
+    const EpochMs now = QDateTime::currentMSecsSinceEpoch();
+    RedriveSummary summary{.run = {.changedAt = now,
+                                   .action = m_run->plan().action,
+                                   .state = isStopped ? RunRecord::State::Stopped : RunRecord::State::Ended,
+                                   .counts = m_run->counts(),
+                                   .diedAgain = m_died}};
+    RedriveCounts &counts = summary.run.counts;
+    for (int state = 0; state < int(RowState::Repeated); ++state)
+        counts.set(RowState(state), counts.of(RowState(state)) + m_earlier.of(RowState(state)));
+    summary.unresolved = counts.of(RowState::Unknown) + counts.of(RowState::SentNotRemoved);
+    return runstatus::of(summary, CheckState::Possible, now);
+}
+
+ProgressPane::Controls RunPane::controls() const
 {
     if (!m_run)
         return {};
+    Controls controls{.canStop = m_stop->isEnabled()};
+    if (m_bar->maximum() > 0)
+        controls.share = double(m_bar->value()) / m_bar->maximum();
+    // After a guard's pause, Resume is offered only here, beside the errors.
     if (m_run->startsAt())
-        return tr("%1: %2", "when a run starts, and what it does")
-            .arg(runtexts::state(*m_run), runtexts::title(m_run->plan().action, m_run->counts().matched()));
-    const auto &counts = m_run->counts();
-    if (!isOpen() && counts.of(RowState::Done) < counts.matched())
-        return runtexts::state(*m_run) + QStringLiteral(" · ") + runtexts::counts(counts, 0);
-    const QLocale locale;
-    return tr("%1 %2 of %3", "what a run does, how many letters have ended, of how many")
-        .arg(runtexts::state(*m_run), locale.toString(counts.ended()), locale.toString(counts.matched()));
+        controls.toggle = tr("Start now");
+    else if (m_run->state() == RedriveRunner::State::Paused)
+        controls.toggle = m_run->haltReason() == HaltReason::None ? tr("Resume") : QString();
+    else if (m_pause->isEnabled())
+        controls.toggle = tr("Pause");
+    return controls;
 }
 
 void RunPane::say(const sentences::Message &message)
 {
+    m_notBegun = message;
     m_banner->show(Banner::Kind::Error, message);
+    Q_EMIT progressed();
+}
+
+void RunPane::stop()
+{
+    if (m_run)
+        m_run->cancel();
 }
 
 void RunPane::toggle()
@@ -201,7 +262,12 @@ void RunPane::showEnding()
         message.what += u' ' + tr("%1 failed again.").arg(QLocale().toString(m_died));
     const bool isWell = m_run->counts().of(RowState::Done) == m_run->counts().matched() && m_died == 0
         && m_earlier.of(RowState::Done) == m_earlier.matched();
-    m_banner->show(isWell ? Banner::Kind::Success : Banner::Kind::Warning, message);
+    const bool deletes = m_run->plan().action == RedriveAction::Remove;
+    // Sent is not yet fixed, so only a delete ends green.
+    const auto good = deletes ? Banner::Kind::Success : Banner::Kind::Info;
+    const auto bad = m_died > 0 ? Banner::Kind::Error : Banner::Kind::Warning;
+    m_banner->show(isWell ? good : bad, message,
+                   deletes && m_run->counts().of(RowState::Done) > 0 ? m_showTrash : nullptr);
 }
 
 void RunPane::chooseShown()

@@ -33,7 +33,10 @@ public:
 
     [[nodiscard]] RedriveRunner *run() const { return m_run; }
     [[nodiscard]] bool isOpen() const override;
-    [[nodiscard]] QString line() const override;
+    [[nodiscard]] RunStatus status() const override;
+    [[nodiscard]] Controls controls() const override;
+    void toggle() override;
+    void stop() override;
     void say(const sentences::Message &message); //!< why it did not begin
     //! Of a run that is gone on with: what had ended before, and is none of its rows.
     void setEarlier(const RedriveCounts &counts) { m_earlier = counts; }
@@ -42,6 +45,7 @@ public:
 
 Q_SIGNALS:
     void againRequested(); //!< those that failed, as a plan of their own
+    void trashRequested();
 
 private:
     void buildLayout();
@@ -50,7 +54,7 @@ private:
     void showEnding();
     void chooseShown();
     QCoro::Task<void> readDied();
-    void toggle();
+    [[nodiscard]] RunStatus finalStatus() const;
 
     QPointer<RedriveRunner> m_run;
     RunTableModel *m_rows;
@@ -65,6 +69,8 @@ private:
     QPushButton *m_pause;
     QPushButton *m_stop;
     QPushButton *m_again;
+    QAction *m_showTrash;
+    sentences::Message m_notBegun;
     QPointer<Journal> m_journal;
     QTimer m_later; //!< the journal changes often while a run goes on
     RedriveCounts m_earlier;

@@ -8,6 +8,7 @@
 #include "session/session.h"
 #include "views/common/visibletext.h"
 #include "views/redrive/runcontext.h"
+#include "watch/runnote.h"
 
 using namespace Qt::StringLiterals;
 
@@ -26,13 +27,42 @@ QString state(const RunRecord &run)
     return Tr::tr("Finished");
 }
 
-QString whyNotGoOn(const RunRecord &run, const Session *session)
+QString queues(const RunNote &note)
+{
+    QStringList names;
+    for (const QString &queue : note.queues)
+        names.append(visible(queue));
+    if (note.mayHaveMoreQueues)
+        names.append(u"…"_s);
+    return names.join(", "_L1);
+}
+
+QString patch(const RunNote &note)
+{
+    if (!note.change || !note.patch.isEmpty())
+        return visible(note.patch);
+    switch (*note.change) {
+    case ChangeSpecification::Kind::None:
+        return Tr::tr("Unchanged");
+    case ChangeSpecification::Kind::Payload:
+        return Tr::tr("Whole payload replaced");
+    case ChangeSpecification::Kind::JsonPatch:
+        return Tr::tr("JSON Patch");
+    case ChangeSpecification::Kind::MergePatch:
+        return Tr::tr("JSON Merge Patch");
+    case ChangeSpecification::Kind::Replace:
+        break;
+    }
+    return Tr::tr("Find and replace");
+}
+
+QString whyNotResume(const RunRecord &run, const Session *session)
 {
     if (run.state != RunRecord::State::Open || run.isWorkedOn)
         return Tr::tr("Only an interrupted run can be resumed.");
     if (run.planFile.isEmpty())
-        return Tr::tr("This run cannot be resumed here because its plan was too large to store. Open the plan file "
-                      "again. Messages already sent are not sent again.");
+        return Tr::tr("This run's plan was not stored because it was too large or contained decrypted values. "
+                      "Open the plan file or apply the fix again. Messages already sent are not sent again.");
     if (!session || session->state() != Session::State::Ready || session->broker() != run.broker)
         return Tr::tr("To resume, open “%1” or another connection to the same broker.")
             .arg(visible(run.connectionName));
@@ -65,8 +95,9 @@ sentences::Message runError(const Error &error)
         return {Tr::tr("Messages in this run would overtake one whose outcome is unknown. %1").arg(nothing),
                 Tr::tr("Resolve it first in “Unfinished actions”.")};
     if (error.code == "run-not-kept"_L1)
-        return {Tr::tr("This run's plan was too large to store. %1").arg(nothing),
-                Tr::tr("Open the plan file again. Messages already sent are not sent again.")};
+        return {Tr::tr("This run's plan was not stored because it was too large or contained decrypted values. %1")
+                    .arg(nothing),
+                Tr::tr("Open the plan file or apply the fix again. Messages already sent are not sent again.")};
     if (error.code.startsWith("plan-"_L1) || error.code.startsWith("file-"_L1))
         return {Tr::tr("Cannot read this run's plan: the file is missing, locked or damaged. %1").arg(nothing),
                 Tr::tr("Select the remaining messages in the list and start a new run, then abandon this one.")};

@@ -7,7 +7,9 @@
 #include "session/session.h"
 #include "views/common/banner.h"
 #include "views/common/plainlabel.h"
+#include "views/redrive/columnfitter.h"
 #include "views/redrive/runlistmodel.h"
+#include "views/redrive/runstatus.h"
 #include "views/redrive/runtexts.h"
 #include "views/common/checkbox.h"
 
@@ -15,6 +17,7 @@
 #include <QDialogButtonBox>
 #include <QHeaderView>
 #include <QPushButton>
+#include <QScreen>
 #include <QTableView>
 #include <QVBoxLayout>
 
@@ -43,6 +46,8 @@ RunsDialog::RunsDialog(Journal &journal, Session *session, QWidget *parent)
     m_later.setSingleShot(true);
     m_later.setInterval(500);
     connect(&m_later, &QTimer::timeout, this, &RunsDialog::read);
+    m_poll.start(std::chrono::seconds(5));
+    connect(&m_poll, &QTimer::timeout, this, &RunsDialog::read);
     connect(&journal, &Journal::changed, this, [this] {
         if (!m_later.isActive())
             m_later.start();
@@ -51,7 +56,7 @@ RunsDialog::RunsDialog(Journal &journal, Session *session, QWidget *parent)
     connect(m_runs, &QAbstractItemModel::dataChanged, this, [this] { reflect(); });
     connect(m_goOn, &QPushButton::clicked, this, [this] {
         if (const auto run = current())
-            Q_EMIT goOnRequested(*run);
+            Q_EMIT resumeRequested(*run);
     });
     connect(m_giveUp, &QPushButton::clicked, this, [this] {
         if (const auto run = current())
@@ -60,7 +65,7 @@ RunsDialog::RunsDialog(Journal &journal, Session *session, QWidget *parent)
     setSession(session);
     read();
     m_table->setFocus();
-    resize(1000, 480);
+    resize(QSize(1300, 480).boundedTo(screen()->availableSize()));
 }
 
 void RunsDialog::buildLayout()
@@ -78,16 +83,8 @@ void RunsDialog::buildLayout()
     m_table->setAlternatingRowColors(true);
     m_table->verticalHeader()->hide();
     m_table->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
-    auto *header = m_table->horizontalHeader();
-    header->setHighlightSections(false);
-    header->setStretchLastSection(true);
-    const auto width = fontMetrics().averageCharWidth();
-    for (const auto &[column, characters] : {std::pair{RunListModel::Begun, 18},
-                                             {RunListModel::What, 34},
-                                             {RunListModel::Connection, 16},
-                                             {RunListModel::State, 14},
-                                             {RunListModel::Outcome, 44}})
-        header->resizeSection(column, width * characters);
+    m_table->horizontalHeader()->setHighlightSections(false);
+    new ColumnFitter(m_table, RunListModel::Patch);
     m_empty->setObjectName("runsEmpty"_L1);
     m_empty->setText(tr("No runs yet. To start one, select several messages and choose Replay, Republish or Delete. "
                         "Interrupted runs can be resumed here."));
@@ -149,7 +146,7 @@ QCoro::Task<void> RunsDialog::read()
         co_return m_later.start();
     m_reading = true;
     const QPointer<RunsDialog> self(this);
-    auto runs = co_await m_journal.runs();
+    auto runs = co_await redrivesummary::runs(&m_journal);
     if (!self)
         co_return;
     m_reading = false;
@@ -165,11 +162,11 @@ QCoro::Task<void> RunsDialog::read()
 void RunsDialog::fill()
 {
     const auto before = current();
-    const bool anyDied = std::ranges::any_of(m_all, [](const RunRecord &run) { return run.diedAgain > 0; });
+    const bool anyDied = std::ranges::any_of(m_all, [](const RedriveSummary &each) { return each.run.diedAgain > 0; });
     m_onlyDied->setVisible(anyDied);
-    std::vector<RunRecord> shown = m_all;
+    std::vector<RedriveSummary> shown = m_all;
     if (anyDied && m_onlyDied->isChecked())
-        std::erase_if(shown, [](const RunRecord &run) { return run.diedAgain == 0; });
+        std::erase_if(shown, [](const RedriveSummary &each) { return each.run.diedAgain == 0; });
     m_runs->setRuns(std::move(shown));
     int row = before ? m_runs->rowOf(before->id) : -1;
     for (int i = 0; i < m_runs->rowCount() && row < 0; ++i)
@@ -192,13 +189,17 @@ void RunsDialog::reflect()
     const bool interrupted = run && RunListModel::isInterrupted(*run);
     m_goOn->setVisible(any);
     m_giveUp->setVisible(any);
-    const auto whyNot = run ? runtexts::whyNotGoOn(*run, m_session) : QString();
+    const auto whyNot = run ? runtexts::whyNotResume(*run, m_session) : QString();
     m_goOn->setEnabled(interrupted && whyNot.isEmpty());
     m_giveUp->setEnabled(interrupted);
     QStringList lines;
-    if (run)
-        lines.append(interrupted ? tr("Last recorded: %1").arg(runtexts::counts(run->counts))
-                                 : runtexts::counts(run->counts));
+    if (run) {
+        const RedriveSummary &summary = m_runs->summary(m_table->currentIndex().row());
+        const QString outcome = runstatus::outcome(summary);
+        lines.append(interrupted ? tr("Last recorded: %1").arg(outcome) : outcome);
+        if (!summary.note.patch.isEmpty())
+            lines.append(tr("Patch: %1").arg(runtexts::patch(summary.note)));
+    }
     if (run && run->diedAgain > 0)
         lines.append(tr("At least %Ln failed again.", nullptr, int(run->diedAgain)));
     if (interrupted)

@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "redrive/runrecord.h"
 #include "views/common/sentences.h"
+#include "watch/redrivesummary.h"
 
 #include <QCoroTask>
 #include <QDialog>
@@ -41,7 +41,7 @@ public:
     void say(const sentences::Message &message); //!< what did not work
 
 Q_SIGNALS:
-    void goOnRequested(const dlo::RunRecord &run);
+    void resumeRequested(const dlo::RunRecord &run);
     void giveUpRequested(const dlo::RunRecord &run);
 
 private:
@@ -58,10 +58,11 @@ private:
     PlainLabel *m_empty;
     PlainLabel *m_details;
     QCheckBox *m_onlyDied;
-    std::vector<RunRecord> m_all;
+    std::vector<RedriveSummary> m_all;
     QPushButton *m_goOn;
     QPushButton *m_giveUp;
     QTimer m_later; //!< the journal changes often while a run goes on
+    QTimer m_poll; //!< for checks and other processes, which the journal does not signal
     bool m_reading = false;
 };
 

@@ -3,6 +3,7 @@
 
 #include "views/redrive/runsflow.h"
 
+#include "core/displaytime.h"
 #include "redrive/journal.h"
 #include "session/session.h"
 #include "views/common/sentences.h"
@@ -63,7 +64,7 @@ void RunsFlow::open()
 {
     if (!m_dialog) {
         m_dialog = new RunsDialog(m_journal, m_session, m_window); // deletes itself when closed
-        connect(m_dialog, &RunsDialog::goOnRequested, this, &RunsFlow::take);
+        connect(m_dialog, &RunsDialog::resumeRequested, this, &RunsFlow::take);
         connect(m_dialog, &RunsDialog::giveUpRequested, this, &RunsFlow::askToGiveUp);
     }
     m_dialog->show();
@@ -93,14 +94,14 @@ QCoro::Task<void> RunsFlow::take(RunRecord run)
     else if (!m_session || m_session->broker() != run.broker)
         co_await m_journal.leaveRun(run.id);
     else
-        askToGoOn(*rest);
+        askToResume(*rest);
 }
 
-void RunsFlow::askToGoOn(const RunKeeper::Rest &rest)
+void RunsFlow::askToResume(const RunKeeper::Rest &rest)
 {
     const auto left = qsizetype(rest.plan.letters.size());
     const QLocale locale;
-    QStringList lines{tr("Started: %1").arg(sentences::localTime(rest.run.at))};
+    QStringList lines{tr("Started: %1").arg(DisplayTime::dateTime(rest.run.at) + u' ' + DisplayTime::zoneName())};
     if (rest.before.matched() > 0)
         lines.append(
             tr("Before the interruption: %1. These are not processed again.").arg(runtexts::counts(rest.before)));
@@ -131,7 +132,7 @@ void RunsFlow::askToGoOn(const RunKeeper::Rest &rest)
     connect(dialog, &CarefulDialog::confirmed, this, [this, rest, answered] {
         *answered = true;
         setInterrupted(std::max(0, m_interrupted - 1));
-        Q_EMIT goOn(rest);
+        Q_EMIT resumeRequested(rest);
         if (m_dialog)
             m_dialog->close();
     });

@@ -34,7 +34,7 @@ public:
 
 Q_SIGNALS:
     //! The person wants to go on: \a rest has been taken over, and is to be begun or left (Journal::leaveRun()).
-    void goOn(const dlo::RunKeeper::Rest &rest);
+    void resumeRequested(const dlo::RunKeeper::Rest &rest);
     void interruptedChanged(); //!< interruptedRuns() is another number
 
 private:
@@ -42,7 +42,7 @@ private:
     QCoro::Task<void> look(QPointer<Session> session);
     QCoro::Task<void> take(RunRecord run);
     QCoro::Task<void> giveUp(RunRecord run);
-    void askToGoOn(const RunKeeper::Rest &rest);
+    void askToResume(const RunKeeper::Rest &rest);
     void askToGiveUp(const RunRecord &run);
     void say(const Error &error);
 

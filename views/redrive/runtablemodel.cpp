@@ -17,22 +17,8 @@ namespace dlo {
 RunTableModel::RunTableModel(RedriveRunner *run, QObject *parent)
     : QAbstractTableModel(parent)
     , m_run(run)
-    , m_plan(&run->plan())
-    , m_row([run](qsizetype letter) -> const RedriveRow & { return run->row(letter); })
-    , m_outcome(runtexts::outcome)
 {
     connect(run, &RedriveRunner::progressed, this, &RunTableModel::take);
-}
-
-RunTableModel::RunTableModel(Preflight *run, QObject *parent)
-    : QAbstractTableModel(parent)
-    , m_run(run)
-    , m_plan(&run->plan())
-    , m_row([run](qsizetype letter) -> const RedriveRow & { return run->row(letter); })
-    , m_outcome(qOverload<RowState>(runtexts::prospect))
-    , m_isDryRun(true)
-{
-    connect(run, &Preflight::progressed, this, &RunTableModel::take);
 }
 
 bool RunTableModel::isTrouble(RowState state)
@@ -71,7 +57,7 @@ void RunTableModel::fill()
     m_some.clear();
     if (m_show == Show::All || !m_run)
         return;
-    for (qsizetype letter = 0; letter < qsizetype(m_plan->letters.size()); ++letter) {
+    for (qsizetype letter = 0; letter < qsizetype(m_run->plan().letters.size()); ++letter) {
         if (belongs(letter))
             m_some.push_back(letter);
     }
@@ -79,7 +65,7 @@ void RunTableModel::fill()
 
 bool RunTableModel::belongs(qsizetype letter) const
 {
-    const RedriveRow &row = m_row(letter);
+    const RedriveRow &row = m_run->row(letter);
     return m_show == Show::DiedAgain ? row.verdict && m_died.contains(row.verdict->letter) : isTrouble(row.state);
 }
 
@@ -137,14 +123,15 @@ qsizetype RunTableModel::letterOf(int row) const
 
 LetterKey RunTableModel::keyOf(int row) const
 {
-    return m_run && row >= 0 && row < rowCount() ? m_plan->letters[std::size_t(letterOf(row))].key() : LetterKey();
+    return m_run && row >= 0 && row < rowCount() ? m_run->plan().letters[std::size_t(letterOf(row))].key()
+                                                 : LetterKey();
 }
 
 int RunTableModel::rowCount(const QModelIndex &parent) const
 {
     if (parent.isValid() || !m_run)
         return 0;
-    return int(m_show == Show::All ? m_plan->letters.size() : m_some.size());
+    return int(m_show == Show::All ? m_run->plan().letters.size() : m_some.size());
 }
 
 int RunTableModel::columnCount(const QModelIndex &parent) const
@@ -158,7 +145,7 @@ QVariant RunTableModel::data(const QModelIndex &index, int role) const
         return {};
     if (role == Qt::DisplayRole)
         return text(letterOf(index.row()), index.column());
-    if (role == Qt::ToolTipRole && (index.column() == Why || index.column() == Letter))
+    if (role == Qt::ToolTipRole)
         return PlainLabel::literalToolTip(text(letterOf(index.row()), index.column()));
     if (role == Qt::TextAlignmentRole && index.column() == Tries)
         return int(Qt::AlignRight | Qt::AlignVCenter);
@@ -167,8 +154,8 @@ QVariant RunTableModel::data(const QModelIndex &index, int role) const
 
 QString RunTableModel::text(qsizetype letter, int column) const
 {
-    const auto &dead = m_plan->letters[std::size_t(letter)];
-    const auto &row = m_row(letter);
+    const auto &dead = m_run->plan().letters[std::size_t(letter)];
+    const auto &row = m_run->row(letter);
     switch (column) {
     case Letter:
         return dead.transactionId.isEmpty() ? dead.rowId : dead.transactionId;
@@ -176,15 +163,13 @@ QString RunTableModel::text(qsizetype letter, int column) const
         return sentences::destination({dead.address.queue, dead.address.partition.value_or(QString())});
     case Outcome:
         return m_died.isEmpty() || !m_died.contains(dead.key())
-            ? m_outcome(row.state)
-            : tr("%1, failed again", "the outcome of an action").arg(m_outcome(row.state));
+            ? runtexts::outcome(row.state)
+            : tr("%1, failed again", "the outcome of an action").arg(runtexts::outcome(row.state));
     case Tries:
         return row.attempts == 0 ? QString() : QLocale().toString(row.attempts);
     default:
         break;
     }
-    if (m_isDryRun && row.state == RowState::Done && row.verdict)
-        return runtexts::prospect(*row.verdict);
     return runtexts::reason(row);
 }
 

@@ -3,7 +3,6 @@
 
 #pragma once
 
-#include "redrive/preflight.h"
 #include "redrive/redriverunner.h"
 
 #include <QAbstractTableModel>
@@ -11,7 +10,6 @@
 #include <QSet>
 
 #include <cstdint>
-#include <functional>
 #include <vector>
 
 namespace dlo {
@@ -38,7 +36,6 @@ public:
     };
 
     explicit RunTableModel(RedriveRunner *run, QObject *parent = nullptr);
-    explicit RunTableModel(Preflight *run, QObject *parent = nullptr);
 
     void show(Show which);
     [[nodiscard]] Show shown() const { return m_show; }
@@ -62,11 +59,7 @@ private:
     [[nodiscard]] qsizetype letterOf(int row) const;
     [[nodiscard]] QString text(qsizetype letter, int column) const;
 
-    QPointer<QObject> m_run; //!< a RedriveRunner or a Preflight
-    const RedrivePlan *m_plan; //!< while m_run is there
-    std::function<const RedriveRow &(qsizetype letter)> m_row;
-    QString (*m_outcome)(RowState state);
-    bool m_isDryRun = false;
+    QPointer<RedriveRunner> m_run;
     Show m_show = Show::All;
     std::vector<qsizetype> m_some; //!< when not all are shown: letters, ascending
     QSet<LetterKey> m_died;

@@ -3,6 +3,7 @@
 
 #include "views/redrive/runtexts.h"
 
+#include "core/displaytime.h"
 #include "views/redrive/runcontext.h"
 #include "views/common/preflightsentences.h"
 
@@ -21,6 +22,12 @@ namespace {
 QString number(qsizetype count)
 {
     return QLocale().toString(count);
+}
+
+QString startTime(EpochMs at)
+{
+    const bool today = DisplayTime::at(at).date() == DisplayTime::at(QDateTime::currentMSecsSinceEpoch()).date();
+    return (today ? DisplayTime::minute(at) : DisplayTime::dateAndMinute(at)) + u' ' + DisplayTime::zoneName();
 }
 
 //! In words that stand behind a number.
@@ -119,7 +126,7 @@ QString state(const RedriveRunner &run)
     switch (run.state()) {
     case RedriveRunner::State::Ready:
         if (const auto at = run.startsAt())
-            return Tr::tr("Starts at %1").arg(clockTime(*at));
+            return Tr::tr("Starts at %1").arg(startTime(*at));
         return Tr::tr("Saving the plan before starting…");
     case RedriveRunner::State::Running:
         if (run.heldFor().count() > 0)
@@ -168,14 +175,6 @@ QString away(std::chrono::milliseconds time)
     return Tr::tr("in %1 d %2 h").arg(number(hours / 24), number(hours % 24));
 }
 
-QString clockTime(EpochMs at)
-{
-    const auto time = QDateTime::fromMSecsSinceEpoch(at);
-    const bool today = time.date() == QDate::currentDate();
-    return today ? QLocale().toString(time.time(), QLocale::ShortFormat)
-                 : QLocale().toString(time, QLocale::ShortFormat);
-}
-
 namespace {
 QString joined(const RedriveCounts &counts, QString (*words)(RowState), const QString &alsoRemoved)
 {
@@ -210,34 +209,25 @@ QString prospects(const RedriveCounts &counts)
         Tr::tr("%1 would be deleted as a side effect"));
 }
 
-QString prospect(RowState state)
+QString results(const RedriveCounts &counts, RedriveAction action)
 {
-    return state == RowState::Done ? Tr::tr("Ready") : state == RowState::NotStarted ? QString() : outcome(state);
-}
-
-QString prospect(const Verdict &verdict)
-{
-    QStringList parts;
-    if (verdict.action != RedriveAction::Remove)
-        parts.append(Tr::tr("Destination: %1.").arg(sentences::destination(verdict.to)));
-    QMap<QString, qsizetype> groups;
-    for (const QString &group : verdict.alsoRemoved)
-        ++groups[group];
-    if (!groups.isEmpty())
-        parts.append(Tr::tr("Also deletes: %1.").arg(sentences::groupCounts(groups)));
-    return parts.join(u' ');
-}
-
-QString diedAgain(qint64 letters)
-{
-    return letters > 0 ? Tr::tr("%Ln failed again", nullptr, int(letters)) : QString();
+    const auto done = int(counts.of(RowState::Done));
+    RedriveCounts others = counts;
+    others.set(RowState::Done, 0);
+    QStringList parts{runtexts::counts(others)};
+    if (done > 0)
+        parts.prepend(action == RedriveAction::Replay       ? Tr::tr("%Ln replayed", nullptr, done)
+                          : action == RedriveAction::Remove ? Tr::tr("%Ln deleted", nullptr, done)
+                                                            : Tr::tr("%Ln republished", nullptr, done));
+    parts.removeAll(QString());
+    return parts.join(u" · "_s);
 }
 
 QString counts(const RedriveCounts &counts, qint64 diedAgain)
 {
     auto all = runtexts::counts(counts);
     if (diedAgain > 0)
-        all += u" · "_s + runtexts::diedAgain(diedAgain);
+        all += u" · "_s + Tr::tr("%Ln failed again", nullptr, int(diedAgain));
     return all;
 }
 

@@ -14,7 +14,8 @@
 
 namespace dlo {
 class Session;
-}
+struct RunNote;
+} // namespace dlo
 
 /*! What is done to many dead letters, in words. Plain text, translated; GUI thread. */
 namespace dlo::runtexts {
@@ -27,30 +28,28 @@ namespace dlo::runtexts {
 [[nodiscard]] QString state(const RedriveRunner &run);
 //! "in 2 h 10 min", for what is more than nothing.
 [[nodiscard]] QString away(std::chrono::milliseconds time);
-//! "14:30", with the day when that is another one than today's.
-[[nodiscard]] QString clockTime(EpochMs at);
 //! "9 done · 1 refused · 2 not started": they add up to all.
 [[nodiscard]] QString counts(const RedriveCounts &counts);
-//! "2 died again", empty when none is known to have.
-[[nodiscard]] QString diedAgain(qint64 letters);
-//! counts() and that.
+//! The same, naming the action: "9 republished · 1 refused".
+[[nodiscard]] QString results(const RedriveCounts &counts, RedriveAction action);
+//! counts(), and "2 failed again" if any did.
 [[nodiscard]] QString counts(const RedriveCounts &counts, qint64 diedAgain);
 //! "12 a second · about 3 s left"; empty when there is nothing to say.
 [[nodiscard]] QString pace(const RedriveRunner &run);
 //! Where one of them stands: "Done", "Failed".
 [[nodiscard]] QString outcome(RowState state);
-//! The same of a dry run: "Would be done".
-[[nodiscard]] QString prospect(RowState state);
-//! Where a letter that would be done goes, and what goes with it.
-[[nodiscard]] QString prospect(const Verdict &verdict);
 //! "9 would be done · 1 refused", of a dry run.
 [[nodiscard]] QString prospects(const RedriveCounts &counts);
 //! Why it stands there; empty when there is no more to say.
 [[nodiscard]] QString reason(const RedriveRow &row);
 //! The same of one that the journal knows: "Interrupted", "Under way", "Ended".
 [[nodiscard]] QString state(const RunRecord &run);
+//! "orders, emails".
+[[nodiscard]] QString queues(const RunNote &note);
+//! "/version: 7 → 3", or the kind of change; empty if that was not recorded.
+[[nodiscard]] QString patch(const RunNote &note);
 //! Why an interrupted run cannot be gone on with by \a session (may be null) now; empty: it can.
-[[nodiscard]] QString whyNotGoOn(const RunRecord &run, const Session *session);
+[[nodiscard]] QString whyNotResume(const RunRecord &run, const Session *session);
 //! Why what is left of a run could not be had, or it could not be given up.
 [[nodiscard]] sentences::Message runError(const Error &error);
 //! Why a run did not begin: what it is to do could not be written down.

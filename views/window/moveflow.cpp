@@ -98,7 +98,9 @@ QCoro::Task<void> MoveFlow::move(MoveRequest request)
         co_return;
     const bool done = verdict.outcome == Outcome::Done;
     if (done && session == m_session) {
-        Q_EMIT progressRequested(from);
+        Q_EMIT started();
+        if (verdict.move && verdict.move->joined) // not the redrive that was asked for, which the dialog explains
+            Q_EMIT progressRequested(from);
         co_return;
     }
     Q_EMIT told(done                                     ? Banner::Kind::Success

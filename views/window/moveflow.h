@@ -32,6 +32,7 @@ public:
 
 Q_SIGNALS:
     void progressRequested(const QString &queue); //!< of a move that the session watches
+    void started(); //!< the broker accepted a redrive, which the run card shows from now on
     void exportRequested(); //!< of all letters in the list, before a move that may lose some
     void told(dlo::Banner::Kind kind, const dlo::sentences::Message &message);
 

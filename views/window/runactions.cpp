@@ -22,7 +22,8 @@ RunActions::RunActions(const WindowActions &actions, ManyFlow &flow, RunsFlow &r
     connect(actions.importLetters, &QAction::triggered, m_plans, &PlanFlow::importLetters);
     connect(actions.showProgress, &QAction::triggered, &flow, &ManyFlow::showProgress);
     connect(actions.listRuns, &QAction::triggered, &runs, &RunsFlow::open);
-    connect(&runs, &RunsFlow::goOn, &flow, &ManyFlow::goOn);
+    connect(&runs, &RunsFlow::resumeRequested, &flow, &ManyFlow::resume);
+    connect(&flow, &ManyFlow::runsRequested, &runs, &RunsFlow::open);
     connect(&flow, &ManyFlow::moveRequested, actions.moveAll, &QAction::trigger);
     connect(&flow, &ManyFlow::lineChanged, this, &RunActions::reflect);
     reflect();

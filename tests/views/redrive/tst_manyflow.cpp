@@ -3,14 +3,14 @@
 
 #include "manyfixture.h"
 
+#include "core/displaytime.h"
 #include "support/loopwatch.h"
-#include "views/redrive/runline.h"
+#include "support/scale.h"
 
 #include <QCheckBox>
 #include <QComboBox>
-#include <QDateTime>
+#include <QHeaderView>
 #include <QLineEdit>
-#include <QLocale>
 #include <QPlainTextEdit>
 #include <QProgressBar>
 #include <QTableView>
@@ -46,7 +46,7 @@ private Q_SLOTS:
         finish();
         QCOMPARE(m_broker->lettersThere().size(), size_t(0));
         QCOMPARE(text("runCounts"), u"40 done"_s);
-        QVERIFY(text("bannerText").startsWith(u"All 40 are done."_s));
+        QVERIFY(text("bannerText").startsWith(u"40 messages replayed."_s));
         QCOMPARE(find<QProgressBar>("runBar")->value(), 40);
         QTRY_COMPARE(m_session->letters().store().size(), qsizetype(0));
         QVERIFY(!find<QPushButton>("runPause")->isEnabled());
@@ -77,6 +77,17 @@ private Q_SLOTS:
         for (const auto &letter : m_letters)
             QVERIFY(sent.contains(letter.payload.bytes()));
         QCOMPARE(m_broker->lettersThere().size(), size_t(0));
+    }
+
+    void aPreparedDialogIsCarriedOut()
+    {
+        begin(5);
+        m_flow->review(
+            new PlanDialog(RedriveAction::Replay, {m_letters[0], m_letters[3]}, m_session.get(), m_window.get()));
+        confirm();
+        QTRY_VERIFY(shownRun());
+        finish();
+        QCOMPARE(m_broker->lettersThere().size(), size_t(3));
     }
 
     void pausedAndResumed()
@@ -110,7 +121,6 @@ private Q_SLOTS:
     {
         QFETCH(const bool, stop);
         begin(6);
-        RunLine line(m_flow, m_window.get());
         m_flow->ask(RedriveAction::Replay, entries());
         QTest::keyClick(find<QCheckBox>("startLater"), Qt::Key_Space);
         const auto at = *question()->startsAt();
@@ -118,11 +128,11 @@ private Q_SLOTS:
         QTRY_VERIFY(shownRun());
         QCOMPARE(run()->state(), RedriveRunner::State::Ready);
         QTRY_COMPARE(run()->startsAt(), std::optional(at)); // as soon as the plan is on disk
-        const auto time = QLocale().toString(QDateTime::fromMSecsSinceEpoch(at).time(), QLocale::ShortFormat);
+        const auto time = DisplayTime::minute(at);
         QVERIFY2(text("runState").startsWith(u"Starts at "_s) && text("runState").contains(time),
                  qPrintable(text("runState")));
-        QVERIFY2(line.text().startsWith(u"Starts at "_s) && line.text().endsWith(u"Replay 6 dead letters"_s),
-                 qPrintable(line.text()));
+        QVERIFY2(m_flow->line().startsWith(u"Starts at "_s) && m_flow->line().endsWith(u"Replay 6 messages"_s),
+                 qPrintable(m_flow->line()));
         QVERIFY(!m_session->isBusy());
         QCOMPARE(m_session->openRuns().size(), size_t(1));
         auto *now = find<QPushButton>("runPause");
@@ -164,6 +174,11 @@ private Q_SLOTS:
         find<QCheckBox>("runTrouble")->click();
         QCOMPARE(table->model()->rowCount(), 2);
         QVERIFY(table->model()->index(0, 4).data().toString().contains(u"<b>no</b>"_s));
+        m_flow->showProgress();
+        const QAbstractItemView *view = table;
+        for (int column = 0; column < 4; ++column)
+            QTRY_VERIFY(table->columnWidth(column) >= view->sizeHintForColumn(column));
+        QTRY_COMPARE(table->horizontalHeader()->length(), table->viewport()->width());
     }
 
     //! The same is done again: not without its change, which the first question was asked for.
@@ -201,7 +216,7 @@ private Q_SLOTS:
         m_session->lock();
         m_broker->openAll();
         QTRY_COMPARE(run()->state(), RedriveRunner::State::Paused);
-        QVERIFY2(text("bannerText").contains(u"locked"_s), qPrintable(text("bannerText")));
+        QVERIFY2(text("bannerText").contains(u"read-only"_s), qPrintable(text("bannerText")));
         QVERIFY(m_session->unlock(u"payments"_s));
         find<QPushButton>("runPause")->click();
         finish();
@@ -212,17 +227,20 @@ private Q_SLOTS:
     void closingItsWindowHidesIt()
     {
         begin(30);
-        RunLine line(m_flow, m_window.get());
         m_broker->replays.hold();
         start(RedriveAction::Replay);
         QTRY_VERIFY(!m_broker->replays.calls().empty());
+        QVERIFY(!shownRun()->isVisible());
+        m_flow->showProgress();
+        QVERIFY(shownRun()->isVisible());
         shownRun()->window()->close();
         QVERIFY(!shownRun()->isVisible());
-        QTRY_VERIFY2(line.isVisibleTo(m_window.get()) && line.text().contains(u"of 30"_s), qPrintable(line.text()));
+        QTRY_VERIFY2(m_flow->line().contains(u"of 30"_s), qPrintable(m_flow->line()));
         m_broker->openAll();
         finish();
-        QTRY_COMPARE(line.text(), u"Ended 30 of 30"_s);
-        line.click();
+        QTRY_COMPARE(m_flow->line(), u"30 replayed · not checked yet"_s);
+        QVERIFY(!shownRun()->isVisible());
+        m_flow->showProgress();
         QVERIFY(shownRun()->isVisible());
     }
 
@@ -235,6 +253,10 @@ private Q_SLOTS:
         QTRY_VERIFY(!m_broker->replays.calls().empty());
         m_flow->ask(RedriveAction::Replay, entries());
         QVERIFY(!question());
+        QVERIFY(shownRun()->isVisible());
+        m_flow->review(new PlanDialog(RedriveAction::Replay, m_letters, m_session.get(), m_window.get()));
+        QVERIFY(!question() || !question()->isVisible());
+        QTRY_VERIFY(!question());
         m_broker->openAll();
         finish();
         QCOMPARE(m_broker->replays.calls().size(), size_t(30));
@@ -268,4 +290,3 @@ private Q_SLOTS:
 
 QTEST_MAIN(TestManyFlow)
 #include "tst_manyflow.moc"
-#include "support/scale.h"

@@ -3,7 +3,9 @@
 
 #include "manyfixture.h"
 
+#include "core/displaytime.h"
 #include "support/await.h"
+#include "views/common/banner.h"
 #include "views/redrive/runlistmodel.h"
 #include "views/redrive/runsdialog.h"
 #include "views/redrive/runsflow.h"
@@ -11,6 +13,7 @@
 #include <QAbstractItemModelTester>
 #include <QCheckBox>
 #include <QDir>
+#include <QScopeGuard>
 #include <QSpinBox>
 #include <QTableView>
 
@@ -27,7 +30,7 @@ class TestRunsFlow : public test::ManyFixture
     {
         begin(letters, profile);
         m_runs = new RunsFlow(*m_journal, m_window.get());
-        connect(m_runs, &RunsFlow::goOn, m_flow, &ManyFlow::goOn);
+        connect(m_runs, &RunsFlow::resumeRequested, m_flow, &ManyFlow::resume);
         m_runs->setSession(m_session.get());
     }
     //! A run of all letters; after \a done of them its connection goes.
@@ -84,10 +87,19 @@ private Q_SLOTS:
         QTRY_COMPARE(shownRun()->run()->state(), RedriveRunner::State::Finished);
         m_runs->open();
         QTRY_COMPARE(rows(), 1);
-        QTRY_COMPARE(cell(0, RunListModel::State), u"Ended"_s);
-        QCOMPARE(cell(0, RunListModel::What), u"Replay 5 dead letters"_s);
+        QTRY_COMPARE(cell(0, RunListModel::State), u"Finished"_s);
+        QCOMPARE(cell(0, RunListModel::What), u"Replay 5 messages"_s);
         QCOMPARE(cell(0, RunListModel::Connection), u"payments"_s);
-        QCOMPARE(cell(0, RunListModel::Outcome), u"5 done"_s);
+        QCOMPARE(cell(0, RunListModel::Outcome), u"5 replayed"_s);
+        QCOMPARE(cell(0, RunListModel::Queue), u"orders"_s);
+        QTRY_COMPARE(cell(0, RunListModel::Patch), u"Unchanged"_s);
+        QCOMPARE(cell(0, RunListModel::Repeats), u"not checked yet"_s);
+        const auto restore = qScopeGuard([] { DisplayTime::setZone(DisplayTime::Zone::Local); });
+        DisplayTime::setZone(DisplayTime::Zone::Utc);
+        const auto started
+            = QDateTime::fromMSecsSinceEpoch(dialog()->current().value_or(RunRecord()).at, QTimeZone::UTC);
+        QCOMPARE(cell(0, RunListModel::Begun), started.toString(u"yyyy-MM-dd HH:mm:ss"_s));
+        QCOMPARE(find<QTableView>("runsTable")->model()->headerData(0, Qt::Horizontal), u"Started (UTC)"_s);
         QVERIFY(!find<QPushButton>("runsGoOn")->isEnabled());
         QVERIFY(!find<QPushButton>("runsGiveUp")->isEnabled());
         // Nothing is left beside the journal.
@@ -104,6 +116,7 @@ private Q_SLOTS:
         QTRY_COMPARE(shownRun()->run()->state(), RedriveRunner::State::Finished);
         m_runs->open();
         QTRY_COMPARE(rows(), 1);
+        m_flow->showProgress();
         auto *only = find<QCheckBox>("runOnlyDied");
         auto *onlyRuns = find<QCheckBox>("runsOnlyDied");
         QVERIFY(!only->isVisible());
@@ -113,11 +126,12 @@ private Q_SLOTS:
             DeadLetter again = test::sampleLetter(50 + which);
             QVERIFY(await(m_journal->noteDiedAgain(all[size_t(which)].id, again.key(), *again.failedAt)).value());
         }
-        QTRY_COMPARE(find<QLabel>("runCounts")->text(), u"5 done · 2 died again"_s);
+        QTRY_COMPARE(find<QLabel>("runCounts")->text(), u"5 done · 2 failed again"_s);
         QVERIFY(std::ranges::any_of(find<QLabel>("runCounts")->window()->findChildren<QLabel *>(),
-                                    [](const QLabel *label) { return label->text().contains(u"2 died again since"); }));
-        QTRY_COMPARE(cell(0, RunListModel::Outcome), u"5 done · 2 died again"_s);
-        QTRY_VERIFY(find<QLabel>("runsDetails")->text().contains(u"2 of what it sent died again"_s));
+                                    [](const QLabel *label) { return label->text().contains(u"2 failed again."); }));
+        QTRY_COMPARE(cell(0, RunListModel::Repeats), u"2 failed again so far"_s);
+        QCOMPARE(find<Banner>("runBanner")->kind(), Banner::Kind::Error);
+        QTRY_VERIFY(find<QLabel>("runsDetails")->text().contains(u"At least 2 failed again"_s));
         QVERIFY(only->isVisible());
         only->setChecked(true);
         auto *table = find<QTableView>("runTable");
@@ -133,7 +147,7 @@ private Q_SLOTS:
         QVERIFY(onlyRuns->isVisible());
         onlyRuns->setChecked(true);
         QCOMPARE(rows(), 1);
-        QCOMPARE(cell(0, RunListModel::Outcome), u"5 done · 3 died again"_s);
+        QCOMPARE(cell(0, RunListModel::Repeats), u"3 failed again so far"_s);
         onlyRuns->setChecked(false);
         QCOMPARE(rows(), 2);
     }
@@ -160,7 +174,7 @@ private Q_SLOTS:
         QTRY_COMPARE(shownRun()->run()->state(), RedriveRunner::State::Finished);
         QCOMPARE(m_broker->replays.count(), 6);
         QVERIFY(std::ranges::any_of(shownRun()->findChildren<QLabel *>(), [](const QLabel *label) {
-            return label->text().contains(u"Before it was interrupted: ");
+            return label->text().contains(u"Before the interruption: ");
         }));
         QCOMPARE(m_broker->lettersThere().size(), size_t(0));
         QCOMPARE(m_runs->interruptedRuns(), 0);
@@ -193,7 +207,7 @@ private Q_SLOTS:
         QVERIFY(find<QPushButton>("giveUpConfirm"));
         find<QPushButton>("giveUpConfirm")->click();
         QTRY_COMPARE(cell(0, RunListModel::State), u"Stopped"_s);
-        QCOMPARE(cell(0, RunListModel::Outcome), u"2 done · 4 not started"_s);
+        QCOMPARE(cell(0, RunListModel::Outcome), u"2 replayed · 4 not started"_s);
         QCOMPARE(m_broker->replays.count(), 2);
         QTRY_VERIFY(!find<QPushButton>("runsGoOn")->isEnabled());
     }
@@ -250,7 +264,7 @@ private Q_SLOTS:
         confirm();
         QTRY_VERIFY(shownRun());
         QTRY_COMPARE(shownRun()->run()->state(), RedriveRunner::State::Cancelled);
-        QVERIFY2(text("bannerText").startsWith(u"Nothing was sent: what is to be done could not be written down"_s),
+        QVERIFY2(text("bannerText").startsWith(u"Nothing was sent: could not save the plan"_s),
                  qPrintable(text("bannerText")));
         QCOMPARE(m_broker->replays.count(), 0);
     }

@@ -77,10 +77,10 @@ private Q_SLOTS:
             return all;
         };
         model.setDied({m_letters[1].key(), m_letters[4].key()});
-        QCOMPARE(outcomes().count(u"Done, died again"_s), 2);
-        QCOMPARE(outcomes().indexOf(u"Done, died again"_s), 1);
+        QCOMPARE(outcomes().count(u"Done, failed again"_s), 2);
+        QCOMPARE(outcomes().indexOf(u"Done, failed again"_s), 1);
         model.show(RunTableModel::Show::DiedAgain);
-        QCOMPARE(outcomes(), QStringList(2, u"Done, died again"_s));
+        QCOMPARE(outcomes(), QStringList(2, u"Done, failed again"_s));
         QCOMPARE(model.keyOf(1), m_letters[4].key());
         model.setDied({m_letters[1].key(), m_letters[4].key(), m_letters[5].key()});
         QCOMPARE(model.rowCount(), 3);

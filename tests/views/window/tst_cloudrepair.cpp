@@ -78,7 +78,7 @@ private Q_SLOTS:
         askToRepublish(std::move(ezgh.client), names::paymentsDead);
         QVERIFY(confirm());
         for (const char *row : {"details_fifoGroup", "details_sequence", "details_state"})
-            QVERIFY2(!label(row)->isHidden() && !label(row)->text().contains(u"not told"_s), row);
+            QVERIFY2(!label(row)->isHidden() && !label(row)->text().contains(u"Not reported"_s), row);
         auto *field = m_fixture->find<QComboBox>("sendPartition");
         const auto group = field->currentText();
         field->setEditText({});

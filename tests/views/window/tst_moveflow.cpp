@@ -7,6 +7,8 @@
 #include "views/redrive/policydialog.h"
 #include "windowfixture.h"
 #include "views/common/banner.h"
+#include "views/common/plainlabel.h"
+#include "views/redrive/runcard.h"
 
 #include <QAction>
 #include <QComboBox>
@@ -37,6 +39,7 @@ class TestMoveFlow : public QObject
     MovePane *progress() { return window().findChild<MovePane *>(u"moveProgress"_s); }
     PolicyDialog *policy() { return window().findChild<PolicyDialog *>(u"policyDialog"_s); }
     QString text(const char *name) { return m_fixture->find<QLabel>(name)->text(); }
+    QString cardText() { return m_fixture->find<PlainLabel>("runCardText")->fullText(); }
 
     void list(const QString &queue)
     {
@@ -89,11 +92,14 @@ private Q_SLOTS:
         broker().moveReads.hold();
         confirm();
         QTRY_VERIFY(progress());
-        QTRY_VERIFY(progress()->isVisible());
+        QTRY_COMPARE(cardText(), u"In progress: 0 redriven"_s);
+        QVERIFY(!progress()->isVisible());
+        m_fixture->find<QToolButton>("runCardDetails")->click();
+        QVERIFY(progress()->isVisible());
         const auto &[asked] = broker().moveStarts.calls().front();
         QCOMPARE(asked.queue, u"orders-dead"_s);
         QCOMPARE(asked.destination, std::optional(u"nobodys"_s));
-        QTRY_VERIFY(text("moveProgressText").startsWith(u"Under way: 0 "_s));
+        QTRY_VERIFY(text("moveProgressText").startsWith(u"In progress: 0 "_s));
         broker().openAll();
     }
 
@@ -111,8 +117,8 @@ private Q_SLOTS:
         confirm();
         QTRY_VERIFY(progress());
         QCOMPARE(std::get<0>(broker().moveStarts.calls().front()).destination, std::nullopt);
-        QTRY_COMPARE(text("moveProgressText"), u"Done: 3 of about 3 moved, 2 left behind"_s);
-        QVERIFY(text("moveProgressNote").contains(u"left behind"_s));
+        QTRY_COMPARE(text("moveProgressText"), u"Done: 3 of about 3 redriven, 2 skipped"_s);
+        QVERIFY(text("moveProgressNote").contains(u"Skipped messages"_s));
         QVERIFY(!m_fixture->find<QPushButton>("moveProgressStop")->isEnabled());
     }
 
@@ -125,9 +131,10 @@ private Q_SLOTS:
         QTRY_VERIFY(m_fixture->find<QPushButton>("moveProgressStop")->isEnabled());
         broker().moveStops.failNext({.kind = ErrorKind::Forbidden});
         m_fixture->find<QPushButton>("moveProgressStop")->click();
-        QTRY_VERIFY(text("moveProgressNote").contains(u"could not be stopped"_s));
+        QTRY_VERIFY(text("moveProgressNote").contains(u"Could not stop"_s));
+        QVERIFY(cardText().contains(u"Could not stop"_s));
         QTRY_VERIFY(m_fixture->find<QPushButton>("moveProgressStop")->isEnabled());
-        m_fixture->find<QPushButton>("moveProgressStop")->click();
+        m_fixture->find<QToolButton>("runCardStop")->click();
         QTRY_VERIFY(text("moveProgressText").startsWith(u"Stopped"_s));
     }
 
@@ -147,8 +154,8 @@ private Q_SLOTS:
         QTest::addColumn<QString>("queue");
         QTest::addColumn<bool>("able");
         QTest::addColumn<QString>("why");
-        QTest::newRow("not this broker") << u"orders-dead"_s << false << u"kind of broker cannot"_s;
-        QTest::newRow("no sources") << u"nobodys"_s << true << u"does not know where they would go"_s;
+        QTest::newRow("not this broker") << u"orders-dead"_s << false << u"Not supported by this broker"_s;
+        QTest::newRow("no sources") << u"nobodys"_s << true << u"has no source queue"_s;
     }
 
     void isNotPossible()
@@ -185,8 +192,8 @@ private Q_SLOTS:
         QTRY_VERIFY(m_session->letters().letter(0) && m_session->letters().letter(0)->enqueuedAt == 1);
         QTRY_VERIFY(action()->isEnabled());
         action()->trigger();
-        QTRY_VERIFY(text("moveExpiry").contains(u"1 of the 3 letters"_s));
-        QVERIFY(text("moveExpiry").contains(u"For 1 it is not known"_s));
+        QTRY_VERIFY(text("moveExpiry").contains(u"1 message of 3 listed"_s));
+        QVERIFY(text("moveExpiry").contains(u"could not be checked for 1 message"_s));
         const auto *move = m_fixture->find<QPushButton>("moveConfirm");
         QVERIFY(!move->isEnabled());
         m_fixture->find<QCheckBox>("moveAcceptLoss")->click();
@@ -206,7 +213,7 @@ private Q_SLOTS:
         list(u"nobodys"_s);
         QTRY_VERIFY(action()->isEnabled());
         action()->trigger();
-        QVERIFY(text("moveWhyNot").contains(u"does not know where they would go"_s));
+        QVERIFY(text("moveWhyNot").contains(u"has no source queue"_s));
         QVERIFY(!m_fixture->find<QPushButton>("moveConfirm")->isEnabled());
         auto *destination = m_fixture->find<QComboBox>("moveDestination");
         destination->setCurrentIndex(destination->findText(u"orders"_s));
@@ -219,10 +226,10 @@ private Q_SLOTS:
         QVERIFY(policy());
         QCOMPARE(m_fixture->find<QComboBox>("policyQueue")->currentText(), u"orders"_s);
         QCOMPARE(m_fixture->find<QSpinBox>("policyCount")->value(), 5);
-        QVERIFY(text("policyNow").contains(u"orders-dead after 5 deliveries"_s));
+        QVERIFY(text("policyNow").contains(u"orders-dead after 5 receives"_s));
         m_fixture->find<QSpinBox>("policyCount")->setValue(7);
         m_fixture->find<QPushButton>("policySet")->click();
-        QTRY_COMPARE(text("policyNote"), u"Saved at the broker."_s);
+        QTRY_COMPARE(text("policyNote"), u"Saved on the broker."_s);
         const auto &[queue, set] = broker().policies.calls().back();
         QCOMPARE(queue, u"orders"_s);
         QCOMPARE(set, std::optional(RedrivePolicy{.deadLetterQueue = u"orders-dead"_s, .maxReceiveCount = 7}));
@@ -240,8 +247,8 @@ private Q_SLOTS:
         QTest::addColumn<QString>("to");
         QTest::addColumn<QString>("why");
         QTest::newRow("itself") << u"orders"_s << u"orders"_s << u"its own"_s;
-        QTest::newRow("fifo to standard") << u"emails.fifo"_s << u"nobodys"_s << u"FIFO queue can only"_s;
-        QTest::newRow("standard to fifo") << u"nobodys"_s << u"emails.fifo"_s << u"standard queue can only"_s;
+        QTest::newRow("fifo to standard") << u"emails.fifo"_s << u"nobodys"_s << u"must also be a FIFO queue"_s;
+        QTest::newRow("standard to fifo") << u"nobodys"_s << u"emails.fifo"_s << u"must also be a standard queue"_s;
     }
 
     void aPolicyIsCheckedBefore()
@@ -265,7 +272,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<ReadEffect>("effect");
         QTest::addColumn<QString>("said");
-        QTest::newRow("audited") << ReadEffect::Audited << u"writes down who reads"_s;
+        QTest::newRow("audited") << ReadEffect::Audited << u"logs who reads"_s;
         QTest::newRow("received") << ReadEffect::Received << u"counts as a delivery"_s;
     }
 
@@ -293,13 +300,13 @@ private Q_SLOTS:
         m_fixture->find<QAction>("lettersReadAllTheSame")->trigger();
         QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Complete);
         QVERIFY(banner->isVisible());
-        QVERIFY(banner->findChild<QLabel *>(u"bannerText"_s)->text().contains(u"4 more lie"_s));
+        QVERIFY(banner->findChild<QLabel *>(u"bannerText"_s)->text().contains(u"About 4 more messages"_s));
         m_session->refresh();
         QTRY_COMPARE(fake->pages.count(), 2);
         QTRY_VERIFY(!banner->isVisible());
     }
 
-    void aPlanOffersItAndTheStatusBarFollows()
+    void aPlanOffersItAndTheCardFollows()
     {
         auto info = broker().info();
         info.capabilities.deadLetterQueues = true;
@@ -313,7 +320,7 @@ private Q_SLOTS:
         QVERIFY(offer->isVisible());
         offer->click();
         QVERIFY(dialog());
-        const auto *line = m_fixture->find<QToolButton>("runLine");
+        const auto *line = m_fixture->find<QWidget>("runCard");
         QVERIFY(!line->isVisible());
         confirm();
         QTRY_VERIFY(line->isVisible());
@@ -330,7 +337,6 @@ private Q_SLOTS:
 
     void runAndMovesShareOnePanelAndOneLine()
     {
-        const auto *line = m_fixture->find<QToolButton>("runLine");
         m_session->moves().watch({.queue = u"nobodys"_s, .state = MoveState::Running, .moved = 7});
         broker().replays.hold();
         m_fixture->find<QTableView>("letterTable")->selectAll();
@@ -340,14 +346,15 @@ private Q_SLOTS:
         m_fixture->find<QPushButton>("planConfirm")->click();
         const auto *run = m_fixture->find<QWidget>("runPane");
         QCOMPARE(run->window(), progress()->window());
+        m_fixture->find<QAction>("actionShowRun")->trigger();
         QVERIFY(run->isVisible() && !progress()->isVisible());
-        QTRY_VERIFY2(line->text().endsWith(u"0 of 3 · other redrives under way: 1"_s), qPrintable(line->text()));
+        QTRY_VERIFY2(cardText().endsWith(u"0 of 3 · 1 more in progress"_s), qPrintable(cardText()));
         broker().openAll();
-        QTRY_COMPARE(line->text(), u"Under way: 7 moved"_s);
+        QTRY_COMPARE(cardText(), u"In progress: 7 redriven"_s);
         run->window()->close();
         m_fixture->find<QAction>("actionShowRun")->trigger();
         QVERIFY(progress()->isVisible());
-        QCOMPARE(progress()->window()->windowTitle(), u"Move out of nobodys"_s);
+        QCOMPARE(progress()->window()->windowTitle(), u"Server-side redrive: nobodys"_s);
     }
 
     void onlyAWholeMoveEndsGreen_data()
@@ -370,6 +377,9 @@ private Q_SLOTS:
         const auto *banner = m_fixture->find<Banner>("moveBanner");
         QVERIFY(!banner->isHidden());
         QTEST(banner->kind() == Banner::Kind::Success, "green");
+        const auto kind = m_fixture->find<RunCard>("runCard")->status().kind;
+        QTEST(kind == RunStatus::Kind::Unchecked, "green"); // never Clean: its messages cannot be tracked
+        QCOMPARE(kind == RunStatus::Kind::Unknown, state == MoveState::Lost);
         m_session->moves().watch({.queue = u"orders-dead"_s, .state = MoveState::Running});
         QVERIFY(banner->isHidden());
     }
@@ -387,9 +397,9 @@ private Q_SLOTS:
         broker().pages.release();
         QTRY_COMPARE(m_session->letters().total(), 2);
         action()->trigger();
-        QTRY_VERIFY(text("moveExpiry").contains(u"not read to its end"_s));
+        QTRY_VERIFY(text("moveExpiry").contains(u"not fully loaded"_s));
         broker().openAll();
-        QTRY_COMPARE(text("moveExpiry"), u"For 3 it is not known whether they would expire on arrival."_s);
+        QTRY_COMPARE(text("moveExpiry"), u"Expiry could not be checked for 3 messages."_s);
     }
 
     void aLongEndingIsNotCut()

@@ -1,0 +1,264 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/redrive/runcard.h"
+
+#include "../../models/watch/watchfixture.h"
+#include "plan/savedplan.h"
+#include "views/common/plainlabel.h"
+#include "views/redrive/manyflow.h"
+#include "views/redrive/runpane.h"
+#include "views/send/questiondialog.h"
+#include "watch/redrivesummary.h"
+
+#include <QAction>
+#include <QPushButton>
+#include <QSignalSpy>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+using namespace dlo;
+using namespace dlo::test::watch;
+using test::await;
+
+//! The line that follows a redrive from its start until it is known to have stayed fixed.
+class RunCardTest : public QObject, protected WatchFixture
+{
+    Q_OBJECT
+
+    using Kind = RunStatus::Kind;
+
+    static std::vector<DeadLetter> threeLetters()
+    {
+        return {test::sampleLetter(1), test::sampleLetter(2), test::sampleLetter(3)};
+    }
+    //! Starts the program. Checks happen only on request.
+    void launch()
+    {
+        using namespace std::chrono_literals;
+        begin({.lookPace = 1h, .settling = 1h, .reading = 1ms});
+        m_window = std::make_unique<QWidget>();
+        m_flow = new ManyFlow(*m_journal, m_window.get());
+        m_card = new RunCard(*m_workspace, *m_flow, m_window.get());
+        m_card->setWatch(*m_watch);
+        (new QVBoxLayout(m_window.get()))->addWidget(m_card);
+        m_window->resize(900, 60);
+        m_window->show();
+        m_flow->setSession(m_session);
+    }
+    void quit()
+    {
+        m_window.reset();
+        close();
+    }
+    void start(const PlanHead &head)
+    {
+        auto *question = new QuestionDialog({.name = u"start"_s}, m_session, m_window.get());
+        m_flow->confirm(question, [head] { return SavedPlan{.head = head, .letters = threeLetters()}; });
+        question->findChild<QPushButton *>(u"startConfirm"_s)->click();
+    }
+    [[nodiscard]] QString text() const { return m_card->findChild<PlainLabel *>(u"runCardText"_s)->fullText(); }
+    [[nodiscard]] QToolButton *button(const char *name) const
+    {
+        return m_card->findChild<QToolButton *>(QLatin1StringView(name));
+    }
+    void press(const char *name) const
+    {
+        QTRY_VERIFY2(button(name)->isVisible() && button(name)->isEnabled(), name);
+        QTest::keyClick(button(name), Qt::Key_Space);
+    }
+    [[nodiscard]] bool isDialogOpen() const { return m_flow->current()->window()->isVisible(); }
+    void republishAndCheck()
+    {
+        start({.action = RedriveAction::Republish});
+        QTRY_COMPARE(text(), u"3 republished · not checked yet"_s);
+        QCOMPARE(m_card->status().kind, Kind::Unchecked);
+        QTRY_COMPARE(follower().followed(), 3);
+        QTRY_VERIFY(follower().isIdle());
+        press("runCardCheck");
+        QTRY_VERIFY2(text().startsWith(u"3 republished · 0 failed again · checked "_s), qPrintable(text()));
+        QCOMPARE(m_card->status().kind, Kind::Clean);
+    }
+
+    std::unique_ptr<QWidget> m_window;
+    ManyFlow *m_flow = nullptr;
+    RunCard *m_card = nullptr;
+
+private Q_SLOTS:
+    void init()
+    {
+        setUp();
+        launch();
+        open(threeLetters());
+        QTRY_VERIFY(follower().isIdle());
+    }
+    void cleanup()
+    {
+        quit();
+        tearDown();
+        QThreadPool::globalInstance()->waitForDone();
+    }
+
+    void followsARunUntilItFailsAgain()
+    {
+        QVERIFY(!m_card->isVisible());
+        republishAndCheck();
+        QVERIFY(!isDialogOpen());
+        const QString before = text();
+        QTRY_VERIFY(text() != before && text().endsWith(u" s ago"_s));
+        m_broker->setLetters({dead(9, m_broker->stored().front().transactionId)});
+        press("runCardCheck");
+        QTRY_VERIFY2(text().startsWith(u"3 republished · 1 failed again · checked "_s), qPrintable(text()));
+        QCOMPARE(m_card->status().kind, Kind::FailedAgain);
+        press("runCardDetails");
+        QVERIFY(isDialogOpen());
+    }
+
+    void survivesARestart()
+    {
+        republishAndCheck();
+        quit();
+        launch();
+        QTRY_COMPARE(text(), u"3 republished · cannot check while offline"_s);
+        QCOMPARE(m_card->status().kind, Kind::Unchecked);
+        QVERIFY(!button("runCardCheck")->isVisible());
+        open()->pages.hold(); // so that the check shown is the stored one
+        QTRY_VERIFY2(text().startsWith(u"3 republished · 0 failed again · checked "_s), qPrintable(text()));
+        const QSignalSpy runs(m_flow, &ManyFlow::runsRequested);
+        press("runCardDetails");
+        QCOMPARE(runs.count(), 1);
+        m_flow->setSession(nullptr);
+        QVERIFY(!m_card->isVisible());
+    }
+
+    void aLaterSingleRedriveTakesOver()
+    {
+        republishAndCheck();
+        QVERIFY(sent(7, {.transactionId = u"dlq:7"_s}) > 0);
+        QTRY_COMPARE(text(), u"1 replayed · not checked yet"_s);
+    }
+
+    void pausesResumesAndStops()
+    {
+        m_broker->replays.hold();
+        start({.pace = {.atOnce = 1}});
+        QTRY_COMPARE(m_broker->replays.waiting(), 1);
+        QTRY_COMPARE(text(), u"Replaying… 0 of 3"_s);
+        press("runCardPause");
+        m_broker->replays.release();
+        QTRY_COMPARE(text(), u"Paused 1 of 3"_s);
+        QVERIFY(!m_card->status().isUrgent());
+        QCOMPARE(button("runCardPause")->text(), u"Resume"_s);
+        press("runCardPause");
+        QTRY_COMPARE(m_broker->replays.waiting(), 1);
+        press("runCardStop");
+        m_broker->openAll();
+        QTRY_VERIFY2(text().startsWith(u"Stopped: 2 replayed · 1 not started"_s), qPrintable(text()));
+        QCOMPARE(m_card->status().kind, Kind::Incomplete);
+        QVERIFY(!button("runCardStop")->isVisible() && !isDialogOpen());
+    }
+
+    void aFailedCanaryIsUrgent()
+    {
+        const auto failsAgain = [](const std::vector<Verdict> &) { return one(); };
+        start({.pace = {.canary = Canary{.wait = std::chrono::milliseconds(1), .look = failsAgain}}});
+        QTRY_COMPARE(m_card->status().kind, Kind::Halted);
+        QCOMPARE(text(), u"Paused: 1 canary message failed again. · Fix the cause before you send more."_s);
+        QVERIFY(!button("runCardPause")->isVisible()); // Resume is beside the errors, in the dialog
+        QCOMPARE(button("runCardDetails")->text(), u"Review…"_s);
+        press("runCardDetails");
+        QVERIFY(isDialogOpen());
+    }
+
+    void aRunThatCannotStartIsUrgent()
+    {
+        QFile inTheWay(m_dir->filePath(u"plans"_s));
+        QVERIFY(inTheWay.open(QIODevice::WriteOnly));
+        start({});
+        QTRY_COMPARE(m_card->status().kind, Kind::Halted);
+        QVERIFY2(text().startsWith(u"Nothing was sent"_s), qPrintable(text()));
+    }
+
+    void anUnknownOutcomeIsUrgentUntilResolved()
+    {
+        auto *unfinished = new QAction(m_card);
+        const QSignalSpy opened(unfinished, &QAction::triggered);
+        m_card->setUnfinishedAction(unfinished);
+        RunRecord run{.broker = brokerName()};
+        run.id = await(m_journal->beginRun(run)).value();
+        const qint64 entry
+            = await(m_journal->claim({.broker = brokerName(), .run = run.id}, test::sampleLetter(1))).value();
+        QVERIFY(await(m_journal->release(entry, Step::Unknown)));
+        run.counts.set(RowState::Unknown, 1);
+        QVERIFY(await(m_journal->noteRun(run.id, RunRecord::State::Ended, run.counts)));
+        QTRY_COMPARE(text(), u"1 unknown · Resolve before you send again."_s);
+        QVERIFY(m_card->status().isUrgent());
+        press("runCardResolve");
+        QCOMPARE(opened.count(), 1);
+        QVERIFY(await(m_journal->takeOver(entry)));
+        QVERIFY(await(m_journal->release(entry, Step::Failed)));
+        QTRY_COMPARE(text(), u"1 resolved later"_s);
+        QVERIFY(!m_card->status().isUrgent() && !button("runCardResolve")->isVisible());
+    }
+
+    void aDeleteLinksToTheTrash()
+    {
+        const QSignalSpy trash(m_flow, &ManyFlow::trashRequested);
+        start({.action = RedriveAction::Remove, .reason = u"test data"_s});
+        press("runCardTrash");
+        QCOMPARE(text(), u"3 deleted"_s);
+        m_flow->current()->findChild<QToolButton *>(u"bannerAction"_s)->click();
+        QCOMPARE(trash.count(), 2);
+    }
+
+    void onlyACurrentCheckSaysZero()
+    {
+        RedriveSummary summary{.run = {.action = RedriveAction::Republish, .state = RunRecord::State::Ended},
+                               .checkedAt = 5000};
+        summary.run.counts.set(RowState::Done, 67);
+        QCOMPARE(runstatus::of(summary, CheckState::Possible, 15'000),
+                 (RunStatus{Kind::Clean, u"67 republished · 0 failed again · checked 10 s ago"_s}));
+        for (int state = int(CheckState::Offline); state <= int(CheckState::Untraceable); ++state) {
+            summary.run.diedAgain = 0;
+            const RunStatus status = runstatus::of(summary, CheckState(state), 15'000);
+            QCOMPARE(status.kind, Kind::Unchecked);
+            QVERIFY2(!status.text.contains(u"failed again"_s) && !status.hint.isEmpty(), qPrintable(status.text));
+            summary.run.diedAgain = 2;
+            QVERIFY(runstatus::of(summary, CheckState(state), 15'000).text.contains(u"2 failed again"_s));
+        }
+        summary.run.diedAgain = 67;
+        QCOMPARE(runstatus::of(summary, CheckState::Possible, 15'000),
+                 (RunStatus{Kind::FailedAgain, u"67 republished · 67 failed again"_s}));
+    }
+
+    void noProblemEndsClean()
+    {
+        for (int state = 0; state < int(RowState::Repeated); ++state) {
+            RedriveSummary summary{.run = {.state = RunRecord::State::Ended}, .checkedAt = 5000};
+            summary.run.counts.set(RowState::Done, 5);
+            summary.run.counts.set(RowState(state), 1);
+            const Kind kind = runstatus::of(summary, CheckState::Possible, 15'000).kind;
+            QCOMPARE(kind == Kind::Clean, RowState(state) == RowState::Done);
+            QCOMPARE(kind == Kind::Failed, RowState(state) == RowState::Failed);
+        }
+    }
+
+    void eachKindHasItsOwnIcon()
+    {
+        QImage blank(16, 16, QImage::Format_ARGB32);
+        blank.fill(Qt::transparent);
+        QList<QImage> seen{blank};
+        for (int kind = int(Kind::Running); kind <= int(Kind::Halted); ++kind) {
+            const QImage icon
+                = runstatus::icon(Kind(kind), Qt::black, 16, 1).toImage().convertToFormat(QImage::Format_ARGB32);
+            QVERIFY2(!seen.contains(icon), qPrintable(QString::number(kind)));
+            seen.append(icon);
+        }
+    }
+
+private:
+    static QCoro::Task<Result<int>> one() { co_return 1; }
+};
+
+QTEST_MAIN(RunCardTest)
+#include "tst_runcard.moc"

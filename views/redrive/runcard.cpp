@@ -1,0 +1,285 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/redrive/runcard.h"
+
+#include "core/displaytime.h"
+#include "session/workspace.h"
+#include "views/common/plainlabel.h"
+#include "views/redrive/manyflow.h"
+#include "views/redrive/runpane.h"
+#include "views/redrive/runtexts.h"
+#include "watch/diedagainfollower.h"
+#include "watch/diedagainwatch.h"
+#include "watch/latestredrive.h"
+
+#include <QAccessible>
+#include <QAction>
+#include <QApplication>
+#include <QHBoxLayout>
+#include <QPainter>
+#include <QProgressBar>
+#include <QToolButton>
+
+#include <utility>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+namespace {
+
+constexpr int cardBarSteps = 1000;
+
+//! Which redrive it is, for the tooltip.
+QString cardSubject(const RedriveSummary &summary)
+{
+    QStringList parts{DisplayTime::dateTime(summary.run.at) + u' ' + DisplayTime::zoneName(),
+                      runtexts::queues(summary.note)};
+    if (summary.run.action != RedriveAction::Remove)
+        parts.append(runtexts::patch(summary.note));
+    parts.removeAll(QString());
+    return parts.join(u" · "_s);
+}
+
+} // namespace
+
+RunCard::RunCard(Workspace &workspace, ManyFlow &flow, QWidget *parent)
+    : QFrame(parent)
+    , m_flow(&flow)
+    , m_latest(new LatestRedrive(workspace.journal(), this))
+    , m_icon(new QLabel(this))
+    , m_text(new PlainLabel(PlainLabel::Fit::Elide, this))
+    , m_bar(new QProgressBar(this))
+{
+    setObjectName("runCard"_L1);
+    setAccessibleName(tr("Latest redrive"));
+    buildLayout();
+    connectButtons();
+    m_tick.setInterval(std::chrono::seconds(1));
+    connect(&m_tick, &QTimer::timeout, this, &RunCard::refresh);
+    connect(m_latest, &LatestRedrive::changed, this, &RunCard::refresh);
+    connect(&flow, &ManyFlow::lineChanged, this, &RunCard::refresh);
+    hide();
+    refresh();
+}
+
+void RunCard::buildLayout()
+{
+    setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    m_icon->setObjectName("runCardIcon"_L1);
+    m_text->setObjectName("runCardText"_L1);
+    m_bar->setObjectName("runCardBar"_L1);
+    m_bar->setAccessibleName(tr("Redrive progress"));
+    m_bar->setTextVisible(false);
+    m_bar->setFixedSize(14 * fontMetrics().averageCharWidth(), fontMetrics().ascent());
+    auto *row = new QHBoxLayout(this);
+    row->setContentsMargins(8, 0, 2, 0);
+    row->setSpacing(6);
+    row->addWidget(m_icon);
+    row->addWidget(m_text, 1);
+    row->addWidget(m_bar);
+    m_pause = addButton("runCardPause", tr("Pause"));
+    m_stop = addButton("runCardStop", tr("Stop"));
+    m_resolve = addButton("runCardResolve", tr("Resolve…"));
+    m_check = addButton("runCardCheck", tr("Check now"));
+    m_check->setToolTip(tr("Read the DLQ now to see whether any of these messages failed again"));
+    m_trash = addButton("runCardTrash", tr("Show in trash"));
+    m_details = addButton("runCardDetails", tr("Details…"));
+    row->addStrut(m_details->sizeHint().height()); // the same height with and without buttons
+}
+
+QToolButton *RunCard::addButton(const char *name, const QString &text)
+{
+    auto *button = new QToolButton(this);
+    button->setObjectName(QLatin1StringView(name));
+    button->setText(text);
+    button->setFocusPolicy(Qt::TabFocus);
+    layout()->addWidget(button);
+    return button;
+}
+
+void RunCard::connectButtons()
+{
+    connect(m_pause, &QToolButton::clicked, this, [this] {
+        if (ProgressPane *pane = shownPane())
+            pane->toggle();
+    });
+    connect(m_stop, &QToolButton::clicked, this, [this] {
+        if (ProgressPane *pane = shownPane())
+            pane->stop();
+    });
+    connect(m_resolve, &QToolButton::clicked, this, [this] {
+        if (m_unfinished)
+            m_unfinished->trigger();
+    });
+    connect(m_check, &QToolButton::clicked, this, [this] {
+        if (const auto &summary = m_latest->summary(); summary && follower())
+            follower()->checkNow(summary->id());
+    });
+    connect(m_trash, &QToolButton::clicked, m_flow, &ManyFlow::trashRequested);
+    connect(m_details, &QToolButton::clicked, this, &RunCard::showDetails);
+}
+
+void RunCard::setWatch(DiedAgainWatch &watch)
+{
+    m_watch = &watch;
+    connect(&watch, &DiedAgainWatch::checked, m_latest, &LatestRedrive::refresh);
+    refresh();
+}
+
+void RunCard::setUnfinishedAction(QAction *action)
+{
+    m_unfinished = action;
+    refresh();
+}
+
+DiedAgainFollower *RunCard::follower() const
+{
+    return m_watch && m_flow ? m_watch->follower(m_flow->session()) : nullptr;
+}
+
+ProgressPane *RunCard::shownPane() const
+{
+    ProgressPane *pane = m_flow ? m_flow->foremost() : nullptr;
+    const auto &summary = m_latest->summary();
+    if (!pane || !summary)
+        return pane;
+    const RunPane *run = pane == m_flow->current() ? m_flow->current() : nullptr;
+    const bool hasEnded = summary->run.state != RunRecord::State::Open;
+    if (pane->isOpen()) // a server-side redrive needs no attention, unknown outcomes do
+        return !run && hasEnded && summary->unresolved > 0 ? nullptr : pane;
+    if (run && run->run() && summary->entry == 0 && run->run()->run() == summary->run.id)
+        return hasEnded ? nullptr : pane;
+    return pane->endedAt() > summary->run.changedAt ? pane : nullptr;
+}
+
+void RunCard::refresh()
+{
+    if (!m_flow)
+        return;
+    const Session *session = m_flow->session();
+    const RunPane *run = m_flow->current();
+    m_latest->setSuspended(run && run->isOpen());
+    m_latest->setBroker(session ? session->broker() : QString());
+    const ProgressPane *pane = shownPane();
+    const auto &summary = m_latest->summary();
+    RunStatus status;
+    QString subject;
+    if (pane) {
+        status = pane->status();
+        status.text = m_flow->line();
+        subject = pane->windowTitle();
+    } else if (summary && session) {
+        const bool isOnline = session->state() == Session::State::Ready && !session->isUnreachable();
+        const CheckState check = follower() ? follower()->checkState(summary->id())
+            : isOnline                      ? CheckState::Possible
+                                            : CheckState::Offline;
+        status = runstatus::of(*summary, check, QDateTime::currentMSecsSinceEpoch());
+        subject = cardSubject(*summary);
+    }
+    setToolTip(PlainLabel::literalToolTip((subject + u'\n' + status.hint).trimmed()));
+    showButtons(pane);
+    showStatus(status);
+}
+
+void RunCard::showButtons(const ProgressPane *pane)
+{
+    const bool isLive = pane && pane->isOpen();
+    const auto controls = isLive ? pane->controls() : ProgressPane::Controls();
+    m_bar->setRange(0, controls.share || !isLive ? cardBarSteps : 0);
+    m_bar->setValue(int(controls.share.value_or(0) * cardBarSteps));
+    m_bar->setVisible(isLive && !pane->status().isUrgent());
+    m_pause->setText(controls.toggle);
+    m_pause->setVisible(!controls.toggle.isEmpty());
+    m_stop->setEnabled(controls.canStop);
+    m_stop->setVisible(isLive);
+
+    const RedriveSummary *summary = !pane && m_latest->summary() ? &*m_latest->summary() : nullptr;
+    m_resolve->setVisible(summary && summary->unresolved > 0 && !summary->run.isWorkedOn && m_unfinished);
+    m_check->setVisible(summary && follower() && follower()->canCheckNow(summary->id()));
+    m_trash->setVisible(summary && summary->run.action == RedriveAction::Remove
+                        && summary->run.counts.of(RowState::Done) > 0);
+    m_details->setText(pane && pane->status().kind == RunStatus::Kind::Halted ? tr("Review…") : tr("Details…"));
+    m_details->setVisible(pane || (summary && summary->entry == 0));
+}
+
+void RunCard::showStatus(const RunStatus &status)
+{
+    if (status == m_status)
+        return;
+    const bool isNewKind = std::exchange(m_status, status).kind != status.kind;
+    const bool showsHint = status.isUrgent() && !status.hint.isEmpty();
+    m_text->setText(showsHint ? status.text + u" · "_s + status.hint : status.text);
+    setAccessibleDescription((status.text + u' ' + status.hint).trimmed());
+    updateGeometry();
+    if (!isNewKind)
+        return;
+    applyColours();
+    const bool isEmpty = status.kind == RunStatus::Kind::None;
+    setVisible(!isEmpty);
+    if (isEmpty)
+        m_tick.stop();
+    else
+        m_tick.start();
+    if (status.isUrgent() || status.kind == RunStatus::Kind::FailedAgain) {
+        QApplication::alert(window());
+        QAccessibleEvent event(m_text, QAccessible::Alert);
+        QAccessible::updateAccessibility(&event);
+    }
+}
+
+void RunCard::applyColours()
+{
+    const auto state = runstatus::colourOf(m_status.kind);
+    auto pair = state ? colours::state(*state, palette()) : colours::Pair{{}, palette().color(QPalette::WindowText)};
+    if (m_status.isUrgent()) // nothing else in the window is a solid bar, and the contrast stays the same
+        std::swap(pair.background, pair.text);
+    m_fill = pair.background;
+    QPalette text;
+    text.setColor(QPalette::WindowText, pair.text);
+    m_text->setPalette(text);
+    QFont weight;
+    weight.setBold(m_status.isUrgent() || m_status.kind == RunStatus::Kind::FailedAgain);
+    m_text->setFont(weight);
+    m_icon->setPixmap(runstatus::icon(m_status.kind, pair.text, fontMetrics().height(), devicePixelRatioF()));
+    update();
+}
+
+void RunCard::showDetails()
+{
+    if (!m_flow)
+        return;
+    const RunPane *run = m_flow->current();
+    const auto &summary = m_latest->summary();
+    if (shownPane())
+        m_flow->showProgress();
+    else if (summary && run && run->run() && run->run()->run() == summary->run.id)
+        m_flow->showRun();
+    else
+        Q_EMIT m_flow->runsRequested();
+}
+
+QSize RunCard::sizeHint() const
+{
+    // An eliding label asks for no width.
+    return QFrame::sizeHint() + QSize(m_text->fontMetrics().horizontalAdvance(m_text->fullText()) + 4, 0);
+}
+
+void RunCard::changeEvent(QEvent *event)
+{
+    QFrame::changeEvent(event);
+    if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange)
+        applyColours();
+}
+
+void RunCard::paintEvent(QPaintEvent * /*event*/)
+{
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(m_fill.isValid() ? m_fill : palette().color(QPalette::Mid));
+    painter.setBrush(m_fill.isValid() ? QBrush(m_fill) : QBrush());
+    painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 4, 4);
+}
+
+} // namespace dlo

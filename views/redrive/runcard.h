@@ -1,0 +1,79 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "views/redrive/runstatus.h"
+
+#include <QFrame>
+#include <QPointer>
+#include <QTimer>
+
+class QAction;
+class QLabel;
+class QProgressBar;
+class QToolButton;
+
+namespace dlo {
+
+class DiedAgainFollower;
+class DiedAgainWatch;
+class LatestRedrive;
+class ManyFlow;
+class PlainLabel;
+class ProgressPane;
+class Workspace;
+
+/*! One line about the current connection: the progress of its run or server-side redrive, and afterwards whether the
+    latest redrive stayed fixed. Hidden while there is nothing to report. It stretches, and elides its text when it
+    must. objectName "runCard", with the label "runCardText". */
+class RunCard final : public QFrame
+{
+    Q_OBJECT
+public:
+    RunCard(Workspace &workspace, ManyFlow &flow, QWidget *parent);
+
+    //! What checks for repeat failures. Without it, the card reports only checks that are in the journal.
+    void setWatch(DiedAgainWatch &watch);
+    //! Offered as "Resolve…" while outcomes are unknown. Not owned.
+    void setUnfinishedAction(QAction *action);
+    [[nodiscard]] const RunStatus &status() const { return m_status; }
+
+    QSize sizeHint() const override;
+
+protected:
+    void changeEvent(QEvent *event) override;
+    void paintEvent(QPaintEvent *event) override;
+
+private:
+    QToolButton *addButton(const char *name, const QString &text);
+    void buildLayout();
+    void connectButtons();
+    [[nodiscard]] DiedAgainFollower *follower() const;
+    //! The pane to report, or null if the journal's latest redrive matters more.
+    [[nodiscard]] ProgressPane *shownPane() const;
+    void refresh();
+    void showButtons(const ProgressPane *pane);
+    void showStatus(const RunStatus &status);
+    void applyColours();
+    void showDetails();
+
+    QPointer<ManyFlow> m_flow;
+    QPointer<DiedAgainWatch> m_watch;
+    QPointer<QAction> m_unfinished;
+    LatestRedrive *m_latest;
+    RunStatus m_status;
+    QColor m_fill; //!< invalid: none
+    QLabel *m_icon;
+    PlainLabel *m_text;
+    QProgressBar *m_bar;
+    QToolButton *m_pause = nullptr;
+    QToolButton *m_stop = nullptr;
+    QToolButton *m_check = nullptr;
+    QToolButton *m_resolve = nullptr;
+    QToolButton *m_trash = nullptr;
+    QToolButton *m_details = nullptr;
+    QTimer m_tick;
+};
+
+} // namespace dlo

@@ -1,0 +1,218 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/redrive/runstatus.h"
+
+#include "views/common/icons.h"
+#include "views/redrive/runtexts.h"
+#include "watch/followpace.h"
+#include "watch/redrivesummary.h"
+
+#include <QCoreApplication>
+#include <QPainter>
+#include <QPixmap>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo::runstatus {
+
+namespace {
+
+struct Tr
+{
+    Q_DECLARE_TR_FUNCTIONS(Tr)
+};
+
+using Kind = RunStatus::Kind;
+
+QString dotted(QStringList parts)
+{
+    parts.removeAll(QString());
+    return parts.join(u" · "_s);
+}
+
+bool isInProgress(const RunRecord &run)
+{
+    return run.state == RunRecord::State::Open && run.isWorkedOn;
+}
+
+//! Messages that consumers may have received.
+qsizetype sentCount(const RedriveSummary &summary)
+{
+    const RedriveCounts &counts = summary.run.counts;
+    if (summary.run.action == RedriveAction::Remove)
+        return 0;
+    return counts.of(RowState::Done) + counts.of(RowState::SentNotRemoved);
+}
+
+QString checkedAgo(qint64 milliseconds)
+{
+    const qint64 seconds = milliseconds / 1000;
+    const qint64 minutes = seconds / 60;
+    const qint64 hours = minutes / 60;
+    if (seconds < 1)
+        return Tr::tr("checked just now");
+    if (minutes < 1)
+        return Tr::tr("checked %1 s ago").arg(seconds);
+    if (hours < 1)
+        return Tr::tr("checked %1 min ago").arg(minutes);
+    if (hours < 48)
+        return Tr::tr("checked %1 h ago").arg(hours);
+    return Tr::tr("checked %Ln day(s) ago", nullptr, int(hours / 24));
+}
+
+//! Why there is no current check, in short and in full.
+sentences::Message obstacle(CheckState check)
+{
+    switch (check) {
+    case CheckState::Offline:
+        return {Tr::tr("cannot check while offline"), Tr::tr("Checks resume when the broker is reachable.")};
+    case CheckState::Unsupported:
+        return {Tr::tr("no automatic check on this broker"),
+                Tr::tr("This broker's DLQs are read only on request. Open the DLQ to detect repeat failures.")};
+    case CheckState::Forbidden:
+        return {Tr::tr("no permission to check"), Tr::tr("The broker refuses to list the dead letters.")};
+    case CheckState::Failed:
+        return {Tr::tr("last check failed"), Tr::tr("The broker returned an error. The check is retried later.")};
+    case CheckState::Incomplete:
+        return {Tr::tr("check incomplete"), Tr::tr("Some recent dead letters were unreadable or too deep in the DLQ.")};
+    case CheckState::Untraceable:
+        return {Tr::tr("cannot be checked"), Tr::tr("The broker did not report the ID of every message sent.")};
+    case CheckState::Possible:
+        break;
+    }
+    return {};
+}
+
+Kind kindOf(const RedriveSummary &summary, CheckState check)
+{
+    const RunRecord &run = summary.run;
+    if (summary.unresolved > 0 && !isInProgress(run))
+        return Kind::Unknown;
+    if (run.diedAgain > 0)
+        return Kind::FailedAgain;
+    if (isInProgress(run))
+        return Kind::Running;
+    if (run.counts.of(RowState::Failed) > 0)
+        return Kind::Failed;
+    if (run.state == RunRecord::State::Open || run.counts.of(RowState::Done) < run.counts.matched())
+        return Kind::Incomplete;
+    const bool isChecked = summary.checkedAt && check == CheckState::Possible;
+    return isChecked || run.action == RedriveAction::Remove ? Kind::Clean : Kind::Unchecked;
+}
+
+QString iconName(Kind kind)
+{
+    switch (kind) {
+    case Kind::None:
+    case Kind::Running:
+        return u"run"_s;
+    case Kind::Unchecked:
+        return u"history"_s;
+    case Kind::Clean:
+        return u"resolve"_s;
+    case Kind::Incomplete:
+        return u"warning"_s;
+    case Kind::Failed:
+        return u"clear"_s;
+    case Kind::FailedAgain:
+        return u"replay"_s;
+    case Kind::Unknown:
+        return u"help"_s;
+    case Kind::Halted:
+        break;
+    }
+    return u"stop"_s;
+}
+
+} // namespace
+
+QString outcome(const RedriveSummary &summary)
+{
+    const RunRecord &run = summary.run;
+    RedriveCounts counts = run.counts;
+    // The run's counts are those of its end; its open entries may have been resolved since.
+    qsizetype open = summary.unresolved;
+    qsizetype resolved = 0;
+    for (const RowState state : {RowState::Unknown, RowState::SentNotRemoved}) {
+        const qsizetype left = std::min(open, counts.of(state));
+        resolved += counts.of(state) - left;
+        open -= left;
+        counts.set(state, left);
+    }
+    const bool hasUncounted = open > 0 && !isInProgress(run);
+    return dotted({runtexts::results(counts, run.action),
+                   resolved > 0 ? Tr::tr("%Ln resolved later", nullptr, int(resolved)) : QString(),
+                   hasUncounted ? Tr::tr("%Ln unresolved", nullptr, int(summary.unresolved)) : QString()});
+}
+
+QString verification(const RedriveSummary &summary, CheckState check, qint64 now)
+{
+    const RunRecord &run = summary.run;
+    const QString failedAgain = Tr::tr("%Ln failed again", nullptr, int(run.diedAgain));
+    const QString known = run.diedAgain > 0 ? failedAgain : QString();
+    if (isInProgress(run) || run.diedAgain >= sentCount(summary))
+        return known;
+    if (check != CheckState::Possible)
+        return dotted({known, obstacle(check).what});
+    if (summary.checkedAt)
+        return dotted({failedAgain, checkedAgo(now - *summary.checkedAt)});
+    if (run.diedAgain > 0)
+        return Tr::tr("%Ln failed again so far", nullptr, int(run.diedAgain));
+    return now - run.changedAt < FollowPace().followFor.count() ? Tr::tr("not checked yet") : Tr::tr("not checked");
+}
+
+RunStatus of(const RedriveSummary &summary, CheckState check, qint64 now)
+{
+    const RunRecord &run = summary.run;
+    RunStatus status{.kind = kindOf(summary, check),
+                     .text = dotted({outcome(summary), verification(summary, check, now)})};
+    if (run.state != RunRecord::State::Ended && summary.entry == 0)
+        status.text = Tr::tr("%1: %2", "the state of a run, and its counts").arg(runtexts::state(run), status.text);
+    if (status.kind == Kind::Unknown)
+        status.hint = Tr::tr("Resolve before you send again.");
+    else if (run.state == RunRecord::State::Open && !run.isWorkedOn)
+        status.hint = Tr::tr("These are the last recorded counts. Resume or abandon the run under “Runs”.");
+    else if (sentCount(summary) > run.diedAgain)
+        status.hint = obstacle(check).next;
+    return status;
+}
+
+std::optional<colours::State> colourOf(Kind kind)
+{
+    switch (kind) {
+    case Kind::Running:
+        return colours::State::Info;
+    case Kind::Clean:
+        return colours::State::Success;
+    case Kind::Incomplete:
+    case Kind::Unknown:
+        return colours::State::Warning;
+    case Kind::Failed:
+    case Kind::FailedAgain:
+    case Kind::Halted:
+        return colours::State::Error;
+    case Kind::None:
+    case Kind::Unchecked:
+        break;
+    }
+    return std::nullopt;
+}
+
+QPixmap icon(Kind kind, const QColor &colour, int side, qreal pixelRatio)
+{
+    QPixmap pixmap(QSize(side, side) * pixelRatio);
+    pixmap.setDevicePixelRatio(pixelRatio);
+    pixmap.fill(Qt::transparent);
+    QPainter painter(&pixmap);
+    const QRect area(0, 0, side, side);
+    lineIcon(iconName(kind)).paint(&painter, area);
+    painter.setCompositionMode(QPainter::CompositionMode_SourceIn);
+    painter.fillRect(area, colour);
+    painter.end();
+    return pixmap;
+}
+
+} // namespace dlo::runstatus

@@ -1,0 +1,62 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "views/common/colours.h"
+
+#include <QString>
+
+#include <cstdint>
+#include <optional>
+
+class QPixmap;
+
+namespace dlo {
+
+struct RedriveSummary;
+enum class CheckState : std::uint8_t;
+
+//! How a redrive stands, ready to be shown in one line. Plain text, translated.
+struct RunStatus
+{
+    //! Each has its own icon.
+    enum class Kind : std::uint8_t
+    {
+        None,
+        Running,
+        Unchecked, //!< all were sent; whether they failed again is not known
+        Clean,
+        Incomplete, //!< some were refused, skipped or not started
+        Failed,
+        FailedAgain,
+        Unknown,
+        Halted, //!< a guard paused or prevented the run
+    };
+
+    Kind kind = Kind::None;
+    QString text = {};
+    QString hint = {}; //!< what to do next, or why something is not known
+
+    //! The user must decide or resolve something.
+    [[nodiscard]] bool isUrgent() const { return kind == Kind::Unknown || kind == Kind::Halted; }
+    bool operator==(const RunStatus &) const = default;
+};
+
+namespace runstatus {
+
+//! "67 republished · 0 failed again · checked 10 s ago", at the time \a now in ms since the epoch.
+[[nodiscard]] RunStatus of(const RedriveSummary &summary, CheckState check, qint64 now);
+//! The first part of that: "65 republished · 2 refused".
+[[nodiscard]] QString outcome(const RedriveSummary &summary);
+//! The rest: "0 failed again · checked 10 s ago". Empty if nothing was sent.
+[[nodiscard]] QString verification(const RedriveSummary &summary, CheckState check, qint64 now);
+
+//! Nothing: the palette's own colours.
+[[nodiscard]] std::optional<colours::State> colourOf(RunStatus::Kind kind);
+//! \a side: in device-independent pixels.
+[[nodiscard]] QPixmap icon(RunStatus::Kind kind, const QColor &colour, int side, qreal pixelRatio);
+
+} // namespace runstatus
+
+} // namespace dlo
