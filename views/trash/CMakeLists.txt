@@ -12,5 +12,8 @@ dlo_add_library(NAME views_trash ROOT ${PROJECT_SOURCE_DIR}
         trashtexts.h
         trashwindow.cpp
         trashwindow.h
-        trashwindowactions.cpp
+        retentionform.cpp
+        retentionform.h
+        trashrepublishdialog.cpp
+        trashrepublishdialog.h
     LINK dlo_views_letter dlo_views_redrive dlo_archive)

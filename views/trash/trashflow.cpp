@@ -8,6 +8,7 @@
 #include "session/workspace.h"
 #include "views/letter/letterpane.h"
 #include "views/redrive/manyflow.h"
+#include "views/trash/trashrepublishdialog.h"
 #include "views/trash/trashwindow.h"
 
 #include <QWidget>
@@ -24,6 +25,11 @@ TrashFlow::TrashFlow(Workspace &workspace, QSettings &settings, LetterPane &lett
 {
     letter.setArchive(m_archive);
     connect(&letter, &LetterPane::keptRequested, this, &TrashFlow::openAt);
+    connect(&many, &ManyFlow::trashRequested, this, [this] { openAt(0); });
+    connect(&many, &ManyFlow::runStarted, this, [this](RedriveRunner *run) {
+        if (m_dialog && run->plan().action == RedriveAction::Push)
+            m_dialog->followRun(run);
+    });
     m_keeper->start();
 }
 
@@ -33,8 +39,7 @@ void TrashFlow::open()
 {
     if (!m_dialog) {
         m_dialog = new TrashWindow(m_workspace, *m_archive, *m_keeper, m_window); // deletes itself when closed
-        connect(m_dialog, &TrashWindow::putBackRequested, this,
-                [this](const auto &letters) { m_many.ask(RedriveAction::Push, letters); });
+        connect(m_dialog, &TrashWindow::putBackRequested, this, &TrashFlow::republish);
     }
     m_dialog->show();
     m_dialog->raise();
@@ -45,6 +50,17 @@ void TrashFlow::openAt(qint64 entry)
 {
     open();
     m_dialog->showEntry(entry);
+}
+
+void TrashFlow::republish(const std::vector<LetterStore::Entry> &letters)
+{
+    Session *session = m_many.session();
+    if (!session || letters.size() != 1 || TrashRepublishDialog::queueOf(letters.front().letter(), *session).isEmpty())
+        return m_many.ask(RedriveAction::Push, letters);
+    auto *dialog = new TrashRepublishDialog(letters.front().letter(), session, m_dialog); // deletes itself when closed
+    connect(dialog, &TrashRepublishDialog::optionsRequested, this,
+            [this, letters] { m_many.ask(RedriveAction::Push, letters); });
+    m_many.confirm(dialog, [dialog] { return dialog->confirmedPlan(); });
 }
 
 } // namespace dlo

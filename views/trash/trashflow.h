@@ -4,6 +4,7 @@
 #pragma once
 
 #include "archive/trashquery.h"
+#include "letters/letterstore.h"
 
 #include <QObject>
 #include <QPointer>
@@ -31,11 +32,13 @@ public:
     ~TrashFlow() override;
 
     void open();
-    void openAt(qint64 entry); //!< and shows the letter of this entry of the journal
+    void openAt(qint64 entry); //!< and shows the letter of this entry of the journal; 0: the newest entries
     [[nodiscard]] JournalArchive &archive() { return *m_archive; }
     [[nodiscard]] TrashKeeper &keeper() { return *m_keeper; }
 
 private:
+    void republish(const std::vector<LetterStore::Entry> &letters);
+
     Workspace &m_workspace;
     ManyFlow &m_many;
     QWidget *m_window;

@@ -93,12 +93,12 @@ void TrashLetterView::showNone(const QString &why)
 
 void TrashLetterView::showLetter(const TrashedLetter &letter)
 {
+    m_what->setText(historytexts::when(letter.entry.at, letter.entry.who) + u'\n' + historytexts::action(letter.entry));
     if (m_shown == letter.entry.id && m_tabs->isVisibleTo(this))
         return;
     ++m_generation;
     m_shown = letter.entry.id;
     m_heading->setText(entrytexts::letterName(letter.letter.key()));
-    m_what->setText(historytexts::when(letter.entry.at, letter.entry.who) + u'\n' + historytexts::action(letter.entry));
     m_what->show();
     m_error->setText(letter.letter.error.isEmpty() ? QString() : tr("Error: %1").arg(visible(letter.letter.error)));
     m_error->setVisible(!letter.letter.error.isEmpty());

@@ -4,12 +4,10 @@
 #include "views/trash/trashmodel.h"
 
 #include "archive/journalarchive.h"
+#include "core/displaytime.h"
 #include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
 #include "views/trash/trashtexts.h"
-
-#include <QDateTime>
-#include <QLocale>
 
 #include <algorithm>
 
@@ -20,7 +18,13 @@ namespace dlo {
 TrashModel::TrashModel(JournalArchive &archive, QObject *parent)
     : QAbstractTableModel(parent)
     , m_archive(&archive)
-{ }
+{
+    connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, [this] {
+        Q_EMIT headerDataChanged(Qt::Horizontal, When, When);
+        if (!m_letters.empty())
+            Q_EMIT dataChanged(index(0, When), index(int(m_letters.size()) - 1, When));
+    });
+}
 
 TrashModel::~TrashModel()
 {
@@ -147,7 +151,7 @@ QString TrashModel::text(const TrashedLetter &letter, int column) const
     const auto &dead = letter.letter;
     switch (column) {
     case When:
-        return QLocale().toString(QDateTime::fromMSecsSinceEpoch(letter.entry.at), QLocale::ShortFormat);
+        return DisplayTime::dateTime(letter.entry.at);
     case What:
         return trashtexts::fate(letter);
     case Queue:
@@ -185,7 +189,7 @@ QVariant TrashModel::headerData(int section, Qt::Orientation orientation, int ro
         return {};
     switch (section) {
     case When:
-        return tr("Time");
+        return tr("Time (%1)", "a time zone").arg(DisplayTime::zoneName());
     case What:
         return tr("Action");
     case Queue:

@@ -5,6 +5,7 @@
 
 #include "archive/journalarchive.h"
 #include "archive/trashkeeper.h"
+#include "core/displaytime.h"
 #include "session/profilestore.h"
 #include "session/workspace.h"
 #include "views/common/banner.h"
@@ -12,23 +13,32 @@
 #include "views/common/sentences.h"
 #include "views/common/visibledelegate.h"
 #include "views/common/visibletext.h"
+#include "views/redrive/columnfitter.h"
+#include "views/redrive/runtexts.h"
 #include "views/trash/trashletterview.h"
 #include "views/trash/trashmodel.h"
+#include "views/trash/trashrepublishdialog.h"
+#include "views/trash/trashruledialog.h"
 #include "views/trash/trashtexts.h"
 
 #include <QComboBox>
+#include <QCoreApplication>
 #include <QDateTime>
 #include <QDialogButtonBox>
+#include <QFileDialog>
 #include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
 #include <QLocale>
+#include <QMessageBox>
 #include <QProgressBar>
 #include <QPushButton>
+#include <QScreen>
 #include <QSplitter>
 #include <QTableView>
 #include <QVBoxLayout>
 
+#include <algorithm>
 #include <chrono>
 
 using namespace Qt::StringLiterals;
@@ -82,8 +92,9 @@ TrashWindow::TrashWindow(Workspace &workspace, JournalArchive &archive, TrashKee
     connect(m_model, &QAbstractItemModel::modelReset, this, &TrashWindow::reflectSelection);
     for (const auto change : {&JournalArchive::changed, &JournalArchive::emptied})
         connect(&archive, change, &m_countLater, qOverload<>(&QTimer::start));
+    connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &TrashWindow::reflectSelection);
     connectButtons();
-    resize(1180, 680);
+    resize(QSize(1320, 660).boundedTo(screen()->availableSize()));
     searchNow();
     count();
     m_search->setFocus();
@@ -111,10 +122,7 @@ void TrashWindow::buildTable()
     auto *header = m_table->horizontalHeader();
     header->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     header->setHighlightSections(false);
-    const auto width = m_table->fontMetrics().averageCharWidth();
-    constexpr int characters[] = {23, 24, 14, 14, 20, 26, 18, 10, 11};
-    for (int column = 0; column < TrashModel::ColumnCount; ++column)
-        m_table->setColumnWidth(column, characters[column] * width);
+    new ColumnFitter(m_table, TrashModel::WhatError);
 }
 
 QWidget *TrashWindow::buildSearch()
@@ -175,7 +183,7 @@ void TrashWindow::buildLayout()
     splitter->addWidget(m_letter);
     const auto wide = fontMetrics().averageCharWidth();
     m_letter->setMinimumWidth(40 * wide);
-    splitter->setSizes({110 * wide, 70 * wide});
+    splitter->setSizes({150 * wide, 60 * wide});
     splitter->setStretchFactor(0, 3);
     splitter->setStretchFactor(1, 2);
     auto *work = new QHBoxLayout;
@@ -231,7 +239,7 @@ void TrashWindow::showEntry(qint64 entry)
 {
     m_wanted = entry;
     const bool filtered = !m_search->text().isEmpty() || m_connection->currentIndex() > 0 || m_time->currentIndex() > 0;
-    if (filtered) {
+    if (filtered || entry == 0) {
         m_search->clear();
         m_connection->setCurrentIndex(0);
         m_time->setCurrentIndex(0);
@@ -245,7 +253,8 @@ void TrashWindow::showFirst()
 {
     if (!m_wanted)
         return;
-    if (const int row = m_model->rowOf(*m_wanted); row >= 0) {
+    const int newest = m_model->rowCount() > 0 ? 0 : -1;
+    if (const int row = *m_wanted == 0 ? newest : m_model->rowOf(*m_wanted); row >= 0) {
         m_wanted.reset();
         m_table->selectRow(row);
         m_table->scrollTo(m_model->index(row, 0));
@@ -271,7 +280,7 @@ void TrashWindow::reflect()
                                           "here until you empty it or their retention ends."));
     const auto count = QLocale().toString(m_model->rowCount());
     if (state == State::Searching && m_model->reached() > 0)
-        m_state->setText(tr("%1 found, searched back to %2…").arg(count, sentences::localTime(m_model->reached())));
+        m_state->setText(tr("%1 found, searched back to %2…").arg(count, DisplayTime::dateTime(m_model->reached())));
     else if (state == State::Searching)
         m_state->setText(tr("Searching…"));
     else
@@ -296,7 +305,8 @@ void TrashWindow::reflectSelection()
         m_letter->showNone(tr("%Ln message(s) selected.", nullptr, int(rows.size())));
     const auto why = whyNotPutBack();
     m_putBack->setEnabled(why.isEmpty() && !m_isWorking);
-    m_putBack->setToolTip(why);
+    m_putBack->setText(republishText(rows));
+    m_putBack->setToolTip(PlainLabel::literalToolTip(why));
     m_whyNot->setText(rows.empty() ? QString() : why);
     m_whyNot->setVisible(!m_whyNot->fullText().isEmpty());
     m_export->setEnabled(!m_isWorking);
@@ -304,6 +314,261 @@ void TrashWindow::reflectSelection()
     if (m_keeper)
         m_amount->setText((m_survey ? tr("In the trash: %1.").arg(trashtexts::amount(*m_survey)) + u' ' : QString())
                           + trashtexts::rule(m_keeper->rule()));
+}
+
+void TrashWindow::connectButtons()
+{
+    connect(m_putBack, &QPushButton::clicked, this, &TrashWindow::putBack);
+    connect(m_export, &QPushButton::clicked, this, &TrashWindow::chooseFile);
+    connect(m_emptyNow, &QPushButton::clicked, this, &TrashWindow::askToEmpty);
+    connect(m_stopWork, &QPushButton::clicked, this, [this] { m_stop.request_stop(); });
+    connect(m_rule, &QPushButton::clicked, this, [this] {
+        if (!m_keeper || findChild<TrashRuleDialog *>())
+            return;
+        auto *dialog = new TrashRuleDialog(*m_keeper, this); // deletes itself when closed
+        dialog->open();
+    });
+    connect(m_keeper, &TrashKeeper::ruleChanged, this, &TrashWindow::reflectSelection);
+    connect(m_archive, &JournalArchive::emptied, m_model, &TrashModel::refresh);
+    connect(&m_workspace, &Workspace::currentChanged, this, &TrashWindow::watchSession);
+    watchSession();
+}
+
+void TrashWindow::watchSession()
+{
+    if (auto *session = m_workspace.current()) {
+        connect(session, &Session::permissionsChanged, this, &TrashWindow::reflectSelection, Qt::UniqueConnection);
+        connect(session, &Session::stateChanged, this, &TrashWindow::reflectSelection, Qt::UniqueConnection);
+    }
+    reflectSelection();
+}
+
+std::vector<int> TrashWindow::selectedRows() const
+{
+    std::vector<int> rows;
+    for (const auto &range : m_table->selectionModel()->selection()) {
+        for (int row = range.top(); row <= range.bottom(); ++row)
+            rows.push_back(row);
+    }
+    std::ranges::sort(rows);
+    return rows;
+}
+
+QString TrashWindow::republishText(const std::vector<int> &rows) const
+{
+    constexpr int longestName = 30;
+    const Session *session = m_workspace.current();
+    const auto queueAt = [&](int row) { return TrashRepublishDialog::queueOf(m_model->at(row).letter, *session); };
+    const QString queue = session && !rows.empty() ? queueAt(rows.front()) : QString();
+    if (queue.isEmpty() || std::ranges::any_of(rows, [&](int row) { return queueAt(row) != queue; }))
+        return tr("&Republish to queue…");
+    return tr("&Republish to %1…").arg(actionText(visible(queue.left(longestName))));
+}
+
+void TrashWindow::followRun(RedriveRunner *run)
+{
+    m_banner->dismiss();
+    connect(run, &RedriveRunner::stateChanged, this, [this, run] {
+        using State = RedriveRunner::State;
+        const bool isWell = run->counts().of(RowState::Done) == run->counts().matched();
+        if (run->state() == State::Finished || run->state() == State::Cancelled)
+            m_banner->show(isWell ? Banner::Kind::Info : Banner::Kind::Warning, runtexts::ending(*run));
+        else if (run->state() == State::Paused && run->haltReason() != HaltReason::None)
+            m_banner->show(Banner::Kind::Warning, runtexts::halt(*run));
+        else
+            m_banner->dismiss();
+    });
+}
+
+QString TrashWindow::whyNotPutBack() const
+{
+    const auto rows = selectedRows();
+    if (rows.empty())
+        return tr("No message is selected.");
+    const auto *session = m_workspace.current();
+    qint64 bytes = 0;
+    for (const int row : rows) {
+        const auto &letter = m_model->at(row);
+        if (auto why = trashtexts::whyNotPutBack(letter); !why.isEmpty())
+            return rows.size() == 1 ? why : tr("At least one message cannot be republished: %1").arg(why);
+        if (!session || session->broker() != letter.entry.broker)
+            return tr("Open the source connection “%1” first.").arg(visible(letter.entry.connectionName));
+        bytes += letter.payloadBytes;
+    }
+    if (bytes > mostBytes)
+        return tr("The selection is too large to republish at once (%1). Select fewer messages.")
+            .arg(sentences::size(bytes));
+    const auto reason = session->may(RedriveAction::Push, nullptr).reason;
+    return reason == Reason::NothingSelected ? QString() : sentences::whyNot(reason);
+}
+
+QCoro::Task<void> TrashWindow::putBack()
+{
+    if (m_isWorking || !whyNotPutBack().isEmpty() || !m_archive)
+        co_return;
+    const QPointer self(this);
+    std::vector<qint64> ids;
+    for (const int row : selectedRows())
+        ids.push_back(m_model->at(row).entry.id);
+    std::ranges::reverse(ids); // as they were removed
+    setWorking(tr("Loading messages…"));
+    const auto stop = m_stop.get_token();
+    std::vector<LetterStore::Entry> letters;
+    for (const qint64 id : ids) {
+        auto letter = co_await m_archive->letter(id);
+        if (!self)
+            co_return;
+        if (!letter || !letter->payload.isPresent() || stop.stop_requested() || !m_archive) {
+            setWorking({});
+            if (!letter)
+                m_banner->show(Banner::Kind::Error, sentences::ofError(letter.error()));
+            else if (!stop.stop_requested())
+                m_banner->show(
+                    Banner::Kind::Warning,
+                    {tr("Nothing was republished: a selected payload has since been deleted from the trash."), {}});
+            co_return;
+        }
+        letters.push_back(LetterStore::Entry::of(*std::move(letter)));
+    }
+    setWorking({});
+    Q_EMIT putBackRequested(letters);
+}
+
+void TrashWindow::askToEmpty()
+{
+    if (m_isWorking || !m_survey || findChild<QMessageBox *>(u"trashEmptyQuestion"_s))
+        return;
+    std::vector<qint64> ids;
+    qint64 bytes = 0;
+    for (const int row : selectedRows()) {
+        const auto &letter = m_model->at(row);
+        if (letter.kept == TrashKept::Emptied)
+            continue;
+        ids.push_back(letter.entry.id);
+        bytes += letter.payloadBytes;
+    }
+    auto *box = new QMessageBox(QMessageBox::Warning, tr("Empty the trash?"), tr("Empty the trash?"),
+                                QMessageBox::Cancel, this);
+    box->setObjectName("trashEmptyQuestion"_L1);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->setTextFormat(Qt::PlainText);
+    QStringList lines{tr("In the trash: %1.").arg(trashtexts::amount(*m_survey))};
+    if (!ids.empty())
+        lines << tr("Selected: %Ln message(s), %1 of payload.", nullptr, int(ids.size())).arg(sentences::size(bytes));
+    if (m_survey->open > 0)
+        lines << tr("%Ln message(s) with an unfinished action will be kept.", nullptr, int(m_survey->open));
+    lines << tr("Payloads, headers and errors are permanently deleted, and the messages can no longer be republished. "
+                "This cannot be undone. The journal still records who sent or deleted them and when.");
+    box->setInformativeText(lines.join("\n\n"_L1));
+    if (!ids.empty()) {
+        auto *some = box->addButton(tr("Delete &selected"), QMessageBox::DestructiveRole);
+        some->setObjectName("trashEmptySelected"_L1);
+        connect(some, &QPushButton::clicked, this, [this, ids] { empty(ids, false); });
+    }
+    auto *all = box->addButton(tr("Delete &all"), QMessageBox::DestructiveRole);
+    all->setObjectName("trashEmptyAll"_L1);
+    connect(all, &QPushButton::clicked, this, [this] { empty({}, true); });
+    box->setDefaultButton(QMessageBox::Cancel);
+    box->open();
+}
+
+QCoro::Task<void> TrashWindow::empty(std::vector<qint64> ids, bool all)
+{
+    if (m_isWorking || !m_archive)
+        co_return;
+    const QPointer self(this);
+    setWorking(tr("Emptying the trash…"));
+    const auto stop = m_stop.get_token();
+    const auto done = all ? co_await m_archive->emptyAll(stop) : co_await m_archive->empty(std::move(ids), stop);
+    if (!self)
+        co_return;
+    setWorking({});
+    if (done)
+        m_banner->show(done->spared > 0 ? Banner::Kind::Warning : Banner::Kind::Success, trashtexts::ofEmptied(*done));
+    else
+        m_banner->show(Banner::Kind::Error, sentences::ofError(done.error()));
+}
+
+void TrashWindow::chooseFile()
+{
+    if (m_isWorking)
+        return;
+    auto *dialog = new QFileDialog(this, tr("Export journal"));
+    dialog->setObjectName("trashFileDialog"_L1);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setAcceptMode(QFileDialog::AcceptSave); // asks before it takes a name that is there
+    dialog->setNameFilters({tr("Full journal, JSON Lines (*.jsonl)"), tr("CSV table (*.csv)")});
+    dialog->setDefaultSuffix(u"jsonl"_s);
+    connect(dialog, &QFileDialog::filterSelected, dialog, [dialog](const QString &filter) {
+        dialog->setDefaultSuffix(filter.contains("*.csv"_L1) ? u"csv"_s : u"jsonl"_s);
+    });
+    dialog->selectFile(u"journal-%1"_s.arg(QDate::currentDate().toString(Qt::ISODate)));
+    connect(dialog, &QFileDialog::fileSelected, this, &TrashWindow::exportTo);
+    dialog->open();
+}
+
+QCoro::Task<void> TrashWindow::exportTo(QString file)
+{
+    if (m_isWorking || !m_archive)
+        co_return;
+    const QPointer self(this);
+    setWorking(tr("Exporting…"));
+    const bool table = file.endsWith(".csv"_L1, Qt::CaseInsensitive);
+    const auto outcome
+        = co_await m_archive->exportJournal({.file = file,
+                                             .format = table ? JournalFormat::Csv : JournalFormat::Lines,
+                                             .replace = true,
+                                             .program = QCoreApplication::applicationVersion(),
+                                             .at = QDateTime::currentMSecsSinceEpoch()},
+                                            m_stop.get_token(), [self](qint64 done, qint64 all) {
+                                                if (!self)
+                                                    return;
+                                                constexpr int whole = 1000;
+                                                self->m_progress->setRange(0, whole);
+                                                self->m_progress->setValue(all > 0 ? int(done * whole / all) : 0);
+                                            });
+    if (!self)
+        co_return;
+    setWorking({});
+    const bool stopped = outcome.error && outcome.error->kind == ErrorKind::Cancelled;
+    m_banner->show(stopped             ? Banner::Kind::Info
+                       : outcome.error ? Banner::Kind::Error
+                                       : Banner::Kind::Success,
+                   trashtexts::ofExport(outcome, file));
+}
+
+void TrashWindow::setWorking(const QString &what)
+{
+    m_isWorking = !what.isEmpty();
+    if (m_isWorking) {
+        m_stop = std::stop_source();
+        m_banner->dismiss();
+        m_progress->setRange(0, 0);
+    }
+    m_working->setText(what);
+    m_progress->setAccessibleName(what);
+    for (QWidget *widget : std::initializer_list<QWidget *>{m_working, m_progress, m_stopWork})
+        widget->setVisible(m_isWorking);
+    reflectSelection();
+}
+
+QCoro::Task<void> TrashWindow::count()
+{
+    if (!m_archive)
+        co_return;
+    const QPointer self(this);
+    m_stopCount.request_stop();
+    m_stopCount = std::stop_source();
+    const auto stop = m_stopCount.get_token();
+    const auto survey = co_await m_archive->survey(stop);
+    if (!self || stop.stop_requested())
+        co_return;
+    const bool differs = survey && m_survey && survey->letters != m_survey->letters;
+    if (survey)
+        m_survey = *survey;
+    reflectSelection();
+    if (differs && selectedRows().empty()) // what is being looked at stays
+        m_model->refresh();
 }
 
 } // namespace dlo

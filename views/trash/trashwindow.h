@@ -30,6 +30,7 @@ namespace dlo {
 class Banner;
 class JournalArchive;
 class PlainLabel;
+class RedriveRunner;
 class TrashKeeper;
 class TrashLetterView;
 class TrashModel;
@@ -44,8 +45,10 @@ public:
     TrashWindow(Workspace &workspace, JournalArchive &archive, TrashKeeper &keeper, QWidget *parent);
     ~TrashWindow() override;
 
-    //! Shows the letter of this entry, whatever is searched for.
+    //! Shows the letter of this entry, or the newest for 0, whatever is searched for.
     void showEntry(qint64 entry);
+    //! Reports how \a run ends, because this window covers the run card.
+    void followRun(RedriveRunner *run);
     //! Writes the journal there, as a table when the name ends with ".csv"; replaces what is there.
     QCoro::Task<void> exportTo(QString file);
 
@@ -64,10 +67,10 @@ private:
     void reflect();
     void reflectSelection();
     void showFirst();
-    //! trashwindowactions.cpp
     void connectButtons();
     void watchSession();
     [[nodiscard]] std::vector<int> selectedRows() const;
+    [[nodiscard]] QString republishText(const std::vector<int> &rows) const;
     [[nodiscard]] QString whyNotPutBack() const;
     QCoro::Task<void> putBack();
     void askToEmpty();

@@ -38,14 +38,14 @@ void TrashModelTest::rowsAndColumns()
     QTRY_COMPARE(model.state(), TrashModel::State::Complete);
     QCOMPARE(model.rowCount(), 2);
     const auto text = [&model](int row, int column) { return model.index(row, column).data().toString(); };
-    QCOMPARE(text(0, TrashModel::What), u"Moved by a replay"_s);
+    QCOMPARE(text(0, TrashModel::What), u"Replayed"_s);
     QCOMPARE(text(0, TrashModel::Letter), u"tx-2"_s);
     QCOMPARE(text(0, TrashModel::Reason), QString());
     QCOMPARE(text(1, TrashModel::What), u"Deleted"_s);
     QCOMPARE(text(1, TrashModel::Queue), u"orders"_s);
     QCOMPARE(text(1, TrashModel::Group), u"billing"_s);
     QCOMPARE(text(1, TrashModel::Reason), u"<b>why</b>"_s);
-    QCOMPARE(text(1, TrashModel::Size), u"not kept"_s);
+    QCOMPARE(text(1, TrashModel::Size), u"Not stored"_s);
     QVERIFY(!model.index(1, TrashModel::Reason).data(Qt::ToolTipRole).toString().contains("<b>why"_L1));
     QCOMPARE(model.rowOf(first), 1);
     QCOMPARE(model.rowOf(4711), -1);

@@ -4,11 +4,17 @@
 #include "views/trash/trashwindow.h"
 
 #include "trashfixture.h"
+#include "support/preflightwait.h"
+#include "views/letter/letterpane.h"
 #include "views/redrive/manyflow.h"
 #include "views/redrive/plandialog.h"
 #include "views/redrive/runpane.h"
+#include "views/redrive/sentbeforeform.h"
+#include "views/trash/retentionform.h"
+#include "views/trash/trashflow.h"
 #include "views/trash/trashmodel.h"
 
+#include <QCheckBox>
 #include <QFile>
 #include <QLabel>
 #include <QLineEdit>
@@ -16,6 +22,7 @@
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QSpinBox>
+#include <QTabBar>
 #include <QTableView>
 
 using namespace Qt::StringLiterals;
@@ -34,6 +41,10 @@ private Q_SLOTS:
     void searchByKeyboard();
     void showsALetter();
     void putsBackTheExactBytes();
+    void oneMessageOffersTheFullForm();
+    void severalMessagesGetTheFullForm();
+    void retentionChangesOnlyWhenApplied();
+    void mnemonicsAreUnique();
     void putBackTwiceIsRefused();
     void whyNotPutBack_data();
     void whyNotPutBack();
@@ -53,6 +64,16 @@ private:
         window->show();
         return window;
     }
+    //! As the main window opens it, with the newest message selected.
+    void openFromADelete()
+    {
+        m_workspace->setCurrent(session());
+        auto *many = new ManyFlow(*m_journal, m_window.get());
+        many->setSession(session());
+        new TrashFlow(*m_workspace, *m_settings, *new LetterPane(m_window.get()), *many, m_window.get());
+        Q_EMIT many->trashRequested();
+        QTRY_VERIFY(find<QPushButton>("trashPutBack")->isEnabled());
+    }
     [[nodiscard]] QTableView *table() const { return find<QTableView>("trashTable"); }
     [[nodiscard]] QString text(const char *name) const { return find<QLabel>(name)->text(); }
     void waitForRows(int rows)
@@ -69,8 +90,8 @@ void TrashWindowTest::empty()
     QVERIFY(!table()->isVisible());
     QVERIFY(!find<QPushButton>("trashPutBack")->isEnabled());
     QVERIFY(!find<QPushButton>("trashEmptyNow")->isEnabled());
-    QTRY_VERIFY(text("trashAmount").contains("Nothing is kept"_L1));
-    QVERIFY(text("trashAmount").contains("Nothing is emptied by itself"_L1));
+    QTRY_VERIFY(text("trashAmount").contains("no messages"_L1));
+    QVERIFY(text("trashAmount").contains("Kept indefinitely"_L1));
 }
 
 void TrashWindowTest::searchByKeyboard()
@@ -86,7 +107,7 @@ void TrashWindowTest::searchByKeyboard()
     waitForRows(1);
     QVERIFY(window->isVisible()); // Enter searches and closes nothing
     QTest::keyClicks(window->focusWidget(), u" nowhere"_s);
-    QTRY_VERIFY(text("trashEmpty").contains("has all of this"_L1));
+    QTRY_VERIFY(text("trashEmpty").contains("No matches"_L1));
 }
 
 void TrashWindowTest::showsALetter()
@@ -110,22 +131,95 @@ void TrashWindowTest::putsBackTheExactBytes()
     const QByteArray payload("{ \"p\" : 1.10,\n\"p\":1e400 , \"z\":\"\\u00e9\" }");
     letter.payload = Slice::of(payload);
     QVERIFY(removed(letter) > 0);
-    auto *window = open();
-    ManyFlow flow(*m_journal, m_window.get());
-    flow.setSession(session());
-    connect(window, &TrashWindow::putBackRequested, &flow,
-            [&flow](const auto &letters) { flow.ask(RedriveAction::Push, letters); });
-    waitForRows(1);
-    table()->selectRow(0);
-    QTRY_VERIFY(find<QPushButton>("trashPutBack")->isEnabled());
+    openFromADelete();
+    QCOMPARE(find<QPushButton>("trashPutBack")->text(), u"&Republish to orders…"_s);
     QTest::keyClick(find<QPushButton>("trashPutBack"), Qt::Key_Space);
-    QTRY_VERIFY(find<PlanDialog>("planDialog"));
-    QTRY_VERIFY(find<QPushButton>("planConfirm")->isEnabled());
-    find<QPushButton>("planConfirm")->click();
+    QTRY_VERIFY(find<QDialog>("trashRepublishDialog"));
+    QVERIFY(!find<PlanDialog>("planDialog"));
+    QVERIFY(text("trashRepublishText").contains("to orders"_L1));
+    QTRY_VERIFY(find<QPushButton>("trashRepublishConfirm")->isEnabled());
+    find<QPushButton>("trashRepublishConfirm")->click();
     QTRY_COMPARE(m_broker->stored().size(), size_t(1));
     QCOMPARE(m_broker->stored().front().payload, payload);
     QCOMPARE(m_broker->stored().front().to.queue, u"orders"_s);
     QCOMPARE(m_broker->stored().front().to.partition, letter.address.partition.value());
+    const auto *result = find<QWidget>("trashBanner")->findChild<QLabel *>(u"bannerText"_s);
+    QTRY_COMPARE(result->text(), u"1 message republished."_s);
+
+    // A second copy needs to be asked for.
+    QTRY_VERIFY(!find<QDialog>("trashRepublishDialog"));
+    QTRY_VERIFY(find<QPushButton>("trashPutBack")->isEnabled());
+    find<QPushButton>("trashPutBack")->click();
+    QTRY_VERIFY(find<QDialog>("trashRepublishDialog"));
+    test::waitForPreflights(m_window.get());
+    QVERIFY(!find<QPushButton>("trashRepublishConfirm")->isEnabled());
+    auto *anyway = m_window->findChild<SentBeforeForm *>()->findChild<QCheckBox *>();
+    QTRY_VERIFY(anyway->isVisible());
+    anyway->click();
+    QTRY_VERIFY(find<QPushButton>("trashRepublishConfirm")->isEnabled());
+}
+
+void TrashWindowTest::oneMessageOffersTheFullForm()
+{
+    QVERIFY(removed(sampleLetter(1)) > 0);
+    openFromADelete();
+    find<QPushButton>("trashPutBack")->click();
+    QTRY_VERIFY(find<QPushButton>("trashRepublishOptions"));
+    find<QPushButton>("trashRepublishOptions")->click();
+    QVERIFY(find<PlanDialog>("planDialog"));
+    QVERIFY(m_broker->stored().empty());
+}
+
+void TrashWindowTest::severalMessagesGetTheFullForm()
+{
+    QVERIFY(removed(sampleLetter(1)) > 0);
+    QVERIFY(removed(sampleLetter(2, u"a&b"_s)) > 0);
+    openFromADelete();
+    auto *republish = find<QPushButton>("trashPutBack");
+    QCOMPARE(republish->text(), u"&Republish to a&&b…"_s);
+    table()->selectAll();
+    QCOMPARE(republish->text(), u"&Republish to queue…"_s);
+    republish->click();
+    QTRY_VERIFY(find<PlanDialog>("planDialog"));
+    QVERIFY(!find<QDialog>("trashRepublishDialog"));
+}
+
+void TrashWindowTest::retentionChangesOnlyWhenApplied()
+{
+    m_keeper->setRule({.days = 30});
+    auto *form = new RetentionForm(*m_keeper, m_window.get());
+    QVERIFY(text("trashRuleWarning").contains("permanently deleted"_L1));
+    find<QCheckBox>("trashRuleBySize")->click();
+    find<QSpinBox>("trashRuleSize")->setValue(2);
+    QCOMPARE(m_keeper->rule(), (TrashRule{.days = 30}));
+    form->apply();
+    QCOMPARE(m_keeper->rule(), (TrashRule{.days = 30, .bytes = 2'097'152}));
+}
+
+void TrashWindowTest::mnemonicsAreUnique()
+{
+    QVERIFY(removed(sampleLetter(1)) > 0);
+    openFromADelete();
+    const auto *window = find<QDialog>("trashWindow");
+    QTRY_VERIFY(find<QWidget>("trashLetterTabs")->isVisible());
+    QStringList texts;
+    for (const QWidget *widget : window->findChildren<QWidget *>()) {
+        if (const auto *button = qobject_cast<const QAbstractButton *>(widget); button && button->isVisible())
+            texts.append(button->text());
+        else if (const auto *label = qobject_cast<const QLabel *>(widget);
+                 label && label->buddy() && label->isVisible())
+            texts.append(label->text());
+        else if (const auto *tabs = qobject_cast<const QTabBar *>(widget))
+            for (int tab = 0; tab < tabs->count(); ++tab)
+                texts.append(tabs->tabText(tab));
+    }
+    QSet<QKeySequence> used;
+    for (const QString &each : std::as_const(texts)) {
+        const auto key = QKeySequence::mnemonic(each);
+        QVERIFY2(key.isEmpty() || !used.contains(key), qPrintable(each));
+        used.insert(key);
+    }
+    QVERIFY(used.size() > 5);
 }
 
 void TrashWindowTest::putBackTwiceIsRefused()
@@ -151,8 +245,8 @@ void TrashWindowTest::whyNotPutBack_data()
     QTest::addColumn<bool>("elsewhere");
     QTest::addColumn<QString>("why");
     QTest::newRow("deleted") << RedriveAction::Remove << Step::Done << false << QString();
-    QTest::newRow("replayed") << RedriveAction::Replay << Step::Done << false << u"second copy"_s;
-    QTest::newRow("unknown") << RedriveAction::Remove << Step::Unknown << false << u"not certain"_s;
+    QTest::newRow("replayed") << RedriveAction::Replay << Step::Done << false << u"duplicate"_s;
+    QTest::newRow("unknown") << RedriveAction::Remove << Step::Unknown << false << u"may still be in the DLQ"_s;
     QTest::newRow("of another broker") << RedriveAction::Remove << Step::Done << true << u"“payments” first"_s;
 }
 
@@ -200,11 +294,11 @@ void TrashWindowTest::emptiesTheSelected()
     auto *question = find<QMessageBox>("trashEmptyQuestion");
     QVERIFY(question);
     QVERIFY(question->informativeText().contains("cannot be undone"_L1));
-    QVERIFY(question->informativeText().contains("2 letters"_L1));
+    QVERIFY(question->informativeText().contains("2 messages"_L1));
     find<QPushButton>("trashEmptySelected")->click();
     QTRY_VERIFY(find<QWidget>("trashBanner")->isVisible());
-    QTRY_COMPARE(table()->model()->index(1, TrashModel::Size).data().toString(), u"emptied"_s);
-    QVERIFY(table()->model()->index(0, TrashModel::Size).data().toString() != u"emptied"_s);
+    QTRY_COMPARE(table()->model()->index(1, TrashModel::Size).data().toString(), u"Erased"_s);
+    QVERIFY(table()->model()->index(0, TrashModel::Size).data().toString() != u"Erased"_s);
 }
 
 void TrashWindowTest::emptyingAsksFirst()
@@ -233,7 +327,7 @@ void TrashWindowTest::theRule()
     find<QSpinBox>("trashRuleDays")->setValue(30);
     find<QPushButton>("trashRuleOk")->click();
     QCOMPARE(m_keeper->rule(), (TrashRule{.days = 30}));
-    QTRY_VERIFY(text("trashAmount").contains("older than 30 days"_L1));
+    QTRY_VERIFY(text("trashAmount").contains("Retention: 30 days"_L1));
 }
 
 void TrashWindowTest::exports()

@@ -1,0 +1,121 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/trash/trashrepublishdialog.h"
+
+#include "plan/runlauncher.h"
+#include "session/session.h"
+#include "views/common/plainlabel.h"
+#include "views/common/sentences.h"
+#include "views/common/visibletext.h"
+#include "views/redrive/sentbeforeform.h"
+#include "views/send/entrytexts.h"
+#include "views/send/fidelityview.h"
+#include "views/send/preflightpanel.h"
+
+#include <QDialogButtonBox>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+TrashRepublishDialog::TrashRepublishDialog(const DeadLetter &letter, Session *session, QWidget *parent)
+    : CarefulDialog(parent)
+    , m_plan{.head = {.action = RedriveAction::Push}, .letters = {letter}, .payloadBytes = letter.payload.view().size()}
+    , m_session(session)
+    , m_sentBefore(new SentBeforeForm(session->journal(), this))
+    , m_preflight(new PreflightPanel(session, u"trashRepublishEffects"_s, this))
+    , m_whyNot(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_confirm(new QPushButton(tr("&Republish"), this))
+{
+    setObjectName("trashRepublishDialog"_L1);
+    setWindowTitle(tr("Republish to %1").arg(visible(letter.home().queue)));
+    const Capabilities &can = session->info().capabilities;
+    stampPlan(m_plan.head, session->broker(), session->info(), session->profile().name, session->profile().url);
+    m_plan.head.pace = defaultPace(RedriveAction::Push, can, m_plan.letters);
+
+    auto *connection = new PlainLabel(sentences::connection(session->profile()), PlainLabel::Fit::Wrap, this);
+    QFont bold = connection->font();
+    bold.setBold(true);
+    connection->setFont(bold);
+    auto *what
+        = new PlainLabel(tr("Publishes %1 unchanged to %2. It does not return to the DLQ.")
+                             .arg(entrytexts::letterInShort(letter.key()), sentences::destination(letter.home())),
+                         PlainLabel::Fit::Wrap, this);
+    what->setObjectName("trashRepublishText"_L1);
+    auto *fidelity = new FidelityView(this);
+    fidelity->showFidelity(fidelityOf(letter, {.action = RedriveAction::Push}, can));
+    m_whyNot->setObjectName("trashRepublishWhyNot"_L1);
+    m_confirm->setObjectName("trashRepublishConfirm"_L1);
+    auto *buttons = new QDialogButtonBox(this);
+    auto *cancel = buttons->addButton(QDialogButtonBox::Cancel);
+    cancel->setObjectName("trashRepublishCancel"_L1);
+    auto *options = buttons->addButton(tr("&More options…"), QDialogButtonBox::ResetRole);
+    options->setObjectName("trashRepublishOptions"_L1);
+    options->setToolTip(tr("Choose another queue or apply a patch"));
+    options->setAutoDefault(false);
+    buttons->addButton(m_confirm, QDialogButtonBox::ActionRole);
+
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(16, 16, 16, 16);
+    column->setSpacing(8);
+    for (QWidget *row :
+         std::initializer_list<QWidget *>{connection, what, fidelity, m_sentBefore, m_preflight, m_whyNot})
+        column->addWidget(row);
+    column->addStretch(1);
+    column->addWidget(buttons);
+    setButtons(m_confirm, cancel);
+    cancel->setFocus();
+
+    connect(options, &QPushButton::clicked, this, [this] {
+        reject();
+        Q_EMIT optionsRequested();
+    });
+    const auto check = [this] { m_preflight->check(plan().redrivePlan()); };
+    connect(m_sentBefore, &SentBeforeForm::wantedChanged, this, check);
+    connect(m_sentBefore, &SentBeforeForm::shown, this, &TrashRepublishDialog::updateButton);
+    connect(m_preflight, &PreflightPanel::changed, this, &TrashRepublishDialog::updateButton);
+    connect(session, &Session::permissionsChanged, this, &TrashRepublishDialog::updateButton);
+    connect(session, &Session::stateChanged, this, &TrashRepublishDialog::updateButton);
+    connect(session, &QObject::destroyed, this, &QDialog::reject);
+    resize(560, 0);
+    m_sentBefore->setLetters(session->broker(), m_plan.letters);
+    check();
+    updateButton();
+}
+
+QString TrashRepublishDialog::queueOf(const DeadLetter &letter, const Session &session)
+{
+    return session.info().capabilities.deadLetterQueues ? letter.sourceQueue : letter.home().queue;
+}
+
+SavedPlan TrashRepublishDialog::plan() const
+{
+    SavedPlan plan = m_plan;
+    plan.head.knowsSentBefore = m_sentBefore->isWanted();
+    return plan;
+}
+
+SavedPlan TrashRepublishDialog::confirmedPlan() const
+{
+    SavedPlan confirmed = plan();
+    confirmed.head.sideEffects = m_preflight->confirmedPolicy();
+    return confirmed;
+}
+
+void TrashRepublishDialog::updateButton()
+{
+    const Reason reason = m_session ? m_session->may(RedriveAction::Push, nullptr).reason : Reason::NotProbed;
+    const QString why = reason == Reason::NothingSelected ? m_preflight->whyNot() : sentences::whyNot(reason);
+    const PreflightReport *report = m_preflight->report();
+    m_whyNot->setText(why);
+    m_whyNot->setVisible(!why.isEmpty());
+    m_confirm->setEnabled(why.isEmpty() && report && report->refusals.isEmpty()); // the panel names a refusal
+    QMetaObject::invokeMethod(
+        this, [this] { resize(width(), std::max(height(), layout()->totalHeightForWidth(width()))); },
+        Qt::QueuedConnection);
+}
+
+} // namespace dlo
