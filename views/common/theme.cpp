@@ -4,9 +4,29 @@
 #include "views/common/theme.h"
 
 #include <QApplication>
+#include <QPointer>
 #include <QStyleHints>
+#include <QWidget>
 
 namespace dlo::theme {
+
+namespace {
+
+//! Qt tells only windows of a new application palette, but a widget that sets colours of its own must hear of it too.
+void announcePalette(QWidget *widget)
+{
+    for (const auto type : {QEvent::ApplicationPaletteChange, QEvent::ThemeChange}) {
+        QEvent event(type);
+        QCoreApplication::sendEvent(widget, &event);
+    }
+    const auto found = widget->findChildren<QWidget *>(Qt::FindDirectChildrenOnly);
+    for (const QPointer<QWidget> &child : QList<QPointer<QWidget>>(found.begin(), found.end())) {
+        if (child)
+            announcePalette(child);
+    }
+}
+
+} // namespace
 
 // The colour scheme is a request that most Linux platform themes ignore, so the palette is set as well.
 void apply(Choice choice)
@@ -25,6 +45,10 @@ void apply(Choice choice)
         hints->setColorScheme(Qt::ColorScheme::Dark);
         QApplication::setPalette(darkPalette());
         break;
+    }
+    for (QWidget *window : QApplication::topLevelWidgets()) {
+        if (!window->parentWidget())
+            announcePalette(window);
     }
 }
 

@@ -61,7 +61,7 @@ ManualWindow::ManualWindow(QWidget *parent)
         m_list->setFocus();
     });
     connect(m_list, &QListWidget::currentRowChanged, this, [this](int row) {
-        if (row >= 0)
+        if (row >= 0 && row < m_entries.size()) // not "No matches."
             goTo(m_entries.at(row).location);
     });
     connect(m_text, &QTextBrowser::anchorClicked, this, &ManualWindow::followLink);

@@ -110,12 +110,15 @@ void CommandPalette::popup()
 }
 
 //! Names that begin with the search come first, then other names, then matches in the menu, keys or description.
+//! Within each of these, available commands come first.
 void CommandPalette::filter()
 {
     const QString search = m_search->text().simplified();
     const QStringList words = search.split(u' ', Qt::SkipEmptyParts);
     const QColor muted = colours::muted(palette());
-    std::array<QList<QTreeWidgetItem *>, 3> ranks;
+    QPixmap blank(16, 16); // keeps the names aligned
+    blank.fill(Qt::transparent);
+    std::array<QList<QTreeWidgetItem *>, 6> ranks;
     for (qsizetype i = 0; i < m_commands.size(); ++i) {
         const auto &[action, name, menu] = m_commands.at(i);
         if (!action)
@@ -133,8 +136,9 @@ void CommandPalette::filter()
             item->setText(1, tr("%1 · unavailable").arg(menu));
             item->setData(0, Qt::AccessibleDescriptionRole, WindowActions::whyDisabled(*action));
         }
-        item->setIcon(0, action->icon());
-        ranks.at(name.startsWith(search, Qt::CaseInsensitive) ? 0 : containsAllWords(name, words) ? 1 : 2).append(item);
+        item->setIcon(0, action->icon().isNull() ? QIcon(blank) : action->icon());
+        const size_t rank = name.startsWith(search, Qt::CaseInsensitive) ? 0 : containsAllWords(name, words) ? 2 : 4;
+        ranks.at(action->isEnabled() ? rank : rank + 1).append(item);
     }
     m_list->clear();
     for (const QList<QTreeWidgetItem *> &items : ranks)

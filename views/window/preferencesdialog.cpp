@@ -67,6 +67,7 @@ void PreferencesDialog::addNote(const QString &text)
 {
     auto *note = new PlainLabel(text, PlainLabel::Fit::Wrap, this);
     note->setFocusPolicy(Qt::NoFocus);
+    note->setAlignment(Qt::AlignLeading | Qt::AlignTop);
     m_form->addRow(QString(), note);
 }
 

@@ -286,7 +286,8 @@ bool WindowLayout::eventFilter(QObject *watched, QEvent *event)
     if (event->type() == QEvent::Show) {
         if (m_awaitsSize)
             sizeDocks();
-        if (std::exchange(m_maximiseAt, {}) == m_window.size())
+        const QSize fitted = std::exchange(m_maximiseAt, {});
+        if (fitted.isValid() && fitted.expandedTo(m_window.minimumSize()) == m_window.size())
             m_window.setWindowState(m_window.windowState() | Qt::WindowMaximized);
     }
     return QObject::eventFilter(watched, event);

@@ -102,7 +102,7 @@ void TestHeaderSentences::foreignTextStaysWhatItIs()
     const auto lines = sentences::headerChanges(before, after, headers::difference(before, after));
     QCOMPARE(lines, QStringList{u"Changed: “%1 %2 %3”, value “%1” → “%2 %3”"_s});
     const auto said = sentences::headerProblem({.code = u"header-value-null"_s, .row = 0}, before);
-    QVERIFY2(said.startsWith(u"Header 1, “%1 %2 %3”: The value"_s), qPrintable(said));
+    QVERIFY2(said.startsWith(u"Header 1, “%1 %2 %3”: This broker does not accept null"_s), qPrintable(said));
     QCOMPARE(sentences::headerName(u"<b>"_s), u"“<b>”"_s);
 }
 

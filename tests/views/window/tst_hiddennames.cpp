@@ -88,6 +88,7 @@ private Q_SLOTS:
     void nothingTurnsTheText()
     {
         open(turned, 3);
+        m_fixture->find<QAction>("toggledockDepth")->trigger();
         tree()->setCurrentIndex(queueRow());
         auto *table = m_fixture->find<LetterTableView>("letterTable");
         QTRY_COMPARE(table->model()->rowCount(), 1);

@@ -70,7 +70,7 @@ private Q_SLOTS:
         openWithLetter();
         QTRY_VERIFY(notice()->isVisible());
         QVERIFY2(text().contains(QDir::toNativeSeparators(file())), qPrintable(text()));
-        QVERIFY2(text().contains(u"damaged"_s) && text().contains(u"can be read"_s), qPrintable(text()));
+        QVERIFY2(text().contains(u"corrupt"_s) && text().contains(u"can be read"_s), qPrintable(text()));
         QVERIFY(!closable());
         for (const char *name : {"actionReplay", "actionRepublish", "actionDelete", "actionReplayElsewhere"}) {
             QTRY_VERIFY(!m_fixture->find<QAction>(name)->isEnabled());
@@ -89,7 +89,8 @@ private Q_SLOTS:
         QVERIFY(dialog->isVisible());
         auto *cancel = dialog->findChild<QPushButton *>(u"keepAsideCancel"_s);
         QVERIFY(cancel->isDefault());
-        QVERIFY(dialog->findChild<QLabel *>(u"keepAsideText"_s)->text().contains(u"lost"_s));
+        QVERIFY(
+            dialog->findChild<QLabel *>(u"keepAsideText"_s)->text().contains(u"no record of messages already sent"_s));
         QTest::keyClick(dialog, Qt::Key_Return);
         QTRY_VERIFY(!m_fixture->window->findChild<QDialog *>(u"keepAsideDialog"_s));
         QVERIFY(m_fixture->journal.openError());

@@ -150,7 +150,8 @@ private Q_SLOTS:
         for (size_t i = 0; i < panes.size(); ++i) {
             press(Qt::Key(Qt::Key_1 + i), Qt::ControlModifier);
             QVERIFY2(focusIsIn(panes.at(i)), panes.at(i));
-            QTRY_VERIFY2(!QApplication::focusWidget()->visibleRegion().isEmpty(), panes.at(i));
+            QTRY_VERIFY2(window().rect().contains(QApplication::focusWidget()->mapTo(&window(), QPoint(1, 1))),
+                         panes.at(i));
             QCOMPARE(m_fixture->find<QTabWidget>("centreTabs")->currentIndex(), i < 3 ? 0 : 1);
         }
         press(Qt::Key_F, Qt::ControlModifier);
@@ -161,6 +162,7 @@ private Q_SLOTS:
     void everyMenuActionIsDescribedAndHasKeysOfItsOwn()
     {
         QSet<QKeySequence> keys;
+        QStringList withoutReason;
         for (const QAction *action : actionsBelow(*window().menuBar())) {
             if ((action->menu() && action->objectName().isEmpty()) || action->objectName().contains(u"CopyCurl"_s))
                 continue;
@@ -169,10 +171,12 @@ private Q_SLOTS:
             QVERIFY2(!action->toolTip().isEmpty() && !action->statusTip().isEmpty(), name.constData());
             QVERIFY2(!action->icon().isNull(), name.constData());
             QVERIFY2(!action->shortcut().isEmpty(), name.constData());
-            QVERIFY2(action->isEnabled() || action->toolTip().contains(u"\nUnavailable: "_s), name.constData());
+            if (!action->isEnabled() && !action->toolTip().contains(u"\nUnavailable: "_s))
+                withoutReason.append(action->text());
             keys.insert(action->shortcut());
         }
         QCOMPARE_GE(keys.size(), 60);
+        QCOMPARE(withoutReason.join(u", "_s), QString());
     }
 
     //! Qt runs neither of two shortcuts that are active at once.

@@ -6,6 +6,7 @@
 #include "views/common/colours.h"
 #include "views/common/sentences.h"
 #include "views/common/timerange.h"
+#include "views/connections/connectionband.h"
 #include "views/trash/trashflow.h"
 #include "views/window/preferencesdialog.h"
 
@@ -64,10 +65,14 @@ private Q_SLOTS:
 
     void theThemeChangesAtOnce()
     {
+        const auto *band = m_fixture->window->findChild<ConnectionBand *>(); // sets colours of its own
         const QColor system = QApplication::palette().color(QPalette::Highlight);
         openDialog();
         choose("preferencesTheme", u"Dark"_s);
         QTRY_VERIFY(colours::isDark(m_fixture->window->palette()));
+        QVERIFY(colours::isDark(band->palette()));
+        QCOMPARE(m_fixture->find<QCheckBox>("preferencesAtLogin")->palette().color(QPalette::Base),
+                 colours::box(theme::darkPalette()));
         save();
         QCOMPARE(stored("appearance/theme"), u"dark"_s);
         openDialog();
