@@ -10,4 +10,5 @@ dlo_add_library(NAME views_groups ROOT ${PROJECT_SOURCE_DIR}
         grouprows.cpp grouprows.h
         groupspane.cpp groupspane.h
         grouptexts.cpp grouptexts.h
+        groupstable.cpp groupstable.h
     LINK dlo_views_common Qt6::Concurrent)

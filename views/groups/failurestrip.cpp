@@ -3,6 +3,7 @@
 
 #include "views/groups/failurestrip.h"
 
+#include "core/displaytime.h"
 #include "letters/groups/failurehistogram.h"
 #include "letters/lettertablemodel.h"
 #include "views/common/plainlabel.h"
@@ -43,7 +44,7 @@ FailureStrip::FailureStrip(QSettings &settings, QWidget *parent)
     auto *above = new QHBoxLayout;
     above->setContentsMargins(4, 0, 8, 0);
     above->setSpacing(8);
-    above->addWidget(m_toggle);
+    above->addWidget(m_toggle, 0, Qt::AlignLeading);
     above->addWidget(m_reading, 1);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
@@ -55,9 +56,11 @@ FailureStrip::FailureStrip(QSettings &settings, QWidget *parent)
         fold(!m_open);
     });
     connect(m_histogram, &FailureHistogram::changed, this, [this] { m_bars->setCounts(m_histogram->counts()); });
-    connect(m_bars, &FailureBars::readingChanged, this, [this] { m_reading->setText(m_bars->reading()); });
+    const auto showReading = [this] { m_reading->setText(m_bars->reading()); };
+    connect(m_bars, &FailureBars::readingChanged, this, showReading);
+    connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, showReading);
     connect(m_bars, &FailureBars::brushed, this, &FailureStrip::rangeChosen);
-    fold(settings.value(openKey, true).toBool());
+    fold(settings.value(openKey, false).toBool());
     hide();
 }
 

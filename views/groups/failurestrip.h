@@ -16,8 +16,8 @@ class FailureHistogram;
 class LetterTableModel;
 class PlainLabel;
 
-/*! Failures over time above the table of letters: of those that fit the filter line, whenever they failed. It can be
-   folded away, which is remembered; then nothing is computed. objectName "failureStrip". */
+/*! Failures over time above the table of letters: of those that fit the filter line, whenever they failed. It starts
+   collapsed, when nothing is computed; the user's choice is remembered. objectName "failureStrip". */
 class FailureStrip final : public QWidget
 {
     Q_OBJECT
@@ -44,7 +44,7 @@ private:
     QToolButton *m_toggle;
     PlainLabel *m_reading;
     FailureBars *m_bars;
-    bool m_open = true;
+    bool m_open = false;
 };
 
 } // namespace dlo

@@ -6,9 +6,8 @@
 #include "views/common/fieldlimit.h"
 
 #include <QComboBox>
-#include <QHBoxLayout>
-#include <QLabel>
 #include <QLineEdit>
+#include <QVBoxLayout>
 
 #include <array>
 
@@ -29,22 +28,21 @@ GroupByChoice::GroupByChoice(QWidget *parent)
 {
     setObjectName(u"groupBy"_s);
     m_kind->setObjectName(u"groupByKind"_s);
-    m_kind->addItems({tr("Error"), tr("Queue"), tr("Consumer group"), tr("Partition"), tr("Payload field…")});
+    m_kind->addItems(
+        {tr("By error"), tr("By queue"), tr("By consumer group"), tr("By partition"), tr("By payload field…")});
     m_kind->setAccessibleName(tr("Group by"));
-    m_kind->setToolTip(tr("The field to group messages by. IDs, dates and numbers in errors are ignored"));
+    m_kind->setToolTip(
+        tr("The field to group messages by. IDs, dates, numbers and e-mail addresses in errors are masked"));
     m_field->setObjectName(u"groupByField"_s);
     m_field->setPlaceholderText(u"/customer/country"_s);
     m_field->setAccessibleName(tr("Payload field to group by"));
     m_field->setToolTip(tr("JSON Pointer (/customer/country) or JSONPath ($.items[0].sku). Press Enter to apply"));
     fieldlimit::guard(m_field);
     m_field->hide();
-    auto *label = new QLabel(tr("&Group by"), this);
-    label->setBuddy(m_kind);
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->addWidget(label);
-    row->addWidget(m_kind);
-    row->addWidget(m_field, 1);
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->addWidget(m_kind);
+    column->addWidget(m_field);
     connect(m_kind, &QComboBox::currentIndexChanged, this, &GroupByChoice::choose);
     connect(m_kind, &QComboBox::activated, this, [this](int index) {
         if (index == fieldIndex)

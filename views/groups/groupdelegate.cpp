@@ -4,12 +4,14 @@
 #include "views/groups/groupdelegate.h"
 
 #include "session/groupnotesfile.h"
+#include "views/common/icons.h"
 #include "views/groups/grouprows.h"
 
 #include <QApplication>
 #include <QLineEdit>
 #include <QPainter>
 #include <QStyle>
+#include <QTableView>
 
 #include <algorithm>
 
@@ -34,6 +36,17 @@ QColor textColour(const QStyleOptionViewItem &option)
 
 } // namespace
 
+GroupDelegate::GroupDelegate(QObject *parent)
+    : QStyledItemDelegate(parent)
+    , m_noteIcon(lineIcon(QStringLiteral("edit")))
+{ }
+
+bool GroupDelegate::marksNote(const QTableView &table, const QModelIndex &index)
+{
+    return index.column() == GroupRows::Value && table.isColumnHidden(GroupRows::Note)
+        && !index.siblingAtColumn(GroupRows::Note).data().toString().isEmpty();
+}
+
 QPolygonF GroupDelegate::sparkline(const QList<double> &counts, const QRectF &into)
 {
     const double largest = counts.isEmpty() ? 0 : *std::ranges::max_element(counts);
@@ -51,6 +64,13 @@ void GroupDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelIn
 {
     QStyledItemDelegate::initStyleOption(option, index);
     option->text = option->text.left(longestCell);
+    if (index.column() != GroupRows::Value)
+        option->features &= ~QStyleOptionViewItem::WrapText;
+    if (const auto *table = qobject_cast<const QTableView *>(option->widget); table && marksNote(*table, index)) {
+        option->icon = m_noteIcon;
+        option->features |= QStyleOptionViewItem::HasDecoration;
+        option->decorationSize = {option->fontMetrics.height(), option->fontMetrics.height()};
+    }
     if (index.column() == GroupRows::Count || index.column() == GroupRows::Share)
         option->textElideMode = Qt::ElideNone; // a cut figure is another figure
 }

@@ -3,10 +3,13 @@
 
 #pragma once
 
+#include <QIcon>
 #include <QList>
 #include <QPolygonF>
 #include <QRectF>
 #include <QStyledItemDelegate>
+
+class QTableView;
 
 namespace dlo {
 
@@ -16,7 +19,10 @@ class GroupDelegate final : public QStyledItemDelegate
 {
     Q_OBJECT
 public:
-    using QStyledItemDelegate::QStyledItemDelegate;
+    explicit GroupDelegate(QObject *parent = nullptr);
+
+    //! An icon at the cause stands in for a note while the Note column is hidden.
+    [[nodiscard]] static bool marksNote(const QTableView &table, const QModelIndex &index);
 
     //! The line through \a counts within \a into, from zero at the bottom to the largest on top; pure.
     [[nodiscard]] static QPolygonF sparkline(const QList<double> &counts, const QRectF &into);
@@ -30,6 +36,8 @@ protected:
 private:
     static void paintShare(QPainter *painter, const QStyleOptionViewItem &option, double share);
     static void paintSparkline(QPainter *painter, const QStyleOptionViewItem &option, const QList<double> &counts);
+
+    QIcon m_noteIcon;
 };
 
 } // namespace dlo

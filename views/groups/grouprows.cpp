@@ -3,6 +3,7 @@
 
 #include "views/groups/grouprows.h"
 
+#include "letters/groups/searchline.h"
 #include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
 #include "views/common/timerange.h"
@@ -22,6 +23,12 @@ double GroupRows::share(int row) const
 {
     const LetterGroup *found = group(row);
     return found && groups().letters > 0 ? double(found->count) / double(groups().letters) : 0;
+}
+
+bool GroupRows::isFilterable(int row) const
+{
+    const LetterGroup *found = group(row);
+    return found && searchline::ofGroup(groups(), found->value);
 }
 
 QString GroupRows::text(const LetterGroup &group, int column) const
@@ -54,6 +61,10 @@ QString GroupRows::whole(const LetterGroup &group, int column) const
         return at ? sentences::localTime(*at) : tr("Failure time not reported");
     };
     switch (column) {
+    case Value: // the Note column may be hidden
+        return note(group.value.key).isEmpty()
+            ? text(group, Value)
+            : tr("%1 (note: %2)", "a failure cause and its note").arg(text(group, Value), text(group, Note));
     case Count:
         return tr("%Ln message(s), %1 of payload", nullptr, int(group.count)).arg(sentences::size(group.bytes));
     case FirstSeen:

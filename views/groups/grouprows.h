@@ -21,6 +21,7 @@ public:
     using LetterGroupsModel::LetterGroupsModel;
 
     [[nodiscard]] double share(int row) const; //!< of all letters in groups
+    [[nodiscard]] bool isFilterable(int row) const; //!< a filter term can express it
 
     QVariant data(const QModelIndex &index, int role) const override;
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;

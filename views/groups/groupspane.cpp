@@ -9,22 +9,17 @@
 #include "views/common/visibletext.h"
 #include "views/groups/commondialog.h"
 #include "views/groups/groupbychoice.h"
-#include "views/groups/groupdelegate.h"
 #include "views/groups/grouprows.h"
+#include "views/groups/groupstable.h"
 #include "views/groups/grouptexts.h"
 
 #include <QAction>
-#include <QComboBox>
 #include <QHBoxLayout>
-#include <QHeaderView>
-#include <QKeyEvent>
 #include <QMenu>
 #include <QSettings>
-#include <QTableView>
 #include <QToolButton>
 #include <QVBoxLayout>
 
-#include <array>
 #include <chrono>
 #include <utility>
 
@@ -45,12 +40,11 @@ GroupsPane::GroupsPane(QSettings &settings, QWidget *parent)
     , m_settings(settings)
     , m_rows(new GroupRows(nullptr, this))
     , m_choice(new GroupByChoice(this))
-    , m_of(new QComboBox(this))
     , m_banner(new Banner(this))
-    , m_table(new QTableView(this))
-    , m_delegate(new GroupDelegate(this))
+    , m_table(new GroupsTable(*m_rows, settings, this))
     , m_empty(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_amount(new PlainLabel(PlainLabel::Fit::Elide, this))
+    , m_amount(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_menu(new QMenu(this))
     , m_filter(add("groupsFilter", tr("&Filter to these messages"), tr("Show only these messages in the list (Enter)")))
     , m_select(add("groupsSelect", tr("&Select these messages"), tr("Show only these messages and select them all")))
     , m_common(add("groupsCommon", tr("Find &common fields…"),
@@ -58,34 +52,25 @@ GroupsPane::GroupsPane(QSettings &settings, QWidget *parent)
     , m_commonOfSelected(add("groupsCommonSelected", tr("Find common fields in se&lection…"),
                              tr("Find the fields that set the messages selected in the list apart from the rest")))
     , m_note(add("groupsNote", tr("Edit &note"), tr("Add or edit the note for this row (F2)")))
+    , m_onlyFiltered(add("groupsOf", tr("&Group only filtered messages"),
+                         tr("Group all loaded messages, or only those that match the filter and time range")))
 {
     setObjectName(u"groupsPane"_s);
+    setFocusProxy(m_table);
+    buildMenu();
     build();
     m_clock.setInterval(30s);
     connect(&m_clock, &QTimer::timeout, m_table->viewport(), qOverload<>(&QWidget::update));
     connect(m_choice, &GroupByChoice::changed, this, &GroupsPane::applyChoice);
-    connect(m_of, &QComboBox::currentIndexChanged, this, [this](int index) {
-        m_rows->setOf(index == 0 ? LetterSnapshot::Of::All : LetterSnapshot::Of::Shown);
-        m_settings.setValue(ofKey, index != 0);
-    });
     connect(m_rows, &LetterGroupsModel::computed, this, &GroupsPane::reflect);
+    connect(m_rows, &LetterGroupsModel::computed, this, &GroupsPane::reflectFilter);
+    connect(m_rows, &LetterGroupsModel::computed, this, &GroupsPane::narrowCauseClause);
     connect(m_rows, &LetterGroupsModel::busyChanged, this, &GroupsPane::reflect);
-    connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &GroupsPane::reflectRow);
-    connect(m_table, &QTableView::doubleClicked, this, [this](const QModelIndex &index) {
-        if (index.column() == GroupRows::Note)
-            m_table->edit(index);
-        else
-            filterBy(false);
-    });
-    connect(m_filter, &QAction::triggered, this, [this] { filterBy(false); });
-    connect(m_select, &QAction::triggered, this, [this] { filterBy(true); });
-    connect(m_common, &QAction::triggered, this, &GroupsPane::askAboutGroup);
-    connect(m_commonOfSelected, &QAction::triggered, this, &GroupsPane::selectionAsked);
-    connect(m_note, &QAction::triggered, this, [this] {
-        m_table->setFocus(Qt::OtherFocusReason);
-        m_table->edit(m_table->currentIndex().siblingAtColumn(GroupRows::Note));
-    });
-    m_of->setCurrentIndex(m_settings.value(ofKey, false).toBool() ? 1 : 0);
+    connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &GroupsPane::reflectActions);
+    connect(m_table, &GroupsTable::rowRequested, this, [this](int row) { choose(row, Then::SelectFirst); });
+    connect(m_table, &GroupsTable::rowEntered, this, [this](int row) { choose(row, Then::FocusList); });
+    connect(m_table, &GroupsTable::clearRequested, this, &GroupsPane::clearCause);
+    m_onlyFiltered->setChecked(m_settings.value(ofKey, false).toBool());
     m_choice->restore(m_settings.value(byKey).toString());
     reflect();
 }
@@ -100,102 +85,106 @@ QAction *GroupsPane::add(const char *name, const QString &text, const QString &t
     return action;
 }
 
+void GroupsPane::addRedrive(RedriveAction kind, const char *name, const QString &text, const QString &tip)
+{
+    QAction *action = add(name, text, tip);
+    m_menu->addAction(action);
+    m_redrives.push_back({.kind = kind, .action = action, .tip = tip});
+    connect(action, &QAction::triggered, this, [this, kind] { Q_EMIT redriveRequested(kind, m_cause.key); });
+}
+
+void GroupsPane::buildMenu()
+{
+    m_menu->setObjectName(u"groupsMenu"_s);
+    m_menu->setToolTipsVisible(true);
+    addRedrive(RedriveAction::Replay, "groupsReplay", tr("&Replay…"), tr("Replay all messages of this cause"));
+    addRedrive(RedriveAction::Republish, "groupsRepublish", tr("Re&publish…"),
+               tr("Republish all messages of this cause"));
+    addRedrive(RedriveAction::Remove, "groupsDelete", tr("&Delete…"), tr("Delete all messages of this cause"));
+    m_menu->addSeparator();
+    m_menu->addActions({m_filter, m_select, m_note});
+    m_menu->addSeparator();
+    m_menu->addActions({m_common, m_commonOfSelected});
+    m_menu->addSeparator();
+    m_menu->addAction(m_onlyFiltered);
+    m_menu->addMenu(m_table->columnMenu());
+    m_onlyFiltered->setCheckable(true);
+    connect(m_onlyFiltered, &QAction::toggled, this, [this](bool only) {
+        m_rows->setOf(only ? LetterSnapshot::Of::Shown : LetterSnapshot::Of::All);
+        m_settings.setValue(ofKey, only);
+    });
+    connect(m_filter, &QAction::triggered, this, [this] { choose(m_table->currentIndex().row(), Then::FocusList); });
+    connect(m_select, &QAction::triggered, this, [this] { choose(m_table->currentIndex().row(), Then::SelectAll); });
+    connect(m_common, &QAction::triggered, this, &GroupsPane::askAboutGroup);
+    connect(m_commonOfSelected, &QAction::triggered, this, &GroupsPane::selectionAsked);
+    connect(m_note, &QAction::triggered, m_table, &GroupsTable::editNote);
+    m_table->setContextMenuPolicy(Qt::CustomContextMenu);
+    connect(m_table, &QWidget::customContextMenuRequested, this,
+            [this](const QPoint &at) { m_menu->popup(m_table->viewport()->mapToGlobal(at)); });
+}
+
 void GroupsPane::build()
 {
-    buildTable();
-    m_of->setObjectName(u"groupsOf"_s);
-    m_of->addItems({tr("All messages"), tr("Filtered messages")});
-    m_of->setAccessibleName(tr("Messages to group"));
-    m_of->setToolTip(tr("Group all loaded messages, or only those that match the filter and time range"));
     m_banner->setObjectName(u"groupsBanner"_s);
     m_banner->hide();
     m_empty->setObjectName(u"groupsEmpty"_s);
     m_empty->setAlignment(Qt::AlignCenter);
-    m_empty->setMargin(12);
     m_empty->setAttribute(Qt::WA_TransparentForMouseEvents);
     (new QVBoxLayout(m_table->viewport()))->addWidget(m_empty);
     m_amount->setObjectName(u"groupsAmount"_s);
     m_amount->setAccessibleName(tr("Summary of failure causes"));
-    auto *menu = new QMenu(this);
-    menu->setToolTipsVisible(true);
-    menu->addActions({m_filter, m_select, m_note});
-    menu->addSeparator();
-    menu->addActions({m_common, m_commonOfSelected});
+    m_amount->setContentsMargins(8, 2, 8, 2);
     auto *actions = new QToolButton(this);
     actions->setObjectName(u"groupsActions"_s);
-    actions->setText(tr("&Actions"));
+    actions->setText(tr("Actions"));
     actions->setAccessibleName(tr("Failure cause actions"));
-    actions->setMenu(menu);
+    actions->setMenu(m_menu);
     actions->setPopupMode(QToolButton::InstantPopup);
     actions->setToolButtonStyle(Qt::ToolButtonTextOnly);
     actions->setFocusPolicy(Qt::StrongFocus);
+    setTabOrder(actions, m_table);
     auto *above = new QHBoxLayout;
-    above->setContentsMargins(8, 4, 8, 4);
-    above->setSpacing(8);
-    above->addWidget(m_choice);
-    above->addWidget(m_of);
-    above->addWidget(m_amount, 1);
-    above->addWidget(actions);
+    above->setContentsMargins(4, 2, 4, 4);
+    above->setSpacing(4);
+    above->addWidget(m_choice, 1);
+    above->addWidget(actions, 0, Qt::AlignTop);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
     column->addLayout(above);
     column->addWidget(m_banner);
     column->addWidget(m_table, 1);
-}
-
-void GroupsPane::buildTable()
-{
-    m_table->setObjectName(u"groupsTable"_s);
-    m_table->setAccessibleName(tr("Failure causes"));
-    m_table->setModel(m_rows);
-    m_table->setItemDelegate(m_delegate);
-    m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
-    m_table->setSelectionMode(QAbstractItemView::SingleSelection);
-    m_table->setEditTriggers(QAbstractItemView::EditKeyPressed);
-    m_table->setAlternatingRowColors(true);
-    m_table->setShowGrid(false);
-    m_table->setWordWrap(false);
-    m_table->setTabKeyNavigation(false);
-    m_table->setFrameShape(QFrame::NoFrame);
-    m_table->setHorizontalScrollMode(QAbstractItemView::ScrollPerPixel);
-    m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
-    m_table->addActions({m_filter, m_select, m_note, m_common, m_commonOfSelected});
-    m_table->verticalHeader()->hide();
-    m_table->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
-    m_table->horizontalHeader()->setHighlightSections(false);
-    m_table->horizontalHeader()->setSortIndicator(GroupRows::Count, Qt::DescendingOrder);
-    m_table->setSortingEnabled(true);
-    m_table->installEventFilter(this);
-    setColumns();
-}
-
-void GroupsPane::setColumns()
-{
-    QHeaderView *header = m_table->horizontalHeader();
-    const int wide = m_table->fontMetrics().averageCharWidth();
-    m_table->verticalHeader()->setDefaultSectionSize(m_table->fontMetrics().height() + 8);
-    constexpr std::array widths{std::pair(GroupRows::Value, 42),    std::pair(GroupRows::Count, 11),
-                                std::pair(GroupRows::Share, 11),    std::pair(GroupRows::FirstSeen, 13),
-                                std::pair(GroupRows::LastSeen, 13), std::pair(GroupRows::OverTime, 18),
-                                std::pair(GroupRows::Note, 24)};
-    for (const auto &[column, characters] : widths)
-        header->resizeSection(column, wide * characters);
-    header->setMinimumSectionSize(wide * 4);
-    header->setStretchLastSection(true);
+    column->addWidget(m_amount);
 }
 
 void GroupsPane::setLetters(LetterTableModel *letters)
 {
+    if (m_letters)
+        m_letters->disconnect(this);
     m_letters = letters;
+    m_cause = {};
     m_rows->setLetters(letters);
+    if (letters) { // a filter takes effect at once, or starts a job
+        connect(letters, &LetterTableModel::orderChanged, this, &GroupsPane::reflectFilter);
+        connect(letters, &LetterTableModel::busyChanged, this, &GroupsPane::reflectFilter);
+    }
     reflect();
+    reflectFilter();
+}
+
+void GroupsPane::setRestrictions(const std::function<QString(RedriveAction)> &whyNot)
+{
+    for (Redrive &redrive : m_redrives)
+        redrive.whyNot = whyNot(redrive.kind);
+    reflectActions();
 }
 
 void GroupsPane::applyChoice()
 {
     m_settings.setValue(byKey, m_choice->state());
     if (const auto &by = m_choice->groupBy()) {
+        if (by->id() != m_rows->groupBy().id())
+            m_cause = {}; // its clause stays in the filter like any other term
         m_rows->setGroupBy(*by);
         Q_EMIT groupByChanged();
     }
@@ -211,19 +200,64 @@ void GroupsPane::reflect()
         m_empty->setText(emptyText());
     m_empty->setVisible(empty);
     m_table->setEnabled(readable);
-    m_amount->setText(empty ? QString() : grouptexts::amount(m_rows->groups()));
-    if (!m_table->currentIndex().isValid() && m_rows->rowCount() > 0)
-        m_table->selectionModel()->setCurrentIndex(m_rows->index(0, 0),
-                                                   QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
-    reflectRow();
+    const QString amount = empty ? QString() : grouptexts::amount(m_rows->groups());
+    m_amount->setText(m_onlyFiltered->isChecked() && !empty ? tr("%1 (filtered)").arg(amount) : amount);
+    if (!m_table->currentIndex().isValid())
+        m_table->showLargest();
+    reflectActions();
 }
 
-void GroupsPane::reflectRow()
+void GroupsPane::reflectFilter()
+{
+    // A filter that cannot be read leaves the list unchanged, and so the highlight.
+    if (m_letters && !m_letters->filterError()) {
+        const QString line = m_letters->filter();
+        if (searchline::without(line, m_requested.clause)) {
+            m_cause = m_requested;
+        } else if (!searchline::without(line, m_cause.clause)) {
+            const LetterGroup *typed = searchline::groupIn(line, m_rows->groups());
+            const auto clause = typed ? searchline::ofGroup(m_rows->groups(), typed->value) : std::nullopt;
+            m_cause = clause ? Cause{.key = typed->value.key, .clause = clause->line} : Cause();
+        }
+    }
+    m_table->setHighlighted(m_cause.clause.isEmpty() ? -1 : m_rows->rowOf(m_cause.key));
+    reflectActions();
+}
+
+//! A substring stops being enough when a cause arrives that contains it too.
+void GroupsPane::narrowCauseClause()
+{
+    const LetterGroup *group = m_rows->group(m_table->highlighted());
+    const auto clause = group ? searchline::ofGroup(m_rows->groups(), group->value) : std::nullopt;
+    if (clause && clause->line.size() > m_cause.clause.size() && !m_letters->filterError())
+        requestFilter({.key = m_cause.key, .clause = clause->line}, Then::Nothing);
+}
+
+void GroupsPane::dropEmptiedCause()
+{
+    if (m_cause.clause.isEmpty() || m_rows->isBusy() || m_rows->rowOf(m_cause.key) >= 0 || m_letters->filterError())
+        return;
+    const bool mayBeFilteredOut = m_onlyFiltered->isChecked()
+        && (m_letters->filter().trimmed() != m_cause.clause || m_letters->failedBetween());
+    if (mayBeFilteredOut)
+        return;
+    clearCause();
+    m_table->showLargest();
+}
+
+void GroupsPane::reflectActions()
 {
     const bool has = m_choice->groupBy() && m_rows->group(m_table->currentIndex().row());
     for (QAction *action : {m_filter, m_select, m_common, m_note})
         action->setEnabled(has);
     m_commonOfSelected->setEnabled(m_letters != nullptr);
+    const QString noCause = has && m_table->highlighted() >= 0 ? QString() : tr("Select a failure cause first.");
+    for (const Redrive &redrive : m_redrives) {
+        const QString reason = redrive.whyNot.isEmpty() ? noCause : redrive.whyNot;
+        redrive.action->setEnabled(reason.isEmpty());
+        redrive.action->setToolTip(reason.isEmpty() ? redrive.tip : tr("%1\nUnavailable: %2").arg(redrive.tip, reason));
+        redrive.action->setStatusTip(reason.isEmpty() ? redrive.tip : reason);
+    }
 }
 
 QString GroupsPane::emptyText() const
@@ -241,31 +275,51 @@ QString GroupsPane::emptyText() const
     return tr("No dead letters in the list. Failure causes appear here, most frequent first.");
 }
 
-void GroupsPane::filterBy(bool select)
+void GroupsPane::choose(int row, Then then)
 {
-    const LetterGroup *group = m_rows->group(m_table->currentIndex().row());
+    const LetterGroup *group = m_rows->group(row);
     if (!group || !m_choice->groupBy())
         return;
     const auto clause = searchline::ofGroup(m_rows->groups(), group->value);
     if (!clause) {
+        clearCause(); // the actions must not apply to the row that was chosen before
         m_banner->show(Banner::Kind::Info,
                        {tr("This row cannot be expressed as a filter."),
                         tr("Group by another field, or use “Find common fields”.")});
         return;
     }
-    if (!clause->isExact && select) {
+    if (!clause->isExact && then == Then::SelectAll) {
         m_banner->show(Banner::Kind::Info,
                        {tr("Nothing was selected: some messages have multiple values in this field, and the filter "
                            "cannot exclude them."),
                         tr("Use “Filter to these messages”, then select messages in the list.")});
         return;
     }
-    if (clause->isExact)
+    if (clause->isExact && m_banner->kind() == Banner::Kind::Info)
         m_banner->dismiss();
-    else
+    else if (!clause->isExact)
         m_banner->show(Banner::Kind::Info,
                        {tr("The list also includes messages in which this is one of multiple values."), {}});
-    Q_EMIT filterRequested(clause->line, select);
+    requestFilter({.key = group->value.key, .clause = clause->line}, then);
+}
+
+void GroupsPane::requestFilter(Cause cause, Then then)
+{
+    const QString clause = cause.clause;
+    m_requested = std::move(cause);
+    Q_EMIT filterRequested(clause, then);
+    reflectFilter();
+    m_requested = {};
+}
+
+void GroupsPane::clearCause()
+{
+    if (m_banner->kind() == Banner::Kind::Info)
+        m_banner->dismiss();
+    if (m_cause.clause.isEmpty())
+        reflectFilter();
+    else
+        requestFilter({}, Then::Nothing);
 }
 
 void GroupsPane::askAboutGroup()
@@ -291,8 +345,7 @@ void GroupsPane::openCommon(CommonQuestion question, const QString &title)
 {
     delete m_dialog;
     m_dialog = new CommonDialog(title, this);
-    connect(m_dialog, &CommonDialog::filterRequested, this,
-            [this](const QString &clause) { Q_EMIT filterRequested(clause, false); });
+    connect(m_dialog, &CommonDialog::filterRequested, this, &GroupsPane::commonFilterRequested);
     m_dialog->ask(std::move(question));
     m_dialog->show();
 }
@@ -325,24 +378,6 @@ void GroupsPane::hideEvent(QHideEvent *event)
     QWidget::hideEvent(event);
     m_rows->setActive(false);
     m_clock.stop();
-}
-
-bool GroupsPane::eventFilter(QObject *watched, QEvent *event)
-{
-    if (watched == m_table && event->type() == QEvent::KeyPress) {
-        const int key = static_cast<QKeyEvent *>(event)->key();
-        if (key == Qt::Key_Return || key == Qt::Key_Enter) {
-            filterBy(false);
-            return true;
-        }
-        if (key == Qt::Key_F2 && m_note->isEnabled()) {
-            m_note->trigger(); // whichever column is the current one
-            return true;
-        }
-    }
-    if (watched == m_table && (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange))
-        setColumns();
-    return QWidget::eventFilter(watched, event);
 }
 
 } // namespace dlo

@@ -3,10 +3,8 @@
 
 #include "views/list/expirynotice.h"
 
+#include "core/displaytime.h"
 #include "views/depth/forecasttexts.h"
-
-#include <QDateTime>
-#include <QLocale>
 
 #include <utility>
 
@@ -21,6 +19,7 @@ ExpiryNotice::ExpiryNotice(QWidget *parent)
     setObjectName(u"lettersExpiry"_s);
     hide();
     connect(m_watch, &ExpiryWatch::changed, this, &ExpiryNotice::reflect);
+    connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &ExpiryNotice::reflect);
 }
 
 void ExpiryNotice::setLetters(LetterTableModel *letters)
@@ -33,10 +32,9 @@ void ExpiryNotice::setLetters(LetterTableModel *letters)
 
 QString ExpiryNotice::sentence(const ExpiryWatch::Figures &figures, EpochMs now)
 {
-    const QLocale locale;
-    const auto at = QDateTime::fromMSecsSinceEpoch(figures.first.value_or(now));
-    const bool today = at.date() == QDateTime::fromMSecsSinceEpoch(now).date();
-    const QString time = today ? locale.toString(at.time(), u"HH:mm") : at.toString(u"yyyy-MM-dd HH:mm");
+    const EpochMs at = figures.first.value_or(now);
+    const bool today = DisplayTime::at(at).date() == DisplayTime::at(now).date();
+    const QString time = today ? DisplayTime::minute(at) : DisplayTime::dateAndMinute(at);
     return tr("%Ln message(s) expire within 24 hours, the first at %1.", nullptr, int(figures.letters)).arg(time);
 }
 

@@ -3,6 +3,7 @@
 
 #include "views/list/failedchip.h"
 
+#include "core/displaytime.h"
 #include "views/common/timerange.h"
 
 #include <QDateTime>
@@ -17,6 +18,7 @@ FailedChip::FailedChip(QWidget *parent)
     setObjectName(u"lettersFailedBetween"_s);
     setToolTip(tr("Only messages known to have failed in this time range are shown. Click to clear"));
     connect(this, &QToolButton::clicked, this, [this] { setRange(std::nullopt); });
+    connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &FailedChip::reflect);
     hide();
 }
 

@@ -150,6 +150,18 @@ void FilterBar::setLine(const QString &line)
     m_line->setFocus(Qt::PopupFocusReason);
 }
 
+void FilterBar::setText(const QString &line)
+{
+    m_line->setText(line);
+    m_line->setCursorPosition(0);
+    apply();
+}
+
+QString FilterBar::text() const
+{
+    return m_line->text();
+}
+
 void FilterBar::apply()
 {
     m_delay.stop();

@@ -12,10 +12,12 @@
 #include <QHeaderView>
 #include <QIODevice>
 #include <QMenu>
+#include <QScopedValueRollback>
 #include <QTableView>
 
 #include <algorithm>
 #include <array>
+#include <span>
 #include <utility>
 
 namespace dlo {
@@ -24,29 +26,59 @@ namespace {
 
 using namespace Qt::StringLiterals;
 
-constexpr int narrowestError = 140;
+constexpr int fewestMainCharacters = 20;
 constexpr quint32 stateMark = 0x444c4f02; // the last byte is the version
 constexpr qsizetype mostPaths = 50;
 constexpr int charactersOfPath = 16;
 
-struct DefaultColumn
+using Model = LetterTableModel;
+
+//! In average characters. A column is never narrower than its title, or a time.
+constexpr std::array<std::pair<Model::Column, int>, Model::ColumnCount> defaultWidths{{
+    {Model::FailedAt, 0},
+    {Model::Error, 40},
+    {Model::Queue, 13},
+    {Model::Group, 11},
+    {Model::Partition, 11},
+    {Model::Retries, 4},
+    {Model::TransactionId, 16},
+    {Model::EnqueuedAt, 0},
+    {Model::Size, 10},
+    {Model::MessageId, 18},
+    {Model::RowId, 18},
+    {Model::ExpiresAt, 0},
+}};
+
+//! A column that is shown unless the user chose otherwise.
+struct AutomaticColumn
 {
-    LetterTableModel::Column column;
-    int characters; //!< width, in average characters
-    bool shown;
+    Model::Column column;
+    int mainCharacters = 0; //!< only if so many are left for the main column; 0: always
 };
 
-constexpr std::array defaultColumns{
-    DefaultColumn{LetterTableModel::FailedAt, 19, true},       DefaultColumn{LetterTableModel::Error, 40, true},
-    DefaultColumn{LetterTableModel::Queue, 11, true},          DefaultColumn{LetterTableModel::Group, 11, true},
-    DefaultColumn{LetterTableModel::Partition, 11, false},     DefaultColumn{LetterTableModel::Retries, 8, true},
-    DefaultColumn{LetterTableModel::TransactionId, 18, false}, DefaultColumn{LetterTableModel::EnqueuedAt, 19, false},
-    DefaultColumn{LetterTableModel::Size, 10, false},          DefaultColumn{LetterTableModel::MessageId, 18, false},
-    DefaultColumn{LetterTableModel::RowId, 18, false},         DefaultColumn{LetterTableModel::ExpiresAt, 19, true},
+//! In the order in which they get room.
+constexpr std::array automaticOfGroups{
+    AutomaticColumn{Model::FailedAt},
+    AutomaticColumn{Model::TransactionId},
+    AutomaticColumn{Model::Error},
+    AutomaticColumn{Model::Queue, fewestMainCharacters},
+    AutomaticColumn{Model::Group, fewestMainCharacters},
+    AutomaticColumn{Model::Retries, 60},
+};
+constexpr std::array automaticOfQueues{
+    AutomaticColumn{Model::EnqueuedAt},
+    AutomaticColumn{Model::MessageId},
+    AutomaticColumn{Model::Queue, fewestMainCharacters},
+    AutomaticColumn{Model::Size, fewestMainCharacters},
 };
 
-constexpr std::array shownOfQueues{LetterTableModel::Queue, LetterTableModel::EnqueuedAt, LetterTableModel::Size,
-                                   LetterTableModel::MessageId};
+//! Whether release 0.1.0 showed \a column by default.
+bool wasDefault(int column, bool ofQueues)
+{
+    constexpr std::array withGroups{Model::FailedAt, Model::Error, Model::Queue, Model::Group, Model::Retries};
+    constexpr std::array withQueues{Model::Queue, Model::EnqueuedAt, Model::Size, Model::MessageId};
+    return ofQueues ? std::ranges::contains(withQueues, column) : std::ranges::contains(withGroups, column);
+}
 
 bool isTime(int column)
 {
@@ -78,8 +110,8 @@ LetterColumns::LetterColumns(QTableView *view)
     connect(head, &QHeaderView::sectionResized, this, [this](int column) {
         if (m_arranging || !m_letters)
             return;
-        if (column != LetterTableModel::Error)
-            stretchError();
+        if (column != mainColumn(*m_view))
+            stretch();
         Q_EMIT changed();
     });
     head->setSortIndicator(LetterTableModel::FailedAt, Qt::DescendingOrder);
@@ -116,7 +148,8 @@ void LetterColumns::setLetters(LetterTableModel *letters)
     if (!letters)
         return;
     letters->setPayloadPaths(m_paths);
-    connect(letters, &LetterTableModel::expiryKnown, this, &LetterColumns::reflectExpiry);
+    connect(letters, &LetterTableModel::expiryKnown, this, &LetterColumns::arrange);
+    connect(letters, &QAbstractItemModel::headerDataChanged, this, &LetterColumns::fitHeaders);
 }
 
 void LetterColumns::apply()
@@ -126,10 +159,29 @@ void LetterColumns::apply()
     m_arranging = true;
     // A state of another version is refused by Qt; one that hides every column would leave no header to bring them back
     // with.
-    if (m_header.isEmpty() || !header()->restoreState(m_header) || header()->hiddenSectionCount() >= header()->count())
+    if (m_header.isEmpty() || !header()->restoreState(m_header)
+        || header()->hiddenSectionCount() >= header()->count()) {
+        m_choices.clear();
         setDefaults();
+    } else if (m_isLegacy) {
+        adoptLegacyState();
+    }
+    m_isLegacy = false;
     m_arranging = false;
-    reflectExpiry();
+    fitHeaders();
+}
+
+//! What differs from the defaults of release 0.1.0 was the user's choice; the rest follows today's defaults.
+void LetterColumns::adoptLegacyState()
+{
+    for (int column = 0; column < Model::ExpiresAt; ++column) {
+        if (const bool shown = !header()->isSectionHidden(column); shown != wasDefault(column, m_ofQueues))
+            m_choices.insert(column, shown);
+        if (column < m_otherWidths.size() && (m_otherWidths[column] > 0) != wasDefault(column, !m_ofQueues))
+            m_otherChoices.insert(column, m_otherWidths[column] > 0);
+    }
+    if (!header()->sectionsMoved())
+        header()->moveSection(Model::TransactionId, 1);
 }
 
 QByteArray LetterColumns::state() const
@@ -142,6 +194,8 @@ QByteArray LetterColumns::state() const
     out.setVersion(QDataStream::Qt_6_8);
     out << stateMark << (m_letters ? header()->saveState() : m_header) << texts << m_expiryTaken << m_ofQueues
         << m_otherWidths;
+    if (!m_isLegacy)
+        out << m_choices << m_otherChoices;
     return state;
 }
 
@@ -157,6 +211,11 @@ void LetterColumns::restore(const QByteArray &state)
     m_otherWidths.clear();
     if (mark == stateMark && !in.atEnd()) // earlier states end here
         in >> m_ofQueues >> m_otherWidths;
+    m_choices.clear();
+    m_otherChoices.clear();
+    m_isLegacy = in.atEnd();
+    if (mark == stateMark && !m_isLegacy)
+        in >> m_choices >> m_otherChoices;
     const bool fine = in.status() == QDataStream::Ok && mark == stateMark;
     std::vector<PayloadPath> paths;
     for (const QString &text : fine ? texts.first(std::min(texts.size(), mostPaths)) : QStringList()) {
@@ -171,57 +230,117 @@ void LetterColumns::restore(const QByteArray &state)
 
 void LetterColumns::setDefaults()
 {
-    const QFontMetrics metrics = m_view->fontMetrics();
-    for (const DefaultColumn &column : defaultColumns) {
-        const int width = isTime(column.column) ? metrics.horizontalAdvance(u"2026-12-31 23:59:59"_s)
-                                                : column.characters * metrics.averageCharWidth();
-        header()->resizeSection(column.column, width + 14);
-        header()->setSectionHidden(column.column,
-                                   m_ofQueues ? !std::ranges::contains(shownOfQueues, column.column) : !column.shown);
+    for (int column = 0; column < Model::ColumnCount; ++column)
+        header()->moveSection(header()->visualIndex(column), column);
+    header()->moveSection(Model::TransactionId, 1);
+    setDefaultWidths();
+}
+
+void LetterColumns::setDefaultWidths()
+{
+    const int character = m_view->fontMetrics().averageCharWidth();
+    for (const auto &[column, characters] : defaultWidths) {
+        const bool namesSource = m_ofQueues && column == Model::Queue;
+        header()->resizeSection(column, std::max((namesSource ? 22 : characters) * character + 14, leastWidth(column)));
     }
-    if (m_ofQueues) // it names the source too
-        header()->resizeSection(LetterTableModel::Queue, 22 * metrics.averageCharWidth());
+}
+
+int LetterColumns::leastWidth(int column) const
+{
+    const QString title = m_letters->headerData(column, Qt::Horizontal, Qt::DisplayRole).toString();
+    const QFontMetrics metrics = m_view->fontMetrics();
+    const int forTitle = header()->fontMetrics().horizontalAdvance(title) + metrics.height() + 8; // and the sort arrow
+    return std::max(forTitle, isTime(column) ? metrics.horizontalAdvance(u"2026-12-31 23:59:59"_s) + 12 : 0);
+}
+
+int LetterColumns::widthOf(int column)
+{
+    const QScopedValueRollback arranging(m_arranging, true);
+    const bool hidden = header()->isSectionHidden(column);
+    header()->showSection(column);
+    const int width = header()->sectionSize(column);
+    header()->setSectionHidden(column, hidden);
+    return width;
+}
+
+void LetterColumns::fitHeaders()
+{
+    if (!m_letters || header()->count() < Model::ColumnCount)
+        return;
+    const QScopedValueRollback arranging(m_arranging, true);
+    for (int column = 0; column < Model::ColumnCount; ++column)
+        header()->resizeSection(column, std::max(widthOf(column), leastWidth(column)));
+    arrange();
 }
 
 void LetterColumns::setOfQueues(bool ofQueues)
 {
     if (!m_letters || std::exchange(m_ofQueues, ofQueues) == ofQueues)
         return;
+    const QScopedValueRollback arranging(m_arranging, true);
     const auto widths = std::exchange(m_otherWidths, {});
-    for (int column = 0; column < LetterTableModel::ColumnCount; ++column)
-        m_otherWidths.append(header()->sectionSize(column));
-    m_arranging = true;
-    setDefaults();
+    for (int column = 0; column < Model::ColumnCount; ++column)
+        m_otherWidths.append(widthOf(column));
+    m_choices.swap(m_otherChoices);
+    setDefaultWidths();
     for (int column = 0; column < std::min(widths.size(), m_otherWidths.size()); ++column) {
-        header()->setSectionHidden(column, widths[column] <= 0);
         if (widths[column] > 0)
             header()->resizeSection(column, widths[column]);
     }
-    m_arranging = false;
-    reflectExpiry();
+    fitHeaders();
+}
+
+void LetterColumns::setScope(Scope scope)
+{
+    if (std::exchange(m_scope, scope) != scope)
+        arrange();
 }
 
 void LetterColumns::resetToDefaults()
 {
     usePaths({});
+    m_choices.clear();
+    m_expiryTaken = false;
     m_arranging = true;
-    for (int column = 0; column < LetterTableModel::ColumnCount; ++column)
-        header()->moveSection(header()->visualIndex(column), column);
     setDefaults();
     m_arranging = false;
-    m_expiryTaken = false;
-    reflectExpiry();
+    arrange();
     Q_EMIT changed();
 }
 
-void LetterColumns::reflectExpiry()
+void LetterColumns::arrange()
 {
-    if (!m_letters || header()->count() <= LetterTableModel::ExpiresAt)
+    if (!m_letters || header()->count() < Model::ColumnCount)
         return;
-    m_arranging = true;
-    header()->setSectionHidden(LetterTableModel::ExpiresAt, !showsExpiry());
-    m_arranging = false;
-    stretchError();
+    const QScopedValueRollback arranging(m_arranging, true);
+    const auto automatic = m_ofQueues ? std::span<const AutomaticColumn>(automaticOfQueues)
+                                      : std::span<const AutomaticColumn>(automaticOfGroups);
+    Choices shown = m_choices;
+    shown.insert(Model::ExpiresAt, showsExpiry());
+    std::vector<AutomaticColumn> optional;
+    for (const AutomaticColumn &each : automatic) {
+        const bool isConstant
+            = (each.column == Model::Queue && m_scope.oneQueue) || (each.column == Model::Group && m_scope.oneGroup);
+        if (isConstant || shown.contains(each.column))
+            continue;
+        if (each.mainCharacters == 0 || each.column == header()->sortIndicatorSection())
+            shown.insert(each.column, true);
+        else
+            optional.push_back(each);
+    }
+    for (int column = 0; column < Model::ColumnCount; ++column)
+        header()->setSectionHidden(column, !shown.value(column));
+    int room = m_view->viewport()->width() - header()->length() + header()->sectionSize(mainColumn(*m_view));
+    for (const AutomaticColumn &each : optional) {
+        const int width = widthOf(each.column);
+        if (room - width < each.mainCharacters * m_view->fontMetrics().averageCharWidth())
+            continue;
+        header()->showSection(each.column);
+        room -= width;
+    }
+    if (header()->hiddenSectionCount() == header()->count()) // the header is the way to the column menu
+        header()->showSection(automatic.front().column);
+    stretch();
 }
 
 bool LetterColumns::showsExpiry() const
@@ -229,15 +348,36 @@ bool LetterColumns::showsExpiry() const
     return m_letters && m_letters->knowsExpiry() && !m_expiryTaken;
 }
 
-//! As Stretch would, but the error is never squeezed to nothing in a narrow window.
-void LetterColumns::stretchError()
+int LetterColumns::mainColumn(const QTableView &view)
 {
-    if (header()->count() == 0 || header()->isSectionHidden(LetterTableModel::Error))
+    if (!view.isColumnHidden(Model::Error))
+        return Model::Error;
+    return view.isColumnHidden(Model::MessageId) ? Model::Queue : Model::MessageId;
+}
+
+//! As QHeaderView::Stretch would, but the column is never squeezed to nothing in a narrow window.
+void LetterColumns::stretch()
+{
+    const int column = mainColumn(*m_view);
+    if (header()->count() == 0 || header()->isSectionHidden(column))
         return;
-    const int others = header()->length() - header()->sectionSize(LetterTableModel::Error);
-    m_arranging = true;
-    header()->resizeSection(LetterTableModel::Error, qMax(narrowestError, m_view->viewport()->width() - others));
-    m_arranging = false;
+    const QScopedValueRollback arranging(m_arranging, true);
+    const int others = header()->length() - header()->sectionSize(column);
+    const int least = fewestMainCharacters * m_view->fontMetrics().averageCharWidth();
+    header()->resizeSection(column, std::max(least, m_view->viewport()->width() - others));
+}
+
+void LetterColumns::choose(int column, bool shown)
+{
+    if (column == Model::ExpiresAt)
+        m_expiryTaken = !shown;
+    else if (column < Model::ColumnCount)
+        m_choices.insert(column, shown);
+    header()->setSectionHidden(column, !shown);
+    if (shown && m_view->columnWidth(column) < header()->minimumSectionSize())
+        m_view->setColumnWidth(column, 12 * m_view->fontMetrics().averageCharWidth());
+    arrange();
+    Q_EMIT changed();
 }
 
 void LetterColumns::usePaths(std::vector<PayloadPath> paths)
@@ -268,7 +408,7 @@ void LetterColumns::addPath(const PayloadPath &path)
         m_arranging = false;
     }
     header()->setSectionHidden(LetterTableModel::ColumnCount + int(there), false);
-    stretchError();
+    arrange();
     Q_EMIT changed();
 }
 
@@ -277,7 +417,7 @@ void LetterColumns::removePath(int at)
     auto paths = m_paths;
     paths.erase(paths.begin() + at);
     usePaths(std::move(paths));
-    stretchError();
+    arrange();
     Q_EMIT changed();
 }
 
@@ -304,21 +444,15 @@ void LetterColumns::fillMenu()
 void LetterColumns::addColumnAction(int column)
 {
     const bool isExpiry = column == LetterTableModel::ExpiresAt;
-    const QString title = m_letters->headerData(column, Qt::Horizontal, Qt::DisplayRole).toString();
-    QAction *action = m_menu->addAction(actionText(title));
+    const QVariant fullTitle = m_letters->headerData(column, Qt::Horizontal, Qt::ToolTipRole);
+    const QVariant title
+        = fullTitle.isValid() ? fullTitle : m_letters->headerData(column, Qt::Horizontal, Qt::DisplayRole);
+    QAction *action = m_menu->addAction(actionText(title.toString()));
     action->setCheckable(true);
     action->setChecked(!header()->isSectionHidden(column));
     action->setEnabled(header()->isSectionHidden(column) || header()->count() - header()->hiddenSectionCount() > 1);
     action->setVisible(!isExpiry || m_letters->knowsExpiry());
-    connect(action, &QAction::toggled, this, [this, column, isExpiry](bool shown) {
-        header()->setSectionHidden(column, !shown);
-        if (isExpiry)
-            m_expiryTaken = !shown;
-        if (shown && m_view->columnWidth(column) < header()->minimumSectionSize())
-            m_view->setColumnWidth(column, 12 * m_view->fontMetrics().averageCharWidth());
-        stretchError();
-        Q_EMIT changed();
-    });
+    connect(action, &QAction::toggled, this, [this, column](bool shown) { choose(column, shown); });
 }
 
 void LetterColumns::addPathActions()

@@ -6,6 +6,7 @@
 #include "letters/payloadpath.h"
 
 #include <QByteArray>
+#include <QMap>
 #include <QObject>
 #include <QPointer>
 
@@ -22,8 +23,9 @@ namespace dlo {
 class LetterTableModel;
 
 /*! The columns of the table of dead letters: which are shown, their order and widths as a state that can be saved,
-   those of places in payloads, and a menu for all of it. The error takes what the others leave. The expiry is shown as
-   soon as one is known, unless it was taken away. */
+   those of places in payloads, and a menu for all of it. The main column takes what the others leave. Unless the user
+   chose otherwise, a column is left out when it is constant in the scope or has no room, and the expiry is shown as
+   soon as one is known. */
 class LetterColumns final : public QObject
 {
     Q_OBJECT
@@ -38,7 +40,17 @@ public:
     //! Capabilities::deadLetterQueues: such brokers tell neither an error nor a consumer group, so that their letters
     //! have a choice of columns of their own.
     void setOfQueues(bool ofQueues);
-    void stretchError();
+    struct Scope
+    {
+        bool oneQueue = false;
+        bool oneGroup = false;
+        bool operator==(const Scope &) const = default;
+    };
+    void setScope(Scope scope);
+    void arrange(); //!< for the view's width
+    void fitHeaders(); //!< widens columns whose title or time does not fit
+    //! The column that stretches and carries the draft mark: the error, or else the message ID or the queue.
+    [[nodiscard]] static int mainColumn(const QTableView &view);
     [[nodiscard]] QAction *menuAction() const; //!< opens the menu of the columns
 
     [[nodiscard]] const std::vector<PayloadPath> &paths() const { return m_paths; }
@@ -52,8 +64,13 @@ Q_SIGNALS:
 private:
     void note();
     void setDefaults();
+    void setDefaultWidths();
     void resetToDefaults();
-    void reflectExpiry();
+    void adoptLegacyState();
+    void stretch();
+    void choose(int column, bool shown);
+    [[nodiscard]] int widthOf(int column); //!< also of a hidden one
+    [[nodiscard]] int leastWidth(int column) const;
     void usePaths(std::vector<PayloadPath> paths);
     void showMenu(const QPoint &at);
     void fillMenu();
@@ -69,7 +86,12 @@ private:
     QByteArray m_header; //!< to be restored with the next letters; empty: the defaults
     bool m_expiryTaken = false; //!< away by the person
     bool m_ofQueues = false;
-    QList<int> m_otherWidths; //!< by column, of the choice that is not shown; 0: hidden. Empty: the defaults
+    QList<int> m_otherWidths; //!< by column, for the other kind of broker; 0 or none: the default
+    using Choices = QMap<int, bool>; //!< the columns that the user switched on or off
+    Choices m_choices;
+    Choices m_otherChoices; //!< like m_otherWidths
+    bool m_isLegacy = false; //!< m_header is of release 0.1.0, which did not record choices
+    Scope m_scope;
     bool m_arranging = false;
 };
 

@@ -3,6 +3,7 @@
 
 #include "views/list/letterspane.h"
 
+#include "core/displaytime.h"
 #include "letters/selectiontally.h"
 #include "session/session.h"
 #include "views/common/banner.h"
@@ -22,12 +23,15 @@
 #include <QAction>
 #include <QDateTime>
 #include <QHBoxLayout>
+#include <QHeaderView>
 #include <QLocale>
 #include <QProgressBar>
+#include <QPushButton>
 #include <QSettings>
 #include <QToolButton>
 #include <QVBoxLayout>
 
+#include <algorithm>
 #include <utility>
 
 namespace dlo {
@@ -69,6 +73,7 @@ LettersPane::LettersPane(QSettings &settings, QWidget *parent)
     , m_failures(new FailureStrip(settings, this))
     , m_table(new LetterTableView(this))
     , m_empty(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_clear(new QPushButton(tr("Clear fil&ter"), this))
     , m_summary(new PlainLabel(PlainLabel::Fit::Elide, this))
     , m_progress(new QProgressBar(this))
     , m_stop(new QToolButton(this))
@@ -88,7 +93,7 @@ LettersPane::LettersPane(QSettings &settings, QWidget *parent)
         Q_EMIT shownChanged();
     });
     connect(m_filter, &FilterBar::applied, &m_summaryDelay, qOverload<>(&QTimer::start));
-    connect(m_filter, &FilterBar::left, this, &LettersPane::focusTable);
+    connect(m_filter, &FilterBar::left, this, &LettersPane::focusList);
     connect(m_table, &LetterTableView::selectionMoved, this, [this] {
         m_selectionMoved = true;
         m_summaryDelay.start();
@@ -100,6 +105,11 @@ LettersPane::LettersPane(QSettings &settings, QWidget *parent)
     });
     connect(m_table, &LetterTableView::columnsChanged, this, &LettersPane::saveColumns);
     connect(m_table, &LetterTableView::filterRequested, this, &LettersPane::focusFilter);
+    connect(m_clear, &QPushButton::clicked, this, [this] {
+        clearFilter();
+        focusList();
+    });
+    connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &LettersPane::reflectSummary);
     connect(m_retry, &QAction::triggered, this, &LettersPane::retryRequested);
     connect(m_refresh, &QAction::triggered, this, [this] {
         if (m_session)
@@ -132,7 +142,9 @@ void LettersPane::build()
     m_refresh->setObjectName(u"lettersRefresh"_s);
     m_empty->setObjectName(u"lettersEmpty"_s);
     m_empty->setAlignment(Qt::AlignCenter);
-    m_empty->setMargin(24);
+    m_clear->setObjectName(u"lettersClearFilter"_s);
+    m_clear->setAccessibleName(tr("Clear filter"));
+    m_clear->hide();
     m_summary->setObjectName(u"lettersSummary"_s);
     m_summary->setAccessibleName(tr("Message list summary"));
     m_progress->setObjectName(u"lettersProgress"_s);
@@ -160,7 +172,12 @@ void LettersPane::build()
 
     // On top of the table, so that the table keeps the focus while a list is read anew.
     m_empty->setAttribute(Qt::WA_TransparentForMouseEvents);
-    (new QVBoxLayout(m_table->viewport()))->addWidget(m_empty);
+    auto *overlay = new QVBoxLayout(m_table->viewport());
+    overlay->setContentsMargins(12, 4, 12, 4);
+    overlay->addStretch();
+    overlay->addWidget(m_empty);
+    overlay->addWidget(m_clear, 0, Qt::AlignHCenter);
+    overlay->addStretch();
     auto *below = new QHBoxLayout;
     below->setContentsMargins(8, 2, 8, 2);
     below->addWidget(m_summary, 1);
@@ -190,6 +207,7 @@ void LettersPane::setSession(Session *session)
     m_session = session;
     m_chosen.reset();
     m_selected = 0;
+    m_failedOffline = false;
     m_banner->dismiss();
     m_table->setLetters(session ? &session->letters() : nullptr);
     m_filter->setLetters(session ? &session->letters() : nullptr);
@@ -198,12 +216,10 @@ void LettersPane::setSession(Session *session)
     m_reading->setSession(session);
     m_failures->setLetters(session ? &session->letters() : nullptr);
     if (session) {
-        const auto fitColumns = [this] {
-            if (m_session->state() == Session::State::Ready)
-                m_table->columns().setOfQueues(m_session->info().capabilities.deadLetterQueues);
-        };
-        connect(session, &Session::stateChanged, this, fitColumns);
-        fitColumns();
+        connect(session, &Session::stateChanged, this, &LettersPane::reflectScope);
+        connect(session, &Session::dataChanged, this, &LettersPane::reflectScope);
+        connect(&session->loader(), &LetterLoader::changed, this, &LettersPane::reflectScope);
+        reflectScope();
         connect(session, &Session::stateChanged, this, &LettersPane::reflectError);
         connect(session, &Session::dataChanged, this, &LettersPane::reflectError);
         connect(session, &Session::dataChanged, this, &LettersPane::reflectNews);
@@ -225,12 +241,21 @@ void LettersPane::focusFilter()
     m_filter->focusLine();
 }
 
-void LettersPane::focusTable()
+void LettersPane::focusList()
 {
     m_filter->apply();
     m_table->setFocus(Qt::OtherFocusReason);
     if (!m_table->currentIndex().isValid() && m_table->model() && m_table->model()->rowCount() > 0)
         m_table->setCurrentIndex(m_table->model()->index(0, 0)); // selectRow() does nothing from right to left
+}
+
+void LettersPane::selectFirst()
+{
+    if (!m_session || m_session->letters().rowCount() == 0)
+        return;
+    m_table->selectionModel()->setCurrentIndex(m_session->letters().index(0, 0),
+                                               QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+    m_table->scrollToTop();
 }
 
 void LettersPane::showLetter(const LetterKey &key)
@@ -247,13 +272,42 @@ void LettersPane::showLetter(const LetterKey &key)
 void LettersPane::showFailedBetween(qint64 from, qint64 to)
 {
     m_filter->setFailedBetween(std::pair(from, to));
-    focusTable();
+    focusList();
 }
 
 void LettersPane::filterBy(const QString &line)
 {
     m_filter->setLine(line);
-    focusTable();
+    focusList();
+}
+
+QString LettersPane::filterText() const
+{
+    return m_filter->text();
+}
+
+void LettersPane::setFilterText(const QString &line)
+{
+    m_filter->setText(line);
+}
+
+void LettersPane::clearFilter()
+{
+    m_filter->setFailedBetween(std::nullopt);
+    m_filter->setText({});
+}
+
+void LettersPane::reflectScope()
+{
+    if (m_session->state() != Session::State::Ready)
+        return;
+    const bool ofQueues = m_session->info().capabilities.deadLetterQueues;
+    const LetterQuery &query = m_session->loader().query();
+    const auto groups = std::ranges::count(m_session->groups(), query.queue, &ConsumerGroup::queue);
+    m_table->columns().setOfQueues(ofQueues);
+    // Where DLQs are queues of their own, the Queue column also names each message's source.
+    m_table->columns().setScope(
+        {.oneQueue = query.queue && !ofQueues, .oneGroup = query.group || (query.queue && groups == 1)});
 }
 
 void LettersPane::reflectLoading()
@@ -285,8 +339,17 @@ void LettersPane::reflectError()
         error = m_session->loader().error();
     else if (state == Session::State::Failed || state == Session::State::Ready)
         error = m_session->error();
+    const bool listFailed
+        = state == Session::State::Ready && m_session->loader().state() == LetterLoader::State::Failed;
+    m_failedOffline = listFailed && (m_failedOffline || m_session->isUnreachable());
     if (!error || error->kind == ErrorKind::Cancelled) {
         m_banner->dismiss();
+        return;
+    }
+    // The session reloads the list by itself, except where reading has an effect on the messages.
+    if (m_failedOffline && !m_session->isUnreachable()) {
+        m_banner->show(Banner::Kind::Info, {tr("The connection is back. Refresh to load the messages."), {}},
+                       m_refresh);
         return;
     }
     m_banner->show(Banner::Kind::Error, sentences::ofError(*error), m_retry);
@@ -363,9 +426,9 @@ QString LettersPane::emptyText() const
     if (m_session->state() == Session::State::Failed)
         return tr("Could not connect to %1.").arg(visible(m_session->profile().name));
     if (m_session->letters().total() > 0 && m_filter->isFilteringByTime())
-        return tr("No loaded message is known to have failed in this time range. Click the range above to clear it.");
+        return tr("No matches in this time range.");
     if (m_session->letters().total() > 0)
-        return tr("No matches. Press Esc in the filter field to clear it.");
+        return tr("No matches.");
     switch (m_session->loader().state()) {
     case LetterLoader::State::Loading:
         return tr("Loading messages…");
@@ -401,6 +464,11 @@ void LettersPane::reflectEmptiness()
     if (empty)
         m_empty->setText(emptyText());
     m_empty->setVisible(empty);
+    m_clear->setVisible(empty && m_session && m_session->letters().total() > 0);
+    // The text lies on top of the table and has no say in its size otherwise.
+    const QLayout *overlay = m_table->viewport()->layout();
+    const int needed = std::max(overlay->totalHeightForWidth(m_table->viewport()->width()), 0);
+    m_table->setMinimumHeight(empty && isVisible() ? m_table->horizontalHeader()->height() + needed : 0);
 }
 
 void LettersPane::chooseLetter()

@@ -14,6 +14,7 @@
 
 class QAction;
 class QProgressBar;
+class QPushButton;
 class QSettings;
 class QToolButton;
 
@@ -40,12 +41,16 @@ public:
     void setSession(Session *session); //!< null: none
     [[nodiscard]] LetterTableView *table() { return m_table; }
     void focusFilter();
-    void focusTable();
+    void focusList();
+    void selectFirst(); //!< only the first message, without taking the focus
     void showLetter(const LetterKey &key); //!< selects it, if it is in the list
     //! Only letters that failed in this time, as is said above the table until it is taken back there.
     void showFailedBetween(qint64 from, qint64 to);
     //! \a line as if it had been typed.
     void filterBy(const QString &line);
+    [[nodiscard]] QString filterText() const; //!< as typed, even if it is not applied yet
+    void setFilterText(const QString &line); //!< applies it at once and leaves the focus where it is
+    void clearFilter(); //!< the filter text and the time range
 
 Q_SIGNALS:
     //! The letter to show; none when nothing is selected.
@@ -60,6 +65,7 @@ private:
     void reflectLoading();
     void reflectError();
     void reflectNews();
+    void reflectScope();
     void countSelection();
     void reflectSummary();
     void reflectEmptiness();
@@ -80,6 +86,7 @@ private:
     FailureStrip *m_failures;
     LetterTableView *m_table;
     PlainLabel *m_empty;
+    QPushButton *m_clear;
     PlainLabel *m_summary;
     QProgressBar *m_progress;
     QToolButton *m_stop;
@@ -92,6 +99,7 @@ private:
     int m_selected = 0;
     bool m_selectionMoved = false; //!< since it was added up
     qint64 m_newsTold = 0;
+    bool m_failedOffline = false; //!< the list has been in its failed state during an outage
 };
 
 } // namespace dlo

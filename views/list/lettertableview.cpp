@@ -42,8 +42,7 @@ protected:
         };
         PlainTextDelegate::initStyleOption(option, index);
         const auto *table = qobject_cast<const QTableView *>(option->widget);
-        const int marked = table && table->isColumnHidden(LetterTableModel::Error) ? LetterTableModel::Queue
-                                                                                   : LetterTableModel::Error;
+        const int marked = table ? LetterColumns::mainColumn(*table) : LetterTableModel::Error;
         if (index.column() == marked && index.data(LetterTableModel::HasDraftRole).toBool()) {
             option->icon = m_draft;
             option->features |= QStyleOptionViewItem::HasDecoration;
@@ -93,7 +92,7 @@ LetterTableView::LetterTableView(QWidget *parent)
     verticalHeader()->hide();
     verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     verticalHeader()->setMinimumSectionSize(1);
-    verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 8);
+    verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 6);
 
     connect(m_columns, &LetterColumns::changed, this, &LetterTableView::columnsChanged);
 }
@@ -305,7 +304,7 @@ void LetterTableView::keyPressEvent(QKeyEvent *event)
 void LetterTableView::resizeEvent(QResizeEvent *event)
 {
     QTableView::resizeEvent(event);
-    m_columns->stretchError();
+    m_columns->arrange();
 }
 
 void LetterTableView::mouseDoubleClickEvent(QMouseEvent *event)
@@ -318,8 +317,10 @@ void LetterTableView::mouseDoubleClickEvent(QMouseEvent *event)
 void LetterTableView::changeEvent(QEvent *event)
 {
     QTableView::changeEvent(event);
-    if (event->type() == QEvent::FontChange)
-        verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 8);
+    if (event->type() == QEvent::FontChange) {
+        verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 6);
+        m_columns->fitHeaders();
+    }
 }
 
 void LetterTableView::currentChanged(const QModelIndex &current, const QModelIndex &previous)

@@ -17,7 +17,7 @@ namespace dlo {
 
 ReadNotice::ReadNotice(QWidget *parent)
     : Banner(parent)
-    , m_read(new QAction(tr("Read me&ssages"), this))
+    , m_read(new QAction(tr("Read messa&ges"), this))
 {
     setObjectName(u"lettersReading"_s);
     m_read->setObjectName(u"lettersReadAllTheSame"_s);

@@ -3,6 +3,11 @@
 
 #pragma once
 
+#include "letters/groups/latestjob.h"
+#include "letters/groups/legacycauses.h"
+#include "letters/letterlist.h"
+#include "views/groups/groupspane.h"
+
 #include <QObject>
 #include <QPointer>
 #include <QString>
@@ -10,13 +15,12 @@
 namespace dlo {
 
 class GroupNotes;
-class GroupsPane;
 class LettersPane;
 class Session;
 class Workspace;
 
-/*! The ways between the groups and the rest of the window: which letters are grouped, the filter line that shows a
-   group in the list, what is selected there, and the notes, which are kept in \c notesFile. GUI thread. */
+/*! Connects the failure causes to the rest of the window: which messages are grouped, the filter term that shows a
+   cause in the list, the actions on its messages, and the notes, which are kept in \c notesFile. GUI thread. */
 class GroupsFlow final : public QObject
 {
     Q_OBJECT
@@ -25,10 +29,19 @@ public:
     GroupsFlow(Workspace &workspace, GroupsPane &pane, LettersPane &letters, const QString &notesFile, QObject *parent);
     ~GroupsFlow() override;
 
+Q_SIGNALS:
+    //! The user chose \a action for \a letters, the messages of one failure cause. For ManyFlow::ask().
+    void redriveRequested(dlo::RedriveAction action, const dlo::LetterList &letters);
+
 private:
     void follow(Session *session);
-    void filter(const QString &clause, bool select);
-    void selectAll();
+    void filter(const QString &clause, GroupsPane::Then then);
+    void finishFilter();
+    void dropEmptiedCause();
+    void reflectPermissions();
+    void collect(RedriveAction action, const QByteArray &key);
+    [[nodiscard]] QHash<QByteArray, QString> storedNotes() const;
+    void findLegacyNotes();
     void reflectNotes();
     void keepNote(const QByteArray &key, const QString &note);
 
@@ -36,8 +49,12 @@ private:
     LettersPane &m_letters;
     GroupNotes *m_notes;
     QPointer<Session> m_session;
-    QString m_clause; //!< that was added to the filter line last
-    QString m_selecting; //!< the filter line of which all is to be selected once it is in force
+    QString m_commonClause; //!< that "Find common fields" added to the filter last
+    QString m_awaitedFilter; //!< m_then follows once it is in force
+    GroupsPane::Then m_then = GroupsPane::Then::Nothing;
+    LatestJob<LetterList> m_collecting;
+    LatestJob<LegacyCauses> m_findingLegacy;
+    LegacyCauses m_legacy; //!< causes that show notes which release 0.1.0 stored under another signature
 };
 
 } // namespace dlo

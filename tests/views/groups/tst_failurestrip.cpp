@@ -63,6 +63,7 @@ private Q_SLOTS:
         m_dir = std::make_unique<QTemporaryDir>();
         m_settings = std::make_unique<QSettings>(m_dir->filePath(u"s.ini"_s), QSettings::IniFormat);
         m_letters = std::make_unique<LetterTableModel>(nullptr);
+        m_settings->setValue("letters/histogram", true);
         makeStrip();
     }
     void cleanup()
@@ -125,7 +126,7 @@ private Q_SLOTS:
         QVERIFY(m_letters->failedBetween() == bars()->bars().range(20, 30));
         QCOMPARE(qint64(m_letters->rowCount()), bars()->bars().sum(20, 30));
         QCOMPARE(m_letters->rowCount(), 11);
-        QTRY_VERIFY2(reading().contains(u"letter"_s), qPrintable(reading()));
+        QTRY_VERIFY2(reading().contains(u"message"_s), qPrintable(reading()));
         QCOMPARE(bars()->bars().sum(0, bars()->bars().count() - 1), 100); // it still shows all
     }
 
@@ -167,7 +168,7 @@ private Q_SLOTS:
     {
         showLetters(60);
         QTest::mouseMove(bars(), middleOf(10));
-        QTRY_VERIFY2(reading().endsWith(u": 1 letter"_s), qPrintable(reading()));
+        QTRY_VERIFY2(reading().endsWith(u": 1 message"_s), qPrintable(reading()));
         QCOMPARE(bars()->accessibleDescription(), reading());
         QTest::mousePress(bars(), Qt::LeftButton, {}, middleOf(3));
         QTest::mouseRelease(bars(), Qt::LeftButton, {}, middleOf(3));
@@ -179,10 +180,17 @@ private Q_SLOTS:
         DeadLetter letter = test::sampleLetter(1);
         letter.failedAt = std::nullopt;
         m_letters->append({letter});
-        QTRY_VERIFY2(reading().contains(u"not known"_s), qPrintable(reading()));
+        QTRY_VERIFY2(reading().contains(u"not reported"_s), qPrintable(reading()));
         QTest::mouseClick(bars(), Qt::LeftButton); // nothing to brush
         QTest::keyClick(bars(), Qt::Key_Right, Qt::ShiftModifier);
         QVERIFY(!m_letters->failedBetween());
+    }
+
+    void startsCollapsed()
+    {
+        m_settings->clear();
+        makeStrip();
+        QVERIFY(!bars()->isVisible());
     }
 
     void isFoldedAwayAndRemembersIt()

@@ -15,7 +15,9 @@
 #include <QAction>
 #include <QComboBox>
 #include <QLineEdit>
+#include <QMenu>
 #include <QPushButton>
+#include <QScrollBar>
 #include <QSettings>
 #include <QSignalSpy>
 #include <QTableView>
@@ -58,11 +60,19 @@ class TestGroupsPane : public QObject
         }
         return false;
     }
+    void click(int row) const
+    {
+        QTest::mouseClick(table()->viewport(), Qt::LeftButton, {},
+                          table()->visualRect(table()->model()->index(row, 0)).center());
+    }
     void makePane()
     {
         m_pane = std::make_unique<GroupsPane>(*m_settings);
         new QAbstractItemModelTester(m_pane->rows(), QAbstractItemModelTester::FailureReportingMode::QtTest,
                                      m_pane.get());
+        // As the window does it, for a filter without other terms.
+        connect(m_pane.get(), &GroupsPane::filterRequested, m_letters.get(),
+                [this](const QString &clause) { m_letters->setFilter(clause); });
         m_pane->resize(900, 260);
         m_pane->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_pane.get()));
@@ -112,34 +122,34 @@ private Q_SLOTS:
         addLetters();
         QCOMPARE(cell(0, GroupRows::Value), u"unknown currency <n>"_s);
         QCOMPARE(cell(0, GroupRows::Count), u"40"_s);
-        QCOMPARE(cell(0, GroupRows::Share), u"67 %"_s);
+        QCOMPARE(cell(0, GroupRows::Share), u"67%"_s);
         QCOMPARE(cell(1, GroupRows::Value), u"time-out"_s);
-        QTRY_COMPARE(find<PlainLabel>("groupsAmount")->fullText(), u"2 groups of 60 letters"_s);
+        QTRY_COMPARE(find<PlainLabel>("groupsAmount")->fullText(), u"2 causes, 60 messages"_s);
         QVERIFY(!m_pane->grab().isNull());
         const QModelIndex over = table()->model()->index(0, GroupRows::OverTime);
-        QVERIFY(over.data(Qt::AccessibleTextRole).toString().contains(u"failed in"_s));
-        QVERIFY(over.data(Qt::ToolTipRole).toString().contains(u"failed in"_s));
+        QVERIFY(over.data(Qt::AccessibleTextRole).toString().contains(u"failed from"_s));
+        QVERIFY(over.data(Qt::ToolTipRole).toString().contains(u"failed from"_s));
     }
 
     void saysWhyItIsEmpty()
     {
-        QVERIFY2(empty().contains(u"Open a connection"_s), qPrintable(empty()));
+        QVERIFY2(empty().contains(u"Connect to a broker"_s), qPrintable(empty()));
         m_pane->setLetters(m_letters.get());
         QTRY_VERIFY2(empty().contains(u"No dead letters"_s), qPrintable(empty()));
         addLetters();
         QVERIFY(empty().isEmpty());
         find<QComboBox>("groupByKind")->setCurrentIndex(4);
-        QVERIFY2(empty().contains(u"Write above"_s), qPrintable(empty()));
+        QVERIFY2(empty().contains(u"Enter a payload field"_s), qPrintable(empty()));
         chooseField(u"country"_s);
-        QVERIFY2(empty().contains(u"no field"_s), qPrintable(empty()));
+        QVERIFY2(empty().contains(u"Invalid path"_s), qPrintable(empty()));
         QVERIFY(!find<QAction>("groupsFilter")->isEnabled());
         chooseField(u"/country"_s);
         QTRY_COMPARE(table()->model()->rowCount(), 3);
         QVERIFY(empty().isEmpty());
         QVERIFY(find<QAction>("groupsFilter")->isEnabled());
-        find<QComboBox>("groupsOf")->setCurrentIndex(1);
+        find<QAction>("groupsOf")->setChecked(true);
         m_letters->setFilter(u"nothing has this"_s);
-        QTRY_VERIFY2(empty().contains(u"No letter is in the list"_s), qPrintable(empty()));
+        QTRY_VERIFY2(empty().contains(u"No messages match"_s), qPrintable(empty()));
     }
 
     void filtersByEnter()
@@ -148,27 +158,53 @@ private Q_SLOTS:
         QSignalSpy filter(m_pane.get(), &GroupsPane::filterRequested);
         table()->setFocus();
         QTest::keyClick(table(), Qt::Key_Down);
+        QTest::keyClick(table(), Qt::Key_Down);
+        QCOMPARE(filter.last().at(1).value<GroupsPane::Then>(), GroupsPane::Then::SelectFirst);
         QTest::keyClick(table(), Qt::Key_Return);
-        QCOMPARE(filter.size(), 1);
-        QCOMPARE(filter.first().first().toString(), u"signature:\"time-out\""_s);
-        QCOMPARE(filter.first().at(1).toBool(), false);
+        QCOMPARE(filter.size(), 3);
+        QCOMPARE(filter.last().first().toString(), u"signature:\"time-out\""_s);
+        QCOMPARE(filter.last().at(1).value<GroupsPane::Then>(), GroupsPane::Then::FocusList);
         find<QAction>("groupsSelect")->trigger();
-        QCOMPARE(filter.last().at(1).toBool(), true);
+        QCOMPARE(filter.last().at(1).value<GroupsPane::Then>(), GroupsPane::Then::SelectAll);
     }
 
-    void filtersByDoubleClickButNotOnTheNote()
+    void aDoubleClickKeepsTheFilterAndEditsANote()
     {
         addLetters();
-        QSignalSpy filter(m_pane.get(), &GroupsPane::filterRequested);
-        const auto at = [this](int column) { return table()->visualRect(table()->model()->index(0, column)).center(); };
-        QTest::mouseClick(table()->viewport(), Qt::LeftButton, {}, at(GroupRows::Value));
-        QTest::mouseDClick(table()->viewport(), Qt::LeftButton, {}, at(GroupRows::Value));
-        QCOMPARE(filter.size(), 1);
-        table()->scrollTo(table()->model()->index(0, GroupRows::Note));
-        QTest::mouseClick(table()->viewport(), Qt::LeftButton, {}, at(GroupRows::Note));
-        QTest::mouseDClick(table()->viewport(), Qt::LeftButton, {}, at(GroupRows::Note));
-        QCOMPARE(filter.size(), 1);
+        find<QMenu>("groupsColumns")->actions().first()->trigger();
+        const auto doubleClick = [this](int column) {
+            const QPoint at = table()->visualRect(table()->model()->index(0, column)).center();
+            QTest::mouseClick(table()->viewport(), Qt::LeftButton, {}, at);
+            QTest::mouseDClick(table()->viewport(), Qt::LeftButton, {}, at);
+        };
+        doubleClick(GroupRows::Value);
+        QCOMPARE(m_letters->rowCount(), 40);
+        QVERIFY(!table()->findChild<QLineEdit *>(u"groupNoteEditor"_s));
+        doubleClick(GroupRows::Note);
+        QCOMPARE(m_letters->rowCount(), 40);
         QVERIFY(table()->findChild<QLineEdit *>(u"groupNoteEditor"_s));
+    }
+
+    void showsSecondaryColumnsWithRoomOrOnRequest()
+    {
+        addLetters();
+        QVERIFY(!table()->isColumnHidden(GroupRows::Share));
+        QVERIFY(table()->isColumnHidden(GroupRows::Note));
+        m_pane->rows()->setNotes({{m_pane->rows()->group(0)->value.key, u"see JIRA-7"_s}});
+        QVERIFY(!table()->isColumnHidden(GroupRows::Note));
+        m_pane->resize(300, 330);
+        QCOMPARE(m_pane->width(), 300);
+        QTRY_VERIFY(table()->isColumnHidden(GroupRows::Share));
+        QCOMPARE(table()->columnWidth(GroupRows::Value) + table()->columnWidth(GroupRows::Count),
+                 table()->viewport()->width());
+        QTRY_VERIFY(!table()->horizontalScrollBar()->isVisible());
+        QVERIFY(table()->model()->index(0, 0).data(Qt::ToolTipRole).toString().contains(u"JIRA-7"_s));
+        find<QMenu>("groupsColumns")->actions().at(1)->trigger();
+        QVERIFY(!table()->isColumnHidden(GroupRows::Share));
+        makePane();
+        m_pane->resize(300, 330);
+        QTRY_VERIFY(table()->isColumnHidden(GroupRows::LastSeen));
+        QVERIFY(!table()->isColumnHidden(GroupRows::Share));
     }
 
     void editsANoteInPlace()
@@ -185,7 +221,7 @@ private Q_SLOTS:
         QCOMPARE(noted.first().at(1).toString(), u"see JIRA-7"_s);
         QCOMPARE(cell(0, GroupRows::Note), u"see JIRA-7"_s);
         // Half typed while the groups are computed anew: it stays open, and at its group.
-        QTest::keyClick(table(), Qt::Key_Down);
+        click(1);
         QTest::keyClick(table(), Qt::Key_F2);
         editor = table()->findChild<QLineEdit *>(u"groupNoteEditor"_s);
         QVERIFY(editor);
@@ -206,7 +242,7 @@ private Q_SLOTS:
     void keepsItsPlaceOverARefresh()
     {
         addLetters();
-        table()->selectRow(1);
+        click(1);
         std::vector<DeadLetter> more;
         for (int i = 100; i < 200; ++i) {
             more.push_back(test::sampleLetter(i));
@@ -226,15 +262,18 @@ private Q_SLOTS:
         QTRY_COMPARE(table()->model()->rowCount(), 3);
         QSignalSpy filter(m_pane.get(), &GroupsPane::filterRequested);
         const int array = m_pane->rows()->rowOf(GroupValue::ofKind(GroupValue::Kind::Array).key);
-        QCOMPARE(cell(array, GroupRows::Value), u"(an array)"_s);
-        table()->selectRow(array);
-        QTest::keyClick(table(), Qt::Key_Return);
+        QCOMPARE(cell(array, GroupRows::Value), u"(array)"_s);
+        click(array);
         QVERIFY(filter.isEmpty());
-        QVERIFY(bannerSays(u"no words"_s));
-        table()->selectRow(m_pane->rows()->rowOf(GroupValue::ofText(u"FR"_s).key));
-        QTest::keyClick(table(), Qt::Key_Return);
+        QVERIFY(bannerSays(u"cannot be expressed"_s));
+        click(m_pane->rows()->rowOf(GroupValue::ofText(u"FR"_s).key));
         QCOMPARE(filter.last().first().toString(), u"/country = \"FR\""_s);
-        QVERIFY(!bannerSays(u"no words"_s));
+        QVERIFY(!bannerSays(u"cannot be expressed"_s));
+        // The actions must not stay with the row that was chosen before.
+        QVERIFY(find<QAction>("groupsDelete")->isEnabled());
+        click(array);
+        QCOMPARE(m_letters->filter(), QString());
+        QVERIFY(!find<QAction>("groupsDelete")->isEnabled());
     }
 
     void doesNotSelectMoreThanTheGroup()
@@ -247,14 +286,14 @@ private Q_SLOTS:
         m_pane->setLetters(m_letters.get());
         chooseField(u"$.i[*]"_s);
         QTRY_COMPARE(table()->model()->rowCount(), 2);
-        table()->selectRow(m_pane->rows()->rowOf(GroupValue::ofText(u"A"_s).key));
+        table()->setCurrentIndex(m_pane->rows()->index(m_pane->rows()->rowOf(GroupValue::ofText(u"A"_s).key), 0));
         QSignalSpy filter(m_pane.get(), &GroupsPane::filterRequested);
         find<QAction>("groupsSelect")->trigger();
         QVERIFY(filter.isEmpty());
         QVERIFY(bannerSays(u"Nothing was selected"_s));
         find<QAction>("groupsFilter")->trigger();
         QCOMPARE(filter.size(), 1);
-        QVERIFY(bannerSays(u"other groups"_s));
+        QVERIFY(bannerSays(u"one of multiple values"_s));
     }
 
     void tellsWhatTheyHaveInCommon()
@@ -271,12 +310,11 @@ private Q_SLOTS:
                 cells << rows->model()->index(row, column).data().toString();
             told << cells.join(u'|');
         }
-        QVERIFY2(told.contains(u"Payload /country|IT|100 %|0 %"_s), qPrintable(told.join(u'\n')));
+        QVERIFY2(told.contains(u"Payload /country|IT|100%|0%"_s), qPrintable(told.join(u'\n')));
         QCOMPARE(dialog->findChild<PlainLabel *>(u"commonTitle"_s)->fullText(), u"unknown currency <n>"_s);
-        QVERIFY(
-            dialog->findChild<PlainLabel *>(u"commonAnswer"_s)->fullText().startsWith(u"40 letters were compared"_s));
-        rows->selectRow(int(told.indexOf(u"Payload /country|IT|100 %|0 %"_s)));
-        QSignalSpy filter(m_pane.get(), &GroupsPane::filterRequested);
+        QVERIFY(dialog->findChild<PlainLabel *>(u"commonAnswer"_s)->fullText().startsWith(u"Compared 40 messages"_s));
+        rows->selectRow(int(told.indexOf(u"Payload /country|IT|100%|0%"_s)));
+        QSignalSpy filter(m_pane.get(), &GroupsPane::commonFilterRequested);
         QTest::keyClick(rows, Qt::Key_Return);
         QCOMPARE(filter.size(), 1);
         dialog->findChild<QPushButton *>(u"commonFilter"_s)->click();
@@ -284,10 +322,11 @@ private Q_SLOTS:
         QCOMPARE(filter.first().first().toString(), u"/country = \"IT\""_s);
         QVERIFY(!dialog->grab().isNull());
         m_pane->askAboutSelected({});
-        QVERIFY(bannerSays(u"No letter is selected"_s));
+        QVERIFY(bannerSays(u"No messages selected"_s));
         m_pane->askAboutSelected({m_letters->entry(0)});
         dialog = find<CommonDialog>("commonDialog");
-        QTRY_VERIFY(dialog->findChild<PlainLabel *>(u"commonAnswer"_s)->fullText().contains(u"one letter"_s));
+        QTRY_VERIFY(
+            dialog->findChild<PlainLabel *>(u"commonAnswer"_s)->fullText().contains(u"At least two messages"_s));
     }
 
     void remembersWhatItGroupsBy()
@@ -295,11 +334,11 @@ private Q_SLOTS:
         addLetters();
         chooseField(u"/n"_s);
         QTRY_COMPARE(table()->model()->rowCount(), 3);
-        find<QComboBox>("groupsOf")->setCurrentIndex(1);
+        find<QAction>("groupsOf")->setChecked(true);
         makePane();
         QCOMPARE(find<QComboBox>("groupByKind")->currentIndex(), 4);
         QCOMPARE(find<QLineEdit>("groupByField")->text(), u"/n"_s);
-        QCOMPARE(find<QComboBox>("groupsOf")->currentIndex(), 1);
+        QVERIFY(find<QAction>("groupsOf")->isChecked());
         m_pane->setLetters(m_letters.get());
         QTRY_COMPARE(table()->model()->rowCount(), 3);
         QCOMPARE(table()->model()->headerData(0, Qt::Horizontal, Qt::DisplayRole).toString(), u"/n"_s);
@@ -339,11 +378,11 @@ private Q_SLOTS:
 
     void roundsSharesHonestly()
     {
-        QCOMPARE(grouptexts::share(0), u"0 %"_s);
-        QCOMPARE(grouptexts::share(0.0001), u"< 1 %"_s);
-        QCOMPARE(grouptexts::share(0.5), u"50 %"_s);
-        QCOMPARE(grouptexts::share(0.9999), u"> 99 %"_s);
-        QCOMPARE(grouptexts::share(1), u"100 %"_s);
+        QCOMPARE(grouptexts::share(0), u"0%"_s);
+        QCOMPARE(grouptexts::share(0.0001), u"< 1%"_s);
+        QCOMPARE(grouptexts::share(0.5), u"50%"_s);
+        QCOMPARE(grouptexts::share(0.9999), u"> 99%"_s);
+        QCOMPARE(grouptexts::share(1), u"100%"_s);
     }
 
     void drawsSparklinesWithinTheirRoom()

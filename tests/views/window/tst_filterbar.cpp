@@ -203,7 +203,7 @@ private Q_SLOTS:
         history->actions().at(1)->trigger();
         QCOMPARE(m_line->text(), u"queue:orders"_s);
         QCOMPARE(m_letters->filter(), u"queue:orders"_s);
-        entry(openMenu(), u"Forget the history"_s)->trigger();
+        entry(openMenu(), u"Clear history"_s)->trigger();
         QVERIFY(!openMenu()->findChild<QAction *>(u"filterForget"_s)->isEnabled());
         QVERIFY(SearchMemory(*m_settings).lines().isEmpty());
     }
@@ -213,7 +213,7 @@ private Q_SLOTS:
         QVERIFY(!find<QAction>("filterSave")->isEnabled());
         type(u"queue:orders"_s);
         key(Qt::Key_Return);
-        entry(openMenu(), u"Save this filter…"_s)->trigger();
+        entry(openMenu(), u"Save filter…"_s)->trigger();
         nameIs(u"mine & yours"_s);
         QCOMPARE(SearchMemory(*m_settings).named().size(), 1);
         m_line->setText(u"tx-2"_s);
@@ -229,11 +229,11 @@ private Q_SLOTS:
     {
         m_line->setText(u"tx-2"_s);
         m_bar->apply();
-        entry(openMenu(), u"Save this filter…"_s)->trigger();
+        entry(openMenu(), u"Save filter…"_s)->trigger();
         nameIs(u"mine"_s);
         m_line->setText(u"tx-3"_s);
         m_bar->apply();
-        entry(openMenu(), u"Save this filter…"_s)->trigger();
+        entry(openMenu(), u"Save filter…"_s)->trigger();
         QTRY_VERIFY(m_window->findChildren<QDialog *>(u"filterNameDialog"_s).size() == 1);
         nameIs(u"MINE"_s);
         auto *dialog = find<QDialog>("filterNameDialog");
@@ -267,7 +267,7 @@ private Q_SLOTS:
         QTRY_VERIFY(!m_window->findChild<QMessageBox *>(u"filterDeleteQuestion"_s));
         openMenu()->findChild<QMenu *>(u"filterDelete"_s)->actions().at(0)->trigger();
         for (auto *button : find<QMessageBox>("filterDeleteQuestion")->findChildren<QPushButton *>()) {
-            if (QString(button->text()).remove(u'&') == u"Delete"_s)
+            if (QString(button->text()).remove(u'&') == u"Remove"_s)
                 button->click();
         }
         QCOMPARE(SearchMemory(*m_settings).named().size(), 1);

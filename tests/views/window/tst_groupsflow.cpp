@@ -1,10 +1,12 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "session/groupnotesfile.h"
 #include "views/groups/failurebars.h"
 #include "views/groups/grouprows.h"
 #include "views/groups/groupspane.h"
 #include "views/list/lettertableview.h"
+#include "views/window/groupsflow.h"
 #include "windowfixture.h"
 
 #include <QAction>
@@ -12,6 +14,7 @@
 #include <QDockWidget>
 #include <QFile>
 #include <QLineEdit>
+#include <QSignalSpy>
 #include <QTableView>
 #include <QToolButton>
 
@@ -46,6 +49,22 @@ class TestGroupsFlow : public QObject
         groups()->setFocus();
         groups()->setCurrentIndex(groups()->model()->index(row, 0));
     }
+    void click(int row) const
+    {
+        QTest::mouseClick(groups()->viewport(), Qt::LeftButton, {},
+                          groups()->visualRect(groups()->model()->index(row, 0)).center());
+    }
+    int highlighted() const
+    {
+        const auto rows = groups()->selectionModel()->selectedRows();
+        return rows.isEmpty() ? -1 : rows.first().row();
+    }
+    void type(const QString &text) const
+    {
+        m_fixture->find<QLineEdit>("letterFilter")->setText(text);
+        QTRY_COMPARE(m_session->letters().filter(), text);
+    }
+    QString note(int row) const { return groups()->model()->index(row, GroupRows::Note).data().toString(); }
 
 private Q_SLOTS:
     void initTestCase() { QStandardPaths::setTestModeEnabled(true); }
@@ -71,6 +90,154 @@ private Q_SLOTS:
         QVERIFY(!dock->isVisible());
         toggle->trigger();
         QVERIFY(dock->isVisible());
+    }
+
+    void oneClickFiltersAndSelectsTheFirstMessage_data() { selectsAllOfAGroup_data(); }
+    void oneClickFiltersAndSelectsTheFirstMessage()
+    {
+        QFETCH(int, count);
+        openWith(count);
+        groups()->setFocus();
+        QCOMPARE(highlighted(), -1);
+        click(1);
+        QCOMPARE(highlighted(), 1);
+        QTRY_COMPARE(letters()->model()->rowCount(), count / 4);
+        QTRY_COMPARE(letters()->selectedCount(), 1);
+        QCOMPARE(letters()->currentIndex().row(), 0);
+        QVERIFY(groups()->hasFocus());
+        QTest::keyClick(groups(), Qt::Key_Up);
+        QCOMPARE(highlighted(), 0);
+        QTRY_COMPARE(letters()->model()->rowCount(), count * 3 / 4);
+        QTRY_COMPARE(letters()->selectedCount(), 1);
+        click(0);
+        QCOMPARE(highlighted(), -1);
+        QTRY_COMPARE(letters()->model()->rowCount(), count);
+        QTest::keyClick(groups(), Qt::Key_Down);
+        QCOMPARE(highlighted(), 0);
+        QTest::keyClick(groups(), Qt::Key_Escape);
+        QCOMPARE(highlighted(), -1);
+        QCOMPARE(line(), QString());
+    }
+
+    void theHighlightFollowsTheFilterText()
+    {
+        openWith(40);
+        click(1);
+        type(line() + u" retries:>0"_s);
+        QCOMPARE(highlighted(), 1);
+        click(0);
+        QCOMPARE(line(), u"retries:>0 and signature:\"unknown currency\""_s);
+        click(0);
+        QCOMPARE(line(), u"retries:>0"_s);
+        type(u"signature:\"time-out\""_s);
+        QCOMPARE(highlighted(), 1);
+        type(u"not signature:\"time-out\""_s);
+        QCOMPARE(highlighted(), -1);
+        type(u"signature:\"unknown currency\""_s);
+        QCOMPARE(highlighted(), 0);
+        type({});
+        QCOMPARE(highlighted(), -1);
+    }
+
+    void aNewCauseDoesNotSlipIntoTheFilter()
+    {
+        openWith(40);
+        click(1);
+        DeadLetter letter = test::sampleLetter(99);
+        letter.error = u"time-out elsewhere"_s;
+        m_session->letters().append({letter});
+        QTRY_COMPARE(groups()->model()->rowCount(), 3);
+        QCOMPARE(letters()->model()->rowCount(), 10);
+        QCOMPARE(highlighted(), 1);
+    }
+
+    void anEmptiedCauseClearsItsFilter()
+    {
+        auto all = made(80);
+        for (size_t i = 0; i < all.size(); i += 2) // more causes than fit the pane
+            all[i].error = i < 10 ? u"time-out"_s : u"rare r%1x"_s.arg(i);
+        m_session = m_fixture->open(m_fixture->addProfile(u"payments"_s), all);
+        QTRY_COMPARE(groups()->model()->rowCount(), 37);
+        type(u"queue:orders"_s);
+        click(0);
+        std::vector<LetterKey> keys;
+        for (const auto &letter : letters()->shownLetters())
+            keys.push_back(letter.key());
+        QCOMPARE(keys.size(), 40U);
+        m_session->letters().removeLetters(keys);
+        QTRY_COMPARE(line(), u"queue:orders"_s);
+        QCOMPARE(letters()->model()->rowCount(), 40);
+        QCOMPARE(highlighted(), -1);
+        const QModelIndex largest = groups()->model()->index(0, GroupRows::Value);
+        QCOMPARE(largest.data().toString(), u"time-out"_s);
+        QVERIFY(groups()->viewport()->rect().contains(groups()->visualRect(largest)));
+    }
+
+    void redrivesTheMessagesOfACause()
+    {
+        openWith(40);
+        auto *flow = m_fixture->window->findChild<GroupsFlow *>();
+        flow->disconnect(); // no review opens
+        QSignalSpy requested(flow, &GroupsFlow::redriveRequested);
+        QVERIFY(!m_fixture->find<QAction>("groupsDelete")->isEnabled());
+        QVERIFY(m_fixture->find<QAction>("groupsDelete")->toolTip().contains(u"Select a failure cause"_s));
+        click(1);
+        for (const auto &[name, action] :
+             {std::pair("groupsReplay", RedriveAction::Replay), std::pair("groupsRepublish", RedriveAction::Republish),
+              std::pair("groupsDelete", RedriveAction::Remove)}) {
+            m_fixture->find<QAction>(name)->trigger();
+            QTRY_COMPARE(requested.size(), 1);
+            const auto arguments = requested.takeFirst();
+            QCOMPARE(arguments.at(0).value<RedriveAction>(), action);
+            const auto chosen = arguments.at(1).value<LetterList>();
+            QCOMPARE(chosen.size(), 10U);
+            for (const auto &letter : chosen)
+                QCOMPARE(letter.error(), u"time-out"_s);
+        }
+    }
+
+    void aReadOnlyConnectionSaysWhyNot()
+    {
+        m_session = m_fixture->open(m_fixture->addProfile(u"shop"_s, Environment::Production), made(40));
+        QTRY_COMPARE(groups()->model()->rowCount(), 2);
+        click(0);
+        const auto *remove = m_fixture->find<QAction>("groupsDelete");
+        QVERIFY(!remove->isEnabled());
+        QVERIFY2(remove->toolTip().contains(u"read-only"_s), qPrintable(remove->toolTip()));
+        QVERIFY(m_session->unlock(u"shop"_s));
+        QVERIFY(remove->isEnabled());
+    }
+
+    void notesOfTheFirstReleaseStay()
+    {
+        const QString id = m_fixture->addProfile(u"payments"_s);
+        const GroupNotesFile file(m_fixture->dir.filePath(u"group-notes.json"_s));
+        const auto noteId
+            = [&](const QByteArray &key) { return GroupNoteId{.connection = id, .by = u"signature"_s, .key = key}; };
+        QVERIFY(file.put(noteId("tHTTP <n>"), u"gateway"_s));
+        QVERIFY(file.put(noteId("tno user a@example.org"), u"first"_s));
+        QVERIFY(file.put(noteId("tno user b@example.org"), u"second"_s));
+        auto all = test::sampleLetters(6);
+        const QStringList errors{u"no user a@example.org"_s,
+                                 u"no user b@example.org"_s,
+                                 u"no user c@example.org"_s,
+                                 u"HTTP 503"_s,
+                                 u"HTTP 503"_s,
+                                 u"HTTP 404"_s};
+        for (size_t i = 0; i < all.size(); ++i)
+            all[i].error = errors[qsizetype(i)];
+        m_fixture->open(id, all);
+        QTRY_COMPARE(note(0), u"first · second"_s);
+        QCOMPARE(note(1), u"gateway"_s);
+        QCOMPARE(note(2), u"gateway"_s);
+        QVERIFY(groups()->model()->setData(groups()->model()->index(1, GroupRows::Note), QString(), Qt::EditRole));
+        QVERIFY(groups()->model()->setData(groups()->model()->index(0, GroupRows::Note), u"both"_s, Qt::EditRole));
+        const GroupNotesFile::Notes expected{{noteId("tno user <email>"), u"both"_s},
+                                             {noteId("tHTTP 404"), u"gateway"_s}};
+        QTRY_VERIFY(file.read()->notes == expected);
+        QTRY_COMPARE(note(0), u"both"_s);
+        QCOMPARE(note(1), QString());
+        QCOMPARE(note(2), u"gateway"_s);
     }
 
     void enterFiltersTheList()
@@ -153,6 +320,7 @@ private Q_SLOTS:
     void theHistogramFiltersTheList()
     {
         openWith(60);
+        m_fixture->find<QToolButton>("failureToggle")->click();
         auto *bars = m_fixture->find<FailureBars>("failureBars");
         QTRY_VERIFY(bars->bars().count() > 0);
         const auto at = [bars](size_t bar) { return bars->bars().column(bar).translated(4, 4).center().toPoint(); };

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "core/displaytime.h"
 #include "letters/lettertablemodel.h"
 #include "support/fakebroker.h"
 #include "views/list/expirynotice.h"
@@ -16,7 +17,10 @@
 #include <QListView>
 #include <QMenu>
 #include <QPushButton>
+#include <QScopeGuard>
+#include <QScrollBar>
 #include <QSignalSpy>
+#include <QStyleOption>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -53,6 +57,31 @@ class TestLetterColumns : public QObject
         Q_EMIT found->aboutToShow();
         return found;
     }
+    QList<int> shownColumns() const
+    {
+        QList<int> columns;
+        for (int at = 0; at < header()->count(); ++at) {
+            if (!header()->isSectionHidden(header()->logicalIndex(at)))
+                columns.append(header()->logicalIndex(at));
+        }
+        return columns;
+    }
+    //! As release 0.1.0 wrote it, with these columns shown.
+    QByteArray legacyState(const QList<int> &shown) const
+    {
+        QTableView old;
+        old.setModel(m_letters.get());
+        old.horizontalHeader()->setSortIndicator(LetterTableModel::FailedAt, Qt::DescendingOrder);
+        old.setColumnWidth(LetterTableModel::Partition, 171);
+        for (int column = 0; column < first; ++column)
+            old.setColumnHidden(column, !shown.contains(column));
+        QByteArray state;
+        QDataStream out(&state, QIODevice::WriteOnly);
+        out.setVersion(QDataStream::Qt_6_8);
+        out << quint32(0x444c4f02) << old.horizontalHeader()->saveState() << QStringList() << false << false
+            << QList<int>();
+        return state;
+    }
     static PayloadPath path(const QString &text) { return *PayloadPath::read(text); }
 
 private Q_SLOTS:
@@ -69,6 +98,87 @@ private Q_SLOTS:
     {
         m_view.reset();
         m_letters.reset();
+    }
+
+    void constantColumnsAreHiddenUnlessChosen()
+    {
+        using enum LetterTableModel::Column;
+        m_view->resize(560, 400);
+        m_view->columns().setScope({.oneQueue = true, .oneGroup = true});
+        QCOMPARE(shownColumns(), (QList<int>{FailedAt, TransactionId, Error}));
+        m_view->columns().setScope({.oneQueue = true});
+        QCOMPARE(shownColumns(), (QList<int>{FailedAt, TransactionId, Error, Group}));
+        m_view->columns().setScope({.oneQueue = true, .oneGroup = true});
+        menu()->actions().at(Queue)->trigger();
+        m_view->columns().setScope({});
+        m_view->columns().setScope({.oneQueue = true, .oneGroup = true});
+        m_view->restoreColumns(m_view->columnState());
+        QCOMPARE(shownColumns(), (QList<int>{FailedAt, TransactionId, Error, Queue}));
+    }
+
+    void theDefaultsFitTheWidthAndTheirTitles()
+    {
+        for (const bool ofQueues : {false, true}) {
+            m_view->columns().setOfQueues(ofQueues);
+            for (const int width : {1400, 900, 560, 480}) {
+                m_view->resize(width, 400);
+                QTRY_COMPARE(header()->length(), m_view->viewport()->width());
+                QTRY_VERIFY(!m_view->horizontalScrollBar()->isVisible());
+                for (const int column : shownColumns()) {
+                    QStyleOptionHeader section;
+                    section.initFrom(header());
+                    section.rect.setWidth(header()->sectionSize(column));
+                    section.sortIndicator = QStyleOptionHeader::SortDown;
+                    const QString title = m_letters->headerData(column, Qt::Horizontal, Qt::DisplayRole).toString();
+                    QCOMPARE_GE(header()->style()->subElementRect(QStyle::SE_HeaderLabel, &section, header()).width(),
+                                header()->fontMetrics().horizontalAdvance(title));
+                }
+            }
+        }
+    }
+
+    void eachKindOfBrokerKeepsItsChoicesAndWidths()
+    {
+        using enum LetterTableModel::Column;
+        menu()->actions().at(Partition)->trigger();
+        m_view->setColumnWidth(Group, 173);
+        m_view->columns().setScope({.oneGroup = true});
+        m_view->columns().setOfQueues(true);
+        QCOMPARE(shownColumns(), (QList<int>{Queue, EnqueuedAt, Size, MessageId}));
+        m_view->columns().setOfQueues(false);
+        m_view->columns().setScope({.oneQueue = true});
+        QCOMPARE(shownColumns(), (QList<int>{FailedAt, TransactionId, Error, Group, Partition}));
+        QCOMPARE(m_view->columnWidth(Group), 173);
+    }
+
+    void theStateOfTheFirstReleaseOpens()
+    {
+        using enum LetterTableModel::Column;
+        m_view->resize(700, 400);
+        m_view->columns().setScope({.oneQueue = true, .oneGroup = true});
+        m_view->restoreColumns(legacyState({FailedAt, Error, Queue, Group, Retries}));
+        QCOMPARE(shownColumns(), (QList<int>{FailedAt, TransactionId, Error}));
+        m_view->restoreColumns(legacyState({Error, Queue, Group, Retries, Partition}));
+        QCOMPARE(shownColumns(), (QList<int>{TransactionId, Error, Partition}));
+        QCOMPARE(m_view->columnWidth(Partition), 171);
+    }
+
+    void timesFollowTheDisplayZone()
+    {
+        const QByteArray zone = qgetenv("TZ");
+        const auto restore = qScopeGuard([&zone] {
+            zone.isNull() ? qunsetenv("TZ") : qputenv("TZ", zone);
+            DisplayTime::setZone(DisplayTime::Zone::Local);
+        });
+        qputenv("TZ", "Asia/Tokyo");
+        const auto title = [this] { return m_letters->headerData(0, Qt::Horizontal, Qt::DisplayRole).toString(); };
+        m_letters->setFilter(u"failed:2026-11-29T09:00"_s);
+        QCOMPARE(m_letters->rowCount(), 0);
+        QCOMPARE(title(), u"Failed (JST)"_s);
+        DisplayTime::setZone(DisplayTime::Zone::Utc);
+        QCOMPARE(m_letters->rowCount(), 30);
+        QCOMPARE(title(), u"Failed (UTC)"_s);
+        QCOMPARE(m_letters->index(0, 0).data().toString(), u"2026-11-29 09:00:30"_s);
     }
 
     void aColumnFromThePayloadComesByKeys()
@@ -111,10 +221,12 @@ private Q_SLOTS:
         QCOMPARE(m_letters->columnCount(), first + 2);
         m_view->setColumnWidth(first + 1, 173);
         header()->moveSection(header()->visualIndex(first), 0);
-        header()->setSectionHidden(LetterTableModel::Queue, true);
+        menu()->actions().at(LetterTableModel::Queue)->trigger();
         const QByteArray state = m_view->columnState();
 
         LetterTableView other;
+        other.resize(900, 400);
+        other.show();
         other.restoreColumns(state);
         QCOMPARE(other.columnState(), state); // without letters too
         const auto letters = lettersOf(3);
@@ -215,9 +327,9 @@ private Q_SLOTS:
             return QDateTime(QDate(2026, 7, day), QTime(hour, minute)).toMSecsSinceEpoch();
         };
         QCOMPARE(ExpiryNotice::sentence({.letters = 12, .first = at(2, 14, 5)}, now),
-                 u"12 letters expire within 24 hours, the first at 14:05."_s);
+                 u"12 messages expire within 24 hours, the first at 14:05."_s);
         QCOMPARE(ExpiryNotice::sentence({.letters = 1, .first = at(3, 9, 0)}, now),
-                 u"1 letter expires within 24 hours, at 2026-07-03 09:00."_s);
+                 u"1 message expires within 24 hours, at 2026-07-03 09:00."_s);
         ExpiryNotice notice;
         notice.watch().setClock([now] { return now; });
         notice.setLetters(m_letters.get());
@@ -229,12 +341,12 @@ private Q_SLOTS:
         };
         add(101, at(2, 14, 5));
         QTRY_VERIFY(!notice.isHidden());
-        QVERIFY(notice.accessibleName().startsWith(u"1 letter expires"_s));
+        QVERIFY(notice.accessibleName().startsWith(u"1 message expires"_s));
         notice.dismiss(); // by the person
         add(102, at(9, 0, 0)); // not soon
         add(103, at(2, 23, 0));
         QTRY_VERIFY(!notice.isHidden());
-        QVERIFY(notice.accessibleName().startsWith(u"2 letters expire"_s));
+        QVERIFY(notice.accessibleName().startsWith(u"2 messages expire"_s));
         m_letters->clear();
         QTRY_VERIFY(notice.isHidden());
     }

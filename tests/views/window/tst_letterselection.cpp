@@ -47,7 +47,7 @@ private Q_SLOTS:
         QTRY_VERIFY2(summary().contains(u"1 selected"_s) && summary().contains(u"failed "_s), qPrintable(summary()));
         m_table->selectAll();
         QTRY_VERIFY2(summary().contains(u"selected"_s) && summary().contains(u" to "_s)
-                         && !summary().contains(u"adding up"_s),
+                         && !summary().contains(u"calculating"_s),
                      qPrintable(summary()));
         m_table->clearSelection();
         QTRY_VERIFY(!summary().contains(u"selected"_s));

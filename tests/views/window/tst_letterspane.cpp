@@ -3,6 +3,7 @@
 
 #include "support/await.h"
 #include "support/loopwatch.h"
+#include "views/common/banner.h"
 #include "views/common/plainlabel.h"
 #include "views/letter/letterpane.h"
 #include "views/list/letterspane.h"
@@ -15,6 +16,7 @@
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QMenu>
+#include <QPushButton>
 #include <QScrollBar>
 #include <QSignalSpy>
 #include <QToolButton>
@@ -76,9 +78,10 @@ private Q_SLOTS:
         QCOMPARE(m_table->model()->rowCount(), 5);
         QVERIFY(chip->isVisible());
         QVERIFY2(chip->text().startsWith(u"Failed "_s) && chip->text().contains(u" to "_s), qPrintable(chip->text()));
-        QTRY_VERIFY2(summary().startsWith(u"5 of 30"_s) && summary().contains(u"not known"_s), qPrintable(summary()));
+        QTRY_VERIFY2(summary().startsWith(u"5 of 30"_s) && summary().contains(u"no failure time"_s),
+                     qPrintable(summary()));
         pane->showFailedBetween(0, 1);
-        QTRY_VERIFY(m_fixture->find<QLabel>("lettersEmpty")->text().contains(u"failed in this time"_s));
+        QTRY_VERIFY(m_fixture->find<QLabel>("lettersEmpty")->text().contains(u"in this time range"_s));
         chip->click();
         QVERIFY(!chip->isVisible());
         QCOMPARE(m_table->model()->rowCount(), 30);
@@ -186,22 +189,96 @@ private Q_SLOTS:
         QCOMPARE(m_table->model()->rowCount(), 20);
     }
 
+    void theErrorGoesWhenTheConnectionIsBack_data()
+    {
+        QTest::addColumn<bool>("readingIsHarmless");
+        QTest::newRow("reloads") << true;
+        QTest::newRow("reading counts as a delivery") << false;
+    }
+    void theErrorGoesWhenTheConnectionIsBack()
+    {
+        QFETCH(bool, readingIsHarmless);
+        openWith(test::sampleLetters(20));
+        if (!readingIsHarmless) {
+            auto broker = std::make_unique<test::FakeBroker>();
+            BrokerInfo info = m_session->info();
+            info.capabilities.reading = ReadEffect::Received;
+            broker->setInfo(info);
+            broker->setLetters(test::sampleLetters(20));
+            m_fixture->broker = broker.get();
+            m_session->open(std::move(broker));
+            QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Held);
+            m_session->loader().readAllTheSame();
+            QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Complete);
+        }
+        auto *banner = m_fixture->find<Banner>("lettersBanner");
+        m_fixture->broker->pages.failNext({.kind = ErrorKind::Network});
+        m_fixture->broker->depths.failNext({.kind = ErrorKind::Network});
+        m_session->refresh();
+        QTRY_VERIFY(m_session->isUnreachable() && banner->isVisible());
+        QCOMPARE(banner->kind(), Banner::Kind::Error);
+        m_fixture->broker->setLetters(test::sampleLetters(25));
+        m_session->depth().sampleNow();
+        if (!readingIsHarmless) {
+            QTRY_COMPARE(banner->kind(), Banner::Kind::Info);
+            QCOMPARE(m_table->model()->rowCount(), 20);
+            banner->findChild<QToolButton *>(u"bannerAction"_s)->click();
+        }
+        QTRY_COMPARE(m_table->model()->rowCount(), 25);
+        QVERIFY(!banner->isVisible());
+    }
+
+    void fifteenRowsFitUnderABanner()
+    {
+        openWith(test::sampleLetters(40));
+        LettersPane pane(m_fixture->settings);
+        pane.setSession(m_session);
+        pane.setFixedSize(560, 590);
+        pane.show();
+        m_fixture->broker->pages.failNext({.kind = ErrorKind::Network});
+        m_session->loader().refresh();
+        const auto *banner = pane.findChild<Banner *>(u"lettersBanner"_s);
+        QTRY_VERIFY(banner->isVisible() && pane.table()->y() > banner->geometry().bottom());
+        QCOMPARE_GE(pane.table()->viewport()->height() / pane.table()->rowHeight(0), 15);
+        QVERIFY(!pane.table()->horizontalScrollBar()->isVisible());
+    }
+
+    void noMatchesOffersToClearTheFilter()
+    {
+        openWith(test::sampleLetters(20));
+        LettersPane pane(m_fixture->settings);
+        pane.setSession(m_session);
+        pane.resize(400, 10);
+        pane.show();
+        pane.setFilterText(u"no-such-words-anywhere"_s);
+        pane.showFailedBetween(0, 1);
+        auto *clear = pane.findChild<QPushButton *>(u"lettersClearFilter"_s);
+        const auto *text = pane.findChild<QLabel *>(u"lettersEmpty"_s);
+        QTRY_VERIFY(clear->isVisible());
+        QTRY_VERIFY(pane.table()->viewport()->rect().contains(clear->geometry())
+                    && clear->y() > text->geometry().bottom());
+        QCOMPARE_GE(text->height(), text->heightForWidth(text->width()));
+        QTest::mouseClick(clear, Qt::LeftButton);
+        QCOMPARE(m_table->model()->rowCount(), 20);
+        QTRY_VERIFY(!clear->isVisible());
+    }
+
     void unreadableRowsAreSaid()
     {
         openWith(test::sampleLetters(20));
-        QVERIFY(!summary().contains(u"could not be read"_s));
+        QVERIFY(!summary().contains(u"unreadable"_s));
         LetterPage page{.letters = test::sampleLetters(5), .total = 7};
         page.unreadable = {LetterKey{.rowId = u"unreadable-1"_s}, LetterKey{.rowId = u"unreadable-2"_s}};
         m_fixture->broker->pages.answer(page);
         m_session->loader().refresh();
-        QTRY_VERIFY(summary().contains(u"2 rows of this answer could not be read and are not shown"_s));
+        QTRY_VERIFY(summary().contains(u"2 unreadable rows not shown"_s));
         QVERIFY2(summary().startsWith(u"5 of 5"_s), qPrintable(summary()));
         page.letters.clear();
         page.unreadable.pop_back();
         m_fixture->broker->pages.answer(page);
         m_session->loader().refresh();
-        QTRY_VERIFY(summary().contains(u"1 row of this answer could not be read and is not shown"_s));
-        QTRY_VERIFY(m_fixture->find<QLabel>("lettersEmpty")->text().contains(u"none of them could be read"_s));
+        QTRY_VERIFY(summary().contains(u"1 unreadable row not shown"_s));
+        QTRY_VERIFY(m_fixture->find<QLabel>("lettersEmpty")->text().contains(u"none of them is readable"_s));
     }
 
     void aFilterIsSaidAndCanBeTakenBack()
@@ -228,7 +305,7 @@ private Q_SLOTS:
         QTest::keyClicks(filter, u"tx-7 or retries:many"_s);
         QTest::keyClick(filter, Qt::Key_Return);
         QTRY_VERIFY(problem->isVisible());
-        QVERIFY(problem->text().startsWith(u"A number is needed"_s));
+        QVERIFY(problem->text().startsWith(u"Expected a number"_s));
         QVERIFY(filter->hasFocus()); // there is something to be mended
         const int before = m_table->model()->rowCount();
         QTest::keyClicks(filter, u"!"_s);
@@ -248,7 +325,9 @@ private Q_SLOTS:
         QHeaderView *header = m_table->horizontalHeader();
         QVERIFY(!header->isSectionHidden(LetterTableModel::Error));
         header->moveSection(header->visualIndex(LetterTableModel::Retries), 0);
-        header->setSectionHidden(LetterTableModel::Group, true);
+        auto *menu = m_table->findChild<QMenu *>(u"columnMenu"_s);
+        Q_EMIT menu->aboutToShow();
+        menu->actions().at(LetterTableModel::TransactionId)->trigger();
         m_table->setColumnWidth(LetterTableModel::Queue, 171);
         m_table->sortByColumn(LetterTableModel::Queue, Qt::AscendingOrder);
         m_fixture->window->close();
@@ -257,7 +336,7 @@ private Q_SLOTS:
         m_table = m_fixture->find<LetterTableView>("letterTable");
         header = m_table->horizontalHeader();
         QCOMPARE(header->visualIndex(LetterTableModel::Retries), 0);
-        QVERIFY(header->isSectionHidden(LetterTableModel::Group));
+        QVERIFY(header->isSectionHidden(LetterTableModel::TransactionId));
         QCOMPARE(m_table->columnWidth(LetterTableModel::Queue), 171);
         QCOMPARE(header->sortIndicatorSection(), int(LetterTableModel::Queue));
     }
@@ -368,7 +447,7 @@ private Q_SLOTS:
         const auto selected = currentKey();
         sample();
         QTRY_VERIFY(news->isVisible());
-        QCOMPARE(news->findChild<QLabel *>(u"bannerText"_s)->text(), u"1 new dead letter in this list."_s);
+        QCOMPARE(news->findChild<QLabel *>(u"bannerText"_s)->text(), u"1 new message for this list."_s);
         QTest::mouseClick(news->findChild<QToolButton *>(u"bannerAction"_s), Qt::LeftButton);
         QTRY_COMPARE(m_session->letters().total(), 3);
         QTRY_VERIFY(!news->isVisible());
