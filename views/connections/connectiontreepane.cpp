@@ -426,12 +426,31 @@ void ConnectionTreePane::showSelectedDepths()
 
 void ConnectionTreePane::filter(const QString &words)
 {
+    if (!m_expandedBeforeFind) {
+        m_expandedBeforeFind.emplace();
+        rememberExpanded({}, *m_expandedBeforeFind);
+    }
     if (fieldlimit::exceeds(words)) // it may have been cut; nothing is that long
         m_proxy.setFilterRegularExpression(QRegularExpression(u"(?!)"_s));
     else
         m_proxy.setFilterFixedString(words.trimmed());
     if (!words.trimmed().isEmpty())
-        m_tree->expandAll();
+        return m_tree->expandAll();
+    m_tree->collapseAll();
+    for (const QPersistentModelIndex &index : std::as_const(*m_expandedBeforeFind))
+        m_tree->expand(m_proxy.mapFromSource(index));
+    m_expandedBeforeFind.reset();
+    m_tree->scrollTo(m_tree->currentIndex()); // which expands its parents
+}
+
+void ConnectionTreePane::rememberExpanded(const QModelIndex &parent, QList<QPersistentModelIndex> &into) const
+{
+    for (int row = 0; row < m_proxy.rowCount(parent); ++row) {
+        const QModelIndex index = m_proxy.index(row, 0, parent);
+        if (m_tree->isExpanded(index))
+            into.append(m_proxy.mapToSource(index));
+        rememberExpanded(index, into);
+    }
 }
 
 bool ConnectionTreePane::eventFilter(QObject *watched, QEvent *event)

@@ -12,6 +12,8 @@
 #include <QTimer>
 #include <QWidget>
 
+#include <optional>
+
 class QAction;
 class QLineEdit;
 class QStackedLayout;
@@ -73,6 +75,7 @@ private:
     void expandReady();
     void expandDeepestQueue(const QModelIndex &connection);
     void filter(const QString &words);
+    void rememberExpanded(const QModelIndex &parent, QList<QPersistentModelIndex> &into) const;
     void select(const QModelIndex &index);
     void acceptMatch();
     void showMenu(const QPoint &at);
@@ -88,6 +91,7 @@ private:
     QTimer m_sizing;
     QSet<QString> m_opened; //!< profile ids whose queues were opened out
     QSet<QString> m_deepestOpened; //!< profile ids whose queue with the most dead letters was
+    std::optional<QList<QPersistentModelIndex>> m_expandedBeforeFind; //!< of m_model; set while the tree is filtered
     QList<QAction *> m_connectionActions;
     QList<QAction *> m_placeActions;
 };

@@ -127,6 +127,7 @@ private Q_SLOTS:
         QTest::keyClicks(find, u"emails"_s);
         QTest::keyClick(find, Qt::Key_Return);
         QCOMPARE(tree()->selectionModel()->selectedRows(), QModelIndexList{queueRow(1)});
+        QVERIFY(tree()->isExpanded(queueRow(0))); // as before the search
         QCOMPARE(m_session->loader().query().queue, u"emails"_s);
         const QList<DepthSampler::SeriesKey> keys{{u"emails"_s, {}}};
         QCOMPARE(charted.last().first().value<QList<DepthSampler::SeriesKey>>(), keys);
