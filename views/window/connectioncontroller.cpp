@@ -104,13 +104,22 @@ void ConnectionController::reflect()
     const Session *current = m_workspace.current();
     const bool open
         = selected && (selected->state() == Session::State::Ready || selected->state() == Session::State::Connecting);
-    m_actions.connectNow->setEnabled(profile && !open);
-    m_actions.disconnectNow->setEnabled(selected);
-    m_actions.editConnection->setEnabled(profile && !profile->temporary);
-    m_actions.removeConnection->setEnabled(profile && !profile->temporary);
-    m_actions.refresh->setEnabled(current);
-    m_actions.unlock->setEnabled(current && current->isReadOnly());
-    m_actions.lock->setEnabled(current && !current->isReadOnly() && current->unlockedFor().count() > 0);
+    const auto unless = [](bool possible, const QString &reason) { return possible ? QString() : reason; };
+    const QString noneSelected = tr("Select a connection in the tree.");
+    const QString noneOpen = tr("No connection is open.");
+    WindowActions::permit(m_actions.connectNow,
+                          profile ? unless(!open, tr("This connection is already open.")) : noneSelected);
+    WindowActions::permit(m_actions.disconnectNow,
+                          unless(selected != nullptr, profile ? tr("This connection is not open.") : noneSelected));
+    for (QAction *action : {m_actions.editConnection, m_actions.removeConnection})
+        WindowActions::permit(
+            action, profile ? unless(!profile->temporary, tr("This connection is temporary.")) : noneSelected);
+    WindowActions::permit(m_actions.refresh, unless(current != nullptr, noneOpen));
+    WindowActions::permit(m_actions.unlock,
+                          current ? unless(current->isReadOnly(), tr("This connection is not locked.")) : noneOpen);
+    const bool unlocked = current && !current->isReadOnly() && current->unlockedFor().count() > 0;
+    WindowActions::permit(m_actions.lock,
+                          current ? unless(unlocked, tr("This connection has not been unlocked.")) : noneOpen);
 }
 
 void ConnectionController::connectTo(const QString &profileId)
