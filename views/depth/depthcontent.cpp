@@ -107,7 +107,7 @@ void DepthContent::compose(const Options &options)
     if (options.arrivals)
         addArrivalBars(*drawing, curves, options);
     std::ranges::copy_if(m_marks, std::back_inserter(drawing->marks),
-                         [this](const DepthMark &mark) { return belongsTo(mark, m_loader.keys()); });
+                         [&loaded](const DepthMark &mark) { return belongsTo(mark, loaded.selected); });
     std::ranges::copy_if(m_thresholds, std::back_inserter(drawing->thresholds),
                          [&curves](const DepthThreshold &threshold) { return appliesTo(threshold, curves); });
     m_drawing = std::move(drawing);

@@ -97,6 +97,7 @@ QCoro::Task<void> DepthLoader::run(Wish wish)
     Loaded loaded{.span = read,
                   .wanted = wish.span,
                   .bucket = std::max<EpochMs>(1, read.length() / most),
+                  .selected = wish.keys.isEmpty() || keys.isEmpty() ? wish.keys : keys,
                   .curves = qsizetype(curves->size())};
     // Sums of many queues take a while.
     auto choosing = QtConcurrent::run(

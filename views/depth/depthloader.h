@@ -28,6 +28,7 @@ public:
         DepthSpan wanted = {}; //!< that was looked at
         EpochMs bucket = 1; //!< stretches in which sums were made, see depthsums::stacked()
         std::vector<DepthSeriesShown> series = {};
+        QList<DepthKey> selected = {}; //!< keys(), with queues in place of groups that have no curve
         qsizetype curves = 0; //!< how many there are, the others included
         bool isEmpty() const;
     };

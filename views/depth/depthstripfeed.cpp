@@ -149,7 +149,16 @@ QStringList DepthStripFeed::trend(qint64 depth, EpochMs now)
     }
     QStringList wordings = overviewtexts::movement(entry);
     wordings.removeAll(forecasttexts::ahead(entry.forecast)); // the rate says more, with no arrow beside it
-    return wordings;
+    if (std::ranges::all_of(keys,
+                            [this](const DepthKey &key) { return m_selected.isEmpty() || m_selected.contains(key); }))
+        return wordings;
+    // The value differs from the selected group's count in the tree, so say whose it is.
+    QStringList named;
+    const QString whole = tr("in all groups");
+    const QString place = keys.size() == 1 ? tr("in %1", "follows a count; a queue").arg(scope()) : whole;
+    for (const QString &words : std::as_const(wordings))
+        named.append(place + QStringLiteral(" · ") + words);
+    return named << place << whole;
 }
 
 void DepthStripFeed::publish()

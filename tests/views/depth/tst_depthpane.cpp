@@ -329,6 +329,7 @@ private Q_SLOTS:
         QTest::newRow("other queue") << QList{customers} << u"customers"_s;
         QTest::newRow("group") << QList{billing} << u"billing,orders"_s;
         QTest::newRow("other group") << QList{DepthKey(u"orders"_s, u"audit"_s)} << u"orders"_s;
+        QTest::newRow("group drawn as its queue") << QList{DepthKey(u"orders"_s, u"x"_s)} << u"billing,orders"_s;
         QTest::newRow("several") << QList{customers, billing} << u"billing,orders,customers"_s;
     }
 
@@ -338,6 +339,8 @@ private Q_SLOTS:
         QFETCH(const QString, shown);
         for (const QString &queue : {u"orders"_s, u"customers"_s})
             m_made->curves.push_back(madeCurve(queue, m_now - 15 * minute, 10 * second, 91, [](int) { return 3; }));
+        for (const QString &group : {u"billing"_s, u"audit"_s})
+            m_made->curves.push_back({.key = {u"orders"_s, group}, .runs = m_made->curves.front().runs});
         give();
         using Kind = DepthMark::Kind;
         const QList<DepthMark> marks{{m_now - 12 * minute, u"billing"_s, Kind::Run, {{u"orders"_s, u"billing"_s}}},
