@@ -57,7 +57,7 @@ void ColumnFitter::fitSoon()
 void ColumnFitter::fit()
 {
     constexpr int widestCharacters = 52; // a UUID with a prefix
-    constexpr int leastLongCharacters = 28;
+    constexpr int leastLongCharacters = 36;
     const QScopedValueRollback fitting(m_isFitting, true);
     const int character = m_table->fontMetrics().averageCharWidth();
     const QAbstractItemView *view = m_table; // QTableView hides sizeHintForColumn()

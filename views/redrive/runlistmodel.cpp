@@ -9,6 +9,7 @@
 #include "views/redrive/runtexts.h"
 
 #include <QApplication>
+#include <QIcon>
 #include <QPalette>
 #include <QPixmap>
 
@@ -20,13 +21,16 @@ namespace dlo {
 
 namespace {
 
-QPixmap runMark(const RedriveSummary &summary)
+QIcon runMark(const RedriveSummary &summary)
 {
     const auto kind = runstatus::of(summary, CheckState::Possible, QDateTime::currentMSecsSinceEpoch()).kind;
     const QPalette palette = QApplication::palette();
     const auto state = runstatus::colourOf(kind);
-    return runstatus::icon(kind, state ? colours::accent(*state, palette) : colours::muted(palette),
-                           QFontMetrics(QApplication::font()).height(), qApp->devicePixelRatio());
+    const int side = QFontMetrics(QApplication::font()).height();
+    const qreal ratio = qApp->devicePixelRatio();
+    QIcon mark(runstatus::icon(kind, state ? colours::accent(*state, palette) : colours::muted(palette), side, ratio));
+    mark.addPixmap(runstatus::icon(kind, palette.color(QPalette::HighlightedText), side, ratio), QIcon::Selected);
+    return mark;
 }
 
 } // namespace

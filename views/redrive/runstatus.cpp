@@ -13,6 +13,7 @@
 #include <QPixmap>
 
 #include <algorithm>
+#include <utility>
 
 using namespace Qt::StringLiterals;
 
@@ -167,8 +168,11 @@ QString verification(const RedriveSummary &summary, CheckState check, qint64 now
 RunStatus of(const RedriveSummary &summary, CheckState check, qint64 now)
 {
     const RunRecord &run = summary.run;
+    RedriveSummary selected = summary; // side effects come last, so that the verification is never elided for them
+    const auto alsoDeleted = int(std::exchange(selected.run.counts.alsoRemoved, 0));
     RunStatus status{.kind = kindOf(summary, check),
-                     .text = dotted({outcome(summary), verification(summary, check, now)})};
+                     .text = dotted({outcome(selected), verification(summary, check, now),
+                                     alsoDeleted > 0 ? Tr::tr("%Ln also deleted", nullptr, alsoDeleted) : QString()})};
     if (run.state != RunRecord::State::Ended && summary.entry == 0)
         status.text = Tr::tr("%1: %2", "the state of a run, and its counts").arg(runtexts::state(run), status.text);
     if (status.kind == Kind::Unknown)

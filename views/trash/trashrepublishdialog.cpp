@@ -9,7 +9,6 @@
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"
 #include "views/redrive/sentbeforeform.h"
-#include "views/send/entrytexts.h"
 #include "views/send/fidelityview.h"
 #include "views/send/preflightpanel.h"
 
@@ -40,10 +39,10 @@ TrashRepublishDialog::TrashRepublishDialog(const DeadLetter &letter, Session *se
     QFont bold = connection->font();
     bold.setBold(true);
     connection->setFont(bold);
-    auto *what
-        = new PlainLabel(tr("Publishes %1 unchanged to %2. It does not return to the DLQ.")
-                             .arg(entrytexts::letterInShort(letter.key()), sentences::destination(letter.home())),
-                         PlainLabel::Fit::Wrap, this);
+    auto *what = new PlainLabel(tr("Publishes %1 unchanged to %2. It does not return to the DLQ.")
+                                    .arg(visible(letter.transactionId.isEmpty() ? letter.rowId : letter.transactionId),
+                                         sentences::destination(letter.home())),
+                                PlainLabel::Fit::Wrap, this);
     what->setObjectName("trashRepublishText"_L1);
     auto *fidelity = new FidelityView(this);
     fidelity->showFidelity(fidelityOf(letter, {.action = RedriveAction::Push}, can));
@@ -80,7 +79,7 @@ TrashRepublishDialog::TrashRepublishDialog(const DeadLetter &letter, Session *se
     connect(session, &Session::permissionsChanged, this, &TrashRepublishDialog::updateButton);
     connect(session, &Session::stateChanged, this, &TrashRepublishDialog::updateButton);
     connect(session, &QObject::destroyed, this, &QDialog::reject);
-    resize(560, 0);
+    resize(560, sizeHint().height());
     m_sentBefore->setLetters(session->broker(), m_plan.letters);
     check();
     updateButton();

@@ -129,6 +129,7 @@ private Q_SLOTS:
         QCOMPARE(run()->state(), RedriveRunner::State::Ready);
         QTRY_COMPARE(run()->startsAt(), std::optional(at)); // as soon as the plan is on disk
         const auto time = DisplayTime::minute(at);
+        m_flow->showProgress();
         QVERIFY2(text("runState").startsWith(u"Starts at "_s) && text("runState").contains(time),
                  qPrintable(text("runState")));
         QVERIFY2(m_flow->line().startsWith(u"Starts at "_s) && m_flow->line().endsWith(u"Replay 6 messages"_s),

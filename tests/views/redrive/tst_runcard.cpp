@@ -227,6 +227,10 @@ private Q_SLOTS:
             QVERIFY(runstatus::of(summary, CheckState(state), 15'000).text.contains(u"2 failed again"_s));
         }
         summary.run.diedAgain = 67;
+        RedriveSummary withSideEffects = summary;
+        withSideEffects.run.counts.alsoRemoved = 24;
+        QCOMPARE(runstatus::of(withSideEffects, CheckState::Possible, 15'000).text,
+                 u"67 republished · 67 failed again · 24 also deleted"_s);
         QCOMPARE(runstatus::of(summary, CheckState::Possible, 15'000),
                  (RunStatus{Kind::FailedAgain, u"67 republished · 67 failed again"_s}));
     }

@@ -91,13 +91,13 @@ private Q_SLOTS:
 
     void eachKindOfBrokerKeepsItsColumns()
     {
-        table()->setColumnWidth(LetterTableModel::Group, 123);
+        table()->setColumnWidth(LetterTableModel::TransactionId, 123);
         StubbedSqs sqs;
         m_session->open(std::move(sqs.client));
-        QTRY_VERIFY(table()->isColumnHidden(LetterTableModel::Group));
-        QVERIFY(!table()->isColumnHidden(LetterTableModel::MessageId));
+        QTRY_VERIFY(table()->isColumnHidden(LetterTableModel::TransactionId));
+        QTRY_VERIFY(!table()->isColumnHidden(LetterTableModel::MessageId));
         m_fixture->open(m_fixture->addProfile(u"queen"_s), sampleLetters(1));
-        QCOMPARE(table()->columnWidth(LetterTableModel::Group), 123);
+        QCOMPARE(table()->columnWidth(LetterTableModel::TransactionId), 123);
         QVERIFY(table()->isColumnHidden(LetterTableModel::MessageId));
     }
 

@@ -92,7 +92,7 @@ private Q_SLOTS:
         broker().moveReads.hold();
         confirm();
         QTRY_VERIFY(progress());
-        QTRY_COMPARE(cardText(), u"In progress: 0 redriven"_s);
+        QTRY_COMPARE(cardText(), u"In progress: 0 of about 3 redriven"_s);
         QVERIFY(!progress()->isVisible());
         m_fixture->find<QToolButton>("runCardDetails")->click();
         QVERIFY(progress()->isVisible());
