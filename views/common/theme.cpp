@@ -15,9 +15,11 @@ namespace {
 //! Qt tells only windows of a new application palette, but a widget that sets colours of its own must hear of it too.
 void announcePalette(QWidget *widget)
 {
-    for (const auto type : {QEvent::ApplicationPaletteChange, QEvent::ThemeChange}) {
-        QEvent event(type);
-        QCoreApplication::sendEvent(widget, &event);
+    QEvent palette(QEvent::ApplicationPaletteChange);
+    QCoreApplication::sendEvent(widget, &palette);
+    if (!widget->inherits("QToolBar")) { // which would reset its margins
+        QEvent theme(QEvent::ThemeChange); // unlike the first, this one reaches changeEvent()
+        QCoreApplication::sendEvent(widget, &theme);
     }
     const auto found = widget->findChildren<QWidget *>(Qt::FindDirectChildrenOnly);
     for (const QPointer<QWidget> &child : QList<QPointer<QWidget>>(found.begin(), found.end())) {

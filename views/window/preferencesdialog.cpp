@@ -67,7 +67,7 @@ void PreferencesDialog::addNote(const QString &text)
 {
     auto *note = new PlainLabel(text, PlainLabel::Fit::Wrap, this);
     note->setFocusPolicy(Qt::NoFocus);
-    note->setAlignment(Qt::AlignLeading | Qt::AlignTop);
+    note->setMinimumWidth(28 * fontMetrics().height()); // or the form reserves the height of a narrow paragraph
     m_form->addRow(QString(), note);
 }
 

@@ -287,7 +287,7 @@ bool WindowLayout::eventFilter(QObject *watched, QEvent *event)
         if (m_awaitsSize)
             sizeDocks();
         const QSize fitted = std::exchange(m_maximiseAt, {});
-        if (fitted.isValid() && fitted.expandedTo(m_window.minimumSize()) == m_window.size())
+        if (fitted.height() == m_window.height()) // the width may have grown to the minimum of the panes
             m_window.setWindowState(m_window.windowState() | Qt::WindowMaximized);
     }
     return QObject::eventFilter(watched, event);

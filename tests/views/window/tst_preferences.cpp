@@ -13,6 +13,7 @@
 #include <QApplication>
 #include <QCheckBox>
 #include <QComboBox>
+#include <QLayout>
 #include <QPushButton>
 #include <QSpinBox>
 
@@ -71,6 +72,7 @@ private Q_SLOTS:
         choose("preferencesTheme", u"Dark"_s);
         QTRY_VERIFY(colours::isDark(m_fixture->window->palette()));
         QVERIFY(colours::isDark(band->palette()));
+        QCOMPARE(band->parentWidget()->layout()->contentsMargins(), QMargins());
         QCOMPARE(m_fixture->find<QCheckBox>("preferencesAtLogin")->palette().color(QPalette::Base),
                  colours::box(theme::darkPalette()));
         save();

@@ -44,7 +44,7 @@ private Q_SLOTS:
         QCOMPARE_LT(screen.height(), 900);
         QCOMPARE_LT(window().height(), screen.height() - 30); // room for a title bar once it is no longer maximised
         m_fixture->show();
-        QVERIFY2(window().isMaximized(), qPrintable(QDebug::toString(window().size())));
+        QVERIFY(window().isMaximized());
         QTRY_COMPARE_LE(window().height(), screen.height());
     }
 
