@@ -4,11 +4,13 @@
 #include "views/redrive/changeform.h"
 
 #include "views/common/checkbox.h"
+#include "views/common/decodersentences.h"
 
 #include <QCheckBox>
 #include <QComboBox>
 #include <QFontDatabase>
 #include <QFormLayout>
+#include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 
@@ -17,7 +19,7 @@ using namespace Qt::StringLiterals;
 namespace dlo {
 
 ChangeForm::ChangeForm(QWidget *parent)
-    : QGroupBox(tr("Changes"), parent)
+    : QWidget(parent)
     , m_kind(new QComboBox(this))
     , m_form(new QFormLayout(this))
     , m_place(new QLineEdit(this))
@@ -25,6 +27,7 @@ ChangeForm::ChangeForm(QWidget *parent)
     , m_expression(new CheckBox(tr("Re&gular expression"), this))
     , m_with(new QLineEdit(this))
     , m_patch(new QPlainTextEdit(this))
+    , m_decoders(new QLabel(this))
 {
     setObjectName("changeForm"_L1);
     m_kind->setObjectName("changeKind"_L1);
@@ -43,12 +46,14 @@ ChangeForm::ChangeForm(QWidget *parent)
     for (auto *edit : {m_place, m_find, m_with})
         edit->setFont(fixed);
     m_place->setPlaceholderText(tr("/order/currency or $.lines[*].price"));
+    m_form->setContentsMargins(0, 0, 0, 0);
     m_form->addRow(tr("Pay&load:"), m_kind);
     m_form->addRow(tr("&Path:"), m_place);
-    m_form->addRow(tr("&Find:"), m_find);
+    m_form->addRow(tr("Find:"), m_find);
     m_form->addRow(QString(), m_expression);
-    m_form->addRow(tr("New &value:"), m_with);
+    m_form->addRow(tr("New val&ue:"), m_with);
     m_form->addRow(m_patch);
+    m_form->addRow(tr("Decoded as:"), m_decoders);
     connect(m_kind, &QComboBox::currentIndexChanged, this, [this] {
         showFields();
         Q_EMIT changed();
@@ -57,6 +62,7 @@ ChangeForm::ChangeForm(QWidget *parent)
         connect(edit, &QLineEdit::textChanged, this, &ChangeForm::changed);
     connect(m_expression, &QCheckBox::toggled, this, &ChangeForm::changed);
     connect(m_patch, &QPlainTextEdit::textChanged, this, &ChangeForm::changed);
+    setFocusProxy(m_kind);
     showFields();
 }
 
@@ -74,6 +80,8 @@ void ChangeForm::showFields()
     m_form->setRowVisible(m_expression, kind == Text);
     m_form->setRowVisible(m_with, kind == Value || kind == Text);
     m_form->setRowVisible(m_patch, patch);
+    m_decoders->setText(sentences::decoderChain(m_given.specification().decoders));
+    m_form->setRowVisible(m_decoders, kind != None && !m_given.specification().decoders.empty());
     m_with->setPlaceholderText(kind == Value ? tr("JSON value, such as \"EUR\", 12.50 or null") : QString());
     m_patch->setPlaceholderText(
         kind == JsonPatch ? QStringLiteral("[{\"op\": \"replace\", \"path\": \"/currency\", \"value\": \"EUR\"}]")
@@ -82,7 +90,8 @@ void ChangeForm::showFields()
 
 ChangeSpecification ChangeForm::specification() const
 {
-    ChangeSpecification specification;
+    ChangeSpecification specification{.decoders = m_given.specification().decoders,
+                                      .decrypted = m_given.specification().decrypted};
     switch (m_kind->currentIndex()) {
     case MergePatch:
     case JsonPatch:
@@ -94,7 +103,7 @@ ChangeSpecification ChangeForm::specification() const
     case Text:
         break;
     default:
-        return specification;
+        return {};
     }
     using Replace = ReplaceSpecification;
     const bool isText = m_kind->currentIndex() == Text;
@@ -112,6 +121,7 @@ ChangeSpecification ChangeForm::specification() const
 void ChangeForm::setChange(const Change &change)
 {
     using Kinds = ChangeSpecification::Kind;
+    m_given = change;
     const auto &given = change.specification();
     const bool replaces = given.kind == Kinds::Replace;
     const bool anything = given.replace.find == ReplaceSpecification::Find::Anything;
@@ -126,12 +136,12 @@ void ChangeForm::setChange(const Change &change)
     else if (replaces)
         kind = anything ? Value : Text;
     m_kind->setCurrentIndex(kind);
+    showFields();
     // A saved change that could not be typed any more is kept as it is, so that its letters show as refused.
     if (specification() == given && Change::of(given))
         return;
-    m_given = change;
     if (m_kind->count() <= Given)
-        m_kind->addItem(tr("Apply the plan's patch"));
+        m_kind->addItem(tr("Apply the given change"));
     m_kind->setCurrentIndex(Given);
 }
 

@@ -5,22 +5,21 @@
 
 #include "change/change.h"
 
-#include <QGroupBox>
+#include <QWidget>
 
 #include <expected>
 
 class QCheckBox;
 class QComboBox;
 class QFormLayout;
+class QLabel;
 class QLineEdit;
 class QPlainTextEdit;
 
 namespace dlo {
 
-class PlainLabel;
-
 //! What is done to the payload of each of many letters before it is sent: a Change as fields. objectName "changeForm".
-class ChangeForm : public QGroupBox
+class ChangeForm : public QWidget
 {
     Q_OBJECT
 public:
@@ -55,7 +54,8 @@ private:
     QCheckBox *m_expression;
     QLineEdit *m_with;
     QPlainTextEdit *m_patch;
-    Change m_given;
+    QLabel *m_decoders;
+    Change m_given; //!< by setChange(); its decoders and its decrypted mark also hold for what is typed
 };
 
 } // namespace dlo

@@ -51,14 +51,14 @@ void addLine(QVBoxLayout *to, const QList<QWidget *> &widgets)
 } // namespace
 
 PaceForm::PaceForm(bool triesFirst, QWidget *parent)
-    : QGroupBox(tr("Options"), parent)
+    : QWidget(parent)
     , m_atOnce(spinBox(this, "paceAtOnce", 1, RedrivePace::mostAtOnce, RedrivePace().atOnce))
     , m_limited(checkBox(this, "paceLimited", tr("Rate li&mit:")))
     , m_perSecond(spinBox(this, "pacePerSecond", 1, 10'000, 50))
-    , m_order(checkBox(this, "paceOrder", tr("Preserve &order within each partition")))
-    , m_stopPartition(checkBox(this, "paceStopPartition", tr("Stop a partition at its first failure")))
-    , m_failures(checkBox(this, "paceFailures", tr("Pa&use if the error rate exceeds")))
+    , m_failures(checkBox(this, "paceFailures", tr("Pause if the error rate exceeds")))
     , m_share(spinBox(this, "paceShare", 1, 100, 20))
+    , m_order(checkBox(this, "paceOrder", tr("Preserve order within each partition")))
+    , m_stopPartition(checkBox(this, "paceStopPartition", tr("Stop a partition at its first failure")))
     , m_first(checkBox(this, "paceFirst", tr("&Canary: send")))
     , m_firstLetters(spinBox(this, "paceFirstLetters", 1, 1000, 1))
     , m_firstSeconds(spinBox(this, "paceFirstSeconds", 1, 3600, 30))
@@ -69,11 +69,11 @@ PaceForm::PaceForm(bool triesFirst, QWidget *parent)
     auto *atOnce = new QLabel(tr("Co&ncurrency:"), this);
     atOnce->setBuddy(m_atOnce);
     auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(6);
     addLine(column, {atOnce, m_atOnce, m_limited, m_perSecond, new QLabel(tr("msg/s"), this)});
     addLine(column, {m_failures, m_share, new QLabel(tr("(last 20 messages)"), this)});
-    column->addWidget(m_order);
-    column->addWidget(m_stopPartition);
+    addLine(column, {m_order, m_stopPartition});
     auto *then = new QLabel(tr("and continue if none fails within"), this);
     auto *seconds = new QLabel(tr("s"), this);
     addLine(column, {m_first, m_firstLetters, then, m_firstSeconds, seconds});
@@ -92,6 +92,10 @@ PaceForm::PaceForm(bool triesFirst, QWidget *parent)
     };
     for (const auto *box : {m_order, m_stopPartition})
         connect(box, &QCheckBox::toggled, this, &PaceForm::orderChanged);
+    for (const auto *box : findChildren<QCheckBox *>())
+        connect(box, &QCheckBox::toggled, this, &PaceForm::changed);
+    for (const auto *box : findChildren<QSpinBox *>())
+        connect(box, &QSpinBox::valueChanged, this, &PaceForm::changed);
     follow(m_limited, {m_perSecond});
     follow(m_order, {m_stopPartition});
     follow(m_failures, {m_share});
@@ -117,6 +121,7 @@ void PaceForm::setPace(const RedrivePace &pace)
     }
     m_given = pace;
     m_asShown = shown();
+    Q_EMIT changed();
 }
 
 RedrivePace PaceForm::pace() const

@@ -5,7 +5,7 @@
 
 #include "redrive/redriveplan.h"
 
-#include <QGroupBox>
+#include <QWidget>
 
 class QCheckBox;
 class QSpinBox;
@@ -13,7 +13,7 @@ class QSpinBox;
 namespace dlo {
 
 //! How fast, in which order, and when to stop: RedrivePace as fields. objectName "paceForm".
-class PaceForm : public QGroupBox
+class PaceForm : public QWidget
 {
     Q_OBJECT
 public:
@@ -26,6 +26,7 @@ public:
     void setPace(const RedrivePace &pace);
 
 Q_SIGNALS:
+    void changed();
     void orderChanged();
 
 private:
@@ -36,10 +37,10 @@ private:
     QSpinBox *m_atOnce;
     QCheckBox *m_limited;
     QSpinBox *m_perSecond;
-    QCheckBox *m_order;
-    QCheckBox *m_stopPartition;
     QCheckBox *m_failures;
     QSpinBox *m_share;
+    QCheckBox *m_order;
+    QCheckBox *m_stopPartition;
     QCheckBox *m_first;
     QSpinBox *m_firstLetters;
     QSpinBox *m_firstSeconds;

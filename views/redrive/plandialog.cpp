@@ -3,31 +3,36 @@
 
 #include "views/redrive/plandialog.h"
 
+#include "brokers/queueroles.h"
+#include "core/displaytime.h"
+#include "letters/manyletters.h"
 #include "plan/runlauncher.h"
 #include "session/session.h"
+#include "views/common/changesentences.h"
 #include "views/common/checkbox.h"
+#include "views/common/fidelitysentences.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
-#include "views/send/preflightpanel.h"
-#include "views/send/fidelityview.h"
+#include "views/redrive/advancedform.h"
 #include "views/redrive/changeform.h"
-#include "views/redrive/paceform.h"
+#include "views/redrive/dryrunview.h"
+#include "views/redrive/fixform.h"
+#include "views/redrive/plantexts.h"
 #include "views/redrive/runtexts.h"
 #include "views/redrive/samplesview.h"
 #include "views/redrive/sentbeforeform.h"
-#include "views/redrive/startform.h"
+#include "views/send/fidelityview.h"
+#include "views/send/preflightpanel.h"
 
-#include <QCheckBox>
-#include <QCoreApplication>
-#include <QDateTime>
 #include <QDialogButtonBox>
-#include <QFormLayout>
+#include <QHBoxLayout>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QScreen>
 #include <QScrollArea>
 #include <QVBoxLayout>
+#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <numeric>
@@ -37,301 +42,498 @@ using namespace Qt::StringLiterals;
 namespace dlo {
 
 namespace {
+
 constexpr int mostReason = 500;
-constexpr int mostName = 300;
+
+//! A line of the sheet that is hidden while it has nothing to say.
+PlainLabel *addSheetLine(QVBoxLayout *column, QLatin1StringView name)
+{
+    auto *label = new PlainLabel(PlainLabel::Fit::Wrap, column->parentWidget());
+    label->setObjectName(name);
+    label->hide();
+    column->addWidget(label);
+    return label;
+}
+
+void setSheetLine(PlainLabel *label, const QString &text)
+{
+    label->setText(text);
+    label->setVisible(!text.isEmpty());
+}
+
 } // namespace
 
 PlanDialog::PlanDialog(RedriveAction action, FrozenLetters letters, Session *session, QWidget *parent)
     : CarefulDialog(parent)
-    , m_action(action)
-    , m_all(std::move(letters))
-    , m_letters(m_all)
     , m_session(session)
-    , m_account(session->info().account)
-    , m_form(new ChangeForm(this))
-    , m_connection(new PlainLabel(PlainLabel::Fit::Elide, this))
-    , m_notice(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_summary(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_destinations(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_refusals(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_same(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_onlyFirst(new CheckBox(tr("Sen&d one copy per message and skip the other dead letters"), this))
-    , m_sentBefore(new SentBeforeForm(session->journal(), this))
-    , m_samples(new SamplesView(
-          pushes(), [this](const DeadLetter &letter) { return sentences::whyNot(forbids(letter)); }, session, this))
-    , m_body(new QScrollArea(this))
-    , m_preflight(new PreflightPanel(session, u"planEffects"_s, this))
-    , m_fidelity(new FidelityView(this))
-    , m_pace(new PaceForm(action != RedriveAction::Remove, this))
-    , m_start(new StartForm(this))
-    , m_elsewhere(new CheckBox(tr("Send &to a different queue"), this))
-    , m_queue(new QLineEdit(this))
-    , m_partition(new QLineEdit(this))
-    , m_remove(new CheckBox(tr("Delete &each original from the DLQ"), this))
-    , m_reason(new QLineEdit(this))
-    , m_why(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_confirm(new QPushButton(this))
+    , m_given{.head = {.account = session->info().account, .action = action}, .letters = std::move(letters)}
 {
-    setObjectName("planDialog"_L1);
-    setWindowTitle(runtexts::title(action, qsizetype(m_all.size())));
-    buildLayout();
-    watch();
-    update();
-    m_samples->setLetters(m_letters);
-    lookForSentBefore();
-    describe();
-    if (action == RedriveAction::Remove)
-        m_reason->setFocus();
-    resize(680, sizeHint().height());
-    grow();
+    buildLayout(nullptr);
+    connectFields();
+    takeChange();
+    findScope();
 }
 
-void PlanDialog::watch()
+PlanDialog::PlanDialog(const SavedPlan &plan, Session *session, QWidget *parent)
+    : CarefulDialog(parent)
+    , m_session(session)
+    , m_given(plan)
+    , m_isFromFile(true)
 {
-    m_tryLater.setSingleShot(true);
-    m_tryLater.setInterval(300);
-    connect(&m_tryLater, &QTimer::timeout, this, &PlanDialog::tryChange);
+    const PlanHead &head = plan.head;
+    if (head.broker != session->broker() || head.account.isEmpty())
+        m_given.head.account = session->info().account;
+    buildLayout(nullptr);
+    m_preflight->setPolicy(head.sideEffects);
+    m_sentBefore->setWanted(head.knowsSentBefore);
+    m_samples->setWhole(plan.whole);
+    m_keep->setChecked(!head.removeOriginal);
+    m_reason->setText(head.reason);
+    if (head.action != RedriveAction::Remove)
+        m_advanced->setDestination(head.to);
+    m_advanced->setPace(head.pace);
+    if (pushes())
+        m_form->setChange(head.change);
+    connectFields();
+    takeChange();
+    findScope();
+}
+
+PlanDialog::PlanDialog(const SavedFix &fix, FrozenLetters similar, SavedFixes &store, Session *session, QWidget *parent)
+    : CarefulDialog(parent)
+    , m_session(session)
+    , m_given{.head = {.name = fix.name, .account = session->info().account, .action = RedriveAction::Republish},
+              .letters = std::move(similar)}
+{
+    buildLayout(new FixForm(fix, store, this));
+    m_form->setChange(fix.change);
+    connectFields();
+    takeChange(); // and with it the scope
+}
+
+void PlanDialog::buildLayout(FixForm *fix)
+{
+    setObjectName("planDialog"_L1);
+    m_fix = fix;
+    m_letters = m_given.letters;
+    auto *connection = new PlainLabel(sentences::connection(m_session->profile()), PlainLabel::Fit::Elide, this);
+    connection->setObjectName("planConnection"_L1);
+    m_headline = new PlainLabel(PlainLabel::Fit::Wrap, this);
+    m_headline->setObjectName("planSummary"_L1);
+    auto bold = font();
+    bold.setBold(true);
+    connection->setFont(bold);
+    bold.setPointSizeF(bold.pointSizeF() * 1.2);
+    m_headline->setFont(bold);
+
+    m_body = new QScrollArea(this);
+    m_body->setObjectName("planBody"_L1);
+    m_body->setWidgetResizable(true);
+    m_body->setFrameShape(QFrame::NoFrame);
+    m_body->setFocusPolicy(Qt::NoFocus);
+    auto *inside = new QWidget(m_body);
+    buildBody(new QVBoxLayout(inside));
+    m_body->setWidget(inside);
+
+    auto *rows = new QVBoxLayout(this);
+    rows->setContentsMargins(16, 12, 16, 12);
+    rows->setSpacing(6);
+    rows->addWidget(connection);
+    rows->addWidget(m_headline);
+    rows->addWidget(m_body, 1);
+    // Outside the body, so that the result and the warnings never scroll out of sight.
+    m_dryRun = new DryRunView(m_session->info().capabilities.reading != ReadEffect::None, this);
+    rows->addWidget(m_dryRun);
+    m_lost = addSheetLine(rows, "planLost"_L1);
+    m_preflight = new PreflightPanel(m_session, u"planEffects"_s, this);
+    rows->addWidget(m_preflight);
+    m_why = addSheetLine(rows, "planWhyNot"_L1);
+    rows->addWidget(buildButtons());
+
+    showScope();
+    if (m_given.head.action == RedriveAction::Remove)
+        m_reason->setFocus();
+    else
+        m_samples->setFocus();
+    // With room for the usual side effects, so that the buttons stay in place when the dry run ends.
+    resize(QSize(840, m_fix ? 560 : 480).boundedTo(screen()->availableSize()));
+}
+
+//! The fields, created in tab order. They scroll if the screen is too small.
+void PlanDialog::buildBody(QVBoxLayout *column)
+{
+    const RedriveAction action = m_given.head.action;
+    auto *inside = column->parentWidget();
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(6);
+    m_notice = addSheetLine(column, "planNotice"_L1);
+    column->addWidget(buildMoveOffer(), 0, Qt::AlignLeading);
+    if (m_fix)
+        column->addWidget(m_fix);
+    m_form = new ChangeForm(inside);
+    m_form->setVisible(pushes() && !m_fix);
+    column->addWidget(m_form);
+    m_decrypted = addSheetLine(column, "planDecrypted"_L1);
+
+    auto *reasonLabel = new QLabel(tr("R&eason (required):"), inside);
+    m_reason = new QLineEdit(inside);
+    m_reason->setObjectName("planReason"_L1);
+    m_reason->setPlaceholderText(tr("For example: test data, handled manually, ticket 4711"));
+    m_reason->setToolTip(tr("Saved in the journal"));
+    fieldlimit::guard(m_reason, mostReason);
+    reasonLabel->setBuddy(m_reason);
+    auto *reason = new QHBoxLayout;
+    for (auto *widget : std::initializer_list<QWidget *>{reasonLabel, m_reason}) {
+        widget->setVisible(action == RedriveAction::Remove);
+        reason->addWidget(widget);
+    }
+    column->addLayout(reason);
+
+    m_samples = new SamplesView(
+        pushes(), [this](const DeadLetter &letter) { return sentences::whyNot(forbids(letter)); }, m_session, inside);
+    column->addWidget(m_samples, 1);
+    m_same = addSheetLine(column, "planSameMessage"_L1);
+    m_onlyFirst = new CheckBox(tr("Send one cop&y per message and skip the other dead letters"), inside);
+    m_onlyFirst->setObjectName("planOnlyFirst"_L1);
+    m_onlyFirst->setChecked(true); // the safe choice
+    m_onlyFirst->hide();
+    column->addWidget(m_onlyFirst);
+    m_sentBefore = new SentBeforeForm(m_session->journal(), inside);
+    column->addWidget(m_sentBefore);
+    m_keep = new CheckBox(tr("Keep the &originals in the DLQ"), inside);
+    m_keep->setObjectName("planKeep"_L1);
+    m_keep->setVisible(action == RedriveAction::Republish);
+    column->addWidget(m_keep);
+    m_advanced = new AdvancedForm(action, m_session->info().capabilities, inside);
+    column->addWidget(m_advanced);
+}
+
+QWidget *PlanDialog::buildMoveOffer()
+{
+    auto *offer = new QPushButton(tr("Use server-side redrive instead…"), this);
+    offer->setObjectName("planMove"_L1);
+    offer->setToolTip(tr("The broker redrives the whole DLQ unchanged. No message passes through this computer."));
+    offer->setAutoDefault(false);
+    const QString queue = m_given.letters.front().address.queue;
+    offer->setVisible(m_given.head.action == RedriveAction::Republish && !m_fix
+                      && m_session->info().capabilities.deadLetterQueues && m_session->loader().query().queue == queue
+                      && m_session->mayMoveAll(queue));
+    connect(offer, &QPushButton::clicked, this, [this] {
+        reject();
+        Q_EMIT moveRequested();
+    });
+    return offer;
+}
+
+QWidget *PlanDialog::buildButtons()
+{
+    auto *buttons = new QDialogButtonBox(this);
+    m_save = buttons->addButton(tr("&Save plan…"), QDialogButtonBox::ResetRole);
+    m_save->setObjectName("planSave"_L1);
+    m_save->setToolTip(tr("Save the messages and the action to a file"));
+    m_save->setAutoDefault(false);
+    m_confirm = buttons->addButton(QString(), QDialogButtonBox::ActionRole);
+    m_confirm->setObjectName("planConfirm"_L1);
+    m_confirm->setToolTip(QKeySequence(Qt::CTRL | Qt::Key_Return).toString(QKeySequence::NativeText));
+    auto *cancel = buttons->addButton(QDialogButtonBox::Cancel);
+    cancel->setObjectName("planCancel"_L1);
+    connect(m_save, &QPushButton::clicked, this, &PlanDialog::saveRequested);
+    setButtons(m_confirm, cancel);
+    return buttons;
+}
+
+void PlanDialog::connectFields()
+{
+    m_typing.setSingleShot(true);
+    m_typing.setInterval(300);
+    connect(&m_typing, &QTimer::timeout, this, &PlanDialog::takeChange);
     connect(m_form, &ChangeForm::changed, this, [this] {
-        m_trying = true; // what was found out is of another change
+        m_change.reset();
         m_changeError.clear();
         m_samples->setStale();
+        if (m_fix)
+            m_fix->setChange(std::nullopt);
         m_preflight->invalidate();
-        m_tryLater.start();
+        m_typing.start();
     });
+    if (m_fix) {
+        connect(m_fix, &FixForm::resized, this, &PlanDialog::grow, Qt::QueuedConnection);
+        connect(m_fix, &FixForm::resized, this, [this] {
+            if (m_fix->isAncestorOf(focusWidget()))
+                m_body->ensureVisible(0, 0);
+        });
+        connect(m_fix, &FixForm::editRequested, this, [this] {
+            m_form->show();
+            m_form->setFocus();
+            m_body->ensureVisible(0, 0);
+            grow();
+        });
+    }
+    connect(m_reason, &QLineEdit::textChanged, this, &PlanDialog::updateButtons);
     connect(m_samples, &SamplesView::shown, this, &PlanDialog::grow, Qt::QueuedConnection);
     connect(m_sentBefore, &SentBeforeForm::shown, this, &PlanDialog::grow, Qt::QueuedConnection);
-    connect(m_preflight, &PreflightPanel::changed, this, &PlanDialog::showReport);
+    connect(m_sentBefore, &SentBeforeForm::wantedChanged, this, &PlanDialog::recheck);
+    for (auto *box : {m_onlyFirst, m_keep})
+        connect(box, &QCheckBox::toggled, this, [this] { chooseLetters(false); });
+    connect(m_advanced, &AdvancedForm::effectsChanged, this, &PlanDialog::recheck);
+    connect(m_advanced, &AdvancedForm::changed, this, &PlanDialog::updateButtons);
+    connect(
+        m_advanced, &AdvancedForm::toggled, this,
+        [this] {
+            grow();
+            m_body->widget()->adjustSize();
+            m_body->ensureWidgetVisible(m_advanced, 0, 0);
+        },
+        Qt::QueuedConnection);
+    connect(m_dryRun, &DryRunView::readQueueRequested, m_preflight, &PreflightPanel::readQueue);
+    connect(m_preflight, &PreflightPanel::changed, this, &PlanDialog::showDryRun);
     connect(m_preflight, &PreflightPanel::exportRequested, this, [this] {
         reject();
         Q_EMIT exportRequested();
     });
-    connect(m_sentBefore, &SentBeforeForm::wantedChanged, this, &PlanDialog::recheck);
-    connect(m_pace, &PaceForm::orderChanged, this, &PlanDialog::recheck);
     connect(m_session, &Session::permissionsChanged, this, [this] {
         m_samples->recheck();
-        update();
+        updateButtons();
     });
     connect(m_session, &QObject::destroyed, this, &QDialog::reject);
-    connect(m_reason, &QLineEdit::textChanged, this, &PlanDialog::update);
-    connect(m_start, &StartForm::changed, this, &PlanDialog::update);
-
-    connect(m_remove, &QCheckBox::toggled, this, &PlanDialog::showSameMessage);
-    connect(m_onlyFirst, &QCheckBox::toggled, this, &PlanDialog::chooseLetters);
-    for (auto *edit : {m_queue, m_partition})
-        connect(edit, &QLineEdit::textChanged, this, &PlanDialog::recheck);
-    for (auto *box : {m_elsewhere, m_remove})
-        connect(box, &QCheckBox::toggled, this, &PlanDialog::recheck);
+    connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &PlanDialog::showScope);
 }
 
-void PlanDialog::buildLayout()
-{
-    m_connection->setObjectName("planConnection"_L1);
-    m_connection->setText(sentences::connection(m_session->profile()));
-    auto bold = m_connection->font();
-    bold.setBold(true);
-    m_connection->setFont(bold);
-    m_summary->setObjectName("planSummary"_L1);
-    m_refusals->setObjectName("planRefusals"_L1);
-    m_same->setObjectName("planSameMessage"_L1);
-    m_same->hide();
-    m_onlyFirst->setObjectName("planOnlyFirst"_L1);
-    m_onlyFirst->setChecked(true); // the safe one
-    m_onlyFirst->hide();
-    m_destinations->setObjectName("planDestinations"_L1);
-    m_destinations->hide();
-    m_refusals->hide();
-    m_remove->setObjectName("planRemove"_L1);
-    m_remove->setChecked(true);
-    m_remove->setVisible(m_action == RedriveAction::Republish);
-    m_reason->setObjectName("planReason"_L1);
-    m_reason->setPlaceholderText(tr("For example: test data, handled manually, ticket 4711"));
-    fieldlimit::guard(m_reason, mostReason);
-    m_why->setObjectName("planWhyNot"_L1);
-    m_confirm->setObjectName("planConfirm"_L1);
-    auto *buttons = new QDialogButtonBox(this);
-    auto *cancel = buttons->addButton(QDialogButtonBox::Cancel);
-    cancel->setObjectName("planCancel"_L1);
-    addFileButtons(buttons);
-    m_notice->setObjectName("planNotice"_L1);
-    m_notice->hide();
-    buttons->addButton(m_confirm, QDialogButtonBox::ActionRole);
-
-    auto *rows = new QVBoxLayout(this);
-    rows->setContentsMargins(16, 16, 16, 16);
-    rows->setSpacing(8);
-    rows->addWidget(m_connection);
-    rows->addWidget(buildBody(), 1);
-    rows->addWidget(m_preflight); // outside the body, so that warnings do not scroll out of sight
-    rows->addWidget(m_why);
-    rows->addWidget(buttons);
-    setButtons(m_confirm, cancel);
-}
-
-//! All that is more than a small screen may have room for.
-QWidget *PlanDialog::buildBody()
-{
-    m_body->setObjectName("planBody"_L1);
-    m_body->setWidgetResizable(true);
-    m_body->setFrameShape(QFrame::NoFrame);
-    auto *inside = new QWidget(m_body);
-    auto *column = new QVBoxLayout(inside);
-    column->setContentsMargins(0, 0, 4, 0);
-    column->setSpacing(8);
-    column->addWidget(m_notice);
-    column->addWidget(m_summary);
-    column->addWidget(buildMoveOffer(), 0, Qt::AlignLeading);
-    column->addWidget(m_same);
-    column->addWidget(m_onlyFirst);
-    column->addWidget(m_sentBefore);
-    column->addWidget(m_destinations);
-    column->addWidget(m_refusals);
-
-    const bool hasDiff = m_action == RedriveAction::Republish; // that can use more room
-    column->addWidget(m_samples, hasDiff ? 1 : 0);
-    if (m_action == RedriveAction::Remove) {
-        auto *label = new QLabel(tr("&Reason (required, saved in the journal):"), this);
-        label->setBuddy(m_reason);
-        column->addWidget(label);
-        column->addWidget(m_reason);
-    } else {
-        m_reason->hide();
-    }
-    m_form->setVisible(pushes());
-    column->addWidget(m_form);
-    column->addWidget(buildDestination());
-    column->addWidget(m_remove);
-    column->addWidget(m_fidelity);
-
-    column->addWidget(m_pace);
-    column->addWidget(m_start);
-    column->addStretch(hasDiff ? 0 : 1);
-    m_body->setWidget(inside);
-    return m_body;
-}
-
-//! As high as all of it, as far as the screen is. Once it is seen it only grows.
+//! Makes the sheet high enough for its content, as far as the screen allows. It never shrinks.
 void PlanDialog::grow()
 {
-    constexpr int frame = 64; // of the window, and a rest of what is behind it
+    constexpr int frame = 48; // title bar and borders
     const auto margins = layout()->contentsMargins();
     const int inner = width() - margins.left() - margins.right();
-    int height = margins.top() + margins.bottom();
+    int wanted = margins.top() + margins.bottom();
     for (int i = 0; i < layout()->count(); ++i) {
         auto *item = layout()->itemAt(i);
         if (item->isEmpty())
             continue;
         if (item->widget() == m_body)
-            height += m_body->widget()->layout()->totalHeightForWidth(inner);
+            wanted += m_body->widget()->layout()->totalHeightForWidth(inner);
         else
-            height += item->hasHeightForWidth() ? item->heightForWidth(inner) : item->sizeHint().height();
-        height += layout()->spacing();
+            wanted += item->hasHeightForWidth() ? item->heightForWidth(inner) : item->sizeHint().height();
+        wanted += layout()->spacing();
     }
-    height = std::min(height, screen()->availableGeometry().height() - frame);
-    if (!m_isSeen || height > this->height())
-        resize(width(), height);
+    const QRect available = screen()->availableGeometry();
+    wanted = std::min(wanted, available.height() - frame);
+    if (wanted <= height())
+        return;
+    const int below = frameGeometry().bottom() + wanted - height() - available.bottom();
+    resize(width(), wanted);
+    if (isVisible() && below > 0)
+        move(x(), std::max(available.top(), y() - below));
 }
 
 void PlanDialog::showEvent(QShowEvent *event)
 {
-    CarefulDialog::showEvent(event);
     grow(); // now that every label knows its width
-    m_isSeen = true;
+    CarefulDialog::showEvent(event);
 }
 
-QWidget *PlanDialog::buildDestination()
+void PlanDialog::setNotice(const QString &text)
 {
-    auto *place = new QWidget(this);
-    m_elsewhere->setObjectName("planElsewhere"_L1);
-    m_queue->setObjectName("planQueue"_L1);
-    m_partition->setObjectName("planPartition"_L1);
-    const bool hasGroups = m_session->info().capabilities.deadLetterQueues;
-    m_partition->setPlaceholderText(hasGroups ? tr("Same as the original") : tr("Same name as the original partition"));
-    fieldlimit::guard(m_queue, mostName);
-    fieldlimit::guard(m_partition, mostName);
-    auto *fields = new QWidget(place);
-    auto *form = new QFormLayout(fields);
-    form->setContentsMargins(24, 0, 0, 0);
-    form->addRow(tr("&Queue:"), m_queue);
-    form->addRow(hasGroups ? tr("FIFO group:") : tr("Part&ition:"), m_partition);
-    fields->setVisible(false);
-    connect(m_elsewhere, &QCheckBox::toggled, fields, &QWidget::setVisible);
-    connect(m_elsewhere, &QCheckBox::toggled, this, [this](bool on) {
-        if (on)
-            m_queue->setFocus();
+    setSheetLine(m_notice, text);
+    grow();
+}
+
+void PlanDialog::takeChange()
+{
+    const auto made = m_form->change();
+    m_changeError = made ? QString() : changesentences::ofError(made.error());
+    m_change = made ? std::optional(*made) : std::nullopt;
+    m_samples->setChange(m_form->isNone() ? std::nullopt : m_change);
+    setSheetLine(m_decrypted,
+                 made && made->specification().decrypted
+                     ? tr("The fix may contain decrypted values and is not written to disk, so this run cannot be "
+                          "resumed after a crash.")
+                     : QString());
+    if (m_fix) {
+        m_fix->setChange(m_change);
+        if (m_change)
+            findScope();
+        else
+            m_form->show();
+    }
+    recheck();
+}
+
+void PlanDialog::findScope()
+{
+    if (!m_session)
+        return;
+    m_isScopeStale = true;
+    const auto request = ++m_scopeRequest;
+    const auto find = [all = m_given.letters, fix = m_fix ? m_change : std::nullopt, action = m_given.head.action,
+                       can = m_session->info().capabilities] { return scopeOf(all, fix, action, can); };
+    if (!m_fix && m_given.letters.size() <= fewLetters)
+        return takeScope(find());
+    QtConcurrent::run(find).then(this, [this, request](const PlanScope &scope) {
+        if (request == m_scopeRequest && m_session)
+            takeScope(scope);
     });
-    auto *column = new QVBoxLayout(place);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->addWidget(m_elsewhere);
-    column->addWidget(fields);
-    const bool possible = pushes()
-        || (m_action == RedriveAction::Replay && m_session->info().capabilities.can(Ability::ReplayElsewhere));
-    place->setVisible(possible);
-    return place;
 }
 
-std::optional<Destination> PlanDialog::destination() const
+void PlanDialog::takeScope(const PlanScope &scope)
 {
-    if (m_action == RedriveAction::Remove || !m_elsewhere->isChecked())
-        return std::nullopt;
-    return Destination{m_queue->text(), m_partition->text()};
+    const bool isFirst = !m_scope;
+    const bool changed = !m_scope || m_scope->leftAloneRows != scope.leftAloneRows;
+    m_scope = scope;
+    if (isFirst) {
+        m_advanced->setDefaults(scope.pace);
+        if (!m_isFromFile)
+            takeDefaults();
+    }
+    m_isScopeStale = false;
+    showScope();
+    chooseLetters(changed);
+}
+
+//! The settings that depend on the messages.
+void PlanDialog::takeDefaults()
+{
+    auto pace = m_advanced->pace();
+    pace.keepOrder = m_scope->pace.keepOrder;
+    pace.stopPartition = m_scope->pace.stopPartition;
+    pace.atOnce = std::min(pace.atOnce, m_scope->pace.atOnce);
+    m_advanced->setPace(pace);
+
+    const PlanTotals &totals = m_scope->totals;
+    if (m_session->info().capabilities.deadLetterQueues && totals.letters > 0 && totals.sources.isEmpty()
+        && m_given.head.action == RedriveAction::Republish) {
+        const bool isOneQueue = totals.queues.size() == 1;
+        m_advanced->setDestination(
+            Destination{isOneQueue ? soleSourceOf(m_session->queues(), *totals.queues.keyBegin()) : QString(), {}});
+    }
+}
+
+void PlanDialog::showScope()
+{
+    const RedriveAction action = m_given.head.action;
+    const auto count = std::ssize(m_scope ? m_scope->letters : m_given.letters);
+    setWindowTitle(runtexts::title(action, count));
+    m_headline->setText(plantexts::headline(action, count, m_scope ? m_scope->totals : PlanTotals()));
+    if (!m_scope || !m_session)
+        return;
+    const PlanTotals &totals = m_scope->totals;
+    const bool hasSources = m_session->info().capabilities.deadLetterQueues;
+    m_advanced->setDetails(plantexts::period(totals) + u' '
+                           + (hasSources ? plantexts::sources(totals, action) : plantexts::partitions(totals)));
+}
+
+//! Where each dead letter makes a copy, those of one message would make several, so the user chooses.
+void PlanDialog::chooseLetters(bool scopeChanged)
+{
+    if (!m_scope || !m_session)
+        return;
+    const RedriveAction action = m_given.head.action;
+    const bool copies = !m_scope->onePerMessage.empty()
+        && copiesEachLetter(action, !m_keep->isChecked(), m_session->info().capabilities);
+    setSheetLine(m_same, copies ? plantexts::sameMessage(m_scope->totals.ofSameMessage) : QString());
+    m_onlyFirst->setVisible(copies);
+    const FrozenLetters &letters = copies && m_onlyFirst->isChecked() ? m_scope->onePerMessage : m_scope->letters;
+    if (scopeChanged || letters.size() != m_letters.size()) {
+        m_letters = letters;
+        m_samples->setLetters(m_letters);
+        if (action != RedriveAction::Remove)
+            m_sentBefore->setLetters(m_session->broker(), m_letters);
+        m_preflight->forgetReadings();
+    } else {
+        m_samples->recheck();
+    }
+    recheck();
 }
 
 void PlanDialog::recheck()
 {
     if (!m_session)
         return;
-    const auto to = destination();
-    if (!m_isDescribed || m_trying || !m_changeError.isEmpty() || (to && to->queue.isEmpty()))
-        m_preflight->invalidate();
-    else
+    if (isComplete())
         m_preflight->check(plan().redrivePlan());
-    const bool edits = pushes() && !m_form->isNone();
-    m_fidelity->showFidelity(
-        fidelityOfMany(m_unlike, {.action = m_action, .editsPayload = edits}, m_session->info().capabilities));
+    else
+        m_preflight->invalidate();
+    if (!m_scope)
+        return;
+    auto fidelity = fidelityOfMany(m_scope->unlike, {.action = m_given.head.action, .editsPayload = !m_form->isNone()},
+                                   m_session->info().capabilities);
+    m_advanced->fidelity().showFidelity(fidelity);
+    std::erase_if(fidelity, [](const Difference &difference) { return difference.fate != Fate::Lost; });
+    setSheetLine(m_lost, sentences::fidelityLine(fidelity));
 }
 
-void PlanDialog::update()
+void PlanDialog::showDryRun()
+{
+    m_dryRun->showDryRun(m_preflight->preflight(), m_scope ? m_scope->leftAlone : FrozenLetters());
+    if (m_preflight->report())
+        m_samples->setRecovered(m_preflight->recovered());
+    updateButtons();
+    QMetaObject::invokeMethod(this, &PlanDialog::grow, Qt::QueuedConnection);
+}
+
+void PlanDialog::updateButtons()
 {
     if (!m_session)
         return;
     const PreflightReport *report = m_preflight->report();
-    const auto left
+    const auto processed
         = std::ssize(m_letters) - (report ? std::reduce(report->refusals.cbegin(), report->refusals.cend()) : 0);
-    m_confirm->setText(runtexts::confirm(m_action, left));
+    m_confirm->setText(runtexts::confirm(m_given.head.action, processed));
     m_confirm->setMinimumWidth(m_confirm->fontMetrics().horizontalAdvance(m_confirm->text()) + 32);
-    QString why;
-    if (const auto reason = m_session->may(m_action, nullptr).reason; reason != Reason::NothingSelected)
-        why = sentences::whyNot(reason);
-    else if (!m_changeError.isEmpty())
-        why = m_changeError;
-
-    else if (std::ssize(m_letters) > planfile::mostLetters)
-        why = tr("A run is limited to %1 messages. Select fewer and process the rest afterwards.")
-                  .arg(QLocale().toString(planfile::mostLetters));
-
-    else if (left == 0)
-        why = tr("None of the messages can be processed.");
-    else if (m_action == RedriveAction::Remove && m_reason->text().trimmed().isEmpty())
-        why = tr("Enter a reason.");
-    else if (fieldlimit::exceeds(m_reason, mostReason))
-        why = fieldlimit::sentence(mostReason);
-    else if (const auto to = destination(); to && to->queue.isEmpty())
-        why = tr("Enter a queue name.");
-    else if (to && (fieldlimit::exceeds(m_queue, mostName) || fieldlimit::exceeds(m_partition, mostName)))
-        why = fieldlimit::sentence(mostName);
-    else
-        why = m_start->problem().isEmpty() ? m_preflight->whyNot() : m_start->problem();
-    m_why->setText(why);
-    m_why->setVisible(!why.isEmpty());
+    const QString why = whyNot(processed);
+    setSheetLine(m_why, why);
     m_confirm->setEnabled(why.isEmpty());
-    const auto place = destination();
-    for (auto *button : {m_save, m_dryRun}) // also while nothing may be sent
-        button->setEnabled(m_isDescribed && !m_trying && m_changeError.isEmpty() && !(place && place->queue.isEmpty()));
+    m_save->setEnabled(isComplete()); // also while nothing may be sent
+    if (!m_advanced->problem().isEmpty())
+        m_advanced->expand();
+}
+
+QString PlanDialog::whyNot(qsizetype processed) const
+{
+    const RedriveAction action = m_given.head.action;
+    if (const auto reason = m_session->may(action, nullptr).reason; reason != Reason::NothingSelected)
+        return sentences::whyNot(reason);
+    if (!m_changeError.isEmpty())
+        return m_changeError;
+    if (std::ssize(m_letters) > planfile::mostLetters)
+        return tr("A run is limited to %1 messages. Select fewer and process the rest afterwards.")
+            .arg(plantexts::number(planfile::mostLetters));
+    if (processed == 0)
+        return tr("None of the messages can be processed.");
+    if (action == RedriveAction::Remove && m_reason->text().trimmed().isEmpty())
+        return tr("Enter a reason.");
+    if (fieldlimit::exceeds(m_reason, mostReason))
+        return fieldlimit::sentence(mostReason);
+    const QString problem = m_advanced->problem();
+    return problem.isEmpty() ? m_preflight->whyNot() : problem;
+}
+
+bool PlanDialog::pushes() const
+{
+    return m_given.head.action == RedriveAction::Republish || m_given.head.action == RedriveAction::Push;
+}
+
+bool PlanDialog::isComplete() const
+{
+    const auto to = m_advanced->destination();
+    return !m_isScopeStale && m_change && !m_letters.empty() && !(to && to->queue.isEmpty());
+}
+
+//! Whatever is done to its payload.
+Reason PlanDialog::forbids(const DeadLetter &letter) const
+{
+    if (!m_session)
+        return Reason::NotProbed;
+    auto reason = m_session->may(m_given.head.action, &letter).reason;
+    if (reason == Reason::NotDecryptable)
+        reason = Reason::None; // the dry run tries
+    const bool removes = m_given.head.action == RedriveAction::Republish && !m_keep->isChecked();
+    return removes && reason == Reason::None ? m_session->may(RedriveAction::Remove, &letter).reason : reason;
 }
 
 std::optional<EpochMs> PlanDialog::startsAt() const
 {
-    return m_start->at();
+    return m_advanced->startsAt();
 }
 
 SavedPlan PlanDialog::confirmedPlan() const
@@ -343,22 +545,24 @@ SavedPlan PlanDialog::confirmedPlan() const
 
 SavedPlan PlanDialog::plan() const
 {
-    SavedPlan plan{.letters = m_letters, .whole = m_whole, .file = m_file, .payloadBytes = m_payloadBytes};
+    SavedPlan plan{.letters = m_letters,
+                   .whole = m_given.whole,
+                   .file = m_given.file,
+                   .payloadBytes = m_isFromFile || !m_scope ? m_given.payloadBytes : m_scope->totals.bytes};
     PlanHead &head = plan.head;
-    head.name = m_name;
+    head.name = m_given.head.name;
     if (m_session)
         stampPlan(head, m_session->broker(), m_session->info(), m_session->profile().name, m_session->profile().url);
-    head.account = m_account;
-    head.ids = m_ids;
+    head.account = m_given.head.account;
+    head.ids = m_given.head.ids;
     head.sideEffects = m_preflight->policy();
-    head.action = m_action;
-    head.to = destination();
-    head.removeOriginal = m_remove->isChecked();
-    if (pushes() && m_change && !m_form->isNone())
-        head.change = *m_change;
+    head.action = m_given.head.action;
+    head.to = m_advanced->destination();
+    head.removeOriginal = !m_keep->isChecked();
+    head.change = m_change.value_or(Change());
     head.reason = m_reason->text().trimmed();
     head.knowsSentBefore = m_sentBefore->isWanted();
-    head.pace = m_pace->pace();
+    head.pace = m_advanced->pace();
     return plan;
 }
 

@@ -3,133 +3,116 @@
 
 #pragma once
 
-#include "brokers/capabilities.h"
-#include "change/change.h"
 #include "plan/savedplan.h"
-#include "redrive/redriveplan.h"
+#include "views/redrive/planscope.h"
 #include "views/send/carefuldialog.h"
 
-#include <QMap>
 #include <QPointer>
 #include <QTimer>
 
 #include <optional>
 
 class QCheckBox;
-class QDialogButtonBox;
 class QLineEdit;
 class QScrollArea;
+class QVBoxLayout;
 
 namespace dlo {
 
+class AdvancedForm;
 class ChangeForm;
-
-class FidelityView;
-class PaceForm;
+class DryRunView;
+class FixForm;
 class PlainLabel;
 class PreflightPanel;
 class SamplesView;
+class SavedFixes;
 class SentBeforeForm;
 class Session;
-struct PlanTotals;
-class StartForm;
+struct SavedFix;
 
-/*! Before something is done to many dead letters: to how many, where they go, what else is touched, which are left
-   alone and why, and how fast. The letters are those of the moment it was opened; what comes later is not taken in.
-   objectName "planDialog". */
+/*! The review sheet of every bulk action: the change, sample diffs, the result of an automatic dry run and the side
+   effects. Its messages are fixed when it opens. objectName "planDialog". */
 class PlanDialog : public CarefulDialog
 {
     Q_OBJECT
 public:
-    //! \a letters as the broker listed them.
+    //! \a letters as the broker listed them; at least one.
     PlanDialog(RedriveAction action, FrozenLetters letters, Session *session, QWidget *parent);
-    //! The fields are filled in as \a plan says, which has a letter.
+    //! With the settings of \a plan, which has at least one message.
     PlanDialog(const SavedPlan &plan, Session *session, QWidget *parent);
+    //! Republishes those of \a similar that \a fix matches, and offers to save the fix in \a store.
+    PlanDialog(const SavedFix &fix, FrozenLetters similar, SavedFixes &store, Session *session, QWidget *parent);
 
     //! As the fields are now.
     [[nodiscard]] SavedPlan plan() const;
-    //! The same to be run now: with no side effects but those that are shown.
+    //! The same, to be run now: with no side effects but those that are shown.
     [[nodiscard]] SavedPlan confirmedPlan() const;
-    [[nodiscard]] std::optional<EpochMs> startsAt() const; //!< nothing: at once
-    //! What is to be known of where the plan comes from, above all else. Plain text.
+    [[nodiscard]] std::optional<EpochMs> startsAt() const; //!< nothing: immediately
+    //! What the user must know about where the messages come from. Plain text.
     void setNotice(const QString &text);
 
 Q_SIGNALS:
     void saveRequested();
-    void dryRunRequested();
     void exportRequested(); //!< of the selection, instead of running now
-    void moveRequested(); //!< the broker's own move of the listed queue, instead of this plan
+    void moveRequested(); //!< a server-side redrive of the listed queue, instead of this plan
 
 protected:
     void showEvent(QShowEvent *event) override;
 
 private:
+    void buildLayout(FixForm *fix);
+    void buildBody(QVBoxLayout *column);
     QWidget *buildMoveOffer();
-    struct Looked;
-    void describe();
-    void showTotals(const Looked &looked);
-    void showSameMessage();
-    void chooseLetters();
-    void buildLayout();
-    QWidget *buildBody();
-    QWidget *buildDestination();
+    QWidget *buildButtons();
+    void connectFields();
     void grow();
-    void watch();
-    [[nodiscard]] bool pushes() const;
-    void addFileButtons(QDialogButtonBox *buttons);
-    [[nodiscard]] std::optional<Destination> destination() const;
-    [[nodiscard]] Reason forbids(const DeadLetter &letter) const;
+
+    void takeChange();
+    void findScope();
+    void takeScope(const PlanScope &scope);
+    void takeDefaults();
+    void chooseLetters(bool scopeChanged);
+    void showScope();
     void recheck();
-    void tryChange();
-    void showReport();
-    void lookForSentBefore();
+    void showDryRun();
+    void updateButtons();
 
-    void update();
+    [[nodiscard]] bool pushes() const;
+    [[nodiscard]] bool isComplete() const; //!< the fields make a plan
+    [[nodiscard]] QString whyNot(qsizetype processed) const;
+    [[nodiscard]] Reason forbids(const DeadLetter &letter) const;
 
-    RedriveAction m_action;
-    FrozenLetters m_all; //!< as they were handed over
-    FrozenLetters m_first; //!< the first of each message; empty where that are all
-    FrozenLetters m_letters; //!< one of them
-    std::vector<DeadLetter> m_unlike; //!< unlikeInFidelity()
-    bool m_isDescribed = false; //!< before that it is not known whether two are of one message, or need their order
-    bool m_isFromFile = false;
-    RedrivePlan::LetterFor m_whole; //!< of letters that are held without payload
-    QString m_file; //!< from which that reads
-    qint64 m_payloadBytes = 0; //!< of them all
-    QString m_name; //!< of the plan
-    qsizetype m_sameMessage = 0; //!< letters beyond the first of a message
     QPointer<Session> m_session;
-    QString m_account; //!< that the plan is bound to
-    IdScheme m_ids = IdScheme::Shared;
-    std::optional<Change> m_change; //!< none: what was typed is none
+    SavedPlan m_given; //!< all candidates, and what no field shows
+    bool m_isFromFile = false;
+    std::optional<PlanScope> m_scope;
+    quint64 m_scopeRequest = 0; //!< number of the latest
+    bool m_isScopeStale = true;
+    FrozenLetters m_letters; //!< of the plan
+    std::optional<Change> m_change; //!< nothing: it is being typed, or invalid
     QString m_changeError;
-    bool m_trying = false; //!< a change is being typed
-    QTimer m_tryLater;
-    ChangeForm *m_form;
-    PlainLabel *m_connection;
-    PlainLabel *m_notice;
-    PlainLabel *m_summary;
-    PlainLabel *m_destinations;
-    PlainLabel *m_refusals;
-    PlainLabel *m_same;
-    QCheckBox *m_onlyFirst;
-    SentBeforeForm *m_sentBefore;
-    SamplesView *m_samples;
-    QScrollArea *m_body;
-    bool m_isSeen = false;
-    PreflightPanel *m_preflight;
-    FidelityView *m_fidelity;
-    PaceForm *m_pace;
-    StartForm *m_start;
-    QCheckBox *m_elsewhere;
-    QLineEdit *m_queue;
-    QLineEdit *m_partition;
-    QCheckBox *m_remove;
-    QLineEdit *m_reason;
-    PlainLabel *m_why;
+    QTimer m_typing;
+
+    PlainLabel *m_headline = nullptr;
+    QScrollArea *m_body = nullptr;
+    PlainLabel *m_notice = nullptr;
+    FixForm *m_fix = nullptr; //!< null unless a fix is reviewed
+    ChangeForm *m_form = nullptr;
+    PlainLabel *m_decrypted = nullptr;
+    QLineEdit *m_reason = nullptr;
+    SamplesView *m_samples = nullptr;
+    PlainLabel *m_same = nullptr;
+    QCheckBox *m_onlyFirst = nullptr;
+    SentBeforeForm *m_sentBefore = nullptr;
+    QCheckBox *m_keep = nullptr;
+    AdvancedForm *m_advanced = nullptr;
+    DryRunView *m_dryRun = nullptr;
+    PlainLabel *m_lost = nullptr;
+    PreflightPanel *m_preflight = nullptr;
+    PlainLabel *m_why = nullptr;
     QPushButton *m_save = nullptr;
-    QPushButton *m_dryRun = nullptr;
-    QPushButton *m_confirm;
+    QPushButton *m_confirm = nullptr;
 };
 
 } // namespace dlo

@@ -53,15 +53,6 @@ QString connection(const LettersSource &source)
     return Tr::tr("%1 (%2)", "name of a connection and its address").arg(name, address);
 }
 
-QString dryRunPassed(RedriveAction action)
-{
-    if (action == RedriveAction::Replay)
-        return Tr::tr("Dry run passed: %1 ready to replay.");
-    if (action == RedriveAction::Remove)
-        return Tr::tr("Dry run passed: %1 ready to delete.");
-    return Tr::tr("Dry run passed: %1 ready to republish.");
-}
-
 QString leftOut(qint64 letters)
 {
     return Tr::tr("The file omits %Ln decrypted payload(s). Messages without a payload cannot be republished.", nullptr,
@@ -123,6 +114,8 @@ sentences::Message ofWritten(const PlanWritten &written)
     if (code == "file-exists"_L1)
         return {Tr::tr("The file already exists. %1").arg(nothing),
                 Tr::tr("Choose another name or select “Replace the existing file”.")};
+    if (code == "change-decrypted"_L1)
+        return {nothing, decryptedChange()};
     if (code == "plan-file-in-use"_L1)
         return {Tr::tr("This plan reads its messages from that file. %1").arg(nothing), Tr::tr("Choose another name.")};
     if (code == "file-is-folder"_L1)
@@ -137,37 +130,17 @@ sentences::Message ofWritten(const PlanWritten &written)
             Tr::tr("Split it into smaller plans.")};
 }
 
+QString decryptedChange()
+{
+    return Tr::tr("The fix may contain decrypted values, so the plan can be saved only with “Include decrypted "
+                  "payloads”. Both are then visible to anyone who can read the file.");
+}
+
 QString ofDecrypted(qint64 payloads)
 {
     return Tr::tr("%Ln decrypted payload(s) will be omitted by default. Messages without a payload can be replayed or "
                   "deleted, but not republished. Included payloads are visible to anyone who can read the file.",
                   nullptr, int(payloads));
-}
-
-sentences::Message ofDryRun(const Preflight &run)
-{
-    const auto &counts = run.counts();
-    const auto done = counts.of(RowState::Done);
-    if (run.state() == Preflight::State::Finished) {
-        const auto result = done == counts.matched()
-            ? dryRunPassed(run.plan().action).arg(number(done))
-            : Tr::tr("Dry run finished: %1 of %2 ready.").arg(number(done), number(counts.matched()));
-        return {result + u' ' + Tr::tr("Nothing was sent."), {}};
-    }
-    const auto code = run.haltReason();
-    if (code == HaltReason::None)
-        return {Tr::tr("Stopped. Nothing was sent."), {}};
-    if (code == HaltReason::PlanFileChanged || code == HaltReason::PlanFileNotRead)
-        return {Tr::tr("Stopped: the source file has changed since it was opened."), Tr::tr("Open the plan again.")};
-    if (code == HaltReason::OtherAccount)
-        return {Tr::tr("Stopped: the plan was created for a different account."), {}};
-    if (code == HaltReason::NotConnected)
-        return {Tr::tr("Stopped: the connection was closed."), Tr::tr("Reconnect and try again.")};
-    auto why = run.haltError() ? sentences::ofError(*run.haltError()) : sentences::Message{};
-    const auto what = code == HaltReason::Journal
-        ? Tr::tr("Stopped: the journal cannot be read. Nothing is sent without it.")
-        : Tr::tr("Stopped: could not load the message list from the broker.");
-    return {why.what.isEmpty() ? what : what + u' ' + why.what, why.next};
 }
 
 QString origin(const PlanHead &head)

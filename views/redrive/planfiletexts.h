@@ -6,7 +6,6 @@
 #include "plan/lettersimport.h"
 #include "plan/planfault.h"
 #include "plan/planwriter.h"
-#include "redrive/preflight.h"
 #include "views/common/sentences.h"
 
 #include <QString>
@@ -19,8 +18,8 @@ namespace dlo::planfiletexts {
 [[nodiscard]] sentences::Message ofWritten(const PlanWritten &written);
 //! That decrypted payloads are left out unless asked for.
 [[nodiscard]] QString ofDecrypted(qint64 payloads);
-//! How a dry run ended, or why it stopped.
-[[nodiscard]] sentences::Message ofDryRun(const Preflight &run);
+//! That a plan whose change has decrypted values is saved only together with them.
+[[nodiscard]] QString decryptedChange();
 
 //! "“new currency”, made by kim on 2026-11-30 for payments (https://queen.example:6632)."
 [[nodiscard]] QString origin(const PlanHead &head);

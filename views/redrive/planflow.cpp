@@ -6,9 +6,7 @@
 #include "exchange/letterline.h"
 #include "plan/planreader.h"
 #include "session/session.h"
-#include "views/common/sentences.h"
 #include "views/common/visibletext.h"
-#include "views/redrive/dryrundialog.h"
 #include "views/redrive/manyflow.h"
 #include "views/redrive/plandialog.h"
 #include "views/redrive/planfiletexts.h"
@@ -30,7 +28,6 @@ PlanFlow::PlanFlow(ManyFlow &flow, QWidget *window)
     , m_window(window)
 {
     connect(&flow, &ManyFlow::saveRequested, this, &PlanFlow::savePlan);
-    connect(&flow, &ManyFlow::dryRunRequested, this, &PlanFlow::dryRun);
 }
 
 void PlanFlow::setSession(Session *session)
@@ -145,19 +142,6 @@ void PlanFlow::savePlan(PlanDialog *question)
     connect(dialog, &SavePlanDialog::saved, this,
             [this](const QString &file) { m_folder = QFileInfo(file).absolutePath(); });
     dialog->open();
-}
-
-void PlanFlow::dryRun(PlanDialog *question)
-{
-    if (!m_session)
-        return;
-    auto plan = question->plan().redrivePlan();
-    const auto reason = m_session->may(plan.action, nullptr).reason;
-    const auto obstacle = reason == Reason::NothingSelected ? QString() : sentences::whyNot(reason);
-    auto *run = m_session->makePreflight(std::move(plan), nullptr);
-    auto *dialog = new DryRunDialog(run, sentences::connection(m_session->profile()), obstacle, question);
-    dialog->open();
-    dialog->start();
 }
 
 } // namespace dlo

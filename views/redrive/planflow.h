@@ -21,8 +21,8 @@ class ManyFlow;
 class PlanDialog;
 class Session;
 
-/*! Plans and files: opens a plan, imports letters as one (both end in a PlanDialog), saves the plan of an open
-   question, and carries out dry runs. Files are read and written on a worker. GUI thread. */
+/*! Plans and files: opens a plan, imports letters as one (both end in a PlanDialog) and saves the plan of an
+   open review. Files are read and written on a worker. GUI thread. */
 class PlanFlow : public QObject
 {
     Q_OBJECT
@@ -38,7 +38,6 @@ public:
     void openPlanFile(const QString &file);
     void importFile(const QString &file);
     void savePlan(PlanDialog *question);
-    void dryRun(PlanDialog *question);
 
 private:
     using Opened = std::expected<ImportedLetters, PlanFault>;

@@ -3,8 +3,10 @@
 
 #include "views/redrive/plantexts.h"
 
+#include "core/displaytime.h"
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"
+#include "views/redrive/runtexts.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -45,20 +47,25 @@ QString number(qsizetype count)
     return QLocale().toString(count);
 }
 
-QString summary(const PlanTotals &totals)
+QString headline(RedriveAction action, qsizetype messages, const PlanTotals &totals)
 {
-    const auto count = int(totals.letters);
-    const auto size = sentences::size(totals.bytes);
-    QStringList lines{
-        totals.queues.size() == 1
-            ? Tr::tr("%Ln message(s) from %1 (%2). New arrivals are not included.", nullptr, count)
-                  .arg(visible(*totals.queues.keyBegin()), size)
-            : Tr::tr("%Ln message(s) from %1, %2 in total. New arrivals are not included.", nullptr, count)
-                  .arg(places(totals.queues), size)};
+    QStringList parts{runtexts::title(action, messages)};
+    if (!totals.queues.isEmpty()) {
+        parts.append(totals.queues.size() == 1 ? visible(*totals.queues.keyBegin()) : places(totals.queues));
+        parts.append(sentences::size(totals.bytes));
+    }
+    return parts.join(u" · "_s);
+}
+
+QString period(const PlanTotals &totals)
+{
+    QStringList parts;
     if (totals.oldest && totals.newest)
-        lines.append(Tr::tr("Oldest failure: %1, newest: %2.")
-                         .arg(sentences::localTime(*totals.oldest), sentences::localTime(*totals.newest)));
-    return lines.join(u'\n');
+        parts.append(Tr::tr("Failed between %1 and %2 %3.", "two times and their zone")
+                         .arg(DisplayTime::dateTime(*totals.oldest), DisplayTime::dateTime(*totals.newest),
+                              DisplayTime::zoneName()));
+    parts.append(Tr::tr("New arrivals are not included."));
+    return parts.join(u' ');
 }
 
 QString partitions(const PlanTotals &totals)
@@ -92,14 +99,27 @@ QString sameMessage(qsizetype letters)
                  nullptr, int(letters));
 }
 
-QString refusals(const QMap<QString, qsizetype> &reasons)
+QStringList differences(const RedrivePace &pace, const RedrivePace &defaults)
 {
-    QStringList lines;
-    for (const auto &[reason, count] : reasons.asKeyValueRange())
-        lines.append(Tr::tr("%1 × %2").arg(number(count), reason));
-    if (lines.isEmpty())
-        return {};
-    return u"⚠ "_s + Tr::tr("Refused and left unchanged:") + u'\n' + lines.join(u'\n');
+    QStringList parts;
+    if (pace.atOnce != defaults.atOnce)
+        parts.append(Tr::tr("concurrency %1").arg(number(pace.atOnce)));
+    if (pace.perSecond)
+        parts.append(Tr::tr("at most %1 msg/s").arg(QLocale().toString(*pace.perSecond)));
+    if (pace.failureLimit != defaults.failureLimit)
+        parts.append(pace.failureLimit
+                         ? Tr::tr("pause above %1% errors").arg(QLocale().toString(pace.failureLimit->share * 100))
+                         : Tr::tr("no error rate limit"));
+    if (pace.keepOrder != defaults.keepOrder)
+        parts.append(pace.keepOrder ? Tr::tr("in order") : Tr::tr("in any order"));
+    if (pace.stopPartition != defaults.stopPartition)
+        parts.append(pace.stopPartition ? Tr::tr("a failure stops its partition")
+                                        : Tr::tr("a failure does not stop its partition"));
+    if (pace.canary)
+        parts.append(Tr::tr("canary of %1").arg(number(pace.canary->letters)));
+    if (pace.attempts != defaults.attempts)
+        parts.append(Tr::tr("%Ln attempt(s)", nullptr, pace.attempts));
+    return parts;
 }
 
 } // namespace dlo::plantexts

@@ -4,23 +4,24 @@
 #pragma once
 
 #include "redrive/plantotals.h"
-#include "redrive/verdict.h"
+#include "redrive/redriveplan.h"
 
-#include <QMap>
-#include <QString>
+#include <QStringList>
 
 //! What is said of the letters of a plan. Plain text, translated; GUI thread.
 namespace dlo::plantexts {
 
 [[nodiscard]] QString number(qsizetype count);
-//! How many, of where, how large, of when.
-[[nodiscard]] QString summary(const PlanTotals &totals);
+//! "Republish 67 messages · orders · 15.3 KiB"
+[[nodiscard]] QString headline(RedriveAction action, qsizetype messages, const PlanTotals &totals);
+//! When the messages failed, and that the set is fixed.
+[[nodiscard]] QString period(const PlanTotals &totals);
 [[nodiscard]] QString partitions(const PlanTotals &totals);
 //! In its place with Capabilities::deadLetterQueues: where they came from, and where they go unless a queue is named.
 [[nodiscard]] QString sources(const PlanTotals &totals, RedriveAction action);
 //! Several copies of one message, and what taking one only would mean.
 [[nodiscard]] QString sameMessage(qsizetype letters);
-//! Why some are refused, one reason a line; empty: none is.
-[[nodiscard]] QString refusals(const QMap<QString, qsizetype> &reasons);
+//! A short phrase for each setting of \a pace that differs from \a defaults.
+[[nodiscard]] QStringList differences(const RedrivePace &pace, const RedrivePace &defaults);
 
 } // namespace dlo::plantexts

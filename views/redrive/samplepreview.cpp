@@ -5,6 +5,21 @@
 
 namespace dlo {
 
+namespace {
+
+std::optional<QByteArray> decodedForPreview(QByteArray bytes, const std::vector<DecoderId> &decoders)
+{
+    for (const DecoderId id : decoders) {
+        auto decoded = decoder::decode(id, bytes);
+        if (!decoded)
+            return std::nullopt;
+        bytes = std::move(decoded->bytes);
+    }
+    return bytes;
+}
+
+} // namespace
+
 SamplePreview previewOf(const DeadLetter &letter, const std::optional<Change> &change,
                         const Broker::PayloadCheck &check)
 {
@@ -25,7 +40,15 @@ SamplePreview previewOf(const DeadLetter &letter, const std::optional<Change> &c
     }
     preview.brokerRefusal = check ? check(preview.sent) : std::nullopt;
     preview.trouble = preview.brokerRefusal ? Trouble::BrokerRefuses : Trouble::None;
-    preview.comparison = payloadtext::compare(before, preview.sent);
+    if (change && !change->specification().decoders.empty()) {
+        const auto decodedBefore = decodedForPreview(before, change->specification().decoders);
+        const auto decodedAfter = decodedForPreview(preview.sent, change->specification().decoders);
+        preview.isDecoded = decodedBefore && decodedAfter;
+        if (decodedBefore && decodedAfter)
+            preview.comparison = payloadtext::compare(*decodedBefore, *decodedAfter);
+    }
+    if (!preview.isDecoded)
+        preview.comparison = payloadtext::compare(before, preview.sent);
     return preview;
 }
 

@@ -25,6 +25,7 @@ struct SamplePreview
     std::optional<Refusal> refusal = std::nullopt;
     std::optional<Broker::Refusal> brokerRefusal = std::nullopt;
     bool isChanged = false;
+    bool isDecoded = false; //!< the comparison is of what the change's decoders give
     int places = 0; //!< see Changed::places
     payloadtext::Comparison comparison = {}; //!< of Trouble::None and BrokerRefuses
     QByteArray sent = {};

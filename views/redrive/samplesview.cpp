@@ -36,6 +36,7 @@ QTreeWidgetItem *itemOf(const DeadLetter &letter, qsizetype index)
     auto *item = new QTreeWidgetItem(
         {visible(id), visible(letter.address.partition.value_or(QString())), sentences::groupName(letter.address.group),
          sentences::size(letter.payload.size()), visible(letter.error.section(u'\n', 0, 0).left(mostText))});
+    item->setToolTip(0, PlainLabel::literalToolTip(id + u": "_s + letter.error.left(mostText)));
     item->setData(0, indexRole, index);
     return item;
 }
@@ -47,6 +48,7 @@ SamplesView::SamplesView(bool showsPayload, WhyNot whyNot, Session *session, QWi
     , m_showsPayload(showsPayload)
     , m_whyNot(std::move(whyNot))
     , m_session(session)
+    , m_layout(new QBoxLayout(QBoxLayout::TopToBottom, this))
     , m_list(new QTreeWidget(this))
     , m_words(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_diff(new DiffView(nullptr, this))
@@ -55,25 +57,44 @@ SamplesView::SamplesView(bool showsPayload, WhyNot whyNot, Session *session, QWi
     const Capabilities &can = session->info().capabilities;
     m_list->setHeaderLabels({tr("Message"), can.deadLetterQueues ? tr("FIFO group") : tr("Partition"),
                              tr("Consumer group"), tr("Size"), tr("Error")});
-    m_list->setColumnHidden(2, !can.hasConsumerGroups());
     m_list->setRootIsDecorated(false);
     m_list->setUniformRowHeights(true);
     m_list->setAllColumnsShowFocus(true);
     m_words->setObjectName("planSampleWords"_L1);
     m_diff->setObjectName("planSampleDiff"_L1);
-    m_diff->setMinimumHeight(190);
+    m_diff->setMinimumHeight(200);
     m_diff->hide();
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(4);
-    column->addWidget(m_list);
-    column->addWidget(m_words);
-    column->addWidget(m_diff, 1);
+    auto *preview = new QVBoxLayout;
+    preview->setSpacing(4);
+    preview->addWidget(m_words);
+    preview->addWidget(m_diff, 1);
+    m_layout->setContentsMargins(0, 0, 0, 0);
+    m_layout->setSpacing(6);
+    m_layout->addWidget(m_list, 1);
+    m_layout->addLayout(preview);
+    m_list->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+    setFocusProxy(m_list);
+    arrange();
     connect(m_list, &QTreeWidget::currentItemChanged, this, &SamplesView::showChosen);
+}
+
+//! With a change, the list shrinks to its IDs and the diff takes the room beside it.
+void SamplesView::arrange()
+{
+    const bool hasDiff = m_change.has_value();
+    m_layout->setDirection(hasDiff ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    m_layout->setStretch(1, hasDiff ? 3 : 0);
+    for (int column = 1; column < m_list->columnCount(); ++column)
+        m_list->setColumnHidden(column,
+                                hasDiff || (column == 2 && !m_session->info().capabilities.hasConsumerGroups()));
+    for (int column = 0; column < 4; ++column)
+        m_list->resizeColumnToContents(column);
+    m_list->setColumnWidth(0, std::min(m_list->columnWidth(0), hasDiff ? 120 : 200));
 }
 
 void SamplesView::setLetters(const FrozenLetters &letters)
 {
+    m_list->clear(); // its rows index the previous messages
     m_letters = letters;
     const auto listing = ++m_listing;
     const auto choose = [](const FrozenLetters &all) { return spreadSamples(all, mostSamples); };
@@ -85,7 +106,6 @@ void SamplesView::setLetters(const FrozenLetters &letters)
 
 void SamplesView::fillList(const std::vector<qsizetype> &samples)
 {
-    m_list->clear();
     for (const auto index : samples)
         m_list->addTopLevelItem(itemOf(m_letters[std::size_t(index)], index));
     const auto count = std::ssize(samples);
@@ -96,12 +116,10 @@ void SamplesView::fillList(const std::vector<qsizetype> &samples)
         m_list->addTopLevelItem(item);
         item->setFirstColumnSpanned(true);
     }
-    for (int column = 0; column < 4; ++column)
-        m_list->resizeColumnToContents(column);
-    m_list->setColumnWidth(0, std::min(m_list->columnWidth(0), 200));
+    arrange();
     constexpr int rows = 5;
-    m_list->setFixedHeight(m_list->header()->sizeHint().height() + rows * m_list->sizeHintForRow(0)
-                           + 2 * m_list->frameWidth());
+    m_list->setMinimumHeight(m_list->header()->sizeHint().height() + rows * m_list->sizeHintForRow(0)
+                             + 2 * m_list->frameWidth());
     if (count > 0)
         m_list->setCurrentItem(m_list->topLevelItem(0));
 }
@@ -109,6 +127,7 @@ void SamplesView::fillList(const std::vector<qsizetype> &samples)
 void SamplesView::setChange(const std::optional<Change> &change)
 {
     m_change = change;
+    arrange();
     showChosen();
 }
 
@@ -164,7 +183,8 @@ void SamplesView::showChosen()
     }
     const auto check = m_session->payloadCheck();
     const bool isInFile = m_whole && !letter->payload.isPresent();
-    if (!isInFile && letter->payload.size() <= mostBytesAtOnce) {
+    const bool decodes = m_change && !m_change->specification().decoders.empty();
+    if (!isInFile && !decodes && letter->payload.size() <= mostBytesAtOnce) {
         showPreview(previewOf(*letter, m_change, check), whyNot);
         return;
     }
@@ -194,7 +214,7 @@ void SamplesView::showPreview(const SamplePreview &preview, const QString &whyNo
                          .after = preview.comparison.after,
                          .isJson = preview.comparison.base.isJson(),
                          .sent = preview.sent,
-                         .normaliser = m_session->normaliser(),
+                         .normaliser = preview.isDecoded ? Broker::Normaliser() : m_session->normaliser(),
                          .broker = sentences::generation(m_session->info())});
     }
     Q_EMIT shown();
@@ -205,14 +225,14 @@ QString SamplesView::words(const SamplePreview &preview) const
     using Trouble = SamplePreview::Trouble;
     switch (preview.trouble) {
     case Trouble::NotTold:
-        return tr("The broker returned no payload. This message will be skipped.");
+        return tr("The broker returned no payload. This message will not be sent.");
     case Trouble::NotRead:
         return tr("The payload is in the plan file, which has changed or cannot be read.");
     case Trouble::Closed:
-        return tr("The payload was not decrypted, so it cannot be shown or changed. This message will be skipped.");
+        return tr("The payload was not decrypted, so it cannot be shown or changed. This message will not be sent.");
     case Trouble::DoesNotApply:
-        return tr("The change does not apply, so this message will be skipped: %1")
-            .arg(changesentences::ofRefusal(preview.refusal->code));
+        return tr("The change does not apply, so this message will not be sent: %1")
+            .arg(changesentences::ofRefusal(*preview.refusal));
     case Trouble::BrokerRefuses:
         return sentences::refusal(*preview.brokerRefusal);
     case Trouble::None:

@@ -14,6 +14,7 @@
 #include <optional>
 #include <vector>
 
+class QBoxLayout;
 class QTreeWidget;
 
 namespace dlo {
@@ -54,6 +55,7 @@ Q_SIGNALS:
 
 private:
     void fillList(const std::vector<qsizetype> &samples);
+    void arrange();
     void showChosen();
     void showPreview(const SamplePreview &preview, const QString &whyNot);
     [[nodiscard]] std::optional<DeadLetter> chosen() const;
@@ -66,6 +68,7 @@ private:
     std::optional<Change> m_change;
     RedrivePlan::LetterFor m_whole;
     QHash<LetterKey, DeadLetter> m_recovered;
+    QBoxLayout *m_layout;
     QTreeWidget *m_list;
     PlainLabel *m_words;
     DiffView *m_diff;

@@ -92,9 +92,11 @@ void SavePlanDialog::build(const QString &folder)
         tr("The file contains the messages, their payloads and the action. On this computer, only you can read it."));
     auto *ofDecrypted = new PlainLabel(PlainLabel::Fit::Wrap, this);
     const auto tell = [this, ofDecrypted](qint64 count) {
-        ofDecrypted->setText(u"⚠ "_s + planfiletexts::ofDecrypted(count));
-        ofDecrypted->setVisible(count > 0);
-        m_decrypted->setVisible(count > 0);
+        const bool inChange = m_plan.head.change.specification().decrypted;
+        ofDecrypted->setText(u"⚠ "_s
+                             + (inChange ? planfiletexts::decryptedChange() : planfiletexts::ofDecrypted(count)));
+        ofDecrypted->setVisible(inChange || count > 0);
+        m_decrypted->setVisible(inChange || count > 0);
     };
     tell(0);
     lookThrough(

@@ -3,6 +3,7 @@
 
 #include "views/redrive/startform.h"
 
+#include "core/displaytime.h"
 #include "views/common/plainlabel.h"
 #include "views/redrive/runtexts.h"
 #include "views/common/checkbox.h"
@@ -33,6 +34,7 @@ StartForm::StartForm(QWidget *parent)
     : QWidget(parent)
     , m_later(new CheckBox(tr("Sc&hedule for"), this))
     , m_at(new QDateTimeEdit(this))
+    , m_zone(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_away(new PlainLabel(PlainLabel::Fit::Elide, this))
     , m_clock(&QDateTime::currentMSecsSinceEpoch)
 {
@@ -42,18 +44,33 @@ StartForm::StartForm(QWidget *parent)
     m_at->setObjectName("startAt"_L1);
     m_at->setAccessibleName(tr("Start date and time"));
     m_at->setCalendarPopup(true);
+    m_at->setDisplayFormat(u"yyyy-MM-dd HH:mm"_s);
+    m_zone->setWordWrap(false);
     m_away->setObjectName("startAway"_L1);
     auto *line = new QHBoxLayout(this);
     line->setContentsMargins(0, 0, 0, 0);
     line->setSpacing(6);
     line->addWidget(m_later);
     line->addWidget(m_at);
+    line->addWidget(m_zone);
     line->addWidget(m_away, 1);
     m_tick.setInterval(1000);
     connect(&m_tick, &QTimer::timeout, this, &StartForm::reflect);
     connect(m_later, &QCheckBox::toggled, this, &StartForm::begin);
     connect(m_at, &QDateTimeEdit::dateTimeChanged, this, &StartForm::reflect);
+    connect(m_at, &QDateTimeEdit::dateTimeChanged, this, &StartForm::changed);
+    connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &StartForm::showZone);
+    showZone();
     begin();
+}
+
+void StartForm::showZone()
+{
+    const QDateTime instant = m_at->dateTime();
+    m_at->setTimeZone(DisplayTime::timeZone());
+    m_at->setDateTime(instant.toTimeZone(DisplayTime::timeZone()));
+    m_zone->setText(DisplayTime::zoneName());
+    Q_EMIT changed();
 }
 
 void StartForm::setClock(std::function<EpochMs()> clock)

@@ -36,14 +36,16 @@ public:
     static constexpr int mostDays = 31;
 
 Q_SIGNALS:
-    void changed(); //!< of problem(), or now and later
+    void changed(); //!< at(), problem() or the time zone
 
 private:
     void begin();
     void reflect();
+    void showZone();
 
     QCheckBox *m_later;
     QDateTimeEdit *m_at;
+    PlainLabel *m_zone;
     PlainLabel *m_away;
     QTimer m_tick;
     std::function<EpochMs()> m_clock;

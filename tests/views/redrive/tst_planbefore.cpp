@@ -44,8 +44,9 @@ private Q_SLOTS:
         auto *anyway = find<QCheckBox>("planSendAnyway");
         QTRY_VERIFY(anyway->isVisible());
         QVERIFY(!anyway->isChecked());
-        QVERIFY2(text("planSentBefore").contains(u"2 of them were sent before"_s), qPrintable(text("planSentBefore")));
-        QVERIFY(text("planSentBefore").contains(u"left alone"_s));
+        QVERIFY2(text("planSentBefore").contains(u"that 2 messages were or may have been sent"_s),
+                 qPrintable(text("planSentBefore")));
+        QVERIFY(text("planSentBefore").contains(u"is skipped"_s));
         QVERIFY(!question()->plan().head.knowsSentBefore);
         confirm();
         QTRY_VERIFY(shownRun() && shownRun()->run()->state() == RedriveRunner::State::Finished);
@@ -60,9 +61,10 @@ private Q_SLOTS:
         m_flow->ask(RedriveAction::Republish, entries());
         auto *anyway = find<QCheckBox>("planSendAnyway");
         QTRY_VERIFY(anyway->isVisible());
-        QVERIFY2(text("planSentBefore").contains(u"1 of them was sent before"_s), qPrintable(text("planSentBefore")));
+        QVERIFY2(text("planSentBefore").contains(u"that 1 message was or may have been sent"_s),
+                 qPrintable(text("planSentBefore")));
         anyway->click();
-        QVERIFY(!text("planSentBefore").contains(u"left alone"_s));
+        QVERIFY(!text("planSentBefore").contains(u"is skipped"_s));
         QVERIFY(question()->plan().head.knowsSentBefore);
         confirm();
         QTRY_VERIFY(shownRun() && shownRun()->run()->state() == RedriveRunner::State::Finished);
@@ -128,7 +130,7 @@ private Q_SLOTS:
         PlanDialog changed(plan, m_session.get(), m_window.get());
         changed.show();
         auto *words = changed.findChild<QLabel *>("planSampleWords"_L1);
-        QTRY_VERIFY(words->text().contains(u"in the plan's file"_s));
+        QTRY_VERIFY(words->text().contains(u"in the plan file"_s));
     }
 
     void notWhileItIsPurged()
@@ -148,9 +150,8 @@ private Q_SLOTS:
         m_flow->ask(RedriveAction::Replay, entries());
         confirm();
         QTRY_VERIFY(shownRun());
-        QTRY_VERIFY(std::ranges::any_of(shownRun()->findChildren<QLabel *>(), [](const QLabel *label) {
-            return label->text().contains(u"being purged right now"_s);
-        }));
+        QTRY_VERIFY(std::ranges::any_of(shownRun()->findChildren<QLabel *>(),
+                                        [](const QLabel *label) { return label->text().contains(u"being purged"_s); }));
         QCOMPARE(m_broker->replays.count(), 0);
         QVERIFY(await(m_journal->release(*claimed, Step::Done)));
         QVERIFY(!*await(planasks::isBeingPurged(m_journal.get(), m_session->broker(), planasks::groupsOf(m_letters))));
@@ -177,7 +178,7 @@ private Q_SLOTS:
             codeName(await(m_session->redriver().execute(RedriveRequest::replay(m_letters.front(), std::nullopt)))),
             u"sent-before"_s);
         m_flow->ask(action, LetterEntry::ofAll(m_letters));
-        QTRY_VERIFY(text("planSentBefore").contains(u"30 of them were sent before"_s));
+        QTRY_VERIFY(text("planSentBefore").contains(u"that 30 messages were or may have been sent"_s));
         confirm();
         QTRY_VERIFY(shownRun() && shownRun()->run()->state() == RedriveRunner::State::Finished);
         QCOMPARE(count(RowState::Refused), 30);

@@ -10,12 +10,17 @@
 #include "views/redrive/samplesview.h"
 #include "views/redrive/startform.h"
 #include "letters/manyletters.h"
+#include "core/displaytime.h"
+#include "session/savedfixes.h"
+#include "views/redrive/leftoutmodel.h"
 
+#include <QAbstractItemModelTester>
 #include <QCheckBox>
 #include <QComboBox>
 #include <QDateTimeEdit>
 #include <QLineEdit>
 #include <QPlainTextEdit>
+#include <QScopeGuard>
 #include <QSpinBox>
 #include <QTableWidget>
 #include <QTreeWidget>
@@ -27,6 +32,9 @@ using namespace dlo;
 class TestPlanDialog : public test::ManyFixture
 {
     Q_OBJECT
+
+    void expand() { find<QPushButton>("planAdvanced")->click(); }
+
 private Q_SLOTS:
     void initTestCase() { QStandardPaths::setTestModeEnabled(true); }
     void cleanup() { end(); }
@@ -36,14 +44,18 @@ private Q_SLOTS:
         begin(30);
         m_flow->ask(RedriveAction::Replay, entries());
         QVERIFY(question());
-        QVERIFY2(text("planSummary").startsWith(u"30 dead letters of orders (30)"_s), qPrintable(text("planSummary")));
-        QVERIFY(text("planSummary").endsWith(u"Consumer groups: 1."_s));
-        QVERIFY2(text("planSummary").contains(u"\nOldest failure: "_s), qPrintable(text("planSummary")));
+        QVERIFY2(text("planSummary").startsWith(u"Replay 30 messages · orders · "_s), qPrintable(text("planSummary")));
+        QVERIFY(text("planDetails").endsWith(u"Consumer groups: 1."_s));
+        QVERIFY2(text("planDetails").startsWith(u"Failed between "_s), qPrintable(text("planDetails")));
+        QCOMPARE(text("dryRunResult"), u"Dry run passed: 30 ready to replay."_s);
+        QVERIFY(find<QTreeView>("dryRunTable")->isHidden());
+        QVERIFY(!find<QSpinBox>("paceAtOnce")->isVisible());
+        QCOMPARE(text("planAdvancedSummary"), QString());
         QVERIFY(find<QLabel>("planRefusals")->isHidden());
         QCOMPARE(find<QTreeWidget>("planSamples")->topLevelItemCount(), SamplesView::mostSamples + 1);
         QVERIFY(!find<EffectsView>("planEffects")->lines().isEmpty());
-        QCOMPARE(find<QPushButton>("planConfirm")->text(), u"&Replay 30 dead letters"_s);
-        QVERIFY(find<QCheckBox>("planRemove")->isHidden());
+        QCOMPARE(find<QPushButton>("planConfirm")->text(), u"&Replay 30 messages"_s);
+        QVERIFY(find<QCheckBox>("planKeep")->isHidden());
         QVERIFY(!find<QLineEdit>("planReason")->isVisible());
         const auto plan = question()->plan().redrivePlan();
         QCOMPARE(plan.letters.size(), size_t(30));
@@ -62,14 +74,131 @@ private Q_SLOTS:
         };
         m_flow->ask(RedriveAction::Remove, entries());
         QVERIFY2(text("planRefusals").contains(u"1 × "_s), qPrintable(text("planRefusals")));
-        QCOMPARE(find<QPushButton>("planConfirm")->text(), u"&Delete 4 dead letters"_s);
+        QCOMPARE(find<QPushButton>("planConfirm")->text(), u"&Delete 4 messages"_s);
         QCOMPARE(question()->plan().redrivePlan().letters.size(), size_t(5));
+    }
+
+    void dryRunListsWhatIsLeftOut()
+    {
+        begin(6);
+        m_broker->take(m_letters[2].key());
+        m_flow->ask(RedriveAction::Republish, entries());
+        QCOMPARE(text("dryRunResult"), u"Dry run: 5 ready · 1 no longer in DLQ"_s);
+        const auto *table = find<QTreeView>("dryRunTable");
+        QVERIFY(table->isVisible());
+        const QAbstractItemModelTester tester(table->model());
+        QCOMPARE(table->model()->rowCount(), 1);
+        const auto cell = [table](int column) { return table->model()->index(0, column).data().toString(); };
+        QCOMPARE(cell(LeftOutModel::Message), m_letters[2].transactionId);
+        QCOMPARE(cell(LeftOutModel::Outcome), u"No longer in DLQ"_s);
+        QVERIFY(!cell(LeftOutModel::Reason).isEmpty());
+        QVERIFY(m_broker->pushes.calls().empty() && m_broker->removes.calls().empty());
+    }
+
+    void closingStopsTheDryRun()
+    {
+        begin(3);
+        m_broker->pages.hold();
+        m_flow->ask(RedriveAction::Republish, entries());
+        QTRY_COMPARE(m_broker->pages.waiting(), 1);
+        const QPointer sheet(m_window->findChild<PlanDialog *>());
+        QCOMPARE(sheet->findChild<QLabel *>(u"dryRunResult"_s)->text(), u"Dry run: 0 of 3 checked…"_s);
+        QVERIFY(!sheet->findChild<QPushButton *>(u"planConfirm"_s)->isEnabled());
+        QTest::keyClick(sheet, Qt::Key_Escape);
+        QTRY_VERIFY(!sheet);
+        m_broker->openAll();
+        QVERIFY(m_broker->pushes.calls().empty());
+    }
+
+    void queueIsReadOnlyOnRequestWhereReadingHasEffects()
+    {
+        begin(3);
+        auto info = m_broker->info();
+        info.capabilities.reading = ReadEffect::Received;
+        info.capabilities.removal = RemovalReach::RowOnly;
+        m_broker->setInfo(info);
+        m_session->refresh();
+        QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Held);
+        m_flow->ask(RedriveAction::Republish, LetterEntry::ofAll(m_letters));
+        m_broker->take(m_letters[0].key());
+        QCOMPARE(text("dryRunResult"), u"Dry run passed: 3 ready to republish."_s);
+        QVERIFY(find<EffectsView>("planEffects")->lines().join(u' ').contains(u"Not checked"_s));
+        auto *read = find<QPushButton>("dryRunReadQueue");
+        QVERIFY(read->isVisible());
+        read->click();
+        QCOMPARE(text("dryRunResult"), u"Dry run: 2 ready · 1 no longer in DLQ"_s);
+        QVERIFY(!read->isVisible());
+    }
+
+    void mnemonicsAreUnique_data()
+    {
+        QTest::addColumn<RedriveAction>("action");
+        QTest::addColumn<bool>("isFix");
+        QTest::newRow("replay") << RedriveAction::Replay << false;
+        QTest::newRow("republish") << RedriveAction::Republish << false;
+        QTest::newRow("fix") << RedriveAction::Republish << true;
+        QTest::newRow("delete") << RedriveAction::Remove << false;
+    }
+    //! Also among the controls that are hidden at the moment.
+    void mnemonicsAreUnique()
+    {
+        QFETCH(const RedriveAction, action);
+        QFETCH(const bool, isFix);
+        begin(3);
+        SavedFixes store(m_dir->filePath(u"fixes.json"_s));
+        const auto sheet = isFix ? std::make_unique<PlanDialog>(SavedFix(), m_letters, store, m_session.get(), nullptr)
+                                 : std::make_unique<PlanDialog>(action, m_letters, m_session.get(), nullptr);
+        QStringList texts;
+        for (const auto *button : sheet->findChildren<QAbstractButton *>())
+            texts.append(button->text());
+        for (const auto *label : sheet->findChildren<QLabel *>()) {
+            const bool isUnusedReason
+                = label->buddy() && label->buddy()->objectName() == "planReason"_L1 && action != RedriveAction::Remove;
+            if (label->buddy() && !isUnusedReason)
+                texts.append(label->text());
+        }
+        QHash<QKeySequence, QString> taken;
+        for (const QString &each : std::as_const(texts)) {
+            if (const auto key = QKeySequence::mnemonic(each); !key.isEmpty()) {
+                QVERIFY2(!taken.contains(key), qPrintable(each + u" and "_s + taken.value(key)));
+                taken.insert(key, each);
+            }
+        }
+        QVERIFY(taken.size() > 10);
+    }
+
+    void tabFollowsTheLayout()
+    {
+        begin(3);
+        m_flow->ask(RedriveAction::Republish, entries());
+        QStringList names;
+        const QWidget *first = find<QWidget>("changeKind");
+        for (auto *next = first->nextInFocusChain(); next != first; next = next->nextInFocusChain()) {
+            if (next->isVisible() && !next->focusProxy() && (next->focusPolicy() & Qt::TabFocus))
+                names.append(next->objectName());
+        }
+        QCOMPARE(names.first(4), (QStringList{u"planSamples"_s, u"planKeep"_s, u"planAdvanced"_s, u"planSave"_s}));
+        QCOMPARE(names.size(), 6);
+    }
+
+    void startTimeFollowsTheZone()
+    {
+        begin(3);
+        const auto restore = qScopeGuard([] { DisplayTime::setZone(DisplayTime::Zone::Local); });
+        m_flow->ask(RedriveAction::Replay, entries());
+        find<QCheckBox>("startLater")->click();
+        const auto at = question()->startsAt();
+        DisplayTime::setZone(DisplayTime::Zone::Utc);
+        QCOMPARE(question()->startsAt(), at);
+        QCOMPARE(find<QDateTimeEdit>("startAt")->text(), DisplayTime::dateAndMinute(at.value()));
+        QCOMPARE(text("planAdvancedSummary"), u"starts %1 UTC"_s.arg(DisplayTime::dateAndMinute(at.value())));
     }
 
     void startsLater()
     {
         begin(3);
         m_flow->ask(RedriveAction::Replay, entries());
+        expand();
         auto *form = find<StartForm>("startForm");
         constexpr EpochMs now = 1'795'942'980'000; // 2026-11-29T09:03:00Z
         EpochMs clock = now;
@@ -89,7 +218,7 @@ private Q_SLOTS:
         QVERIFY(confirm->isEnabled());
         at->setDateTime(QDateTime::fromMSecsSinceEpoch(now - 60'000));
         QVERIFY(!confirm->isEnabled());
-        QCOMPARE(text("planWhyNot"), u"The time at which it is to start has passed."_s);
+        QCOMPARE(text("planWhyNot"), u"The start time is in the past."_s);
         at->setDateTime(QDateTime::fromMSecsSinceEpoch(now + 40LL * 24 * 3'600'000));
         QVERIFY(!confirm->isEnabled());
         at->setDateTime(QDateTime::fromMSecsSinceEpoch(now + 60'000));
@@ -108,10 +237,11 @@ private Q_SLOTS:
         m_flow->ask(RedriveAction::Remove, entries());
         auto *confirm = find<QPushButton>("planConfirm");
         QVERIFY(!confirm->isEnabled());
-        QCOMPARE(text("planWhyNot"), u"Write down a reason first."_s);
+        QCOMPARE(text("planWhyNot"), u"Enter a reason."_s);
         QTest::keyClicks(find<QLineEdit>("planReason"), u" test data "_s);
         QVERIFY(confirm->isEnabled());
         QCOMPARE(question()->plan().redrivePlan().reason, u"test data"_s);
+        expand();
         QVERIFY(!find<QCheckBox>("paceFirst")->isVisible());
     }
 
@@ -120,9 +250,11 @@ private Q_SLOTS:
         begin(3);
         m_flow->ask(RedriveAction::Republish, entries());
         auto *elsewhere = find<QCheckBox>("planElsewhere");
+        QVERIFY(!elsewhere->isVisible());
+        expand();
         QVERIFY(elsewhere->isVisible());
         elsewhere->click();
-        QCOMPARE(text("planWhyNot"), u"Name the queue first."_s);
+        QCOMPARE(text("planWhyNot"), u"Enter a queue name."_s);
         QTest::keyClicks(find<QLineEdit>("planQueue"), u"emails"_s);
         QVERIFY(find<QPushButton>("planConfirm")->isEnabled());
         const auto plan = question()->plan().redrivePlan();
@@ -131,7 +263,8 @@ private Q_SLOTS:
         // Each keeps its partition when none is named.
         QCOMPARE(plan.destinationOf(m_letters[0]),
                  (Destination{u"emails"_s, m_letters[0].address.partition.value_or(QString())}));
-        find<QCheckBox>("planRemove")->click();
+        QVERIFY(plan.removeOriginal && !find<QCheckBox>("planKeep")->isChecked());
+        find<QCheckBox>("planKeep")->click();
         QVERIFY(!question()->plan().redrivePlan().removeOriginal);
     }
 
@@ -159,6 +292,9 @@ private Q_SLOTS:
         QCOMPARE(pace.failureLimit->share, 0.5);
         QCOMPARE(pace.canary->letters, 2);
         QVERIFY(pace.canary->wait == std::chrono::seconds(9));
+        QCOMPARE(
+            text("planAdvancedSummary"),
+            u"concurrency 3 · at most 7 msg/s · pause above 50% errors · a failure stops its partition · canary of 2"_s);
         find<QCheckBox>("paceOrder")->click();
         QVERIFY(!question()->plan().redrivePlan().pace.stopPartition);
     }
@@ -182,13 +318,12 @@ private Q_SLOTS:
         QVERIFY(!confirm->isEnabled()); // not before it is known
         QTest::keyClicks(find<QLineEdit>("changePlace"), u"/currency"_s);
         QTest::keyClicks(find<QLineEdit>("changeWith"), u"USD"_s);
-        QTRY_VERIFY2(!text("planWhyNot").contains(u"tried"_s), qPrintable(text("planWhyNot")));
+        QTRY_VERIFY2(text("planWhyNot").contains(u"without quotes"_s), qPrintable(text("planWhyNot")));
         QVERIFY2(!confirm->isEnabled(), "USD is no JSON");
         find<QLineEdit>("changeWith")->setText(u"\"USD\""_s);
         QTRY_VERIFY(confirm->isEnabled());
-        QCOMPARE(confirm->text(), u"&Republish 4 dead letters"_s);
-        QVERIFY2(text("planRefusals").contains(u"2 × There is nothing at this place."_s),
-                 qPrintable(text("planRefusals")));
+        QCOMPARE(confirm->text(), u"&Republish 4 messages"_s);
+        QVERIFY2(text("planRefusals").contains(u"2 × The path was not found."_s), qPrintable(text("planRefusals")));
         const auto plan = question()->plan().redrivePlan();
         QCOMPARE(plan.payloadOf(m_letters[0]).value(), QByteArray("{\"currency\":\"USD\",\"total\":1.10}"));
         QCOMPARE(codeName(plan.payloadOf(m_letters[5]).error()), u"does-not-apply"_s);
@@ -206,7 +341,7 @@ private Q_SLOTS:
         };
         find<QComboBox>("changeKind")->setCurrentIndex(1); // one value
         find<QLineEdit>("changeWith")->setText(u"3"_s);
-        says(u"Name the field to set"_s);
+        says(u"Specify the field to set"_s);
         find<QComboBox>("changeKind")->setCurrentIndex(3); // merge patch
         patch->setPlainText(uR"([{"op":"remove","path":"/a"}])"_s);
         says(u"looks like a JSON Patch"_s);
@@ -245,7 +380,8 @@ private Q_SLOTS:
         auto *diff = find<DiffView>("planSampleDiff");
         list->setCurrentItem(itemOf(u"currency not known"_s));
         QVERIFY(diff->isHidden());
-        QVERIFY2(text("planSampleWords").startsWith(u"Sent byte for byte"_s), qPrintable(text("planSampleWords")));
+        QVERIFY2(text("planSampleWords").startsWith(u"The payload is sent byte for byte"_s),
+                 qPrintable(text("planSampleWords")));
 
         find<QComboBox>("changeKind")->setCurrentIndex(1); // one value
         find<QLineEdit>("changePlace")->setText(u"/currency"_s);
@@ -255,15 +391,14 @@ private Q_SLOTS:
         QVERIFY(find<QLabel>("planSampleWords")->isHidden());
         // Typed on: what is shown is said to be of before.
         find<QLineEdit>("changeWith")->setText(u"\"US\""_s);
-        QVERIFY2(text("planSampleWords").contains(u"before your last change"_s), qPrintable(text("planSampleWords")));
-        QTRY_VERIFY2(text("planSampleWords").startsWith(u"The change leaves it as it is"_s),
+        QVERIFY2(text("planSampleWords").contains(u"out of date"_s), qPrintable(text("planSampleWords")));
+        QTRY_VERIFY2(text("planSampleWords").startsWith(u"The change has no effect"_s),
                      qPrintable(text("planSampleWords")));
         QVERIFY(diff->isHidden());
         list->setCurrentItem(itemOf(u"no currency"_s));
-        QVERIFY2(text("planSampleWords").contains(u"There is nothing at this place"_s),
-                 qPrintable(text("planSampleWords")));
+        QVERIFY2(text("planSampleWords").contains(u"/currency was not found"_s), qPrintable(text("planSampleWords")));
         list->setCurrentItem(itemOf(u"sealed"_s));
-        QVERIFY2(text("planSampleWords").contains(u"is encrypted"_s), qPrintable(text("planSampleWords")));
+        QVERIFY2(text("planSampleWords").contains(u"was not decrypted"_s), qPrintable(text("planSampleWords")));
         QVERIFY(diff->isHidden());
     }
 
@@ -285,7 +420,7 @@ private Q_SLOTS:
         QTRY_VERIFY(shown.count() > 0);
         QThreadPool::globalInstance()->waitForDone();
         QCoreApplication::sendPostedEvents();
-        QTRY_VERIFY2(text("planSampleWords").startsWith(u"The change leaves it as it is"_s),
+        QTRY_VERIFY2(text("planSampleWords").startsWith(u"The change has no effect"_s),
                      qPrintable(text("planSampleWords")));
         QVERIFY(find<DiffView>("planSampleDiff")->isHidden());
     }
@@ -309,10 +444,10 @@ private Q_SLOTS:
         m_flow->ask(RedriveAction::Replay, letters);
         auto *onlyFirst = find<QCheckBox>("planOnlyFirst");
         QVERIFY(onlyFirst->isVisible());
-        QVERIFY2(text("planSameMessage").contains(u"1 of them"_s), qPrintable(text("planSameMessage")));
+        QVERIFY2(text("planSameMessage").contains(u"1 dead letter belongs"_s), qPrintable(text("planSameMessage")));
         QVERIFY(onlyFirst->isChecked());
         QCOMPARE(question()->plan().redrivePlan().letters.size(), size_t(3));
-        QCOMPARE(find<QPushButton>("planConfirm")->text(), u"&Replay 3 dead letters"_s);
+        QCOMPARE(find<QPushButton>("planConfirm")->text(), u"&Replay 3 messages"_s);
         onlyFirst->click();
         QCOMPARE(question()->plan().redrivePlan().letters.size(), size_t(4));
         QCOMPARE(find<QTreeWidget>("planSamples")->topLevelItemCount(), 4);
@@ -322,7 +457,7 @@ private Q_SLOTS:
         m_flow->ask(RedriveAction::Republish, letters);
         QVERIFY(find<QLabel>("planSameMessage")->isHidden());
         QCOMPARE(question()->plan().redrivePlan().letters.size(), size_t(4));
-        find<QCheckBox>("planRemove")->click();
+        find<QCheckBox>("planKeep")->click();
         QVERIFY(find<QCheckBox>("planOnlyFirst")->isVisible());
         QCOMPARE(question()->plan().redrivePlan().letters.size(), size_t(3));
     }
@@ -334,13 +469,14 @@ private Q_SLOTS:
         info.capabilities.replayed.set(Trait::TransactionId, Fate::New, FateReason::FromRow);
         m_broker->setInfo(info);
         m_flow->ask(RedriveAction::Replay, entries());
-        QVERIFY2(text("fidelityLine").startsWith(u"New: transaction id."_s), qPrintable(text("fidelityLine")));
+        QVERIFY2(text("fidelityLine").startsWith(u"New: transaction ID."_s), qPrintable(text("fidelityLine")));
+        expand();
         find<QPushButton>("fidelityMore")->click();
         auto *table = find<QTableWidget>("fidelityTable");
         QVERIFY(table && table->isVisible());
-        QCOMPARE(table->item(0, 0)->text(), u"Transaction id"_s);
+        QCOMPARE(table->item(0, 0)->text(), u"Transaction ID"_s);
         QCOMPARE(table->item(0, 1)->text(), u"new"_s);
-        QVERIFY(table->item(0, 2)->text().contains(u"no second copy"_s));
+        QVERIFY(table->item(0, 2)->text().contains(u"no duplicate"_s));
         // Of a change it is said that it is one.
         QTest::keyClick(table, Qt::Key_Escape);
         QTRY_VERIFY(!find<QTableWidget>("fidelityTable"));
@@ -407,7 +543,7 @@ private Q_SLOTS:
         info.capabilities.replay = ReplayKind::AtomicMove;
         m_broker->setInfo(info);
         m_flow->ask(RedriveAction::Replay, LetterEntry::ofAll(letters));
-        for (const char *button : {"planConfirm", "planSave", "planDryRun"})
+        for (const char *button : {"planConfirm", "planSave"})
             QVERIFY(!find<QPushButton>(button)->isEnabled());
         QTRY_VERIFY(find<QPushButton>("planConfirm")->isEnabled());
         QCOMPARE(question()->plan().letters.size(), size_t(many));

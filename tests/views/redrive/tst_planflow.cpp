@@ -7,23 +7,19 @@
 #include "exchange/letterline.h"
 #include "plan/planreader.h"
 #include "plan/planwriter.h"
-#include "views/redrive/dryrundialog.h"
 #include "views/redrive/planflow.h"
-#include "views/redrive/runtablemodel.h"
 #include "views/redrive/saveplandialog.h"
 
-#include <QAbstractItemModelTester>
 #include <QCheckBox>
 #include <QComboBox>
 #include <QFile>
 #include <QLineEdit>
 #include <QSpinBox>
-#include <QTableView>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
 
-//! Plans and letters from files, plans into files, and dry runs.
+//! Plans and letters from files, and plans into files.
 class TestPlanFlow : public test::ManyFixture
 {
     Q_OBJECT
@@ -37,7 +33,7 @@ private Q_SLOTS:
         m_flow->ask(RedriveAction::Republish, entries());
         find<QCheckBox>("planElsewhere")->setChecked(true);
         QTest::keyClicks(find<QLineEdit>("planQueue"), u"fixed"_s);
-        find<QCheckBox>("planRemove")->setChecked(false);
+        find<QCheckBox>("planKeep")->setChecked(true);
         find<QCheckBox>("paceLimited")->setChecked(true);
         find<QSpinBox>("pacePerSecond")->setValue(7);
         savePlan(path());
@@ -51,8 +47,7 @@ private Q_SLOTS:
 
         m_plans->openPlanFile(path());
         QTRY_VERIFY(question());
-        QVERIFY2(text("planNotice").startsWith(u"Plan from a file: “mine” · made by "_s),
-                 qPrintable(text("planNotice")));
+        QVERIFY2(text("planNotice").startsWith(u"Saved plan: “mine” · created by "_s), qPrintable(text("planNotice")));
         QTRY_VERIFY(!find<FileWorkDialog>("fileWorkDialog"));
         const auto plan = question()->plan().redrivePlan();
         QCOMPARE(plan.action, RedriveAction::Republish);
@@ -60,6 +55,7 @@ private Q_SLOTS:
         QCOMPARE(plan.to->queue, u"fixed"_s);
         QVERIFY(!plan.removeOriginal);
         QCOMPARE(plan.pace.perSecond, 7.0);
+        QCOMPARE(text("planAdvancedSummary"), u"to fixed · at most 7 msg/s"_s);
         find<QCheckBox>("preflightCreate")->click();
         confirm();
         QTRY_COMPARE(m_broker->stored().size(), size_t(5));
@@ -97,14 +93,15 @@ private Q_SLOTS:
         write(head);
         m_plans->openPlanFile(path());
         QTRY_VERIFY(question());
-        QVERIFY2(text("planNotice").contains(u"It was made for another broker."_s), qPrintable(text("planNotice")));
+        QVERIFY2(text("planNotice").contains(u"This plan was created for a different broker."_s),
+                 qPrintable(text("planNotice")));
         QCOMPARE(question()->plan().head.action, RedriveAction::Push);
         question()->reject();
         QTRY_VERIFY(!question());
         head.action = RedriveAction::Remove;
         write(head);
         m_plans->openPlanFile(path());
-        QTRY_VERIFY2(banner().contains(u"it deletes dead letters of another broker"_s), qPrintable(banner()));
+        QTRY_VERIFY2(banner().contains(u"it deletes dead letters on a different broker"_s), qPrintable(banner()));
         QVERIFY(!question());
     }
 
@@ -112,14 +109,14 @@ private Q_SLOTS:
     {
         QTest::addColumn<QByteArray>("content");
         QTest::addColumn<QString>("words");
-        QTest::newRow("empty") << QByteArray() << u"it is empty"_s;
-        QTest::newRow("text") << QByteArray("hello\n") << u"no plan of Dead Letter Office"_s;
-        QTest::newRow("letters") << letterline::writeHead({}) + '\n' << u"Use “Import letters…”"_s;
+        QTest::newRow("empty") << QByteArray() << u"file is empty"_s;
+        QTest::newRow("text") << QByteArray("hello\n") << u"not a Dead Letter Office plan"_s;
+        QTest::newRow("letters") << letterline::writeHead({}) + '\n' << u"Use “Import messages…”"_s;
         QTest::newRow("newer") << QByteArray("{\"format\":\"dead-letter-office/plan\",\"version\":3}\n")
-                               << u"a newer version of the program wrote it"_s;
-        QTest::newRow("cut") << QByteArray("{\"format\":\"dead-letter-office/plan\",\"vers") << u"it was cut"_s;
+                               << u"created by a newer version"_s;
+        QTest::newRow("cut") << QByteArray("{\"format\":\"dead-letter-office/plan\",\"vers") << u"it is truncated"_s;
         QTest::newRow("member") << QByteArray("{\"format\":\"dead-letter-office/plan\",\"version\":1}\n")
-                                << u"“action” is missing in it"_s;
+                                << u"“action” is missing"_s;
     }
     void wrongFiles()
     {
@@ -149,9 +146,10 @@ private Q_SLOTS:
         m_plans->importFile(path());
         QTRY_VERIFY(question());
         const auto notice = text("planNotice");
-        QVERIFY2(notice.contains(u"staging (https://staging)"_s) && notice.contains(u"another broker"_s),
+        QVERIFY2(notice.contains(u"staging (https://staging)"_s) && notice.contains(u"different broker"_s),
                  qPrintable(notice));
         QCOMPARE(question()->plan().head.action, RedriveAction::Push);
+        find<QPushButton>("planAdvanced")->click();
         QVERIFY(find<QCheckBox>("planElsewhere")->isVisible());
         confirm();
         QTRY_COMPARE(m_broker->stored().size(), size_t(3));
@@ -159,49 +157,24 @@ private Q_SLOTS:
         QCOMPARE(m_broker->lettersThere().size(), size_t(3)); // nothing was removed
     }
 
-    void dryRunByKeyboard()
+    void decryptedChangeIsSavedOnlyOnRequest()
     {
-        start(6);
-        m_broker->take(m_letters[2].key());
-        m_flow->ask(RedriveAction::Republish, entries());
-        auto *button = find<QPushButton>("planDryRun");
-        QVERIFY(button->isEnabled());
-        button->setFocus();
-        QTest::keyClick(button, Qt::Key_Space);
-        auto *dialog = find<DryRunDialog>("dryRunDialog");
-        QVERIFY(dialog);
-        const QAbstractItemModelTester tester(find<QTableView>("dryRunTable")->model());
-        QTRY_COMPARE(dialog->run().state(), Preflight::State::Finished);
-        QCOMPARE(text("dryRunCounts"), u"5 would be done · 1 gone"_s);
-        QVERIFY2(banner("dryRunBanner").contains(u"5 of 6 would be done. Nothing was sent."_s),
-                 qPrintable(banner("dryRunBanner")));
-        QVERIFY(m_broker->pushes.calls().empty() && m_broker->removes.calls().empty());
-        auto *only = find<QCheckBox>("dryRunTrouble");
-        only->setFocus();
-        QTest::keyClick(only, Qt::Key_Space);
-        const auto *model = find<QTableView>("dryRunTable")->model();
-        QCOMPARE(model->rowCount(), 1);
-        QCOMPARE(model->index(0, RunTableModel::Outcome).data().toString(), u"Gone"_s);
-        QVERIFY(!model->index(0, RunTableModel::Why).data().toString().isEmpty());
-        QTest::keyClick(dialog, Qt::Key_Escape);
-        QTRY_VERIFY(!find<DryRunDialog>("dryRunDialog"));
-        QVERIFY(question()); // it is still asked
-    }
-
-    void dryRunIsStopped()
-    {
-        start(3);
-        m_flow->ask(RedriveAction::Remove, entries());
-        auto *dryRun = find<QPushButton>("planDryRun"); // after the dialog's own preflight
-        m_broker->pages.hold();
-        dryRun->click();
-        QTRY_COMPARE(m_broker->pages.waiting(), 1);
-        auto *dialog = find<DryRunDialog>("dryRunDialog");
-        QTest::keyClick(dialog, Qt::Key_Escape);
-        QCOMPARE(dialog->run().state(), Preflight::State::Stopped);
-        QCOMPARE(find<QPushButton>("dryRunClose")->text(), u"&Close"_s);
-        QVERIFY(banner("dryRunBanner").contains(u"Stopped. Nothing was sent."_s));
-        m_broker->openAll();
+        start(2);
+        PlanHead head{.action = RedriveAction::Republish};
+        head.change
+            = *Change::of({.kind = ChangeSpecification::Kind::MergePatch, .text = "{\"a\":1}", .decrypted = true});
+        m_flow->askPlan({.head = head, .letters = m_letters}, {});
+        QVERIFY(text("planDecrypted").contains(u"cannot be resumed"_s));
+        find<QPushButton>("planSave")->click();
+        find<QLineEdit>("savePlanFile")->setText(path());
+        find<QPushButton>("savePlanSave")->click();
+        QTRY_VERIFY2(banner().contains(u"Nothing was saved."_s), qPrintable(banner()));
+        QVERIFY(!QFile::exists(path()));
+        QVERIFY(find<QCheckBox>("savePlanDecrypted")->isVisible());
+        find<QCheckBox>("savePlanDecrypted")->click();
+        find<QPushButton>("savePlanSave")->click();
+        QTRY_VERIFY2(banner().contains(u"Plan saved"_s), qPrintable(banner()));
+        QCOMPARE(openPlan({.file = path()}).value().head.change, head.change);
     }
 
     //! A name that is there is replaced only when that is said.
@@ -215,14 +188,14 @@ private Q_SLOTS:
         find<QPushButton>("planSave")->click();
         find<QLineEdit>("savePlanFile")->setText(path());
         QTest::keyClick(find<QWidget>("savePlanDialog"), Qt::Key_Return);
-        QTRY_VERIFY2(banner().contains(u"There is a file of this name."_s), qPrintable(banner()));
+        QTRY_VERIFY2(banner().contains(u"The file already exists."_s), qPrintable(banner()));
         QCOMPARE(QFileInfo(path()).size(), 4);
         auto *replace = find<QCheckBox>("savePlanReplace");
         QVERIFY(replace->isVisible());
         QCOMPARE(find<QWidget>("savePlanDialog")->focusWidget(), replace);
         replace->setChecked(true);
         find<QPushButton>("savePlanSave")->click();
-        QTRY_VERIFY2(banner().contains(u"The plan was saved, with 2 dead letters."_s), qPrintable(banner()));
+        QTRY_VERIFY2(banner().contains(u"Plan saved with 2 messages."_s), qPrintable(banner()));
         QVERIFY(openPlan({.file = path()}));
     }
 
@@ -256,13 +229,13 @@ private:
         find<QLineEdit>("savePlanName")->setText(u"mine"_s);
         find<QLineEdit>("savePlanFile")->setText(file);
         find<QPushButton>("savePlanSave")->click();
-        QTRY_VERIFY2(banner().contains(u"The plan was saved"_s), qPrintable(banner()));
+        QTRY_VERIFY2(banner().contains(u"Plan saved"_s), qPrintable(banner()));
         find<QPushButton>("fileWorkClose")->click();
         QTRY_VERIFY(!find<QWidget>("savePlanDialog"));
     }
-    QString banner(const char *name = "fileWorkBanner")
+    QString banner()
     {
-        auto *found = find<QWidget>(name);
+        auto *found = find<QWidget>("fileWorkBanner");
         QStringList texts;
         for (const auto *label : found ? found->findChildren<QLabel *>() : QList<QLabel *>())
             texts.append(label->text());

@@ -49,10 +49,13 @@ private Q_SLOTS:
         alsoFailInAudit(250);
         askToDelete();
         QVERIFY2(effects().contains(u"audit (2)"_s), qPrintable(effects()));
-        QCOMPARE(find<QPushButton>("planConfirm")->text(), u"&Delete 250 dead letters"_s);
+        QCOMPARE(find<QPushButton>("planConfirm")->text(), u"&Delete 250 messages"_s);
         find<QCheckBox>("preflightSkip")->click();
-        QCOMPARE(effects(), u"Nothing else is touched."_s);
-        QCOMPARE(find<QPushButton>("planConfirm")->text(), u"&Delete 248 dead letters"_s);
+        QCOMPARE(effects(), u"No side effects."_s);
+        QCOMPARE(find<QPushButton>("planConfirm")->text(), u"&Delete 248 messages"_s);
+        QCOMPARE(text("dryRunResult"), u"Dry run: 248 ready · 2 skipped"_s);
+        QVERIFY(text("planRefusals").startsWith(u"2 × Skipped"_s));
+        QVERIFY(!text("planRefusals").contains(u"refused"_s, Qt::CaseInsensitive));
         runToEnd();
         QCOMPARE(m_broker->lettersThere().size(), 4U);
     }
@@ -70,7 +73,7 @@ private Q_SLOTS:
     {
         begin(3);
         askToDelete();
-        QCOMPARE(effects(), u"Nothing else is touched."_s);
+        QCOMPARE(effects(), u"No side effects."_s);
         alsoFailInAudit(2);
         runToEnd();
         QCOMPARE(m_broker->lettersThere().size(), 2U);
@@ -82,7 +85,8 @@ private Q_SLOTS:
         m_broker->pages.failNext({.kind = ErrorKind::Network});
         askToDelete();
         QVERIFY(!mayConfirm());
-        QVERIFY(text("planWhyNot").contains(u"could not be checked"_s));
+        QVERIFY(text("planWhyNot").contains(u"Could not check"_s));
+        QCOMPARE(text("dryRunResult"), u"Dry run stopped."_s);
         find<QPushButton>("preflightRetry")->click();
         QVERIFY(mayConfirm());
     }
@@ -95,6 +99,7 @@ private Q_SLOTS:
         find<QLineEdit>("planQueue")->setText(u"ordres"_s);
         QVERIFY(effects().contains(u"ordres"_s));
         QVERIFY(!mayConfirm());
+        QVERIFY(find<QCheckBox>("preflightCreate")->text().contains(u"ordres"_s));
         find<QCheckBox>("preflightCreate")->click();
         QVERIFY(mayConfirm());
         find<QLineEdit>("planQueue")->setText(u"ordre"_s); // the answer was about another name
@@ -126,7 +131,7 @@ private Q_SLOTS:
         begin(3);
         m_flow->askPlan({.head = {.broker = m_session->broker(), .account = u"1111"_s}, .letters = m_letters}, {});
         QVERIFY(!mayConfirm());
-        QVERIFY(text("planWhyNot").contains(u"another account"_s));
+        QVERIFY(text("planWhyNot").contains(u"different account"_s));
     }
 };
 

@@ -1,0 +1,192 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/redrive/advancedform.h"
+
+#include "core/displaytime.h"
+#include "views/common/checkbox.h"
+#include "views/common/fieldlimit.h"
+#include "views/common/plainlabel.h"
+#include "views/common/sentences.h"
+#include "views/redrive/paceform.h"
+#include "views/redrive/plantexts.h"
+#include "views/redrive/startform.h"
+#include "views/send/fidelityview.h"
+
+#include <QHBoxLayout>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+namespace {
+constexpr int mostDestinationName = 300;
+} // namespace
+
+AdvancedForm::AdvancedForm(RedriveAction action, const Capabilities &can, QWidget *parent)
+    : QWidget(parent)
+    , m_toggle(new QPushButton(this))
+    , m_summary(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_fields(new QWidget(this))
+{
+    m_toggle->setObjectName("planAdvanced"_L1);
+    m_toggle->setAccessibleName(tr("Advanced settings"));
+    m_toggle->setCheckable(true);
+    m_toggle->setFlat(true);
+    m_toggle->setAutoDefault(false);
+    m_summary->setObjectName("planAdvancedSummary"_L1);
+    m_summary->setAlignment(Qt::AlignLeading | Qt::AlignVCenter);
+
+    auto *destination = buildDestination(can.deadLetterQueues);
+    destination->setVisible(action == RedriveAction::Replay ? bool(can.can(Ability::ReplayElsewhere))
+                                                            : action != RedriveAction::Remove);
+    m_pace = new PaceForm(action != RedriveAction::Remove, m_fields);
+    m_start = new StartForm(m_fields);
+    m_fidelity = new FidelityView(m_fields);
+    m_details = new PlainLabel(PlainLabel::Fit::Wrap, m_fields);
+    m_details->setObjectName("planDetails"_L1);
+    m_defaults = m_pace->pace();
+
+    auto *fields = new QVBoxLayout(m_fields);
+    fields->setContentsMargins(20, 0, 0, 0);
+    fields->setSpacing(6);
+    for (auto *widget : std::initializer_list<QWidget *>{destination, m_pace, m_start, m_fidelity, m_details})
+        fields->addWidget(widget);
+    auto *heading = new QHBoxLayout;
+    heading->addWidget(m_toggle);
+    heading->addWidget(m_summary, 1);
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(6);
+    column->addLayout(heading);
+    column->addWidget(m_fields);
+    showExpanded(false);
+
+    connect(m_toggle, &QPushButton::toggled, this, &AdvancedForm::showExpanded);
+    connect(m_elsewhere, &QCheckBox::toggled, this, &AdvancedForm::effectsChanged);
+    for (auto *edit : {m_queue, m_partition})
+        connect(edit, &QLineEdit::textChanged, this, &AdvancedForm::effectsChanged);
+    connect(m_pace, &PaceForm::orderChanged, this, &AdvancedForm::effectsChanged);
+    connect(m_pace, &PaceForm::changed, this, &AdvancedForm::summarise);
+    connect(m_start, &StartForm::changed, this, &AdvancedForm::changed);
+    connect(this, &AdvancedForm::effectsChanged, this, &AdvancedForm::summarise);
+    connect(this, &AdvancedForm::changed, this, &AdvancedForm::summarise);
+}
+
+QWidget *AdvancedForm::buildDestination(bool hasFifoGroups)
+{
+    auto *row = new QWidget(m_fields);
+    m_elsewhere = new CheckBox(tr("Send &to a different queue"), row);
+    m_elsewhere->setObjectName("planElsewhere"_L1);
+    auto *names = new QWidget(row);
+    auto *line = new QHBoxLayout(names);
+    line->setContentsMargins(24, 0, 0, 0);
+    const auto addField = [names, line](const QString &text, QLatin1StringView objectName) {
+        auto *label = new QLabel(text, names);
+        auto *edit = new QLineEdit(names);
+        edit->setObjectName(objectName);
+        fieldlimit::guard(edit, mostDestinationName);
+        label->setBuddy(edit);
+        line->addWidget(label);
+        line->addWidget(edit, 1);
+        return edit;
+    };
+    m_queue = addField(tr("&Queue:"), "planQueue"_L1);
+    m_partition = addField(hasFifoGroups ? tr("FIFO group:") : tr("Part&ition:"), "planPartition"_L1);
+    m_partition->setPlaceholderText(tr("Same as the original"));
+    names->hide();
+    connect(m_elsewhere, &QCheckBox::toggled, names, &QWidget::setVisible);
+    connect(m_elsewhere, &QCheckBox::clicked, this, [this](bool on) {
+        if (on)
+            m_queue->setFocus();
+    });
+    auto *column = new QVBoxLayout(row);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->addWidget(m_elsewhere);
+    column->addWidget(names);
+    return row;
+}
+
+void AdvancedForm::showExpanded(bool expanded)
+{
+    m_toggle->setText((expanded ? u"▾ "_s : u"▸ "_s) + tr("Ad&vanced"));
+    m_fields->setVisible(expanded);
+    Q_EMIT toggled();
+}
+
+void AdvancedForm::expand()
+{
+    m_toggle->setChecked(true);
+}
+
+void AdvancedForm::summarise()
+{
+    QStringList parts;
+    if (const auto to = destination(); to && !to->queue.isEmpty())
+        parts.append(tr("to %1", "a destination queue").arg(sentences::destination(*to)));
+    parts.append(plantexts::differences(pace(), m_defaults));
+    if (const auto at = startsAt())
+        parts.append(tr("starts %1 %2", "time and zone").arg(DisplayTime::dateAndMinute(*at), DisplayTime::zoneName()));
+    m_summary->setText(parts.join(u" · "_s));
+    m_toggle->setAccessibleDescription(m_summary->fullText());
+}
+
+std::optional<Destination> AdvancedForm::destination() const
+{
+    if (!m_elsewhere->isChecked())
+        return std::nullopt;
+    return Destination{m_queue->text(), m_partition->text()};
+}
+
+void AdvancedForm::setDestination(const std::optional<Destination> &to)
+{
+    m_queue->setText(to ? to->queue : QString());
+    m_partition->setText(to ? to->partition : QString());
+    m_elsewhere->setChecked(to.has_value());
+}
+
+RedrivePace AdvancedForm::pace() const
+{
+    return m_pace->pace();
+}
+
+void AdvancedForm::setPace(const RedrivePace &pace)
+{
+    m_pace->setPace(pace);
+}
+
+void AdvancedForm::setDefaults(const RedrivePace &suggested)
+{
+    m_defaults.keepOrder = suggested.keepOrder;
+    m_defaults.stopPartition = suggested.stopPartition;
+    m_defaults.atOnce = std::min(m_defaults.atOnce, suggested.atOnce);
+    summarise();
+}
+
+std::optional<EpochMs> AdvancedForm::startsAt() const
+{
+    return m_start->at();
+}
+
+QString AdvancedForm::problem() const
+{
+    const auto to = destination();
+    if (to && to->queue.isEmpty())
+        return tr("Enter a queue name.");
+    if (to
+        && (fieldlimit::exceeds(m_queue, mostDestinationName) || fieldlimit::exceeds(m_partition, mostDestinationName)))
+        return fieldlimit::sentence(mostDestinationName);
+    return m_start->problem();
+}
+
+void AdvancedForm::setDetails(const QString &text)
+{
+    m_details->setText(text);
+}
+
+} // namespace dlo

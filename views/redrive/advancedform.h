@@ -1,0 +1,69 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "brokers/capabilities.h"
+#include "redrive/redriveplan.h"
+
+#include <QWidget>
+
+#include <optional>
+
+class QCheckBox;
+class QLineEdit;
+class QPushButton;
+
+namespace dlo {
+
+class FidelityView;
+class PaceForm;
+class PlainLabel;
+class StartForm;
+
+/*! The collapsed part of the review sheet: destination, pacing, start time and background details. Its heading lists
+   the settings that are not at their defaults. Object names: planAdvanced, planAdvancedSummary. */
+class AdvancedForm final : public QWidget
+{
+    Q_OBJECT
+public:
+    AdvancedForm(RedriveAction action, const Capabilities &can, QWidget *parent);
+
+    [[nodiscard]] std::optional<Destination> destination() const; //!< nothing: each message's source
+    void setDestination(const std::optional<Destination> &to);
+    [[nodiscard]] RedrivePace pace() const;
+    void setPace(const RedrivePace &pace);
+    //! Takes order and concurrency from \a suggested as the defaults that the heading compares with.
+    void setDefaults(const RedrivePace &suggested);
+    [[nodiscard]] std::optional<EpochMs> startsAt() const; //!< nothing: immediately
+    //! Why the settings cannot be used; empty if they can.
+    [[nodiscard]] QString problem() const;
+
+    void setDetails(const QString &text);
+    [[nodiscard]] FidelityView &fidelity() { return *m_fidelity; }
+    void expand();
+
+Q_SIGNALS:
+    void effectsChanged(); //!< destination or order: the dry run is out of date
+    void changed(); //!< problem() may have changed
+    void toggled();
+
+private:
+    QWidget *buildDestination(bool hasFifoGroups);
+    void showExpanded(bool expanded);
+    void summarise();
+
+    QPushButton *m_toggle;
+    PlainLabel *m_summary;
+    QWidget *m_fields;
+    QCheckBox *m_elsewhere = nullptr;
+    QLineEdit *m_queue = nullptr;
+    QLineEdit *m_partition = nullptr;
+    PaceForm *m_pace = nullptr;
+    StartForm *m_start = nullptr;
+    FidelityView *m_fidelity = nullptr;
+    PlainLabel *m_details = nullptr;
+    RedrivePace m_defaults;
+};
+
+} // namespace dlo

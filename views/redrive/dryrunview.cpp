@@ -1,0 +1,173 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/redrive/dryrunview.h"
+
+#include "views/common/colours.h"
+#include "views/common/plainlabel.h"
+#include "views/common/preflightsentences.h"
+#include "views/common/visibledelegate.h"
+#include "views/redrive/leftoutmodel.h"
+#include "views/redrive/plantexts.h"
+#include "views/redrive/runtexts.h"
+
+#include <QEvent>
+#include <QHBoxLayout>
+#include <QHeaderView>
+#include <QPushButton>
+#include <QTreeView>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+namespace {
+
+bool dryRunPassed(const Preflight &dryRun)
+{
+    return dryRun.state() == Preflight::State::Finished
+        && dryRun.counts().of(RowState::Done) == dryRun.counts().matched();
+}
+
+QString dryRunResult(const Preflight &dryRun)
+{
+    RedriveCounts counts = dryRun.counts();
+    const auto all = plantexts::number(counts.matched());
+    if (dryRunPassed(dryRun)) {
+        if (dryRun.plan().action == RedriveAction::Replay)
+            return DryRunView::tr("Dry run passed: %1 ready to replay.").arg(all);
+        if (dryRun.plan().action == RedriveAction::Remove)
+            return DryRunView::tr("Dry run passed: %1 ready to delete.").arg(all);
+        return DryRunView::tr("Dry run passed: %1 ready to republish.").arg(all);
+    }
+    if (dryRun.state() == Preflight::State::Finished) {
+        counts.alsoRemoved = 0; // named among the side effects
+        return DryRunView::tr("Dry run: %1").arg(runtexts::prospects(counts));
+    }
+    if (dryRun.state() != Preflight::State::Stopped)
+        return DryRunView::tr("Dry run: %1 of %2 checked…").arg(plantexts::number(counts.ended()), all);
+    if (dryRun.haltReason() == HaltReason::PlanFileChanged || dryRun.haltReason() == HaltReason::PlanFileNotRead)
+        return DryRunView::tr("Dry run stopped: the plan file has changed or cannot be read. Open it again.");
+    if (dryRun.haltReason() == HaltReason::NotConnected)
+        return DryRunView::tr("Dry run stopped: the connection is closed.");
+    return DryRunView::tr("Dry run stopped.");
+}
+
+QStringList dryRunReasons(const PreflightReport &report)
+{
+    QMap<QString, qsizetype> reasons;
+    for (const auto &[refusal, count] : report.refusals.asKeyValueRange())
+        reasons[sentences::ofRefusal(refusal, report)] += count;
+    QStringList lines;
+    for (const auto &[reason, count] : reasons.asKeyValueRange())
+        lines.append(u"%1 × %2"_s.arg(plantexts::number(count), reason));
+    return lines;
+}
+
+} // namespace
+
+DryRunView::DryRunView(bool readingHasEffects, QWidget *parent)
+    : QWidget(parent)
+    , m_readingHasEffects(readingHasEffects)
+    , m_leftOut(new LeftOutModel(this))
+    , m_result(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_destinations(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_readQueue(new QPushButton(tr("Check that the messages are still in the DLQ"), this))
+    , m_reasons(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_table(new QTreeView(this))
+{
+    m_result->setObjectName("dryRunResult"_L1);
+    m_result->setToolTip(tr("Nothing was sent. The broker may still reject messages in the real run."));
+    m_result->setAutoFillBackground(true);
+    m_result->setMargin(6);
+    auto bold = m_result->font();
+    bold.setBold(true);
+    m_result->setFont(bold);
+    m_destinations->setObjectName("planDestinations"_L1);
+    m_destinations->setAutoFillBackground(true);
+    m_destinations->setMargin(6);
+    m_destinations->setAlignment(Qt::AlignTrailing | Qt::AlignTop);
+    m_readQueue->setObjectName("dryRunReadQueue"_L1);
+    m_readQueue->setToolTip(tr("Reads the DLQ. On this broker, reading is audited or counts as receiving."));
+    m_readQueue->setAutoDefault(false);
+    m_reasons->setObjectName("planRefusals"_L1);
+    m_table->setObjectName("dryRunTable"_L1);
+    m_table->setAccessibleName(tr("Messages that are left out"));
+    m_table->setModel(m_leftOut);
+    m_table->setItemDelegate(new VisibleDelegate(m_table));
+    m_table->setRootIsDecorated(false);
+    m_table->setUniformRowHeights(true);
+    m_table->setAllColumnsShowFocus(true);
+    m_table->header()->setResizeContentsPrecision(50);
+
+    auto *band = new QHBoxLayout;
+    band->setSpacing(0);
+    band->addWidget(m_result, 3);
+    band->addWidget(m_destinations, 2);
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(4);
+    column->addLayout(band);
+    column->addWidget(m_readQueue, 0, Qt::AlignLeading);
+    column->addWidget(m_reasons);
+    column->addWidget(m_table);
+    connect(m_readQueue, &QPushButton::clicked, this, &DryRunView::readQueueRequested);
+    showDryRun(nullptr, {});
+}
+
+void DryRunView::showDryRun(const Preflight *dryRun, const FrozenLetters &leftAlone)
+{
+    m_dryRun = dryRun;
+    if (dryRun)
+        connect(dryRun, &Preflight::progressed, this, &DryRunView::showResult, Qt::UniqueConnection);
+    showResult();
+
+    const Preflight *finished = dryRun && dryRun->state() == Preflight::State::Finished ? dryRun : nullptr;
+    m_destinations->setText(finished ? sentences::destinations(finished->report()) : QString());
+    m_readQueue->setVisible(m_readingHasEffects && finished
+                            && finished->report().effects.contains(Effect::PresenceUnchecked));
+    QStringList reasons = finished ? dryRunReasons(finished->report()) : QStringList();
+    if (!leftAlone.empty())
+        reasons.append(
+            tr("%Ln similar message(s) left alone: the fix does not match.", nullptr, int(leftAlone.size())));
+    m_reasons->setText(reasons.join(u'\n'));
+    m_reasons->setVisible(!reasons.isEmpty());
+
+    m_leftOut->setMessages(finished, leftAlone);
+    const int rows = std::min(m_leftOut->rowCount(), 3);
+    m_table->setVisible(rows > 0);
+    if (rows == 0)
+        return;
+    for (const int column : {LeftOutModel::Message, LeftOutModel::Outcome}) {
+        m_table->resizeColumnToContents(column);
+        m_table->setColumnWidth(column, std::min(m_table->columnWidth(column) + 12, 300));
+    }
+    m_table->setFixedHeight(m_table->header()->sizeHint().height() + rows * m_table->sizeHintForRow(0)
+                            + 2 * m_table->frameWidth());
+}
+
+void DryRunView::showResult()
+{
+    m_result->setText(m_dryRun ? dryRunResult(*m_dryRun) : tr("Dry run pending"));
+    auto state = colours::State::Info;
+    if (m_dryRun && m_dryRun->state() != Preflight::State::Running)
+        state = dryRunPassed(*m_dryRun) ? colours::State::Success : colours::State::Warning;
+    const colours::Pair pair = colours::state(state, palette());
+    QPalette band = palette();
+    band.setColor(QPalette::Window, pair.background);
+    band.setColor(QPalette::WindowText, pair.text);
+    for (auto *label : {m_result, m_destinations})
+        label->setPalette(band);
+}
+
+void DryRunView::changeEvent(QEvent *event)
+{
+    if (event->type() == QEvent::PaletteChange)
+        showResult();
+    QWidget::changeEvent(event);
+}
+
+} // namespace dlo

@@ -1,0 +1,50 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "redrive/preflight.h"
+
+#include <QPointer>
+#include <QWidget>
+
+class QPushButton;
+class QTreeView;
+
+namespace dlo {
+
+class LeftOutModel;
+class PlainLabel;
+
+/*! The result of the review sheet's dry run: how many messages are ready, where they go, and which are left out and
+   why. Object names: dryRunResult, planDestinations, planRefusals, dryRunTable, dryRunReadQueue. */
+class DryRunView final : public QWidget
+{
+    Q_OBJECT
+public:
+    //! \a readingHasEffects: the dry run reads the DLQ only on request.
+    DryRunView(bool readingHasEffects, QWidget *parent);
+
+    //! Call whenever the state of \a dryRun changes; null: none is running. \a leftAlone: not matched by the fix.
+    void showDryRun(const Preflight *dryRun, const FrozenLetters &leftAlone);
+
+Q_SIGNALS:
+    void readQueueRequested();
+
+protected:
+    void changeEvent(QEvent *event) override;
+
+private:
+    void showResult();
+
+    bool m_readingHasEffects;
+    QPointer<const Preflight> m_dryRun;
+    LeftOutModel *m_leftOut;
+    PlainLabel *m_result;
+    PlainLabel *m_destinations;
+    QPushButton *m_readQueue;
+    PlainLabel *m_reasons;
+    QTreeView *m_table;
+};
+
+} // namespace dlo

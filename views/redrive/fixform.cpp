@@ -1,0 +1,154 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/redrive/fixform.h"
+
+#include "views/common/changesentences.h"
+#include "views/common/checkbox.h"
+#include "views/common/fieldlimit.h"
+#include "views/common/plainlabel.h"
+#include "views/common/visibletext.h"
+#include "views/redrive/fixtexts.h"
+
+#include <QHBoxLayout>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QVBoxLayout>
+#include <QtConcurrentRun>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+FixForm::FixForm(SavedFix fix, SavedFixes &store, QWidget *parent)
+    : QWidget(parent)
+    , m_fix(std::move(fix))
+    , m_store(&store)
+    , m_summary(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_edit(new QPushButton(tr("&Edit patch"), this))
+    , m_offerSave(new QPushButton(tr("Save &fix"), this))
+    , m_fields(new QWidget(this))
+    , m_name(new QLineEdit(m_fix.name, m_fields))
+    , m_decrypted(new CheckBox(tr("Write its decrypted values to disk"), m_fields))
+    , m_replace(new CheckBox(tr("Replace the saved fix"), m_fields))
+    , m_save(new QPushButton(tr("Save"), m_fields))
+    , m_status(new PlainLabel(PlainLabel::Fit::Wrap, this))
+{
+    m_summary->setObjectName("fixSummary"_L1);
+    m_summary->setAlignment(Qt::AlignLeading | Qt::AlignVCenter);
+    m_edit->setObjectName("fixEdit"_L1);
+    m_offerSave->setObjectName("fixSave"_L1);
+    m_offerSave->setToolTip(tr("Suggest this fix when the failure cause returns"));
+    m_status->setObjectName("fixSaveStatus"_L1);
+    m_status->hide();
+    for (auto *button : {m_edit, m_offerSave, m_save})
+        button->setAutoDefault(false);
+    buildSaveFields();
+
+    auto *line = new QHBoxLayout;
+    line->addWidget(m_summary, 1);
+    line->addWidget(m_edit, 0, Qt::AlignTop);
+    line->addWidget(m_offerSave, 0, Qt::AlignTop);
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->addLayout(line);
+    column->addWidget(m_fields);
+    column->addWidget(m_status);
+
+    connect(m_edit, &QPushButton::clicked, this, &FixForm::editRequested);
+    connect(m_offerSave, &QPushButton::clicked, this, [this] {
+        m_fields->show();
+        m_name->setFocus();
+        m_name->selectAll();
+        say({});
+    });
+    updateButtons();
+}
+
+void FixForm::buildSaveFields()
+{
+    m_name->setObjectName("fixName"_L1);
+    fieldlimit::guard(m_name, int(SavedFix::longestName));
+    m_decrypted->setObjectName("fixDecrypted"_L1);
+    m_replace->setObjectName("fixReplace"_L1);
+    m_replace->hide();
+    m_save->setObjectName("fixSaveConfirm"_L1);
+    auto *label = new QLabel(tr("Name:"), m_fields);
+    label->setBuddy(m_name);
+    auto *line = new QHBoxLayout(m_fields);
+    line->setContentsMargins(0, 0, 0, 0);
+    line->addWidget(label);
+    line->addWidget(m_name, 1);
+    line->addWidget(m_decrypted);
+    line->addWidget(m_replace);
+    line->addWidget(m_save);
+    m_fields->hide();
+
+    connect(m_name, &QLineEdit::textChanged, this, [this] {
+        m_replace->setChecked(false); // it was asked for another name
+        m_replace->hide();
+        updateButtons();
+    });
+    connect(m_decrypted, &QCheckBox::toggled, this, &FixForm::updateButtons);
+    connect(m_name, &QLineEdit::returnPressed, m_save, &QPushButton::click);
+    connect(m_save, &QPushButton::clicked, this, [this] { save(); });
+}
+
+void FixForm::setChange(const std::optional<Change> &change)
+{
+    m_isValid = change.has_value();
+    m_summary->setEnabled(m_isValid);
+    if (change) {
+        if (*change != m_fix.change)
+            say({}); // what was saved is another fix
+        m_fix.change = *change;
+        QtConcurrent::run(summariseFix, *change)
+            .then(this, [this, described = *change](const std::vector<FixOperation> &steps) {
+                if (described != m_fix.change)
+                    return;
+                m_summary->setText(tr("Fix: %1").arg(fixtexts::describe(described, steps)));
+                Q_EMIT resized();
+            });
+    }
+    updateButtons();
+}
+
+void FixForm::updateButtons()
+{
+    const ChangeSpecification &fix = m_fix.change.specification();
+    const bool canSave = m_isValid && fix.kind != ChangeSpecification::Kind::None;
+    m_offerSave->setEnabled(canSave);
+    m_decrypted->setVisible(fix.decrypted);
+    m_save->setEnabled(canSave && !m_name->text().trimmed().isEmpty() && (!fix.decrypted || m_decrypted->isChecked()));
+}
+
+QCoro::Task<void> FixForm::save()
+{
+    if (!m_store || m_isSaving)
+        co_return;
+    const QPointer<FixForm> self(this);
+    SavedFix fix = m_fix;
+    fix.name = m_name->text().trimmed();
+    const SaveFixOptions options{.replace = m_replace->isChecked(), .decrypted = m_decrypted->isChecked()};
+    m_isSaving = true;
+    const auto saved = co_await m_store->save(fix, options);
+    if (!self)
+        co_return;
+    m_isSaving = false;
+    m_replace->setChecked(false);
+    m_replace->setVisible(!saved && saved.error().code == "fix-name-taken"_L1);
+    if (saved) {
+        m_offerSave->setFocus();
+        m_fields->hide();
+    }
+    say(saved ? tr("Saved as “%1”.").arg(visible(fix.name)) : changesentences::ofSavedFixesError(saved.error()));
+}
+
+void FixForm::say(const QString &status)
+{
+    m_status->setText(status);
+    m_status->setVisible(!status.isEmpty());
+    Q_EMIT resized();
+}
+
+} // namespace dlo

@@ -1,0 +1,72 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/redrive/leftoutmodel.h"
+
+#include "views/common/plainlabel.h"
+#include "views/common/preflightsentences.h"
+#include "views/redrive/runtexts.h"
+
+namespace dlo {
+
+void LeftOutModel::setMessages(const Preflight *dryRun, const FrozenLetters &leftAlone)
+{
+    beginResetModel();
+    m_dryRun = dryRun;
+    m_leftAlone = leftAlone;
+    m_rows.clear();
+    const auto wanted = dryRun ? dryRun->counts().matched() - dryRun->counts().of(RowState::Done) : 0;
+    for (quint32 row = 0; std::ssize(m_rows) < wanted && row < dryRun->plan().letters.size(); ++row) {
+        if (const RowState state = dryRun->row(row).state; state != RowState::Done && state != RowState::Repeated)
+            m_rows.push_back(row);
+    }
+    endResetModel();
+}
+
+int LeftOutModel::rowCount(const QModelIndex &parent) const
+{
+    return parent.isValid() ? 0 : int(m_rows.size() + m_leftAlone.size());
+}
+
+int LeftOutModel::columnCount(const QModelIndex &parent) const
+{
+    return parent.isValid() ? 0 : int(ColumnCount);
+}
+
+QVariant LeftOutModel::data(const QModelIndex &index, int role) const
+{
+    if (!checkIndex(index, CheckIndexOption::IndexIsValid) || (role != Qt::DisplayRole && role != Qt::ToolTipRole))
+        return {};
+    const QString cell = text(std::size_t(index.row()), index.column());
+    return role == Qt::DisplayRole ? cell : PlainLabel::literalToolTip(cell);
+}
+
+QString LeftOutModel::text(std::size_t row, int column) const
+{
+    const auto idOf
+        = [](const DeadLetter &letter) { return letter.transactionId.isEmpty() ? letter.rowId : letter.transactionId; };
+    if (row >= m_rows.size()) {
+        if (column == Message)
+            return idOf(m_leftAlone[row - m_rows.size()]);
+        return column == Outcome ? tr("Left alone") : tr("The fix does not match this payload.");
+    }
+    if (!m_dryRun)
+        return {};
+    const RedriveRow &checked = m_dryRun->row(m_rows[row]);
+    if (column == Message)
+        return idOf(m_dryRun->plan().letters[m_rows[row]]);
+    if (column == Outcome)
+        return runtexts::outcome(checked.state);
+    const LetterRefusal why{checked.code, checked.detail};
+    const PreflightReport &report = m_dryRun->report();
+    return report.refusals.contains(why) ? sentences::ofRefusal(why, report) : runtexts::reason(checked);
+}
+
+QVariant LeftOutModel::headerData(int section, Qt::Orientation orientation, int role) const
+{
+    if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
+        return {};
+    return section == Message ? tr("Message") : section == Outcome ? tr("Outcome") : tr("Reason");
+}
+
+} // namespace dlo

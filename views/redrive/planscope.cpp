@@ -1,0 +1,34 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/redrive/planscope.h"
+
+#include "redrive/fidelity.h"
+
+namespace dlo {
+
+bool fixMayMatch(const Change &fix, const DeadLetter &letter)
+{
+    const auto payload = RedrivePlan::ownPayload(letter);
+    return !payload || fix.apply(*payload).has_value();
+}
+
+PlanScope scopeOf(const FrozenLetters &candidates, const std::optional<Change> &fix, RedriveAction action,
+                  const Capabilities &can)
+{
+    PlanScope scope{.letters = candidates, .pace = defaultPace(action, can, candidates)};
+    if (fix) {
+        std::vector<quint32> matching;
+        for (quint32 row = 0; row < candidates.size(); ++row)
+            (fixMayMatch(*fix, candidates[row]) ? matching : scope.leftAloneRows).push_back(row);
+        scope.letters = candidates.only(std::move(matching));
+        scope.leftAlone = candidates.only(scope.leftAloneRows);
+    }
+    scope.totals = totalsOf(scope.letters);
+    scope.unlike = unlikeInFidelity(scope.letters, can.headers);
+    if (scope.totals.ofSameMessage > 0)
+        scope.onePerMessage = onePerMessage(scope.letters);
+    return scope;
+}
+
+} // namespace dlo

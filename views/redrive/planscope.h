@@ -1,0 +1,36 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "change/change.h"
+#include "redrive/plantotals.h"
+#include "redrive/redriveplan.h"
+
+#include <optional>
+#include <vector>
+
+namespace dlo {
+
+//! The messages that a review is about, and what the review says of them as a whole.
+struct PlanScope
+{
+    FrozenLetters letters = {};
+    FrozenLetters onePerMessage = {}; //!< empty if no two of \c letters are dead letters of one message
+    FrozenLetters leftAlone = {}; //!< the fix does not match these, so they are not part of the plan
+    std::vector<quint32> leftAloneRows = {}; //!< their positions among the candidates
+    PlanTotals totals = {};
+    std::vector<DeadLetter> unlike = {}; //!< unlikeInFidelity()
+    RedrivePace pace = {}; //!< defaultPace() of all candidates
+};
+
+//! False if \a fix does not apply to the payload. True for one that cannot be read yet: the dry run decrypts and checks
+//! it. For a worker.
+[[nodiscard]] bool fixMayMatch(const Change &fix, const DeadLetter &letter);
+
+/*! With a \a fix, leaves out the \a candidates that it does not match, so that they neither count towards the error
+   rate nor stop a partition. For a worker, unless there is no fix and the candidates are few. */
+[[nodiscard]] PlanScope scopeOf(const FrozenLetters &candidates, const std::optional<Change> &fix, RedriveAction action,
+                                const Capabilities &can);
+
+} // namespace dlo
