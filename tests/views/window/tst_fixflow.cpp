@@ -1,0 +1,460 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "practice/practicebroker.h"
+#include "redrive/journal.h"
+#include "session/profilestore.h"
+#include "session/secretstore.h"
+#include "session/workspace.h"
+#include "views/letter/letteractions.h"
+#include "views/letter/letterpane.h"
+#include "views/payload/payloadeditor.h"
+#include "views/redrive/manyflow.h"
+#include "views/redrive/plandialog.h"
+#include "views/send/effectsview.h"
+#include "views/send/readingtime.h"
+#include "views/window/fixflow.h"
+
+#include <QAction>
+#include <QCheckBox>
+#include <QDirIterator>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QScrollBar>
+#include <QStandardPaths>
+#include <QTemporaryDir>
+#include <QTest>
+#include <QToolButton>
+#include <QTreeWidget>
+#include <QVBoxLayout>
+
+using namespace Qt::StringLiterals;
+using namespace dlo;
+
+//! From the edit of one message to a run over similar ones, on the practice broker.
+class TestFixFlow : public QObject
+{
+    Q_OBJECT
+
+    struct World
+    {
+        explicit World(const practice::Options &options)
+            : broker(options)
+        { }
+        practice::PracticeBroker broker;
+        QTemporaryDir dir;
+        ProfileStore profiles{dir.filePath(u"connections.json"_s)};
+        MemorySecretStore secrets;
+        Journal journal{dir.filePath(u"journal.sqlite"_s)};
+        Workspace workspace{profiles, secrets, journal, QThreadPool::globalInstance()};
+        std::unique_ptr<QWidget> window;
+    };
+    std::unique_ptr<World> m_world;
+    Session *m_session = nullptr;
+    LetterPane *m_pane = nullptr;
+    FixFlow *m_flow = nullptr;
+
+    practice::PracticeBroker &broker() { return m_world->broker; }
+    QString fixesFile() const { return m_world->dir.filePath(u"fixes.json"_s); }
+
+    void start(const practice::Options &options = {.consumers = false},
+               Environment environment = Environment::Development)
+    {
+        m_world = std::make_unique<World>(options);
+        QVERIFY(broker().start() && m_world->profiles.load());
+        ConnectionProfile profile;
+        profile.id = profile.name = u"practice"_s;
+        profile.url = broker().url();
+        profile.environment = environment;
+        QVERIFY(m_world->profiles.put(profile));
+        m_world->workspace.open(profile.id, Credential{}, false);
+        m_session = m_world->workspace.session(profile.id);
+        m_world->workspace.setCurrent(m_session);
+        QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Complete);
+        openWindow();
+    }
+    //! Anew, as after a restart.
+    void openWindow()
+    {
+        m_world->window.reset();
+        m_world->window = std::make_unique<QWidget>();
+        QWidget *window = m_world->window.get();
+        m_pane = new LetterPane(window);
+        (new QVBoxLayout(window))->addWidget(m_pane);
+        auto *many = new ManyFlow(m_world->journal, window);
+        m_pane->setSession(m_session);
+        many->setSession(m_session);
+        m_flow = new FixFlow(m_world->workspace, *m_pane, *many, fixesFile(), window);
+        window->addAction(m_flow->applyAction());
+        window->resize(520, 620);
+        window->show();
+        QVERIFY(QTest::qWaitForWindowActive(window));
+    }
+    void list(const QString &queue, const std::optional<QString> &group = std::nullopt)
+    {
+        m_session->loader().load({.queue = queue, .group = group});
+        QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Complete);
+        QTRY_COMPARE(m_session->letters().total(), broker().deadLetters(queue, group.value_or(QString())));
+    }
+    //! Adds a dead letter job-1, job-2, … for each payload and lists them.
+    void addJobs(const QList<QByteArray> &payloads, const QString &queue = u"jobs"_s, int first = 1)
+    {
+        for (const QByteArray &payload : payloads) {
+            broker().addDeadLetter(queue, u"p"_s, u"worker"_s, u"job-%1"_s.arg(first), payload,
+                                   u"job %1 is not supported"_s.arg(first));
+            ++first;
+        }
+        list(queue);
+    }
+    static QByteArray job(int id, int version)
+    {
+        return "{\"id\":" + QByteArray::number(id) + ",\"total\":1.10,\"version\":" + QByteArray::number(version) + '}';
+    }
+    void show(const QString &transactionId)
+    {
+        const EntryList &all = m_session->letters().store().entries();
+        const auto found = std::ranges::find(all, transactionId, &LetterEntry::transactionId);
+        QVERIFY(found != all.end());
+        m_pane->showLetter((*found).key());
+    }
+    void replaceText(const QString &before, const QString &after)
+    {
+        auto *editor = find<PayloadEditor>("payloadEditor");
+        QTRY_VERIFY2(editor->toPlainText().contains(before) && !editor->isReadOnly(),
+                     qPrintable(editor->toPlainText()));
+        editor->moveCursor(QTextCursor::Start);
+        QVERIFY(editor->QPlainTextEdit::find(before));
+        editor->insertPlainText(after);
+    }
+    void editVersion() { replaceText(u"\"version\": 7"_s, u"\"version\": 3"_s); }
+    void sendEdit()
+    {
+        QTRY_VERIFY(m_pane->actions()->republish()->isEnabled());
+        m_pane->actions()->republish()->trigger();
+        click("sendConfirm");
+    }
+    template <typename T>
+    T *find(const char *name) const
+    {
+        return m_world->window->findChild<T *>(QLatin1StringView(name));
+    }
+    QString text(const char *name) const { return find<QLabel>(name) ? find<QLabel>(name)->text() : QString(); }
+    void click(const char *name) const
+    {
+        QTRY_VERIFY2(find<QAbstractButton>(name) && find<QAbstractButton>(name)->isEnabled(), name);
+        find<QAbstractButton>(name)->click();
+    }
+    QString offer() const
+    {
+        const auto *button = find<QPushButton>("fixOfferApply");
+        return button->isVisible() ? button->text() : QString();
+    }
+    QString note() const { return find<QLabel>("fixOfferNote")->isVisible() ? text("fixOfferNote") : QString(); }
+    PlanDialog *sheet() const { return find<PlanDialog>("planDialog"); }
+    QList<QByteArray> published(const QString &queue)
+    {
+        QList<QByteArray> payloads;
+        for (const auto &message : broker().messages(queue))
+            payloads.append(message.payload);
+        std::ranges::sort(payloads);
+        return payloads;
+    }
+    void saveFixAs(const QString &name)
+    {
+        click("fixSave");
+        find<QLineEdit>("fixName")->setText(name);
+        click("fixSaveConfirm");
+    }
+    bool isOnDisk(const QByteArray &value) const
+    {
+        QDirIterator files(m_world->dir.path(), QDir::Files | QDir::Hidden, QDirIterator::Subdirectories);
+        while (files.hasNext()) {
+            if (QFile file(files.next()); file.open(QIODevice::ReadOnly) && file.readAll().contains(value))
+                return true;
+        }
+        return false;
+    }
+
+private Q_SLOTS:
+    void initTestCase() { QStandardPaths::setTestModeEnabled(true); }
+    void cleanup()
+    {
+        m_world.reset();
+        QThreadPool::globalInstance()->waitForDone();
+    }
+
+    void theIncident()
+    {
+        start();
+        list(u"orders"_s, u"billing"_s);
+        const int before = broker().deadLetters(u"orders"_s, u"billing"_s);
+        show(u"order-8268-v7"_s);
+        QVERIFY(!m_flow->applyAction()->isEnabled());
+        editVersion();
+        QTRY_COMPARE(offer(), u"Apply to 67 similar messages…"_s);
+        sendEdit();
+        QTRY_COMPARE(m_session->letters().total(), before - 1);
+        m_pane->showLetter(m_session->letters().entry(0).key()); // the list moves on
+        const int audit = broker().deadLetters(u"orders"_s, u"audit"_s);
+        QVERIFY(audit >= 23);
+
+        QTRY_VERIFY(!m_pane->edit() && !find<QDialog>("sendDialog"));
+        QTRY_COMPARE(offer(), u"Apply to 67 similar messages…"_s);
+        click("fixOfferApply");
+        QTRY_COMPARE(text("dryRunResult"), u"Dry run passed: 67 ready to republish."_s);
+        QTRY_COMPARE(text("fixSummary"), u"Fix: /version: 7 → 3, only where it is 7"_s);
+        QVERIFY(find<EffectsView>("planEffects")->lines().join(u' ').contains(u"audit (%1)"_s.arg(audit)));
+        QVERIFY(find<QWidget>("planSampleDiff")->isVisible());
+        QCOMPARE(text("planNotice"), QString());
+        QVERIFY(!find<QWidget>("changeForm")->isVisible());
+        QVERIFY(find<QPushButton>("planConfirm")->isEnabled()); // nothing to acknowledge
+        QCOMPARE(published(u"orders"_s).size(), 1);
+        QCoreApplication::sendPostedEvents();
+        QCOMPARE_LE(sheet()->height(), 700);
+        QTRY_COMPARE(find<QScrollArea>("planBody")->verticalScrollBar()->maximum(), 0);
+
+        click("planConfirm");
+        QTRY_COMPARE_WITH_TIMEOUT(broker().deadLetters(u"orders"_s, u"billing"_s), before - 68, 30'000);
+        QCOMPARE(broker().deadLetters(u"orders"_s, u"audit"_s), 0);
+        const auto sent = published(u"orders"_s);
+        QCOMPARE(sent.size(), 68);
+        for (const QByteArray &payload : sent)
+            QVERIFY2(QByteArray(payload).replace(' ', "").contains("\"version\":3"), payload.constData());
+        QCOMPARE(offer(), QString());
+    }
+
+    //! By keyboard, without waiting for the offer to follow the last keystroke.
+    void beforeSendingTheEditedMessageIsIncluded()
+    {
+        start({.letters = 0, .consumers = false});
+        addJobs({job(1, 7), job(2, 7), job(3, 8), job(4, 7)});
+        show(u"job-1"_s);
+        replaceText(u"\"version\": 7"_s, u"\"version\": 5"_s);
+        QTRY_COMPARE(offer(), u"Apply to 2 similar messages…"_s);
+        replaceText(u"\"version\": 5"_s, u"\"version\": 3"_s);
+        auto *editor = find<PayloadEditor>("payloadEditor");
+        editor->setFocus();
+        QTest::keyClick(editor, Qt::Key_Return, Qt::ControlModifier | Qt::ShiftModifier);
+        QTRY_COMPARE(text("dryRunResult"), u"Dry run passed: 3 ready to republish."_s);
+        QCOMPARE(text("planNotice"), u"Includes the message that you edited."_s);
+        QCOMPARE(text("planRefusals"), u"1 similar message left alone: the fix does not match."_s);
+        const auto *leftOut = find<QTreeView>("dryRunTable")->model();
+        QCOMPARE(leftOut->rowCount(), 1);
+        QCOMPARE(leftOut->index(0, 0).data().toString(), u"job-3"_s);
+        QCOMPARE(leftOut->index(0, 1).data().toString(), u"Left alone"_s);
+
+        QVERIFY(QTest::qWaitForWindowActive(sheet()));
+        QTRY_VERIFY(sheet()->readingTime()->isOver());
+        QTest::keyClick(sheet(), Qt::Key_Return, Qt::ControlModifier);
+        QTRY_COMPARE(broker().deadLetters(u"jobs"_s), 1);
+        QCOMPARE(published(u"jobs"_s), (QList{job(1, 3), job(2, 3), job(4, 3)}));
+        QTRY_VERIFY(!m_pane->hasUnsentEdits());
+    }
+
+    void anEditedPatchChoosesItsMessagesAgain()
+    {
+        start({.letters = 0, .consumers = false});
+        addJobs({job(1, 7), job(2, 7), job(3, 8)});
+        show(u"job-1"_s);
+        editVersion();
+        QTRY_VERIFY(!offer().isEmpty());
+        click("fixOfferApply");
+        click("fixEdit");
+        auto *patch = find<QPlainTextEdit>("changePatch");
+        QVERIFY(patch->isVisible());
+        const QString derived = patch->toPlainText();
+        patch->setPlainText(QString(derived).replace(u'7', u'9'));
+        QTRY_COMPARE(text("planWhyNot"), u"None of the messages can be processed."_s);
+        QVERIFY(!find<QPushButton>("planConfirm")->isEnabled());
+        patch->setPlainText(QString(derived).replace(u'7', u'8'));
+        QTRY_COMPARE(text("dryRunResult"), u"Dry run passed: 1 ready to republish."_s);
+        QTRY_COMPARE(text("fixSummary"), u"Fix: /version: 8 → 3, only where it is 8"_s);
+        click("planConfirm");
+        QTRY_COMPARE(broker().deadLetters(u"jobs"_s), 2);
+        QCOMPARE(published(u"jobs"_s), QList{job(3, 3)});
+        QVERIFY(m_pane->hasUnsentEdits());
+    }
+
+    void throughADecoder()
+    {
+        const auto encoded
+            = [](int id, int version) { return QByteArray('"' + job(id, version).replace('"', "\\\"") + '"'); };
+        start({.letters = 0, .consumers = false});
+        addJobs({encoded(1, 7), encoded(2, 7), encoded(3, 7), job(4, 7)});
+        show(u"job-1"_s);
+        QTRY_VERIFY(find<PayloadEditor>("payloadEditor")->toPlainText().contains(u"version"_s));
+        m_pane->findChild<QAction *>(u"decode_%1"_s.arg(int(DecoderId::JsonInString)))->trigger();
+        editVersion();
+        QTRY_COMPARE(offer(), u"Apply to 2 similar messages…"_s);
+        click("fixOfferApply");
+        QTRY_COMPARE(text("dryRunResult"), u"Dry run passed: 3 ready to republish."_s);
+        QTRY_VERIFY(text("fixSummary").contains(u"/version: 7 → 3"_s) && text("fixSummary").contains(u"Decoded as"_s));
+        QTRY_VERIFY(sheet()->findChild<QPlainTextEdit *>(u"diffAfter"_s)->toPlainText().contains(u"\"version\": 3"_s));
+        click("planConfirm");
+        QTRY_COMPARE(broker().deadLetters(u"jobs"_s), 1);
+        QCOMPARE(published(u"jobs"_s), (QList{encoded(1, 3), encoded(2, 3), encoded(3, 3)}));
+    }
+
+    void aSavedFixIsSuggestedAfterARestart()
+    {
+        start({.letters = 0, .consumers = false});
+        addJobs({job(1, 7), job(2, 7)});
+        show(u"job-1"_s);
+        editVersion();
+        QTRY_VERIFY(!offer().isEmpty());
+        click("fixOfferApply");
+        saveFixAs(u"Rollback"_s);
+        QTRY_COMPARE(text("fixSaveStatus"), u"Saved as “Rollback”."_s);
+        saveFixAs(u"Rollback"_s);
+        QTRY_VERIFY(find<QCheckBox>("fixReplace")->isVisible()); // the name is taken
+        click("planConfirm");
+        QTRY_COMPARE(m_session->letters().total(), 0);
+        QTRY_VERIFY(!m_session->isBusy());
+
+        openWindow();
+        addJobs({job(3, 7), job(4, 7), job(5, 8)}, u"jobs"_s, 3);
+        show(u"job-3"_s);
+        QTRY_COMPARE(offer(), u"Apply saved fix “Rollback” to 2 messages…"_s);
+        click("fixOfferApply");
+        click("planConfirm");
+        QTRY_COMPARE(broker().deadLetters(u"jobs"_s), 1);
+        QCOMPARE(published(u"jobs"_s), (QList{job(1, 3), job(2, 3), job(3, 3), job(4, 3)}));
+    }
+
+    void savedFixesAreRenamedAndRemoved()
+    {
+        start({.letters = 0, .consumers = false});
+        addJobs({job(1, 7), job(2, 7)});
+        show(u"job-1"_s);
+        editVersion();
+        QTRY_VERIFY(!offer().isEmpty());
+        click("fixOfferApply");
+        saveFixAs(u"First"_s);
+        QTRY_VERIFY(text("fixSaveStatus").startsWith(u"Saved"_s));
+        sheet()->reject();
+        show(u"job-2"_s);
+        QTRY_VERIFY(offer().contains(u"“First”"_s));
+
+        m_flow->savedFixesAction()->trigger();
+        auto *fixes = find<QTreeWidget>("savedFixesList");
+        QTRY_COMPARE(text("savedFixesSummary"), u"/version: 7 → 3, only where it is 7"_s);
+        fixes->topLevelItem(0)->setText(0, u" "_s);
+        QTRY_VERIFY(!text("savedFixesStatus").isEmpty());
+        QCOMPARE(fixes->topLevelItem(0)->text(0), u"First"_s);
+        click("savedFixesRename");
+        QTest::keyClicks(fixes->findChild<QLineEdit *>(), u"Second"_s);
+        QTest::keyClick(fixes->findChild<QLineEdit *>(), Qt::Key_Return);
+        QTRY_VERIFY(offer().contains(u"“Second”"_s));
+        click("savedFixesRemove");
+        QTRY_COMPARE(offer(), QString());
+        QVERIFY(SavedFixesFile(fixesFile()).read().value().empty());
+        click("savedFixesUndo");
+        QTRY_VERIFY(offer().contains(u"“Second”"_s));
+    }
+
+    void theOfferEndsWhenDismissedOrWithTheQueue()
+    {
+        start({.letters = 0, .consumers = false});
+        addJobs({job(9, 7)}, u"other"_s);
+        addJobs({job(1, 7), job(2, 7), job(3, 7), job(4, 7)});
+        show(u"job-1"_s);
+        editVersion();
+        QTRY_VERIFY(!offer().isEmpty());
+        click("fixOfferDismiss");
+        QVERIFY(offer().isEmpty() && !m_flow->applyAction()->isEnabled());
+        sendEdit();
+        QTRY_COMPARE(m_session->letters().total(), 3);
+        show(u"job-2"_s);
+        QTRY_COMPARE(offer(), u"Apply to 3 similar messages…"_s);
+        click("fixOfferApply");
+        QTRY_VERIFY(sheet());
+        sheet()->reject();
+        QCOMPARE(offer(), u"Apply to 3 similar messages…"_s);
+
+        list(u"other"_s);
+        QCOMPARE(offer(), QString());
+        list(u"jobs"_s);
+        show(u"job-2"_s);
+        replaceText(u"\"id\": 2"_s, u"\"id\": 20"_s);
+        QTRY_COMPARE(note(), u"No similar message has the values that you changed."_s);
+        m_pane->actions()->revert()->trigger();
+        QTRY_VERIFY(!find<QWidget>("fixOffer")->isVisible()); // the sent fix has not come back
+    }
+
+    void anEditWithoutAFixSaysSo()
+    {
+        start({.letters = 0, .consumers = false});
+        addJobs({"7"_ba, "7"_ba});
+        show(u"job-1"_s);
+        replaceText(u"7"_s, u"3"_s);
+        QTRY_VERIFY2(note().startsWith(u"No fix for similar messages: "_s), qPrintable(note()));
+        QVERIFY(offer().isEmpty() && !m_flow->applyAction()->isEnabled());
+    }
+
+    void anIncompleteListIsMentioned()
+    {
+        start({.letters = 0, .consumers = false});
+        addJobs({job(1, 7), job(2, 7)});
+        broker().arm(practice::Fault::HtmlPage, 1000);
+        m_session->loader().refresh();
+        QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Failed);
+        broker().clearFaults();
+        show(u"job-1"_s);
+        editVersion();
+        QTRY_COMPARE(note(), u"Loaded messages only."_s);
+        click("fixOfferApply");
+        QTRY_VERIFY(text("planNotice").contains(u"Only loaded messages are included."_s));
+    }
+
+    void aLockedConnectionCannotApply()
+    {
+        start({.letters = 0, .consumers = false}, Environment::Production);
+        addJobs({job(1, 7), job(2, 7)});
+        QVERIFY(m_session->unlock(u"practice"_s));
+        show(u"job-1"_s);
+        editVersion();
+        QTRY_VERIFY(m_flow->applyAction()->isEnabled());
+        m_session->lock();
+        QVERIFY(!m_flow->applyAction()->isEnabled() && !find<QPushButton>("fixOfferApply")->isEnabled());
+        QVERIFY(!note().isEmpty());
+    }
+
+    void decryptedValuesReachTheDiskOnlyOnRequest()
+    {
+        start();
+        addJobs({"{\"card\":\"whispered\"}"_ba, "{\"card\":\"whispered\",\"n\":2}"_ba}, u"customers"_s);
+        show(u"job-1"_s);
+        QTRY_VERIFY(m_pane->letter().value_or(DeadLetter()).protection != Protection::Plain);
+        replaceText(u"whispered"_s, u"murmured"_s);
+        QTRY_COMPARE(offer(), u"Apply to 1 similar message…"_s);
+        click("fixOfferApply");
+        QTRY_COMPARE(text("dryRunResult"), u"Dry run passed: 2 ready to republish."_s);
+        QVERIFY(find<QLabel>("planDecrypted")->isVisible());
+        click("fixSave");
+        find<QLineEdit>("fixName")->setText(u"Card"_s);
+        QVERIFY(!find<QPushButton>("fixSaveConfirm")->isEnabled());
+
+        click("fixDecrypted");
+        click("fixSaveConfirm");
+        QTRY_VERIFY(text("fixSaveStatus").startsWith(u"Saved"_s));
+        QVERIFY(isOnDisk("murmured"));
+        QVERIFY(QFile::remove(fixesFile()));
+
+        bool wasOnDisk = false;
+        const QObject context;
+        connect(m_session, &Session::acted, &context,
+                [&] { wasOnDisk = wasOnDisk || isOnDisk("whispered") || isOnDisk("murmured"); });
+        const int before = m_session->letters().total();
+        click("planConfirm");
+        QTRY_COMPARE(m_session->letters().total(), before - 2);
+        QCOMPARE(published(u"customers"_s),
+                 (QList{"{\"card\":\"murmured\",\"n\":2}"_ba, "{\"card\":\"murmured\"}"_ba}));
+        QVERIFY(!wasOnDisk);
+    }
+};
+
+QTEST_MAIN(TestFixFlow)
+#include "tst_fixflow.moc"
