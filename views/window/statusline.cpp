@@ -19,8 +19,11 @@ StatusLine::StatusLine(QWidget *parent)
     m_message->setObjectName(u"statusMessage"_s);
     m_message->setFocusPolicy(Qt::NoFocus);
     m_message->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    addPermanentWidget(m_message, 2);
-    connect(this, &QStatusBar::messageChanged, m_message, &PlainLabel::setText);
+    addPermanentWidget(m_message, 1);
+    connect(this, &QStatusBar::messageChanged, m_message, [this](const QString &text) {
+        m_message->setMinimumWidth(text.isEmpty() ? 0 : qMin(fontMetrics().horizontalAdvance(text) + 8, width() / 3));
+        m_message->setText(text);
+    });
 }
 
 void StatusLine::setLeading(QWidget *widget)
@@ -31,7 +34,7 @@ void StatusLine::setLeading(QWidget *widget)
 void StatusLine::setTrailing(QWidget *widget)
 {
     const bool hidden = widget->isHidden() && widget->testAttribute(Qt::WA_WState_ExplicitShowHide);
-    addPermanentWidget(widget, 5);
+    addPermanentWidget(widget, 1000);
     if (hidden)
         widget->hide();
 }

@@ -10,7 +10,7 @@ namespace dlo {
 class PlainLabel;
 
 /*! The window's last line: a widget at the start, one at the end, and status messages between them. A message covers
-    neither widget and takes only the room that they leave. objectName of the message: "statusMessage". */
+    neither widget and takes at most a third of the line from the last. objectName of the message: "statusMessage". */
 class StatusLine final : public QStatusBar
 {
     Q_OBJECT

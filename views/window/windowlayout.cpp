@@ -93,11 +93,11 @@ void WindowLayout::addDock(Pane pane, const QString &name)
     auto *dock = new QDockWidget(title(pane), &m_window);
     dock->setObjectName(name);
     dock->setAccessibleName(title(pane));
-    if (pane == Pane::Connections || pane == Pane::Message)
+    if (pane == Pane::Connections || pane == Pane::Message || pane == Pane::Depth)
         dock->setTitleBarWidget(new DockGrip(dock));
     // Height is scarce: at the bottom, the title stands beside the content.
     connect(dock, &QDockWidget::dockLocationChanged, this, [dock](Qt::DockWidgetArea area) {
-        if (area != Qt::NoDockWidgetArea)
+        if (area != Qt::NoDockWidgetArea && !dock->titleBarWidget())
             dock->setFeatures(
                 dock->features().setFlag(QDockWidget::DockWidgetVerticalTitleBar, area == Qt::BottomDockWidgetArea));
     });

@@ -102,6 +102,12 @@ private Q_SLOTS:
         QVERIFY(strip->isVisible() && label->isVisible());
         QCOMPARE_GT(label->x(), strip->geometry().right());
         QCOMPARE(window().statusBar()->height(), height);
+
+        auto *card = m_fixture->find<QWidget>("runCard");
+        card->show();
+        QTRY_VERIFY(label->width() < 200 && label->text() == label->fullText());
+        window().statusBar()->clearMessage();
+        QTRY_COMPARE_LT(label->width(), 10);
     }
 
     void theLayoutIsRemembered()
