@@ -209,8 +209,7 @@ void RunCard::showStatus(const RunStatus &status)
     if (status == m_status)
         return;
     const bool isNewKind = std::exchange(m_status, status).kind != status.kind;
-    const bool showsHint = status.isUrgent() && !status.hint.isEmpty();
-    m_text->setText(showsHint ? status.text + u" · "_s + status.hint : status.text);
+    m_text->setText(status.text);
     setAccessibleDescription((status.text + u' ' + status.hint).trimmed());
     updateGeometry();
     if (!isNewKind)

@@ -163,7 +163,8 @@ private Q_SLOTS:
         const auto failsAgain = [](const std::vector<Verdict> &) { return one(); };
         start({.pace = {.canary = Canary{.wait = std::chrono::milliseconds(1), .look = failsAgain}}});
         QTRY_COMPARE(m_card->status().kind, Kind::Halted);
-        QCOMPARE(text(), u"Paused: 1 canary message failed again. · Fix the cause before you send more."_s);
+        QCOMPARE(text(), u"Paused: 1 canary message failed again."_s);
+        QVERIFY(m_card->toolTip().contains(u"Fix the cause before you send more."_s));
         QVERIFY(!button("runCardPause")->isVisible()); // Resume is beside the errors, in the dialog
         QCOMPARE(button("runCardDetails")->text(), u"Review…"_s);
         press("runCardDetails");
@@ -191,7 +192,7 @@ private Q_SLOTS:
         QVERIFY(await(m_journal->release(entry, Step::Unknown)));
         run.counts.set(RowState::Unknown, 1);
         QVERIFY(await(m_journal->noteRun(run.id, RunRecord::State::Ended, run.counts)));
-        QTRY_COMPARE(text(), u"1 unknown · Resolve before you send again."_s);
+        QTRY_COMPARE(text(), u"1 unknown"_s);
         QVERIFY(m_card->status().isUrgent());
         press("runCardResolve");
         QCOMPARE(opened.count(), 1);
