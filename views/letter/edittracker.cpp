@@ -8,6 +8,7 @@
 #include "views/payload/payloadpanel.h"
 #include "views/payload/payloadviews.h"
 
+#include <algorithm>
 #include <chrono>
 
 using namespace std::chrono_literals;
@@ -24,21 +25,24 @@ EditTracker::EditTracker(const CurrentLetter &current, const PayloadPanel &paylo
     connect(&m_timer, &QTimer::timeout, this, &EditTracker::changed);
     connect(&payload, &PayloadPanel::stateChanged, &m_timer, qOverload<>(&QTimer::start));
     connect(&headers, &HeadersView::changed, &m_timer, qOverload<>(&QTimer::start));
-    connect(&payload, &PayloadPanel::typed, this, [this] { m_decoders = activeDecoders(); });
+    connect(&payload, &PayloadPanel::composedChanged, this, &EditTracker::trackDecoders);
 }
 
 void EditTracker::reset()
 {
-    m_decoders.reset();
+    m_decoders.clear();
     m_timer.start();
 }
 
-std::vector<DecoderId> EditTracker::activeDecoders() const
+void EditTracker::trackDecoders()
 {
-    std::vector<DecoderId> ids;
-    for (const auto &layer : m_payload.views()->controller().document().stack().layers())
-        ids.push_back(layer.id);
-    return ids;
+    const auto &document = m_payload.views()->controller().document();
+    std::vector<DecoderId> active;
+    for (const auto &layer : document.stack().layers())
+        active.push_back(layer.id);
+    const bool onlyRemoved = std::ranges::mismatch(active, m_decoders).in1 == active.end();
+    if (!onlyRemoved || !document.isEdited())
+        m_decoders = std::move(active);
 }
 
 std::optional<MessageEdit> EditTracker::edit() const
@@ -51,7 +55,7 @@ std::optional<MessageEdit> EditTracker::edit() const
     return MessageEdit{.letter = *letter,
                        .payload = {.original = m_payload.views()->controller().document().payload(),
                                    .edited = m_payload.lastComposed().bytes,
-                                   .decoders = m_decoders.value_or(activeDecoders()),
+                                   .decoders = m_decoders,
                                    .decrypted = letter->protection != Protection::Plain
                                        || m_current.listed()->protection != Protection::Plain},
                        .headersEdited = m_headers.isEdited()};

@@ -31,13 +31,13 @@ Q_SIGNALS:
     void changed(); //!< debounced
 
 private:
-    [[nodiscard]] std::vector<DecoderId> activeDecoders() const;
+    void trackDecoders();
 
     const CurrentLetter &m_current;
     const PayloadPanel &m_payload;
     const HeadersView &m_headers;
-    //! Those that were active at the last keystroke: decoders can be added or removed after the edit.
-    std::optional<std::vector<DecoderId>> m_decoders;
+    //! Outermost first. Removing a decoder after the edit does not remove it here.
+    std::vector<DecoderId> m_decoders;
     QTimer m_timer;
 };
 
