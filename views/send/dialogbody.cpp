@@ -14,6 +14,22 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
+namespace {
+//! A diff has its own scroll bar, so it gives up its space before any warning is scrolled out of sight.
+void shrinkStretchedWidget(const QVBoxLayout &column, int width, int excess)
+{
+    for (int i = 0; i < column.count(); ++i) {
+        const auto *item = column.itemAt(i);
+        auto *widget = item->widget();
+        if (!widget || widget->isHidden() || column.stretch(i) == 0)
+            continue;
+        const int preferred = item->hasHeightForWidth() ? item->heightForWidth(width) : item->sizeHint().height();
+        widget->setMaximumHeight(std::max(widget->minimumHeight(), preferred - excess));
+        return;
+    }
+}
+} // namespace
+
 DialogBody::DialogBody(QWidget *dialog)
     : QScrollArea(dialog)
     , m_column(new QVBoxLayout(new QWidget(this)))
@@ -60,10 +76,13 @@ void DialogBody::fitDialog()
     const auto heightOf = [](const QLayout *layout, int available) {
         return layout->hasHeightForWidth() ? layout->heightForWidth(available) : layout->sizeHint().height();
     };
-    const int wanted
-        = heightOf(outer, width) - sizeHint().height() + heightOf(m_column, width - margins.left() - margins.right());
+    // Measured beside a scroll bar: one that appears for a moment wraps the text further, and would then stay.
+    const int textWidth = width - margins.left() - margins.right() - verticalScrollBar()->sizeHint().width();
+    const int wanted = heightOf(outer, width) - sizeHint().height() + heightOf(m_column, textWidth);
     const auto available = dialog->screen()->availableGeometry();
     const int height = std::min(wanted, available.height() - titleBar);
+    if (wanted > height)
+        shrinkStretchedWidget(*m_column, textWidth, wanted - height);
     if (height <= dialog->height() && dialog->isVisible())
         return;
     dialog->resize(width, height);
