@@ -67,7 +67,7 @@ FieldsView::FieldsView(PayloadEditor *editor, QWidget *parent)
     m_table->installEventFilter(this);
 
     m_copyPointer->setObjectName("fieldsCopyPointer"_L1);
-    m_copyPointer->setShortcut(QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_C));
+    m_copyPointer->setShortcut(QKeySequence(Qt::CTRL | Qt::ALT | Qt::Key_J));
     m_copyValue->setObjectName("fieldsCopyValue"_L1);
     m_copyValue->setShortcut(QKeySequence::Copy);
     m_show->setObjectName("fieldsShow"_L1);
