@@ -92,9 +92,10 @@ QString action(const JournalEntry &entry)
     }
     if (entry.action == RedriveAction::Remove && !entry.note.isEmpty())
         parts << Tr::tr("Reason: “%1”").arg(quoted(entry.note));
-    if (entry.action != RedriveAction::Remove && !entry.newTransactionId.isEmpty()
-        && (entry.step == Step::Done || isOpen(entry.step)))
-        parts << Tr::tr("Transaction ID: %1").arg(visible(entry.newTransactionId));
+    const auto id = visible(entry.newTransactionId);
+    if (entry.action != RedriveAction::Remove && !id.isEmpty() && (entry.step == Step::Done || isOpen(entry.step))
+        && !parts.first().contains(id))
+        parts << Tr::tr("Transaction ID: %1").arg(id);
     return parts.join(u' ');
 }
 
