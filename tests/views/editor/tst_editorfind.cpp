@@ -65,7 +65,7 @@ private Q_SLOTS:
         press(Qt::Key_Return, Qt::ShiftModifier);
         QCOMPARE(label(u"findCount"_s), u"3 of 4"_s);
         enter(u"nowhere"_s);
-        QCOMPARE(label(u"findCount"_s), u"no match"_s);
+        QCOMPARE(label(u"findCount"_s), u"No matches"_s);
     }
 
     void caseWordAndExpression()
@@ -82,7 +82,7 @@ private Q_SLOTS:
         enter(u"\"i\\w+"_s);
         QTRY_COMPARE(label(u"findCount"_s), u"1 of 4"_s);
         enter(u"i(d"_s);
-        QTRY_VERIFY(label(u"findMessage"_s).contains(u"character 4"_s));
+        QTRY_VERIFY(label(u"findMessage"_s).contains(u"position 4"_s));
         QVERIFY(label(u"findCount"_s).isEmpty());
     }
 
@@ -122,7 +122,7 @@ private Q_SLOTS:
         click(u"replaceAll"_s);
         QTRY_VERIFY(editor()->typedText().contains(u"\"id_id\": 1"_s));
         QVERIFY(editor()->typedText().contains(u"\"ID_ID\": 2"_s));
-        QTRY_COMPARE(label(u"findMessage"_s), u"2 matches were replaced."_s);
+        QTRY_COMPARE(label(u"findMessage"_s), u"2 matches replaced."_s);
         QTRY_VERIFY(!m_pane->finder()->isSearching());
         QVERIFY(editor()->isEdited());
         editor()->undo();
@@ -180,7 +180,7 @@ private Q_SLOTS:
         find<QLineEdit>(u"findText"_s)->setFocus();
         test::LoopWatch watch;
         find<QLineEdit>(u"findText"_s)->setText(u"(a+)+b"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(label(u"findMessage"_s).contains(u"given up"_s), 20'000);
+        QTRY_VERIFY_WITH_TIMEOUT(label(u"findMessage"_s).contains(u"Search stopped"_s), 20'000);
         watch.report();
     }
 

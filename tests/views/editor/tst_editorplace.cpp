@@ -40,7 +40,7 @@ private Q_SLOTS:
         m_pane->actions()->copyPointer->trigger();
         QCOMPARE(QApplication::clipboard()->text(), u"/twice"_s);
         press(Qt::Key_Home, Qt::ControlModifier);
-        QTRY_COMPARE(label(u"payloadPointer"_s), u"the whole value"_s);
+        QTRY_COMPARE(label(u"payloadPointer"_s), u"(root)"_s);
     }
 
     void anOldPointerIsNotCopied()
@@ -50,7 +50,7 @@ private Q_SLOTS:
         QApplication::clipboard()->clear();
         press(Qt::Key_Home, Qt::ControlModifier);
         click(u"payloadCopyPointer"_s); // before the new one is known
-        QTRY_COMPARE(label(u"payloadPointer"_s), u"the whole value"_s);
+        QTRY_COMPARE(label(u"payloadPointer"_s), u"(root)"_s);
         QCOMPARE(QApplication::clipboard()->text(), QString()); // which is how the pointer to the whole is written
         putCursor(u"\"twice\": 1"_s);
         click(u"payloadCopyPointer"_s);
@@ -81,7 +81,7 @@ private Q_SLOTS:
         editor()->goTo(editor()->typedText().lastIndexOf(u"amount"_s));
         QTRY_VERIFY_WITH_TIMEOUT(label(u"payloadPointer"_s).endsWith(u"/amount"_s), 20'000);
         QTest::keyClick(editor(), Qt::Key_End, Qt::ControlModifier);
-        QTRY_COMPARE_WITH_TIMEOUT(label(u"payloadPointer"_s), u"the whole value"_s, 20'000);
+        QTRY_COMPARE_WITH_TIMEOUT(label(u"payloadPointer"_s), u"(root)"_s, 20'000);
         QTRY_VERIFY(editor()->place()->brackets()); // a megabyte away
         press(Qt::Key_M, Qt::ControlModifier);
         QCOMPARE(editor()->textCursor().position(), 0);
@@ -163,7 +163,7 @@ private Q_SLOTS:
         enter(u"/twice"_s);
         press(Qt::Key_Return);
         QCOMPARE(editor()->textCursor().position(), first);
-        QVERIFY(label(u"goToMessage"_s).startsWith(u"1 of 2"_s));
+        QVERIFY(label(u"goToMessage"_s).startsWith(u"Value 1 of 2"_s));
         press(Qt::Key_Return);
         QCOMPARE(editor()->textCursor().position(), int(text.lastIndexOf(u'[')));
         press(Qt::Key_Return);

@@ -78,13 +78,13 @@ void TestLargeTextPane::finds()
     QCOMPARE(view()->selection().from, 16);
     press(Qt::Key_F3);
     QCOMPARE(count(), u"1 of 3"_s);
-    QCOMPARE(label(u"largeFindMessage"_s), u"Went on from the other end of the text."_s);
+    QCOMPARE(label(u"largeFindMessage"_s), u"Search wrapped around."_s);
     press(Qt::Key_F3, Qt::ShiftModifier);
     QCOMPARE(count(), u"3 of 3"_s);
     find<QToolButton>(u"largeFindCase"_s)->click();
     QTRY_COMPARE(count(), u"1 of 2"_s);
     type(u"x"_s);
-    QTRY_COMPARE(count(), u"no match"_s);
+    QTRY_COMPARE(count(), u"No matches"_s);
     press(Qt::Key_Escape);
     QVERIFY(find(u"largeFindBar"_s)->isHidden());
     QVERIFY(view()->hasFocus());
@@ -110,7 +110,7 @@ void TestLargeTextPane::manyMatches()
     press(Qt::Key_F, Qt::ControlModifier);
     type(u"a"_s);
     QTRY_COMPARE(count(), u"1 of 100,000+"_s);
-    QCOMPARE(label(u"largeFindMessage"_s), u"There are more matches than are counted."_s);
+    QCOMPARE(label(u"largeFindMessage"_s), u"Too many matches to count."_s);
     view()->grab(); // all are marked
 }
 
@@ -129,10 +129,10 @@ void TestLargeTextPane::goesToALine()
     press(Qt::Key_G, Qt::ControlModifier);
     type(u"4"_s);
     press(Qt::Key_Return);
-    QTRY_COMPARE(label(u"largeGoToMessage"_s), u"There are not so many lines."_s);
+    QTRY_COMPARE(label(u"largeGoToMessage"_s), u"The line number is out of range."_s);
     type(u"x"_s);
     press(Qt::Key_Return);
-    QVERIFY(label(u"largeGoToMessage"_s).startsWith(u"Write a line"_s));
+    QVERIFY(label(u"largeGoToMessage"_s).startsWith(u"Enter a line"_s));
     press(Qt::Key_Escape);
     QVERIFY(view()->hasFocus());
 }

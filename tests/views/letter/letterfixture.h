@@ -9,6 +9,7 @@
 #include "views/send/carefuldialog.h"
 #include "views/letter/letteractions.h"
 #include "views/letter/letterpane.h"
+#include "views/payload/drafts.h"
 #include "views/payload/payloadeditor.h"
 #include "views/send/readingtime.h"
 #include "support/preflightwait.h"
@@ -54,6 +55,8 @@ protected:
         m_broker = broker.get();
         m_broker->setLetters(m_letters);
         m_broker->setQueues({{.name = u"orders"_s}, {.name = u"emails"_s}});
+        if (m_configureBroker)
+            std::exchange(m_configureBroker, {})(*m_broker);
         m_pane = std::make_unique<LetterPane>();
         m_pane->resize(560, 720);
         m_pane->show();
@@ -98,6 +101,7 @@ protected:
     bool bannerShown() { return !find<QWidget>(QStringLiteral("verdictBanner"))->isHidden(); }
 
     std::vector<DeadLetter> m_letters;
+    std::function<void(FakeBroker &)> m_configureBroker; //!< for the next open()
     std::unique_ptr<QTemporaryDir> m_dir;
     std::unique_ptr<Journal> m_journal;
     std::unique_ptr<Session> m_session;

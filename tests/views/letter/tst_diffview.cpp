@@ -145,8 +145,8 @@ void TestDiffView::goesFromChangeToChange()
     after.replace(u"\"line\": 20,"_s, u"\"line\": 0,"_s).replace(u"\"line\": 50,"_s, u"\"line\": 0,"_s);
     after.replace(u"\"line\": 80,"_s, u"\"line\": 0,"_s);
     compare(numbered(100), after);
-    QVERIFY2(text("diffAfter").startsWith(u"  ⋯ 16 unchanged lines left out\n"_s), qPrintable(text("diffAfter")));
-    QVERIFY(text("diffBefore").endsWith(u"⋯ 17 unchanged lines left out"_s));
+    QVERIFY2(text("diffAfter").startsWith(u"  ⋯ 16 unchanged lines hidden\n"_s), qPrintable(text("diffAfter")));
+    QVERIFY(text("diffBefore").endsWith(u"⋯ 17 unchanged lines hidden"_s));
     auto *next = find<QToolButton>("diffNext");
     auto *previous = find<QToolButton>("diffPrevious");
     QCOMPARE(summary(), u"Change 1 of 3."_s);
@@ -199,17 +199,17 @@ void TestDiffView::whiteSpaceIsQuiet()
     compare(u"{\n\"a\": 1,\n\"b\": 2\n}"_s, u"{\n    \"a\" : 1,\n\"b\": 2\n}"_s);
     QCOMPARE(text("diffBefore"), u"  {\n~ \"a\": 1,\n  \"b\": 2\n  }"_s);
     QCOMPARE(text("diffAfter"), u"  {\n~     \"a\" : 1,\n  \"b\": 2\n  }"_s);
-    QCOMPARE(summary(), u"Only white space changed, in 1 place(s)."_s);
+    QCOMPARE(summary(), u"1 change, whitespace only."_s);
     find<QToolButton>("diffInline")->click();
     QCOMPARE(text("diffText"), u"  {\n~     \"a\" : 1,\n  \"b\": 2\n  }"_s);
     compare(u"1\n2\n3\n4\n5"_s, u"1 \n2\n3\n4\n6"_s);
-    QCOMPARE(summary(), u"Change 1 of 2. 1 of them in white space only."_s);
+    QCOMPARE(summary(), u"Change 1 of 2. 1 change in whitespace only."_s);
 }
 
 void TestDiffView::nothingChanged()
 {
     compare(u"{\n}"_s, u"{\n}"_s);
-    QCOMPARE(summary(), u"Nothing changed: what is sent is what came."_s);
+    QCOMPARE(summary(), u"No changes. The payload is sent as received."_s);
     QVERIFY(!find<DiffColumn>("diffBefore")->isVisible());
     for (const char *name : {"diffNext", "diffPrevious", "diffInline", "diffSideBySide"})
         QVERIFY2(!find<QToolButton>(name)->isEnabled(), name);
@@ -233,8 +233,8 @@ void TestDiffView::showsWhatWillBeStored()
     QCOMPARE(why->textFormat(), Qt::PlainText);
     QCOMPARE(
         why->text(),
-        u"Queen <b> does not keep a payload as it is sent. It sorts the keys of objects. Of equal keys only the last "
-        "one stays: it drops 2. It writes 1.10 as 1.1. It writes 2 more number(s) in another way."_s);
+        u"Queen <b> does not store payloads exactly as sent. Object keys are sorted. 2 duplicate keys will be dropped; "
+        "the last occurrence is kept. 1.10 is stored as 1.1. 2 more numbers will be rewritten."_s);
     QCOMPARE(summary(), u"Change 1 of 1."_s);
     find<QToolButton>("diffInline")->click();
     QCOMPARE(text("diffText"), u"  {\n−   \"a\": 1,\n+   \"a\": 2,\n    \"b\": 1.10\n→   \"b\": 1.1\n  }"_s);
@@ -309,7 +309,7 @@ void TestDiffView::tenMegabytesDoNotStall()
     QTRY_VERIFY(find<DiffColumn>("diffAfter")->lines().size() > 4000);
     QTest::keyClick(find<DiffColumn>("diffAfter"), Qt::Key_F7);
     watch.report();
-    QVERIFY2(summary().startsWith(u"Change 2 of 1,000. 500 of them in white space only. The first "_s),
+    QVERIFY2(summary().startsWith(u"Change 2 of 1,000. 500 changes in whitespace only. Showing the first "_s),
              qPrintable(summary()));
 }
 

@@ -40,9 +40,9 @@ private Q_SLOTS:
         QTest::addColumn<QString>("why"); // empty: it is kept
         QTest::newRow("plain") << Protection::Plain << u"1.6"_s << -1 << QString();
         QTest::newRow("by the broker") << Protection::DecryptedByBroker << u"1.6"_s << -1 << u"payload is encrypted"_s;
-        QTest::newRow("queue") << Protection::Plain << u"1.6"_s << 1 << u"queue is an encrypted one"_s;
-        QTest::newRow("2.x, not told") << Protection::Plain << u"2.x"_s << -1 << u"without saying so"_s;
-        QTest::newRow("2.x, encrypted") << Protection::Plain << u"2.x"_s << 1 << u"queue is an encrypted one"_s;
+        QTest::newRow("queue") << Protection::Plain << u"1.6"_s << 1 << u"queue is encrypted"_s;
+        QTest::newRow("2.x, not told") << Protection::Plain << u"2.x"_s << -1 << u"may have decrypted"_s;
+        QTest::newRow("2.x, encrypted") << Protection::Plain << u"2.x"_s << 1 << u"queue is encrypted"_s;
         QTest::newRow("2.x, not encrypted") << Protection::Plain << u"2.x"_s << 0 << QString();
     }
 

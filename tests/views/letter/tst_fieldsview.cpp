@@ -80,7 +80,7 @@ void TestFieldsView::fieldsAreShown()
     QCOMPARE(cell(3, 1), u"empty object"_s);
     QCOMPARE(cell(4, 2), u"\"\\u202e\""_s);
     show("7");
-    QCOMPARE(cell(0, 0), u"(the whole payload)"_s);
+    QCOMPARE(cell(0, 0), u"(root)"_s);
 }
 
 void TestFieldsView::filtering()
@@ -134,7 +134,7 @@ void TestFieldsView::notJson()
 {
     show("{\"a\":");
     QCOMPARE(m_table->model()->rowCount(), 0);
-    QVERIFY(m_view->findChild<QLabel *>(u"fieldsNote"_s)->text().contains(u"this is not JSON"_s));
+    QVERIFY(m_view->findChild<QLabel *>(u"fieldsNote"_s)->text().contains(u"not valid JSON"_s));
 }
 
 void TestFieldsView::readOnly()
@@ -159,7 +159,7 @@ void TestFieldsView::longOnesAreReadByAWorker()
     m_view->refresh();
     QVERIFY(m_view->isReading());
     QTRY_COMPARE_WITH_TIMEOUT(m_table->model()->rowCount(), int(JsonFields::maxFields), 20'000);
-    QVERIFY(m_view->findChild<QLabel *>(u"fieldsNote"_s)->text().startsWith(u"The first 100,000 of"_s));
+    QVERIFY(m_view->findChild<QLabel *>(u"fieldsNote"_s)->text().startsWith(u"Showing the first 100,000 of"_s));
     watch.report();
 }
 

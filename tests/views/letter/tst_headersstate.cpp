@@ -37,7 +37,7 @@ void TestHeadersState::problemsAreSaid()
     QVERIFY(m_view->whyNotSendable().isEmpty());
     at(2, HeadersModel::Value);
     type(u"two"_s);
-    QCOMPARE(m_view->whyNotSendable(), u"Header 3, “retry”: The value has to be a whole number, of 64 bits at most."_s);
+    QCOMPARE(m_view->whyNotSendable(), u"Header 3, “retry”: The value must be an integer of at most 64 bits."_s);
     QCOMPARE(label("headersProblem"), m_view->whyNotSendable());
     at(0, HeadersModel::Name);
     m_view->goToProblem();
@@ -87,14 +87,14 @@ void TestHeadersState::brokerWithoutHeaders()
 {
     m_view->setRules({});
     m_view->showHeaders({});
-    QVERIFY(label("headersEmpty").contains(u"keeps no headers"_s));
+    QVERIFY(label("headersEmpty").contains(u"does not support headers"_s));
     QVERIFY(!m_view->findChild<QWidget *>(u"headersBar"_s)->isVisible());
     QVERIFY(!action("headersAdd")->isEnabled());
     QVERIFY(!m_view->isEdited());
     // One that tells them but takes none.
     m_view->showHeaders(own);
     QVERIFY(m_table->isVisible());
-    QVERIFY(label("headersStatus").contains(u"not sent along"_s));
+    QVERIFY(label("headersStatus").contains(u"not sent"_s));
     at(0, HeadersModel::Value);
     press(Qt::Key_F2);
     QVERIFY(!editorOf<HeaderValueEditor>());
@@ -107,7 +107,7 @@ void TestHeadersState::unordered()
     m_view->setRules(loose);
     at(1, HeadersModel::Name);
     QVERIFY(!action("headersUp")->isEnabled());
-    QVERIFY(action("headersUp")->toolTip().contains(u"does not keep the order"_s));
+    QVERIFY(action("headersUp")->toolTip().contains(u"does not preserve header order"_s));
     press(Qt::Key_Up, Qt::AltModifier);
     QVERIFY(!m_view->isEdited());
 }

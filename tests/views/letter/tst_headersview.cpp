@@ -40,7 +40,7 @@ void TestHeadersView::names()
     QCOMPARE(changed.count(), 1);
     QVERIFY(m_view->isEdited());
     QCOMPARE(label("headersEdited"), u"edited"_s);
-    QCOMPARE(label("headersStatus"), u"7 headers · 1 changed · 1 written by the broker itself and not sent along"_s);
+    QCOMPARE(label("headersStatus"), u"7 headers · 1 changed · 1 set by the broker and not sent"_s);
     QVERIFY(!editorOf<QLineEdit>());
     type(u"trace"_s);
     QVERIFY(!m_view->isEdited());
@@ -67,7 +67,7 @@ void TestHeadersView::types()
     combo->setCurrentText(u"property"_s);
     QTest::keyClick(combo, Qt::Key_Return);
     QTRY_VERIFY(!editorOf<QComboBox>());
-    QVERIFY(label("headersProblem").contains(u"no such property"_s));
+    QVERIFY(label("headersProblem").contains(u"Unknown property"_s));
     at(1, HeadersModel::Name);
     press(Qt::Key_F2);
     combo = editorOf<QComboBox>();
@@ -124,7 +124,7 @@ void TestHeadersView::bytes()
     QTest::keyClicks(editor, u"fe 0"_s);
     QTest::keyClick(editor, Qt::Key_Return); // half a byte: it stays open, and is told
     QCOMPARE(editorOf<HeaderValueEditor>(), editor);
-    QVERIFY(label("headersProblem").contains(u"pairs of hexadecimal digits"_s));
+    QVERIFY(label("headersProblem").contains(u"pairs of hex digits"_s));
     QVERIFY(!m_view->commit());
     QVERIFY(!m_view->isEdited());
     QTest::keyClick(editor, Qt::Key_Tab);
@@ -155,7 +155,7 @@ void TestHeadersView::oddText()
     at(0, HeadersModel::Value);
     press(Qt::Key_F2);
     QVERIFY(!editorOf<HeaderValueEditor>());
-    QVERIFY(label("headersStatus").contains(u"edit it as bytes"_s));
+    QVERIFY(label("headersStatus").contains(u"Edit it as bytes"_s));
     press(Qt::Key_B, Qt::ControlModifier);
     QCOMPARE(editorOf<HeaderValueEditor>()->text(), u"61 0d 0a 62 0a 63"_s);
 }
@@ -179,7 +179,7 @@ void TestHeadersView::nullByKey()
     strict.nulls = false;
     m_view->setRules(strict);
     QVERIFY(!action("headersNull")->isEnabled());
-    QVERIFY(action("headersNull")->toolTip().contains(u"no header without a value"_s));
+    QVERIFY(action("headersNull")->toolTip().contains(u"does not accept null header values"_s));
 }
 
 void TestHeadersView::rowsByKeys()
@@ -201,7 +201,7 @@ void TestHeadersView::rowsByKeys()
     QTest::keyClicks(name, u"added"_s);
     QTest::keyClick(name, Qt::Key_Return);
     QCOMPARE(present()[3], (Header{.name = u"added"_s, .type = u"string"_s, .value = ""}));
-    QCOMPARE(label("headersStatus"), u"8 headers · 1 added · 1 written by the broker itself and not sent along"_s);
+    QCOMPARE(label("headersStatus"), u"8 headers · 1 added · 1 set by the broker and not sent"_s);
     // The first of none.
     m_view->showHeaders({});
     QVERIFY(label("headersEmpty").contains(u"has no headers"_s));

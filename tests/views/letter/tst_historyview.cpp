@@ -117,7 +117,7 @@ void HistoryViewTest::nothingIsKnownYet()
     letter.enqueuedAt.reset();
     letter.failedAt.reset();
     m_view->showLetter(broker, letter);
-    QTRY_VERIFY(m_view->findChild<QLabel *>(u"historyEmpty"_s)->text().contains("Nothing is known"_L1));
+    QTRY_VERIFY(m_view->findChild<QLabel *>(u"historyEmpty"_s)->text().contains("No history yet"_L1));
 }
 
 void HistoryViewTest::newestFirst()
@@ -127,13 +127,13 @@ void HistoryViewTest::newestFirst()
     m_view->setNotesSeen(true);
     m_view->showLetter(broker, sampleLetter(1));
     QTRY_COMPARE(said().size(), 5);
-    QVERIFY(said()[0].contains("first shown"_L1));
+    QVERIFY(said()[0].contains("First viewed"_L1));
     QVERIFY(said()[1].contains("a test order"_L1));
-    QVERIFY(said()[3].contains("died"_L1));
-    QVERIFY(said()[4].contains("put into its queue"_L1));
+    QVERIFY(said()[3].contains("Failed"_L1));
+    QVERIFY(said()[4].contains("Enqueued"_L1));
     m_view->setDraft(QDateTime::currentMSecsSinceEpoch() + 1000);
     QCOMPARE(said().size(), 6);
-    QVERIFY(said()[0].contains("edited here"_L1));
+    QVERIFY(said()[0].contains("Draft edited"_L1));
 }
 
 //! Nothing was done to it yet, so the journal does not know it.
@@ -145,7 +145,8 @@ void HistoryViewTest::diedAgainInTheList()
     QSignalSpy asked(m_view.get(), &HistoryView::letterRequested);
     m_view->showLetter(broker, sampleLetter(1));
     QTRY_COMPARE(said().size(), 4);
-    QVERIFY(said()[0].contains("died again"_L1) && said()[0].contains("fix-b"_L1));
+    QVERIFY(said()[0].contains("Failed again"_L1) && said()[0].contains("fix-b"_L1));
+    QCOMPARE(said()[1].count("fix-b"_L1), 1);
     auto *link = m_view->findChild<QToolButton *>(u"historyLetter0"_s);
     QVERIFY(link);
     link->click();
@@ -159,11 +160,11 @@ void HistoryViewTest::linksBothWays()
     const auto second = act(again, RedriveAction::Remove, Step::Done, {}, u"enough"_s);
     QSignalSpy asked(m_view.get(), &HistoryView::keptRequested);
     m_view->showLetter(broker, sampleLetter(1));
-    QTRY_VERIFY(said().size() == 4 && said()[0].startsWith("It had died again"_L1));
+    QTRY_VERIFY(said().size() == 4 && said()[0].startsWith("After failing again"_L1));
     m_view->findChild<QToolButton *>(u"historyKept0"_s)->click();
     QCOMPARE(asked.takeFirst().at(0).toLongLong(), second);
     m_view->showLetter(broker, again);
-    QTRY_VERIFY(!said().filter(u"It came of another dead letter"_s).isEmpty());
+    QTRY_VERIFY(!said().filter(u"Redrive of an earlier dead letter"_s).isEmpty());
     for (auto *button : m_view->findChildren<QToolButton *>())
         button->click();
     QCOMPARE(asked.count(), 2);
@@ -176,9 +177,9 @@ void HistoryViewTest::diedAgainAsWasFound_data()
     QTest::addColumn<KinshipBy>("by");
     QTest::addColumn<bool>("timeIsTold");
     QTest::addColumn<QString>("words");
-    QTest::newRow("by its id") << KinshipBy::TransactionId << true << u"What was sent died again"_s;
-    QTest::newRow("at a time that is not told") << KinshipBy::MessageId << false << u"What was sent died again"_s;
-    QTest::newRow("by its content") << KinshipBy::Content << true << u"seems to have died again"_s;
+    QTest::newRow("by its id") << KinshipBy::TransactionId << true << u"Failed again"_s;
+    QTest::newRow("at a time that is not told") << KinshipBy::MessageId << false << u"Failed again"_s;
+    QTest::newRow("by its content") << KinshipBy::Content << true << u"Probably failed again"_s;
 }
 
 //! Written down, whether an id tells of it or not: said once, and a way there and back.
@@ -201,14 +202,14 @@ void HistoryViewTest::diedAgainAsWasFound()
     QCOMPARE(said().size(), 4);
     const auto place = said().indexOf(said().filter(words).first());
     QVERIFY(said()[place].contains("dlq:<b>1"_L1));
-    QCOMPARE(m_view->findChild<QLabel *>(u"historyWhen%1"_s.arg(place))->text() == u"Time not told"_s, !timeIsTold);
+    QCOMPARE(m_view->findChild<QLabel *>(u"historyWhen%1"_s.arg(place))->text() == u"Time not reported"_s, !timeIsTold);
     auto *link = m_view->findChild<QToolButton *>(u"historyLetter%1"_s.arg(place));
     QVERIFY(link);
     link->click();
     QCOMPARE(asked.takeFirst().at(0).value<LetterKey>(), again.key());
     // And back.
     m_view->showLetter(broker, again);
-    QTRY_COMPARE(said().filter(u"It came of another dead letter"_s).size(), 1);
+    QTRY_COMPARE(said().filter(u"Redrive of an earlier dead letter"_s).size(), 1);
     QVERIFY(said().filter(words).isEmpty());
 }
 

@@ -48,7 +48,7 @@ private Q_SLOTS:
         QVERIFY(!hasDraftNotice());
         show(1);
         QTRY_VERIFY(hasDraftNotice());
-        QVERIFY2(draftNotice().startsWith(u"Restored what you typed on "_s), qPrintable(draftNotice()));
+        QVERIFY2(draftNotice().startsWith(u"Restored your draft from "_s), qPrintable(draftNotice()));
         QTRY_COMPARE(editor()->toPlainText(), text);
         QCOMPARE(editor()->textCursor().position(), 6);
         QVERIFY(m_pane->hasUnsentEdits());
@@ -167,7 +167,7 @@ private Q_SLOTS:
         start();
         show(1);
         QTRY_VERIFY(hasDraftNotice());
-        QVERIFY2(draftNotice().contains(u"has changed at the broker"_s), qPrintable(draftNotice()));
+        QVERIFY2(draftNotice().contains(u"changed on the broker"_s), qPrintable(draftNotice()));
         QTRY_COMPARE(editor()->toPlainText(), text); // on the payload as it was
         QCOMPARE(m_pane->letter()->payload.bytes(), sampleLetter(1).payload.bytes());
 

@@ -43,7 +43,7 @@ void TestLetterEditing::typedTextSurvives()
     type(u"7"_s, Qt::Key_9);
     QVERIFY(m_pane->hasUnsentEdits());
     const auto typed = editor()->typedText();
-    QTRY_VERIFY(find<QLabel>(u"payloadEdited"_s)->isVisible());
+    QTRY_VERIFY(find<QWidget>(u"payloadRevert"_s)->isVisible());
     m_session->refresh();
     QTRY_COMPARE(m_broker->pages.count(), 2);
     QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Complete);
@@ -70,12 +70,12 @@ void TestLetterEditing::aVanishedLetterKeepsWhatWasTyped()
     m_session->refresh();
     auto *notice = find<QWidget>(u"letterNotice"_s);
     QTRY_VERIFY(notice->isVisible());
-    QVERIFY(notice->findChild<QLabel *>(u"bannerText"_s)->text().startsWith(u"This dead letter is gone"_s));
+    QVERIFY(notice->findChild<QLabel *>(u"bannerText"_s)->text().startsWith(u"This message is no longer in the DLQ"_s));
     QCOMPARE(editor()->typedText(), typed);
     QVERIFY(!m_pane->actions()->replay()->isEnabled());
     QVERIFY(!m_pane->actions()->republish()->isEnabled());
     QVERIFY(m_pane->hasUnsentEdits());
-    QVERIFY(find<QLabel>(u"actionReason"_s)->text().contains(u"gone"_s));
+    QVERIFY(find<QLabel>(u"actionReason"_s)->text().contains(u"no longer in the DLQ"_s));
     // It died again: what was said is over.
     m_broker->setLetters(m_letters);
     m_session->refresh();

@@ -96,9 +96,9 @@ void TestLetterHeaders::editedOnesAreSent()
     table()->setCurrentIndex(table()->model()->index(0, 0));
     find<QAction>(u"headersNull"_s)->trigger();
     QVERIFY(m_pane->hasUnsentEdits());
-    QCOMPARE(find<QTabWidget>(u"letterTabs"_s)->tabText(1), u"&Headers •"_s);
+    QCOMPARE(find<QTabWidget>(u"letterTabs"_s)->tabText(1), u"He&aders •"_s);
     republish();
-    QCOMPARE(find<QLabel>(u"sendHeadersSummary"_s)->text(), u"Headers: 2 changed, 1 removed, 1 as they came"_s);
+    QCOMPARE(find<QLabel>(u"sendHeadersSummary"_s)->text(), u"Headers: 2 changed, 1 removed, 1 unchanged"_s);
     QCOMPARE(
         find<QPlainTextEdit>(u"sendHeaderChanges"_s)->toPlainText(),
         u"Changed: “trace”, value “4bf9” → null\nChanged: “retry”, value “1” → “5”\nRemoved: “retry”, value “2”"_s);
@@ -112,14 +112,14 @@ void TestLetterHeaders::editedOnesAreSent()
     QCOMPARE(m_broker->stored()[0].payload, m_letters[0].payload.bytes());
     QCOMPARE(m_broker->stored()[0].transactionId, id);
     QVERIFY(!m_pane->hasUnsentEdits());
-    QCOMPARE(find<QTabWidget>(u"letterTabs"_s)->tabText(1), u"&Headers"_s);
+    QCOMPARE(find<QTabWidget>(u"letterTabs"_s)->tabText(1), u"He&aders"_s);
 }
 
 void TestLetterHeaders::ownOnesGoAlong()
 {
     openLetter();
     republish();
-    QCOMPARE(find<QLabel>(u"sendHeadersSummary"_s)->text(), u"Headers: as they came"_s);
+    QCOMPARE(find<QLabel>(u"sendHeadersSummary"_s)->text(), u"Headers: unchanged"_s);
     QVERIFY(!m_pane->findChild<QPlainTextEdit *>(u"sendHeaderChanges"_s));
     confirm();
     QCOMPARE(sent(), std::vector<Header>(own.begin(), own.end() - 1));
@@ -157,7 +157,7 @@ void TestLetterHeaders::rulesThatChangeUnderTheDialog()
     info.capabilities.headers.duplicates = false;
     m_broker->setInfo(info);
     QTRY_VERIFY(!find<QPushButton>(u"sendConfirm"_s)->isEnabled());
-    QVERIFY(find<QLabel>(u"sendReason"_s)->text().contains(u"only once"_s));
+    QVERIFY(find<QLabel>(u"sendReason"_s)->text().contains(u"duplicate names"_s));
 }
 
 //! The keys to republish are pressed with an editor still open.
@@ -183,10 +183,10 @@ void TestLetterHeaders::draftsKeepThem()
     show(2);
     QVERIFY(m_pane->hasUnsentEdits());
     QCOMPARE(table()->model()->rowCount(), 0);
-    QCOMPARE(find<QTabWidget>(u"letterTabs"_s)->tabText(1), u"&Headers"_s);
+    QCOMPARE(find<QTabWidget>(u"letterTabs"_s)->tabText(1), u"He&aders"_s);
     show(1);
     QCOMPARE(value(1), u"5"_s);
-    QCOMPARE(find<QTabWidget>(u"letterTabs"_s)->tabText(1), u"&Headers •"_s);
+    QCOMPARE(find<QTabWidget>(u"letterTabs"_s)->tabText(1), u"He&aders •"_s);
     QVERIFY(editor()->typedText().contains(u"\"orderId\": 1"_s)); // its payload is there, and not edited
     QCOMPARE(find<QTabWidget>(u"letterTabs"_s)->tabText(0), u"&Payload"_s);
     // The selection goes, and with it nothing.
@@ -300,7 +300,7 @@ void TestLetterHeaders::replayLeavesThemAlone()
     setValue(1, u"5"_s);
     m_pane->actions()->replay()->trigger();
     QVERIFY(dialog(u"sendDialog"_s));
-    QVERIFY(find<QLabel>(u"sendUnchanged"_s)->text().contains(u"What you changed"_s));
+    QVERIFY(find<QLabel>(u"sendUnchanged"_s)->text().contains(u"without your edits"_s));
     QVERIFY(!m_pane->findChild<QWidget *>(u"sendHeaders"_s));
     confirm();
     QCOMPARE(m_broker->replays.count(), 1);
@@ -318,7 +318,7 @@ void TestLetterHeaders::sentAgainWithThem()
     setValue(1, u"5"_s);
     republish();
     confirm();
-    QVERIFY2(banner().contains(u"sent before"_s), qPrintable(banner()));
+    QVERIFY2(banner().contains(u"already sent"_s), qPrintable(banner()));
     QCOMPARE(m_broker->pushes.count(), 1);
     find<QAction>(u"actionSendAgain"_s)->trigger();
     QVERIFY(dialog(u"sendAgainDialog"_s));

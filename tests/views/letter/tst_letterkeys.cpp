@@ -112,8 +112,8 @@ void TestLetterKeys::noKeyKnown()
     openWithKeys();
     show(1);
     QVERIFY(keysNoticeShown());
-    QVERIFY2(keysNotice().contains(u"no key is known here"_s), qPrintable(keysNotice()));
-    QCOMPARE(badge(), u"not decryptable"_s);
+    QVERIFY2(keysNotice().contains(u"no key is configured"_s), qPrintable(keysNotice()));
+    QCOMPARE(badge(), u"cannot be decrypted"_s);
     show(3);
     QVERIFY(!keysNoticeShown());
     QVERIFY(find<QLabel>(u"payloadProtection"_s)->isHidden()); // plain: nothing
@@ -130,7 +130,7 @@ void TestLetterKeys::aKeyAddedOpensWhatIsOnTheScreen()
     openWithKeys();
     show(1);
     QVERIFY(m_keys->add(u"orders"_s, Secret(countingKey)));
-    QCOMPARE(badge(), u"decrypted here with key “orders”"_s);
+    QCOMPARE(badge(), u"decrypted locally with key “orders”"_s);
     QVERIFY(!keysNoticeShown());
     QVERIFY(editor()->typedText().contains(u"\"total\": 41"_s));
     QVERIFY(!editor()->isReadOnly());
@@ -138,7 +138,7 @@ void TestLetterKeys::aKeyAddedOpensWhatIsOnTheScreen()
     QCOMPARE(m_pane->letter()->protection, Protection::DecryptedHere);
     QCOMPARE(m_pane->letter()->payload.bytes(), QByteArray(R"({"orderId":8812,"total":41})"));
     QTRY_VERIFY(m_broker->detailReads.count() > 0); // the envelope of a single read does not close it again
-    QCOMPARE(badge(), u"decrypted here with key “orders”"_s);
+    QCOMPARE(badge(), u"decrypted locally with key “orders”"_s);
 }
 
 void TestLetterKeys::severalKeysAndTheirNames()
@@ -147,9 +147,9 @@ void TestLetterKeys::severalKeysAndTheirNames()
     QVERIFY(m_keys->add(u"new"_s, Secret(countingKey)));
     openWithKeys();
     show(1);
-    QCOMPARE(badge(), u"decrypted here with key “new”"_s);
+    QCOMPARE(badge(), u"decrypted locally with key “new”"_s);
     show(2);
-    QCOMPARE(badge(), u"decrypted here with key “old”"_s);
+    QCOMPARE(badge(), u"decrypted locally with key “old”"_s);
     QVERIFY(editor()->typedText().contains(u"world"_s));
     QCOMPARE(m_keys->keys().front().name, u"old"_s); // a hit moves nothing
 }
@@ -159,10 +159,10 @@ void TestLetterKeys::noneFits()
     QVERIFY(m_keys->add(u"old"_s, Secret(sevens)));
     openWithKeys();
     show(1);
-    QVERIFY2(keysNotice().contains(u"does not open it"_s), qPrintable(keysNotice()));
+    QVERIFY2(keysNotice().contains(u"the configured key does not decrypt it"_s), qPrintable(keysNotice()));
     QVERIFY(m_keys->add(u"other"_s, Secret(QByteArray("08").repeated(32))));
-    QVERIFY2(keysNotice().contains(u"none of the 2 keys"_s), qPrintable(keysNotice()));
-    QCOMPARE(badge(), u"not decryptable"_s);
+    QVERIFY2(keysNotice().contains(u"none of the 2 configured keys"_s), qPrintable(keysNotice()));
+    QCOMPARE(badge(), u"cannot be decrypted"_s);
 }
 
 void TestLetterKeys::damaged()
@@ -172,9 +172,9 @@ void TestLetterKeys::damaged()
     QVERIFY(m_keys->add(u"orders"_s, Secret(countingKey)));
     openWithKeys();
     show(1);
-    QVERIFY2(keysNotice().contains(u"does not open it"_s), qPrintable(keysNotice()));
+    QVERIFY2(keysNotice().contains(u"the configured key does not decrypt it"_s), qPrintable(keysNotice()));
     show(2);
-    QVERIFY2(keysNotice().contains(u"damaged or are something else"_s), qPrintable(keysNotice()));
+    QVERIFY2(keysNotice().contains(u"damaged or holds other data"_s), qPrintable(keysNotice()));
     QVERIFY(editor()->typedText().contains(u"AAAA"_s)); // still visible
 }
 
@@ -194,11 +194,11 @@ void TestLetterKeys::theBrokerComesFirst()
     QCOMPARE(badge(), u"encrypted"_s);
     QTRY_COMPARE(badge(), u"decrypted by the broker"_s);
     show(2);
-    QTRY_COMPARE(badge(), u"not decryptable"_s);
+    QTRY_COMPARE(badge(), u"cannot be decrypted"_s);
     QVERIFY(keysNoticeShown());
     QVERIFY(bannerText(u"letterNotice"_s).contains(u"did not decrypt"_s));
     QVERIFY(m_keys->add(u"old"_s, Secret(sevens)));
-    QCOMPARE(badge(), u"decrypted here with key “old”"_s);
+    QCOMPARE(badge(), u"decrypted locally with key “old”"_s);
 }
 
 void TestLetterKeys::whatWasTypedStays()
@@ -208,14 +208,14 @@ void TestLetterKeys::whatWasTypedStays()
     edit(uR"({"typed":1})"_s);
     QVERIFY(m_keys->add(u"orders"_s, Secret(countingKey)));
     QCOMPARE(editor()->typedText(), uR"({"typed":1})"_s);
-    QVERIFY2(keysNotice().contains(u"Key “orders” opens this payload"_s), qPrintable(keysNotice()));
+    QVERIFY2(keysNotice().contains(u"Key “orders” decrypts this payload"_s), qPrintable(keysNotice()));
     show(2);
     show(1);
     QCOMPARE(editor()->typedText(), uR"({"typed":1})"_s);
-    QVERIFY(keysNotice().contains(u"Key “orders” opens this payload"_s));
+    QVERIFY(keysNotice().contains(u"Key “orders” decrypts this payload"_s));
     find<QWidget>(u"letterKeysNotice"_s)->findChild<QToolButton *>(u"bannerAction"_s)->click();
     QVERIFY(editor()->typedText().contains(u"8812"_s));
-    QCOMPARE(badge(), u"decrypted here with key “orders”"_s);
+    QCOMPARE(badge(), u"decrypted locally with key “orders”"_s);
     show(2);
     show(1);
     QVERIFY(!editor()->isEdited());
@@ -231,7 +231,7 @@ void TestLetterKeys::aDraftOfPlainTextIsKept()
     m_keys->remove(m_keys->keys().front().id);
     show(1);
     QCOMPARE(editor()->typedText(), uR"({"orderId":8812,"total":42})"_s);
-    QCOMPARE(badge(), u"decrypted here with key “orders”"_s);
+    QCOMPARE(badge(), u"decrypted locally with key “orders”"_s);
     QVERIFY(!keysNoticeShown());
 }
 
@@ -245,7 +245,7 @@ void TestLetterKeys::aLongOne()
     QVERIFY(!m_pane->actions()->republish()->isEnabled());
     show(3);
     show(1); // a late answer of the first look changes nothing
-    QTRY_COMPARE(badge(), u"decrypted here with key “orders”"_s);
+    QTRY_COMPARE(badge(), u"decrypted locally with key “orders”"_s);
     QTRY_VERIFY(m_pane->actions()->republish()->isEnabled());
     QCOMPARE(m_pane->letter()->payload.bytes(), plain);
 }
@@ -262,12 +262,12 @@ void TestLetterKeys::correctedAndSent()
     m_pane->actions()->republish()->trigger();
     QVERIFY(find<QCheckBox>(u"sendEnvelope"_s)->isHidden());
     const auto effects = [&] { return find<EffectsView>(u"sendEffects"_s)->lines().join(u'\n'); };
-    QVERIFY2(effects().contains(u"travels in plain text; the destination queue is set to encrypt"_s),
+    QVERIFY2(effects().contains(u"sent as plaintext. The destination queue encrypts it again"_s),
              qPrintable(effects()));
     find<QComboBox>(u"sendQueue"_s)->setEditText(u"emails"_s);
-    QVERIFY2(effects().contains(u"does not encrypt, so it is stored in plain text"_s), qPrintable(effects()));
+    QVERIFY2(effects().contains(u"stores it unencrypted"_s), qPrintable(effects()));
     find<QComboBox>(u"sendQueue"_s)->setEditText(u"elsewhere"_s);
-    QVERIFY2(effects().contains(u"which is not known here"_s), qPrintable(effects()));
+    QVERIFY2(effects().contains(u"unknown whether the destination queue encrypts"_s), qPrintable(effects()));
     find<QComboBox>(u"sendQueue"_s)->setEditText(u"orders"_s);
     find<QPushButton>(u"sendConfirm"_s)->click();
     QTRY_VERIFY(bannerShown());
@@ -281,7 +281,7 @@ void TestLetterKeys::anEnvelopePastedInIsNotSentByAccident()
     edit(QString::fromUtf8(hello));
     m_pane->actions()->republish()->trigger();
     QVERIFY(!find<QPushButton>(u"sendConfirm"_s)->isEnabled());
-    QVERIFY(find<QLabel>(u"sendReason"_s)->text().contains(u"form of an envelope"_s));
+    QVERIFY(find<QLabel>(u"sendReason"_s)->text().contains(u"looks like an encrypted envelope"_s));
     find<QCheckBox>(u"sendEnvelope"_s)->setChecked(true);
     QVERIFY(find<QPushButton>(u"sendConfirm"_s)->isEnabled());
     find<QPushButton>(u"sendCancel"_s)->click();
@@ -291,7 +291,7 @@ void TestLetterKeys::anEnvelopePastedInIsNotSentByAccident()
     m_pane->actions()->republish()->trigger();
     QVERIFY(find<QCheckBox>(u"sendEnvelope"_s)->isHidden());
     QVERIFY(find<QPushButton>(u"sendConfirm"_s)->isEnabled());
-    QVERIFY(find<EffectsView>(u"sendEffects"_s)->lines().join(u'\n').contains(u"travels in plain text"_s));
+    QVERIFY(find<EffectsView>(u"sendEffects"_s)->lines().join(u'\n').contains(u"sent as plaintext"_s));
 }
 
 //! Decrypted, typed over, looked at, sent, removed: no file of the program has a word of it.
@@ -346,13 +346,13 @@ void TestLetterKeys::dialogAddsAndChecks()
     auto *add = dialog->findChild<QPushButton *>(u"keysAdd"_s);
     auto *problem = dialog->findChild<QLabel *>(u"keysProblem"_s);
     QCOMPARE(value->echoMode(), QLineEdit::Password);
-    QVERIFY(dialog->findChild<QLabel *>(u"keysAbout"_s)->text().contains(u"keychain of this computer"_s));
+    QVERIFY(dialog->findChild<QLabel *>(u"keysAbout"_s)->text().contains(u"system keychain"_s));
     QVERIFY(!add->isEnabled());
     name->setText(u"orders"_s);
     value->setText(u"abc"_s);
     QVERIFY(problem->text().contains(u"64 digits"_s));
     value->setText(QString(64, u'x'));
-    QVERIFY(problem->text().contains(u"letters a to f"_s));
+    QVERIFY(problem->text().contains(u"a–f"_s));
     value->setText(QString::fromLatin1(countingKey) + u'\n');
     QVERIFY2(problem->text().contains(u"line break"_s), qPrintable(problem->text()));
     QVERIFY(!add->isEnabled());
@@ -361,9 +361,9 @@ void TestLetterKeys::dialogAddsAndChecks()
     QTest::keyClick(value, Qt::Key_Return);
     QVERIFY(value->text().isEmpty());
     QCOMPARE(m_keys->keys().size(), size_t(1));
-    QCOMPARE(badge(), u"decrypted here with key “orders”"_s); // at once
+    QCOMPARE(badge(), u"decrypted locally with key “orders”"_s); // at once
     auto *list = dialog->findChild<QTreeWidget *>(u"keysList"_s);
-    QCOMPARE(list->topLevelItem(0)->text(1), u"in the keychain"_s);
+    QCOMPARE(list->topLevelItem(0)->text(1), u"Keychain"_s);
     name->setText(u"again"_s);
     value->setText(QString::fromLatin1(countingKey));
     add->click();
@@ -410,10 +410,10 @@ void TestLetterKeys::dialogTests()
     const auto said = [&] { return dialog->findChild<QLabel *>(u"bannerText"_s)->text(); };
     list->setCurrentItem(list->topLevelItem(0));
     test->click();
-    QVERIFY2(said().contains(u"“one” does not open"_s), qPrintable(said()));
+    QVERIFY2(said().contains(u"“one” does not decrypt"_s), qPrintable(said()));
     list->setCurrentItem(list->topLevelItem(1));
     test->click();
-    QVERIFY2(said().contains(u"“two” opens"_s), qPrintable(said()));
+    QVERIFY2(said().contains(u"“two” decrypts"_s), qPrintable(said()));
     show(3);
     QVERIFY(!test->isEnabled());
     QVERIFY(dialog->findChild<QWidget *>(u"keysResult"_s)->isHidden());

@@ -55,7 +55,7 @@ private Q_SLOTS:
         }
         QCOMPARE(shown("letterError"), u"exe⟨U+202E⟩fdp"_s);
         QCOMPARE(find<QPlainTextEdit>(u"letterErrorWhole"_s)->toPlainText(), u"exe⟨U+202E⟩fdp\nnext"_s);
-        QVERIFY(shown("letterAddress").contains(u"exe⟨U+202E⟩"_s));
+        QVERIFY(shown("letterFacts").contains(u"exe⟨U+202E⟩"_s));
         const auto *table = find<QTableView>(u"headersTable"_s);
         const auto *delegate = qobject_cast<const QStyledItemDelegate *>(table->itemDelegate());
         QCOMPARE(delegate->displayText(table->model()->index(0, 0).data(), QLocale()), turnedShown);
@@ -68,7 +68,7 @@ private Q_SLOTS:
         find<QToolButton>(u"detailsCopy_queue"_s)->click();
         QCOMPARE(QApplication::clipboard()->text(), turned);
         m_pane->actions()->copyAddress()->trigger();
-        QVERIFY(QApplication::clipboard()->text().contains(u"queue: "_s + turned));
+        QVERIFY(QApplication::clipboard()->text().contains(u"Queue: "_s + turned));
     }
 
     void dialogsSayWhatCannotBeSeen()
@@ -94,7 +94,7 @@ private Q_SLOTS:
         m_pane->actions()->republish()->trigger();
         auto *hidden = find<QLabel>(u"sendHidden"_s);
         QVERIFY(hidden->isVisible());
-        QVERIFY2(hidden->text().startsWith(u"This name has characters that cannot be seen: "_s + turnedShown),
+        QVERIFY2(hidden->text().startsWith(u"This name contains invisible characters: "_s + turnedShown),
                  qPrintable(hidden->text()));
         look();
         auto *queue = find<QComboBox>(u"sendQueue"_s);

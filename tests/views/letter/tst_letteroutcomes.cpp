@@ -44,7 +44,7 @@ void TestLetterOutcomes::anUnknownOutcomeOffersToFindOut()
     m_pane->actions()->republish()->trigger();
     find<QPushButton>(u"sendConfirm"_s)->click();
     QTRY_VERIFY(bannerShown());
-    QVERIFY2(banner().contains(u"not known"_s), qPrintable(banner()));
+    QVERIFY2(banner().contains(u"unknown whether"_s), qPrintable(banner()));
     QTRY_VERIFY(m_pane->actions()->resolve()->isEnabled());
     QTRY_COMPARE(m_pane->actions()->whyDisabled(m_pane->actions()->republish()),
                  sentences::whyNot(Reason::UnknownOutcome));
@@ -56,14 +56,14 @@ void TestLetterOutcomes::anUnknownOutcomeOffersToFindOut()
     m_pane->actions()->resolve()->trigger();
     QVERIFY(dialog(u"resolveDialog"_s)); // asks first, and says that it may send and remove
     const auto steps = find<QLabel>(u"resolveText"_s)->text();
-    QVERIFY2(steps.contains(u"under the same transaction id fix-row-1-"_s), qPrintable(steps));
-    QVERIFY2(steps.contains(u"Then the dead letter is removed"_s), qPrintable(steps));
+    QVERIFY2(steps.contains(u"with the same transaction ID, fix-row-1-"_s), qPrintable(steps));
+    QVERIFY2(steps.contains(u"The original is then deleted"_s), qPrintable(steps));
     QCOMPARE(m_broker->pushes.count(), 1);
     QVERIFY(find<QPushButton>(u"resolveCancel"_s)->isDefault());
     find<QPushButton>(u"resolveConfirm"_s)->click();
     QTRY_COMPARE(handled.count(), 1);
     QTRY_VERIFY(bannerShown());
-    QVERIFY2(!banner().contains(u"not known"_s), qPrintable(banner()));
+    QVERIFY2(!banner().contains(u"unknown whether"_s), qPrintable(banner()));
 }
 
 void TestLetterOutcomes::findingOutNeedsAnUnlockedConnection()
@@ -84,7 +84,7 @@ void TestLetterOutcomes::findingOutNeedsAnUnlockedConnection()
     QVERIFY(!find<QPushButton>(u"unfinishedFindOut"_s)->isEnabled());
     QVERIFY(find<QLabel>(u"unfinishedReason"_s)->text().contains(u"read-only"_s));
     m_session->close();
-    QTRY_VERIFY(m_pane->actions()->whyDisabled(resolve).contains(u"no connection"_s)
+    QTRY_VERIFY(m_pane->actions()->whyDisabled(resolve).contains(u"Not connected"_s)
                 || m_pane->actions()->whyDisabled(resolve).contains(u"unknown outcome"_s));
     QVERIFY(!resolve->isEnabled());
 }
@@ -111,7 +111,7 @@ void TestLetterOutcomes::unfinishedActionsCanBeSettled()
     QCOMPARE(list->count(), 2);
     QVERIFY2(list->item(0)->text().contains(u"tx-2"_s), qPrintable(list->item(0)->text()));
     const auto known = find<QLabel>(u"unfinishedKnown"_s)->text();
-    QVERIFY2(known.contains(u"fix-row-2-"_s) && known.contains(u"not known whether the message was sent"_s),
+    QVERIFY2(known.contains(u"fix-row-2-"_s) && known.contains(u"unknown whether the message was sent"_s),
              qPrintable(known));
 
     find<QPushButton>(u"unfinishedFindOut"_s)->click();
@@ -127,7 +127,7 @@ void TestLetterOutcomes::unfinishedActionsCanBeSettled()
     m_broker->pages.release();
     QTRY_VERIFY(bannerShown());
     QVERIFY2(banner().contains(u"tx-2"_s), qPrintable(banner()));
-    QTRY_VERIFY2(find<QLabel>(u"unfinishedKnown"_s)->text().contains(u"no longer in the list"_s),
+    QTRY_VERIFY2(find<QLabel>(u"unfinishedKnown"_s)->text().contains(u"no longer in the DLQ"_s),
                  qPrintable(find<QLabel>(u"unfinishedKnown"_s)->text() + banner()));
     QTRY_VERIFY(!m_pane->findChild<QDialog *>(u"resolveDialog"_s));
 
@@ -135,7 +135,7 @@ void TestLetterOutcomes::unfinishedActionsCanBeSettled()
     auto *settle = m_pane->findChild<QPushButton *>(u"settleConfirm"_s);
     QVERIFY(settle);
     QVERIFY(find<QPushButton>(u"settleCancel"_s)->isDefault());
-    QVERIFY(find<QLabel>(u"settleText"_s)->text().contains(u"second copy"_s));
+    QVERIFY(find<QLabel>(u"settleText"_s)->text().contains(u"creates a duplicate"_s));
     settle->click();
     QTRY_COMPARE(list->count(), 1);
     QTRY_VERIFY2(banner().contains(u"did not arrive"_s), qPrintable(banner()));
@@ -167,7 +167,7 @@ void TestLetterOutcomes::aVerdictOfAnotherLetterIsShown()
     find<QPushButton>(u"sendCancel"_s)->click();
     m_broker->pushes.release();
     QTRY_VERIFY(bannerShown());
-    QVERIFY2(banner().startsWith(u"Another letter (orders › billing, transaction tx-1): "_s), qPrintable(banner()));
+    QVERIFY2(banner().startsWith(u"Another message (orders › billing, transaction tx-1): "_s), qPrintable(banner()));
     QVERIFY(banner().contains(u"Republished to"_s));
     m_pane->actions()->revert()->trigger();
     QTRY_VERIFY(!m_pane->hasUnsentEdits()); // the draft of the first was sent
@@ -182,7 +182,7 @@ void TestLetterOutcomes::aVerdictOfAnotherLetterIsShown()
     QVERIFY(!bannerShown());
     m_session->close(); // the answer never comes
     QTRY_VERIFY(bannerShown());
-    QVERIFY2(banner().startsWith(u"Another letter (orders › billing, transaction tx-3): "_s), qPrintable(banner()));
+    QVERIFY2(banner().startsWith(u"Another message (orders › billing, transaction tx-3): "_s), qPrintable(banner()));
     // It is still in the list, and can be gone back to where nothing else is more urgent.
     auto *button = find<QWidget>(u"verdictBanner"_s)->findChild<QToolButton *>(u"bannerAction"_s);
     QVERIFY(button && button->isVisible());
@@ -202,11 +202,12 @@ void TestLetterOutcomes::theListGoesOnAndTheVerdictSaysOfWhich()
     connect(m_pane.get(), &LetterPane::letterHandled, m_pane.get(), goOn);
     m_pane->actions()->republish()->trigger();
     find<QPushButton>(u"sendConfirm"_s)->click();
-    QTRY_VERIFY2(banner().startsWith(u"The letter before (orders › billing, failed "_s), qPrintable(banner()));
+    QTRY_VERIFY2(banner().startsWith(u"Previous message (orders › billing, failed "_s), qPrintable(banner()));
     QVERIFY2(first.startsWith(u"Republished to orders"_s), qPrintable(first));
-    QVERIFY2(first.contains(u"The dead letter was removed."_s), qPrintable(first));
+    QVERIFY2(first.contains(u"The dead letter was deleted."_s), qPrintable(first));
     QVERIFY2(banner().endsWith(u"): "_s + first), qPrintable(banner()));
-    // All of it, in a pane that is not high.
+    // On demand all of it, in a pane that is not high.
+    find<QToolButton>(u"verdictDetails"_s)->click();
     const auto *label = find<QWidget>(u"verdictBanner"_s)->findChild<QLabel *>(u"bannerText"_s);
     QTRY_VERIFY2(label->height() >= label->heightForWidth(label->width()),
                  qPrintable(u"%1 of %2"_s.arg(label->height()).arg(label->heightForWidth(label->width()))));
@@ -228,7 +229,7 @@ void TestLetterOutcomes::anotherLetterCanBeGoneBackTo()
     QTRY_VERIFY(bannerShown());
     QVERIFY2(banner().contains(u"The dead letter was kept."_s), qPrintable(banner()));
     QSignalSpy wanted(m_pane.get(), &LetterPane::letterRequested);
-    find<QWidget>(u"verdictBanner"_s)->findChild<QToolButton *>(u"bannerAction"_s)->click();
+    find<QToolButton>(u"verdictAction"_s)->click();
     QCOMPARE(wanted.count(), 1);
     QCOMPARE(wanted.first().first().value<LetterKey>(), m_letters[0].key());
 }
@@ -247,7 +248,7 @@ void TestLetterOutcomes::aSecondCopyIsSentKnowingly()
     type(u"7"_s, Qt::Key_9);
     m_pane->actions()->republish()->trigger();
     find<QPushButton>(u"sendConfirm"_s)->click();
-    QTRY_VERIFY2(banner().contains(u"sent before"_s), qPrintable(banner()));
+    QTRY_VERIFY2(banner().contains(u"already sent"_s), qPrintable(banner()));
     QCOMPARE(m_broker->pushes.count(), 1);
     auto *button = find<QWidget>(u"verdictBanner"_s)->findChild<QToolButton *>(u"bannerAction"_s);
     QVERIFY(button && button->isVisible());

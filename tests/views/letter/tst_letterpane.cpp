@@ -52,7 +52,7 @@ void TestLetterPane::emptyStatesSaySo()
     open();
     auto *empty = find<QLabel>(u"letterEmpty"_s);
     QVERIFY(empty->isVisible());
-    QVERIFY(empty->text().contains(u"Select a dead letter"_s));
+    QVERIFY(empty->text().contains(u"Select a message"_s));
     m_pane->showSeveral(3);
     QVERIFY(empty->text().contains(u'3'));
     const auto *actions = m_pane->actions();
@@ -80,11 +80,11 @@ void TestLetterPane::aLetterIsShown()
     open();
     show(2);
     QCOMPARE(find<QLabel>(u"letterError"_s)->text(), m_letters[1].error);
-    QVERIFY(find<QLabel>(u"letterWhen"_s)->text().endsWith(u"after 2 retries"_s));
-    QVERIFY(find<QLabel>(u"letterAddress"_s)->text().contains(u"orders"_s));
+    QVERIFY(find<QLabel>(u"letterFacts"_s)->text().contains(u" · 2 retries · "_s));
+    QVERIFY(find<QLabel>(u"letterFacts"_s)->text().contains(u"orders"_s));
     QCOMPARE(find<QTabWidget>(u"letterTabs"_s)->count(), 4);
     QVERIFY(editor()->typedText().contains(u"\"orderId\": 2"_s));
-    QVERIFY(find<QLabel>(u"headersEmpty"_s)->text().contains(u"no headers"_s));
+    QVERIFY(find<QLabel>(u"headersEmpty"_s)->text().contains(u"does not support headers"_s));
     QCOMPARE(m_pane->letter()->transactionId, u"tx-2"_s);
     QVERIFY(m_pane->actions()->replay()->isEnabled());
     QVERIFY(find<QPushButton>(u"buttonRepublish"_s)->isEnabled());
@@ -209,7 +209,7 @@ void TestLetterPane::copying()
     m_pane->actions()->copyCurl()->trigger();
     QVERIFY(QApplication::clipboard()->text().startsWith(u"curl "_s));
     m_pane->actions()->copyAddress()->trigger();
-    QVERIFY(QApplication::clipboard()->text().contains(u"transaction id: tx-1"_s));
+    QVERIFY(QApplication::clipboard()->text().contains(u"Transaction ID: tx-1"_s));
 }
 
 void TestLetterPane::payloadShapesAreNamed_data()
@@ -218,11 +218,11 @@ void TestLetterPane::payloadShapesAreNamed_data()
     QTest::addColumn<QByteArray>("payload");
     QTest::addColumn<QString>("note");
     QTest::addColumn<QString>("shown");
-    QTest::newRow("absent") << false << QByteArray() << u"told no payload"_s << QString();
-    QTest::newRow("empty") << true << QByteArray("") << u"empty: 0 bytes"_s << QString();
-    QTest::newRow("spaces") << true << QByteArray("  ") << u"white space only"_s << u"  "_s;
+    QTest::newRow("absent") << false << QByteArray() << u"returned no payload"_s << QString();
+    QTest::newRow("empty") << true << QByteArray("") << u"empty (0 bytes)"_s << QString();
+    QTest::newRow("spaces") << true << QByteArray("  ") << u"only whitespace"_s << u"  "_s;
     QTest::newRow("null") << true << QByteArray("null") << u"value null"_s << u"null"_s;
-    QTest::newRow("empty text") << true << QByteArray("\"\"") << u"empty JSON text"_s << u"\"\""_s;
+    QTest::newRow("empty text") << true << QByteArray("\"\"") << u"empty JSON string"_s << u"\"\""_s;
     QTest::newRow("zero") << true << QByteArray("0") << u"number 0"_s << u"0"_s;
     QTest::newRow("false") << true << QByteArray("false") << u"value false"_s << u"false"_s;
 }
@@ -256,7 +256,7 @@ void TestLetterPane::aDroppedBodyIsExplained()
         return asked;
     });
     show(1);
-    QVERIFY(find<QLabel>(u"payloadNote"_s)->text().contains(u"did not keep the body"_s));
+    QVERIFY(find<QLabel>(u"payloadNote"_s)->text().contains(u"did not keep this"_s));
     QVERIFY(!m_pane->actions()->republish()->isEnabled());
     QVERIFY(!m_pane->actions()->replay()->isEnabled());
     show(2);

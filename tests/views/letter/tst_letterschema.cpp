@@ -94,7 +94,7 @@ void TestLetterSchema::saysWhetherItMatches()
     view()->attachFile(write(u"t.json"_s, R"({"properties":{"version":{"minimum":8},"orderId":{"type":"string"}}})"));
     QTRY_VERIFY(m_pane->findChild<QMessageBox *>(u"schemaReplace"_s));
     find<QPushButton>(u"schemaReplaceNow"_s)->click();
-    QTRY_COMPARE(state(), u"2 places do not match the schema."_s);
+    QTRY_COMPARE(state(), u"2 schema violations."_s);
     auto *list = find<QListWidget>(u"schemaPlaces"_s);
     QCOMPARE(list->count(), 2);
     QCOMPARE(list->item(0)->text(), u"/orderId: must be of type \"string\"."_s);
@@ -109,7 +109,7 @@ void TestLetterSchema::goesThere()
     m_letters[0].payload = Slice::of("{\"a\":\"\xc3\xa9\xf0\x9f\x98\x80\",\"b\":[1,\"two\"]}");
     openWithSchemas();
     QVERIFY(m_schemas->attach(u"one"_s, u"orders"_s, R"({"properties":{"b":{"items":{"type":"integer"}}}})"));
-    QTRY_COMPARE(state(), u"1 place does not match the schema."_s);
+    QTRY_COMPARE(state(), u"1 schema violation."_s);
     QCOMPARE(view()->marks().size(), size_t(1));
     const auto &mark = view()->marks().front();
     QCOMPARE(editor()->typedText().mid(mark.from, mark.to - mark.from), u"\"two\""_s);
@@ -139,12 +139,12 @@ void TestLetterSchema::bytesAreNotChecked()
     m_letters[0].payload = Slice::of(R"({"b":"two"})");
     openWithSchemas();
     QVERIFY(m_schemas->attach(u"one"_s, u"orders"_s, R"({"properties":{"b":{"type":"integer"}}})"));
-    QTRY_COMPARE(state(), u"1 place does not match the schema."_s);
+    QTRY_COMPARE(state(), u"1 schema violation."_s);
     showAs(u"Hex"_s);
-    QTRY_VERIFY(state().startsWith(u"Not checked against the schema while the bytes are shown"));
+    QTRY_VERIFY(state().startsWith(u"Not validated against the schema. Switch to the JSON view"));
     QVERIFY(view()->marks().empty());
     showAs(u"JSON"_s);
-    QTRY_COMPARE(state(), u"1 place does not match the schema."_s);
+    QTRY_COMPARE(state(), u"1 schema violation."_s);
 }
 
 void TestLetterSchema::whileTyping()
@@ -155,7 +155,7 @@ void TestLetterSchema::whileTyping()
     QSignalSpy marks(view(), &SchemaView::marksChanged);
     type(u": 7"_s, Qt::Key_End);
     QTest::keyClicks(editor(), u"0"_s);
-    QTRY_COMPARE(state(), u"1 place does not match the schema."_s);
+    QTRY_COMPARE(state(), u"1 schema violation."_s);
     QCOMPARE(marks.count(), 1);
     QTest::keyClicks(editor(), u"x"_s);
     QTRY_VERIFY(state().contains(u"not JSON"_s));
@@ -169,13 +169,13 @@ void TestLetterSchema::otherQueuesHaveTheirOwn()
     m_letters[1].address.queue = u"emails"_s;
     openWithSchemas();
     QVERIFY(m_schemas->attach(u"one"_s, u"orders"_s, "false"));
-    QTRY_COMPARE(state(), u"1 place does not match the schema."_s);
+    QTRY_COMPARE(state(), u"1 schema violation."_s);
     show(2);
     QVERIFY(state().isEmpty());
     QVERIFY(view()->marks().empty());
     QVERIFY(find<QListWidget>(u"schemaPlaces"_s)->isHidden());
     show(3);
-    QTRY_COMPARE(state(), u"1 place does not match the schema."_s);
+    QTRY_COMPARE(state(), u"1 schema violation."_s);
     m_pane->showLetter(std::nullopt);
     QVERIFY(!find<QToolButton>(u"schemaMenu"_s)->isEnabled());
 }
@@ -188,20 +188,21 @@ void TestLetterSchema::badSchemaFiles()
         QTRY_VERIFY2(noted().contains(words), qPrintable(noted()));
         QVERIFY(!m_schemas->has(u"one"_s, u"orders"_s));
     };
-    attach("{", u"is not JSON"_s);
-    attach(R"({"$ref":"https://example.org/x.json"})", u"refers to https://example.org/x.json, which is not loaded"_s);
+    attach("{", u"is not valid JSON"_s);
+    attach(R"({"$ref":"https://example.org/x.json"})",
+           u"refers to https://example.org/x.json, but external references are not fetched"_s);
     attach(R"({"properties":{"a":{"type":"strin"}}})", u"/properties/a/type"_s);
-    attach(R"({"pattern":"("})", u"no regular expression"_s);
-    attach(QByteArray(2'000'000, ' '), u"larger than"_s);
+    attach(R"({"pattern":"("})", u"not a valid regular expression"_s);
+    attach(QByteArray(2'000'000, ' '), u"exceeds the size limit"_s);
     view()->attachFile(m_dir->filePath(u"none.json"_s));
-    QTRY_VERIFY(noted().contains(u"could not be read"_s));
+    QTRY_VERIFY(noted().contains(u"Could not read the file"_s));
 }
 
 void TestLetterSchema::badSchemaThatWasKept()
 {
     openWithSchemas();
     QVERIFY(m_schemas->attach(u"one"_s, u"orders"_s, "{")); // by hand, or by another version
-    QTRY_VERIFY2(state().contains(u"is not JSON"_s), qPrintable(state()));
+    QTRY_VERIFY2(state().contains(u"is not valid JSON"_s), qPrintable(state()));
     QVERIFY(action(u"schemaDetach"_s)->isEnabled());
 }
 
@@ -210,10 +211,10 @@ void TestLetterSchema::learnsAndReplaces()
     openWithSchemas();
     action(u"schemaLearnThis"_s)->trigger();
     QTRY_COMPARE(state(), u"The payload matches the schema."_s);
-    QVERIFY(noted().contains(u"Learned from 1 payload"_s));
+    QVERIFY(noted().contains(u"Schema inferred from 1 payload"_s));
     QVERIFY(attached().contains("\"orderId\""));
     action(u"schemaLearnThis"_s)->trigger(); // the same again asks nothing
-    QTRY_VERIFY(noted().contains(u"Learned"_s));
+    QTRY_VERIFY(noted().contains(u"Schema inferred"_s));
     QVERIFY(!m_pane->findChild<QMessageBox *>(u"schemaReplace"_s));
     const auto before = attached();
     view()->learnFromFile(write(u"samples.json"_s, R"([{"other":1},{"other":2}])"));
@@ -228,17 +229,17 @@ void TestLetterSchema::learnsFromAFile()
 {
     openWithSchemas();
     view()->learnFromFile(write(u"bad.jsonl"_s, "{\"a\":1}\n{\n"));
-    QTRY_VERIFY2(noted().contains(u"Sample 2 is not JSON"_s), qPrintable(noted()));
+    QTRY_VERIFY2(noted().contains(u"Sample 2 is not valid JSON"_s), qPrintable(noted()));
     view()->learnFromFile(write(u"samples.jsonl"_s, "{\"orderId\":1,\"version\":7}\n{\"orderId\":2}\n"));
     QTRY_COMPARE(state(), u"The payload matches the schema."_s);
-    QVERIFY(noted().contains(u"Learned from 2 payloads"_s));
+    QVERIFY(noted().contains(u"Schema inferred from 2 payloads"_s));
 }
 
 void TestLetterSchema::learnsFromWhatWasAccepted()
 {
     openWithSchemas();
     action(u"schemaLearnAccepted"_s)->trigger();
-    QTRY_VERIFY2(noted().contains(u"kept no payload"_s), qPrintable(noted()));
+    QTRY_VERIFY2(noted().contains(u"has no payloads"_s), qPrintable(noted()));
     m_letters[2].protection = Protection::DecryptedByBroker; // not kept by the journal
     const auto send = [&](int number, const QByteArray &payload) {
         const auto &letter = m_letters[size_t(number - 1)];
@@ -249,7 +250,7 @@ void TestLetterSchema::learnsFromWhatWasAccepted()
     send(2, R"({"accepted":true})");
     send(3, R"({"secret":true})");
     action(u"schemaLearnAccepted"_s)->trigger();
-    QTRY_VERIFY2(noted().contains(u"Learned from 1 payload"_s), qPrintable(noted()));
+    QTRY_VERIFY2(noted().contains(u"Schema inferred from 1 payload"_s), qPrintable(noted()));
     QVERIFY(attached().contains("\"accepted\""));
     QVERIFY(!attached().contains("secret"));
 }
@@ -259,10 +260,10 @@ void TestLetterSchema::nothingIsLearnedFromWhatWasEncrypted()
     m_letters[0].protection = Protection::DecryptedByBroker;
     openWithSchemas();
     QVERIFY(!action(u"schemaLearnThis"_s)->isEnabled());
-    QVERIFY(action(u"schemaLearnThis"_s)->toolTip().contains(u"written to a file"_s));
+    QVERIFY(action(u"schemaLearnThis"_s)->toolTip().contains(u"written to disk"_s));
     view()->learnFromPayload();
     QVERIFY(m_schemas->attach(u"one"_s, u"orders"_s, R"({"required":["x"]})")); // but it is checked
-    QTRY_COMPARE(state(), u"1 place does not match the schema."_s);
+    QTRY_COMPARE(state(), u"1 schema violation."_s);
     QCOMPARE(attached(), QByteArray(R"({"required":["x"]})"));
     show(2);
     QVERIFY(action(u"schemaLearnThis"_s)->isEnabled());
@@ -283,7 +284,7 @@ void TestLetterSchema::aSlowPatternStopsNothing()
     m_letters[0].payload = Slice::of('"' + QByteArray(60, 'a') + "!\"");
     openWithSchemas();
     QVERIFY(m_schemas->attach(u"one"_s, u"orders"_s, R"({"pattern":"^(a+)+$"})"));
-    QTRY_VERIFY2(state().contains(u"more work than is done"_s), qPrintable(state()));
+    QTRY_VERIFY2(state().contains(u"exceeds the work limit"_s), qPrintable(state()));
 }
 
 void TestLetterSchema::savesAndDetaches()
@@ -299,7 +300,7 @@ void TestLetterSchema::savesAndDetaches()
     QVERIFY(mine.open(QIODevice::ReadOnly));
     QCOMPARE(mine.readAll(), text);
     view()->saveTo(m_dir->filePath(u"nowhere/mine.json"_s));
-    QVERIFY(noted().contains(u"was not saved"_s));
+    QVERIFY(noted().contains(u"Could not save"_s));
     action(u"schemaDetach"_s)->trigger();
     QVERIFY(state().isEmpty());
     QVERIFY(!m_schemas->has(u"one"_s, u"orders"_s));
@@ -315,7 +316,7 @@ void TestLetterSchema::filesAreChosenWithoutWaiting()
     QVERIFY(dialog && dialog->isVisible());
     show(2); // meanwhile
     Q_EMIT dialog->fileSelected(write(u"s.json"_s, "true"));
-    QVERIFY2(noted().contains(u"another queue"_s), qPrintable(noted()));
+    QVERIFY2(noted().contains(u"a different queue"_s), qPrintable(noted()));
     QVERIFY(!m_schemas->has(u"one"_s, u"emails"_s) && !m_schemas->has(u"one"_s, u"orders"_s));
     dialog->close();
 }

@@ -63,7 +63,7 @@ void TestLetterSending::republishingSendsWhatTheEditorShows()
     const auto after = find<QPlainTextEdit>(u"diffAfter"_s)->toPlainText();
     QVERIFY2(before.contains(u"−   \"version\": 7"_s), qPrintable(before));
     QVERIFY2(after.contains(u"+   \"version\": 1"_s), qPrintable(after));
-    QVERIFY(find<QPushButton>(u"sendConfirm"_s)->text().contains(u"remove the dead letter"_s));
+    QVERIFY(find<QPushButton>(u"sendConfirm"_s)->text().contains(u"delete original"_s));
     find<QPushButton>(u"sendConfirm"_s)->click();
     QTRY_COMPARE(handled.count(), 1);
     QCOMPARE(m_broker->stored().size(), size_t(1));
@@ -94,7 +94,7 @@ void TestLetterSending::whatTheBrokerStoresOtherwiseIsShown()
     QVERIFY(dialog(u"sendDialog"_s));
     QVERIFY(find<DiffView>(u"sendDiff"_s)->isVisible());
     QVERIFY(find<QPlainTextEdit>(u"diffStored"_s)->toPlainText().contains(u"→   \"version\": 1.1\n"_s));
-    QVERIFY(find<QLabel>(u"diffStoredWhy"_s)->text().contains(u"It writes 1.10 as 1.1."_s));
+    QVERIFY(find<QLabel>(u"diffStoredWhy"_s)->text().contains(u"1.10 is stored as 1.1."_s));
     QVERIFY(find<QLabel>(u"sendUnchanged"_s)->isVisible());
     find<QPushButton>(u"sendCancel"_s)->click();
     QTRY_VERIFY(!m_pane->findChild<QDialog *>(u"sendDialog"_s));
@@ -157,7 +157,7 @@ void TestLetterSending::longNamesAreRefusedNotCut()
         for (const auto &tooLong : {most + u'q', most + u"qqqqqqqqq"_s}) {
             combo->setEditText(tooLong);
             QVERIFY2(!confirm->isEnabled(), name);
-            QVERIFY(find<QLabel>(u"sendReason"_s)->text().contains(u"longer than the 32,767 characters"_s));
+            QVERIFY(find<QLabel>(u"sendReason"_s)->text().contains(u"exceeds the 32,767-character limit"_s));
         }
         QApplication::clipboard()->setText(most + most);
         combo->lineEdit()->selectAll();
@@ -196,7 +196,7 @@ void TestLetterSending::aLongReasonIsRefusedNotCut()
     QVERIFY(find<QPushButton>(u"deleteConfirm"_s)->isEnabled());
     reason->setText(QString(700, u'r'));
     QVERIFY(!find<QPushButton>(u"deleteConfirm"_s)->isEnabled());
-    QVERIFY(find<QLabel>(u"deleteWhyNot"_s)->text().contains(u"500 characters"_s));
+    QVERIFY(find<QLabel>(u"deleteWhyNot"_s)->text().contains(u"500-character limit"_s));
 }
 
 void TestLetterSending::aLiveMessageIsNotRemovedByDefault()
@@ -208,7 +208,7 @@ void TestLetterSending::aLiveMessageIsNotRemovedByDefault()
     show(1);
     m_pane->actions()->republish()->trigger();
     QVERIFY(find<QCheckBox>(u"sendKeepOriginal"_s)->isChecked());
-    QVERIFY(find<QLabel>(u"sendLiveMessage"_s)->text().contains(u"deletes the stored message itself"_s));
+    QVERIFY(find<QLabel>(u"sendLiveMessage"_s)->text().contains(u"also deletes the stored message"_s));
     find<QPushButton>(u"sendConfirm"_s)->click();
     QTRY_VERIFY(bannerShown());
     QCOMPARE(m_broker->pushes.count(), 1);
@@ -270,7 +270,7 @@ void TestLetterSending::otherGroupsAreNotHidden()
     QVERIFY(!m_pane->findChild<QPushButton *>(u"deleteConfirm"_s)->isEnabled()); // until the queue has been read
     m_broker->openAll();
     const auto deleting = find<EffectsView>(u"deleteEffects"_s)->lines().join(u'\n');
-    QVERIFY2(deleting.contains(u"not selected: audit (1)"_s), qPrintable(deleting));
+    QVERIFY2(deleting.contains(u"of the same messages: audit (1)"_s), qPrintable(deleting));
     const auto *warnings = find<EffectsView>(u"deleteEffects"_s);
     QTRY_VERIFY(warnings->height() >= warnings->heightForWidth(warnings->width())); // the dialog has grown
     QVERIFY(find<QPushButton>(u"deleteConfirm"_s)->isEnabled());
@@ -279,7 +279,7 @@ void TestLetterSending::otherGroupsAreNotHidden()
     m_pane->actions()->republish()->trigger();
     find<QCheckBox>(u"sendKeepOriginal"_s)->setChecked(false);
     const auto sending = find<EffectsView>(u"sendEffects"_s)->lines().join(u'\n');
-    QVERIFY2(sending.contains(u"not selected: audit (1)"_s), qPrintable(sending));
+    QVERIFY2(sending.contains(u"of the same messages: audit (1)"_s), qPrintable(sending));
 }
 
 void TestLetterSending::whatIsNotKeptIsSaid()
@@ -329,7 +329,7 @@ void TestLetterSending::namesAreSentAsTyped()
     QVERIFY(confirm->isEnabled());
     queue->setEditText(u"emails "_s);
     QVERIFY(!confirm->isEnabled());
-    QVERIFY(find<QLabel>(u"sendReason"_s)->text().contains(u"blank"_s));
+    QVERIFY(find<QLabel>(u"sendReason"_s)->text().contains(u"a space"_s));
     queue->setEditText(u"emails"_s);
     partition->setEditText(u" 1"_s);
     QVERIFY(!confirm->isEnabled());
@@ -360,7 +360,7 @@ void TestLetterSending::replayGoesWhereItWasSent()
     type(u"7"_s, Qt::Key_9);
     m_pane->actions()->replay()->trigger();
     QVERIFY(dialog(u"sendDialog"_s));
-    QVERIFY(find<QLabel>(u"sendUnchanged"_s)->text().contains(u"is not sent"_s));
+    QVERIFY(find<QLabel>(u"sendUnchanged"_s)->text().contains(u"without your edits"_s));
     QVERIFY(!find<QComboBox>(u"sendQueue"_s)->isVisible());
     QCOMPARE(find<QLabel>(u"sendFixedQueue"_s)->text(), u"orders"_s);
     QVERIFY(find<QLabel>(u"sendFixedPartition"_s)->isVisible());

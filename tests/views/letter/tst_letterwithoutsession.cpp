@@ -51,7 +51,7 @@ void TestLetterWithoutSession::refuses()
     auto *actions = m_pane->actions();
     for (QAction *action : {actions->republish(), actions->replay(), actions->remove()}) {
         QVERIFY(!action->isEnabled());
-        QVERIFY2(action->toolTip().contains(u"Not possible: "_s), qPrintable(action->toolTip()));
+        QVERIFY2(action->toolTip().contains(u"Unavailable: "_s), qPrintable(action->toolTip()));
         action->trigger();
     }
     QCOMPARE(dialog(u"sendDialog"_s), nullptr);

@@ -113,7 +113,7 @@ void TestPayloadLarge::whichViewIsUsed()
     QTRY_COMPARE(large()->isVisible(), isLarge);
     QCOMPARE(editor()->isVisible(), !isLarge && view != u"Hex"_s);
     QCOMPARE(hex()->isVisible(), view == u"Hex"_s);
-    QCOMPARE(note().contains(u"because"_s), isLarge);
+    QCOMPARE(note().contains(u"exceed"_s), isLarge);
     if (isLarge)
         QVERIFY(large()->buffer().bytes() == payload);
     showAs(view == u"JSON"_s ? u"Text"_s : u"JSON"_s);
@@ -202,7 +202,7 @@ void TestPayloadLarge::whatIsNotJsonIsTold()
     payload.replace(payload.size() - 100, 1, "\x01");
     openWith(payload);
     QVERIFY(large()->isVisible());
-    QTRY_VERIFY_WITH_TIMEOUT(note().contains(u"This is not JSON; it is shown as it is. Line 1"_s), 20'000);
+    QTRY_VERIFY_WITH_TIMEOUT(note().contains(u"Not valid JSON. Shown unformatted. Line 1"_s), 20'000);
     typeAt(100, u"x"_s); // nobody said that it is JSON
     QTRY_VERIFY_WITH_TIMEOUT(status().startsWith(u"1 byte changed"_s), 20'000);
     republish();
@@ -248,7 +248,7 @@ void TestPayloadLarge::fieldsStepBack()
     m_letters[2].payload = Slice::of(QByteArray("a\0b", 3));
     openWith(json(test::scaled(4'200'000, 5'000'000)));
     showAs(u"Fields"_s);
-    QVERIFY(find<PlainLabel>(u"fieldsNote"_s)->fullText().contains(u"too long"_s));
+    QVERIFY(find<PlainLabel>(u"fieldsNote"_s)->fullText().contains(u"too large"_s));
     show(2);
     QVERIFY(editor()->isVisible() && !editor()->isSteppedBack());
     show(1);

@@ -124,7 +124,7 @@ void TestPayloadViews::theSuggestionDecodes()
 {
     openWith(zipped.toBase64());
     QTRY_VERIFY(hintShown());
-    QCOMPARE(hint(), u"Looks like gzip in base64."_s);
+    QCOMPARE(hint(), u"Possible encoding: gzip in base64."_s);
     find<QAction>(u"payloadDecodeSuggested"_s)->trigger();
     QVERIFY(editor()->typedText().contains(u"\"orderId\": 8812"_s));
     QCOMPARE(find<QComboBox>(u"payloadView"_s)->currentText(), u"JSON"_s);
@@ -155,7 +155,7 @@ void TestPayloadViews::takingOffCarriesTheEdit()
     const auto carried = QByteArray(R"({"orderId":8812,"version":9})").toBase64();
     QCOMPARE(editor()->typedText().toUtf8(), carried);
     QVERIFY(m_pane->hasUnsentEdits());
-    QVERIFY(find<QLabel>(u"payloadEdited"_s)->isVisible());
+    QVERIFY(find<QWidget>(u"payloadRevert"_s)->isVisible());
     decode(DecoderId::Base64);
     QVERIFY(editor()->typedText().contains(u"\"version\": 9"_s));
     QCOMPARE(sent(), carried);
@@ -168,7 +168,7 @@ void TestPayloadViews::takingOffThatCannotBeEncoded()
     type(u"1"_s, Qt::Key_Delete);
     const auto typed = editor()->typedText();
     find<QToolButton>(u"payloadRemoveLayer"_s)->click();
-    QVERIFY2(hint().startsWith(u"What you typed is not JSON"_s), qPrintable(hint()));
+    QVERIFY2(hint().startsWith(u"Cannot encode as CBOR: invalid JSON"_s), qPrintable(hint()));
     QCOMPARE(editor()->typedText(), typed);
     QVERIFY(!editor()->isReadOnly());
     QCOMPARE(find<QToolButton>(u"payloadLayer1"_s)->text(), u"CBOR"_s);
@@ -186,17 +186,17 @@ void TestPayloadViews::brokenDataAreExplained()
     openWith(zipped.first(30));
     decode(DecoderId::Gzip);
     QTRY_VERIFY(hintShown());
-    QVERIFY2(hint().contains(u"end too early, at byte 30"_s), qPrintable(hint()));
+    QVERIFY2(hint().contains(u"truncated at byte 30"_s), qPrintable(hint()));
     QVERIFY(hex()->isVisible());
     QCOMPARE(hex()->buffer().bytes(), zipped.first(30));
     find<QAction>(u"payloadLookAtPart"_s)->trigger();
     QVERIFY(editor()->isVisible() && editor()->isReadOnly());
     QVERIFY(editor()->typedText().startsWith(u"{\"orderId\""_s));
-    QVERIFY(note().contains(u"only for looking"_s));
+    QVERIFY(note().contains(u"Read-only: only this part"_s));
     find<QAction>(u"payloadLookAtPart"_s)->trigger();
     QVERIFY(hex()->isVisible());
     decode(DecoderId::Base64);
-    QVERIFY2(hint().contains(u"This is not base64"_s), qPrintable(hint()));
+    QVERIFY2(hint().contains(u"Invalid base64 data"_s), qPrintable(hint()));
     QCOMPARE(sent(), zipped.first(30));
 }
 
@@ -208,10 +208,10 @@ void TestPayloadViews::moreIsDecoded()
     LoopWatch watch;
     decode(DecoderId::Gzip);
     auto *more = find<QAction>(u"payloadDecodeMore"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(hintShown() && hint().contains(u"There is more in it than these 64"_s), 30'000);
-    QVERIFY(note().contains(u"Only for looking"_s));
+    QTRY_VERIFY_WITH_TIMEOUT(hintShown() && hint().contains(u"Decoded output is truncated at 64"_s), 30'000);
+    QVERIFY(note().contains(u"Read-only: "_s));
     more->trigger();
-    QTRY_VERIFY_WITH_TIMEOUT(!note().contains(u"Only for looking"_s), 60'000);
+    QTRY_VERIFY_WITH_TIMEOUT(!note().contains(u"Read-only: "_s), 60'000);
     watch.report();
     m_pane->showLetter(std::nullopt);
 }
@@ -221,8 +221,8 @@ void TestPayloadViews::onlyForLooking()
     openWith("eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiIxIn0.c2ln");
     decode(DecoderId::Jwt);
     QVERIFY(editor()->isReadOnly());
-    QVERIFY2(note().contains(u"nobody checked the signature"_s), qPrintable(note()));
-    QVERIFY(note().contains(u"Says it is signed with HS256"_s));
+    QVERIFY2(note().contains(u"The signature was not verified"_s), qPrintable(note()));
+    QVERIFY(note().contains(u"Declared signature algorithm: HS256"_s));
     showAs(u"Hex"_s);
     QVERIFY(!hex()->isEditable());
 }
@@ -276,7 +276,7 @@ void TestPayloadViews::fieldsAreSent()
     QCOMPARE(cell->text(), u"\"x\""_s);
     cell->setText(u"yes"_s);
     QTest::keyClick(cell, Qt::Key_Return);
-    QTRY_VERIFY2(hint().startsWith(u"Not changed: a value must be JSON"_s), qPrintable(hint()));
+    QTRY_VERIFY2(hint().startsWith(u"Not changed: the value must be valid JSON"_s), qPrintable(hint()));
     QVERIFY(!m_pane->hasUnsentEdits());
     QTRY_VERIFY(!table->findChild<QLineEdit *>());
     QTest::keyClick(table, Qt::Key_F2);
@@ -320,7 +320,7 @@ void TestPayloadViews::whatTextsAreIsSaid()
     QCOMPARE(sent(), QByteArray("\xef\xbb\xbf{}"));
     show(3);
     showAs(u"JSON"_s);
-    QVERIFY2(note().contains(u"not UTF-8"_s), qPrintable(note()));
+    QVERIFY2(note().contains(u"not valid UTF-8"_s), qPrintable(note()));
 }
 
 void TestPayloadViews::charactersThatCannotBeWritten()
@@ -332,13 +332,13 @@ void TestPayloadViews::charactersThatCannotBeWritten()
     editor()->insertPlainText(u"€"_s);
     m_pane->actions()->republish()->trigger();
     QVERIFY(!dialog(u"sendDialog"_s));
-    QVERIFY(bannerText(u"letterNotice"_s).contains(u"Character 1 of the text cannot be written in ISO-8859-1"_s));
+    QVERIFY(bannerText(u"letterNotice"_s).contains(u"The character at position 1 cannot be encoded in ISO-8859-1"_s));
     QVERIFY(m_pane->hasUnsentEdits());
     find<QComboBox>(u"payloadView"_s)->setFocus();
     QTest::keyClick(find<QComboBox>(u"payloadView"_s), Qt::Key_Down); // to Hex
     QCOMPARE(editor()->typedText(), u"€Zoë"_s);
     QVERIFY(editor()->isVisible());
-    QVERIFY2(hint().contains(u"so that nothing you typed is lost"_s), qPrintable(hint()));
+    QVERIFY2(hint().contains(u"to keep your edits"_s), qPrintable(hint()));
     show(2);
     show(1);
     QCOMPARE(editor()->typedText(), u"€Zoë"_s);

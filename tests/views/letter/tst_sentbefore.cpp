@@ -50,7 +50,7 @@ private Q_SLOTS:
         note(KinshipBy::TransactionId);
         m_line->showLetter(broker, sampleLetter(2).key());
         QTRY_VERIFY(m_line->isVisible());
-        QCOMPARE(m_line->text(), u"It was sent back from here 3 min ago, and died again."_s);
+        QCOMPARE(m_line->text(), u"Redriven from here 3 min ago and failed again."_s);
         QCOMPARE(m_line->textFormat(), Qt::PlainText);
         QVERIFY(!m_line->toolTip().isEmpty());
         // Of another one nothing is known, and it is not said of that either while it is read.
@@ -65,8 +65,8 @@ private Q_SLOTS:
         note(KinshipBy::Content);
         m_line->showLetter(broker, sampleLetter(2).key());
         QTRY_VERIFY(m_line->isVisible());
-        QVERIFY(m_line->text().contains(u"with this content"_s));
-        QVERIFY(m_line->text().contains(u"seems to be"_s));
+        QVERIFY(m_line->text().contains(u"with the same content"_s));
+        QVERIFY(m_line->text().contains(u"Probably"_s));
     }
 
     //! It is found while the letter is shown.

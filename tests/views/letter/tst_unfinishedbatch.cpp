@@ -59,8 +59,8 @@ private Q_SLOTS:
     {
         selectThreeUnfinished();
         click(u"unfinishedArrived"_s);
-        QCOMPARE(text(u"batchSubject"_s), u"Mark 3 actions as arrived?"_s);
-        QVERIFY(text(u"batchText"_s).contains(u"missing in the destination"_s));
+        QCOMPARE(text(u"batchSubject"_s), u"Mark 3 actions as sent?"_s);
+        QVERIFY(text(u"batchText"_s).contains(u"missing from the destination"_s));
         QVERIFY(find<QPushButton>(u"batchCancel"_s)->isDefault());
         click(u"batchConfirm"_s);
         QTRY_COMPARE(summary(), u"Closed: 3 of 3."_s);
@@ -76,7 +76,7 @@ private Q_SLOTS:
         click(u"unfinishedNotArrived"_s);
         QVERIFY(text(u"batchText"_s).contains(u"left open: 1."_s));
         click(u"batchConfirm"_s);
-        QTRY_COMPARE(summary(), u"Closed: 2 of 3. Known to have arrived, and left open: 1."_s);
+        QTRY_COMPARE(summary(), u"Closed: 2 of 3. Confirmed as sent and left open: 1."_s);
         QTRY_COMPARE(list()->count(), 1);
         QVERIFY(list()->item(0)->text().contains(u"tx-1"_s));
         QCOMPARE(await(m_broker->letters({}, {})).value().letters.size(), size_t(3));
