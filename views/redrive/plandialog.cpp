@@ -156,7 +156,7 @@ void PlanDialog::buildLayout(FixForm *fix)
     else
         m_samples->setFocus();
     // With room for the usual side effects, so that the buttons stay in place when the dry run ends.
-    resize(QSize(840, m_fix ? 560 : 480).boundedTo(screen()->availableSize()));
+    resize(QSize(900, m_fix ? 560 : 480).boundedTo(screen()->availableSize()));
 }
 
 //! The fields, created in tab order. They scroll if the screen is too small.

@@ -165,8 +165,8 @@ class TestFixFlow : public QObject
     void saveFixAs(const QString &name)
     {
         click("fixSave");
-        find<QLineEdit>("fixName")->setText(name);
-        click("fixSaveConfirm");
+        QTest::keyClicks(find<QLineEdit>("fixName"), name);
+        QTest::keyClick(find<QLineEdit>("fixName"), Qt::Key_Return);
     }
     bool isOnDisk(const QByteArray &value) const
     {
