@@ -43,6 +43,19 @@ private Q_SLOTS:
         QTRY_COMPARE(label(u"payloadPointer"_s), u"(root)"_s);
     }
 
+    void theCursorStaysInViewWhenTheEditorShrinks()
+    {
+        load('[' + QByteArray("1,").repeated(200) + "1]");
+        auto *text = m_pane->findChild<QPlainTextEdit *>();
+        text->setFocus();
+        QTRY_VERIFY(text->hasFocus());
+        press(Qt::Key_End, Qt::ControlModifier);
+        const int height = text->viewport()->height();
+        text->setFixedHeight(text->height() - 60);
+        QTRY_COMPARE_LT(text->viewport()->height(), height);
+        QVERIFY(text->viewport()->rect().contains(text->cursorRect()));
+    }
+
     void anOldPointerIsNotCopied()
     {
         putCursor(u"\"y\""_s);
