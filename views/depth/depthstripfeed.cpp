@@ -147,6 +147,8 @@ QStringList DepthStripFeed::trend(qint64 depth, EpochMs now)
         const auto part = m_session->growth(queue, group);
         entry.growth = entry.growth && part ? std::optional(*entry.growth + *part) : std::nullopt;
     }
+    if (entry.forecast.kind == Forecast::Kind::Growing && entry.growth.value_or(0) < 0)
+        entry.forecast = {}; // a redrive has just ended that trend
     QStringList wordings = overviewtexts::movement(entry);
     wordings.removeAll(forecasttexts::ahead(entry.forecast)); // the rate says more, with no arrow beside it
     if (std::ranges::all_of(keys,
