@@ -9,11 +9,16 @@ dlo_add_library(NAME app ROOT ${CMAKE_CURRENT_SOURCE_DIR}
         commandline.h
         firstpaint.cpp
         firstpaint.h
-        tour/hand.cpp
-        tour/hand.h
+        tour/driver.cpp
+        tour/driver.h
+        tour/effortcounter.cpp
+        tour/effortcounter.h
+        tour/incident.cpp
+        tour/incident.h
+        tour/stations.cpp
+        tour/stations.h
         tour/tour.cpp
         tour/tour.h
-        tour/touroverview.cpp
         practicehistory.cpp
         practicehistory.h
     LINK dlo_command dlo_practice dlo_views_window Qt6::Test)

@@ -46,7 +46,7 @@ Application::Folders Application::userFolders()
 }
 
 Application::Application(const Folders &folders, std::unique_ptr<SecretStore> secrets,
-                         practice::Options practiceOptions)
+                         practice::Options practiceOptions, const FollowPace &followPace)
     : m_pool(std::make_unique<QThreadPool>())
     , m_secrets(std::move(secrets))
     , m_practiceOptions(practiceOptions)
@@ -68,7 +68,7 @@ Application::Application(const Folders &folders, std::unique_ptr<SecretStore> se
         if (m_practice && session->profile().id == practiceId)
             new PracticeHistory(*session, *m_depths, *m_practice);
     });
-    m_diedAgain = std::make_unique<DiedAgainWatch>(*m_workspace, m_pool.get());
+    m_diedAgain = std::make_unique<DiedAgainWatch>(*m_workspace, m_pool.get(), followPace);
     connect(m_diedAgain.get(), &DiedAgainWatch::diedAgain, m_alerts.get(),
             [this](Session *session, const DiedAgain &what) { m_alerts->takeDiedAgain(session, what.letter); });
     m_window = std::make_unique<MainWindow>(*m_workspace, *m_settings);

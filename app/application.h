@@ -4,6 +4,7 @@
 #pragma once
 
 #include "practice/practiceoptions.h"
+#include "watch/followpace.h"
 
 #include <QObject>
 #include <QString>
@@ -44,7 +45,8 @@ public:
     };
     [[nodiscard]] static Folders userFolders();
 
-    Application(const Folders &folders, std::unique_ptr<SecretStore> secrets, practice::Options practiceOptions);
+    Application(const Folders &folders, std::unique_ptr<SecretStore> secrets, practice::Options practiceOptions,
+                const FollowPace &followPace = {});
     ~Application() override;
 
     [[nodiscard]] MainWindow &window() { return *m_window; }

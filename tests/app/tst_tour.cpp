@@ -4,27 +4,40 @@
 #include <QDir>
 #include <QImage>
 #include <QProcess>
+#include <QRegularExpression>
 #include <QTemporaryDir>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-//! The built program, from outside: the whole main job, by the tour.
+//! Runs the built program's tour.
 class TestTour : public QObject
 {
     Q_OBJECT
+
+    //! The value of the line "name: value", or -1.
+    static int figure(const QByteArray &output, const QString &name)
+    {
+        const QRegularExpression line(u"^%1: (\\d+)$"_s.arg(name), QRegularExpression::MultilineOption);
+        const auto match = line.match(QString::fromUtf8(output));
+        return match.hasMatch() ? match.captured(1).toInt() : -1;
+    }
+
 private Q_SLOTS:
     void performs_data()
     {
         QTest::addColumn<QStringList>("arguments");
-        QTest::newRow("light") << QStringList{};
-        QTest::newRow("dark") << QStringList{u"--dark"_s};
-        QTest::newRow("Queen C++ 0.15") << QStringList{u"--profile"_s, u"cpp-0.15"_s};
-        QTest::newRow("Queen 2.x") << QStringList{u"--profile"_s, u"raft-2"_s};
+        QTest::addColumn<int>("clicks");
+        QTest::newRow("light") << QStringList{} << 7;
+        QTest::newRow("dark") << QStringList{u"--dark"_s} << 7;
+        // One more, to clear "Keep the original in the DLQ".
+        QTest::newRow("Queen C++ 0.15") << QStringList{u"--profile"_s, u"cpp-0.15"_s} << 8;
+        QTest::newRow("Queen 2.x") << QStringList{u"--profile"_s, u"raft-2"_s} << 7;
     }
     void performs()
     {
         QFETCH(QStringList, arguments);
+        QFETCH(int, clicks);
         const QTemporaryDir folder;
         QProcess program;
         program.setProcessChannelMode(QProcess::MergedChannels);
@@ -37,11 +50,21 @@ private Q_SLOTS:
         QVERIFY2(!output.contains("QObject::") && !output.contains("qt.core"),
                  output.constData()); // no warning of Qt's either
 
+        QVERIFY2(output.contains("ok: 68 messages arrived once each"), output.constData());
+        // Exactly, so that a counter which misses events fails too.
+        QCOMPARE(figure(output, u"incident_clicks"_s), clicks);
+        QCOMPARE(figure(output, u"incident_dialogs"_s), 2);
+        QCOMPARE_GE(figure(output, u"visible_rows"_s), 15);
+        QCOMPARE_GE(figure(output, u"editor_lines"_s), 25);
+
         const auto pictures = QDir(folder.path()).entryList({u"*.png"_s}, QDir::Files);
-        QVERIFY(pictures.size() >= 8);
+        QCOMPARE(pictures.size(), 18);
         for (const auto &name : pictures) {
             const QImage picture(folder.filePath(name));
-            QVERIFY2(picture.width() >= 1024 && picture.height() >= 700, qPrintable(name));
+            if (name.contains("overview"_L1))
+                QVERIFY2(picture.width() >= 1024 && picture.height() >= 700, qPrintable(name));
+            else
+                QCOMPARE(picture.size(), QSize(1366, 768));
         }
     }
 

@@ -16,7 +16,6 @@ QStringList knownSplitClasses()
 {
     return {
         u"app/practice/State"_s,
-        u"app/tour/Tour"_s,
         u"models/brokers/ezgh/EzghClient"_s,
         u"models/brokers/queen/QueenClient"_s,
         u"models/brokers/sqs/SqsClient"_s,

@@ -1,0 +1,79 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include <QCoroTask>
+#include <QDir>
+#include <QWidget>
+
+#include <functional>
+
+class QAbstractItemView;
+class QModelIndex;
+
+namespace dlo::tour {
+
+/*! Operates the window, waits for it, prints checks and saves screenshots.
+
+    Input enters where the window system delivers it. A click therefore hits whatever is at its position, a key goes to
+    the shortcut or the focused widget, and a modal dialog blocks both. */
+class Driver
+{
+public:
+    Driver(QWidget &window, const QString &folder);
+
+    [[nodiscard]] QWidget &window() const { return m_window; }
+    //! The visible widget with this object name, or null.
+    template <typename T = QWidget>
+    [[nodiscard]] T *shown(const char *name) const
+    {
+        for (T *widget : m_window.findChildren<T *>(QLatin1StringView(name))) {
+            if (widget->isVisible())
+                return widget;
+        }
+        return nullptr;
+    }
+    //! The whole text of a visible label or button; empty if there is none.
+    [[nodiscard]] QString text(const char *name) const;
+    //! The first row below \a parent whose first column contains \a words.
+    [[nodiscard]] static QModelIndex rowWith(const QAbstractItemView *view, const QString &words,
+                                             const QModelIndex &parent);
+
+    //! Waits until the button is visible and enabled, and clicks it.
+    QCoro::Task<bool> clickButton(const char *name);
+    //! Likewise for the confirm button of a CarefulDialog, which ignores clicks that come too early.
+    QCoro::Task<bool> confirm(const char *name);
+    static void click(QWidget &widget, QPoint position);
+    static void click(QAbstractItemView &view, const QModelIndex &index);
+    //! To the window that has the focus.
+    static void press(QKeyCombination keys);
+    static void type(QLatin1StringView text);
+    //! Gives \a window the keyboard, in case there is no window manager to do it.
+    QCoro::Task<bool> activate(QWidget *window);
+    //! Presses \a keys in the main window.
+    QCoro::Task<bool> shortcut(QKeyCombination keys);
+
+    //! Waits for \a condition, and prints the check. It fails after a minute.
+    QCoro::Task<bool> until(std::function<bool()> condition, QString what);
+    bool check(bool condition, const QString &what);
+    static void say(const QString &line);
+    //! Prints the last line. True if no check has failed.
+    bool finish();
+
+    //! Waits until the workers are idle and their results are laid out.
+    QCoro::Task<void> settle();
+    //! Saves the main window with every window that is open above it.
+    QCoro::Task<void> screenshot(QString name);
+    void save(const QPixmap &picture, const QString &name);
+
+private:
+    static QCoro::Task<bool> waitFor(std::function<bool()> condition);
+
+    QWidget &m_window;
+    QDir m_folder;
+    int m_pictures = 0;
+    bool m_hasFailed = false;
+};
+
+} // namespace dlo::tour

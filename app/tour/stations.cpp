@@ -1,0 +1,285 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "tour/stations.h"
+
+#include "application.h"
+#include "letters/lettertablemodel.h"
+#include "practice/practicebroker.h"
+#include "session/consumergroupmodel.h"
+#include "session/queuetreemodel.h"
+#include "session/workspace.h"
+#include "tour/driver.h"
+#include "views/common/theme.h"
+#include "views/depth/depthpane.h"
+#include "views/depth/depthstrip.h"
+#include "views/depth/overviewcell.h"
+#include "views/depth/overviewtile.h"
+#include "views/depth/overviewwindow.h"
+#include "views/window/mainwindow.h"
+#include "views/window/overviewflow.h"
+
+#include <QComboBox>
+#include <QListWidget>
+#include <QTabBar>
+#include <QTabWidget>
+#include <QTableView>
+#include <QTextBrowser>
+#include <QTreeWidget>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo::tour {
+
+Stations::Stations(Application &office, Driver &driver)
+    : m_office(office)
+    , m_driver(driver)
+{ }
+
+QCoro::Task<bool> Stations::run()
+{
+    for (const auto station :
+         {&Stations::depthChart, &Stations::consumerGroups, &Stations::replay, &Stations::activity,
+          &Stations::commandPalette, &Stations::preferences, &Stations::manual, &Stations::overview}) {
+        if (!co_await (this->*station)())
+            co_return false;
+    }
+    co_return true;
+}
+
+QCoro::Task<bool> Stations::depthChart()
+{
+    Driver::say(u"DLQ depth"_s);
+    const auto isCurrent = [this] {
+        const auto *strip = m_driver.shown<DepthStrip>("depthStrip");
+        const QString group = strip && strip->summary().scope.contains("billing"_L1) ? u"billing"_s : QString();
+        return strip && strip->summary().depth == m_office.practiceBroker()->deadLetters(u"orders"_s, group);
+    };
+    if (!co_await m_driver.until(isCurrent, u"the strip shows the broker's depth"_s))
+        co_return false;
+    const QString trend = m_driver.shown<DepthStrip>("depthStrip")->summary().trend.value(0);
+    if (!m_driver.check(!trend.contains("growing"_L1), u"it no longer says that the DLQ is growing"_s))
+        co_return false;
+    if (!co_await m_driver.clickButton("depthStrip"))
+        co_return false;
+    const auto isDrawn = [this] {
+        const auto *pane = m_driver.shown<DepthPane>("depthPane");
+        return pane && !pane->shownKeys().isEmpty() && m_driver.shown("depthChart") && !m_driver.shown("depthEmpty");
+    };
+    if (!co_await m_driver.until(isDrawn, u"a click on the strip opens the chart"_s))
+        co_return false;
+    co_await m_driver.screenshot(u"depth"_s);
+    if (!co_await m_driver.clickButton("depthStrip"))
+        co_return false;
+    co_return m_driver.check(!m_driver.shown("depthPane"), u"another click closes it"_s);
+}
+
+QCoro::Task<bool> Stations::consumerGroups()
+{
+    Driver::say(u"Consumer groups"_s);
+    auto *tree = m_driver.shown<QTreeView>("connectionTree");
+    Driver::click(*tree, tree->model()->index(0, 0)); // the connection: the groups of all queues
+    QTabBar *tabs = m_driver.shown<QTabWidget>("centreTabs")->tabBar();
+    Driver::click(*tabs, tabs->tabRect(1).center());
+    const auto isCurrent = [this] {
+        const auto *table = m_driver.shown<QAbstractItemView>("consumerGroupsTable");
+        const QModelIndex billing = Driver::rowWith(table, u"billing"_s, {});
+        return Driver::rowWith(table, u"ledger"_s, {}).isValid()
+            && m_driver.text("groupsAmount").contains(u" %L1 messages"_s.arg(m_office.practiceBroker()->deadLetters()))
+            && billing.siblingAtColumn(ConsumerGroupModel::DeadLetters).data().toString()
+            == u"%L1"_s.arg(m_office.practiceBroker()->deadLetters(u"orders"_s, u"billing"_s));
+    };
+    if (!co_await m_driver.until(isCurrent, u"the table has the groups of all queues, and the broker's count"_s))
+        co_return false;
+    auto *table = m_driver.shown<QAbstractItemView>("consumerGroupsTable");
+    Driver::click(*table, Driver::rowWith(table, u"billing"_s, {}));
+    co_await m_driver.screenshot(u"consumer-groups"_s);
+    co_return true;
+}
+
+//! Selects a payment that failed for a temporary reason.
+QCoro::Task<bool> Stations::showTimeout()
+{
+    if (!co_await m_driver.shortcut(Qt::CTRL | Qt::Key_K))
+        co_return false;
+    Driver::type("ledger"_L1);
+    Driver::press(Qt::Key_Return);
+    const auto cause
+        = [this] { return Driver::rowWith(m_driver.shown<QTableView>("groupsTable"), u"timeout after"_s, {}); };
+    const auto isListed = [this, cause] {
+        const int count = m_office.practiceBroker()->deadLetters(u"payments"_s, u"ledger"_s);
+        return m_driver.text("groupsAmount").contains(u" %L1 message"_s.arg(count)) && cause().isValid();
+    };
+    if (!co_await m_driver.until(isListed, u"Ctrl+K finds payments › ledger, where requests timed out"_s))
+        co_return false;
+    Driver::click(*m_driver.shown<QTableView>("groupsTable"), cause());
+    const auto isShown = [this] { return m_driver.text("letterError").contains("timeout after"_L1); };
+    co_return co_await m_driver.until(isShown, u"one of these messages is shown"_s);
+}
+
+QCoro::Task<bool> Stations::replay()
+{
+    Driver::say(u"Replay"_s);
+    if (!co_await showTimeout())
+        co_return false;
+    if (!m_office.workspace().current()->info().capabilities.can(Ability::Replay)) {
+        co_await m_driver.screenshot(u"no-replay"_s);
+        const QWidget *button = m_driver.shown("buttonReplay");
+        co_return m_driver.check(button && !button->isEnabled() && !m_driver.text("actionReason").isEmpty(),
+                                 u"this broker has no replay: the button is disabled, with the reason"_s);
+    }
+    const int before = m_office.practiceBroker()->deadLetters(u"payments"_s);
+    if (!co_await m_driver.clickButton("buttonReplay"))
+        co_return false;
+    const auto isChecked = [this] {
+        const QWidget *confirm = m_driver.shown("sendConfirm");
+        return confirm && confirm->isEnabled();
+    };
+    if (!co_await m_driver.until(isChecked, u"the dialog shows the effects"_s))
+        co_return false;
+    co_await m_driver.screenshot(u"replay"_s);
+    if (!co_await m_driver.confirm("sendConfirm"))
+        co_return false;
+    const auto isReplayed = [this, before] {
+        return m_office.practiceBroker()->deadLetters(u"payments"_s) == before - 1
+            && m_office.practiceBroker()->messages(u"payments"_s).size() == 1
+            && m_driver.text("runCardText").startsWith("1 replayed"_L1);
+    };
+    co_return co_await m_driver.until(isReplayed, u"the message is back in its queue, and the card says so"_s);
+}
+
+QCoro::Task<bool> Stations::activity()
+{
+    Driver::say(u"Activity"_s);
+    if (!co_await m_driver.shortcut(Qt::CTRL | Qt::Key_7))
+        co_return false;
+    const auto hasRequests = [this] {
+        const auto *table = m_driver.shown<QTableView>("activityTable");
+        return table && table->model()->rowCount() > 0;
+    };
+    if (!co_await m_driver.until(hasRequests, u"Ctrl+7 lists the requests"_s))
+        co_return false;
+    co_await m_driver.screenshot(u"activity"_s);
+    co_return co_await m_driver.shortcut(Qt::ALT | Qt::Key_7);
+}
+
+QCoro::Task<bool> Stations::commandPalette()
+{
+    Driver::say(u"Command palette"_s);
+    if (!co_await m_driver.shortcut(Qt::CTRL | Qt::SHIFT | Qt::Key_P))
+        co_return false;
+    if (!co_await m_driver.until([this] { return m_driver.shown("paletteList"); }, u"Ctrl+Shift+P opens it"_s))
+        co_return false;
+    Driver::type("re"_L1);
+    co_await m_driver.screenshot(u"palette"_s);
+    Driver::press(Qt::CTRL | Qt::Key_A);
+    Driver::type("prefer"_L1);
+    const auto *list = m_driver.shown<QTreeWidget>("paletteList");
+    if (!m_driver.check(list && list->currentIndex().data().toString().startsWith("Preferences"_L1),
+                        u"typing finds a command"_s))
+        co_return false;
+    Driver::press(Qt::Key_Return);
+    co_return co_await m_driver.until([this] { return m_driver.shown("preferencesDialog"); }, u"Enter runs it"_s);
+}
+
+//! The command palette has opened them.
+QCoro::Task<bool> Stations::preferences()
+{
+    Driver::say(u"Preferences"_s);
+    const auto offers = [this](const char *name) {
+        const auto *box = m_driver.shown<QComboBox>(name);
+        return box && box->count() > 1;
+    };
+    if (!m_driver.check(offers("preferencesTheme") && offers("preferencesLanguage") && offers("preferencesZone"),
+                        u"they offer themes, languages and time zones"_s))
+        co_return false;
+    co_await m_driver.screenshot(u"preferences"_s);
+    co_return co_await closeWindow("preferencesDialog");
+}
+
+QCoro::Task<bool> Stations::manual()
+{
+    Driver::say(u"Manual"_s);
+    if (!co_await m_driver.shortcut(Qt::Key_F1))
+        co_return false;
+    const auto isOpen = [this] {
+        const auto *page = m_driver.shown<QTextBrowser>("manualText");
+        return page && page->toPlainText().startsWith("The window"_L1)
+            && m_driver.shown<QListWidget>("manualPages")->count() > 1;
+    };
+    if (!co_await m_driver.until(isOpen, u"F1 opens it at its first page"_s))
+        co_return false;
+    co_await m_driver.screenshot(u"manual"_s);
+    co_return co_await closeWindow("manualWindow");
+}
+
+QCoro::Task<bool> Stations::closeWindow(const char *name)
+{
+    if (!co_await m_driver.activate(m_driver.shown(name)))
+        co_return false;
+    Driver::press(Qt::Key_Escape);
+    co_return co_await m_driver.until([this, name] { return !m_driver.shown(name); }, u"Escape closes the window"_s);
+}
+
+QCoro::Task<bool> Stations::overview()
+{
+    Driver::say(u"Overview"_s);
+    if (!co_await m_driver.shortcut(Qt::CTRL | Qt::SHIFT | Qt::Key_W))
+        co_return false;
+    const OverviewFlow *flow = m_office.window().overview();
+    const auto isCurrent
+        = [this, flow] { return flow->window() && flow->window()->isVisible() && matchesBroker(*flow->window()); };
+    if (!co_await m_driver.until(isCurrent, u"it shows the broker's depths, the most urgent queue first"_s))
+        co_return false;
+    co_await overviewPictures(flow->window());
+    if (!co_await m_driver.activate(flow->window()))
+        co_return false;
+    const auto focusedCell = [flow] { return qobject_cast<OverviewCell *>(flow->window()->focusWidget()); };
+    for (int i = 0; i < 2 && !focusedCell(); ++i) // the connection, then its first queue
+        Driver::press(Qt::Key_Down);
+    if (!m_driver.check(focusedCell() != nullptr, u"the arrow keys lead to its queues"_s))
+        co_return false;
+    const QString queue = focusedCell()->entry().key.first;
+    Driver::press(Qt::Key_Return);
+    const auto isSelected = [this, queue] {
+        return m_driver.shown<QTreeView>("connectionTree")->currentIndex().data(QueueTreeModel::QueueRole) == queue;
+    };
+    co_return co_await m_driver.until(isSelected, u"Enter selects %1 in the main window"_s.arg(queue));
+}
+
+bool Stations::matchesBroker(const OverviewWindow &window) const
+{
+    const auto *connection = window.model().find(m_office.workspace().current()->profile().id);
+    if (!connection)
+        return false;
+    const auto &entries = connection->entries;
+    const auto has = [&entries](QLatin1StringView queue) {
+        return std::ranges::any_of(entries, [queue](const OverviewEntry &entry) { return entry.key.first == queue; });
+    };
+    const auto isTrue = [this](const OverviewEntry &entry) {
+        return entry.depth > 0 && entry.depth == m_office.practiceBroker()->deadLetters(entry.key.first);
+    };
+    return entries.size() >= 3 && has("orders"_L1) && has("payments"_L1) && std::ranges::all_of(entries, isTrue)
+        && std::ranges::is_sorted(entries, OverviewModel::isMoreUrgent);
+}
+
+//! A virtual screen has one theme and one scale, so the others are made here.
+QCoro::Task<void> Stations::overviewPictures(OverviewWindow *window)
+{
+    const QPalette own = window->palette();
+    for (const bool dark : {false, true}) {
+        window->setPalette(dark ? theme::darkPalette() : theme::lightPalette());
+        co_await m_driver.settle();
+        for (const int scale : {1, 2}) {
+            QPixmap picture(window->size() * scale);
+            picture.setDevicePixelRatio(scale);
+            window->render(&picture);
+            m_driver.save(picture, u"overview-%1-%2"_s.arg(dark ? u"dark"_s : u"light"_s).arg(100 * scale));
+        }
+    }
+    window->setPalette(own);
+}
+
+} // namespace dlo::tour

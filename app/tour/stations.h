@@ -1,0 +1,44 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include <QCoroTask>
+
+namespace dlo {
+class Application;
+class OverviewWindow;
+} // namespace dlo
+
+namespace dlo::tour {
+
+class Driver;
+
+//! The rest of the window, after the incident: a check and a screenshot of each part.
+class Stations
+{
+public:
+    Stations(Application &office, Driver &driver);
+
+    QCoro::Task<bool> run();
+
+private:
+    QCoro::Task<bool> depthChart();
+    QCoro::Task<bool> consumerGroups();
+    QCoro::Task<bool> replay();
+    QCoro::Task<bool> activity();
+    QCoro::Task<bool> commandPalette();
+    QCoro::Task<bool> preferences();
+    QCoro::Task<bool> manual();
+    QCoro::Task<bool> overview();
+
+    QCoro::Task<bool> showTimeout();
+    QCoro::Task<bool> closeWindow(const char *name);
+    [[nodiscard]] bool matchesBroker(const OverviewWindow &window) const;
+    QCoro::Task<void> overviewPictures(OverviewWindow *window);
+
+    Application &m_office;
+    Driver &m_driver;
+};
+
+} // namespace dlo::tour

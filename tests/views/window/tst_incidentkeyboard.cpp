@@ -1,0 +1,182 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "letters/lettertablemodel.h"
+#include "practice/practicebroker.h"
+#include "views/common/plainlabel.h"
+#include "views/send/carefuldialog.h"
+#include "views/send/readingtime.h"
+#include "watch/diedagainwatch.h"
+#include "windowfixture.h"
+
+#include <QApplication>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QTextBlock>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+using namespace dlo;
+
+//! The tour's incident without a mouse. No step chooses the widget that receives a key.
+class TestIncidentKeyboard : public QObject
+{
+    Q_OBJECT
+
+    struct World : test::WindowFixture
+    {
+        World() { window->setDiedAgainWatch(watch); }
+        ~World() { window.reset(); }
+        Q_DISABLE_COPY_MOVE(World)
+
+        DiedAgainWatch watch{workspace, &pool, {.lookPace = 1s, .settling = 500ms, .reading = 100ms}};
+    };
+    std::unique_ptr<practice::PracticeBroker> m_broker;
+    std::unique_ptr<World> m_world;
+
+    static void press(QKeyCombination keys)
+    {
+        QVERIFY(QApplication::focusWidget());
+        QTest::keyClick(QApplication::focusWidget(), keys.key(), keys.keyboardModifiers());
+    }
+    static QString focusName()
+    {
+        return QApplication::focusWidget() ? QApplication::focusWidget()->objectName() : QString();
+    }
+    template <typename T>
+    T *child(const char *name) const
+    {
+        return m_world->window->findChild<T *>(QLatin1StringView(name));
+    }
+    QString text(const char *name) const
+    {
+        const auto *label = child<PlainLabel>(name);
+        return label && label->isVisible() ? label->fullText() : QString();
+    }
+    QString offer() const
+    {
+        const auto *button = child<QPushButton>("fixOfferApply");
+        return button->isVisible() ? button->text() : QString();
+    }
+    //! The window manager's part. Within the window, the program decides where the focus is.
+    static void activate(QWidget *window)
+    {
+        window->activateWindow();
+        QTRY_COMPARE(QApplication::activeWindow(), window);
+    }
+    void confirm(const char *dialogName, const char *buttonName) const
+    {
+        QTRY_VERIFY(child<CarefulDialog>(dialogName));
+        auto *dialog = child<CarefulDialog>(dialogName);
+        activate(dialog);
+        QTRY_VERIFY(dialog->readingTime()->isOver() && child<QPushButton>(buttonName)->isEnabled());
+        press(Qt::CTRL | Qt::Key_Return);
+        QTRY_VERIFY(!child<CarefulDialog>(dialogName));
+        activate(m_world->window.get());
+    }
+    QByteArrayList deadPayloads(bool broken) const
+    {
+        QByteArrayList payloads;
+        for (const QByteArray &payload : m_broker->deadPayloads(u"orders"_s)) {
+            if (payload.contains("\"version\":7,") == broken)
+                payloads.append(payload);
+        }
+        std::ranges::sort(payloads);
+        return payloads;
+    }
+
+private Q_SLOTS:
+    void initTestCase() { QStandardPaths::setTestModeEnabled(true); }
+    void init()
+    {
+        m_broker = std::make_unique<practice::PracticeBroker>(practice::Options());
+        QVERIFY(m_broker->start());
+        m_world = std::make_unique<World>();
+        ConnectionProfile profile;
+        profile.id = profile.name = u"practice"_s;
+        profile.url = m_broker->url();
+        QVERIFY(m_world->profiles.put(profile));
+        m_world->window->resize(1366, 768);
+        m_world->window->show();
+        activate(m_world->window.get());
+        m_world->workspace.open(profile.id, Credential{}, false);
+        Session *session = m_world->workspace.session(profile.id);
+        m_world->workspace.setCurrent(session);
+        QTRY_VERIFY(session->loader().state() == LetterLoader::State::Complete && session->readAt() > 0);
+    }
+    void cleanup()
+    {
+        m_world.reset();
+        QThreadPool::globalInstance()->waitForDone();
+        m_broker.reset();
+    }
+
+    void theWholeIncident_data()
+    {
+        QTest::addColumn<bool>("sendsOneFirst");
+        QTest::newRow("republish one, then the rest") << true;
+        QTest::newRow("all at once") << false;
+    }
+    void theWholeIncident()
+    {
+        QFETCH(bool, sendsOneFirst);
+        const QByteArrayList others = deadPayloads(false);
+        QByteArrayList expected = deadPayloads(true);
+        expected.erase(std::unique(expected.begin(), expected.end()), expected.end());
+        for (QByteArray &payload : expected)
+            payload.replace("\"version\":7,", "\"version\":3,");
+        QCOMPARE(expected.size(), 68);
+
+        press(Qt::CTRL | Qt::Key_K);
+        QCOMPARE(focusName(), u"findConnection"_s);
+        QTest::keyClicks(QApplication::focusWidget(), u"billing"_s);
+        press(Qt::Key_Return);
+        QTRY_COMPARE(text("groupsAmount"), u"4 causes, 138 messages"_s);
+
+        press(Qt::CTRL | Qt::Key_2);
+        QCOMPARE(focusName(), u"groupsTable"_s);
+        press(Qt::Key_Return); // the largest cause
+        QTRY_COMPARE(m_world->workspace.current()->letters().rowCount(), 68);
+        QTRY_COMPARE(focusName(), u"letterTable"_s);
+        const auto *editor = child<QPlainTextEdit>("payloadEditor");
+        QTRY_VERIFY(editor->toPlainText().contains("\"version\": 7"_L1) && !editor->isReadOnly());
+
+        press(Qt::Key_Return);
+        QTRY_COMPARE(focusName(), u"payloadEditor"_s);
+        for (int i = 0; i < editor->blockCount() && !editor->textCursor().block().text().contains("version"_L1); ++i)
+            press(Qt::Key_Down);
+        for (const Qt::Key key : {Qt::Key_End, Qt::Key_Left, Qt::Key_Backspace, Qt::Key_3})
+            press(key);
+        QTRY_COMPARE(offer(), u"Apply to 67 similar messages…"_s);
+
+        if (sendsOneFirst) {
+            press(Qt::CTRL | Qt::Key_Return);
+            confirm("sendDialog", "sendConfirm");
+            QTRY_COMPARE(m_world->workspace.current()->letters().total(), 137);
+            QCOMPARE(m_broker->messages(u"orders"_s).size(), 1U);
+            QTRY_VERIFY(child<QWidget>("verdictBanner")->isVisible());
+            QTRY_COMPARE(offer(), u"Apply to 67 similar messages…"_s);
+        }
+        const int rest = sendsOneFirst ? 67 : 68;
+        press(Qt::CTRL | Qt::SHIFT | Qt::Key_Return);
+        QTRY_COMPARE(text("dryRunResult"), u"Dry run passed: %1 ready to republish."_s.arg(rest));
+        confirm("planDialog", "planConfirm");
+        QTRY_VERIFY2_WITH_TIMEOUT(
+            text("runCardText").startsWith(u"%1 republished · 0 failed again · checked"_s.arg(rest)),
+            qPrintable(text("runCardText")), 60'000);
+        QVERIFY(QApplication::focusWidget() && QApplication::focusWidget()->isVisible());
+
+        QByteArrayList arrived;
+        for (const auto &message : m_broker->messages(u"orders"_s))
+            arrived.append(message.payload);
+        std::ranges::sort(arrived);
+        QCOMPARE(arrived, expected);
+        QCOMPARE(deadPayloads(true), QByteArrayList());
+        QCOMPARE(deadPayloads(false), others);
+    }
+};
+
+QTEST_MAIN(TestIncidentKeyboard)
+#include "tst_incidentkeyboard.moc"
