@@ -14,6 +14,8 @@
 
 #include <algorithm>
 
+#include <set>
+
 using namespace Qt::StringLiterals;
 
 namespace dlo::trashemptying {
@@ -33,10 +35,11 @@ QByteArray factsOf(const QByteArray &record)
     return writeLetterRecord(*letter);
 }
 
-Result<void> emptyOne(const QSqlDatabase &db, qint64 id, EmptiedTrash &done)
+//! Adds the entry's run to \a runs.
+Result<void> emptyOne(const QSqlDatabase &db, qint64 id, EmptiedTrash &done, std::set<qint64> &runs)
 {
     auto row = archivesql::select(db,
-                                  u"SELECT letter, %1, step IN %2 FROM entries WHERE id=? AND %3"_s.arg(
+                                  u"SELECT letter, %1, step IN %2, run FROM entries WHERE id=? AND %3"_s.arg(
                                       archivesql::keptBytes, journalrow::openSteps, archivesql::isKept),
                                   {id});
     if (!row)
@@ -49,6 +52,7 @@ Result<void> emptyOne(const QSqlDatabase &db, qint64 id, EmptiedTrash &done)
     }
     const QByteArray facts = factsOf(row->value(0).toByteArray());
     const qint64 bytes = row->value(1).toLongLong();
+    runs.insert(row->value(3).toLongLong());
     row->finish();
     auto written = archivesql::select(
         db,
@@ -62,6 +66,21 @@ Result<void> emptyOne(const QSqlDatabase &db, qint64 id, EmptiedTrash &done)
         return fail(written.error());
     ++done.letters;
     done.bytes += bytes - facts.size();
+    return {};
+}
+
+//! The summary of a run's patch quotes payloads. Its table exists only once a window has used the journal.
+Result<void> erasePatches(const QSqlDatabase &db, const std::set<qint64> &runs)
+{
+    const auto tables = archivesql::number(db, u"SELECT count(*) FROM sqlite_master WHERE name='run_notes'"_s);
+    if (!tables)
+        return fail(tables.error());
+    if (*tables == 0)
+        return {};
+    for (const qint64 run : runs) {
+        if (auto erased = archivesql::select(db, u"UPDATE run_notes SET patch='' WHERE run=?"_s, {run}); !erased)
+            return fail(erased.error());
+    }
     return {};
 }
 
@@ -93,10 +112,13 @@ Result<EmptiedTrash> empty(const QSqlDatabase &db, const std::vector<qint64> &id
     if (auto begun = transaction.begin(); !begun)
         return fail(begun.error());
     EmptiedTrash done;
+    std::set<qint64> runs;
     for (const qint64 id : ids) {
-        if (auto emptied = emptyOne(db, id, done); !emptied)
+        if (auto emptied = emptyOne(db, id, done, runs); !emptied)
             return fail(emptied.error());
     }
+    if (auto erased = erasePatches(db, runs); !erased)
+        return fail(erased.error());
     if (auto committed = transaction.commit(); !committed)
         return fail(committed.error());
     return done;

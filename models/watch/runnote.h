@@ -15,7 +15,7 @@ struct SavedPlan;
 struct RunNote
 {
     static constexpr qsizetype mostQueues = 5;
-    //! Characters. The note outlives the trash, so longer values, which may be personal data, are left out.
+    //! Characters. Longer values may be personal data and are left out. Emptying the trash erases the patch.
     static constexpr qsizetype longestValue = 8;
     static constexpr qsizetype longestPatch = 300;
 

@@ -4,6 +4,7 @@
 #include "alerts/alertrulestore.h"
 #include "application.h"
 #include "archive/journalarchive.h"
+#include "change/derivedfix.h"
 #include "depth/depthhistory.h"
 #include "drafts/draftfile.h"
 #include "exchange/lettercsv.h"
@@ -17,6 +18,7 @@
 #include "session/secretstore.h"
 #include "support/await.h"
 #include "views/window/mainwindow.h"
+#include "watch/redrivesummary.h"
 
 #include <QDirIterator>
 #include <QDockWidget>
@@ -306,6 +308,63 @@ private Q_SLOTS:
         QCOMPARE(open.counts.of(RowState::NotStarted), 2);
         QCOMPARE(open.counts.of(RowState::Unknown), 1);
         QCOMPARE(open.planFile, data(keptPlan));
+    }
+
+    void summaryTablesAreAddedOnFirstUse_data()
+    {
+        QTest::addColumn<int>("version");
+        QTest::newRow("version 5") << 5;
+        QTest::newRow("version 6") << 6;
+    }
+    void summaryTablesAreAddedOnFirstUse()
+    {
+        QFETCH(const int, version);
+        const QString path = data(u"journal.sqlite"_s);
+        const auto storedVersion = [&] { return qFromBigEndian<qint32>(contentsOf(path).sliced(60, 4).constData()); };
+        if (version == 6) {
+            Journal journal(path);
+            QVERIFY(await(journal.ready()));
+        }
+        QCOMPARE(storedVersion(), version);
+        QVERIFY(!contentsOf(path).contains("run_notes"));
+        constexpr EpochMs checkedAt = failedAt + 3'600'000;
+        {
+            Journal journal(path);
+            const auto runs = await(redrivesummary::runs(&journal)).value();
+            QCOMPARE(runs.size(), size_t(3));
+            QCOMPARE(runs.front().note.queues, QStringList{u"orders"_s});
+            QCOMPARE(runs.front().unresolved, 1);
+            QVERIFY(!runs.front().note.change && !runs.front().checkedAt);
+            QVERIFY(await(redrivesummary::storeChecks(journal, {{{.run = 2}, checkedAt}})));
+        }
+        QCOMPARE(storedVersion(), 6);
+        Journal journal(path);
+        QCOMPARE(await(redrivesummary::runs(&journal)).value()[1].checkedAt, std::optional(checkedAt));
+    }
+
+    void aRunsPatchIsNotExportedAndGoesWithTheTrash()
+    {
+        const QString path = data(u"journal.sqlite"_s);
+        {
+            Journal journal(path);
+            JournalArchive archive(journal);
+            QCOMPARE(await(archive.empty({1})).value().letters, 1); // before the tables exist
+            const auto fix = deriveFix({.original = "{\"name\":\"Meier\"}", .edited = "{\"name\":\"Meyer\"}"});
+            const SavedPlan plan{.head = {.action = RedriveAction::Republish, .change = fix.value()}};
+            QVERIFY(await(redrivesummary::storeNote(&journal, 3, plan)));
+            const auto note = [&] { return await(redrivesummary::runs(&journal)).value().front().note; };
+
+            const QString exported = file(u"journal-export.jsonl"_s);
+            QCOMPARE(await(archive.exportJournal({.file = exported})).entries, 4);
+            QVERIFY(!contentsOf(exported).contains("Meier"));
+
+            QCOMPARE(await(archive.empty({2})).value().letters, 1); // of another run
+            QVERIFY(note().patch.contains(u"Meier"_s));
+            QCOMPARE(await(archive.empty({3})).value().letters, 1);
+            QCOMPARE(note().patch, QString());
+            QCOMPARE(note().change, std::optional(ChangeSpecification::Kind::JsonPatch));
+        }
+        QVERIFY(!contentsOf(path).contains("Meier") && !contentsOf(path + "-wal"_L1).contains("Meier"));
     }
 
     void interruptedRunIsTakenOverFromAnotherFolder()
