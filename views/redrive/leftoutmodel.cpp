@@ -6,8 +6,16 @@
 #include "views/common/plainlabel.h"
 #include "views/common/preflightsentences.h"
 #include "views/redrive/runtexts.h"
+#include "views/redrive/samplesview.h"
+
+#include <algorithm>
 
 namespace dlo {
+
+namespace {
+//! A tree view lays out every row on the GUI thread. The last row counts the rest.
+constexpr std::size_t mostLeftOutRows = 10'000;
+} // namespace
 
 void LeftOutModel::setMessages(const Preflight *dryRun, const FrozenLetters &leftAlone)
 {
@@ -25,7 +33,7 @@ void LeftOutModel::setMessages(const Preflight *dryRun, const FrozenLetters &lef
 
 int LeftOutModel::rowCount(const QModelIndex &parent) const
 {
-    return parent.isValid() ? 0 : int(m_rows.size() + m_leftAlone.size());
+    return parent.isValid() ? 0 : int(std::min(m_rows.size() + m_leftAlone.size(), mostLeftOutRows));
 }
 
 int LeftOutModel::columnCount(const QModelIndex &parent) const
@@ -45,6 +53,8 @@ QString LeftOutModel::text(std::size_t row, int column) const
 {
     const auto idOf
         = [](const DeadLetter &letter) { return letter.transactionId.isEmpty() ? letter.rowId : letter.transactionId; };
+    if (const std::size_t rest = m_rows.size() + m_leftAlone.size() - row; row + 1 == mostLeftOutRows && rest > 1)
+        return column == Message ? SamplesView::tr("and %Ln more message(s)", nullptr, int(rest)) : QString();
     if (row >= m_rows.size()) {
         if (column == Message)
             return idOf(m_leftAlone[row - m_rows.size()]);

@@ -80,6 +80,7 @@ PreflightPanel::PreflightPanel(Session *session, const QString &effectsName, QWi
 
 void PreflightPanel::forgetReadings()
 {
+    m_mode = Preflight::Mode::Preview; // readQueue() permits one reading, which may count as receiving
     m_readings = std::make_shared<Preflight::Readings>();
     m_readings->payloads = std::make_shared<PayloadRecovery::Recovered>();
 }

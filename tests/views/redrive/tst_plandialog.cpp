@@ -6,6 +6,7 @@
 #include "views/payload/diffview.h"
 #include "views/send/effectsview.h"
 #include "views/send/fidelityview.h"
+#include "views/send/preflightpanel.h"
 #include "views/redrive/changeform.h"
 #include "views/redrive/samplesview.h"
 #include "views/redrive/startform.h"
@@ -128,6 +129,24 @@ private Q_SLOTS:
         read->click();
         QCOMPARE(text("dryRunResult"), u"Dry run: 2 ready · 1 no longer in DLQ"_s);
         QVERIFY(!read->isVisible());
+
+        const auto readings = m_broker->pages.count();
+        find<PreflightPanel>("preflightPanel")->forgetReadings(); // as when an edited fix matches other messages
+        find<QCheckBox>("planKeep")->click();
+        QCOMPARE(text("dryRunResult"), u"Dry run passed: 3 ready to republish."_s);
+        QCOMPARE(m_broker->pages.count(), readings);
+        QVERIFY(read->isVisible());
+    }
+
+    void aLongListOfLeftOutMessagesEndsInACount()
+    {
+        const FrozenLetters one{test::sampleLetter(1)};
+        LeftOutModel model;
+        model.setMessages(nullptr, one.only(std::vector<quint32>(10'000)));
+        QCOMPARE(model.index(9'999, LeftOutModel::Outcome).data().toString(), u"Left alone"_s);
+        model.setMessages(nullptr, one.only(std::vector<quint32>(10'500)));
+        QCOMPARE(model.rowCount(), 10'000);
+        QCOMPARE(model.index(9'999, LeftOutModel::Message).data().toString(), u"and 501 more messages"_s);
     }
 
     void mnemonicsAreUnique_data()
