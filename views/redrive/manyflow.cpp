@@ -61,7 +61,7 @@ void ManyFlow::ask(RedriveAction action, const LetterList &letters)
             tr("Some messages in the list have drafts, which a run ignores. Send those messages individually."));
     if (!notices.isEmpty())
         dialog->setNotice(notices.join(u' '));
-    openQuestion(dialog);
+    openQuestion(dialog, letters);
 }
 
 void ManyFlow::askPlan(const SavedPlan &plan, const QString &notice)
@@ -70,13 +70,13 @@ void ManyFlow::askPlan(const SavedPlan &plan, const QString &notice)
         return;
     auto *dialog = new PlanDialog(plan, m_session, m_window);
     dialog->setNotice(notice);
-    openQuestion(dialog);
+    openQuestion(dialog, {});
 }
 
-void ManyFlow::review(PlanDialog *dialog)
+void ManyFlow::review(PlanDialog *dialog, const LetterList &listed)
 {
     if (isFree())
-        openQuestion(dialog);
+        openQuestion(dialog, listed);
     else
         dialog->deleteLater();
 }
@@ -106,11 +106,11 @@ bool ManyFlow::isFree()
 }
 
 //! It deletes itself when it is closed.
-void ManyFlow::openQuestion(PlanDialog *dialog)
+void ManyFlow::openQuestion(PlanDialog *dialog, const LetterList &listed)
 {
     m_question = dialog;
     connect(dialog, &PlanDialog::moveRequested, this, &ManyFlow::moveRequested);
-    connect(dialog, &PlanDialog::exportRequested, this, &ManyFlow::exportRequested);
+    connect(dialog, &PlanDialog::exportRequested, this, [this, listed] { Q_EMIT exportRequested(listed); });
     connect(dialog, &PlanDialog::saveRequested, this, [this, dialog] { Q_EMIT saveRequested(dialog); });
     connect(dialog, &CarefulDialog::confirmed, this,
             [this, dialog] { begin(dialog->confirmedPlan(), dialog->startsAt()); });

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "letters/letterlist.h"
 #include "letters/letterstore.h"
 #include "plan/runlauncher.h"
 
@@ -43,8 +44,8 @@ public:
     //! A plan from a file, for the session that is set; \a notice: what is to be known of where it comes from.
     void askPlan(const SavedPlan &plan, const QString &notice);
     //! Opens a dialog that the caller has prepared, and runs its plan like ask(). Takes ownership; deletes it unseen
-    //! while a run or another question is open.
-    void review(PlanDialog *dialog);
+    //! while a run or another question is open. \a listed: its messages, for exportRequested().
+    void review(PlanDialog *dialog, const LetterList &listed = {});
     //! The same for any other confirmation. \a plan is called when it is confirmed.
     void confirm(CarefulDialog *dialog, std::function<SavedPlan()> plan);
     //! The run and the moves of the connection that is shown.
@@ -64,14 +65,15 @@ Q_SIGNALS:
     void runsRequested();
     void trashRequested();
     void moveRequested(); //!< PlanDialog::moveRequested()
-    void exportRequested(); //!< PlanDialog::exportRequested()
+    //! PlanDialog::exportRequested(), with the messages under review. Empty for a plan from a file.
+    void exportRequested(const dlo::LetterList &letters);
     //! By the open question, which lives on.
     void saveRequested(dlo::PlanDialog *question);
 
 private:
     //! True when a question can be opened now; otherwise what is in the way is shown.
     bool isFree();
-    void openQuestion(PlanDialog *dialog);
+    void openQuestion(PlanDialog *dialog, const LetterList &listed);
     void askAgain(const SavedPlan &plan);
     //! Writes down what is to be done, then lets it start.
     void begin(const SavedPlan &plan, std::optional<EpochMs> at = std::nullopt);

@@ -33,6 +33,16 @@ bool isSameEdit(const std::optional<MessageEdit> &one, const std::optional<Messa
         && one->headersEdited == other->headersEdited;
 }
 
+//! Also if the editor's text is invalid or still being typed. False while \a pane shows another message.
+bool hasChangedSince(const MessageEdit &earlier, const LetterPane &pane)
+{
+    const auto shown = pane.letter();
+    if (!shown || shown->key() != earlier.letter.key())
+        return false;
+    const auto now = pane.edit();
+    return !now || now->payload.edited != earlier.payload.edited || now->headersEdited != earlier.headersEdited;
+}
+
 //! Also while a complete list is being refreshed.
 bool isListComplete(const LetterLoader &loader)
 {
@@ -64,6 +74,7 @@ FixFlow::FixFlow(Workspace &workspace, LetterPane &pane, ManyFlow &many, const Q
     });
     connect(&pane, &LetterPane::editChanged, this, &FixFlow::onEditChanged);
     connect(&pane, &LetterPane::editSent, this, &FixFlow::onEditSent);
+    connect(&many, &ManyFlow::runStarted, this, [this] { m_editInRun.reset(); }); // a later run sends something else
     connect(&m_saved, &SavedFixes::changed, this, &FixFlow::search);
     connect(&workspace, &Workspace::currentChanged, this, &FixFlow::setSession);
     setSession(workspace.current());
@@ -130,8 +141,7 @@ void FixFlow::onListChanged()
 
 void FixFlow::onEditChanged()
 {
-    if (const auto edit = m_pane->edit(); edit && m_editInRun && edit->letter.key() == m_editInRun->letter.key()
-        && !isSameEdit(marked(*edit), m_editInRun))
+    if (m_editInRun && hasChangedSince(*m_editInRun, *m_pane))
         m_editInRun.reset(); // the draft is now more than the run sends
     search();
 }
@@ -148,8 +158,9 @@ void FixFlow::onActed(const Verdict &verdict)
 {
     if (!m_editInRun || verdict.letter != m_editInRun->letter.key())
         return;
+    const bool isUnchanged = m_pane && !hasChangedSince(*m_editInRun, *m_pane);
     m_editInRun.reset();
-    if (m_pane && verdict.action == RedriveAction::Republish && verdict.outcome == Outcome::Done)
+    if (isUnchanged && verdict.action == RedriveAction::Republish && verdict.outcome == Outcome::Done)
         m_pane->deleteDraft(m_session->profile().id, verdict.letter);
 }
 
@@ -251,6 +262,7 @@ void FixFlow::review()
         return;
     auto *sheet = new PlanDialog(m_offer->fix, FrozenLetters::of(m_offer->candidates), m_saved, m_session, m_window);
     sheet->setNotice(notice(*m_offer));
+    m_many.review(sheet, m_offer->candidates); // first, so that runStarted() comes before the handler below
     connect(sheet, &CarefulDialog::confirmed, this, [this, sheet, offer = *m_offer, from = m_offerSources] {
         if (offer.source == FixOffer::Source::Saved)
             return; // it is suggested for as long as it matches
@@ -258,7 +270,6 @@ void FixFlow::review()
             m_editInRun = from.edit;
         dismiss(offer, from);
     });
-    m_many.review(sheet);
 }
 
 QString FixFlow::notice(const FixOffer &offer) const

@@ -11,6 +11,7 @@
 #include "views/payload/payloadeditor.h"
 #include "views/redrive/manyflow.h"
 #include "views/redrive/plandialog.h"
+#include "views/redrive/runpane.h"
 #include "views/send/effectsview.h"
 #include "views/send/readingtime.h"
 #include "views/window/fixflow.h"
@@ -275,6 +276,40 @@ private Q_SLOTS:
         click("planConfirm");
         QTRY_COMPARE(broker().deadLetters(u"jobs"_s), 2);
         QCOMPARE(published(u"jobs"_s), QList{job(3, 3)});
+        QVERIFY(m_pane->hasUnsentEdits());
+    }
+
+    void aDraftThatNoRunSentIsKept_data()
+    {
+        QTest::addColumn<bool>("stopped");
+        QTest::newRow("another run sends the original") << true;
+        QTest::newRow("the edit went on and is invalid") << false;
+    }
+    void aDraftThatNoRunSentIsKept()
+    {
+        QFETCH(const bool, stopped);
+        start({.letters = 0, .consumers = false});
+        addJobs({job(1, 7), job(2, 7)});
+        show(u"job-1"_s);
+        editVersion();
+        QTRY_VERIFY(!offer().isEmpty());
+        click("fixOfferApply");
+        click("startLater");
+        click("planConfirm");
+        auto *many = m_world->window->findChild<ManyFlow *>();
+        QTRY_VERIFY(!sheet() && many->current() && many->current()->run()->startsAt());
+        if (stopped) {
+            many->current()->stop();
+            QTRY_VERIFY(!many->current()->isOpen());
+            many->ask(RedriveAction::Republish, {m_session->letters().store().entries(), {0, 1}});
+            click("planConfirm");
+        } else {
+            replaceText(u"\"version\": 3"_s, u"\"version\": 3, unfinished"_s);
+            many->current()->toggle();
+        }
+        QTRY_COMPARE(m_session->letters().total(), 0);
+        QTRY_VERIFY(!many->current()->isOpen());
+        QCOMPARE(published(u"jobs"_s).first(), job(1, stopped ? 7 : 3));
         QVERIFY(m_pane->hasUnsentEdits());
     }
 

@@ -14,6 +14,8 @@
 #include <QDockWidget>
 #include <QFile>
 #include <QLineEdit>
+#include <QPushButton>
+#include <QRadioButton>
 #include <QSignalSpy>
 #include <QTableView>
 #include <QToolButton>
@@ -194,6 +196,27 @@ private Q_SLOTS:
             for (const auto &letter : chosen)
                 QCOMPARE(letter.error(), u"time-out"_s);
         }
+    }
+
+    //! Whatever the list shows or has selected.
+    void exportFirstTakesTheMessagesUnderReview()
+    {
+        auto all = made(40);
+        for (DeadLetter &letter : all)
+            letter.protection = Protection::DecryptedByBroker;
+        m_session = m_fixture->open(m_fixture->addProfile(u"payments"_s), all);
+        QTRY_COMPARE(groups()->model()->rowCount(), 2);
+        click(1);
+        QTRY_COMPARE(letters()->selectedCount(), 1);
+        QTest::keyClick(letters(), Qt::Key_Down, Qt::ShiftModifier);
+        QCOMPARE(letters()->selectedCount(), 2);
+        m_fixture->find<QAction>("groupsDelete")->trigger();
+        QTRY_VERIFY(m_fixture->window->findChild<QDialog *>(u"planDialog"_s));
+        QTRY_VERIFY(m_fixture->find<QPushButton>("preflightExport")->isVisible());
+        m_fixture->find<QPushButton>("preflightExport")->click();
+        const auto *scope = m_fixture->find<QRadioButton>("exportShown");
+        QVERIFY(scope->isChecked());
+        QCOMPARE(scope->text(), u"&All dead letters of this review (10)"_s);
     }
 
     void aReadOnlyConnectionSaysWhyNot()
