@@ -42,6 +42,7 @@ public:
     void setDetails(const QString &text);
     [[nodiscard]] FidelityView &fidelity() { return *m_fidelity; }
     void expand();
+    [[nodiscard]] bool isExpanded() const { return !m_fields->isHidden(); }
 
 Q_SIGNALS:
     void effectsChanged(); //!< destination or order: the dry run is out of date

@@ -6,12 +6,14 @@
 #include "brokers/queueroles.h"
 #include "core/displaytime.h"
 #include "letters/manyletters.h"
+#include "masking/displaymask.h"
 #include "plan/runlauncher.h"
 #include "session/session.h"
 #include "views/common/changesentences.h"
 #include "views/common/checkbox.h"
 #include "views/common/fidelitysentences.h"
 #include "views/common/fieldlimit.h"
+#include "views/common/masknotice.h"
 #include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
 #include "views/redrive/advancedform.h"
@@ -59,6 +61,27 @@ void setSheetLine(PlainLabel *label, const QString &text)
 {
     label->setText(text);
     label->setVisible(!text.isEmpty());
+}
+
+int preferredHeight(const QLayoutItem &item, int width)
+{
+    return item.hasHeightForWidth() ? item.heightForWidth(width) : item.sizeHint().height();
+}
+
+/*! The samples scroll by themselves, so they give up their height before the fields do: down to their minimum, or with
+    \a mayHide all of it. Takes and returns the height that the sheet wants. */
+int fitSamples(QWidget &samples, int width, int wanted, int highest, bool mayHide)
+{
+    const QLayout *column = samples.parentWidget()->layout();
+    const int gap = column->spacing();
+    if (!samples.isHidden())
+        wanted -= preferredHeight(*column->itemAt(column->indexOf(&samples)), width) + gap;
+    const int room = highest - wanted - gap;
+    const int preferred = preferredHeight(*samples.layout(), width);
+    const int least = std::max(samples.minimumSizeHint().height(), samples.layout()->minimumHeightForWidth(width));
+    samples.setHidden(mayHide && room < least && wanted <= highest);
+    samples.setMaximumHeight(room < preferred ? std::max(room, least) : QWIDGETSIZE_MAX);
+    return wanted + gap + preferred;
 }
 
 } // namespace
@@ -171,8 +194,11 @@ void PlanDialog::buildBody(QVBoxLayout *column)
     if (m_fix)
         column->addWidget(m_fix);
     m_form = new ChangeForm(inside);
-    m_form->setVisible(pushes() && !m_fix);
+    m_isFormWanted = pushes() && !m_fix;
     column->addWidget(m_form);
+    m_formMasked = new MaskNotice(tr("The patch may contain masked values."), inside);
+    column->addWidget(m_formMasked);
+    updateForm();
     m_decrypted = addSheetLine(column, "planDecrypted"_L1);
 
     auto *reasonLabel = new QLabel(tr("R&eason (required):"), inside);
@@ -263,12 +289,14 @@ void PlanDialog::connectFields()
                 m_body->ensureVisible(0, 0);
         });
         connect(m_fix, &FixForm::editRequested, this, [this] {
-            m_form->show();
+            m_isFormWanted = true;
+            updateForm();
             m_form->setFocus();
             m_body->ensureVisible(0, 0);
             grow();
         });
     }
+    connect(&DisplayMask::instance(), &DisplayMask::changed, this, &PlanDialog::updateForm);
     connect(m_reason, &QLineEdit::textChanged, this, &PlanDialog::updateButtons);
     connect(m_samples, &SamplesView::shown, this, &PlanDialog::grow, Qt::QueuedConnection);
     connect(m_sentBefore, &SentBeforeForm::shown, this, &PlanDialog::grow, Qt::QueuedConnection);
@@ -313,11 +341,12 @@ void PlanDialog::grow()
         if (item->widget() == m_body)
             wanted += m_body->widget()->layout()->totalHeightForWidth(inner);
         else
-            wanted += item->hasHeightForWidth() ? item->heightForWidth(inner) : item->sizeHint().height();
+            wanted += preferredHeight(*item, inner);
         wanted += layout()->spacing();
     }
     const QRect available = screen()->availableGeometry();
-    wanted = std::min(wanted, available.height() - frame);
+    const int highest = available.height() - frame;
+    wanted = std::min(fitSamples(*m_samples, inner, wanted, highest, m_advanced->isExpanded()), highest);
     if (wanted <= height())
         return;
     const int below = frameGeometry().bottom() + wanted - height() - available.bottom();
@@ -354,9 +383,20 @@ void PlanDialog::takeChange()
         if (m_change)
             findScope();
         else
-            m_form->show();
+            m_isFormWanted = true;
     }
+    updateForm();
     recheck();
+}
+
+//! What the user types here stays visible. A patch from a fix or a plan file may hold values of messages.
+void PlanDialog::updateForm()
+{
+    const bool isGiven
+        = m_fix || (m_isFromFile && m_given.head.change.specification().kind != ChangeSpecification::Kind::None);
+    const bool isMasked = isGiven && DisplayMask::active().masksPayloads();
+    m_form->setVisible(m_isFormWanted && !isMasked);
+    m_formMasked->setVisible(m_isFormWanted && isMasked);
 }
 
 void PlanDialog::findScope()

@@ -3,6 +3,8 @@
 
 #include "views/redrive/samplesview.h"
 
+#include "masking/displaymask.h"
+#include "masking/maskedmessage.h"
 #include "redrive/plantotals.h"
 #include "session/session.h"
 #include "views/common/plainlabel.h"
@@ -30,13 +32,21 @@ constexpr qsizetype mostText = 300; // characters of an error
 constexpr qsizetype mostBytesAtOnce = qsizetype(16) * 1024; // of a payload that is changed and compared at once
 constexpr int indexRole = Qt::UserRole;
 
+void showSampleError(QTreeWidgetItem &item, const DeadLetter &letter)
+{
+    const auto &id = letter.transactionId.isEmpty() ? letter.rowId : letter.transactionId;
+    const QString error = quickMaskedError(DisplayMask::active(), letter).left(mostText);
+    item.setText(4, visible(error.section(u'\n', 0, 0)));
+    item.setToolTip(0, PlainLabel::literalToolTip(id + u": "_s + error));
+}
+
 QTreeWidgetItem *itemOf(const DeadLetter &letter, qsizetype index)
 {
     const auto &id = letter.transactionId.isEmpty() ? letter.rowId : letter.transactionId;
-    auto *item = new QTreeWidgetItem(
-        {visible(id), visible(letter.address.partition.value_or(QString())), sentences::groupName(letter.address.group),
-         sentences::size(letter.payload.size()), visible(letter.error.section(u'\n', 0, 0).left(mostText))});
-    item->setToolTip(0, PlainLabel::literalToolTip(id + u": "_s + letter.error.left(mostText)));
+    auto *item
+        = new QTreeWidgetItem({visible(id), visible(letter.address.partition.value_or(QString())),
+                               sentences::groupName(letter.address.group), sentences::size(letter.payload.size())});
+    showSampleError(*item, letter);
     item->setData(0, indexRole, index);
     return item;
 }
@@ -62,7 +72,7 @@ SamplesView::SamplesView(bool showsPayload, WhyNot whyNot, Session *session, QWi
     m_list->setAllColumnsShowFocus(true);
     m_words->setObjectName("planSampleWords"_L1);
     m_diff->setObjectName("planSampleDiff"_L1);
-    m_diff->setMinimumHeight(200);
+    m_diff->setMinimumHeight(120);
     m_diff->hide();
     auto *preview = new QVBoxLayout;
     preview->setSpacing(4);
@@ -72,10 +82,16 @@ SamplesView::SamplesView(bool showsPayload, WhyNot whyNot, Session *session, QWi
     m_layout->setSpacing(6);
     m_layout->addWidget(m_list, 1);
     m_layout->addLayout(preview);
-    m_list->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     setFocusProxy(m_list);
     arrange();
     connect(m_list, &QTreeWidget::currentItemChanged, this, &SamplesView::showChosen);
+    connect(&DisplayMask::instance(), &DisplayMask::changed, this, [this] {
+        for (int row = 0; row < m_list->topLevelItemCount(); ++row) {
+            auto *item = m_list->topLevelItem(row);
+            if (const auto index = item->data(0, indexRole); index.isValid())
+                showSampleError(*item, m_letters[std::size_t(index.toLongLong())]);
+        }
+    });
 }
 
 //! With a change, the list shrinks to its IDs and the diff takes the room beside it.
