@@ -156,7 +156,8 @@ void ConnectionDialog::build()
     column->addWidget(buttons);
     const int wanted = content->minimumSizeHint().width() + style()->pixelMetric(QStyle::PM_ScrollBarExtent);
     const QMargins margins = column->contentsMargins();
-    resize(qMax(580, wanted + margins.left() + margins.right()), 660);
+    constexpr int frame = 48; // title bar and borders
+    resize(qMax(580, wanted + margins.left() + margins.right()), qMin(700, screen()->availableSize().height() - frame));
     m_form->setFocus();
 }
 

@@ -24,7 +24,7 @@ FileField::FileField(const QString &objectName, const QString &accessibleName, c
 {
     m_line->setObjectName(objectName);
     m_line->setAccessibleName(accessibleName);
-    m_line->setPlaceholderText(tr("None"));
+    m_line->setPlaceholderText(tr("No file"));
     fieldlimit::guard(m_line); // a path that long names no file: it cannot be read, which is said
     auto *button = new QToolButton(this);
     button->setObjectName(objectName + u"Browse"_s);

@@ -4,6 +4,7 @@
 #include "views/letter/detailsview.h"
 
 #include "core/displaytime.h"
+#include "views/common/icons.h"
 #include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"
@@ -42,8 +43,8 @@ DetailsView::DetailsView(QWidget *parent)
     setWidgetResizable(true);
     auto *content = new QWidget;
     auto *grid = new QGridLayout(content);
-    grid->setContentsMargins(8, 8, 8, 8);
-    grid->setHorizontalSpacing(16);
+    grid->setContentsMargins(8, 8, 2, 8);
+    grid->setHorizontalSpacing(8);
     grid->setVerticalSpacing(4);
     grid->setColumnStretch(1, 1);
     addRow(grid, u"queue"_s, tr("Queue"));
@@ -84,7 +85,7 @@ void DetailsView::addRow(QGridLayout *grid, const QString &id, const QString &ti
     value->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     auto *copy = new QToolButton;
     copy->setObjectName("detailsCopy_"_L1 + id);
-    copy->setText(tr("Copy"));
+    copy->setIcon(lineIcon(u"copy"_s));
     copy->setAutoRaise(true);
     copy->setAccessibleName(tr("Copy: %1").arg(title));
     copy->setToolTip(copy->accessibleName());
