@@ -228,12 +228,11 @@ QCoro::Task<bool> Incident::verify()
     const auto isClean = [this, clean] { return m_driver.text("runCardText").startsWith(clean); };
     if (!co_await m_driver.until(isClean, u"the card says “%1 …”"_s.arg(clean)))
         co_return false;
-    const auto isGone = [this] {
-        const auto *causes = m_driver.shown<QTableView>("groupsTable");
-        return causes && !Driver::rowWith(causes, incidentCause, {}).isValid()
-            && m_office.workspace().current()->letters().rowCount() == m_before.billing - m_expected.size();
+    const auto isGone = [this, left = m_before.billing - m_expected.size()] {
+        return m_driver.text("groupsAmount").contains(u" %L1 messages"_s.arg(left))
+            && m_office.workspace().current()->letters().rowCount() == left;
     };
-    if (!co_await m_driver.until(isGone, u"the cause is gone, and the list shows the remaining messages"_s))
+    if (!co_await m_driver.until(isGone, u"the causes and the list show the remaining messages"_s))
         co_return false;
     co_await m_driver.screenshot(u"verified"_s);
     co_return true;
