@@ -35,6 +35,7 @@ qt_add_resources(dlo_resources icons PREFIX / FILES
     icons/layout.svg
     icons/letter.svg
     icons/lock.svg
+    icons/masked.svg
     icons/new.svg
     icons/open.svg
     icons/overview.svg
@@ -51,6 +52,7 @@ qt_add_resources(dlo_resources icons PREFIX / FILES
     icons/replay.svg
     icons/republish.svg
     icons/resolve.svg
+    icons/revealed.svg
     icons/revert.svg
     icons/run.svg
     icons/select-all.svg

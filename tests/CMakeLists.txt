@@ -31,6 +31,7 @@ dlo_add_suite(models/exchange LINK dlo_lettersamples Qt6::Concurrent)
 dlo_add_suite(models/payload LINK dlo_jsongenerator Qt6::Widgets)
 dlo_add_suite(models/payload/decode LINK dlo_payload PkgConfig::AvroC jsoncons)
 dlo_add_suite(models/change SOURCES patchgenerator.cpp LINK dlo_change dlo_jsongenerator)
+dlo_add_suite(models/masking LINK dlo_masking Qt6::Widgets)
 dlo_add_suite(models/letters WITH search groups LINK dlo_letters dlo_fakebroker)
 dlo_add_suite(models/redrive
     LINK dlo_plan dlo_archive dlo_faultrun dlo_fakebroker dlo_sqsstub dlo_journalpeek

@@ -10,4 +10,6 @@ dlo_add_library(NAME archive ROOT ${PROJECT_SOURCE_DIR}/models
         trashkeeper.cpp trashkeeper.h
         trashquery.cpp trashquery.h
         trashwords.cpp trashwords.h
+        causeactions.cpp
+        causeactions.h
     LINK dlo_redrive dlo_exchange)

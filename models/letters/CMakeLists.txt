@@ -110,4 +110,6 @@ dlo_add_library(NAME letters ROOT ${PROJECT_SOURCE_DIR}/models
         groups/similarletters.cpp
         groups/similarletters.h
         groups/legacycauses.cpp groups/legacycauses.h
-    LINK dlo_brokers dlo_payload dlo_change Qt6::Concurrent)
+        groups/maskedgroups.cpp
+        groups/maskedgroups.h
+    LINK dlo_masking dlo_brokers dlo_payload dlo_change Qt6::Concurrent)

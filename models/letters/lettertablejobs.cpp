@@ -9,6 +9,7 @@
 #include "letters/letterordering.h"
 #include "letters/lettersorter.h"
 #include "letters/payloadcells.h"
+#include "masking/displaymask.h"
 
 #include <QFutureWatcher>
 #include <QThreadPool>
@@ -47,6 +48,13 @@ LetterTableModel::LetterTableModel(QThreadPool *pool, QObject *parent)
     , m_cells(std::make_unique<PayloadCells>(*m_pool))
 {
     connect(m_cells.get(), &PayloadCells::found, this, &LetterTableModel::showPayloadCells);
+    m_cells->setMasks(DisplayMask::active());
+    connect(&DisplayMask::instance(), &DisplayMask::changed, this, [this] {
+        m_cells->setMasks(DisplayMask::active());
+        if (rowCount() > 0) {
+            Q_EMIT dataChanged(index(0, Error), index(rowCount() - 1, columnCount() - 1), {Qt::DisplayRole});
+        }
+    });
     connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, [this] {
         Q_EMIT headerDataChanged(Qt::Horizontal, 0, ColumnCount - 1);
         if (rowCount() > 0) {

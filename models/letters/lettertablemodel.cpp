@@ -6,6 +6,7 @@
 #include "core/displaytime.h"
 #include "letters/lettercell.h"
 #include "letters/letterdifference.h"
+#include "letters/payloadcells.h"
 
 #include <QCoroFuture>
 #include <QFuture>
@@ -229,7 +230,13 @@ QVariant LetterTableModel::data(const QModelIndex &index, int role) const
     if (index.column() >= ColumnCount) {
         return payloadData(index, role);
     }
-    const auto &letter = shown(index.row());
+    std::optional<DeadLetter> masked;
+    const bool isText = role == Qt::DisplayRole || role == Qt::ToolTipRole || role == Qt::AccessibleTextRole;
+    if (isText && index.column() == Error && m_cells->isMasking()) {
+        const auto cells = m_cells->of(m_store.serials()[m_order[size_t(index.row())]], entry(index.row()));
+        masked = DeadLetter{.error = cells ? cells->last() : u"…"_s};
+    }
+    const auto &letter = masked ? *masked : shown(index.row());
     const auto known = [&](const QString &text, const QString &otherwise) { return text.isEmpty() ? otherwise : text; };
     switch (role) {
     case Qt::DisplayRole:

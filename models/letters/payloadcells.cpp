@@ -3,6 +3,9 @@
 
 #include "letters/payloadcells.h"
 
+#include "masking/maskedmessage.h"
+#include "masking/maskmarker.h"
+
 #include <QFuture>
 #include <QThreadPool>
 #include <QtConcurrent>
@@ -11,11 +14,22 @@ namespace dlo {
 
 namespace {
 
-QStringList cellsOf(const LetterEntry &letter, const std::vector<PayloadPath> &paths)
+QStringList cellsOf(const LetterEntry &letter, const std::vector<PayloadPath> &paths, const MaskRules &masks)
 {
     QStringList cells;
-    for (const PayloadValue &value : PayloadPath::allIn(letter.payload().value_or(QByteArrayView()), paths))
+    const auto values = PayloadPath::allIn(letter.payload().value_or(QByteArrayView()), paths);
+    for (const PayloadValue &value : values)
         cells.append(value.shown());
+    if (masks.isEmpty())
+        return cells;
+    const DeadLetter masked = maskedCopy(masks, letter.letter());
+    const auto maskedValues = PayloadPath::allIn(masked.payload.view(), paths);
+    for (size_t i = 0; i < values.size(); ++i) {
+        if (maskedValues[i] != values[i]) // missing if it lies inside a masked value
+            cells[qsizetype(i)] = maskedValues[i].kind == PayloadValue::Kind::Missing ? QString(maskmarker::text)
+                                                                                      : maskedValues[i].shown();
+    }
+    cells.append(masked.error);
     return cells;
 }
 
@@ -34,15 +48,22 @@ void PayloadCells::setPaths(const std::vector<PayloadPath> &paths)
     ++m_generation;
 }
 
+void PayloadCells::setMasks(const MaskRules &masks)
+{
+    m_masks = masks;
+    setPaths(m_paths);
+}
+
 std::optional<QStringList> PayloadCells::of(quint64 serial, const LetterStore::Entry &letter)
 {
     if (const Row *known = m_rows.object(serial); known && known->letter == letter)
         return known->cells;
-    if (letter.payload().value_or(QByteArrayView()).size() > small) {
+    const auto payload = letter.payload().value_or(QByteArrayView());
+    if (payload.size() > small || (m_masks.masksPayloads() && !isQuickToMask(payload))) {
         ask(serial, letter);
         return std::nullopt;
     }
-    QStringList cells = cellsOf(letter, m_paths);
+    QStringList cells = cellsOf(letter, m_paths, m_masks);
     m_rows.insert(serial, new Row{letter, cells});
     return cells;
 }
@@ -53,8 +74,8 @@ void PayloadCells::ask(quint64 serial, const LetterStore::Entry &letter)
     if (m_asked.contains(serial) || m_asked.size() >= mostAsked)
         return;
     m_asked.insert(serial);
-    QtConcurrent::run(&m_pool, [letter, paths = m_paths] {
-        return cellsOf(letter, paths);
+    QtConcurrent::run(&m_pool, [letter, paths = m_paths, masks = m_masks] {
+        return cellsOf(letter, paths, masks);
     }).then(this, [this, serial, letter, generation = m_generation](const QStringList &cells) {
         if (generation != m_generation)
             return;

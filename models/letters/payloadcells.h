@@ -5,6 +5,7 @@
 
 #include "letters/letterstore.h"
 #include "letters/payloadpath.h"
+#include "masking/maskrules.h"
 
 #include <QCache>
 #include <QObject>
@@ -33,7 +34,10 @@ public:
 
     void setPaths(const std::vector<PayloadPath> &paths);
     [[nodiscard]] const std::vector<PayloadPath> &paths() const { return m_paths; }
-    //! Of all places, see PayloadValue::shown(). Nothing: it will be known later, found() tells.
+    void setMasks(const MaskRules &masks);
+    [[nodiscard]] bool isMasking() const { return !m_masks.isEmpty(); }
+    //! Of all places, see PayloadValue::shown(), followed by the masked error text while isMasking(). Nothing: it will
+    //! be known later, found() tells.
     [[nodiscard]] std::optional<QStringList> of(quint64 serial, const LetterStore::Entry &letter);
 
 Q_SIGNALS:
@@ -49,6 +53,7 @@ private:
 
     QThreadPool &m_pool;
     std::vector<PayloadPath> m_paths;
+    MaskRules m_masks;
     QCache<quint64, Row> m_rows{mostKept};
     QSet<quint64> m_asked;
     quint64 m_generation = 0; //!< of the paths; answers for others are late

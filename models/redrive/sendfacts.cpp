@@ -3,6 +3,7 @@
 
 #include "redrive/sendfacts.h"
 
+#include "masking/maskmarker.h"
 #include "redrive/redriver.h"
 #include "redrive/transactionid.h"
 
@@ -31,12 +32,14 @@ SendFacts sendFacts(const RedriveRequest &request, const Capabilities &can, cons
     QStringList others{other};
     if (letter.protection != Protection::Plain)
         others.append(legacyTransactionId(letter, payload));
-    return {.transactionId = id,
-            .otherTransactionIds = others,
-            .refusal = refusal     ? refusal->code
-                : problems.empty() ? QString()
-                                   : problems.front().code,
-            .bytes = bytes};
+    QString code;
+    if (maskmarker::isIntroduced(letter, payload, edited ? *edited : letter.headers))
+        code = maskmarker::refusalCode;
+    else if (refusal)
+        code = refusal->code;
+    else if (!problems.empty())
+        code = problems.front().code;
+    return {.transactionId = id, .otherTransactionIds = others, .refusal = code, .bytes = bytes};
 }
 
 } // namespace dlo

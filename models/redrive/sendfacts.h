@@ -21,7 +21,7 @@ struct SendFacts
 {
     QString transactionId = {}; //!< see transactionid.h
     QStringList otherTransactionIds = {}; //!< of the same push: under the other IdScheme, and before journal 4
-    QString refusal = {}; //!< code of Broker::Refusal or of a HeaderProblem; empty: there is none
+    QString refusal = {}; //!< of Broker::Refusal, a HeaderProblem or maskmarker; empty: there is none
     qsizetype bytes = 0; //!< as Broker::accepts() counts them
 };
 

@@ -4,6 +4,7 @@
 #include "views/alerts/alertsmodel.h"
 
 #include "core/displaytime.h"
+#include "masking/displaymask.h"
 #include "views/alerts/alerttexts.h"
 #include "views/common/plainlabel.h"
 #include "views/common/visibletext.h"
@@ -24,6 +25,15 @@ bool isUrgent(const AlertRecord &alert)
 }
 
 } // namespace
+
+AlertsModel::AlertsModel(QObject *parent)
+    : QAbstractTableModel(parent)
+{
+    connect(&DisplayMask::instance(), &DisplayMask::changed, this, [this] {
+        if (!m_alerts.empty())
+            Q_EMIT dataChanged(index(0, What), index(int(m_alerts.size()) - 1, What));
+    });
+}
 
 void AlertsModel::setAlerts(std::vector<AlertRecord> alerts)
 {
@@ -109,7 +119,7 @@ QVariant AlertsModel::data(const QModelIndex &index, int role) const
         return text(alert, index.column());
     case Qt::ToolTipRole:
         return PlainLabel::literalToolTip(index.column() == What && !alert.detail.isEmpty()
-                                              ? alerttexts::what(alert) + u'\n' + alert.detail
+                                              ? alerttexts::what(alert) + u'\n' + alerttexts::shownDetail(alert)
                                               : text(alert, index.column()));
     case Qt::FontRole:
         if (isUrgent(alert)) {

@@ -32,7 +32,7 @@ public:
         UrgentRole = Qt::UserRole //!< bool: it lasts and nobody has acknowledged it
     };
 
-    using QAbstractTableModel::QAbstractTableModel;
+    explicit AlertsModel(QObject *parent = nullptr);
 
     void setAlerts(std::vector<AlertRecord> alerts);
     void changeId(qint64 id, qint64 other); //!< of the same alert

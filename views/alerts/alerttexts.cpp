@@ -4,6 +4,8 @@
 #include "views/alerts/alerttexts.h"
 
 #include "core/displaytime.h"
+#include "masking/displaymask.h"
+#include "masking/maskmarker.h"
 #include "views/common/visibletext.h"
 #include "views/alerts/alertcontext.h"
 
@@ -72,9 +74,15 @@ QString duration(qint64 seconds)
     return Tr::tr("%Ln second(s)", nullptr, counted(seconds));
 }
 
+QString shownDetail(const AlertRecord &alert)
+{
+    const bool isMasked = alert.kind == AlertKind::NewSignature && !DisplayMask::activeFor(alert.connection).isEmpty();
+    return isMasked ? QString(maskmarker::text) : alert.detail;
+}
+
 QString what(const AlertRecord &alert)
 {
-    const auto detail = visible(alert.detail.left(longestDetail));
+    const auto detail = visible(shownDetail(alert).left(longestDetail));
     switch (alert.kind) {
     case AlertKind::Depth:
         return Tr::tr("DLQ depth %1 exceeds %2").arg(number(alert.value), number(alert.limit));

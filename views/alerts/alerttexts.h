@@ -23,6 +23,8 @@ namespace alerttexts {
 [[nodiscard]] QString duration(qint64 seconds);
 //! What was seen, and what the rule allows: "117 dead letters, more than 100".
 [[nodiscard]] QString what(const AlertRecord &alert);
+//! AlertRecord::detail, or the mask marker in place of a failure cause while its connection is masked.
+[[nodiscard]] QString shownDetail(const AlertRecord &alert);
 //! "now", "ended 09:41", "acknowledged by ann".
 [[nodiscard]] QString state(const AlertRecord &alert);
 //! The rule as a sentence: "Alert me when orders has more than 100 dead letters for 2 minutes." \a connection: the name

@@ -54,4 +54,8 @@ dlo_add_library(NAME views_common ROOT ${PROJECT_SOURCE_DIR}
         visibletext.h
         theme.cpp
         theme.h
+        masknotice.cpp
+        masknotice.h
+        masktexts.cpp
+        masktexts.h
     LINK dlo_plan dlo_session dlo_resources Qt6::Svg Qt6::Widgets)

@@ -3,6 +3,7 @@
 
 #include "views/common/sentences.h"
 
+#include "masking/maskmarker.h"
 #include "redrive/journal.h"
 #include "views/common/alertsentences.h"
 #include "views/common/brokersentences.h"
@@ -273,6 +274,9 @@ QString whyNot(Reason reason)
 
 QString refusal(const Broker::Refusal &refusal)
 {
+    if (refusal.code == maskmarker::refusalCode)
+        return Tr::tr("The payload or a header contains the masked text %1. Replace it with the real value.")
+            .arg(maskmarker::text);
     if (refusal.code == "invalid-json"_L1)
         return Tr::tr("The payload is not valid JSON, which this broker requires.");
     if (refusal.code == "invalid-utf8"_L1)

@@ -118,6 +118,14 @@ void ConnectionBand::setSession(Session *session)
     reflect();
 }
 
+void ConnectionBand::addIndicator(QWidget *indicator)
+{
+    auto *row = qobject_cast<QBoxLayout *>(layout());
+    row->insertWidget(row->indexOf(m_alerts), indicator);
+    indicator->setFont(m_alerts->font());
+    setTabOrder(m_text, indicator);
+}
+
 void ConnectionBand::setFiringAlerts(int count)
 {
     m_alerts->setText(tr("Alerts (%1)").arg(QLocale().toString(count)));

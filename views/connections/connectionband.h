@@ -29,6 +29,7 @@ public:
     ConnectionBand(QAction *unlock, QAction *lock, QAction *refresh, QWidget *parent = nullptr);
 
     void setSession(Session *session);
+    void addIndicator(QWidget *indicator); //!< before the alerts button; takes ownership and does not show it
     void setFiringAlerts(int count); //!< of all connections; 0 hides the button
 
 Q_SIGNALS:

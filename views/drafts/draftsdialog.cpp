@@ -5,9 +5,11 @@
 
 #include "core/displaytime.h"
 #include "drafts/draftstore.h"
+#include "masking/displaymask.h"
 #include "session/profilestore.h"
 #include "session/workspace.h"
 #include "views/common/banner.h"
+#include "views/common/masktexts.h"
 #include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"
@@ -63,6 +65,7 @@ DraftsDialog::DraftsDialog(Workspace &workspace, DraftStore &store, LetterPane &
     connect(m_save, &QPushButton::clicked, this, &DraftsDialog::chooseFile);
     connect(m_delete, &QPushButton::clicked, this, &DraftsDialog::askToDelete);
     connect(&store, &DraftStore::changed, this, &DraftsDialog::fill);
+    connect(&DisplayMask::instance(), &DisplayMask::changed, this, &DraftsDialog::updateButtons);
     const auto nameZone
         = [this] { m_list->headerItem()->setText(0, tr("Edited (%1)", "a time zone").arg(DisplayTime::zoneName())); };
     nameZone();
@@ -228,7 +231,10 @@ void DraftsDialog::updateButtons()
     m_open->setEnabled(known && !gone);
     m_open->setToolTip(gone ? tr("The message is no longer in the DLQ. You can still copy or save the draft.")
                             : tr("Open the message with this draft"));
-    for (auto *button : {m_copy, m_save, m_delete})
+    const bool masked = row && DisplayMask::activeFor(row->connection).masksPayloads();
+    m_copy->setEnabled(row && !masked);
+    m_copy->setToolTip(masked ? masktexts::revealFirst() : QString());
+    for (auto *button : {m_save, m_delete})
         button->setEnabled(row.has_value());
 }
 

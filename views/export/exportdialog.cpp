@@ -4,6 +4,7 @@
 #include "views/export/exportdialog.h"
 
 #include "exchange/exportname.h"
+#include "masking/displaymask.h"
 #include "views/common/banner.h"
 #include "views/common/checkbox.h"
 #include "views/common/colours.h"
@@ -138,6 +139,12 @@ void ExportDialog::build()
     column->setContentsMargins(16, 16, 16, 16);
     column->setSpacing(8);
     column->addWidget(connection);
+    if (!DisplayMask::instance().rules(m_offer.connection.id).isEmpty()) {
+        auto *unmasked = new PlainLabel(tr("Masking rules do not apply: the file will contain the real values."),
+                                        PlainLabel::Fit::Wrap, this);
+        unmasked->setObjectName(u"exportUnmasked"_s);
+        column->addWidget(unmasked);
+    }
     // A small screen at 200 % has less height than the form wants.
     m_scroll->setObjectName(u"exportScroll"_s);
     m_scroll->setWidgetResizable(true);

@@ -38,7 +38,7 @@ QString GroupRows::text(const LetterGroup &group, int column) const
     };
     switch (column) {
     case Value:
-        return grouptexts::value(groups().by, group.value);
+        return group.maskedText.isEmpty() ? grouptexts::value(groups().by, group.value) : visible(group.maskedText);
     case Count:
         return QLocale().toString(group.count);
     case Share:

@@ -4,6 +4,7 @@
 #include "views/groups/groupspane.h"
 
 #include "letters/groups/searchline.h"
+#include "masking/displaymask.h"
 #include "views/common/banner.h"
 #include "views/common/plainlabel.h"
 #include "views/common/visibletext.h"
@@ -70,6 +71,7 @@ GroupsPane::GroupsPane(QSettings &settings, QWidget *parent)
     connect(m_table, &GroupsTable::rowRequested, this, [this](int row) { choose(row, Then::SelectFirst); });
     connect(m_table, &GroupsTable::rowEntered, this, [this](int row) { choose(row, Then::FocusList); });
     connect(m_table, &GroupsTable::clearRequested, this, &GroupsPane::clearCause);
+    connect(&DisplayMask::instance(), &DisplayMask::changed, this, [this] { delete m_dialog; });
     m_onlyFiltered->setChecked(m_settings.value(ofKey, false).toBool());
     m_choice->restore(m_settings.value(byKey).toString());
     reflect();
@@ -179,6 +181,11 @@ void GroupsPane::setRestrictions(const std::function<QString(RedriveAction)> &wh
     reflectActions();
 }
 
+void GroupsPane::addCauseAction(QAction *action)
+{
+    m_menu->insertAction(m_filter, action);
+}
+
 void GroupsPane::applyChoice()
 {
     m_settings.setValue(byKey, m_choice->state());
@@ -228,6 +235,8 @@ void GroupsPane::reflectFilter()
 void GroupsPane::narrowCauseClause()
 {
     const LetterGroup *group = m_rows->group(m_table->highlighted());
+    if (group && !group->maskedText.isEmpty())
+        return clearCause(); // the filter spells out what has just been masked
     const auto clause = group ? searchline::ofGroup(m_rows->groups(), group->value) : std::nullopt;
     if (clause && clause->line.size() > m_cause.clause.size() && !m_letters->filterError())
         requestFilter({.key = m_cause.key, .clause = clause->line}, Then::Nothing);
@@ -280,6 +289,13 @@ void GroupsPane::choose(int row, Then then)
     const LetterGroup *group = m_rows->group(row);
     if (!group || !m_choice->groupBy())
         return;
+    if (!group->maskedText.isEmpty()) {
+        clearCause();
+        m_banner->show(Banner::Kind::Info,
+                       {tr("The filter for this row would show masked data."),
+                        tr("Reveal the data first, or select messages in the list.")});
+        return;
+    }
     const auto clause = searchline::ofGroup(m_rows->groups(), group->value);
     if (!clause) {
         clearCause(); // the actions must not apply to the row that was chosen before
@@ -329,7 +345,7 @@ void GroupsPane::askAboutGroup()
         return;
     const GroupBy &by = m_rows->groups().by;
     openCommon({.letters = m_rows->snapshot(), .group = LettersOfGroup{.by = by, .key = group->value.key}},
-               grouptexts::value(by, group->value));
+               m_table->currentIndex().siblingAtColumn(GroupRows::Value).data().toString());
 }
 
 void GroupsPane::askAboutSelected(LetterList letters)
@@ -346,6 +362,7 @@ void GroupsPane::openCommon(CommonQuestion question, const QString &title)
     delete m_dialog;
     m_dialog = new CommonDialog(title, this);
     connect(m_dialog, &CommonDialog::filterRequested, this, &GroupsPane::commonFilterRequested);
+    question.masks = DisplayMask::active();
     m_dialog->ask(std::move(question));
     m_dialog->show();
 }

@@ -38,4 +38,6 @@ dlo_add_library(NAME views_letter ROOT ${PROJECT_SOURCE_DIR}
         verdictcontroller.h
         viewmemory.cpp
         viewmemory.h
+        maskedtabs.cpp
+        maskedtabs.h
     LINK dlo_views_send dlo_archive)

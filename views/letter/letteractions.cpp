@@ -3,7 +3,9 @@
 
 #include "views/letter/letteractions.h"
 
+#include "masking/displaymask.h"
 #include "session/session.h"
+#include "views/common/masktexts.h"
 #include "views/common/sentences.h"
 #include "views/send/entrytexts.h"
 
@@ -80,6 +82,7 @@ LetterActions::LetterActions(QObject *parent)
     connect(m_copyPayload, &QAction::triggered, this, &LetterActions::copyPayloadNow);
     connect(m_copyCurl, &QAction::triggered, this, [this] { copyCurlNow(int(Broker::CurlOf::Read)); });
     connect(m_copyAddress, &QAction::triggered, this, &LetterActions::copyAddressNow);
+    connect(&DisplayMask::instance(), &DisplayMask::changed, this, &LetterActions::update);
     update();
 }
 
@@ -210,10 +213,12 @@ void LetterActions::updateCopying()
     setReason(m_copyAddress, none);
     setReason(m_copyCurl, firstOf(none, m_session ? QString() : sentences::whyNot(Reason::NotProbed)));
     m_curlMenu->setEnabled(m_copyCurl->isEnabled());
+    const auto masked = DisplayMask::active().isEmpty() ? QString() : masktexts::revealFirst();
+    m_curlMenu->actions().constLast()->setEnabled(masked.isEmpty()); // the publish command holds payload and headers
     setReason(
         m_copyPayload,
         firstOf(none,
-                m_state.letter && m_state.letter->payload.isPresent() ? QString() : tr("The message has no payload.")));
+                m_state.letter && m_state.letter->payload.isPresent() ? masked : tr("The message has no payload.")));
     setReason(m_revert, firstOf(none, m_state.edited ? QString() : tr("The payload is unchanged.")));
 }
 

@@ -3,6 +3,7 @@
 
 #include "views/letter/letterpane.h"
 
+#include "masking/displaymask.h"
 #include "session/session.h"
 #include "views/common/plainlabel.h"
 #include "views/letter/decryptioncontroller.h"
@@ -14,6 +15,7 @@
 #include "views/letter/letteractions.h"
 #include "views/letter/letterheading.h"
 #include "views/letter/letternotice.h"
+#include "views/letter/maskedtabs.h"
 #include "views/letter/sendcontroller.h"
 #include "views/letter/sentbefore.h"
 #include "views/letter/siblinglookup.h"
@@ -53,6 +55,7 @@ LetterPane::LetterPane(QWidget *parent)
     , m_headers(new HeadersView(m_tabs))
     , m_details(new DetailsView(m_tabs))
     , m_history(new HistoryView(m_tabs))
+    , m_masked(new MaskedTabs(*m_tabs, *m_payload, *m_headers))
     , m_draftWarning(new PlainLabel(PlainLabel::Fit::Wrap, m_page))
     , m_actionBar(new LetterActionBar(m_actions, this))
     , m_current(std::make_unique<CurrentLetter>([this] { return m_payload->isEdited(); }))
@@ -174,6 +177,13 @@ void LetterPane::connectWidgets()
     connect(m_headers, &HeadersView::leaveRequested, this, &LetterPane::leaveEditor);
     connect(m_history, &HistoryView::letterRequested, this, &LetterPane::letterRequested);
     connect(m_history, &HistoryView::keptRequested, this, &LetterPane::keptRequested);
+    connect(m_masked, &MaskedTabs::errorMasked, this, [this](const QString &error) {
+        if (auto letter = m_current->shown()) {
+            letter->error = error;
+            m_heading->showLetter(*letter);
+        }
+    });
+    connect(&DisplayMask::instance(), &DisplayMask::changed, this, &LetterPane::updateMasking);
 }
 
 void LetterPane::setSession(Session *session)
@@ -357,12 +367,18 @@ void LetterPane::onGoneChanged(bool gone)
 void LetterPane::updateFacts()
 {
     const auto &letter = *m_current->shown();
-    m_heading->showLetter(letter);
+    updateMasking(); // and with it the heading
     m_details->showLetter(letter);
     if (const auto *session = m_current->session()) {
         m_heading->sentBefore()->showLetter(session->broker(), *m_current->key());
         m_history->showLetter(session->broker(), letter);
     }
+}
+
+void LetterPane::updateMasking()
+{
+    if (const auto &letter = m_current->shown())
+        m_masked->showLetter(*letter, DisplayMask::activeFor(m_current->connection()));
 }
 
 void LetterPane::updateSiblings()
@@ -407,7 +423,7 @@ void LetterPane::updateState()
                          .unresolved = session && key && session->unresolved(*key)});
     updateDraftWarning();
     m_history->setDraft(m_drafts->editedAt());
-    m_tabs->setTabText(m_tabs->indexOf(m_payload), m_payload->isEdited() ? tr("&Payload •") : tr("&Payload"));
+    m_tabs->setTabText(m_masked->indexOf(m_payload), m_payload->isEdited() ? tr("&Payload •") : tr("&Payload"));
     updateHeaders();
 }
 
@@ -419,7 +435,8 @@ void LetterPane::updateHeaders()
     if (session && session->isReadOnly())
         blocked = Reason::ReadOnlyConnection;
     m_headers->setBlocked(sentences::whyNot(blocked));
-    m_tabs->setTabText(m_tabs->indexOf(m_headers), m_headers->isEdited() ? tr("He&aders •") : tr("He&aders"));
+    m_masked->setEdited(m_payload->isEdited() || m_headers->isEdited());
+    m_tabs->setTabText(m_masked->indexOf(m_headers), m_headers->isEdited() ? tr("He&aders •") : tr("He&aders"));
     if (m_notice->isAbout(LetterNotice::Topic::InvalidHeaders) && m_headers->whyNotSendable().isEmpty())
         m_notice->dismiss();
 }
@@ -437,6 +454,8 @@ void LetterPane::focusEditor()
         return;
     if (auto *before = window()->focusWidget(); before && !isAncestorOf(before))
         m_focusBeforeEditor = before;
+    if (m_masked->focusReveal())
+        return;
     m_tabs->setCurrentWidget(m_payload);
     m_payload->focusView();
 }

@@ -36,6 +36,7 @@ class LetterActionBar;
 class LetterActions;
 class LetterHeading;
 class LetterNotice;
+class MaskedTabs;
 class PayloadPanel;
 class PlainLabel;
 class RedriveFlow;
@@ -99,6 +100,7 @@ private:
     void onEnded(const Verdict &verdict, const QString &connection);
     void onGoneChanged(bool gone);
     void updateFacts();
+    void updateMasking();
     void updateSiblings();
     void updateState();
     void updateHeaders();
@@ -123,6 +125,7 @@ private:
     HeadersView *m_headers;
     DetailsView *m_details;
     HistoryView *m_history;
+    MaskedTabs *m_masked;
     PlainLabel *m_draftWarning;
     LetterActionBar *m_actionBar;
     QVBoxLayout *m_footer = nullptr;

@@ -3,6 +3,7 @@
 
 #include "views/list/payloadcolumndialog.h"
 
+#include "masking/displaymask.h"
 #include "views/common/plainlabel.h"
 #include "views/common/visibledelegate.h"
 
@@ -39,8 +40,8 @@ PayloadColumnDialog::PayloadColumnDialog(const LetterStore &letters, QWidget *pa
         m_path->setText(index.data().toString());
         choose();
     });
-    QtConcurrent::run([sample = SearchVocabulary::sample(letters)] {
-        return SearchVocabulary::of(sample);
+    QtConcurrent::run([sample = SearchVocabulary::sample(letters), masks = DisplayMask::active()] {
+        return SearchVocabulary::of(sample, masks);
     }).then(this, [this](const SearchVocabulary &vocabulary) { offer(vocabulary); });
     reflect();
 }

@@ -3,6 +3,7 @@
 
 #include "views/list/searchsuggester.h"
 
+#include "masking/displaymask.h"
 #include "views/common/visibledelegate.h"
 
 #include <QAccessible>
@@ -46,6 +47,7 @@ SearchSuggester::SearchSuggester(QLineEdit *line)
     build();
     hide();
     line->installEventFilter(this);
+    connect(&DisplayMask::instance(), &DisplayMask::changed, this, [this] { setLetters(m_letters); });
     connect(line, &QLineEdit::textEdited, this, [this] { suggest(false); });
     connect(line, &QLineEdit::textChanged, this, [this] {
         if (!m_line->hasFocus())
@@ -118,8 +120,8 @@ void SearchSuggester::learn()
     if (!m_letters || m_learning || mark == m_learned)
         return;
     m_learning = true;
-    QtConcurrent::run([sample = SearchVocabulary::sample(m_letters->store())] {
-        return SearchVocabulary::of(sample);
+    QtConcurrent::run([sample = SearchVocabulary::sample(m_letters->store()), masks = DisplayMask::active()] {
+        return SearchVocabulary::of(sample, masks);
     }).then(this, [this, mark, generation = m_generation](const SearchVocabulary &vocabulary) {
         if (generation != m_generation)
             return;

@@ -3,7 +3,10 @@
 
 #include "views/payload/diffview.h"
 
+#include "masking/displaymask.h"
+#include "masking/maskedmessage.h"
 #include "payload/editabletext.h"
+#include "views/common/masknotice.h"
 #include "views/common/plainlabel.h"
 #include "views/payload/diffcolumn.h"
 #include "views/payload/payloadtext.h"
@@ -46,6 +49,24 @@ QToolButton *diffButton(const QString &name, const QString &text, QWidget *paren
     return result;
 }
 
+//! A value that is masked on one side is masked on all, also where the edit moved it.
+TextDiff maskedDiff(const DiffView::Input &input, const std::optional<QByteArray> &stored, const MaskRules &masks)
+{
+    const auto before = input.before.toUtf8();
+    const auto after = input.after.toUtf8();
+    const auto sent = maskPayload(masks, input.sent);
+    if (sent.isHidden()) // also if the editor had a decoder for it
+        return textDiff(sent.bytes, sent.bytes, {.language = DiffLanguage::Words});
+    const auto values = maskPayload(masks, before).values + maskPayload(masks, after).values;
+    const auto shown = [&](const QByteArray &side) {
+        const auto bytes = maskPayload(masks, side, values).bytes;
+        return jsontext::indent(bytes).value_or(bytes);
+    };
+    const TextDiffOptions options{.language = DiffLanguage::Json};
+    return stored ? textDiff(shown(before), shown(after), shown(*stored), options)
+                  : textDiff(shown(before), shown(after), options);
+}
+
 } // namespace
 
 DiffView::DiffView(QSettings *settings, QWidget *parent)
@@ -53,6 +74,7 @@ DiffView::DiffView(QSettings *settings, QWidget *parent)
     , m_settings(settings)
     , m_summary(new PlainLabel(PlainLabel::Fit::Elide, this))
     , m_why(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_masked(new MaskNotice(tr("Changes to masked values are not shown."), this))
     , m_previous(diffButton(u"diffPrevious"_s, tr("Previous change"), this))
     , m_next(diffButton(u"diffNext"_s, tr("Next change"), this))
     , m_sideBySide(diffButton(u"diffSideBySide"_s, tr("Side by side"), this))
@@ -66,11 +88,18 @@ DiffView::DiffView(QSettings *settings, QWidget *parent)
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(4);
+    m_masked->hide();
+    column->addWidget(m_masked);
     buildBar();
     buildColumns();
     column->addWidget(m_pages, 1);
     column->addWidget(m_why);
     setInline(m_settings && m_settings->value(inlineKey()).toBool());
+    connect(&DisplayMask::instance(), &DisplayMask::changed, this, [this] {
+        m_diff = {};
+        fill();
+        compare(m_input);
+    });
 }
 
 void DiffView::buildBar()
@@ -158,7 +187,7 @@ void DiffView::joinScrollBars()
     }
 }
 
-DiffView::Outcome DiffView::outcomeOf(const Input &input)
+DiffView::Outcome DiffView::outcomeOf(const Input &input, const MaskRules &masks)
 {
     const TextDiffOptions options{.language = input.isJson ? DiffLanguage::Json : DiffLanguage::Words};
     const auto before = input.before.toUtf8();
@@ -166,23 +195,32 @@ DiffView::Outcome DiffView::outcomeOf(const Input &input)
     auto stored = input.normaliser ? input.normaliser(input.sent) : std::nullopt;
     if (stored && input.sent.size() <= payloadtext::maxCompared) { // it takes many times as much memory
         const auto shown = EditableText(stored->bytes).shown();
-        if (shown != EditableText(input.sent).shown())
+        if (shown != EditableText(input.sent).shown()) {
+            if (masks.masksPayloads()) // without the explanation, which quotes values
+                return {.diff = maskedDiff(input, stored->bytes, masks), .stored = std::nullopt};
             return {.diff = textDiff(before, after, shown.toUtf8(), options), .stored = std::move(stored)};
+        }
     }
-    return {.diff = textDiff(before, after, options), .stored = std::nullopt};
+    return {.diff = masks.masksPayloads() ? maskedDiff(input, std::nullopt, masks) : textDiff(before, after, options),
+            .stored = std::nullopt};
 }
 
 void DiffView::compare(const Input &input)
 {
     const auto generation = ++m_generation;
-    m_broker = input.broker;
-    if (input.before.size() + input.after.size() + input.sent.size() <= syncLimit) {
-        showOutcome(outcomeOf(input));
+    m_input = input;
+    const MaskRules masks = DisplayMask::active();
+    m_masked->setVisible(masks.masksPayloads());
+    if (input.before.size() + input.after.size() + input.sent.size() <= syncLimit
+        && (!masks.masksPayloads() || isQuickToMask(input.sent))) {
+        showOutcome(outcomeOf(input, masks));
         return;
     }
     m_isComparing = true;
     updateSummary();
-    QtConcurrent::run([input] { return outcomeOf(input); }).then(this, [this, generation](const Outcome &outcome) {
+    QtConcurrent::run([input, masks] {
+        return outcomeOf(input, masks);
+    }).then(this, [this, generation](const Outcome &outcome) {
         if (generation == m_generation)
             showOutcome(outcome);
     });
@@ -193,11 +231,11 @@ void DiffView::showOutcome(const Outcome &outcome)
     m_isComparing = false;
     m_diff = outcome.diff;
     const bool third = m_diff.hasStored;
-    m_headings.back()->setText(tr("As stored by %1").arg(m_broker));
+    m_headings.back()->setText(tr("As stored by %1").arg(m_input.broker));
     m_sides.back()->parentWidget()->setVisible(third);
     m_sides[1]->setVerticalScrollBarPolicy(third ? Qt::ScrollBarAlwaysOff : Qt::ScrollBarAsNeeded);
     m_sides.back()->setVerticalScrollBarPolicy(Qt::ScrollBarAsNeeded);
-    m_why->setText(outcome.stored ? storedSentence(m_broker, *outcome.stored) : QString());
+    m_why->setText(outcome.stored ? storedSentence(m_input.broker, *outcome.stored) : QString());
     m_why->setVisible(outcome.stored.has_value());
     m_pages->setVisible(!m_diff.rows.empty());
     fill();

@@ -20,6 +20,8 @@ class QToolButton;
 namespace dlo {
 
 class DiffColumn;
+class MaskNotice;
+class MaskRules;
 class PlainLabel;
 
 /*! A payload before and after an edit, side by side or inline, and what the broker will store of it where that is not
@@ -57,7 +59,7 @@ private:
         TextDiff diff;
         std::optional<Broker::Normalised> stored; //!< when its tokens are others
     };
-    static Outcome outcomeOf(const Input &input);
+    static Outcome outcomeOf(const Input &input, const MaskRules &masks);
 
     void buildBar();
     void buildColumns();
@@ -73,12 +75,13 @@ private:
 
     QPointer<QSettings> m_settings;
     TextDiff m_diff;
-    QString m_broker;
+    Input m_input;
     quint64 m_generation = 0;
     bool m_isInline = false;
     bool m_isComparing = false;
     PlainLabel *m_summary;
     PlainLabel *m_why;
+    MaskNotice *m_masked;
     QToolButton *m_previous;
     QToolButton *m_next;
     QToolButton *m_sideBySide;

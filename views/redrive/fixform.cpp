@@ -3,6 +3,7 @@
 
 #include "views/redrive/fixform.h"
 
+#include "masking/displaymask.h"
 #include "views/common/changesentences.h"
 #include "views/common/checkbox.h"
 #include "views/common/fieldlimit.h"
@@ -56,6 +57,10 @@ FixForm::FixForm(SavedFix fix, SavedFixes &store, QWidget *parent)
     column->addWidget(m_status);
 
     connect(m_edit, &QPushButton::clicked, this, &FixForm::editRequested);
+    connect(&DisplayMask::instance(), &DisplayMask::changed, this, [this] {
+        m_summary->setText({});
+        setChange(m_isValid ? std::optional(m_fix.change) : std::nullopt);
+    });
     connect(m_offerSave, &QPushButton::clicked, this, [this] {
         m_fields->show();
         m_name->setFocus();

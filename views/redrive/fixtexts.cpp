@@ -3,6 +3,8 @@
 
 #include "views/redrive/fixtexts.h"
 
+#include "masking/displaymask.h"
+#include "masking/maskmarker.h"
 #include "views/common/decodersentences.h"
 #include "views/common/visibletext.h"
 
@@ -19,12 +21,18 @@ struct Tr
     Q_DECLARE_TR_FUNCTIONS(Tr)
 };
 
+QString shownFixValue(const FixOperation &step, const QString &json)
+{
+    const bool isContainer = json.startsWith(u'{') || json.startsWith(u'[');
+    return DisplayMask::active().mayMask(step.path, isContainer) ? QString(maskmarker::text) : visible(json);
+}
+
 QString describeStep(const FixOperation &step)
 {
     constexpr qsizetype longestRepeated = 24;
     const QString path = step.path.isEmpty() ? Tr::tr("(root)") : visible(step.path);
-    const QString before = visible(step.oldValue);
-    const QString after = visible(step.newValue);
+    const QString before = shownFixValue(step, step.oldValue);
+    const QString after = shownFixValue(step, step.newValue);
     switch (step.kind) {
     case FixOperation::Kind::Replace:
         return (before.size() <= longestRepeated ? Tr::tr("%1: %2 → %3, only where it is %2")

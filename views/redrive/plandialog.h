@@ -23,6 +23,7 @@ class AdvancedForm;
 class ChangeForm;
 class DryRunView;
 class FixForm;
+class MaskNotice;
 class PlainLabel;
 class PreflightPanel;
 class SamplesView;
@@ -69,6 +70,7 @@ private:
     void grow();
 
     void takeChange();
+    void updateForm();
     void findScope();
     void takeScope(const PlanScope &scope);
     void takeDefaults();
@@ -99,6 +101,8 @@ private:
     PlainLabel *m_notice = nullptr;
     FixForm *m_fix = nullptr; //!< null unless a fix is reviewed
     ChangeForm *m_form = nullptr;
+    MaskNotice *m_formMasked = nullptr;
+    bool m_isFormWanted = false;
     PlainLabel *m_decrypted = nullptr;
     QLineEdit *m_reason = nullptr;
     SamplesView *m_samples = nullptr;

@@ -3,6 +3,8 @@
 
 #include "views/send/headerchangesview.h"
 
+#include "masking/displaymask.h"
+#include "masking/maskmarker.h"
 #include "views/common/headersentences.h"
 #include "views/common/plainlabel.h"
 
@@ -38,6 +40,14 @@ QString listed(const QStringList &names)
                                : first;
 }
 
+//! All of them, because an edit may have moved a masked value to another header.
+std::vector<Header> withMaskedValues(std::vector<Header> headers)
+{
+    for (auto &header : headers)
+        header.value = QByteArrayView(maskmarker::text).toByteArray();
+    return headers;
+}
+
 } // namespace
 
 HeaderChangesView::HeaderChangesView(const std::vector<Header> &own, const std::optional<std::vector<Header>> &edited,
@@ -69,7 +79,13 @@ HeaderChangesView::HeaderChangesView(const std::vector<Header> &own, const std::
     column->setSpacing(4);
     column->addWidget(title);
     if (rules.carried && !lines.isEmpty()) {
-        auto *text = new QPlainTextEdit(lines.join(u'\n'), this);
+        auto *text = new QPlainTextEdit(this);
+        const auto fill
+            = [text, lines, masked = sentences::headerChanges(withMaskedValues(own), withMaskedValues(sent), changes)] {
+                  text->setPlainText((DisplayMask::active().isEmpty() ? lines : masked).join(u'\n'));
+              };
+        fill();
+        connect(&DisplayMask::instance(), &DisplayMask::changed, this, fill);
         text->setObjectName("sendHeaderChanges"_L1);
         text->setAccessibleName(tr("Header changes"));
         text->setReadOnly(true);

@@ -4,11 +4,13 @@
 #include "views/trash/trashletterview.h"
 
 #include "archive/journalarchive.h"
+#include "masking/displaymask.h"
 #include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"
 #include "views/editor/editorpane.h"
 #include "views/letter/detailsview.h"
+#include "views/letter/maskedtabs.h"
 #include "views/send/entrytexts.h"
 #include "views/payload/headersview.h"
 #include "views/letter/historytexts.h"
@@ -49,6 +51,11 @@ TrashLetterView::TrashLetterView(JournalArchive &archive, QWidget *parent)
     m_tabs->addTab(m_details, tr("De&tails"));
     m_tabs->addTab(m_history, tr("H&istory"));
     buildLayout();
+    m_masked = new MaskedTabs(*m_tabs, *page, *m_headers);
+    connect(m_masked, &MaskedTabs::errorMasked, this, [this](const QString &error) {
+        m_error->setText(error.isEmpty() ? QString() : tr("Error: %1").arg(visible(error)));
+    });
+    connect(&DisplayMask::instance(), &DisplayMask::changed, this, &TrashLetterView::updateMasking);
     m_history->setArchive(&archive);
     connect(m_history, &HistoryView::keptRequested, this, &TrashLetterView::keptRequested);
     showNone({});
@@ -78,6 +85,11 @@ void TrashLetterView::buildLayout()
     column->addWidget(m_tabs, 1);
 }
 
+void TrashLetterView::updateMasking()
+{
+    m_masked->showLetter(m_letter, DisplayMask::activeFor(m_connection));
+}
+
 void TrashLetterView::showNone(const QString &why)
 {
     ++m_generation;
@@ -100,7 +112,9 @@ void TrashLetterView::showLetter(const TrashedLetter &letter)
     m_shown = letter.entry.id;
     m_heading->setText(entrytexts::letterName(letter.letter.key()));
     m_what->show();
-    m_error->setText(letter.letter.error.isEmpty() ? QString() : tr("Error: %1").arg(visible(letter.letter.error)));
+    m_letter = letter.letter;
+    m_connection = letter.entry.connection;
+    updateMasking();
     m_error->setVisible(!letter.letter.error.isEmpty());
     m_tabs->show();
     m_headers->showHeaders(letter.letter.headers);
@@ -130,6 +144,8 @@ QCoro::Task<void> TrashLetterView::readPayload(TrashedLetter letter, quint64 gen
         m_payload->hide();
         co_return;
     }
+    m_letter = *whole;
+    updateMasking();
     m_payload->showPayload(whole->payload, false);
     m_details->showLetter(*whole);
     m_history->showLetter(letter.entry.broker, *whole);

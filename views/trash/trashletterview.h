@@ -19,6 +19,7 @@ class DetailsView;
 class HeadersView;
 class HistoryView;
 class JournalArchive;
+class MaskedTabs;
 class PayloadViews;
 class PlainLabel;
 
@@ -40,11 +41,14 @@ Q_SIGNALS:
 
 private:
     void buildLayout();
+    void updateMasking();
     QCoro::Task<void> readPayload(TrashedLetter letter, quint64 generation);
 
     QPointer<JournalArchive> m_archive;
     quint64 m_generation = 0;
     std::optional<qint64> m_shown; //!< entry
+    DeadLetter m_letter; //!< with its payload once that has been read
+    QString m_connection;
     PlainLabel *m_heading;
     PlainLabel *m_what;
     PlainLabel *m_error;
@@ -54,6 +58,7 @@ private:
     HeadersView *m_headers;
     DetailsView *m_details;
     HistoryView *m_history;
+    MaskedTabs *m_masked = nullptr;
 };
 
 } // namespace dlo

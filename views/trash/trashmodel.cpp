@@ -5,6 +5,8 @@
 
 #include "archive/journalarchive.h"
 #include "core/displaytime.h"
+#include "masking/displaymask.h"
+#include "masking/maskedmessage.h"
 #include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
 #include "views/trash/trashtexts.h"
@@ -19,6 +21,10 @@ TrashModel::TrashModel(JournalArchive &archive, QObject *parent)
     : QAbstractTableModel(parent)
     , m_archive(&archive)
 {
+    connect(&DisplayMask::instance(), &DisplayMask::changed, this, [this] {
+        if (!m_letters.empty())
+            Q_EMIT dataChanged(index(0, WhatError), index(int(m_letters.size()) - 1, WhatError));
+    });
     connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, [this] {
         Q_EMIT headerDataChanged(Qt::Horizontal, When, When);
         if (!m_letters.empty())
@@ -161,7 +167,7 @@ QString TrashModel::text(const TrashedLetter &letter, int column) const
     case Letter:
         return dead.transactionId.isEmpty() ? dead.rowId : dead.transactionId;
     case WhatError:
-        return dead.error.left(PlainLabel::maxShown);
+        return quickMaskedError(DisplayMask::activeFor(letter.entry.connection), dead).left(PlainLabel::maxShown);
     case Reason:
         if (wasTakenAlong(letter.entry))
             return tr("Deleted as a side effect");

@@ -82,4 +82,12 @@ dlo_add_library(NAME views_window ROOT ${PROJECT_SOURCE_DIR}
         fixofferbar.h
         savedfixesdialog.cpp
         savedfixesdialog.h
+        maskingflow.cpp
+        maskingflow.h
+        maskrulesdialog.cpp
+        maskrulesdialog.h
+        ticketflow.cpp
+        ticketflow.h
+        tickettext.cpp
+        tickettext.h
     LINK dlo_views_alerts dlo_views_connections dlo_views_consumers dlo_views_drafts dlo_views_export dlo_views_help dlo_views_trash)

@@ -3,6 +3,8 @@
 
 #include "views/window/activitypane.h"
 
+#include "masking/displaymask.h"
+#include "masking/maskmarker.h"
 #include "session/session.h"
 #include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
@@ -54,6 +56,7 @@ ActivityPane::ActivityPane(QWidget *parent)
             m_session->activity().clear();
     });
     connect(m_copy, &QAction::triggered, this, &ActivityPane::copySelected);
+    connect(&DisplayMask::instance(), &DisplayMask::changed, this, &ActivityPane::reflectDetail);
     setSession(nullptr);
 }
 
@@ -210,7 +213,8 @@ QString ActivityPane::detailOf(int row) const
     if (!exchange)
         return {};
     const auto body = [](const QByteArray &preview, qint64 whole) {
-        QString text = QString::fromUtf8(preview);
+        // Bodies are cut short and in the broker's own format, so the rules cannot be evaluated on them.
+        QString text = DisplayMask::active().isEmpty() ? QString::fromUtf8(preview) : QString(maskmarker::text);
         if (whole > preview.size())
             text += u'\n' + tr("… (%1 total)").arg(sentences::size(whole));
         return text;

@@ -3,6 +3,7 @@
 
 #include "views/window/alertsflow.h"
 
+#include "masking/displaymask.h"
 #include "session/workspace.h"
 #include "views/alerts/alertrulesdialog.h"
 #include "views/alerts/alertspane.h"
@@ -37,6 +38,7 @@ AlertsFlow::AlertsFlow(AlertWatch &watch, WindowActions &actions, ConnectionTree
             });
     connect(&watch.workspace(), &Workspace::sessionOpened, this, &AlertsFlow::follow);
     connect(&watch, &AlertWatch::changed, this, &AlertsFlow::reflectFiring);
+    connect(&DisplayMask::instance(), &DisplayMask::changed, this, &AlertsFlow::reflectFiring);
     QMetaObject::invokeMethod(this, &AlertsFlow::reflectFiring, Qt::QueuedConnection);
     reflect();
 }

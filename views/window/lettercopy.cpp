@@ -3,7 +3,9 @@
 
 #include "views/window/lettercopy.h"
 
+#include "masking/displaymask.h"
 #include "session/session.h"
+#include "views/common/masktexts.h"
 #include "views/common/sentences.h"
 #include "views/window/exportflow.h"
 #include "views/list/letterspane.h"
@@ -33,6 +35,7 @@ LetterCopy::LetterCopy(QAction *asLetters, QAction *asTable, LettersPane &pane, 
     connect(asLetters, &QAction::triggered, this, [this] { copy(ExportFormat::Letters); });
     connect(asTable, &QAction::triggered, this, [this] { copy(ExportFormat::Csv); });
     connect(&pane, &LettersPane::shownChanged, this, &LetterCopy::reflect);
+    connect(&DisplayMask::instance(), &DisplayMask::changed, this, &LetterCopy::reflect);
     reflect();
 }
 
@@ -50,6 +53,8 @@ void LetterCopy::reflect()
         reason = tr("No connection is open.");
     else if (m_session->letters().rowCount() == 0)
         reason = tr("The message list is empty.");
+    else if (!DisplayMask::active().isEmpty())
+        reason = masktexts::revealFirst();
     WindowActions::permit(m_asLetters, reason);
     WindowActions::permit(m_asTable, reason);
 }

@@ -43,6 +43,7 @@
 #include "views/window/groupsflow.h"
 #include "views/window/journalnotice.h"
 #include "views/window/lettercopy.h"
+#include "views/window/maskingflow.h"
 #include "views/window/menus.h"
 #include "views/window/moveflow.h"
 #include "views/window/overviewflow.h"
@@ -53,6 +54,7 @@
 #include "views/window/runactions.h"
 #include "views/window/statusline.h"
 #include "views/window/textzoom.h"
+#include "views/window/ticketflow.h"
 #include "views/window/windowactions.h"
 #include "views/window/windowlayout.h"
 #include "views/window/windownotice.h"
@@ -88,6 +90,7 @@ MainWindow::MainWindow(Workspace &workspace, QSettings &settings, QWidget *paren
     , m_notice(new WindowNotice(*m_runs, m_letter->actions()->unfinished(), m_actions->listRuns, this))
     , m_export(new ExportFlow(m_actions->exportLetters, *m_letters, settings, this))
     , m_copy(new LetterCopy(m_actions->copyAsLetters, m_actions->copyAsTable, *m_letters, this))
+    , m_masking(new MaskingFlow(workspace, settings, *m_letter, this))
     , m_closing(new ClosingFlow(workspace, *m_export, this))
     , m_closeGuard(new CloseGuard(workspace, *m_letter, *m_closing, this))
     , m_purge(new PurgeFlow(m_actions->purge, *m_export, this))
@@ -177,6 +180,8 @@ void MainWindow::addMessagePanes()
         {m_actions->copyAsLetters, m_actions->copyAsTable, m_actions->exportLetters, table->columns().menuAction()});
     connect(m_letters, &LettersPane::letterChosen, m_letter, &LetterPane::showLetter);
     connect(m_letters, &LettersPane::severalChosen, m_letter, &LetterPane::showSeveral);
+    m_ticket = new TicketFlow(m_workspace, *m_letters, *m_letter, this); // hears of a selection after the pane
+    table->insertAction(m_actions->copyAsLetters, m_ticket->action());
     connect(m_letters, &LettersPane::retryRequested, m_controller, &ConnectionController::reconnect);
     connect(m_letters, &LettersPane::editRequested, m_letter->actions()->edit(), &QAction::trigger);
     connect(m_letter, &LetterPane::letterRequested, m_letters, &LettersPane::showLetter);
@@ -194,6 +199,7 @@ void MainWindow::addCausesAndConsumerGroups()
 {
     auto *causes = new GroupsPane(m_settings, this);
     m_layout->setPane(Pane::Causes, causes);
+    causes->addCauseAction(m_ticket->action());
     const auto *causesFlow = new GroupsFlow(m_workspace, *causes, *m_letters, dataFile(u"group-notes.json"_s), this);
     connect(causesFlow, &GroupsFlow::redriveRequested, m_many,
             [this](RedriveAction action, const LetterList &letters) { m_many->ask(action, letters); });
@@ -225,6 +231,8 @@ void MainWindow::addStatusLine()
         strip->setExpanded(m_layout->isShown(Pane::Depth));
         strip->setVisible(!m_layout->onStartPage());
     });
+    connect(m_ticket, &TicketFlow::told, line,
+            [line](const QString &sentence) { line->showMessage(sentence, 10'000); });
     connect(m_copy, &LetterCopy::told, line, [line](const QString &sentence) { line->showMessage(sentence, 10'000); });
     connect(m_letters->table(), &LetterTableView::selectionDropped, line, [line] {
         line->showMessage(tr("Selection cleared: it would be split into thousands of ranges."), 15'000);
@@ -238,7 +246,9 @@ void MainWindow::addMenusAndBars()
                {.edit = *m_edit,
                 .docks = m_layout->toggleActions(),
                 .goTo = m_navigator->actions(),
-                .fixes = {fixes->applyAction(), fixes->savedFixesAction()}});
+                .fixes = {fixes->applyAction(), fixes->savedFixesAction()},
+                .ticket = m_ticket->action(),
+                .masking = {m_masking->rulesAction(), m_masking->revealAction()}});
     m_actions->alertRules->setVisible(false); // until setAlerts()
     m_actions->alertForQueue->setVisible(false);
     buildToolBar(*this, *m_actions, *m_letter->actions());
@@ -249,6 +259,7 @@ void MainWindow::addMenusAndBars()
     bar->setFloatable(false);
     bar->setContextMenuPolicy(Qt::PreventContextMenu);
     bar->toggleViewAction()->setVisible(false); // what one is connected to is never hidden
+    m_band->addIndicator(m_masking->indicator());
     bar->addWidget(m_band);
     bar->layout()->setContentsMargins(0, 0, 0, 0);
 }
@@ -259,7 +270,12 @@ void MainWindow::connectRuns()
     m_runCard->setUnfinishedAction(m_letter->actions()->unfinished());
     connect(m_letter->actions(), &LetterActions::severalRequested, this,
             [this](RedriveAction action) { m_many->ask(action, m_letters->table()->selectedLetters()); });
-    connect(m_many, &ManyFlow::exportRequested, m_actions->exportLetters, &QAction::trigger);
+    connect(m_many, &ManyFlow::exportRequested, this, [this](const LetterList &letters) {
+        if (letters.empty())
+            m_actions->exportLetters->trigger();
+        else
+            m_export->openForPlace(tr("this review", "All dead letters of …"), letters);
+    });
     connect(m_actions->trash, &QAction::triggered, m_trash, &TrashFlow::open);
     connect(m_purge, &PurgeFlow::told, m_notice, &WindowNotice::showOutcome);
     connect(m_moves, &MoveFlow::told, m_notice, &WindowNotice::showOutcome);

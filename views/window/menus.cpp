@@ -61,8 +61,9 @@ void buildMenus(QMainWindow &window, const WindowActions &actions, const LetterA
     addMenu(window, Menus::tr("&Message"), u"menuLetter"_s,
             {{actions.refresh, actions.autoRefresh},
              {letter.edit(), letter.revert(), actions.drafts},
-             {letter.copyPayload(), letter.copyCurl(), letter.copyAddress()},
-             {actions.copyAsLetters, actions.copyAsTable, actions.exportLetters}});
+             {letter.copyPayload(), letter.copyCurl(), letter.copyAddress(), parts.ticket},
+             {actions.copyAsLetters, actions.copyAsTable, actions.exportLetters},
+             parts.masking});
     addMenu(window, Menus::tr("&Redrive"), u"menuRedrive"_s,
             {{letter.replay(), letter.replayElsewhere(), letter.republish(), letter.remove()},
              parts.fixes,

@@ -22,6 +22,8 @@ struct MenuParts
     QList<QAction *> docks; //!< show or hide one
     QList<QAction *> goTo;
     QList<QAction *> fixes;
+    QAction *ticket;
+    QList<QAction *> masking;
 };
 
 //! The menus File, Edit, Message, Redrive, View and Help of \a window.

@@ -3,6 +3,8 @@
 
 #include "views/window/savedfixesdialog.h"
 
+#include "masking/displaymask.h"
+#include "masking/maskmarker.h"
 #include "views/common/changesentences.h"
 #include "views/common/plainlabel.h"
 #include "views/common/visibledelegate.h"
@@ -46,6 +48,7 @@ SavedFixesDialog::SavedFixesDialog(SavedFixes &store, QWidget *parent)
     connect(m_rename, &QPushButton::clicked, this, editName);
     connect(m_remove, &QPushButton::clicked, this, &SavedFixesDialog::remove);
     connect(m_undo, &QPushButton::clicked, this, &SavedFixesDialog::undoRemove);
+    connect(&DisplayMask::instance(), &DisplayMask::changed, this, &SavedFixesDialog::fill);
     fill();
     follow(store.load());
     resize(640, 360);
@@ -87,9 +90,10 @@ void SavedFixesDialog::fill()
     m_list->clear();
     m_fixes = m_store->fixes();
     for (const SavedFix &fix : m_fixes) {
-        auto *item = new QTreeWidgetItem({fix.name, fix.queue, fix.cause});
+        const QString cause = DisplayMask::active().isEmpty() ? fix.cause : QString(maskmarker::text);
+        auto *item = new QTreeWidgetItem({fix.name, fix.queue, cause});
         item->setFlags(item->flags() | Qt::ItemIsEditable);
-        item->setToolTip(2, PlainLabel::literalToolTip(fix.cause));
+        item->setToolTip(2, PlainLabel::literalToolTip(cause));
         m_list->addTopLevelItem(item);
     }
     for (const int column : {0, 1}) {

@@ -7,6 +7,7 @@
 #include "letters/groups/letterfields.h"
 #include "letters/groups/lettersnapshot.h"
 #include "letters/letterlist.h"
+#include "masking/maskrules.h"
 
 #include <QByteArray>
 #include <QThreadPool>
@@ -49,6 +50,7 @@ struct CommonQuestion
     //! A group, or letters that were selected; the rest is all else in \c letters that counts.
     std::variant<LettersOfGroup, LetterList> group = {};
     quint32 seed = 1; //!< of the choice of those that are looked at
+    MaskRules masks = {}; //!< applied before the messages are compared
 };
 
 //! A value. The shares are of samples where there are more letters than that.

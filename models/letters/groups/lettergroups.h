@@ -29,6 +29,7 @@ struct LetterGroup
     std::optional<EpochMs> last = std::nullopt;
     //! Letters over the time of all groups (LetterGroups::time), in equal parts.
     std::array<quint32, buckets> overTime = {};
+    QString maskedText = {}; //!< if not empty, shown instead of the value; see maskGroups()
 };
 
 //! Letters in groups. A value.

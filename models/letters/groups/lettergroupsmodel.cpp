@@ -3,6 +3,9 @@
 
 #include "letters/groups/lettergroupsmodel.h"
 
+#include "letters/groups/maskedgroups.h"
+#include "masking/displaymask.h"
+
 #include <algorithm>
 #include <numeric>
 #include <utility>
@@ -24,6 +27,12 @@ LetterGroupsModel::LetterGroupsModel(QThreadPool *pool, QObject *parent)
     , m_pool(pool ? *pool : *QThreadPool::globalInstance())
 {
     connect(&m_follower, &LetterFollower::due, this, &LetterGroupsModel::start);
+    connect(&DisplayMask::instance(), &DisplayMask::changed, this, [this] {
+        m_follower.request();
+        if (!DisplayMask::active().isEmpty())
+            clear(); // the rows may show what is masked from now on
+        Q_EMIT busyChanged();
+    });
 }
 
 void LetterGroupsModel::setLetters(LetterTableModel *letters)
@@ -82,8 +91,12 @@ void LetterGroupsModel::start()
     m_follower.begin();
     m_job.start(
         m_pool, this,
-        [snapshot = snapshot(), by = m_by, &pool = m_pool](const std::atomic_bool &cancelled) {
-            return groupLetters(snapshot, by, pool, cancelled);
+        [snapshot = snapshot(), by = m_by, masks = DisplayMask::active(),
+         &pool = m_pool](const std::atomic_bool &cancelled) {
+            auto groups = groupLetters(snapshot, by, pool, cancelled);
+            if (groups)
+                maskGroups(*groups, snapshot, masks, cancelled);
+            return groups;
         },
         [this](LetterGroups groups) {
             m_follower.end();

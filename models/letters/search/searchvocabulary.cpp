@@ -8,6 +8,7 @@
 #include "change/pointerpath.h"
 #include "letters/errorsignature.h"
 #include "letters/search/searchlexer.h"
+#include "masking/maskedmessage.h"
 
 #include <QHash>
 #include <QSet>
@@ -129,7 +130,7 @@ std::vector<LetterStore::Entry> SearchVocabulary::sample(const LetterStore &stor
     return letters;
 }
 
-SearchVocabulary SearchVocabulary::of(const std::vector<LetterStore::Entry> &letters)
+SearchVocabulary SearchVocabulary::of(const std::vector<LetterStore::Entry> &letters, const MaskRules &masks)
 {
     SearchVocabulary vocabulary;
     Tally queues;
@@ -148,8 +149,10 @@ SearchVocabulary SearchVocabulary::of(const std::vector<LetterStore::Entry> &let
         auto known = folded.constFind(error);
         if (known == folded.cend())
             known = folded.insert(error, errorSignature(error));
-        signatures.add(*known);
-        const auto payload = letter.payload().value_or(QByteArrayView());
+        const auto masked = masks.isEmpty() ? std::nullopt : std::optional(maskedCopy(masks, letter.letter()));
+        if (!masked || !repeatsMaskedWord(*known, error, masked->error))
+            signatures.add(*known);
+        const auto payload = masked ? masked->payload.view() : letter.payload().value_or(QByteArrayView());
         if (i % step != 0 || places.isFull() || payload.size() > largestPayload)
             continue;
         if (const auto document = JsonIndex::of(payload.toByteArray()))

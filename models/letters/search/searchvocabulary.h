@@ -4,6 +4,7 @@
 #pragma once
 
 #include "letters/letterstore.h"
+#include "masking/maskrules.h"
 
 #include <QStringList>
 
@@ -40,7 +41,8 @@ struct SearchVocabulary
     //! So many letters of \a store as of() takes, evenly spread. GUI thread; takes less than a millisecond.
     [[nodiscard]] static std::vector<LetterStore::Entry> sample(const LetterStore &store);
     //! Pure, any thread; a full sample takes some hundred milliseconds.
-    [[nodiscard]] static SearchVocabulary of(const std::vector<LetterStore::Entry> &letters);
+    [[nodiscard]] static SearchVocabulary of(const std::vector<LetterStore::Entry> &letters,
+                                             const MaskRules &masks = {});
 };
 
 } // namespace dlo

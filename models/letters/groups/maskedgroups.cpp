@@ -1,0 +1,55 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "letters/groups/maskedgroups.h"
+
+#include "letters/errorsignature.h"
+#include "letters/groups/groupreader.h"
+#include "letters/groups/payloadvalue.h"
+#include "masking/maskedmessage.h"
+#include "masking/maskmarker.h"
+
+namespace dlo {
+
+namespace {
+
+QString maskedTextOfGroup(const GroupBy &by, const GroupValue &value, const DeadLetter &letter, const MaskRules &rules)
+{
+    const DeadLetter masked = maskedCopy(rules, letter);
+    if (by.kind == GroupBy::Kind::Signature) {
+        const QString cause = maskedCause(letter.error, masked.error);
+        return cause == errorSignature(letter.error) ? QString() : cause;
+    }
+    const auto payload = masked.payload.isPresent() ? std::optional(masked.payload.view()) : std::nullopt;
+    return payloadValue(payload, by.place) == value ? QString() : QString(maskmarker::text);
+}
+
+} // namespace
+
+QString maskedCause(const QString &error, const QString &maskedError)
+{
+    const QString cause = errorSignature(error);
+    return repeatsMaskedWord(cause, error, maskedError) ? errorSignature(maskedError) : cause;
+}
+
+void maskGroups(LetterGroups &groups, const LetterSnapshot &snapshot, const MaskRules &rules,
+                const std::atomic_bool &cancelled)
+{
+    if (rules.isEmpty() || (groups.by.kind != GroupBy::Kind::Signature && groups.by.kind != GroupBy::Kind::Field))
+        return;
+    QHash<QByteArray, LetterGroup *> unchecked;
+    for (LetterGroup &group : groups.groups) {
+        if (!group.value.text.isEmpty())
+            unchecked.insert(group.value.key, &group);
+    }
+    GroupReader reader(groups.by);
+    for (const LetterEntry &letter : *snapshot.letters) {
+        if (cancelled || unchecked.isEmpty())
+            return;
+        const quint32 number = reader.numberOf(letter);
+        if (LetterGroup *group = unchecked.take(reader.groups()[number].key))
+            group->maskedText = maskedTextOfGroup(groups.by, group->value, letter.letter(), rules);
+    }
+}
+
+} // namespace dlo

@@ -1,0 +1,18 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "letters/groups/lettergroups.h"
+#include "masking/maskrules.h"
+
+namespace dlo {
+
+//! The failure cause of \a error, made from \a maskedError if it would otherwise repeat a masked value. Any thread.
+[[nodiscard]] QString maskedCause(const QString &error, const QString &maskedError);
+
+//! Sets LetterGroup::maskedText wherever \a rules mask the group's value in its first message. Call it on a worker.
+void maskGroups(LetterGroups &groups, const LetterSnapshot &snapshot, const MaskRules &rules,
+                const std::atomic_bool &cancelled);
+
+} // namespace dlo

@@ -1,0 +1,52 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "masking/displaymask.h"
+
+namespace dlo {
+
+DisplayMask &DisplayMask::instance()
+{
+    static DisplayMask mask;
+    return mask;
+}
+
+MaskRules DisplayMask::active()
+{
+    return activeFor(instance().m_connection);
+}
+
+MaskRules DisplayMask::activeFor(const QString &connection)
+{
+    return instance().m_revealed ? MaskRules() : instance().rules(connection);
+}
+
+void DisplayMask::setRules(const QHash<QString, MaskRules> &rules)
+{
+    const bool hadRules = hasRules();
+    m_rules = rules;
+    m_rules.removeIf([](const auto &entry) { return entry.value().isEmpty(); });
+    m_revealed = false;
+    if (hadRules || hasRules())
+        Q_EMIT changed();
+}
+
+void DisplayMask::setConnection(const QString &connection)
+{
+    if (connection == m_connection)
+        return;
+    m_connection = connection;
+    m_revealed = false;
+    if (hasRules())
+        Q_EMIT changed();
+}
+
+void DisplayMask::setRevealed(bool revealed)
+{
+    if (revealed == m_revealed || !hasRules())
+        return;
+    m_revealed = revealed;
+    Q_EMIT changed();
+}
+
+} // namespace dlo

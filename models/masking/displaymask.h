@@ -1,0 +1,45 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "masking/maskrules.h"
+
+#include <QHash>
+#include <QObject>
+
+namespace dlo {
+
+/*! What the screen masks right now. Like DisplayTime, there is one for the process, so that no view can be left out
+   of the wiring. Views read it when they render and again on changed(). GUI thread; pass MaskRules to workers. */
+class DisplayMask final : public QObject
+{
+    Q_OBJECT
+public:
+    [[nodiscard]] static DisplayMask &instance();
+    //! The rules to apply to the current connection's messages. Empty while revealed.
+    [[nodiscard]] static MaskRules active();
+    //! The same for views that show messages of any connection, by profile ID.
+    [[nodiscard]] static MaskRules activeFor(const QString &connection);
+
+    [[nodiscard]] MaskRules rules(const QString &connection) const { return m_rules.value(connection); }
+    [[nodiscard]] bool hasRules() const { return !m_rules.isEmpty(); } //!< for any connection
+    [[nodiscard]] const QString &connection() const { return m_connection; }
+    [[nodiscard]] bool isRevealed() const { return m_revealed; }
+
+    void setRules(const QHash<QString, MaskRules> &rules); //!< by profile ID; ends revealing
+    void setConnection(const QString &connection); //!< ends revealing if it is another one
+    void setRevealed(bool revealed);
+
+Q_SIGNALS:
+    void changed(); //!< never while no connection has or had rules
+
+private:
+    DisplayMask() = default;
+
+    QHash<QString, MaskRules> m_rules;
+    QString m_connection;
+    bool m_revealed = false;
+};
+
+} // namespace dlo

@@ -1,0 +1,44 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/common/masknotice.h"
+
+#include "masking/displaymask.h"
+#include "views/common/badge.h"
+#include "views/common/plainlabel.h"
+
+#include <QHBoxLayout>
+#include <QPushButton>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+MaskNotice::MaskNotice(const QString &text, QWidget *parent)
+    : QWidget(parent)
+    , m_text(new PlainLabel(text, PlainLabel::Fit::Wrap, this))
+{
+    setObjectName("maskNotice"_L1);
+    m_text->setObjectName("maskNoticeText"_L1);
+    m_text->setAlignment(Qt::AlignLeading | Qt::AlignVCenter);
+    auto *badge = new Badge(this);
+    badge->show(colours::State::Info, tr("Masked"));
+    auto *reveal = new QPushButton(tr("Reveal"), this);
+    reveal->setObjectName("maskReveal"_L1);
+    reveal->setToolTip(tr("Show masked data everywhere until you mask it again or switch connections"));
+    reveal->setAutoDefault(false);
+    connect(reveal, &QPushButton::clicked, this, [] { DisplayMask::instance().setRevealed(true); });
+
+    auto *line = new QHBoxLayout(this);
+    line->setContentsMargins(0, 2, 0, 2);
+    line->addWidget(badge, 0, Qt::AlignVCenter);
+    line->addWidget(m_text, 1);
+    line->addWidget(reveal);
+}
+
+void MaskNotice::setText(const QString &text)
+{
+    m_text->setText(text);
+}
+
+} // namespace dlo

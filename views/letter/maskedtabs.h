@@ -1,0 +1,67 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "brokers/values.h"
+#include "letters/groups/latestjob.h"
+#include "masking/maskrules.h"
+
+#include <QObject>
+
+class QPlainTextEdit;
+class QTabWidget;
+
+namespace dlo {
+
+class MaskNotice;
+
+/*! While a message is masked, replaces the payload and header pages of its tabs by read-only masked text. The real
+   pages stay hidden and keep the real bytes, so masked text never reaches what is sent. Object names: maskedPayload,
+   maskedHeaders. */
+class MaskedTabs final : public QObject
+{
+    Q_OBJECT
+public:
+    MaskedTabs(QTabWidget &tabs, QWidget &payload, QWidget &headers); //!< becomes a child of \a tabs
+
+    //! Empty \a rules restore the real pages. Emits errorMasked() at once, and again if a worker had to be used.
+    void showLetter(const DeadLetter &letter, const MaskRules &rules);
+    void setEdited(bool edited); //!< there is a draft, which the masked pages do not show
+    [[nodiscard]] int indexOf(QWidget *page) const; //!< the tab of a real page, or of its replacement
+    //! Focuses Reveal. False if the payload is not masked.
+    bool focusReveal();
+
+Q_SIGNALS:
+    void errorMasked(const QString &error); //!< the error text that may be shown
+
+private:
+    struct Page
+    {
+        QWidget *real;
+        QWidget *masked = nullptr; //!< created on first use
+        MaskNotice *notice = nullptr;
+        QPlainTextEdit *text = nullptr;
+    };
+    struct Texts
+    {
+        QString payload = {};
+        QString remark = {};
+        QString headers = {};
+        QString error = {};
+    };
+    [[nodiscard]] static Texts textsOf(const DeadLetter &letter, const MaskRules &rules);
+    void build(Page &page);
+    void setMasked(Page &page, bool masked);
+    void showTexts(const Texts &texts);
+    void updateNotices();
+
+    QTabWidget &m_tabs;
+    Page m_payload;
+    Page m_headers;
+    LatestJob<Texts> m_job;
+    QString m_remark;
+    bool m_edited = false;
+};
+
+} // namespace dlo
