@@ -137,6 +137,7 @@ AlertRuleForm::AlertRuleForm(Workspace &workspace, QWidget *parent)
     buildWhere(m_form);
     buildTimes(m_form);
     buildTold(m_form);
+    setTabOrder({m_clearAge->findChild<QComboBox *>(), m_connection, m_queue, m_group});
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 8, 0);
     column->setSpacing(12);

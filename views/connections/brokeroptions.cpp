@@ -115,6 +115,7 @@ void BrokerOptions::buildEzgh()
         box->setObjectName(option);
         m_confirmed.insert(option, box);
         column->addWidget(box);
+        setTabOrder(box, m_routes);
         connect(box, &QCheckBox::toggled, this, &BrokerOptions::changed);
     }
     m_routes->setObjectName(u"connectionRoutes"_s);
