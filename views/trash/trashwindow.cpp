@@ -183,7 +183,7 @@ void TrashWindow::buildLayout()
     splitter->addWidget(m_letter);
     const auto wide = fontMetrics().averageCharWidth();
     m_letter->setMinimumWidth(40 * wide);
-    splitter->setSizes({150 * wide, 60 * wide});
+    splitter->setSizes({130 * wide, 80 * wide});
     splitter->setStretchFactor(0, 3);
     splitter->setStretchFactor(1, 2);
     auto *work = new QHBoxLayout;
