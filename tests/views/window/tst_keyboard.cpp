@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "fullwindow.h"
+#include "legibility.h"
 #include "views/common/plainlabel.h"
 
 #include <QAbstractButton>
@@ -20,24 +21,10 @@
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
+using test::actionsBelow;
+using test::mnemonicClashes;
 
 namespace {
-
-//! The mnemonics that occur twice in \a texts, each with its texts.
-QStringList mnemonicClashes(const QStringList &texts)
-{
-    QMap<QKeySequence, QStringList> users;
-    for (const QString &text : texts) {
-        if (const QKeySequence key = QKeySequence::mnemonic(text); !key.isEmpty())
-            users[key].append(text);
-    }
-    QStringList clashes;
-    for (const QStringList &same : std::as_const(users)) {
-        if (same.size() > 1)
-            clashes.append(same.join(u" / "_s));
-    }
-    return clashes;
-}
 
 QStringList textsOf(const QList<QAction *> &actions)
 {
@@ -65,18 +52,6 @@ QStringList visibleTexts(const QWidget &window)
         }
     }
     return texts;
-}
-
-QList<QAction *> actionsBelow(const QWidget &menu)
-{
-    QList<QAction *> all;
-    for (QAction *action : menu.actions()) {
-        if (!action->isSeparator())
-            all.append(action);
-        if (action->menu())
-            all += actionsBelow(*action->menu());
-    }
-    return all;
 }
 
 } // namespace
