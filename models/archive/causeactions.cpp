@@ -29,16 +29,17 @@ struct CauseSearch
     qint64 below = std::numeric_limits<qint64>::max(); //!< entry ID
     qint64 read = 0;
     bool hasMore = true;
-    std::map<std::tuple<qint64, RedriveAction, QString>, CauseAction> found = {};
+    std::map<std::tuple<qint64, RedriveAction, QString, bool>, CauseAction> found = {};
 
     void add(const JournalEntry &entry)
     {
-        CauseAction &row = found[{entry.run, entry.action, entry.who}];
+        CauseAction &row = found[{entry.run, entry.action, entry.who, wasTakenAlong(entry)}];
         row.at = entry.at;
         row.action = entry.action;
         row.run = entry.run;
         row.who = entry.who;
-        ++(entry.step == Step::Done ? row.done : isOpen(entry.step) ? row.open : row.notDone);
+        row.isSideEffect = wasTakenAlong(entry);
+        ++(entry.step == Step::Done || row.isSideEffect ? row.done : isOpen(entry.step) ? row.open : row.notDone);
         row.failedAgain += entry.diedAgainAt ? 1 : 0;
     }
 

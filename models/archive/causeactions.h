@@ -16,6 +16,7 @@ struct CauseAction
     RedriveAction action = RedriveAction::Replay;
     qint64 run = 0; //!< 0: single actions
     QString who = {};
+    bool isSideEffect = false; //!< the broker removed these dead letters along with others
     qint64 done = 0;
     qint64 notDone = 0; //!< refused, failed, already gone or a duplicate
     qint64 open = 0; //!< in progress, or the outcome is unknown

@@ -32,7 +32,7 @@ GroupByChoice::GroupByChoice(QWidget *parent)
         {tr("By error"), tr("By queue"), tr("By consumer group"), tr("By partition"), tr("By payload field…")});
     m_kind->setAccessibleName(tr("Group by"));
     m_kind->setToolTip(
-        tr("The field to group messages by. IDs, dates, numbers and e-mail addresses in errors are masked"));
+        tr("The field to group messages by. IDs, dates, numbers and e-mail addresses in errors are ignored"));
     m_field->setObjectName(u"groupByField"_s);
     m_field->setPlaceholderText(u"/customer/country"_s);
     m_field->setAccessibleName(tr("Payload field to group by"));

@@ -3,6 +3,7 @@
 
 #include "views/send/preflightpanel.h"
 
+#include "masking/maskmarker.h"
 #include "session/session.h"
 #include "views/common/checkbox.h"
 #include "views/common/plainlabel.h"
@@ -196,6 +197,9 @@ QString PreflightPanel::whyNot() const
     const PreflightReport *found = report();
     if (found == nullptr)
         return tr("Checking the effects of this action…");
+    const LetterRefusal masked{VerdictCode::BrokerRule, maskmarker::refusalCode};
+    if (found->counts.of(RowState::Done) == 0 && found->refusals.contains(masked))
+        return tr("Masked text cannot be sent.");
     const auto isGuarded = [found](VerdictCode code) { return found->refusals.contains({code}); };
     if (found->counts.of(RowState::Done) == 0
         && (isGuarded(VerdictCode::SharedId) || isGuarded(VerdictCode::SideEffectsUnknown)

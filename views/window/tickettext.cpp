@@ -106,9 +106,10 @@ QStringList ticketSample(const Ticket &ticket, const MaskedMessage &masked)
 
 QString ticketActionName(const CauseAction &row)
 {
-    const QString name = row.action == RedriveAction::Replay ? TicketTr::tr("Replay")
-        : row.action == RedriveAction::Remove                ? TicketTr::tr("Delete")
-                                                             : TicketTr::tr("Republish");
+    const QString name = row.isSideEffect     ? TicketTr::tr("Deleted as a side effect")
+        : row.action == RedriveAction::Replay ? TicketTr::tr("Replay")
+        : row.action == RedriveAction::Remove ? TicketTr::tr("Delete")
+                                              : TicketTr::tr("Republish");
     return row.run == 0 ? name : TicketTr::tr("%1 (run %2)").arg(name, QString::number(row.run));
 }
 
@@ -121,9 +122,10 @@ QStringList ticketActions(const std::optional<CauseActions> &found)
                              TicketTr::tr("Done"), TicketTr::tr("Not done"), TicketTr::tr("Unfinished"),
                              TicketTr::tr("Failed again so far")}};
     for (const CauseAction &row : found->actions)
-        rows.append({ticketTime(row.at), ticketActionName(row), visible(row.who), QString::number(row.done),
-                     QString::number(row.notDone), QString::number(row.open),
-                     row.action == RedriveAction::Remove ? u"–"_s : QString::number(row.failedAgain)});
+        rows.append(
+            {ticketTime(row.at), ticketActionName(row), visible(row.who), QString::number(row.done),
+             QString::number(row.notDone), QString::number(row.open),
+             row.action == RedriveAction::Remove || row.isSideEffect ? u"–"_s : QString::number(row.failedAgain)});
     blocks.append(found->actions.empty() ? TicketTr::tr("None in this computer's journal.") : markdown::table(rows));
     if (!found->isComplete)
         blocks.append(TicketTr::tr("Older journal entries were not searched."));

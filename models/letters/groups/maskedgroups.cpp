@@ -47,8 +47,14 @@ void maskGroups(LetterGroups &groups, const LetterSnapshot &snapshot, const Mask
         if (cancelled || unchecked.isEmpty())
             return;
         const quint32 number = reader.numberOf(letter);
-        if (LetterGroup *group = unchecked.take(reader.groups()[number].key))
-            group->maskedText = maskedTextOfGroup(groups.by, group->value, letter.letter(), rules);
+        LetterGroup *group = unchecked.value(reader.groups()[number].key);
+        // An unreadable message hides its group only until a readable one shows what is safe.
+        const bool isReadable = letter.payload() && letter.protection() != Protection::Envelope;
+        if (!group || (!isReadable && !group->maskedText.isEmpty()))
+            continue;
+        group->maskedText = maskedTextOfGroup(groups.by, group->value, letter.letter(), rules);
+        if (isReadable || group->maskedText.isEmpty())
+            unchecked.remove(group->value.key);
     }
 }
 

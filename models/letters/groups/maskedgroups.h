@@ -11,7 +11,7 @@ namespace dlo {
 //! The failure cause of \a error, made from \a maskedError if it would otherwise repeat a masked value. Any thread.
 [[nodiscard]] QString maskedCause(const QString &error, const QString &maskedError);
 
-//! Sets LetterGroup::maskedText wherever \a rules mask the group's value in its first message. Call it on a worker.
+//! Sets LetterGroup::maskedText wherever \a rules mask the group's value in its first readable message. For a worker.
 void maskGroups(LetterGroups &groups, const LetterSnapshot &snapshot, const MaskRules &rules,
                 const std::atomic_bool &cancelled);
 
