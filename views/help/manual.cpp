@@ -5,7 +5,9 @@
 
 #include <QDir>
 #include <QDirIterator>
+#include <QGuiApplication>
 #include <QHash>
+#include <QImage>
 #include <QRegularExpression>
 #include <QTextBlock>
 #include <QTextDocument>
@@ -109,7 +111,16 @@ void formatImages(QTextDocument &document, const QString &page)
         QTextImageFormat image = cursor.charFormat().toImageFormat();
         if (!image.isValid())
             continue;
-        image.setName(u"qrc"_s + resource(resolve(page, image.name()).location.page));
+        const QString file = resource(resolve(page, image.name()).location.page);
+        image.setName(u"qrc"_s + file);
+        // QTextDocument scales without smoothing, so it gets the image at the size of a default window's page.
+        constexpr int pageWidth = 700;
+        const qreal scale = qGuiApp->devicePixelRatio();
+        if (QImage picture(file); picture.width() > pageWidth) {
+            picture = picture.scaledToWidth(qRound(pageWidth * scale), Qt::SmoothTransformation);
+            picture.setDevicePixelRatio(scale);
+            document.addResource(QTextDocument::ImageResource, QUrl(image.name()), picture);
+        }
         image.setMaximumWidth(QTextLength(QTextLength::PercentageLength, 100));
         cursor.setCharFormat(image);
     }

@@ -41,6 +41,9 @@ protected:
             return cell.data(LetterTableModel::SortRole).toString().left(longestName);
         };
         PlainTextDelegate::initStyleOption(option, index);
+        if (index.column() == LetterTableModel::TransactionId || index.column() == LetterTableModel::MessageId
+            || index.column() == LetterTableModel::RowId)
+            option->textElideMode = Qt::ElideMiddle; // time-ordered UUIDs differ at the end
         const auto *table = qobject_cast<const QTableView *>(option->widget);
         const int marked = table ? LetterColumns::mainColumn(*table) : LetterTableModel::Error;
         if (index.column() == marked && index.data(LetterTableModel::HasDraftRole).toBool()) {
