@@ -44,7 +44,7 @@
     </message>
     <message>
         <source>Choose a file.</source>
-        <translation>Wählen Sie eine Datei.</translation>
+        <translation>Wählen Sie eine Datei aus.</translation>
     </message>
     <message>
         <source>Nothing was saved.</source>
@@ -61,14 +61,6 @@
     <message>
         <source>Open the plan again.</source>
         <translation>Öffnen Sie den Plan erneut.</translation>
-    </message>
-    <message>
-        <source>Stopped. Nothing was sent.</source>
-        <translation>Gestoppt. Es wurde nichts gesendet.</translation>
-    </message>
-    <message>
-        <source>Stopped: the connection was closed.</source>
-        <translation>Gestoppt: Die Verbindung wurde geschlossen.</translation>
     </message>
     <message>
         <source>Nothing was sent.</source>
@@ -303,30 +295,6 @@
         <translation>Teilen Sie ihn in kleinere Pläne auf.</translation>
     </message>
     <message>
-        <source>Dry run finished: %1 of %2 ready.</source>
-        <translation>Probelauf beendet: %1 von %2 bereit.</translation>
-    </message>
-    <message>
-        <source>Stopped: the source file has changed since it was opened.</source>
-        <translation>Gestoppt: Die Quelldatei wurde seit dem Öffnen geändert.</translation>
-    </message>
-    <message>
-        <source>Stopped: the plan was created for a different account.</source>
-        <translation>Gestoppt: Der Plan wurde für ein anderes Konto erstellt.</translation>
-    </message>
-    <message>
-        <source>Reconnect and try again.</source>
-        <translation>Stellen Sie die Verbindung wieder her und versuchen Sie es erneut.</translation>
-    </message>
-    <message>
-        <source>Stopped: the journal cannot be read. Nothing is sent without it.</source>
-        <translation>Gestoppt: Das Journal ist nicht lesbar. Ohne Journal wird nichts gesendet.</translation>
-    </message>
-    <message>
-        <source>Stopped: could not load the message list from the broker.</source>
-        <translation>Gestoppt: Die Nachrichtenliste konnte nicht vom Broker geladen werden.</translation>
-    </message>
-    <message>
         <source>Cannot open the plan: it deletes dead letters on a different broker, %1.</source>
         <translation>Plan kann nicht geöffnet werden: Er löscht Dead Letters auf einem anderen Broker, %1.</translation>
     </message>
@@ -369,14 +337,6 @@
     <message>
         <source>Resolve it first in “Unfinished actions”.</source>
         <translation>Klären Sie das Ergebnis zuerst unter „Offene Aktionen“.</translation>
-    </message>
-    <message>
-        <source>This run&apos;s plan was too large to store. %1</source>
-        <translation>Der Plan dieses Laufs war zu groß zum Speichern. %1</translation>
-    </message>
-    <message>
-        <source>Open the plan file again. Messages already sent are not sent again.</source>
-        <translation>Öffnen Sie die Plandatei erneut. Bereits gesendete Nachrichten werden nicht noch einmal gesendet.</translation>
     </message>
     <message>
         <source>Cannot read this run&apos;s plan: the file is missing, locked or damaged. %1</source>
@@ -612,47 +572,3455 @@
         <source>%1 exported to %2 (%3).</source>
         <translation>%1 nach %2 exportiert (%3).</translation>
     </message>
-</context>
-<context>
-    <name>alerttexts</name>
     <message>
-        <source>The program crashed.</source>
-        <translation>Das Programm ist abgestürzt.</translation>
+        <source>The alert rules were saved by a newer version of Dead Letter Office and are ignored.</source>
+        <translation>Die Alarmregeln stammen aus einer neueren Version von Dead Letter Office und werden ignoriert.</translation>
     </message>
     <message>
-        <source>any queue</source>
-        <translation>einer beliebigen Queue</translation>
+        <source>The file was kept as %1.</source>
+        <translation>Die Datei wurde als %1 aufbewahrt.</translation>
+    </message>
+    <message>
+        <source>Some alert rules could not be read and were skipped.</source>
+        <translation>Einige Alarmregeln waren nicht lesbar und wurden übersprungen.</translation>
+    </message>
+    <message>
+        <source>The file was backed up as %1.</source>
+        <translation>Die Datei wurde als %1 gesichert.</translation>
+    </message>
+    <message>
+        <source>The alert rules could not be read. No rules are active.</source>
+        <translation>Die Alarmregeln konnten nicht gelesen werden. Es sind keine Regeln aktiv.</translation>
+    </message>
+    <message>
+        <source>The alert rules file cannot be used and will not be overwritten: %1</source>
+        <translation>Die Datei mit den Alarmregeln ist nicht verwendbar und wird nicht überschrieben: %1</translation>
+    </message>
+    <message>
+        <source>Check its permissions, then restart Dead Letter Office.</source>
+        <translation>Prüfen Sie die Dateirechte und starten Sie Dead Letter Office neu.</translation>
+    </message>
+    <message>
+        <source>The rules could not be saved: %1</source>
+        <translation>Die Regeln konnten nicht gespeichert werden: %1</translation>
+    </message>
+    <message>
+        <source>Nothing was changed. Try again.</source>
+        <translation>Es wurde nichts geändert. Versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>Too many rules.</source>
+        <translation>Zu viele Regeln.</translation>
+    </message>
+    <message>
+        <source>Remove a rule first.</source>
+        <translation>Entfernen Sie zuerst eine Regel.</translation>
+    </message>
+    <message>
+        <source>A rule is invalid.</source>
+        <translation>Eine Regel ist ungültig.</translation>
+    </message>
+    <message>
+        <source>Correct the field that shows an error.</source>
+        <translation>Korrigieren Sie das Feld mit der Fehlermeldung.</translation>
+    </message>
+    <message>
+        <source>The broker rejects requests because this computer&apos;s clock is %1 minutes behind the broker&apos;s.</source>
+        <translation>Der Broker weist Anfragen zurück, weil die Uhr dieses Computers ihm gegenüber %1 Minuten nachgeht.</translation>
+    </message>
+    <message>
+        <source>The broker rejects requests because this computer&apos;s clock is %1 minutes ahead of the broker&apos;s.</source>
+        <translation>Der Broker weist Anfragen zurück, weil die Uhr dieses Computers ihm gegenüber %1 Minuten vorgeht.</translation>
+    </message>
+    <message>
+        <source>Correct the clock, then reconnect.</source>
+        <translation>Stellen Sie die Uhr und verbinden Sie sich erneut.</translation>
+    </message>
+    <message>
+        <source>No AWS credentials were found on this computer.</source>
+        <translation>Auf diesem Computer wurden keine AWS-Zugangsdaten gefunden.</translation>
+    </message>
+    <message>
+        <source>Sign in with the AWS CLI, choose a profile with credentials, or enter an access key.</source>
+        <translation>Melden Sie sich mit der AWS CLI an, wählen Sie ein Profil mit Zugangsdaten oder geben Sie einen Zugriffsschlüssel ein.</translation>
+    </message>
+    <message>
+        <source>AWS profile %1 was not found.</source>
+        <translation>Das AWS-Profil %1 wurde nicht gefunden.</translation>
+    </message>
+    <message>
+        <source>Correct the profile name in the connection settings.</source>
+        <translation>Korrigieren Sie den Profilnamen in den Verbindungseinstellungen.</translation>
+    </message>
+    <message>
+        <source>AWS profile %1 cannot be used: it is incomplete, refers to itself, or gets its credentials from an external process, which is not supported.</source>
+        <translation>Das AWS-Profil %1 ist nicht verwendbar: Es ist unvollständig, verweist auf sich selbst oder bezieht Zugangsdaten von einem externen Prozess, was nicht unterstützt wird.</translation>
+    </message>
+    <message>
+        <source>Correct the profile, choose another one, or enter an access key.</source>
+        <translation>Korrigieren Sie das Profil, wählen Sie ein anderes oder geben Sie einen Zugriffsschlüssel ein.</translation>
+    </message>
+    <message>
+        <source>An AWS configuration file cannot be read: %1</source>
+        <translation>Eine AWS-Konfigurationsdatei ist nicht lesbar: %1</translation>
+    </message>
+    <message>
+        <source>Check its permissions.</source>
+        <translation>Prüfen Sie die Dateirechte.</translation>
+    </message>
+    <message>
+        <source>An AWS configuration file has an invalid line or a duplicate section or key: %1</source>
+        <translation>Eine AWS-Konfigurationsdatei enthält eine ungültige Zeile oder einen doppelten Abschnitt oder Schlüssel: %1</translation>
+    </message>
+    <message>
+        <source>Correct that line, then reconnect.</source>
+        <translation>Korrigieren Sie die Zeile und verbinden Sie sich erneut.</translation>
+    </message>
+    <message>
+        <source>AWS_ACCESS_KEY_ID is set, but AWS_SECRET_ACCESS_KEY is not.</source>
+        <translation>AWS_ACCESS_KEY_ID ist gesetzt, AWS_SECRET_ACCESS_KEY aber nicht.</translation>
+    </message>
+    <message>
+        <source>Set both variables or neither.</source>
+        <translation>Setzen Sie beide Variablen oder keine.</translation>
+    </message>
+    <message>
+        <source>The AWS SSO session has expired.</source>
+        <translation>Die AWS-SSO-Sitzung ist abgelaufen.</translation>
+    </message>
+    <message>
+        <source>Run “aws sso login”, then reconnect.</source>
+        <translation>Führen Sie „aws sso login“ aus und verbinden Sie sich erneut.</translation>
+    </message>
+    <message>
+        <source>The profile&apos;s role could not be assumed. %1</source>
+        <translation>Die Rolle des Profils konnte nicht übernommen werden. %1</translation>
+    </message>
+    <message>
+        <source>Request permission to assume the role.</source>
+        <translation>Fordern Sie die Berechtigung für diese Rolle an.</translation>
+    </message>
+    <message>
+        <source>No region is set.</source>
+        <translation>Es ist keine Region festgelegt.</translation>
+    </message>
+    <message>
+        <source>Enter the region in the connection settings.</source>
+        <translation>Geben Sie die Region in den Verbindungseinstellungen an.</translation>
+    </message>
+    <message>
+        <source>This connection is bound to AWS account %1, but the credentials belong to account %2.</source>
+        <translation>Diese Verbindung ist an das AWS-Konto %1 gebunden, die Zugangsdaten gehören aber zum Konto %2.</translation>
+    </message>
+    <message>
+        <source>Use credentials for the bound account, or edit the connection and rebind it.</source>
+        <translation>Verwenden Sie Zugangsdaten des gebundenen Kontos oder bearbeiten Sie die Verbindung und binden Sie sie neu.</translation>
+    </message>
+    <message>
+        <source>This connection is bound to AWS account %1, and the account of the credentials could not be determined.</source>
+        <translation>Diese Verbindung ist an das AWS-Konto %1 gebunden, und das Konto der Zugangsdaten konnte nicht ermittelt werden.</translation>
+    </message>
+    <message>
+        <source>Allow ListQueues or make STS reachable, or edit the connection and rebind it.</source>
+        <translation>Erlauben Sie ListQueues, machen Sie STS erreichbar oder bearbeiten Sie die Verbindung und binden Sie sie neu.</translation>
+    </message>
+    <message>
+        <source>Use --read-anyway to read it.</source>
+        <translation>Mit --read-anyway wird sie trotzdem gelesen.</translation>
+    </message>
+    <message>
+        <source>Could not determine whether this queue is a DLQ. Its messages may be waiting for a consumer.</source>
+        <translation>Ob diese Queue eine DLQ ist, konnte nicht ermittelt werden. Ihre Nachrichten warten möglicherweise auf einen Consumer.</translation>
+    </message>
+    <message>
+        <source>The queue URL points to %1, which is not part of this connection.</source>
+        <translation>Die Queue-URL verweist auf %1, das nicht zu dieser Verbindung gehört.</translation>
+    </message>
+    <message>
+        <source>Use the queue name, or choose the connection that the queue belongs to.</source>
+        <translation>Verwenden Sie den Queue-Namen oder wählen Sie die Verbindung, zu der die Queue gehört.</translation>
+    </message>
+    <message>
+        <source>The queue URL belongs to AWS account %1, not to this connection&apos;s account. To use a queue in another account, give its ARN.</source>
+        <translation>Die Queue-URL gehört zum AWS-Konto %1, nicht zum Konto dieser Verbindung. Geben Sie für eine Queue in einem anderen Konto den ARN an.</translation>
+    </message>
+    <message>
+        <source>The name or ID is not valid for this broker type. The request was not sent.</source>
+        <translation>Der Name oder die ID ist für diesen Broker-Typ ungültig. Die Anfrage wurde nicht gesendet.</translation>
+    </message>
+    <message>
+        <source>Check the spelling.</source>
+        <translation>Prüfen Sie die Schreibweise.</translation>
+    </message>
+    <message>
+        <source>The message was not sent: message group and deduplication IDs must be 1 to 128 ASCII letters, digits or punctuation marks.</source>
+        <translation>Die Nachricht wurde nicht gesendet: Nachrichtengruppen- und Deduplizierungs-IDs müssen aus 1 bis 128 ASCII-Buchstaben, Ziffern oder Satzzeichen bestehen.</translation>
+    </message>
+    <message>
+        <source>Queue depths are unavailable because this server does not list its queues.</source>
+        <translation>Queue-Tiefen sind nicht verfügbar, weil dieser Server seine Queues nicht auflistet.</translation>
+    </message>
+    <message>
+        <source>The server at this address has no endpoint for listing queues.</source>
+        <translation>Der Server unter dieser Adresse hat keinen Endpunkt zum Auflisten von Queues.</translation>
+    </message>
+    <message>
+        <source>Check the URL, or edit the connection and enter the queue IDs.</source>
+        <translation>Prüfen Sie die URL oder tragen Sie die Queue-IDs in der Verbindung ein.</translation>
+    </message>
+    <message>
+        <source>Try again later.</source>
+        <translation>Versuchen Sie es später erneut.</translation>
+    </message>
+    <message>
+        <source>The message could not be received: another consumer has received messages from this queue and may hold it. Nothing was deleted.</source>
+        <translation>Die Nachricht konnte nicht empfangen werden: Ein anderer Consumer hat Nachrichten dieser Queue empfangen und hält sie möglicherweise. Es wurde nichts gelöscht.</translation>
+    </message>
+    <message>
+        <source>Not all messages in the DLQ were visible, so it is unknown whether this one is there.</source>
+        <translation>Nicht alle Nachrichten der DLQ waren sichtbar. Ob diese darunter ist, ist daher unbekannt.</translation>
+    </message>
+    <message>
+        <source>The message could not be received: others in its FIFO message group are ahead of it. Nothing was deleted.</source>
+        <translation>Die Nachricht konnte nicht empfangen werden: Andere ihrer FIFO-Nachrichtengruppe stehen vor ihr. Es wurde nichts gelöscht.</translation>
+    </message>
+    <message>
+        <source>The message could not be received: others in its queue or FIFO message group are ahead of it. Nothing was deleted.</source>
+        <translation>Die Nachricht konnte nicht empfangen werden: Andere ihrer Queue oder FIFO-Nachrichtengruppe stehen vor ihr. Es wurde nichts gelöscht.</translation>
+    </message>
+    <message>
+        <source>Handle the older messages first.</source>
+        <translation>Bearbeiten Sie zuerst die älteren Nachrichten.</translation>
+    </message>
+    <message>
+        <source>The message could not be received: the broker did not deliver it. Nothing was deleted.</source>
+        <translation>Die Nachricht konnte nicht empfangen werden: Der Broker hat sie nicht zugestellt. Es wurde nichts gelöscht.</translation>
+    </message>
+    <message>
+        <source>This queue has its own redrive policy. Reading it may move messages to another queue.</source>
+        <translation>Diese Queue hat eine eigene Redrive-Richtlinie. Das Lesen kann Nachrichten in eine andere Queue verschieben.</translation>
+    </message>
+    <message>
+        <source>You can still choose to read it in the window.</source>
+        <translation>Im Fenster können Sie sie trotzdem lesen.</translation>
+    </message>
+    <message>
+        <source>The queue is in a region or account that this connection cannot access.</source>
+        <translation>Die Queue liegt in einer Region oder einem Konto, auf das diese Verbindung nicht zugreifen kann.</translation>
+    </message>
+    <message>
+        <source>Add a connection for that region.</source>
+        <translation>Fügen Sie eine Verbindung für diese Region hinzu.</translation>
+    </message>
+    <message>
+        <source>Checksum mismatch: a message was altered in transit.</source>
+        <translation>Prüfsummenfehler: Eine Nachricht wurde bei der Übertragung verändert.</translation>
+    </message>
+    <message>
+        <source>A FIFO queue requires a message group ID.</source>
+        <translation>Eine FIFO-Queue erfordert eine Nachrichtengruppen-ID.</translation>
+    </message>
+    <message>
+        <source>Specify a message group ID.</source>
+        <translation>Geben Sie eine Nachrichtengruppen-ID an.</translation>
+    </message>
+    <message>
+        <source>The payload and attributes exceed this queue&apos;s maximum message size.</source>
+        <translation>Payload und Attribute überschreiten die maximale Nachrichtengröße dieser Queue.</translation>
+    </message>
+    <message>
+        <source>Reduce the size or choose another queue.</source>
+        <translation>Verkleinern Sie die Nachricht oder wählen Sie eine andere Queue.</translation>
+    </message>
+    <message>
+        <source>The request was rejected by something other than the broker, possibly a proxy.</source>
+        <translation>Die Anfrage wurde zurückgewiesen, aber nicht vom Broker, sondern möglicherweise von einem Proxy.</translation>
+    </message>
+    <message>
+        <source>Check the address and the proxy.</source>
+        <translation>Prüfen Sie die Adresse und den Proxy.</translation>
+    </message>
+    <message>
+        <source>Check the destination.</source>
+        <translation>Prüfen Sie das Ziel.</translation>
+    </message>
+    <message>
+        <source>The broker did not store this dead letter&apos;s payload and cannot replay it.</source>
+        <translation>Der Broker hat die Payload dieses Dead Letters nicht gespeichert und kann kein Replay ausführen.</translation>
+    </message>
+    <message>
+        <source>Republish it while the original message still exists.</source>
+        <translation>Veröffentlichen Sie ihn neu, solange die Originalnachricht noch existiert.</translation>
+    </message>
+    <message>
+        <source>The cluster rejects headers until all its nodes are upgraded. Nothing was sent.</source>
+        <translation>Der Cluster weist Header zurück, bis alle Knoten aktualisiert sind. Es wurde nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>Try again after the upgrade.</source>
+        <translation>Versuchen Sie es nach dem Upgrade erneut.</translation>
+    </message>
+    <message>
+        <source>The queue or partition name is blank.</source>
+        <translation>Der Queue- oder Partitionsname ist leer.</translation>
+    </message>
+    <message>
+        <source>The queue or partition name contains control characters or invalid text.</source>
+        <translation>Der Queue- oder Partitionsname enthält Steuerzeichen oder ungültigen Text.</translation>
+    </message>
+    <message>
+        <source>The queue and partition names are too long for this broker.</source>
+        <translation>Queue- und Partitionsname sind für diesen Broker zu lang.</translation>
+    </message>
+    <message>
+        <source>A queue cannot be its own DLQ.</source>
+        <translation>Eine Queue kann nicht ihre eigene DLQ sein.</translation>
+    </message>
+    <message>
+        <source>A queue and its DLQ must be of the same type, standard or FIFO.</source>
+        <translation>Eine Queue und ihre DLQ müssen denselben Typ haben: Standard oder FIFO.</translation>
+    </message>
+    <message>
+        <source>The maximum receive count must be between 1 and 1,000.</source>
+        <translation>Die maximale Empfangsanzahl muss zwischen 1 und 1.000 liegen.</translation>
+    </message>
+    <message>
+        <source>The queue no longer exists.</source>
+        <translation>Die Queue existiert nicht mehr.</translation>
+    </message>
+    <message>
+        <source>Refresh.</source>
+        <translation>Aktualisieren Sie die Ansicht.</translation>
+    </message>
+    <message>
+        <source>A path or name in the connection settings is invalid: %1</source>
+        <translation>Ein Pfad oder Name in den Verbindungseinstellungen ist ungültig: %1</translation>
+    </message>
+    <message>
+        <source>Edit the connection to correct it.</source>
+        <translation>Korrigieren Sie ihn in der Verbindung.</translation>
+    </message>
+    <message>
+        <source>Invalid JSON.</source>
+        <translation>Ungültiges JSON.</translation>
+    </message>
+    <message>
+        <source>The input is too long.</source>
+        <translation>Die Eingabe ist zu lang.</translation>
+    </message>
+    <message>
+        <source>The input is nested too deeply.</source>
+        <translation>Die Eingabe ist zu tief verschachtelt.</translation>
+    </message>
+    <message>
+        <source>The text contains an unpaired surrogate, which cannot be encoded as UTF-8.</source>
+        <translation>Der Text enthält ein einzelnes Surrogat, das sich nicht als UTF-8 kodieren lässt.</translation>
+    </message>
+    <message>
+        <source>A JSON Patch must be an array of operations.</source>
+        <translation>Ein JSON Patch muss ein Array von Operationen sein.</translation>
+    </message>
+    <message>
+        <source>An operation must be an object.</source>
+        <translation>Eine Operation muss ein Objekt sein.</translation>
+    </message>
+    <message>
+        <source>“op” must be add, remove, replace, move, copy or test.</source>
+        <translation>„op“ muss add, remove, replace, move, copy oder test sein.</translation>
+    </message>
+    <message>
+        <source>Field “%1” is missing.</source>
+        <translation>Das Feld „%1“ fehlt.</translation>
+    </message>
+    <message>
+        <source>Duplicate field “%1”.</source>
+        <translation>Doppeltes Feld „%1“.</translation>
+    </message>
+    <message>
+        <source>Field “%1” has the wrong type.</source>
+        <translation>Das Feld „%1“ hat den falschen Typ.</translation>
+    </message>
+    <message>
+        <source>Too many operations.</source>
+        <translation>Zu viele Operationen.</translation>
+    </message>
+    <message>
+        <source>A value cannot be moved into itself.</source>
+        <translation>Ein Wert kann nicht in sich selbst verschoben werden.</translation>
+    </message>
+    <message>
+        <source>The whole payload cannot be removed.</source>
+        <translation>Die gesamte Payload kann nicht entfernt werden.</translation>
+    </message>
+    <message>
+        <source>This looks like a JSON Merge Patch. A JSON Patch is an array of operations.</source>
+        <translation>Das sieht nach einem JSON Merge Patch aus. Ein JSON Patch ist ein Array von Operationen.</translation>
+    </message>
+    <message>
+        <source>A JSON Merge Patch must be an object. Anything else would replace the whole payload.</source>
+        <translation>Ein JSON Merge Patch muss ein Objekt sein. Alles andere würde die gesamte Payload ersetzen.</translation>
+    </message>
+    <message>
+        <source>This looks like a JSON Patch. As a JSON Merge Patch it would replace the whole payload.</source>
+        <translation>Das sieht nach einem JSON Patch aus. Als JSON Merge Patch würde er die gesamte Payload ersetzen.</translation>
+    </message>
+    <message>
+        <source>An empty path would replace the whole payload. Specify a field, or add a “test” of the whole payload before it.</source>
+        <translation>Ein leerer Pfad würde die gesamte Payload ersetzen. Geben Sie ein Feld an oder stellen Sie einen „test“ der gesamten Payload voran.</translation>
+    </message>
+    <message>
+        <source>Specify the field to set. Otherwise the value would replace the whole payload.</source>
+        <translation>Geben Sie das zu setzende Feld an. Sonst würde der Wert die gesamte Payload ersetzen.</translation>
+    </message>
+    <message>
+        <source>Invalid JSON Pointer. Example: /order/lines/3</source>
+        <translation>Ungültiger JSON Pointer. Beispiel: /order/lines/3</translation>
+    </message>
+    <message>
+        <source>Invalid JSONPath at character %1. Example: $.order.lines[*].price</source>
+        <translation>Ungültiger JSONPath bei Zeichen %1. Beispiel: $.order.lines[*].price</translation>
+    </message>
+    <message>
+        <source>Unknown JSONPath function “%1”.</source>
+        <translation>Unbekannte JSONPath-Funktion „%1“.</translation>
+    </message>
+    <message>
+        <source>A JSONPath function has an invalid argument.</source>
+        <translation>Eine JSONPath-Funktion hat ein ungültiges Argument.</translation>
+    </message>
+    <message>
+        <source>A JSONPath comparison uses a query that can return several values.</source>
+        <translation>Ein JSONPath-Vergleich verwendet eine Abfrage, die mehrere Werte liefern kann.</translation>
+    </message>
+    <message>
+        <source>A JSONPath index is too large.</source>
+        <translation>Ein JSONPath-Index ist zu groß.</translation>
+    </message>
+    <message>
+        <source>Enter the text to find.</source>
+        <translation>Geben Sie den Suchtext ein.</translation>
+    </message>
+    <message>
+        <source>Invalid regular expression: %1.</source>
+        <translation>Ungültiger regulärer Ausdruck: %1.</translation>
+    </message>
+    <message>
+        <source>In the replacement, a backslash must be followed by a digit or another backslash.</source>
+        <translation>In der Ersetzung muss auf einen Backslash eine Ziffer oder ein weiterer Backslash folgen.</translation>
+    </message>
+    <message>
+        <source>The replacement refers to a capture group that does not exist.</source>
+        <translation>Die Ersetzung verweist auf eine Erfassungsgruppe, die nicht existiert.</translation>
+    </message>
+    <message>
+        <source>“rename” needs two fields of the same object. Use “move” instead.</source>
+        <translation>„rename“ erfordert zwei Felder desselben Objekts. Verwenden Sie stattdessen „move“.</translation>
+    </message>
+    <message>
+        <source>The change cannot be applied through these decoders.</source>
+        <translation>Die Änderung lässt sich mit diesen Decodern nicht anwenden.</translation>
+    </message>
+    <message>
+        <source>This change was created by another version of Dead Letter Office.</source>
+        <translation>Diese Änderung stammt aus einer anderen Version von Dead Letter Office.</translation>
+    </message>
+    <message>
+        <source>Operation %1: %2</source>
+        <comment>of a JSON Patch, counted from 1</comment>
+        <translation>Operation %1: %2</translation>
+    </message>
+    <message>
+        <source>The payload is not JSON.</source>
+        <translation>Die Payload ist kein JSON.</translation>
+    </message>
+    <message>
+        <source>The payload is too large for this change.</source>
+        <translation>Die Payload ist für diese Änderung zu groß.</translation>
+    </message>
+    <message>
+        <source>The path was not found.</source>
+        <translation>Der Pfad wurde nicht gefunden.</translation>
+    </message>
+    <message>
+        <source>The JSONPath matches nothing.</source>
+        <translation>Der JSONPath liefert keine Treffer.</translation>
+    </message>
+    <message>
+        <source>The text to replace was not found.</source>
+        <translation>Der zu ersetzende Text wurde nicht gefunden.</translation>
+    </message>
+    <message>
+        <source>A JSON Patch “test” operation failed.</source>
+        <translation>Eine „test“-Operation des JSON Patch ist fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>A duplicate key makes the path ambiguous.</source>
+        <translation>Der Pfad ist wegen eines doppelten Schlüssels mehrdeutig.</translation>
+    </message>
+    <message>
+        <source>The payload is nested too deeply.</source>
+        <translation>Die Payload ist zu tief verschachtelt.</translation>
+    </message>
+    <message>
+        <source>The result is too large.</source>
+        <translation>Das Ergebnis ist zu groß.</translation>
+    </message>
+    <message>
+        <source>The merge patch expects an object where the payload has an array or a single value, which would be lost.</source>
+        <translation>Der Merge Patch erwartet ein Objekt, wo die Payload ein Array oder einen Einzelwert enthält. Dieser Inhalt ginge verloren.</translation>
+    </message>
+    <message>
+        <source>The change would discard the whole payload.</source>
+        <translation>Die Änderung würde die gesamte Payload verwerfen.</translation>
+    </message>
+    <message>
+        <source>The field already exists.</source>
+        <translation>Das Feld ist bereits vorhanden.</translation>
+    </message>
+    <message>
+        <source>The payload is not in the encoding that the change expects.</source>
+        <translation>Die Payload hat nicht die Kodierung, die die Änderung erwartet.</translation>
+    </message>
+    <message>
+        <source>The changed payload cannot be encoded again without altering it.</source>
+        <translation>Die geänderte Payload lässt sich nicht unverfälscht neu kodieren.</translation>
+    </message>
+    <message>
+        <source>The change takes too long for this payload.</source>
+        <translation>Die Änderung dauert bei dieser Payload zu lange.</translation>
+    </message>
+    <message>
+        <source>%1 has a different value.</source>
+        <comment>a JSON Pointer</comment>
+        <translation>%1 hat einen anderen Wert.</translation>
+    </message>
+    <message>
+        <source>%1 already exists.</source>
+        <comment>a JSON Pointer</comment>
+        <translation>%1 ist bereits vorhanden.</translation>
+    </message>
+    <message>
+        <source>%1 was not found.</source>
+        <comment>a JSON Pointer</comment>
+        <translation>%1 wurde nicht gefunden.</translation>
+    </message>
+    <message>
+        <source>The payload has not been edited.</source>
+        <translation>Die Payload wurde nicht bearbeitet.</translation>
+    </message>
+    <message>
+        <source>The edit changes only the formatting or the order of fields.</source>
+        <translation>Die Bearbeitung ändert nur die Formatierung oder die Reihenfolge der Felder.</translation>
+    </message>
+    <message>
+        <source>A fix needs a JSON payload. If this one is encoded, add a decoder.</source>
+        <translation>Eine Korrektur erfordert eine JSON-Payload. Fügen Sie einen Decoder hinzu, falls diese kodiert ist.</translation>
+    </message>
+    <message>
+        <source>The edited payload is not valid JSON.</source>
+        <translation>Die bearbeitete Payload ist kein gültiges JSON.</translation>
+    </message>
+    <message>
+        <source>The edit replaces the whole payload. A fix can only change its fields.</source>
+        <translation>Die Bearbeitung ersetzt die gesamte Payload. Eine Korrektur kann nur ihre Felder ändern.</translation>
+    </message>
+    <message>
+        <source>A duplicate key makes the edit ambiguous.</source>
+        <translation>Ein doppelter Schlüssel macht die Bearbeitung mehrdeutig.</translation>
+    </message>
+    <message>
+        <source>The decoders cannot read both the original and the edited payload.</source>
+        <translation>Die Decoder können die ursprüngliche oder die bearbeitete Payload nicht lesen.</translation>
+    </message>
+    <message>
+        <source>The edit is too large for a fix.</source>
+        <translation>Die Bearbeitung ist zu umfangreich für eine Korrektur.</translation>
+    </message>
+    <message>
+        <source>The edit cannot be expressed as a patch.</source>
+        <translation>Die Bearbeitung lässt sich nicht als Patch ausdrücken.</translation>
+    </message>
+    <message>
+        <source>The saved fixes in %1 are damaged. Repair or remove the file; it has not been changed.</source>
+        <translation>Die gespeicherten Korrekturen in %1 sind beschädigt. Reparieren oder entfernen Sie die Datei; sie wurde nicht verändert.</translation>
+    </message>
+    <message>
+        <source>The saved fixes in %1 need a newer version of Dead Letter Office.</source>
+        <translation>Die gespeicherten Korrekturen in %1 erfordern eine neuere Version von Dead Letter Office.</translation>
+    </message>
+    <message>
+        <source>The saved fixes could not be read: %1</source>
+        <translation>Die gespeicherten Korrekturen konnten nicht gelesen werden: %1</translation>
+    </message>
+    <message>
+        <source>Another process is writing the saved fixes. Try again.</source>
+        <translation>Ein anderer Prozess schreibt gerade die gespeicherten Korrekturen. Versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>The saved fixes exceed the size limit.</source>
+        <translation>Die gespeicherten Korrekturen überschreiten die Größenbeschränkung.</translation>
+    </message>
+    <message>
+        <source>Enter a name of at most %1 characters.</source>
+        <translation>Geben Sie einen Namen mit höchstens %1 Zeichen ein.</translation>
+    </message>
+    <message>
+        <source>A fix with this name already exists.</source>
+        <translation>Eine Korrektur mit diesem Namen ist bereits vorhanden.</translation>
+    </message>
+    <message>
+        <source>The fix no longer exists.</source>
+        <translation>Die Korrektur ist nicht mehr vorhanden.</translation>
+    </message>
+    <message>
+        <source>The fix contains decrypted values, which would be saved unencrypted.</source>
+        <translation>Die Korrektur enthält entschlüsselte Werte, die unverschlüsselt gespeichert würden.</translation>
+    </message>
+    <message>
+        <source>The saved fixes could not be written: %1</source>
+        <translation>Die gespeicherten Korrekturen konnten nicht geschrieben werden: %1</translation>
+    </message>
+    <message>
+        <source>The input exceeds the %1-character limit and is ignored.</source>
+        <translation>Die Eingabe überschreitet das Limit von %1 Zeichen und wird ignoriert.</translation>
+    </message>
+    <message>
+        <source>not detected yet</source>
+        <translation>noch nicht erkannt</translation>
+    </message>
+    <message>
+        <source>%1 via proxy</source>
+        <translation>%1 über Proxy</translation>
+    </message>
+    <message>
+        <source>no consumer group (queue mode)</source>
+        <translation>keine Consumer-Gruppe (Queue-Modus)</translation>
+    </message>
+    <message>
+        <source>no consumer group</source>
+        <translation>keine Consumer-Gruppe</translation>
+    </message>
+    <message>
+        <source>%1, partition %2</source>
+        <translation>%1, Partition %2</translation>
+    </message>
+    <message>
+        <source>Development</source>
+        <translation>Entwicklung</translation>
+    </message>
+    <message>
+        <source>Staging</source>
+        <translation>Staging</translation>
+    </message>
+    <message>
+        <source>Production</source>
+        <translation>Produktion</translation>
+    </message>
+    <message>
+        <source>not encrypted</source>
+        <translation>nicht verschlüsselt</translation>
+    </message>
+    <message>
+        <source>decrypted by the broker</source>
+        <translation>vom Broker entschlüsselt</translation>
+    </message>
+    <message>
+        <source>decrypted locally</source>
+        <translation>lokal entschlüsselt</translation>
+    </message>
+    <message>
+        <source>decrypted locally with key “%1”</source>
+        <translation>lokal mit Schlüssel „%1“ entschlüsselt</translation>
+    </message>
+    <message>
+        <source>encrypted, cannot be decrypted locally</source>
+        <translation>verschlüsselt, lokal nicht entschlüsselbar</translation>
+    </message>
+    <message>
+        <source>encryption unknown, treated as decrypted</source>
+        <translation>Verschlüsselung unbekannt, gilt als entschlüsselt</translation>
+    </message>
+    <message>
+        <source>%1 B</source>
+        <translation>%1 B</translation>
+    </message>
+    <message>
+        <source>just now</source>
+        <translation>gerade eben</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n min ago</source>
+        <translation>
+            <numerusform>vor %n Min.</numerusform>
+            <numerusform>vor %n Min.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n h ago</source>
+        <translation>
+            <numerusform>vor %n Std.</numerusform>
+            <numerusform>vor %n Std.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n d ago</source>
+        <translation>
+            <numerusform>vor %n Tag</numerusform>
+            <numerusform>vor %n Tagen</numerusform>
+        </translation>
     </message>
     <message>
         <source>“%1”</source>
-        <comment>name of a queue</comment>
         <translation>„%1“</translation>
     </message>
     <message>
-        <source>%1 / %2</source>
-        <comment>queue / group</comment>
-        <translation>%1 / %2</translation>
+        <source>The number of headers exceeds this broker&apos;s limit of %1.</source>
+        <translation>Die Anzahl der Header überschreitet das Broker-Limit von %1.</translation>
     </message>
     <message>
-        <source>you</source>
-        <translation>Ihnen</translation>
+        <source>The total header size exceeds this broker&apos;s limit of %1.</source>
+        <translation>Die Gesamtgröße der Header überschreitet das Broker-Limit von %1.</translation>
+    </message>
+    <message>
+        <source>The name exceeds this broker&apos;s limit of %1.</source>
+        <translation>Der Name überschreitet das Broker-Limit von %1.</translation>
+    </message>
+    <message>
+        <source>The value exceeds this broker&apos;s limit of %1.</source>
+        <translation>Der Wert überschreitet das Broker-Limit von %1.</translation>
+    </message>
+    <message>
+        <source>The name must not be empty.</source>
+        <translation>Der Name darf nicht leer sein.</translation>
+    </message>
+    <message>
+        <source>The name contains characters or misplaced dots that this broker does not accept.</source>
+        <translation>Der Name enthält Zeichen oder falsch platzierte Punkte, die dieser Broker nicht akzeptiert.</translation>
+    </message>
+    <message>
+        <source>This name is reserved by the broker.</source>
+        <translation>Dieser Name ist vom Broker reserviert.</translation>
+    </message>
+    <message>
+        <source>This broker does not accept duplicate names.</source>
+        <translation>Dieser Broker akzeptiert keine doppelten Namen.</translation>
+    </message>
+    <message>
+        <source>Unknown property. Choose another name or type.</source>
+        <translation>Unbekannte Eigenschaft. Wählen Sie einen anderen Namen oder Typ.</translation>
+    </message>
+    <message>
+        <source>This broker does not support this type. Choose another one.</source>
+        <translation>Dieser Broker unterstützt diesen Typ nicht. Wählen Sie einen anderen.</translation>
+    </message>
+    <message>
+        <source>This broker does not accept null values.</source>
+        <translation>Dieser Broker akzeptiert keine null-Werte.</translation>
+    </message>
+    <message>
+        <source>This broker does not accept empty values.</source>
+        <translation>Dieser Broker akzeptiert keine leeren Werte.</translation>
+    </message>
+    <message>
+        <source>A value of this type must be valid UTF-8.</source>
+        <translation>Ein Wert dieses Typs muss gültiges UTF-8 sein.</translation>
+    </message>
+    <message>
+        <source>The value must be an integer of at most 64 bits.</source>
+        <translation>Der Wert muss eine Ganzzahl mit höchstens 64 Bit sein.</translation>
+    </message>
+    <message>
+        <source>The value must be a number.</source>
+        <translation>Der Wert muss eine Zahl sein.</translation>
+    </message>
+    <message>
+        <source>The value must be true or false.</source>
+        <translation>Der Wert muss true oder false sein.</translation>
+    </message>
+    <message>
+        <source>The value must be valid JSON.</source>
+        <translation>Der Wert muss gültiges JSON sein.</translation>
+    </message>
+    <message>
+        <source>Messages published to this broker cannot have headers.</source>
+        <translation>An diesen Broker gesendete Nachrichten können keine Header haben.</translation>
+    </message>
+    <message>
+        <source>This broker would reject the headers (%1).</source>
+        <translation>Dieser Broker würde die Header zurückweisen (%1).</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <comment>type of a header</comment>
+        <translation>keiner</translation>
+    </message>
+    <message>
+        <source>name %1 → %2</source>
+        <translation>Name %1 → %2</translation>
+    </message>
+    <message>
+        <source>type %1 → %2</source>
+        <translation>Typ %1 → %2</translation>
+    </message>
+    <message>
+        <source>value %1 → %2</source>
+        <translation>Wert %1 → %2</translation>
+    </message>
+    <message>
+        <source>%1, value %2</source>
+        <comment>a header</comment>
+        <translation>%1, Wert %2</translation>
+    </message>
+    <message>
+        <source>%1, type %2, value %3</source>
+        <comment>a header</comment>
+        <translation>%1, Typ %2, Wert %3</translation>
+    </message>
+    <message>
+        <source>Added: %1</source>
+        <translation>Hinzugefügt: %1</translation>
+    </message>
+    <message>
+        <source>Removed: %1</source>
+        <translation>Entfernt: %1</translation>
+    </message>
+    <message>
+        <source>Changed: %1, %2</source>
+        <comment>a header, and what of it</comment>
+        <translation>Geändert: %1, %2</translation>
+    </message>
+    <message>
+        <source>Moved: %1, from position %2 to %3</source>
+        <translation>Verschoben: %1, von Position %2 nach %3</translation>
+    </message>
+    <message>
+        <source>null</source>
+        <comment>value of a header</comment>
+        <translation>null</translation>
+    </message>
+    <message>
+        <source>empty</source>
+        <comment>value of a header</comment>
+        <translation>leer</translation>
+    </message>
+    <message>
+        <source>bytes %1 … (%2)</source>
+        <translation>Bytes %1 … (%2)</translation>
+    </message>
+    <message>
+        <source>bytes %1</source>
+        <translation>Bytes %1</translation>
+    </message>
+    <message>
+        <source>Header %1, %2: %3</source>
+        <comment>number, name, what is wrong with it</comment>
+        <translation>Header %1, %2: %3</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n added</source>
+        <comment>headers</comment>
+        <translation>
+            <numerusform>%n hinzugefügt</numerusform>
+            <numerusform>%n hinzugefügt</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n changed</source>
+        <comment>headers</comment>
+        <translation>
+            <numerusform>%n geändert</numerusform>
+            <numerusform>%n geändert</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n moved</source>
+        <comment>headers</comment>
+        <translation>
+            <numerusform>%n verschoben</numerusform>
+            <numerusform>%n verschoben</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n removed</source>
+        <comment>headers</comment>
+        <translation>
+            <numerusform>%n entfernt</numerusform>
+            <numerusform>%n entfernt</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 Reason: “%2”</source>
+        <translation>%1 Grund: „%2“</translation>
+    </message>
+    <message>
+        <source>Messages can be read, but not sent or deleted.</source>
+        <translation>Nachrichten können gelesen, aber nicht gesendet oder gelöscht werden.</translation>
+    </message>
+    <message>
+        <source>The journal %1 is corrupt. %2</source>
+        <translation>Das Journal %1 ist beschädigt. %2</translation>
+    </message>
+    <message>
+        <source>Restore an intact copy and refresh, or set the file aside and start a new journal.</source>
+        <translation>Stellen Sie eine intakte Kopie wieder her und aktualisieren Sie, oder legen Sie ein neues Journal an; die alte Datei wird aufbewahrt.</translation>
+    </message>
+    <message>
+        <source>The journal %1 was deleted or replaced while in use. %2</source>
+        <translation>Das Journal %1 wurde im laufenden Betrieb gelöscht oder ersetzt. %2</translation>
+    </message>
+    <message>
+        <source>Restore the journal and refresh, or set aside any file in its place and start a new journal.</source>
+        <translation>Stellen Sie das Journal wieder her und aktualisieren Sie, oder legen Sie ein neues Journal an; eine dort liegende Datei wird aufbewahrt.</translation>
+    </message>
+    <message>
+        <source>The journal file %1 is another program&apos;s database. %2</source>
+        <translation>Die Journaldatei %1 ist die Datenbank eines anderen Programms. %2</translation>
+    </message>
+    <message>
+        <source>Restore the journal and refresh, or set the file aside and start a new journal.</source>
+        <translation>Stellen Sie das Journal wieder her und aktualisieren Sie, oder legen Sie ein neues Journal an; die alte Datei wird aufbewahrt.</translation>
+    </message>
+    <message>
+        <source>The journal %1 was written by a newer version of Dead Letter Office. %2</source>
+        <translation>Das Journal %1 stammt aus einer neueren Version von Dead Letter Office. %2</translation>
+    </message>
+    <message>
+        <source>Use the newer version, or set the file aside and start a new journal.</source>
+        <translation>Verwenden Sie die neuere Version, oder legen Sie ein neues Journal an; die alte Datei wird aufbewahrt.</translation>
+    </message>
+    <message>
+        <source>The journal %1 was written by an early development version that did not record the broker of each action. %2</source>
+        <translation>Das Journal %1 stammt aus einer frühen Entwicklungsversion, die den Broker einer Aktion nicht aufgezeichnet hat. %2</translation>
+    </message>
+    <message>
+        <source>Set the file aside and start a new journal.</source>
+        <translation>Legen Sie ein neues Journal an; die alte Datei wird aufbewahrt.</translation>
+    </message>
+    <message>
+        <source>The journal %1 cannot be opened or written. %2</source>
+        <translation>Das Journal %1 kann nicht geöffnet oder geschrieben werden. %2</translation>
+    </message>
+    <message>
+        <source>Check the folder&apos;s free space and permissions, then try again.</source>
+        <translation>Prüfen Sie Speicherplatz und Berechtigungen des Ordners und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>empty input is not valid JSON. For an empty value, use null, &quot;&quot; or {}.</source>
+        <translation>Eine leere Eingabe ist kein gültiges JSON. Verwenden Sie null, &quot;&quot; oder {} für einen leeren Wert.</translation>
+    </message>
+    <message>
+        <source>unexpected character.</source>
+        <translation>Unerwartetes Zeichen.</translation>
+    </message>
+    <message>
+        <source>unexpected end of input. A bracket or value is missing.</source>
+        <translation>Unerwartetes Ende der Eingabe. Eine Klammer oder ein Wert fehlt.</translation>
+    </message>
+    <message>
+        <source>invalid number (no leading zeros or +; digits must follow the decimal point).</source>
+        <translation>Ungültige Zahl (keine führenden Nullen, kein +; auf den Dezimalpunkt müssen Ziffern folgen).</translation>
+    </message>
+    <message>
+        <source>only true, false and null are allowed without quotes.</source>
+        <translation>Nur true, false und null sind ohne Anführungszeichen erlaubt.</translation>
+    </message>
+    <message>
+        <source>invalid escape sequence. Use \\ for a backslash.</source>
+        <translation>Ungültige Escape-Sequenz. Verwenden Sie \\ für einen Backslash.</translation>
+    </message>
+    <message>
+        <source>control character (such as a tab or line break) in a string. Use \t or \n.</source>
+        <translation>Steuerzeichen (etwa Tabulator oder Zeilenumbruch) in einer Zeichenkette. Verwenden Sie \t oder \n.</translation>
+    </message>
+    <message>
+        <source>invalid UTF-8.</source>
+        <translation>Ungültiges UTF-8.</translation>
+    </message>
+    <message>
+        <source>unexpected text after the value.</source>
+        <translation>Unerwarteter Text nach dem Wert.</translation>
+    </message>
+    <message>
+        <source>missing comma.</source>
+        <translation>Komma fehlt.</translation>
+    </message>
+    <message>
+        <source>missing colon after the key.</source>
+        <translation>Doppelpunkt nach dem Schlüssel fehlt.</translation>
+    </message>
+    <message>
+        <source>missing value.</source>
+        <translation>Wert fehlt.</translation>
+    </message>
+    <message>
+        <source>trailing comma before the closing bracket.</source>
+        <translation>Überzähliges Komma vor der schließenden Klammer.</translation>
+    </message>
+    <message>
+        <source>missing closing quote.</source>
+        <translation>Schließendes Anführungszeichen fehlt.</translation>
+    </message>
+    <message>
+        <source>mismatched bracket.</source>
+        <translation>Klammer passt nicht zur öffnenden Klammer.</translation>
+    </message>
+    <message>
+        <source>keys must be in double quotes.</source>
+        <translation>Schlüssel müssen in doppelten Anführungszeichen stehen.</translation>
+    </message>
+    <message>
+        <source>nested too deeply.</source>
+        <translation>Zu tief verschachtelt.</translation>
+    </message>
+    <message>
+        <source>JSON must not start with a byte order mark.</source>
+        <translation>JSON darf nicht mit einer Byte Order Mark beginnen.</translation>
+    </message>
+    <message>
+        <source>Line %1, column %2: %3</source>
+        <translation>Zeile %1, Spalte %2: %3</translation>
+    </message>
+    <message>
+        <source>The server-side redrive dialog shows its progress.</source>
+        <translation>Der Dialog für den serverseitigen Redrive zeigt den Fortschritt.</translation>
+    </message>
+    <message>
+        <source>A server-side redrive of %1 was already running, and the broker allows only one at a time. That redrive is shown; its destination may differ.</source>
+        <translation>Ein serverseitiger Redrive von %1 lief bereits, und der Broker erlaubt nur einen gleichzeitig. Dieser wird angezeigt; sein Ziel kann abweichen.</translation>
+    </message>
+    <message>
+        <source>Resolved manually in the journal: the server-side redrive of %1 started.</source>
+        <translation>Im Journal manuell geklärt: Der serverseitige Redrive von %1 wurde gestartet.</translation>
+    </message>
+    <message>
+        <source>Started a server-side redrive from %1 to the source queues.</source>
+        <translation>Serverseitiger Redrive von %1 in die Quell-Queues gestartet.</translation>
+    </message>
+    <message>
+        <source>Started a server-side redrive from %1 to %2.</source>
+        <translation>Serverseitiger Redrive von %1 nach %2 gestartet.</translation>
+    </message>
+    <message>
+        <source>Redrive not started: this connection is read-only.</source>
+        <translation>Redrive nicht gestartet: Diese Verbindung ist schreibgeschützt.</translation>
+    </message>
+    <message>
+        <source>Unlock it and try again.</source>
+        <translation>Entsperren Sie sie und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>Redrive not started: not connected to the broker.</source>
+        <translation>Redrive nicht gestartet: keine Verbindung zum Broker.</translation>
+    </message>
+    <message>
+        <source>Reconnect.</source>
+        <translation>Verbinden Sie sich erneut.</translation>
+    </message>
+    <message>
+        <source>Redrive not started: the broker or the credentials do not allow it.</source>
+        <translation>Redrive nicht gestartet: Der Broker oder die Zugangsdaten erlauben es nicht.</translation>
+    </message>
+    <message>
+        <source>Redrive not started: an action on a message in this queue is in progress, here or in another window or process.</source>
+        <translation>Redrive nicht gestartet: Für eine Nachricht dieser Queue läuft eine Aktion, hier oder in einem anderen Fenster oder Prozess.</translation>
+    </message>
+    <message>
+        <source>Wait for it to finish, then try again.</source>
+        <translation>Warten Sie den Abschluss ab und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>Redrive not started: an earlier action on this queue has an unknown outcome.</source>
+        <translation>Redrive nicht gestartet: Das Ergebnis einer früheren Aktion für diese Queue ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>Resolve it first under “Unfinished actions”.</source>
+        <translation>Klären Sie es zuerst unter „Offene Aktionen“.</translation>
+    </message>
+    <message>
+        <source>Redrive not started: the journal is unavailable.</source>
+        <translation>Redrive nicht gestartet: Das Journal ist nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>Check the data folder&apos;s free space and permissions.</source>
+        <translation>Prüfen Sie Speicherplatz und Berechtigungen des Datenordners.</translation>
+    </message>
+    <message>
+        <source>The server-side redrive was refused. Nothing changed. %1</source>
+        <translation>Der serverseitige Redrive wurde abgelehnt. Es wurde nichts geändert. %1</translation>
+    </message>
+    <message>
+        <source>The broker reports no matching server-side redrive, but the request is recent and it may still start.</source>
+        <translation>Der Broker meldet keinen passenden serverseitigen Redrive. Da die Anfrage erst kurz zurückliegt, kann er noch starten.</translation>
+    </message>
+    <message>
+        <source>Wait a moment, then resolve it again.</source>
+        <translation>Warten Sie kurz und klären Sie das Ergebnis erneut.</translation>
+    </message>
+    <message>
+        <source>The broker reports a server-side redrive at about that time, but it may be a different one.</source>
+        <translation>Der Broker meldet etwa zu dieser Zeit einen serverseitigen Redrive, es kann aber ein anderer sein.</translation>
+    </message>
+    <message>
+        <source>Check the queue, then record the outcome under “Unfinished actions”.</source>
+        <translation>Prüfen Sie die Queue und tragen Sie das Ergebnis unter „Offene Aktionen“ ein.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether the server-side redrive of %1 started. %2</source>
+        <translation>Es ist unbekannt, ob der serverseitige Redrive von %1 gestartet wurde. %2</translation>
+    </message>
+    <message>
+        <source>Resolve the outcome under “Unfinished actions”.</source>
+        <translation>Klären Sie das Ergebnis unter „Offene Aktionen“.</translation>
+    </message>
+    <message>
+        <source>The server-side redrive failed to start. Nothing changed. %1</source>
+        <translation>Der serverseitige Redrive konnte nicht gestartet werden. Es wurde nichts geändert. %1</translation>
+    </message>
+    <message>
+        <source>It is safe to try again.</source>
+        <translation>Sie können es gefahrlos erneut versuchen.</translation>
+    </message>
+    <message>
+        <source>The payload was encrypted at rest and is sent as plaintext. It is unknown whether the destination queue encrypts it at rest.</source>
+        <translation>Die Payload war verschlüsselt gespeichert und wird im Klartext gesendet. Ob die Ziel-Queue sie verschlüsselt speichert, ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>The payload was encrypted at rest and is sent as plaintext. The destination queue encrypts it again, but only if the broker has a key.</source>
+        <translation>Die Payload war verschlüsselt gespeichert und wird im Klartext gesendet. Die Ziel-Queue verschlüsselt sie wieder, aber nur, wenn der Broker einen Schlüssel hat.</translation>
+    </message>
+    <message>
+        <source>The payload was encrypted at rest and is sent as plaintext. The destination queue stores it unencrypted.</source>
+        <translation>Die Payload war verschlüsselt gespeichert und wird im Klartext gesendet. Die Ziel-Queue speichert sie unverschlüsselt.</translation>
+    </message>
+    <message>
+        <source>Destination: %1</source>
+        <translation>Ziel: %1</translation>
+    </message>
+    <message>
+        <source>Unselected dead letters also deleted and kept in the trash: %1.</source>
+        <translation>Ebenfalls gelöschte, nicht ausgewählte Dead Letters (im Papierkorb): %1.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) may have arrived twice because of a concurrent redrive by someone else.</source>
+        <translation>
+            <numerusform>%Ln Nachricht ist wegen eines gleichzeitigen fremden Redrives möglicherweise doppelt angekommen.</numerusform>
+            <numerusform>%Ln Nachrichten sind wegen eines gleichzeitigen fremden Redrives möglicherweise doppelt angekommen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No queue is known to use this one as its DLQ. These may be live messages.</source>
+        <translation>Keine bekannte Queue nutzt diese als DLQ. Es können Live-Nachrichten sein.</translation>
+    </message>
+    <message numerus="yes">
+        <source>This cannot be undone. The trash will not keep %Ln payload(s): encrypted, possibly encrypted, or not provided by the broker.</source>
+        <translation>
+            <numerusform>Dies lässt sich nicht rückgängig machen. %Ln Payload wird nicht im Papierkorb aufbewahrt: verschlüsselt, möglicherweise verschlüsselt oder vom Broker nicht geliefert.</numerusform>
+            <numerusform>Dies lässt sich nicht rückgängig machen. %Ln Payloads werden nicht im Papierkorb aufbewahrt: verschlüsselt, möglicherweise verschlüsselt oder vom Broker nicht geliefert.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This includes %Ln different message(s) that only share the transaction ID and will not be sent.</source>
+        <translation>
+            <numerusform>Darunter ist %Ln andere Nachricht, die nur dieselbe Transaktions-ID hat und nicht gesendet wird.</numerusform>
+            <numerusform>Darunter sind %Ln andere Nachrichten, die nur dieselbe Transaktions-ID haben und nicht gesendet werden.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The broker has no queue %1. Sending creates it, and it may have no consumers.</source>
+        <translation>Der Broker hat keine Queue %1. Das Senden legt sie an; sie hat möglicherweise keine Consumer.</translation>
+    </message>
+    <message>
+        <source>Republishing drops fields that this version does not recognise: %1. Messages affected: %2. A replay keeps these fields.</source>
+        <translation>Beim Neuveröffentlichen gehen Felder verloren, die diese Version nicht kennt: %1. Betroffene Nachrichten: %2. Ein Replay behält diese Felder.</translation>
+    </message>
+    <message>
+        <source>Order is not preserved: within a partition, an older message may arrive after a newer one.</source>
+        <translation>Die Reihenfolge bleibt nicht erhalten: In einer Partition kann eine ältere Nachricht nach einer neueren ankommen.</translation>
+    </message>
+    <message>
+        <source>Not checked: the queue has unreadable entries. Any of them may also be deleted, with no copy in the trash.</source>
+        <translation>Nicht geprüft: Die Queue enthält unlesbare Einträge. Jeder davon kann mitgelöscht werden, ohne Kopie im Papierkorb.</translation>
+    </message>
+    <message>
+        <source>Not checked: whether the destination exists. If it does not, sending creates it.</source>
+        <translation>Nicht geprüft: ob das Ziel existiert. Falls nicht, wird es beim Senden angelegt.</translation>
+    </message>
+    <message>
+        <source>Not checked: the plan does not specify which account it is for.</source>
+        <translation>Nicht geprüft: Der Plan gibt nicht an, für welches Konto er gilt.</translation>
+    </message>
+    <message>
+        <source>Not checked: whether the messages are still in the DLQ.</source>
+        <translation>Nicht geprüft: ob die Nachrichten noch in der DLQ sind.</translation>
+    </message>
+    <message>
+        <source>Also deletes the stored message itself. Consumer groups that have not read it yet will never receive it.</source>
+        <translation>Löscht auch die gespeicherte Nachricht selbst. Consumer-Gruppen, die sie noch nicht gelesen haben, erhalten sie nie.</translation>
+    </message>
+    <message>
+        <source>A message must be received before it can be deleted. This temporarily hides other messages in the queue and increases their receive count.</source>
+        <translation>Zum Löschen muss eine Nachricht empfangen werden. Das verbirgt andere Nachrichten der Queue vorübergehend und erhöht deren Empfangsanzahl.</translation>
+    </message>
+    <message>
+        <source>If the response is lost, retrying may create a duplicate.</source>
+        <translation>Geht die Antwort verloren, kann eine Wiederholung ein Duplikat erzeugen.</translation>
+    </message>
+    <message>
+        <source>The broker has not decrypted the payload and sends the encrypted envelope unchanged. If the broker&apos;s key does not match, consumers receive the envelope, and an encrypting queue encrypts it a second time.</source>
+        <translation>Der Broker hat die Payload nicht entschlüsselt und sendet den verschlüsselten Umschlag unverändert. Passt sein Schlüssel nicht, erhalten Consumer den Umschlag, und eine verschlüsselnde Queue verschlüsselt ihn ein zweites Mal.</translation>
+    </message>
+    <message>
+        <source>The destination differs from the source.</source>
+        <translation>Das Ziel weicht von der Quelle ab.</translation>
+    </message>
+    <message>
+        <source>Skipped: an earlier message in its partition did not succeed.</source>
+        <translation>Übersprungen: Eine frühere Nachricht derselben Partition war nicht erfolgreich.</translation>
+    </message>
+    <message>
+        <source>The broker did not provide the payload.</source>
+        <translation>Der Broker hat die Payload nicht geliefert.</translation>
+    </message>
+    <message>
+        <source>The broker did not store the payload and cannot replay the message.</source>
+        <translation>Der Broker hat die Payload nicht gespeichert und kann kein Replay ausführen.</translation>
+    </message>
+    <message>
+        <source>The plan lacks the message&apos;s headers or contains a payload that the broker did not store. Create a new plan.</source>
+        <translation>Im Plan fehlen die Header der Nachricht, oder er enthält eine Payload, die der Broker nicht gespeichert hat. Erstellen Sie einen neuen Plan.</translation>
+    </message>
+    <message>
+        <source>The payload is encrypted, and neither the broker nor your keys can decrypt it.</source>
+        <translation>Die Payload ist verschlüsselt und lässt sich weder vom Broker noch mit Ihren Schlüsseln entschlüsseln.</translation>
+    </message>
+    <message>
+        <source>The change does not apply to this payload.</source>
+        <translation>Die Änderung ist auf diese Payload nicht anwendbar.</translation>
+    </message>
+    <message>
+        <source>The decrypted payload was omitted from the file.</source>
+        <translation>Die entschlüsselte Payload wurde nicht in die Datei aufgenommen.</translation>
+    </message>
+    <message>
+        <source>The message belongs to a different account from the one this connection is signed in to.</source>
+        <translation>Die Nachricht gehört nicht zu dem Konto, bei dem diese Verbindung angemeldet ist.</translation>
+    </message>
+    <message>
+        <source>The destination name has leading or trailing whitespace or contains a control character.</source>
+        <translation>Der Zielname beginnt oder endet mit Leerraum oder enthält ein Steuerzeichen.</translation>
+    </message>
+    <message>
+        <source>Skipped: deleting it would also delete unselected dead letters.</source>
+        <translation>Übersprungen: Das Löschen würde auch nicht ausgewählte Dead Letters löschen.</translation>
+    </message>
+    <message>
+        <source>The queue has unreadable entries, so it is unknown what else would be deleted with this message.</source>
+        <translation>Die Queue enthält unlesbare Einträge. Daher ist unbekannt, was mit dieser Nachricht noch gelöscht würde.</translation>
+    </message>
+    <message>
+        <source>A different message has the same transaction ID, and the broker would delete both. Select both, then republish or delete them.</source>
+        <translation>Eine andere Nachricht hat dieselbe Transaktions-ID, und der Broker würde beide löschen. Wählen Sie beide aus, um sie neu zu veröffentlichen oder zu löschen.</translation>
+    </message>
+    <message>
+        <source>The broker or the credentials do not allow this action.</source>
+        <translation>Der Broker oder die Zugangsdaten erlauben diese Aktion nicht.</translation>
+    </message>
+    <message>
+        <source>The broker does not report the source queue. Specify a destination.</source>
+        <translation>Der Broker meldet die Quell-Queue nicht. Geben Sie ein Ziel an.</translation>
+    </message>
+    <message>
+        <source>The journal shows that this message was already sent.</source>
+        <translation>Laut Journal wurde diese Nachricht bereits gesendet.</translation>
+    </message>
+    <message>
+        <source>No dead letters from before the purge remain in %1. They were purged, or someone else deleted them.</source>
+        <translation>In %1 gibt es keine Dead Letters aus der Zeit vor dem Leeren mehr. Sie wurden durch das Leeren oder von jemand anderem gelöscht.</translation>
+    </message>
+    <message>
+        <source>Resolved manually in the journal: the dead letters of %1 were purged.</source>
+        <translation>Im Journal manuell geklärt: Die DLQ von %1 wurde geleert.</translation>
+    </message>
+    <message>
+        <source>Purged the dead letters of %1. The broker did not report how many.</source>
+        <translation>DLQ von %1 geleert. Der Broker hat keine Anzahl gemeldet.</translation>
+    </message>
+    <message>
+        <source>No dead letters to purge in %1.</source>
+        <translation>Die DLQ von %1 war bereits leer.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Purged %Ln dead letter(s) from %1.</source>
+        <translation>
+            <numerusform>DLQ von %1 geleert: %Ln Dead Letter gelöscht.</numerusform>
+            <numerusform>DLQ von %1 geleert: %Ln Dead Letters gelöscht.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing was purged: this connection is read-only.</source>
+        <translation>Nicht geleert: Diese Verbindung ist schreibgeschützt.</translation>
+    </message>
+    <message>
+        <source>Nothing was purged: not connected to the broker.</source>
+        <translation>Nicht geleert: keine Verbindung zum Broker.</translation>
+    </message>
+    <message>
+        <source>Nothing was purged: the broker or the credentials do not allow it.</source>
+        <translation>Nicht geleert: Der Broker oder die Zugangsdaten erlauben es nicht.</translation>
+    </message>
+    <message>
+        <source>Nothing was purged: an action on a message in this queue is in progress, here or in another window or process.</source>
+        <translation>Nicht geleert: Für eine Nachricht dieser Queue läuft eine Aktion, hier oder in einem anderen Fenster oder Prozess.</translation>
+    </message>
+    <message>
+        <source>Nothing was purged: an earlier action on this queue has an unknown outcome.</source>
+        <translation>Nicht geleert: Das Ergebnis einer früheren Aktion für diese Queue ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>Nothing was done: the action has already been resolved.</source>
+        <translation>Nicht ausgeführt: Die Aktion wurde bereits geklärt.</translation>
+    </message>
+    <message>
+        <source>Nothing was done: the action was started on another broker.</source>
+        <translation>Nicht ausgeführt: Die Aktion wurde auf einem anderen Broker gestartet.</translation>
+    </message>
+    <message>
+        <source>Connect to that broker to resolve it.</source>
+        <translation>Verbinden Sie sich mit diesem Broker, um sie zu klären.</translation>
+    </message>
+    <message>
+        <source>Nothing was purged: the journal is unavailable.</source>
+        <translation>Nicht geleert: Das Journal ist nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>The purge was refused. Nothing changed. %1</source>
+        <translation>Das Leeren wurde abgelehnt. Es wurde nichts geändert. %1</translation>
+    </message>
+    <message>
+        <source>Dead letters from before the purge remain in %1, so the purge did not take effect.</source>
+        <translation>In %1 gibt es noch Dead Letters aus der Zeit vor dem Leeren. Es wurde also nicht ausgeführt.</translation>
+    </message>
+    <message>
+        <source>Resolved manually in the journal: nothing was purged.</source>
+        <translation>Im Journal manuell geklärt: Es wurde nichts geleert.</translation>
+    </message>
+    <message>
+        <source>You can try again.</source>
+        <translation>Sie können es erneut versuchen.</translation>
+    </message>
+    <message>
+        <source>The purge failed. Nothing changed. %1</source>
+        <translation>Das Leeren ist fehlgeschlagen. Es wurde nichts geändert. %1</translation>
+    </message>
+    <message>
+        <source>Check the DLQ, then record the outcome under “Unfinished actions”.</source>
+        <translation>Prüfen Sie die DLQ und tragen Sie das Ergebnis unter „Offene Aktionen“ ein.</translation>
+    </message>
+    <message>
+        <source>Dead letters from before the purge remain, but the request is recent and may still take effect.</source>
+        <translation>Es gibt noch Dead Letters aus der Zeit vor dem Leeren. Da die Anfrage erst kurz zurückliegt, kann sie noch wirksam werden.</translation>
+    </message>
+    <message>
+        <source>Dead letters from about the time of the purge remain. They do not show whether the purge ran before they failed or did not run at all.</source>
+        <translation>Es gibt noch Dead Letters etwa vom Zeitpunkt des Leerens. Sie zeigen nicht, ob davor oder gar nicht geleert wurde.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether the dead letters of %1 were purged. %2</source>
+        <translation>Es ist unbekannt, ob die DLQ von %1 geleert wurde. %2</translation>
+    </message>
+    <message>
+        <source>Refresh and check the DLQ, then resolve the outcome under “Unfinished actions”.</source>
+        <translation>Aktualisieren und prüfen Sie die DLQ. Klären Sie dann das Ergebnis unter „Offene Aktionen“.</translation>
+    </message>
+    <message>
+        <source>must be of type %1.</source>
+        <translation>muss vom Typ %1 sein.</translation>
+    </message>
+    <message>
+        <source>must be one of %1.</source>
+        <translation>muss einer der Werte %1 sein.</translation>
+    </message>
+    <message>
+        <source>must be %1.</source>
+        <translation>muss %1 sein.</translation>
+    </message>
+    <message>
+        <source>must match the pattern %1.</source>
+        <translation>muss dem Muster %1 entsprechen.</translation>
+    </message>
+    <message>
+        <source>must be at least %1.</source>
+        <translation>muss mindestens %1 sein.</translation>
+    </message>
+    <message>
+        <source>must be at most %1.</source>
+        <translation>darf höchstens %1 sein.</translation>
+    </message>
+    <message>
+        <source>must be greater than %1.</source>
+        <translation>muss größer als %1 sein.</translation>
+    </message>
+    <message>
+        <source>must be less than %1.</source>
+        <translation>muss kleiner als %1 sein.</translation>
+    </message>
+    <message>
+        <source>must be a multiple of %1.</source>
+        <translation>muss ein Vielfaches von %1 sein.</translation>
+    </message>
+    <message>
+        <source>length must be at least %1.</source>
+        <translation>Länge muss mindestens %1 sein.</translation>
+    </message>
+    <message>
+        <source>length must be at most %1.</source>
+        <translation>Länge darf höchstens %1 sein.</translation>
+    </message>
+    <message>
+        <source>number of items must be at least %1.</source>
+        <translation>Anzahl der Elemente muss mindestens %1 sein.</translation>
+    </message>
+    <message>
+        <source>number of items must be at most %1.</source>
+        <translation>Anzahl der Elemente darf höchstens %1 sein.</translation>
+    </message>
+    <message>
+        <source>number of properties must be at least %1.</source>
+        <translation>Anzahl der Eigenschaften muss mindestens %1 sein.</translation>
+    </message>
+    <message>
+        <source>number of properties must be at most %1.</source>
+        <translation>Anzahl der Eigenschaften darf höchstens %1 sein.</translation>
+    </message>
+    <message>
+        <source>required property “%1” is missing.</source>
+        <translation>erforderliche Eigenschaft „%1“ fehlt.</translation>
+    </message>
+    <message>
+        <source>property is not allowed.</source>
+        <translation>Eigenschaft ist nicht erlaubt.</translation>
+    </message>
+    <message>
+        <source>items must be unique.</source>
+        <translation>Elemente müssen eindeutig sein.</translation>
+    </message>
+    <message>
+        <source>must match at least one of the schema&apos;s alternatives.</source>
+        <translation>muss mindestens einer Alternative des Schemas entsprechen.</translation>
+    </message>
+    <message>
+        <source>must match exactly one of the schema&apos;s alternatives.</source>
+        <translation>muss genau einer Alternative des Schemas entsprechen.</translation>
+    </message>
+    <message>
+        <source>value is not allowed.</source>
+        <translation>Wert ist nicht erlaubt.</translation>
+    </message>
+    <message>
+        <source>no value is allowed here.</source>
+        <translation>hier ist kein Wert erlaubt.</translation>
+    </message>
+    <message>
+        <source>violates the schema keyword “%1”.</source>
+        <translation>verletzt das Schema-Schlüsselwort „%1“.</translation>
+    </message>
+    <message>
+        <source>A JSON Schema must be an object, true or false.</source>
+        <translation>Ein JSON Schema muss ein Objekt, true oder false sein.</translation>
+    </message>
+    <message>
+        <source>The schema exceeds the size limit (%1 or %2 tokens).</source>
+        <translation>Das Schema überschreitet das Größenlimit (%1 oder %2 Token).</translation>
+    </message>
+    <message>
+        <source>The schema is nested more than %1 levels deep.</source>
+        <translation>Das Schema ist tiefer als %1 Ebenen verschachtelt.</translation>
+    </message>
+    <message>
+        <source>Unsupported schema draft %1. Supported drafts: 2020-12, 2019-09, 7, 6 and 4.</source>
+        <translation>Schemaversion %1 wird nicht unterstützt. Unterstützt: 2020-12, 2019-09, 7, 6 und 4.</translation>
+    </message>
+    <message>
+        <source>The schema refers to %1, but external references are not fetched. Include the definition in the schema.</source>
+        <translation>Das Schema verweist auf %1, externe Verweise werden aber nicht geladen. Nehmen Sie die Definition in das Schema auf.</translation>
+    </message>
+    <message>
+        <source>The schema refers to %1, which it does not define.</source>
+        <translation>Das Schema verweist auf %1, definiert es aber nicht.</translation>
+    </message>
+    <message>
+        <source>The schema has an invalid value at %1.</source>
+        <translation>Das Schema enthält bei %1 einen ungültigen Wert.</translation>
+    </message>
+    <message>
+        <source>(root)</source>
+        <translation>(Wurzel)</translation>
+    </message>
+    <message>
+        <source>The schema pattern %1 is not a valid regular expression.</source>
+        <translation>Das Muster %1 im Schema ist kein gültiger regulärer Ausdruck.</translation>
+    </message>
+    <message>
+        <source>The schema cannot be used: %1</source>
+        <translation>Das Schema ist nicht verwendbar: %1</translation>
+    </message>
+    <message>
+        <source>(root): %1</source>
+        <comment>a place, and what is wrong there</comment>
+        <translation>(Wurzel): %1</translation>
     </message>
     <message>
         <source>%1: %2</source>
-        <comment>state, note</comment>
+        <comment>a place, and what is wrong there</comment>
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>Depth over %1</source>
-        <translation>Anzahl über %1</translation>
+        <source>The schema is not valid JSON. %1</source>
+        <translation>Das Schema ist kein gültiges JSON. %1</translation>
     </message>
     <message>
-        <source>More than %1 a minute</source>
-        <translation>Mehr als %1 pro Minute</translation>
+        <source>Schema validation skipped: the payload is not JSON.</source>
+        <translation>Schemaprüfung übersprungen: Die Payload ist kein JSON.</translation>
     </message>
     <message>
-        <source>Older than %1</source>
-        <translation>Älter als %1</translation>
+        <source>Schema validation skipped: the payload is larger than %1.</source>
+        <translation>Schemaprüfung übersprungen: Die Payload ist größer als %1.</translation>
+    </message>
+    <message>
+        <source>Schema validation skipped: the payload is nested more than %1 levels deep.</source>
+        <translation>Schemaprüfung übersprungen: Die Payload ist tiefer als %1 Ebenen verschachtelt.</translation>
+    </message>
+    <message>
+        <source>Schema validation skipped: the schema has a circular reference.</source>
+        <translation>Schemaprüfung übersprungen: Das Schema enthält einen Zirkelbezug.</translation>
+    </message>
+    <message>
+        <source>Schema validation skipped: it exceeds the work limit for one payload.</source>
+        <translation>Schemaprüfung übersprungen: Sie überschreitet das Aufwandslimit für eine Payload.</translation>
+    </message>
+    <message>
+        <source>No payloads to infer a schema from.</source>
+        <translation>Keine Payloads, aus denen sich ein Schema ableiten lässt.</translation>
+    </message>
+    <message>
+        <source>Sample %1 is not valid JSON. %2</source>
+        <translation>Beispiel %1 ist kein gültiges JSON. %2</translation>
+    </message>
+    <message>
+        <source>The filter is too long.</source>
+        <translation>Der Filter ist zu lang.</translation>
+    </message>
+    <message>
+        <source>Brackets are nested too deeply.</source>
+        <translation>Die Klammern sind zu tief verschachtelt.</translation>
+    </message>
+    <message>
+        <source>Missing closing quote.</source>
+        <translation>Schließendes Anführungszeichen fehlt.</translation>
+    </message>
+    <message>
+        <source>Missing closing bracket. To search for a bracket, put it in quotes.</source>
+        <translation>Schließende Klammer fehlt. Setzen Sie eine Klammer in Anführungszeichen, um sie zu suchen.</translation>
+    </message>
+    <message>
+        <source>Unexpected closing bracket. To search for a bracket, put it in quotes.</source>
+        <translation>Unerwartete schließende Klammer. Setzen Sie eine Klammer in Anführungszeichen, um sie zu suchen.</translation>
+    </message>
+    <message>
+        <source>Missing search term. To search for &quot;and&quot;, &quot;or&quot; or &quot;not&quot;, put it in quotes.</source>
+        <translation>Suchbegriff fehlt. Setzen Sie &quot;and&quot;, &quot;or&quot; oder &quot;not&quot; in Anführungszeichen, um danach zu suchen.</translation>
+    </message>
+    <message>
+        <source>Missing value.</source>
+        <translation>Wert fehlt.</translation>
+    </message>
+    <message>
+        <source>Expected a number, such as 3, &gt;=3 or 1..3.</source>
+        <translation>Zahl erwartet, z. B. 3, &gt;=3 oder 1..3.</translation>
+    </message>
+    <message>
+        <source>Expected a size, such as &gt;1MB, &lt;500 or 1kB..2kB.</source>
+        <translation>Größe erwartet, z. B. &gt;1MB, &lt;500 oder 1kB..2kB.</translation>
+    </message>
+    <message>
+        <source>Expected a time, such as today, 2h, 2026-07-01 or 2026-07-01..2026-07-02T10:00.</source>
+        <translation>Zeitangabe erwartet, z. B. today, 2h, 2026-07-01 oder 2026-07-01..2026-07-02T10:00.</translation>
+    </message>
+    <message>
+        <source>Invalid JSON Pointer. Example: /customer/id</source>
+        <translation>Ungültiger JSON Pointer. Beispiel: /customer/id</translation>
+    </message>
+    <message>
+        <source>Invalid JSONPath. Examples: $.customer.id, $.items[*].sku</source>
+        <translation>Ungültiger JSONPath. Beispiele: $.customer.id, $.items[*].sku</translation>
+    </message>
+    <message>
+        <source>The response has an unexpected format.</source>
+        <translation>Die Antwort hat ein unerwartetes Format.</translation>
+    </message>
+    <message>
+        <source>The broker keeps returning the same messages, so the list never ends.</source>
+        <translation>Der Broker liefert immer wieder dieselben Nachrichten, sodass die Liste nicht endet.</translation>
+    </message>
+    <message>
+        <source>The response could not be decompressed.</source>
+        <translation>Die Antwort konnte nicht entpackt werden.</translation>
+    </message>
+    <message>
+        <source>The response is not from this type of broker.</source>
+        <translation>Die Antwort stammt nicht von diesem Broker-Typ.</translation>
+    </message>
+    <message>
+        <source>Refresh. If the error persists, this broker version may be unsupported.</source>
+        <translation>Aktualisieren Sie. Bleibt der Fehler, wird diese Broker-Version möglicherweise nicht unterstützt.</translation>
+    </message>
+    <message>
+        <source>Select a single queue or consumer group, or try again shortly.</source>
+        <translation>Wählen Sie eine einzelne Queue oder Consumer-Gruppe oder versuchen Sie es gleich erneut.</translation>
+    </message>
+    <message>
+        <source>Refresh. If the error persists, check any proxy or gateway in front of the broker.</source>
+        <translation>Aktualisieren Sie. Bleibt der Fehler, prüfen Sie Proxys und Gateways vor dem Broker.</translation>
+    </message>
+    <message>
+        <source>Check that the address points to a broker, not a website.</source>
+        <translation>Prüfen Sie, ob die Adresse auf einen Broker und nicht auf eine Website verweist.</translation>
+    </message>
+    <message>
+        <source>Another window is processing this message.</source>
+        <translation>Ein anderes Fenster verarbeitet diese Nachricht.</translation>
+    </message>
+    <message>
+        <source>An action is in progress. Nothing was changed.</source>
+        <translation>Eine Aktion läuft. Es wurde nichts geändert.</translation>
+    </message>
+    <message>
+        <source>The journal was not moved: another Dead Letter Office window or process is using it.</source>
+        <translation>Das Journal wurde nicht verschoben: Ein anderes Fenster oder ein anderer Prozess von Dead Letter Office verwendet es.</translation>
+    </message>
+    <message>
+        <source>The journal is available again and was not moved.</source>
+        <translation>Das Journal ist wieder verfügbar und wurde nicht verschoben.</translation>
+    </message>
+    <message>
+        <source>The broker rejected the request because it conflicts with the current state.</source>
+        <translation>Der Broker hat die Anfrage wegen eines Konflikts mit dem aktuellen Zustand zurückgewiesen.</translation>
+    </message>
+    <message>
+        <source>The broker could not be reached, or the connection was lost.</source>
+        <translation>Der Broker ist nicht erreichbar, oder die Verbindung wurde unterbrochen.</translation>
+    </message>
+    <message>
+        <source>The request to the broker timed out.</source>
+        <translation>Zeitüberschreitung bei der Anfrage an den Broker.</translation>
+    </message>
+    <message>
+        <source>A certificate or key file could not be read.</source>
+        <translation>Eine Zertifikats- oder Schlüsseldatei konnte nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>A TLS connection could not be established.</source>
+        <translation>Es konnte keine TLS-Verbindung hergestellt werden.</translation>
+    </message>
+    <message>
+        <source>The broker rejected the credentials.</source>
+        <translation>Der Broker hat die Zugangsdaten zurückgewiesen.</translation>
+    </message>
+    <message>
+        <source>The credentials lack permission for this action.</source>
+        <translation>Den Zugangsdaten fehlt die Berechtigung für diese Aktion.</translation>
+    </message>
+    <message>
+        <source>The item no longer exists on the broker.</source>
+        <translation>Das Objekt existiert auf dem Broker nicht mehr.</translation>
+    </message>
+    <message>
+        <source>The broker does not support this request.</source>
+        <translation>Der Broker unterstützt diese Anfrage nicht.</translation>
+    </message>
+    <message>
+        <source>The broker is throttling requests.</source>
+        <translation>Der Broker drosselt Anfragen.</translation>
+    </message>
+    <message>
+        <source>The journal is unavailable, so nothing was sent.</source>
+        <translation>Das Journal ist nicht verfügbar, daher wurde nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>The broker is temporarily unable to handle the request.</source>
+        <translation>Der Broker kann die Anfrage vorübergehend nicht bearbeiten.</translation>
+    </message>
+    <message>
+        <source>The request failed after too many redirects.</source>
+        <translation>Die Anfrage ist nach zu vielen Weiterleitungen fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>The request was redirected to an address that is not a broker.</source>
+        <translation>Die Anfrage wurde an eine Adresse weitergeleitet, die kein Broker ist.</translation>
+    </message>
+    <message>
+        <source>The broker rejected the request.</source>
+        <translation>Der Broker hat die Anfrage zurückgewiesen.</translation>
+    </message>
+    <message>
+        <source>The response exceeds the size limit.</source>
+        <translation>Die Antwort überschreitet das Größenlimit.</translation>
+    </message>
+    <message>
+        <source>The request was cancelled.</source>
+        <translation>Die Anfrage wurde abgebrochen.</translation>
+    </message>
+    <message>
+        <source>Wait for it to finish, then refresh.</source>
+        <translation>Warten Sie den Abschluss ab und aktualisieren Sie.</translation>
+    </message>
+    <message>
+        <source>Close the other Dead Letter Office windows first.</source>
+        <translation>Schließen Sie zuerst die anderen Fenster von Dead Letter Office.</translation>
+    </message>
+    <message>
+        <source>Refresh and review the current state.</source>
+        <translation>Aktualisieren Sie und prüfen Sie den aktuellen Zustand.</translation>
+    </message>
+    <message>
+        <source>Check the address, the network and that the broker is running, then refresh.</source>
+        <translation>Prüfen Sie Adresse, Netzwerk und ob der Broker läuft. Aktualisieren Sie dann.</translation>
+    </message>
+    <message>
+        <source>Refresh to see the current state.</source>
+        <translation>Aktualisieren Sie, um den aktuellen Zustand zu sehen.</translation>
+    </message>
+    <message>
+        <source>Check this connection&apos;s TLS settings.</source>
+        <translation>Prüfen Sie die TLS-Einstellungen dieser Verbindung.</translation>
+    </message>
+    <message>
+        <source>Re-enter the credentials. They may be incorrect or expired.</source>
+        <translation>Geben Sie die Zugangsdaten erneut ein. Sie sind möglicherweise falsch oder abgelaufen.</translation>
+    </message>
+    <message>
+        <source>Use credentials with the required permission, or contact the broker&apos;s administrator.</source>
+        <translation>Verwenden Sie Zugangsdaten mit der nötigen Berechtigung oder wenden Sie sich an den Administrator des Brokers.</translation>
+    </message>
+    <message>
+        <source>Refresh. Someone else may have handled it.</source>
+        <translation>Aktualisieren Sie. Möglicherweise hat es jemand anderes bearbeitet.</translation>
+    </message>
+    <message>
+        <source>See the journal notice at the top of the window.</source>
+        <translation>Beachten Sie den Hinweis zum Journal oben im Fenster.</translation>
+    </message>
+    <message>
+        <source>Try again in %1 s.</source>
+        <translation>Versuchen Sie es in %1 s erneut.</translation>
+    </message>
+    <message>
+        <source>Try again shortly.</source>
+        <translation>Versuchen Sie es gleich erneut.</translation>
+    </message>
+    <message>
+        <source>Select a single queue or consumer group to load less at once.</source>
+        <translation>Wählen Sie eine einzelne Queue oder Consumer-Gruppe, um weniger auf einmal zu laden.</translation>
+    </message>
+    <message>
+        <source>%1 (HTTP %2)</source>
+        <translation>%1 (HTTP %2)</translation>
+    </message>
+    <message>
+        <source>%1 Location: “%2”.</source>
+        <translation>%1 Stelle: „%2“.</translation>
+    </message>
+    <message>
+        <source>%1 Response (HTTP %3): “%2”</source>
+        <translation>%1 Antwort (HTTP %3): „%2“</translation>
+    </message>
+    <message>
+        <source>The connections could not be saved. Nothing was changed. Reason: “%1”</source>
+        <translation>Die Verbindungen konnten nicht gespeichert werden. Es wurde nichts geändert. Grund: „%1“</translation>
+    </message>
+    <message>
+        <source>Check the settings folder&apos;s free space and permissions, then try again. Another window may also be saving.</source>
+        <translation>Prüfen Sie Speicherplatz und Berechtigungen des Einstellungsordners und versuchen Sie es erneut. Möglicherweise speichert gerade auch ein anderes Fenster.</translation>
+    </message>
+    <message>
+        <source>The connections file is corrupt and was kept unchanged as “%1”. The connection list is now empty.</source>
+        <translation>Die Verbindungsdatei ist beschädigt und wurde unverändert als „%1“ aufbewahrt. Die Verbindungsliste ist jetzt leer.</translation>
+    </message>
+    <message>
+        <source>Repair and restore the file, or add the connections again.</source>
+        <translation>Reparieren Sie die Datei und stellen Sie sie wieder her, oder legen Sie die Verbindungen neu an.</translation>
+    </message>
+    <message>
+        <source>The connections file cannot be read and will not be overwritten. New connections will not be saved. Reason: “%1”</source>
+        <translation>Die Verbindungsdatei ist nicht lesbar und wird nicht überschrieben. Neue Verbindungen werden nicht gespeichert. Grund: „%1“</translation>
+    </message>
+    <message>
+        <source>Check the settings folder&apos;s permissions, then restart Dead Letter Office.</source>
+        <translation>Prüfen Sie die Berechtigungen des Einstellungsordners und starten Sie Dead Letter Office neu.</translation>
+    </message>
+    <message>
+        <source>%1 It is unknown whether the request took effect.</source>
+        <translation>%1 Es ist unbekannt, ob die Anfrage ausgeführt wurde.</translation>
+    </message>
+    <message>
+        <source>Do not retry until you have checked the outcome.</source>
+        <translation>Wiederholen Sie sie erst, wenn Sie das Ergebnis geprüft haben.</translation>
+    </message>
+    <message>
+        <source>Not supported by this broker version.</source>
+        <translation>Von dieser Broker-Version nicht unterstützt.</translation>
+    </message>
+    <message>
+        <source>Not supported by this broker type.</source>
+        <translation>Von diesem Broker-Typ nicht unterstützt.</translation>
+    </message>
+    <message>
+        <source>This feature is undocumented for this broker. If you know that it works, enable it in the connection settings.</source>
+        <translation>Diese Funktion ist für diesen Broker nicht dokumentiert. Wenn Sie wissen, dass sie funktioniert, aktivieren Sie sie in den Verbindungseinstellungen.</translation>
+    </message>
+    <message>
+        <source>This connection&apos;s credentials lack permission for this action.</source>
+        <translation>Den Zugangsdaten dieser Verbindung fehlt die Berechtigung für diese Aktion.</translation>
+    </message>
+    <message>
+        <source>The broker&apos;s proxy blocks this request.</source>
+        <translation>Der Proxy des Brokers blockiert diese Anfrage.</translation>
+    </message>
+    <message>
+        <source>Not connected yet, so the broker&apos;s capabilities are unknown.</source>
+        <translation>Noch nicht verbunden, daher ist der Funktionsumfang des Brokers unbekannt.</translation>
+    </message>
+    <message>
+        <source>This connection is read-only. Unlock it to send or delete.</source>
+        <translation>Diese Verbindung ist schreibgeschützt. Entsperren Sie sie zum Senden oder Löschen.</translation>
+    </message>
+    <message>
+        <source>No message is selected.</source>
+        <translation>Keine Nachricht ausgewählt.</translation>
+    </message>
+    <message>
+        <source>Select a single message.</source>
+        <translation>Wählen Sie eine einzelne Nachricht aus.</translation>
+    </message>
+    <message>
+        <source>The message&apos;s ID contains characters that this broker would misinterpret, so a different message could be affected.</source>
+        <translation>Die ID der Nachricht enthält Zeichen, die dieser Broker falsch interpretieren würde. Eine andere Nachricht könnte betroffen sein.</translation>
+    </message>
+    <message>
+        <source>The broker has reclaimed this message&apos;s partition. The message can only be read.</source>
+        <translation>Der Broker hat die Partition dieser Nachricht freigegeben. Die Nachricht kann nur gelesen werden.</translation>
+    </message>
+    <message>
+        <source>Deleting it requires receiving messages from its queue, whose own redrive policy may then move them to another queue.</source>
+        <translation>Zum Löschen müssen Nachrichten der Queue empfangen werden. Deren eigene Redrive-Richtlinie kann sie dann in eine andere Queue verschieben.</translation>
+    </message>
+    <message>
+        <source>No queue is known to use this one as its DLQ. Its messages may be waiting for a consumer.</source>
+        <translation>Keine bekannte Queue nutzt diese als DLQ. Ihre Nachrichten warten möglicherweise auf einen Consumer.</translation>
+    </message>
+    <message>
+        <source>The payload is encrypted and cannot be decrypted locally.</source>
+        <translation>Die Payload ist verschlüsselt und lässt sich lokal nicht entschlüsseln.</translation>
+    </message>
+    <message>
+        <source>An action on this message is in progress.</source>
+        <translation>Für diese Nachricht läuft eine Aktion.</translation>
+    </message>
+    <message>
+        <source>The journal is unavailable. Nothing can be sent or deleted without it.</source>
+        <translation>Das Journal ist nicht verfügbar. Ohne Journal kann nichts gesendet oder gelöscht werden.</translation>
+    </message>
+    <message>
+        <source>An earlier action on this message is unfinished. Resolve it first under “Unfinished actions”.</source>
+        <translation>Eine frühere Aktion für diese Nachricht ist noch offen. Klären Sie sie zuerst unter „Offene Aktionen“.</translation>
+    </message>
+    <message>
+        <source>The payload is not valid JSON, which this broker requires.</source>
+        <translation>Die Payload ist kein gültiges JSON, das dieser Broker aber verlangt.</translation>
+    </message>
+    <message>
+        <source>The payload has invalid UTF-8 at byte %1, which can stop this broker.</source>
+        <translation>Die Payload enthält bei Byte %1 ungültiges UTF-8, das diesen Broker zum Stillstand bringen kann.</translation>
+    </message>
+    <message>
+        <source>This broker cannot store the unpaired surrogate (\ud800–\udfff) at byte %1.</source>
+        <translation>Dieser Broker kann das einzelne Surrogat (\ud800–\udfff) bei Byte %1 nicht speichern.</translation>
+    </message>
+    <message>
+        <source>This broker cannot store the character \u0000 at byte %1.</source>
+        <translation>Dieser Broker kann das Zeichen \u0000 bei Byte %1 nicht speichern.</translation>
+    </message>
+    <message>
+        <source>The number at byte %1 is too large for this broker.</source>
+        <translation>Die Zahl bei Byte %1 ist für diesen Broker zu groß.</translation>
+    </message>
+    <message>
+        <source>The payload exceeds this broker&apos;s size limit.</source>
+        <translation>Die Payload überschreitet das Größenlimit dieses Brokers.</translation>
+    </message>
+    <message>
+        <source>This broker does not accept the character at byte %1.</source>
+        <translation>Dieser Broker akzeptiert das Zeichen bei Byte %1 nicht.</translation>
+    </message>
+    <message>
+        <source>This broker does not accept an empty payload.</source>
+        <translation>Dieser Broker akzeptiert keine leere Payload.</translation>
+    </message>
+    <message>
+        <source>The payload exceeds this broker&apos;s nesting limit at byte %1.</source>
+        <translation>Die Payload ist ab Byte %1 für diesen Broker zu tief verschachtelt.</translation>
+    </message>
+    <message>
+        <source>This broker would reject the payload (%1).</source>
+        <translation>Dieser Broker würde die Payload zurückweisen (%1).</translation>
+    </message>
+    <message>
+        <source>Refresh and check the DLQ, then record the outcome under “Unfinished actions”.</source>
+        <translation>Aktualisieren und prüfen Sie die DLQ. Tragen Sie dann das Ergebnis unter „Offene Aktionen“ ein.</translation>
+    </message>
+    <message>
+        <source>Look for the message in %1, then record whether it arrived under “Unfinished actions”.</source>
+        <translation>Suchen Sie die Nachricht in %1 und tragen Sie unter „Offene Aktionen“ ein, ob sie angekommen ist.</translation>
+    </message>
+    <message>
+        <source>Look for transaction ID %2 in %1, then record whether it arrived under “Unfinished actions”.</source>
+        <translation>Suchen Sie die Transaktions-ID %2 in %1 und tragen Sie unter „Offene Aktionen“ ein, ob die Nachricht angekommen ist.</translation>
+    </message>
+    <message>
+        <source>Nothing was done: this connection is read-only.</source>
+        <translation>Nicht ausgeführt: Diese Verbindung ist schreibgeschützt.</translation>
+    </message>
+    <message>
+        <source>Nothing was done: not connected to the broker.</source>
+        <translation>Nicht ausgeführt: keine Verbindung zum Broker.</translation>
+    </message>
+    <message>
+        <source>Reconnect, then check the message again.</source>
+        <translation>Verbinden Sie sich erneut und prüfen Sie die Nachricht noch einmal.</translation>
+    </message>
+    <message>
+        <source>Nothing was done: the broker or the credentials do not allow it.</source>
+        <translation>Nicht ausgeführt: Der Broker oder die Zugangsdaten erlauben es nicht.</translation>
+    </message>
+    <message>
+        <source>Nothing was sent: no destination queue was specified.</source>
+        <translation>Nicht gesendet: Es wurde keine Ziel-Queue angegeben.</translation>
+    </message>
+    <message>
+        <source>Specify a queue.</source>
+        <translation>Geben Sie eine Queue an.</translation>
+    </message>
+    <message>
+        <source>Nothing was sent: the broker does not report the source queue.</source>
+        <translation>Nicht gesendet: Der Broker meldet die Quell-Queue nicht.</translation>
+    </message>
+    <message>
+        <source>Nothing was sent: the journal shows that this message was already sent, for this or another consumer group. Sending it again creates a duplicate.</source>
+        <translation>Nicht gesendet: Laut Journal wurde diese Nachricht bereits gesendet, für diese oder eine andere Consumer-Gruppe. Erneutes Senden erzeugt ein Duplikat.</translation>
+    </message>
+    <message>
+        <source>If you want a duplicate, confirm that it should be sent again.</source>
+        <translation>Wenn Sie ein Duplikat möchten, bestätigen Sie das erneute Senden.</translation>
+    </message>
+    <message>
+        <source>Nothing was sent: an action on this message is already in progress.</source>
+        <translation>Nicht gesendet: Für diese Nachricht läuft bereits eine Aktion.</translation>
+    </message>
+    <message>
+        <source>Nothing was sent: another window is processing this message.</source>
+        <translation>Nicht gesendet: Ein anderes Fenster verarbeitet diese Nachricht.</translation>
+    </message>
+    <message>
+        <source>Nothing was sent: an earlier action on this message has an unknown outcome.</source>
+        <translation>Nicht gesendet: Das Ergebnis einer früheren Aktion für diese Nachricht ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>Resolve it first.</source>
+        <translation>Klären Sie es zuerst.</translation>
+    </message>
+    <message>
+        <source>Nothing was sent. %1</source>
+        <translation>Es wurde nichts gesendet. %1</translation>
+    </message>
+    <message>
+        <source>Nothing was done. %1</source>
+        <translation>Nicht ausgeführt. %1</translation>
+    </message>
+    <message>
+        <source>Nothing was sent: the journal is unavailable.</source>
+        <translation>Nicht gesendet: Das Journal ist nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>Nothing was sent: a header is invalid. %1</source>
+        <translation>Nicht gesendet: Ein Header ist ungültig. %1</translation>
+    </message>
+    <message>
+        <source>Correct the headers and try again.</source>
+        <translation>Korrigieren Sie die Header und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>Refused. Nothing changed.%1</source>
+        <translation>Abgelehnt. Es wurde nichts geändert.%1</translation>
+    </message>
+    <message>
+        <source>The message is still in the DLQ, so it was not replayed.</source>
+        <translation>Die Nachricht ist noch in der DLQ. Das Replay wurde also nicht ausgeführt.</translation>
+    </message>
+    <message>
+        <source>Resolved manually in the journal: the dead letter was not deleted.</source>
+        <translation>Im Journal manuell geklärt: Der Dead Letter wurde nicht gelöscht.</translation>
+    </message>
+    <message>
+        <source>Resolved manually in the journal: the message did not arrive.</source>
+        <translation>Im Journal manuell geklärt: Die Nachricht ist nicht angekommen.</translation>
+    </message>
+    <message>
+        <source>The message is still in the DLQ and cannot be deleted from here. %1</source>
+        <translation>Die Nachricht ist noch in der DLQ und kann von hier aus nicht gelöscht werden. %1</translation>
+    </message>
+    <message>
+        <source>The connection was closed before anything was sent.</source>
+        <translation>Die Verbindung wurde geschlossen, bevor etwas gesendet wurde.</translation>
+    </message>
+    <message>
+        <source>The connection was locked before anything was sent.</source>
+        <translation>Die Verbindung wurde gesperrt, bevor etwas gesendet wurde.</translation>
+    </message>
+    <message>
+        <source>The action failed. Nothing changed, and the dead letter was kept.%1</source>
+        <translation>Die Aktion ist fehlgeschlagen. Es wurde nichts geändert, der Dead Letter bleibt erhalten.%1</translation>
+    </message>
+    <message>
+        <source> (transaction ID %1)</source>
+        <translation> (Transaktions-ID %1)</translation>
+    </message>
+    <message>
+        <source>Check the message in the destination. If it is correct, delete the dead letter.</source>
+        <translation>Prüfen Sie die Nachricht im Ziel. Ist sie korrekt, löschen Sie den Dead Letter.</translation>
+    </message>
+    <message>
+        <source>This run sends the message once, for another consumer group&apos;s dead letter. Both dead letters are deleted together.</source>
+        <translation>Dieser Lauf sendet die Nachricht einmal, für den Dead Letter einer anderen Consumer-Gruppe. Beide Dead Letters werden zusammen gelöscht.</translation>
+    </message>
+    <message>
+        <source>%1 already contains the replayed message%2, from an earlier attempt or someone else&apos;s replay. No duplicate was created, and the dead letter was kept.</source>
+        <translation>%1 enthält die Nachricht dieses Replays bereits%2, aus einem früheren Versuch oder von jemand anderem. Es entstand kein Duplikat, der Dead Letter bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>%1 already contains one copy of this message%2. The journal shows no earlier send of this dead letter: it was sent for another consumer group, someone else sent the same fix, or a proxy repeated the request. No duplicate was created, and the dead letter was kept.</source>
+        <translation>%1 enthält diese Nachricht bereits einmal%2. Laut Journal wurde dieser Dead Letter noch nicht gesendet: Die Nachricht wurde für eine andere Consumer-Gruppe gesendet, jemand anderes hat dieselbe Korrektur gesendet, oder ein Proxy hat die Anfrage wiederholt. Es entstand kein Duplikat, der Dead Letter bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>Finish deleting the dead letter. Do not send it again.</source>
+        <translation>Schließen Sie das Löschen des Dead Letters ab. Senden Sie ihn nicht erneut.</translation>
+    </message>
+    <message>
+        <source>The message was sent to %1. It is unknown whether the dead letter was deleted.%2</source>
+        <translation>Die Nachricht wurde an %1 gesendet. Ob der Dead Letter gelöscht wurde, ist unbekannt.%2</translation>
+    </message>
+    <message>
+        <source>The message was sent to %1. The dead letter was not deleted because the journal could not be written.</source>
+        <translation>Die Nachricht wurde an %1 gesendet. Der Dead Letter wurde nicht gelöscht, weil das Journal nicht geschrieben werden konnte.</translation>
+    </message>
+    <message>
+        <source>Check the data folder&apos;s free space and permissions, then finish deleting the dead letter. Do not send it again.</source>
+        <translation>Prüfen Sie Speicherplatz und Berechtigungen des Datenordners und schließen Sie dann das Löschen des Dead Letters ab. Senden Sie ihn nicht erneut.</translation>
+    </message>
+    <message>
+        <source>The message was sent to %1. The connection was closed before the dead letter was deleted.</source>
+        <translation>Die Nachricht wurde an %1 gesendet. Die Verbindung wurde geschlossen, bevor der Dead Letter gelöscht wurde.</translation>
+    </message>
+    <message>
+        <source>The message was sent to %1. The dead letter cannot be deleted from here. %2</source>
+        <translation>Die Nachricht wurde an %1 gesendet. Der Dead Letter kann von hier aus nicht gelöscht werden. %2</translation>
+    </message>
+    <message>
+        <source>Do not send it again. Once it has been handled, resolve it under “Unfinished actions”.</source>
+        <translation>Senden Sie ihn nicht erneut. Klären Sie die Aktion unter „Offene Aktionen“, sobald er bearbeitet ist.</translation>
+    </message>
+    <message>
+        <source>Resolved manually in the journal: the message arrived in %1. The dead letter has not been deleted yet.</source>
+        <translation>Im Journal manuell geklärt: Die Nachricht ist in %1 angekommen. Der Dead Letter wurde noch nicht gelöscht.</translation>
+    </message>
+    <message>
+        <source>The message had already arrived from an earlier attempt, and no duplicate was created. The dead letter was not deleted.%1</source>
+        <translation>Die Nachricht war schon bei einem früheren Versuch angekommen; es entstand kein Duplikat. Der Dead Letter wurde nicht gelöscht.%1</translation>
+    </message>
+    <message>
+        <source>The first attempt was not stored, so the message has now been sent to %1. The dead letter was not deleted.%2</source>
+        <translation>Der erste Versuch wurde nicht gespeichert, daher wurde die Nachricht jetzt an %1 gesendet. Der Dead Letter wurde nicht gelöscht.%2</translation>
+    </message>
+    <message>
+        <source>The message was sent to %1, but the dead letter was not deleted.%2</source>
+        <translation>Die Nachricht wurde an %1 gesendet, der Dead Letter aber nicht gelöscht.%2</translation>
+    </message>
+    <message>
+        <source>The broker buffered the message but has not stored it yet, so it may never arrive. The dead letter was kept.</source>
+        <translation>Der Broker hat die Nachricht gepuffert, aber noch nicht gespeichert. Sie kommt möglicherweise nie an. Der Dead Letter bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>Resolve the outcome before sending it again.</source>
+        <translation>Klären Sie das Ergebnis, bevor Sie erneut senden.</translation>
+    </message>
+    <message>
+        <source>The message is still in the DLQ. On this broker, that does not show whether a copy was sent.</source>
+        <translation>Die Nachricht ist noch in der DLQ. Bei diesem Broker zeigt das nicht, ob eine Kopie gesendet wurde.</translation>
+    </message>
+    <message>
+        <source>Nothing was sent, but the journal could not be updated and lists the outcome as unknown.</source>
+        <translation>Es wurde nichts gesendet, aber das Journal konnte nicht geschrieben werden und führt das Ergebnis als unbekannt.</translation>
+    </message>
+    <message>
+        <source>Check the data folder&apos;s free space and permissions, then resolve the outcome under “Unfinished actions”.</source>
+        <translation>Prüfen Sie Speicherplatz und Berechtigungen des Datenordners und klären Sie dann das Ergebnis unter „Offene Aktionen“.</translation>
+    </message>
+    <message>
+        <source>The message is still in the DLQ, but the replay request is recent and may still take effect.</source>
+        <translation>Die Nachricht ist noch in der DLQ. Da die Anfrage erst kurz zurückliegt, kann das Replay noch ausgeführt werden.</translation>
+    </message>
+    <message>
+        <source>The connection was locked before the outcome was resolved. Nothing was sent.</source>
+        <translation>Die Verbindung wurde gesperrt, bevor das Ergebnis geklärt war. Es wurde nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>Unlock it, then resolve the outcome.</source>
+        <translation>Entsperren Sie sie und klären Sie dann das Ergebnis.</translation>
+    </message>
+    <message>
+        <source>The dead letter is no longer in the DLQ: someone deleted or replayed it. It is unknown whether this action&apos;s message arrived, and it was not sent again.</source>
+        <translation>Der Dead Letter ist nicht mehr in der DLQ: Jemand hat ihn gelöscht oder ein Replay ausgeführt. Ob die Nachricht dieser Aktion angekommen ist, ist unbekannt; sie wurde nicht erneut gesendet.</translation>
+    </message>
+    <message>
+        <source>Resolving requires resending the message with the same ID. That could create a duplicate, because the broker may have forgotten the ID or may not track IDs. Nothing was sent.</source>
+        <translation>Zum Klären müsste die Nachricht mit derselben ID erneut gesendet werden. Das könnte ein Duplikat erzeugen, da der Broker die ID möglicherweise nicht mehr kennt oder keine IDs speichert. Es wurde nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>The payload was encrypted and was not kept, so the message cannot be resent to resolve the outcome. Nothing was sent.</source>
+        <translation>Die Payload war verschlüsselt und wurde nicht aufbewahrt. Die Nachricht kann daher nicht zum Klären erneut gesendet werden. Es wurde nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>The broker responded with a different transaction ID, so it is unknown whether the message was stored.</source>
+        <translation>Der Broker hat mit einer anderen Transaktions-ID geantwortet. Ob die Nachricht gespeichert wurde, ist daher unbekannt.</translation>
+    </message>
+    <message>
+        <source>The connection was closed before the outcome was resolved.</source>
+        <translation>Die Verbindung wurde geschlossen, bevor das Ergebnis geklärt war.</translation>
+    </message>
+    <message>
+        <source>Reconnect, then resolve the outcome.</source>
+        <translation>Verbinden Sie sich erneut und klären Sie dann das Ergebnis.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether the dead letter was deleted.</source>
+        <translation>Es ist unbekannt, ob der Dead Letter gelöscht wurde.</translation>
+    </message>
+    <message>
+        <source>Resolve the outcome before any further action on it.</source>
+        <translation>Klären Sie das Ergebnis vor jeder weiteren Aktion.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether the message was sent.</source>
+        <translation>Es ist unbekannt, ob die Nachricht gesendet wurde.</translation>
+    </message>
+    <message>
+        <source>%1 The journal could not be updated and still lists this action as unfinished.</source>
+        <translation>%1 Das Journal konnte nicht geschrieben werden und führt diese Aktion weiter als offen.</translation>
+    </message>
+    <message>
+        <source>Also deleted other consumer groups&apos; dead letters for the same message: %1, and possibly more.</source>
+        <translation>Auch Dead Letters anderer Consumer-Gruppen zu derselben Nachricht wurden gelöscht: %1 und möglicherweise weitere.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Also deleted the dead letter(s) of %1 for the same message.</source>
+        <translation>
+            <numerusform>Auch der Dead Letter von %1 zu derselben Nachricht wurde gelöscht.</numerusform>
+            <numerusform>Auch die Dead Letters von %1 zu derselben Nachricht wurden gelöscht.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Also deleted %Ln dead letter(s) of other consumer groups for the same message.</source>
+        <translation>
+            <numerusform>Auch %Ln Dead Letter einer anderen Consumer-Gruppe zu derselben Nachricht wurde gelöscht.</numerusform>
+            <numerusform>Auch %Ln Dead Letters anderer Consumer-Gruppen zu derselben Nachricht wurden gelöscht.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Any dead letters of other consumer groups for the same message were also deleted.</source>
+        <translation>Etwaige Dead Letters anderer Consumer-Gruppen zu derselben Nachricht wurden ebenfalls gelöscht.</translation>
+    </message>
+    <message>
+        <source>The dead letter was deleted.</source>
+        <translation>Der Dead Letter wurde gelöscht.</translation>
+    </message>
+    <message>
+        <source>The dead letter was kept.</source>
+        <translation>Der Dead Letter bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>Replayed to %1.</source>
+        <translation>Replay nach %1 ausgeführt.</translation>
+    </message>
+    <message>
+        <source>Sent to %1.</source>
+        <translation>An %1 gesendet.</translation>
+    </message>
+    <message>
+        <source>Republished to %1.</source>
+        <translation>In %1 neu veröffentlicht.</translation>
+    </message>
+    <message>
+        <source>New message ID: %1.</source>
+        <translation>Neue Nachrichten-ID: %1.</translation>
+    </message>
+    <message>
+        <source>New transaction ID: %1.</source>
+        <translation>Neue Transaktions-ID: %1.</translation>
+    </message>
+    <message>
+        <source>The message is no longer in the DLQ. It was deleted by this action or by someone else.</source>
+        <translation>Die Nachricht ist nicht mehr in der DLQ. Sie wurde durch diese Aktion oder von jemand anderem gelöscht.</translation>
+    </message>
+    <message>
+        <source>Resolved manually in the journal: the dead letter was deleted.</source>
+        <translation>Im Journal manuell geklärt: Der Dead Letter wurde gelöscht.</translation>
+    </message>
+    <message>
+        <source>Deleted. A copy is kept in the trash; decrypted payloads are not kept.</source>
+        <translation>Gelöscht. Eine Kopie liegt im Papierkorb; entschlüsselte Payloads werden nicht aufbewahrt.</translation>
+    </message>
+    <message>
+        <source>Deleted. %1 Copies are kept in the trash; decrypted payloads are not kept.</source>
+        <translation>Gelöscht. %1 Kopien liegen im Papierkorb; entschlüsselte Payloads werden nicht aufbewahrt.</translation>
+    </message>
+    <message>
+        <source>The message was sent to %1, but someone else deleted or replayed the dead letter in the meantime. There may be a duplicate.</source>
+        <translation>Die Nachricht wurde an %1 gesendet, aber inzwischen hat jemand anderes den Dead Letter gelöscht oder ein Replay ausgeführt. Möglicherweise gibt es ein Duplikat.</translation>
+    </message>
+    <message>
+        <source>Check the destination for a duplicate.</source>
+        <translation>Prüfen Sie das Ziel auf ein Duplikat.</translation>
+    </message>
+    <message>
+        <source>The message is no longer in the DLQ. It is unknown whether this action or someone else deleted it.</source>
+        <translation>Die Nachricht ist nicht mehr in der DLQ. Ob diese Aktion oder jemand anderes sie gelöscht hat, ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>If necessary, check who else works on this queue.</source>
+        <translation>Prüfen Sie bei Bedarf, wer noch an dieser Queue arbeitet.</translation>
+    </message>
+    <message>
+        <source>The dead letter is no longer in the DLQ, but this does not prove that the message reached %1. Someone else may have deleted it.</source>
+        <translation>Der Dead Letter ist nicht mehr in der DLQ. Das beweist nicht, dass die Nachricht %1 erreicht hat: Jemand anderes kann ihn gelöscht haben.</translation>
+    </message>
+    <message>
+        <source>Check %1 to confirm that the message arrived.</source>
+        <translation>Prüfen Sie in %1, ob die Nachricht angekommen ist.</translation>
+    </message>
+    <message>
+        <source>If it fails again, it returns as a new dead letter.</source>
+        <translation>Schlägt die Nachricht erneut fehl, erscheint sie als neuer Dead Letter.</translation>
+    </message>
+    <message>
+        <source>Resolved manually in the journal: the message arrived in %1.</source>
+        <translation>Im Journal manuell geklärt: Die Nachricht ist in %1 angekommen.</translation>
+    </message>
+    <message>
+        <source>Sent to %1. The dead letter shares its transaction ID with another selected message and is deleted together with it.</source>
+        <translation>An %1 gesendet. Der Dead Letter hat dieselbe Transaktions-ID wie eine andere ausgewählte Nachricht und wird mit ihr zusammen gelöscht.</translation>
+    </message>
+    <message>
+        <source>The replayed message was found, so the replay succeeded. %1</source>
+        <translation>Die Nachricht des Replays wurde gefunden, es war also erfolgreich. %1</translation>
+    </message>
+    <message>
+        <source>The message had already arrived from an earlier attempt, and no duplicate was created. %1</source>
+        <translation>Die Nachricht war schon bei einem früheren Versuch angekommen; es entstand kein Duplikat. %1</translation>
+    </message>
+    <message>
+        <source>%1 The message has the same ID as an earlier attempt. If the broker still remembered that ID, it stored no duplicate, but it does not report this.</source>
+        <translation>%1 Die Nachricht hat dieselbe ID wie ein früherer Versuch. Kannte der Broker diese ID noch, hat er kein Duplikat gespeichert; er meldet das aber nicht.</translation>
+    </message>
+    <message>
+        <source>The first attempt was not stored, so the message has now been sent. %1</source>
+        <translation>Der erste Versuch wurde nicht gespeichert, daher wurde die Nachricht jetzt gesendet. %1</translation>
+    </message>
+    <message>
+        <source>The message is no longer in the DLQ, as expected after a replay. %1</source>
+        <translation>Die Nachricht ist nicht mehr in der DLQ, wie nach einem Replay zu erwarten. %1</translation>
+    </message>
+    <message>
+        <source>%1 The dead letter had already left the DLQ before it could be deleted.</source>
+        <translation>%1 Der Dead Letter war schon vor dem Löschen nicht mehr in der DLQ.</translation>
+    </message>
+    <message>
+        <source> (run %1)</source>
+        <translation> (Lauf %1)</translation>
+    </message>
+    <message>
+        <source>See the message&apos;s history for details. Refresh to update the list.</source>
+        <translation>Details stehen im Verlauf der Nachricht. Aktualisieren Sie die Liste.</translation>
+    </message>
+    <message>
+        <source>Dead Letter Office already deleted it on %1%2, together with another dead letter for the same message. Nothing was done this time.</source>
+        <translation>Dead Letter Office hat ihn bereits am %1%2 gelöscht, zusammen mit einem anderen Dead Letter derselben Nachricht. Diesmal wurde nichts ausgeführt.</translation>
+    </message>
+    <message>
+        <source>Dead Letter Office already replayed it on %1%2. Nothing was done this time.</source>
+        <translation>Dead Letter Office hat das Replay bereits am %1%2 ausgeführt. Diesmal wurde nichts ausgeführt.</translation>
+    </message>
+    <message>
+        <source>Dead Letter Office already purged its DLQ on %1. Nothing was done this time.</source>
+        <translation>Dead Letter Office hat die DLQ bereits am %1 geleert. Diesmal wurde nichts ausgeführt.</translation>
+    </message>
+    <message>
+        <source>Dead Letter Office already deleted it on %1%2. Nothing was done this time.</source>
+        <translation>Dead Letter Office hat die Nachricht bereits am %1%2 gelöscht. Diesmal wurde nichts ausgeführt.</translation>
+    </message>
+    <message>
+        <source>Dead Letter Office already republished and deleted it on %1%2. Nothing was done this time.</source>
+        <translation>Dead Letter Office hat die Nachricht bereits am %1%2 neu veröffentlicht und gelöscht. Diesmal wurde nichts ausgeführt.</translation>
+    </message>
+    <message>
+        <source>It is deleted together with another dead letter that has the same transaction ID. Nothing is sent for it.</source>
+        <translation>Wird zusammen mit einem anderen Dead Letter derselben Transaktions-ID gelöscht. Dafür wird nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>Someone else already replayed or deleted this message. Nothing was done.</source>
+        <translation>Jemand anderes hat diese Nachricht bereits gelöscht oder ein Replay ausgeführt. Es wurde nichts geändert.</translation>
+    </message>
+    <message>
+        <source>Refresh to update the list.</source>
+        <translation>Aktualisieren Sie die Liste.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln other(s)</source>
+        <comment>queues or groups that are not drawn each for itself</comment>
+        <translation>
+            <numerusform>%Ln weitere</numerusform>
+            <numerusform>%Ln weitere</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no data</source>
+        <translation>keine Daten</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <comment>the least and the most of a stretch of time</comment>
+        <translation>%1 bis %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n s</source>
+        <comment>seconds</comment>
+        <translation>
+            <numerusform>%n s</numerusform>
+            <numerusform>%n s</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n min</source>
+        <comment>minutes</comment>
+        <translation>
+            <numerusform>%n min</numerusform>
+            <numerusform>%n min</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n h</source>
+        <comment>hours</comment>
+        <translation>
+            <numerusform>%n h</numerusform>
+            <numerusform>%n h</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n d</source>
+        <comment>days</comment>
+        <translation>
+            <numerusform>%n Tag</numerusform>
+            <numerusform>%n Tagen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>growing</source>
+        <translation>steigend</translation>
+    </message>
+    <message>
+        <source>shrinking</source>
+        <translation>sinkend</translation>
+    </message>
+    <message>
+        <source>steady</source>
+        <translation>stabil</translation>
+    </message>
+    <message numerus="yes">
+        <source>growing by about %Ln/min</source>
+        <translation>
+            <numerusform>steigt um ca. %Ln/min</numerusform>
+            <numerusform>steigt um ca. %Ln/min</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>growing by about %Ln/h</source>
+        <translation>
+            <numerusform>steigt um ca. %Ln/h</numerusform>
+            <numerusform>steigt um ca. %Ln/h</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>shrinking by about %Ln/min</source>
+        <translation>
+            <numerusform>sinkt um ca. %Ln/min</numerusform>
+            <numerusform>sinkt um ca. %Ln/min</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>shrinking by about %Ln/h</source>
+        <translation>
+            <numerusform>sinkt um ca. %Ln/h</numerusform>
+            <numerusform>sinkt um ca. %Ln/h</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>doubles in about %1</source>
+        <comment>a time, as in 11 min</comment>
+        <translation>verdoppelt sich in ca. %1</translation>
+    </message>
+    <message>
+        <source>empty in about %1</source>
+        <comment>a time, as in 40 min</comment>
+        <translation>leer in ca. %1</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <comment>growing by about 12 an hour, doubles in about 11 min</comment>
+        <translation>%1, %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln min</source>
+        <translation>
+            <numerusform>%Ln min</numerusform>
+            <numerusform>%Ln min</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln h</source>
+        <translation>
+            <numerusform>%Ln h</numerusform>
+            <numerusform>%Ln h</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln day(s)</source>
+        <translation>
+            <numerusform>%Ln Tag</numerusform>
+            <numerusform>%Ln Tagen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 E</source>
+        <comment>a count in quintillions</comment>
+        <translation>%1 Trill.</translation>
+    </message>
+    <message>
+        <source>%1 P</source>
+        <comment>a count in quadrillions</comment>
+        <translation>%1 Brd.</translation>
+    </message>
+    <message>
+        <source>%1 T</source>
+        <comment>a count in trillions</comment>
+        <translation>%1 Bio.</translation>
+    </message>
+    <message>
+        <source>%1 G</source>
+        <comment>a count in billions</comment>
+        <translation>%1 Mrd.</translation>
+    </message>
+    <message>
+        <source>%1 M</source>
+        <comment>a count in millions</comment>
+        <translation>%1 Mio.</translation>
+    </message>
+    <message>
+        <source>%1 k</source>
+        <comment>a count in thousands</comment>
+        <translation>%1 Tsd.</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <comment>two remarks</comment>
+        <translation>%1, %2</translation>
+    </message>
+    <message>
+        <source>dead letters: %1</source>
+        <translation>Dead Letters: %1</translation>
+    </message>
+    <message>
+        <source>dead letters: unknown</source>
+        <translation>Dead Letters: unbekannt</translation>
+    </message>
+    <message>
+        <source>%1 / %2</source>
+        <comment>queue and consumer group</comment>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>first message expires in about %1</source>
+        <translation>erste Nachricht läuft in ca. %1 ab</translation>
+    </message>
+    <message>
+        <source>expires in %1</source>
+        <translation>läuft in %1 ab</translation>
+    </message>
+    <message>
+        <source>no change in the last 5 minutes</source>
+        <translation>unverändert in den letzten 5 Minuten</translation>
+    </message>
+    <message>
+        <source>no change</source>
+        <translation>unverändert</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more in the last 5 minutes</source>
+        <translation>
+            <numerusform>%Ln mehr in den letzten 5 Minuten</numerusform>
+            <numerusform>%Ln mehr in den letzten 5 Minuten</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more in 5 min</source>
+        <translation>
+            <numerusform>%Ln mehr in 5 min</numerusform>
+            <numerusform>%Ln mehr in 5 min</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more</source>
+        <translation>
+            <numerusform>%Ln mehr</numerusform>
+            <numerusform>%Ln mehr</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln fewer in the last 5 minutes</source>
+        <translation>
+            <numerusform>%Ln weniger in den letzten 5 Minuten</numerusform>
+            <numerusform>%Ln weniger in den letzten 5 Minuten</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln fewer in 5 min</source>
+        <translation>
+            <numerusform>%Ln weniger in 5 min</numerusform>
+            <numerusform>%Ln weniger in 5 min</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln fewer</source>
+        <translation>
+            <numerusform>%Ln weniger</numerusform>
+            <numerusform>%Ln weniger</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>out of date</source>
+        <translation>veraltet</translation>
+    </message>
+    <message>
+        <source>alert firing</source>
+        <translation>Alarm aktiv</translation>
+    </message>
+    <message>
+        <source>Offline</source>
+        <translation>Offline</translation>
+    </message>
+    <message>
+        <source>Offline since %1 (%2)</source>
+        <comment>a time, and how long ago that is</comment>
+        <translation>Offline seit %1 (%2)</translation>
+    </message>
+    <message>
+        <source>No updates</source>
+        <translation>Keine neuen Daten</translation>
+    </message>
+    <message>
+        <source>No updates since %1 (%2)</source>
+        <comment>a time, and how long ago</comment>
+        <translation>Keine neuen Daten seit %1 (%2)</translation>
+    </message>
+    <message>
+        <source>Connecting…</source>
+        <translation>Verbindung wird hergestellt…</translation>
+    </message>
+    <message>
+        <source>No dead letters</source>
+        <translation>Keine Dead Letters</translation>
+    </message>
+    <message>
+        <source>Queues: %1</source>
+        <translation>Queues: %1</translation>
+    </message>
+    <message>
+        <source>No queues</source>
+        <translation>Keine Queues</translation>
+    </message>
+    <message>
+        <source>Nothing to monitor yet</source>
+        <translation>Noch nichts zu überwachen</translation>
+    </message>
+    <message>
+        <source>No data yet</source>
+        <translation>Noch keine Daten</translation>
+    </message>
+    <message>
+        <source>Loading queues…</source>
+        <translation>Queues werden geladen…</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %Ln more</source>
+        <comment>queues that are not shown</comment>
+        <translation>
+            <numerusform>und %Ln weitere</numerusform>
+            <numerusform>und %Ln weitere</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>without dead letters: %1</source>
+        <comment>how many queues</comment>
+        <translation>ohne Dead Letters: %1</translation>
+    </message>
+    <message>
+        <source>not connected</source>
+        <translation>nicht verbunden</translation>
+    </message>
+    <message>
+        <source>No open connections</source>
+        <translation>Keine offenen Verbindungen</translation>
+    </message>
+    <message>
+        <source>All clear: no dead letters</source>
+        <translation>Alles in Ordnung: keine Dead Letters</translation>
+    </message>
+    <message>
+        <source>All clear</source>
+        <translation>Alles in Ordnung</translation>
+    </message>
+    <message>
+        <source>Alerts: %1</source>
+        <translation>Alarme: %1</translation>
+    </message>
+    <message>
+        <source>Offline: %1</source>
+        <comment>how many connections</comment>
+        <translation>Offline: %1</translation>
+    </message>
+    <message>
+        <source>Growing: %1</source>
+        <comment>how many queues</comment>
+        <translation>Steigend: %1</translation>
+    </message>
+    <message>
+        <source>Dead letters: %1</source>
+        <translation>Dead Letters: %1</translation>
+    </message>
+    <message>
+        <source>%1 · no DLQ is growing</source>
+        <translation>%1 · keine DLQ wächst</translation>
+    </message>
+    <message>
+        <source>PNG image (*.png)</source>
+        <translation>PNG-Bild (*.png)</translation>
+    </message>
+    <message>
+        <source>SVG image (*.svg)</source>
+        <translation>SVG-Bild (*.svg)</translation>
+    </message>
+    <message numerus="yes">
+        <source>⋯ %Ln unchanged line(s) hidden</source>
+        <translation>
+            <numerusform>⋯ %Ln unveränderte Zeile</numerusform>
+            <numerusform>⋯ %Ln unveränderte Zeilen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>all dead letters in %1</source>
+        <translation>alle Dead Letters in %1</translation>
+    </message>
+    <message>
+        <source>all dead letters in %1 › %2</source>
+        <translation>alle Dead Letters in %1 › %2</translation>
+    </message>
+    <message>
+        <source>%1, message %2</source>
+        <translation>%1, Nachricht %2</translation>
+    </message>
+    <message>
+        <source>%1 › %2, transaction %3</source>
+        <translation>%1 › %2, Transaktion %3</translation>
+    </message>
+    <message>
+        <source>%1, failed %2</source>
+        <translation>%1, fehlgeschlagen %2</translation>
+    </message>
+    <message>
+        <source>%1 › %2, failed %3</source>
+        <translation>%1 › %2, fehlgeschlagen %3</translation>
+    </message>
+    <message>
+        <source>Replay</source>
+        <translation>Replay</translation>
+    </message>
+    <message>
+        <source>Republish and delete</source>
+        <translation>Neu veröffentlichen und löschen</translation>
+    </message>
+    <message>
+        <source>Republish a copy</source>
+        <translation>Kopie neu veröffentlichen</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Löschen</translation>
+    </message>
+    <message>
+        <source>Purge</source>
+        <translation>Leeren</translation>
+    </message>
+    <message>
+        <source>Server-side redrive</source>
+        <translation>Serverseitiger Redrive</translation>
+    </message>
+    <message>
+        <source>Republish to queue</source>
+        <translation>In Queue neu veröffentlichen</translation>
+    </message>
+    <message>
+        <source>The message was sent to %1. The request to delete the original got no response.</source>
+        <translation>Die Nachricht wurde an %1 gesendet. Die Anfrage zum Löschen des Originals blieb ohne Antwort.</translation>
+    </message>
+    <message>
+        <source>Planned; nothing has been sent yet.</source>
+        <translation>Geplant; es wurde noch nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>The request was started but got no response.</source>
+        <translation>Die Anfrage wurde gestartet, blieb aber ohne Antwort.</translation>
+    </message>
+    <message>
+        <source>The delete request was started but got no response.</source>
+        <translation>Die Löschanfrage wurde gestartet, blieb aber ohne Antwort.</translation>
+    </message>
+    <message>
+        <source>%1 Note: “%2”</source>
+        <translation>%1 Notiz: „%2“</translation>
+    </message>
+    <message>
+        <source>Checks whether the DLQ still holds messages that failed before the purge.</source>
+        <translation>Prüft, ob die DLQ noch Nachrichten enthält, die vor dem Leeren fehlgeschlagen sind.</translation>
+    </message>
+    <message>
+        <source>Nothing is purged or sent.</source>
+        <translation>Es wird nichts geleert oder gesendet.</translation>
+    </message>
+    <message>
+        <source>Checks whether the broker has a server-side redrive that started at that time.</source>
+        <translation>Prüft, ob der Broker einen serverseitigen Redrive kennt, der zu diesem Zeitpunkt gestartet wurde.</translation>
+    </message>
+    <message>
+        <source>No new redrive is started.</source>
+        <translation>Es wird kein neuer Redrive gestartet.</translation>
+    </message>
+    <message>
+        <source>Checks whether the dead letter is still in the DLQ.</source>
+        <translation>Prüft, ob der Dead Letter noch in der DLQ ist.</translation>
+    </message>
+    <message>
+        <source>Nothing is sent or deleted.</source>
+        <translation>Es wird nichts gesendet oder gelöscht.</translation>
+    </message>
+    <message>
+        <source>If so, it is deleted now, because the message was already sent.</source>
+        <translation>Falls ja, wird er jetzt gelöscht, da die Nachricht bereits gesendet wurde.</translation>
+    </message>
+    <message>
+        <source>If so, it is deleted now, as planned.</source>
+        <translation>Falls ja, wird er jetzt wie geplant gelöscht.</translation>
+    </message>
+    <message>
+        <source>The message is published to %1 again with the same transaction ID, %2. If the first attempt was stored, the broker ignores the duplicate, but a queue without deduplication gets a second copy. If it was not stored, the message is sent now.</source>
+        <translation>Die Nachricht wird mit derselben Transaktions-ID %2 erneut in %1 veröffentlicht. Wurde der erste Versuch gespeichert, ignoriert der Broker das Duplikat; eine Queue ohne Deduplizierung erhält jedoch eine zweite Kopie. Wurde er nicht gespeichert, wird die Nachricht jetzt gesendet.</translation>
+    </message>
+    <message>
+        <source>If so, the message is published to %1 again with the same transaction ID, %2. If the first attempt was stored, the broker ignores the duplicate, but a queue without deduplication gets a second copy. If it was not stored, the message is sent now.</source>
+        <translation>Falls ja, wird die Nachricht mit derselben Transaktions-ID %2 erneut in %1 veröffentlicht. Wurde der erste Versuch gespeichert, ignoriert der Broker das Duplikat; eine Queue ohne Deduplizierung erhält jedoch eine zweite Kopie. Wurde er nicht gespeichert, wird die Nachricht jetzt gesendet.</translation>
+    </message>
+    <message>
+        <source>The original is then deleted, as planned.</source>
+        <translation>Danach wird das Original wie geplant gelöscht.</translation>
+    </message>
+    <message>
+        <source>The original stays in the DLQ, as planned.</source>
+        <translation>Das Original bleibt wie geplant in der DLQ.</translation>
+    </message>
+    <message>
+        <source>This only updates the journal. No request is sent to the broker.</source>
+        <translation>Nur das Journal wird aktualisiert. An den Broker wird keine Anfrage gesendet.</translation>
+    </message>
+    <message>
+        <source>The message was sent. Marking the dead letter as handled closes the action and ends its reminders.</source>
+        <translation>Die Nachricht wurde gesendet. Wenn Sie den Dead Letter als erledigt markieren, wird die Aktion geschlossen und nicht mehr gemeldet.</translation>
+    </message>
+    <message>
+        <source>If the dead letter is still in the DLQ, sending it again later creates a duplicate.</source>
+        <translation>Ist der Dead Letter noch in der DLQ, erzeugt ein späteres erneutes Senden ein Duplikat.</translation>
+    </message>
+    <message>
+        <source>Records that the dead letters were purged and closes the action.</source>
+        <translation>Vermerkt, dass die DLQ geleert wurde, und schließt die Aktion.</translation>
+    </message>
+    <message>
+        <source>Records that nothing was purged. You can then purge again.</source>
+        <translation>Vermerkt, dass nichts geleert wurde. Danach können Sie erneut leeren.</translation>
+    </message>
+    <message>
+        <source>Records that the server-side redrive started and closes the action.</source>
+        <translation>Vermerkt, dass der serverseitige Redrive gestartet wurde, und schließt die Aktion.</translation>
+    </message>
+    <message>
+        <source>Records that the server-side redrive did not start. You can then start it again.</source>
+        <translation>Vermerkt, dass der serverseitige Redrive nicht gestartet wurde. Danach können Sie ihn erneut starten.</translation>
+    </message>
+    <message>
+        <source>Records that the dead letter was deleted and closes the action.</source>
+        <translation>Vermerkt, dass der Dead Letter gelöscht wurde, und schließt die Aktion.</translation>
+    </message>
+    <message>
+        <source>Records that the dead letter was not deleted. You can then redrive or delete it.</source>
+        <translation>Vermerkt, dass der Dead Letter nicht gelöscht wurde. Danach sind Redrive und Löschen wieder möglich.</translation>
+    </message>
+    <message>
+        <source>Records that the message did not reach %1. You can then send it again.</source>
+        <translation>Vermerkt, dass die Nachricht %1 nicht erreicht hat. Danach können Sie sie erneut senden.</translation>
+    </message>
+    <message>
+        <source>If it did arrive, sending it again creates a duplicate. Check the destination first.</source>
+        <translation>Ist sie doch angekommen, erzeugt erneutes Senden ein Duplikat. Prüfen Sie zuerst das Ziel.</translation>
+    </message>
+    <message>
+        <source>Records that the message reached %1.</source>
+        <translation>Vermerkt, dass die Nachricht %1 erreicht hat.</translation>
+    </message>
+    <message>
+        <source>This does not delete the original. The action stays in the list; use “Resolve…” to delete the original.</source>
+        <translation>Das Original wird dabei nicht gelöscht. Die Aktion bleibt in der Liste; „Klären…“ löscht das Original.</translation>
+    </message>
+    <message>
+        <source>If the message did not arrive, deleting the original loses it. Check the destination first.</source>
+        <translation>Ist die Nachricht nicht angekommen, geht sie mit dem Löschen des Originals verloren. Prüfen Sie zuerst das Ziel.</translation>
+    </message>
+    <message>
+        <source>This closes the action. If the message did not arrive, it will be missing from the destination. Check the destination first.</source>
+        <translation>Die Aktion wird geschlossen. Ist die Nachricht nicht angekommen, fehlt sie im Ziel. Prüfen Sie zuerst das Ziel.</translation>
+    </message>
+    <message>
+        <source>Not connected to the broker.</source>
+        <translation>Keine Verbindung zum Broker.</translation>
+    </message>
+    <message>
+        <source>%1 · %2</source>
+        <comment>a time; the name of who did it</comment>
+        <translation>%1 · %2</translation>
+    </message>
+    <message>
+        <source>Deleted along with another dead letter with the same transaction ID.</source>
+        <translation>Zusammen mit einem anderen Dead Letter mit derselben Transaktions-ID gelöscht.</translation>
+    </message>
+    <message>
+        <source>Started: %1.</source>
+        <comment>the name of an action</comment>
+        <translation>Gestartet: %1.</translation>
+    </message>
+    <message>
+        <source>Note: “%1”</source>
+        <translation>Notiz: „%1“</translation>
+    </message>
+    <message>
+        <source>Reason: “%1”</source>
+        <translation>Grund: „%1“</translation>
+    </message>
+    <message>
+        <source>Transaction ID: %1</source>
+        <translation>Transaktions-ID: %1</translation>
+    </message>
+    <message>
+        <source>%1 The message was edited before sending.</source>
+        <translation>%1 Die Nachricht wurde vor dem Senden bearbeitet.</translation>
+    </message>
+    <message>
+        <source>Redrive of an earlier dead letter (%1): %2</source>
+        <translation>Redrive eines früheren Dead Letters (%1): %2</translation>
+    </message>
+    <message>
+        <source>After failing again (%1): %2</source>
+        <translation>Nach erneutem Fehlschlag (%1): %2</translation>
+    </message>
+    <message>
+        <source>Dead letter with the same content (%1): %2</source>
+        <translation>Dead Letter mit gleichem Inhalt (%1): %2</translation>
+    </message>
+    <message>
+        <source>Probably failed again (the only dead letter with the same content): %1</source>
+        <translation>Vermutlich erneut fehlgeschlagen (einziger Dead Letter mit gleichem Inhalt): %1</translation>
+    </message>
+    <message>
+        <source>Failed again: %1</source>
+        <translation>Erneut fehlgeschlagen: %1</translation>
+    </message>
+    <message>
+        <source>In progress</source>
+        <translation>Läuft</translation>
+    </message>
+    <message>
+        <source>Stopping</source>
+        <translation>Wird gestoppt</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>Erledigt</translation>
+    </message>
+    <message>
+        <source>Stopped</source>
+        <translation>Gestoppt</translation>
+    </message>
+    <message>
+        <source>Failed before completion</source>
+        <translation>Vor Abschluss fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Outcome unknown</source>
+        <translation>Ergebnis unbekannt</translation>
+    </message>
+    <message>
+        <source>Finished</source>
+        <translation>Beendet</translation>
+    </message>
+    <message>
+        <source>Unrecognised status, checking again</source>
+        <translation>Unbekannter Status, wird erneut abgefragt</translation>
+    </message>
+    <message>
+        <source>count not reported</source>
+        <translation>Anzahl nicht gemeldet</translation>
+    </message>
+    <message>
+        <source>%1 of about %2 redriven</source>
+        <translation>%1 von etwa %2 zurückgesendet</translation>
+    </message>
+    <message>
+        <source>%1 redriven</source>
+        <translation>%1 zurückgesendet</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>the state of a move, and how far it is</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>%1, %2 skipped</source>
+        <translation>%1, %2 übersprungen</translation>
+    </message>
+    <message>
+        <source>Skipped messages were in flight, or their source queue no longer exists.</source>
+        <translation>Übersprungene Nachrichten wurden gerade empfangen, oder ihre Quell-Queue existiert nicht mehr.</translation>
+    </message>
+    <message>
+        <source> (line %1)</source>
+        <translation> (Zeile %1)</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <comment>name of a connection and its address</comment>
+        <translation>%1 (%2)</translation>
+    </message>
+    <message numerus="yes">
+        <source>The file omits %Ln decrypted payload(s). Messages without a payload cannot be republished.</source>
+        <translation>
+            <numerusform>In der Datei fehlt %Ln entschlüsselte Payload. Nachrichten ohne Payload können nicht neu veröffentlicht werden.</numerusform>
+            <numerusform>In der Datei fehlen %Ln entschlüsselte Payloads. Nachrichten ohne Payload können nicht neu veröffentlicht werden.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln decrypted payload(s) will be omitted by default. Messages without a payload can be replayed or deleted, but not republished. Included payloads are visible to anyone who can read the file.</source>
+        <translation>
+            <numerusform>%Ln entschlüsselte Payload wird standardmäßig ausgelassen. Ohne Payload sind Replay und Löschen möglich, Neuveröffentlichen nicht. Gespeicherte Payloads sieht jeder, der die Datei lesen kann.</numerusform>
+            <numerusform>%Ln entschlüsselte Payloads werden standardmäßig ausgelassen. Ohne Payload sind Replay und Löschen möglich, Neuveröffentlichen nicht. Gespeicherte Payloads sieht jeder, der die Datei lesen kann.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>created by %1</source>
+        <translation>erstellt von %1</translation>
+    </message>
+    <message>
+        <source>for %1</source>
+        <translation>für %1</translation>
+    </message>
+    <message>
+        <source>Saved plan: %1</source>
+        <translation>Gespeicherter Plan: %1</translation>
+    </message>
+    <message>
+        <source>This plan was created for a different broker. Its messages are not in this broker&apos;s DLQs and can only be published here as new messages.</source>
+        <translation>Dieser Plan wurde für einen anderen Broker erstellt. Seine Nachrichten liegen nicht in den DLQs dieses Brokers und können hier nur als neue Nachrichten veröffentlicht werden.</translation>
+    </message>
+    <message>
+        <source>This plan also sends messages that may have been sent before, which may create duplicates.</source>
+        <translation>Dieser Plan sendet auch Nachrichten, die möglicherweise schon gesendet wurden. Dabei können Duplikate entstehen.</translation>
+    </message>
+    <message>
+        <source>Payloads are read from the file during the run. Do not change the file until the run ends. A dry run shows which messages the patch applies to.</source>
+        <translation>Die Payloads werden während des Laufs aus der Datei gelesen. Ändern Sie die Datei bis zu dessen Ende nicht. Ein Probelauf zeigt, auf welche Nachrichten der Patch anwendbar ist.</translation>
+    </message>
+    <message>
+        <source>Exported %1 from %2. Each message is published as a new message. Nothing is deleted.</source>
+        <translation>Exportiert am %1 aus %2. Jede Nachricht wird als neue Nachricht veröffentlicht. Es wird nichts gelöscht.</translation>
+    </message>
+    <message>
+        <source>The export is from a different broker. Check that the queue names are correct for this connection.</source>
+        <translation>Der Export stammt von einem anderen Broker. Prüfen Sie, ob die Queue-Namen für diese Verbindung stimmen.</translation>
+    </message>
+    <message>
+        <source>The file is truncated. Messages may be missing.</source>
+        <translation>Die Datei ist unvollständig. Möglicherweise fehlen Nachrichten.</translation>
+    </message>
+    <message>
+        <source>The file was modified after export. The payloads are unchanged; check the other fields.</source>
+        <translation>Die Datei wurde nach dem Export geändert. Die Payloads sind unverändert; prüfen Sie die übrigen Felder.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln invalid line(s), starting at line %1.</source>
+        <translation>
+            <numerusform>%Ln ungültige Zeile übersprungen (Zeile %1).</numerusform>
+            <numerusform>%Ln ungültige Zeilen übersprungen, zuerst Zeile %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Payloads are read from the file during the run. Do not change the file until the run ends.</source>
+        <translation>Die Payloads werden während des Laufs aus der Datei gelesen. Ändern Sie die Datei bis zu dessen Ende nicht.</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <comment>a queue and how many dead letters</comment>
+        <translation>%1 (%2)</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %Ln more queue(s)</source>
+        <translation>
+            <numerusform>und %Ln weitere Queue</numerusform>
+            <numerusform>und %Ln weitere Queues</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Partitions: %1. Consumer groups: %2.</source>
+        <translation>Partitionen: %1. Consumer-Gruppen: %2.</translation>
+    </message>
+    <message>
+        <source>Source: %1.</source>
+        <translation>Quelle: %1.</translation>
+    </message>
+    <message>
+        <source>Unless you specify a queue, messages return to their source and are delivered to its consumers.</source>
+        <translation>Ohne Angabe einer Queue gehen die Nachrichten an ihre Quelle zurück und werden deren Consumern zugestellt.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The source queue is not reported for %Ln message(s).</source>
+        <translation>
+            <numerusform>Für %Ln Nachricht ist keine Quell-Queue gemeldet.</numerusform>
+            <numerusform>Für %Ln Nachrichten ist keine Quell-Queue gemeldet.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Unless you specify a queue, such messages go to their DLQ.</source>
+        <translation>Ohne Angabe einer Queue gehen solche Nachrichten in ihre DLQ.</translation>
+    </message>
+    <message>
+        <source>Unless you specify a queue, such messages are refused.</source>
+        <translation>Ohne Angabe einer Queue werden solche Nachrichten abgelehnt.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln dead letter(s) belong to a message that is also selected for another consumer group. Each dead letter publishes its own copy, and all consumer groups receive every copy.</source>
+        <translation>
+            <numerusform>%Ln Dead Letter gehört zu einer Nachricht, die auch für eine andere Consumer-Gruppe ausgewählt ist. Jeder Dead Letter erzeugt eine eigene Kopie, und alle Consumer-Gruppen erhalten jede Kopie.</numerusform>
+            <numerusform>%Ln Dead Letters gehören zu Nachrichten, die auch für eine andere Consumer-Gruppe ausgewählt sind. Jeder Dead Letter erzeugt eine eigene Kopie, und alle Consumer-Gruppen erhalten jede Kopie.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Interrupted</source>
+        <translation>Unterbrochen</translation>
+    </message>
+    <message>
+        <source>Only an interrupted run can be resumed.</source>
+        <translation>Nur ein unterbrochener Lauf kann fortgesetzt werden.</translation>
+    </message>
+    <message>
+        <source>To resume, open “%1” or another connection to the same broker.</source>
+        <translation>Öffnen Sie zum Fortsetzen „%1“ oder eine andere Verbindung zu demselben Broker.</translation>
+    </message>
+    <message>
+        <source>%1 not started</source>
+        <translation>%1 nicht gestartet</translation>
+    </message>
+    <message>
+        <source>%1 in progress</source>
+        <translation>%1 in Bearbeitung</translation>
+    </message>
+    <message>
+        <source>%1 done</source>
+        <translation>%1 erledigt</translation>
+    </message>
+    <message>
+        <source>%1 refused</source>
+        <translation>%1 abgelehnt</translation>
+    </message>
+    <message>
+        <source>%1 failed</source>
+        <translation>%1 fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>%1 no longer in DLQ</source>
+        <translation>%1 nicht mehr in der DLQ</translation>
+    </message>
+    <message>
+        <source>%1 already in queue</source>
+        <translation>%1 bereits in der Queue</translation>
+    </message>
+    <message>
+        <source>%1 sent, not deleted</source>
+        <translation>%1 gesendet, nicht gelöscht</translation>
+    </message>
+    <message>
+        <source>%1 unknown</source>
+        <translation>%1 unbekannt</translation>
+    </message>
+    <message>
+        <source>%1 skipped</source>
+        <translation>%1 übersprungen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) replayed.</source>
+        <translation>
+            <numerusform>Replay für %Ln Nachricht ausgeführt.</numerusform>
+            <numerusform>Replay für %Ln Nachrichten ausgeführt.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) deleted.</source>
+        <translation>
+            <numerusform>%Ln Nachricht gelöscht.</numerusform>
+            <numerusform>%Ln Nachrichten gelöscht.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) republished.</source>
+        <translation>
+            <numerusform>%Ln Nachricht neu veröffentlicht.</numerusform>
+            <numerusform>%Ln Nachrichten neu veröffentlicht.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Skipped: another window, run or process is using this message.</source>
+        <translation>Übersprungen: Ein anderes Fenster, ein anderer Lauf oder Prozess verwendet diese Nachricht.</translation>
+    </message>
+    <message>
+        <source>Skipped: an earlier action on this message has an unknown outcome. Resolve it in “Unfinished actions”.</source>
+        <translation>Übersprungen: Das Ergebnis einer früheren Aktion für diese Nachricht ist unbekannt. Klären Sie es unter „Offene Aktionen“.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Replay %Ln message(s)</source>
+        <translation>
+            <numerusform>Replay für %Ln Nachricht</numerusform>
+            <numerusform>Replay für %Ln Nachrichten</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Republish %Ln message(s)</source>
+        <translation>
+            <numerusform>%Ln Nachricht neu veröffentlichen</numerusform>
+            <numerusform>%Ln Nachrichten neu veröffentlichen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Republish %Ln message(s) to queue</source>
+        <translation>
+            <numerusform>%Ln Nachricht in Queue neu veröffentlichen</numerusform>
+            <numerusform>%Ln Nachrichten in Queue neu veröffentlichen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %Ln message(s)</source>
+        <translation>
+            <numerusform>%Ln Nachricht löschen</numerusform>
+            <numerusform>%Ln Nachrichten löschen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Replay %Ln message(s)</source>
+        <translation>
+            <numerusform>&amp;Replay für %Ln Nachricht ausführen</numerusform>
+            <numerusform>&amp;Replay für %Ln Nachrichten ausführen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Republish %Ln message(s)</source>
+        <translation>
+            <numerusform>%Ln Nach&amp;richt neu veröffentlichen</numerusform>
+            <numerusform>%Ln Nach&amp;richten neu veröffentlichen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Republish %Ln message(s) to queue</source>
+        <translation>
+            <numerusform>%Ln Nach&amp;richt in Queue neu veröffentlichen</numerusform>
+            <numerusform>%Ln Nach&amp;richten in Queue neu veröffentlichen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Delete %Ln message(s)</source>
+        <translation>
+            <numerusform>%Ln Nachricht &amp;löschen</numerusform>
+            <numerusform>%Ln Nachrichten &amp;löschen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Starts at %1</source>
+        <translation>Start: %1</translation>
+    </message>
+    <message>
+        <source>Saving the plan before starting…</source>
+        <translation>Plan wird vor dem Start gespeichert…</translation>
+    </message>
+    <message>
+        <source>Waiting for the broker</source>
+        <translation>Warten auf den Broker</translation>
+    </message>
+    <message>
+        <source>Replaying…</source>
+        <translation>Replay läuft…</translation>
+    </message>
+    <message>
+        <source>Republishing…</source>
+        <translation>Wird neu veröffentlicht…</translation>
+    </message>
+    <message>
+        <source>Republishing to queue…</source>
+        <translation>Wird in Queue neu veröffentlicht…</translation>
+    </message>
+    <message>
+        <source>Deleting…</source>
+        <translation>Wird gelöscht…</translation>
+    </message>
+    <message>
+        <source>Monitoring the canary…</source>
+        <translation>Canary wird überwacht…</translation>
+    </message>
+    <message>
+        <source>Pausing…</source>
+        <translation>Wird pausiert…</translation>
+    </message>
+    <message>
+        <source>Paused</source>
+        <translation>Pausiert</translation>
+    </message>
+    <message>
+        <source>Stopping…</source>
+        <translation>Wird gestoppt…</translation>
+    </message>
+    <message>
+        <source>in %1 s</source>
+        <translation>in %1 s</translation>
+    </message>
+    <message>
+        <source>in %1 min</source>
+        <translation>in %1 min</translation>
+    </message>
+    <message>
+        <source>in %1 h %2 min</source>
+        <translation>in %1 h %2 min</translation>
+    </message>
+    <message>
+        <source>in %1 d %2 h</source>
+        <translation>in %1 d %2 h</translation>
+    </message>
+    <message>
+        <source>%1 deleted as a side effect</source>
+        <translation>%1 als Nebeneffekt gelöscht</translation>
+    </message>
+    <message>
+        <source>%1 ready</source>
+        <translation>%1 bereit</translation>
+    </message>
+    <message>
+        <source>%1 not checked</source>
+        <translation>%1 nicht geprüft</translation>
+    </message>
+    <message>
+        <source>%1 would be deleted as a side effect</source>
+        <translation>%1 als Nebeneffekt zu löschen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln failed again</source>
+        <translation>
+            <numerusform>%Ln erneut fehlgeschlagen</numerusform>
+            <numerusform>%Ln erneut fehlgeschlagen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>throttled by the broker for %1 s</source>
+        <translation>vom Broker für %1 s gedrosselt</translation>
+    </message>
+    <message>
+        <source>%1 msg/s</source>
+        <translation>%1 Nachr./s</translation>
+    </message>
+    <message>
+        <source>about %1 s left</source>
+        <translation>noch etwa %1 s</translation>
+    </message>
+    <message>
+        <source>about %1 min left</source>
+        <translation>noch etwa %1 min</translation>
+    </message>
+    <message>
+        <source>Not started</source>
+        <translation>Nicht gestartet</translation>
+    </message>
+    <message>
+        <source>Refused</source>
+        <translation>Abgelehnt</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>No longer in DLQ</source>
+        <translation>Nicht mehr in der DLQ</translation>
+    </message>
+    <message>
+        <source>Already in queue</source>
+        <translation>Bereits in der Queue</translation>
+    </message>
+    <message>
+        <source>Sent, not deleted</source>
+        <translation>Gesendet, nicht gelöscht</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Unbekannt</translation>
+    </message>
+    <message>
+        <source>Skipped</source>
+        <translation>Übersprungen</translation>
+    </message>
+    <message>
+        <source>Listed twice</source>
+        <translation>Doppelt aufgeführt</translation>
+    </message>
+    <message>
+        <source>Waiting to retry. %1</source>
+        <translation>Neuer Versuch folgt. %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s)</source>
+        <translation>
+            <numerusform>%Ln Nachricht</numerusform>
+            <numerusform>%Ln Nachrichten</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Republished and deleted</source>
+        <translation>Neu veröffentlicht und gelöscht</translation>
+    </message>
+    <message>
+        <source>Deleted</source>
+        <translation>Gelöscht</translation>
+    </message>
+    <message>
+        <source>Republished; may have been deleted</source>
+        <translation>Neu veröffentlicht; möglicherweise gelöscht</translation>
+    </message>
+    <message>
+        <source>May have been deleted</source>
+        <translation>Möglicherweise gelöscht</translation>
+    </message>
+    <message>
+        <source>Replayed</source>
+        <translation>Replay ausgeführt</translation>
+    </message>
+    <message>
+        <source>May have been replayed</source>
+        <translation>Replay möglicherweise ausgeführt</translation>
+    </message>
+    <message>
+        <source>The payload was not stored: it was encrypted on the broker, and decrypted payloads are never saved to the trash.</source>
+        <translation>Die Payload wurde nicht gespeichert: Sie war auf dem Broker verschlüsselt, und entschlüsselte Payloads kommen nie in den Papierkorb.</translation>
+    </message>
+    <message>
+        <source>The broker returned no payload, so none was stored.</source>
+        <translation>Der Broker hat keine Payload geliefert, daher wurde keine gespeichert.</translation>
+    </message>
+    <message>
+        <source>The payload, headers and error were permanently deleted from the trash.</source>
+        <translation>Payload, Header und Fehlertext wurden endgültig aus dem Papierkorb gelöscht.</translation>
+    </message>
+    <message>
+        <source>The message was replayed. Republishing it would create a duplicate.</source>
+        <translation>Für die Nachricht wurde ein Replay ausgeführt. Neuveröffentlichen würde ein Duplikat erzeugen.</translation>
+    </message>
+    <message>
+        <source>The message may have been replayed. Resolve the outcome first.</source>
+        <translation>Für die Nachricht wurde möglicherweise ein Replay ausgeführt. Klären Sie zuerst das Ergebnis.</translation>
+    </message>
+    <message>
+        <source>The message may still be in the DLQ. Resolve the outcome first.</source>
+        <translation>Die Nachricht liegt möglicherweise noch in der DLQ. Klären Sie zuerst das Ergebnis.</translation>
+    </message>
+    <message>
+        <source>no messages</source>
+        <translation>keine Nachrichten</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <comment>12 messages, 4.0 MiB</comment>
+        <translation>%1, %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 and copies of %Ln message(s) not deleted from the DLQ, %2</source>
+        <comment>12 messages and copies of 3 ..., 4.0 MiB</comment>
+        <translation>
+            <numerusform>%1 und die Kopie von %Ln nicht aus der DLQ gelöschten Nachricht, %2</numerusform>
+            <numerusform>%1 und Kopien von %Ln nicht aus der DLQ gelöschten Nachrichten, %2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Retention: %1, up to %2.</source>
+        <translation>Aufbewahrung: %1, höchstens %2.</translation>
+    </message>
+    <message>
+        <source>Retention: %1.</source>
+        <translation>Aufbewahrung: %1.</translation>
+    </message>
+    <message>
+        <source>Retention: up to %1.</source>
+        <translation>Aufbewahrung: höchstens %1.</translation>
+    </message>
+    <message>
+        <source>Kept indefinitely.</source>
+        <translation>Unbegrenzte Aufbewahrung.</translation>
     </message>
     <message>
         <source>Enter a program.</source>
@@ -703,6 +4071,10 @@
         <translation>Zeitüberschreitung: Das Programm wurde nach 30 Sekunden beendet.</translation>
     </message>
     <message>
+        <source>The program crashed.</source>
+        <translation>Das Programm ist abgestürzt.</translation>
+    </message>
+    <message>
         <source>The program exited with code %1.</source>
         <translation>Das Programm wurde mit Exit-Code %1 beendet.</translation>
     </message>
@@ -743,20 +4115,27 @@
         <translation>Beginn und Ende der Ruhezeit müssen sich unterscheiden.</translation>
     </message>
     <message>
+        <source>any queue</source>
+        <translation>einer beliebigen Queue</translation>
+    </message>
+    <message>
         <source>consumer group “%1” of any queue</source>
         <translation>Consumer-Gruppe „%1“ einer beliebigen Queue</translation>
+    </message>
+    <message>
+        <source>“%1”</source>
+        <comment>name of a queue</comment>
+        <translation>„%1“</translation>
     </message>
     <message>
         <source>consumer group “%1” of “%2”</source>
         <comment>group, queue</comment>
         <translation>Consumer-Gruppe „%1“ von „%2“</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln day(s)</source>
-        <translation>
-            <numerusform>%Ln Tag</numerusform>
-            <numerusform>%Ln Tage</numerusform>
-        </translation>
+    <message>
+        <source>%1 / %2</source>
+        <comment>queue / group</comment>
+        <translation>%1 / %2</translation>
     </message>
     <message numerus="yes">
         <source>%Ln hour(s)</source>
@@ -810,12 +4189,21 @@
         <translation>Nachricht nach Redrive erneut fehlgeschlagen: %1</translation>
     </message>
     <message>
+        <source>you</source>
+        <translation>Ihnen</translation>
+    </message>
+    <message>
         <source>Recovered, acknowledged by %1</source>
         <translation>Behoben, bestätigt von %1</translation>
     </message>
     <message>
         <source>Acknowledged by %1</source>
         <translation>Bestätigt von %1</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>state, note</comment>
+        <translation>%1: %2</translation>
     </message>
     <message>
         <source>Recovered %1</source>
@@ -826,11 +4214,6 @@
         <source>Firing</source>
         <comment>an alert lasts</comment>
         <translation>Aktiv</translation>
-    </message>
-    <message>
-        <source>%1 on %2</source>
-        <comment>queue, connection</comment>
-        <translation>%1 auf %2</translation>
     </message>
     <message>
         <source>Alert when the DLQ depth of %1 exceeds %2 for %3.</source>
@@ -861,6 +4244,18 @@
         <translation>Alarm, wenn eine Nachricht in %1 nach einem Redrive von hier erneut fehlschlägt.</translation>
     </message>
     <message>
+        <source>Depth over %1</source>
+        <translation>Anzahl über %1</translation>
+    </message>
+    <message>
+        <source>More than %1 a minute</source>
+        <translation>Mehr als %1 pro Minute</translation>
+    </message>
+    <message>
+        <source>Older than %1</source>
+        <translation>Älter als %1</translation>
+    </message>
+    <message>
         <source>New failure cause</source>
         <translation>Neue Fehlerursache</translation>
     </message>
@@ -868,177 +4263,449 @@
         <source>Failed again</source>
         <translation>Erneut fehlgeschlagen</translation>
     </message>
-</context>
-<context>
-    <name>changesentences</name>
     <message>
-        <source>A value cannot be moved into itself.</source>
-        <translation>Ein Wert kann nicht in sich selbst verschoben werden.</translation>
+        <source>None</source>
+        <translation>Keine</translation>
     </message>
     <message>
-        <source>The whole payload cannot be removed.</source>
-        <translation>Die gesamte Payload kann nicht entfernt werden.</translation>
+        <source>Token</source>
+        <translation>Token</translation>
     </message>
     <message>
-        <source>Operation %1: %2</source>
-        <comment>of a JSON Patch, counted from 1</comment>
-        <translation>Operation %1: %2</translation>
+        <source>API key</source>
+        <translation>API-Schlüssel</translation>
     </message>
     <message>
-        <source>The payload is not JSON.</source>
-        <translation>Die Payload ist kein JSON.</translation>
+        <source>Username and password</source>
+        <translation>Benutzername und Passwort</translation>
     </message>
     <message>
-        <source>The change takes too long for this payload.</source>
-        <translation>Die Änderung dauert bei dieser Payload zu lange.</translation>
+        <source>Access key</source>
+        <translation>Zugriffsschlüssel</translation>
     </message>
     <message>
-        <source>This looks like a JSON Merge Patch. A JSON Patch is an array of operations.</source>
-        <translation>Das sieht nach einem JSON Merge Patch aus. Ein JSON Patch ist ein Array von Operationen.</translation>
+        <source>AWS profile or environment</source>
+        <translation>AWS-Profil oder -Umgebung</translation>
     </message>
     <message>
-        <source>A JSON Merge Patch must be an object. Anything else would replace the whole payload.</source>
-        <translation>Ein JSON Merge Patch muss ein Objekt sein. Alles andere würde die gesamte Payload ersetzen.</translation>
+        <source>Access key &amp;ID:</source>
+        <translation>Zugriffsschlüssel-&amp;ID:</translation>
     </message>
     <message>
-        <source>This looks like a JSON Patch. As a JSON Merge Patch it would replace the whole payload.</source>
-        <translation>Das sieht nach einem JSON Patch aus. Als JSON Merge Patch würde er die gesamte Payload ersetzen.</translation>
+        <source>Use&amp;rname:</source>
+        <translation>Benut&amp;zername:</translation>
     </message>
     <message>
-        <source>The merge patch expects an object where the payload has an array or a single value, which would be lost.</source>
-        <translation>Der Merge Patch erwartet ein Objekt, wo die Payload ein Array oder einen Einzelwert enthält. Dieser Inhalt ginge verloren.</translation>
+        <source>&amp;Password:</source>
+        <translation>&amp;Passwort:</translation>
     </message>
     <message>
-        <source>The change would discard the whole payload.</source>
-        <translation>Die Änderung würde die gesamte Payload verwerfen.</translation>
+        <source>API &amp;key:</source>
+        <translation>A&amp;PI-Schlüssel:</translation>
     </message>
     <message>
-        <source>Invalid JSON.</source>
-        <translation>Ungültiges JSON.</translation>
+        <source>Secret access &amp;key:</source>
+        <translation>G&amp;eheimer Schlüssel:</translation>
     </message>
     <message>
-        <source>The input is too long.</source>
-        <translation>Die Eingabe ist zu lang.</translation>
+        <source>To&amp;ken:</source>
+        <translation>To&amp;ken:</translation>
     </message>
     <message>
-        <source>The input is nested too deeply.</source>
-        <translation>Die Eingabe ist zu tief verschachtelt.</translation>
+        <source>%1 selected</source>
+        <translation>%1 ausgewählt</translation>
     </message>
     <message>
-        <source>The text contains an unpaired surrogate, which cannot be encoded as UTF-8.</source>
-        <translation>Der Text enthält ein einzelnes Surrogat, das sich nicht als UTF-8 kodieren lässt.</translation>
+        <source>calculating…</source>
+        <translation>wird berechnet…</translation>
     </message>
     <message>
-        <source>A JSON Patch must be an array of operations.</source>
-        <translation>Ein JSON Patch muss ein Array von Operationen sein.</translation>
+        <source>failed %1</source>
+        <comment>a time</comment>
+        <translation>%1</translation>
     </message>
     <message>
-        <source>An operation must be an object.</source>
-        <translation>Eine Operation muss ein Objekt sein.</translation>
+        <source>failed %1</source>
+        <comment>a range of time: 09:40 to 09:55</comment>
+        <translation>%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Omitted %Ln message(s) too large for this format: %1</source>
+        <translation>
+            <numerusform>%Ln Nachricht ausgelassen, da zu groß für dieses Format: %1</numerusform>
+            <numerusform>%Ln Nachrichten ausgelassen, da zu groß für dieses Format: %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Exported %Ln message(s) without the decrypted payload(s).</source>
+        <translation>
+            <numerusform>%Ln Nachricht ohne die entschlüsselte Payload exportiert.</numerusform>
+            <numerusform>%Ln Nachrichten ohne die entschlüsselten Payloads exportiert.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Truncated %Ln value(s) too long for a spreadsheet cell.</source>
+        <translation>
+            <numerusform>%Ln Wert gekürzt, da zu lang für eine Tabellenzelle.</numerusform>
+            <numerusform>%Ln Werte gekürzt, da zu lang für eine Tabellenzelle.</numerusform>
+        </translation>
     </message>
     <message>
-        <source>“op” must be add, remove, replace, move, copy or test.</source>
-        <translation>„op“ muss add, remove, replace, move, copy oder test sein.</translation>
+        <source>%1, %2 of payload data</source>
+        <comment>12 messages, 4.0 KiB of payload data</comment>
+        <translation>%1, %2 Payload-Daten</translation>
     </message>
     <message>
-        <source>Field “%1” is missing.</source>
-        <translation>Das Feld „%1“ fehlt.</translation>
+        <source>All message data, with payloads byte for byte. One JSON object per line. The file can be imported again.</source>
+        <translation>Alle Nachrichtendaten mit bytegenauen Payloads. Ein JSON-Objekt pro Zeile. Die Datei lässt sich wieder importieren.</translation>
     </message>
     <message>
-        <source>Duplicate field “%1”.</source>
-        <translation>Doppeltes Feld „%1“.</translation>
+        <source>ID, queue, partition, consumer group, time, error, retries and size, without payloads. Cannot be imported. Text that starts with = + - or @ is prefixed with an apostrophe (&apos;) so that spreadsheets do not run it as a formula.</source>
+        <translation>ID, Queue, Partition, Consumer-Gruppe, Zeit, Fehler, Wiederholungen und Größe, ohne Payloads. Nicht importierbar. Text, der mit = + - oder @ beginnt, erhält einen Apostroph (&apos;) vorangestellt, damit Tabellenkalkulationen ihn nicht als Formel ausführen.</translation>
     </message>
     <message>
-        <source>Field “%1” has the wrong type.</source>
-        <translation>Das Feld „%1“ hat den falschen Typ.</translation>
+        <source>Columns that you added to the list are included.</source>
+        <translation>Spalten, die Sie der Liste hinzugefügt haben, sind enthalten.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln payload(s) could not be decrypted and will be exported encrypted.</source>
+        <translation>
+            <numerusform>%Ln Payload konnte nicht entschlüsselt werden und wird verschlüsselt exportiert.</numerusform>
+            <numerusform>%Ln Payloads konnten nicht entschlüsselt werden und werden verschlüsselt exportiert.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) will be exported without a payload because the broker listed none.</source>
+        <translation>
+            <numerusform>%Ln Nachricht wird ohne Payload exportiert, da die Liste des Brokers keine enthielt.</numerusform>
+            <numerusform>%Ln Nachrichten werden ohne Payload exportiert, da die Liste des Brokers keine enthielt.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) with a decrypted payload. Decrypted payloads are omitted by default; if you include them, anyone with the file can read them.</source>
+        <translation>
+            <numerusform>%Ln Nachricht mit entschlüsselter Payload. Entschlüsselte Payloads werden standardmäßig ausgelassen; wenn Sie sie einschließen, sind sie für jeden mit Zugriff auf die Datei lesbar.</numerusform>
+            <numerusform>%Ln Nachrichten mit entschlüsselter Payload. Entschlüsselte Payloads werden standardmäßig ausgelassen; wenn Sie sie einschließen, sind sie für jeden mit Zugriff auf die Datei lesbar.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Payload columns stay empty for %Ln message(s) with a decrypted payload.</source>
+        <translation>
+            <numerusform>Payload-Spalten bleiben bei %Ln Nachricht mit entschlüsselter Payload leer.</numerusform>
+            <numerusform>Payload-Spalten bleiben bei %Ln Nachrichten mit entschlüsselter Payload leer.</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Too many operations.</source>
-        <translation>Zu viele Operationen.</translation>
+        <source>%1 of %2</source>
+        <translation>%1 von %2</translation>
     </message>
     <message>
-        <source>An empty path would replace the whole payload. Specify a field, or add a “test” of the whole payload before it.</source>
-        <translation>Ein leerer Pfad würde die gesamte Payload ersetzen. Geben Sie ein Feld an oder stellen Sie einen „test“ der gesamten Payload voran.</translation>
+        <source>Unchanged</source>
+        <translation>Unverändert</translation>
     </message>
     <message>
-        <source>Specify the field to set. Otherwise the value would replace the whole payload.</source>
-        <translation>Geben Sie das zu setzende Feld an. Sonst würde der Wert die gesamte Payload ersetzen.</translation>
+        <source>Whole payload replaced</source>
+        <translation>Gesamte Payload ersetzt</translation>
     </message>
     <message>
-        <source>Invalid JSON Pointer. Example: /order/lines/3</source>
-        <translation>Ungültiger JSON Pointer. Beispiel: /order/lines/3</translation>
+        <source>JSON Patch</source>
+        <translation>JSON Patch</translation>
     </message>
     <message>
-        <source>Invalid JSONPath at character %1. Example: $.order.lines[*].price</source>
-        <translation>Ungültiger JSONPath bei Zeichen %1. Beispiel: $.order.lines[*].price</translation>
+        <source>JSON Merge Patch</source>
+        <translation>JSON Merge Patch</translation>
     </message>
     <message>
-        <source>Unknown JSONPath function “%1”.</source>
-        <translation>Unbekannte JSONPath-Funktion „%1“.</translation>
+        <source>Find and replace</source>
+        <translation>Suchen und ersetzen</translation>
     </message>
     <message>
-        <source>A JSONPath function has an invalid argument.</source>
-        <translation>Eine JSONPath-Funktion hat ein ungültiges Argument.</translation>
+        <source>This run&apos;s plan was not stored because it was too large or contained decrypted values. Open the plan file or apply the fix again. Messages already sent are not sent again.</source>
+        <translation>Der Plan dieses Laufs wurde nicht gespeichert, weil er zu groß war oder entschlüsselte Werte enthielt. Öffnen Sie die Plandatei oder wenden Sie die Korrektur erneut an. Bereits gesendete Nachrichten werden nicht erneut gesendet.</translation>
     </message>
     <message>
-        <source>A JSONPath comparison uses a query that can return several values.</source>
-        <translation>Ein JSONPath-Vergleich verwendet eine Abfrage, die mehrere Werte liefern kann.</translation>
+        <source>This run&apos;s plan was not stored because it was too large or contained decrypted values. %1</source>
+        <translation>Der Plan dieses Laufs wurde nicht gespeichert, weil er zu groß war oder entschlüsselte Werte enthielt. %1</translation>
     </message>
     <message>
-        <source>A JSONPath index is too large.</source>
-        <translation>Ein JSONPath-Index ist zu groß.</translation>
+        <source>Open the plan file or apply the fix again. Messages already sent are not sent again.</source>
+        <translation>Öffnen Sie die Plandatei oder wenden Sie die Korrektur erneut an. Bereits gesendete Nachrichten werden nicht erneut gesendet.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln replayed</source>
+        <translation>
+            <numerusform>%Ln per Replay gesendet</numerusform>
+            <numerusform>%Ln per Replay gesendet</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln deleted</source>
+        <translation>
+            <numerusform>%Ln gelöscht</numerusform>
+            <numerusform>%Ln gelöscht</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln republished</source>
+        <translation>
+            <numerusform>%Ln neu veröffentlicht</numerusform>
+            <numerusform>%Ln neu veröffentlicht</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Enter the text to find.</source>
-        <translation>Geben Sie den Suchtext ein.</translation>
+        <source>checked just now</source>
+        <translation>soeben geprüft</translation>
     </message>
     <message>
-        <source>Invalid regular expression: %1.</source>
-        <translation>Ungültiger regulärer Ausdruck: %1.</translation>
+        <source>checked %1 s ago</source>
+        <translation>vor %1 s geprüft</translation>
     </message>
     <message>
-        <source>In the replacement, a backslash must be followed by a digit or another backslash.</source>
-        <translation>In der Ersetzung muss auf einen Backslash eine Ziffer oder ein weiterer Backslash folgen.</translation>
+        <source>checked %1 min ago</source>
+        <translation>vor %1 min geprüft</translation>
     </message>
     <message>
-        <source>The replacement refers to a capture group that does not exist.</source>
-        <translation>Die Ersetzung verweist auf eine Erfassungsgruppe, die nicht existiert.</translation>
+        <source>checked %1 h ago</source>
+        <translation>vor %1 h geprüft</translation>
+    </message>
+    <message numerus="yes">
+        <source>checked %Ln day(s) ago</source>
+        <translation>
+            <numerusform>vor %Ln Tag geprüft</numerusform>
+            <numerusform>vor %Ln Tagen geprüft</numerusform>
+        </translation>
     </message>
     <message>
-        <source>This change was created by another version of Dead Letter Office.</source>
-        <translation>Diese Änderung stammt aus einer anderen Version von Dead Letter Office.</translation>
+        <source>cannot check while offline</source>
+        <translation>offline nicht prüfbar</translation>
     </message>
     <message>
-        <source>The payload is too large for this change.</source>
-        <translation>Die Payload ist für diese Änderung zu groß.</translation>
+        <source>Checks resume when the broker is reachable.</source>
+        <translation>Die Prüfung wird fortgesetzt, sobald der Broker erreichbar ist.</translation>
     </message>
     <message>
-        <source>The path was not found.</source>
-        <translation>Der Pfad wurde nicht gefunden.</translation>
+        <source>no automatic check on this broker</source>
+        <translation>keine automatische Prüfung bei diesem Broker</translation>
     </message>
     <message>
-        <source>The JSONPath matches nothing.</source>
-        <translation>Der JSONPath liefert keine Treffer.</translation>
+        <source>This broker&apos;s DLQs are read only on request. Open the DLQ to detect repeat failures.</source>
+        <translation>Die DLQs dieses Brokers werden nur auf Anforderung gelesen. Öffnen Sie die DLQ, um erneute Fehlschläge zu erkennen.</translation>
     </message>
     <message>
-        <source>The text to replace was not found.</source>
-        <translation>Der zu ersetzende Text wurde nicht gefunden.</translation>
+        <source>no permission to check</source>
+        <translation>keine Berechtigung zum Prüfen</translation>
     </message>
     <message>
-        <source>A JSON Patch “test” operation failed.</source>
-        <translation>Eine „test“-Operation des JSON Patch ist fehlgeschlagen.</translation>
+        <source>The broker refuses to list the dead letters.</source>
+        <translation>Der Broker verweigert das Auflisten der Dead Letters.</translation>
     </message>
     <message>
-        <source>A duplicate key makes the path ambiguous.</source>
-        <translation>Der Pfad ist wegen eines doppelten Schlüssels mehrdeutig.</translation>
+        <source>last check failed</source>
+        <translation>letzte Prüfung fehlgeschlagen</translation>
     </message>
     <message>
-        <source>The payload is nested too deeply.</source>
-        <translation>Die Payload ist zu tief verschachtelt.</translation>
+        <source>The broker returned an error. The check is retried later.</source>
+        <translation>Der Broker hat einen Fehler gemeldet. Die Prüfung wird später wiederholt.</translation>
     </message>
     <message>
-        <source>The result is too large.</source>
-        <translation>Das Ergebnis ist zu groß.</translation>
+        <source>check incomplete</source>
+        <translation>Prüfung unvollständig</translation>
+    </message>
+    <message>
+        <source>Some recent dead letters were unreadable or too deep in the DLQ.</source>
+        <translation>Einige neue Dead Letters waren nicht lesbar oder liegen zu tief in der DLQ.</translation>
+    </message>
+    <message>
+        <source>cannot be checked</source>
+        <translation>nicht prüfbar</translation>
+    </message>
+    <message>
+        <source>The broker did not report the ID of every message sent.</source>
+        <translation>Der Broker hat nicht für jede gesendete Nachricht eine ID gemeldet.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resolved later</source>
+        <translation>
+            <numerusform>%Ln später geklärt</numerusform>
+            <numerusform>%Ln später geklärt</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln unresolved</source>
+        <translation>
+            <numerusform>%Ln ungeklärt</numerusform>
+            <numerusform>%Ln ungeklärt</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln failed again so far</source>
+        <translation>
+            <numerusform>bisher %Ln erneut fehlgeschlagen</numerusform>
+            <numerusform>bisher %Ln erneut fehlgeschlagen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>not checked yet</source>
+        <translation>noch nicht geprüft</translation>
+    </message>
+    <message>
+        <source>not checked</source>
+        <translation>nicht geprüft</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>the state of a run, and its counts</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Resolve before you send again.</source>
+        <translation>Vor erneutem Senden klären.</translation>
+    </message>
+    <message>
+        <source>These are the last recorded counts. Resume or abandon the run under “Runs”.</source>
+        <translation>Dies sind die zuletzt erfassten Zahlen. Unter „Läufe“ können Sie den Lauf fortsetzen oder verwerfen.</translation>
+    </message>
+    <message>
+        <source>Also deletes unselected dead letters of the same messages: %1. The trash keeps copies.</source>
+        <translation>Löscht auch nicht ausgewählte Dead Letters derselben Nachrichten: %1. Der Papierkorb behält Kopien.</translation>
+    </message>
+    <message>
+        <source>All consumer groups receive the copy, even those that already processed it.</source>
+        <translation>Alle Consumer-Gruppen erhalten die Kopie, auch die, die sie bereits verarbeitet haben.</translation>
+    </message>
+    <message>
+        <source>Publishes, then deletes. If the delete fails, the original stays in the DLQ.</source>
+        <translation>Veröffentlicht und löscht danach. Schlägt das Löschen fehl, bleibt das Original in der DLQ.</translation>
+    </message>
+    <message>
+        <source>The fix may contain decrypted values, so the plan can be saved only with “Include decrypted payloads”. Both are then visible to anyone who can read the file.</source>
+        <translation>Die Korrektur kann entschlüsselte Werte enthalten. Der Plan lässt sich daher nur mit den entschlüsselten Payloads speichern. Beides ist dann für alle sichtbar, die die Datei lesen können.</translation>
+    </message>
+    <message>
+        <source>Failed between %1 and %2 %3.</source>
+        <comment>two times and their zone</comment>
+        <translation>Fehlgeschlagen zwischen %1 und %2 %3.</translation>
+    </message>
+    <message>
+        <source>New arrivals are not included.</source>
+        <translation>Neu eintreffende Nachrichten sind nicht enthalten.</translation>
+    </message>
+    <message>
+        <source>concurrency %1</source>
+        <translation>Parallelität %1</translation>
+    </message>
+    <message>
+        <source>at most %1 msg/s</source>
+        <translation>höchstens %1 Nachr./s</translation>
+    </message>
+    <message>
+        <source>pause above %1% errors</source>
+        <translation>Pause ab %1 % Fehlern</translation>
+    </message>
+    <message>
+        <source>no error rate limit</source>
+        <translation>keine Grenze für die Fehlerquote</translation>
+    </message>
+    <message>
+        <source>in order</source>
+        <translation>in Reihenfolge</translation>
+    </message>
+    <message>
+        <source>in any order</source>
+        <translation>in beliebiger Reihenfolge</translation>
+    </message>
+    <message>
+        <source>a failure stops its partition</source>
+        <translation>ein Fehler stoppt seine Partition</translation>
+    </message>
+    <message>
+        <source>a failure does not stop its partition</source>
+        <translation>ein Fehler stoppt seine Partition nicht</translation>
+    </message>
+    <message>
+        <source>canary of %1</source>
+        <translation>Canary: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln attempt(s)</source>
+        <translation>
+            <numerusform>%Ln Versuch</numerusform>
+            <numerusform>%Ln Versuche</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1: %2 → %3, only where it is %2</source>
+        <translation>%1: %2 → %3, nur wo der Wert %2 ist</translation>
+    </message>
+    <message>
+        <source>%1: %2 → %3, only where it has the old value</source>
+        <translation>%1: %2 → %3, nur wo der alte Wert steht</translation>
+    </message>
+    <message>
+        <source>%1: add %2, never overwriting a value</source>
+        <translation>%1: %2 hinzufügen, ohne einen Wert zu überschreiben</translation>
+    </message>
+    <message>
+        <source>%1: remove, only where it is %2</source>
+        <translation>%1: entfernen, nur wo der Wert %2 ist</translation>
+    </message>
+    <message>
+        <source>%1: rename to %2, only where that name is free</source>
+        <translation>%1: in %2 umbenennen, nur wo dieser Name frei ist</translation>
+    </message>
+    <message>
+        <source>Only where %1 is %2</source>
+        <translation>Nur wo %1 den Wert %2 hat</translation>
+    </message>
+    <message>
+        <source>No change</source>
+        <translation>Keine Änderung</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %Ln more step(s)</source>
+        <translation>
+            <numerusform>und %Ln weiterer Schritt</numerusform>
+            <numerusform>und %Ln weitere Schritte</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Custom change</source>
+        <translation>Eigene Änderung</translation>
+    </message>
+    <message>
+        <source>Decoded as %1 and encoded again</source>
+        <translation>Als %1 dekodiert und wieder kodiert</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln also deleted</source>
+        <translation>
+            <numerusform>%Ln mitgelöscht</numerusform>
+            <numerusform>%Ln mitgelöscht</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The payload or a header contains the masked text %1. Replace it with the real value.</source>
+        <translation>Die Payload oder ein Header enthält den maskierten Text %1. Ersetzen Sie ihn durch den echten Wert.</translation>
+    </message>
+    <message>
+        <source>The payload is not available.</source>
+        <translation>Die Payload ist nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>The whole payload is hidden because it is encrypted.</source>
+        <translation>Die gesamte Payload ist ausgeblendet, weil sie verschlüsselt ist.</translation>
+    </message>
+    <message>
+        <source>The whole payload is hidden because it is not a JSON object or array.</source>
+        <translation>Die gesamte Payload ist ausgeblendet, weil sie kein JSON-Objekt oder -Array ist.</translation>
+    </message>
+    <message>
+        <source>The whole payload is hidden because a masking rule could not be evaluated on it.</source>
+        <translation>Die gesamte Payload ist ausgeblendet, weil eine Maskierungsregel nicht ausgewertet werden konnte.</translation>
+    </message>
+    <message>
+        <source>This would expose masked data. Reveal it first.</source>
+        <translation>Das würde maskierte Daten offenlegen. Decken Sie sie zuerst auf.</translation>
     </message>
 </context>
 <context>
@@ -1223,60 +4890,22 @@
     </message>
 </context>
 <context>
-    <name>depthtexts</name>
+    <name>dlo::AboutDialog</name>
     <message>
-        <source>%1 to %2</source>
-        <comment>the least and the most of a stretch of time</comment>
-        <translation>%1 bis %2</translation>
-    </message>
-    <message>
-        <source>%1 (%2 UTC)</source>
-        <comment>a local time and the same in UTC</comment>
-        <translation>%1 (%2 UTC)</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n s</source>
-        <comment>seconds</comment>
-        <translation>
-            <numerusform>%n s</numerusform>
-            <numerusform>%n s</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n min</source>
-        <comment>minutes</comment>
-        <translation>
-            <numerusform>%n min</numerusform>
-            <numerusform>%n min</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n h</source>
-        <comment>hours</comment>
-        <translation>
-            <numerusform>%n h</numerusform>
-            <numerusform>%n h</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n d</source>
-        <comment>days</comment>
-        <translation>
-            <numerusform>%n Tag</numerusform>
-            <numerusform>%n Tagen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln other(s)</source>
-        <comment>queues or groups that are not drawn each for itself</comment>
-        <translation>
-            <numerusform>%Ln weitere</numerusform>
-            <numerusform>%Ln weitere</numerusform>
-        </translation>
+        <source>About Dead Letter Office</source>
+        <translation>Über Dead Letter Office</translation>
     </message>
     <message>
-        <source>no data</source>
-        <translation>keine Daten</translation>
+        <source>Inspect, repair and redrive messages in dead-letter queues.
+
+Copyright: the Dead Letter Office authors. Free software under the GNU General Public License, version 3 or later. It comes with no warranty.</source>
+        <translation>Nachrichten in Dead-Letter-Queues untersuchen, korrigieren und erneut zustellen.
+
+Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU General Public License, Version 3 oder neuer. Ohne jede Gewährleistung.</translation>
+    </message>
+    <message>
+        <source>Built on Qt %1 (LGPL 3; Qt Charts: GPL 3), KDE Frameworks 6 Syntax Highlighting (MIT), QCoro (MIT), QtKeychain (BSD 3-clause), simdjson (Apache 2.0), jsoncons (Boost), OpenSSL (Apache 2.0), zlib (zlib), Zstandard, LZ4 and Snappy (BSD), and SQLite (public domain).</source>
+        <translation>Basiert auf Qt %1 (LGPL 3; Qt Charts: GPL 3), KDE Frameworks 6 Syntax Highlighting (MIT), QCoro (MIT), QtKeychain (BSD 3-Clause), simdjson (Apache 2.0), jsoncons (Boost), OpenSSL (Apache 2.0), zlib (zlib), Zstandard, LZ4 und Snappy (BSD) sowie SQLite (gemeinfrei).</translation>
     </message>
 </context>
 <context>
@@ -1312,10 +4941,6 @@
 <context>
     <name>dlo::ActivityModel</name>
     <message>
-        <source>Time</source>
-        <translation>Zeit</translation>
-    </message>
-    <message>
         <source>Method</source>
         <translation>Methode</translation>
     </message>
@@ -1342,6 +4967,10 @@
     <message>
         <source>Duration (ms)</source>
         <translation>Dauer (ms)</translation>
+    </message>
+    <message>
+        <source>Time (%1)</source>
+        <translation>Zeit (%1)</translation>
     </message>
 </context>
 <context>
@@ -1396,6 +5025,51 @@
     </message>
 </context>
 <context>
+    <name>dlo::AdvancedForm</name>
+    <message>
+        <source>Advanced settings</source>
+        <translation>Erweiterte Einstellungen</translation>
+    </message>
+    <message>
+        <source>Send &amp;to a different queue</source>
+        <translation>An eine an&amp;dere Queue senden</translation>
+    </message>
+    <message>
+        <source>&amp;Queue:</source>
+        <translation>&amp;Queue:</translation>
+    </message>
+    <message>
+        <source>FIFO group:</source>
+        <translation>FIFO-Gruppe:</translation>
+    </message>
+    <message>
+        <source>Part&amp;ition:</source>
+        <translation>Part&amp;ition:</translation>
+    </message>
+    <message>
+        <source>Same as the original</source>
+        <translation>Wie im Original</translation>
+    </message>
+    <message>
+        <source>Ad&amp;vanced</source>
+        <translation>&amp;Erweitert</translation>
+    </message>
+    <message>
+        <source>to %1</source>
+        <comment>a destination queue</comment>
+        <translation>an %1</translation>
+    </message>
+    <message>
+        <source>starts %1 %2</source>
+        <comment>time and zone</comment>
+        <translation>Start %1 %2</translation>
+    </message>
+    <message>
+        <source>Enter a queue name.</source>
+        <translation>Geben Sie einen Queue-Namen ein.</translation>
+    </message>
+</context>
+<context>
     <name>dlo::AlertRuleForm</name>
     <message>
         <source>Queue</source>
@@ -1404,10 +5078,6 @@
     <message>
         <source>Age</source>
         <translation>Alter</translation>
-    </message>
-    <message>
-        <source>&amp;Quiet hours</source>
-        <translation>Ru&amp;hezeit</translation>
     </message>
     <message>
         <source>&amp;Connection</source>
@@ -1570,6 +5240,10 @@
         <source>If reading is audited or counts as a delivery, this is detected only when you load the messages.</source>
         <translation>Wird das Lesen protokolliert oder als Zustellung gezählt, wird dies erst erkannt, wenn Sie die Nachrichten laden.</translation>
     </message>
+    <message>
+        <source>&amp;Quiet hours (local time)</source>
+        <translation>Ru&amp;hezeit (Ortszeit)</translation>
+    </message>
 </context>
 <context>
     <name>dlo::AlertRulesDialog</name>
@@ -1590,10 +5264,6 @@
         <translation>Alarmregeln</translation>
     </message>
     <message>
-        <source>Start in the system tray at log&amp;in</source>
-        <translation>Bei der Anmeldung im &amp;Infobereich starten</translation>
-    </message>
-    <message>
         <source>&amp;Test rule</source>
         <translation>Regel &amp;testen</translation>
     </message>
@@ -1604,14 +5274,6 @@
     <message>
         <source>Trigger the rule&apos;s notification, program and webhook, marked as a test</source>
         <translation>Benachrichtigung, Programm und Webhook der Regel auslösen, als Test gekennzeichnet</translation>
-    </message>
-    <message>
-        <source>Monitor the connections named in rules without opening a window</source>
-        <translation>In Regeln genannte Verbindungen ohne Fenster überwachen</translation>
-    </message>
-    <message>
-        <source>Not available on this system. Add Dead Letter Office with the --tray option to the login items in the system settings.</source>
-        <translation>Auf diesem System nicht verfügbar. Fügen Sie Dead Letter Office in den Systemeinstellungen mit der Option --tray zum Autostart hinzu.</translation>
     </message>
     <message>
         <source>(unnamed)</source>
@@ -1632,14 +5294,6 @@
     <message>
         <source>Test succeeded.</source>
         <translation>Test erfolgreich.</translation>
-    </message>
-    <message>
-        <source>Could not change the autostart setting: %1</source>
-        <translation>Der Autostart konnte nicht geändert werden: %1</translation>
-    </message>
-    <message>
-        <source>Check the permissions of %1.</source>
-        <translation>Prüfen Sie die Berechtigungen von %1.</translation>
     </message>
 </context>
 <context>
@@ -1703,12 +5357,12 @@
         <translation>Status</translation>
     </message>
     <message>
-        <source>Time</source>
-        <translation>Zeit</translation>
-    </message>
-    <message>
         <source>Details</source>
         <translation>Details</translation>
+    </message>
+    <message>
+        <source>Time (%1)</source>
+        <translation>Zeit (%1)</translation>
     </message>
 </context>
 <context>
@@ -1955,14 +5609,6 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <translation>Pa&amp;yload:</translation>
     </message>
     <message>
-        <source>&amp;Find:</source>
-        <translation>Suc&amp;hen:</translation>
-    </message>
-    <message>
-        <source>Changes</source>
-        <translation>Änderungen</translation>
-    </message>
-    <message>
         <source>Re&amp;gular expression</source>
         <translation>Re&amp;gulärer Ausdruck</translation>
     </message>
@@ -1995,16 +5641,47 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <translation>&amp;Pfad:</translation>
     </message>
     <message>
-        <source>New &amp;value:</source>
-        <translation>&amp;Neuer Wert:</translation>
-    </message>
-    <message>
         <source>JSON value, such as &quot;EUR&quot;, 12.50 or null</source>
         <translation>JSON-Wert, z. B. &quot;EUR&quot;, 12.50 oder null</translation>
     </message>
     <message>
-        <source>Apply the plan&apos;s patch</source>
-        <translation>Patch des Plans anwenden</translation>
+        <source>Find:</source>
+        <translation>Suchen:</translation>
+    </message>
+    <message>
+        <source>New val&amp;ue:</source>
+        <translation>Ne&amp;uer Wert:</translation>
+    </message>
+    <message>
+        <source>Decoded as:</source>
+        <translation>Dekodiert als:</translation>
+    </message>
+    <message>
+        <source>Apply the given change</source>
+        <translation>Vorgegebene Änderung anwenden</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::CloseGuard</name>
+    <message>
+        <source>The window closes once the actions in flight finish.</source>
+        <translation>Das Fenster wird geschlossen, sobald die laufenden Aktionen beendet sind.</translation>
+    </message>
+    <message>
+        <source>The window closes once the current action succeeds.</source>
+        <translation>Das Fenster wird geschlossen, sobald die laufende Aktion erfolgreich war.</translation>
+    </message>
+    <message>
+        <source>A payload has unsent edits. They are lost if you close the window.</source>
+        <translation>Eine Payload hat nicht gesendete Änderungen. Sie gehen beim Schließen des Fensters verloren.</translation>
+    </message>
+    <message>
+        <source>Close the window?</source>
+        <translation>Fenster schließen?</translation>
+    </message>
+    <message>
+        <source>C&amp;lose anyway</source>
+        <translation>&amp;Trotzdem schließen</translation>
     </message>
 </context>
 <context>
@@ -2079,6 +5756,41 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     <message>
         <source>Continue in &amp;tray</source>
         <translation>Im &amp;Infobereich fortsetzen</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::CommandPalette</name>
+    <message>
+        <source>Command palette</source>
+        <translation>Befehlspalette</translation>
+    </message>
+    <message>
+        <source>Search commands</source>
+        <translation>Befehle suchen</translation>
+    </message>
+    <message>
+        <source>Commands</source>
+        <translation>Befehle</translation>
+    </message>
+    <message>
+        <source>Command</source>
+        <translation>Befehl</translation>
+    </message>
+    <message>
+        <source>Menu</source>
+        <translation>Menü</translation>
+    </message>
+    <message>
+        <source>Shortcut</source>
+        <translation>Tastenkürzel</translation>
+    </message>
+    <message>
+        <source>%1 · unavailable</source>
+        <translation>%1 · nicht verfügbar</translation>
+    </message>
+    <message>
+        <source>No matching command.</source>
+        <translation>Kein passender Befehl.</translation>
     </message>
 </context>
 <context>
@@ -2191,10 +5903,6 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <translation>getrennt</translation>
     </message>
     <message>
-        <source>offline</source>
-        <translation>offline</translation>
-    </message>
-    <message>
         <source>loading…</source>
         <translation>wird geladen…</translation>
     </message>
@@ -2205,6 +5913,30 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     <message>
         <source>updated %1</source>
         <translation>Stand %1</translation>
+    </message>
+    <message>
+        <source>Show the alerts that are firing</source>
+        <translation>Aktive Alarme anzeigen</translation>
+    </message>
+    <message>
+        <source>Alerts (%1)</source>
+        <translation>Alarme (%1)</translation>
+    </message>
+    <message>
+        <source>Reconnected at %1</source>
+        <translation>Wieder verbunden um %1</translation>
+    </message>
+    <message>
+        <source>Offline since %1, refresh to retry</source>
+        <translation>Offline seit %1, zum Wiederholen aktualisieren</translation>
+    </message>
+    <message>
+        <source>Offline since %1, retrying in %2 s</source>
+        <translation>Offline seit %1, neuer Versuch in %2 s</translation>
+    </message>
+    <message>
+        <source>Offline since %1, retrying…</source>
+        <translation>Offline seit %1, neuer Versuch…</translation>
     </message>
 </context>
 <context>
@@ -2258,6 +5990,34 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     <message>
         <source>Remove the connection “%1”?</source>
         <translation>Verbindung „%1“ entfernen?</translation>
+    </message>
+    <message>
+        <source>Select a connection in the tree.</source>
+        <translation>Wählen Sie eine Verbindung im Baum.</translation>
+    </message>
+    <message>
+        <source>No connection is open.</source>
+        <translation>Keine Verbindung geöffnet.</translation>
+    </message>
+    <message>
+        <source>This connection is already open.</source>
+        <translation>Diese Verbindung ist bereits geöffnet.</translation>
+    </message>
+    <message>
+        <source>This connection is not open.</source>
+        <translation>Diese Verbindung ist nicht geöffnet.</translation>
+    </message>
+    <message>
+        <source>This connection is temporary.</source>
+        <translation>Diese Verbindung ist temporär.</translation>
+    </message>
+    <message>
+        <source>This connection is not locked.</source>
+        <translation>Diese Verbindung ist nicht gesperrt.</translation>
+    </message>
+    <message>
+        <source>This connection has not been unlocked.</source>
+        <translation>Diese Verbindung wurde nicht entsperrt.</translation>
     </message>
 </context>
 <context>
@@ -2589,6 +6349,192 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     </message>
 </context>
 <context>
+    <name>dlo::ConnectionTreeProxy</name>
+    <message>
+        <source>Alert firing: %1</source>
+        <translation>Alarm aktiv: %1</translation>
+    </message>
+    <message>
+        <source>Offline: last known value</source>
+        <translation>Offline: letzter bekannter Wert</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::ConsumerGroupModel</name>
+    <message>
+        <source>Stable</source>
+        <translation>Stabil</translation>
+    </message>
+    <message>
+        <source>Lagging</source>
+        <translation>Verzögert</translation>
+    </message>
+    <message>
+        <source>Dead</source>
+        <comment>a consumer group that does not consume</comment>
+        <translation>Inaktiv</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 min</translation>
+    </message>
+    <message>
+        <source>%1 h</source>
+        <translation>%1 h</translation>
+    </message>
+    <message>
+        <source>%1 d</source>
+        <translation>%1 d</translation>
+    </message>
+    <message>
+        <source>%1 msg</source>
+        <comment>lag in messages</comment>
+        <translation>%1 Nachr.</translation>
+    </message>
+    <message>
+        <source>Not reported</source>
+        <translation>Nicht gemeldet</translation>
+    </message>
+    <message>
+        <source>Last known value</source>
+        <translation>Letzter bekannter Wert</translation>
+    </message>
+    <message>
+        <source>Less than 5 minutes of history</source>
+        <translation>Weniger als 5 Minuten Verlauf</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>Gruppe</translation>
+    </message>
+    <message>
+        <source>Consumer group</source>
+        <translation>Consumer-Gruppe</translation>
+    </message>
+    <message>
+        <source>Queue</source>
+        <translation>Queue</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Status</translation>
+    </message>
+    <message>
+        <source>The state that the broker reports</source>
+        <translation>Der vom Broker gemeldete Status</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>Mitglieder</translation>
+    </message>
+    <message>
+        <source>Queen counts partition cursors, not processes</source>
+        <translation>Queen zählt Partitions-Cursor, nicht Prozesse</translation>
+    </message>
+    <message>
+        <source>Lag</source>
+        <translation>Lag</translation>
+    </message>
+    <message>
+        <source>How far the group is behind its queue, in time and in messages</source>
+        <translation>Rückstand der Gruppe gegenüber ihrer Queue, in Zeit und Nachrichten</translation>
+    </message>
+    <message>
+        <source>DLQ</source>
+        <translation>DLQ</translation>
+    </message>
+    <message>
+        <source>Dead letters</source>
+        <translation>Dead Letters</translation>
+    </message>
+    <message>
+        <source>Trend</source>
+        <translation>Trend</translation>
+    </message>
+    <message>
+        <source>DLQ depth over the last 15 minutes, and its change in the last 5</source>
+        <translation>DLQ-Tiefe der letzten 15 Minuten und ihre Änderung in den letzten 5</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::ConsumerGroupsFlow</name>
+    <message>
+        <source>Select a consumer group.</source>
+        <translation>Wählen Sie eine Consumer-Gruppe.</translation>
+    </message>
+    <message>
+        <source>Select a queue or consumer group first.</source>
+        <translation>Wählen Sie zuerst eine Queue oder Consumer-Gruppe.</translation>
+    </message>
+    <message>
+        <source>The broker is offline.</source>
+        <translation>Der Broker ist offline.</translation>
+    </message>
+    <message>
+        <source>There are no dead letters.</source>
+        <translation>Es gibt keine Dead Letters.</translation>
+    </message>
+    <message>
+        <source>%1 is no longer listed.</source>
+        <translation>%1 wird nicht mehr aufgeführt.</translation>
+    </message>
+    <message>
+        <source>Loading all dead letters of %1…</source>
+        <translation>Alle Dead Letters von %1 werden geladen…</translation>
+    </message>
+    <message>
+        <source>Load the messages of %1 first, then try again.</source>
+        <translation>Laden Sie zuerst die Nachrichten von %1 und versuchen Sie es dann erneut.</translation>
+    </message>
+    <message>
+        <source>Not all dead letters of %1 could be loaded. Try again, or select messages in the list.</source>
+        <translation>Nicht alle Dead Letters von %1 konnten geladen werden. Versuchen Sie es erneut oder wählen Sie Nachrichten in der Liste aus.</translation>
+    </message>
+    <message>
+        <source>The action was not started.</source>
+        <translation>Die Aktion wurde nicht gestartet.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::ConsumerGroupsPane</name>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Consumer groups</source>
+        <translation>Consumer-Gruppen</translation>
+    </message>
+    <message>
+        <source>Connect to a broker to see its consumer groups.</source>
+        <translation>Verbinden Sie sich mit einem Broker, um seine Consumer-Gruppen zu sehen.</translation>
+    </message>
+    <message>
+        <source>This broker has no consumer groups: all consumers of a queue share its messages and its DLQ.</source>
+        <translation>Dieser Broker hat keine Consumer-Gruppen: Alle Consumer einer Queue teilen sich deren Nachrichten und DLQ.</translation>
+    </message>
+    <message>
+        <source>Consumer groups cannot be listed. %1</source>
+        <translation>Consumer-Gruppen können nicht aufgelistet werden. %1</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Wird geladen…</translation>
+    </message>
+    <message>
+        <source>No consumer groups.</source>
+        <translation>Keine Consumer-Gruppen.</translation>
+    </message>
+    <message>
+        <source>&amp;Sort by</source>
+        <translation>&amp;Sortieren nach</translation>
+    </message>
+</context>
+<context>
     <name>dlo::CredentialDialog</name>
     <message>
         <source>Sign in</source>
@@ -2636,54 +6582,110 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     </message>
 </context>
 <context>
-    <name>dlo::CredentialTexts</name>
+    <name>dlo::DeadLetterActions</name>
     <message>
-        <source>None</source>
-        <translation>Keine</translation>
+        <source>Show &amp;messages</source>
+        <translation>Nachrichten an&amp;zeigen</translation>
     </message>
     <message>
-        <source>Token</source>
-        <translation>Token</translation>
+        <source>List all dead letters of this queue or group</source>
+        <translation>Alle Dead Letters dieser Queue oder Gruppe auflisten</translation>
     </message>
     <message>
-        <source>API key</source>
-        <translation>API-Schlüssel</translation>
+        <source>&amp;Replay…</source>
+        <translation>&amp;Replay…</translation>
     </message>
     <message>
-        <source>Access key</source>
-        <translation>Zugriffsschlüssel</translation>
+        <source>Replay all dead letters of this queue or group</source>
+        <translation>Replay für alle Dead Letters dieser Queue oder Gruppe ausführen</translation>
     </message>
     <message>
-        <source>&amp;Password:</source>
-        <translation>&amp;Passwort:</translation>
+        <source>Rep&amp;ublish…</source>
+        <translation>Neu &amp;veröffentlichen…</translation>
     </message>
     <message>
-        <source>API &amp;key:</source>
-        <translation>A&amp;PI-Schlüssel:</translation>
+        <source>Republish all dead letters of this queue or group</source>
+        <translation>Alle Dead Letters dieser Queue oder Gruppe neu veröffentlichen</translation>
     </message>
     <message>
-        <source>Secret access &amp;key:</source>
-        <translation>G&amp;eheimer Schlüssel:</translation>
+        <source>E&amp;xport…</source>
+        <translation>E&amp;xportieren…</translation>
     </message>
     <message>
-        <source>Username and password</source>
-        <translation>Benutzername und Passwort</translation>
+        <source>Export all dead letters of this queue or group</source>
+        <translation>Alle Dead Letters dieser Queue oder Gruppe exportieren</translation>
     </message>
     <message>
-        <source>AWS profile or environment</source>
-        <translation>AWS-Profil oder -Umgebung</translation>
+        <source>&amp;Purge…</source>
+        <translation>&amp;Leeren…</translation>
     </message>
     <message>
-        <source>Access key &amp;ID:</source>
-        <translation>Zugriffsschlüssel-&amp;ID:</translation>
+        <source>Purge all dead letters of this queue or group</source>
+        <translation>Die DLQ dieser Queue oder Gruppe leeren</translation>
     </message>
     <message>
-        <source>Use&amp;rname:</source>
-        <translation>Benut&amp;zername:</translation>
+        <source>%1
+Unavailable: %2</source>
+        <translation>%1
+Nicht verfügbar: %2</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::DecryptionController</name>
+    <message>
+        <source>Decryption &amp;keys…</source>
+        <translation>Sch&amp;lüssel…</translation>
     </message>
     <message>
-        <source>To&amp;ken:</source>
-        <translation>To&amp;ken:</translation>
+        <source>Show p&amp;lain text</source>
+        <translation>Klarte&amp;xt anzeigen</translation>
+    </message>
+    <message>
+        <source>Key “%1” decrypts this payload. Your edits to the encrypted envelope are still shown.</source>
+        <translation>Der Schlüssel „%1“ entschlüsselt diese Payload. Ihre Änderungen am verschlüsselten Envelope werden noch angezeigt.</translation>
+    </message>
+    <message>
+        <source>Showing the plain text discards your edits.</source>
+        <translation>Beim Anzeigen des Klartexts werden Ihre Änderungen verworfen.</translation>
+    </message>
+    <message>
+        <source>This payload looks encrypted, but its envelope is damaged or holds other data.</source>
+        <translation>Diese Payload sieht verschlüsselt aus, aber ihr Envelope ist beschädigt oder enthält andere Daten.</translation>
+    </message>
+    <message>
+        <source>No key can decrypt it. If it was never encrypted, you can send it unchanged.</source>
+        <translation>Kein Schlüssel kann sie entschlüsseln. War sie nie verschlüsselt, können Sie sie unverändert senden.</translation>
+    </message>
+    <message>
+        <source>This payload is encrypted. The broker did not decrypt it, and no key is configured.</source>
+        <translation>Diese Payload ist verschlüsselt. Der Broker hat sie nicht entschlüsselt, und es ist kein Schlüssel hinterlegt.</translation>
+    </message>
+    <message>
+        <source>Add the key that the broker used to encrypt it.</source>
+        <translation>Fügen Sie den Schlüssel hinzu, mit dem der Broker sie verschlüsselt hat.</translation>
+    </message>
+    <message>
+        <source>This payload is encrypted. Reading keys from the keychain…</source>
+        <translation>Diese Payload ist verschlüsselt. Schlüssel werden aus dem Schlüsselbund gelesen…</translation>
+    </message>
+    <message>
+        <source>A system dialog may be waiting for your input.</source>
+        <translation>Möglicherweise wartet ein Systemdialog auf Ihre Eingabe.</translation>
+    </message>
+    <message>
+        <source>This payload is encrypted, and the keys could not be read. %1</source>
+        <translation>Diese Payload ist verschlüsselt, und die Schlüssel konnten nicht gelesen werden. %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>This payload is encrypted, and none of the %Ln configured key(s) decrypts it.</source>
+        <translation>
+            <numerusform>Diese Payload ist verschlüsselt, und der hinterlegte Schlüssel passt nicht.</numerusform>
+            <numerusform>Diese Payload ist verschlüsselt, und keiner der %Ln hinterlegten Schlüssel passt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Add the key that encrypted it; the queue may have used a different key at the time. No key can decrypt a damaged envelope.</source>
+        <translation>Fügen Sie den passenden Schlüssel hinzu; die Queue hatte damals möglicherweise einen anderen. Ein beschädigter Envelope lässt sich mit keinem Schlüssel entschlüsseln.</translation>
     </message>
 </context>
 <context>
@@ -2718,10 +6720,43 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     </message>
 </context>
 <context>
+    <name>dlo::DepthContent</name>
+    <message>
+        <source>%1 arrived, %2 redriven in %3</source>
+        <comment>numbers of messages, and a time such as 5 min</comment>
+        <translation>Eingang: %1, Redrive: %2 in %3</translation>
+    </message>
+    <message>
+        <source>Total: %1</source>
+        <translation>Gesamt: %1</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a queue and its depth</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>in the future</source>
+        <translation>in der Zukunft</translation>
+    </message>
+    <message>
+        <source>no data for this time</source>
+        <translation>keine Daten für diesen Zeitpunkt</translation>
+    </message>
+</context>
+<context>
     <name>dlo::DepthLayer</name>
     <message>
         <source>Arrived (solid), redriven (hatched) · peak: %1</source>
         <translation>Eingang (gefüllt), Redrive (schraffiert) · Spitze: %1</translation>
+    </message>
+    <message>
+        <source>Alert &gt; %1</source>
+        <translation>Alarm &gt; %1</translation>
+    </message>
+    <message>
+        <source>No data: the connection was closed, or the broker did not respond.</source>
+        <translation>Keine Daten: Die Verbindung war geschlossen oder der Broker hat nicht geantwortet.</translation>
     </message>
 </context>
 <context>
@@ -2743,16 +6778,6 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
 <context>
     <name>dlo::DepthPane</name>
     <message>
-        <source>%1: %2</source>
-        <comment>a queue and its depth</comment>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>%1 · %2</source>
-        <comment>a connection and a range of time</comment>
-        <translation>%1 · %2</translation>
-    </message>
-    <message>
         <source>Selected: %1</source>
         <translation>Ausgewählt: %1</translation>
     </message>
@@ -2769,28 +6794,6 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <translation>DLQ-Tiefe am Cursor</translation>
     </message>
     <message>
-        <source>%1 · Hover over the chart for values</source>
-        <comment>the time that is shown</comment>
-        <translation>%1 · Für Werte auf das Diagramm zeigen</translation>
-    </message>
-    <message>
-        <source>%1 arrived, %2 redriven in %3</source>
-        <comment>numbers of messages, and a time such as 5 min</comment>
-        <translation>Eingang: %1, Redrive: %2 in %3</translation>
-    </message>
-    <message>
-        <source>Total: %1</source>
-        <translation>Gesamt: %1</translation>
-    </message>
-    <message>
-        <source>in the future</source>
-        <translation>in der Zukunft</translation>
-    </message>
-    <message>
-        <source>no data for this time</source>
-        <translation>keine Daten für diesen Zeitpunkt</translation>
-    </message>
-    <message>
         <source>Connect to a broker to see DLQ depth over time.</source>
         <translation>Verbinden Sie sich mit einem Broker, um den Verlauf der DLQ-Tiefe zu sehen.</translation>
     </message>
@@ -2805,6 +6808,22 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     <message>
         <source>No data from %1. Choose a longer time range or click Now.</source>
         <translation>Keine Daten von %1. Wählen Sie einen längeren Zeitraum oder „Jetzt“.</translation>
+    </message>
+    <message>
+        <source>Simulated history until %1</source>
+        <translation>Simulierter Verlauf bis %1</translation>
+    </message>
+    <message>
+        <source>Hatched: no data recorded</source>
+        <translation>Schraffiert: keine Daten aufgezeichnet</translation>
+    </message>
+    <message>
+        <source>simulated</source>
+        <translation>simuliert</translation>
+    </message>
+    <message>
+        <source>Hover over the chart for values</source>
+        <translation>Für Werte auf das Diagramm zeigen</translation>
     </message>
 </context>
 <context>
@@ -2864,6 +6883,54 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     <message>
         <source>Could not save the data to %1: %2</source>
         <translation>Die Daten konnten nicht in %1 gespeichert werden: %2</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::DepthStrip</name>
+    <message>
+        <source>DLQ depth</source>
+        <translation>DLQ-Tiefe</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a queue and its depth</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>no data</source>
+        <translation>keine Daten</translation>
+    </message>
+    <message>
+        <source>Last 24 hours. Click to hide the chart.</source>
+        <translation>Letzte 24 Stunden. Klicken, um das Diagramm auszublenden.</translation>
+    </message>
+    <message>
+        <source>Last 24 hours. Click to show the chart.</source>
+        <translation>Letzte 24 Stunden. Klicken, um das Diagramm anzuzeigen.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::DepthStripFeed</name>
+    <message>
+        <source>All queues</source>
+        <translation>Alle Queues</translation>
+    </message>
+    <message>
+        <source>Selected queues</source>
+        <translation>Ausgewählte Queues</translation>
+    </message>
+    <message>
+        <source>polling failed</source>
+        <translation>Abfrage fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>in all groups</source>
+        <translation>in allen Gruppen</translation>
+    </message>
+    <message>
+        <source>in %1</source>
+        <comment>follows a count; a queue</comment>
+        <translation>in %1</translation>
     </message>
 </context>
 <context>
@@ -3004,22 +7071,12 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <translation>SHA-256</translation>
     </message>
     <message>
-        <source>Copy</source>
-        <translation>Kopieren</translation>
-    </message>
-    <message>
         <source>Copy: %1</source>
         <translation>Kopieren: %1</translation>
     </message>
     <message>
         <source>%1 (%2 bytes)</source>
         <translation>%1 (%2 Byte)</translation>
-    </message>
-    <message>
-        <source>%1
-%2</source>
-        <translation>%1
-%2</translation>
     </message>
     <message>
         <source>Expires at</source>
@@ -3089,6 +7146,23 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <source>Calculating…</source>
         <translation>Wird berechnet…</translation>
     </message>
+    <message>
+        <source>Also failed in</source>
+        <translation>Auch fehlgeschlagen in</translation>
+    </message>
+    <message>
+        <source>No other consumer group</source>
+        <translation>Keiner anderen Consumer-Gruppe</translation>
+    </message>
+    <message>
+        <source>Not checked</source>
+        <translation>Nicht geprüft</translation>
+    </message>
+    <message>
+        <source>%1, and possibly others</source>
+        <comment>consumer groups</comment>
+        <translation>%1 und möglicherweise weiteren</translation>
+    </message>
 </context>
 <context>
     <name>dlo::DiffView</name>
@@ -3127,13 +7201,6 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     <message>
         <source>Change %1 of %2.</source>
         <translation>Änderung %1 von %2.</translation>
-    </message>
-    <message numerus="yes">
-        <source>⋯ %Ln unchanged line(s) hidden</source>
-        <translation>
-            <numerusform>⋯ %Ln unveränderte Zeile ausgeblendet</numerusform>
-            <numerusform>⋯ %Ln unveränderte Zeilen ausgeblendet</numerusform>
-        </translation>
     </message>
     <message>
         <source>After (to be sent)</source>
@@ -3221,6 +7288,106 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
             <numerusform>%Ln Strings erhalten andere Escape-Sequenzen bei gleichen Zeichen.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Changes to masked values are not shown.</source>
+        <translation>Änderungen an maskierten Werten werden nicht angezeigt.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::DraftController</name>
+    <message>
+        <source>Keep draft &amp;on current payload</source>
+        <translation>Entwur&amp;f auf aktuelle Payload übertragen</translation>
+    </message>
+    <message>
+        <source>&amp;Open draft</source>
+        <translation>Entwurf ö&amp;ffnen</translation>
+    </message>
+    <message>
+        <source>Practice drafts are discarded on exit.</source>
+        <translation>Übungsentwürfe werden beim Beenden verworfen.</translation>
+    </message>
+    <message>
+        <source>the payload is encrypted on the broker</source>
+        <translation>Die Payload ist auf dem Broker verschlüsselt</translation>
+    </message>
+    <message>
+        <source>the queue is encrypted</source>
+        <translation>Die Queue ist verschlüsselt</translation>
+    </message>
+    <message>
+        <source>the broker may have decrypted the payload</source>
+        <translation>Payload evtl. vom Broker entschlüsselt</translation>
+    </message>
+    <message>
+        <source>Draft discarded on exit: %1.</source>
+        <comment>a reason</comment>
+        <translation>Entwurf nur bis zum Beenden: %1.</translation>
+    </message>
+    <message>
+        <source>it is larger than %1</source>
+        <translation>Er ist größer als %1</translation>
+    </message>
+    <message>
+        <source>another window&apos;s drafts use all the available space</source>
+        <translation>Die Entwürfe eines anderen Fensters belegen den gesamten Platz</translation>
+    </message>
+    <message>
+        <source>the drafts file is damaged or from a newer version, and another window is using it</source>
+        <translation>Die Entwurfsdatei ist beschädigt oder stammt aus einer neueren Version, und ein anderes Fenster verwendet sie</translation>
+    </message>
+    <message>
+        <source>the drafts file cannot be written (%1)</source>
+        <translation>Die Entwurfsdatei kann nicht geschrieben werden (%1)</translation>
+    </message>
+    <message>
+        <source>This message has failed before. Your draft from %1 is still available.</source>
+        <translation>Diese Nachricht ist schon einmal fehlgeschlagen. Ihr Entwurf vom %1 ist noch vorhanden.</translation>
+    </message>
+    <message>
+        <source>It has not been sent.</source>
+        <translation>Er wurde nicht gesendet.</translation>
+    </message>
+    <message>
+        <source>Could not read the draft of this message.</source>
+        <translation>Der Entwurf dieser Nachricht konnte nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>It is still listed under “Drafts”. Editing the payload replaces it.</source>
+        <translation>Er steht weiterhin unter „Entwürfe“. Wenn Sie die Payload bearbeiten, wird er ersetzt.</translation>
+    </message>
+    <message>
+        <source>&amp;Discard draft and use current payload</source>
+        <translation>Ent&amp;wurf verwerfen, aktuelle Payload verwenden</translation>
+    </message>
+    <message>
+        <source>&amp;Discard draft</source>
+        <translation>Ent&amp;wurf verwerfen</translation>
+    </message>
+    <message>
+        <source>Restored your draft from %1. The payload has since changed on the broker.</source>
+        <translation>Entwurf vom %1 wiederhergestellt. Die Payload hat sich seitdem auf dem Broker geändert.</translation>
+    </message>
+    <message>
+        <source>The payload has changed on the broker since you started editing.</source>
+        <translation>Die Payload hat sich seit Beginn der Bearbeitung auf dem Broker geändert.</translation>
+    </message>
+    <message>
+        <source>Your draft is compared with the previous payload. Nothing has been sent.</source>
+        <translation>Ihr Entwurf wird mit der vorherigen Payload verglichen. Es wurde nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>Restored your draft from %1.</source>
+        <translation>Entwurf vom %1 wiederhergestellt.</translation>
+    </message>
+    <message>
+        <source>The draft cannot be encoded as a payload.</source>
+        <translation>Der Entwurf lässt sich nicht als Payload kodieren.</translation>
+    </message>
+    <message>
+        <source>Correct it first so that no edits are lost.</source>
+        <translation>Korrigieren Sie ihn zuerst, damit keine Änderungen verloren gehen.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::DraftsDialog</name>
@@ -3275,10 +7442,6 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     <message>
         <source>Copy &amp;payload</source>
         <translation>Payload &amp;kopieren</translation>
-    </message>
-    <message>
-        <source>Edited</source>
-        <translation>Bearbeitet</translation>
     </message>
     <message>
         <source>Message</source>
@@ -3352,6 +7515,11 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <source>&amp;Delete draft</source>
         <translation>Entwurf &amp;löschen</translation>
     </message>
+    <message>
+        <source>Edited (%1)</source>
+        <comment>a time zone</comment>
+        <translation>Bearbeitet (%1)</translation>
+    </message>
 </context>
 <context>
     <name>dlo::DraftsNotice</name>
@@ -3420,42 +7588,65 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     </message>
 </context>
 <context>
-    <name>dlo::DryRunDialog</name>
+    <name>dlo::DryRunView</name>
+    <message>
+        <source>Dry run passed: %1 ready to replay.</source>
+        <translation>Probelauf bestanden: %1 bereit zum Replay.</translation>
+    </message>
+    <message>
+        <source>Dry run passed: %1 ready to delete.</source>
+        <translation>Probelauf bestanden: %1 bereit zum Löschen.</translation>
+    </message>
+    <message>
+        <source>Dry run passed: %1 ready to republish.</source>
+        <translation>Probelauf bestanden: %1 bereit zum Neuveröffentlichen.</translation>
+    </message>
     <message>
         <source>Dry run: %1</source>
         <translation>Probelauf: %1</translation>
     </message>
     <message>
-        <source>&amp;Stop</source>
-        <translation>&amp;Stoppen</translation>
+        <source>Dry run: %1 of %2 checked…</source>
+        <translation>Probelauf: %1 von %2 geprüft…</translation>
     </message>
     <message>
-        <source>&amp;Close</source>
-        <translation>S&amp;chließen</translation>
+        <source>Dry run stopped: the plan file has changed or cannot be read. Open it again.</source>
+        <translation>Probelauf gestoppt: Die Plandatei wurde geändert oder ist nicht lesbar. Öffnen Sie sie erneut.</translation>
     </message>
     <message>
-        <source>Nothing is sent or changed. The broker may still reject messages in the real run, and the DLQ may change before then.</source>
-        <translation>Es wird nichts gesendet oder geändert. Im echten Lauf kann der Broker Nachrichten dennoch zurückweisen, und die DLQ kann sich bis dahin ändern.</translation>
+        <source>Dry run stopped: the connection is closed.</source>
+        <translation>Probelauf gestoppt: Die Verbindung ist getrennt.</translation>
     </message>
     <message>
-        <source>Only &amp;problems</source>
-        <translation>Nur &amp;Probleme</translation>
+        <source>Dry run stopped.</source>
+        <translation>Probelauf gestoppt.</translation>
     </message>
     <message>
-        <source>Messages in this dry run</source>
-        <translation>Nachrichten dieses Probelaufs</translation>
+        <source>Check that the messages are still in the DLQ</source>
+        <translation>Prüfen, ob die Nachrichten noch in der DLQ sind</translation>
     </message>
     <message>
-        <source>No problems so far.</source>
-        <translation>Bisher keine Probleme.</translation>
+        <source>Nothing was sent. The broker may still reject messages in the real run.</source>
+        <translation>Es wurde nichts gesendet. Im echten Lauf kann der Broker Nachrichten trotzdem ablehnen.</translation>
     </message>
     <message>
-        <source>The real run cannot start now: %1</source>
-        <translation>Der echte Lauf kann derzeit nicht starten: %1</translation>
+        <source>Reads the DLQ. On this broker, reading is audited or counts as receiving.</source>
+        <translation>Liest die DLQ. Bei diesem Broker wird das Lesen protokolliert oder zählt als Empfang.</translation>
     </message>
     <message>
-        <source>Sample change in message %1:</source>
-        <translation>Beispieländerung in Nachricht %1:</translation>
+        <source>Messages that are left out</source>
+        <translation>Ausgelassene Nachrichten</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln similar message(s) left alone: the fix does not match.</source>
+        <translation>
+            <numerusform>%Ln ähnliche Nachricht ausgelassen: Die Korrektur passt nicht.</numerusform>
+            <numerusform>%Ln ähnliche Nachrichten ausgelassen: Die Korrektur passt nicht.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Dry run pending</source>
+        <translation>Probelauf steht aus</translation>
     </message>
 </context>
 <context>
@@ -3480,6 +7671,81 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     <message>
         <source>days</source>
         <translation>Tage</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::EditCommands</name>
+    <message>
+        <source>&amp;Undo</source>
+        <translation>&amp;Rückgängig</translation>
+    </message>
+    <message>
+        <source>Undo the last edit</source>
+        <translation>Die letzte Änderung rückgängig machen</translation>
+    </message>
+    <message>
+        <source>There is nothing to undo here.</source>
+        <translation>Hier gibt es nichts rückgängig zu machen.</translation>
+    </message>
+    <message>
+        <source>&amp;Redo</source>
+        <translation>Wieder&amp;herstellen</translation>
+    </message>
+    <message>
+        <source>Redo the last undone edit</source>
+        <translation>Die zuletzt rückgängig gemachte Änderung wiederherstellen</translation>
+    </message>
+    <message>
+        <source>There is nothing to redo here.</source>
+        <translation>Hier gibt es nichts wiederherzustellen.</translation>
+    </message>
+    <message>
+        <source>Cu&amp;t</source>
+        <translation>&amp;Ausschneiden</translation>
+    </message>
+    <message>
+        <source>Move the selection to the clipboard</source>
+        <translation>Die Auswahl in die Zwischenablage verschieben</translation>
+    </message>
+    <message>
+        <source>No editable text is selected.</source>
+        <translation>Es ist kein bearbeitbarer Text ausgewählt.</translation>
+    </message>
+    <message>
+        <source>&amp;Copy</source>
+        <translation>&amp;Kopieren</translation>
+    </message>
+    <message>
+        <source>Copy the selection to the clipboard</source>
+        <translation>Die Auswahl in die Zwischenablage kopieren</translation>
+    </message>
+    <message>
+        <source>Nothing is selected.</source>
+        <translation>Es ist nichts ausgewählt.</translation>
+    </message>
+    <message>
+        <source>&amp;Paste</source>
+        <translation>&amp;Einfügen</translation>
+    </message>
+    <message>
+        <source>Insert the text from the clipboard</source>
+        <translation>Den Text aus der Zwischenablage einfügen</translation>
+    </message>
+    <message>
+        <source>The focus is not in editable text.</source>
+        <translation>Der Fokus liegt nicht in bearbeitbarem Text.</translation>
+    </message>
+    <message>
+        <source>Select &amp;all</source>
+        <translation>Alles a&amp;uswählen</translation>
+    </message>
+    <message>
+        <source>Select all text or all rows</source>
+        <translation>Den ganzen Text oder alle Zeilen auswählen</translation>
+    </message>
+    <message>
+        <source>There is nothing to select here.</source>
+        <translation>Hier gibt es nichts auszuwählen.</translation>
     </message>
 </context>
 <context>
@@ -3679,6 +7945,14 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     <message>
         <source>Export progress</source>
         <translation>Exportfortschritt</translation>
+    </message>
+    <message>
+        <source>&amp;All dead letters of %1 (%2)</source>
+        <translation>&amp;Alle Dead Letters von %1 (%2)</translation>
+    </message>
+    <message>
+        <source>Masking rules do not apply: the file will contain the real values.</source>
+        <translation>Maskierungsregeln gelten nicht: Die Datei enthält die echten Werte.</translation>
     </message>
 </context>
 <context>
@@ -3890,10 +8164,6 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
 <context>
     <name>dlo::FileField</name>
     <message>
-        <source>None</source>
-        <translation>Keine Datei</translation>
-    </message>
-    <message>
         <source>…</source>
         <translation>…</translation>
     </message>
@@ -3904,6 +8174,10 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     <message>
         <source>Choose a file: %1</source>
         <translation>Datei auswählen: %1</translation>
+    </message>
+    <message>
+        <source>No file</source>
+        <translation>Keine Datei</translation>
     </message>
 </context>
 <context>
@@ -4135,6 +8409,129 @@ queue:  group:  partition:  error:  payload:  id:  trace:  size:&gt;1MB  retries
     </message>
 </context>
 <context>
+    <name>dlo::FixFlow</name>
+    <message>
+        <source>&amp;Apply fix to similar messages…</source>
+        <translation>Korrektur auf ähnliche Nachrichten &amp;anwenden…</translation>
+    </message>
+    <message>
+        <source>Saved &amp;fixes…</source>
+        <translation>Gespeicher&amp;te Korrekturen…</translation>
+    </message>
+    <message>
+        <source>Repeat an edit or a saved fix on messages with the same failure cause</source>
+        <translation>Eine Änderung oder gespeicherte Korrektur auf Nachrichten mit derselben Fehlerursache anwenden</translation>
+    </message>
+    <message>
+        <source>List, rename and remove saved fixes</source>
+        <translation>Gespeicherte Korrekturen anzeigen, umbenennen und entfernen</translation>
+    </message>
+    <message>
+        <source>Edit a message that has the same failure cause as others.</source>
+        <translation>Bearbeiten Sie eine Nachricht, deren Fehlerursache auch andere haben.</translation>
+    </message>
+    <message>
+        <source>Includes the message that you edited.</source>
+        <translation>Die bearbeitete Nachricht ist enthalten.</translation>
+    </message>
+    <message>
+        <source>Header edits are not included.</source>
+        <translation>Header-Änderungen sind nicht enthalten.</translation>
+    </message>
+    <message>
+        <source>The list is incomplete. Only loaded messages are included.</source>
+        <translation>Die Liste ist unvollständig. Nur geladene Nachrichten sind enthalten.</translation>
+    </message>
+    <message>
+        <source>Drafts of other messages are ignored.</source>
+        <translation>Entwürfe anderer Nachrichten werden ignoriert.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::FixForm</name>
+    <message>
+        <source>&amp;Edit patch</source>
+        <translation>Patch &amp;bearbeiten</translation>
+    </message>
+    <message>
+        <source>Save &amp;fix</source>
+        <translation>Korrektur speic&amp;hern</translation>
+    </message>
+    <message>
+        <source>Write its decrypted values to disk</source>
+        <translation>Entschlüsselte Werte speichern</translation>
+    </message>
+    <message>
+        <source>Replace the saved fix</source>
+        <translation>Gespeicherte ersetzen</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Speichern</translation>
+    </message>
+    <message>
+        <source>Suggest this fix when the failure cause returns</source>
+        <translation>Diese Korrektur vorschlagen, wenn die Fehlerursache wieder auftritt</translation>
+    </message>
+    <message>
+        <source>Name:</source>
+        <translation>Name:</translation>
+    </message>
+    <message>
+        <source>Fix: %1</source>
+        <translation>Korrektur: %1</translation>
+    </message>
+    <message>
+        <source>Saved as “%1”.</source>
+        <translation>Als „%1“ gespeichert.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::FixOfferBar</name>
+    <message>
+        <source>Review the fix before anything is sent (%1)</source>
+        <translation>Korrektur prüfen, bevor etwas gesendet wird (%1)</translation>
+    </message>
+    <message>
+        <source>Dismiss this suggestion</source>
+        <translation>Vorschlag ausblenden</translation>
+    </message>
+    <message>
+        <source>Header edits cannot be applied to similar messages.</source>
+        <translation>Header-Änderungen lassen sich nicht auf ähnliche Nachrichten anwenden.</translation>
+    </message>
+    <message>
+        <source>No fix for similar messages: %1</source>
+        <translation>Keine Korrektur für ähnliche Nachrichten: %1</translation>
+    </message>
+    <message>
+        <source>No similar message has the values that you changed.</source>
+        <translation>Keine ähnliche Nachricht enthält die geänderten Werte.</translation>
+    </message>
+    <message>
+        <source>Without header edits.</source>
+        <translation>Ohne Header-Änderungen.</translation>
+    </message>
+    <message>
+        <source>Loaded messages only.</source>
+        <translation>Nur geladene Nachrichten.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Apply saved fix “%1” to %Ln message(s)…</source>
+        <translation>
+            <numerusform>„%1“ auf %Ln Nachricht anwenden…</numerusform>
+            <numerusform>„%1“ auf %Ln Nachrichten anwenden…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Apply to %Ln similar message(s)…</source>
+        <translation>
+            <numerusform>Auf %Ln ähnliche Nachricht anwenden…</numerusform>
+            <numerusform>Auf %Ln ähnliche Nachrichten anwenden…</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::Folding</name>
     <message numerus="yes">
         <source>… %Ln line(s)</source>
@@ -4195,26 +8592,6 @@ queue:  group:  partition:  error:  payload:  id:  trace:  size:&gt;1MB  retries
 <context>
     <name>dlo::GroupByChoice</name>
     <message>
-        <source>Error</source>
-        <translation>Fehler</translation>
-    </message>
-    <message>
-        <source>Queue</source>
-        <translation>Queue</translation>
-    </message>
-    <message>
-        <source>Consumer group</source>
-        <translation>Consumer-Gruppe</translation>
-    </message>
-    <message>
-        <source>Partition</source>
-        <translation>Partition</translation>
-    </message>
-    <message>
-        <source>Payload field…</source>
-        <translation>Payload-Feld…</translation>
-    </message>
-    <message>
         <source>Group by</source>
         <translation>Gruppieren nach</translation>
     </message>
@@ -4223,16 +8600,32 @@ queue:  group:  partition:  error:  payload:  id:  trace:  size:&gt;1MB  retries
         <translation>Payload-Feld für die Gruppierung</translation>
     </message>
     <message>
-        <source>&amp;Group by</source>
-        <translation>&amp;Gruppieren nach</translation>
-    </message>
-    <message>
-        <source>The field to group messages by. IDs, dates and numbers in errors are ignored</source>
-        <translation>Das Feld, nach dem Nachrichten gruppiert werden. IDs, Datumsangaben und Zahlen in Fehlern werden ignoriert</translation>
-    </message>
-    <message>
         <source>JSON Pointer (/customer/country) or JSONPath ($.items[0].sku). Press Enter to apply</source>
         <translation>JSON Pointer (/customer/country) oder JSONPath ($.items[0].sku). Mit der Eingabetaste anwenden</translation>
+    </message>
+    <message>
+        <source>By error</source>
+        <translation>Nach Fehler</translation>
+    </message>
+    <message>
+        <source>By queue</source>
+        <translation>Nach Queue</translation>
+    </message>
+    <message>
+        <source>By consumer group</source>
+        <translation>Nach Consumer-Gruppe</translation>
+    </message>
+    <message>
+        <source>By partition</source>
+        <translation>Nach Partition</translation>
+    </message>
+    <message>
+        <source>By payload field…</source>
+        <translation>Nach Payload-Feld…</translation>
+    </message>
+    <message>
+        <source>The field to group messages by. IDs, dates, numbers and e-mail addresses in errors are ignored</source>
+        <translation>Das Feld, nach dem gruppiert wird. IDs, Datumsangaben, Zahlen und E-Mail-Adressen in Fehlern werden ignoriert</translation>
     </message>
 </context>
 <context>
@@ -4288,6 +8681,11 @@ queue:  group:  partition:  error:  payload:  id:  trace:  size:&gt;1MB  retries
     <message>
         <source>Trend</source>
         <translation>Verlauf</translation>
+    </message>
+    <message>
+        <source>%1 (note: %2)</source>
+        <comment>a failure cause and its note</comment>
+        <translation>%1 (Notiz: %2)</translation>
     </message>
 </context>
 <context>
@@ -4404,10 +8802,6 @@ queue:  group:  partition:  error:  payload:  id:  trace:  size:&gt;1MB  retries
 <context>
     <name>dlo::GroupsPane</name>
     <message>
-        <source>&amp;Actions</source>
-        <translation>A&amp;ktionen</translation>
-    </message>
-    <message>
         <source>Grouping…</source>
         <translation>Wird gruppiert…</translation>
     </message>
@@ -4452,18 +8846,6 @@ queue:  group:  partition:  error:  payload:  id:  trace:  size:&gt;1MB  retries
         <translation>Notiz zu dieser Zeile hinzufügen oder bearbeiten (F2)</translation>
     </message>
     <message>
-        <source>All messages</source>
-        <translation>Alle Nachrichten</translation>
-    </message>
-    <message>
-        <source>Filtered messages</source>
-        <translation>Gefilterte Nachrichten</translation>
-    </message>
-    <message>
-        <source>Messages to group</source>
-        <translation>Zu gruppierende Nachrichten</translation>
-    </message>
-    <message>
         <source>Group all loaded messages, or only those that match the filter and time range</source>
         <translation>Alle geladenen Nachrichten gruppieren oder nur die, die zu Filter und Zeitraum passen</translation>
     </message>
@@ -4474,10 +8856,6 @@ queue:  group:  partition:  error:  payload:  id:  trace:  size:&gt;1MB  retries
     <message>
         <source>Failure cause actions</source>
         <translation>Aktionen für die Fehlerursache</translation>
-    </message>
-    <message>
-        <source>Failure causes</source>
-        <translation>Fehlerursachen</translation>
     </message>
     <message>
         <source>Connect to a broker to see why messages failed.</source>
@@ -4551,6 +8929,71 @@ queue:  group:  partition:  error:  payload:  id:  trace:  size:&gt;1MB  retries
         <source>Damaged file: %1</source>
         <comment>a file</comment>
         <translation>Beschädigte Datei: %1</translation>
+    </message>
+    <message>
+        <source>&amp;Group only filtered messages</source>
+        <translation>N&amp;ur gefilterte Nachrichten gruppieren</translation>
+    </message>
+    <message>
+        <source>&amp;Replay…</source>
+        <translation>&amp;Replay…</translation>
+    </message>
+    <message>
+        <source>Replay all messages of this cause</source>
+        <translation>Replay für alle Nachrichten dieser Ursache ausführen</translation>
+    </message>
+    <message>
+        <source>Re&amp;publish…</source>
+        <translation>Neu &amp;veröffentlichen…</translation>
+    </message>
+    <message>
+        <source>Republish all messages of this cause</source>
+        <translation>Alle Nachrichten dieser Ursache neu veröffentlichen</translation>
+    </message>
+    <message>
+        <source>&amp;Delete…</source>
+        <translation>&amp;Löschen…</translation>
+    </message>
+    <message>
+        <source>Delete all messages of this cause</source>
+        <translation>Alle Nachrichten dieser Ursache löschen</translation>
+    </message>
+    <message>
+        <source>Actions</source>
+        <translation>Aktionen</translation>
+    </message>
+    <message>
+        <source>%1 (filtered)</source>
+        <translation>%1 (gefiltert)</translation>
+    </message>
+    <message>
+        <source>Select a failure cause first.</source>
+        <translation>Wählen Sie zuerst eine Fehlerursache aus.</translation>
+    </message>
+    <message>
+        <source>%1
+Unavailable: %2</source>
+        <translation>%1
+Nicht verfügbar: %2</translation>
+    </message>
+    <message>
+        <source>The filter for this row would show masked data.</source>
+        <translation>Der Filter für diese Zeile würde maskierte Daten zeigen.</translation>
+    </message>
+    <message>
+        <source>Reveal the data first, or select messages in the list.</source>
+        <translation>Decken Sie die Daten zuerst auf oder wählen Sie Nachrichten in der Liste aus.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::GroupsTable</name>
+    <message>
+        <source>Always s&amp;how column</source>
+        <translation>&amp;Spalte immer anzeigen</translation>
+    </message>
+    <message>
+        <source>Failure causes</source>
+        <translation>Fehlerursachen</translation>
     </message>
 </context>
 <context>
@@ -4837,65 +9280,6 @@ queue:  group:  partition:  error:  payload:  id:  trace:  size:&gt;1MB  retries
     <message>
         <source>This broker does not accept null header values.</source>
         <translation>Dieser Broker akzeptiert null nicht als Header-Wert.</translation>
-    </message>
-</context>
-<context>
-    <name>dlo::HelpDialogs</name>
-    <message>
-        <source>About Dead Letter Office</source>
-        <translation>Über Dead Letter Office</translation>
-    </message>
-    <message>
-        <source>Keyboard shortcuts</source>
-        <translation>Tastenkürzel</translation>
-    </message>
-    <message>
-        <source>Action</source>
-        <translation>Aktion</translation>
-    </message>
-    <message>
-        <source>Built on Qt %1 (LGPL 3; Qt Charts: GPL 3), KDE Frameworks 6 Syntax Highlighting (MIT), QCoro (MIT), QtKeychain (BSD 3-clause), simdjson (Apache 2.0), jsoncons (Boost), OpenSSL (Apache 2.0), zlib (zlib), Zstandard, LZ4 and Snappy (BSD), and SQLite (public domain).</source>
-        <translation>Basiert auf Qt %1 (LGPL 3; Qt Charts: GPL 3), KDE Frameworks 6 Syntax Highlighting (MIT), QCoro (MIT), QtKeychain (BSD 3-Clause), simdjson (Apache 2.0), jsoncons (Boost), OpenSSL (Apache 2.0), zlib (zlib), Zstandard, LZ4 und Snappy (BSD) sowie SQLite (gemeinfrei).</translation>
-    </message>
-    <message>
-        <source>Inspect, repair and redrive messages in dead-letter queues.
-
-Copyright: the Dead Letter Office authors. Free software under the GNU General Public License, version 3 or later. It comes with no warranty.</source>
-        <translation>Nachrichten in Dead-Letter-Queues untersuchen, korrigieren und erneut zustellen.
-
-Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU General Public License, Version 3 oder neuer. Ohne jede Gewährleistung.</translation>
-    </message>
-    <message>
-        <source>Shortcut</source>
-        <translation>Tastenkürzel</translation>
-    </message>
-    <message>
-        <source>Message list: Next, previous message</source>
-        <translation>Nachrichtenliste: Nächste, vorherige Nachricht</translation>
-    </message>
-    <message>
-        <source>Message list: Edit payload</source>
-        <translation>Nachrichtenliste: Payload bearbeiten</translation>
-    </message>
-    <message>
-        <source>Message list: Replay</source>
-        <translation>Nachrichtenliste: Replay ausführen</translation>
-    </message>
-    <message>
-        <source>Message list: Delete</source>
-        <translation>Nachrichtenliste: Löschen</translation>
-    </message>
-    <message>
-        <source>Message list: Resolve unknown outcome</source>
-        <translation>Nachrichtenliste: Unbekanntes Ergebnis klären</translation>
-    </message>
-    <message>
-        <source>Message list: Filter</source>
-        <translation>Nachrichtenliste: Filtern</translation>
-    </message>
-    <message>
-        <source>Payload editor: %1</source>
-        <translation>Payload-Editor: %1</translation>
     </message>
 </context>
 <context>
@@ -5445,6 +9829,68 @@ Schlüssel liegen im Schlüsselbund des Systems und im Arbeitsspeicher, nie in e
     </message>
 </context>
 <context>
+    <name>dlo::LeftOutModel</name>
+    <message>
+        <source>Left alone</source>
+        <translation>Ausgelassen</translation>
+    </message>
+    <message>
+        <source>The fix does not match this payload.</source>
+        <translation>Die Korrektur passt nicht zu dieser Payload.</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>Nachricht</translation>
+    </message>
+    <message>
+        <source>Outcome</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Grund</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::LetterActionBar</name>
+    <message>
+        <source>&amp;Unlock…</source>
+        <translation>Ent&amp;sperren…</translation>
+    </message>
+    <message>
+        <source>Action in progress</source>
+        <translation>Aktion läuft</translation>
+    </message>
+    <message>
+        <source>Replay…</source>
+        <translation>Replay…</translation>
+    </message>
+    <message>
+        <source>Republish…</source>
+        <translation>Neu veröffentlichen…</translation>
+    </message>
+    <message>
+        <source>Delete…</source>
+        <translation>Löschen…</translation>
+    </message>
+    <message>
+        <source>Replay</source>
+        <translation>Replay</translation>
+    </message>
+    <message>
+        <source>Republish</source>
+        <translation>Neu veröffentlichen</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Löschen</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+</context>
+<context>
     <name>dlo::LetterActions</name>
     <message>
         <source>Replay &amp;to…</source>
@@ -5668,10 +10114,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>dlo::LetterHeading</name>
     <message>
-        <source>Queue, partition and consumer group</source>
-        <translation>Queue, Partition und Consumer-Gruppe</translation>
-    </message>
-    <message>
         <source>More</source>
         <translation>Mehr</translation>
     </message>
@@ -5704,23 +10146,32 @@ Nicht verfügbar: %2</translation>
         <translation>Fehlertext einklappen</translation>
     </message>
     <message>
-        <source>Failed %1</source>
-        <translation>Fehlgeschlagen: %1</translation>
+        <source>Failure time not reported</source>
+        <translation>Fehlerzeitpunkt nicht gemeldet</translation>
     </message>
     <message>
-        <source>Failed %1, no retries</source>
-        <translation>Fehlgeschlagen: %1, ohne Wiederholung</translation>
+        <source>Failure time, retries, queue, partition and consumer group</source>
+        <translation>Fehlerzeit, Wiederholungen, Queue, Partition und Consumer-Gruppe</translation>
+    </message>
+    <message>
+        <source>Also failed in: %1</source>
+        <comment>consumer groups</comment>
+        <translation>Auch fehlgeschlagen in: %1</translation>
+    </message>
+    <message>
+        <source>no retries</source>
+        <translation>0 Retries</translation>
     </message>
     <message numerus="yes">
-        <source>Failed %1, after %Ln retry(s)</source>
+        <source>%Ln retry(s)</source>
         <translation>
-            <numerusform>Fehlgeschlagen: %1, nach %Ln Wiederholung</numerusform>
-            <numerusform>Fehlgeschlagen: %1, nach %Ln Wiederholungen</numerusform>
+            <numerusform>%Ln Retry</numerusform>
+            <numerusform>%Ln Retries</numerusform>
         </translation>
     </message>
     <message>
-        <source>Failure time not reported</source>
-        <translation>Fehlerzeitpunkt nicht gemeldet</translation>
+        <source>Failed at %1</source>
+        <translation>Fehlgeschlagen: %1</translation>
     </message>
 </context>
 <context>
@@ -5738,72 +10189,12 @@ Nicht verfügbar: %2</translation>
         <translation>De&amp;tails</translation>
     </message>
     <message>
-        <source>&amp;Unlock…</source>
-        <translation>Ent&amp;sperren…</translation>
-    </message>
-    <message>
-        <source>Replay</source>
-        <translation>Replay</translation>
-    </message>
-    <message>
-        <source>Republish…</source>
-        <translation>Neu veröffentlichen…</translation>
-    </message>
-    <message>
-        <source>Delete…</source>
-        <translation>Löschen…</translation>
-    </message>
-    <message>
-        <source>Not sent. %1</source>
-        <translation>Nicht gesendet. %1</translation>
-    </message>
-    <message>
         <source>&amp;Payload •</source>
         <translation>&amp;Payload •</translation>
     </message>
     <message>
-        <source>Republish</source>
-        <translation>Neu veröffentlichen</translation>
-    </message>
-    <message>
-        <source>Delete</source>
-        <translation>Löschen</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>Decryption &amp;keys…</source>
-        <translation>Sch&amp;lüssel…</translation>
-    </message>
-    <message>
-        <source>This payload is encrypted, and the keys could not be read. %1</source>
-        <translation>Diese Payload ist verschlüsselt, und die Schlüssel konnten nicht gelesen werden. %1</translation>
-    </message>
-    <message>
-        <source>it is larger than %1</source>
-        <translation>Er ist größer als %1</translation>
-    </message>
-    <message>
-        <source>It has not been sent.</source>
-        <translation>Er wurde nicht gesendet.</translation>
-    </message>
-    <message>
         <source>H&amp;istory</source>
         <translation>&amp;Verlauf</translation>
-    </message>
-    <message>
-        <source>&amp;Send again…</source>
-        <translation>Erne&amp;ut senden…</translation>
-    </message>
-    <message>
-        <source>Sho&amp;w message</source>
-        <translation>Nachricht an&amp;zeigen</translation>
-    </message>
-    <message>
-        <source>Show p&amp;lain text</source>
-        <translation>Klarte&amp;xt anzeigen</translation>
     </message>
     <message>
         <source>Select a message to see its error and payload.</source>
@@ -5812,13 +10203,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Open a connection and select a message to see its error and payload.</source>
         <translation>Öffnen Sie eine Verbindung und wählen Sie eine Nachricht aus, um Fehler und Payload zu sehen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s) selected. Use the Redrive menu to replay, republish or delete the selection.</source>
-        <translation>
-            <numerusform>%Ln Nachricht ausgewählt. Replay, Neu veröffentlichen und Löschen finden Sie im Menü „Redrive“.</numerusform>
-            <numerusform>%Ln Nachrichten ausgewählt. Replay, Neu veröffentlichen und Löschen finden Sie im Menü „Redrive“.</numerusform>
-        </translation>
     </message>
     <message>
         <source>This message is no longer in the DLQ. It was redriven or deleted, here or by someone else.</source>
@@ -5829,162 +10213,12 @@ Nicht verfügbar: %2</translation>
         <translation>Ihr Entwurf bleibt hier erhalten und kann kopiert werden.</translation>
     </message>
     <message>
-        <source>Keep draft &amp;on current payload</source>
-        <translation>Entwur&amp;f auf aktuelle Payload übertragen</translation>
-    </message>
-    <message>
-        <source>&amp;Open draft</source>
-        <translation>Entwurf ö&amp;ffnen</translation>
-    </message>
-    <message>
-        <source>the payload is encrypted on the broker</source>
-        <translation>Die Payload ist auf dem Broker verschlüsselt</translation>
-    </message>
-    <message>
-        <source>the queue is encrypted</source>
-        <translation>Die Queue ist verschlüsselt</translation>
-    </message>
-    <message>
-        <source>this broker may have decrypted the payload without reporting it</source>
-        <translation>Dieser Broker hat die Payload möglicherweise entschlüsselt, ohne es zu melden</translation>
-    </message>
-    <message>
-        <source>practice drafts are not saved</source>
-        <translation>Entwürfe im Übungsmodus werden nicht gespeichert</translation>
-    </message>
-    <message>
-        <source>another window&apos;s drafts use all the available space</source>
-        <translation>Die Entwürfe eines anderen Fensters belegen den gesamten Platz</translation>
-    </message>
-    <message>
-        <source>the drafts file is damaged or from a newer version, and another window is using it</source>
-        <translation>Die Entwurfsdatei ist beschädigt oder stammt aus einer neueren Version, und ein anderes Fenster verwendet sie</translation>
-    </message>
-    <message>
-        <source>the drafts file cannot be written (%1)</source>
-        <translation>Die Entwurfsdatei kann nicht geschrieben werden (%1)</translation>
-    </message>
-    <message>
-        <source>This draft is discarded on exit: %1.</source>
-        <comment>a reason</comment>
-        <translation>Dieser Entwurf wird beim Beenden verworfen: %1.</translation>
-    </message>
-    <message>
-        <source>This message has failed before. Your draft from %1 is still available.</source>
-        <translation>Diese Nachricht ist schon einmal fehlgeschlagen. Ihr Entwurf vom %1 ist noch vorhanden.</translation>
-    </message>
-    <message>
-        <source>Could not read the draft of this message.</source>
-        <translation>Der Entwurf dieser Nachricht konnte nicht gelesen werden.</translation>
-    </message>
-    <message>
-        <source>It is still listed under “Drafts”. Editing the payload replaces it.</source>
-        <translation>Er steht weiterhin unter „Entwürfe“. Wenn Sie die Payload bearbeiten, wird er ersetzt.</translation>
-    </message>
-    <message>
-        <source>&amp;Discard draft and use current payload</source>
-        <translation>Ent&amp;wurf verwerfen, aktuelle Payload verwenden</translation>
-    </message>
-    <message>
-        <source>&amp;Discard draft</source>
-        <translation>Ent&amp;wurf verwerfen</translation>
-    </message>
-    <message>
-        <source>Restored your draft from %1. The payload has since changed on the broker.</source>
-        <translation>Entwurf vom %1 wiederhergestellt. Die Payload hat sich seitdem auf dem Broker geändert.</translation>
-    </message>
-    <message>
-        <source>The payload has changed on the broker since you started editing.</source>
-        <translation>Die Payload hat sich seit Beginn der Bearbeitung auf dem Broker geändert.</translation>
-    </message>
-    <message>
-        <source>Your draft is compared with the previous payload. Nothing has been sent.</source>
-        <translation>Ihr Entwurf wird mit der vorherigen Payload verglichen. Es wurde nichts gesendet.</translation>
-    </message>
-    <message>
-        <source>Restored your draft from %1.</source>
-        <translation>Entwurf vom %1 wiederhergestellt.</translation>
-    </message>
-    <message>
-        <source>The draft cannot be encoded as a payload.</source>
-        <translation>Der Entwurf lässt sich nicht als Payload kodieren.</translation>
-    </message>
-    <message>
-        <source>Correct it first so that no edits are lost.</source>
-        <translation>Korrigieren Sie ihn zuerst, damit keine Änderungen verloren gehen.</translation>
-    </message>
-    <message>
         <source>He&amp;aders •</source>
         <translation>H&amp;eader •</translation>
     </message>
     <message>
         <source>He&amp;aders</source>
         <translation>H&amp;eader</translation>
-    </message>
-    <message>
-        <source>Correct the headers and try again.</source>
-        <translation>Korrigieren Sie die Header und versuchen Sie es erneut.</translation>
-    </message>
-    <message>
-        <source>Key “%1” decrypts this payload. Your edits to the encrypted envelope are still shown.</source>
-        <translation>Der Schlüssel „%1“ entschlüsselt diese Payload. Ihre Änderungen am verschlüsselten Envelope werden noch angezeigt.</translation>
-    </message>
-    <message>
-        <source>Showing the plain text discards your edits.</source>
-        <translation>Beim Anzeigen des Klartexts werden Ihre Änderungen verworfen.</translation>
-    </message>
-    <message>
-        <source>This payload looks encrypted, but its envelope is damaged or holds other data.</source>
-        <translation>Diese Payload sieht verschlüsselt aus, aber ihr Envelope ist beschädigt oder enthält andere Daten.</translation>
-    </message>
-    <message>
-        <source>No key can decrypt it. If it was never encrypted, you can send it unchanged.</source>
-        <translation>Kein Schlüssel kann sie entschlüsseln. War sie nie verschlüsselt, können Sie sie unverändert senden.</translation>
-    </message>
-    <message>
-        <source>This payload is encrypted. The broker did not decrypt it, and no key is configured.</source>
-        <translation>Diese Payload ist verschlüsselt. Der Broker hat sie nicht entschlüsselt, und es ist kein Schlüssel hinterlegt.</translation>
-    </message>
-    <message>
-        <source>Add the key that the broker used to encrypt it.</source>
-        <translation>Fügen Sie den Schlüssel hinzu, mit dem der Broker sie verschlüsselt hat.</translation>
-    </message>
-    <message>
-        <source>This payload is encrypted. Reading keys from the keychain…</source>
-        <translation>Diese Payload ist verschlüsselt. Schlüssel werden aus dem Schlüsselbund gelesen…</translation>
-    </message>
-    <message>
-        <source>A system dialog may be waiting for your input.</source>
-        <translation>Möglicherweise wartet ein Systemdialog auf Ihre Eingabe.</translation>
-    </message>
-    <message numerus="yes">
-        <source>This payload is encrypted, and none of the %Ln configured key(s) decrypts it.</source>
-        <translation>
-            <numerusform>Diese Payload ist verschlüsselt, und der hinterlegte Schlüssel passt nicht.</numerusform>
-            <numerusform>Diese Payload ist verschlüsselt, und keiner der %Ln hinterlegten Schlüssel passt.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Add the key that encrypted it; the queue may have used a different key at the time. No key can decrypt a damaged envelope.</source>
-        <translation>Fügen Sie den passenden Schlüssel hinzu; die Queue hatte damals möglicherweise einen anderen. Ein beschädigter Envelope lässt sich mit keinem Schlüssel entschlüsseln.</translation>
-    </message>
-    <message>
-        <source>Action in progress</source>
-        <translation>Aktion läuft</translation>
-    </message>
-    <message>
-        <source>Replay…</source>
-        <translation>Replay…</translation>
-    </message>
-    <message>
-        <source>Previous message (%1): %2</source>
-        <comment>which dead letter, and what happened to it</comment>
-        <translation>Vorherige Nachricht (%1): %2</translation>
-    </message>
-    <message>
-        <source>Another message (%1): %2</source>
-        <comment>which dead letter, and what happened to it</comment>
-        <translation>Andere Nachricht (%1): %2</translation>
     </message>
     <message>
         <source>This message is no longer in the DLQ.</source>
@@ -6014,9 +10248,12 @@ Nicht verfügbar: %2</translation>
         <source>The broker returned no payload to send.</source>
         <translation>Der Broker hat keine Payload zum Senden geliefert.</translation>
     </message>
-    <message>
-        <source>Correct the payload and try again.</source>
-        <translation>Korrigieren Sie die Payload und versuchen Sie es erneut.</translation>
+    <message numerus="yes">
+        <source>%Ln message(s) selected</source>
+        <translation>
+            <numerusform>%Ln Nachricht ausgewählt</numerusform>
+            <numerusform>%Ln Nachrichten ausgewählt</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -6024,10 +10261,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>Failed</source>
-        <translation>Fehlgeschlagen</translation>
     </message>
     <message>
         <source>Error</source>
@@ -6050,10 +10283,6 @@ Nicht verfügbar: %2</translation>
         <translation>Transaktions-ID</translation>
     </message>
     <message>
-        <source>Enqueued</source>
-        <translation>Eingereiht</translation>
-    </message>
-    <message>
         <source>Size</source>
         <translation>Größe</translation>
     </message>
@@ -6064,10 +10293,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Row ID</source>
         <translation>Zeilen-ID</translation>
-    </message>
-    <message>
-        <source>Expires</source>
-        <translation>Läuft ab</translation>
     </message>
     <message>
         <source>Not in this payload</source>
@@ -6088,6 +10313,25 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Consumer group</source>
         <translation>Consumer-Gruppe</translation>
+    </message>
+    <message>
+        <source>Failed (%1)</source>
+        <comment>a time zone</comment>
+        <translation>Fehlerzeit (%1)</translation>
+    </message>
+    <message>
+        <source>ID</source>
+        <translation>ID</translation>
+    </message>
+    <message>
+        <source>Enqueued (%1)</source>
+        <comment>a time zone</comment>
+        <translation>Eingereiht (%1)</translation>
+    </message>
+    <message>
+        <source>Expires (%1)</source>
+        <comment>a time zone</comment>
+        <translation>Läuft ab (%1)</translation>
     </message>
 </context>
 <context>
@@ -6221,14 +10465,6 @@ Nicht verfügbar: %2</translation>
         <translation>Verbindung zu %1 fehlgeschlagen.</translation>
     </message>
     <message>
-        <source>No loaded message is known to have failed in this time range. Click the range above to clear it.</source>
-        <translation>Keine geladene Nachricht hat einen bekannten Fehlerzeitpunkt in diesem Zeitraum. Klicken Sie oben auf den Zeitraum, um ihn aufzuheben.</translation>
-    </message>
-    <message>
-        <source>No matches. Press Esc in the filter field to clear it.</source>
-        <translation>Keine Treffer. Esc im Filterfeld hebt den Filter auf.</translation>
-    </message>
-    <message>
         <source>Loading messages…</source>
         <translation>Nachrichten werden geladen…</translation>
     </message>
@@ -6256,20 +10492,32 @@ Nicht verfügbar: %2</translation>
         <source>Select a queue or consumer group to see its dead letters.</source>
         <translation>Wählen Sie eine Queue oder Consumer-Gruppe, um ihre Dead Letters zu sehen.</translation>
     </message>
+    <message>
+        <source>Clear fil&amp;ter</source>
+        <translation>Fil&amp;ter zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Clear filter</source>
+        <translation>Filter zurücksetzen</translation>
+    </message>
+    <message>
+        <source>The connection is back. Refresh to load the messages.</source>
+        <translation>Die Verbindung ist wiederhergestellt. Aktualisieren Sie, um die Nachrichten zu laden.</translation>
+    </message>
+    <message>
+        <source>No matches in this time range.</source>
+        <translation>Keine Treffer in diesem Zeitraum.</translation>
+    </message>
+    <message>
+        <source>No matches.</source>
+        <translation>Keine Treffer.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::MainWindow</name>
     <message>
         <source>Dead Letter Office</source>
         <translation>Dead Letter Office</translation>
-    </message>
-    <message>
-        <source>Connections</source>
-        <translation>Verbindungen</translation>
-    </message>
-    <message>
-        <source>Activity</source>
-        <translation>Aktivität</translation>
     </message>
     <message>
         <source>Connection</source>
@@ -6280,48 +10528,52 @@ Nicht verfügbar: %2</translation>
         <translation>%1 – Dead Letter Office</translation>
     </message>
     <message>
-        <source>Close the window?</source>
-        <translation>Fenster schließen?</translation>
-    </message>
-    <message>
-        <source>C&amp;lose anyway</source>
-        <translation>&amp;Trotzdem schließen</translation>
-    </message>
-    <message>
-        <source>Alerts</source>
-        <translation>Alarme</translation>
-    </message>
-    <message>
-        <source>Message</source>
-        <translation>Nachricht</translation>
-    </message>
-    <message>
-        <source>DLQ depth</source>
-        <translation>DLQ-Tiefe</translation>
-    </message>
-    <message>
-        <source>Failure causes</source>
-        <translation>Fehlerursachen</translation>
-    </message>
-    <message>
-        <source>Show or hide the “%1” pane</source>
-        <translation>Bereich „%1“ ein- oder ausblenden</translation>
-    </message>
-    <message>
         <source>Selection cleared: it would be split into thousands of ranges.</source>
         <translation>Auswahl aufgehoben: Sie würde in Tausende Bereiche zerfallen.</translation>
     </message>
     <message>
-        <source>The window closes once the actions in flight finish.</source>
-        <translation>Das Fenster wird geschlossen, sobald die laufenden Aktionen beendet sind.</translation>
+        <source>The start page is already shown.</source>
+        <translation>Die Startseite wird bereits angezeigt.</translation>
     </message>
     <message>
-        <source>The window closes once the current action succeeds.</source>
-        <translation>Das Fenster wird geschlossen, sobald die laufende Aktion erfolgreich war.</translation>
+        <source>this review</source>
+        <comment>All dead letters of …</comment>
+        <translation>dieser Vorschau</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::ManualWindow</name>
+    <message>
+        <source>&amp;Back</source>
+        <translation>&amp;Zurück</translation>
     </message>
     <message>
-        <source>A payload has unsent edits. They are lost if you close the window.</source>
-        <translation>Eine Payload hat nicht gesendete Änderungen. Sie gehen beim Schließen des Fensters verloren.</translation>
+        <source>Manual – Dead Letter Office</source>
+        <translation>Handbuch – Dead Letter Office</translation>
+    </message>
+    <message>
+        <source>Search the manual</source>
+        <translation>Handbuch durchsuchen</translation>
+    </message>
+    <message>
+        <source>Pages and search results</source>
+        <translation>Seiten und Suchergebnisse</translation>
+    </message>
+    <message>
+        <source>Manual page</source>
+        <translation>Handbuchseite</translation>
+    </message>
+    <message>
+        <source>No matches.</source>
+        <translation>Keine Treffer.</translation>
+    </message>
+    <message>
+        <source>This file is in the source code, not in the manual:</source>
+        <translation>Diese Datei gehört zum Quellcode, nicht zum Handbuch:</translation>
+    </message>
+    <message>
+        <source>To read this page, copy its address into your browser:</source>
+        <translation>Kopieren Sie diese Adresse in Ihren Browser, um die Seite zu lesen:</translation>
     </message>
 </context>
 <context>
@@ -6340,27 +10592,147 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>dlo::MemoryFlow</name>
+    <name>dlo::MaskNotice</name>
     <message>
-        <source>Payload cache size</source>
-        <translation>Größe des Payload-Caches</translation>
+        <source>Masked</source>
+        <translation>Maskiert</translation>
     </message>
     <message>
-        <source>Payloads beyond this limit go to an unnamed temporary file that is deleted on exit.
-Decrypted payloads stay in memory and are never written to disk.
-The new limit applies the next time a list is loaded.
-
-Memory limit per connection (MiB):</source>
-        <translation>Payloads über dem Limit werden in eine namenlose temporäre Datei ausgelagert,
-die beim Beenden gelöscht wird.
-Entschlüsselte Payloads bleiben im Arbeitsspeicher und werden nie ausgelagert.
-Das neue Limit gilt ab dem nächsten Laden einer Liste.
-
-Speicherlimit pro Verbindung (MiB):</translation>
+        <source>Reveal</source>
+        <translation>Aufdecken</translation>
     </message>
     <message>
-        <source>Save</source>
-        <translation>Speichern</translation>
+        <source>Show masked data everywhere until you mask it again or switch connections</source>
+        <translation>Maskierte Daten überall anzeigen, bis Sie sie wieder maskieren oder die Verbindung wechseln</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::MaskRulesDialog</name>
+    <message>
+        <source>Masking rules</source>
+        <translation>Maskierungsregeln</translation>
+    </message>
+    <message>
+        <source>Payload fields</source>
+        <translation>Payload-Felder</translation>
+    </message>
+    <message>
+        <source>For example /customer/name or $..email</source>
+        <translation>Zum Beispiel /customer/name oder $..email</translation>
+    </message>
+    <message>
+        <source>Header names</source>
+        <translation>Header-Namen</translation>
+    </message>
+    <message>
+        <source>For example Authorization</source>
+        <translation>Zum Beispiel Authorization</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>Vorschau</translation>
+    </message>
+    <message>
+        <source>Select a message to preview the rules.</source>
+        <translation>Wählen Sie eine Nachricht für die Vorschau aus.</translation>
+    </message>
+    <message>
+        <source>These rules hide data of “%1” on screen and in tickets. Sent messages, exports and the command line are not masked.</source>
+        <translation>Diese Regeln verbergen Daten von „%1“ auf dem Bildschirm und in Tickets. Gesendete Nachrichten, Exporte und die Kommandozeile werden nicht maskiert.</translation>
+    </message>
+    <message>
+        <source>Payload &amp;fields (one JSON Pointer or JSONPath per line):</source>
+        <translation>Payload-&amp;Felder (ein JSON Pointer oder JSONPath pro Zeile):</translation>
+    </message>
+    <message>
+        <source>&amp;Header names (one per line):</source>
+        <translation>&amp;Header-Namen (einer pro Zeile):</translation>
+    </message>
+    <message>
+        <source>&amp;Preview:</source>
+        <translation>&amp;Vorschau:</translation>
+    </message>
+    <message>
+        <source>&amp;Preview (saved rules still apply):</source>
+        <translation>&amp;Vorschau (gespeicherte Regeln gelten weiter):</translation>
+    </message>
+    <message>
+        <source>“%1” is not a JSON Pointer (/customer/name) or a JSONPath ($..email).</source>
+        <translation>„%1“ ist weder ein JSON Pointer (/customer/name) noch ein JSONPath ($..email).</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::MaskedTabs</name>
+    <message>
+        <source>Decoded as %1.</source>
+        <translation>Dekodiert als %1.</translation>
+    </message>
+    <message>
+        <source>Masking…</source>
+        <translation>Wird maskiert…</translation>
+    </message>
+    <message>
+        <source>Masked payload</source>
+        <translation>Maskierte Payload</translation>
+    </message>
+    <message>
+        <source>Masked headers</source>
+        <translation>Maskierte Header</translation>
+    </message>
+    <message>
+        <source>No headers</source>
+        <translation>Keine Header</translation>
+    </message>
+    <message>
+        <source>Your draft is not shown, but Republish sends it.</source>
+        <translation>Ihr Entwurf wird nicht angezeigt, aber beim Neuveröffentlichen gesendet.</translation>
+    </message>
+    <message>
+        <source>Read-only view.</source>
+        <translation>Schreibgeschützte Ansicht.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::MaskingFlow</name>
+    <message>
+        <source>&amp;Masking rules…</source>
+        <translation>Maskierungs&amp;regeln…</translation>
+    </message>
+    <message>
+        <source>Revea&amp;l masked data</source>
+        <translation>Maskierte Daten au&amp;fdecken</translation>
+    </message>
+    <message>
+        <source>Choose the payload fields and headers to hide on this connection</source>
+        <translation>Payload-Felder und Header wählen, die für diese Verbindung verborgen werden</translation>
+    </message>
+    <message>
+        <source>Show masked data until you mask it again or switch connections</source>
+        <translation>Maskierte Daten anzeigen, bis Sie sie wieder maskieren oder die Verbindung wechseln</translation>
+    </message>
+    <message>
+        <source>No connection is open.</source>
+        <translation>Keine Verbindung geöffnet.</translation>
+    </message>
+    <message>
+        <source>No masking rules are set.</source>
+        <translation>Es sind keine Maskierungsregeln festgelegt.</translation>
+    </message>
+    <message>
+        <source>Data revealed</source>
+        <translation>Daten aufgedeckt</translation>
+    </message>
+    <message>
+        <source>Data masked</source>
+        <translation>Daten maskiert</translation>
+    </message>
+    <message>
+        <source>Mask the data again</source>
+        <translation>Daten wieder maskieren</translation>
+    </message>
+    <message>
+        <source>Reveal masked data</source>
+        <translation>Maskierte Daten aufdecken</translation>
     </message>
 </context>
 <context>
@@ -6388,6 +10760,14 @@ Speicherlimit pro Verbindung (MiB):</translation>
     <message>
         <source>&amp;Message</source>
         <translation>&amp;Nachricht</translation>
+    </message>
+    <message>
+        <source>&amp;Edit</source>
+        <translation>&amp;Bearbeiten</translation>
+    </message>
+    <message>
+        <source>&amp;Go to</source>
+        <translation>Ge&amp;he zu</translation>
     </message>
 </context>
 <context>
@@ -6544,65 +10924,17 @@ Speicherlimit pro Verbindung (MiB):</translation>
         <source>Could not stop the redrive: %1</source>
         <translation>Der Redrive konnte nicht gestoppt werden: %1</translation>
     </message>
-</context>
-<context>
-    <name>dlo::MoveTexts</name>
     <message>
-        <source>Stopping</source>
-        <translation>Wird gestoppt</translation>
+        <source>%1 · status check failed, retrying</source>
+        <translation>%1 · Statusabfrage fehlgeschlagen, neuer Versuch folgt</translation>
     </message>
     <message>
-        <source>Done</source>
-        <translation>Erledigt</translation>
+        <source>%1 · repeat failures not checked</source>
+        <translation>%1 · erneute Fehlschläge nicht geprüft</translation>
     </message>
     <message>
-        <source>Stopped</source>
-        <translation>Gestoppt</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>the state of a move, and how far it is</comment>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>Outcome unknown</source>
-        <translation>Ergebnis unbekannt</translation>
-    </message>
-    <message>
-        <source>In progress</source>
-        <translation>Läuft</translation>
-    </message>
-    <message>
-        <source>Failed before completion</source>
-        <translation>Vor Abschluss fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>Finished</source>
-        <translation>Beendet</translation>
-    </message>
-    <message>
-        <source>Unrecognised status, checking again</source>
-        <translation>Unbekannter Status, wird erneut abgefragt</translation>
-    </message>
-    <message>
-        <source>count not reported</source>
-        <translation>Anzahl nicht gemeldet</translation>
-    </message>
-    <message>
-        <source>%1 of about %2 redriven</source>
-        <translation>%1 von etwa %2 zurückgesendet</translation>
-    </message>
-    <message>
-        <source>%1 redriven</source>
-        <translation>%1 zurückgesendet</translation>
-    </message>
-    <message>
-        <source>%1, %2 skipped</source>
-        <translation>%1, %2 übersprungen</translation>
-    </message>
-    <message>
-        <source>Skipped messages were in flight, or their source queue no longer exists.</source>
-        <translation>Übersprungene Nachrichten wurden gerade empfangen, oder ihre Quell-Queue existiert nicht mehr.</translation>
+        <source>Messages moved by a server-side redrive cannot be tracked. Watch the DLQ depth.</source>
+        <translation>Nachrichten eines serverseitigen Redrives lassen sich nicht verfolgen. Beobachten Sie die DLQ-Tiefe.</translation>
     </message>
 </context>
 <context>
@@ -6673,24 +11005,12 @@ Speicherlimit pro Verbindung (MiB):</translation>
         <translation>Paralleli&amp;tät:</translation>
     </message>
     <message>
-        <source>Options</source>
-        <translation>Optionen</translation>
-    </message>
-    <message>
         <source>Rate li&amp;mit:</source>
         <translation>Ratenli&amp;mit:</translation>
     </message>
     <message>
-        <source>Preserve &amp;order within each partition</source>
-        <translation>Reihenf&amp;olge je Partition beibehalten</translation>
-    </message>
-    <message>
         <source>Stop a partition at its first failure</source>
         <translation>Partition beim ersten Fehler stoppen</translation>
-    </message>
-    <message>
-        <source>Pa&amp;use if the error rate exceeds</source>
-        <translation>Pausieren bei &amp;Fehlerquote über</translation>
     </message>
     <message>
         <source>&amp;Canary: send</source>
@@ -6732,6 +11052,37 @@ Speicherlimit pro Verbindung (MiB):</translation>
     <message>
         <source>Canary wait time in seconds</source>
         <translation>Canary-Wartezeit in Sekunden</translation>
+    </message>
+    <message>
+        <source>Pause if the error rate exceeds</source>
+        <translation>Pausieren bei einer Fehlerquote über</translation>
+    </message>
+    <message>
+        <source>Preserve order within each partition</source>
+        <translation>Reihenfolge je Partition beibehalten</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::PaneNavigator</name>
+    <message>
+        <source>&amp;Next pane</source>
+        <translation>&amp;Nächster Bereich</translation>
+    </message>
+    <message>
+        <source>Move the focus to the next pane</source>
+        <translation>Den Fokus in den nächsten Bereich setzen</translation>
+    </message>
+    <message>
+        <source>&amp;Previous pane</source>
+        <translation>&amp;Vorheriger Bereich</translation>
+    </message>
+    <message>
+        <source>Move the focus to the previous pane</source>
+        <translation>Den Fokus in den vorherigen Bereich setzen</translation>
+    </message>
+    <message>
+        <source>Go to the “%1” pane</source>
+        <translation>Zum Bereich „%1“ wechseln</translation>
     </message>
 </context>
 <context>
@@ -6864,10 +11215,6 @@ Speicherlimit pro Verbindung (MiB):</translation>
     <message>
         <source>empty</source>
         <translation>leer</translation>
-    </message>
-    <message>
-        <source>edited</source>
-        <translation>bearbeitet</translation>
     </message>
     <message>
         <source>The payload begins with a byte order mark (EF BB BF), which JSON does not allow.</source>
@@ -7083,44 +11430,8 @@ Speicherlimit pro Verbindung (MiB):</translation>
 <context>
     <name>dlo::PlanDialog</name>
     <message>
-        <source>&amp;Queue:</source>
-        <translation>&amp;Queue:</translation>
-    </message>
-    <message>
-        <source>FIFO group:</source>
-        <translation>FIFO-Gruppe:</translation>
-    </message>
-    <message>
-        <source>Sen&amp;d one copy per message and skip the other dead letters</source>
-        <translation>Nur &amp;eine Kopie je Nachricht senden, übrige Dead Letters überspringen</translation>
-    </message>
-    <message>
-        <source>Send &amp;to a different queue</source>
-        <translation>An eine an&amp;dere Queue senden</translation>
-    </message>
-    <message>
-        <source>Delete &amp;each original from the DLQ</source>
-        <translation>&amp;Jedes Original aus der DLQ löschen</translation>
-    </message>
-    <message>
         <source>For example: test data, handled manually, ticket 4711</source>
         <translation>Zum Beispiel: Testdaten, manuell bearbeitet, Ticket 4711</translation>
-    </message>
-    <message>
-        <source>&amp;Reason (required, saved in the journal):</source>
-        <translation>&amp;Grund (erforderlich, wird im Journal gespeichert):</translation>
-    </message>
-    <message>
-        <source>Same as the original</source>
-        <translation>Wie im Original</translation>
-    </message>
-    <message>
-        <source>Same name as the original partition</source>
-        <translation>Gleicher Name wie die ursprüngliche Partition</translation>
-    </message>
-    <message>
-        <source>Part&amp;ition:</source>
-        <translation>Part&amp;ition:</translation>
     </message>
     <message>
         <source>A run is limited to %1 messages. Select fewer and process the rest afterwards.</source>
@@ -7135,10 +11446,6 @@ Speicherlimit pro Verbindung (MiB):</translation>
         <translation>Geben Sie einen Grund ein.</translation>
     </message>
     <message>
-        <source>Enter a queue name.</source>
-        <translation>Geben Sie einen Queue-Namen ein.</translation>
-    </message>
-    <message>
         <source>&amp;Save plan…</source>
         <translation>Plan &amp;speichern…</translation>
     </message>
@@ -7147,20 +11454,36 @@ Speicherlimit pro Verbindung (MiB):</translation>
         <translation>Nachrichten und Aktion in einer Datei speichern</translation>
     </message>
     <message>
-        <source>Dr&amp;y run…</source>
-        <translation>Pro&amp;belauf…</translation>
-    </message>
-    <message>
-        <source>Check every message without sending or deleting</source>
-        <translation>Jede Nachricht prüfen, ohne zu senden oder zu löschen</translation>
-    </message>
-    <message>
         <source>Use server-side redrive instead…</source>
         <translation>Stattdessen serverseitigen Redrive verwenden…</translation>
     </message>
     <message>
         <source>The broker redrives the whole DLQ unchanged. No message passes through this computer.</source>
         <translation>Der Broker sendet die gesamte DLQ unverändert zurück. Keine Nachricht läuft über diesen Computer.</translation>
+    </message>
+    <message>
+        <source>R&amp;eason (required):</source>
+        <translation>&amp;Grund (erforderlich):</translation>
+    </message>
+    <message>
+        <source>Saved in the journal</source>
+        <translation>Wird im Journal gespeichert</translation>
+    </message>
+    <message>
+        <source>Send one cop&amp;y per message and skip the other dead letters</source>
+        <translation>&amp;Je Nachricht eine Kopie senden und die übrigen Dead Letters überspringen</translation>
+    </message>
+    <message>
+        <source>Keep the &amp;originals in the DLQ</source>
+        <translation>&amp;Originale in der DLQ behalten</translation>
+    </message>
+    <message>
+        <source>The fix may contain decrypted values and is not written to disk, so this run cannot be resumed after a crash.</source>
+        <translation>Die Korrektur kann entschlüsselte Werte enthalten und wird nicht gespeichert. Dieser Lauf lässt sich daher nach einem Absturz nicht fortsetzen.</translation>
+    </message>
+    <message>
+        <source>The patch may contain masked values.</source>
+        <translation>Der Patch kann maskierte Werte enthalten.</translation>
     </message>
 </context>
 <context>
@@ -7286,11 +11609,90 @@ Speicherlimit pro Verbindung (MiB):</translation>
     </message>
 </context>
 <context>
-    <name>dlo::PreflightPanel</name>
+    <name>dlo::PreferencesDialog</name>
     <message>
-        <source>Create the new queue</source>
-        <translation>Neue Queue erstellen</translation>
+        <source>Start in the system tray at log&amp;in</source>
+        <translation>Bei der Anmeldung im &amp;Infobereich starten</translation>
     </message>
+    <message>
+        <source>Preferences</source>
+        <translation>Einstellungen</translation>
+    </message>
+    <message>
+        <source>&amp;Save</source>
+        <translation>&amp;Speichern</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>&amp;Theme:</source>
+        <translation>&amp;Farbschema:</translation>
+    </message>
+    <message>
+        <source>System</source>
+        <translation>System</translation>
+    </message>
+    <message>
+        <source>Light</source>
+        <translation>Hell</translation>
+    </message>
+    <message>
+        <source>Dark</source>
+        <translation>Dunkel</translation>
+    </message>
+    <message>
+        <source>&amp;Language:</source>
+        <translation>Spra&amp;che:</translation>
+    </message>
+    <message>
+        <source>A new language takes effect after a restart.</source>
+        <translation>Eine neue Sprache gilt nach einem Neustart.</translation>
+    </message>
+    <message>
+        <source>Time &amp;zone:</source>
+        <translation>&amp;Zeitzone:</translation>
+    </message>
+    <message>
+        <source>Local time</source>
+        <translation>Ortszeit</translation>
+    </message>
+    <message>
+        <source>&amp;Payload cache:</source>
+        <translation>&amp;Payload-Cache:</translation>
+    </message>
+    <message>
+        <source>Per connection, from the next refresh. Further payloads go to a temporary file, except decrypted ones.</source>
+        <translation>Pro Verbindung, ab der nächsten Aktualisierung. Weitere Payloads werden in eine temporäre Datei ausgelagert, entschlüsselte nie.</translation>
+    </message>
+    <message>
+        <source>Trash retention:</source>
+        <translation>Papierkorb:</translation>
+    </message>
+    <message>
+        <source>Monitor the connections named in rules without opening a window</source>
+        <translation>In Regeln genannte Verbindungen ohne Fenster überwachen</translation>
+    </message>
+    <message>
+        <source>Autostart:</source>
+        <translation>Autostart:</translation>
+    </message>
+    <message>
+        <source>Not available on this system. Add Dead Letter Office with the --tray option to the login items in the system settings.</source>
+        <translation>Auf diesem System nicht verfügbar. Fügen Sie Dead Letter Office in den Systemeinstellungen mit der Option --tray zum Autostart hinzu.</translation>
+    </message>
+    <message>
+        <source>Could not change the autostart setting: %1</source>
+        <translation>Der Autostart konnte nicht geändert werden: %1</translation>
+    </message>
+    <message>
+        <source>Check the permissions of %1.</source>
+        <translation>Prüfen Sie die Berechtigungen von %1.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::PreflightPanel</name>
     <message>
         <source>Delete payloads that cannot be restored</source>
         <translation>Nicht wiederherstellbare Payloads löschen</translation>
@@ -7338,6 +11740,17 @@ Speicherlimit pro Verbindung (MiB):</translation>
     <message>
         <source>Correct the queue name, or confirm that you want to create the queue.</source>
         <translation>Korrigieren Sie den Queue-Namen oder bestätigen Sie das Erstellen der Queue.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Create the new queue(s) “%1”</source>
+        <translation>
+            <numerusform>Neue Queue „%1“ anlegen</numerusform>
+            <numerusform>Neue Queues „%1“ anlegen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Masked text cannot be sent.</source>
+        <translation>Maskierter Text kann nicht gesendet werden.</translation>
     </message>
 </context>
 <context>
@@ -7511,10 +11924,6 @@ Speicherlimit pro Verbindung (MiB):</translation>
 <context>
     <name>dlo::ReadNotice</name>
     <message>
-        <source>Read me&amp;ssages</source>
-        <translation>Nachrichten &amp;lesen</translation>
-    </message>
-    <message>
         <source>This broker logs who reads messages and when. Reading has no other effect.</source>
         <translation>Dieser Broker protokolliert, wer wann Nachrichten liest. Sonst hat das Lesen keine Auswirkungen.</translation>
     </message>
@@ -7556,6 +11965,10 @@ Speicherlimit pro Verbindung (MiB):</translation>
     <message>
         <source>Messages are hidden while in flight with another consumer or queued behind another in their message group. Refresh later.</source>
         <translation>Nachrichten sind unsichtbar, solange ein anderer Consumer sie verarbeitet oder sie in ihrer Nachrichtengruppe hinter einer anderen warten. Aktualisieren Sie später.</translation>
+    </message>
+    <message>
+        <source>Read messa&amp;ges</source>
+        <translation>Nachrichten &amp;lesen</translation>
     </message>
 </context>
 <context>
@@ -7630,6 +12043,37 @@ Speicherlimit pro Verbindung (MiB):</translation>
     </message>
 </context>
 <context>
+    <name>dlo::RetentionForm</name>
+    <message>
+        <source>Delete messages &amp;older than</source>
+        <translation>Nachrichten &amp;löschen nach</translation>
+    </message>
+    <message>
+        <source>Delete the oldest when the trash &amp;exceeds</source>
+        <translation>Älteste löschen bei &amp;mehr als</translation>
+    </message>
+    <message>
+        <source>Days</source>
+        <translation>Tage</translation>
+    </message>
+    <message>
+        <source> days</source>
+        <translation> Tagen</translation>
+    </message>
+    <message>
+        <source>Size in mebibytes</source>
+        <translation>Größe in Mebibyte</translation>
+    </message>
+    <message>
+        <source> MiB</source>
+        <translation> MiB</translation>
+    </message>
+    <message>
+        <source>Payloads, headers and errors beyond these limits are permanently deleted when you save, at startup and every hour. The journal still records who sent each message and when, to prevent duplicates. Messages with unfinished actions are kept.</source>
+        <translation>Payloads, Header und Fehlertexte jenseits dieser Grenzen werden beim Speichern, beim Start und stündlich endgültig gelöscht. Um Duplikate zu verhindern, bleibt im Journal erfasst, wer eine Nachricht wann gesendet hat. Nachrichten mit offenen Aktionen bleiben erhalten.</translation>
+    </message>
+</context>
+<context>
     <name>dlo::RunActions</name>
     <message>
         <source>No connection is open.</source>
@@ -7641,10 +12085,46 @@ Speicherlimit pro Verbindung (MiB):</translation>
     </message>
 </context>
 <context>
-    <name>dlo::RunLine</name>
+    <name>dlo::RunCard</name>
     <message>
-        <source>Show progress</source>
-        <translation>Fortschritt anzeigen</translation>
+        <source>Latest redrive</source>
+        <translation>Letzter Redrive</translation>
+    </message>
+    <message>
+        <source>Redrive progress</source>
+        <translation>Redrive-Fortschritt</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>Pausieren</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Stoppen</translation>
+    </message>
+    <message>
+        <source>Resolve…</source>
+        <translation>Klären…</translation>
+    </message>
+    <message>
+        <source>Check now</source>
+        <translation>Jetzt prüfen</translation>
+    </message>
+    <message>
+        <source>Read the DLQ now to see whether any of these messages failed again</source>
+        <translation>Die DLQ jetzt lesen und prüfen, ob eine dieser Nachrichten erneut fehlgeschlagen ist</translation>
+    </message>
+    <message>
+        <source>Show in trash</source>
+        <translation>Im Papierkorb anzeigen</translation>
+    </message>
+    <message>
+        <source>Details…</source>
+        <translation>Details…</translation>
+    </message>
+    <message>
+        <source>Review…</source>
+        <translation>Ansehen…</translation>
     </message>
 </context>
 <context>
@@ -7663,10 +12143,6 @@ Speicherlimit pro Verbindung (MiB):</translation>
         <translation>Ergebnis</translation>
     </message>
     <message>
-        <source>Started</source>
-        <translation>Gestartet</translation>
-    </message>
-    <message>
         <source>Action</source>
         <translation>Aktion</translation>
     </message>
@@ -7677,6 +12153,23 @@ Speicherlimit pro Verbindung (MiB):</translation>
     <message>
         <source>User</source>
         <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>Started (%1)</source>
+        <comment>a time zone</comment>
+        <translation>Gestartet (%1)</translation>
+    </message>
+    <message>
+        <source>Queue</source>
+        <translation>Queue</translation>
+    </message>
+    <message>
+        <source>Patch</source>
+        <translation>Patch</translation>
+    </message>
+    <message>
+        <source>Repeat failures</source>
+        <translation>Erneute Fehlschläge</translation>
     </message>
 </context>
 <context>
@@ -7693,6 +12186,13 @@ Speicherlimit pro Verbindung (MiB):</translation>
         <translation>
             <numerusform>Lauf „%1“ gestartet: %Ln Nachricht</numerusform>
             <numerusform>Lauf „%1“ gestartet: %Ln Nachrichten</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln failed again</source>
+        <translation>
+            <numerusform>%Ln erneut fehlgeschlagen</numerusform>
+            <numerusform>%Ln erneut fehlgeschlagen</numerusform>
         </translation>
     </message>
 </context>
@@ -7755,6 +12255,33 @@ Speicherlimit pro Verbindung (MiB):</translation>
     <message>
         <source>No problems so far.</source>
         <translation>Bisher keine Probleme.</translation>
+    </message>
+    <message>
+        <source>Show in trash</source>
+        <translation>Im Papierkorb anzeigen</translation>
+    </message>
+    <message>
+        <source>Redrive progress</source>
+        <translation>Redrive-Fortschritt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln failed again</source>
+        <translation>
+            <numerusform>%Ln erneut fehlgeschlagen</numerusform>
+            <numerusform>%Ln erneut fehlgeschlagen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Start now</source>
+        <translation>Jetzt starten</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>Fortsetzen</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>Pausieren</translation>
     </message>
 </context>
 <context>
@@ -7821,6 +12348,10 @@ Speicherlimit pro Verbindung (MiB):</translation>
     <message>
         <source>Dead Letter Office exited before this run finished. Any actions with an unknown outcome are in “Unfinished actions”.</source>
         <translation>Dead Letter Office wurde vor dem Ende dieses Laufs beendet. Etwaige Aktionen mit unbekanntem Ergebnis stehen unter „Offene Aktionen“.</translation>
+    </message>
+    <message>
+        <source>Patch: %1</source>
+        <translation>Patch: %1</translation>
     </message>
 </context>
 <context>
@@ -7918,20 +12449,8 @@ Speicherlimit pro Verbindung (MiB):</translation>
         <translation>Die Vorschau ist veraltet und wird aktualisiert…</translation>
     </message>
     <message>
-        <source>The broker returned no payload. This message will be skipped.</source>
-        <translation>Der Broker hat keine Payload geliefert. Diese Nachricht wird übersprungen.</translation>
-    </message>
-    <message>
         <source>The payload is in the plan file, which has changed or cannot be read.</source>
         <translation>Die Payload liegt in der Plandatei, die geändert wurde oder nicht lesbar ist.</translation>
-    </message>
-    <message>
-        <source>The payload was not decrypted, so it cannot be shown or changed. This message will be skipped.</source>
-        <translation>Die Payload wurde nicht entschlüsselt und kann weder angezeigt noch geändert werden. Diese Nachricht wird übersprungen.</translation>
-    </message>
-    <message>
-        <source>The change does not apply, so this message will be skipped: %1</source>
-        <translation>Die Änderung ist nicht anwendbar, daher wird diese Nachricht übersprungen: %1</translation>
     </message>
     <message>
         <source>The change has no effect. The payload is sent byte for byte as received (%1).</source>
@@ -7940,6 +12459,18 @@ Speicherlimit pro Verbindung (MiB):</translation>
     <message>
         <source>The payload is sent byte for byte as received (%1).</source>
         <translation>Die Payload wird bytegenau wie empfangen gesendet (%1).</translation>
+    </message>
+    <message>
+        <source>The broker returned no payload. This message will not be sent.</source>
+        <translation>Der Broker hat keine Payload geliefert. Diese Nachricht wird nicht gesendet.</translation>
+    </message>
+    <message>
+        <source>The payload was not decrypted, so it cannot be shown or changed. This message will not be sent.</source>
+        <translation>Die Payload wurde nicht entschlüsselt und kann weder angezeigt noch geändert werden. Diese Nachricht wird nicht gesendet.</translation>
+    </message>
+    <message>
+        <source>The change does not apply, so this message will not be sent: %1</source>
+        <translation>Die Änderung passt nicht, daher wird diese Nachricht nicht gesendet: %1</translation>
     </message>
 </context>
 <context>
@@ -7987,6 +12518,41 @@ Speicherlimit pro Verbindung (MiB):</translation>
     <message>
         <source>Saving…</source>
         <translation>Wird gespeichert…</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::SavedFixesDialog</name>
+    <message>
+        <source>Re&amp;name</source>
+        <translation>&amp;Umbenennen</translation>
+    </message>
+    <message>
+        <source>&amp;Remove</source>
+        <translation>&amp;Entfernen</translation>
+    </message>
+    <message>
+        <source>&amp;Undo remove</source>
+        <translation>&amp;Rückgängig</translation>
+    </message>
+    <message>
+        <source>Saved fixes</source>
+        <translation>Gespeicherte Korrekturen</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Queue</source>
+        <translation>Queue</translation>
+    </message>
+    <message>
+        <source>Failure cause</source>
+        <translation>Fehlerursache</translation>
+    </message>
+    <message>
+        <source>No saved fixes. Edit a message, apply the edit to similar messages and click “Save fix” in the review.</source>
+        <translation>Keine gespeicherten Korrekturen. Bearbeiten Sie eine Nachricht, wenden Sie die Änderung auf ähnliche an und klicken Sie dort auf „Korrektur speichern“.</translation>
     </message>
 </context>
 <context>
@@ -8191,6 +12757,21 @@ Speicherlimit pro Verbindung (MiB):</translation>
     <message>
         <source>Filter suggestions</source>
         <translation>Filtervorschläge</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::SendController</name>
+    <message>
+        <source>Not sent. %1</source>
+        <translation>Nicht gesendet. %1</translation>
+    </message>
+    <message>
+        <source>Correct the headers and try again.</source>
+        <translation>Korrigieren Sie die Header und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>Correct the payload and try again.</source>
+        <translation>Korrigieren Sie die Payload und versuchen Sie es erneut.</translation>
     </message>
 </context>
 <context>
@@ -8447,11 +13028,200 @@ Speicherlimit pro Verbindung (MiB):</translation>
     </message>
 </context>
 <context>
-    <name>dlo::TimeAxis</name>
+    <name>dlo::TextZoom</name>
     <message>
-        <source>d MMM</source>
-        <comment>day and month on a time axis, as QLocale writes them</comment>
-        <translation>d. MMM</translation>
+        <source>The text already has this size.</source>
+        <translation>Der Text hat bereits diese Größe.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::TicketFlow</name>
+    <message>
+        <source>Copy for t&amp;icket</source>
+        <translation>Für T&amp;icket kopieren</translation>
+    </message>
+    <message>
+        <source>Copy the failure cause, counts, a masked sample and the actions taken as Markdown</source>
+        <translation>Fehlerursache, Anzahl, ein maskiertes Beispiel und die ausgeführten Aktionen als Markdown kopieren</translation>
+    </message>
+    <message>
+        <source>Select a failure cause or a message first.</source>
+        <translation>Wählen Sie zuerst eine Fehlerursache oder eine Nachricht aus.</translation>
+    </message>
+    <message>
+        <source>Copy for ticket</source>
+        <translation>Für Ticket kopieren</translation>
+    </message>
+    <message>
+        <source>The sample message was decrypted. Include its payload and headers in the ticket?</source>
+        <translation>Die Beispielnachricht wurde entschlüsselt. Payload und Header in das Ticket aufnehmen?</translation>
+    </message>
+    <message>
+        <source>This connection has no masking rules.</source>
+        <translation>Diese Verbindung hat keine Maskierungsregeln.</translation>
+    </message>
+    <message>
+        <source>The masking rules apply either way.</source>
+        <translation>Die Maskierungsregeln gelten in jedem Fall.</translation>
+    </message>
+    <message>
+        <source>&amp;Omit</source>
+        <translation>&amp;Weglassen</translation>
+    </message>
+    <message>
+        <source>&amp;Include</source>
+        <translation>Auf&amp;nehmen</translation>
+    </message>
+    <message>
+        <source>Ticket text copied. Nothing is masked: this connection has no masking rules.</source>
+        <translation>Tickettext kopiert. Nichts ist maskiert: Diese Verbindung hat keine Maskierungsregeln.</translation>
+    </message>
+    <message>
+        <source>Ticket text copied with the masking rules applied.</source>
+        <translation>Tickettext mit angewendeten Maskierungsregeln kopiert.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::TicketTr</name>
+    <message>
+        <source>Consumer group</source>
+        <translation>Consumer-Gruppe</translation>
+    </message>
+    <message>
+        <source>With this cause</source>
+        <translation>Mit dieser Ursache</translation>
+    </message>
+    <message>
+        <source>Loaded dead letters</source>
+        <translation>Geladene Dead Letters</translation>
+    </message>
+    <message>
+        <source>First failure (UTC)</source>
+        <translation>Erster Fehler (UTC)</translation>
+    </message>
+    <message>
+        <source>Last failure (UTC)</source>
+        <translation>Letzter Fehler (UTC)</translation>
+    </message>
+    <message>
+        <source>Counts</source>
+        <translation>Anzahl</translation>
+    </message>
+    <message>
+        <source>The list was not fully loaded, so there may be more.</source>
+        <translation>Die Liste war nicht vollständig geladen; es kann weitere geben.</translation>
+    </message>
+    <message>
+        <source>Sample message</source>
+        <translation>Beispielnachricht</translation>
+    </message>
+    <message>
+        <source>ID</source>
+        <translation>ID</translation>
+    </message>
+    <message>
+        <source>Failed (UTC)</source>
+        <translation>Fehlgeschlagen (UTC)</translation>
+    </message>
+    <message>
+        <source>Retries</source>
+        <translation>Retries</translation>
+    </message>
+    <message>
+        <source>Error:</source>
+        <translation>Fehler:</translation>
+    </message>
+    <message>
+        <source>The payload and headers are omitted because the message was decrypted.</source>
+        <translation>Payload und Header fehlen, weil die Nachricht entschlüsselt wurde.</translation>
+    </message>
+    <message>
+        <source>Headers:</source>
+        <translation>Header:</translation>
+    </message>
+    <message>
+        <source>The payload is binary (%1).</source>
+        <translation>Die Payload ist binär (%1).</translation>
+    </message>
+    <message>
+        <source>Payload:</source>
+        <translation>Payload:</translation>
+    </message>
+    <message>
+        <source>Replay</source>
+        <translation>Replay</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Löschen</translation>
+    </message>
+    <message>
+        <source>Republish</source>
+        <translation>Neu veröffentlichen</translation>
+    </message>
+    <message>
+        <source>%1 (run %2)</source>
+        <translation>%1 (Lauf %2)</translation>
+    </message>
+    <message>
+        <source>Actions taken</source>
+        <translation>Ausgeführte Aktionen</translation>
+    </message>
+    <message>
+        <source>The journal could not be read.</source>
+        <translation>Das Journal konnte nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>Started (UTC)</source>
+        <translation>Gestartet (UTC)</translation>
+    </message>
+    <message>
+        <source>Action</source>
+        <translation>Aktion</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>Erledigt</translation>
+    </message>
+    <message>
+        <source>Not done</source>
+        <translation>Nicht erledigt</translation>
+    </message>
+    <message>
+        <source>Unfinished</source>
+        <translation>Nicht abgeschlossen</translation>
+    </message>
+    <message>
+        <source>Failed again so far</source>
+        <translation>Bisher erneut fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>None in this computer&apos;s journal.</source>
+        <translation>Keine im Journal dieses Computers.</translation>
+    </message>
+    <message>
+        <source>Older journal entries were not searched.</source>
+        <translation>Ältere Journaleinträge wurden nicht durchsucht.</translation>
+    </message>
+    <message>
+        <source>Dead letters in %1 (%2)</source>
+        <translation>Dead Letters in %1 (%2)</translation>
+    </message>
+    <message>
+        <source>As of %1 UTC.</source>
+        <translation>Stand: %1 UTC.</translation>
+    </message>
+    <message>
+        <source>Failure cause</source>
+        <translation>Fehlerursache</translation>
+    </message>
+    <message>
+        <source>Deleted as a side effect</source>
+        <translation>Als Nebeneffekt gelöscht</translation>
     </message>
 </context>
 <context>
@@ -8518,10 +13288,6 @@ Speicherlimit pro Verbindung (MiB):</translation>
         <translation>Nicht gespeichert</translation>
     </message>
     <message>
-        <source>Time</source>
-        <translation>Zeit</translation>
-    </message>
-    <message>
         <source>Action</source>
         <translation>Aktion</translation>
     </message>
@@ -8537,40 +13303,40 @@ Speicherlimit pro Verbindung (MiB):</translation>
         <source>User</source>
         <translation>Benutzer</translation>
     </message>
+    <message>
+        <source>Time (%1)</source>
+        <comment>a time zone</comment>
+        <translation>Zeit (%1)</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::TrashRepublishDialog</name>
+    <message>
+        <source>&amp;Republish</source>
+        <translation>&amp;Neu veröffentlichen</translation>
+    </message>
+    <message>
+        <source>Republish to %1</source>
+        <translation>In %1 neu veröffentlichen</translation>
+    </message>
+    <message>
+        <source>Publishes %1 unchanged to %2. It does not return to the DLQ.</source>
+        <translation>Veröffentlicht %1 unverändert in %2. Die Nachricht kehrt nicht in die DLQ zurück.</translation>
+    </message>
+    <message>
+        <source>&amp;More options…</source>
+        <translation>Weitere &amp;Optionen…</translation>
+    </message>
+    <message>
+        <source>Choose another queue or apply a patch</source>
+        <translation>Eine andere Queue wählen oder einen Patch anwenden</translation>
+    </message>
 </context>
 <context>
     <name>dlo::TrashRuleDialog</name>
     <message>
-        <source>Days</source>
-        <translation>Tage</translation>
-    </message>
-    <message>
-        <source> days</source>
-        <translation> Tagen</translation>
-    </message>
-    <message>
-        <source>Size in mebibytes</source>
-        <translation>Größe in Mebibyte</translation>
-    </message>
-    <message>
-        <source> MiB</source>
-        <translation> MiB</translation>
-    </message>
-    <message>
-        <source>Delete messages &amp;older than</source>
-        <translation>Nachrichten &amp;löschen nach</translation>
-    </message>
-    <message>
-        <source>Delete the oldest when the trash &amp;exceeds</source>
-        <translation>Älteste löschen bei &amp;mehr als</translation>
-    </message>
-    <message>
         <source>Trash retention</source>
         <translation>Aufbewahrung im Papierkorb</translation>
-    </message>
-    <message>
-        <source>Payloads, headers and errors beyond these limits are permanently deleted at startup and every hour. The journal still records who sent each message and when, to prevent duplicates. Messages with unfinished actions are kept.</source>
-        <translation>Payloads, Header und Fehlertexte jenseits dieser Grenzen werden beim Start und stündlich endgültig gelöscht. Um Duplikate zu verhindern, bleibt im Journal erfasst, wer eine Nachricht wann gesendet hat. Nachrichten mit offenen Aktionen bleiben erhalten.</translation>
     </message>
     <message>
         <source>&amp;Save</source>
@@ -8760,6 +13526,10 @@ Speicherlimit pro Verbindung (MiB):</translation>
         <source>CSV table (*.csv)</source>
         <translation>CSV-Tabelle (*.csv)</translation>
     </message>
+    <message>
+        <source>&amp;Republish to %1…</source>
+        <translation>In %1 &amp;neu veröffentlichen…</translation>
+    </message>
 </context>
 <context>
     <name>dlo::TrayIcon</name>
@@ -8793,6 +13563,10 @@ Speicherlimit pro Verbindung (MiB):</translation>
     <message>
         <source>%1 – connection failed</source>
         <translation>%1 – Verbindungsfehler</translation>
+    </message>
+    <message>
+        <source>%1 – offline</source>
+        <translation>%1 – offline</translation>
     </message>
 </context>
 <context>
@@ -8973,10 +13747,6 @@ Speicherlimit pro Verbindung (MiB):</translation>
         <translation>(unbenannt)</translation>
     </message>
     <message>
-        <source>Started: %1 (%2)</source>
-        <translation>Gestartet: %1 (%2)</translation>
-    </message>
-    <message>
         <source>New transaction ID: %1</source>
         <translation>Neue Transaktions-ID: %1</translation>
     </message>
@@ -9012,6 +13782,10 @@ Speicherlimit pro Verbindung (MiB):</translation>
         <source>Cannot resolve: %1</source>
         <translation>Klären nicht möglich: %1</translation>
     </message>
+    <message>
+        <source>Started: %1</source>
+        <translation>Gestartet: %1</translation>
+    </message>
 </context>
 <context>
     <name>dlo::UnlockDialog</name>
@@ -9036,6 +13810,71 @@ Speicherlimit pro Verbindung (MiB):</translation>
     <message>
         <source>Connection name</source>
         <translation>Verbindungsname</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::VerdictBanner</name>
+    <message>
+        <source>Details</source>
+        <translation>Details</translation>
+    </message>
+    <message>
+        <source>Details of the result</source>
+        <translation>Details zum Ergebnis</translation>
+    </message>
+    <message>
+        <source>Dismiss</source>
+        <translation>Ausblenden</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::VerdictController</name>
+    <message>
+        <source>Replayed %1.</source>
+        <comment>a message ID</comment>
+        <translation>Replay für %1 ausgeführt.</translation>
+    </message>
+    <message>
+        <source>Deleted %1.</source>
+        <comment>a message ID</comment>
+        <translation>%1 gelöscht.</translation>
+    </message>
+    <message>
+        <source>Republished %1.</source>
+        <comment>a message ID</comment>
+        <translation>%1 neu veröffentlicht.</translation>
+    </message>
+    <message>
+        <source>Republished %1. Original kept.</source>
+        <comment>a message ID</comment>
+        <translation>%1 neu veröffentlicht. Original behalten.</translation>
+    </message>
+    <message>
+        <source>%1 Also deleted in: %2</source>
+        <comment>a result; consumer groups</comment>
+        <translation>%1 Auch gelöscht in: %2</translation>
+    </message>
+    <message>
+        <source>&amp;Send again…</source>
+        <translation>Erne&amp;ut senden…</translation>
+    </message>
+    <message>
+        <source>Sho&amp;w message</source>
+        <translation>Nachricht an&amp;zeigen</translation>
+    </message>
+    <message>
+        <source>Show in trash</source>
+        <translation>Im Papierkorb anzeigen</translation>
+    </message>
+    <message>
+        <source>Previous message (%1): %2</source>
+        <comment>which dead letter, and what happened to it</comment>
+        <translation>Vorherige Nachricht (%1): %2</translation>
+    </message>
+    <message>
+        <source>Another message (%1): %2</source>
+        <comment>which dead letter, and what happened to it</comment>
+        <translation>Andere Nachricht (%1): %2</translation>
     </message>
 </context>
 <context>
@@ -9083,10 +13922,6 @@ Speicherlimit pro Verbindung (MiB):</translation>
     <message>
         <source>&amp;Lock</source>
         <translation>&amp;Sperren</translation>
-    </message>
-    <message>
-        <source>&amp;Keyboard shortcuts</source>
-        <translation>&amp;Tastenkürzel</translation>
     </message>
     <message>
         <source>&amp;About Dead Letter Office</source>
@@ -9182,14 +14017,6 @@ Speicherlimit pro Verbindung (MiB):</translation>
         <translation>Ausgewählte oder alle angezeigten Nachrichten in eine Datei exportieren</translation>
     </message>
     <message>
-        <source>Payload cache si&amp;ze…</source>
-        <translation>&amp;Größe des Payload-Caches…</translation>
-    </message>
-    <message>
-        <source>Set how much memory payloads use before they go to a temporary file</source>
-        <translation>Festlegen, ab welcher Größe Payloads in eine temporäre Datei ausgelagert werden</translation>
-    </message>
-    <message>
         <source>&amp;Practice mode</source>
         <translation>Übungs&amp;modus</translation>
     </message>
@@ -9270,14 +14097,6 @@ Speicherlimit pro Verbindung (MiB):</translation>
         <translation>Nachrichten aus einer Datei in Queues dieser Verbindung veröffentlichen</translation>
     </message>
     <message>
-        <source>&amp;Filter messages</source>
-        <translation>Nachrichten &amp;filtern</translation>
-    </message>
-    <message>
-        <source>Go to the message filter</source>
-        <translation>Zum Nachrichtenfilter wechseln</translation>
-    </message>
-    <message>
         <source>Find &amp;queue or consumer group</source>
         <translation>&amp;Queue oder Consumer-Gruppe suchen</translation>
     </message>
@@ -9338,14 +14157,93 @@ Speicherlimit pro Verbindung (MiB):</translation>
         <translation>Bereiche und Spalten auf den Standard zurücksetzen</translation>
     </message>
     <message>
-        <source>List all keyboard shortcuts</source>
-        <translation>Alle Tastenkürzel anzeigen</translation>
-    </message>
-    <message>
         <source>%1
 Unavailable: %2</source>
         <translation>%1
 Nicht verfügbar: %2</translation>
+    </message>
+    <message>
+        <source>Prefere&amp;nces…</source>
+        <translation>Einste&amp;llungen…</translation>
+    </message>
+    <message>
+        <source>Set the theme, language, time zone, payload cache, trash retention and autostart</source>
+        <translation>Farbschema, Sprache, Zeitzone, Payload-Cache, Aufbewahrung und Autostart einstellen</translation>
+    </message>
+    <message>
+        <source>&amp;Find</source>
+        <translation>&amp;Suchen</translation>
+    </message>
+    <message>
+        <source>Filter the messages, or find text in the payload editor</source>
+        <translation>Die Nachrichten filtern oder Text im Payload-Editor suchen</translation>
+    </message>
+    <message>
+        <source>&amp;Manual</source>
+        <translation>&amp;Handbuch</translation>
+    </message>
+    <message>
+        <source>Read and search the manual, with all keyboard shortcuts</source>
+        <translation>Das Handbuch (englisch) mit allen Tastenkürzeln lesen und durchsuchen</translation>
+    </message>
+    <message>
+        <source>&amp;Command palette…</source>
+        <translation>Befehls&amp;palette…</translation>
+    </message>
+    <message>
+        <source>Find and run any command</source>
+        <translation>Einen beliebigen Befehl suchen und ausführen</translation>
+    </message>
+    <message>
+        <source>Unavailable at the moment.</source>
+        <translation>Zurzeit nicht verfügbar.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::WindowLayout</name>
+    <message>
+        <source>Messages and consumer groups</source>
+        <translation>Nachrichten und Consumer-Gruppen</translation>
+    </message>
+    <message>
+        <source>Connections</source>
+        <translation>Verbindungen</translation>
+    </message>
+    <message>
+        <source>Failure causes</source>
+        <translation>Fehlerursachen</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>Nachrichten</translation>
+    </message>
+    <message>
+        <source>Consumer groups</source>
+        <translation>Consumer-Gruppen</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>Nachricht</translation>
+    </message>
+    <message>
+        <source>DLQ depth</source>
+        <translation>DLQ-Tiefe</translation>
+    </message>
+    <message>
+        <source>Activity</source>
+        <translation>Aktivität</translation>
+    </message>
+    <message>
+        <source>Alerts</source>
+        <translation>Alarme</translation>
+    </message>
+    <message>
+        <source>Show or hide the “%1” pane</source>
+        <translation>Bereich „%1“ ein- oder ausblenden</translation>
+    </message>
+    <message>
+        <source>Alerts (%L1)</source>
+        <translation>Alarme (%L1)</translation>
     </message>
 </context>
 <context>
@@ -9371,285 +14269,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>You can resume under “Runs”.</source>
         <translation>Fortsetzen ist unter „Läufe“ möglich.</translation>
-    </message>
-</context>
-<context>
-    <name>entrytexts</name>
-    <message>
-        <source>%1 › %2, transaction %3</source>
-        <translation>%1 › %2, Transaktion %3</translation>
-    </message>
-    <message>
-        <source>Replay</source>
-        <translation>Replay</translation>
-    </message>
-    <message>
-        <source>Republish a copy</source>
-        <translation>Kopie neu veröffentlichen</translation>
-    </message>
-    <message>
-        <source>Delete</source>
-        <translation>Löschen</translation>
-    </message>
-    <message>
-        <source>%1 › %2, failed %3</source>
-        <translation>%1 › %2, fehlgeschlagen %3</translation>
-    </message>
-    <message>
-        <source>Purge</source>
-        <translation>Leeren</translation>
-    </message>
-    <message>
-        <source>%1, message %2</source>
-        <translation>%1, Nachricht %2</translation>
-    </message>
-    <message>
-        <source>%1, failed %2</source>
-        <translation>%1, fehlgeschlagen %2</translation>
-    </message>
-    <message>
-        <source>all dead letters in %1</source>
-        <translation>alle Dead Letters in %1</translation>
-    </message>
-    <message>
-        <source>all dead letters in %1 › %2</source>
-        <translation>alle Dead Letters in %1 › %2</translation>
-    </message>
-    <message>
-        <source>Republish and delete</source>
-        <translation>Neu veröffentlichen und löschen</translation>
-    </message>
-    <message>
-        <source>Server-side redrive</source>
-        <translation>Serverseitiger Redrive</translation>
-    </message>
-    <message>
-        <source>Republish to queue</source>
-        <translation>In Queue neu veröffentlichen</translation>
-    </message>
-    <message>
-        <source>The message was sent to %1. The request to delete the original got no response.</source>
-        <translation>Die Nachricht wurde an %1 gesendet. Die Anfrage zum Löschen des Originals blieb ohne Antwort.</translation>
-    </message>
-    <message>
-        <source>Planned; nothing has been sent yet.</source>
-        <translation>Geplant; es wurde noch nichts gesendet.</translation>
-    </message>
-    <message>
-        <source>The request was started but got no response.</source>
-        <translation>Die Anfrage wurde gestartet, blieb aber ohne Antwort.</translation>
-    </message>
-    <message>
-        <source>The delete request was started but got no response.</source>
-        <translation>Die Löschanfrage wurde gestartet, blieb aber ohne Antwort.</translation>
-    </message>
-    <message>
-        <source>%1 Note: “%2”</source>
-        <translation>%1 Notiz: „%2“</translation>
-    </message>
-    <message>
-        <source>Checks whether the DLQ still holds messages that failed before the purge.</source>
-        <translation>Prüft, ob die DLQ noch Nachrichten enthält, die vor dem Leeren fehlgeschlagen sind.</translation>
-    </message>
-    <message>
-        <source>Nothing is purged or sent.</source>
-        <translation>Es wird nichts geleert oder gesendet.</translation>
-    </message>
-    <message>
-        <source>Checks whether the broker has a server-side redrive that started at that time.</source>
-        <translation>Prüft, ob der Broker einen serverseitigen Redrive kennt, der zu diesem Zeitpunkt gestartet wurde.</translation>
-    </message>
-    <message>
-        <source>No new redrive is started.</source>
-        <translation>Es wird kein neuer Redrive gestartet.</translation>
-    </message>
-    <message>
-        <source>Checks whether the dead letter is still in the DLQ.</source>
-        <translation>Prüft, ob der Dead Letter noch in der DLQ ist.</translation>
-    </message>
-    <message>
-        <source>Nothing is sent or deleted.</source>
-        <translation>Es wird nichts gesendet oder gelöscht.</translation>
-    </message>
-    <message>
-        <source>If so, it is deleted now, because the message was already sent.</source>
-        <translation>Falls ja, wird er jetzt gelöscht, da die Nachricht bereits gesendet wurde.</translation>
-    </message>
-    <message>
-        <source>If so, it is deleted now, as planned.</source>
-        <translation>Falls ja, wird er jetzt wie geplant gelöscht.</translation>
-    </message>
-    <message>
-        <source>The message is published to %1 again with the same transaction ID, %2. If the first attempt was stored, the broker ignores the duplicate, but a queue without deduplication gets a second copy. If it was not stored, the message is sent now.</source>
-        <translation>Die Nachricht wird mit derselben Transaktions-ID %2 erneut in %1 veröffentlicht. Wurde der erste Versuch gespeichert, ignoriert der Broker das Duplikat; eine Queue ohne Deduplizierung erhält jedoch eine zweite Kopie. Wurde er nicht gespeichert, wird die Nachricht jetzt gesendet.</translation>
-    </message>
-    <message>
-        <source>If so, the message is published to %1 again with the same transaction ID, %2. If the first attempt was stored, the broker ignores the duplicate, but a queue without deduplication gets a second copy. If it was not stored, the message is sent now.</source>
-        <translation>Falls ja, wird die Nachricht mit derselben Transaktions-ID %2 erneut in %1 veröffentlicht. Wurde der erste Versuch gespeichert, ignoriert der Broker das Duplikat; eine Queue ohne Deduplizierung erhält jedoch eine zweite Kopie. Wurde er nicht gespeichert, wird die Nachricht jetzt gesendet.</translation>
-    </message>
-    <message>
-        <source>The original is then deleted, as planned.</source>
-        <translation>Danach wird das Original wie geplant gelöscht.</translation>
-    </message>
-    <message>
-        <source>The original stays in the DLQ, as planned.</source>
-        <translation>Das Original bleibt wie geplant in der DLQ.</translation>
-    </message>
-    <message>
-        <source>This only updates the journal. No request is sent to the broker.</source>
-        <translation>Nur das Journal wird aktualisiert. An den Broker wird keine Anfrage gesendet.</translation>
-    </message>
-    <message>
-        <source>The message was sent. Marking the dead letter as handled closes the action and ends its reminders.</source>
-        <translation>Die Nachricht wurde gesendet. Wenn Sie den Dead Letter als erledigt markieren, wird die Aktion geschlossen und nicht mehr gemeldet.</translation>
-    </message>
-    <message>
-        <source>If the dead letter is still in the DLQ, sending it again later creates a duplicate.</source>
-        <translation>Ist der Dead Letter noch in der DLQ, erzeugt ein späteres erneutes Senden ein Duplikat.</translation>
-    </message>
-    <message>
-        <source>Records that the dead letters were purged and closes the action.</source>
-        <translation>Vermerkt, dass die DLQ geleert wurde, und schließt die Aktion.</translation>
-    </message>
-    <message>
-        <source>Records that nothing was purged. You can then purge again.</source>
-        <translation>Vermerkt, dass nichts geleert wurde. Danach können Sie erneut leeren.</translation>
-    </message>
-    <message>
-        <source>Records that the server-side redrive started and closes the action.</source>
-        <translation>Vermerkt, dass der serverseitige Redrive gestartet wurde, und schließt die Aktion.</translation>
-    </message>
-    <message>
-        <source>Records that the server-side redrive did not start. You can then start it again.</source>
-        <translation>Vermerkt, dass der serverseitige Redrive nicht gestartet wurde. Danach können Sie ihn erneut starten.</translation>
-    </message>
-    <message>
-        <source>Records that the dead letter was deleted and closes the action.</source>
-        <translation>Vermerkt, dass der Dead Letter gelöscht wurde, und schließt die Aktion.</translation>
-    </message>
-    <message>
-        <source>Records that the dead letter was not deleted. You can then redrive or delete it.</source>
-        <translation>Vermerkt, dass der Dead Letter nicht gelöscht wurde. Danach sind Redrive und Löschen wieder möglich.</translation>
-    </message>
-    <message>
-        <source>Records that the message did not reach %1. You can then send it again.</source>
-        <translation>Vermerkt, dass die Nachricht %1 nicht erreicht hat. Danach können Sie sie erneut senden.</translation>
-    </message>
-    <message>
-        <source>If it did arrive, sending it again creates a duplicate. Check the destination first.</source>
-        <translation>Ist sie doch angekommen, erzeugt erneutes Senden ein Duplikat. Prüfen Sie zuerst das Ziel.</translation>
-    </message>
-    <message>
-        <source>Records that the message reached %1.</source>
-        <translation>Vermerkt, dass die Nachricht %1 erreicht hat.</translation>
-    </message>
-    <message>
-        <source>This does not delete the original. The action stays in the list; use “Resolve…” to delete the original.</source>
-        <translation>Das Original wird dabei nicht gelöscht. Die Aktion bleibt in der Liste; „Klären…“ löscht das Original.</translation>
-    </message>
-    <message>
-        <source>If the message did not arrive, deleting the original loses it. Check the destination first.</source>
-        <translation>Ist die Nachricht nicht angekommen, geht sie mit dem Löschen des Originals verloren. Prüfen Sie zuerst das Ziel.</translation>
-    </message>
-    <message>
-        <source>This closes the action. If the message did not arrive, it will be missing from the destination. Check the destination first.</source>
-        <translation>Die Aktion wird geschlossen. Ist die Nachricht nicht angekommen, fehlt sie im Ziel. Prüfen Sie zuerst das Ziel.</translation>
-    </message>
-    <message>
-        <source>Not connected to the broker.</source>
-        <translation>Keine Verbindung zum Broker.</translation>
-    </message>
-</context>
-<context>
-    <name>exporttexts</name>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 von %2</translation>
-    </message>
-    <message>
-        <source>about %1 s left</source>
-        <translation>noch etwa %1 s</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s)</source>
-        <translation>
-            <numerusform>%Ln Nachricht</numerusform>
-            <numerusform>%Ln Nachrichten</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Reason: “%1”</source>
-        <translation>Grund: „%1“</translation>
-    </message>
-    <message numerus="yes">
-        <source>Omitted %Ln message(s) too large for this format: %1</source>
-        <translation>
-            <numerusform>%Ln Nachricht ausgelassen, da zu groß für dieses Format: %1</numerusform>
-            <numerusform>%Ln Nachrichten ausgelassen, da zu groß für dieses Format: %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Exported %Ln message(s) without the decrypted payload(s).</source>
-        <translation>
-            <numerusform>%Ln Nachricht ohne die entschlüsselte Payload exportiert.</numerusform>
-            <numerusform>%Ln Nachrichten ohne die entschlüsselten Payloads exportiert.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Truncated %Ln value(s) too long for a spreadsheet cell.</source>
-        <translation>
-            <numerusform>%Ln Wert gekürzt, da zu lang für eine Tabellenzelle.</numerusform>
-            <numerusform>%Ln Werte gekürzt, da zu lang für eine Tabellenzelle.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1, %2 of payload data</source>
-        <comment>12 messages, 4.0 KiB of payload data</comment>
-        <translation>%1, %2 Payload-Daten</translation>
-    </message>
-    <message>
-        <source>All message data, with payloads byte for byte. One JSON object per line. The file can be imported again.</source>
-        <translation>Alle Nachrichtendaten mit bytegenauen Payloads. Ein JSON-Objekt pro Zeile. Die Datei lässt sich wieder importieren.</translation>
-    </message>
-    <message>
-        <source>ID, queue, partition, consumer group, time, error, retries and size, without payloads. Cannot be imported. Text that starts with = + - or @ is prefixed with an apostrophe (&apos;) so that spreadsheets do not run it as a formula.</source>
-        <translation>ID, Queue, Partition, Consumer-Gruppe, Zeit, Fehler, Wiederholungen und Größe, ohne Payloads. Nicht importierbar. Text, der mit = + - oder @ beginnt, erhält einen Apostroph (&apos;) vorangestellt, damit Tabellenkalkulationen ihn nicht als Formel ausführen.</translation>
-    </message>
-    <message>
-        <source>Columns that you added to the list are included.</source>
-        <translation>Spalten, die Sie der Liste hinzugefügt haben, sind enthalten.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln payload(s) could not be decrypted and will be exported encrypted.</source>
-        <translation>
-            <numerusform>%Ln Payload konnte nicht entschlüsselt werden und wird verschlüsselt exportiert.</numerusform>
-            <numerusform>%Ln Payloads konnten nicht entschlüsselt werden und werden verschlüsselt exportiert.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s) will be exported without a payload because the broker listed none.</source>
-        <translation>
-            <numerusform>%Ln Nachricht wird ohne Payload exportiert, da die Liste des Brokers keine enthielt.</numerusform>
-            <numerusform>%Ln Nachrichten werden ohne Payload exportiert, da die Liste des Brokers keine enthielt.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s) with a decrypted payload. Decrypted payloads are omitted by default; if you include them, anyone with the file can read them.</source>
-        <translation>
-            <numerusform>%Ln Nachricht mit entschlüsselter Payload. Entschlüsselte Payloads werden standardmäßig ausgelassen; wenn Sie sie einschließen, sind sie für jeden mit Zugriff auf die Datei lesbar.</numerusform>
-            <numerusform>%Ln Nachrichten mit entschlüsselter Payload. Entschlüsselte Payloads werden standardmäßig ausgelassen; wenn Sie sie einschließen, sind sie für jeden mit Zugriff auf die Datei lesbar.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Payload columns stay empty for %Ln message(s) with a decrypted payload.</source>
-        <translation>
-            <numerusform>Payload-Spalten bleiben bei %Ln Nachricht mit entschlüsselter Payload leer.</numerusform>
-            <numerusform>Payload-Spalten bleiben bei %Ln Nachrichten mit entschlüsselter Payload leer.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 msg/s</source>
-        <translation>%1 Nachr./s</translation>
     </message>
 </context>
 <context>
@@ -9832,3029 +14451,11 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>fieldlimit</name>
-    <message>
-        <source>The input exceeds the %1-character limit and is ignored.</source>
-        <translation>Die Eingabe überschreitet das Limit von %1 Zeichen und wird ignoriert.</translation>
-    </message>
-</context>
-<context>
-    <name>forecasttexts</name>
-    <message>
-        <source>growing</source>
-        <translation>steigend</translation>
-    </message>
-    <message>
-        <source>shrinking</source>
-        <translation>sinkend</translation>
-    </message>
-    <message>
-        <source>steady</source>
-        <translation>stabil</translation>
-    </message>
-    <message>
-        <source>doubles in about %1</source>
-        <comment>a time, as in 11 min</comment>
-        <translation>verdoppelt sich in ca. %1</translation>
-    </message>
-    <message>
-        <source>empty in about %1</source>
-        <comment>a time, as in 40 min</comment>
-        <translation>leer in ca. %1</translation>
-    </message>
-    <message>
-        <source>%1, %2</source>
-        <comment>growing by about 12 an hour, doubles in about 11 min</comment>
-        <translation>%1, %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln min</source>
-        <translation>
-            <numerusform>%Ln min</numerusform>
-            <numerusform>%Ln min</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln h</source>
-        <translation>
-            <numerusform>%Ln h</numerusform>
-            <numerusform>%Ln h</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>growing by about %Ln/min</source>
-        <translation>
-            <numerusform>steigt um ca. %Ln/min</numerusform>
-            <numerusform>steigt um ca. %Ln/min</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>growing by about %Ln/h</source>
-        <translation>
-            <numerusform>steigt um ca. %Ln/h</numerusform>
-            <numerusform>steigt um ca. %Ln/h</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>shrinking by about %Ln/min</source>
-        <translation>
-            <numerusform>sinkt um ca. %Ln/min</numerusform>
-            <numerusform>sinkt um ca. %Ln/min</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>shrinking by about %Ln/h</source>
-        <translation>
-            <numerusform>sinkt um ca. %Ln/h</numerusform>
-            <numerusform>sinkt um ca. %Ln/h</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln day(s)</source>
-        <translation>
-            <numerusform>%Ln Tag</numerusform>
-            <numerusform>%Ln Tagen</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>historytexts</name>
-    <message>
-        <source>%1 · %2</source>
-        <comment>a time; the name of who did it</comment>
-        <translation>%1 · %2</translation>
-    </message>
-    <message>
-        <source>Reason: “%1”</source>
-        <translation>Grund: „%1“</translation>
-    </message>
-    <message>
-        <source>Deleted along with another dead letter with the same transaction ID.</source>
-        <translation>Zusammen mit einem anderen Dead Letter mit derselben Transaktions-ID gelöscht.</translation>
-    </message>
-    <message>
-        <source>Started: %1.</source>
-        <comment>the name of an action</comment>
-        <translation>Gestartet: %1.</translation>
-    </message>
-    <message>
-        <source>Note: “%1”</source>
-        <translation>Notiz: „%1“</translation>
-    </message>
-    <message>
-        <source>Transaction ID: %1</source>
-        <translation>Transaktions-ID: %1</translation>
-    </message>
-    <message>
-        <source>%1 The message was edited before sending.</source>
-        <translation>%1 Die Nachricht wurde vor dem Senden bearbeitet.</translation>
-    </message>
-    <message>
-        <source>Redrive of an earlier dead letter (%1): %2</source>
-        <translation>Redrive eines früheren Dead Letters (%1): %2</translation>
-    </message>
-    <message>
-        <source>After failing again (%1): %2</source>
-        <translation>Nach erneutem Fehlschlag (%1): %2</translation>
-    </message>
-    <message>
-        <source>Dead letter with the same content (%1): %2</source>
-        <translation>Dead Letter mit gleichem Inhalt (%1): %2</translation>
-    </message>
-    <message>
-        <source>Probably failed again (the only dead letter with the same content): %1</source>
-        <translation>Vermutlich erneut fehlgeschlagen (einziger Dead Letter mit gleichem Inhalt): %1</translation>
-    </message>
-    <message>
-        <source>Failed again: %1</source>
-        <translation>Erneut fehlgeschlagen: %1</translation>
-    </message>
-</context>
-<context>
-    <name>overviewtexts</name>
-    <message>
-        <source>%1 E</source>
-        <comment>a count in quintillions</comment>
-        <translation>%1 Trill.</translation>
-    </message>
-    <message>
-        <source>%1 P</source>
-        <comment>a count in quadrillions</comment>
-        <translation>%1 Brd.</translation>
-    </message>
-    <message>
-        <source>%1 T</source>
-        <comment>a count in trillions</comment>
-        <translation>%1 Bio.</translation>
-    </message>
-    <message>
-        <source>%1 G</source>
-        <comment>a count in billions</comment>
-        <translation>%1 Mrd.</translation>
-    </message>
-    <message>
-        <source>%1 M</source>
-        <comment>a count in millions</comment>
-        <translation>%1 Mio.</translation>
-    </message>
-    <message>
-        <source>%1 k</source>
-        <comment>a count in thousands</comment>
-        <translation>%1 Tsd.</translation>
-    </message>
-    <message>
-        <source>%1, %2</source>
-        <comment>two remarks</comment>
-        <translation>%1, %2</translation>
-    </message>
-    <message>
-        <source>dead letters: %1</source>
-        <translation>Dead Letters: %1</translation>
-    </message>
-    <message>
-        <source>%1 / %2</source>
-        <comment>queue and consumer group</comment>
-        <translation>%1 / %2</translation>
-    </message>
-    <message>
-        <source>no change in the last 5 minutes</source>
-        <translation>unverändert in den letzten 5 Minuten</translation>
-    </message>
-    <message>
-        <source>no change</source>
-        <translation>unverändert</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln more in the last 5 minutes</source>
-        <translation>
-            <numerusform>%Ln mehr in den letzten 5 Minuten</numerusform>
-            <numerusform>%Ln mehr in den letzten 5 Minuten</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln more in 5 min</source>
-        <translation>
-            <numerusform>%Ln mehr in 5 min</numerusform>
-            <numerusform>%Ln mehr in 5 min</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln more</source>
-        <translation>
-            <numerusform>%Ln mehr</numerusform>
-            <numerusform>%Ln mehr</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln fewer in the last 5 minutes</source>
-        <translation>
-            <numerusform>%Ln weniger in den letzten 5 Minuten</numerusform>
-            <numerusform>%Ln weniger in den letzten 5 Minuten</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln fewer in 5 min</source>
-        <translation>
-            <numerusform>%Ln weniger in 5 min</numerusform>
-            <numerusform>%Ln weniger in 5 min</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln fewer</source>
-        <translation>
-            <numerusform>%Ln weniger</numerusform>
-            <numerusform>%Ln weniger</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Connecting…</source>
-        <translation>Verbindung wird hergestellt…</translation>
-    </message>
-    <message>
-        <source>No dead letters</source>
-        <translation>Keine Dead Letters</translation>
-    </message>
-    <message>
-        <source>Queues: %1</source>
-        <translation>Queues: %1</translation>
-    </message>
-    <message>
-        <source>No queues</source>
-        <translation>Keine Queues</translation>
-    </message>
-    <message numerus="yes">
-        <source>and %Ln more</source>
-        <comment>queues that are not shown</comment>
-        <translation>
-            <numerusform>und %Ln weitere</numerusform>
-            <numerusform>und %Ln weitere</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>without dead letters: %1</source>
-        <comment>how many queues</comment>
-        <translation>ohne Dead Letters: %1</translation>
-    </message>
-    <message>
-        <source>not connected</source>
-        <translation>nicht verbunden</translation>
-    </message>
-    <message>
-        <source>Alerts: %1</source>
-        <translation>Alarme: %1</translation>
-    </message>
-    <message>
-        <source>Growing: %1</source>
-        <comment>how many queues</comment>
-        <translation>Steigend: %1</translation>
-    </message>
-    <message>
-        <source>Dead letters: %1</source>
-        <translation>Dead Letters: %1</translation>
-    </message>
-    <message>
-        <source>expires in %1</source>
-        <translation>läuft in %1 ab</translation>
-    </message>
-    <message>
-        <source>dead letters: unknown</source>
-        <translation>Dead Letters: unbekannt</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <translation>unbekannt</translation>
-    </message>
-    <message>
-        <source>first message expires in about %1</source>
-        <translation>erste Nachricht läuft in ca. %1 ab</translation>
-    </message>
-    <message>
-        <source>out of date</source>
-        <translation>veraltet</translation>
-    </message>
-    <message>
-        <source>alert firing</source>
-        <translation>Alarm aktiv</translation>
-    </message>
-    <message>
-        <source>Offline</source>
-        <translation>Offline</translation>
-    </message>
-    <message>
-        <source>Offline since %1 (%2)</source>
-        <comment>a time, and how long ago that is</comment>
-        <translation>Offline seit %1 (%2)</translation>
-    </message>
-    <message>
-        <source>No updates</source>
-        <translation>Keine neuen Daten</translation>
-    </message>
-    <message>
-        <source>No updates since %1 (%2)</source>
-        <comment>a time, and how long ago</comment>
-        <translation>Keine neuen Daten seit %1 (%2)</translation>
-    </message>
-    <message>
-        <source>Nothing to monitor yet</source>
-        <translation>Noch nichts zu überwachen</translation>
-    </message>
-    <message>
-        <source>No data yet</source>
-        <translation>Noch keine Daten</translation>
-    </message>
-    <message>
-        <source>Loading queues…</source>
-        <translation>Queues werden geladen…</translation>
-    </message>
-    <message>
-        <source>No open connections</source>
-        <translation>Keine offenen Verbindungen</translation>
-    </message>
-    <message>
-        <source>All clear: no dead letters</source>
-        <translation>Alles in Ordnung: keine Dead Letters</translation>
-    </message>
-    <message>
-        <source>All clear</source>
-        <translation>Alles in Ordnung</translation>
-    </message>
-    <message>
-        <source>Offline: %1</source>
-        <comment>how many connections</comment>
-        <translation>Offline: %1</translation>
-    </message>
-    <message>
-        <source>%1 · no DLQ is growing</source>
-        <translation>%1 · keine DLQ wächst</translation>
-    </message>
-</context>
-<context>
-    <name>picturefile</name>
-    <message>
-        <source>PNG image (*.png)</source>
-        <translation>PNG-Bild (*.png)</translation>
-    </message>
-    <message>
-        <source>SVG image (*.svg)</source>
-        <translation>SVG-Bild (*.svg)</translation>
-    </message>
-</context>
-<context>
-    <name>planfiletexts</name>
-    <message>
-        <source> (line %1)</source>
-        <translation> (Zeile %1)</translation>
-    </message>
-    <message>
-        <source>%1 (%2)</source>
-        <comment>name of a connection and its address</comment>
-        <translation>%1 (%2)</translation>
-    </message>
-    <message>
-        <source>“%1”</source>
-        <translation>„%1“</translation>
-    </message>
-    <message>
-        <source>for %1</source>
-        <translation>für %1</translation>
-    </message>
-    <message>
-        <source>Dry run passed: %1 ready to replay.</source>
-        <translation>Probelauf bestanden: %1 bereit zum Replay.</translation>
-    </message>
-    <message>
-        <source>Dry run passed: %1 ready to delete.</source>
-        <translation>Probelauf bestanden: %1 bereit zum Löschen.</translation>
-    </message>
-    <message>
-        <source>Dry run passed: %1 ready to republish.</source>
-        <translation>Probelauf bestanden: %1 bereit zum Neuveröffentlichen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The file omits %Ln decrypted payload(s). Messages without a payload cannot be republished.</source>
-        <translation>
-            <numerusform>In der Datei fehlt %Ln entschlüsselte Payload. Nachrichten ohne Payload können nicht neu veröffentlicht werden.</numerusform>
-            <numerusform>In der Datei fehlen %Ln entschlüsselte Payloads. Nachrichten ohne Payload können nicht neu veröffentlicht werden.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln decrypted payload(s) will be omitted by default. Messages without a payload can be replayed or deleted, but not republished. Included payloads are visible to anyone who can read the file.</source>
-        <translation>
-            <numerusform>%Ln entschlüsselte Payload wird standardmäßig ausgelassen. Ohne Payload sind Replay und Löschen möglich, Neuveröffentlichen nicht. Gespeicherte Payloads sieht jeder, der die Datei lesen kann.</numerusform>
-            <numerusform>%Ln entschlüsselte Payloads werden standardmäßig ausgelassen. Ohne Payload sind Replay und Löschen möglich, Neuveröffentlichen nicht. Gespeicherte Payloads sieht jeder, der die Datei lesen kann.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>created by %1</source>
-        <translation>erstellt von %1</translation>
-    </message>
-    <message>
-        <source>Saved plan: %1</source>
-        <translation>Gespeicherter Plan: %1</translation>
-    </message>
-    <message>
-        <source>This plan was created for a different broker. Its messages are not in this broker&apos;s DLQs and can only be published here as new messages.</source>
-        <translation>Dieser Plan wurde für einen anderen Broker erstellt. Seine Nachrichten liegen nicht in den DLQs dieses Brokers und können hier nur als neue Nachrichten veröffentlicht werden.</translation>
-    </message>
-    <message>
-        <source>This plan also sends messages that may have been sent before, which may create duplicates.</source>
-        <translation>Dieser Plan sendet auch Nachrichten, die möglicherweise schon gesendet wurden. Dabei können Duplikate entstehen.</translation>
-    </message>
-    <message>
-        <source>Payloads are read from the file during the run. Do not change the file until the run ends. A dry run shows which messages the patch applies to.</source>
-        <translation>Die Payloads werden während des Laufs aus der Datei gelesen. Ändern Sie die Datei bis zu dessen Ende nicht. Ein Probelauf zeigt, auf welche Nachrichten der Patch anwendbar ist.</translation>
-    </message>
-    <message>
-        <source>Exported %1 from %2. Each message is published as a new message. Nothing is deleted.</source>
-        <translation>Exportiert am %1 aus %2. Jede Nachricht wird als neue Nachricht veröffentlicht. Es wird nichts gelöscht.</translation>
-    </message>
-    <message>
-        <source>The export is from a different broker. Check that the queue names are correct for this connection.</source>
-        <translation>Der Export stammt von einem anderen Broker. Prüfen Sie, ob die Queue-Namen für diese Verbindung stimmen.</translation>
-    </message>
-    <message>
-        <source>The file is truncated. Messages may be missing.</source>
-        <translation>Die Datei ist unvollständig. Möglicherweise fehlen Nachrichten.</translation>
-    </message>
-    <message>
-        <source>The file was modified after export. The payloads are unchanged; check the other fields.</source>
-        <translation>Die Datei wurde nach dem Export geändert. Die Payloads sind unverändert; prüfen Sie die übrigen Felder.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Skipped %Ln invalid line(s), starting at line %1.</source>
-        <translation>
-            <numerusform>%Ln ungültige Zeile übersprungen (Zeile %1).</numerusform>
-            <numerusform>%Ln ungültige Zeilen übersprungen, zuerst Zeile %1.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Payloads are read from the file during the run. Do not change the file until the run ends.</source>
-        <translation>Die Payloads werden während des Laufs aus der Datei gelesen. Ändern Sie die Datei bis zu dessen Ende nicht.</translation>
-    </message>
-</context>
-<context>
-    <name>plantexts</name>
-    <message>
-        <source>%1 (%2)</source>
-        <comment>a queue and how many dead letters</comment>
-        <translation>%1 (%2)</translation>
-    </message>
-    <message>
-        <source>Partitions: %1. Consumer groups: %2.</source>
-        <translation>Partitionen: %1. Consumer-Gruppen: %2.</translation>
-    </message>
-    <message>
-        <source>Oldest failure: %1, newest: %2.</source>
-        <translation>Ältester Fehler: %1, neuester: %2.</translation>
-    </message>
-    <message>
-        <source>%1 × %2</source>
-        <translation>%1 × %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>and %Ln more queue(s)</source>
-        <translation>
-            <numerusform>und %Ln weitere Queue</numerusform>
-            <numerusform>und %Ln weitere Queues</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s) from %1 (%2). New arrivals are not included.</source>
-        <translation>
-            <numerusform>%Ln Nachricht aus %1 (%2). Neu eintreffende sind nicht enthalten.</numerusform>
-            <numerusform>%Ln Nachrichten aus %1 (%2). Neu eintreffende sind nicht enthalten.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s) from %1, %2 in total. New arrivals are not included.</source>
-        <translation>
-            <numerusform>%Ln Nachricht aus %1, insgesamt %2. Neu eintreffende sind nicht enthalten.</numerusform>
-            <numerusform>%Ln Nachrichten aus %1, insgesamt %2. Neu eintreffende sind nicht enthalten.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Source: %1.</source>
-        <translation>Quelle: %1.</translation>
-    </message>
-    <message>
-        <source>Unless you specify a queue, messages return to their source and are delivered to its consumers.</source>
-        <translation>Ohne Angabe einer Queue gehen die Nachrichten an ihre Quelle zurück und werden deren Consumern zugestellt.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The source queue is not reported for %Ln message(s).</source>
-        <translation>
-            <numerusform>Für %Ln Nachricht ist keine Quell-Queue gemeldet.</numerusform>
-            <numerusform>Für %Ln Nachrichten ist keine Quell-Queue gemeldet.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Unless you specify a queue, such messages go to their DLQ.</source>
-        <translation>Ohne Angabe einer Queue gehen solche Nachrichten in ihre DLQ.</translation>
-    </message>
-    <message>
-        <source>Unless you specify a queue, such messages are refused.</source>
-        <translation>Ohne Angabe einer Queue werden solche Nachrichten abgelehnt.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln dead letter(s) belong to a message that is also selected for another consumer group. Each dead letter publishes its own copy, and all consumer groups receive every copy.</source>
-        <translation>
-            <numerusform>%Ln Dead Letter gehört zu einer Nachricht, die auch für eine andere Consumer-Gruppe ausgewählt ist. Jeder Dead Letter erzeugt eine eigene Kopie, und alle Consumer-Gruppen erhalten jede Kopie.</numerusform>
-            <numerusform>%Ln Dead Letters gehören zu Nachrichten, die auch für eine andere Consumer-Gruppe ausgewählt sind. Jeder Dead Letter erzeugt eine eigene Kopie, und alle Consumer-Gruppen erhalten jede Kopie.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Refused and left unchanged:</source>
-        <translation>Abgelehnt und unverändert belassen:</translation>
-    </message>
-</context>
-<context>
-    <name>runtexts</name>
-    <message>
-        <source>%1 not started</source>
-        <translation>%1 nicht gestartet</translation>
-    </message>
-    <message>
-        <source>%1 done</source>
-        <translation>%1 erledigt</translation>
-    </message>
-    <message>
-        <source>%1 refused</source>
-        <translation>%1 abgelehnt</translation>
-    </message>
-    <message>
-        <source>%1 failed</source>
-        <translation>%1 fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>%1 unknown</source>
-        <translation>%1 unbekannt</translation>
-    </message>
-    <message>
-        <source>Waiting for the broker</source>
-        <translation>Warten auf den Broker</translation>
-    </message>
-    <message>
-        <source>Replaying…</source>
-        <translation>Replay läuft…</translation>
-    </message>
-    <message>
-        <source>Republishing…</source>
-        <translation>Wird neu veröffentlicht…</translation>
-    </message>
-    <message>
-        <source>Deleting…</source>
-        <translation>Wird gelöscht…</translation>
-    </message>
-    <message>
-        <source>Pausing…</source>
-        <translation>Wird pausiert…</translation>
-    </message>
-    <message>
-        <source>Paused</source>
-        <translation>Pausiert</translation>
-    </message>
-    <message>
-        <source>Stopping…</source>
-        <translation>Wird gestoppt…</translation>
-    </message>
-    <message>
-        <source>Stopped</source>
-        <translation>Gestoppt</translation>
-    </message>
-    <message>
-        <source>about %1 s left</source>
-        <translation>noch etwa %1 s</translation>
-    </message>
-    <message>
-        <source>about %1 min left</source>
-        <translation>noch etwa %1 min</translation>
-    </message>
-    <message>
-        <source>Not started</source>
-        <translation>Nicht gestartet</translation>
-    </message>
-    <message>
-        <source>Done</source>
-        <translation>Erledigt</translation>
-    </message>
-    <message>
-        <source>Refused</source>
-        <translation>Abgelehnt</translation>
-    </message>
-    <message>
-        <source>Unknown</source>
-        <translation>Unbekannt</translation>
-    </message>
-    <message>
-        <source>Starts at %1</source>
-        <translation>Start: %1</translation>
-    </message>
-    <message>
-        <source>Interrupted</source>
-        <translation>Unterbrochen</translation>
-    </message>
-    <message>
-        <source>in %1 s</source>
-        <translation>in %1 s</translation>
-    </message>
-    <message>
-        <source>in %1 min</source>
-        <translation>in %1 min</translation>
-    </message>
-    <message>
-        <source>in %1 h %2 min</source>
-        <translation>in %1 h %2 min</translation>
-    </message>
-    <message>
-        <source>in %1 d %2 h</source>
-        <translation>in %1 d %2 h</translation>
-    </message>
-    <message>
-        <source>In progress</source>
-        <translation>Läuft</translation>
-    </message>
-    <message>
-        <source>Finished</source>
-        <translation>Beendet</translation>
-    </message>
-    <message>
-        <source>Only an interrupted run can be resumed.</source>
-        <translation>Nur ein unterbrochener Lauf kann fortgesetzt werden.</translation>
-    </message>
-    <message>
-        <source>This run cannot be resumed here because its plan was too large to store. Open the plan file again. Messages already sent are not sent again.</source>
-        <translation>Dieser Lauf kann hier nicht fortgesetzt werden, da sein Plan zu groß zum Speichern war. Öffnen Sie die Plandatei erneut. Bereits gesendete Nachrichten werden nicht noch einmal gesendet.</translation>
-    </message>
-    <message>
-        <source>To resume, open “%1” or another connection to the same broker.</source>
-        <translation>Öffnen Sie zum Fortsetzen „%1“ oder eine andere Verbindung zu demselben Broker.</translation>
-    </message>
-    <message>
-        <source>%1 in progress</source>
-        <translation>%1 in Bearbeitung</translation>
-    </message>
-    <message>
-        <source>%1 no longer in DLQ</source>
-        <translation>%1 nicht mehr in der DLQ</translation>
-    </message>
-    <message>
-        <source>%1 already in queue</source>
-        <translation>%1 bereits in der Queue</translation>
-    </message>
-    <message>
-        <source>%1 sent, not deleted</source>
-        <translation>%1 gesendet, nicht gelöscht</translation>
-    </message>
-    <message>
-        <source>%1 skipped</source>
-        <translation>%1 übersprungen</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s) replayed.</source>
-        <translation>
-            <numerusform>Replay für %Ln Nachricht ausgeführt.</numerusform>
-            <numerusform>Replay für %Ln Nachrichten ausgeführt.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s) deleted.</source>
-        <translation>
-            <numerusform>%Ln Nachricht gelöscht.</numerusform>
-            <numerusform>%Ln Nachrichten gelöscht.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s) republished.</source>
-        <translation>
-            <numerusform>%Ln Nachricht neu veröffentlicht.</numerusform>
-            <numerusform>%Ln Nachrichten neu veröffentlicht.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Skipped: another window, run or process is using this message.</source>
-        <translation>Übersprungen: Ein anderes Fenster, ein anderer Lauf oder Prozess verwendet diese Nachricht.</translation>
-    </message>
-    <message>
-        <source>Skipped: an earlier action on this message has an unknown outcome. Resolve it in “Unfinished actions”.</source>
-        <translation>Übersprungen: Das Ergebnis einer früheren Aktion für diese Nachricht ist unbekannt. Klären Sie es unter „Offene Aktionen“.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Replay %Ln message(s)</source>
-        <translation>
-            <numerusform>Replay für %Ln Nachricht</numerusform>
-            <numerusform>Replay für %Ln Nachrichten</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Republish %Ln message(s)</source>
-        <translation>
-            <numerusform>%Ln Nachricht neu veröffentlichen</numerusform>
-            <numerusform>%Ln Nachrichten neu veröffentlichen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Republish %Ln message(s) to queue</source>
-        <translation>
-            <numerusform>%Ln Nachricht in Queue neu veröffentlichen</numerusform>
-            <numerusform>%Ln Nachrichten in Queue neu veröffentlichen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Delete %Ln message(s)</source>
-        <translation>
-            <numerusform>%Ln Nachricht löschen</numerusform>
-            <numerusform>%Ln Nachrichten löschen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Replay %Ln message(s)</source>
-        <translation>
-            <numerusform>&amp;Replay für %Ln Nachricht ausführen</numerusform>
-            <numerusform>&amp;Replay für %Ln Nachrichten ausführen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Republish %Ln message(s)</source>
-        <translation>
-            <numerusform>%Ln Nach&amp;richt neu veröffentlichen</numerusform>
-            <numerusform>%Ln Nach&amp;richten neu veröffentlichen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Republish %Ln message(s) to queue</source>
-        <translation>
-            <numerusform>%Ln Nach&amp;richt in Queue neu veröffentlichen</numerusform>
-            <numerusform>%Ln Nach&amp;richten in Queue neu veröffentlichen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Delete %Ln message(s)</source>
-        <translation>
-            <numerusform>%Ln Nachricht &amp;löschen</numerusform>
-            <numerusform>%Ln Nachrichten &amp;löschen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Saving the plan before starting…</source>
-        <translation>Plan wird vor dem Start gespeichert…</translation>
-    </message>
-    <message>
-        <source>Republishing to queue…</source>
-        <translation>Wird in Queue neu veröffentlicht…</translation>
-    </message>
-    <message>
-        <source>Monitoring the canary…</source>
-        <translation>Canary wird überwacht…</translation>
-    </message>
-    <message>
-        <source>%1 deleted as a side effect</source>
-        <translation>%1 als Nebeneffekt gelöscht</translation>
-    </message>
-    <message>
-        <source>%1 ready</source>
-        <translation>%1 bereit</translation>
-    </message>
-    <message>
-        <source>%1 not checked</source>
-        <translation>%1 nicht geprüft</translation>
-    </message>
-    <message>
-        <source>%1 would be deleted as a side effect</source>
-        <translation>%1 als Nebeneffekt zu löschen</translation>
-    </message>
-    <message>
-        <source>Ready</source>
-        <translation>Bereit</translation>
-    </message>
-    <message>
-        <source>Destination: %1.</source>
-        <translation>Ziel: %1.</translation>
-    </message>
-    <message>
-        <source>Also deletes: %1.</source>
-        <translation>Löscht auch: %1.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln failed again</source>
-        <translation>
-            <numerusform>%Ln erneut fehlgeschlagen</numerusform>
-            <numerusform>%Ln erneut fehlgeschlagen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>throttled by the broker for %1 s</source>
-        <translation>vom Broker für %1 s gedrosselt</translation>
-    </message>
-    <message>
-        <source>%1 msg/s</source>
-        <translation>%1 Nachr./s</translation>
-    </message>
-    <message>
-        <source>Failed</source>
-        <translation>Fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>No longer in DLQ</source>
-        <translation>Nicht mehr in der DLQ</translation>
-    </message>
-    <message>
-        <source>Already in queue</source>
-        <translation>Bereits in der Queue</translation>
-    </message>
-    <message>
-        <source>Sent, not deleted</source>
-        <translation>Gesendet, nicht gelöscht</translation>
-    </message>
-    <message>
-        <source>Skipped</source>
-        <translation>Übersprungen</translation>
-    </message>
-    <message>
-        <source>Listed twice</source>
-        <translation>Doppelt aufgeführt</translation>
-    </message>
-    <message>
-        <source>Waiting to retry. %1</source>
-        <translation>Neuer Versuch folgt. %1</translation>
-    </message>
-</context>
-<context>
-    <name>selectiontexts</name>
-    <message>
-        <source>%1 selected</source>
-        <translation>%1 ausgewählt</translation>
-    </message>
-    <message>
-        <source>failed %1</source>
-        <comment>a time</comment>
-        <translation>fehlgeschlagen: %1</translation>
-    </message>
-    <message>
-        <source>failed %1</source>
-        <comment>a range of time: 09:40 to 09:55</comment>
-        <translation>fehlgeschlagen: %1</translation>
-    </message>
-    <message>
-        <source>calculating…</source>
-        <translation>wird berechnet…</translation>
-    </message>
-</context>
-<context>
     <name>sentences</name>
-    <message>
-        <source>%1, partition %2</source>
-        <translation>%1, Partition %2</translation>
-    </message>
-    <message>
-        <source>Development</source>
-        <translation>Entwicklung</translation>
-    </message>
-    <message>
-        <source>Staging</source>
-        <translation>Staging</translation>
-    </message>
-    <message>
-        <source>Production</source>
-        <translation>Produktion</translation>
-    </message>
-    <message>
-        <source>not encrypted</source>
-        <translation>nicht verschlüsselt</translation>
-    </message>
-    <message>
-        <source>decrypted by the broker</source>
-        <translation>vom Broker entschlüsselt</translation>
-    </message>
-    <message>
-        <source>%1 B</source>
-        <translation>%1 B</translation>
-    </message>
-    <message>
-        <source>just now</source>
-        <translation>gerade eben</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n min ago</source>
-        <translation>
-            <numerusform>vor %n Min.</numerusform>
-            <numerusform>vor %n Min.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n h ago</source>
-        <translation>
-            <numerusform>vor %n Std.</numerusform>
-            <numerusform>vor %n Std.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n d ago</source>
-        <translation>
-            <numerusform>vor %n Tag</numerusform>
-            <numerusform>vor %n Tagen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Line %1, column %2: %3</source>
-        <translation>Zeile %1, Spalte %2: %3</translation>
-    </message>
-    <message>
-        <source>A certificate or key file could not be read.</source>
-        <translation>Eine Zertifikats- oder Schlüsseldatei konnte nicht gelesen werden.</translation>
-    </message>
-    <message>
-        <source>Try again in %1 s.</source>
-        <translation>Versuchen Sie es in %1 s erneut.</translation>
-    </message>
-    <message>
-        <source>%1 (HTTP %2)</source>
-        <translation>%1 (HTTP %2)</translation>
-    </message>
-    <message>
-        <source>This connection is read-only. Unlock it to send or delete.</source>
-        <translation>Diese Verbindung ist schreibgeschützt. Entsperren Sie sie zum Senden oder Löschen.</translation>
-    </message>
-    <message>
-        <source>Replayed to %1.</source>
-        <translation>Replay nach %1 ausgeführt.</translation>
-    </message>
-    <message>
-        <source>Republished to %1.</source>
-        <translation>In %1 neu veröffentlicht.</translation>
-    </message>
-    <message>
-        <source>Nothing was sent. %1</source>
-        <translation>Es wurde nichts gesendet. %1</translation>
-    </message>
-    <message>
-        <source>It is safe to try again.</source>
-        <translation>Sie können es gefahrlos erneut versuchen.</translation>
-    </message>
-    <message>
-        <source>Nothing was done: this connection is read-only.</source>
-        <translation>Nicht ausgeführt: Diese Verbindung ist schreibgeschützt.</translation>
-    </message>
-    <message>
-        <source>The connection was closed before anything was sent.</source>
-        <translation>Die Verbindung wurde geschlossen, bevor etwas gesendet wurde.</translation>
-    </message>
-    <message>
-        <source>The connection was locked before anything was sent.</source>
-        <translation>Die Verbindung wurde gesperrt, bevor etwas gesendet wurde.</translation>
-    </message>
-    <message>
-        <source>Unlock it and try again.</source>
-        <translation>Entsperren Sie sie und versuchen Sie es erneut.</translation>
-    </message>
-    <message>
-        <source>The journal %1 cannot be opened or written. %2</source>
-        <translation>Das Journal %1 kann nicht geöffnet oder geschrieben werden. %2</translation>
-    </message>
-    <message>
-        <source>must be of type %1.</source>
-        <translation>muss vom Typ %1 sein.</translation>
-    </message>
-    <message>
-        <source>must be one of %1.</source>
-        <translation>muss einer der Werte %1 sein.</translation>
-    </message>
-    <message>
-        <source>must be %1.</source>
-        <translation>muss %1 sein.</translation>
-    </message>
-    <message>
-        <source>must match the pattern %1.</source>
-        <translation>muss dem Muster %1 entsprechen.</translation>
-    </message>
-    <message>
-        <source>must be at least %1.</source>
-        <translation>muss mindestens %1 sein.</translation>
-    </message>
-    <message>
-        <source>must be at most %1.</source>
-        <translation>darf höchstens %1 sein.</translation>
-    </message>
-    <message>
-        <source>must be less than %1.</source>
-        <translation>muss kleiner als %1 sein.</translation>
-    </message>
-    <message>
-        <source>must be a multiple of %1.</source>
-        <translation>muss ein Vielfaches von %1 sein.</translation>
-    </message>
-    <message>
-        <source>The schema cannot be used: %1</source>
-        <translation>Das Schema ist nicht verwendbar: %1</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>a place, and what is wrong there</comment>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>“%1”</source>
-        <translation>„%1“</translation>
-    </message>
-    <message>
-        <source>The name must not be empty.</source>
-        <translation>Der Name darf nicht leer sein.</translation>
-    </message>
-    <message>
-        <source>none</source>
-        <comment>type of a header</comment>
-        <translation>keiner</translation>
-    </message>
-    <message>
-        <source>name %1 → %2</source>
-        <translation>Name %1 → %2</translation>
-    </message>
-    <message>
-        <source>type %1 → %2</source>
-        <translation>Typ %1 → %2</translation>
-    </message>
-    <message>
-        <source>value %1 → %2</source>
-        <translation>Wert %1 → %2</translation>
-    </message>
-    <message>
-        <source>%1, value %2</source>
-        <comment>a header</comment>
-        <translation>%1, Wert %2</translation>
-    </message>
-    <message>
-        <source>%1, type %2, value %3</source>
-        <comment>a header</comment>
-        <translation>%1, Typ %2, Wert %3</translation>
-    </message>
-    <message>
-        <source>Added: %1</source>
-        <translation>Hinzugefügt: %1</translation>
-    </message>
-    <message>
-        <source>Removed: %1</source>
-        <translation>Entfernt: %1</translation>
-    </message>
-    <message>
-        <source>Changed: %1, %2</source>
-        <comment>a header, and what of it</comment>
-        <translation>Geändert: %1, %2</translation>
-    </message>
-    <message>
-        <source>null</source>
-        <comment>value of a header</comment>
-        <translation>null</translation>
-    </message>
-    <message>
-        <source>empty</source>
-        <comment>value of a header</comment>
-        <translation>leer</translation>
-    </message>
-    <message>
-        <source>bytes %1 … (%2)</source>
-        <translation>Bytes %1 … (%2)</translation>
-    </message>
-    <message>
-        <source>bytes %1</source>
-        <translation>Bytes %1</translation>
-    </message>
-    <message>
-        <source>Header %1, %2: %3</source>
-        <comment>number, name, what is wrong with it</comment>
-        <translation>Header %1, %2: %3</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n added</source>
-        <comment>headers</comment>
-        <translation>
-            <numerusform>%n hinzugefügt</numerusform>
-            <numerusform>%n hinzugefügt</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n changed</source>
-        <comment>headers</comment>
-        <translation>
-            <numerusform>%n geändert</numerusform>
-            <numerusform>%n geändert</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n moved</source>
-        <comment>headers</comment>
-        <translation>
-            <numerusform>%n verschoben</numerusform>
-            <numerusform>%n verschoben</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n removed</source>
-        <comment>headers</comment>
-        <translation>
-            <numerusform>%n entfernt</numerusform>
-            <numerusform>%n entfernt</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The dead letter was kept.</source>
-        <translation>Der Dead Letter bleibt erhalten.</translation>
-    </message>
-    <message>
-        <source>Nothing was purged: this connection is read-only.</source>
-        <translation>Nicht geleert: Diese Verbindung ist schreibgeschützt.</translation>
-    </message>
-    <message>
-        <source>Nothing was purged: an earlier action on this queue has an unknown outcome.</source>
-        <translation>Nicht geleert: Das Ergebnis einer früheren Aktion für diese Queue ist unbekannt.</translation>
-    </message>
-    <message>
-        <source>Sent to %1.</source>
-        <translation>An %1 gesendet.</translation>
-    </message>
-    <message>
-        <source>The file was kept as %1.</source>
-        <translation>Die Datei wurde als %1 aufbewahrt.</translation>
-    </message>
-    <message>
-        <source>Nothing was changed. Try again.</source>
-        <translation>Es wurde nichts geändert. Versuchen Sie es erneut.</translation>
-    </message>
     <message>
         <source>%1 to %2</source>
         <comment>two times</comment>
         <translation>%1 bis %2</translation>
-    </message>
-    <message>
-        <source> (run %1)</source>
-        <translation> (Lauf %1)</translation>
-    </message>
-    <message>
-        <source>Try again later.</source>
-        <translation>Versuchen Sie es später erneut.</translation>
-    </message>
-    <message>
-        <source>Refresh.</source>
-        <translation>Aktualisieren Sie die Ansicht.</translation>
-    </message>
-    <message>
-        <source>Check the address and the proxy.</source>
-        <translation>Prüfen Sie die Adresse und den Proxy.</translation>
-    </message>
-    <message>
-        <source>AWS_ACCESS_KEY_ID is set, but AWS_SECRET_ACCESS_KEY is not.</source>
-        <translation>AWS_ACCESS_KEY_ID ist gesetzt, AWS_SECRET_ACCESS_KEY aber nicht.</translation>
-    </message>
-    <message>
-        <source>Set both variables or neither.</source>
-        <translation>Setzen Sie beide Variablen oder keine.</translation>
-    </message>
-    <message>
-        <source>This connection is bound to AWS account %1, but the credentials belong to account %2.</source>
-        <translation>Diese Verbindung ist an das AWS-Konto %1 gebunden, die Zugangsdaten gehören aber zum Konto %2.</translation>
-    </message>
-    <message>
-        <source>This connection is bound to AWS account %1, and the account of the credentials could not be determined.</source>
-        <translation>Diese Verbindung ist an das AWS-Konto %1 gebunden, und das Konto der Zugangsdaten konnte nicht ermittelt werden.</translation>
-    </message>
-    <message>
-        <source>Allow ListQueues or make STS reachable, or edit the connection and rebind it.</source>
-        <translation>Erlauben Sie ListQueues, machen Sie STS erreichbar oder bearbeiten Sie die Verbindung und binden Sie sie neu.</translation>
-    </message>
-    <message>
-        <source>The queue URL points to %1, which is not part of this connection.</source>
-        <translation>Die Queue-URL verweist auf %1, das nicht zu dieser Verbindung gehört.</translation>
-    </message>
-    <message>
-        <source>The queue URL belongs to AWS account %1, not to this connection&apos;s account. To use a queue in another account, give its ARN.</source>
-        <translation>Die Queue-URL gehört zum AWS-Konto %1, nicht zum Konto dieser Verbindung. Geben Sie für eine Queue in einem anderen Konto den ARN an.</translation>
-    </message>
-    <message>
-        <source>Check the spelling.</source>
-        <translation>Prüfen Sie die Schreibweise.</translation>
-    </message>
-    <message>
-        <source>Check the URL, or edit the connection and enter the queue IDs.</source>
-        <translation>Prüfen Sie die URL oder tragen Sie die Queue-IDs in der Verbindung ein.</translation>
-    </message>
-    <message>
-        <source>Check the destination.</source>
-        <translation>Prüfen Sie das Ziel.</translation>
-    </message>
-    <message>
-        <source>Republish it while the original message still exists.</source>
-        <translation>Veröffentlichen Sie ihn neu, solange die Originalnachricht noch existiert.</translation>
-    </message>
-    <message>
-        <source>Try again after the upgrade.</source>
-        <translation>Versuchen Sie es nach dem Upgrade erneut.</translation>
-    </message>
-    <message>
-        <source>The queue or partition name is blank.</source>
-        <translation>Der Queue- oder Partitionsname ist leer.</translation>
-    </message>
-    <message>
-        <source>The queue or partition name contains control characters or invalid text.</source>
-        <translation>Der Queue- oder Partitionsname enthält Steuerzeichen oder ungültigen Text.</translation>
-    </message>
-    <message>
-        <source>The queue and partition names are too long for this broker.</source>
-        <translation>Queue- und Partitionsname sind für diesen Broker zu lang.</translation>
-    </message>
-    <message>
-        <source>encryption unknown, treated as decrypted</source>
-        <translation>Verschlüsselung unbekannt, gilt als entschlüsselt</translation>
-    </message>
-    <message>
-        <source>Destination: %1</source>
-        <translation>Ziel: %1</translation>
-    </message>
-    <message>
-        <source>Not checked: whether the destination exists. If it does not, sending creates it.</source>
-        <translation>Nicht geprüft: ob das Ziel existiert. Falls nicht, wird es beim Senden angelegt.</translation>
-    </message>
-    <message>
-        <source>Nothing was done. %1</source>
-        <translation>Nicht ausgeführt. %1</translation>
-    </message>
-    <message>
-        <source>The alert rules were saved by a newer version of Dead Letter Office and are ignored.</source>
-        <translation>Die Alarmregeln stammen aus einer neueren Version von Dead Letter Office und werden ignoriert.</translation>
-    </message>
-    <message>
-        <source>Some alert rules could not be read and were skipped.</source>
-        <translation>Einige Alarmregeln waren nicht lesbar und wurden übersprungen.</translation>
-    </message>
-    <message>
-        <source>The file was backed up as %1.</source>
-        <translation>Die Datei wurde als %1 gesichert.</translation>
-    </message>
-    <message>
-        <source>The alert rules could not be read. No rules are active.</source>
-        <translation>Die Alarmregeln konnten nicht gelesen werden. Es sind keine Regeln aktiv.</translation>
-    </message>
-    <message>
-        <source>The alert rules file cannot be used and will not be overwritten: %1</source>
-        <translation>Die Datei mit den Alarmregeln ist nicht verwendbar und wird nicht überschrieben: %1</translation>
-    </message>
-    <message>
-        <source>Check its permissions, then restart Dead Letter Office.</source>
-        <translation>Prüfen Sie die Dateirechte und starten Sie Dead Letter Office neu.</translation>
-    </message>
-    <message>
-        <source>The rules could not be saved: %1</source>
-        <translation>Die Regeln konnten nicht gespeichert werden: %1</translation>
-    </message>
-    <message>
-        <source>Too many rules.</source>
-        <translation>Zu viele Regeln.</translation>
-    </message>
-    <message>
-        <source>Remove a rule first.</source>
-        <translation>Entfernen Sie zuerst eine Regel.</translation>
-    </message>
-    <message>
-        <source>A rule is invalid.</source>
-        <translation>Eine Regel ist ungültig.</translation>
-    </message>
-    <message>
-        <source>Correct the field that shows an error.</source>
-        <translation>Korrigieren Sie das Feld mit der Fehlermeldung.</translation>
-    </message>
-    <message>
-        <source>The broker rejects requests because this computer&apos;s clock is %1 minutes behind the broker&apos;s.</source>
-        <translation>Der Broker weist Anfragen zurück, weil die Uhr dieses Computers ihm gegenüber %1 Minuten nachgeht.</translation>
-    </message>
-    <message>
-        <source>The broker rejects requests because this computer&apos;s clock is %1 minutes ahead of the broker&apos;s.</source>
-        <translation>Der Broker weist Anfragen zurück, weil die Uhr dieses Computers ihm gegenüber %1 Minuten vorgeht.</translation>
-    </message>
-    <message>
-        <source>Correct the clock, then reconnect.</source>
-        <translation>Stellen Sie die Uhr und verbinden Sie sich erneut.</translation>
-    </message>
-    <message>
-        <source>No AWS credentials were found on this computer.</source>
-        <translation>Auf diesem Computer wurden keine AWS-Zugangsdaten gefunden.</translation>
-    </message>
-    <message>
-        <source>Sign in with the AWS CLI, choose a profile with credentials, or enter an access key.</source>
-        <translation>Melden Sie sich mit der AWS CLI an, wählen Sie ein Profil mit Zugangsdaten oder geben Sie einen Zugriffsschlüssel ein.</translation>
-    </message>
-    <message>
-        <source>AWS profile %1 was not found.</source>
-        <translation>Das AWS-Profil %1 wurde nicht gefunden.</translation>
-    </message>
-    <message>
-        <source>Correct the profile name in the connection settings.</source>
-        <translation>Korrigieren Sie den Profilnamen in den Verbindungseinstellungen.</translation>
-    </message>
-    <message>
-        <source>AWS profile %1 cannot be used: it is incomplete, refers to itself, or gets its credentials from an external process, which is not supported.</source>
-        <translation>Das AWS-Profil %1 ist nicht verwendbar: Es ist unvollständig, verweist auf sich selbst oder bezieht Zugangsdaten von einem externen Prozess, was nicht unterstützt wird.</translation>
-    </message>
-    <message>
-        <source>Correct the profile, choose another one, or enter an access key.</source>
-        <translation>Korrigieren Sie das Profil, wählen Sie ein anderes oder geben Sie einen Zugriffsschlüssel ein.</translation>
-    </message>
-    <message>
-        <source>An AWS configuration file cannot be read: %1</source>
-        <translation>Eine AWS-Konfigurationsdatei ist nicht lesbar: %1</translation>
-    </message>
-    <message>
-        <source>Check its permissions.</source>
-        <translation>Prüfen Sie die Dateirechte.</translation>
-    </message>
-    <message>
-        <source>An AWS configuration file has an invalid line or a duplicate section or key: %1</source>
-        <translation>Eine AWS-Konfigurationsdatei enthält eine ungültige Zeile oder einen doppelten Abschnitt oder Schlüssel: %1</translation>
-    </message>
-    <message>
-        <source>Correct that line, then reconnect.</source>
-        <translation>Korrigieren Sie die Zeile und verbinden Sie sich erneut.</translation>
-    </message>
-    <message>
-        <source>The AWS SSO session has expired.</source>
-        <translation>Die AWS-SSO-Sitzung ist abgelaufen.</translation>
-    </message>
-    <message>
-        <source>Run “aws sso login”, then reconnect.</source>
-        <translation>Führen Sie „aws sso login“ aus und verbinden Sie sich erneut.</translation>
-    </message>
-    <message>
-        <source>The profile&apos;s role could not be assumed. %1</source>
-        <translation>Die Rolle des Profils konnte nicht übernommen werden. %1</translation>
-    </message>
-    <message>
-        <source>Request permission to assume the role.</source>
-        <translation>Fordern Sie die Berechtigung für diese Rolle an.</translation>
-    </message>
-    <message>
-        <source>No region is set.</source>
-        <translation>Es ist keine Region festgelegt.</translation>
-    </message>
-    <message>
-        <source>Enter the region in the connection settings.</source>
-        <translation>Geben Sie die Region in den Verbindungseinstellungen an.</translation>
-    </message>
-    <message>
-        <source>Use credentials for the bound account, or edit the connection and rebind it.</source>
-        <translation>Verwenden Sie Zugangsdaten des gebundenen Kontos oder bearbeiten Sie die Verbindung und binden Sie sie neu.</translation>
-    </message>
-    <message>
-        <source>Use --read-anyway to read it.</source>
-        <translation>Mit --read-anyway wird sie trotzdem gelesen.</translation>
-    </message>
-    <message>
-        <source>Could not determine whether this queue is a DLQ. Its messages may be waiting for a consumer.</source>
-        <translation>Ob diese Queue eine DLQ ist, konnte nicht ermittelt werden. Ihre Nachrichten warten möglicherweise auf einen Consumer.</translation>
-    </message>
-    <message>
-        <source>Use the queue name, or choose the connection that the queue belongs to.</source>
-        <translation>Verwenden Sie den Queue-Namen oder wählen Sie die Verbindung, zu der die Queue gehört.</translation>
-    </message>
-    <message>
-        <source>The name or ID is not valid for this broker type. The request was not sent.</source>
-        <translation>Der Name oder die ID ist für diesen Broker-Typ ungültig. Die Anfrage wurde nicht gesendet.</translation>
-    </message>
-    <message>
-        <source>The message was not sent: message group and deduplication IDs must be 1 to 128 ASCII letters, digits or punctuation marks.</source>
-        <translation>Die Nachricht wurde nicht gesendet: Nachrichtengruppen- und Deduplizierungs-IDs müssen aus 1 bis 128 ASCII-Buchstaben, Ziffern oder Satzzeichen bestehen.</translation>
-    </message>
-    <message>
-        <source>Queue depths are unavailable because this server does not list its queues.</source>
-        <translation>Queue-Tiefen sind nicht verfügbar, weil dieser Server seine Queues nicht auflistet.</translation>
-    </message>
-    <message>
-        <source>The server at this address has no endpoint for listing queues.</source>
-        <translation>Der Server unter dieser Adresse hat keinen Endpunkt zum Auflisten von Queues.</translation>
-    </message>
-    <message>
-        <source>The message could not be received: another consumer has received messages from this queue and may hold it. Nothing was deleted.</source>
-        <translation>Die Nachricht konnte nicht empfangen werden: Ein anderer Consumer hat Nachrichten dieser Queue empfangen und hält sie möglicherweise. Es wurde nichts gelöscht.</translation>
-    </message>
-    <message>
-        <source>Not all messages in the DLQ were visible, so it is unknown whether this one is there.</source>
-        <translation>Nicht alle Nachrichten der DLQ waren sichtbar. Ob diese darunter ist, ist daher unbekannt.</translation>
-    </message>
-    <message>
-        <source>The message could not be received: others in its FIFO message group are ahead of it. Nothing was deleted.</source>
-        <translation>Die Nachricht konnte nicht empfangen werden: Andere ihrer FIFO-Nachrichtengruppe stehen vor ihr. Es wurde nichts gelöscht.</translation>
-    </message>
-    <message>
-        <source>The message could not be received: others in its queue or FIFO message group are ahead of it. Nothing was deleted.</source>
-        <translation>Die Nachricht konnte nicht empfangen werden: Andere ihrer Queue oder FIFO-Nachrichtengruppe stehen vor ihr. Es wurde nichts gelöscht.</translation>
-    </message>
-    <message>
-        <source>Handle the older messages first.</source>
-        <translation>Bearbeiten Sie zuerst die älteren Nachrichten.</translation>
-    </message>
-    <message>
-        <source>The message could not be received: the broker did not deliver it. Nothing was deleted.</source>
-        <translation>Die Nachricht konnte nicht empfangen werden: Der Broker hat sie nicht zugestellt. Es wurde nichts gelöscht.</translation>
-    </message>
-    <message>
-        <source>This queue has its own redrive policy. Reading it may move messages to another queue.</source>
-        <translation>Diese Queue hat eine eigene Redrive-Richtlinie. Das Lesen kann Nachrichten in eine andere Queue verschieben.</translation>
-    </message>
-    <message>
-        <source>You can still choose to read it in the window.</source>
-        <translation>Im Fenster können Sie sie trotzdem lesen.</translation>
-    </message>
-    <message>
-        <source>The queue is in a region or account that this connection cannot access.</source>
-        <translation>Die Queue liegt in einer Region oder einem Konto, auf das diese Verbindung nicht zugreifen kann.</translation>
-    </message>
-    <message>
-        <source>Add a connection for that region.</source>
-        <translation>Fügen Sie eine Verbindung für diese Region hinzu.</translation>
-    </message>
-    <message>
-        <source>Checksum mismatch: a message was altered in transit.</source>
-        <translation>Prüfsummenfehler: Eine Nachricht wurde bei der Übertragung verändert.</translation>
-    </message>
-    <message>
-        <source>A FIFO queue requires a message group ID.</source>
-        <translation>Eine FIFO-Queue erfordert eine Nachrichtengruppen-ID.</translation>
-    </message>
-    <message>
-        <source>Specify a message group ID.</source>
-        <translation>Geben Sie eine Nachrichtengruppen-ID an.</translation>
-    </message>
-    <message>
-        <source>The payload and attributes exceed this queue&apos;s maximum message size.</source>
-        <translation>Payload und Attribute überschreiten die maximale Nachrichtengröße dieser Queue.</translation>
-    </message>
-    <message>
-        <source>Reduce the size or choose another queue.</source>
-        <translation>Verkleinern Sie die Nachricht oder wählen Sie eine andere Queue.</translation>
-    </message>
-    <message>
-        <source>The request was rejected by something other than the broker, possibly a proxy.</source>
-        <translation>Die Anfrage wurde zurückgewiesen, aber nicht vom Broker, sondern möglicherweise von einem Proxy.</translation>
-    </message>
-    <message>
-        <source>The broker did not store this dead letter&apos;s payload and cannot replay it.</source>
-        <translation>Der Broker hat die Payload dieses Dead Letters nicht gespeichert und kann kein Replay ausführen.</translation>
-    </message>
-    <message>
-        <source>The cluster rejects headers until all its nodes are upgraded. Nothing was sent.</source>
-        <translation>Der Cluster weist Header zurück, bis alle Knoten aktualisiert sind. Es wurde nichts gesendet.</translation>
-    </message>
-    <message>
-        <source>A queue cannot be its own DLQ.</source>
-        <translation>Eine Queue kann nicht ihre eigene DLQ sein.</translation>
-    </message>
-    <message>
-        <source>A queue and its DLQ must be of the same type, standard or FIFO.</source>
-        <translation>Eine Queue und ihre DLQ müssen denselben Typ haben: Standard oder FIFO.</translation>
-    </message>
-    <message>
-        <source>The maximum receive count must be between 1 and 1,000.</source>
-        <translation>Die maximale Empfangsanzahl muss zwischen 1 und 1.000 liegen.</translation>
-    </message>
-    <message>
-        <source>The queue no longer exists.</source>
-        <translation>Die Queue existiert nicht mehr.</translation>
-    </message>
-    <message>
-        <source>A path or name in the connection settings is invalid: %1</source>
-        <translation>Ein Pfad oder Name in den Verbindungseinstellungen ist ungültig: %1</translation>
-    </message>
-    <message>
-        <source>Edit the connection to correct it.</source>
-        <translation>Korrigieren Sie ihn in der Verbindung.</translation>
-    </message>
-    <message>
-        <source>not detected yet</source>
-        <translation>noch nicht erkannt</translation>
-    </message>
-    <message>
-        <source>%1 via proxy</source>
-        <translation>%1 über Proxy</translation>
-    </message>
-    <message>
-        <source>no consumer group (queue mode)</source>
-        <translation>keine Consumer-Gruppe (Queue-Modus)</translation>
-    </message>
-    <message>
-        <source>no consumer group</source>
-        <translation>keine Consumer-Gruppe</translation>
-    </message>
-    <message>
-        <source>decrypted locally</source>
-        <translation>lokal entschlüsselt</translation>
-    </message>
-    <message>
-        <source>decrypted locally with key “%1”</source>
-        <translation>lokal mit Schlüssel „%1“ entschlüsselt</translation>
-    </message>
-    <message>
-        <source>encrypted, cannot be decrypted locally</source>
-        <translation>verschlüsselt, lokal nicht entschlüsselbar</translation>
-    </message>
-    <message>
-        <source>The number of headers exceeds this broker&apos;s limit of %1.</source>
-        <translation>Die Anzahl der Header überschreitet das Broker-Limit von %1.</translation>
-    </message>
-    <message>
-        <source>The total header size exceeds this broker&apos;s limit of %1.</source>
-        <translation>Die Gesamtgröße der Header überschreitet das Broker-Limit von %1.</translation>
-    </message>
-    <message>
-        <source>The name exceeds this broker&apos;s limit of %1.</source>
-        <translation>Der Name überschreitet das Broker-Limit von %1.</translation>
-    </message>
-    <message>
-        <source>The value exceeds this broker&apos;s limit of %1.</source>
-        <translation>Der Wert überschreitet das Broker-Limit von %1.</translation>
-    </message>
-    <message>
-        <source>The name contains characters or misplaced dots that this broker does not accept.</source>
-        <translation>Der Name enthält Zeichen oder falsch platzierte Punkte, die dieser Broker nicht akzeptiert.</translation>
-    </message>
-    <message>
-        <source>This name is reserved by the broker.</source>
-        <translation>Dieser Name ist vom Broker reserviert.</translation>
-    </message>
-    <message>
-        <source>This broker does not accept duplicate names.</source>
-        <translation>Dieser Broker akzeptiert keine doppelten Namen.</translation>
-    </message>
-    <message>
-        <source>Unknown property. Choose another name or type.</source>
-        <translation>Unbekannte Eigenschaft. Wählen Sie einen anderen Namen oder Typ.</translation>
-    </message>
-    <message>
-        <source>This broker does not support this type. Choose another one.</source>
-        <translation>Dieser Broker unterstützt diesen Typ nicht. Wählen Sie einen anderen.</translation>
-    </message>
-    <message>
-        <source>This broker does not accept null values.</source>
-        <translation>Dieser Broker akzeptiert keine null-Werte.</translation>
-    </message>
-    <message>
-        <source>This broker does not accept empty values.</source>
-        <translation>Dieser Broker akzeptiert keine leeren Werte.</translation>
-    </message>
-    <message>
-        <source>A value of this type must be valid UTF-8.</source>
-        <translation>Ein Wert dieses Typs muss gültiges UTF-8 sein.</translation>
-    </message>
-    <message>
-        <source>The value must be an integer of at most 64 bits.</source>
-        <translation>Der Wert muss eine Ganzzahl mit höchstens 64 Bit sein.</translation>
-    </message>
-    <message>
-        <source>The value must be a number.</source>
-        <translation>Der Wert muss eine Zahl sein.</translation>
-    </message>
-    <message>
-        <source>The value must be true or false.</source>
-        <translation>Der Wert muss true oder false sein.</translation>
-    </message>
-    <message>
-        <source>The value must be valid JSON.</source>
-        <translation>Der Wert muss gültiges JSON sein.</translation>
-    </message>
-    <message>
-        <source>Messages published to this broker cannot have headers.</source>
-        <translation>An diesen Broker gesendete Nachrichten können keine Header haben.</translation>
-    </message>
-    <message>
-        <source>This broker would reject the headers (%1).</source>
-        <translation>Dieser Broker würde die Header zurückweisen (%1).</translation>
-    </message>
-    <message>
-        <source>Moved: %1, from position %2 to %3</source>
-        <translation>Verschoben: %1, von Position %2 nach %3</translation>
-    </message>
-    <message>
-        <source>%1 Reason: “%2”</source>
-        <translation>%1 Grund: „%2“</translation>
-    </message>
-    <message>
-        <source>Messages can be read, but not sent or deleted.</source>
-        <translation>Nachrichten können gelesen, aber nicht gesendet oder gelöscht werden.</translation>
-    </message>
-    <message>
-        <source>The journal %1 is corrupt. %2</source>
-        <translation>Das Journal %1 ist beschädigt. %2</translation>
-    </message>
-    <message>
-        <source>Restore an intact copy and refresh, or set the file aside and start a new journal.</source>
-        <translation>Stellen Sie eine intakte Kopie wieder her und aktualisieren Sie, oder legen Sie ein neues Journal an; die alte Datei wird aufbewahrt.</translation>
-    </message>
-    <message>
-        <source>The journal %1 was deleted or replaced while in use. %2</source>
-        <translation>Das Journal %1 wurde im laufenden Betrieb gelöscht oder ersetzt. %2</translation>
-    </message>
-    <message>
-        <source>Restore the journal and refresh, or set aside any file in its place and start a new journal.</source>
-        <translation>Stellen Sie das Journal wieder her und aktualisieren Sie, oder legen Sie ein neues Journal an; eine dort liegende Datei wird aufbewahrt.</translation>
-    </message>
-    <message>
-        <source>The journal file %1 is another program&apos;s database. %2</source>
-        <translation>Die Journaldatei %1 ist die Datenbank eines anderen Programms. %2</translation>
-    </message>
-    <message>
-        <source>Restore the journal and refresh, or set the file aside and start a new journal.</source>
-        <translation>Stellen Sie das Journal wieder her und aktualisieren Sie, oder legen Sie ein neues Journal an; die alte Datei wird aufbewahrt.</translation>
-    </message>
-    <message>
-        <source>The journal %1 was written by a newer version of Dead Letter Office. %2</source>
-        <translation>Das Journal %1 stammt aus einer neueren Version von Dead Letter Office. %2</translation>
-    </message>
-    <message>
-        <source>Use the newer version, or set the file aside and start a new journal.</source>
-        <translation>Verwenden Sie die neuere Version, oder legen Sie ein neues Journal an; die alte Datei wird aufbewahrt.</translation>
-    </message>
-    <message>
-        <source>The journal %1 was written by an early development version that did not record the broker of each action. %2</source>
-        <translation>Das Journal %1 stammt aus einer frühen Entwicklungsversion, die den Broker einer Aktion nicht aufgezeichnet hat. %2</translation>
-    </message>
-    <message>
-        <source>Set the file aside and start a new journal.</source>
-        <translation>Legen Sie ein neues Journal an; die alte Datei wird aufbewahrt.</translation>
-    </message>
-    <message>
-        <source>Check the folder&apos;s free space and permissions, then try again.</source>
-        <translation>Prüfen Sie Speicherplatz und Berechtigungen des Ordners und versuchen Sie es erneut.</translation>
-    </message>
-    <message>
-        <source>empty input is not valid JSON. For an empty value, use null, &quot;&quot; or {}.</source>
-        <translation>Eine leere Eingabe ist kein gültiges JSON. Verwenden Sie null, &quot;&quot; oder {} für einen leeren Wert.</translation>
-    </message>
-    <message>
-        <source>unexpected character.</source>
-        <translation>Unerwartetes Zeichen.</translation>
-    </message>
-    <message>
-        <source>unexpected end of input. A bracket or value is missing.</source>
-        <translation>Unerwartetes Ende der Eingabe. Eine Klammer oder ein Wert fehlt.</translation>
-    </message>
-    <message>
-        <source>invalid number (no leading zeros or +; digits must follow the decimal point).</source>
-        <translation>Ungültige Zahl (keine führenden Nullen, kein +; auf den Dezimalpunkt müssen Ziffern folgen).</translation>
-    </message>
-    <message>
-        <source>only true, false and null are allowed without quotes.</source>
-        <translation>Nur true, false und null sind ohne Anführungszeichen erlaubt.</translation>
-    </message>
-    <message>
-        <source>invalid escape sequence. Use \\ for a backslash.</source>
-        <translation>Ungültige Escape-Sequenz. Verwenden Sie \\ für einen Backslash.</translation>
-    </message>
-    <message>
-        <source>control character (such as a tab or line break) in a string. Use \t or \n.</source>
-        <translation>Steuerzeichen (etwa Tabulator oder Zeilenumbruch) in einer Zeichenkette. Verwenden Sie \t oder \n.</translation>
-    </message>
-    <message>
-        <source>invalid UTF-8.</source>
-        <translation>Ungültiges UTF-8.</translation>
-    </message>
-    <message>
-        <source>unexpected text after the value.</source>
-        <translation>Unerwarteter Text nach dem Wert.</translation>
-    </message>
-    <message>
-        <source>missing comma.</source>
-        <translation>Komma fehlt.</translation>
-    </message>
-    <message>
-        <source>missing colon after the key.</source>
-        <translation>Doppelpunkt nach dem Schlüssel fehlt.</translation>
-    </message>
-    <message>
-        <source>missing value.</source>
-        <translation>Wert fehlt.</translation>
-    </message>
-    <message>
-        <source>trailing comma before the closing bracket.</source>
-        <translation>Überzähliges Komma vor der schließenden Klammer.</translation>
-    </message>
-    <message>
-        <source>missing closing quote.</source>
-        <translation>Schließendes Anführungszeichen fehlt.</translation>
-    </message>
-    <message>
-        <source>mismatched bracket.</source>
-        <translation>Klammer passt nicht zur öffnenden Klammer.</translation>
-    </message>
-    <message>
-        <source>keys must be in double quotes.</source>
-        <translation>Schlüssel müssen in doppelten Anführungszeichen stehen.</translation>
-    </message>
-    <message>
-        <source>nested too deeply.</source>
-        <translation>Zu tief verschachtelt.</translation>
-    </message>
-    <message>
-        <source>JSON must not start with a byte order mark.</source>
-        <translation>JSON darf nicht mit einer Byte Order Mark beginnen.</translation>
-    </message>
-    <message>
-        <source>The server-side redrive dialog shows its progress.</source>
-        <translation>Der Dialog für den serverseitigen Redrive zeigt den Fortschritt.</translation>
-    </message>
-    <message>
-        <source>A server-side redrive of %1 was already running, and the broker allows only one at a time. That redrive is shown; its destination may differ.</source>
-        <translation>Ein serverseitiger Redrive von %1 lief bereits, und der Broker erlaubt nur einen gleichzeitig. Dieser wird angezeigt; sein Ziel kann abweichen.</translation>
-    </message>
-    <message>
-        <source>Resolved manually in the journal: the server-side redrive of %1 started.</source>
-        <translation>Im Journal manuell geklärt: Der serverseitige Redrive von %1 wurde gestartet.</translation>
-    </message>
-    <message>
-        <source>Started a server-side redrive from %1 to the source queues.</source>
-        <translation>Serverseitiger Redrive von %1 in die Quell-Queues gestartet.</translation>
-    </message>
-    <message>
-        <source>Started a server-side redrive from %1 to %2.</source>
-        <translation>Serverseitiger Redrive von %1 nach %2 gestartet.</translation>
-    </message>
-    <message>
-        <source>Redrive not started: this connection is read-only.</source>
-        <translation>Redrive nicht gestartet: Diese Verbindung ist schreibgeschützt.</translation>
-    </message>
-    <message>
-        <source>Redrive not started: not connected to the broker.</source>
-        <translation>Redrive nicht gestartet: keine Verbindung zum Broker.</translation>
-    </message>
-    <message>
-        <source>Reconnect.</source>
-        <translation>Verbinden Sie sich erneut.</translation>
-    </message>
-    <message>
-        <source>Redrive not started: the broker or the credentials do not allow it.</source>
-        <translation>Redrive nicht gestartet: Der Broker oder die Zugangsdaten erlauben es nicht.</translation>
-    </message>
-    <message>
-        <source>Redrive not started: an action on a message in this queue is in progress, here or in another window or process.</source>
-        <translation>Redrive nicht gestartet: Für eine Nachricht dieser Queue läuft eine Aktion, hier oder in einem anderen Fenster oder Prozess.</translation>
-    </message>
-    <message>
-        <source>Wait for it to finish, then try again.</source>
-        <translation>Warten Sie den Abschluss ab und versuchen Sie es erneut.</translation>
-    </message>
-    <message>
-        <source>Redrive not started: an earlier action on this queue has an unknown outcome.</source>
-        <translation>Redrive nicht gestartet: Das Ergebnis einer früheren Aktion für diese Queue ist unbekannt.</translation>
-    </message>
-    <message>
-        <source>Resolve it first under “Unfinished actions”.</source>
-        <translation>Klären Sie es zuerst unter „Offene Aktionen“.</translation>
-    </message>
-    <message>
-        <source>Redrive not started: the journal is unavailable.</source>
-        <translation>Redrive nicht gestartet: Das Journal ist nicht verfügbar.</translation>
-    </message>
-    <message>
-        <source>Check the data folder&apos;s free space and permissions.</source>
-        <translation>Prüfen Sie Speicherplatz und Berechtigungen des Datenordners.</translation>
-    </message>
-    <message>
-        <source>The server-side redrive was refused. Nothing changed. %1</source>
-        <translation>Der serverseitige Redrive wurde abgelehnt. Es wurde nichts geändert. %1</translation>
-    </message>
-    <message>
-        <source>The broker reports no matching server-side redrive, but the request is recent and it may still start.</source>
-        <translation>Der Broker meldet keinen passenden serverseitigen Redrive. Da die Anfrage erst kurz zurückliegt, kann er noch starten.</translation>
-    </message>
-    <message>
-        <source>Wait a moment, then resolve it again.</source>
-        <translation>Warten Sie kurz und klären Sie das Ergebnis erneut.</translation>
-    </message>
-    <message>
-        <source>The broker reports a server-side redrive at about that time, but it may be a different one.</source>
-        <translation>Der Broker meldet etwa zu dieser Zeit einen serverseitigen Redrive, es kann aber ein anderer sein.</translation>
-    </message>
-    <message>
-        <source>Check the queue, then record the outcome under “Unfinished actions”.</source>
-        <translation>Prüfen Sie die Queue und tragen Sie das Ergebnis unter „Offene Aktionen“ ein.</translation>
-    </message>
-    <message>
-        <source>It is unknown whether the server-side redrive of %1 started. %2</source>
-        <translation>Es ist unbekannt, ob der serverseitige Redrive von %1 gestartet wurde. %2</translation>
-    </message>
-    <message>
-        <source>Resolve the outcome under “Unfinished actions”.</source>
-        <translation>Klären Sie das Ergebnis unter „Offene Aktionen“.</translation>
-    </message>
-    <message>
-        <source>The server-side redrive failed to start. Nothing changed. %1</source>
-        <translation>Der serverseitige Redrive konnte nicht gestartet werden. Es wurde nichts geändert. %1</translation>
-    </message>
-    <message>
-        <source>The payload was encrypted at rest and is sent as plaintext. It is unknown whether the destination queue encrypts it at rest.</source>
-        <translation>Die Payload war verschlüsselt gespeichert und wird im Klartext gesendet. Ob die Ziel-Queue sie verschlüsselt speichert, ist unbekannt.</translation>
-    </message>
-    <message>
-        <source>The payload was encrypted at rest and is sent as plaintext. The destination queue encrypts it again, but only if the broker has a key.</source>
-        <translation>Die Payload war verschlüsselt gespeichert und wird im Klartext gesendet. Die Ziel-Queue verschlüsselt sie wieder, aber nur, wenn der Broker einen Schlüssel hat.</translation>
-    </message>
-    <message>
-        <source>The payload was encrypted at rest and is sent as plaintext. The destination queue stores it unencrypted.</source>
-        <translation>Die Payload war verschlüsselt gespeichert und wird im Klartext gesendet. Die Ziel-Queue speichert sie unverschlüsselt.</translation>
-    </message>
-    <message>
-        <source>Unselected dead letters also deleted and kept in the trash: %1.</source>
-        <translation>Ebenfalls gelöschte, nicht ausgewählte Dead Letters (im Papierkorb): %1.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s) may have arrived twice because of a concurrent redrive by someone else.</source>
-        <translation>
-            <numerusform>%Ln Nachricht ist wegen eines gleichzeitigen fremden Redrives möglicherweise doppelt angekommen.</numerusform>
-            <numerusform>%Ln Nachrichten sind wegen eines gleichzeitigen fremden Redrives möglicherweise doppelt angekommen.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No queue is known to use this one as its DLQ. These may be live messages.</source>
-        <translation>Keine bekannte Queue nutzt diese als DLQ. Es können Live-Nachrichten sein.</translation>
-    </message>
-    <message numerus="yes">
-        <source>This cannot be undone. The trash will not keep %Ln payload(s): encrypted, possibly encrypted, or not provided by the broker.</source>
-        <translation>
-            <numerusform>Dies lässt sich nicht rückgängig machen. %Ln Payload wird nicht im Papierkorb aufbewahrt: verschlüsselt, möglicherweise verschlüsselt oder vom Broker nicht geliefert.</numerusform>
-            <numerusform>Dies lässt sich nicht rückgängig machen. %Ln Payloads werden nicht im Papierkorb aufbewahrt: verschlüsselt, möglicherweise verschlüsselt oder vom Broker nicht geliefert.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Also deletes unselected dead letters: %1. The broker deletes by transaction ID across all consumer groups. Copies are kept in the trash.</source>
-        <translation>Löscht auch nicht ausgewählte Dead Letters: %1. Der Broker löscht nach Transaktions-ID für alle Consumer-Gruppen. Kopien bleiben im Papierkorb.</translation>
-    </message>
-    <message numerus="yes">
-        <source>This includes %Ln different message(s) that only share the transaction ID and will not be sent.</source>
-        <translation>
-            <numerusform>Darunter ist %Ln andere Nachricht, die nur dieselbe Transaktions-ID hat und nicht gesendet wird.</numerusform>
-            <numerusform>Darunter sind %Ln andere Nachrichten, die nur dieselbe Transaktions-ID haben und nicht gesendet werden.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The broker has no queue %1. Sending creates it, and it may have no consumers.</source>
-        <translation>Der Broker hat keine Queue %1. Das Senden legt sie an; sie hat möglicherweise keine Consumer.</translation>
-    </message>
-    <message>
-        <source>Republishing drops fields that this version does not recognise: %1. Messages affected: %2. A replay keeps these fields.</source>
-        <translation>Beim Neuveröffentlichen gehen Felder verloren, die diese Version nicht kennt: %1. Betroffene Nachrichten: %2. Ein Replay behält diese Felder.</translation>
-    </message>
-    <message>
-        <source>Order is not preserved: within a partition, an older message may arrive after a newer one.</source>
-        <translation>Die Reihenfolge bleibt nicht erhalten: In einer Partition kann eine ältere Nachricht nach einer neueren ankommen.</translation>
-    </message>
-    <message>
-        <source>Not checked: the queue has unreadable entries. Any of them may also be deleted, with no copy in the trash.</source>
-        <translation>Nicht geprüft: Die Queue enthält unlesbare Einträge. Jeder davon kann mitgelöscht werden, ohne Kopie im Papierkorb.</translation>
-    </message>
-    <message>
-        <source>Not checked: the plan does not specify which account it is for.</source>
-        <translation>Nicht geprüft: Der Plan gibt nicht an, für welches Konto er gilt.</translation>
-    </message>
-    <message>
-        <source>Not checked: whether the messages are still in the DLQ.</source>
-        <translation>Nicht geprüft: ob die Nachrichten noch in der DLQ sind.</translation>
-    </message>
-    <message>
-        <source>All consumer groups of the destination receive the copy, including those that already processed the message.</source>
-        <translation>Alle Consumer-Gruppen des Ziels erhalten die Kopie, auch solche, die die Nachricht bereits verarbeitet haben.</translation>
-    </message>
-    <message>
-        <source>Also deletes the stored message itself. Consumer groups that have not read it yet will never receive it.</source>
-        <translation>Löscht auch die gespeicherte Nachricht selbst. Consumer-Gruppen, die sie noch nicht gelesen haben, erhalten sie nie.</translation>
-    </message>
-    <message>
-        <source>A message must be received before it can be deleted. This temporarily hides other messages in the queue and increases their receive count.</source>
-        <translation>Zum Löschen muss eine Nachricht empfangen werden. Das verbirgt andere Nachrichten der Queue vorübergehend und erhöht deren Empfangsanzahl.</translation>
-    </message>
-    <message>
-        <source>Publishes, then deletes. If the delete fails, the original stays in the DLQ until you finish the action.</source>
-        <translation>Veröffentlicht zuerst und löscht dann. Schlägt das Löschen fehl, bleibt das Original in der DLQ, bis Sie die Aktion abschließen.</translation>
-    </message>
-    <message>
-        <source>If the response is lost, retrying may create a duplicate.</source>
-        <translation>Geht die Antwort verloren, kann eine Wiederholung ein Duplikat erzeugen.</translation>
-    </message>
-    <message>
-        <source>The broker has not decrypted the payload and sends the encrypted envelope unchanged. If the broker&apos;s key does not match, consumers receive the envelope, and an encrypting queue encrypts it a second time.</source>
-        <translation>Der Broker hat die Payload nicht entschlüsselt und sendet den verschlüsselten Umschlag unverändert. Passt sein Schlüssel nicht, erhalten Consumer den Umschlag, und eine verschlüsselnde Queue verschlüsselt ihn ein zweites Mal.</translation>
-    </message>
-    <message>
-        <source>The destination differs from the source.</source>
-        <translation>Das Ziel weicht von der Quelle ab.</translation>
-    </message>
-    <message>
-        <source>Skipped: an earlier message in its partition did not succeed.</source>
-        <translation>Übersprungen: Eine frühere Nachricht derselben Partition war nicht erfolgreich.</translation>
-    </message>
-    <message>
-        <source>The broker did not provide the payload.</source>
-        <translation>Der Broker hat die Payload nicht geliefert.</translation>
-    </message>
-    <message>
-        <source>The broker did not store the payload and cannot replay the message.</source>
-        <translation>Der Broker hat die Payload nicht gespeichert und kann kein Replay ausführen.</translation>
-    </message>
-    <message>
-        <source>The plan lacks the message&apos;s headers or contains a payload that the broker did not store. Create a new plan.</source>
-        <translation>Im Plan fehlen die Header der Nachricht, oder er enthält eine Payload, die der Broker nicht gespeichert hat. Erstellen Sie einen neuen Plan.</translation>
-    </message>
-    <message>
-        <source>The payload is encrypted, and neither the broker nor your keys can decrypt it.</source>
-        <translation>Die Payload ist verschlüsselt und lässt sich weder vom Broker noch mit Ihren Schlüsseln entschlüsseln.</translation>
-    </message>
-    <message>
-        <source>The change does not apply to this payload.</source>
-        <translation>Die Änderung ist auf diese Payload nicht anwendbar.</translation>
-    </message>
-    <message>
-        <source>The decrypted payload was omitted from the file.</source>
-        <translation>Die entschlüsselte Payload wurde nicht in die Datei aufgenommen.</translation>
-    </message>
-    <message>
-        <source>The message belongs to a different account from the one this connection is signed in to.</source>
-        <translation>Die Nachricht gehört nicht zu dem Konto, bei dem diese Verbindung angemeldet ist.</translation>
-    </message>
-    <message>
-        <source>The destination name has leading or trailing whitespace or contains a control character.</source>
-        <translation>Der Zielname beginnt oder endet mit Leerraum oder enthält ein Steuerzeichen.</translation>
-    </message>
-    <message>
-        <source>Skipped: deleting it would also delete unselected dead letters.</source>
-        <translation>Übersprungen: Das Löschen würde auch nicht ausgewählte Dead Letters löschen.</translation>
-    </message>
-    <message>
-        <source>The queue has unreadable entries, so it is unknown what else would be deleted with this message.</source>
-        <translation>Die Queue enthält unlesbare Einträge. Daher ist unbekannt, was mit dieser Nachricht noch gelöscht würde.</translation>
-    </message>
-    <message>
-        <source>A different message has the same transaction ID, and the broker would delete both. Select both, then republish or delete them.</source>
-        <translation>Eine andere Nachricht hat dieselbe Transaktions-ID, und der Broker würde beide löschen. Wählen Sie beide aus, um sie neu zu veröffentlichen oder zu löschen.</translation>
-    </message>
-    <message>
-        <source>The broker or the credentials do not allow this action.</source>
-        <translation>Der Broker oder die Zugangsdaten erlauben diese Aktion nicht.</translation>
-    </message>
-    <message>
-        <source>The broker does not report the source queue. Specify a destination.</source>
-        <translation>Der Broker meldet die Quell-Queue nicht. Geben Sie ein Ziel an.</translation>
-    </message>
-    <message>
-        <source>The journal shows that this message was already sent.</source>
-        <translation>Laut Journal wurde diese Nachricht bereits gesendet.</translation>
-    </message>
-    <message>
-        <source>No dead letters from before the purge remain in %1. They were purged, or someone else deleted them.</source>
-        <translation>In %1 gibt es keine Dead Letters aus der Zeit vor dem Leeren mehr. Sie wurden durch das Leeren oder von jemand anderem gelöscht.</translation>
-    </message>
-    <message>
-        <source>Resolved manually in the journal: the dead letters of %1 were purged.</source>
-        <translation>Im Journal manuell geklärt: Die DLQ von %1 wurde geleert.</translation>
-    </message>
-    <message>
-        <source>Purged the dead letters of %1. The broker did not report how many.</source>
-        <translation>DLQ von %1 geleert. Der Broker hat keine Anzahl gemeldet.</translation>
-    </message>
-    <message>
-        <source>No dead letters to purge in %1.</source>
-        <translation>Die DLQ von %1 war bereits leer.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Purged %Ln dead letter(s) from %1.</source>
-        <translation>
-            <numerusform>DLQ von %1 geleert: %Ln Dead Letter gelöscht.</numerusform>
-            <numerusform>DLQ von %1 geleert: %Ln Dead Letters gelöscht.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Nothing was purged: not connected to the broker.</source>
-        <translation>Nicht geleert: keine Verbindung zum Broker.</translation>
-    </message>
-    <message>
-        <source>Nothing was purged: the broker or the credentials do not allow it.</source>
-        <translation>Nicht geleert: Der Broker oder die Zugangsdaten erlauben es nicht.</translation>
-    </message>
-    <message>
-        <source>Nothing was purged: an action on a message in this queue is in progress, here or in another window or process.</source>
-        <translation>Nicht geleert: Für eine Nachricht dieser Queue läuft eine Aktion, hier oder in einem anderen Fenster oder Prozess.</translation>
-    </message>
-    <message>
-        <source>Nothing was done: the action has already been resolved.</source>
-        <translation>Nicht ausgeführt: Die Aktion wurde bereits geklärt.</translation>
-    </message>
-    <message>
-        <source>Nothing was done: the action was started on another broker.</source>
-        <translation>Nicht ausgeführt: Die Aktion wurde auf einem anderen Broker gestartet.</translation>
-    </message>
-    <message>
-        <source>Connect to that broker to resolve it.</source>
-        <translation>Verbinden Sie sich mit diesem Broker, um sie zu klären.</translation>
-    </message>
-    <message>
-        <source>Nothing was purged: the journal is unavailable.</source>
-        <translation>Nicht geleert: Das Journal ist nicht verfügbar.</translation>
-    </message>
-    <message>
-        <source>The purge was refused. Nothing changed. %1</source>
-        <translation>Das Leeren wurde abgelehnt. Es wurde nichts geändert. %1</translation>
-    </message>
-    <message>
-        <source>Dead letters from before the purge remain in %1, so the purge did not take effect.</source>
-        <translation>In %1 gibt es noch Dead Letters aus der Zeit vor dem Leeren. Es wurde also nicht ausgeführt.</translation>
-    </message>
-    <message>
-        <source>Resolved manually in the journal: nothing was purged.</source>
-        <translation>Im Journal manuell geklärt: Es wurde nichts geleert.</translation>
-    </message>
-    <message>
-        <source>You can try again.</source>
-        <translation>Sie können es erneut versuchen.</translation>
-    </message>
-    <message>
-        <source>The purge failed. Nothing changed. %1</source>
-        <translation>Das Leeren ist fehlgeschlagen. Es wurde nichts geändert. %1</translation>
-    </message>
-    <message>
-        <source>Check the DLQ, then record the outcome under “Unfinished actions”.</source>
-        <translation>Prüfen Sie die DLQ und tragen Sie das Ergebnis unter „Offene Aktionen“ ein.</translation>
-    </message>
-    <message>
-        <source>Dead letters from before the purge remain, but the request is recent and may still take effect.</source>
-        <translation>Es gibt noch Dead Letters aus der Zeit vor dem Leeren. Da die Anfrage erst kurz zurückliegt, kann sie noch wirksam werden.</translation>
-    </message>
-    <message>
-        <source>Dead letters from about the time of the purge remain. They do not show whether the purge ran before they failed or did not run at all.</source>
-        <translation>Es gibt noch Dead Letters etwa vom Zeitpunkt des Leerens. Sie zeigen nicht, ob davor oder gar nicht geleert wurde.</translation>
-    </message>
-    <message>
-        <source>It is unknown whether the dead letters of %1 were purged. %2</source>
-        <translation>Es ist unbekannt, ob die DLQ von %1 geleert wurde. %2</translation>
-    </message>
-    <message>
-        <source>Refresh and check the DLQ, then resolve the outcome under “Unfinished actions”.</source>
-        <translation>Aktualisieren und prüfen Sie die DLQ. Klären Sie dann das Ergebnis unter „Offene Aktionen“.</translation>
-    </message>
-    <message>
-        <source>must be greater than %1.</source>
-        <translation>muss größer als %1 sein.</translation>
-    </message>
-    <message>
-        <source>length must be at least %1.</source>
-        <translation>Länge muss mindestens %1 sein.</translation>
-    </message>
-    <message>
-        <source>length must be at most %1.</source>
-        <translation>Länge darf höchstens %1 sein.</translation>
-    </message>
-    <message>
-        <source>number of items must be at least %1.</source>
-        <translation>Anzahl der Elemente muss mindestens %1 sein.</translation>
-    </message>
-    <message>
-        <source>number of items must be at most %1.</source>
-        <translation>Anzahl der Elemente darf höchstens %1 sein.</translation>
-    </message>
-    <message>
-        <source>number of properties must be at least %1.</source>
-        <translation>Anzahl der Eigenschaften muss mindestens %1 sein.</translation>
-    </message>
-    <message>
-        <source>number of properties must be at most %1.</source>
-        <translation>Anzahl der Eigenschaften darf höchstens %1 sein.</translation>
-    </message>
-    <message>
-        <source>required property “%1” is missing.</source>
-        <translation>erforderliche Eigenschaft „%1“ fehlt.</translation>
-    </message>
-    <message>
-        <source>property is not allowed.</source>
-        <translation>Eigenschaft ist nicht erlaubt.</translation>
-    </message>
-    <message>
-        <source>items must be unique.</source>
-        <translation>Elemente müssen eindeutig sein.</translation>
-    </message>
-    <message>
-        <source>must match at least one of the schema&apos;s alternatives.</source>
-        <translation>muss mindestens einer Alternative des Schemas entsprechen.</translation>
-    </message>
-    <message>
-        <source>must match exactly one of the schema&apos;s alternatives.</source>
-        <translation>muss genau einer Alternative des Schemas entsprechen.</translation>
-    </message>
-    <message>
-        <source>value is not allowed.</source>
-        <translation>Wert ist nicht erlaubt.</translation>
-    </message>
-    <message>
-        <source>no value is allowed here.</source>
-        <translation>hier ist kein Wert erlaubt.</translation>
-    </message>
-    <message>
-        <source>violates the schema keyword “%1”.</source>
-        <translation>verletzt das Schema-Schlüsselwort „%1“.</translation>
-    </message>
-    <message>
-        <source>A JSON Schema must be an object, true or false.</source>
-        <translation>Ein JSON Schema muss ein Objekt, true oder false sein.</translation>
-    </message>
-    <message>
-        <source>The schema exceeds the size limit (%1 or %2 tokens).</source>
-        <translation>Das Schema überschreitet das Größenlimit (%1 oder %2 Token).</translation>
-    </message>
-    <message>
-        <source>The schema is nested more than %1 levels deep.</source>
-        <translation>Das Schema ist tiefer als %1 Ebenen verschachtelt.</translation>
-    </message>
-    <message>
-        <source>Unsupported schema draft %1. Supported drafts: 2020-12, 2019-09, 7, 6 and 4.</source>
-        <translation>Schemaversion %1 wird nicht unterstützt. Unterstützt: 2020-12, 2019-09, 7, 6 und 4.</translation>
-    </message>
-    <message>
-        <source>The schema refers to %1, but external references are not fetched. Include the definition in the schema.</source>
-        <translation>Das Schema verweist auf %1, externe Verweise werden aber nicht geladen. Nehmen Sie die Definition in das Schema auf.</translation>
-    </message>
-    <message>
-        <source>The schema refers to %1, which it does not define.</source>
-        <translation>Das Schema verweist auf %1, definiert es aber nicht.</translation>
-    </message>
-    <message>
-        <source>The schema has an invalid value at %1.</source>
-        <translation>Das Schema enthält bei %1 einen ungültigen Wert.</translation>
-    </message>
-    <message>
-        <source>(root)</source>
-        <translation>(Wurzel)</translation>
-    </message>
-    <message>
-        <source>The schema pattern %1 is not a valid regular expression.</source>
-        <translation>Das Muster %1 im Schema ist kein gültiger regulärer Ausdruck.</translation>
-    </message>
-    <message>
-        <source>(root): %1</source>
-        <comment>a place, and what is wrong there</comment>
-        <translation>(Wurzel): %1</translation>
-    </message>
-    <message>
-        <source>The schema is not valid JSON. %1</source>
-        <translation>Das Schema ist kein gültiges JSON. %1</translation>
-    </message>
-    <message>
-        <source>Schema validation skipped: the payload is not JSON.</source>
-        <translation>Schemaprüfung übersprungen: Die Payload ist kein JSON.</translation>
-    </message>
-    <message>
-        <source>Schema validation skipped: the payload is larger than %1.</source>
-        <translation>Schemaprüfung übersprungen: Die Payload ist größer als %1.</translation>
-    </message>
-    <message>
-        <source>Schema validation skipped: the payload is nested more than %1 levels deep.</source>
-        <translation>Schemaprüfung übersprungen: Die Payload ist tiefer als %1 Ebenen verschachtelt.</translation>
-    </message>
-    <message>
-        <source>Schema validation skipped: the schema has a circular reference.</source>
-        <translation>Schemaprüfung übersprungen: Das Schema enthält einen Zirkelbezug.</translation>
-    </message>
-    <message>
-        <source>Schema validation skipped: it exceeds the work limit for one payload.</source>
-        <translation>Schemaprüfung übersprungen: Sie überschreitet das Aufwandslimit für eine Payload.</translation>
-    </message>
-    <message>
-        <source>No payloads to infer a schema from.</source>
-        <translation>Keine Payloads, aus denen sich ein Schema ableiten lässt.</translation>
-    </message>
-    <message>
-        <source>Sample %1 is not valid JSON. %2</source>
-        <translation>Beispiel %1 ist kein gültiges JSON. %2</translation>
-    </message>
-    <message>
-        <source>The filter is too long.</source>
-        <translation>Der Filter ist zu lang.</translation>
-    </message>
-    <message>
-        <source>Brackets are nested too deeply.</source>
-        <translation>Die Klammern sind zu tief verschachtelt.</translation>
-    </message>
-    <message>
-        <source>Missing closing quote.</source>
-        <translation>Schließendes Anführungszeichen fehlt.</translation>
-    </message>
-    <message>
-        <source>Missing closing bracket. To search for a bracket, put it in quotes.</source>
-        <translation>Schließende Klammer fehlt. Setzen Sie eine Klammer in Anführungszeichen, um sie zu suchen.</translation>
-    </message>
-    <message>
-        <source>Unexpected closing bracket. To search for a bracket, put it in quotes.</source>
-        <translation>Unerwartete schließende Klammer. Setzen Sie eine Klammer in Anführungszeichen, um sie zu suchen.</translation>
-    </message>
-    <message>
-        <source>Missing search term. To search for &quot;and&quot;, &quot;or&quot; or &quot;not&quot;, put it in quotes.</source>
-        <translation>Suchbegriff fehlt. Setzen Sie &quot;and&quot;, &quot;or&quot; oder &quot;not&quot; in Anführungszeichen, um danach zu suchen.</translation>
-    </message>
-    <message>
-        <source>Missing value.</source>
-        <translation>Wert fehlt.</translation>
-    </message>
-    <message>
-        <source>Expected a number, such as 3, &gt;=3 or 1..3.</source>
-        <translation>Zahl erwartet, z. B. 3, &gt;=3 oder 1..3.</translation>
-    </message>
-    <message>
-        <source>Expected a size, such as &gt;1MB, &lt;500 or 1kB..2kB.</source>
-        <translation>Größe erwartet, z. B. &gt;1MB, &lt;500 oder 1kB..2kB.</translation>
-    </message>
-    <message>
-        <source>Expected a time, such as today, 2h, 2026-07-01 or 2026-07-01..2026-07-02T10:00.</source>
-        <translation>Zeitangabe erwartet, z. B. today, 2h, 2026-07-01 oder 2026-07-01..2026-07-02T10:00.</translation>
-    </message>
-    <message>
-        <source>Invalid JSON Pointer. Example: /customer/id</source>
-        <translation>Ungültiger JSON Pointer. Beispiel: /customer/id</translation>
-    </message>
-    <message>
-        <source>Invalid JSONPath. Examples: $.customer.id, $.items[*].sku</source>
-        <translation>Ungültiger JSONPath. Beispiele: $.customer.id, $.items[*].sku</translation>
-    </message>
-    <message>
-        <source>Invalid regular expression: %1.</source>
-        <translation>Ungültiger regulärer Ausdruck: %1.</translation>
-    </message>
-    <message>
-        <source>The response has an unexpected format.</source>
-        <translation>Die Antwort hat ein unerwartetes Format.</translation>
-    </message>
-    <message>
-        <source>The broker keeps returning the same messages, so the list never ends.</source>
-        <translation>Der Broker liefert immer wieder dieselben Nachrichten, sodass die Liste nicht endet.</translation>
-    </message>
-    <message>
-        <source>The response could not be decompressed.</source>
-        <translation>Die Antwort konnte nicht entpackt werden.</translation>
-    </message>
-    <message>
-        <source>The response is not from this type of broker.</source>
-        <translation>Die Antwort stammt nicht von diesem Broker-Typ.</translation>
-    </message>
-    <message>
-        <source>Refresh. If the error persists, this broker version may be unsupported.</source>
-        <translation>Aktualisieren Sie. Bleibt der Fehler, wird diese Broker-Version möglicherweise nicht unterstützt.</translation>
-    </message>
-    <message>
-        <source>Select a single queue or consumer group, or try again shortly.</source>
-        <translation>Wählen Sie eine einzelne Queue oder Consumer-Gruppe oder versuchen Sie es gleich erneut.</translation>
-    </message>
-    <message>
-        <source>Refresh. If the error persists, check any proxy or gateway in front of the broker.</source>
-        <translation>Aktualisieren Sie. Bleibt der Fehler, prüfen Sie Proxys und Gateways vor dem Broker.</translation>
-    </message>
-    <message>
-        <source>Check that the address points to a broker, not a website.</source>
-        <translation>Prüfen Sie, ob die Adresse auf einen Broker und nicht auf eine Website verweist.</translation>
-    </message>
-    <message>
-        <source>Another window is processing this message.</source>
-        <translation>Ein anderes Fenster verarbeitet diese Nachricht.</translation>
-    </message>
-    <message>
-        <source>An action is in progress. Nothing was changed.</source>
-        <translation>Eine Aktion läuft. Es wurde nichts geändert.</translation>
-    </message>
-    <message>
-        <source>The journal was not moved: another Dead Letter Office window or process is using it.</source>
-        <translation>Das Journal wurde nicht verschoben: Ein anderes Fenster oder ein anderer Prozess von Dead Letter Office verwendet es.</translation>
-    </message>
-    <message>
-        <source>The journal is available again and was not moved.</source>
-        <translation>Das Journal ist wieder verfügbar und wurde nicht verschoben.</translation>
-    </message>
-    <message>
-        <source>The broker rejected the request because it conflicts with the current state.</source>
-        <translation>Der Broker hat die Anfrage wegen eines Konflikts mit dem aktuellen Zustand zurückgewiesen.</translation>
-    </message>
-    <message>
-        <source>The broker could not be reached, or the connection was lost.</source>
-        <translation>Der Broker ist nicht erreichbar, oder die Verbindung wurde unterbrochen.</translation>
-    </message>
-    <message>
-        <source>The request to the broker timed out.</source>
-        <translation>Zeitüberschreitung bei der Anfrage an den Broker.</translation>
-    </message>
-    <message>
-        <source>A TLS connection could not be established.</source>
-        <translation>Es konnte keine TLS-Verbindung hergestellt werden.</translation>
-    </message>
-    <message>
-        <source>The broker rejected the credentials.</source>
-        <translation>Der Broker hat die Zugangsdaten zurückgewiesen.</translation>
-    </message>
-    <message>
-        <source>The credentials lack permission for this action.</source>
-        <translation>Den Zugangsdaten fehlt die Berechtigung für diese Aktion.</translation>
-    </message>
-    <message>
-        <source>The item no longer exists on the broker.</source>
-        <translation>Das Objekt existiert auf dem Broker nicht mehr.</translation>
-    </message>
-    <message>
-        <source>The broker does not support this request.</source>
-        <translation>Der Broker unterstützt diese Anfrage nicht.</translation>
-    </message>
-    <message>
-        <source>The broker is throttling requests.</source>
-        <translation>Der Broker drosselt Anfragen.</translation>
-    </message>
-    <message>
-        <source>The journal is unavailable, so nothing was sent.</source>
-        <translation>Das Journal ist nicht verfügbar, daher wurde nichts gesendet.</translation>
-    </message>
-    <message>
-        <source>The broker is temporarily unable to handle the request.</source>
-        <translation>Der Broker kann die Anfrage vorübergehend nicht bearbeiten.</translation>
-    </message>
-    <message>
-        <source>The request failed after too many redirects.</source>
-        <translation>Die Anfrage ist nach zu vielen Weiterleitungen fehlgeschlagen.</translation>
-    </message>
-    <message>
-        <source>The request was redirected to an address that is not a broker.</source>
-        <translation>Die Anfrage wurde an eine Adresse weitergeleitet, die kein Broker ist.</translation>
-    </message>
-    <message>
-        <source>The broker rejected the request.</source>
-        <translation>Der Broker hat die Anfrage zurückgewiesen.</translation>
-    </message>
-    <message>
-        <source>The response exceeds the size limit.</source>
-        <translation>Die Antwort überschreitet das Größenlimit.</translation>
-    </message>
-    <message>
-        <source>The request was cancelled.</source>
-        <translation>Die Anfrage wurde abgebrochen.</translation>
-    </message>
-    <message>
-        <source>Wait for it to finish, then refresh.</source>
-        <translation>Warten Sie den Abschluss ab und aktualisieren Sie.</translation>
-    </message>
-    <message>
-        <source>Close the other Dead Letter Office windows first.</source>
-        <translation>Schließen Sie zuerst die anderen Fenster von Dead Letter Office.</translation>
-    </message>
-    <message>
-        <source>Refresh and review the current state.</source>
-        <translation>Aktualisieren Sie und prüfen Sie den aktuellen Zustand.</translation>
-    </message>
-    <message>
-        <source>Check the address, the network and that the broker is running, then refresh.</source>
-        <translation>Prüfen Sie Adresse, Netzwerk und ob der Broker läuft. Aktualisieren Sie dann.</translation>
-    </message>
-    <message>
-        <source>Refresh to see the current state.</source>
-        <translation>Aktualisieren Sie, um den aktuellen Zustand zu sehen.</translation>
-    </message>
-    <message>
-        <source>Check this connection&apos;s TLS settings.</source>
-        <translation>Prüfen Sie die TLS-Einstellungen dieser Verbindung.</translation>
-    </message>
-    <message>
-        <source>Re-enter the credentials. They may be incorrect or expired.</source>
-        <translation>Geben Sie die Zugangsdaten erneut ein. Sie sind möglicherweise falsch oder abgelaufen.</translation>
-    </message>
-    <message>
-        <source>Use credentials with the required permission, or contact the broker&apos;s administrator.</source>
-        <translation>Verwenden Sie Zugangsdaten mit der nötigen Berechtigung oder wenden Sie sich an den Administrator des Brokers.</translation>
-    </message>
-    <message>
-        <source>Refresh. Someone else may have handled it.</source>
-        <translation>Aktualisieren Sie. Möglicherweise hat es jemand anderes bearbeitet.</translation>
-    </message>
-    <message>
-        <source>See the journal notice at the top of the window.</source>
-        <translation>Beachten Sie den Hinweis zum Journal oben im Fenster.</translation>
-    </message>
-    <message>
-        <source>Try again shortly.</source>
-        <translation>Versuchen Sie es gleich erneut.</translation>
-    </message>
-    <message>
-        <source>Select a single queue or consumer group to load less at once.</source>
-        <translation>Wählen Sie eine einzelne Queue oder Consumer-Gruppe, um weniger auf einmal zu laden.</translation>
-    </message>
-    <message>
-        <source>%1 Location: “%2”.</source>
-        <translation>%1 Stelle: „%2“.</translation>
-    </message>
-    <message>
-        <source>%1 Response (HTTP %3): “%2”</source>
-        <translation>%1 Antwort (HTTP %3): „%2“</translation>
-    </message>
-    <message>
-        <source>The connections could not be saved. Nothing was changed. Reason: “%1”</source>
-        <translation>Die Verbindungen konnten nicht gespeichert werden. Es wurde nichts geändert. Grund: „%1“</translation>
-    </message>
-    <message>
-        <source>Check the settings folder&apos;s free space and permissions, then try again. Another window may also be saving.</source>
-        <translation>Prüfen Sie Speicherplatz und Berechtigungen des Einstellungsordners und versuchen Sie es erneut. Möglicherweise speichert gerade auch ein anderes Fenster.</translation>
-    </message>
-    <message>
-        <source>The connections file is corrupt and was kept unchanged as “%1”. The connection list is now empty.</source>
-        <translation>Die Verbindungsdatei ist beschädigt und wurde unverändert als „%1“ aufbewahrt. Die Verbindungsliste ist jetzt leer.</translation>
-    </message>
-    <message>
-        <source>Repair and restore the file, or add the connections again.</source>
-        <translation>Reparieren Sie die Datei und stellen Sie sie wieder her, oder legen Sie die Verbindungen neu an.</translation>
-    </message>
-    <message>
-        <source>The connections file cannot be read and will not be overwritten. New connections will not be saved. Reason: “%1”</source>
-        <translation>Die Verbindungsdatei ist nicht lesbar und wird nicht überschrieben. Neue Verbindungen werden nicht gespeichert. Grund: „%1“</translation>
-    </message>
-    <message>
-        <source>Check the settings folder&apos;s permissions, then restart Dead Letter Office.</source>
-        <translation>Prüfen Sie die Berechtigungen des Einstellungsordners und starten Sie Dead Letter Office neu.</translation>
-    </message>
-    <message>
-        <source>%1 It is unknown whether the request took effect.</source>
-        <translation>%1 Es ist unbekannt, ob die Anfrage ausgeführt wurde.</translation>
-    </message>
-    <message>
-        <source>Do not retry until you have checked the outcome.</source>
-        <translation>Wiederholen Sie sie erst, wenn Sie das Ergebnis geprüft haben.</translation>
-    </message>
-    <message>
-        <source>Not supported by this broker version.</source>
-        <translation>Von dieser Broker-Version nicht unterstützt.</translation>
-    </message>
-    <message>
-        <source>Not supported by this broker type.</source>
-        <translation>Von diesem Broker-Typ nicht unterstützt.</translation>
-    </message>
-    <message>
-        <source>This feature is undocumented for this broker. If you know that it works, enable it in the connection settings.</source>
-        <translation>Diese Funktion ist für diesen Broker nicht dokumentiert. Wenn Sie wissen, dass sie funktioniert, aktivieren Sie sie in den Verbindungseinstellungen.</translation>
-    </message>
-    <message>
-        <source>This connection&apos;s credentials lack permission for this action.</source>
-        <translation>Den Zugangsdaten dieser Verbindung fehlt die Berechtigung für diese Aktion.</translation>
-    </message>
-    <message>
-        <source>The broker&apos;s proxy blocks this request.</source>
-        <translation>Der Proxy des Brokers blockiert diese Anfrage.</translation>
-    </message>
-    <message>
-        <source>Not connected yet, so the broker&apos;s capabilities are unknown.</source>
-        <translation>Noch nicht verbunden, daher ist der Funktionsumfang des Brokers unbekannt.</translation>
-    </message>
-    <message>
-        <source>No message is selected.</source>
-        <translation>Keine Nachricht ausgewählt.</translation>
-    </message>
-    <message>
-        <source>Select a single message.</source>
-        <translation>Wählen Sie eine einzelne Nachricht aus.</translation>
-    </message>
-    <message>
-        <source>The message&apos;s ID contains characters that this broker would misinterpret, so a different message could be affected.</source>
-        <translation>Die ID der Nachricht enthält Zeichen, die dieser Broker falsch interpretieren würde. Eine andere Nachricht könnte betroffen sein.</translation>
-    </message>
-    <message>
-        <source>The broker has reclaimed this message&apos;s partition. The message can only be read.</source>
-        <translation>Der Broker hat die Partition dieser Nachricht freigegeben. Die Nachricht kann nur gelesen werden.</translation>
-    </message>
-    <message>
-        <source>Deleting it requires receiving messages from its queue, whose own redrive policy may then move them to another queue.</source>
-        <translation>Zum Löschen müssen Nachrichten der Queue empfangen werden. Deren eigene Redrive-Richtlinie kann sie dann in eine andere Queue verschieben.</translation>
-    </message>
-    <message>
-        <source>No queue is known to use this one as its DLQ. Its messages may be waiting for a consumer.</source>
-        <translation>Keine bekannte Queue nutzt diese als DLQ. Ihre Nachrichten warten möglicherweise auf einen Consumer.</translation>
-    </message>
-    <message>
-        <source>The payload is encrypted and cannot be decrypted locally.</source>
-        <translation>Die Payload ist verschlüsselt und lässt sich lokal nicht entschlüsseln.</translation>
-    </message>
-    <message>
-        <source>An action on this message is in progress.</source>
-        <translation>Für diese Nachricht läuft eine Aktion.</translation>
-    </message>
-    <message>
-        <source>The journal is unavailable. Nothing can be sent or deleted without it.</source>
-        <translation>Das Journal ist nicht verfügbar. Ohne Journal kann nichts gesendet oder gelöscht werden.</translation>
-    </message>
-    <message>
-        <source>An earlier action on this message is unfinished. Resolve it first under “Unfinished actions”.</source>
-        <translation>Eine frühere Aktion für diese Nachricht ist noch offen. Klären Sie sie zuerst unter „Offene Aktionen“.</translation>
-    </message>
-    <message>
-        <source>The payload is not valid JSON, which this broker requires.</source>
-        <translation>Die Payload ist kein gültiges JSON, das dieser Broker aber verlangt.</translation>
-    </message>
-    <message>
-        <source>The payload has invalid UTF-8 at byte %1, which can stop this broker.</source>
-        <translation>Die Payload enthält bei Byte %1 ungültiges UTF-8, das diesen Broker zum Stillstand bringen kann.</translation>
-    </message>
-    <message>
-        <source>This broker cannot store the unpaired surrogate (\ud800–\udfff) at byte %1.</source>
-        <translation>Dieser Broker kann das einzelne Surrogat (\ud800–\udfff) bei Byte %1 nicht speichern.</translation>
-    </message>
-    <message>
-        <source>This broker cannot store the character \u0000 at byte %1.</source>
-        <translation>Dieser Broker kann das Zeichen \u0000 bei Byte %1 nicht speichern.</translation>
-    </message>
-    <message>
-        <source>The number at byte %1 is too large for this broker.</source>
-        <translation>Die Zahl bei Byte %1 ist für diesen Broker zu groß.</translation>
-    </message>
-    <message>
-        <source>The payload exceeds this broker&apos;s size limit.</source>
-        <translation>Die Payload überschreitet das Größenlimit dieses Brokers.</translation>
-    </message>
-    <message>
-        <source>This broker does not accept the character at byte %1.</source>
-        <translation>Dieser Broker akzeptiert das Zeichen bei Byte %1 nicht.</translation>
-    </message>
-    <message>
-        <source>This broker does not accept an empty payload.</source>
-        <translation>Dieser Broker akzeptiert keine leere Payload.</translation>
-    </message>
-    <message>
-        <source>The payload exceeds this broker&apos;s nesting limit at byte %1.</source>
-        <translation>Die Payload ist ab Byte %1 für diesen Broker zu tief verschachtelt.</translation>
-    </message>
-    <message>
-        <source>This broker would reject the payload (%1).</source>
-        <translation>Dieser Broker würde die Payload zurückweisen (%1).</translation>
-    </message>
-    <message>
-        <source>Refresh and check the DLQ, then record the outcome under “Unfinished actions”.</source>
-        <translation>Aktualisieren und prüfen Sie die DLQ. Tragen Sie dann das Ergebnis unter „Offene Aktionen“ ein.</translation>
-    </message>
-    <message>
-        <source>Look for the message in %1, then record whether it arrived under “Unfinished actions”.</source>
-        <translation>Suchen Sie die Nachricht in %1 und tragen Sie unter „Offene Aktionen“ ein, ob sie angekommen ist.</translation>
-    </message>
-    <message>
-        <source>Look for transaction ID %2 in %1, then record whether it arrived under “Unfinished actions”.</source>
-        <translation>Suchen Sie die Transaktions-ID %2 in %1 und tragen Sie unter „Offene Aktionen“ ein, ob die Nachricht angekommen ist.</translation>
-    </message>
-    <message>
-        <source>Nothing was done: not connected to the broker.</source>
-        <translation>Nicht ausgeführt: keine Verbindung zum Broker.</translation>
-    </message>
-    <message>
-        <source>Reconnect, then check the message again.</source>
-        <translation>Verbinden Sie sich erneut und prüfen Sie die Nachricht noch einmal.</translation>
-    </message>
-    <message>
-        <source>Nothing was done: the broker or the credentials do not allow it.</source>
-        <translation>Nicht ausgeführt: Der Broker oder die Zugangsdaten erlauben es nicht.</translation>
-    </message>
-    <message>
-        <source>Nothing was sent: no destination queue was specified.</source>
-        <translation>Nicht gesendet: Es wurde keine Ziel-Queue angegeben.</translation>
-    </message>
-    <message>
-        <source>Specify a queue.</source>
-        <translation>Geben Sie eine Queue an.</translation>
-    </message>
-    <message>
-        <source>Nothing was sent: the broker does not report the source queue.</source>
-        <translation>Nicht gesendet: Der Broker meldet die Quell-Queue nicht.</translation>
-    </message>
-    <message>
-        <source>Nothing was sent: the journal shows that this message was already sent, for this or another consumer group. Sending it again creates a duplicate.</source>
-        <translation>Nicht gesendet: Laut Journal wurde diese Nachricht bereits gesendet, für diese oder eine andere Consumer-Gruppe. Erneutes Senden erzeugt ein Duplikat.</translation>
-    </message>
-    <message>
-        <source>If you want a duplicate, confirm that it should be sent again.</source>
-        <translation>Wenn Sie ein Duplikat möchten, bestätigen Sie das erneute Senden.</translation>
-    </message>
-    <message>
-        <source>Nothing was sent: an action on this message is already in progress.</source>
-        <translation>Nicht gesendet: Für diese Nachricht läuft bereits eine Aktion.</translation>
-    </message>
-    <message>
-        <source>Nothing was sent: another window is processing this message.</source>
-        <translation>Nicht gesendet: Ein anderes Fenster verarbeitet diese Nachricht.</translation>
-    </message>
-    <message>
-        <source>Nothing was sent: an earlier action on this message has an unknown outcome.</source>
-        <translation>Nicht gesendet: Das Ergebnis einer früheren Aktion für diese Nachricht ist unbekannt.</translation>
-    </message>
-    <message>
-        <source>Resolve it first.</source>
-        <translation>Klären Sie es zuerst.</translation>
-    </message>
-    <message>
-        <source>Nothing was sent: the journal is unavailable.</source>
-        <translation>Nicht gesendet: Das Journal ist nicht verfügbar.</translation>
-    </message>
-    <message>
-        <source>Nothing was sent: a header is invalid. %1</source>
-        <translation>Nicht gesendet: Ein Header ist ungültig. %1</translation>
-    </message>
-    <message>
-        <source>Correct the headers and try again.</source>
-        <translation>Korrigieren Sie die Header und versuchen Sie es erneut.</translation>
-    </message>
-    <message>
-        <source>Refused. Nothing changed.%1</source>
-        <translation>Abgelehnt. Es wurde nichts geändert.%1</translation>
-    </message>
-    <message>
-        <source>The message is still in the DLQ, so it was not replayed.</source>
-        <translation>Die Nachricht ist noch in der DLQ. Das Replay wurde also nicht ausgeführt.</translation>
-    </message>
-    <message>
-        <source>Resolved manually in the journal: the dead letter was not deleted.</source>
-        <translation>Im Journal manuell geklärt: Der Dead Letter wurde nicht gelöscht.</translation>
-    </message>
-    <message>
-        <source>Resolved manually in the journal: the message did not arrive.</source>
-        <translation>Im Journal manuell geklärt: Die Nachricht ist nicht angekommen.</translation>
-    </message>
-    <message>
-        <source>The message is still in the DLQ and cannot be deleted from here. %1</source>
-        <translation>Die Nachricht ist noch in der DLQ und kann von hier aus nicht gelöscht werden. %1</translation>
-    </message>
-    <message>
-        <source>The action failed. Nothing changed, and the dead letter was kept.%1</source>
-        <translation>Die Aktion ist fehlgeschlagen. Es wurde nichts geändert, der Dead Letter bleibt erhalten.%1</translation>
-    </message>
-    <message>
-        <source> (transaction ID %1)</source>
-        <translation> (Transaktions-ID %1)</translation>
-    </message>
-    <message>
-        <source>Check the message in the destination. If it is correct, delete the dead letter.</source>
-        <translation>Prüfen Sie die Nachricht im Ziel. Ist sie korrekt, löschen Sie den Dead Letter.</translation>
-    </message>
-    <message>
-        <source>This run sends the message once, for another consumer group&apos;s dead letter. Both dead letters are deleted together.</source>
-        <translation>Dieser Lauf sendet die Nachricht einmal, für den Dead Letter einer anderen Consumer-Gruppe. Beide Dead Letters werden zusammen gelöscht.</translation>
-    </message>
-    <message>
-        <source>%1 already contains the replayed message%2, from an earlier attempt or someone else&apos;s replay. No duplicate was created, and the dead letter was kept.</source>
-        <translation>%1 enthält die Nachricht dieses Replays bereits%2, aus einem früheren Versuch oder von jemand anderem. Es entstand kein Duplikat, der Dead Letter bleibt erhalten.</translation>
-    </message>
-    <message>
-        <source>%1 already contains one copy of this message%2. The journal shows no earlier send of this dead letter: it was sent for another consumer group, someone else sent the same fix, or a proxy repeated the request. No duplicate was created, and the dead letter was kept.</source>
-        <translation>%1 enthält diese Nachricht bereits einmal%2. Laut Journal wurde dieser Dead Letter noch nicht gesendet: Die Nachricht wurde für eine andere Consumer-Gruppe gesendet, jemand anderes hat dieselbe Korrektur gesendet, oder ein Proxy hat die Anfrage wiederholt. Es entstand kein Duplikat, der Dead Letter bleibt erhalten.</translation>
-    </message>
-    <message>
-        <source>Finish deleting the dead letter. Do not send it again.</source>
-        <translation>Schließen Sie das Löschen des Dead Letters ab. Senden Sie ihn nicht erneut.</translation>
-    </message>
-    <message>
-        <source>The message was sent to %1. It is unknown whether the dead letter was deleted.%2</source>
-        <translation>Die Nachricht wurde an %1 gesendet. Ob der Dead Letter gelöscht wurde, ist unbekannt.%2</translation>
-    </message>
-    <message>
-        <source>The message was sent to %1. The dead letter was not deleted because the journal could not be written.</source>
-        <translation>Die Nachricht wurde an %1 gesendet. Der Dead Letter wurde nicht gelöscht, weil das Journal nicht geschrieben werden konnte.</translation>
-    </message>
-    <message>
-        <source>Check the data folder&apos;s free space and permissions, then finish deleting the dead letter. Do not send it again.</source>
-        <translation>Prüfen Sie Speicherplatz und Berechtigungen des Datenordners und schließen Sie dann das Löschen des Dead Letters ab. Senden Sie ihn nicht erneut.</translation>
-    </message>
-    <message>
-        <source>The message was sent to %1. The connection was closed before the dead letter was deleted.</source>
-        <translation>Die Nachricht wurde an %1 gesendet. Die Verbindung wurde geschlossen, bevor der Dead Letter gelöscht wurde.</translation>
-    </message>
-    <message>
-        <source>The message was sent to %1. The dead letter cannot be deleted from here. %2</source>
-        <translation>Die Nachricht wurde an %1 gesendet. Der Dead Letter kann von hier aus nicht gelöscht werden. %2</translation>
-    </message>
-    <message>
-        <source>Do not send it again. Once it has been handled, resolve it under “Unfinished actions”.</source>
-        <translation>Senden Sie ihn nicht erneut. Klären Sie die Aktion unter „Offene Aktionen“, sobald er bearbeitet ist.</translation>
-    </message>
-    <message>
-        <source>Resolved manually in the journal: the message arrived in %1. The dead letter has not been deleted yet.</source>
-        <translation>Im Journal manuell geklärt: Die Nachricht ist in %1 angekommen. Der Dead Letter wurde noch nicht gelöscht.</translation>
-    </message>
-    <message>
-        <source>The message had already arrived from an earlier attempt, and no duplicate was created. The dead letter was not deleted.%1</source>
-        <translation>Die Nachricht war schon bei einem früheren Versuch angekommen; es entstand kein Duplikat. Der Dead Letter wurde nicht gelöscht.%1</translation>
-    </message>
-    <message>
-        <source>The first attempt was not stored, so the message has now been sent to %1. The dead letter was not deleted.%2</source>
-        <translation>Der erste Versuch wurde nicht gespeichert, daher wurde die Nachricht jetzt an %1 gesendet. Der Dead Letter wurde nicht gelöscht.%2</translation>
-    </message>
-    <message>
-        <source>The message was sent to %1, but the dead letter was not deleted.%2</source>
-        <translation>Die Nachricht wurde an %1 gesendet, der Dead Letter aber nicht gelöscht.%2</translation>
-    </message>
-    <message>
-        <source>The broker buffered the message but has not stored it yet, so it may never arrive. The dead letter was kept.</source>
-        <translation>Der Broker hat die Nachricht gepuffert, aber noch nicht gespeichert. Sie kommt möglicherweise nie an. Der Dead Letter bleibt erhalten.</translation>
-    </message>
-    <message>
-        <source>Resolve the outcome before sending it again.</source>
-        <translation>Klären Sie das Ergebnis, bevor Sie erneut senden.</translation>
-    </message>
-    <message>
-        <source>The message is still in the DLQ. On this broker, that does not show whether a copy was sent.</source>
-        <translation>Die Nachricht ist noch in der DLQ. Bei diesem Broker zeigt das nicht, ob eine Kopie gesendet wurde.</translation>
-    </message>
-    <message>
-        <source>Nothing was sent, but the journal could not be updated and lists the outcome as unknown.</source>
-        <translation>Es wurde nichts gesendet, aber das Journal konnte nicht geschrieben werden und führt das Ergebnis als unbekannt.</translation>
-    </message>
-    <message>
-        <source>Check the data folder&apos;s free space and permissions, then resolve the outcome under “Unfinished actions”.</source>
-        <translation>Prüfen Sie Speicherplatz und Berechtigungen des Datenordners und klären Sie dann das Ergebnis unter „Offene Aktionen“.</translation>
-    </message>
-    <message>
-        <source>The message is still in the DLQ, but the replay request is recent and may still take effect.</source>
-        <translation>Die Nachricht ist noch in der DLQ. Da die Anfrage erst kurz zurückliegt, kann das Replay noch ausgeführt werden.</translation>
-    </message>
-    <message>
-        <source>The connection was locked before the outcome was resolved. Nothing was sent.</source>
-        <translation>Die Verbindung wurde gesperrt, bevor das Ergebnis geklärt war. Es wurde nichts gesendet.</translation>
-    </message>
-    <message>
-        <source>Unlock it, then resolve the outcome.</source>
-        <translation>Entsperren Sie sie und klären Sie dann das Ergebnis.</translation>
-    </message>
-    <message>
-        <source>The dead letter is no longer in the DLQ: someone deleted or replayed it. It is unknown whether this action&apos;s message arrived, and it was not sent again.</source>
-        <translation>Der Dead Letter ist nicht mehr in der DLQ: Jemand hat ihn gelöscht oder ein Replay ausgeführt. Ob die Nachricht dieser Aktion angekommen ist, ist unbekannt; sie wurde nicht erneut gesendet.</translation>
-    </message>
-    <message>
-        <source>Resolving requires resending the message with the same ID. That could create a duplicate, because the broker may have forgotten the ID or may not track IDs. Nothing was sent.</source>
-        <translation>Zum Klären müsste die Nachricht mit derselben ID erneut gesendet werden. Das könnte ein Duplikat erzeugen, da der Broker die ID möglicherweise nicht mehr kennt oder keine IDs speichert. Es wurde nichts gesendet.</translation>
-    </message>
-    <message>
-        <source>The payload was encrypted and was not kept, so the message cannot be resent to resolve the outcome. Nothing was sent.</source>
-        <translation>Die Payload war verschlüsselt und wurde nicht aufbewahrt. Die Nachricht kann daher nicht zum Klären erneut gesendet werden. Es wurde nichts gesendet.</translation>
-    </message>
-    <message>
-        <source>The broker responded with a different transaction ID, so it is unknown whether the message was stored.</source>
-        <translation>Der Broker hat mit einer anderen Transaktions-ID geantwortet. Ob die Nachricht gespeichert wurde, ist daher unbekannt.</translation>
-    </message>
-    <message>
-        <source>The connection was closed before the outcome was resolved.</source>
-        <translation>Die Verbindung wurde geschlossen, bevor das Ergebnis geklärt war.</translation>
-    </message>
-    <message>
-        <source>Reconnect, then resolve the outcome.</source>
-        <translation>Verbinden Sie sich erneut und klären Sie dann das Ergebnis.</translation>
-    </message>
-    <message>
-        <source>It is unknown whether the dead letter was deleted.</source>
-        <translation>Es ist unbekannt, ob der Dead Letter gelöscht wurde.</translation>
-    </message>
-    <message>
-        <source>Resolve the outcome before any further action on it.</source>
-        <translation>Klären Sie das Ergebnis vor jeder weiteren Aktion.</translation>
-    </message>
-    <message>
-        <source>It is unknown whether the message was sent.</source>
-        <translation>Es ist unbekannt, ob die Nachricht gesendet wurde.</translation>
-    </message>
-    <message>
-        <source>%1 The journal could not be updated and still lists this action as unfinished.</source>
-        <translation>%1 Das Journal konnte nicht geschrieben werden und führt diese Aktion weiter als offen.</translation>
-    </message>
-    <message>
-        <source>Also deleted other consumer groups&apos; dead letters for the same message: %1, and possibly more.</source>
-        <translation>Auch Dead Letters anderer Consumer-Gruppen zu derselben Nachricht wurden gelöscht: %1 und möglicherweise weitere.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Also deleted the dead letter(s) of %1 for the same message.</source>
-        <translation>
-            <numerusform>Auch der Dead Letter von %1 zu derselben Nachricht wurde gelöscht.</numerusform>
-            <numerusform>Auch die Dead Letters von %1 zu derselben Nachricht wurden gelöscht.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Also deleted %Ln dead letter(s) of other consumer groups for the same message.</source>
-        <translation>
-            <numerusform>Auch %Ln Dead Letter einer anderen Consumer-Gruppe zu derselben Nachricht wurde gelöscht.</numerusform>
-            <numerusform>Auch %Ln Dead Letters anderer Consumer-Gruppen zu derselben Nachricht wurden gelöscht.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Any dead letters of other consumer groups for the same message were also deleted.</source>
-        <translation>Etwaige Dead Letters anderer Consumer-Gruppen zu derselben Nachricht wurden ebenfalls gelöscht.</translation>
-    </message>
-    <message>
-        <source>The dead letter was deleted.</source>
-        <translation>Der Dead Letter wurde gelöscht.</translation>
-    </message>
-    <message>
-        <source>New message ID: %1.</source>
-        <translation>Neue Nachrichten-ID: %1.</translation>
-    </message>
-    <message>
-        <source>New transaction ID: %1.</source>
-        <translation>Neue Transaktions-ID: %1.</translation>
-    </message>
-    <message>
-        <source>The message is no longer in the DLQ. It was deleted by this action or by someone else.</source>
-        <translation>Die Nachricht ist nicht mehr in der DLQ. Sie wurde durch diese Aktion oder von jemand anderem gelöscht.</translation>
-    </message>
-    <message>
-        <source>Resolved manually in the journal: the dead letter was deleted.</source>
-        <translation>Im Journal manuell geklärt: Der Dead Letter wurde gelöscht.</translation>
-    </message>
-    <message>
-        <source>Deleted. A copy is kept in the trash; decrypted payloads are not kept.</source>
-        <translation>Gelöscht. Eine Kopie liegt im Papierkorb; entschlüsselte Payloads werden nicht aufbewahrt.</translation>
-    </message>
-    <message>
-        <source>Deleted. %1 Copies are kept in the trash; decrypted payloads are not kept.</source>
-        <translation>Gelöscht. %1 Kopien liegen im Papierkorb; entschlüsselte Payloads werden nicht aufbewahrt.</translation>
-    </message>
-    <message>
-        <source>The message was sent to %1, but someone else deleted or replayed the dead letter in the meantime. There may be a duplicate.</source>
-        <translation>Die Nachricht wurde an %1 gesendet, aber inzwischen hat jemand anderes den Dead Letter gelöscht oder ein Replay ausgeführt. Möglicherweise gibt es ein Duplikat.</translation>
-    </message>
-    <message>
-        <source>Check the destination for a duplicate.</source>
-        <translation>Prüfen Sie das Ziel auf ein Duplikat.</translation>
-    </message>
-    <message>
-        <source>The message is no longer in the DLQ. It is unknown whether this action or someone else deleted it.</source>
-        <translation>Die Nachricht ist nicht mehr in der DLQ. Ob diese Aktion oder jemand anderes sie gelöscht hat, ist unbekannt.</translation>
-    </message>
-    <message>
-        <source>If necessary, check who else works on this queue.</source>
-        <translation>Prüfen Sie bei Bedarf, wer noch an dieser Queue arbeitet.</translation>
-    </message>
-    <message>
-        <source>The dead letter is no longer in the DLQ, but this does not prove that the message reached %1. Someone else may have deleted it.</source>
-        <translation>Der Dead Letter ist nicht mehr in der DLQ. Das beweist nicht, dass die Nachricht %1 erreicht hat: Jemand anderes kann ihn gelöscht haben.</translation>
-    </message>
-    <message>
-        <source>Check %1 to confirm that the message arrived.</source>
-        <translation>Prüfen Sie in %1, ob die Nachricht angekommen ist.</translation>
-    </message>
-    <message>
-        <source>If it fails again, it returns as a new dead letter.</source>
-        <translation>Schlägt die Nachricht erneut fehl, erscheint sie als neuer Dead Letter.</translation>
-    </message>
-    <message>
-        <source>Resolved manually in the journal: the message arrived in %1.</source>
-        <translation>Im Journal manuell geklärt: Die Nachricht ist in %1 angekommen.</translation>
-    </message>
-    <message>
-        <source>Sent to %1. The dead letter shares its transaction ID with another selected message and is deleted together with it.</source>
-        <translation>An %1 gesendet. Der Dead Letter hat dieselbe Transaktions-ID wie eine andere ausgewählte Nachricht und wird mit ihr zusammen gelöscht.</translation>
-    </message>
-    <message>
-        <source>The replayed message was found, so the replay succeeded. %1</source>
-        <translation>Die Nachricht des Replays wurde gefunden, es war also erfolgreich. %1</translation>
-    </message>
-    <message>
-        <source>The message had already arrived from an earlier attempt, and no duplicate was created. %1</source>
-        <translation>Die Nachricht war schon bei einem früheren Versuch angekommen; es entstand kein Duplikat. %1</translation>
-    </message>
-    <message>
-        <source>%1 The message has the same ID as an earlier attempt. If the broker still remembered that ID, it stored no duplicate, but it does not report this.</source>
-        <translation>%1 Die Nachricht hat dieselbe ID wie ein früherer Versuch. Kannte der Broker diese ID noch, hat er kein Duplikat gespeichert; er meldet das aber nicht.</translation>
-    </message>
-    <message>
-        <source>The first attempt was not stored, so the message has now been sent. %1</source>
-        <translation>Der erste Versuch wurde nicht gespeichert, daher wurde die Nachricht jetzt gesendet. %1</translation>
-    </message>
-    <message>
-        <source>The message is no longer in the DLQ, as expected after a replay. %1</source>
-        <translation>Die Nachricht ist nicht mehr in der DLQ, wie nach einem Replay zu erwarten. %1</translation>
-    </message>
-    <message>
-        <source>%1 The dead letter had already left the DLQ before it could be deleted.</source>
-        <translation>%1 Der Dead Letter war schon vor dem Löschen nicht mehr in der DLQ.</translation>
-    </message>
-    <message>
-        <source>See the message&apos;s history for details. Refresh to update the list.</source>
-        <translation>Details stehen im Verlauf der Nachricht. Aktualisieren Sie die Liste.</translation>
-    </message>
-    <message>
-        <source>Dead Letter Office already deleted it on %1%2, together with another dead letter for the same message. Nothing was done this time.</source>
-        <translation>Dead Letter Office hat ihn bereits am %1%2 gelöscht, zusammen mit einem anderen Dead Letter derselben Nachricht. Diesmal wurde nichts ausgeführt.</translation>
-    </message>
-    <message>
-        <source>Dead Letter Office already replayed it on %1%2. Nothing was done this time.</source>
-        <translation>Dead Letter Office hat das Replay bereits am %1%2 ausgeführt. Diesmal wurde nichts ausgeführt.</translation>
-    </message>
-    <message>
-        <source>Dead Letter Office already purged its DLQ on %1. Nothing was done this time.</source>
-        <translation>Dead Letter Office hat die DLQ bereits am %1 geleert. Diesmal wurde nichts ausgeführt.</translation>
-    </message>
-    <message>
-        <source>Dead Letter Office already deleted it on %1%2. Nothing was done this time.</source>
-        <translation>Dead Letter Office hat die Nachricht bereits am %1%2 gelöscht. Diesmal wurde nichts ausgeführt.</translation>
-    </message>
-    <message>
-        <source>Dead Letter Office already republished and deleted it on %1%2. Nothing was done this time.</source>
-        <translation>Dead Letter Office hat die Nachricht bereits am %1%2 neu veröffentlicht und gelöscht. Diesmal wurde nichts ausgeführt.</translation>
-    </message>
-    <message>
-        <source>It is deleted together with another dead letter that has the same transaction ID. Nothing is sent for it.</source>
-        <translation>Wird zusammen mit einem anderen Dead Letter derselben Transaktions-ID gelöscht. Dafür wird nichts gesendet.</translation>
-    </message>
-    <message>
-        <source>Someone else already replayed or deleted this message. Nothing was done.</source>
-        <translation>Jemand anderes hat diese Nachricht bereits gelöscht oder ein Replay ausgeführt. Es wurde nichts geändert.</translation>
-    </message>
-    <message>
-        <source>Refresh to update the list.</source>
-        <translation>Aktualisieren Sie die Liste.</translation>
-    </message>
-</context>
-<context>
-    <name>trashtexts</name>
-    <message>
-        <source>Deleted</source>
-        <translation>Gelöscht</translation>
-    </message>
-    <message>
-        <source>May have been deleted</source>
-        <translation>Möglicherweise gelöscht</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s)</source>
-        <translation>
-            <numerusform>%Ln Nachricht</numerusform>
-            <numerusform>%Ln Nachrichten</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Republished and deleted</source>
-        <translation>Neu veröffentlicht und gelöscht</translation>
-    </message>
-    <message>
-        <source>Republished; may have been deleted</source>
-        <translation>Neu veröffentlicht; möglicherweise gelöscht</translation>
-    </message>
-    <message>
-        <source>Replayed</source>
-        <translation>Replay ausgeführt</translation>
-    </message>
-    <message>
-        <source>May have been replayed</source>
-        <translation>Replay möglicherweise ausgeführt</translation>
-    </message>
-    <message>
-        <source>The payload was not stored: it was encrypted on the broker, and decrypted payloads are never saved to the trash.</source>
-        <translation>Die Payload wurde nicht gespeichert: Sie war auf dem Broker verschlüsselt, und entschlüsselte Payloads kommen nie in den Papierkorb.</translation>
-    </message>
-    <message>
-        <source>The broker returned no payload, so none was stored.</source>
-        <translation>Der Broker hat keine Payload geliefert, daher wurde keine gespeichert.</translation>
-    </message>
-    <message>
-        <source>The payload, headers and error were permanently deleted from the trash.</source>
-        <translation>Payload, Header und Fehlertext wurden endgültig aus dem Papierkorb gelöscht.</translation>
-    </message>
-    <message>
-        <source>The message was replayed. Republishing it would create a duplicate.</source>
-        <translation>Für die Nachricht wurde ein Replay ausgeführt. Neuveröffentlichen würde ein Duplikat erzeugen.</translation>
-    </message>
-    <message>
-        <source>The message may have been replayed. Resolve the outcome first.</source>
-        <translation>Für die Nachricht wurde möglicherweise ein Replay ausgeführt. Klären Sie zuerst das Ergebnis.</translation>
-    </message>
-    <message>
-        <source>The message may still be in the DLQ. Resolve the outcome first.</source>
-        <translation>Die Nachricht liegt möglicherweise noch in der DLQ. Klären Sie zuerst das Ergebnis.</translation>
-    </message>
-    <message>
-        <source>no messages</source>
-        <translation>keine Nachrichten</translation>
-    </message>
-    <message>
-        <source>%1, %2</source>
-        <comment>12 messages, 4.0 MiB</comment>
-        <translation>%1, %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 and copies of %Ln message(s) not deleted from the DLQ, %2</source>
-        <comment>12 messages and copies of 3 ..., 4.0 MiB</comment>
-        <translation>
-            <numerusform>%1 und die Kopie von %Ln nicht aus der DLQ gelöschten Nachricht, %2</numerusform>
-            <numerusform>%1 und Kopien von %Ln nicht aus der DLQ gelöschten Nachrichten, %2</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln day(s)</source>
-        <translation>
-            <numerusform>%Ln Tag</numerusform>
-            <numerusform>%Ln Tage</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Retention: %1, up to %2.</source>
-        <translation>Aufbewahrung: %1, höchstens %2.</translation>
-    </message>
-    <message>
-        <source>Retention: %1.</source>
-        <translation>Aufbewahrung: %1.</translation>
-    </message>
-    <message>
-        <source>Retention: up to %1.</source>
-        <translation>Aufbewahrung: höchstens %1.</translation>
-    </message>
-    <message>
-        <source>Kept indefinitely.</source>
-        <translation>Unbegrenzte Aufbewahrung.</translation>
     </message>
 </context>
 </TS>

@@ -59,40 +59,101 @@
             <numerusform>The export omits %Ln payloads encrypted on the broker.</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>alerttexts</name>
     <message numerus="yes">
-        <source>%Ln day(s)</source>
+        <source>%n min ago</source>
         <translation>
-            <numerusform>%Ln day</numerusform>
-            <numerusform>%Ln days</numerusform>
+            <numerusform>%n min ago</numerusform>
+            <numerusform>%n min ago</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln hour(s)</source>
+        <source>%n h ago</source>
         <translation>
-            <numerusform>%Ln hour</numerusform>
-            <numerusform>%Ln hours</numerusform>
+            <numerusform>%n h ago</numerusform>
+            <numerusform>%n h ago</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln minute(s)</source>
+        <source>%n d ago</source>
         <translation>
-            <numerusform>%Ln minute</numerusform>
-            <numerusform>%Ln minutes</numerusform>
+            <numerusform>%n d ago</numerusform>
+            <numerusform>%n d ago</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln second(s)</source>
+        <source>%n added</source>
+        <comment>headers</comment>
         <translation>
-            <numerusform>%Ln second</numerusform>
-            <numerusform>%Ln seconds</numerusform>
+            <numerusform>%n added</numerusform>
+            <numerusform>%n added</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>depthtexts</name>
+    <message numerus="yes">
+        <source>%n changed</source>
+        <comment>headers</comment>
+        <translation>
+            <numerusform>%n changed</numerusform>
+            <numerusform>%n changed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n moved</source>
+        <comment>headers</comment>
+        <translation>
+            <numerusform>%n moved</numerusform>
+            <numerusform>%n moved</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n removed</source>
+        <comment>headers</comment>
+        <translation>
+            <numerusform>%n removed</numerusform>
+            <numerusform>%n removed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) may have arrived twice because of a concurrent redrive by someone else.</source>
+        <translation>
+            <numerusform>%Ln message may have arrived twice because of a concurrent redrive by someone else.</numerusform>
+            <numerusform>%Ln messages may have arrived twice because of a concurrent redrive by someone else.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This cannot be undone. The trash will not keep %Ln payload(s): encrypted, possibly encrypted, or not provided by the broker.</source>
+        <translation>
+            <numerusform>This cannot be undone. The trash will not keep %Ln payload: encrypted, possibly encrypted, or not provided by the broker.</numerusform>
+            <numerusform>This cannot be undone. The trash will not keep %Ln payloads: encrypted, possibly encrypted, or not provided by the broker.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This includes %Ln different message(s) that only share the transaction ID and will not be sent.</source>
+        <translation>
+            <numerusform>This includes %Ln different message that only shares the transaction ID and will not be sent.</numerusform>
+            <numerusform>This includes %Ln different messages that only share the transaction ID and will not be sent.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Purged %Ln dead letter(s) from %1.</source>
+        <translation>
+            <numerusform>Purged %Ln dead letter from %1.</numerusform>
+            <numerusform>Purged %Ln dead letters from %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Also deleted the dead letter(s) of %1 for the same message.</source>
+        <translation>
+            <numerusform>Also deleted the dead letter of %1 for the same message.</numerusform>
+            <numerusform>Also deleted the dead letters of %1 for the same message.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Also deleted %Ln dead letter(s) of other consumer groups for the same message.</source>
+        <translation>
+            <numerusform>Also deleted %Ln dead letter of another consumer group for the same message.</numerusform>
+            <numerusform>Also deleted %Ln dead letters of other consumer groups for the same message.</numerusform>
+        </translation>
+    </message>
     <message numerus="yes">
         <source>%Ln other(s)</source>
         <comment>queues or groups that are not drawn each for itself</comment>
@@ -131,6 +192,393 @@
         <translation>
             <numerusform>%n d</numerusform>
             <numerusform>%n d</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>growing by about %Ln/min</source>
+        <translation>
+            <numerusform>growing by about %Ln/min</numerusform>
+            <numerusform>growing by about %Ln/min</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>growing by about %Ln/h</source>
+        <translation>
+            <numerusform>growing by about %Ln/h</numerusform>
+            <numerusform>growing by about %Ln/h</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>shrinking by about %Ln/min</source>
+        <translation>
+            <numerusform>shrinking by about %Ln/min</numerusform>
+            <numerusform>shrinking by about %Ln/min</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>shrinking by about %Ln/h</source>
+        <translation>
+            <numerusform>shrinking by about %Ln/h</numerusform>
+            <numerusform>shrinking by about %Ln/h</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln min</source>
+        <translation>
+            <numerusform>%Ln min</numerusform>
+            <numerusform>%Ln min</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln h</source>
+        <translation>
+            <numerusform>%Ln h</numerusform>
+            <numerusform>%Ln h</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln day(s)</source>
+        <translation>
+            <numerusform>%Ln day</numerusform>
+            <numerusform>%Ln days</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more in the last 5 minutes</source>
+        <translation>
+            <numerusform>%Ln more in the last 5 minutes</numerusform>
+            <numerusform>%Ln more in the last 5 minutes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more in 5 min</source>
+        <translation>
+            <numerusform>%Ln more in 5 min</numerusform>
+            <numerusform>%Ln more in 5 min</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more</source>
+        <translation>
+            <numerusform>%Ln more</numerusform>
+            <numerusform>%Ln more</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln fewer in the last 5 minutes</source>
+        <translation>
+            <numerusform>%Ln fewer in the last 5 minutes</numerusform>
+            <numerusform>%Ln fewer in the last 5 minutes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln fewer in 5 min</source>
+        <translation>
+            <numerusform>%Ln fewer in 5 min</numerusform>
+            <numerusform>%Ln fewer in 5 min</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln fewer</source>
+        <translation>
+            <numerusform>%Ln fewer</numerusform>
+            <numerusform>%Ln fewer</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>and %Ln more</source>
+        <comment>queues that are not shown</comment>
+        <translation>
+            <numerusform>and %Ln more</numerusform>
+            <numerusform>and %Ln more</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>⋯ %Ln unchanged line(s) hidden</source>
+        <translation>
+            <numerusform>⋯ %Ln unchanged line hidden</numerusform>
+            <numerusform>⋯ %Ln unchanged lines hidden</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The file omits %Ln decrypted payload(s). Messages without a payload cannot be republished.</source>
+        <translation>
+            <numerusform>The file omits %Ln decrypted payload. Messages without a payload cannot be republished.</numerusform>
+            <numerusform>The file omits %Ln decrypted payloads. Messages without a payload cannot be republished.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln decrypted payload(s) will be omitted by default. Messages without a payload can be replayed or deleted, but not republished. Included payloads are visible to anyone who can read the file.</source>
+        <translation>
+            <numerusform>%Ln decrypted payload will be omitted by default. Messages without a payload can be replayed or deleted, but not republished. Included payloads are visible to anyone who can read the file.</numerusform>
+            <numerusform>%Ln decrypted payloads will be omitted by default. Messages without a payload can be replayed or deleted, but not republished. Included payloads are visible to anyone who can read the file.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln invalid line(s), starting at line %1.</source>
+        <translation>
+            <numerusform>Skipped %Ln invalid line (line %1).</numerusform>
+            <numerusform>Skipped %Ln invalid lines, starting at line %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>and %Ln more queue(s)</source>
+        <translation>
+            <numerusform>and %Ln more queue</numerusform>
+            <numerusform>and %Ln more queues</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The source queue is not reported for %Ln message(s).</source>
+        <translation>
+            <numerusform>The source queue is not reported for %Ln message.</numerusform>
+            <numerusform>The source queue is not reported for %Ln messages.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln dead letter(s) belong to a message that is also selected for another consumer group. Each dead letter publishes its own copy, and all consumer groups receive every copy.</source>
+        <translation>
+            <numerusform>%Ln dead letter belongs to a message that is also selected for another consumer group. Each dead letter publishes its own copy, and all consumer groups receive every copy.</numerusform>
+            <numerusform>%Ln dead letters belong to messages that are also selected for another consumer group. Each dead letter publishes its own copy, and all consumer groups receive every copy.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) replayed.</source>
+        <translation>
+            <numerusform>%Ln message replayed.</numerusform>
+            <numerusform>%Ln messages replayed.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) deleted.</source>
+        <translation>
+            <numerusform>%Ln message deleted.</numerusform>
+            <numerusform>%Ln messages deleted.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) republished.</source>
+        <translation>
+            <numerusform>%Ln message republished.</numerusform>
+            <numerusform>%Ln messages republished.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Replay %Ln message(s)</source>
+        <translation>
+            <numerusform>Replay %Ln message</numerusform>
+            <numerusform>Replay %Ln messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Republish %Ln message(s)</source>
+        <translation>
+            <numerusform>Republish %Ln message</numerusform>
+            <numerusform>Republish %Ln messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Republish %Ln message(s) to queue</source>
+        <translation>
+            <numerusform>Republish %Ln message to queue</numerusform>
+            <numerusform>Republish %Ln messages to queue</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %Ln message(s)</source>
+        <translation>
+            <numerusform>Delete %Ln message</numerusform>
+            <numerusform>Delete %Ln messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Replay %Ln message(s)</source>
+        <translation>
+            <numerusform>&amp;Replay %Ln message</numerusform>
+            <numerusform>&amp;Replay %Ln messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Republish %Ln message(s)</source>
+        <translation>
+            <numerusform>&amp;Republish %Ln message</numerusform>
+            <numerusform>&amp;Republish %Ln messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Republish %Ln message(s) to queue</source>
+        <translation>
+            <numerusform>&amp;Republish %Ln message to queue</numerusform>
+            <numerusform>&amp;Republish %Ln messages to queue</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Delete %Ln message(s)</source>
+        <translation>
+            <numerusform>&amp;Delete %Ln message</numerusform>
+            <numerusform>&amp;Delete %Ln messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln failed again</source>
+        <translation>
+            <numerusform>%Ln failed again</numerusform>
+            <numerusform>%Ln failed again</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s)</source>
+        <translation>
+            <numerusform>%Ln message</numerusform>
+            <numerusform>%Ln messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 and copies of %Ln message(s) not deleted from the DLQ, %2</source>
+        <comment>12 messages and copies of 3 ..., 4.0 MiB</comment>
+        <translation>
+            <numerusform>%1 and a copy of %Ln message not deleted from the DLQ, %2</numerusform>
+            <numerusform>%1 and copies of %Ln messages not deleted from the DLQ, %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln hour(s)</source>
+        <translation>
+            <numerusform>%Ln hour</numerusform>
+            <numerusform>%Ln hours</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln minute(s)</source>
+        <translation>
+            <numerusform>%Ln minute</numerusform>
+            <numerusform>%Ln minutes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln second(s)</source>
+        <translation>
+            <numerusform>%Ln second</numerusform>
+            <numerusform>%Ln seconds</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Omitted %Ln message(s) too large for this format: %1</source>
+        <translation>
+            <numerusform>Omitted %Ln message too large for this format: %1</numerusform>
+            <numerusform>Omitted %Ln messages too large for this format: %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Exported %Ln message(s) without the decrypted payload(s).</source>
+        <translation>
+            <numerusform>Exported %Ln message without the decrypted payload.</numerusform>
+            <numerusform>Exported %Ln messages without the decrypted payloads.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Truncated %Ln value(s) too long for a spreadsheet cell.</source>
+        <translation>
+            <numerusform>Truncated %Ln value too long for a spreadsheet cell.</numerusform>
+            <numerusform>Truncated %Ln values too long for a spreadsheet cell.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln payload(s) could not be decrypted and will be exported encrypted.</source>
+        <translation>
+            <numerusform>%Ln payload could not be decrypted and will be exported encrypted.</numerusform>
+            <numerusform>%Ln payloads could not be decrypted and will be exported encrypted.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) will be exported without a payload because the broker listed none.</source>
+        <translation>
+            <numerusform>%Ln message will be exported without a payload because the broker listed none.</numerusform>
+            <numerusform>%Ln messages will be exported without a payload because the broker listed none.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) with a decrypted payload. Decrypted payloads are omitted by default; if you include them, anyone with the file can read them.</source>
+        <translation>
+            <numerusform>%Ln message with a decrypted payload. Decrypted payloads are omitted by default; if you include them, anyone with the file can read them.</numerusform>
+            <numerusform>%Ln messages with a decrypted payload. Decrypted payloads are omitted by default; if you include them, anyone with the file can read them.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Payload columns stay empty for %Ln message(s) with a decrypted payload.</source>
+        <translation>
+            <numerusform>Payload columns stay empty for %Ln message with a decrypted payload.</numerusform>
+            <numerusform>Payload columns stay empty for %Ln messages with a decrypted payload.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln replayed</source>
+        <translation>
+            <numerusform>%Ln replayed</numerusform>
+            <numerusform>%Ln replayed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln deleted</source>
+        <translation>
+            <numerusform>%Ln deleted</numerusform>
+            <numerusform>%Ln deleted</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln republished</source>
+        <translation>
+            <numerusform>%Ln republished</numerusform>
+            <numerusform>%Ln republished</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>checked %Ln day(s) ago</source>
+        <translation>
+            <numerusform>checked %Ln day ago</numerusform>
+            <numerusform>checked %Ln days ago</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resolved later</source>
+        <translation>
+            <numerusform>%Ln resolved later</numerusform>
+            <numerusform>%Ln resolved later</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln unresolved</source>
+        <translation>
+            <numerusform>%Ln unresolved</numerusform>
+            <numerusform>%Ln unresolved</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln failed again so far</source>
+        <translation>
+            <numerusform>%Ln failed again so far</numerusform>
+            <numerusform>%Ln failed again so far</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln attempt(s)</source>
+        <translation>
+            <numerusform>%Ln attempt</numerusform>
+            <numerusform>%Ln attempts</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>and %Ln more step(s)</source>
+        <translation>
+            <numerusform>and %Ln more step</numerusform>
+            <numerusform>and %Ln more steps</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln also deleted</source>
+        <translation>
+            <numerusform>%Ln also deleted</numerusform>
+            <numerusform>%Ln also deleted</numerusform>
         </translation>
     </message>
 </context>
@@ -200,6 +648,16 @@
     </message>
 </context>
 <context>
+    <name>dlo::DecryptionController</name>
+    <message numerus="yes">
+        <source>This payload is encrypted, and none of the %Ln configured key(s) decrypts it.</source>
+        <translation>
+            <numerusform>This payload is encrypted, and the configured key does not decrypt it.</numerusform>
+            <numerusform>This payload is encrypted, and none of the %Ln configured keys decrypts it.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::DepthSaver</name>
     <message numerus="yes">
         <source>%Ln row(s) saved to %1.</source>
@@ -211,13 +669,6 @@
 </context>
 <context>
     <name>dlo::DiffView</name>
-    <message numerus="yes">
-        <source>⋯ %Ln unchanged line(s) hidden</source>
-        <translation>
-            <numerusform>⋯ %Ln unchanged line hidden</numerusform>
-            <numerusform>⋯ %Ln unchanged lines hidden</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>%Ln change(s), whitespace only.</source>
         <translation>
@@ -279,6 +730,16 @@
     </message>
 </context>
 <context>
+    <name>dlo::DryRunView</name>
+    <message numerus="yes">
+        <source>%Ln similar message(s) left alone: the fix does not match.</source>
+        <translation>
+            <numerusform>%Ln similar message left alone: the fix does not match.</numerusform>
+            <numerusform>%Ln similar messages left alone: the fix does not match.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::ExpiryNotice</name>
     <message numerus="yes">
         <source>%Ln message(s) expire within 24 hours, the first at %1.</source>
@@ -316,6 +777,23 @@
         <translation>
             <numerusform>%Ln match replaced.</numerusform>
             <numerusform>%Ln matches replaced.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::FixOfferBar</name>
+    <message numerus="yes">
+        <source>Apply saved fix “%1” to %Ln message(s)…</source>
+        <translation>
+            <numerusform>Apply saved fix “%1” to %Ln message…</numerusform>
+            <numerusform>Apply saved fix “%1” to %Ln messages…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Apply to %Ln similar message(s)…</source>
+        <translation>
+            <numerusform>Apply to %Ln similar message…</numerusform>
+            <numerusform>Apply to %Ln similar messages…</numerusform>
         </translation>
     </message>
 </context>
@@ -454,27 +932,20 @@
 <context>
     <name>dlo::LetterHeading</name>
     <message numerus="yes">
-        <source>Failed %1, after %Ln retry(s)</source>
+        <source>%Ln retry(s)</source>
         <translation>
-            <numerusform>Failed %1, after %Ln retry</numerusform>
-            <numerusform>Failed %1, after %Ln retries</numerusform>
+            <numerusform>%Ln retry</numerusform>
+            <numerusform>%Ln retries</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>dlo::LetterPane</name>
     <message numerus="yes">
-        <source>%Ln message(s) selected. Use the Redrive menu to replay, republish or delete the selection.</source>
+        <source>%Ln message(s) selected</source>
         <translation>
-            <numerusform>%Ln message selected. Use the Redrive menu to replay, republish or delete the selection.</numerusform>
-            <numerusform>%Ln messages selected. Use the Redrive menu to replay, republish or delete the selection.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This payload is encrypted, and none of the %Ln configured key(s) decrypts it.</source>
-        <translation>
-            <numerusform>This payload is encrypted, and the configured key does not decrypt it.</numerusform>
-            <numerusform>This payload is encrypted, and none of the %Ln configured keys decrypts it.</numerusform>
+            <numerusform>%Ln message selected</numerusform>
+            <numerusform>%Ln messages selected</numerusform>
         </translation>
     </message>
 </context>
@@ -540,6 +1011,16 @@
     </message>
 </context>
 <context>
+    <name>dlo::PreflightPanel</name>
+    <message numerus="yes">
+        <source>Create the new queue(s) “%1”</source>
+        <translation>
+            <numerusform>Create the new queue “%1”</numerusform>
+            <numerusform>Create the new queues “%1”</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::PurgeDialog</name>
     <message numerus="yes">
         <source>The purge takes up to %Ln second(s). During that time, new arrivals may also be deleted and another purge is rejected.</source>
@@ -580,6 +1061,23 @@
         <translation>
             <numerusform>Run “%1” started: %Ln message</numerusform>
             <numerusform>Run “%1” started: %Ln messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln failed again</source>
+        <translation>
+            <numerusform>%Ln failed again</numerusform>
+            <numerusform>%Ln failed again</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::RunPane</name>
+    <message numerus="yes">
+        <source>%Ln failed again</source>
+        <translation>
+            <numerusform>%Ln failed again</numerusform>
+            <numerusform>%Ln failed again</numerusform>
         </translation>
     </message>
 </context>
@@ -729,442 +1227,6 @@
         <translation>
             <numerusform>%Ln run was interrupted.</numerusform>
             <numerusform>%Ln runs were interrupted.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>exporttexts</name>
-    <message numerus="yes">
-        <source>%Ln message(s)</source>
-        <translation>
-            <numerusform>%Ln message</numerusform>
-            <numerusform>%Ln messages</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Omitted %Ln message(s) too large for this format: %1</source>
-        <translation>
-            <numerusform>Omitted %Ln message too large for this format: %1</numerusform>
-            <numerusform>Omitted %Ln messages too large for this format: %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Exported %Ln message(s) without the decrypted payload(s).</source>
-        <translation>
-            <numerusform>Exported %Ln message without the decrypted payload.</numerusform>
-            <numerusform>Exported %Ln messages without the decrypted payloads.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Truncated %Ln value(s) too long for a spreadsheet cell.</source>
-        <translation>
-            <numerusform>Truncated %Ln value too long for a spreadsheet cell.</numerusform>
-            <numerusform>Truncated %Ln values too long for a spreadsheet cell.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln payload(s) could not be decrypted and will be exported encrypted.</source>
-        <translation>
-            <numerusform>%Ln payload could not be decrypted and will be exported encrypted.</numerusform>
-            <numerusform>%Ln payloads could not be decrypted and will be exported encrypted.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s) will be exported without a payload because the broker listed none.</source>
-        <translation>
-            <numerusform>%Ln message will be exported without a payload because the broker listed none.</numerusform>
-            <numerusform>%Ln messages will be exported without a payload because the broker listed none.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s) with a decrypted payload. Decrypted payloads are omitted by default; if you include them, anyone with the file can read them.</source>
-        <translation>
-            <numerusform>%Ln message with a decrypted payload. Decrypted payloads are omitted by default; if you include them, anyone with the file can read them.</numerusform>
-            <numerusform>%Ln messages with a decrypted payload. Decrypted payloads are omitted by default; if you include them, anyone with the file can read them.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Payload columns stay empty for %Ln message(s) with a decrypted payload.</source>
-        <translation>
-            <numerusform>Payload columns stay empty for %Ln message with a decrypted payload.</numerusform>
-            <numerusform>Payload columns stay empty for %Ln messages with a decrypted payload.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>forecasttexts</name>
-    <message numerus="yes">
-        <source>growing by about %Ln/min</source>
-        <translation>
-            <numerusform>growing by about %Ln/min</numerusform>
-            <numerusform>growing by about %Ln/min</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>growing by about %Ln/h</source>
-        <translation>
-            <numerusform>growing by about %Ln/h</numerusform>
-            <numerusform>growing by about %Ln/h</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>shrinking by about %Ln/min</source>
-        <translation>
-            <numerusform>shrinking by about %Ln/min</numerusform>
-            <numerusform>shrinking by about %Ln/min</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>shrinking by about %Ln/h</source>
-        <translation>
-            <numerusform>shrinking by about %Ln/h</numerusform>
-            <numerusform>shrinking by about %Ln/h</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln min</source>
-        <translation>
-            <numerusform>%Ln min</numerusform>
-            <numerusform>%Ln min</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln h</source>
-        <translation>
-            <numerusform>%Ln h</numerusform>
-            <numerusform>%Ln h</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln day(s)</source>
-        <translation>
-            <numerusform>%Ln day</numerusform>
-            <numerusform>%Ln days</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>overviewtexts</name>
-    <message numerus="yes">
-        <source>%Ln more in the last 5 minutes</source>
-        <translation>
-            <numerusform>%Ln more in the last 5 minutes</numerusform>
-            <numerusform>%Ln more in the last 5 minutes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln more in 5 min</source>
-        <translation>
-            <numerusform>%Ln more in 5 min</numerusform>
-            <numerusform>%Ln more in 5 min</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln more</source>
-        <translation>
-            <numerusform>%Ln more</numerusform>
-            <numerusform>%Ln more</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln fewer in the last 5 minutes</source>
-        <translation>
-            <numerusform>%Ln fewer in the last 5 minutes</numerusform>
-            <numerusform>%Ln fewer in the last 5 minutes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln fewer in 5 min</source>
-        <translation>
-            <numerusform>%Ln fewer in 5 min</numerusform>
-            <numerusform>%Ln fewer in 5 min</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln fewer</source>
-        <translation>
-            <numerusform>%Ln fewer</numerusform>
-            <numerusform>%Ln fewer</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>and %Ln more</source>
-        <comment>queues that are not shown</comment>
-        <translation>
-            <numerusform>and %Ln more</numerusform>
-            <numerusform>and %Ln more</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>planfiletexts</name>
-    <message numerus="yes">
-        <source>The file omits %Ln decrypted payload(s). Messages without a payload cannot be republished.</source>
-        <translation>
-            <numerusform>The file omits %Ln decrypted payload. Messages without a payload cannot be republished.</numerusform>
-            <numerusform>The file omits %Ln decrypted payloads. Messages without a payload cannot be republished.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln decrypted payload(s) will be omitted by default. Messages without a payload can be replayed or deleted, but not republished. Included payloads are visible to anyone who can read the file.</source>
-        <translation>
-            <numerusform>%Ln decrypted payload will be omitted by default. Messages without a payload can be replayed or deleted, but not republished. Included payloads are visible to anyone who can read the file.</numerusform>
-            <numerusform>%Ln decrypted payloads will be omitted by default. Messages without a payload can be replayed or deleted, but not republished. Included payloads are visible to anyone who can read the file.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Skipped %Ln invalid line(s), starting at line %1.</source>
-        <translation>
-            <numerusform>Skipped %Ln invalid line (line %1).</numerusform>
-            <numerusform>Skipped %Ln invalid lines, starting at line %1.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>plantexts</name>
-    <message numerus="yes">
-        <source>and %Ln more queue(s)</source>
-        <translation>
-            <numerusform>and %Ln more queue</numerusform>
-            <numerusform>and %Ln more queues</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s) from %1 (%2). New arrivals are not included.</source>
-        <translation>
-            <numerusform>%Ln message from %1 (%2). New arrivals are not included.</numerusform>
-            <numerusform>%Ln messages from %1 (%2). New arrivals are not included.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s) from %1, %2 in total. New arrivals are not included.</source>
-        <translation>
-            <numerusform>%Ln message from %1, %2 in total. New arrivals are not included.</numerusform>
-            <numerusform>%Ln messages from %1, %2 in total. New arrivals are not included.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The source queue is not reported for %Ln message(s).</source>
-        <translation>
-            <numerusform>The source queue is not reported for %Ln message.</numerusform>
-            <numerusform>The source queue is not reported for %Ln messages.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln dead letter(s) belong to a message that is also selected for another consumer group. Each dead letter publishes its own copy, and all consumer groups receive every copy.</source>
-        <translation>
-            <numerusform>%Ln dead letter belongs to a message that is also selected for another consumer group. Each dead letter publishes its own copy, and all consumer groups receive every copy.</numerusform>
-            <numerusform>%Ln dead letters belong to messages that are also selected for another consumer group. Each dead letter publishes its own copy, and all consumer groups receive every copy.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>runtexts</name>
-    <message numerus="yes">
-        <source>%Ln message(s) replayed.</source>
-        <translation>
-            <numerusform>%Ln message replayed.</numerusform>
-            <numerusform>%Ln messages replayed.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s) deleted.</source>
-        <translation>
-            <numerusform>%Ln message deleted.</numerusform>
-            <numerusform>%Ln messages deleted.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s) republished.</source>
-        <translation>
-            <numerusform>%Ln message republished.</numerusform>
-            <numerusform>%Ln messages republished.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Replay %Ln message(s)</source>
-        <translation>
-            <numerusform>Replay %Ln message</numerusform>
-            <numerusform>Replay %Ln messages</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Republish %Ln message(s)</source>
-        <translation>
-            <numerusform>Republish %Ln message</numerusform>
-            <numerusform>Republish %Ln messages</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Republish %Ln message(s) to queue</source>
-        <translation>
-            <numerusform>Republish %Ln message to queue</numerusform>
-            <numerusform>Republish %Ln messages to queue</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Delete %Ln message(s)</source>
-        <translation>
-            <numerusform>Delete %Ln message</numerusform>
-            <numerusform>Delete %Ln messages</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Replay %Ln message(s)</source>
-        <translation>
-            <numerusform>&amp;Replay %Ln message</numerusform>
-            <numerusform>&amp;Replay %Ln messages</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Republish %Ln message(s)</source>
-        <translation>
-            <numerusform>&amp;Republish %Ln message</numerusform>
-            <numerusform>&amp;Republish %Ln messages</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Republish %Ln message(s) to queue</source>
-        <translation>
-            <numerusform>&amp;Republish %Ln message to queue</numerusform>
-            <numerusform>&amp;Republish %Ln messages to queue</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Delete %Ln message(s)</source>
-        <translation>
-            <numerusform>&amp;Delete %Ln message</numerusform>
-            <numerusform>&amp;Delete %Ln messages</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln failed again</source>
-        <translation>
-            <numerusform>%Ln failed again</numerusform>
-            <numerusform>%Ln failed again</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>sentences</name>
-    <message numerus="yes">
-        <source>%n min ago</source>
-        <translation>
-            <numerusform>%n min ago</numerusform>
-            <numerusform>%n min ago</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n h ago</source>
-        <translation>
-            <numerusform>%n h ago</numerusform>
-            <numerusform>%n h ago</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n d ago</source>
-        <translation>
-            <numerusform>%n d ago</numerusform>
-            <numerusform>%n d ago</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n added</source>
-        <comment>headers</comment>
-        <translation>
-            <numerusform>%n added</numerusform>
-            <numerusform>%n added</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n changed</source>
-        <comment>headers</comment>
-        <translation>
-            <numerusform>%n changed</numerusform>
-            <numerusform>%n changed</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n moved</source>
-        <comment>headers</comment>
-        <translation>
-            <numerusform>%n moved</numerusform>
-            <numerusform>%n moved</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n removed</source>
-        <comment>headers</comment>
-        <translation>
-            <numerusform>%n removed</numerusform>
-            <numerusform>%n removed</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s) may have arrived twice because of a concurrent redrive by someone else.</source>
-        <translation>
-            <numerusform>%Ln message may have arrived twice because of a concurrent redrive by someone else.</numerusform>
-            <numerusform>%Ln messages may have arrived twice because of a concurrent redrive by someone else.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This cannot be undone. The trash will not keep %Ln payload(s): encrypted, possibly encrypted, or not provided by the broker.</source>
-        <translation>
-            <numerusform>This cannot be undone. The trash will not keep %Ln payload: encrypted, possibly encrypted, or not provided by the broker.</numerusform>
-            <numerusform>This cannot be undone. The trash will not keep %Ln payloads: encrypted, possibly encrypted, or not provided by the broker.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This includes %Ln different message(s) that only share the transaction ID and will not be sent.</source>
-        <translation>
-            <numerusform>This includes %Ln different message that only shares the transaction ID and will not be sent.</numerusform>
-            <numerusform>This includes %Ln different messages that only share the transaction ID and will not be sent.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Purged %Ln dead letter(s) from %1.</source>
-        <translation>
-            <numerusform>Purged %Ln dead letter from %1.</numerusform>
-            <numerusform>Purged %Ln dead letters from %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Also deleted the dead letter(s) of %1 for the same message.</source>
-        <translation>
-            <numerusform>Also deleted the dead letter of %1 for the same message.</numerusform>
-            <numerusform>Also deleted the dead letters of %1 for the same message.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Also deleted %Ln dead letter(s) of other consumer groups for the same message.</source>
-        <translation>
-            <numerusform>Also deleted %Ln dead letter of another consumer group for the same message.</numerusform>
-            <numerusform>Also deleted %Ln dead letters of other consumer groups for the same message.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>trashtexts</name>
-    <message numerus="yes">
-        <source>%Ln message(s)</source>
-        <translation>
-            <numerusform>%Ln message</numerusform>
-            <numerusform>%Ln messages</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 and copies of %Ln message(s) not deleted from the DLQ, %2</source>
-        <comment>12 messages and copies of 3 ..., 4.0 MiB</comment>
-        <translation>
-            <numerusform>%1 and a copy of %Ln message not deleted from the DLQ, %2</numerusform>
-            <numerusform>%1 and copies of %Ln messages not deleted from the DLQ, %2</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln day(s)</source>
-        <translation>
-            <numerusform>%Ln day</numerusform>
-            <numerusform>%Ln days</numerusform>
         </translation>
     </message>
 </context>
