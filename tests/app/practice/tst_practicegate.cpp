@@ -248,7 +248,7 @@ void TestPracticeGate::servesALineToTry_data()
     QTest::addColumn<bool>("proxy");
     QTest::addColumn<bool>("auth");
     QTest::addColumn<QString>("credential");
-    QTest::newRow("open") << Profile::Raft2 << false << false << u"none needed"_s;
+    QTest::newRow("open") << Profile::Raft2 << false << false << u"not required"_s;
     QTest::newRow("auth") << Profile::Cpp015 << false << true << u"practice-read-only"_s;
     QTest::newRow("rust proxy") << Profile::Pg16 << true << false << u"qk_practice_read"_s;
     QTest::newRow("node proxy") << Profile::Cpp015 << true << false << u"practice-session"_s;
