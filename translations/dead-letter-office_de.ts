@@ -6718,6 +6718,10 @@ Nicht verfügbar: %2</translation>
         <source>Enter a reason.</source>
         <translation>Geben Sie einen Grund ein.</translation>
     </message>
+    <message>
+        <source>message %1, consumer group %2</source>
+        <translation>Nachricht %1, Consumer-Gruppe %2</translation>
+    </message>
 </context>
 <context>
     <name>dlo::DepthContent</name>

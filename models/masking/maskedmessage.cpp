@@ -164,7 +164,7 @@ std::optional<QSet<QString>> wordsInBoth(const QString &error, const QByteArray 
 QString MaskedPayload::text(qsizetype longest) const
 {
     const QByteArray indented = jsontext::indent(bytes).value_or(bytes);
-    const QString all = QString::fromUtf8(indented.left(4 * (longest + 1)));
+    QString all = QString::fromUtf8(indented.left(4 * (longest + 1)));
     if (all.size() <= longest)
         return all;
     return all.left(longest - (all[longest].isLowSurrogate() ? 1 : 0)) + u'…';

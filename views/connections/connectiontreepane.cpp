@@ -40,10 +40,10 @@ qint64 largestCount(const QueueTreeModel &model, const QModelIndex &parent)
 }
 
 //! The first row whose name is \a words, otherwise the first that contains them; higher levels first.
-QModelIndex bestMatch(const QAbstractItemModel &model, const QString &words)
+QModelIndex bestMatch(const QAbstractItemModel &model, const QString &words, const QModelIndex &root = {})
 {
     QModelIndex partial;
-    QModelIndexList parents{QModelIndex()};
+    QModelIndexList parents{root};
     while (!parents.isEmpty()) {
         const QModelIndex parent = parents.takeFirst();
         for (int row = 0; row < model.rowCount(parent); ++row) {
@@ -328,7 +328,14 @@ void ConnectionTreePane::select(const QModelIndex &index)
 void ConnectionTreePane::acceptMatch()
 {
     const QString words = m_find->text().trimmed();
-    const QModelIndex match = m_proxy.mapToSource(words.isEmpty() ? m_tree->currentIndex() : bestMatch(m_proxy, words));
+    QModelIndex found = words.isEmpty() ? m_tree->currentIndex() : bestMatch(m_proxy, words);
+    if (const Session *shown = m_workspace.current(); shown && found.parent().isValid() && !words.isEmpty()) {
+        // Staging and production have queues of the same names: stay on the connection that is shown.
+        const QModelIndex root = m_proxy.mapFromSource(m_model.find(shown->profile().id));
+        if (const QModelIndex here = root.isValid() ? bestMatch(m_proxy, words, root) : root; here.isValid())
+            found = here;
+    }
+    const QModelIndex match = m_proxy.mapToSource(found);
     if (!match.isValid())
         return;
     const QString id = match.data(QueueTreeModel::ProfileIdRole).toString();

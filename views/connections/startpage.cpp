@@ -30,6 +30,7 @@ QCommandLinkButton *beginning(QAction *action, const QString &name, const QStrin
     auto *button = new QCommandLinkButton(text, description, parent);
     button->setObjectName(name);
     button->setIcon(action->icon());
+    button->setAutoDefault(true); // Enter presses it
     button->setAccessibleName(text);
     button->setAccessibleDescription(description);
     QObject::connect(button, &QAbstractButton::clicked, action, &QAction::trigger);
@@ -58,6 +59,12 @@ StartPage::StartPage(ProfileStore &profiles, QAction *newConnection, QAction *pr
     build(newConnection, practice);
     listConnections();
     connect(&profiles, &ProfileStore::changed, this, &StartPage::listConnections);
+}
+
+void StartPage::focusInEvent(QFocusEvent * /*event*/)
+{
+    QWidget *first = m_list->isEmpty() ? findChild<QWidget *>(u"startNewConnection"_s) : m_list->itemAt(0)->widget();
+    first->setFocus(Qt::TabFocusReason);
 }
 
 void StartPage::build(QAction *newConnection, QAction *practice)
@@ -120,6 +127,7 @@ void StartPage::listConnections()
         button->setDescription(sentences::environment(profile.environment) + u" · "_s + profile.url.toDisplayString());
         button->setObjectName(u"startConnection"_s);
         button->setIcon(lineIcon(u"connect"_s));
+        button->setAutoDefault(true);
         button->setAccessibleName(tr("Connect to %1").arg(visible(profile.name)));
         connect(button, &QAbstractButton::clicked, this, [this, id = profile.id] { Q_EMIT connectRequested(id); });
         m_list->addWidget(button);

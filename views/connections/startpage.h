@@ -22,6 +22,9 @@ public:
 Q_SIGNALS:
     void connectRequested(const QString &profileId);
 
+protected:
+    void focusInEvent(QFocusEvent *event) override; //!< passes the focus to the first button
+
 private:
     void build(QAction *newConnection, QAction *practice);
     void listConnections();

@@ -31,6 +31,7 @@ PurgeDialog::PurgeDialog(const QString &queue, const QString &group, Session *se
     : CarefulDialog(parent)
     , m_queue(queue)
     , m_session(session)
+    , m_scope(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_group(new QComboBox(this))
     , m_count(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_ofExport(new PlainLabel(PlainLabel::Fit::Wrap, this))
@@ -93,16 +94,7 @@ void PurgeDialog::buildLayout()
     auto bold = connection->font();
     bold.setBold(true);
     connection->setFont(bold);
-    auto *what = new PlainLabel(tr("The broker deletes all dead letters of %1 in one step, including any that have "
-                                   "just arrived or are not listed. They are not redelivered.")
-                                    .arg(visible(m_queue)),
-                                PlainLabel::Fit::Wrap, this);
-    what->setObjectName("purgeText"_L1);
-    if (const int seconds = m_session->info().capabilities.purgeSeconds; seconds > 0)
-        what->setText(what->fullText() + u' '
-                      + tr("The purge takes up to %Ln second(s). During that time, new arrivals may also be deleted "
-                           "and another purge is rejected.",
-                           nullptr, seconds));
+    m_scope->setObjectName("purgeText"_L1);
     auto *kept
         = new PlainLabel(u"⚠ "_s + tr("This cannot be undone.") + u' '
                              + tr("Nothing is kept in the trash, and the journal records only the purge. To keep "
@@ -140,7 +132,7 @@ void PurgeDialog::buildLayout()
     column->setContentsMargins(16, 16, 16, 16);
     column->setSpacing(8);
     column->addWidget(connection);
-    column->addWidget(what);
+    column->addWidget(m_scope);
     column->addLayout(form);
     column->addWidget(kept);
     column->addLayout(line);
@@ -159,6 +151,20 @@ void PurgeDialog::count()
     m_counting = bool(m_session->info().capabilities.can(Ability::Depth));
     if (m_counting)
         m_session->depth().sampleNow();
+}
+
+QString PurgeDialog::scopeText() const
+{
+    const QString place = visible(m_queue) + (group().isEmpty() ? QString() : u" › "_s + sentences::groupName(group()));
+    QString text = tr("The broker deletes all dead letters of %1 in one step, including any that have just arrived or "
+                      "are not listed. They are not redelivered.")
+                       .arg(place);
+    if (const int seconds = m_session->info().capabilities.purgeSeconds; seconds > 0)
+        text += u' '
+            + tr("The purge takes up to %Ln second(s). During that time, new arrivals may also be deleted and another "
+                 "purge is rejected.",
+                 nullptr, seconds);
+    return text;
 }
 
 QString PurgeDialog::countText() const
@@ -208,6 +214,7 @@ void PurgeDialog::update()
     if (!m_session)
         return;
     const auto known = m_session->deadLetters(m_queue, group());
+    m_scope->setText(scopeText());
     m_count->setText(countText());
     m_confirm->setText(known && *known > 0 ? tr("&Purge %Ln message(s)", nullptr, int(*known))
                                            : tr("&Purge all messages"));

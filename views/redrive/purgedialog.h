@@ -41,12 +41,14 @@ private:
     void addGroups(const QString &chosen);
     void count();
     void update();
+    [[nodiscard]] QString scopeText() const;
     [[nodiscard]] QString countText() const;
 
     QString m_queue;
     QPointer<Session> m_session;
     bool m_counting = false;
     EpochMs m_countedAt = 0; //!< 0: the count was not read for this dialog
+    PlainLabel *m_scope;
     QComboBox *m_group;
     PlainLabel *m_count;
     PlainLabel *m_ofExport;

@@ -153,7 +153,7 @@ QString verification(const RedriveSummary &summary, CheckState check, qint64 now
 {
     const RunRecord &run = summary.run;
     const QString failedAgain = Tr::tr("%Ln failed again", nullptr, int(run.diedAgain));
-    const QString known = run.diedAgain > 0 ? failedAgain : QString();
+    QString known = run.diedAgain > 0 ? failedAgain : QString();
     if (isInProgress(run) || run.diedAgain >= sentCount(summary))
         return known;
     if (check != CheckState::Possible)

@@ -6,6 +6,7 @@
 #include "views/send/readingtime.h"
 
 #include <QAbstractSpinBox>
+#include <QApplication>
 #include <QComboBox>
 #include <QKeyEvent>
 #include <QLineEdit>
@@ -29,6 +30,12 @@ void CarefulDialog::setButtons(QPushButton *confirm, QPushButton *cancel)
     confirm->setAutoDefault(false);
     cancel->setDefault(true);
     cancel->setIcon({}); // a red cross beside a button without one would draw the eye
+    // Enter presses the focused button, so Cancel must not look like the default while another one has the focus.
+    setAttribute(Qt::WA_KeyboardFocusChange);
+    connect(qApp, &QApplication::focusChanged, cancel, [cancel](QWidget *, QWidget *now) {
+        if (now && now->window() == cancel->window())
+            cancel->setDefault(now == cancel || !qobject_cast<QPushButton *>(now));
+    });
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(confirm, &QPushButton::clicked, this, &CarefulDialog::confirmOnce);
     for (const auto key : {Qt::Key_Return, Qt::Key_Enter}) {

@@ -45,11 +45,12 @@ DeleteDialog::DeleteDialog(const DeadLetter &letter, const DeadLetter &row, Sess
     auto bold = connection->font();
     bold.setBold(true);
     connection->setFont(bold);
-    auto *which
-        = new PlainLabel(kept.arg(address.group.isEmpty() ? tr("message %1").arg(visible(letter.rowId))
-                                                          : sentences::groupName(address.group),
-                                  sentences::destination({address.queue, address.partition.value_or(QString())})),
-                         PlainLabel::Fit::Wrap, this);
+    const QString id = visible(letter.transactionId.isEmpty() ? letter.rowId : letter.transactionId);
+    const QString name = address.group.isEmpty()
+        ? tr("message %1").arg(id)
+        : tr("message %1, consumer group %2").arg(id, sentences::groupName(address.group));
+    const QString place = sentences::destination({address.queue, address.partition.value_or(QString())});
+    auto *which = new PlainLabel(kept.arg(name, place), PlainLabel::Fit::Wrap, this);
     which->setObjectName("deleteText"_L1);
     m_reason->setObjectName("deleteReason"_L1);
     m_reason->setPlaceholderText(tr("For example: test data, handled manually, ticket 4711"));

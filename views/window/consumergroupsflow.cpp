@@ -135,12 +135,12 @@ void ConsumerGroupsFlow::request(Kind kind, const QString &queue, const QString 
     const bool wasListed = loader.query() == query;
     if (!m_tree.selectPlace(m_session->profile().id, queue, group) || loader.query() != query)
         return refuse(tr("%1 is no longer listed.").arg(queryTitle(query)));
-    if (kind == Kind::ShowMessages) {
-        Q_EMIT messagesRequested();
+    if (kind == Kind::ShowMessages || kind == Kind::Purge) {
+        Q_EMIT messagesRequested(); // without a filter, so that "Export first…" gets all that a purge deletes
+        if (kind == Kind::Purge)
+            m_purge.open();
         return;
     }
-    if (kind == Kind::Purge)
-        return m_purge.open();
     // Where reading has side effects, the list that the user has read is not read again.
     if (wasListed && loader.state() != LetterLoader::State::Loading
         && m_session->info().capabilities.reading == ReadEffect::None)

@@ -63,6 +63,7 @@
 #include <QFileInfo>
 #include <QLayout>
 #include <QToolBar>
+#include <QToolButton>
 
 using namespace Qt::StringLiterals;
 

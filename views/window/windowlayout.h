@@ -5,6 +5,7 @@
 
 #include <QMap>
 #include <QObject>
+#include <QSize>
 
 #include <cstdint>
 

@@ -168,7 +168,7 @@ void TestLetterConfirming::otherWaysToConfirmWaitToo()
     tryAll();
     QCOMPARE(m_broker->pushes.count(), 0);
     QVERIFY(dialog(u"sendDialog"_s));
-    QVERIFY(find<QPushButton>(u"sendCancel"_s)->isDefault());
+    QCOMPARE(find<QPushButton>(u"sendCancel"_s)->isDefault(), !confirm->hasFocus());
     now += ReadingTime::quiet;
     QTest::mouseClick(confirm, Qt::LeftButton);
     QTRY_COMPARE(m_broker->pushes.count(), 1);

@@ -247,6 +247,13 @@ void TestLetterSending::deletingNeedsAReason()
     QVERIFY(!confirm->isEnabled());
     find<QLineEdit>(u"deleteReason"_s)->setText(u"test data"_s);
     QVERIFY(confirm->isEnabled());
+    QVERIFY(find<QLabel>(u"deleteText"_s)->text().contains(m_pane->letter()->transactionId));
+    confirm->window()->activateWindow();
+    QTRY_VERIFY(find<QLineEdit>(u"deleteReason"_s)->hasFocus());
+    confirm->setFocus();
+    QVERIFY(!find<QPushButton>(u"deleteCancel"_s)->isDefault()); // Enter would delete now
+    find<QLineEdit>(u"deleteReason"_s)->setFocus();
+    QVERIFY(find<QPushButton>(u"deleteCancel"_s)->isDefault());
     confirm->click();
     QTRY_COMPARE(m_broker->lettersThere().size(), size_t(2));
     QTRY_VERIFY(banner().startsWith(u"Deleted"_s));

@@ -133,6 +133,20 @@ private Q_SLOTS:
         QCOMPARE(charted.last().first().value<QList<DepthSampler::SeriesKey>>(), keys);
         QTRY_VERIFY(QApplication::focusWidget() && QApplication::focusWidget()->inherits("dlo::LetterTableView"));
     }
+
+    void findStaysOnTheConnectionThatIsShown()
+    {
+        open();
+        Session *second = m_fixture->open(m_fixture->addProfile(u"second"_s), test::sampleLetters(2, u"emails"_s));
+        auto *find = m_fixture->find<QLineEdit>("findConnection");
+        for (Session *shown : {second, m_session}) {
+            m_fixture->workspace.setCurrent(shown);
+            QTest::keyClicks(find, u"emails"_s);
+            QTest::keyClick(find, Qt::Key_Return);
+            QCOMPARE(m_fixture->workspace.current(), shown);
+            QCOMPARE(shown->loader().query().queue, u"emails"_s);
+        }
+    }
 };
 
 QTEST_MAIN(TestConnectionStatus)

@@ -9,6 +9,7 @@
 #include "views/window/consumergroupsflow.h"
 #include "windowfixture.h"
 
+#include <QLabel>
 #include <QAction>
 #include <QHeaderView>
 #include <QMenu>
@@ -189,6 +190,7 @@ private Q_SLOTS:
         open();
         action("consumerGroupPurge")->trigger();
         QCOMPARE(m_fixture->find<PurgeDialog>("purgeDialog")->group(), u"audit"_s);
+        QVERIFY(m_fixture->find<QLabel>("purgeText")->text().contains(u"of orders › audit "_s));
     }
 
     void readOnlyDisablesWithTheReason()

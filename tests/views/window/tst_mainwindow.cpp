@@ -72,6 +72,16 @@ private Q_SLOTS:
         QVERIFY(window().findChild<QDialog *>(u"connectionDialog"_s));
     }
 
+    void theStartPageWorksByKeyboard()
+    {
+        window().activateWindow();
+        QTRY_VERIFY(m_fixture->find<QWidget>("startNewConnection")->hasFocus());
+        const QSignalSpy practice(&window(), &MainWindow::practiceRequested);
+        QTest::keyClick(window().focusWidget(), Qt::Key_Tab);
+        QTest::keyClick(window().focusWidget(), Qt::Key_Return);
+        QCOMPARE(practice.size(), 1);
+    }
+
     void theTreeChoosesTheLetters()
     {
         std::vector<DeadLetter> letters = test::sampleLetters(5, u"orders"_s, u"billing"_s);
