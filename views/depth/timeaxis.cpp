@@ -20,9 +20,9 @@ constexpr EpochMs minute = 60 * second;
 constexpr EpochMs hour = 60 * minute;
 constexpr EpochMs day = 24 * hour;
 
-constexpr std::array steps{10 * second, 30 * second, minute,  2 * minute, 5 * minute, 10 * minute,
-                           15 * minute, 30 * minute, hour,    2 * hour,   3 * hour,   6 * hour,
-                           12 * hour,   day,         2 * day, 7 * day,    14 * day,   28 * day};
+constexpr std::array tickSteps{10 * second, 30 * second, minute,  2 * minute, 5 * minute, 10 * minute,
+                               15 * minute, 30 * minute, hour,    2 * hour,   3 * hour,   6 * hour,
+                               12 * hour,   day,         2 * day, 7 * day,    14 * day,   28 * day};
 
 //! A stretch with one distance to UTC.
 struct Stretch
@@ -119,9 +119,9 @@ QList<TimeTick> timeTicks(const DepthSpan &span, int most, const QTimeZone &zone
     if (span.length() <= 0)
         return {};
     const auto fits = [&](EpochMs step) { return span.length() / step < std::max(most, 1); };
-    const auto *const step = std::ranges::find_if(steps, fits);
-    if (step == steps.end())
-        return dayTicks(span, steps.back() * (span.length() / steps.back() / std::max(most, 1) + 1), zone);
+    const auto *const step = std::ranges::find_if(tickSteps, fits);
+    if (step == tickSteps.end())
+        return dayTicks(span, tickSteps.back() * (span.length() / tickSteps.back() / std::max(most, 1) + 1), zone);
     return *step >= day ? dayTicks(span, *step, zone) : clockTicks(stretches(span, zone), *step, zone);
 }
 
