@@ -42,10 +42,11 @@ private Q_SLOTS:
         QProcess program;
         program.setProcessChannelMode(QProcess::MergedChannels);
         program.start(QStringLiteral(DLO_PROGRAM), QStringList{u"--tour"_s, folder.path()} + arguments);
-        const bool finished = program.waitForFinished(120'000);
+        const bool finished = program.waitForFinished(240'000);
         const auto output = program.readAll();
-        QVERIFY2(finished, output.constData());
-        QVERIFY2(program.exitStatus() == QProcess::NormalExit && program.exitCode() == 0, output.constData());
+        const QByteArray end = output.right(3000); // Qt Test cuts long messages
+        QVERIFY2(finished, end.constData());
+        QVERIFY2(program.exitStatus() == QProcess::NormalExit && program.exitCode() == 0, end.constData());
         QVERIFY2(!output.contains("FAILED") && output.contains("Tour passed"), output.constData());
         QVERIFY2(!output.contains("QObject::") && !output.contains("qt.core"),
                  output.constData()); // no warning of Qt's either

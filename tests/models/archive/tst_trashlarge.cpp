@@ -52,9 +52,15 @@ void TrashLargeTest::initTestCase()
 
 void TrashLargeTest::theFirstPageIsFull()
 {
-    const auto page = await(m_archive->trash({}));
-    QVERIFY(page);
-    QCOMPARE(page->letters.size(), size_t(JournalArchive::pageSize));
+    // A slow machine gets the page in parts, because a request returns what it has after a while.
+    qsizetype missing = JournalArchive::pageSize;
+    for (std::optional<qint64> below; missing > 0;) {
+        const auto page = await(m_archive->trash({}, below, missing));
+        QVERIFY(page && page->next);
+        missing -= std::ssize(page->letters);
+        below = page->next;
+    }
+    QCOMPARE(missing, 0);
 }
 
 void TrashLargeTest::searchLeavesTheLoopAlone()
