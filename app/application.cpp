@@ -8,7 +8,7 @@
 #include "firstpaint.h"
 #include "practice/practicebroker.h"
 #include "practicehistory.h"
-#include "redrive/journal.h"
+#include "journal/journal.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
 #include "session/workspace.h"

@@ -34,9 +34,9 @@ dlo_add_suite(models/change SOURCES patchgenerator.cpp LINK dlo_change dlo_jsong
 dlo_add_suite(models/masking LINK dlo_masking Qt6::Widgets)
 dlo_add_suite(models/letters WITH search groups LINK dlo_letters dlo_fakebroker)
 dlo_add_suite(models/redrive
-    LINK dlo_plan dlo_archive dlo_faultrun dlo_fakebroker dlo_sqsstub dlo_journalpeek
+    LINK dlo_plan dlo_faultrun dlo_fakebroker dlo_sqsstub dlo_journalpeek
     DEFINE REDRIVE_HELPER="$<TARGET_FILE:redrivehelper>" START redrivehelper)
-dlo_add_suite(models/archive LINK dlo_archive dlo_fakebroker dlo_journalpeek)
+dlo_add_suite(models/journal LINK dlo_redrive dlo_fakebroker dlo_journalpeek)
 dlo_add_suite(models/plan SOURCES plansamples.cpp LINK dlo_plan dlo_fakebroker dlo_lettersamples dlo_journalpeek)
 dlo_add_suite(models/drafts LINK dlo_drafts DEFINE DRAFT_HELPER="$<TARGET_FILE:drafthelper>" START drafthelper)
 dlo_add_suite(models/depth LINK dlo_depth dlo_fakebroker)

@@ -7,7 +7,7 @@
 #include "brokers/endpointoptions.h"
 #include "command/connectionchoice.h"
 #include "core/wakeup.h"
-#include "redrive/journal.h"
+#include "journal/journal.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
 #include "session/decryptionkeys.h"

@@ -5,7 +5,7 @@
 
 #include "command/jsonrecord.h"
 #include "core/platform.h"
-#include "redrive/journal.h"
+#include "journal/journal.h"
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"
 

@@ -3,7 +3,7 @@
 
 #include "command/exitcode.h"
 
-#include "redrive/journal.h"
+#include "journal/journal.h"
 
 using namespace Qt::StringLiterals;
 

@@ -3,7 +3,7 @@
 
 #include "command/jsonrecord.h"
 
-#include "brokers/jsonwrite.h"
+#include "json/jsonwrite.h"
 
 namespace dlo {
 

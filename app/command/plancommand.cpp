@@ -8,7 +8,7 @@
 #include "command/letterstream.h"
 #include "command/paceoptions.h"
 #include "command/queuecheck.h"
-#include "redrive/journalrow.h"
+#include "journal/journalrow.h"
 #include "session/brokerkey.h"
 #include "brokers/queueroles.h"
 #include "command/changeerrortext.h"

@@ -5,7 +5,7 @@
 
 #include "command/commandoutput.h"
 #include "redrive/redriveplan.h"
-#include "redrive/redriveresult.h"
+#include "journal/redriveresult.h"
 #include "redrive/preflightreport.h"
 
 #include <optional>

@@ -4,7 +4,7 @@
 #include "command/planrun.h"
 
 #include "core/platform.h"
-#include "redrive/journal.h"
+#include "journal/journal.h"
 #include "command/origin.h"
 
 #include <utility>

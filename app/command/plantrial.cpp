@@ -3,7 +3,7 @@
 
 #include "command/plantrial.h"
 
-#include "redrive/journal.h"
+#include "journal/journal.h"
 #include "command/origin.h"
 #include "command/preflightoutput.h"
 

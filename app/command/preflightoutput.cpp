@@ -6,7 +6,7 @@
 #include "command/counted.h"
 #include "command/jsonrecord.h"
 #include "command/redriverecord.h"
-#include "payload/jsontext.h"
+#include "json/jsontext.h"
 #include "payload/linediff.h"
 #include "views/common/preflightsentences.h"
 

@@ -7,7 +7,7 @@
 #include "command/planopening.h"
 #include "command/samemessage.h"
 #include "plan/runkeeper.h"
-#include "redrive/journal.h"
+#include "journal/journal.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>

@@ -4,7 +4,7 @@
 #include "command/redriverecord.h"
 
 #include "command/jsonrecord.h"
-#include "redrive/journalrow.h"
+#include "journal/journalrow.h"
 
 using namespace Qt::StringLiterals;
 

@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "redrive/journal.h"
-#include "redrive/redriveresult.h"
+#include "journal/journal.h"
+#include "journal/redriveresult.h"
 
 #include <QByteArray>
 

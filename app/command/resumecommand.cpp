@@ -5,7 +5,7 @@
 
 #include "command/paceoptions.h"
 #include "command/planopening.h"
-#include "redrive/journal.h"
+#include "journal/journal.h"
 
 using namespace Qt::StringLiterals;
 

@@ -5,7 +5,7 @@
 
 #include "command/command.h"
 #include "core/platform.h"
-#include "redrive/journal.h"
+#include "journal/journal.h"
 #include "session/secretstore.h"
 
 #include <QCoreApplication>

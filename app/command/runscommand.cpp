@@ -4,7 +4,7 @@
 #include "command/runscommand.h"
 
 #include "command/redriverecord.h"
-#include "redrive/journalrow.h"
+#include "journal/journalrow.h"
 #include "views/common/sentences.h"
 
 using namespace Qt::StringLiterals;

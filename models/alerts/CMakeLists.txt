@@ -16,4 +16,4 @@ dlo_add_library(NAME alerts ROOT ${PROJECT_SOURCE_DIR}/models
         knownerrors.h
         quiethours.cpp
         quiethours.h
-    LINK dlo_redrive dlo_depth)
+    LINK dlo_journal dlo_depth)

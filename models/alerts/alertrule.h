@@ -4,7 +4,7 @@
 #pragma once
 
 #include "alerts/quiethours.h"
-#include "redrive/alertrecord.h"
+#include "journal/alertrecord.h"
 
 #include <QString>
 #include <QStringList>

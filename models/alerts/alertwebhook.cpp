@@ -4,7 +4,7 @@
 #include "alerts/alertwebhook.h"
 
 #include "alerts/alertcommand.h"
-#include "brokers/jsonwrite.h"
+#include "json/jsonwrite.h"
 
 #include <QCryptographicHash>
 #include <QDateTime>

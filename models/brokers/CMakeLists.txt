@@ -24,9 +24,7 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         ezgh/ezghunlisted.cpp ezgh/ezghunlisted.h
         headerrules.cpp headerrules.h
         hiddensecrets.cpp hiddensecrets.h
-        jsoncheck.cpp jsoncheck.h
         jsonread.cpp jsonread.h
-        jsonwrite.cpp jsonwrite.h
         moves.h
         slice.h
         queueroles.cpp queueroles.h
@@ -68,4 +66,4 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         sqs/sqsreading.cpp sqs/sqsreading.h
         sqs/sqssigv4.cpp sqs/sqssigv4.h
         sqs/sqswire.cpp sqs/sqswire.h
-    LINK dlo_core Qt6::Concurrent simdjson::simdjson OpenSSL::Crypto)
+    LINK dlo_json dlo_core Qt6::Concurrent simdjson::simdjson OpenSSL::Crypto)

@@ -3,7 +3,7 @@
 
 #include "brokers/headerrules.h"
 
-#include "brokers/jsoncheck.h"
+#include "json/jsoncheck.h"
 
 #include <QSet>
 #include <QStringDecoder>

@@ -3,7 +3,7 @@
 
 #include "brokers/jsonread.h"
 
-#include "brokers/jsoncheck.h"
+#include "json/jsoncheck.h"
 
 #include <simdjson.h>
 

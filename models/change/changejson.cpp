@@ -5,7 +5,7 @@
 
 #include "change/exactstring.h"
 #include "change/jsonindex.h"
-#include "payload/utf8.h"
+#include "json/utf8.h"
 
 #include <QByteArrayList>
 

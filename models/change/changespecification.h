@@ -4,7 +4,7 @@
 #pragma once
 
 #include "payload/decode/decoder.h"
-#include "payload/jsontext.h"
+#include "json/jsontext.h"
 
 #include <QByteArray>
 #include <QString>

@@ -3,7 +3,7 @@
 
 #include "change/exactstring.h"
 
-#include "payload/utf8.h"
+#include "json/utf8.h"
 
 #include <cstring>
 

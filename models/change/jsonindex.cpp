@@ -4,7 +4,7 @@
 #include "change/jsonindex.h"
 
 #include "change/exactstring.h"
-#include "payload/jsonscanner.h"
+#include "json/jsonscanner.h"
 
 #include <algorithm>
 

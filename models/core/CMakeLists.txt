@@ -33,15 +33,13 @@ dlo_add_library(NAME core ROOT ${PROJECT_SOURCE_DIR}/models
         result.h
         secret.cpp
         secret.h
-        sqlitefile.cpp
-        sqlitefile.h
-        statements.h
         tlsfiles.cpp
         tlsfiles.h
         turns.h
         uploaddevice.cpp
         uploaddevice.h
         wakeup.h
-    LINK Qt6::Core Qt6::Concurrent Qt6::Network Qt6::Sql QCoro6::Core ZLIB::ZLIB)
+        latestjob.h
+    LINK Qt6::Core Qt6::Concurrent Qt6::Network QCoro6::Core ZLIB::ZLIB)
 # For the User-Agent.
 set_source_files_properties(httptransfer.cpp PROPERTIES COMPILE_DEFINITIONS DLO_VERSION="${PROJECT_VERSION}")

@@ -36,4 +36,4 @@ dlo_add_library(NAME depth ROOT ${PROJECT_SOURCE_DIR}/models
         keptpoint.h
         robustrate.cpp
         robustrate.h
-    LINK dlo_brokers dlo_exchange Qt6::Sql)
+    LINK dlo_brokers dlo_exchange dlo_storage)

@@ -3,7 +3,7 @@
 
 #include "depth/depthfile.h"
 
-#include "core/sqlitefile.h"
+#include "storage/sqlitefile.h"
 
 #include <QDateTime>
 #include <QDir>

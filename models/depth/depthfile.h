@@ -4,7 +4,7 @@
 #pragma once
 
 #include "core/result.h"
-#include "core/statements.h"
+#include "storage/statements.h"
 #include "depth/depthtrouble.h"
 
 #include <QSqlDatabase>

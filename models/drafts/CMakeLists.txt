@@ -7,4 +7,4 @@ dlo_add_library(NAME drafts ROOT ${PROJECT_SOURCE_DIR}/models
         draftrecord.h
         draftstore.cpp
         draftstore.h
-    LINK dlo_redrive dlo_payload dlo_brokers Qt6::Sql Qt6::Concurrent)
+    LINK dlo_journal dlo_payload dlo_brokers dlo_storage Qt6::Concurrent)

@@ -5,7 +5,7 @@
 
 #include "core/result.h"
 #include "drafts/draftrecord.h"
-#include "redrive/instancelock.h"
+#include "journal/instancelock.h"
 
 #include <QSqlDatabase>
 #include <QSqlError>

@@ -5,7 +5,7 @@
 
 #include "drafts/draftfile.h"
 
-#include "core/sqlitefile.h"
+#include "storage/sqlitefile.h"
 
 #include <QDateTime>
 #include <QDir>

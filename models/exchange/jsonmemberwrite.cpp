@@ -3,7 +3,7 @@
 
 #include "exchange/jsonmemberwrite.h"
 
-#include "brokers/jsonwrite.h"
+#include "json/jsonwrite.h"
 
 #include <QLocale>
 

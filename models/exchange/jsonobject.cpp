@@ -3,7 +3,7 @@
 
 #include "exchange/jsonobject.h"
 
-#include "brokers/jsoncheck.h"
+#include "json/jsoncheck.h"
 
 #include <QStringConverter>
 

@@ -17,7 +17,6 @@ dlo_add_library(NAME letters ROOT ${PROJECT_SOURCE_DIR}/models
         groups/groupby.h
         groups/groupreader.cpp
         groups/groupreader.h
-        groups/latestjob.h
         groups/letterfields.cpp
         groups/letterfields.h
         groups/letterfollower.cpp

@@ -4,7 +4,7 @@
 #include "masking/maskmarker.h"
 
 #include "payload/decode/decoderstack.h"
-#include "payload/jsontext.h"
+#include "json/jsontext.h"
 
 #include <QSet>
 

@@ -65,21 +65,8 @@ dlo_add_library(NAME payload ROOT ${PROJECT_SOURCE_DIR}/models
         editabletext.h
         envelope.cpp
         envelope.h
-        jsonbrackets.cpp
-        jsonbrackets.h
-        jsonbyte.h
-        jsonpieces.h
-        jsonpointer.cpp
-        jsonpointer.h
-        jsonfields.cpp
-        jsonfields.h
-        jsonscanner.h
         jsonspacing.cpp
         jsonspacing.h
-        jsonstring.cpp
-        jsonstring.h
-        jsontext.cpp
-        jsontext.h
         linediff.cpp
         linediff.h
         linereader.h
@@ -108,7 +95,6 @@ dlo_add_library(NAME payload ROOT ${PROJECT_SOURCE_DIR}/models
         textcharset.h
         tokenmerge.cpp
         tokenmerge.h
-        utf8.h
-    LINK dlo_core OpenSSL::Crypto ZLIB::ZLIB zstd::libzstd_shared LZ4::lz4_shared Snappy::snappy jsoncons)
+    LINK dlo_json dlo_core OpenSSL::Crypto ZLIB::ZLIB zstd::libzstd_shared LZ4::lz4_shared Snappy::snappy jsoncons)
 # jsoncons takes longer than all its neighbours together.
 set_source_files_properties(schema/jsonschemacheck.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

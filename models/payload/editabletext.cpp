@@ -4,7 +4,7 @@
 #include "payload/editabletext.h"
 
 #include "payload/tokenmerge.h"
-#include "payload/utf8.h"
+#include "json/utf8.h"
 
 #include <algorithm>
 

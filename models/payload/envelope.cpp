@@ -3,8 +3,8 @@
 
 #include "payload/envelope.h"
 
-#include "payload/jsonstring.h"
-#include "payload/jsontext.h"
+#include "json/jsonstring.h"
+#include "json/jsontext.h"
 
 #include <openssl/crypto.h>
 #include <openssl/evp.h>

@@ -3,7 +3,7 @@
 
 #include "payload/payloaddocument.h"
 
-#include "payload/utf8.h"
+#include "json/utf8.h"
 
 #include <algorithm>
 #include <functional>

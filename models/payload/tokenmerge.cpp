@@ -5,7 +5,7 @@
 
 #include "payload/jsonspacing.h"
 #include "payload/sequencediff.h"
-#include "payload/utf8.h"
+#include "json/utf8.h"
 
 #include <QHash>
 

@@ -3,7 +3,7 @@
 
 #include "plan/keptplan.h"
 
-#include "redrive/journal.h"
+#include "journal/journal.h"
 
 #include <QDateTime>
 #include <QDir>

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "exchange/lettersfile.h"
-#include "redrive/verdictcode.h"
+#include "journal/verdictcode.h"
 
 #include <QString>
 

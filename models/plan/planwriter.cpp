@@ -7,7 +7,7 @@
 #include "exchange/letterline.h"
 #include "exchange/letterswriter.h"
 #include "plan/planhead.h"
-#include "redrive/journalrow.h"
+#include "journal/journalrow.h"
 
 #include <QCryptographicHash>
 #include <QFileInfo>

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "plan/savedplan.h"
-#include "redrive/journal.h"
+#include "journal/journal.h"
 
 #include <QCoroTask>
 #include <QObject>

@@ -1,46 +1,19 @@
 dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
     SOURCES
-        alertrecord.h
         canarylook.cpp
         canarylook.h
-        diedagain.h
-        earliertaking.cpp
-        earliertaking.h
         fidelity.cpp
         fidelity.h
         frozenletters.cpp
         frozenletters.h
-        instancelock.cpp
-        instancelock.h
-        journal.cpp
-        journal.h
-        journalalerts.cpp
-        journalaside.cpp
-        journaldied.cpp
-        journalfile.cpp
-        journalkey.cpp
-        journalrow.cpp
-        journalrow.h
-        journalruns.cpp
-        journalstore.cpp
-        journalstore.h
-        journaltransaction.h
-        journalworker.cpp
-        journalworker.h
-        kinship.cpp
-        kinship.h
         letterlook.cpp
         letterlook.h
-        letterrecord.cpp
-        letterrecord.h
         planasks.cpp
         planasks.h
         plantotals.cpp
         plantotals.h
         payloadrecovery.cpp
         payloadrecovery.h
-        pendingremovals.cpp
-        pendingremovals.h
         preconditions.cpp
         preconditions.h
         preflight.cpp
@@ -53,8 +26,6 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         removalguard.h
         selection.cpp
         selection.h
-        verdictcode.cpp
-        verdictcode.h
         redriveclock.cpp
         redriveclock.h
         redrivelanes.cpp
@@ -68,8 +39,6 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         redriverpurge.cpp
         redrivereserve.cpp
         redriveresolve.cpp
-        redriveresult.cpp
-        redriveresult.h
         redriverows.h
         redriverunner.cpp
         redriverunner.h
@@ -79,23 +48,17 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         redrivesteps.h
         redriveturn.cpp
         redriveturn.h
-        runrecord.h
         sendfacts.cpp
         sendfacts.h
         sendgate.h
-        sentletters.cpp
-        sentletters.h
         sendpacer.cpp
         sendpacer.h
         siblingline.cpp
         siblingline.h
-        siblingsent.cpp
-        siblingsent.h
         transactionid.cpp
         transactionid.h
         unfinishedbatch.cpp
         unfinishedbatch.h
-        verdict.h
         runqueues.cpp
         runqueues.h
-    LINK dlo_brokers dlo_letters dlo_payload Qt6::Sql Qt6::Concurrent)
+    LINK dlo_journal dlo_brokers dlo_letters dlo_payload Qt6::Concurrent)

@@ -3,7 +3,7 @@
 
 #include "redrive/canarylook.h"
 
-#include "redrive/sentletters.h"
+#include "journal/sentletters.h"
 #include "brokers/queueroles.h"
 
 #include <QDeadlineTimer>

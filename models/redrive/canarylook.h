@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/broker.h"
-#include "redrive/verdict.h"
+#include "journal/verdict.h"
 
 #include <QCoroTask>
 #include <QPointer>

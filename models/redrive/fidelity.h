@@ -5,7 +5,7 @@
 
 #include "brokers/capabilities.h"
 #include "brokers/values.h"
-#include "redrive/verdict.h"
+#include "journal/verdict.h"
 #include "redrive/frozenletters.h"
 
 #include <optional>

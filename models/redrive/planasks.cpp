@@ -3,10 +3,10 @@
 
 #include "redrive/planasks.h"
 
-#include "redrive/journal.h"
-#include "redrive/journalrow.h"
-#include "redrive/letterrecord.h"
-#include "redrive/siblingsent.h"
+#include "journal/journal.h"
+#include "journal/journalrow.h"
+#include "journal/letterrecord.h"
+#include "journal/siblingsent.h"
 
 #include <QSqlError>
 #include <QSqlQuery>

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/broker.h"
-#include "redrive/journal.h"
+#include "journal/journal.h"
 #include "redrive/redriverequest.h"
 
 // What must hold before a request is sent, and what follows from a broker's capabilities. Redriver enforces these

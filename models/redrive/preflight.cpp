@@ -4,8 +4,8 @@
 #include "redrive/preflight.h"
 
 #include "brokers/messageidentity.h"
-#include "redrive/earliertaking.h"
-#include "redrive/journalrow.h"
+#include "journal/earliertaking.h"
+#include "journal/journalrow.h"
 #include "redrive/preconditions.h"
 #include "redrive/redrivesteps.h"
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "redrive/redriverequest.h"
-#include "redrive/redriveresult.h"
+#include "journal/redriveresult.h"
 
 #include <QMap>
 #include <QStringList>

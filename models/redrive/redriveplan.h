@@ -4,7 +4,7 @@
 #pragma once
 
 #include "core/result.h"
-#include "redrive/verdict.h"
+#include "journal/verdict.h"
 #include "redrive/frozenletters.h"
 #include "core/secret.h"
 #include "redrive/redriverequest.h"

@@ -4,8 +4,8 @@
 #pragma once
 
 #include "brokers/broker.h"
-#include "redrive/journal.h"
-#include "redrive/verdict.h"
+#include "journal/journal.h"
+#include "journal/verdict.h"
 #include "redrive/redriverequest.h"
 
 #include <QCoroTask>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "redrive/verdict.h"
+#include "journal/verdict.h"
 
 #include <optional>
 #include <vector>

@@ -6,7 +6,7 @@
 #include "core/offload.h"
 #include "redrive/letterlook.h"
 #include "redrive/transactionid.h"
-#include "redrive/journalrow.h"
+#include "journal/journalrow.h"
 
 #include <QDateTime>
 #include <QScopeGuard>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "redrive/redriveresult.h"
+#include "journal/redriveresult.h"
 
 #include <vector>
 

@@ -7,7 +7,7 @@
 #include "redrive/redrivelanes.h"
 #include "redrive/redriveplan.h"
 #include "redrive/redriver.h"
-#include "redrive/redriveresult.h"
+#include "journal/redriveresult.h"
 #include "redrive/sendpacer.h"
 #include "redrive/siblingline.h"
 #include "redrive/redriverows.h"

@@ -3,9 +3,9 @@
 
 #include "redrive/redrivesteps.h"
 
-#include "redrive/earliertaking.h"
+#include "journal/earliertaking.h"
 #include "redrive/letterlook.h"
-#include "redrive/redriveresult.h"
+#include "journal/redriveresult.h"
 
 using namespace Qt::StringLiterals;
 

@@ -3,7 +3,7 @@
 
 #include "redrive/runqueues.h"
 
-#include "redrive/journal.h"
+#include "journal/journal.h"
 
 #include <QSqlError>
 #include <QSqlQuery>

@@ -3,7 +3,7 @@
 
 #include "redrive/transactionid.h"
 
-#include "redrive/letterrecord.h"
+#include "journal/letterrecord.h"
 
 #include <QCryptographicHash>
 #include <QMessageAuthenticationCode>

@@ -3,7 +3,7 @@
 
 #include "watch/alertlog.h"
 
-#include "redrive/journal.h"
+#include "journal/journal.h"
 
 #include <QPointer>
 

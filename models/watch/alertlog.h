@@ -4,7 +4,7 @@
 #pragma once
 
 #include "core/result.h"
-#include "redrive/alertrecord.h"
+#include "journal/alertrecord.h"
 
 #include <QCoroTask>
 #include <QObject>

@@ -3,7 +3,7 @@
 
 #include "watch/diedagainfollower.h"
 
-#include "redrive/journal.h"
+#include "journal/journal.h"
 #include "session/session.h"
 #include "watch/redrivesummary.h"
 

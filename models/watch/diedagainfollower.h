@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "redrive/diedagain.h"
+#include "journal/diedagain.h"
 #include "watch/checktracker.h"
 #include "watch/lettermatcher.h"
 #include "watch/queuelooks.h"

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "redrive/diedagain.h"
+#include "journal/diedagain.h"
 #include "watch/followpace.h"
 
 #include <QObject>

@@ -3,7 +3,7 @@
 
 #include "watch/latestredrive.h"
 
-#include "redrive/journal.h"
+#include "journal/journal.h"
 
 #include <utility>
 

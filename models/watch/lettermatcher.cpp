@@ -3,7 +3,7 @@
 
 #include "watch/lettermatcher.h"
 
-#include "redrive/journalrow.h"
+#include "journal/journalrow.h"
 
 #include <QCoroFuture>
 #include <QPointer>

@@ -5,7 +5,7 @@
 
 #include "core/secret.h"
 #include "letters/letterstore.h"
-#include "redrive/sentletters.h"
+#include "journal/sentletters.h"
 #include "letters/letterlist.h"
 
 #include <QCoroTask>

@@ -3,7 +3,7 @@
 
 #include "watch/queuelooks.h"
 
-#include "redrive/kinship.h"
+#include "journal/kinship.h"
 #include "session/session.h"
 
 #include <QDateTime>

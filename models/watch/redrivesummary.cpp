@@ -4,9 +4,9 @@
 #include "watch/redrivesummary.h"
 
 #include "plan/savedplan.h"
-#include "redrive/journalrow.h"
-#include "redrive/journaltransaction.h"
-#include "redrive/letterrecord.h"
+#include "journal/journalrow.h"
+#include "journal/journaltransaction.h"
+#include "journal/letterrecord.h"
 
 #include <QCoroFuture>
 #include <QJsonArray>

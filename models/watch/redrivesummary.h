@@ -4,7 +4,7 @@
 #pragma once
 
 #include "core/result.h"
-#include "redrive/runrecord.h"
+#include "journal/runrecord.h"
 #include "watch/repeatcheck.h"
 #include "watch/runnote.h"
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "depth/depthtally.h"
-#include "redrive/verdict.h"
+#include "journal/verdict.h"
 
 namespace dlo {
 

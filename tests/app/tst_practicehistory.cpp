@@ -7,7 +7,7 @@
 #include "depth/depthhistory.h"
 #include "depth/forecast.h"
 #include "practice/practicebroker.h"
-#include "redrive/journal.h"
+#include "journal/journal.h"
 #include "session/secretstore.h"
 #include "session/workspace.h"
 #include "support/await.h"

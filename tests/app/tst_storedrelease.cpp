@@ -3,7 +3,7 @@
 
 #include "alerts/alertrulestore.h"
 #include "application.h"
-#include "archive/journalarchive.h"
+#include "journal/journalarchive.h"
 #include "change/derivedfix.h"
 #include "depth/depthhistory.h"
 #include "drafts/draftfile.h"

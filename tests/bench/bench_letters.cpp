@@ -12,7 +12,7 @@
 
 #include "letters/groups/lettergroups.h"
 #include "letters/groups/lettersnapshot.h"
-#include "redrive/journal.h"
+#include "journal/journal.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
 #include "session/workspace.h"

@@ -3,7 +3,7 @@
 
 #include "fuzzinput.h"
 
-#include "payload/jsontext.h"
+#include "json/jsontext.h"
 
 namespace {
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "practice/practiceoptions.h"
-#include "redrive/journal.h"
+#include "journal/journal.h"
 
 #include <QHash>
 #include <QProcess>

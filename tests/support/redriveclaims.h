@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "redrive/journal.h"
-#include "redrive/redriveresult.h"
+#include "journal/journal.h"
+#include "journal/redriveresult.h"
 
 //! What the program says of a letter, held against what a broker's own books say of it.
 namespace dlo::test::claims {

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "redrive/alertrecord.h"
+#include "journal/alertrecord.h"
 
 #include <QAbstractTableModel>
 #include <QFont>

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "redrive/verdict.h"
+#include "journal/verdict.h"
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"
 #include "views/common/sentencescontext.h"

@@ -4,7 +4,7 @@
 #include "views/common/sentences.h"
 
 #include "masking/maskmarker.h"
-#include "redrive/journal.h"
+#include "journal/journal.h"
 #include "views/common/alertsentences.h"
 #include "views/common/brokersentences.h"
 #include "views/common/visibletext.h"

@@ -4,10 +4,10 @@
 #pragma once
 
 #include "brokers/broker.h"
-#include "payload/jsontext.h"
+#include "json/jsontext.h"
 #include "payload/schema/jsonschemacheck.h"
 #include "payload/schema/learnschema.h"
-#include "redrive/verdict.h"
+#include "journal/verdict.h"
 #include "session/connectionprofile.h"
 
 #include <QString>

@@ -3,7 +3,7 @@
 
 #include "views/common/sentences.h"
 
-#include "redrive/journal.h"
+#include "journal/journal.h"
 #include "views/common/headersentences.h"
 #include "views/common/verdictparts.h"
 #include "views/common/visibletext.h"

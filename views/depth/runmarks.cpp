@@ -3,7 +3,7 @@
 
 #include "views/depth/runmarks.h"
 
-#include "redrive/journal.h"
+#include "journal/journal.h"
 #include "redrive/runqueues.h"
 #include "session/session.h"
 #include "views/common/visibletext.h"

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "redrive/runrecord.h"
+#include "journal/runrecord.h"
 #include "views/depth/depthmark.h"
 
 #include <QCoroTask>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "payload/jsonbrackets.h"
+#include "json/jsonbrackets.h"
 
 #include <QObject>
 #include <QString>

@@ -3,7 +3,7 @@
 
 #include "views/editor/folding.h"
 
-#include "payload/jsonpieces.h"
+#include "json/jsonpieces.h"
 #include "views/editor/texteditor.h"
 
 #include <QPlainTextDocumentLayout>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "payload/jsonpointer.h"
+#include "json/jsonpointer.h"
 
 #include <QWidget>
 

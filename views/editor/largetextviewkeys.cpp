@@ -5,7 +5,7 @@
 
 #include "views/editor/largetextview.h"
 
-#include "payload/utf8.h"
+#include "json/utf8.h"
 
 #include <QClipboard>
 #include <QGuiApplication>

@@ -3,7 +3,7 @@
 
 #include "views/editor/lineplace.h"
 
-#include "payload/utf8.h"
+#include "json/utf8.h"
 #include "views/editor/largetextview.h"
 
 #include <QtConcurrentRun>

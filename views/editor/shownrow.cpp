@@ -3,7 +3,7 @@
 
 #include "views/editor/shownrow.h"
 
-#include "payload/utf8.h"
+#include "json/utf8.h"
 #include "views/common/colours.h"
 #include "views/common/visibletext.h"
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "letters/groups/commonfields.h"
-#include "letters/groups/latestjob.h"
+#include "core/latestjob.h"
 
 #include <QDialog>
 

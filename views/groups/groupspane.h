@@ -7,7 +7,7 @@
 #include "letters/groups/commonfields.h"
 #include "letters/letterlist.h"
 #include "letters/lettertablemodel.h"
-#include "redrive/verdict.h"
+#include "journal/verdict.h"
 
 #include <QPointer>
 #include <QTimer>

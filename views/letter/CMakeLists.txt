@@ -40,4 +40,4 @@ dlo_add_library(NAME views_letter ROOT ${PROJECT_SOURCE_DIR}
         viewmemory.h
         maskedtabs.cpp
         maskedtabs.h
-    LINK dlo_views_send dlo_archive)
+    LINK dlo_views_send dlo_journal)

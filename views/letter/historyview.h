@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "archive/letterhistory.h"
+#include "journal/letterhistory.h"
 #include "letters/letterstore.h"
 
 #include <QCoroTask>

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/values.h"
-#include "redrive/verdict.h"
+#include "journal/verdict.h"
 
 #include <QList>
 #include <QObject>

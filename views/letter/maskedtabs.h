@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/values.h"
-#include "letters/groups/latestjob.h"
+#include "core/latestjob.h"
 #include "masking/maskrules.h"
 
 #include <QObject>

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/broker.h"
-#include "redrive/verdict.h"
+#include "journal/verdict.h"
 #include "views/letter/currentletter.h"
 #include "views/letter/messageedit.h"
 #include "views/payload/payloadtext.h"

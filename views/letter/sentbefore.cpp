@@ -3,7 +3,7 @@
 
 #include "views/letter/sentbefore.h"
 
-#include "archive/journalarchive.h"
+#include "journal/journalarchive.h"
 #include "core/displaytime.h"
 #include "views/common/sentences.h"
 #include "views/letter/historytexts.h"

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/values.h"
-#include "redrive/journal.h"
+#include "journal/journal.h"
 #include "views/common/plainlabel.h"
 
 #include <QCoroTask>

@@ -3,7 +3,7 @@
 
 #include "views/payload/fieldsview.h"
 
-#include "payload/utf8.h"
+#include "json/utf8.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/plainlabel.h"
 #include "views/common/sentences.h"

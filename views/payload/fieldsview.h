@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "payload/jsonfields.h"
+#include "json/jsonfields.h"
 
 #include <QTimer>
 #include <QWidget>

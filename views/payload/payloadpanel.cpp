@@ -3,7 +3,7 @@
 
 #include "views/payload/payloadpanel.h"
 
-#include "payload/utf8.h"
+#include "json/utf8.h"
 #include "views/common/badge.h"
 #include "views/common/icons.h"
 #include "views/common/plainlabel.h"

@@ -3,7 +3,7 @@
 
 #include "views/payload/payloadtext.h"
 
-#include "payload/utf8.h"
+#include "json/utf8.h"
 
 #include <algorithm>
 #include <cstring>

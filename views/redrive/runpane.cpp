@@ -3,7 +3,7 @@
 
 #include "views/redrive/runpane.h"
 
-#include "redrive/journal.h"
+#include "journal/journal.h"
 #include "views/common/banner.h"
 #include "views/common/plainlabel.h"
 #include "views/common/visibledelegate.h"

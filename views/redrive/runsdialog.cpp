@@ -3,7 +3,7 @@
 
 #include "views/redrive/runsdialog.h"
 
-#include "redrive/journal.h"
+#include "journal/journal.h"
 #include "session/session.h"
 #include "views/common/banner.h"
 #include "views/common/plainlabel.h"

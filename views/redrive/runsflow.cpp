@@ -4,7 +4,7 @@
 #include "views/redrive/runsflow.h"
 
 #include "core/displaytime.h"
-#include "redrive/journal.h"
+#include "journal/journal.h"
 #include "session/session.h"
 #include "views/common/sentences.h"
 #include "views/send/questiondialog.h"

@@ -5,7 +5,7 @@
 
 #include "brokers/values.h"
 #include "redrive/redriverunner.h"
-#include "redrive/runrecord.h"
+#include "journal/runrecord.h"
 #include "views/common/sentences.h"
 
 #include <QString>

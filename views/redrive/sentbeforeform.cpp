@@ -3,7 +3,7 @@
 
 #include "views/redrive/sentbeforeform.h"
 
-#include "redrive/journal.h"
+#include "journal/journal.h"
 #include "views/common/checkbox.h"
 #include "views/common/plainlabel.h"
 

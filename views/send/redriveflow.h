@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "redrive/journal.h"
-#include "redrive/verdict.h"
+#include "journal/journal.h"
+#include "journal/verdict.h"
 #include "views/send/senddialog.h"
 
 #include <QCoroTask>

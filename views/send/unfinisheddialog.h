@@ -3,9 +3,9 @@
 
 #pragma once
 
-#include "redrive/journal.h"
+#include "journal/journal.h"
 #include "redrive/unfinishedbatch.h"
-#include "redrive/verdict.h"
+#include "journal/verdict.h"
 #include "views/common/banner.h"
 
 #include <QDialog>

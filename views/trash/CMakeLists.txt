@@ -16,4 +16,4 @@ dlo_add_library(NAME views_trash ROOT ${PROJECT_SOURCE_DIR}
         retentionform.h
         trashrepublishdialog.cpp
         trashrepublishdialog.h
-    LINK dlo_views_letter dlo_views_redrive dlo_archive)
+    LINK dlo_views_letter dlo_views_redrive dlo_journal)

@@ -3,8 +3,8 @@
 
 #include "views/trash/trashflow.h"
 
-#include "archive/journalarchive.h"
-#include "archive/trashkeeper.h"
+#include "journal/journalarchive.h"
+#include "journal/trashkeeper.h"
 #include "session/workspace.h"
 #include "views/letter/letterpane.h"
 #include "views/redrive/manyflow.h"

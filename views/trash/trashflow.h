@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "archive/trashquery.h"
+#include "journal/trashquery.h"
 #include "letters/letterstore.h"
 
 #include <QObject>

@@ -3,7 +3,7 @@
 
 #include "views/trash/trashmodel.h"
 
-#include "archive/journalarchive.h"
+#include "journal/journalarchive.h"
 #include "core/displaytime.h"
 #include "masking/displaymask.h"
 #include "masking/maskedmessage.h"

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "archive/trashquery.h"
+#include "journal/trashquery.h"
 #include "core/error.h"
 
 #include <QAbstractTableModel>

@@ -3,8 +3,8 @@
 
 #include "views/trash/trashwindow.h"
 
-#include "archive/journalarchive.h"
-#include "archive/trashkeeper.h"
+#include "journal/journalarchive.h"
+#include "journal/trashkeeper.h"
 #include "core/displaytime.h"
 #include "session/profilestore.h"
 #include "session/workspace.h"

@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "archive/journalexport.h"
-#include "archive/trashquery.h"
+#include "journal/journalexport.h"
+#include "journal/trashquery.h"
 #include "core/result.h"
 #include "letters/letterstore.h"
 

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "letters/groups/latestjob.h"
+#include "core/latestjob.h"
 #include "session/savedfixes.h"
 #include "views/window/fixoffer.h"
 

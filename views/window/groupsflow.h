@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "letters/groups/latestjob.h"
+#include "core/latestjob.h"
 #include "letters/groups/legacycauses.h"
 #include "letters/letterlist.h"
 #include "views/groups/groupspane.h"

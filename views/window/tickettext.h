@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "archive/causeactions.h"
+#include "journal/causeactions.h"
 #include "letters/entrylist.h"
 #include "masking/maskrules.h"
 

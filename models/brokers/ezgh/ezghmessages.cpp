@@ -5,7 +5,7 @@
 
 #include "brokers/ezgh/ezgherrors.h"
 #include "brokers/jsonread.h"
-#include "brokers/jsonwrite.h"
+#include "json/jsonwrite.h"
 
 using namespace Qt::StringLiterals;
 

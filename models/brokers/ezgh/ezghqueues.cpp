@@ -4,7 +4,7 @@
 #include "brokers/ezgh/ezghqueues.h"
 
 #include "brokers/jsonread.h"
-#include "brokers/jsonwrite.h"
+#include "json/jsonwrite.h"
 
 #include <algorithm>
 #include <array>

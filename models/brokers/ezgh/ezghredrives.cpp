@@ -4,7 +4,7 @@
 #include "brokers/ezgh/ezghredrives.h"
 
 #include "brokers/jsonread.h"
-#include "brokers/jsonwrite.h"
+#include "json/jsonwrite.h"
 
 using namespace Qt::StringLiterals;
 

@@ -3,7 +3,7 @@
 
 #include "brokers/queen/queenheaders.h"
 
-#include "brokers/jsonwrite.h"
+#include "json/jsonwrite.h"
 
 using namespace Qt::StringLiterals;
 

@@ -3,8 +3,8 @@
 
 #include "brokers/queen/queenpush.h"
 
-#include "brokers/jsoncheck.h"
-#include "brokers/jsonwrite.h"
+#include "json/jsoncheck.h"
+#include "json/jsonwrite.h"
 #include "brokers/queen/queenerrors.h"
 #include "brokers/queen/queenheaders.h"
 #include "brokers/queen/queenjson.h"

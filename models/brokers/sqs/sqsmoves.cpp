@@ -4,7 +4,7 @@
 #include "brokers/sqs/sqsmoves.h"
 
 #include "brokers/jsonread.h"
-#include "brokers/jsonwrite.h"
+#include "json/jsonwrite.h"
 
 #include <algorithm>
 

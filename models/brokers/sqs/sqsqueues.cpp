@@ -4,7 +4,7 @@
 #include "brokers/sqs/sqsqueues.h"
 
 #include "brokers/jsonread.h"
-#include "brokers/jsonwrite.h"
+#include "json/jsonwrite.h"
 
 #include <limits>
 

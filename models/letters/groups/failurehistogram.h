@@ -4,7 +4,7 @@
 #pragma once
 
 #include "letters/groups/failurecounts.h"
-#include "letters/groups/latestjob.h"
+#include "core/latestjob.h"
 #include "letters/groups/letterfollower.h"
 
 #include <QObject>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "letters/groups/latestjob.h"
+#include "core/latestjob.h"
 #include "letters/groups/letterfollower.h"
 #include "letters/groups/lettergroups.h"
 

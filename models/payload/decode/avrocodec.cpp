@@ -6,7 +6,7 @@
 #include "payload/decode/avroschema.h"
 #include "payload/decode/bytereader.h"
 #include "payload/decode/jsonwriter.h"
-#include "payload/utf8.h"
+#include "json/utf8.h"
 
 #include <bit>
 #include <limits>

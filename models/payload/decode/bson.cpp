@@ -6,7 +6,7 @@
 #include "payload/decode/bsonsink.h"
 #include "payload/decode/bsonvalues.h"
 #include "payload/decode/jsonwriter.h"
-#include "payload/utf8.h"
+#include "json/utf8.h"
 
 #include <bit>
 

@@ -5,9 +5,9 @@
 
 #include "payload/decode/codec.h"
 #include "payload/decode/respell.h"
-#include "payload/jsonstring.h"
-#include "payload/jsontext.h"
-#include "payload/utf8.h"
+#include "json/jsonstring.h"
+#include "json/jsontext.h"
+#include "json/utf8.h"
 
 #include <QMap>
 #include <QStringView>

@@ -3,7 +3,7 @@
 
 #include "payload/decode/jsonvalues.h"
 
-#include "payload/jsonstring.h"
+#include "json/jsonstring.h"
 
 #include <charconv>
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "payload/decode/codec.h"
-#include "payload/jsontext.h"
+#include "json/jsontext.h"
 
 #include <optional>
 

@@ -3,7 +3,7 @@
 
 #include "payload/decode/jsonwriter.h"
 
-#include "payload/utf8.h"
+#include "json/utf8.h"
 
 #include <array>
 #include <charconv>

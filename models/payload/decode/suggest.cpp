@@ -3,8 +3,8 @@
 
 #include "payload/decode/decoder.h"
 
-#include "payload/jsontext.h"
-#include "payload/utf8.h"
+#include "json/jsontext.h"
+#include "json/utf8.h"
 
 #include <algorithm>
 #include <cstring>

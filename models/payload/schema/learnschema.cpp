@@ -3,7 +3,7 @@
 
 #include "payload/schema/learnschema.h"
 
-#include "payload/jsonstring.h"
+#include "json/jsonstring.h"
 
 #include <QHash>
 

@@ -3,7 +3,7 @@
 
 #include "payload/schema/pointerplaces.h"
 
-#include "payload/jsonstring.h"
+#include "json/jsonstring.h"
 
 #include <map>
 #include <memory>

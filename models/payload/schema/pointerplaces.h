@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "payload/jsontext.h"
+#include "json/jsontext.h"
 
 #include <QByteArrayView>
 #include <QStringList>

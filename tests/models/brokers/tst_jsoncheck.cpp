@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "brokers/jsoncheck.h"
-#include "brokers/jsonwrite.h"
+#include "json/jsoncheck.h"
+#include "json/jsonwrite.h"
 
 #include <QTest>
 

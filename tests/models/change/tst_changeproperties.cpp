@@ -6,7 +6,7 @@
 #include "changes.h"
 #include "models/payload/jsongenerator.h"
 #include "patchgenerator.h"
-#include "payload/utf8.h"
+#include "json/utf8.h"
 
 #include <jsoncons/json.hpp>
 #include <jsoncons_ext/jsonpatch/jsonpatch.hpp>

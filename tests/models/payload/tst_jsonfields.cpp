@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "jsongenerator.h"
-#include "payload/jsonfields.h"
+#include "json/jsonfields.h"
 
 #include <QTest>
 

@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "payload/jsonpointer.h"
+#include "json/jsonpointer.h"
 
 #include "models/payload/jsongenerator.h"
-#include "payload/jsonbrackets.h"
-#include "payload/jsontext.h"
+#include "json/jsonbrackets.h"
+#include "json/jsontext.h"
 
 #include <QTest>
 

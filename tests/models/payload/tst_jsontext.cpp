@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "payload/jsonstring.h"
-#include "payload/jsontext.h"
+#include "json/jsonstring.h"
+#include "json/jsontext.h"
 
 #include "models/payload/jsongenerator.h"
 #include "support/seed.h"

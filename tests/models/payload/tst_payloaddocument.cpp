@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "jsongenerator.h"
-#include "payload/jsontext.h"
+#include "json/jsontext.h"
 #include "payload/payloaddocument.h"
 
 #include <QTest>

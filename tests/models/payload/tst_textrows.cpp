@@ -3,7 +3,7 @@
 
 #include "payload/textrows.h"
 
-#include "payload/utf8.h"
+#include "json/utf8.h"
 
 #include <QRandomGenerator>
 #include <QTest>

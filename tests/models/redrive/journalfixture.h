@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "redrive/journal.h"
+#include "journal/journal.h"
 
 #include "journalpeek.h"
 #include "support/await.h"

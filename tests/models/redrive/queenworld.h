@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "archive/trashquery.h"
+#include "journal/trashquery.h"
 #include "brokers/brokerregistry.h"
 #include "core/httpclient.h"
 #include "practice/practicebroker.h"

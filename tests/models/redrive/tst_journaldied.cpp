@@ -3,7 +3,7 @@
 
 #include "journalfixture.h"
 
-#include "redrive/letterrecord.h"
+#include "journal/letterrecord.h"
 
 #include <QSignalSpy>
 #include <QTest>

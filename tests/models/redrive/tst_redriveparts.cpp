@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "redrive/redrivelanes.h"
-#include "redrive/redriveresult.h"
+#include "journal/redriveresult.h"
 #include "redrive/sendpacer.h"
 
 #include "support/fakebroker.h"

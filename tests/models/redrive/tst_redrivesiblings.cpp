@@ -6,7 +6,7 @@
 #include "brokers/brokerregistry.h"
 #include "practice/practicebroker.h"
 #include "redrive/preflight.h"
-#include "redrive/journal.h"
+#include "journal/journal.h"
 #include "redrive/redriverunner.h"
 #include "redrive/siblingline.h"
 #include "support/await.h"

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "redrive/sentletters.h"
+#include "journal/sentletters.h"
 
 #include "support/fakebroker.h"
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "depth/depthkeeper.h"
-#include "redrive/journal.h"
+#include "journal/journal.h"
 #include "session/session.h"
 #include "views/common/plainlabel.h"
 #include "views/depth/depthchartview.h"

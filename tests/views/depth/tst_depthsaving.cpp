@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "madesource.h"
-#include "redrive/journal.h"
+#include "journal/journal.h"
 #include "redrive/runqueues.h"
 #include "session/session.h"
 #include "support/await.h"

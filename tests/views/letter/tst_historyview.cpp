@@ -3,9 +3,9 @@
 
 #include "views/letter/historyview.h"
 
-#include "archive/journalarchive.h"
+#include "journal/journalarchive.h"
 #include "letters/lettertablemodel.h"
-#include "redrive/journal.h"
+#include "journal/journal.h"
 #include "support/await.h"
 #include "support/fakebroker.h"
 

@@ -3,8 +3,8 @@
 
 #include "views/letter/sentbefore.h"
 
-#include "archive/journalarchive.h"
-#include "redrive/journal.h"
+#include "journal/journalarchive.h"
+#include "journal/journal.h"
 #include "support/await.h"
 #include "support/fakebroker.h"
 

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "redrive/journal.h"
+#include "journal/journal.h"
 #include "redrive/redriverunner.h"
 #include "session/session.h"
 #include "support/fakebroker.h"

@@ -3,9 +3,9 @@
 
 #pragma once
 
-#include "archive/journalarchive.h"
-#include "archive/trashkeeper.h"
-#include "redrive/journal.h"
+#include "journal/journalarchive.h"
+#include "journal/trashkeeper.h"
+#include "journal/journal.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
 #include "session/workspace.h"

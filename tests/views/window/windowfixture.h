@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "redrive/journal.h"
+#include "journal/journal.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
 #include "session/workspace.h"

@@ -4,7 +4,7 @@
 #include "decodetests.h"
 
 #include "payload/decode/avrocodec.h"
-#include "payload/jsontext.h"
+#include "json/jsontext.h"
 
 #include <avro.h>
 

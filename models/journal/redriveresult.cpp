@@ -1,0 +1,166 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "journal/redriveresult.h"
+
+#include "journal/journal.h"
+#include "brokers/endpointoptions.h"
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+namespace {
+
+RowState stateOf(Outcome outcome)
+{
+    switch (outcome) {
+    case Outcome::Done:
+        return RowState::Done;
+    case Outcome::Refused:
+        return RowState::Refused;
+    case Outcome::Failed:
+        return RowState::Failed;
+    case Outcome::Gone:
+        return RowState::Gone;
+    case Outcome::Duplicate:
+        return RowState::Duplicate;
+    case Outcome::SentNotRemoved:
+        return RowState::SentNotRemoved;
+    case Outcome::Unknown:
+        break;
+    }
+    return RowState::Unknown;
+}
+
+QString nameOf(ErrorKind kind)
+{
+    switch (kind) {
+    case ErrorKind::Network:
+        return u"network"_s;
+    case ErrorKind::Timeout:
+        return u"timeout"_s;
+    case ErrorKind::Tls:
+        return u"tls"_s;
+    case ErrorKind::Auth:
+        return u"auth"_s;
+    case ErrorKind::Forbidden:
+        return u"forbidden"_s;
+    case ErrorKind::NotFound:
+        return u"not-found"_s;
+    case ErrorKind::RouteMissing:
+        return u"route-missing"_s;
+    case ErrorKind::Conflict:
+        return u"conflict"_s;
+    case ErrorKind::RateLimited:
+        return u"rate-limited"_s;
+    case ErrorKind::Unavailable:
+        return u"unavailable"_s;
+    case ErrorKind::Rejected:
+        return u"rejected"_s;
+    case ErrorKind::Malformed:
+        return u"malformed"_s;
+    case ErrorKind::TooLarge:
+        return u"too-large"_s;
+    case ErrorKind::Cancelled:
+        return u"cancelled"_s;
+    }
+    return {};
+}
+
+LetterRefusal codeFor(const Verdict &verdict)
+{
+    if (verdict.code != VerdictCode::None || !verdict.error)
+        return {verdict.code, verdict.detail};
+    return {.detail = verdict.error->code.isEmpty() ? nameOf(verdict.error->kind) : verdict.error->code};
+}
+
+//! What the whole run is in trouble with.
+HaltReason haltFor(const Verdict &verdict)
+{
+    switch (verdict.code) {
+    case VerdictCode::ReadOnly:
+        return HaltReason::ReadOnly;
+    case VerdictCode::NotConnected:
+        return HaltReason::NotConnected;
+    case VerdictCode::OtherAccount:
+        return HaltReason::OtherAccount;
+    case VerdictCode::Journal:
+        return HaltReason::Journal;
+    case VerdictCode::PlanFileChanged:
+        return HaltReason::PlanFileChanged;
+    case VerdictCode::PlanFileNotRead:
+        return HaltReason::PlanFileNotRead;
+    case VerdictCode::GoneMeanwhile:
+        return HaltReason::SecondOperator;
+    default:
+        break;
+    }
+    if (!verdict.error)
+        return HaltReason::None;
+    if (isJournalTrouble(verdict.error->code))
+        return HaltReason::Journal;
+    if (isAccountError(*verdict.error))
+        return HaltReason::OtherAccount;
+    switch (verdict.error->kind) {
+    case ErrorKind::Auth:
+        return HaltReason::Auth;
+    case ErrorKind::Tls:
+        return HaltReason::Tls;
+    case ErrorKind::Cancelled:
+        return HaltReason::NotConnected;
+    case ErrorKind::Forbidden:
+    case ErrorKind::RouteMissing: // to go on would copy the whole queue
+        return verdict.outcome == Outcome::SentNotRemoved ? HaltReason::CannotRemove : HaltReason::None;
+    default:
+        return HaltReason::None;
+    }
+}
+
+HaltReason troubleOf(const Error &error)
+{
+    switch (error.kind) {
+    case ErrorKind::Network:
+    case ErrorKind::Timeout:
+        // Of a list that is too long the broker knows nothing.
+        return error.code == "list-too-long"_L1 ? HaltReason::None : HaltReason::Network;
+    case ErrorKind::RateLimited:
+        return HaltReason::RateLimited;
+    case ErrorKind::Unavailable:
+        return HaltReason::Unavailable;
+    case ErrorKind::Conflict: // passes with the visibility time-out; after a crash it is our own doing
+        return error.code == "held-by-another"_L1 ? HaltReason::HeldByAnother : HaltReason::None;
+    default:
+        return HaltReason::None;
+    }
+}
+} // namespace
+
+RedriveRuling ruleOn(const Verdict &verdict)
+{
+    RedriveRuling ruling{.state = stateOf(verdict.outcome), .why = codeFor(verdict)};
+    const bool nothingHappened = verdict.outcome == Outcome::Refused || verdict.outcome == Outcome::Failed;
+    if (nothingHappened && verdict.code == VerdictCode::Cancelled) {
+        ruling.state = RowState::NotStarted;
+        return ruling;
+    }
+    const bool skipped = verdict.code == VerdictCode::Busy || verdict.code == VerdictCode::Claimed
+        || verdict.code == VerdictCode::Unresolved || verdict.code == VerdictCode::SideEffects;
+    if (nothingHappened && skipped) {
+        ruling.state = RowState::Skipped;
+        return ruling;
+    }
+    ruling.halt = haltFor(verdict);
+    if (nothingHappened && ruling.halt != HaltReason::None) {
+        ruling.state = RowState::NotStarted;
+        return ruling;
+    }
+    if (verdict.error) {
+        ruling.trouble = troubleOf(*verdict.error);
+        ruling.mayTryAgain = verdict.outcome == Outcome::Failed && !verdict.error->mayHaveHappened
+            && ruling.trouble != HaltReason::None;
+    }
+    return ruling;
+}
+
+} // namespace dlo

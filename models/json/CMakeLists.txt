@@ -1,0 +1,21 @@
+dlo_add_library(NAME json ROOT ${PROJECT_SOURCE_DIR}/models
+    SOURCES
+        jsonbrackets.cpp
+        jsonbrackets.h
+        jsonbyte.h
+        jsoncheck.cpp
+        jsoncheck.h
+        jsonfields.cpp
+        jsonfields.h
+        jsonpieces.h
+        jsonpointer.cpp
+        jsonpointer.h
+        jsonscanner.h
+        jsonstring.cpp
+        jsonstring.h
+        jsontext.cpp
+        jsontext.h
+        jsonwrite.cpp
+        jsonwrite.h
+        utf8.h
+    LINK dlo_core)
