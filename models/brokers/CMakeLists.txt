@@ -66,4 +66,10 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         sqs/sqsreading.cpp sqs/sqsreading.h
         sqs/sqssigv4.cpp sqs/sqssigv4.h
         sqs/sqswire.cpp sqs/sqswire.h
+        abilities.h
+        handledmarks.h
+        lease.cpp
+        lease.h
+        letterreader.cpp
+        letterreader.h
     LINK dlo_json dlo_core Qt6::Concurrent simdjson::simdjson OpenSSL::Crypto)

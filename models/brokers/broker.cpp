@@ -5,54 +5,16 @@
 
 namespace dlo {
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
-QCoro::Task<std::optional<std::chrono::seconds>> Broker::dedupWindow([[maybe_unused]] QString queue)
+Error missingAbilityError()
 {
-    co_return std::nullopt;
+    return {.kind = ErrorKind::RouteMissing, .code = QStringLiteral("not-in-this-version")};
 }
-
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
-QCoro::Task<Result<PurgeReceipt>> Broker::purge([[maybe_unused]] QString queue,
-                                                [[maybe_unused]] std::optional<QString> group)
-{
-    co_return fail({.kind = ErrorKind::RouteMissing, .code = QStringLiteral("not-in-this-version")});
-}
-
-namespace {
-
-std::unexpected<Error> noSuchCall()
-{
-    return fail({.kind = ErrorKind::RouteMissing, .code = QStringLiteral("not-in-this-version")});
-}
-
-} // namespace
 
 // NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 
-QCoro::Task<Result<MoveTask>> Broker::startMove([[maybe_unused]] MoveRequest request)
+QCoro::Task<std::optional<std::chrono::seconds>> Broker::dedupWindow([[maybe_unused]] QString queue)
 {
-    co_return noSuchCall();
-}
-
-QCoro::Task<Result<MoveTask>> Broker::move([[maybe_unused]] MoveTask task)
-{
-    co_return noSuchCall();
-}
-
-QCoro::Task<Result<std::vector<MoveTask>>> Broker::moves([[maybe_unused]] QString queue)
-{
-    co_return noSuchCall();
-}
-
-QCoro::Task<Result<MoveTask>> Broker::cancelMove([[maybe_unused]] MoveTask task)
-{
-    co_return noSuchCall();
-}
-
-QCoro::Task<Result<void>> Broker::setPolicy([[maybe_unused]] QString queue,
-                                            [[maybe_unused]] std::optional<RedrivePolicy> policy)
-{
-    co_return noSuchCall();
+    co_return std::nullopt;
 }
 
 QCoro::Task<Result<void>> Broker::accepts([[maybe_unused]] Destination to, [[maybe_unused]] qsizetype bytes)
@@ -65,11 +27,6 @@ QCoro::Task<Result<QueueRole>> Broker::role([[maybe_unused]] QString queue)
     co_return info().capabilities.deadLetterQueues ? QueueRole::Unknown : QueueRole::DeadLetter;
 }
 
-QCoro::Task<Result<bool>> Broker::reserve([[maybe_unused]] DeadLetter letter)
-{
-    co_return true;
-}
-
 // NOLINTEND(performance-unnecessary-value-param)
 
 Result<QString> Broker::canonicalName(const QString &queue) const
@@ -77,7 +34,10 @@ Result<QString> Broker::canonicalName(const QString &queue) const
     return queue;
 }
 
-void Broker::release([[maybe_unused]] const DeadLetter &letter) { }
+QString Broker::replayTransactionId([[maybe_unused]] const LetterKey &letter) const
+{
+    return {};
+}
 
 Broker::Normaliser Broker::normaliser() const
 {

@@ -3,8 +3,10 @@
 
 #pragma once
 
+#include "brokers/abilities.h"
 #include "brokers/capabilities.h"
-#include "brokers/moves.h"
+#include "brokers/lease.h"
+#include "brokers/letterreader.h"
 #include "brokers/values.h"
 #include "core/httpmessage.h"
 #include "core/result.h"
@@ -18,8 +20,8 @@
 
 namespace dlo {
 
-/*! One connection to one message broker. Implement this, a wire file and their tests, add a line to the registry, and a
-   new broker is there (CONTRIBUTING.md, "How to add a broker").
+/*! One connection to one message broker. tests/contract checks this contract for every broker, and
+    docs/architecture.md says how to add one.
 
     Thread: the GUI thread; nothing here blocks. What a broker cannot do is data (Capabilities), never a call that fails
    with "unsupported". Errors say with Error::mayHaveHappened whether a change may have been made. No call is repeated
@@ -47,12 +49,8 @@ public:
     //! request and does not check that the queue exists. Rejected if it cannot be a queue of this connection.
     [[nodiscard]] virtual Result<QString> canonicalName(const QString &queue) const;
 
-    //! One page, newest failure first where the broker has an order; start with a default cursor, go on with
-    //! LetterPage::next until it is empty. A page may repeat letters of the one before (by key) but, as long as paging
-    //! goes on, leaves none out that stayed there. Where reading would make the broker move letters on (a dead-letter
-    //! queue that has a policy itself), Rejected "reading-moves-letters" without a request, unless
-    //! LetterQuery::whateverItDoes.
-    virtual QCoro::Task<Result<LetterPage>> letters(LetterQuery query, LetterCursor cursor) = 0;
+    //! Starts a pass over the letters that match \a query. Makes no request until LetterReader::next().
+    [[nodiscard]] virtual std::shared_ptr<LetterReader> read(LetterQuery query, ReadAhead ahead) = 0;
     //! The letter again with all that can be known of it: true enqueue time, trace, the payload decrypted by the
     //! broker.
     virtual QCoro::Task<Result<DeadLetter>> details(DeadLetter letter) = 0;
@@ -64,43 +62,22 @@ public:
     //! For a dry run: the error that push() would give, without sending, because of the queue \a to. \a bytes: of the
     //! payload and of the names, types and values of the headers. Brokers that make queues as needed have none.
     virtual QCoro::Task<Result<void>> accepts(Destination to, qsizetype bytes);
-    //! With Capabilities::removesByReceipt: receives the letter and keeps it from other consumers for some seconds, so
-    //! that a remove() after the push of its replacement will reach it (brokers-http.md 1.6, 2.4). Asks nothing while
-    //! it is held. False: it is gone. Conflict: it cannot be had now. Never Error::mayHaveHappened. Other brokers say
-    //! true.
-    virtual QCoro::Task<Result<bool>> reserve(DeadLetter letter);
-    //! Ends reserve(), whether the letter was removed or not.
-    virtual void release(const DeadLetter &letter);
-    //! Removes the dead letter; what goes with it is Capabilities::removal.
-    virtual QCoro::Task<Result<RemoveReceipt>> remove(DeadLetter letter) = 0;
-    //! The broker's own move; without \a to back to where it came from.
-    virtual QCoro::Task<Result<ReplayReceipt>> replay(DeadLetter letter, std::optional<Destination> to) = 0;
+    //! For one run or one single action. Makes no request.
+    [[nodiscard]] virtual std::shared_ptr<Lease> lease() = 0;
 
-    //! Removes every dead letter of \a queue, or of one \a group of it, whatever there is at that moment: also what
-    //! nobody has listed. Names are exact. Ability::Purge; unless an implementation has it, RouteMissing
-    //! "not-in-this-version". Rejected without a request: "empty-name", "cannot-be-addressed".
-    virtual QCoro::Task<Result<PurgeReceipt>> purge(QString queue, std::optional<QString> group);
-
-    //! The broker's own move of all letters of a dead-letter queue: Ability::MoveAll, and MoveAllElsewhere with a
-    //! destination. One that runs already is what comes back (MoveTask::joined). Not idempotent: a lost answer is
-    //! Error::mayHaveHappened, and moves() tells. Unless an implementation has it, RouteMissing "not-in-this-version";
-    //! so for the next four.
-    virtual QCoro::Task<Result<MoveTask>> startMove(MoveRequest request);
-    //! How far \a task is.
-    virtual QCoro::Task<Result<MoveTask>> move(MoveTask task);
-    //! What the broker still tells of moves out of \a queue, newest first.
-    virtual QCoro::Task<Result<std::vector<MoveTask>>> moves(QString queue);
-    //! Ability::CancelMove. What was moved stays moved.
-    virtual QCoro::Task<Result<MoveTask>> cancelMove(MoveTask task);
-    //! Sets or, without a policy, clears where messages of \a queue go: Ability::SetPolicy. Rejected without a request:
-    //! "own-dead-letter-queue", "queue-type-mismatch" (standard against FIFO), "receive-count" (not 1 to 1,000),
-    //! "unknown-queue".
-    virtual QCoro::Task<Result<void>> setPolicy(QString queue, std::optional<RedrivePolicy> policy);
-
-    //! For how long \a queue remembers transaction ids, so that a push repeated meanwhile is Duplicate: as it is set
-    //! now; 0 for not at all. Empty: not known, because this broker does not tell it, or not this credential, or just
-    //! now. Recovery takes that for 0. With Capabilities::dedupForever it has no end, and this is empty.
+    //! With Deduplication::Window: for how long \a queue now remembers transaction ids; 0 for not at all. Empty: not
+    //! known, which recovery treats as 0.
     virtual QCoro::Task<std::optional<std::chrono::seconds>> dedupWindow(QString queue);
+    //! With Deduplication other than None: the transaction id that the broker's own replay gives the copy of \a letter,
+    //! by which recovery can look for it. Empty: it cannot be predicted.
+    [[nodiscard]] virtual QString replayTransactionId(const LetterKey &letter) const;
+
+    // Optional abilities; null where the broker has none.
+    [[nodiscard]] virtual Replayer *replayer() { return nullptr; }
+    [[nodiscard]] virtual Purger *purger() { return nullptr; }
+    [[nodiscard]] virtual QueueMover *mover() { return nullptr; }
+    [[nodiscard]] virtual PolicyEditor *policyEditor() { return nullptr; }
+    [[nodiscard]] virtual const CurlExporter *curlExporter() const { return nullptr; }
 
     //! Depth per queue, and per group where that is cheap.
     virtual QCoro::Task<Result<std::vector<DepthReading>>> depth() = 0;
@@ -138,18 +115,7 @@ public:
     //! Empty: the broker keeps the bytes as they are, or what it makes of them is not known. As of the last probe().
     [[nodiscard]] virtual Normaliser normaliser() const;
 
-    //! The request that remove/replay would send, or that reads the letter, as a curl command line for a shell; the
-    //! credential is written as "$TOKEN". Quoted so that no text of the letter can become a command.
-    enum class CurlOf : std::uint8_t
-    {
-        Read,
-        Replay,
-        Remove,
-        Push
-    };
-    [[nodiscard]] virtual QString curl(CurlOf what, const DeadLetter &letter) const = 0;
-
-    //! Makes visible at once what reading or removing still hides from other consumers: before the program ends.
+    //! Releases what readers and leases still hold, and returns when the broker has it back. Call it before exiting.
     virtual QCoro::Task<> giveBack();
     virtual void close() = 0;
 

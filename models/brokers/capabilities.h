@@ -88,7 +88,32 @@ enum class ReplayKind : std::uint8_t
     AtomicMove, //!< one step, same id each time; repeating is harmless while the id is remembered (3.2)
 };
 
-//! What a broker can do, as data.
+//! How Lease::settle() takes a dead letter off the list.
+enum class Settlement : std::uint8_t
+{
+    Delete, //!< a request removes it
+    Acknowledge, //!< its delivery is acknowledged, which works only on the lease that holds it
+    MarkHandled, //!< the broker keeps it, and HandledMarks hides it
+};
+
+//! What an equal LetterKey proves.
+enum class Identity : std::uint8_t
+{
+    Strong, //!< it is the same message
+    //! Only that the content is equal. rowId is a fingerprint and an occurrence, and the occurrences are numbered anew in
+    //! each pass. That a key is listed after a crash does not prove that its settlement failed.
+    Weak,
+};
+
+//! Whether the broker drops a push whose transaction id it has seen.
+enum class Deduplication : std::uint8_t
+{
+    None,
+    Window, //!< for a time that is set per queue and may be zero: Broker::dedupWindow()
+    Forever,
+};
+
+//! What a broker can do, as data. The defaults promise nothing.
 struct Capabilities
 {
     std::array<Permission, size_t(Ability::AbilityCount)> abilities = {};
@@ -96,11 +121,11 @@ struct Capabilities
     ReplayKind replay = ReplayKind::None;
     //! The broker re-writes JSON (keys sorted, decimals through a double): what is stored differs from what was sent.
     bool normalisesJson = false;
-    //! A transaction id once stored is never taken a second time, however much later. False: the broker forgets ids
-    //! after a while that is set per queue and may be nothing at all.
-    bool dedupForever = false;
+    Settlement settlement = Settlement::Delete;
+    Identity identity = Identity::Weak;
+    Deduplication deduplication = Deduplication::None;
     //! A push that is dropped because its id is remembered says so. SQS answers as if it had stored it.
-    bool tellsDuplicates = true;
+    bool tellsDuplicates = false;
     //! Of a message that is pushed.
     HeaderRules headers = {};
     //! What becomes of a message that the broker's own replay puts back, and of one that is pushed again.
@@ -110,11 +135,9 @@ struct Capabilities
     bool lettersExpire = false;
     //! Other than None: nothing is read over and over unless the person asks for it.
     ReadEffect reading = ReadEffect::None;
-    //! The same of counting.
-    bool countsAreAudited = false;
     //! Dead letters lie in queues of their own (Queue::sources), not beside their queue.
     bool deadLetterQueues = false;
-    //! Only what was received can be removed, and the oldest are received first: see Broker::reserve().
+    //! Only what was received can be removed, and the oldest are received first: see Lease::reserve().
     bool removesByReceipt = false;
     //! A list begins with the newest failure, so that what is new is found without reading all.
     bool newestFirst = false;

@@ -173,7 +173,7 @@ public:
     [[nodiscard]] TransactionIds transactionIds() const;
     //! What the broker makes of a payload, see Broker::normaliser(); empty: it keeps the bytes, or that is not known.
     [[nodiscard]] Broker::Normaliser normaliser() const;
-    [[nodiscard]] QString curl(Broker::CurlOf what, const DeadLetter &letter) const;
+    [[nodiscard]] QString curl(CurlOf what, const DeadLetter &letter) const;
     //! The letter with all that can be known of it (Broker::details).
     QCoro::Task<Result<DeadLetter>> details(DeadLetter letter);
     //! Letters beside the shown list. What goes wrong is not noted as trouble of the session.

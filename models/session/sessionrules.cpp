@@ -201,7 +201,7 @@ Broker::Normaliser Session::normaliser() const
     return m_broker ? m_broker->normaliser() : Broker::Normaliser();
 }
 
-QString Session::curl(Broker::CurlOf what, const DeadLetter &letter) const
+QString Session::curl(CurlOf what, const DeadLetter &letter) const
 {
     return m_broker ? m_broker->curl(what, letter) : QString();
 }

@@ -59,10 +59,10 @@ LetterActions::LetterActions(QObject *parent)
     , m_curlMenu(std::make_unique<QMenu>())
 {
     m_republish->setShortcuts({QKeySequence(u"Ctrl+Return"_s), QKeySequence(u"Ctrl+Enter"_s)});
-    const std::pair<Broker::CurlOf, QString> forms[] = {{Broker::CurlOf::Read, tr("&Read message")},
-                                                        {Broker::CurlOf::Replay, tr("Re&play message")},
-                                                        {Broker::CurlOf::Remove, tr("&Delete message")},
-                                                        {Broker::CurlOf::Push, tr("P&ublish payload")}};
+    const std::pair<CurlOf, QString> forms[] = {{CurlOf::Read, tr("&Read message")},
+                                                        {CurlOf::Replay, tr("Re&play message")},
+                                                        {CurlOf::Remove, tr("&Delete message")},
+                                                        {CurlOf::Push, tr("P&ublish payload")}};
     const char *const names[]
         = {"actionCopyCurlRead", "actionCopyCurlReplay", "actionCopyCurlRemove", "actionCopyCurlPush"};
     for (size_t i = 0; i < std::size(forms); ++i) {
@@ -80,7 +80,7 @@ LetterActions::LetterActions(QObject *parent)
         });
     }
     connect(m_copyPayload, &QAction::triggered, this, &LetterActions::copyPayloadNow);
-    connect(m_copyCurl, &QAction::triggered, this, [this] { copyCurlNow(int(Broker::CurlOf::Read)); });
+    connect(m_copyCurl, &QAction::triggered, this, [this] { copyCurlNow(int(CurlOf::Read)); });
     connect(m_copyAddress, &QAction::triggered, this, &LetterActions::copyAddressNow);
     connect(&DisplayMask::instance(), &DisplayMask::changed, this, &LetterActions::update);
     update();
@@ -248,7 +248,7 @@ void LetterActions::copyPayloadNow() const
 void LetterActions::copyCurlNow(int what) const
 {
     if (m_state.letter && m_session)
-        QGuiApplication::clipboard()->setText(m_session->curl(Broker::CurlOf(what), *m_state.letter));
+        QGuiApplication::clipboard()->setText(m_session->curl(CurlOf(what), *m_state.letter));
 }
 
 void LetterActions::copyAddressNow() const

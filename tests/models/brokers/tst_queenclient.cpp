@@ -363,25 +363,25 @@ void TestQueenClient::curl()
     const auto start = u"curl -sS --globoff --path-as-is -X "_s;
     const auto header = uR"( -H "Authorization: Bearer $TOKEN")"_s;
     const auto path = base + u"/messages/0198aaaa-0000-7000-8000-000000000009/it%27s%20%24%28id%29"_s;
-    QCOMPARE(queen.client().curl(Broker::CurlOf::Read, letter), start + u"GET"_s + header + u" '"_s + path + u'\'');
-    QCOMPARE(queen.client().curl(Broker::CurlOf::Remove, letter),
+    QCOMPARE(queen.client().curl(CurlOf::Read, letter), start + u"GET"_s + header + u" '"_s + path + u'\'');
+    QCOMPARE(queen.client().curl(CurlOf::Remove, letter),
              start + u"DELETE"_s + header + u" '"_s + path + u'\'');
-    QCOMPARE(queen.client().curl(Broker::CurlOf::Replay, letter),
+    QCOMPARE(queen.client().curl(CurlOf::Replay, letter),
              start + u"POST"_s + header + u" -H 'Content-Type: application/json' --data-binary '{}' '"_s + base
                  + u"/dlq/0198f3b1-0000-7000-8000-000000000001/replay'"_s);
     QCOMPARE(
-        queen.client().curl(Broker::CurlOf::Push, letter),
+        queen.client().curl(CurlOf::Push, letter),
         start + u"POST"_s + header + u" -H 'Content-Type: application/json' --data-binary "_s
             + u"'{\"items\":[{\"queue\":\"orders\",\"partition\":\"eu-1\",\"payload\":{\"it'\\''s\":\"$(id)\"}}]}' '"_s
             + base + u"/push'"_s);
-    for (const auto what : {Broker::CurlOf::Read, Broker::CurlOf::Replay, Broker::CurlOf::Remove, Broker::CurlOf::Push})
+    for (const auto what : {CurlOf::Read, CurlOf::Replay, CurlOf::Remove, CurlOf::Push})
         QVERIFY(!queen.client().curl(what, letter).contains(u"very secret"));
 
     Queen cpp(probeCpp);
-    QVERIFY(cpp.client().curl(Broker::CurlOf::Remove, letter).isEmpty());
-    QVERIFY(cpp.client().curl(Broker::CurlOf::Replay, letter).isEmpty());
-    QVERIFY(cpp.client().curl(Broker::CurlOf::Read, letter).contains(u"/dlq?queue=orders&consumerGroup=invoicer"));
-    QVERIFY(!cpp.client().curl(Broker::CurlOf::Read, letter).contains(u"$TOKEN"));
+    QVERIFY(cpp.client().curl(CurlOf::Remove, letter).isEmpty());
+    QVERIFY(cpp.client().curl(CurlOf::Replay, letter).isEmpty());
+    QVERIFY(cpp.client().curl(CurlOf::Read, letter).contains(u"/dlq?queue=orders&consumerGroup=invoicer"));
+    QVERIFY(!cpp.client().curl(CurlOf::Read, letter).contains(u"$TOKEN"));
 }
 
 QTEST_GUILESS_MAIN(TestQueenClient)

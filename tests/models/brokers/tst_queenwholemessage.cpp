@@ -72,7 +72,7 @@ private Q_SLOTS:
         QCOMPARE(letter.headers.size(), headers.size());
         QVERIFY(letter.unknownFields.isEmpty());
         QVERIFY(await(practice.client->push(itemWith(letter.headers))).has_value());
-        QVERIFY(practice.client->curl(Broker::CurlOf::Push, letter).contains(u"\"type\":\"order.paid\""));
+        QVERIFY(practice.client->curl(CurlOf::Push, letter).contains(u"\"type\":\"order.paid\""));
         const auto own = std::exchange(letter.headers, {});
         QCOMPARE(await(practice.client->details(letter))->headers, own);
         QVERIFY(await(practice.client->replay(letter, std::nullopt)).has_value());

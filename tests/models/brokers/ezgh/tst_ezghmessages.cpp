@@ -196,12 +196,12 @@ void TestEzghMessages::curlLines()
     EzghPractice practice({.options = everythingConfirmed});
     const auto letters = practice.all(dead);
     const auto &letter = *std::ranges::find(letters, u"orders"_s, &DeadLetter::sourceQueue);
-    const auto push = practice.client->curl(Broker::CurlOf::Push, letter);
+    const auto push = practice.client->curl(CurlOf::Push, letter);
     QVERIFY(push.contains(u"-X POST"_s) && push.contains(u"$TOKEN"_s));
     QVERIFY(push.contains(QString::fromLatin1(practice.idOf(names::orders)) + u"/messages"_s));
     QVERIFY(!push.contains(u"ezgh.sourceQueue"_s) && !push.contains(QLatin1StringView(practice::ezghKey)));
-    QVERIFY(practice.client->curl(Broker::CurlOf::Remove, letter).contains(u"/messages/receive"_s));
-    QVERIFY(practice.client->curl(Broker::CurlOf::Replay, letter).isEmpty());
+    QVERIFY(practice.client->curl(CurlOf::Remove, letter).contains(u"/messages/receive"_s));
+    QVERIFY(practice.client->curl(CurlOf::Replay, letter).isEmpty());
 }
 
 QTEST_GUILESS_MAIN(TestEzghMessages)

@@ -414,9 +414,9 @@ void TestEzghPractice::notConfirmed()
     QCOMPARE(await(practice.client->replay(letter, std::nullopt)).error().kind, ErrorKind::RouteMissing);
     QCOMPARE(await(practice.client->cancelMove({})).error().kind, ErrorKind::RouteMissing);
     QCOMPARE(practice.broker.requests(), before);
-    QVERIFY(practice.client->curl(Broker::CurlOf::Push, letter).isEmpty());
-    QVERIFY(practice.client->curl(Broker::CurlOf::Remove, letter).isEmpty());
-    QVERIFY(practice.client->curl(Broker::CurlOf::Read, letter).contains(u"/messages'"_s));
+    QVERIFY(practice.client->curl(CurlOf::Push, letter).isEmpty());
+    QVERIFY(practice.client->curl(CurlOf::Remove, letter).isEmpty());
+    QVERIFY(practice.client->curl(CurlOf::Read, letter).contains(u"/messages'"_s));
 }
 
 QTEST_GUILESS_MAIN(TestEzghPractice)

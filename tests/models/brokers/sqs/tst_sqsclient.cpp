@@ -669,17 +669,17 @@ void TestSqsClient::curlLines()
 {
     StubbedSqs sqs;
     const auto letter = StubbedSqs::letter(u"m-1"_s);
-    QVERIFY(sqs.client->curl(Broker::CurlOf::Read, letter).isEmpty()); // the queue's address is not known yet
+    QVERIFY(sqs.client->curl(CurlOf::Read, letter).isEmpty()); // the queue's address is not known yet
     QVERIFY(await(sqs.client->queues()).has_value());
-    const auto read = sqs.client->curl(Broker::CurlOf::Read, letter);
+    const auto read = sqs.client->curl(CurlOf::Read, letter);
     QVERIFY(read.contains(u"--aws-sigv4 'aws:amz:us-east-1:sqs'"_s));
     QVERIFY(read.contains(u"--user \"$AWS_ACCESS_KEY_ID:$AWS_SECRET_ACCESS_KEY\""_s));
     QVERIFY(read.contains(u"X-Amz-Target: AmazonSQS.ReceiveMessage"_s));
-    const auto remove = sqs.client->curl(Broker::CurlOf::Remove, letter);
+    const auto remove = sqs.client->curl(CurlOf::Remove, letter);
     QVERIFY(remove.contains(u"\"ReceiptHandle\":\"'\"$RECEIPT_HANDLE\"'\"}'"_s));
-    const auto push = sqs.client->curl(Broker::CurlOf::Push, letter);
+    const auto push = sqs.client->curl(CurlOf::Push, letter);
     QVERIFY(push.contains(u"/orders\""_s) && push.contains(uR"({\"it'\''s\":\"$(id)\"})"_s));
-    QVERIFY(sqs.client->curl(Broker::CurlOf::Replay, letter).isEmpty());
+    QVERIFY(sqs.client->curl(CurlOf::Replay, letter).isEmpty());
     for (const auto &line : {read, remove, push})
         QVERIFY(!line.contains(u"hush"_s) && !line.contains(u"AKID"_s));
 }

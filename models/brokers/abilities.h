@@ -1,0 +1,81 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "brokers/moves.h"
+#include "brokers/values.h"
+#include "core/result.h"
+
+#include <QCoroTask>
+
+// The optional parts of the broker contract. A broker that has one returns it from the accessor in Broker, and keeps it
+// alive as long as itself. Capabilities says whether this server and credential allow it.
+namespace dlo {
+
+//! The broker's own redrive of one letter: Ability::Replay and ReplayElsewhere.
+class Replayer
+{
+public:
+    virtual ~Replayer() = default;
+    //! Without \a to, back to where it came from.
+    virtual QCoro::Task<Result<ReplayReceipt>> replay(DeadLetter letter, std::optional<Destination> to) = 0;
+};
+
+//! Ability::Purge.
+class Purger
+{
+public:
+    virtual ~Purger() = default;
+    //! Removes every dead letter of \a queue, or of one \a group of it, including those that nobody has listed. Names are
+    //! exact. Rejected without a request: "empty-name", "cannot-be-addressed".
+    virtual QCoro::Task<Result<PurgeReceipt>> purge(QString queue, std::optional<QString> group) = 0;
+};
+
+//! Server-side redrive of a whole DLQ: Ability::MoveAll, MoveAllElsewhere and CancelMove.
+class QueueMover
+{
+public:
+    virtual ~QueueMover() = default;
+    //! Returns the running move if there is one (MoveTask::joined). Not idempotent: a lost response is
+    //! Error::mayHaveHappened, and moves() shows what happened.
+    virtual QCoro::Task<Result<MoveTask>> startMove(MoveRequest request) = 0;
+    //! The progress of \a task.
+    virtual QCoro::Task<Result<MoveTask>> move(MoveTask task) = 0;
+    //! The moves out of \a queue that the broker still reports, newest first.
+    virtual QCoro::Task<Result<std::vector<MoveTask>>> moves(QString queue) = 0;
+    //! What was moved stays moved.
+    virtual QCoro::Task<Result<MoveTask>> cancelMove(MoveTask task) = 0;
+};
+
+//! Ability::SetPolicy.
+class PolicyEditor
+{
+public:
+    virtual ~PolicyEditor() = default;
+    //! Sets or clears the redrive policy of \a queue. Rejected without a request: "own-dead-letter-queue",
+    //! "queue-type-mismatch" (standard against FIFO), "receive-count" (not 1 to 1,000), "unknown-queue".
+    virtual QCoro::Task<Result<void>> setPolicy(QString queue, std::optional<RedrivePolicy> policy) = 0;
+};
+
+enum class CurlOf : std::uint8_t
+{
+    Read,
+    Replay,
+    Remove,
+    Push
+};
+
+//! Requests as shell commands, for brokers that speak HTTP.
+class CurlExporter
+{
+public:
+    virtual ~CurlExporter() = default;
+    //! The credential is written as a variable. Quoted so that no text of the letter can become a command.
+    [[nodiscard]] virtual QString curl(CurlOf what, const DeadLetter &letter) const = 0;
+};
+
+//! RouteMissing "not-in-this-version": the result of an action whose interface the broker lacks.
+[[nodiscard]] Error missingAbilityError();
+
+} // namespace dlo
