@@ -3,12 +3,49 @@
 
 #include "support/fakebroker.h"
 
+#include <QPointer>
+
 #include <algorithm>
 #include <map>
 
 using namespace Qt::StringLiterals;
 
 namespace dlo::test {
+
+class FakeBroker::ScriptedLease final : public Lease
+{
+public:
+    explicit ScriptedLease(FakeBroker *broker)
+        : m_broker(broker)
+        , m_counted(broker->m_leases)
+    { }
+
+    QCoro::Task<Result<Reservation>> reserve(DeadLetter letter) override
+    {
+        const auto self = shared_from_this();
+        if (!m_broker)
+            co_return fail({.kind = ErrorKind::Cancelled});
+        co_return co_await m_broker->reservations.call(std::move(letter));
+    }
+
+    void release(const DeadLetter &letter) override
+    {
+        if (m_broker)
+            m_broker->m_released.push_back(letter.key());
+    }
+
+    QCoro::Task<Result<RemoveReceipt>> settle(DeadLetter letter) override
+    {
+        const auto self = shared_from_this();
+        if (!m_broker)
+            co_return fail({.kind = ErrorKind::Cancelled});
+        co_return co_await m_broker->remove(std::move(letter));
+    }
+
+private:
+    QPointer<FakeBroker> m_broker;
+    std::shared_ptr<int> m_counted;
+};
 
 FakeBroker::FakeBroker(QObject *parent)
     : Broker(parent)
@@ -18,6 +55,7 @@ FakeBroker::FakeBroker(QObject *parent)
     , pages([this](const LetterQuery &query, const LetterCursor &cursor) { return page(query, cursor); })
     , detailReads([](const DeadLetter &letter) { return letter; })
     , pushes([this](const PushItem &item) { return store(item); })
+    , reservations([](const DeadLetter &) { return Reservation::Held; })
     , removes([this](const DeadLetter &letter) {
         return RemoveReceipt{.status = take(letter.key()) ? RemoveStatus::Removed : RemoveStatus::Gone};
     })
@@ -50,6 +88,10 @@ FakeBroker::FakeBroker(QObject *parent)
     m_info.capabilities.marksDecrypted = true;
     m_info.capabilities.removal = RemovalReach::AllGroupsRows;
     m_info.capabilities.replay = ReplayKind::AtomicMove;
+    m_info.capabilities.settlement = Settlement::Delete;
+    m_info.capabilities.identity = Identity::Strong;
+    m_info.capabilities.deduplication = Deduplication::Window;
+    m_info.capabilities.tellsDuplicates = true;
 }
 
 FakeBroker::~FakeBroker()
@@ -63,11 +105,17 @@ void FakeBroker::setInfo(BrokerInfo info)
     Q_EMIT infoChanged();
 }
 
+std::vector<Gate *> FakeBroker::gates()
+{
+    return {&probes.gate(),      &queueLists.gate(), &groupLists.gate(),   &pages.gate(),
+            &detailReads.gate(), &pushes.gate(),     &reservations.gate(), &removes.gate(),
+            &replays.gate(),     &purges.gate(),     &depths.gate(),       &moveStarts.gate(),
+            &moveReads.gate(),   &moveLists.gate(),  &moveStops.gate(),    &policies.gate()};
+}
+
 void FakeBroker::openAll()
 {
-    for (Gate *gate : {&probes.gate(), &queueLists.gate(), &groupLists.gate(), &pages.gate(), &detailReads.gate(),
-                       &pushes.gate(), &removes.gate(), &replays.gate(), &purges.gate(), &depths.gate(),
-                       &moveStarts.gate(), &moveReads.gate(), &moveLists.gate(), &moveStops.gate(), &policies.gate()}) {
+    for (Gate *gate : gates()) {
         gate->open();
     }
 }
@@ -90,6 +138,23 @@ QCoro::Task<Result<std::vector<ConsumerGroup>>> FakeBroker::groups()
 QCoro::Task<Result<LetterPage>> FakeBroker::letters(LetterQuery query, LetterCursor cursor)
 {
     return pages.call(std::move(query), std::move(cursor));
+}
+
+std::shared_ptr<LetterReader> FakeBroker::read(LetterQuery query, [[maybe_unused]] ReadAhead ahead)
+{
+    return makeCursorReader(this, [this, query = std::move(query), counted = m_readers](LetterCursor cursor) {
+        return letters(query, std::move(cursor));
+    });
+}
+
+std::shared_ptr<Lease> FakeBroker::lease()
+{
+    return std::make_shared<ScriptedLease>(this);
+}
+
+QString FakeBroker::replayTransactionId(const LetterKey &letter) const
+{
+    return u"dlq:"_s + letter.rowId;
 }
 
 QCoro::Task<Result<DeadLetter>> FakeBroker::details(DeadLetter letter)
@@ -169,9 +234,7 @@ QCoro::Task<Result<std::vector<DepthReading>>> FakeBroker::depth()
 void FakeBroker::close()
 {
     m_closed = true;
-    for (Gate *gate : {&probes.gate(), &queueLists.gate(), &groupLists.gate(), &pages.gate(), &detailReads.gate(),
-                       &pushes.gate(), &removes.gate(), &replays.gate(), &purges.gate(), &depths.gate(),
-                       &moveStarts.gate(), &moveReads.gate(), &moveLists.gate(), &moveStops.gate(), &policies.gate()}) {
+    for (Gate *gate : gates()) {
         gate->close();
     }
 }
@@ -238,7 +301,7 @@ ReplayReceipt FakeBroker::putBack(const DeadLetter &letter, const std::optional<
     if (!take(letter.key())) {
         return {.status = ReplayStatus::Gone, .to = target};
     }
-    const auto id = u"dlq:"_s + letter.rowId;
+    const auto id = replayTransactionId(letter.key());
     store({.to = target, .transactionId = id, .payload = letter.payload.bytes()});
     return {.status = ReplayStatus::Moved,
             .newTransactionId = id,

@@ -24,7 +24,12 @@ namespace dlo::test {
     broker.pushes.failNext({.kind = ErrorKind::Timeout, .mayHaveHappened = true});
     broker.removes.hold();            // ... later: broker.removes.release();
     \endcode */
-class FakeBroker : public Broker
+class FakeBroker : public Broker,
+                   public Replayer,
+                   public Purger,
+                   public QueueMover,
+                   public PolicyEditor,
+                   public CurlExporter
 {
     Q_OBJECT
 public:
@@ -37,7 +42,9 @@ public:
     Script<LetterPage, LetterQuery, LetterCursor> pages;
     Script<DeadLetter, DeadLetter> detailReads;
     Script<PushReceipt, PushItem> pushes;
-    Script<RemoveReceipt, DeadLetter> removes;
+    //! Lease::reserve(); Held by default.
+    Script<Reservation, DeadLetter> reservations;
+    Script<RemoveReceipt, DeadLetter> removes; //!< Lease::settle()
     Script<ReplayReceipt, DeadLetter, std::optional<Destination>> replays;
     Script<PurgeReceipt, QString, std::optional<QString>> purges;
     Script<std::vector<DepthReading>> depths;
@@ -76,15 +83,30 @@ public:
     //! Lets every held call go and holds no more.
     void openAll();
     [[nodiscard]] bool isClosed() const { return m_closed; }
+    //! Leases and readers that were handed out and are not destroyed yet.
+    [[nodiscard]] int leasesOpen() const { return int(m_leases.use_count()) - 1; }
+    [[nodiscard]] int readersOpen() const { return int(m_readers.use_count()) - 1; }
+    //! The letters given to Lease::release(), in order.
+    [[nodiscard]] const std::vector<LetterKey> &released() const { return m_released; }
+
+    //! What a reader and a lease call.
+    QCoro::Task<Result<LetterPage>> letters(LetterQuery query, LetterCursor cursor);
+    QCoro::Task<Result<RemoveReceipt>> remove(DeadLetter letter);
 
     QCoro::Task<Result<BrokerInfo>> probe() override;
     const BrokerInfo &info() const override { return m_info; }
     QCoro::Task<Result<std::vector<Queue>>> queues() override;
     QCoro::Task<Result<std::vector<ConsumerGroup>>> groups() override;
-    QCoro::Task<Result<LetterPage>> letters(LetterQuery query, LetterCursor cursor) override;
+    std::shared_ptr<LetterReader> read(LetterQuery query, ReadAhead ahead) override;
     QCoro::Task<Result<DeadLetter>> details(DeadLetter letter) override;
     QCoro::Task<Result<PushReceipt>> push(PushItem item) override;
-    QCoro::Task<Result<RemoveReceipt>> remove(DeadLetter letter) override;
+    std::shared_ptr<Lease> lease() override;
+    QString replayTransactionId(const LetterKey &letter) const override;
+    Replayer *replayer() override { return this; }
+    Purger *purger() override { return this; }
+    QueueMover *mover() override { return this; }
+    PolicyEditor *policyEditor() override { return this; }
+    const CurlExporter *curlExporter() const override { return this; }
     QCoro::Task<Result<ReplayReceipt>> replay(DeadLetter letter, std::optional<Destination> to) override;
     QCoro::Task<Result<PurgeReceipt>> purge(QString queue, std::optional<QString> group) override;
     QCoro::Task<Result<MoveTask>> startMove(MoveRequest request) override;
@@ -102,6 +124,9 @@ public:
     void close() override;
 
 private:
+    class ScriptedLease;
+
+    std::vector<Gate *> gates();
     LetterPage page(const LetterQuery &query, const LetterCursor &cursor) const;
     std::vector<DepthReading> count() const;
     MoveTask beginMove(const MoveRequest &request);
@@ -115,6 +140,9 @@ private:
     std::vector<PushItem> m_stored;
     std::vector<MoveTask> m_moves; //!< newest first
     QSet<QStringList> m_storedIds; //!< queue, partition, transaction id
+    std::vector<LetterKey> m_released;
+    std::shared_ptr<int> m_leases = std::make_shared<int>(); //!< each lease has a copy
+    std::shared_ptr<int> m_readers = std::make_shared<int>(); //!< each reader has a copy
     qsizetype m_pageSize = 100;
     bool m_closed = false;
 };
