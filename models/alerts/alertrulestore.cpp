@@ -4,14 +4,11 @@
 #include "alerts/alertrulestore.h"
 
 #include "alerts/alertrulejson.h"
+#include "storage/lockedfile.h"
 
-#include <QDir>
-#include <QFile>
 #include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonDocument>
-#include <QLockFile>
-#include <QSaveFile>
 
 #include <algorithm>
 
@@ -22,6 +19,7 @@ namespace dlo {
 namespace {
 
 constexpr int formatVersion = 1;
+constexpr auto rulesName = "alert-rules"_L1;
 
 Error storeError(ErrorKind kind, const QString &code, const QString &text)
 {
@@ -35,26 +33,6 @@ AlertRuleStore::AlertRuleStore(QString file, QObject *parent)
     , m_file(std::move(file))
 { }
 
-QString AlertRuleStore::freeName() const
-{
-    for (int n = 1; n < 1000; ++n) {
-        const QString name = m_file + ".unreadable-"_L1 + QString::number(n);
-        if (!QFileInfo::exists(name))
-            return name;
-    }
-    return {};
-}
-
-//! Moves a file that cannot be used out of the way, so that saving does not destroy it.
-Result<void> AlertRuleStore::keepAside(const QString &code)
-{
-    const auto aside = freeName();
-    if (!aside.isEmpty() && QFile::rename(m_file, aside))
-        return fail(storeError(ErrorKind::Malformed, code, aside));
-    m_sealed = true;
-    return fail(storeError(ErrorKind::Unavailable, u"alert-rules-unreadable"_s, m_file));
-}
-
 Result<void> AlertRuleStore::load()
 {
     m_sealed = false;
@@ -67,16 +45,20 @@ Result<void> AlertRuleStore::load()
 Result<void> AlertRuleStore::read()
 {
     m_rules.clear();
-    if (!QFileInfo::exists(m_file))
-        return {};
-    QFile file(m_file);
-    if (!file.open(QIODevice::ReadOnly)) {
+    const LockedFile file(m_file, rulesName);
+    const auto bytes = file.read(largestFile);
+    if (!bytes) {
         m_sealed = true; // there may be something in it: nothing is written over it
-        return fail(storeError(ErrorKind::Unavailable, u"alert-rules-unreadable"_s, file.errorString()));
+        return fail(bytes.error());
     }
-    const bool tooLarge = file.size() > largestFile;
-    const auto document = tooLarge ? QJsonDocument() : QJsonDocument::fromJson(file.readAll());
-    file.close();
+    if (!*bytes)
+        return {};
+    const auto keepAside = [&](const QString &code, LockedFile::Keep how = LockedFile::Keep::Move) {
+        const auto aside = file.setAside(how);
+        m_sealed = !aside;
+        return aside ? fail(storeError(ErrorKind::Malformed, code, *aside)) : file.unreadable(m_file);
+    };
+    const auto document = (*bytes)->size() > largestFile ? QJsonDocument() : QJsonDocument::fromJson(**bytes);
     const auto rules = document["rules"_L1];
     const auto version = document["version"_L1].toInt(-1);
     if (document.isObject() && version > formatVersion)
@@ -91,11 +73,7 @@ Result<void> AlertRuleStore::read()
     }
     if (qsizetype(m_rules.size()) == array.size())
         return {};
-    const auto aside = freeName();
-    if (!aside.isEmpty() && QFile::copy(m_file, aside))
-        return fail(storeError(ErrorKind::Malformed, u"alert-rules-left-out"_s, aside));
-    m_sealed = true;
-    return fail(storeError(ErrorKind::Unavailable, u"alert-rules-unreadable"_s, m_file));
+    return keepAside(u"alert-rules-left-out"_s, LockedFile::Keep::Copy);
 }
 
 const AlertRule *AlertRuleStore::find(const QString &id) const
@@ -128,10 +106,9 @@ Result<void> AlertRuleStore::remove(const QString &id)
 //! Another window may have written since the file was read: its changes stay.
 Result<void> AlertRuleStore::update(const std::function<void()> &change)
 {
-    QDir().mkpath(QFileInfo(m_file).absolutePath());
-    QLockFile lock(m_file + ".lock"_L1);
-    if (!lock.tryLock(lockWait))
-        return fail(storeError(ErrorKind::Unavailable, u"alert-rules-not-saved"_s, lock.fileName()));
+    LockedFile file(m_file, rulesName);
+    if (auto locked = file.lock(lockWait); !locked)
+        return locked;
     const auto before = m_rules;
     auto saved = m_sealed || !QFileInfo::exists(m_file) ? Result<void>() : read();
     if (!saved && saved.error().kind == ErrorKind::Malformed && !m_sealed) {
@@ -146,7 +123,7 @@ Result<void> AlertRuleStore::update(const std::function<void()> &change)
     }
     if (!saved)
         m_rules = before;
-    lock.unlock();
+    file.unlock();
     if (saved)
         Q_EMIT changed();
     return saved;
@@ -160,10 +137,7 @@ Result<void> AlertRuleStore::save() const
     for (const auto &rule : m_rules)
         rules.append(alertrules::toJson(rule));
     const auto bytes = QJsonDocument(QJsonObject{{"version"_L1, formatVersion}, {"rules"_L1, rules}}).toJson();
-    QSaveFile file(m_file);
-    if (!file.open(QIODevice::WriteOnly) || file.write(bytes) != bytes.size() || !file.commit())
-        return fail(storeError(ErrorKind::Unavailable, u"alert-rules-not-saved"_s, file.errorString()));
-    return {};
+    return LockedFile(m_file, rulesName).write(bytes);
 }
 
 } // namespace dlo

@@ -8,6 +8,7 @@
 
 #include <QObject>
 
+#include <chrono>
 #include <functional>
 #include <vector>
 
@@ -43,9 +44,7 @@ private:
     [[nodiscard]] Result<void> read();
     [[nodiscard]] Result<void> update(const std::function<void()> &change);
     [[nodiscard]] Result<void> save() const;
-    [[nodiscard]] QString freeName() const;
-    [[nodiscard]] Result<void> keepAside(const QString &code);
-    static constexpr int lockWait = 1000; //!< ms; the file is locked for as long as it takes to write it
+    static constexpr std::chrono::seconds lockWait{1}; //!< the file is locked for as long as it takes to write it
 
     QString m_file;
     std::vector<AlertRule> m_rules;

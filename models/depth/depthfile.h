@@ -3,18 +3,11 @@
 
 #pragma once
 
-#include "core/result.h"
-#include "storage/statements.h"
 #include "depth/depthtrouble.h"
-
-#include <QSqlDatabase>
-#include <QSqlError>
-#include <QString>
+#include "storage/transaction.h"
 
 #include <chrono>
-#include <memory>
 #include <optional>
-#include <tuple>
 
 namespace dlo {
 
@@ -27,7 +20,7 @@ namespace dlo {
    readings: what is not rolled up yet, one row a reading (depthpack)
    chunks:   points of one series and tier (DepthTier), spanOf() in one row (depthpack)
    hours:    the last hours that were rolled up */
-class DepthFile
+class DepthFile : public Database
 {
 public:
     static constexpr int applicationId = 0x444c4f48; // "DLOH": a database of something else is left alone
@@ -35,74 +28,25 @@ public:
 
     //! An empty \a file name gives a database in memory.
     explicit DepthFile(QString file, std::chrono::milliseconds busyTime = std::chrono::seconds(5));
-    ~DepthFile();
-    DepthFile(const DepthFile &) = delete;
-    DepthFile &operator=(const DepthFile &) = delete;
 
     //! Nothing when it is open. A file that is corrupt, newer or of another program is put aside; trouble() tells.
     Result<void> open();
-    void close();
     //! For a file that turned out to be corrupt: looks again, and puts it aside when that is so.
     Result<void> reopen();
     [[nodiscard]] const std::optional<DepthTrouble> &trouble() const { return m_trouble; }
     [[nodiscard]] bool isInMemory() const { return m_inMemory; }
 
-    [[nodiscard]] const QSqlDatabase &database() const { return m_db; }
-    [[nodiscard]] Statements &statements() { return *m_statements; }
-    Result<void> run(const QString &sql); //!< to its end, without an answer
     Result<qint64> number(const QString &sql); //!< the first one of its answer
     //! Unavailable "depth-history", "-corrupt" or "-locked".
     [[nodiscard]] static Error errorOf(const QSqlError &error);
 
 private:
-    Result<void> openFile();
     Result<void> openInMemory();
-    Result<void> connect(const QString &name);
-    [[nodiscard]] Result<void> prepareFile() const;
-    Result<void> configure();
-    Result<void> createSchema();
-    Result<QString> putAside() const;
 
     QString m_file;
-    std::chrono::milliseconds m_busyTime;
-    QString m_connection;
-    QSqlDatabase m_db;
-    std::unique_ptr<Statements> m_statements;
     std::optional<DepthTrouble> m_trouble;
     bool m_inMemory = false;
     bool m_reopened = false;
-};
-
-//! BEGIN IMMEDIATE; undone unless committed.
-class DepthTransaction
-{
-public:
-    explicit DepthTransaction(DepthFile &file)
-        : m_file(file)
-    { }
-    ~DepthTransaction()
-    {
-        if (m_open)
-            std::ignore = m_file.run(QStringLiteral("ROLLBACK")); // SQLite may have done so already
-    }
-    DepthTransaction(const DepthTransaction &) = delete;
-    DepthTransaction &operator=(const DepthTransaction &) = delete;
-    [[nodiscard]] Result<void> begin()
-    {
-        auto begun = m_file.run(QStringLiteral("BEGIN IMMEDIATE"));
-        m_open = begun.has_value();
-        return begun;
-    }
-    [[nodiscard]] Result<void> commit()
-    {
-        auto committed = m_file.run(QStringLiteral("COMMIT"));
-        m_open = m_open && !committed;
-        return committed;
-    }
-
-private:
-    DepthFile &m_file;
-    bool m_open = false;
 };
 
 } // namespace dlo

@@ -130,7 +130,7 @@ Result<void> DepthHistory::keep(std::vector<DepthReadingOf> readings)
 
 Result<void> DepthHistory::write()
 {
-    DepthTransaction transaction(m_file);
+    Transaction transaction(m_file);
     if (auto begun = transaction.begin(); !begun)
         return begun;
     for (const DepthReadingOf &reading : m_waiting) {

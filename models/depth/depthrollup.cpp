@@ -124,7 +124,7 @@ Result<void> DepthRollUp::take(DepthFile &file, qint64 broker, EpochMs from, Epo
 
 Result<void> DepthRollUp::rollHour(qint64 broker, EpochMs hour)
 {
-    DepthTransaction transaction(m_file);
+    Transaction transaction(m_file);
     if (auto begun = transaction.begin(); !begun)
         return begun;
     auto runs = runsOf(m_file, broker);
@@ -208,7 +208,7 @@ Result<void> DepthRollUp::store(DepthTier tier, qint64 series, EpochMs begin, co
 
 Result<void> DepthRollUp::removeOld(EpochMs now)
 {
-    DepthTransaction transaction(m_file);
+    Transaction transaction(m_file);
     if (auto begun = transaction.begin(); !begun)
         return begun;
     if (auto removed = removeTemporary(now); !removed)

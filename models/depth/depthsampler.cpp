@@ -35,32 +35,8 @@ void DepthSampler::setBroker(Broker *broker)
     m_readings.clear();
     m_sampledAt = 0;
     m_broker = broker;
-    if (broker != nullptr && !isStandingStill()) {
+    if (broker != nullptr) {
         sampleNow();
-    }
-}
-
-bool DepthSampler::isStandingStill() const
-{
-    return !m_sampleAudited && m_broker && m_broker->info().capabilities.countsAreAudited;
-}
-
-void DepthSampler::setSampleAudited(bool wanted)
-{
-    if (std::exchange(m_sampleAudited, wanted) == wanted) {
-        return;
-    }
-    if (isStandingStill()) {
-        m_timer.stop();
-    } else if (!m_timer.isActive()) {
-        sampleNow();
-    }
-}
-
-void DepthSampler::waitForNext()
-{
-    if (!isStandingStill()) {
-        m_timer.start(nextDelay());
     }
 }
 
@@ -111,7 +87,7 @@ QCoro::Task<void> DepthSampler::sample(quint64 generation)
     } else {
         takeError(readings.error());
     }
-    waitForNext();
+    m_timer.start(nextDelay());
     Q_EMIT sampled();
 }
 

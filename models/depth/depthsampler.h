@@ -28,12 +28,8 @@ public:
 
     explicit DepthSampler(QObject *parent = nullptr);
     ~DepthSampler() override;
-    //! Forgets what was sampled and starts anew; null stops. A broker whose readings are audited
-    //! (Capabilities::countsAreAudited) is asked by sampleNow() only.
+    //! Forgets what was sampled and starts anew; null stops.
     void setBroker(Broker *broker);
-    //! Asks such a broker at the pace all the same: the person wants it.
-    void setSampleAudited(bool wanted);
-    [[nodiscard]] bool isStandingStill() const; //!< because of the above
     //! Pace, at least 100 ms; on errors it backs off to at most ten times as long, or to what Retry-After asks if that
     //! is longer.
     void setInterval(std::chrono::milliseconds interval);
@@ -70,7 +66,6 @@ private:
     void take(const std::vector<DepthReading> &readings);
     void takeError(const Error &error);
     DepthSeries &seriesOf(const SeriesKey &key);
-    void waitForNext();
 
     QPointer<Broker> m_broker;
     QHash<SeriesKey, DepthSeries> m_series;
@@ -84,7 +79,6 @@ private:
     quint64 m_asked = 0;
     int m_failures = 0; //!< in a row
     bool m_sampling = false;
-    bool m_sampleAudited = false;
 };
 
 } // namespace dlo

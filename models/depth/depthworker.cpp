@@ -5,22 +5,15 @@
 
 #include <QMutexLocker>
 
-using namespace Qt::StringLiterals;
-
 namespace dlo {
 
 DepthWorker::DepthWorker(const QString &file, const DepthHistory::Limits &limits)
     : m_history(file, limits)
-{
-    m_pool.setMaxThreadCount(1);
-    m_pool.setExpiryTimeout(-1);
-    m_pool.setObjectName(u"depth-history"_s);
-}
+{ }
 
 DepthWorker::~DepthWorker()
 {
-    m_pool.start([this] { m_history.close(); });
-    m_pool.waitForDone();
+    m_thread.post([this] { m_history.close(); });
 }
 
 std::vector<DepthReadingOf> DepthWorker::takeWaiting()

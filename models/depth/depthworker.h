@@ -4,13 +4,11 @@
 #pragma once
 
 #include "depth/depthhistory.h"
+#include "storage/serialworker.h"
 
 #include <QFuture>
 #include <QMutex>
-#include <QPromise>
-#include <QThreadPool>
 
-#include <memory>
 #include <optional>
 #include <type_traits>
 #include <utility>
@@ -41,14 +39,10 @@ public:
     auto run(Call call)
     {
         using Answer = std::invoke_result_t<Call, DepthHistory &>;
-        auto promise = std::make_shared<QPromise<Told<Answer>>>();
-        promise->start();
-        m_pool.start([this, promise, todo = std::move(call)]() mutable {
+        return m_thread.run([this, todo = std::move(call)]() mutable {
             Answer answer = todo(m_history);
-            promise->addResult(Told<Answer>{std::move(answer), m_history.trouble()});
-            promise->finish();
+            return Told<Answer>{std::move(answer), m_history.trouble()};
         });
-        return promise->future();
     }
     //! Writes \a reading, and what else waits.
     QFuture<Told<Result<void>>> keep(DepthReadingOf reading);
@@ -56,10 +50,10 @@ public:
 private:
     [[nodiscard]] std::vector<DepthReadingOf> takeWaiting();
 
-    QThreadPool m_pool;
-    DepthHistory m_history; //!< of the pool's thread
+    DepthHistory m_history; //!< of m_thread
     QMutex m_mutex;
     std::vector<DepthReadingOf> m_waiting; //!< guarded by m_mutex
+    SerialWorker m_thread{QStringLiteral("depth-history")};
 };
 
 } // namespace dlo

@@ -2,7 +2,6 @@ dlo_add_library(NAME drafts ROOT ${PROJECT_SOURCE_DIR}/models
     SOURCES
         draftfile.cpp
         draftfile.h
-        draftfileopening.cpp
         draftrecord.cpp
         draftrecord.h
         draftstore.cpp

@@ -3,10 +3,15 @@
 
 #include "drafts/draftfile.h"
 
+#include "storage/setaside.h"
+#include "storage/transaction.h"
+
 #include <QCryptographicHash>
 #include <QSqlQuery>
 #include <QUuid>
 #include <QVariant>
+
+#include <utility>
 
 using namespace Qt::StringLiterals;
 
@@ -42,53 +47,71 @@ DraftEntry entryOf(const QSqlQuery &query)
             .stamp = query.value(9).toString()};
 }
 
-//! Undone unless committed.
-class Transaction
+QStringList draftSchema(int /*from*/)
 {
-public:
-    explicit Transaction(const QSqlDatabase &db)
-        : m_query(db)
-    { }
-    ~Transaction()
-    {
-        if (m_open)
-            m_query.exec(u"ROLLBACK"_s);
-    }
-    Transaction(const Transaction &) = delete;
-    Transaction &operator=(const Transaction &) = delete;
-    [[nodiscard]] bool begin() { return m_open = m_query.exec(u"BEGIN IMMEDIATE"_s); }
-    [[nodiscard]] bool commit()
-    {
-        const bool done = m_query.exec(u"COMMIT"_s);
-        m_open = m_open && !done;
-        return done;
-    }
-    [[nodiscard]] QSqlError error() const { return m_query.lastError(); }
-
-private:
-    QSqlQuery m_query;
-    bool m_open = false;
-};
+    return {
+        u"CREATE TABLE IF NOT EXISTS payloads(id INTEGER PRIMARY KEY, hash BLOB NOT NULL UNIQUE, bytes BLOB NOT NULL)"_s,
+        u"CREATE TABLE IF NOT EXISTS drafts(connection TEXT NOT NULL, letter_key TEXT NOT NULL, row_id TEXT NOT NULL, "
+        "queue TEXT NOT NULL, partition_id TEXT NOT NULL, transaction_id TEXT NOT NULL, consumer_group TEXT NOT NULL, "
+        "failed_at INTEGER NOT NULL, saved_at INTEGER NOT NULL, stamp TEXT NOT NULL, owner TEXT NOT NULL, "
+        "payload INTEGER NOT NULL, record BLOB NOT NULL, PRIMARY KEY(connection, letter_key))"_s,
+    };
+}
 
 constexpr auto dropUnused = "DELETE FROM payloads WHERE id NOT IN (SELECT payload FROM drafts)"_L1;
 
 } // namespace
 
-Result<void> DraftFile::run(QSqlQuery &query)
+DraftFile::DraftFile(QString file, const Limits &limits)
+    : m_file(std::move(file))
+    , m_limits(limits)
+    // NORMAL: what was written survives the end of the process; a power cut may cost the last writes, never the file.
+    , m_db({.name = "drafts"_L1,
+            .applicationId = 0x444c4f44, // "DLOD"
+            .version = schemaVersion,
+            .busyTimeout = std::chrono::seconds(2),
+            .pragmas = {u"synchronous=NORMAL"_s, u"secure_delete=ON"_s},
+            .migration = draftSchema})
+{ }
+
+Result<void> DraftFile::open()
 {
-    return query.exec() ? Result<void>() : fail(errorOf(query.lastError()));
+    if (m_db.isOpen())
+        return {};
+    if (!m_lock) {
+        std::ignore = m_db.prepare(m_file); // creates the folder for the lock; Database::open() reports the errors
+        auto lock = std::make_unique<InstanceLock>(m_file);
+        if (auto locked = lock->acquire(); !locked)
+            return fail(m_db.format().error(locked.error().serverText));
+        m_lock = std::move(lock);
+    }
+    auto opened = m_db.open(m_file);
+    if (!opened && m_db.format().isUnusable(opened.error())) {
+        if (m_lock->hasOthers())
+            return fail(
+                {.kind = ErrorKind::Unavailable, .code = u"drafts-in-use"_s, .serverText = opened.error().code});
+        const auto name = setAside(m_file, m_db.format());
+        if (!name)
+            return fail(name.error());
+        m_aside = Aside{.name = *name, .code = opened.error().code};
+        opened = m_db.open(m_file);
+    }
+    if (opened) {
+        emptyLog(); // of a process that was killed
+        m_lock->removeStale();
+    }
+    return opened;
 }
 
-Result<void> DraftFile::run(const QString &sql)
+std::optional<DraftFile::Aside> DraftFile::takeAside()
 {
-    QSqlQuery query(m_db);
-    return query.exec(sql) ? Result<void>() : fail(errorOf(query.lastError()));
+    return std::exchange(m_aside, std::nullopt);
 }
 
 //! What was removed is in the log until that is emptied; a reader in another process can delay it.
 void DraftFile::emptyLog()
 {
-    QSqlQuery query(m_db);
+    QSqlQuery query(m_db.sql());
     const bool done = query.exec(u"PRAGMA wal_checkpoint(TRUNCATE)"_s) && query.next() && query.value(0).toInt() == 0;
     m_logIsToBeEmptied = !done;
 }
@@ -96,17 +119,17 @@ void DraftFile::emptyLog()
 Result<qint64> DraftFile::payloadId(const QByteArray &payload)
 {
     const auto hash = QCryptographicHash::hash(payload, QCryptographicHash::Sha256);
-    QSqlQuery query(m_db);
+    QSqlQuery query(m_db.sql());
     query.prepare(u"SELECT id FROM payloads WHERE hash=?"_s);
     query.addBindValue(hash);
-    if (auto done = run(query); !done)
+    if (auto done = m_db.run(query); !done)
         return fail(done.error());
     if (query.next())
         return query.value(0).toLongLong();
     query.prepare(u"INSERT INTO payloads(hash, bytes) VALUES(?, ?)"_s);
     query.addBindValue(hash);
     query.addBindValue(blob(payload));
-    if (auto done = run(query); !done)
+    if (auto done = m_db.run(query); !done)
         return fail(done.error());
     return query.lastInsertId().toLongLong();
 }
@@ -116,7 +139,7 @@ Result<void> DraftFile::put(const DraftRecord &draft, const QByteArray &record, 
     const auto payload = payloadId(draft.document.payload);
     if (!payload)
         return fail(payload.error());
-    QSqlQuery query(m_db);
+    QSqlQuery query(m_db.sql());
     query.prepare(u"INSERT OR REPLACE INTO drafts(connection, letter_key, row_id, queue, partition_id, transaction_id, "
                   "consumer_group, failed_at, saved_at, stamp, owner, payload, record) "
                   "VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"_s);
@@ -130,20 +153,20 @@ Result<void> DraftFile::put(const DraftRecord &draft, const QByteArray &record, 
     query.addBindValue(m_lock->id());
     query.addBindValue(*payload);
     query.addBindValue(record);
-    if (auto done = run(query); !done)
+    if (auto done = m_db.run(query); !done)
         return done;
-    return run(QString(dropUnused));
+    return m_db.run(QString(dropUnused));
 }
 
 Result<bool> DraftFile::isOverLimit()
 {
-    QSqlQuery query(m_db);
+    QSqlQuery query(m_db.sql());
     query.prepare(u"SELECT (SELECT count(*) FROM drafts), (SELECT coalesce(sum(length(record)), 0) FROM drafts) + "
                   "(SELECT coalesce(sum(length(bytes)), 0) FROM payloads)"_s);
-    if (auto done = run(query); !done)
+    if (auto done = m_db.run(query); !done)
         return fail(done.error());
     if (!query.next())
-        return fail(errorOf(query.lastError()));
+        return fail(m_db.format().error(query.lastError()));
     return query.value(0).toInt() > m_limits.count || query.value(1).toLongLong() > m_limits.bytes;
 }
 
@@ -157,12 +180,12 @@ Result<std::vector<DraftEntry>> DraftFile::makeRoom(const DraftRecord &kept)
             return fail(over.error());
         if (!*over)
             return dropped;
-        QSqlQuery query(m_db);
+        QSqlQuery query(m_db.sql());
         query.prepare(
             u"SELECT %1 FROM drafts WHERE NOT (connection=? AND letter_key=?) ORDER BY saved_at"_s.arg(columns));
         query.addBindValue(text(kept.connection));
         query.addBindValue(kept.letter.toString());
-        if (auto done = run(query); !done)
+        if (auto done = m_db.run(query); !done)
             return fail(done.error());
         std::optional<DraftEntry> oldest;
         while (!oldest && query.next()) {
@@ -176,9 +199,9 @@ Result<std::vector<DraftEntry>> DraftFile::makeRoom(const DraftRecord &kept)
         query.prepare(u"DELETE FROM drafts WHERE connection=? AND letter_key=?"_s);
         query.addBindValue(text(oldest->connection));
         query.addBindValue(oldest->letter.toString());
-        if (auto done = run(query); !done)
+        if (auto done = m_db.run(query); !done)
             return fail(done.error());
-        if (auto done = run(QString(dropUnused)); !done)
+        if (auto done = m_db.run(QString(dropUnused)); !done)
             return fail(done.error());
         dropped.push_back(std::move(*oldest));
     }
@@ -193,15 +216,15 @@ Result<DraftFile::Saved> DraftFile::save(const DraftRecord &draft)
     const auto record = writeDraftRecord(draft);
     const auto stamp = QUuid::createUuid().toString(QUuid::WithoutBraces);
     Transaction transaction(m_db);
-    if (!transaction.begin())
-        return fail(errorOf(transaction.error()));
+    if (auto done = transaction.begin(); !done)
+        return fail(done.error());
     if (auto done = put(draft, record, stamp); !done)
         return fail(done.error());
     auto dropped = makeRoom(draft);
     if (!dropped)
         return fail(dropped.error());
-    if (!transaction.commit())
-        return fail(errorOf(transaction.error()));
+    if (auto done = transaction.commit(); !done)
+        return fail(done.error());
     if (m_logIsToBeEmptied)
         emptyLog();
     return Saved{.entry = {.connection = draft.connection,
@@ -217,22 +240,22 @@ Result<void> DraftFile::remove(const QString &connection, const LetterKey &lette
     if (auto opened = open(); !opened)
         return opened;
     Transaction transaction(m_db);
-    if (!transaction.begin())
-        return fail(errorOf(transaction.error()));
+    if (auto done = transaction.begin(); !done)
+        return fail(done.error());
     {
-        QSqlQuery query(m_db);
+        QSqlQuery query(m_db.sql());
         query.prepare(u"DELETE FROM drafts WHERE connection=? AND letter_key=? AND (stamp=? OR owner=?)"_s);
         query.addBindValue(text(connection));
         query.addBindValue(letter.toString());
         query.addBindValue(text(stamp));
         query.addBindValue(m_lock->id());
-        if (auto done = run(query); !done)
+        if (auto done = m_db.run(query); !done)
             return done;
-        if (auto done = run(QString(dropUnused)); !done)
+        if (auto done = m_db.run(QString(dropUnused)); !done)
             return done;
     }
-    if (!transaction.commit())
-        return fail(errorOf(transaction.error()));
+    if (auto done = transaction.commit(); !done)
+        return fail(done.error());
     emptyLog();
     return {};
 }
@@ -243,10 +266,10 @@ Result<std::vector<DraftEntry>> DraftFile::entries()
         return fail(opened.error());
     if (m_logIsToBeEmptied)
         emptyLog();
-    QSqlQuery query(m_db);
+    QSqlQuery query(m_db.sql());
     query.setForwardOnly(true);
     query.prepare(u"SELECT %1 FROM drafts ORDER BY saved_at DESC"_s.arg(columns));
-    if (auto done = run(query); !done)
+    if (auto done = m_db.run(query); !done)
         return fail(done.error());
     std::vector<DraftEntry> found;
     while (query.next())
@@ -258,12 +281,12 @@ Result<DraftRecord> DraftFile::read(const QString &connection, const LetterKey &
 {
     if (auto opened = open(); !opened)
         return fail(opened.error());
-    QSqlQuery query(m_db);
+    QSqlQuery query(m_db.sql());
     query.prepare(u"SELECT record, bytes FROM drafts LEFT JOIN payloads ON payloads.id=drafts.payload "
                   "WHERE connection=? AND letter_key=?"_s);
     query.addBindValue(text(connection));
     query.addBindValue(letter.toString());
-    if (auto done = run(query); !done)
+    if (auto done = m_db.run(query); !done)
         return fail(done.error());
     if (!query.next())
         return fail({.kind = ErrorKind::NotFound, .code = u"no-draft"_s});

@@ -6,15 +6,11 @@
 #include "core/result.h"
 #include "drafts/draftrecord.h"
 #include "journal/instancelock.h"
-
-#include <QSqlDatabase>
-#include <QSqlError>
+#include "storage/database.h"
 
 #include <memory>
 #include <optional>
 #include <vector>
-
-class QSqlQuery;
 
 namespace dlo {
 
@@ -48,13 +44,10 @@ public:
     };
 
     explicit DraftFile(QString file, const Limits &limits);
-    ~DraftFile();
-    DraftFile(const DraftFile &) = delete;
-    DraftFile &operator=(const DraftFile &) = delete;
 
     //! A file that is damaged, of a newer version of this program or of something else is renamed, and a new one begun.
     [[nodiscard]] Result<void> open();
-    void close();
+    void close() { m_db.close(); }
     struct Aside
     {
         QString name = {}; //!< of the file that was put aside
@@ -78,27 +71,16 @@ public:
     [[nodiscard]] Result<DraftRecord> read(const QString &connection, const LetterKey &letter);
 
 private:
-    [[nodiscard]] Result<void> openFile();
-    [[nodiscard]] Result<void> prepareFile() const;
-    [[nodiscard]] Result<void> configure();
-    [[nodiscard]] Result<void> createSchema();
-    [[nodiscard]] Result<void> putAside(const QString &code);
     [[nodiscard]] Result<qint64> payloadId(const QByteArray &payload);
     [[nodiscard]] Result<void> put(const DraftRecord &draft, const QByteArray &record, const QString &stamp);
     [[nodiscard]] Result<std::vector<DraftEntry>> makeRoom(const DraftRecord &kept);
     [[nodiscard]] Result<bool> isOverLimit();
-    [[nodiscard]] Result<void> run(QSqlQuery &query);
-    [[nodiscard]] Result<void> run(const QString &sql);
-    [[nodiscard]] static Result<void> checkHeader(const QByteArray &header);
-    [[nodiscard]] static Result<void> checkOrigin(qint64 application, qint64 version);
-    [[nodiscard]] static Error errorOf(const QSqlError &error);
     void emptyLog();
 
     QString m_file;
     Limits m_limits;
-    QString m_connection;
-    QSqlDatabase m_db;
     std::unique_ptr<InstanceLock> m_lock;
+    Database m_db; //!< closed before the lock is released
     std::optional<Aside> m_aside;
     bool m_logIsToBeEmptied = false;
 };

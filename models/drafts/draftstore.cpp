@@ -3,11 +3,11 @@
 
 #include "drafts/draftstore.h"
 
+#include "storage/serialworker.h"
+
 #include <QCoroFuture>
 #include <QElapsedTimer>
 #include <QPointer>
-#include <QThreadPool>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 
@@ -20,17 +20,12 @@ class DraftStore::Worker
 {
 public:
     Worker(const QString &file, const DraftFile::Limits &limits)
-        : m_pool(std::make_unique<QThreadPool>())
-        , m_file(std::make_shared<DraftFile>(file, limits))
-    {
-        m_pool->setMaxThreadCount(1);
-        m_pool->setExpiryTimeout(-1);
-        m_pool->setObjectName(u"drafts"_s);
-    }
+        : m_file(std::make_shared<DraftFile>(file, limits))
+    { }
     template <typename Function>
     auto run(Function function)
     {
-        return QtConcurrent::run(m_pool.get(), [file = m_file, todo = std::move(function)]() mutable {
+        return m_thread->run([file = m_file, todo = std::move(function)]() mutable {
             auto result = todo(*file);
             if (!result && result.error().code == "drafts-corrupt"_L1)
                 file->close(); // the next call opens it again, finds that out and puts it aside
@@ -44,14 +39,14 @@ public:
             return Result<void>();
         });
         // A disk that does not answer is not waited for: the thread ends with the process.
-        if (!m_pool->waitForDone(std::chrono::milliseconds(exitWait).count()))
-            (void)m_pool.release(); // NOLINT(bugprone-unused-return-value): deleting it would wait
+        if (!m_thread->drain(exitWait))
+            (void)m_thread.release(); // NOLINT(bugprone-unused-return-value): deleting it would wait
     }
     Worker(const Worker &) = delete;
     Worker &operator=(const Worker &) = delete;
 
 private:
-    std::unique_ptr<QThreadPool> m_pool;
+    std::unique_ptr<SerialWorker> m_thread = std::make_unique<SerialWorker>(u"drafts"_s);
     std::shared_ptr<DraftFile> m_file;
 };
 

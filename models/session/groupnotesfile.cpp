@@ -3,14 +3,11 @@
 
 #include "session/groupnotesfile.h"
 
-#include <QDir>
-#include <QFile>
-#include <QFileInfo>
+#include "storage/lockedfile.h"
+
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QLockFile>
-#include <QSaveFile>
 
 #include <algorithm>
 #include <utility>
@@ -22,13 +19,8 @@ namespace dlo {
 namespace {
 
 constexpr int notesVersion = 1;
-constexpr int lockWait = 5000; // ms; whoever has it writes a small file
-constexpr int mostAside = 1000;
-
-std::unexpected<Error> unavailable(const QString &code, const QString &text)
-{
-    return fail({.kind = ErrorKind::Unavailable, .code = code, .serverText = text});
-}
+constexpr auto notesName = "notes"_L1;
+constexpr std::chrono::seconds notesLockWait{5}; // whoever has it writes a small file
 
 //! Keys are bytes, a file of JSON has characters.
 QString written(const QByteArray &key)
@@ -90,31 +82,21 @@ GroupNotesFile::GroupNotesFile(QString file)
     : m_file(std::move(file))
 { }
 
-std::optional<QString> GroupNotesFile::keepAside() const
-{
-    for (int n = 1; n < mostAside; ++n) {
-        QString name = m_file + ".unreadable-"_L1 + QString::number(n);
-        if (!QFileInfo::exists(name) && QFile::rename(m_file, name))
-            return name;
-    }
-    return std::nullopt;
-}
-
 Result<GroupNotesFile::Content> GroupNotesFile::content() const
 {
-    if (!QFileInfo::exists(m_file))
+    const LockedFile file(m_file, notesName);
+    const auto bytes = file.read();
+    if (!bytes)
+        return fail(bytes.error());
+    if (!*bytes)
         return Content{};
-    QFile file(m_file);
-    if (!file.open(QIODevice::ReadOnly))
-        return unavailable(u"notes-unreadable"_s, file.errorString());
     QJsonParseError problem;
-    const QJsonDocument document = QJsonDocument::fromJson(file.readAll(), &problem);
-    file.close();
+    const QJsonDocument document = QJsonDocument::fromJson(**bytes, &problem);
     if (document.isObject() && document["notes"_L1].isArray())
         return Content{.document = document.object(), .entries = document["notes"_L1].toArray()};
-    const auto aside = keepAside();
+    const auto aside = file.setAside();
     if (!aside)
-        return unavailable(u"notes-unreadable"_s, problem.errorString());
+        return file.unreadable(problem.errorString());
     return Content{.aside = aside};
 }
 
@@ -128,10 +110,9 @@ Result<GroupNotesFile::Outcome> GroupNotesFile::read() const
 
 Result<GroupNotesFile::Outcome> GroupNotesFile::put(const GroupNoteId &id, const QString &note) const
 {
-    QDir().mkpath(QFileInfo(m_file).absolutePath());
-    QLockFile lock(m_file + ".lock"_L1);
-    if (!lock.tryLock(lockWait))
-        return unavailable(u"notes-not-saved"_s, lock.fileName());
+    LockedFile file(m_file, notesName);
+    if (const auto locked = file.lock(notesLockWait); !locked)
+        return fail(locked.error());
     auto content = this->content();
     if (!content)
         return std::unexpected(content.error());
@@ -139,10 +120,8 @@ Result<GroupNotesFile::Outcome> GroupNotesFile::put(const GroupNoteId &id, const
     if (!content->document.contains("version"_L1))
         content->document["version"_L1] = notesVersion;
     content->document["notes"_L1] = content->entries;
-    QSaveFile file(m_file);
-    const QByteArray bytes = QJsonDocument(content->document).toJson();
-    if (!file.open(QIODevice::WriteOnly) || file.write(bytes) != bytes.size() || !file.commit())
-        return unavailable(u"notes-not-saved"_s, file.errorString());
+    if (const auto saved = file.write(QJsonDocument(content->document).toJson()); !saved)
+        return fail(saved.error());
     return Outcome{.notes = notesOf(content->entries), .aside = content->aside};
 }
 

@@ -50,7 +50,6 @@ public:
 private:
     struct Content;
     [[nodiscard]] Result<Content> content() const;
-    [[nodiscard]] std::optional<QString> keepAside() const;
 
     QString m_file;
 };

@@ -4,14 +4,11 @@
 #include "session/profilestore.h"
 
 #include "brokers/endpointoptions.h"
+#include "storage/lockedfile.h"
 
-#include <QDir>
-#include <QFile>
 #include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonDocument>
-#include <QLockFile>
-#include <QSaveFile>
 
 #include <algorithm>
 #include <array>
@@ -23,6 +20,7 @@ namespace dlo {
 namespace {
 
 constexpr int formatVersion = 1;
+constexpr auto profilesName = "profiles"_L1;
 constexpr std::array environments = {"development"_L1, "staging"_L1, "production"_L1};
 constexpr std::array credentialKinds
     = {"none"_L1, "token"_L1, "api-key"_L1, "user-login"_L1, "access-key"_L1, "ambient"_L1};
@@ -97,18 +95,6 @@ ProfileStore::ProfileStore(QString file, QObject *parent)
     , m_file(std::move(file))
 { }
 
-//! Moves a file that cannot be used out of the way, so that saving does not destroy it.
-QString ProfileStore::keepAside()
-{
-    for (int n = 1; n < 1000; ++n) {
-        const QString name = m_file + ".unreadable-"_L1 + QString::number(n);
-        if (!QFileInfo::exists(name) && QFile::rename(m_file, name))
-            return name;
-    }
-    m_sealed = true;
-    return {};
-}
-
 Result<void> ProfileStore::load()
 {
     m_sealed = false;
@@ -124,20 +110,20 @@ Result<void> ProfileStore::read()
     m_document = {};
     m_known.clear();
     std::erase_if(m_profiles, [](const ConnectionProfile &profile) { return !profile.temporary; });
-    if (!QFileInfo::exists(m_file))
-        return {};
-    QFile file(m_file);
-    if (!file.open(QIODevice::ReadOnly)) {
+    const LockedFile file(m_file, profilesName);
+    const auto bytes = file.read();
+    if (!bytes) {
         m_sealed = true; // there may be something in it: nothing is written over it
-        return fail(storeError(ErrorKind::Unavailable, u"profiles-unreadable"_s, file.errorString()));
+        return fail(bytes.error());
     }
+    if (!*bytes)
+        return {};
     QJsonParseError problem;
-    const QJsonDocument document = QJsonDocument::fromJson(file.readAll(), &problem);
-    file.close();
+    const QJsonDocument document = QJsonDocument::fromJson(**bytes, &problem);
     if (!document.isObject() || !document["connections"_L1].isArray()) {
-        const QString aside = keepAside();
-        return fail(storeError(ErrorKind::Malformed, u"profiles-unreadable"_s,
-                               aside.isEmpty() ? problem.errorString() : aside));
+        const auto aside = file.setAside();
+        m_sealed = !aside;
+        return fail(storeError(ErrorKind::Malformed, u"profiles-unreadable"_s, aside.value_or(problem.errorString())));
     }
     m_document = document.object();
     const QJsonArray connections = m_document["connections"_L1].toArray();
@@ -220,10 +206,9 @@ Result<void> ProfileStore::remove(const QString &id)
 //! Another window may have written since the file was read: its changes stay.
 Result<void> ProfileStore::update(const std::function<void()> &change)
 {
-    QDir().mkpath(QFileInfo(m_file).absolutePath());
-    QLockFile lock(m_file + ".lock"_L1);
-    if (!lock.tryLock(lockWait))
-        return fail(storeError(ErrorKind::Unavailable, u"profiles-not-saved"_s, lock.fileName()));
+    LockedFile file(m_file, profilesName);
+    if (auto locked = file.lock(lockWait); !locked)
+        return locked;
     const auto profiles = m_profiles;
     const auto document = m_document;
     const auto known = m_known;
@@ -264,11 +249,7 @@ Result<void> ProfileStore::save() const
     if (!document.contains("version"_L1))
         document["version"_L1] = formatVersion;
     document["connections"_L1] = connections;
-    QSaveFile file(m_file);
-    const QByteArray bytes = QJsonDocument(document).toJson();
-    if (!file.open(QIODevice::WriteOnly) || file.write(bytes) != bytes.size() || !file.commit())
-        return fail(storeError(ErrorKind::Unavailable, u"profiles-not-saved"_s, file.errorString()));
-    return {};
+    return LockedFile(m_file, profilesName).write(QJsonDocument(document).toJson());
 }
 
 } // namespace dlo

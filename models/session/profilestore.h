@@ -10,6 +10,7 @@
 #include <QJsonObject>
 #include <QObject>
 
+#include <chrono>
 #include <functional>
 #include <vector>
 
@@ -44,8 +45,7 @@ private:
     [[nodiscard]] Result<void> read();
     [[nodiscard]] Result<void> update(const std::function<void()> &change);
     [[nodiscard]] Result<void> save() const;
-    [[nodiscard]] QString keepAside();
-    static constexpr int lockWait = 1000; //!< ms; the file is locked for as long as it takes to write it
+    static constexpr std::chrono::seconds lockWait{1}; //!< the file is locked for as long as it takes to write it
 
     QString m_file;
     std::vector<ConnectionProfile> m_profiles;

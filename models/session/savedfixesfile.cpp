@@ -5,11 +5,8 @@
 
 #include "change/exactstring.h"
 #include "change/jsonindex.h"
+#include "storage/lockedfile.h"
 
-#include <QDir>
-#include <QFileInfo>
-#include <QLockFile>
-#include <QSaveFile>
 #include <QSet>
 #include <QStringDecoder>
 
@@ -23,6 +20,7 @@ namespace dlo {
 namespace {
 
 constexpr QByteArrayView fixesFormat("dead-letter-office/fixes");
+constexpr auto fixesName = "fixes"_L1;
 constexpr int fixesVersion = 1;
 constexpr std::chrono::seconds fixesLockWait{5};
 
@@ -165,17 +163,14 @@ SavedFixesFile::SavedFixesFile(QString file)
 
 Result<SavedFixesFile::Fixes> SavedFixesFile::read() const
 {
-    if (!QFileInfo::exists(m_file))
+    const auto bytes = LockedFile(m_file, fixesName).read(largest);
+    if (!bytes)
+        return fail(bytes.error());
+    if (!*bytes)
         return Fixes();
-    QFile file(m_file);
-    if (!file.open(QIODevice::ReadOnly))
-        return fixesError(ErrorKind::Unavailable, u"fixes-unreadable"_s, file.errorString());
-    const QByteArray bytes = file.read(std::min<qint64>(file.size(), largest) + 1);
-    if (file.error() != QFileDevice::NoError)
-        return fixesError(ErrorKind::Unavailable, u"fixes-unreadable"_s, file.errorString());
-    if (bytes.size() > largest)
+    if ((*bytes)->size() > largest)
         return fixesError(ErrorKind::TooLarge, u"fixes-too-large"_s);
-    auto fixes = FixesReader::read(bytes);
+    auto fixes = FixesReader::read(**bytes);
     if (!fixes) {
         const bool newer = fixes.error() == FixesReader::Fault::Newer;
         return fixesError(ErrorKind::Malformed, newer ? u"fixes-newer"_s : u"fixes-damaged"_s, m_file);
@@ -186,12 +181,10 @@ Result<SavedFixesFile::Fixes> SavedFixesFile::read() const
 template <typename Edit>
 Result<SavedFixesFile::Fixes> SavedFixesFile::update(Edit edit) const
 {
-    QDir().mkpath(QFileInfo(m_file).absolutePath());
-    QLockFile lock(m_file + ".lock"_L1);
-    if (!lock.tryLock(fixesLockWait)) {
-        const bool held = lock.error() == QLockFile::LockFailedError;
-        return fixesError(ErrorKind::Unavailable, held ? u"fixes-locked"_s : u"fixes-not-saved"_s, lock.fileName());
-    }
+    LockedFile file(m_file, fixesName);
+    if (const auto locked = file.lock(fixesLockWait); !locked)
+        return file.isLockedByOther() ? fixesError(ErrorKind::Unavailable, u"fixes-locked"_s, locked.error().serverText)
+                                      : fail(locked.error());
     auto fixes = read();
     if (!fixes)
         return fixes;
@@ -200,12 +193,8 @@ Result<SavedFixesFile::Fixes> SavedFixesFile::update(Edit edit) const
     const QByteArray bytes = fixesText(*fixes);
     if (bytes.size() > largest)
         return fixesError(ErrorKind::TooLarge, u"fixes-too-large"_s);
-    QSaveFile file(m_file);
-    if (!file.open(QIODevice::WriteOnly))
-        return fixesError(ErrorKind::Unavailable, u"fixes-not-saved"_s, file.errorString());
-    file.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner);
-    if (file.write(bytes) != bytes.size() || !file.commit())
-        return fixesError(ErrorKind::Unavailable, u"fixes-not-saved"_s, file.errorString());
+    if (const auto saved = file.write(bytes, QFileDevice::ReadOwner | QFileDevice::WriteOwner); !saved)
+        return fail(saved.error());
     return fixes;
 }
 

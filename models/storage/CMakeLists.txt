@@ -1,6 +1,12 @@
 dlo_add_library(NAME storage ROOT ${PROJECT_SOURCE_DIR}/models
     SOURCES
-        sqlitefile.cpp
-        sqlitefile.h
         statements.h
+        database.cpp
+        database.h
+        lockedfile.cpp
+        lockedfile.h
+        serialworker.h
+        setaside.cpp
+        setaside.h
+        transaction.h
     LINK dlo_core Qt6::Sql)

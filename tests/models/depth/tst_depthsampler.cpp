@@ -26,7 +26,6 @@ private Q_SLOTS:
     void oneAtATime();
     void anotherBrokerStartsAnew();
     void survivesClosing();
-    void standsStillWhereReadingsAreAudited();
     void tellsWhatItRead();
     void manyQueuesAtOnce();
 
@@ -211,31 +210,6 @@ void DepthSamplerTest::survivesClosing()
     sampler.reset();
     broker->openAll();
     QCOMPARE(broker->depths.waiting(), 0);
-}
-
-void DepthSamplerTest::standsStillWhereReadingsAreAudited()
-{
-    test::FakeBroker broker;
-    auto info = broker.info();
-    info.capabilities.countsAreAudited = true;
-    broker.setInfo(info);
-    DepthSampler sampler;
-    sampler.setInterval(100ms);
-    QSignalSpy sampled(&sampler, &DepthSampler::sampled);
-    sampler.setBroker(&broker);
-    QVERIFY(sampler.isStandingStill());
-    QVERIFY(!sampled.wait(300));
-    QCOMPARE(broker.depths.count(), 0);
-    sampleOnce(sampler); // because somebody wants to see it now
-    QVERIFY(!sampled.wait(300));
-    QCOMPARE(broker.depths.count(), 1);
-    sampler.setSampleAudited(true);
-    QVERIFY(!sampler.isStandingStill());
-    QTRY_VERIFY(broker.depths.count() >= 3);
-    sampler.setSampleAudited(false);
-    QTRY_COMPARE(broker.depths.waiting(), 0);
-    const int count = broker.depths.count();
-    QVERIFY(!sampled.wait(300) || broker.depths.count() <= count + 1);
 }
 
 void DepthSamplerTest::tellsWhatItRead()

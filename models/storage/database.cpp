@@ -1,0 +1,247 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "storage/database.h"
+
+#include "storage/transaction.h"
+
+#include <QDir>
+#include <QFile>
+#include <QFileInfo>
+#include <QThread>
+#include <QUrl>
+#include <QUuid>
+#include <QVariant>
+#include <QtEndian>
+
+#include <array>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+namespace {
+
+//! In the order of StorageFault.
+constexpr std::array faultSuffixes = {""_L1, "-locked"_L1, "-corrupt"_L1, "-foreign"_L1, "-newer"_L1, "-older"_L1};
+
+} // namespace
+
+Error DatabaseFormat::error(const QString &text, StorageFault fault) const
+{
+    return {.kind = ErrorKind::Unavailable,
+            .code = QString(name) + faultSuffixes.at(size_t(fault)),
+            .serverText = text.left(Error::maxServerText)};
+}
+
+Error DatabaseFormat::error(const QSqlError &error) const
+{
+    // The low byte of SQLite's extended result codes.
+    constexpr int busy = 5, locked = 6, corrupt = 11, notADatabase = 26;
+    const int result = error.nativeErrorCode().toInt() & 0xff;
+    auto fault = StorageFault::Io;
+    if (result == corrupt || result == notADatabase)
+        fault = StorageFault::Corrupt;
+    else if (reportsLocked && (result == busy || result == locked))
+        fault = StorageFault::Locked;
+    return this->error(error.driverText() + u' ' + error.databaseText(), fault);
+}
+
+StorageFault DatabaseFormat::faultOf(const Error &error) const
+{
+    for (size_t i = 0; i < faultSuffixes.size(); ++i) {
+        if (error.code == QString(name) + faultSuffixes.at(i))
+            return StorageFault(i);
+    }
+    return StorageFault::Io;
+}
+
+bool DatabaseFormat::isUnusable(const Error &error) const
+{
+    const auto fault = faultOf(error);
+    return fault != StorageFault::Io && fault != StorageFault::Locked;
+}
+
+Database::Database(DatabaseFormat format)
+    : m_format(std::move(format))
+{ }
+
+Database::~Database()
+{
+    close();
+}
+
+Result<void> Database::checkOrigin(qint64 application, qint64 version) const
+{
+    if (application != m_format.applicationId)
+        return fail(m_format.error(u"the database belongs to another application"_s, StorageFault::Foreign));
+    if (version > m_format.version)
+        return fail(
+            m_format.error(u"the file was written by a newer version of Dead Letter Office"_s, StorageFault::Newer));
+    if (version < m_format.oldestVersion)
+        return fail(m_format.error(u"the file was written by an early development version of Dead Letter Office"_s,
+                                   StorageFault::Older));
+    return {};
+}
+
+/*! The header is read before SQLite sees the file, because closing the last connection removes the write-ahead log,
+   even that of a foreign file. Offsets: SQLite's "Database File Format", section 1.3. */
+Result<void> Database::prepare(const QString &file) const
+{
+    const QString folder = QFileInfo(file).absolutePath();
+    if (!QDir(folder).exists()) {
+        if (!QDir().mkpath(folder))
+            return fail(m_format.error(u"cannot create the folder: "_s + folder));
+        QFile::setPermissions(folder, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
+    }
+    QFile device(file);
+    if (!device.open(QIODevice::ReadWrite))
+        return fail(m_format.error(device.errorString()));
+    constexpr qsizetype headerSize = 100;
+    if (const QByteArray header = device.read(headerSize); !header.isEmpty()) {
+        if (header.size() < headerSize || !header.startsWith(QByteArrayView("SQLite format 3\0", 16)))
+            return fail(m_format.error(u"file is not a database"_s, StorageFault::Corrupt));
+        const auto number = [&header](qsizetype at) { return qFromBigEndian<qint32>(header.constData() + at); };
+        // Without an application id, the schema may still be in the log: configure() checks again.
+        if (auto ours = number(68) == 0 ? Result<void>() : checkOrigin(number(68), number(60)); !ours)
+            return ours;
+    }
+    // SQLite gives its companion files the same mode.
+    if (!device.setPermissions(QFile::ReadOwner | QFile::WriteOwner))
+        return fail(m_format.error(device.errorString()));
+    return {};
+}
+
+Result<void> Database::open(const QString &file)
+{
+    close();
+    const bool inMemory = file.isEmpty();
+    auto opened = inMemory ? Result<void>() : prepare(file);
+    if (opened)
+        opened
+            = connect(inMemory ? u":memory:"_s : file, u"QSQLITE_BUSY_TIMEOUT=%1"_s.arg(m_format.busyTimeout.count()));
+    if (opened)
+        opened = configure(inMemory);
+    if (!opened)
+        close();
+    return opened;
+}
+
+Result<void> Database::openForSalvage(const QString &file)
+{
+    close();
+    return connect(QUrl::fromLocalFile(file).toString(QUrl::FullyEncoded) + "?immutable=1"_L1,
+                   u"QSQLITE_OPEN_READONLY;QSQLITE_OPEN_URI"_s);
+}
+
+Result<void> Database::connect(const QString &name, const QString &options)
+{
+    m_db = QSqlDatabase::addDatabase(u"QSQLITE"_s, QUuid::createUuid().toString());
+    m_db.setDatabaseName(name);
+    m_db.setConnectOptions(options);
+    m_statements = std::make_unique<Statements>(m_db);
+    return m_db.open() ? Result<void>() : fail(m_format.error(m_db.lastError()));
+}
+
+void Database::close()
+{
+    if (!m_statements)
+        return;
+    const QString connection = m_db.connectionName();
+    m_statements.reset();
+    m_db.close();
+    m_db = QSqlDatabase();
+    QSqlDatabase::removeDatabase(connection);
+}
+
+Result<void> Database::run(const QString &statement)
+{
+    QSqlQuery query(m_db);
+    query.setForwardOnly(true);
+    if (query.exec(statement)) {
+        while (query.next()) { } // some statements work row by row
+    }
+    return query.lastError().isValid() ? fail(m_format.error(query.lastError())) : Result<void>();
+}
+
+Result<void> Database::run(QSqlQuery &query) const
+{
+    return query.exec() ? Result<void>() : fail(m_format.error(query.lastError()));
+}
+
+Result<QVariant> Database::value(const QString &statement)
+{
+    auto query = m_statements->use(statement);
+    if (!query->exec() || !query->next())
+        return fail(m_format.error(query->lastError()));
+    return query->value(0);
+}
+
+Result<void> Database::configure(bool inMemory)
+{
+    QSqlQuery origin(m_db);
+    // One statement, because another process may be creating the tables.
+    if (!origin.exec(u"SELECT application_id, user_version, (SELECT count(*) FROM sqlite_master) "
+                     "FROM pragma_user_version, pragma_application_id"_s)
+        || !origin.next())
+        return fail(m_format.error(origin.lastError()));
+    const qint64 application = origin.value(0).toLongLong();
+    const qint64 version = origin.value(1).toLongLong();
+    const bool isNew = application == 0 && version == 0 && origin.value(2).toLongLong() == 0;
+    origin.finish();
+    if (!isNew) {
+        if (auto ours = checkOrigin(application, version); !ours)
+            return ours;
+        // Damage would otherwise show only later, perhaps as a row that is not found.
+        const auto check = value(u"PRAGMA quick_check(1)"_s);
+        if (!check)
+            return fail(check.error());
+        if (check->toString() != "ok"_L1)
+            return fail(m_format.error(check->toString(), StorageFault::Corrupt));
+    } else if (m_format.incrementalVacuum) { // possible only in an empty file
+        if (auto set = run(u"PRAGMA auto_vacuum=INCREMENTAL"_s); !set)
+            return set;
+    }
+    if (auto set = inMemory ? Result<void>() : useWriteAheadLog(); !set)
+        return set;
+    for (const QString &pragma : std::as_const(m_format.pragmas)) {
+        if (auto set = run("PRAGMA "_L1 + pragma); !set)
+            return set;
+    }
+    return migrate();
+}
+
+//! SQLite's busy timeout does not cover this switch, so it is retried for ten seconds.
+Result<void> Database::useWriteAheadLog()
+{
+    for (int attempt = 0;; ++attempt) {
+        if (auto set = run(u"PRAGMA journal_mode=WAL"_s); set || attempt == 500)
+            return set;
+        QThread::msleep(20);
+    }
+}
+
+//! The write transaction also shows whether the file can be written.
+Result<void> Database::migrate()
+{
+    Transaction transaction(*this);
+    if (auto begun = transaction.begin(); !begun)
+        return begun;
+    const auto stored = value(u"PRAGMA user_version"_s); // again: another process may have been quicker
+    if (!stored)
+        return fail(stored.error());
+    const int version = stored->toInt();
+    if (version > m_format.version)
+        return checkOrigin(m_format.applicationId, version);
+    QStringList steps = m_format.migration(version);
+    if (version < m_format.version)
+        steps << u"PRAGMA application_id=%1"_s.arg(m_format.applicationId)
+              << u"PRAGMA user_version=%1"_s.arg(m_format.version);
+    for (const QString &step : std::as_const(steps)) {
+        if (auto done = run(step); !done)
+            return done;
+    }
+    return transaction.commit();
+}
+
+} // namespace dlo

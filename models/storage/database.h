@@ -1,0 +1,96 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "core/result.h"
+#include "storage/statements.h"
+
+#include <QSqlDatabase>
+#include <QSqlError>
+#include <QStringList>
+
+#include <chrono>
+#include <functional>
+#include <memory>
+
+namespace dlo {
+
+//! Why a database cannot be used. Its error code is the store's name plus "", "-corrupt", "-foreign" and so on.
+enum class StorageFault : std::uint8_t
+{
+    Io, //!< may pass, and the file may be whole
+    Locked,
+    Corrupt,
+    Foreign,
+    Newer,
+    Older,
+};
+
+//! What makes one kind of database file.
+struct DatabaseFormat
+{
+    QLatin1StringView name = {}; //!< the start of its error codes
+    int applicationId = 0;
+    int version = 0;
+    int oldestVersion = 0; //!< that can be migrated
+    bool reportsLocked = false; //!< otherwise a locked file is StorageFault::Io
+    bool incrementalVacuum = false;
+    std::chrono::milliseconds busyTimeout = std::chrono::seconds(5);
+    QStringList pragmas = {}; //!< for each connection, such as "synchronous=FULL"
+    //! The statements that bring a file of version \a from (0: a new file) up to date. Called at every open, inside a
+    //! write transaction, also for the current version.
+    std::function<QStringList(int from)> migration = {};
+
+    //! Unavailable, with the code of \a fault.
+    [[nodiscard]] Error error(const QString &text, StorageFault fault = StorageFault::Io) const;
+    [[nodiscard]] Error error(const QSqlError &error) const;
+    //! Io for any error that is not this format's.
+    [[nodiscard]] StorageFault faultOf(const Error &error) const;
+    //! Corrupt, foreign, newer or older: trying again cannot help.
+    [[nodiscard]] bool isUnusable(const Error &error) const;
+};
+
+/*! A connection to an SQLite file of this program: mode 0600, write-ahead logging, checked and migrated when it is
+    opened. Several processes may share the file. What to do with an unusable file is the store's decision. Use it on
+   one thread (serialworker.h). */
+class Database
+{
+public:
+    explicit Database(DatabaseFormat format);
+    ~Database();
+    Q_DISABLE_COPY_MOVE(Database)
+
+    //! Creates the folder of \a file (mode 0700) and the file, and refuses a file that is not ours without changing it.
+    //! open() does this too; call it earlier if a lock file needs the folder.
+    [[nodiscard]] Result<void> prepare(const QString &file) const;
+    //! An empty \a file gives a database in memory.
+    [[nodiscard]] Result<void> open(const QString &file);
+    //! To rescue something from a damaged file: read-only, without its log, checks or migration.
+    [[nodiscard]] Result<void> openForSalvage(const QString &file);
+    void close();
+    [[nodiscard]] bool isOpen() const { return m_db.isOpen(); }
+
+    [[nodiscard]] const DatabaseFormat &format() const { return m_format; }
+    [[nodiscard]] const QSqlDatabase &sql() const { return m_db; }
+    [[nodiscard]] Statements &statements() { return *m_statements; }
+    //! Runs \a statement to its end.
+    Result<void> run(const QString &statement);
+    //! Executes a prepared query.
+    Result<void> run(QSqlQuery &query) const;
+    //! The first column of the first row.
+    [[nodiscard]] Result<QVariant> value(const QString &statement);
+
+private:
+    [[nodiscard]] Result<void> connect(const QString &name, const QString &options);
+    [[nodiscard]] Result<void> checkOrigin(qint64 application, qint64 version) const;
+    [[nodiscard]] Result<void> configure(bool inMemory);
+    [[nodiscard]] Result<void> useWriteAheadLog();
+    [[nodiscard]] Result<void> migrate();
+
+    DatabaseFormat m_format;
+    QSqlDatabase m_db;
+    std::unique_ptr<Statements> m_statements;
+};
+
+} // namespace dlo

@@ -1,0 +1,113 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "storage/lockedfile.h"
+#include "storage/setaside.h"
+#include "storage/transaction.h"
+
+#include <QFile>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace dlo;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+//! Each version adds the table "t<version>".
+DatabaseFormat sampleFormat(int version)
+{
+    return {.name = "sample"_L1, .applicationId = 7, .version = version, .migration = [version](int from) {
+                QStringList steps;
+                for (int next = from + 1; next <= version; ++next)
+                    steps << u"CREATE TABLE t%1(n)"_s.arg(next);
+                return steps;
+            }};
+}
+
+QByteArray bytesOfFile(const QString &path)
+{
+    return LockedFile(path, "sample"_L1).read().value().value();
+}
+
+} // namespace
+
+class DatabaseTest : public QObject
+{
+    Q_OBJECT
+
+    std::unique_ptr<QTemporaryDir> m_dir;
+    QString m_file;
+
+private Q_SLOTS:
+    void init()
+    {
+        m_dir = std::make_unique<QTemporaryDir>();
+        m_file = m_dir->filePath(u"folder/sample.sqlite"_s);
+        Database first(sampleFormat(1));
+        QVERIFY(first.open(m_file));
+        QVERIFY(first.run(u"INSERT INTO t1 VALUES(42)"_s));
+    }
+
+    void migratesAndKeepsRows()
+    {
+        Database database(sampleFormat(3));
+        QVERIFY(database.open(m_file));
+        QCOMPARE(database.value(u"SELECT n FROM t1"_s).value().toInt(), 42);
+        QCOMPARE(database.value(u"SELECT count(*) FROM t3"_s).value().toInt(), 0);
+        QCOMPARE(database.value(u"PRAGMA user_version"_s).value().toInt(), 3);
+        QVERIFY(!(QFile::permissions(m_file) & (QFile::ReadGroup | QFile::ReadOther)));
+    }
+
+    void failedMigrationChangesNothing()
+    {
+        auto format = sampleFormat(2);
+        format.migration = [](int) { return QStringList{u"DROP TABLE t1"_s, u"NOT SQL"_s}; };
+        QCOMPARE(Database(format).open(m_file).error().code, u"sample"_s);
+        Database database(sampleFormat(1));
+        QVERIFY(database.open(m_file));
+        QCOMPARE(database.value(u"SELECT n FROM t1"_s).value().toInt(), 42);
+    }
+
+    void refusesWithoutChangingTheFile()
+    {
+        const QByteArray before = bytesOfFile(m_file);
+        auto foreign = sampleFormat(1);
+        foreign.applicationId = 8;
+        auto later = sampleFormat(3);
+        later.oldestVersion = 2;
+        QCOMPARE(Database(foreign).open(m_file).error().code, u"sample-foreign"_s);
+        QCOMPARE(Database(sampleFormat(0)).open(m_file).error().code, u"sample-newer"_s);
+        QCOMPARE(Database(later).open(m_file).error().code, u"sample-older"_s);
+        QCOMPARE(bytesOfFile(m_file), before);
+    }
+
+    void setsADamagedFileAside()
+    {
+        QVERIFY(LockedFile(m_file, "sample"_L1).write("damaged"));
+        Database database(sampleFormat(1));
+        const auto opened = database.open(m_file);
+        QVERIFY(!opened && database.format().isUnusable(opened.error()));
+        const auto name = setAside(m_file, database.format());
+        QVERIFY(name);
+        QCOMPARE(bytesOfFile(*name), "damaged"_ba);
+        QVERIFY(database.open(m_file));
+    }
+
+    void savepointRollsBackAlone()
+    {
+        Database database(sampleFormat(1));
+        QVERIFY(database.open(m_file));
+        Transaction outer(database);
+        QVERIFY(outer.begin() && database.run(u"INSERT INTO t1 VALUES(1)"_s));
+        {
+            Transaction inner(database, &outer);
+            QVERIFY(inner.begin() && database.run(u"INSERT INTO t1 VALUES(100)"_s));
+        }
+        QVERIFY(outer.commit());
+        QCOMPARE(database.value(u"SELECT sum(n) FROM t1"_s).value().toInt(), 43);
+    }
+};
+
+QTEST_GUILESS_MAIN(DatabaseTest)
+#include "tst_database.moc"
