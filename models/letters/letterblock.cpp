@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <array>
+#include <tuple>
 
 namespace dlo {
 
@@ -23,6 +24,9 @@ enum Flag : quint8
     HasPartition = 1, //!< its name is told, be it empty
     IsWhole = 2,
     HasOwnError = 4, //!< it is the last of the texts, not a name
+    HasHeaders = 8,
+    BodyNotKept = 16,
+    ProtectionAssumed = 32,
 };
 
 constexpr quint32 folded(size_t hash)
@@ -31,17 +35,35 @@ constexpr quint32 folded(size_t hash)
 }
 
 //! Kept by position: the order is that of the file format in memory.
-const std::array<QString DeadLetter::*, 4> ids{&DeadLetter::rowId, &DeadLetter::messageId, &DeadLetter::transactionId,
-                                               &DeadLetter::traceId};
+const std::array<QString DeadLetter::*, 5> ids{&DeadLetter::rowId, &DeadLetter::messageId, &DeadLetter::transactionId,
+                                               &DeadLetter::traceId, &DeadLetter::sequence};
 
 bool fitsScheme(const DeadLetter &letter)
 {
     constexpr auto noTime = std::numeric_limits<EpochMs>::min(); // stands for what is not told, as does noRetries
     return letter.failedAt != noTime && letter.enqueuedAt != noTime && letter.expiresAt != noTime
-        && letter.retries != noRetries && letter.headers.empty() && !letter.bodyNotKept && !letter.protectionAssumed
-        && letter.sequence.isEmpty() && letter.payload.size() <= LetterBlock::largestPayload
+        && letter.retries != noRetries && LetterBlock::contentSize(letter) <= LetterBlock::largestPayload
         && std::ranges::all_of(ids, [&](const auto id) { return packedtext::fits(letter.*id); })
         && packedtext::fits(letter.error);
+}
+
+//! Seven bits a byte, lowest first.
+void appendVarint(QByteArray &to, quint64 number)
+{
+    for (; number >= 0x80; number >>= 7)
+        to.append(char(number | 0x80));
+    to.append(char(number));
+}
+
+quint64 takeVarint(const char *&from)
+{
+    quint64 number = 0;
+    for (int shift = 0;; shift += 7) {
+        const auto byte = quint8(*from++);
+        number |= quint64(byte & 0x7f) << shift;
+        if (byte < 0x80)
+            return number;
+    }
 }
 
 //! May go to a file: it was told as it lies at the broker, and nobody opened it.
@@ -68,8 +90,8 @@ public:
         qsizetype payloads = 0;
         for (auto letter = from; letter != to; ++letter) {
             ++m_errors[letter->error];
-            if (letter->payload.size() <= largestPayload)
-                payloads += letter->payload.size();
+            if (const auto size = contentSize(*letter); size <= largestPayload)
+                payloads += size;
         }
         m_payloads.reserve(payloads);
         m_block.m_rows.reserve(size_t(to - from));
@@ -105,11 +127,15 @@ public:
         for (const QString &text : m_block.m_names)
             m_block.m_memory += text.size() * qsizetype(sizeof(QChar)) + qsizetype(sizeof(QString));
         for (const DeadLetter &letter : m_block.m_whole)
-            m_block.m_memory += qsizetype(sizeof(DeadLetter)) + letter.payload.size();
+            m_block.m_memory += qsizetype(sizeof(DeadLetter)) + contentSize(letter);
+        for (const auto &[name, type] : m_block.m_headerNames)
+            m_block.m_memory += (name.size() + type.size()) * qsizetype(sizeof(QChar)) + 2 * qsizetype(sizeof(QString));
         if (spill && m_mayTouchADisk && !m_payloads.isEmpty())
             m_block.m_payloads = spill->add(m_payloads);
         if (m_block.m_payloads)
             return;
+        if (m_payloads.capacity() > m_payloads.size() + m_payloads.size() / 8)
+            m_payloads.squeeze();
         m_block.m_memory += m_payloads.size();
         m_block.m_payloads = std::make_shared<const QByteArray>(std::move(m_payloads));
     }
@@ -148,19 +174,52 @@ private:
             row.flags |= HasOwnError;
             packedtext::append(m_block.m_texts, letter.error);
         }
+        row.flags |= (letter.bodyNotKept ? BodyNotKept : 0) | (letter.protectionAssumed ? ProtectionAssumed : 0);
+        row.payload = quint32(m_payloads.size());
         if (letter.payload.isPresent()) {
-            row.payload = quint32(m_payloads.size());
             row.payloadSize = quint32(letter.payload.size());
             m_payloads.append(letter.payload.view());
+        }
+        if (!letter.headers.empty()) {
+            row.flags |= HasHeaders;
+            appendHeaders(letter.headers);
+        }
+    }
+
+    //! Their number; then for each the index of its name, its size plus one (0 for null) and its value.
+    void appendHeaders(const std::vector<Header> &headers)
+    {
+        appendVarint(m_payloads, headers.size());
+        auto &names = m_block.m_headerNames;
+        for (const Header &header : headers) {
+            size_t &place = m_headerPlaces[{header.name, header.type}]; // from 1
+            if (place == 0) {
+                names.emplace_back(header.name, header.type);
+                place = names.size();
+            }
+            appendVarint(m_payloads, place - 1);
+            appendVarint(m_payloads, header.value ? quint64(header.value->size()) + 1 : 0);
+            if (header.value)
+                m_payloads.append(*header.value);
         }
     }
 
     LetterBlock &m_block;
     QHash<QString, quint16> m_places; //!< of names
+    QHash<std::pair<QString, QString>, size_t> m_headerPlaces;
     QHash<QString, int> m_errors; //!< how often each is there
     QByteArray m_payloads;
     bool m_mayTouchADisk = true;
 };
+
+qsizetype LetterBlock::contentSize(const DeadLetter &letter)
+{
+    constexpr qsizetype perHeader = 4; // for its index and size, almost always enough
+    qsizetype size = letter.payload.size();
+    for (const Header &header : letter.headers)
+        size += perHeader + (header.value ? header.value->size() : 0);
+    return size;
+}
 
 std::vector<std::shared_ptr<const LetterBlock>> LetterBlock::pack(std::vector<DeadLetter> letters, SpillFile *spill)
 {
@@ -169,7 +228,7 @@ std::vector<std::shared_ptr<const LetterBlock>> LetterBlock::pack(std::vector<De
         qsizetype payloads = 0;
         auto to = from;
         for (; to != letters.end() && size_t(to - from) < most && payloads <= largestPayloads; ++to)
-            payloads += to->payload.size();
+            payloads += contentSize(*to);
         const auto block = std::make_shared<LetterBlock>();
         Packer packer(*block);
         packer.expect(from, to);
@@ -211,6 +270,13 @@ DeadLetter LetterBlock::letter(quint32 at) const
     letter.state = row.state;
     letter.protection = row.protection;
     letter.keyName = m_names[row.keyName];
+    letter.bodyNotKept = (row.flags & BodyNotKept) != 0;
+    letter.protectionAssumed = (row.flags & ProtectionAssumed) != 0;
+    letter.headers = headers(at);
+    for (Header &header : letter.headers) {
+        if (header.value)
+            header.value->detach(); // the letter may outlive the block
+    }
     if (row.payloadSize != none)
         letter.payload = Slice(m_payloads, row.payload, row.payloadSize);
     return letter;
@@ -289,10 +355,23 @@ Protection LetterBlock::protection(quint32 at) const
     return kept ? kept->protection : m_rows[at].protection;
 }
 
-std::span<const Header> LetterBlock::headers(quint32 at) const
+std::vector<Header> LetterBlock::headers(quint32 at) const
 {
-    const DeadLetter *kept = whole(at);
-    return kept ? std::span(kept->headers) : std::span<const Header>();
+    if (const DeadLetter *kept = whole(at))
+        return kept->headers;
+    const Row &row = m_rows[at];
+    if ((row.flags & HasHeaders) == 0)
+        return {};
+    const char *next = m_payloads->constData() + row.payload + (row.payloadSize == none ? 0 : row.payloadSize);
+    std::vector<Header> headers(takeVarint(next));
+    for (Header &header : headers) {
+        std::tie(header.name, header.type) = m_headerNames[takeVarint(next)];
+        if (const auto size = qsizetype(takeVarint(next)) - 1; size >= 0) {
+            header.value = QByteArray::fromRawData(next, size);
+            next += size;
+        }
+    }
+    return headers;
 }
 
 std::optional<QByteArrayView> LetterBlock::payload(quint32 at) const

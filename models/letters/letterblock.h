@@ -10,7 +10,6 @@
 
 #include <limits>
 #include <memory>
-#include <span>
 #include <vector>
 
 namespace dlo {
@@ -20,8 +19,9 @@ class SpillFile;
 /*! Some hundred or thousand dead letters in as few bytes as possible: their payloads one after the other, names and
    errors that repeat once, ids as UTF-8 or, where they are UUIDs, 16 bytes, and a row of small values for each. A
    letter costs about 120 bytes more than its payload this way, and about 1500 as a DeadLetter with the page it came on.
-   What does not fit the scheme (headers, a sequence, half characters in an id, payloads above largestPayload) is kept
-   whole: every letter comes back equal to what was packed. Immutable; any thread. */
+   Header values follow their payload, and header names are stored once. What does not fit the scheme (half characters
+   in an id, payloads above largestPayload) is kept whole: every letter comes back equal to what was packed. Immutable;
+   any thread. */
 class LetterBlock
 {
 public:
@@ -29,10 +29,14 @@ public:
     static constexpr qsizetype largestPayload = qsizetype(64) * 1024 * 1024; //!< bytes that are copied into a block
     static constexpr qsizetype largestPayloads = qsizetype(256) * 1024 * 1024; //!< of one, in sum
 
-    /*! Packs \a letters, in their order, into blocks. With \a spill the payloads go into that file, but for letters
-       that came decrypted or may have: those never touch a disk. When the file cannot take them they stay in memory. */
+    /*! Packs \a letters, in their order, into blocks. With \a spill the payloads and headers go into that file, but for
+       letters that came decrypted or may have: those never touch a disk. When the file cannot take them they stay in
+       memory. */
     [[nodiscard]] static std::vector<std::shared_ptr<const LetterBlock>> pack(std::vector<DeadLetter> letters,
                                                                               SpillFile *spill = nullptr);
+
+    //! The bytes of \a letter that can be spilled: its payload and its headers.
+    [[nodiscard]] static qsizetype contentSize(const DeadLetter &letter);
 
     [[nodiscard]] quint32 size() const { return quint32(m_rows.size()); }
     //! Equal to what was packed; its texts are made anew at each call.
@@ -55,7 +59,8 @@ public:
     [[nodiscard]] std::optional<EpochMs> expiresAt(quint32 at) const;
     [[nodiscard]] std::optional<int> retries(quint32 at) const;
     [[nodiscard]] Protection protection(quint32 at) const;
-    [[nodiscard]] std::span<const Header> headers(quint32 at) const;
+    //! The values refer to the block's memory.
+    [[nodiscard]] std::vector<Header> headers(quint32 at) const;
     //! Nothing when the broker told no payload.
     [[nodiscard]] std::optional<QByteArrayView> payload(quint32 at) const;
     [[nodiscard]] quint32 keyHash(quint32 at) const { return m_rows[at].keyHash; } //!< see hashOf()
@@ -79,7 +84,7 @@ private:
         EpochMs enqueuedAt = notTold;
         EpochMs expiresAt = notTold;
         quint32 texts = 0; //!< where they begin in m_texts; of a letter that is kept whole its place in m_whole
-        quint32 payload = 0; //!< where it begins
+        quint32 payload = 0; //!< where it begins; the headers follow it
         quint32 payloadSize = none; //!< none: not told
         quint32 keyHash = 0;
         quint32 messageHash = 0;
@@ -107,6 +112,7 @@ private:
 
     std::vector<Row> m_rows;
     std::vector<QString> m_names; //!< the first is empty
+    std::vector<std::pair<QString, QString>> m_headerNames; //!< name and type
     QByteArray m_texts;
     Slice::Page m_payloads;
     std::vector<DeadLetter> m_whole;

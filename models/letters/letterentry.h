@@ -62,8 +62,8 @@ public:
     [[nodiscard]] std::optional<EpochMs> expiresAt() const { return m_block->expiresAt(m_at); }
     [[nodiscard]] std::optional<int> retries() const { return m_block->retries(m_at); }
     [[nodiscard]] Protection protection() const { return m_block->protection(m_at); }
-    //! Lives as long as the block.
-    [[nodiscard]] std::span<const Header> headers() const { return m_block->headers(m_at); }
+    //! The values live as long as the block.
+    [[nodiscard]] std::vector<Header> headers() const { return m_block->headers(m_at); }
     //! Nothing when the broker told no payload; lives as long as the block.
     [[nodiscard]] std::optional<QByteArrayView> payload() const { return m_block->payload(m_at); }
     [[nodiscard]] quint32 keyHash() const { return m_block->keyHash(m_at); }

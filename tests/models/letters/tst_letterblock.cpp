@@ -59,8 +59,13 @@ public:
         letter.sequence = below(10) == 0 ? text(3) : QString();
         letter.protection = Protection(below(4));
         letter.keyName = letter.protection == Protection::DecryptedHere ? u"key"_s : QString();
-        if (below(20) == 0)
-            letter.headers = {{.name = u"h"_s, .type = u"string"_s, .value = "v"}, {.name = u"null"_s}};
+        for (int count = below(2) == 0 ? 0 : below(12); count > 0; --count) {
+            letter.headers.push_back({.name = text(400), .type = text(2)});
+            if (below(5) > 0)
+                letter.headers.back().value = QByteArray(below(3) == 0 ? 0 : below(300), char(below(256)));
+        }
+        letter.bodyNotKept = below(10) == 0;
+        letter.protectionAssumed = below(10) == 0;
         if (below(6) > 0)
             letter.payload = Slice::of(QByteArray(below(300), char('a' + below(20))));
         return letter;
@@ -112,6 +117,8 @@ void compare(const DeadLetter &a, const DeadLetter &b)
     QCOMPARE(a.payload.bytes(), b.payload.bytes());
     QCOMPARE(a.protection, b.protection);
     QCOMPARE(a.keyName, b.keyName);
+    QCOMPARE(a.bodyNotKept, b.bodyNotKept);
+    QCOMPARE(a.protectionAssumed, b.protectionAssumed);
 }
 
 } // namespace
@@ -125,6 +132,7 @@ private Q_SLOTS:
     void tellsWithoutMakingTheLetter();
     void costsLittle();
     void spills();
+    void spillsHeadersAndKeepsThemInTheLetter();
     void keepsWhatWasDecryptedInMemory();
     void staysInMemoryWithoutAFile();
     void textsComeBack_data();
@@ -215,6 +223,25 @@ void LetterBlockTest::spills()
     spill.reset(); // what is still looked at stays
     for (size_t i = 0; i < all.size(); ++i)
         compare(entries[i].letter(), all[i]);
+}
+
+void LetterBlockTest::spillsHeadersAndKeepsThemInTheLetter()
+{
+    const QTemporaryDir dir;
+    SpillFile spill(dir.path());
+    std::vector<DeadLetter> all(1'000);
+    for (size_t i = 0; i < all.size(); ++i) {
+        all[i].rowId = all[i].sequence = QString::number(i);
+        for (int header = 0; header < 10; ++header)
+            all[i].headers.push_back({.name = u"x-%1"_s.arg(header), .value = QByteArray(100, char('a' + i % 26))});
+    }
+    auto entries = LetterEntry::ofAll(all, &spill);
+    QCOMPARE_GT(spill.size(), 1'000'000);
+    QCOMPARE_LT(entries.front().block().memory(), 120'000);
+    QVERIFY(entries.back().headers() == all.back().headers);
+    const DeadLetter letter = entries.back().letter();
+    entries.clear(); // unmaps the file
+    compare(letter, all.back());
 }
 
 //! Of encrypted queues nothing readable is ever on a disk.
