@@ -5,6 +5,7 @@
 
 #include "exchange/exportname.h"
 #include "masking/displaymask.h"
+#include "core/workerresult.h"
 #include "views/common/banner.h"
 #include "views/common/checkbox.h"
 #include "views/common/colours.h"
@@ -33,7 +34,6 @@
 #include <QStandardPaths>
 #include <QToolButton>
 #include <QVBoxLayout>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -294,7 +294,7 @@ void ExportDialog::keyPressEvent(QKeyEvent *event)
 //! On a worker: there may be a million.
 void ExportDialog::surveyAll()
 {
-    QtConcurrent::run([selected = m_offer.selected, shown = m_offer.shown] {
+    onWorker([selected = m_offer.selected, shown = m_offer.shown] {
         return std::pair(surveyLetters(selected), surveyLetters(shown));
     }).then(this, [this](const std::pair<ExportSurvey, ExportSurvey> &surveys) {
         m_surveySelected = surveys.first;
@@ -410,7 +410,7 @@ void ExportDialog::start()
     m_progressTimer.start();
     reflectRunning();
     what.letters = letters();
-    QtConcurrent::run([what = std::move(what), writing = m_running]() mutable {
+    onWorker([what = std::move(what), writing = m_running]() mutable {
         return exportLetters(what, writing->stop.get_token(), &writing->done);
     }).then(this, [this](const ExportOutcome &outcome) { finish(outcome); });
 }

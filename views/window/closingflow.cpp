@@ -279,7 +279,7 @@ void ClosingFlow::noteExport(bool written)
 void ClosingFlow::endIfDone()
 {
     const bool over = std::ranges::all_of(m_watched, &Watched::isOver) && !isOpen() && !m_workspace.isBusy();
-    if (over && m_endWhenDone && m_allDone)
+    if (over && m_allDone && std::exchange(m_endWhenDone, false)) // once, although the timer keeps ticking
         quit();
 }
 

@@ -156,7 +156,7 @@ private Q_SLOTS:
         auto *editor = m_fixture->find<QPlainTextEdit>("payloadEditor");
         QTRY_VERIFY(window().letterPane()->letter() && !editor->isReadOnly());
         editor->setFocus();
-        QTest::keyClicks(editor, u" "_s);
+        QTest::keyClicks(editor, u"x"_s);
         QTRY_VERIFY(window().letterPane()->hasUnsentEdits());
         begin();
         QVERIFY(!window().close());
@@ -180,7 +180,7 @@ private Q_SLOTS:
         table->selectRow(1);
         auto *editor = m_fixture->find<QPlainTextEdit>("payloadEditor");
         QTRY_VERIFY(window().letterPane()->letter() && !editor->isReadOnly());
-        QTest::keyClicks(editor, u" "_s);
+        QTest::keyClicks(editor, u"x"_s);
         QTRY_VERIFY(window().letterPane()->hasUnsentEdits());
         m_fixture->broker->replays.release();
         QTRY_VERIFY(window().findChild<QMessageBox *>(u"closeQuestion"_s));

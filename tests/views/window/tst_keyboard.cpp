@@ -209,7 +209,7 @@ private Q_SLOTS:
             if (action->menu())
                 clashes += mnemonicClashes(textsOf(action->menu()->actions()));
         }
-        QTest::keyClicks(m_fixture->editor(), u" "_s); // shows the controls for an edit
+        QTest::keyClicks(m_fixture->editor(), u"x"_s); // shows the controls for an edit
         QTRY_VERIFY(window().letterPane()->hasUnsentEdits());
         for (int number = 1; number <= 8; ++number) {
             m_fixture->trigger(qPrintable(u"actionGoToPane%1"_s.arg(number)));

@@ -223,8 +223,8 @@ private Q_SLOTS:
         Session *session
             = m_fixture->open(m_fixture->addProfile(u"pay"_s, Environment::Development, true), test::sampleLetters(1));
         QVERIFY(band().contains(u"read-only"_s));
-        QVERIFY(!session->unlock(u"wrong"_s));
-        QVERIFY(session->unlock(u"pay"_s));
+        QVERIFY(!session->writeLock().unlock(u"wrong"_s));
+        QVERIFY(session->writeLock().unlock(u"pay"_s));
         QTRY_VERIFY(!band().contains(u"read-only"_s));
         QVERIFY(m_fixture->find<QToolButton>("bandLock")->isVisible());
         m_fixture->find<QAction>("actionLock")->trigger();
@@ -241,7 +241,7 @@ private Q_SLOTS:
         auto *editor = m_fixture->find<QPlainTextEdit>("payloadEditor");
         QTRY_VERIFY(editor->isVisible() && !editor->isReadOnly() && !editor->toPlainText().isEmpty());
         editor->setFocus();
-        QTest::keyClicks(editor, u" "_s);
+        QTest::keyClicks(editor, u"x"_s);
         QTRY_VERIFY(window().letterPane()->hasUnsentEdits());
 
         QVERIFY(!window().close());
