@@ -198,6 +198,7 @@ QCoro::Task<Result<HttpResponse>> HttpClient::send(HttpRequest request)
     auto origin = Private::Origin::Home;
     for (int followed = 0;; ++followed) {
         const auto transfer = d->start(request, origin, std::chrono::milliseconds(deadline.remainingTime()));
+        const std::stop_callback abort(request.stop, [running = transfer.get()] { running->cancel(); });
         co_await transfer->done();
         auto result = transfer->takeResult();
         if (!result)

@@ -12,6 +12,7 @@
 
 #include <chrono>
 #include <optional>
+#include <stop_token>
 #include <utility>
 #include <vector>
 
@@ -40,6 +41,8 @@ struct HttpRequest
     bool idempotent = true;
     //! The body of the answer is a secret (a session that was just made): HttpExchange shows "[secret]" instead of it.
     bool secretAnswer = false;
+    //! A stop request, made on the client's thread, aborts the exchange: the caller resumes at once with Cancelled.
+    std::stop_token stop = {};
 };
 
 //! One answer, whatever its status: turning a status into an Error is the broker's business, which knows its bodies.

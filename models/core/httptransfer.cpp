@@ -24,7 +24,7 @@ namespace {
 
 // What QNetworkReply may hold back until it is read; then it stops reading from the network.
 constexpr qint64 replyBuffer = qint64(4) * 1024 * 1024;
-// simdjson reads up to this many bytes beyond the end: there is room for them without a copy.
+// Room behind the body, so that the read that finds its end does not move it.
 constexpr qint64 spare = 64;
 constexpr qint64 readStep = qint64(64) * 1024;
 // A little that is packed may become a lot: so much of it in one turn of the event loop, which then goes on.
@@ -235,18 +235,6 @@ void HttpTransfer::readOnSoon()
     QMetaObject::invokeMethod(this, readOn, Qt::QueuedConnection);
 }
 
-void HttpTransfer::fitBody()
-{
-    constexpr qsizetype small = qsizetype(1024) * 1024;
-    const bool wasteful = m_body.size() < small && m_body.capacity() > 2 * (m_body.size() + spare);
-    if (!wasteful && m_body.capacity() - m_body.size() >= spare)
-        return;
-    QByteArray fitting;
-    fitting.reserve(m_body.size() + spare);
-    fitting.append(m_body);
-    m_body = std::move(fitting);
-}
-
 void HttpTransfer::refuseCertificate(const QList<QSslError> &errors)
 {
     QSslCertificate peer = m_reply->sslConfiguration().peerCertificate();
@@ -319,7 +307,8 @@ Result<HttpResponse> HttpTransfer::evaluate()
         }
         return fail(std::move(error));
     }
-    fitBody();
+    if (m_body.size() < readStep)
+        m_body.squeeze();
     HttpResponse response{
         .status = status, .headers = headersOf(*m_reply), .body = std::move(m_body), .finalUrl = m_request.url};
     // QNetworkReply takes an early end for the end in some timings.

@@ -67,8 +67,6 @@ private:
     template <typename Fill>
     qint64 fillBody(qint64 step, Fill fill);
     void readOnSoon();
-    //! Room for simdjson's padding at the end, and no large rest beside a small body.
-    void fitBody();
     void refuseCertificate(const QList<QSslError> &errors);
     void stop(ErrorKind reason);
     void finish();

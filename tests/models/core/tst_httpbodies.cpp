@@ -24,7 +24,7 @@ private Q_SLOTS:
     void bodyLimit_data();
     void bodyLimit();
     void largeBodyIsNotStalling();
-    void bodyHasRoomForPadding();
+    void smallBodyWastesNoRoom();
     void bigBodyIsSentWhole();
     void exchangedTellsWhatHappened();
     void exchangedHidesSecrets();
@@ -94,21 +94,19 @@ void tst_HttpBodies::largeBodyIsNotStalling()
     QVERIFY(response->body.capacity() < body.size() + 100'000); // reserved once, not grown by doubling
 }
 
-void tst_HttpBodies::bodyHasRoomForPadding()
+void tst_HttpBodies::smallBodyWastesNoRoom()
 {
     RawServer server;
     server.always(answering(RawServer::answer("{\"a\":1}")));
     HttpClient client;
     auto response = sendNow(client, {.url = server.url()});
     QVERIFY(response);
-    QVERIFY(response->body.capacity() - response->body.size() >= 64);
     QVERIFY(response->body.capacity() < 500);
     RawServer unknown;
     unknown.always(answeringAndClosing("HTTP/1.1 200 OK\r\n\r\n" + QByteArray(65536, 'x')));
     response = sendNow(client, {.url = unknown.url()});
     QVERIFY(response);
     QCOMPARE(response->body.size(), 65536);
-    QVERIFY(response->body.capacity() - response->body.size() >= 64);
 }
 
 void tst_HttpBodies::bigBodyIsSentWhole()

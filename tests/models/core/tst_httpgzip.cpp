@@ -81,7 +81,7 @@ void TestHttpGzip::askedForAndUnpacked()
     const auto response = sendNow(client, {.url = server.url()});
     QVERIFY2(response, why(response).constData());
     QCOMPARE(response->body, "{\"a\":1}");
-    QVERIFY(response->body.capacity() - response->body.size() >= 64);
+    QVERIFY(response->body.capacity() < 500);
     QCOMPARE(server.requests().at(0).header("accept-encoding"), "gzip");
     HttpRequest plain{.url = server.url()};
     plain.headers.emplace_back("Accept-Encoding", "identity");
