@@ -3,11 +3,7 @@
 
 #include "brokers/queen/queenencryption.h"
 
-#include "brokers/queen/queenerrors.h"
 #include "brokers/queen/queenlists.h"
-#include "core/offload.h"
-
-#include <QPointer>
 
 #include <algorithm>
 
@@ -22,15 +18,34 @@ bool looksPlain(const DeadLetter &letter)
     return letter.protection == Protection::Plain && letter.payload.isPresent();
 }
 
-QHash<QString, bool> encryptionInList(const QByteArray &body)
+//! Reads "encryptionEnabled" of \a queues; those for which that fails are left out. \a link may be destroyed meanwhile.
+// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<QHash<QString, bool>> fetchEncryption(QPointer<QueenLink> link, QStringList queues)
 {
     QHash<QString, bool> settings;
-    const auto list = readQueues(body, Generation::Raft).value_or(QueueRows());
-    for (const auto &queue : list.queues) {
+    const auto listUrl = link->paths().route("/api/v1/resources/queues");
+    auto list = co_await link->get(std::nullopt, {.url = listUrl, .timeout = encryptionTimeout}, &readQueues);
+    for (const auto &queue : std::move(list).value_or(QueueRows()).queues) {
         if (queue.encrypted)
             settings.insert(queue.name, *queue.encrypted);
     }
-    return settings;
+    for (const auto &queue : std::as_const(queues)) {
+        if (!QueenLink::isOpen(link))
+            break;
+        const auto url = settings.contains(queue) ? std::nullopt : link->paths().queue(queue);
+        if (!url)
+            continue;
+        const auto encrypted = co_await link->get(std::nullopt, {.url = *url, .timeout = encryptionTimeout},
+                                                  [queue](const QByteArray &body, Generation) {
+                                                      return Result<std::optional<bool>>(readEncryption(body, queue));
+                                                  });
+        // The other queues would fail the same way, each after its own timeout.
+        if (!encrypted && encrypted.error().kind != ErrorKind::NotFound)
+            break;
+        if (const auto setting = encrypted.value_or(std::nullopt))
+            settings.insert(queue, *setting);
+    }
+    co_return settings;
 }
 
 } // namespace
@@ -43,62 +58,39 @@ std::optional<bool> QueueEncryption::settingFor(const DeadLetter &letter) const
     return found->encrypted;
 }
 
-QueueEncryption::Wanted QueueEncryption::missingFor(std::span<const DeadLetter> letters) const
-{
-    Wanted wanted;
-    for (const auto &letter : letters) {
-        if (!looksPlain(letter) || settingFor(letter).has_value())
-            continue;
-        auto &latest = wanted[letter.address.queue];
-        latest = std::max(latest, letter.failedAt.value_or(0));
-    }
-    return wanted;
-}
-
 void QueueEncryption::record(const QString &queue, bool encrypted, EpochMs coversUntil)
 {
     auto &setting = m_settings[queue];
     setting = {.encrypted = encrypted, .coversUntil = std::max(setting.coversUntil, coversUntil)};
 }
 
-void QueueEncryption::mark(DeadLetter &letter) const
+QCoro::Task<Result<void>> QueueEncryption::mark(std::span<DeadLetter> letters)
 {
-    if (!looksPlain(letter))
-        return;
-    const auto encrypted = settingFor(letter);
-    if (encrypted == false)
-        return;
-    letter.protection = Protection::DecryptedByBroker;
-    letter.protectionAssumed = !encrypted.has_value();
-}
-
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
-QCoro::Task<QHash<QString, bool>> fetchEncryption(QueenLink *link, QStringList queues)
-{
-    const QPointer<HttpClient> http(&link->http());
-    QHash<QString, bool> settings;
-    const auto listUrl = link->paths().route("/api/v1/resources/queues");
-    auto list = accepted(co_await link->send({.url = listUrl, .timeout = encryptionTimeout}), Intent::Read);
-    if (list)
-        settings = co_await offload(std::move(list->body), &encryptionInList);
-    for (const auto &queue : std::as_const(queues)) {
-        if (!http || http->isClosed())
-            break;
-        const auto url = settings.contains(queue) ? std::nullopt : link->paths().queue(queue);
-        if (!url)
+    const QPointer<QueenLink> link(m_link);
+    if (link->generation() != Generation::Raft)
+        co_return Result<void>();
+    QHash<QString, EpochMs> missing; // the latest failure time in each queue whose setting has to be read
+    for (const auto &letter : letters) {
+        if (!looksPlain(letter) || settingFor(letter).has_value())
             continue;
-        auto response = accepted(co_await link->send({.url = *url, .timeout = encryptionTimeout}), Intent::Read);
-        // The other queues would fail the same way, each after its own timeout.
-        if (!response && response.error().kind != ErrorKind::NotFound)
-            break;
-        if (!response)
-            continue;
-        const auto encrypted = co_await offload(
-            std::move(response->body), [queue](const QByteArray &body) { return readEncryption(body, queue); });
-        if (encrypted)
-            settings.insert(queue, *encrypted);
+        auto &latest = missing[letter.address.queue];
+        latest = std::max(latest, letter.failedAt.value_or(0));
     }
-    co_return settings;
+    if (!missing.isEmpty()) {
+        const auto settings = co_await fetchEncryption(link, missing.keys());
+        if (!QueenLink::isOpen(link))
+            co_return fail(closedError());
+        for (const auto &[queue, encrypted] : settings.asKeyValueRange())
+            record(queue, encrypted, missing.value(queue));
+    }
+    for (auto &letter : letters) {
+        const auto encrypted = settingFor(letter);
+        if (!looksPlain(letter) || encrypted == false)
+            continue;
+        letter.protection = Protection::DecryptedByBroker;
+        letter.protectionAssumed = !encrypted.has_value();
+    }
+    co_return Result<void>();
 }
 
 } // namespace dlo::queen

@@ -108,13 +108,8 @@ bool Complaint::saysGone() const
 {
     static constexpr std::array texts{u"Message not found", u"Queue not found", u"Partition not found",
                                       u"Queue not found or has no partitions", u"Consumer group not found"};
-    if (result == u"gone")
-        return true;
-    for (const auto *text : texts) {
-        if (error == QStringView(text) || (error.isEmpty() && message == QStringView(text)))
-            return true;
-    }
-    return false;
+    const QString &said = error.isEmpty() ? message : error;
+    return result == u"gone" || std::ranges::any_of(texts, [&](QStringView text) { return said == text; });
 }
 
 QString Complaint::words() const
@@ -220,6 +215,16 @@ Result<HttpResponse> accepted(Result<HttpResponse> response, Intent intent)
         return fail(*error);
     }
     return response;
+}
+
+std::optional<Reason> refusalReason(const Error &error)
+{
+    // Other codes of the proxy speak of quotas and plans, not of this credential (queen-http.md 5.4).
+    if (error.kind == ErrorKind::Forbidden && error.code == u"forbidden")
+        return Reason::CredentialMayNot;
+    if (error.kind == ErrorKind::RouteMissing && error.httpStatus != 0)
+        return error.code == u"route_blocked" ? Reason::BlockedByProxy : Reason::NotInThisVersion;
+    return std::nullopt;
 }
 
 Error unknownOutcome(Error error, int httpStatus)

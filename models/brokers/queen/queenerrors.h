@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/capabilities.h"
 #include "core/httpmessage.h"
 #include "core/result.h"
 
@@ -55,6 +56,9 @@ struct Complaint
 
 //! The answer when its status is 2xx and nothing inside says otherwise.
 [[nodiscard]] Result<HttpResponse> accepted(Result<HttpResponse> response, Intent intent);
+
+//! Why the request can never succeed here, if \a error says so.
+[[nodiscard]] std::optional<Reason> refusalReason(const Error &error);
 
 //! An answer to a change that cannot be understood: whether it was made is not known.
 [[nodiscard]] Error unknownOutcome(Error error, int httpStatus);

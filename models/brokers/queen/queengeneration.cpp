@@ -98,7 +98,10 @@ Capabilities capabilitiesOf(Generation generation)
     can.removal = cpp ? RemovalReach::LiveMessage : RemovalReach::AllGroupsRows;
     can.replay = cpp ? ReplayKind::None : (moves ? ReplayKind::AtomicMove : ReplayKind::PushThenDelete);
     can.normalisesJson = cpp;
-    can.dedupForever = cpp; // "unbounded, per partition" (queen-http.md section 4, "Dedup")
+    can.identity = Identity::Strong;
+    // "unbounded, per partition" (queen-http.md section 4, "Dedup")
+    can.deduplication = cpp ? Deduplication::Forever : Deduplication::Window;
+    can.tellsDuplicates = true;
     can.lettersExpire = cpp;
     can.headers.neverDropped = true;
     if (!cpp)

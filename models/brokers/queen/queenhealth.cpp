@@ -74,12 +74,6 @@ Result<Health> readHealth(const HttpResponse &response)
     return fail(notQueen(response));
 }
 
-bool isFromRustProxy(const HttpResponse &response)
-{
-    return (response.status == 401 || response.status == 403 || response.status == 421)
-        && !readComplaint(response.body).code.isEmpty();
-}
-
 TokenRole roleInToken(QByteArrayView token)
 {
     const auto first = token.indexOf('.');

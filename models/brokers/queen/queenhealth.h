@@ -26,9 +26,6 @@ struct Health
    proxy, Malformed ("html", "not-queen") when something else answers. */
 [[nodiscard]] Result<Health> readHealth(const HttpResponse &response);
 
-//! True for a 401 or 403 in the words of Queen's own Rust proxy, which has a code.
-[[nodiscard]] bool isFromRustProxy(const HttpResponse &response);
-
 /*! What the role in a JWT says, when it is one of the broker's default names: read-only may not change anything. Reads
     the claims without checking them, only to spare requests that would be refused; empty when there is nothing to read.
  */

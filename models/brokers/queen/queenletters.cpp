@@ -64,15 +64,36 @@ void readPayload(DeadLetter &letter, const JsonAnswer &answer, JsonMembers &memb
     }
 }
 
+//! Converts each distinct text of an answer once: names and errors repeat from row to row.
+class SharedTexts
+{
+public:
+    //! As JsonMembers::text().
+    std::optional<QString> operator()(JsonMembers &members, QByteArrayView key)
+    {
+        const auto *value = members.find(key);
+        if (!value || !value->isString())
+            return value ? members.text(key) : std::nullopt;
+        auto &text = m_texts[value->raw()];
+        if (text.isNull())
+            text = value->toText().value_or(QString());
+        return text;
+    }
+
+private:
+    QHash<QByteArrayView, QString> m_texts;
+};
+
 //! Only what addresses the letter is needed; every other member that is not as expected is unknown.
-std::optional<DeadLetter> readRow(const JsonAnswer &answer, const JsonValue &row, Generation generation)
+std::optional<DeadLetter> readRow(const JsonAnswer &answer, const JsonValue &row, Generation generation,
+                                  SharedTexts &shared)
 {
     JsonMembers members(row);
     DeadLetter letter;
-    const auto queue = members.text("queue");
-    const auto partitionId = members.text("partitionId");
+    const auto queue = shared(members, "queue");
+    const auto partitionId = shared(members, "partitionId");
     letter.address = {.queue = queue.value_or(QString()),
-                      .partition = members.text("partition"),
+                      .partition = shared(members, "partition"),
                       .partitionId = partitionId.value_or(QString())};
     // Null says that the partition was reclaimed; anything else that is no name says nothing, and a copy could go to a
     // place where it does not belong.
@@ -83,15 +104,15 @@ std::optional<DeadLetter> readRow(const JsonAnswer &answer, const JsonValue &row
     letter.transactionId = members.text("transactionId").value_or(QString());
     if (letter.rowId.isEmpty() && letter.transactionId.isEmpty())
         return std::nullopt;
-    letter.address.group = members.text("consumerGroup").value_or(QString());
+    letter.address.group = shared(members, "consumerGroup").value_or(QString());
     letter.failedAt = members.time("failedAt");
     letter.enqueuedAt = members.time("createdAt");
     // The Rust brokers have no enqueue time in the list and repeat the time of failure.
     if (generation != Generation::Cpp015 && letter.enqueuedAt == letter.failedAt)
         letter.enqueuedAt.reset();
     letter.retries = retriesOf(members.integer("retryCount"));
-    letter.error = members.text("errorMessage").value_or(QString());
-    letter.producer = members.text("producerSub").value_or(QString());
+    letter.error = shared(members, "errorMessage").value_or(QString());
+    letter.producer = shared(members, "producerSub").value_or(QString());
     letter.traceId = members.text("traceId").value_or(QString());
     // A letter whose headers cannot be read would be republished without them.
     auto headers = readHeaders(members);
@@ -134,6 +155,7 @@ private:
 
 Result<LetterRows> readLetters(QByteArray body, Generation generation)
 {
+    LetterRows rows{.bytes = body.size()};
     const auto answer = JsonAnswer::read(std::move(body));
     if (!answer)
         return fail(answer.error());
@@ -143,7 +165,6 @@ Result<LetterRows> readLetters(QByteArray body, Generation generation)
     // it, so that here it is not "no more letters".
     if (!messages || !messages->isArray())
         return fail(wrongMember(u"messages"_s));
-    LetterRows rows;
     rows.total = members.integer("total");
     auto pagination = members.object("pagination");
     rows.limit = pagination.integer("limit");
@@ -156,8 +177,9 @@ Result<LetterRows> readLetters(QByteArray body, Generation generation)
     const auto elements = messages->elements();
     rows.letters.reserve(elements.size());
     StandIns standIns;
+    SharedTexts shared;
     for (size_t at = 0; at < elements.size(); ++at) {
-        if (auto letter = readRow(*answer, elements[at], generation))
+        if (auto letter = readRow(*answer, elements[at], generation, shared))
             rows.letters.push_back(std::move(*letter));
         else
             rows.unreadable.push_back({.at = at, .standIn = standIns.next(elements[at])});
@@ -181,9 +203,7 @@ Result<DeadLetter> readDetails(QByteArray body, DeadLetter letter, Generation ge
     const bool decrypted = members.flag("isEncrypted").value_or(false);
     if (transactionId != letter.transactionId)
         return fail(wrongMember(u"transactionId"_s));
-    const auto *payload = members.find("payload");
-    if (!payload)
-        payload = members.find("data");
+    const auto *payload = members.find(members.has("payload") ? "payload" : "data");
     if (payload && !isToldPayload(*payload, decrypted, generation))
         payload = nullptr;
     if (!isMessageOf(letter, members, payload))

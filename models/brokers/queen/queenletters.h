@@ -32,13 +32,13 @@ struct LetterRows
     std::optional<qint64> total = std::nullopt;
     //! The limit the broker says that it kept to.
     std::optional<qint64> limit = std::nullopt;
+    qint64 bytes = 0; //!< of the response
 };
 
 /*! Reads the list (queen-http.md section 2). The payloads are slices of \a body. Error Malformed ("wrong-member", which
    names the member) when the list as such is not one. Within a row a member that is not of the type expected is
    unknown; a row that does not tell queue, partition id and a row id or transaction id, or whose partition is neither a
-   text nor null, or whose headers are not an object of strings, is unreadable. Pure, any thread; takes about a second
-   for 300 MB. */
+   text nor null, or whose headers are not an object of strings, is unreadable. Pure, any thread. */
 [[nodiscard]] Result<LetterRows> readLetters(QByteArray body, Generation generation);
 
 /*! What GET /api/v1/messages/:partition/:transaction adds to a letter (queen-http.md 7.2). \a letter comes back

@@ -3,6 +3,8 @@
 
 #include "brokers/queen/queenlink.h"
 
+#include "brokers/queen/queenerrors.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -13,6 +15,12 @@ QueenLink::QueenLink(const BrokerEndpoint &endpoint)
     , m_paths(endpoint.url)
 {
     m_auth.hide(Secret(endpoint.url.password(QUrl::FullyDecoded).toUtf8()));
+}
+
+void QueenLink::setProbed(Generation generation, BrokerInfo info)
+{
+    m_generation = generation;
+    m_info = std::move(info);
 }
 
 void QueenLink::close()
@@ -55,9 +63,25 @@ QCoro::Task<Result<HttpResponse>> QueenLink::send(HttpRequest request)
     co_return co_await m_http.send(std::move(request));
 }
 
-QCoro::Task<Result<HttpResponse>> QueenLink::sendBare(HttpRequest request)
+QCoro::Task<Result<QByteArray>> QueenLink::fetch(std::optional<Ability> ability, HttpRequest request)
 {
-    co_return co_await m_http.send(std::move(request));
+    const auto hidden = m_auth.hidden();
+    auto response = accepted(co_await send(std::move(request)), Intent::Read);
+    if (ability && (response || response.error().kind != ErrorKind::Cancelled))
+        learn(*ability, response ? nullptr : &response.error());
+    if (response)
+        co_return std::move(response->body);
+    response.error().serverText = hidden->redact(response.error().serverText);
+    co_return fail(response.error());
+}
+
+void QueenLink::learn(Ability ability, const Error *error)
+{
+    const auto reason = error ? refusalReason(*error) : Reason::None;
+    if (!reason || *reason == m_info.capabilities.can(ability).reason)
+        return;
+    m_info.capabilities.set(ability, *reason);
+    Q_EMIT infoChanged();
 }
 
 } // namespace dlo::queen

@@ -6,16 +6,25 @@
 #include "brokers/brokerregistry.h"
 #include "brokers/queen/queenauth.h"
 #include "brokers/queen/queenpaths.h"
+#include "core/offload.h"
+
+#include <QPointer>
 
 #include <chrono>
 #include <optional>
+#include <type_traits>
 
 namespace dlo::queen {
 
-/*! The way to one broker: addresses, credential, requests. Logs in again once when a session has ended: a request that
-   was answered with 401 was not carried out, so it may be repeated. GUI thread. */
-class QueenLink
+//! For a list, which may be long and come over a slow line.
+inline constexpr std::chrono::seconds listTimeout{120};
+
+/*! The way to one broker: addresses, credential, requests, and what the responses taught about it. Logs in again once
+   when a session has ended: a request that was answered with 401 was not carried out, so it may be repeated. GUI
+   thread. */
+class QueenLink : public QObject
 {
+    Q_OBJECT
 public:
     explicit QueenLink(const BrokerEndpoint &endpoint);
 
@@ -24,22 +33,70 @@ public:
     [[nodiscard]] const QueenAuth &auth() const { return m_auth; }
     [[nodiscard]] Paths &paths() { return m_paths; }
     [[nodiscard]] const Paths &paths() const { return m_paths; }
+    [[nodiscard]] Generation generation() const { return m_generation; }
+    [[nodiscard]] const BrokerInfo &info() const { return m_info; }
+    void setProbed(Generation generation, BrokerInfo info);
 
     //! Every waiting call returns Cancelled.
     void close();
+    //! False once \a link is closed or destroyed.
+    [[nodiscard]] static bool isOpen(const QPointer<QueenLink> &link) { return link && !link->m_http.isClosed(); }
     //! No answer is waited for longer than this, whatever the request says. For tests.
     void setPatience(std::chrono::milliseconds patience) { m_patience = patience; }
     //! Points the login at one of the two proxies.
     void chooseDoor(Door door);
-    //! With the credential.
+    //! With the credential. Errors may repeat a secret.
     QCoro::Task<Result<HttpResponse>> send(HttpRequest request);
-    //! Without it.
-    QCoro::Task<Result<HttpResponse>> sendBare(HttpRequest request);
+
+    /*! Sends a read and returns the Result of \a parse(body, generation), which runs on a worker unless the body is
+        short. The response corrects what info() says of \a ability. Errors contain no secrets. The link is still open
+        unless the result is Cancelled. */
+    template <typename Parse>
+    QCoro::Task<std::invoke_result_t<Parse, QByteArray, Generation>> get(std::optional<Ability> ability,
+                                                                         HttpRequest request, Parse parse)
+    {
+        constexpr qsizetype few = qsizetype(64) * 1024; // there may be thousands of pages
+        const QPointer<QueenLink> self(this);
+        auto body = co_await fetch(ability, std::move(request));
+        if (!isOpen(self))
+            co_return fail(closedError());
+        if (!body)
+            co_return fail(body.error());
+        auto parsed = co_await offload(
+            std::move(*body),
+            [parse, generation = m_generation](QByteArray bytes) { return parse(std::move(bytes), generation); }, few);
+        if (!isOpen(self))
+            co_return fail(closedError());
+        co_return parsed;
+    }
+
+    //! Sends a change and returns the Result of \a read(response), whatever the status. Otherwise as get().
+    template <typename Read>
+    QCoro::Task<std::invoke_result_t<Read, HttpResponse>> change(Ability ability, HttpRequest request, Read read)
+    {
+        const auto hidden = m_auth.hidden();
+        const auto response = co_await send(std::move(request));
+        auto result = response.and_then(read);
+        if (!result)
+            result.error().serverText = hidden->redact(result.error().serverText);
+        if (response)
+            learn(ability, result ? nullptr : &result.error());
+        co_return result;
+    }
+
+Q_SIGNALS:
+    void infoChanged();
 
 private:
+    //! The body of a response that says that all is well.
+    QCoro::Task<Result<QByteArray>> fetch(std::optional<Ability> ability, HttpRequest request);
+    void learn(Ability ability, const Error *error);
+
     HttpClient m_http;
     QueenAuth m_auth;
     Paths m_paths;
+    Generation m_generation = Generation::Rust16;
+    BrokerInfo m_info;
     std::optional<std::chrono::milliseconds> m_patience;
 };
 

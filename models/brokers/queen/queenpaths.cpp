@@ -40,6 +40,20 @@ QUrl Paths::route(QByteArrayView path, const Query &query) const
     return QUrl::fromEncoded(url, QUrl::StrictMode);
 }
 
+QUrl Paths::letters(const LetterQuery &query, qint64 limit, qint64 offset) const
+{
+    // Parameters that are not wanted are left out: an empty one is a filter in 2.x (queen-http.md section 2).
+    Query parameters;
+    if (query.queue)
+        parameters.emplace_back("queue", *query.queue);
+    if (query.group)
+        parameters.emplace_back("consumerGroup", *query.group);
+    parameters.emplace_back("limit", QString::number(limit));
+    if (offset > 0)
+        parameters.emplace_back("offset", QString::number(offset));
+    return route("/api/v1/dlq", parameters);
+}
+
 std::optional<QByteArray> Paths::segment(const QString &text) const
 {
     // Dot segments are resolved away on the path, encoded or not. U+FFFD stands where an id had something that no text

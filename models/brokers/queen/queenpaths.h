@@ -31,6 +31,8 @@ public:
 
     //! A fixed route.
     [[nodiscard]] QUrl route(QByteArrayView path, const Query &query = {}) const;
+    //! One page of the list of dead letters.
+    [[nodiscard]] QUrl letters(const LetterQuery &query, qint64 limit, qint64 offset = 0) const;
     //! Empty when the address would mean something else than these ids.
     [[nodiscard]] std::optional<QUrl> message(const DeadLetter &letter, QByteArrayView suffix = {}) const;
     [[nodiscard]] std::optional<QUrl> replay(const QString &rowId) const;

@@ -35,7 +35,7 @@ struct Front
 QCoro::Task<Result<Front>> knock(QueenLink *link)
 {
     const auto url = link->paths().route("/health");
-    const auto bare = co_await link->sendBare(get(url));
+    const auto bare = co_await link->http().send(get(url));
     if (!bare)
         co_return fail(bare.error());
     Front front;
@@ -69,8 +69,7 @@ QCoro::Task<Result<Front>> knock(QueenLink *link)
 QCoro::Task<Result<void>> tryReading(QueenLink *link, Generation generation, BrokerInfo *info)
 {
     const bool cpp = generation == Generation::Cpp015;
-    const auto url = cpp ? link->paths().route("/api/v1/resources/queues")
-                         : link->paths().route("/api/v1/dlq", {{"limit", u"1"_s}});
+    const auto url = cpp ? link->paths().route("/api/v1/resources/queues") : link->paths().letters({}, 1);
     auto response = accepted(co_await link->send(get(url)), Intent::Read);
     if (response) {
         co_return co_await offload(std::move(response->body), [cpp, generation](QByteArray body) -> Result<void> {
@@ -82,18 +81,14 @@ QCoro::Task<Result<void>> tryReading(QueenLink *link, Generation generation, Bro
             return letters ? Result<void>() : fail(letters.error());
         });
     }
-    const auto &error = response.error();
     // A suspended cluster or a plan's limit is not a matter of the credential: that is an error of the connection.
-    const bool credential = error.kind == ErrorKind::Forbidden && error.code == u"forbidden";
-    if (!credential && error.kind != ErrorKind::RouteMissing)
-        co_return fail(error);
-    const auto reason = credential
-        ? Reason::CredentialMayNot
-        : (error.code == u"route_blocked" ? Reason::BlockedByProxy : Reason::NotInThisVersion);
-    info->capabilities.set(Ability::ListLetters, reason);
-    if (credential) {
+    const auto reason = refusalReason(response.error());
+    if (!reason)
+        co_return fail(response.error());
+    info->capabilities.set(Ability::ListLetters, *reason);
+    if (reason == Reason::CredentialMayNot) {
         for (const auto ability : {Ability::ListQueues, Ability::ListGroups, Ability::Depth, Ability::GroupDepth})
-            info->capabilities.set(ability, reason);
+            info->capabilities.set(ability, *reason);
     }
     co_return Result<void>();
 }

@@ -87,7 +87,6 @@ void TestQueenWire::health()
         QCOMPARE(health.error().kind, ErrorKind::Unavailable);
         QVERIFY(!health.error().serverText.isEmpty());
     }
-    QCOMPARE(isFromRustProxy(recorded(name)), name == u"proxy/missing-credential");
 }
 
 void TestQueenWire::times()

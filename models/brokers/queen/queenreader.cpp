@@ -1,0 +1,97 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "brokers/queen/queenreader.h"
+
+#include <utility>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo::queen {
+
+namespace {
+
+constexpr int serverError = 500; //!< HTTP
+
+} // namespace
+
+QueenReader::QueenReader(QueenLink *link, QueueEncryption *encryption, LetterQuery query, PageSize size,
+                         ReadAhead ahead, LetterCursor cursor)
+    : m_link(link)
+    , m_encryption(encryption)
+    , m_query(std::move(query))
+    , m_size(size)
+    , m_cursor(std::move(cursor))
+    , m_prefetcher(link, m_query, ahead)
+{ }
+
+QCoro::Task<Result<LetterPage>> QueenReader::fetch()
+{
+    PageSize size = m_cursor.rows > 0 ? m_size.narrowedTo(m_cursor.rows) : m_size;
+    auto page = co_await readPage(m_cursor, size);
+    // The C++ broker always sends all.
+    while (!page && page.error().httpStatus == serverError && m_link && m_link->generation() != Generation::Cpp015) {
+        if (size.rows == 1) {
+            page = co_await pastHole(page.error());
+            break;
+        }
+        size = m_size.narrowedTo(size.rows / 2);
+        page = co_await readPage(m_cursor, size);
+    }
+    if (!page || !page->next) {
+        m_prefetcher.finish();
+        co_return page;
+    }
+    if (page->holes.empty() && size.rows * 2 < m_size.rows)
+        page->next->rows = size.rows * 2;
+    m_cursor = *page->next;
+    // Without a tail to check it against, a page that was requested early could hide a gap.
+    if (size.rows == m_size.rows && !m_cursor.tail.empty()) {
+        const auto lastOffset = page->total.transform([&](qint64 total) { return total - size.overlap; });
+        m_prefetcher.advance(m_cursor.offset - m_offset, lastOffset);
+    } else {
+        m_prefetcher.reset();
+    }
+    co_return page;
+}
+
+//! It is a hole only if there is something to be read behind it: otherwise the broker as such is in trouble.
+// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<Result<LetterPage>> QueenReader::pastHole(Error error)
+{
+    constexpr qint64 longestHole = 3;
+    const qint64 hole = m_offset; // further up than the cursor, where rows have left
+    LetterPage page;
+    for (qint64 at = hole; at < hole + longestHole; ++at) {
+        page.holes.push_back(at + 1);
+        page.unreadable.push_back({.rowId = u"unanswered-%1"_s.arg(at)});
+        page.next = LetterCursor{.offset = at + 1, .rows = 1};
+        const auto behind = co_await readPage(*page.next, m_size.narrowedTo(1));
+        if (behind)
+            co_return page;
+        if (behind.error().httpStatus != serverError)
+            co_return fail(behind.error());
+    }
+    co_return fail(error);
+}
+
+QCoro::Task<Result<LetterPage>> QueenReader::readPage(LetterCursor cursor, PageSize size)
+{
+    if (!m_link)
+        co_return fail(closedError());
+    Pager pager(m_query, std::move(cursor), m_link->generation(), size);
+    for (;;) {
+        m_offset = pager.offset();
+        auto rows = co_await m_prefetcher.rows(m_offset, pager.limit());
+        if (!rows)
+            co_return fail(rows.error());
+        if (auto page = pager.take(std::move(*rows))) {
+            if (const auto marked = co_await m_encryption->mark(page->letters); !marked)
+                co_return fail(marked.error());
+            co_return std::move(*page);
+        }
+        m_prefetcher.reset();
+    }
+}
+
+} // namespace dlo::queen

@@ -1,0 +1,37 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "brokers/letterreader.h"
+#include "brokers/queen/queenencryption.h"
+#include "brokers/queen/queenpager.h"
+#include "brokers/queen/queenprefetcher.h"
+
+namespace dlo::queen {
+
+/*! One pass over GET /api/v1/dlq. One row that the broker cannot read spoils the response for the whole page: then
+    smaller and smaller pages are read up to that row, it is left out, and after it they grow again. */
+class QueenReader final : public LetterReader
+{
+public:
+    //! \a encryption lives as long as \a link. The pass starts at \a cursor.
+    QueenReader(QueenLink *link, QueueEncryption *encryption, LetterQuery query, PageSize size, ReadAhead ahead,
+                LetterCursor cursor = {});
+
+private:
+    QCoro::Task<Result<LetterPage>> fetch() override;
+    //! Sets m_offset to the offset of its last request.
+    QCoro::Task<Result<LetterPage>> readPage(LetterCursor cursor, PageSize size);
+    QCoro::Task<Result<LetterPage>> pastHole(Error error);
+
+    QPointer<QueenLink> m_link;
+    QueueEncryption *m_encryption;
+    LetterQuery m_query;
+    PageSize m_size;
+    LetterCursor m_cursor;
+    qint64 m_offset = 0;
+    Prefetcher m_prefetcher;
+};
+
+} // namespace dlo::queen
