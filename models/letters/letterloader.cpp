@@ -23,6 +23,13 @@ namespace {
 
 using namespace std::chrono_literals;
 constexpr auto betweenShowings = 100ms;
+//! More letters than this at once would keep the table busy for longer than a frame.
+constexpr size_t mostWaiting = 4000;
+
+Error endlessPagesError()
+{
+    return {.kind = ErrorKind::Malformed, .code = u"endless-pages"_s};
+}
 
 } // namespace
 
@@ -57,7 +64,7 @@ void LetterLoader::setBroker(Broker *broker)
 {
     ++m_generation;
     m_broker = broker;
-    m_interrupted.reset();
+    m_pass.reset();
     m_loaded = false;
     m_mayRead = false;
     m_mayMove = false;
@@ -90,36 +97,27 @@ void LetterLoader::refresh()
 void LetterLoader::stop()
 {
     if (m_state == State::Loading) {
-        ++m_generation;
-        show();
-        setState(State::Stopped);
+        interrupt(State::Stopped);
     }
 }
 
 bool LetterLoader::canResume() const
 {
-    return (m_state == State::Stopped || m_state == State::Failed) && m_interrupted.has_value() && m_broker;
+    return (m_state == State::Stopped || m_state == State::Failed) && m_pass && m_broker;
 }
 
 void LetterLoader::resume()
 {
-    if (!canResume()) {
-        return;
-    }
-    m_error = {};
-    const auto generation = ++m_generation;
-    const QPointer<LetterLoader> self = this;
-    setState(State::Loading);
-    if (self && generation == m_generation) {
-        QCoro::connect(run(generation, false), this, [] { });
+    if (canResume()) {
+        m_error = {};
+        begin();
     }
 }
 
 void LetterLoader::start(bool refreshing)
 {
     ++m_generation;
-    m_interrupted.reset();
-    m_pages = std::make_shared<LetterPages>(m_query);
+    m_pass.reset();
     m_read = 0;
     m_total = std::nullopt;
     m_unreadable = 0;
@@ -144,22 +142,27 @@ void LetterLoader::start(bool refreshing)
     } else if (effect != ReadEffect::None && !m_mayRead) {
         hold(effect == ReadEffect::Audited ? Held::Audited : Held::Received);
     } else {
-        begin(refreshing);
+        auto query = m_query;
+        query.whateverItDoes = m_mayMove;
+        m_pass = std::make_shared<Pass>(m_broker->read(query, ReadAhead::Allowed),
+                                        std::make_shared<LetterPages>(m_query), refreshing);
+        begin();
     }
 }
 
-void LetterLoader::begin(bool refreshing)
+void LetterLoader::begin()
 {
     const auto generation = m_generation;
     const QPointer<LetterLoader> self = this;
     setState(State::Loading);
-    if (self && generation == m_generation) {
-        QCoro::connect(run(generation, refreshing), this, [] { });
+    if (self && generation == m_generation && !m_pass->running) {
+        QCoro::connect(run(), this, [] { });
     }
 }
 
 void LetterLoader::hold(Held why)
 {
+    m_pass.reset();
     m_held = why;
     setState(State::Held);
 }
@@ -170,8 +173,9 @@ bool LetterLoader::mayBeLive() const
 }
 
 //! True if the queue is a DLQ and this run goes on. Otherwise the state says why not.
-QCoro::Task<bool> LetterLoader::confirmRole(quint64 generation)
+QCoro::Task<bool> LetterLoader::confirmRole()
 {
+    const auto generation = m_generation;
     const QPointer<LetterLoader> self = this;
     const auto role = co_await m_broker->role(m_query.queue.value_or(QString()));
     if (!self || generation != m_generation) {
@@ -211,9 +215,8 @@ void LetterLoader::setState(State state)
 //! What came since the last time, into the table: to show each page by itself costs more than to read it.
 void LetterLoader::show()
 {
-    const auto letters = std::exchange(m_waiting, {});
-    if (m_model && !letters.empty()) {
-        m_model->append(letters);
+    if (m_model && !m_waiting.empty() && m_pass && !m_pass->refreshing) {
+        m_model->append(std::exchange(m_waiting, {}));
     }
 }
 
@@ -229,95 +232,113 @@ bool LetterLoader::mayTouchADisk(const std::vector<DeadLetter> &letters) const
     });
 }
 
-//! On a worker, but for a page that is small.
-QCoro::Task<std::vector<LetterEntry>> LetterLoader::pack(std::vector<DeadLetter> letters)
+//! On a worker, but for a page that is small. \a pages must be left alone meanwhile.
+QCoro::Task<LetterLoader::Packed> LetterLoader::pack(std::shared_ptr<LetterPages> pages, LetterPage page)
 {
     constexpr qsizetype small = qsizetype(64) * 1024;
     qsizetype bytes = 0;
-    for (const auto &letter : letters) {
-        bytes += letter.payload.size();
+    for (const auto &letter : page.letters) {
+        bytes += LetterBlock::contentSize(letter);
     }
     const bool isBeyond = m_packed > m_memoryLimit;
-    const auto spill = isBeyond && mayTouchADisk(letters) ? m_spill : nullptr;
+    const auto spill = isBeyond && mayTouchADisk(page.letters) ? m_spill : nullptr;
     m_keptBeyondLimit = m_keptBeyondLimit || (isBeyond && !spill);
-    m_packed += spill ? 0 : bytes;
+    auto work = [pages = std::move(pages), page = std::move(page), spill] mutable {
+        return pages->take(page) ? Packed(LetterEntry::ofAll(std::move(page.letters), spill.get())) : std::nullopt;
+    };
+    const auto generation = m_generation;
+    const QPointer<LetterLoader> self = this;
+    Packed packed;
     if (bytes <= small && !spill) {
-        co_return LetterEntry::ofAll(std::move(letters));
+        packed = work();
+    } else {
+        auto future = QtConcurrent::run(std::move(work));
+        packed = co_await qCoro(future).takeResult();
     }
-    auto future = QtConcurrent::run(
-        [letters = std::move(letters), spill] mutable { return LetterEntry::ofAll(std::move(letters), spill.get()); });
-    co_return co_await qCoro(future).takeResult();
+    if (packed && self && generation == m_generation) {
+        for (const auto &entry : *packed) {
+            m_packed += entry.at() == 0 ? entry.block().memory() : 0;
+        }
+    }
+    co_return packed;
 }
 
-QCoro::Task<void> LetterLoader::run(quint64 generation, bool refreshing)
+//! Reads into m_waiting while the state is Loading. True: the list has ended, and this pass is still the current one.
+QCoro::Task<bool> LetterLoader::readPages()
 {
-    const QPointer<LetterLoader> self = this;
-    const QPointer<Broker> broker = m_broker;
-    if (mayBeLive()) {
-        const bool confirmed = co_await confirmRole(generation);
-        if (!confirmed || !broker) {
-            co_return;
+    const auto isLate
+        = [self = QPointer(this), generation = m_generation] { return !self || generation != self->m_generation; };
+    const auto pass = m_pass;
+    std::optional<QCoro::Task<Result<LetterPage>>> asked;
+    const auto ask = [&] {
+        if (!asked && m_state == State::Loading && !pass->reader->atEnd()) {
+            asked = pass->reader->next();
         }
-    }
-    auto query = m_query;
-    query.whateverItDoes = m_mayMove;
-    const auto pages = m_pages;
-    std::vector<LetterEntry> collected;
-    auto asked = std::make_optional(broker->letters(query, m_interrupted.value_or(LetterCursor())));
-    while (asked) {
+        return asked.has_value();
+    };
+    pass->running = true;
+    while (!isLate() && ask()) {
         auto page = co_await *std::exchange(asked, std::nullopt);
-        if (!self || generation != m_generation) {
-            co_return;
-        }
-        if (!page && page.error().code == "reading-moves-letters"_L1) {
-            hold(Held::MovesLetters);
-            co_return;
+        if (isLate()) {
+            co_return false;
         }
         if (!page || !m_model) {
+            pass->running = false;
             fail(page ? Error{.kind = ErrorKind::Cancelled} : page.error());
-            co_return;
+            co_return false;
         }
-        if (!pages->take(*page)) {
-            fail({.kind = ErrorKind::Malformed, .code = u"endless-pages"_s});
-            co_return;
-        }
-        const auto next = page->next;
-        if (next && broker) { // while the broker works on it, what came is put away
-            asked = broker->letters(query, *next);
-        } else if (next) {
-            setState(State::Stopped);
-            co_return;
-        }
-        auto packed = co_await pack(std::move(page->letters));
-        if (!self || generation != m_generation) {
-            co_return;
-        }
-        std::ranges::move(packed, std::back_inserter(refreshing ? collected : m_waiting));
-        m_interrupted = refreshing ? std::nullopt : next;
-        m_read = pages->read();
-        m_unreadable = pages->unreadable();
+        pass->resumable = !pass->refreshing;
         m_holes.insert(m_holes.end(), page->holes.begin(), page->holes.end());
         m_total = page->total ? page->total : m_total;
         m_unseen = page->unseen;
-        if (!asked) {
-            show();
-        } else if (!m_showTimer.isActive()) {
+        ask(); // while the broker works on the next page, this one is put away
+        auto packed = co_await pack(pass->pages, std::move(*page));
+        if (isLate()) {
+            co_return false;
+        }
+        if (!packed) {
+            pass->resumable = false; // the page that was asked for is lost
+            interrupt(State::Failed, endlessPagesError());
+            co_return false;
+        }
+        std::ranges::move(*packed, std::back_inserter(m_waiting));
+        if (m_state != State::Loading) {
+            continue;
+        }
+        m_read = pass->pages->read();
+        m_unreadable = pass->pages->unreadable();
+        const bool isDue = !m_showTimer.isActive() || (!pass->refreshing && m_waiting.size() >= mostWaiting);
+        if (asked && isDue) {
             m_showTimer.start();
             show();
             Q_EMIT changed();
         }
-        if (!self || generation != m_generation) {
-            co_return;
-        }
     }
-    if (refreshing && m_model) {
-        co_await m_model->update(std::move(collected));
-        if (!self || generation != m_generation) {
-            co_return;
-        }
+    pass->running = false;
+    co_return !isLate() && m_state == State::Loading;
+}
+
+QCoro::Task<void> LetterLoader::run()
+{
+    const auto generation = m_generation;
+    const QPointer<LetterLoader> self = this;
+    if (!m_pass->resumable && mayBeLive() && !co_await confirmRole()) {
+        co_return;
     }
-    m_interrupted.reset();
-    m_pages.reset();
+    if (!co_await readPages()) {
+        co_return;
+    }
+    m_read = m_pass->pages->read(); // the last page may have come while the pass was stopped
+    m_unreadable = m_pass->pages->unreadable();
+    if (m_pass->refreshing && m_model) {
+        co_await m_model->update(std::exchange(m_waiting, {}));
+    } else {
+        show();
+    }
+    if (!self || generation != m_generation || m_state != State::Loading) {
+        co_return;
+    }
+    m_pass.reset();
     m_readAt = QDateTime::currentMSecsSinceEpoch();
     setState(State::Complete);
 }
@@ -333,38 +354,65 @@ QCoro::Task<void> LetterLoader::catchUp()
             || self->m_model->total() != rows;
     };
     const auto isKnown = [this](const DeadLetter &letter) { return m_model->store().find(letter.key()) >= 0; };
-    LetterPages pages(m_query);
+    if (isLate()) {
+        co_return;
+    }
+    const auto reader = m_broker->read(m_query, ReadAhead::None);
+    const auto pages = std::make_shared<LetterPages>(m_query);
     std::vector<LetterEntry> fresh; // shown together: a part of them would hide the rest from the next time
-    for (std::optional cursor = LetterCursor(); cursor && !isLate();) {
-        auto page = co_await m_broker->letters(m_query, *cursor);
+    for (bool more = true; more;) {
+        auto page = co_await reader->next();
         if (isLate()) {
             co_return;
         }
-        if (!page || !pages.take(*page)) {
-            co_return fail(page ? Error{.kind = ErrorKind::Malformed, .code = u"endless-pages"_s} : page.error());
+        if (!page) {
+            co_return fail(page.error());
         }
-        cursor = !page->letters.empty() && isKnown(page->letters.back()) ? std::nullopt : page->next;
+        const auto last = std::find_if(page->letters.rbegin(), page->letters.rend(),
+                                       [this](const DeadLetter &letter) { return m_query.matches(letter); });
+        more = !reader->atEnd() && (last == page->letters.rend() || !isKnown(*last));
         std::erase_if(page->letters, isKnown);
-        auto packed = co_await pack(std::move(page->letters));
-        std::ranges::move(packed, std::back_inserter(fresh));
+        auto packed = co_await pack(pages, std::move(*page));
+        if (isLate()) {
+            co_return;
+        }
+        if (!packed) {
+            co_return fail(endlessPagesError());
+        }
+        std::ranges::move(*packed, std::back_inserter(fresh));
     }
-    if (isLate() || (fresh.empty() && pages.unreadable() <= m_unreadable)) {
+    if (fresh.empty() && pages->unreadable() <= m_unreadable) {
         co_return;
     }
     m_read += std::ssize(fresh);
-    m_unreadable = std::max(m_unreadable, pages.unreadable());
+    m_unreadable = std::max(m_unreadable, pages->unreadable());
     m_readAt = QDateTime::currentMSecsSinceEpoch();
     m_model->append(fresh);
     Q_EMIT changed();
 }
 
+void LetterLoader::interrupt(State state, Error error)
+{
+    m_error = std::move(error);
+    show();
+    if (!m_pass || !m_pass->resumable) {
+        ++m_generation;
+        m_pass.reset();
+        m_waiting.clear();
+    }
+    setState(state);
+}
+
 void LetterLoader::fail(Error error)
 {
-    // Cancelled: the connection was closed. Nothing went wrong.
-    const bool stopped = error.kind == ErrorKind::Cancelled;
-    m_error = stopped ? Error{} : std::move(error);
-    show();
-    setState(stopped ? State::Stopped : State::Failed);
+    // Cancelled: the connection was closed. Nothing went wrong, nor does it matter after stop().
+    if (error.kind == ErrorKind::Cancelled || m_state == State::Stopped) {
+        interrupt(State::Stopped);
+    } else if (error.code == "reading-moves-letters"_L1) {
+        hold(Held::MovesLetters);
+    } else {
+        interrupt(State::Failed, std::move(error));
+    }
 }
 
 } // namespace dlo

@@ -50,14 +50,14 @@ public:
     void resume();
     [[nodiscard]] bool canResume() const;
     //! The list was not read to its end, as far as it came.
-    [[nodiscard]] bool canHaveMore() const { return m_state == State::Loading || m_interrupted.has_value(); }
+    [[nodiscard]] bool canHaveMore() const { return m_state == State::Loading || m_pass; }
 
     //! Why a list is not read unasked.
     enum class Held : std::uint8_t
     {
         Audited, //!< each reading is written down (ReadEffect::Audited)
         Received, //!< it hides letters from others and counts as a delivery (ReadEffect::Received)
-        MovesLetters, //!< besides, the broker would move some of them on (Broker::letters())
+        MovesLetters, //!< besides, the broker would move some of them on (LetterReader::next())
         Live, //!< they may be no dead letters at all (isLiveQueue())
         UnknownRole, //!< the broker could not tell whether the queue is live (Broker::role())
     };
@@ -85,8 +85,8 @@ public:
     //! Places in the list, from 1, that the broker answered with an error; see LetterPage::holes.
     [[nodiscard]] const std::vector<qint64> &holes() const { return m_holes; }
 
-    //! Bytes of payloads that a list may have in memory; what is beyond goes into a file (SpillFile) from the next page
-    //! on, but for payloads that came decrypted.
+    //! Bytes that a list may have in memory; payloads and headers beyond that go into a file (SpillFile) from the next
+    //! page on, but for those that came decrypted.
     static constexpr qint64 usualMemoryLimit = qint64(2048) * 1024 * 1024;
     void setMemoryLimit(qint64 bytes) { m_memoryLimit = bytes; }
     [[nodiscard]] qint64 spilled() const; //!< bytes in the file, of this run
@@ -99,17 +99,31 @@ Q_SIGNALS:
     void changed();
 
 private:
+    //! One reading of the list. It outlives stop() and an error only if it can be resumed.
+    struct Pass
+    {
+        std::shared_ptr<LetterReader> reader;
+        std::shared_ptr<LetterPages> pages;
+        bool refreshing = false;
+        bool resumable = false; //!< a first reading, of which a page has come
+        bool running = false; //!< run() has not returned: after stop() it still keeps the page that it waits for
+    };
+    //! The new letters of a page, packed; nothing for "endless-pages".
+    using Packed = std::optional<std::vector<LetterEntry>>;
+
     void start(bool refreshing);
-    void begin(bool refreshing);
+    void begin();
     void hold(Held why);
     [[nodiscard]] bool mayBeLive() const;
-    QCoro::Task<bool> confirmRole(quint64 generation);
+    QCoro::Task<bool> confirmRole();
     void setState(State state);
+    void interrupt(State state, Error error = {});
     void fail(Error error);
     void show();
     [[nodiscard]] bool mayTouchADisk(const std::vector<DeadLetter> &letters) const;
-    QCoro::Task<std::vector<LetterEntry>> pack(std::vector<DeadLetter> letters);
-    QCoro::Task<void> run(quint64 generation, bool refreshing);
+    QCoro::Task<Packed> pack(std::shared_ptr<LetterPages> pages, LetterPage page);
+    QCoro::Task<void> run();
+    QCoro::Task<bool> readPages();
 
     QPointer<LetterTableModel> m_model;
     QPointer<Broker> m_broker;
@@ -124,10 +138,9 @@ private:
     std::vector<LetterEntry> m_waiting; //!< to be shown
     QTimer m_showTimer;
     std::vector<qint64> m_holes;
-    std::shared_ptr<LetterPages> m_pages; //!< of this run
-    std::optional<LetterCursor> m_interrupted; //!< where to go on
+    std::shared_ptr<Pass> m_pass;
     qint64 m_memoryLimit = usualMemoryLimit;
-    qint64 m_packed = 0; //!< bytes of payloads of this run that are in memory
+    qint64 m_packed = 0; //!< bytes of this run that are in memory
     bool m_keptBeyondLimit = false;
     std::shared_ptr<SpillFile> m_spill; //!< of this run; workers may have it longer
     quint64 m_generation = 0;

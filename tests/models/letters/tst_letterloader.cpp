@@ -43,6 +43,8 @@ private Q_SLOTS:
     void failureKeepsWhatIsShown();
     void stops();
     void goesOnWhereItWasInterrupted();
+    void keepsThePageThatComesAfterAStop_data();
+    void keepsThePageThatComesAfterAStop();
     void tellsHoles();
     void spillsBeyondItsLimit();
     void keepsInMemoryWhatMayHaveBeenDecrypted();
@@ -199,7 +201,40 @@ void LetterLoaderTest::goesOnWhereItWasInterrupted()
     QCOMPARE(m_loader->read(), 25);
     QVERIFY(!m_loader->canResume());
     QVERIFY(!m_loader->canHaveMore());
-    QCOMPARE(m_broker->pages.count(), 5); // the first, the stopped, the failed, and those that were left
+    QCOMPARE(m_broker->pages.count(), 4); // the first, the one that came after the stop, the failed, and the last
+}
+
+void LetterLoaderTest::keepsThePageThatComesAfterAStop_data()
+{
+    QTest::addColumn<int>("pagesBefore");
+    QTest::addColumn<bool>("comesBeforeResume");
+    QTest::newRow("second page, while stopped") << 1 << true;
+    QTest::newRow("second page, after resuming") << 1 << false;
+    QTest::newRow("last page, while stopped") << 2 << true;
+    QTest::newRow("last page, after resuming") << 2 << false;
+}
+
+//! A reader delivers each page once.
+void LetterLoaderTest::keepsThePageThatComesAfterAStop()
+{
+    QFETCH(const int, pagesBefore);
+    QFETCH(const bool, comesBeforeResume);
+    m_broker->pages.hold();
+    m_loader->load({});
+    for (int page = 0; page < pagesBefore; ++page)
+        QVERIFY(m_broker->pages.release());
+    m_loader->stop();
+    if (comesBeforeResume)
+        QVERIFY(m_broker->pages.release());
+    QCOMPARE(m_loader->state(), State::Stopped);
+    QCOMPARE(m_model->rowCount(), pagesBefore * 10);
+    QCOMPARE(m_loader->read(), m_model->rowCount());
+    m_loader->resume();
+    m_broker->openAll();
+    QTRY_COMPARE(m_loader->state(), State::Complete);
+    QCOMPARE(m_model->rowCount(), 25);
+    QCOMPARE(m_loader->read(), 25);
+    QCOMPARE(m_broker->pages.count(), 3);
 }
 
 void LetterLoaderTest::tellsHoles()
