@@ -1,17 +1,24 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-// bench_letters PROGRAM [LETTERS]: LETTERS (1,000,000) dead letters of 1 KB in the real window, from the practice
-// broker that PROGRAM serves. load_ratio: until all are in the table, divided by the time that curl takes for the same
-// pages, to nowhere, over one connection. growth: that time divided by ten times that of a tenth of the letters.
-// first_rows_ms: from asking to the first rows. rss_per_payload_byte: growth of the resident memory divided by the
-// bytes of all payloads. search_ratio: a word that is in few payloads, found in all of them, divided by grep -c -F over
-// a file of the payloads. json_search_ratio: a JSON test, divided by jq counting the same. sort_ms: by another column,
-// the slowest of all. group_ms: by error signature, queue or consumer group, the slowest of them. stall_ms: the longest
-// time the event loop stood still meanwhile, and how much of it was work (stall_cpu_ms).
+// bench_letters PROGRAM [LETTERS [PART]]: LETTERS (1,000,000) dead letters of 1 KB in the real window, from the
+// practice broker that PROGRAM serves. load_ratio: until all are in the table, divided by the time that curl takes for
+// the same pages, to nowhere, over one connection. growth: that time divided by ten times that of a tenth of the
+// letters. first_rows_ms: from asking to the first rows. rss_per_payload_byte: growth of the resident memory divided by
+// the bytes of all payloads. search_ratio: a word that is in few payloads, found in all of them, divided by grep -c -F
+// over a file of the payloads. json_search_ratio: a JSON test, divided by jq counting the same. sort_ms: by another
+// column, the slowest of all. group_ms: by error signature, queue or consumer group, the slowest of them. stall_ms: the
+// longest time the event loop stood still meanwhile, and how much of it was work (stall_cpu_ms).
+//
+// That is the PART "window"; "load" ends after the load. The other parts, each of which needs a process of its own:
+// wan: wan_load_ratio is load_ratio for a tenth of the letters, with 50 ms added to every response, for curl as well.
+// headers: headers_rss_ratio is the growth of the resident memory divided by the bytes of payloads and headers (names
+// and values), for letters with ten headers each. limit: headers_limit_ratio is that growth divided by a memory limit
+// of 512 bytes a letter, about a third of their size.
 
 #include "letters/groups/lettergroups.h"
 #include "letters/groups/lettersnapshot.h"
+#include "letters/letterloader.h"
 #include "journal/journal.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
@@ -24,6 +31,7 @@
 #include <QEventLoop>
 #include <QFile>
 #include <QProcess>
+#include <QRandomGenerator>
 #include <QRegularExpression>
 #include <QSettings>
 #include <QStandardPaths>
@@ -31,6 +39,7 @@
 #include <QTextStream>
 #include <QThreadPool>
 #include <QTimer>
+#include <QUuid>
 #include <QAction>
 #include <QAbstractButton>
 
@@ -39,6 +48,7 @@
 #include <cstdio>
 #include <ctime>
 #include <functional>
+#include <limits>
 #include <memory>
 #include <optional>
 
@@ -407,7 +417,141 @@ bool plan(MainWindow &window, const LetterTableModel &model)
     return runs;
 }
 
-int run(const QString &program, int letters)
+int wan(const QString &program, int letters)
+{
+    constexpr int latency = 50; // ms
+    const Practice practice(program, letters);
+    Window window;
+    const auto fault = uR"({"fault":"slow","times":0,"delayMs":%1})"_s.arg(latency);
+    const auto armed = timed(u"curl"_s, {u"--silent"_s, u"--data"_s, fault, practice.url() + u"/_practice/fault"_s});
+    if (!armed.second.contains("armed"))
+        return 1;
+    const double curl = curlSeconds(practice.url(), letters, window.dir);
+    Session *session = window.open(practice.url());
+    const auto loaded = session ? load(*session, letters) : std::nullopt;
+    if (!loaded || curl <= 0)
+        return 1;
+    std::printf("wan_load_s: %.2f\nwan_curl_s: %.2f\nwan_load_ratio: %.2f\n", loaded->seconds, curl,
+                loaded->seconds / curl);
+    return 0;
+}
+
+//! Makes up each page when it is asked for. No two letters share a string, as after parsing a response.
+class HeaderBroker final : public Broker
+{
+public:
+    explicit HeaderBroker(int letters)
+        : m_letters(letters)
+    {
+        m_info.capabilities.marksDecrypted = true;
+    }
+    [[nodiscard]] qint64 bytes() const { return m_bytes; } //!< of the payloads and headers so far
+
+    std::shared_ptr<LetterReader> read(LetterQuery, ReadAhead) override
+    {
+        return makeCursorReader(this, [this](const LetterCursor &cursor) { return page(cursor.offset); });
+    }
+    const BrokerInfo &info() const override { return m_info; }
+    QCoro::Task<Result<BrokerInfo>> probe() override { co_return BrokerInfo(m_info); }
+    QCoro::Task<Result<std::vector<Queue>>> queues() override { return missing<std::vector<Queue>>(); }
+    QCoro::Task<Result<std::vector<ConsumerGroup>>> groups() override { return missing<std::vector<ConsumerGroup>>(); }
+    QCoro::Task<Result<DeadLetter>> details(DeadLetter) override { return missing<DeadLetter>(); }
+    QCoro::Task<Result<PushReceipt>> push(PushItem) override { return missing<PushReceipt>(); }
+    QCoro::Task<Result<std::vector<DepthReading>>> depth() override { return missing<std::vector<DepthReading>>(); }
+    std::shared_ptr<Lease> lease() override
+    {
+        return makeDirectLease(this, [](const DeadLetter &) { return missing<RemoveReceipt>(); });
+    }
+    Permission addressable(const DeadLetter &) const override { return {}; }
+    PayloadCheck payloadCheck() const override { return {}; }
+    void close() override { }
+
+private:
+    template <typename T>
+    static QCoro::Task<Result<T>> missing()
+    {
+        co_return fail(missingAbilityError());
+    }
+
+    QCoro::Task<Result<LetterPage>> page(qint64 offset)
+    {
+        LetterPage made{.total = m_letters};
+        const auto end = std::min(offset + pageRows, m_letters);
+        for (auto number = offset; number < end; ++number)
+            made.letters.push_back(letter(number));
+        if (end < m_letters)
+            made.next = LetterCursor{.offset = end};
+        co_return made;
+    }
+
+    QByteArray randomBytes(qsizetype count)
+    {
+        QByteArray random(count, '\0');
+        std::ranges::generate(random, [this] { return char(m_random.generate()); });
+        return random;
+    }
+    QByteArray uuid() { return QUuid::fromRfc4122(randomBytes(16)).toByteArray(QUuid::WithoutBraces); }
+
+    DeadLetter letter(qint64 number)
+    {
+        const EpochMs failedAt = 1'800'000'000'000 - number * 40;
+        const QByteArray start = R"({"orderId":)" + QByteArray::number(number) + R"(,"note":")";
+        DeadLetter made{.rowId = QString::fromLatin1(uuid()),
+                        .transactionId = u"order-%1"_s.arg(number),
+                        .address = {.queue = "orders"_L1,
+                                    .partition = QString::number(number % 16),
+                                    .partitionId = QString::number(number % 16),
+                                    .group = "billing"_L1},
+                        .failedAt = failedAt,
+                        .retries = 3,
+                        .error = u"unknown payload version %1"_s.arg(number % 5),
+                        .payload = Slice::of(start.leftJustified(payloadBytes - 2, 'x') + "\"}")};
+        m_bytes += made.payload.size();
+        const auto add = [&](QLatin1StringView name, QByteArray value) {
+            m_bytes += name.size() + value.size();
+            made.headers.push_back({.name = name, .value = std::move(value)});
+        };
+        add("content-type"_L1, "application/json");
+        add("event-type"_L1, number % 3 ? "order.paid" : "order.cancelled");
+        add("schema-version"_L1, QByteArray::number(number % 5));
+        add("source-service"_L1, "checkout-" + QByteArray::number(number % 12));
+        add("tenant-id"_L1, "tenant-" + QByteArray::number(m_random.bounded(2000)));
+        add("x-retry-count"_L1, QByteArray::number(number % 4));
+        add("correlation-id"_L1, uuid());
+        add("idempotency-key"_L1, uuid());
+        add("traceparent"_L1, "00-" + randomBytes(16).toHex() + '-' + randomBytes(8).toHex() + "-01");
+        add("published-at"_L1, QByteArray::number(failedAt - 5000));
+        return made;
+    }
+
+    BrokerInfo m_info;
+    QRandomGenerator m_random{1};
+    qint64 m_letters;
+    qint64 m_bytes = 0;
+};
+
+int headers(int letters, std::optional<qint64> limit)
+{
+    HeaderBroker broker(letters);
+    LetterTableModel model(QThreadPool::globalInstance());
+    LetterLoader loader(model);
+    loader.setBroker(&broker);
+    loader.setMemoryLimit(limit.value_or(std::numeric_limits<qint64>::max()));
+    const qint64 before = residentBytes();
+    loader.load({});
+    if (!waitUntil([&] { return loader.state() != LetterLoader::State::Loading && !model.isBusy(); }))
+        return 1;
+    const auto grown = double(residentBytes() - before);
+    if (model.rowCount() != letters || model.entry(letters - 1).letter().headers.size() != 10)
+        return 1;
+    if (limit)
+        std::printf("headers_limit_ratio: %.2f\n", grown / double(*limit));
+    else
+        std::printf("headers_rss_ratio: %.2f\n", grown / double(broker.bytes()));
+    return loader.spillFailure().isEmpty() ? 0 : 1;
+}
+
+int run(const QString &program, int letters, bool loadOnly)
 {
     double tenth = 0;
     {
@@ -439,7 +583,7 @@ int run(const QString &program, int letters)
                 loaded->seconds, loaded->seconds / curl, loaded->seconds / (10 * tenth), loaded->firstRows,
                 double(grown) / double(bytes));
     std::fflush(stdout);
-    if (qEnvironmentVariableIsSet("DLO_BENCH_LOAD_ONLY"))
+    if (loadOnly)
         return 0;
     const int wrong = searches(*session, file, stalls);
     groups(*session);
@@ -461,5 +605,15 @@ int main(int argc, char *argv[])
     QStandardPaths::setTestModeEnabled(true);
     if (argc < 2)
         return 2;
-    return run(QString::fromLocal8Bit(argv[1]), argc > 2 ? QByteArray(argv[2]).toInt() : 1'000'000);
+    const auto program = QString::fromLocal8Bit(argv[1]);
+    const int letters = argc > 2 ? QByteArray(argv[2]).toInt() : 1'000'000;
+    const QByteArray part = argc > 3 ? argv[3] : "window";
+    if (part == "window" || part == "load")
+        return run(program, letters, part == "load" || qEnvironmentVariableIsSet("DLO_BENCH_LOAD_ONLY"));
+    if (part == "wan")
+        return wan(program, letters / 10);
+    if (part == "headers" || part == "limit")
+        return headers(letters, part == "limit" ? std::optional(qint64(letters) * 512) : std::nullopt);
+    std::fputs("bench_letters: the parts are window, load, wan, headers and limit\n", stderr);
+    return 2;
 }
