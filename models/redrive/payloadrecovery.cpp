@@ -4,7 +4,8 @@
 #include "redrive/payloadrecovery.h"
 
 #include "payload/envelope.h"
-#include "redrive/redrivesteps.h"
+#include "redrive/outcomes.h"
+#include "redrive/redriver.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>

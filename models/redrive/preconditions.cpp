@@ -78,9 +78,12 @@ RemovalReach reach(const Capabilities &can, RedriveAction action, bool removeOri
 
 bool isDoubtResolvable(const Capabilities &can, RedriveAction action)
 {
+    if (can.identity == Identity::Weak && action != RedriveAction::Push)
+        return false;
     if (action == RedriveAction::Replay)
         return can.replay != ReplayKind::PushThenDelete;
-    return action == RedriveAction::Remove || (can.tellsDuplicates && !can.removesByReceipt);
+    return action == RedriveAction::Remove
+        || (can.deduplication != Deduplication::None && can.tellsDuplicates && !can.removesByReceipt);
 }
 
 JournalEntry claim(const RedriveRequest &request, const BrokerInfo &info)

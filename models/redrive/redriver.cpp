@@ -5,14 +5,16 @@
 
 #include "core/offload.h"
 #include "redrive/letterlook.h"
-#include "redrive/redrivesteps.h"
+#include "redrive/outcomes.h"
+#include "redrive/queueactions.h"
+#include "redrive/recovery.h"
+#include "redrive/sendsteps.h"
 #include "redrive/sendfacts.h"
 #include "redrive/preconditions.h"
 #include "redrive/removalguard.h"
 
 #include <algorithm>
-
-using namespace Qt::StringLiterals;
+#include <utility>
 
 namespace dlo {
 
@@ -25,13 +27,27 @@ Verdict refused(Verdict verdict, VerdictCode code)
     return verdict;
 }
 
+Verdict verdictAbout(const JournalEntry &entry)
+{
+    return {.action = entry.action, .letter = entry.letter, .to = entry.to, .newTransactionId = entry.newTransactionId};
+}
+
+Outcome outcomeByHand(const JournalEntry &entry, bool happened)
+{
+    if ((entry.step == Step::Sent || entry.step == Step::Removing) && entry.action != RedriveAction::Remove)
+        return Outcome::Done; // it was sent for certain; the person says that the rest is seen to
+    if (!happened)
+        return Outcome::Failed;
+    return entry.action == RedriveAction::Republish && entry.removesOriginal ? Outcome::SentNotRemoved : Outcome::Done;
+}
+
 } // namespace
 
 Redriver::Redriver(Origin origin, Journal &journal, QObject *parent)
     : QObject(parent)
     , m_origin(std::move(origin))
     , m_journal(journal)
-    , m_unwritten(std::make_shared<QHash<qint64, Message>>())
+    , m_unwritten(std::make_shared<UnwrittenMessages>())
     , m_look(std::make_shared<LetterLook>())
     , m_guard(std::make_shared<RemovalGuard>())
 { }
@@ -40,7 +56,8 @@ Redriver::~Redriver() = default;
 
 void Redriver::setBroker(Broker *broker)
 {
-    m_broker = broker;
+    if (std::exchange(m_broker, broker) != broker)
+        releaseLease();
 }
 
 std::optional<std::vector<Header>> Redriver::changedHeaders(const HeaderRules &rules, const DeadLetter &letter,
@@ -74,41 +91,29 @@ void Redriver::leave(const Verdict &verdict)
         Q_EMIT finished(verdict);
 }
 
-Redriver::Steps Redriver::steps(const RedriveCourse &course)
+ActionContext Redriver::context(Verdict &verdict, RedriveCourse course)
 {
-    return {this, &m_journal, m_broker.data(), course};
+    auto lease = course.gate ? m_runLease : nullptr;
+    if (!lease && m_broker)
+        lease = m_broker->lease();
+    if (course.gate)
+        m_runLease = lease;
+    return {{this, &m_journal, std::move(lease), m_guard, m_unwritten, m_lookLimit}, std::move(course), verdict};
 }
 
-Verdict Redriver::blank(RedriveAction action, const LetterKey &key, const Destination &to) const
+VerdictCode Redriver::refusal(const LetterKey &letter) const
 {
-    Verdict verdict;
-    verdict.action = action;
-    verdict.letter = key;
-    verdict.to = to;
-    return verdict;
-}
-
-std::optional<Verdict> Redriver::refusal(Verdict verdict, std::initializer_list<Ability> needed) const
-{
-    if (isBusy(verdict.letter))
-        return refused(std::move(verdict), VerdictCode::Busy);
+    if (isBusy(letter))
+        return VerdictCode::Busy;
     if (!m_broker)
-        return refused(std::move(verdict), VerdictCode::NotConnected);
-    if (isLocked())
-        return refused(std::move(verdict), VerdictCode::ReadOnly);
-    for (const Ability ability : needed) {
-        if (!m_broker->info().capabilities.can(ability))
-            return refused(std::move(verdict), VerdictCode::NotPermitted);
-    }
-    return std::nullopt;
+        return VerdictCode::NotConnected;
+    return isLocked() ? VerdictCode::ReadOnly : VerdictCode::None;
 }
 
-std::optional<Verdict> Redriver::requestRefusal(const Verdict &verdict, const RedriveRequest &request) const
+VerdictCode Redriver::refusal(const RedriveRequest &request) const
 {
-    if (auto no = refusal(verdict, {}))
-        return no;
-    const VerdictCode code = preconditions::refusal(request, *m_broker);
-    return code == VerdictCode::None ? std::nullopt : std::optional(refused(verdict, code));
+    const VerdictCode code = refusal(request.letter.key());
+    return code == VerdictCode::None ? preconditions::refusal(request, *m_broker) : code;
 }
 
 VerdictCode Redriver::foreign(const JournalEntry &entry) const
@@ -117,12 +122,6 @@ VerdictCode Redriver::foreign(const JournalEntry &entry) const
         return VerdictCode::OtherBroker;
     const bool otherAccount = m_broker && !entry.account.isEmpty() && entry.account != m_broker->info().account;
     return otherAccount ? VerdictCode::OtherAccount : VerdictCode::None;
-}
-
-JournalEntry Redriver::entryFor(const Verdict &verdict) const
-{
-    return m_origin.stamp(
-        {.account = m_broker->info().account, .action = verdict.action, .letter = verdict.letter, .to = verdict.to});
 }
 
 JournalEntry Redriver::Origin::stamp(JournalEntry entry) const
@@ -138,38 +137,33 @@ QCoro::Task<Verdict> Redriver::execute(RedriveRequest request, RedriveCourse cou
 {
     const QPointer<Redriver> self(this);
     Verdict verdict = request.verdict();
-    if (const auto no = requestRefusal(verdict, request))
-        co_return *no;
-    const Capabilities can = m_broker->info().capabilities;
-    const auto check = m_broker->payloadCheck();
+    if (const auto code = refusal(request); code != VerdictCode::None)
+        co_return refused(verdict, code);
     enter(verdict.letter);
-
     SendFacts facts;
-    if (request.pushes()) {
+    if (self && m_broker && request.pushes()) {
+        const Capabilities can = m_broker->info().capabilities;
+        const auto check = m_broker->payloadCheck();
         const auto ready = m_journal.idKey().isEmpty() ? co_await m_journal.ready() : Result<void>();
-        if (!self)
-            co_return refused(verdict, VerdictCode::NotConnected);
-        if (!ready) {
+        if (self && !ready) {
             verdict = notBegun(verdict, ready.error());
             leave(verdict);
             co_return verdict;
         }
-        facts = co_await offload(request.payload, [request, can, check, key = m_journal.idKey()](const QByteArray &) {
-            return sendFacts(request, can, check, key);
-        });
-        if (!self)
-            co_return refused(verdict, VerdictCode::NotConnected);
+        if (self)
+            facts
+                = co_await offload(request.payload, [request, can, check, key = m_journal.idKey()](const QByteArray &) {
+                      return sendFacts(request, can, check, key);
+                  });
         verdict.newTransactionId = facts.transactionId;
     }
+    if (!self)
+        co_return refused(verdict, VerdictCode::NotConnected);
     m_busy.remove(verdict.letter); // meanwhile the connection may have gone or been locked
-    auto no = requestRefusal(verdict, request);
-    if (!no && !facts.refusal.isEmpty()) {
-        no = refused(verdict, VerdictCode::BrokerRule);
-        no->detail = facts.refusal;
-    }
-    if (no) {
+    if (const auto code = refusal(request); code != VerdictCode::None || !facts.refusal.isEmpty()) {
+        verdict.detail = code == VerdictCode::None ? facts.refusal : QString();
         Q_EMIT busyChanged();
-        co_return *no;
+        co_return refused(verdict, code == VerdictCode::None ? VerdictCode::BrokerRule : code);
     }
     m_busy.insert(verdict.letter);
 
@@ -177,70 +171,108 @@ QCoro::Task<Verdict> Redriver::execute(RedriveRequest request, RedriveCourse cou
     entry.run = course.run;
     entry.newTransactionId = facts.transactionId;
     entry.otherTransactionIds = facts.otherTransactionIds;
-    Message message;
+    PushedMessage message;
     if (request.pushes()) {
-        message = {request.payload, headerrules::toSend(can.headers, request.headers.value_or(request.letter.headers))};
+        const HeaderRules &rules = m_broker->info().capabilities.headers;
+        message = {request.payload, headerrules::toSend(rules, request.headers.value_or(request.letter.headers))};
         entry.payload = message.payload;
-        if (can.headers.carried)
+        if (rules.carried)
             entry.headers = message.headers;
     }
-    verdict = co_await Steps::execute(steps(course), std::move(entry), std::move(request), std::move(message), verdict);
+    { // the lease ends before anybody hears of the verdict
+        ActionContext action = context(verdict, std::move(course));
+        SendSteps steps(action, request.letter);
+        co_await steps.execute(std::move(entry), request, message);
+    }
     if (self)
         leave(verdict);
     co_return verdict;
 }
 
-QCoro::Task<Verdict> Redriver::resolve(JournalEntry entry)
+QCoro::Task<Verdict> Redriver::purge(QString queue, QString group)
+{
+    return actOnQueue({.queue = std::move(queue), .group = std::move(group)}, std::nullopt);
+}
+
+QCoro::Task<Verdict> Redriver::moveAll(MoveRequest request)
+{
+    Address address{.queue = request.queue};
+    return actOnQueue(std::move(address), std::move(request));
+}
+
+// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<Verdict> Redriver::actOnQueue(Address address, std::optional<MoveRequest> move)
 {
     const QPointer<Redriver> self(this);
-    Verdict verdict = blank(entry.action, entry.letter, entry.to);
-    verdict.newTransactionId = entry.newTransactionId;
-    if (const auto no = refusal(verdict, {}))
-        co_return *no;
-    if (const auto code = foreign(entry); code != VerdictCode::None)
+    DeadLetter all;
+    all.address = std::move(address);
+    const std::optional<QString> to = move ? move->destination : std::nullopt;
+    Verdict verdict{.action = move ? RedriveAction::MoveAll : RedriveAction::Purge,
+                    .letter = all.key(),
+                    .to = {to.value_or(QString()), {}}};
+    if (const auto code = refusal(verdict.letter); code != VerdictCode::None)
         co_return refused(verdict, code);
+    if (!preconditions::ability(m_broker->info().capabilities, verdict.action, to.has_value(), false))
+        co_return refused(verdict, VerdictCode::NotPermitted);
+    if (all.address.queue.isEmpty() || (to && to->isEmpty()))
+        co_return refused(verdict, VerdictCode::NoDestination);
+    if (std::ranges::contains(m_busy, all.address.queue, &LetterKey::queue))
+        co_return refused(verdict, VerdictCode::Busy);
+    JournalEntry entry = m_origin.stamp(
+        {.account = m_broker->info().account, .action = verdict.action, .letter = verdict.letter, .to = verdict.to});
     enter(verdict.letter);
-    const Steps steps = this->steps();
-    const auto taken = co_await m_journal.takeOver(entry.id);
-    if (taken)
-        verdict = co_await Steps::resolve(steps, *taken, verdict);
-    else
-        verdict = notBegun(verdict, taken.error());
-    if (self) {
-        if (taken && verdict.outcome != Outcome::Unknown)
-            m_unwritten->remove(entry.id);
-        leave(verdict);
+    {
+        ActionContext action = context(verdict);
+        QueueActions actions(action);
+        // Sending, not Removing: of a purge whose process dies nothing is known.
+        if (co_await action.begin(std::move(entry), all, Step::Sending))
+            co_await (move ? actions.move(*move) : actions.purge());
     }
+    if (self)
+        leave(verdict);
     co_return verdict;
 }
 
+// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<Verdict> Redriver::resolve(JournalEntry entry)
+{
+    const QPointer<Redriver> self(this);
+    Verdict verdict = verdictAbout(entry);
+    for (const VerdictCode code : {refusal(entry.letter), foreign(entry)}) {
+        if (code != VerdictCode::None)
+            co_return refused(verdict, code);
+    }
+    enter(verdict.letter);
+    {
+        ActionContext action = context(verdict);
+        if (const auto taken = co_await action.takeOver(entry.id)) {
+            verdict = verdictAbout(*taken);
+            if (taken->action == RedriveAction::Purge)
+                co_await QueueActions(action).resolvePurge(*taken);
+            else if (taken->action == RedriveAction::MoveAll)
+                co_await QueueActions(action).resolveMove(*taken);
+            else
+                co_await Recovery(action, *taken).resolve();
+            if (verdict.outcome != Outcome::Unknown)
+                action.resources().unwritten->remove(entry.id);
+        }
+    }
+    if (self)
+        leave(verdict);
+    co_return verdict;
+}
+
+// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Verdict> Redriver::settle(JournalEntry entry, bool happened)
 {
     const QPointer<Redriver> self(this);
-    Verdict verdict = blank(entry.action, entry.letter, entry.to);
-    verdict.newTransactionId = entry.newTransactionId;
-    if (m_busy.contains(entry.letter))
-        co_return refused(verdict, VerdictCode::Busy);
-    if (const auto code = foreign(entry); code != VerdictCode::None)
+    Verdict verdict = verdictAbout(entry);
+    if (const auto code = m_busy.contains(entry.letter) ? VerdictCode::Busy : foreign(entry); code != VerdictCode::None)
         co_return refused(verdict, code);
     enter(verdict.letter);
-    const Steps steps = this->steps();
-    const auto taken = co_await m_journal.takeOver(entry.id);
-    if (taken) {
-        verdict.code = VerdictCode::SettledByHand;
-        const bool sent = taken->step == Step::Sent || taken->step == Step::Removing;
-        if (sent && taken->action != RedriveAction::Remove)
-            verdict.outcome = Outcome::Done; // it was sent for certain; the person says that the rest is seen to
-        else if (!happened)
-            verdict.outcome = Outcome::Failed;
-        else
-            verdict.outcome = taken->action == RedriveAction::Republish && taken->removesOriginal
-                ? Outcome::SentNotRemoved
-                : Outcome::Done;
-        verdict = co_await Steps::conclude(steps, entry.id, verdict);
-    } else {
-        verdict = notBegun(verdict, taken.error());
-    }
+    ActionContext action = context(verdict);
+    if (const auto taken = co_await action.takeOver(entry.id))
+        co_await action.conclude(outcomeByHand(*taken, happened), VerdictCode::SettledByHand);
     if (self)
         leave(verdict);
     co_return verdict;

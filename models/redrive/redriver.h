@@ -16,19 +16,27 @@
 
 #include <chrono>
 #include <functional>
-#include <initializer_list>
 #include <memory>
 
 namespace dlo {
 
+class ActionContext;
 class LetterLook;
 class RemovalGuard;
 class SendGate;
 
+struct PushedMessage
+{
+    QByteArray payload = {};
+    std::vector<Header> headers = {};
+};
+//! Pushed messages of unknown outcome, by journal entry: some must not be written to the file (Protection).
+using UnwrittenMessages = QHash<qint64, PushedMessage>;
+
 //! How one of many actions goes (RedriveRunner).
 struct RedriveCourse
 {
-    std::shared_ptr<SendGate> gate = nullptr; //!< asked before each request; null: at once
+    std::shared_ptr<SendGate> gate = nullptr; //!< asked before each request; null: a single action
     //! The list in which the letter is looked for may have been read so long ago; 0: it is read for this action.
     std::chrono::milliseconds lookAge{0};
     qint64 run = 0; //!< JournalEntry::run
@@ -53,6 +61,8 @@ public:
     ~Redriver() override;
 
     void setBroker(Broker *broker);
+    //! A single action has a Lease of its own. Those of a run share one until this is called.
+    void releaseLease() { m_runLease.reset(); }
     [[nodiscard]] Broker *broker() const { return m_broker; }
     [[nodiscard]] const Origin &origin() const { return m_origin; }
     [[nodiscard]] std::shared_ptr<LetterLook> look() const { return m_look; }
@@ -64,8 +74,8 @@ public:
     void setLockCheck(std::function<bool()> isLocked) { m_lockCheck = std::move(isLocked); }
     [[nodiscard]] bool isLocked() const { return m_locked || (m_lockCheck && m_lockCheck()); }
 
-    //! How long after an action began a push may be repeated to find out what happened, unless
-    //! Capabilities::dedupForever. The queue's Broker::dedupWindow() must be known and cover that time too.
+    //! How long after an action began a push may be repeated to find out what happened, with
+    //! Deduplication::Window. The queue's Broker::dedupWindow() must be known and cover that time too.
     static constexpr std::chrono::minutes repeatWindow{5};
     //! How long after a replay began a row that is still there tells nothing yet: the request may be under way still,
     //! in the broker or a proxy, although its answer was given up.
@@ -93,12 +103,12 @@ public:
         RemovalGuard decides, and all that goes along is written to the journal. Gone TakenAlong, of one of many: it
         went with an earlier letter. */
     QCoro::Task<Verdict> execute(RedriveRequest request, RedriveCourse course = {});
-    //! Removes every dead letter of \a queue, or of one \a group of it, by the broker's own purge (Broker::purge). The
+    //! Removes every dead letter of \a queue, or of one \a group of it, by the broker's own purge (Purger). The
     //! journal is told before and after, and keeps nothing of the letters. Verdict::rowsRemoved: as the broker counted.
     //! Refused "busy" while an action on a letter of the queue is under way, here or in another process, and
     //! "unresolved" while one has an unknown outcome.
     QCoro::Task<Verdict> purge(QString queue, QString group = {});
-    //! Has the broker itself move all dead letters of a queue (Broker::startMove), journalled like a purge. Done says
+    //! Has the broker itself move all dead letters of a queue (QueueMover), journalled like a purge. Done says
     //! that it began, with Verdict::move; its code is "move-joined" when one was under way already, which may have
     //! another destination. Of resolve(): "move-found", "no-move", "too-early".
     QCoro::Task<Verdict> moveAll(MoveRequest request);
@@ -110,7 +120,8 @@ public:
     //! replay or by somebody); "row-gone" (somebody removed it), "too-late" (repeatWindow), "payload-not-kept",
     //! "settled" (nothing open any more); Refused "other-broker": it was begun at another one. Of a purge the list is
     //! read: "was-gone" (nothing is left that failed before it), "still-there", "too-early", "purge-unproven" (what is
-    //! left failed at about the same time).
+    //! left failed at about the same time). With Identity::Weak an action on a dead letter stays open, without a
+    //! request: "ambiguous-identity".
     QCoro::Task<Verdict> resolve(JournalEntry entry);
     //! The person's own word where resolve() cannot find out: \a happened closes the entry as sent (a Republish that is
     //! to remove its original then awaits resolve()), otherwise as Failed, so that it can be tried again. Code
@@ -125,20 +136,13 @@ Q_SIGNALS:
     void finished(const dlo::Verdict &verdict);
 
 private:
-    class Steps;
-    //! What is pushed.
-    struct Message
-    {
-        QByteArray payload = {};
-        std::vector<Header> headers = {};
-    };
-    [[nodiscard]] Verdict blank(RedriveAction action, const LetterKey &key, const Destination &to) const;
-    [[nodiscard]] std::optional<Verdict> refusal(Verdict verdict, std::initializer_list<Ability> needed) const;
-    [[nodiscard]] std::optional<Verdict> requestRefusal(const Verdict &verdict, const RedriveRequest &request) const;
+    [[nodiscard]] VerdictCode refusal(const LetterKey &letter) const;
+    [[nodiscard]] VerdictCode refusal(const RedriveRequest &request) const;
     //! Why \a entry is not this connection's to resolve or settle.
     [[nodiscard]] VerdictCode foreign(const JournalEntry &entry) const;
-    [[nodiscard]] JournalEntry entryFor(const Verdict &verdict) const;
-    [[nodiscard]] Steps steps(const RedriveCourse &course = {});
+    //! A purge, unless \a move is given.
+    QCoro::Task<Verdict> actOnQueue(Address address, std::optional<MoveRequest> move);
+    [[nodiscard]] ActionContext context(Verdict &verdict, RedriveCourse course = {});
     void enter(const LetterKey &key);
     void leave(const Verdict &verdict);
 
@@ -146,8 +150,8 @@ private:
     Journal &m_journal;
     QPointer<Broker> m_broker;
     QSet<LetterKey> m_busy;
-    //! Pushed messages of unknown outcome that must not be written to the file (Protection), by entry.
-    std::shared_ptr<QHash<qint64, Message>> m_unwritten;
+    std::shared_ptr<Lease> m_runLease;
+    std::shared_ptr<UnwrittenMessages> m_unwritten;
     std::shared_ptr<LetterLook> m_look;
     std::chrono::milliseconds m_lookLimit = lookLimit;
     bool m_locked = false;

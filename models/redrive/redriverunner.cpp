@@ -1,12 +1,17 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-// What a runner is told, and what it tells.
-
 #include "redrive/redriverunner.h"
 
-#include "redrive/redriveturn.h"
+#include "redrive/canarytrial.h"
+#include "redrive/haltpolicy.h"
 #include "redrive/letterlook.h"
+#include "redrive/payloadrecovery.h"
+#include "redrive/preconditions.h"
+#include "redrive/runscheduler.h"
+#include "redrive/runtally.h"
+#include "redrive/selection.h"
+#include "redrive/sendwindow.h"
 
 #include <QCoroFuture>
 #include <QPointer>
@@ -16,13 +21,18 @@
 #include <cmath>
 #include <utility>
 
-using namespace Qt::StringLiterals;
-
 namespace dlo {
 
 namespace {
 
-constexpr RedriveClock::Time rateStretch = std::chrono::seconds(5);
+//! The list of dead letters in which a letter is looked for before it is pushed is at most so old.
+constexpr std::chrono::seconds listAge{30};
+//! In a longer back-off the waiting letters go back: the list that they were looked for in would be old by then.
+constexpr std::chrono::seconds longestHold{5};
+constexpr std::chrono::milliseconds signalPace{50};
+constexpr std::chrono::seconds startCheck{1};
+//! Begun before the event loop turns again.
+constexpr int mostLaunches = 16;
 
 RedrivePlan checked(RedrivePlan plan)
 {
@@ -38,6 +48,24 @@ RedrivePlan checked(RedrivePlan plan)
     return plan;
 }
 
+//! The broker remembers ids for ever, so what is pushed for several groups is one message to it.
+bool sharesIds(const RedrivePlan &plan, const Broker *broker)
+{
+    return broker && plan.pushes() && broker->info().capabilities.deduplication == Deduplication::Forever;
+}
+
+bool removesOthers(const RedrivePlan &plan, const Broker *broker)
+{
+    return broker
+        && preconditions::reach(broker->info().capabilities, plan.action, plan.removeOriginal) != RemovalReach::RowOnly;
+}
+
+// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<> setSelection(QFuture<std::shared_ptr<const Selection>> made, std::shared_ptr<LetterLook> look)
+{
+    look->setSelection(co_await made);
+}
+
 } // namespace
 
 RedriveRunner::RedriveRunner(RedrivePlan plan, const Redriver::Origin &origin, Journal &journal,
@@ -46,21 +74,29 @@ RedriveRunner::RedriveRunner(RedrivePlan plan, const Redriver::Origin &origin, J
     , m_plan(std::make_shared<RedrivePlan>(checked(std::move(plan))))
     , m_clock(clock ? std::move(clock) : std::make_unique<SystemRedriveClock>())
     , m_redriver(origin, journal)
-    , m_rows(m_plan->letters.size())
-    , m_canary(m_plan->pace.canary ? CanaryStep::Sending : CanaryStep::None)
-    , m_isChanged(m_plan->letters.size())
+    , m_tally(std::make_unique<RunTally>(m_plan->letters.size()))
+    , m_policy(std::make_unique<HaltPolicy>(m_plan->pace.failureLimit))
+    , m_canary(std::make_shared<CanaryTrial>(m_plan->pace.canary))
+    , m_lastTold(m_clock->now() - signalPace)
 {
-    m_counts.add(qsizetype(m_rows.size()));
-    m_pacer.setRate(m_plan->pace.perSecond);
-    m_lastTold = m_clock->now() - signalPace;
+    const auto flow = [this] {
+        if (!isSending() || heldFor() > longestHold)
+            return SendWindow::Flow::Closed;
+        return isHeld() ? SendWindow::Flow::Held : SendWindow::Flow::Open;
+    };
+    m_window = std::make_unique<SendWindow>(m_plan->pace, *m_clock, flow, [this] { pump(); });
 }
 
 RedriveRunner::~RedriveRunner()
 {
     m_closing = true;
-    refuseWaiting();
-    for (const TurnPtr &turn : std::exchange(m_finishers, {}))
-        turn->open({});
+    m_window->refuseWaiting();
+    m_window->releaseRemovals();
+}
+
+void RedriveRunner::tolerateDuplicates()
+{
+    m_policy->tolerateDuplicates();
 }
 
 void RedriveRunner::start()
@@ -69,7 +105,7 @@ void RedriveRunner::start()
         return;
     m_startsAt.reset();
     m_state = State::Running;
-    m_runningSince = m_clock->now();
+    m_tally->restartRate(m_clock->now());
     prepare();
     pump();
 }
@@ -85,52 +121,51 @@ void RedriveRunner::startAt(EpochMs at)
         pump();
 }
 
-//! Finding out which letters are in the plan twice, and which belong together, takes a while for 100,000.
-QCoro::Task<void> RedriveRunner::prepare()
+//! The lanes and the selection each go through all letters, on workers and side by side.
+QCoro::Task<> RedriveRunner::prepare()
 {
     const QPointer<RedriveRunner> self(this);
     const Broker *broker = m_redriver.broker();
     const bool byReceipt = broker && broker->info().capabilities.removesByReceipt;
-    auto future = QtConcurrent::run([plan = m_plan, byReceipt] {
-        return std::pair(RedriveLanes(*plan, byReceipt), std::make_shared<const Selection>(plan->letters));
-    });
-    auto [lanes, selection] = co_await qCoro(future).takeResult();
+    // Only these look letters up in the selection: the others need not wait for it.
+    const bool needsSelection = !broker || m_plan->pushes() || removesOthers(*m_plan, broker);
+    auto ordering = QtConcurrent::run([plan = m_plan, byReceipt] { return RedriveLanes(*plan, byReceipt); });
+    auto selecting = QtConcurrent::run([plan = m_plan] { return std::make_shared<const Selection>(plan->letters); });
+    auto selected = setSelection(selecting, m_redriver.look());
+    auto lanes = co_await qCoro(ordering).takeResult();
+    if (needsSelection)
+        co_await selected;
     if (!self)
         co_return;
-    m_lanes = std::move(lanes);
-    m_redriver.look()->setSelection(std::move(selection));
-    for (const Row row : m_lanes.repeated())
-        put(row, RowState::Repeated);
-    m_prepared = true;
+    for (const Row row : lanes.repeated())
+        m_tally->put(row, RowState::Repeated);
+    m_scheduler = std::make_unique<RunScheduler>(std::move(lanes));
     pump();
 }
 
 void RedriveRunner::pause()
 {
-    if (m_state != State::Running && m_state != State::Watching)
-        return;
-    stopSending(State::Pausing);
-    pump();
+    const QPointer<RedriveRunner> self(this);
+    halt(HaltReason::None);
+    if (self)
+        pump();
 }
 
 void RedriveRunner::resume()
 {
     if (m_state != State::Paused)
         return;
-    m_toleratesDuplicates = m_toleratesDuplicates || m_haltReason == HaltReason::SecondOperator;
-    m_haltReason = HaltReason::None;
+    if (std::exchange(m_haltReason, HaltReason::None) == HaltReason::SecondOperator)
+        tolerateDuplicates();
     m_haltError.reset();
     // It is not the letters that were at fault: they have all their tries again.
-    for (const Row row : std::exchange(m_troubled, {})) {
-        m_rows[row].attempts = 0;
-        m_again.emplace(Time(0), row);
+    for (const Row row : m_scheduler ? m_scheduler->takeParked() : std::vector<Row>()) {
+        m_tally->edit(row).attempts = 0;
+        m_scheduler->retry(row);
     }
-    m_trouble = 0;
-    m_troubleTurn = m_turns;
-    m_lastEnded.clear();
-    m_lastFailed = 0;
-    m_runningSince = m_clock->now();
-    m_state = m_canary == CanaryStep::Waiting ? State::Watching : State::Running;
+    m_policy->reset(m_window->latestNumber());
+    m_tally->restartRate(m_clock->now());
+    m_state = m_canary->phase() == CanaryTrial::Phase::Waiting ? State::Watching : State::Running;
     pump();
 }
 
@@ -142,37 +177,235 @@ void RedriveRunner::cancel()
     pump();
 }
 
+void RedriveRunner::halt(HaltReason reason, const std::optional<Error> &error)
+{
+    if (m_state != State::Running && m_state != State::Watching)
+        return;
+    m_haltReason = reason;
+    m_haltError = error;
+    stopSending(State::Pausing);
+}
+
 void RedriveRunner::stopSending(State state)
 {
     m_state = state;
     m_startsAt.reset();
-    if (m_canary == CanaryStep::Asking)
-        m_canary = CanaryStep::Waiting; // its answer is not waited for
+    m_canary->interrupt();
     refuseWaiting();
 }
 
-void RedriveRunner::put(Row row, RowState state, const LetterRefusal &why)
+void RedriveRunner::refuseWaiting()
 {
-    RedriveRow &entry = m_rows[row];
-    m_counts.move(entry.state, state);
-    entry.state = state;
-    entry.code = why.code;
-    entry.detail = why.detail;
-    if (!m_isChanged[row]) {
-        m_isChanged[row] = true;
-        m_changed.append(qsizetype(row));
-    }
+    const QPointer<RedriveRunner> self(this);
+    const bool was = std::exchange(m_pumping, true);
+    m_window->refuseWaiting();
+    if (self)
+        m_pumping = was;
 }
 
-//! What follows when nothing is under way any more.
-void RedriveRunner::settle()
+//! Does all that can be done now. Calls from within are folded into the one in progress.
+void RedriveRunner::pump()
 {
-    if (underWay() > 0 || (m_state == State::Running && !m_prepared))
+    m_pumpAgain = true;
+    if (m_closing || m_pumping)
         return;
-    if (m_state == State::Running && m_again.empty() && !m_lanes.hasNext())
-        settleTroubled();
-    settleCanary();
-    if (m_state == State::Pausing && m_haltReason == HaltReason::SecondOperator && !hasMore() && m_troubled.empty()) {
+    if (m_startsAt && m_clock->wallClock() >= *m_startsAt)
+        return start();
+    const QPointer<RedriveRunner> self(this);
+    m_pumping = true;
+    int launches = 0;
+    while (self && std::exchange(m_pumpAgain, false)) {
+        while (self && m_window->openNext()) { }
+        while (self && launches < mostLaunches && mayLaunch()) {
+            const auto row = m_scheduler->next(m_clock->now());
+            if (!row)
+                break;
+            ++launches;
+            carryOut(*row);
+        }
+        if (self && underWay() == 0)
+            onIdle();
+    }
+    if (!self)
+        return;
+    m_pumping = false;
+    report();
+}
+
+bool RedriveRunner::mayLaunch() const
+{
+    if (!isSending() || isHeld())
+        return false;
+    const RedrivePace &pace = m_plan->pace;
+    // Enough that no request waits for the journal, but no more than soon can go: what has been looked for in the list
+    // should not grow old.
+    const int most = std::min(3 * pace.atOnce, std::max(1, int(std::min(2 * pace.perSecond.value_or(1e6), 1e6))));
+    return m_window->ahead() < most && underWay() < qsizetype(6) * pace.atOnce && m_canary->allowsAnother(underWay());
+}
+
+//! One attempt at one letter.
+QCoro::Task<> RedriveRunner::carryOut(Row row)
+{
+    if (m_scheduler->lanes().isStopped(row))
+        co_return m_tally->put(row, RowState::Skipped, {VerdictCode::PartitionStopped});
+    const QPointer<RedriveRunner> self(this);
+    const auto plan = m_plan;
+    const DeadLetter letter = plan->letters[row];
+    const LetterKey key = letter.key();
+    const Broker *broker = m_redriver.broker();
+    const bool exclusive = sharesIds(*plan, broker) || removesOthers(*plan, broker);
+    if (exclusive && !m_scheduler->lockMessage(key, row))
+        co_return;
+    m_tally->edit(row).attempts = std::uint8_t(std::min(255, m_tally->row(row).attempts + 1));
+    m_tally->put(row, RowState::UnderWay);
+    m_window->setDoubtResolvable(!broker
+                                 || preconditions::isDoubtResolvable(broker->info().capabilities, plan->action));
+    const auto gate = m_window->enter();
+
+    std::expected<RedriveRequest, LetterRefusal> request;
+    if (plan->needsWorker(letter)) {
+        auto future = QtConcurrent::run([plan, letter] { return plan->requestFor(letter); });
+        request = co_await qCoro(future).takeResult();
+        if (!self || m_closing)
+            co_return;
+    } else {
+        request = plan->requestFor(letter);
+    }
+    std::optional<Verdict> verdict;
+    if (!request && m_redriver.look()->wasTakenAlong(key)) {
+        verdict = Verdict{.action = plan->action,
+                          .outcome = Outcome::Gone,
+                          .letter = key,
+                          .letterGone = true,
+                          .code = VerdictCode::TakenAlong};
+    } else if (!request && PayloadRecovery::mayHelp(request.error().code, letter)) {
+        auto recovered = co_await PayloadRecovery::request({plan, m_redriver.broker(), m_redriver.look()}, row);
+        if (!self || m_closing)
+            co_return;
+        if (recovered)
+            request = *std::move(recovered);
+        else if (recovered.error().code != VerdictCode::None)
+            request = std::unexpected(LetterRefusal{recovered.error().code, recovered.error().detail});
+        else
+            verdict = std::move(recovered).error();
+    }
+    if (request && !gate->isClosed()) {
+        verdict = co_await m_redriver.execute(std::move(*request), {.gate = gate, .lookAge = listAge, .run = m_run});
+        if (!self || m_closing)
+            co_return;
+    }
+    if (exclusive)
+        m_scheduler->unlockMessage(key);
+    m_window->leave(*gate);
+    if (verdict)
+        onVerdict(row, gate->number(), *verdict);
+    else if (request)
+        putBack(row); // it was paused meanwhile: the journal need not know
+    else
+        onNotPrepared(row, request.error());
+    if (self)
+        pump();
+}
+
+void RedriveRunner::onVerdict(Row row, quint64 number, const Verdict &verdict)
+{
+    const QPointer<RedriveRunner> self(this);
+    const RedriveRuling ruling = ruleOn(verdict);
+    m_tally->noteSideEffects(verdict);
+    if (ruling.state == RowState::NotStarted) {
+        putBack(row, ruling.why);
+    } else {
+        m_tally->edit(row).verdict = std::make_shared<const Verdict>(verdict);
+        if (m_policy->noteResponse(verdict, ruling, number, m_window->latestNumber(), m_clock->now()))
+            failParked();
+        if (ruling.mayTryAgain)
+            tryAgain(row, ruling);
+        else
+            end(row, ruling.state, ruling.why);
+    }
+    if (self && m_policy->noteDuplicates(verdict, sharesIds(*m_plan, m_redriver.broker())))
+        halt(HaltReason::SecondOperator);
+    if (self && ruling.halt != HaltReason::None)
+        halt(ruling.halt, verdict.error);
+    if (self && ruling.trouble != HaltReason::None && m_policy->isTroubleLasting())
+        halt(ruling.trouble, verdict.error);
+    if (self && heldFor() > longestHold)
+        refuseWaiting();
+}
+
+//! It could not be had, or there is nothing to push for it.
+void RedriveRunner::onNotPrepared(Row row, const LetterRefusal &why)
+{
+    if (const auto reason = ruleOn({.outcome = Outcome::Refused, .code = why.code}).halt; reason != HaltReason::None) {
+        putBack(row);
+        return halt(reason);
+    }
+    m_tally->edit(row).attempts = 0;
+    end(row, RowState::Refused, why);
+}
+
+//! As if it had not been tried: it is the first to go when the run goes on.
+void RedriveRunner::putBack(Row row, const LetterRefusal &why)
+{
+    --m_tally->edit(row).attempts;
+    m_tally->put(row, RowState::NotStarted, why);
+    m_scheduler->retry(row);
+}
+
+void RedriveRunner::tryAgain(Row row, const RedriveRuling &ruling)
+{
+    const int attempts = m_tally->row(row).attempts;
+    m_tally->put(row, RowState::NotStarted, ruling.why);
+    if (attempts < m_plan->pace.attempts)
+        m_scheduler->retry(row, m_clock->now() + HaltPolicy::backOff(attempts, ruling.trouble));
+    else if (m_policy->trouble() > 0)
+        m_scheduler->park(row);
+    else
+        end(row, RowState::Failed, ruling.why);
+}
+
+void RedriveRunner::failParked()
+{
+    for (const Row row : m_scheduler->takeParked())
+        end(row, RowState::Failed, {m_tally->row(row).code, m_tally->row(row).detail});
+}
+
+void RedriveRunner::end(Row row, RowState state, const LetterRefusal &why)
+{
+    m_tally->put(row, state, why);
+    m_tally->noteEnded(m_clock->now());
+    m_scheduler->lanes().ended(row);
+    const bool notSent = state == RowState::Skipped || (isFailure(state) && state != RowState::SentNotRemoved);
+    if (m_plan->pace.stopPartition && notSent) {
+        for (const Row other : m_scheduler->lanes().stop(row))
+            m_tally->put(other, RowState::Skipped, {VerdictCode::PartitionStopped});
+    }
+    if (m_tally->row(row).attempts == 0 || why.code == VerdictCode::SentBefore)
+        return; // nothing was tried
+    m_canary->noteEnded(m_tally->row(row));
+    if (state != RowState::Skipped && m_policy->noteEnded(isFailure(state)))
+        halt(HaltReason::FailureLimit);
+}
+
+//! What follows when nothing is under way.
+void RedriveRunner::onIdle()
+{
+    const Time now = m_clock->now();
+    if (isSending() && !m_scheduler->nextDue(now)) { // no other letter can show whether the broker answers again
+        if (!m_scheduler->hasMore())
+            failParked();
+        const Time later = std::max(m_policy->heldUntil(), now + HaltPolicy::backOff(m_policy->trouble()));
+        for (const Row row : m_scheduler->takeParked())
+            m_scheduler->retry(row, later); // those behind them wait for their end
+    }
+    if (isSending() && m_scheduler->hasMore() && m_canary->phase() == CanaryTrial::Phase::Sending) {
+        if (!m_canary->review(now))
+            halt(HaltReason::CanaryFailed);
+        else if (m_canary->phase() == CanaryTrial::Phase::Waiting)
+            m_state = State::Watching;
+    }
+    if (m_state == State::Pausing && m_haltReason == HaltReason::SecondOperator && !m_scheduler->hasMore()
+        && !m_scheduler->hasParked()) {
         m_haltReason = HaltReason::None; // there is nothing left to hold back
         m_state = State::Running;
     }
@@ -180,8 +413,30 @@ void RedriveRunner::settle()
         m_state = State::Paused;
     else if (m_state == State::Cancelling)
         m_state = State::Cancelled;
-    else if (m_state == State::Running && !hasMore())
+    else if (isSending() && !m_scheduler->hasMore())
         m_state = State::Finished;
+    if (!isSending() || heldFor() > longestHold)
+        m_redriver.releaseLease();
+    if (m_state == State::Watching && m_canary->phase() == CanaryTrial::Phase::Waiting && m_canary->due() <= now)
+        checkCanary();
+}
+
+QCoro::Task<> RedriveRunner::checkCanary()
+{
+    const QPointer<RedriveRunner> self(this);
+    const auto trial = m_canary; // Canary::look must outlive its call
+    const auto died = co_await trial->check(m_redriver.broker());
+    if (!self || m_canary->phase() != CanaryTrial::Phase::Checking)
+        co_return; // stopped meanwhile
+    m_canary->finish(died.value_or(0));
+    if (!died)
+        halt(HaltReason::CanaryUnchecked, died.error());
+    else if (*died > 0)
+        halt(HaltReason::CanaryDied);
+    else
+        m_state = State::Running;
+    m_tally->restartRate(m_clock->now());
+    pump();
 }
 
 //! The last thing a call does: whoever is told may delete this.
@@ -190,60 +445,34 @@ void RedriveRunner::report()
     const QPointer<RedriveRunner> self(this);
     const bool otherState = m_told != m_state;
     const Time now = m_clock->now();
-    if (!m_changed.isEmpty() && (otherState || now - m_lastTold >= signalPace)) {
+    if (m_tally->hasChanges() && (otherState || now - m_lastTold >= signalPace)) {
         m_lastTold = now;
-        const auto rows = std::exchange(m_changed, {});
-        for (const qsizetype row : rows)
-            m_isChanged[std::size_t(row)] = false;
-        Q_EMIT progressed(rows);
+        Q_EMIT progressed(m_tally->takeChanges());
     }
     if (self && otherState && m_told != m_state) {
         m_told = m_state;
         Q_EMIT stateChanged();
     }
     if (self)
-        schedule();
+        setAlarm();
 }
 
-std::optional<RedriveClock::Time> RedriveRunner::nextAlarm() const
+void RedriveRunner::setAlarm()
 {
     const Time now = m_clock->now();
-    std::optional<Time> next;
-    const auto consider = [&next](Time at) { next = next ? std::min(*next, at) : at; };
-    if (!m_changed.isEmpty())
+    std::optional<Time> next = m_alarm;
+    const auto consider = [&next](std::optional<Time> at) { next = at && (!next || *at < *next) ? at : next; };
+    if (m_tally->hasChanges())
         consider(m_lastTold + signalPace);
-    if (m_state == State::Watching && m_canary == CanaryStep::Waiting)
-        consider(m_canaryDue);
-    if (m_startsAt)
-        consider(nextStartCheck());
-    if (!isSending())
-        return next;
-    if (isHeld()) {
-        consider(m_heldUntil);
-        return next;
-    }
-    if (!m_senders.empty() && m_requests < m_plan->pace.atOnce)
-        consider(m_pacer.due(now));
-    if (!m_writers.empty() && mayWriteAhead())
-        consider(m_pacer.due(now, m_written) - writeAhead);
-    if (mayLaunch() && m_lanes.hasNext())
-        consider(now);
-    else if (mayLaunch() && !m_again.empty())
-        consider(m_again.top().first);
-    return next;
-}
-
-//! By the clock that timers go by, which knows nothing of what happens to the one on the wall meanwhile.
-RedriveClock::Time RedriveRunner::nextStartCheck() const
-{
-    const std::chrono::milliseconds left(m_startsAt.value_or(0) - m_clock->wallClock());
-    return m_clock->now() + std::clamp<Time>(left, Time(0), startCheck);
-}
-
-void RedriveRunner::schedule()
-{
-    const auto next = nextAlarm();
-    if (!next || (m_alarm && *m_alarm <= *next))
+    if (m_state == State::Watching && m_canary->phase() == CanaryTrial::Phase::Waiting)
+        consider(m_canary->due());
+    if (m_startsAt) // timers know nothing of what happens to the wall clock meanwhile
+        consider(now + std::clamp<Time>(std::chrono::milliseconds(*m_startsAt - m_clock->wallClock()), {}, startCheck));
+    if (isSending())
+        consider(isHeld() ? m_policy->heldUntil() : m_window->nextDue());
+    if (mayLaunch())
+        consider(m_scheduler->nextDue(now));
+    if (!next || next == m_alarm)
         return;
     m_alarm = next;
     m_clock->wake(*next, [this] {
@@ -252,20 +481,35 @@ void RedriveRunner::schedule()
     });
 }
 
+const RedriveCounts &RedriveRunner::counts() const
+{
+    return m_tally->counts();
+}
+
+const QMap<QString, qsizetype> &RedriveRunner::alsoRemoved() const
+{
+    return m_tally->alsoRemoved();
+}
+
+const RedriveRow &RedriveRunner::row(qsizetype index) const
+{
+    return m_tally->row(std::size_t(index));
+}
+
+int RedriveRunner::canaryDied() const
+{
+    return m_canary->died();
+}
+
 double RedriveRunner::rate() const
 {
-    const Time now = m_clock->now();
-    qsizetype ended = 0;
-    for (const auto &[at, letters] : m_ends)
-        ended += at > now - rateStretch ? letters : 0;
-    const auto stretch = std::clamp<Time>(now - m_runningSince, rateStep, rateStretch);
-    return double(ended) * 1e6 / double(stretch.count());
+    return m_tally->rate(m_clock->now());
 }
 
 std::optional<std::chrono::seconds> RedriveRunner::timeLeft() const
 {
     const double pace = rate();
-    const auto left = m_counts.matched() - m_counts.ended();
+    const auto left = counts().matched() - counts().ended();
     if (left == 0)
         return std::chrono::seconds(0);
     if (pace <= 0)
@@ -276,15 +520,15 @@ std::optional<std::chrono::seconds> RedriveRunner::timeLeft() const
 std::chrono::milliseconds RedriveRunner::heldFor() const
 {
     return std::max(std::chrono::milliseconds(0),
-                    std::chrono::ceil<std::chrono::milliseconds>(m_heldUntil - m_clock->now()));
+                    std::chrono::ceil<std::chrono::milliseconds>(m_policy->heldUntil() - m_clock->now()));
 }
 
 RedrivePlan RedriveRunner::planFor(const QList<RowState> &states) const
 {
     RedrivePlan plan = *m_plan;
     std::vector<Row> rows;
-    for (Row row = 0; row < m_rows.size(); ++row) {
-        if (states.contains(m_rows[row].state))
+    for (Row row = 0; row < plan.letters.size(); ++row) {
+        if (states.contains(m_tally->row(row).state))
             rows.push_back(row);
     }
     plan.letters = m_plan->letters.only(std::move(rows));

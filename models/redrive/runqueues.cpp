@@ -20,7 +20,7 @@ namespace {
 struct RunQueuesScan
 {
     QSet<std::pair<QString, QString>> found = {};
-    QString after = u""_s; //!< not null, which would be NULL in SQL
+    qint64 after = 0;
     bool finished = false;
 };
 
@@ -29,9 +29,8 @@ Result<void> scanRunQueues(const QSqlDatabase &db, qint64 run, RunQueuesScan &sc
     constexpr int rowsAtOnce = 2000;
     QSqlQuery query(db);
     query.setForwardOnly(true);
-    // "run<>0" selects the partial index, which covers the query.
-    query.prepare(
-        u"SELECT letter_key FROM entries WHERE run=? AND run<>0 AND letter_key>? ORDER BY letter_key LIMIT ?"_s);
+    // "run<>0" selects the partial index.
+    query.prepare(u"SELECT letter_key, id FROM entries WHERE run=? AND run<>0 AND id>? ORDER BY id LIMIT ?"_s);
     query.addBindValue(run);
     query.addBindValue(scan.after);
     query.addBindValue(rowsAtOnce);
@@ -39,9 +38,10 @@ Result<void> scanRunQueues(const QSqlDatabase &db, qint64 run, RunQueuesScan &sc
         return fail({.kind = ErrorKind::Unavailable, .code = u"run-queues"_s, .serverText = query.lastError().text()});
     int rows = 0;
     for (; query.next(); ++rows) {
-        scan.after = query.value(0).toString();
-        const auto member = [&scan](int index) { // see LetterKey::toString()
-            return QUrl::fromPercentEncoding(scan.after.section(u'/', index, index).toLatin1());
+        const QString key = query.value(0).toString();
+        scan.after = query.value(1).toLongLong();
+        const auto member = [&key](int index) { // see LetterKey::toString()
+            return QUrl::fromPercentEncoding(key.section(u'/', index, index).toLatin1());
         };
         scan.found.insert({member(1), member(4)});
     }

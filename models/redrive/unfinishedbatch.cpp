@@ -37,8 +37,11 @@ Verdict leftAlone(const JournalEntry &entry, VerdictCode code, std::optional<Err
 QCoro::Task<Verdict> settleAsSent(BatchTools tools, JournalEntry entry)
 {
     // Redriver::settle() would close these without looking whether the dead letter is gone.
-    if (UnfinishedBatch::isKnownSent(entry) || entry.action == RedriveAction::Remove)
-        co_return co_await tools.redriver->resolve(entry);
+    if (UnfinishedBatch::isKnownSent(entry) || entry.action == RedriveAction::Remove) {
+        const Verdict resolved = co_await tools.redriver->resolve(entry);
+        if (resolved.code != VerdictCode::AmbiguousIdentity || !tools) // otherwise only the user's word can close it
+            co_return resolved;
+    }
     const Verdict settled = co_await tools.redriver->settle(entry, true);
     if (settled.outcome != Outcome::SentNotRemoved || !tools)
         co_return settled;

@@ -95,10 +95,9 @@ Letters usable(Broker &broker)
 {
     Letters letters;
     QSet<QString> messages;
-    LetterCursor cursor;
     const auto check = broker.payloadCheck();
-    for (;;) {
-        auto page = await(broker.letters({}, cursor));
+    for (const auto reader = broker.read({}, ReadAhead::Allowed); !reader->atEnd();) {
+        auto page = await(reader->next());
         if (!page)
             return {};
         for (DeadLetter &letter : page->letters) {
@@ -109,10 +108,8 @@ Letters usable(Broker &broker)
             messages.insert(message);
             letters.push_back(std::move(letter));
         }
-        if (!page->next)
-            return letters;
-        cursor = *page->next;
     }
+    return letters;
 }
 
 HttpRequest change(const QByteArray &verb, const QUrl &url, const QByteArray &body)

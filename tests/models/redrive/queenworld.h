@@ -22,15 +22,14 @@ using namespace Qt::StringLiterals;
 inline std::vector<DeadLetter> listAll(Broker &broker, const QString &queue)
 {
     std::vector<DeadLetter> all;
-    for (std::optional<LetterCursor> cursor = LetterCursor(); cursor;) {
-        const auto page = await(broker.letters({.queue = queue}, *cursor));
+    for (const auto reader = broker.read({.queue = queue}, ReadAhead::None); !reader->atEnd();) {
+        const auto page = await(reader->next());
         if (!page)
             qFatal("the list cannot be read: %s", qPrintable(page.error().code));
         for (const DeadLetter &letter : page->letters) {
             if (!std::ranges::contains(all, letter.key(), &DeadLetter::key))
                 all.push_back(letter);
         }
-        cursor = page->next;
     }
     return all;
 }

@@ -4,6 +4,7 @@
 #include "runnerfixture.h"
 
 #include "support/loopwatch.h"
+#include "support/scale.h"
 #include "support/thawed.h"
 
 #include <QSet>

@@ -113,7 +113,7 @@ void ResolveTest::tooLateToPushAgain()
     QFETCH(int, minutes);
     QFETCH(bool, forever);
     BrokerInfo info = m_broker->info();
-    info.capabilities.dedupForever = forever;
+    info.capabilities.deduplication = forever ? Deduplication::Forever : Deduplication::Window;
     m_broker->setInfo(info);
     JournalEntry entry = afterUnknownPush();
     QVERIFY(test::peek(m_file, u"UPDATE entries SET at=at-(%1)"_s.arg(minutes * 60 * 1000)).isEmpty());

@@ -1,14 +1,17 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "redrive/canarylook.h"
+#include "redrive/canarytrial.h"
 
 #include "journal/sentletters.h"
 #include "brokers/queueroles.h"
+#include "redrive/runtally.h"
 
 #include <QDeadlineTimer>
+#include <QPointer>
 #include <QSet>
 
+#include <algorithm>
 #include <utility>
 
 using namespace Qt::StringLiterals;
@@ -39,8 +42,6 @@ QCoro::Task<Result<QSet<QString>>> deadLetterListsOf(QPointer<Broker> broker, QS
     co_return lists;
 }
 
-} // namespace
-
 // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<int>> countDiedAgain(QPointer<Broker> broker, std::vector<Verdict> sent)
 {
@@ -64,12 +65,10 @@ QCoro::Task<Result<int>> countDiedAgain(QPointer<Broker> broker, std::vector<Ver
     QSet<qint64> died;
     bool sawAll = true;
     for (const QString &queue : *lists) {
-        LetterQuery query;
-        query.queue = queue;
-        for (std::optional<LetterCursor> cursor = LetterCursor(); cursor;) {
-            if (!broker)
-                co_return fail({.kind = ErrorKind::Cancelled, .code = u"not-connected"_s});
-            const auto page = co_await broker->letters(query, *cursor);
+        if (!broker)
+            co_return fail({.kind = ErrorKind::Cancelled, .code = u"not-connected"_s});
+        for (const auto reader = broker->read({.queue = queue}, ReadAhead::Allowed); !reader->atEnd();) {
+            const auto page = co_await reader->next();
             if (!page)
                 co_return fail(page.error());
             for (const DeadLetter &letter : page->letters) {
@@ -79,12 +78,58 @@ QCoro::Task<Result<int>> countDiedAgain(QPointer<Broker> broker, std::vector<Ver
             if (limit.hasExpired())
                 co_return fail({.kind = ErrorKind::Timeout, .code = u"list-too-long"_s});
             sawAll = sawAll && page->tellsAll();
-            cursor = page->next;
         }
     }
     if (died.isEmpty() && !sawAll)
         co_return fail({.kind = ErrorKind::Conflict, .code = u"not-seen"_s});
     co_return int(died.size());
+}
+
+} // namespace
+
+CanaryTrial::CanaryTrial(const std::optional<Canary> &canary)
+    : m_canary(canary.value_or(Canary()))
+    , m_phase(canary ? Phase::Sending : Phase::Over)
+{ }
+
+bool CanaryTrial::allowsAnother(qsizetype underWay) const
+{
+    return m_phase != Phase::Sending || std::max(int(m_sent.size()), m_failed) + underWay < m_canary.letters;
+}
+
+void CanaryTrial::noteEnded(const RedriveRow &row)
+{
+    if (m_phase != Phase::Sending)
+        return;
+    if ((row.state == RowState::Done || row.state == RowState::SentNotRemoved) && row.verdict)
+        m_sent.push_back(*row.verdict);
+    else if (isFailure(row.state))
+        ++m_failed;
+}
+
+bool CanaryTrial::review(Time now)
+{
+    if (m_failed >= m_canary.letters) {
+        m_failed = 0;
+        return false;
+    }
+    if (int(m_sent.size()) >= m_canary.letters) {
+        m_phase = Phase::Waiting;
+        m_due = now + m_canary.wait;
+    }
+    return true;
+}
+
+QCoro::Task<Result<int>> CanaryTrial::check(Broker *broker)
+{
+    m_phase = Phase::Checking;
+    return m_canary.look ? m_canary.look(m_sent) : countDiedAgain(broker, m_sent);
+}
+
+void CanaryTrial::finish(int died)
+{
+    m_phase = Phase::Over;
+    m_died = died;
 }
 
 } // namespace dlo

@@ -1,0 +1,59 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "brokers/broker.h"
+#include "journal/redriveresult.h"
+#include "redrive/redriveclock.h"
+#include "redrive/redriveplan.h"
+
+#include <QCoroTask>
+
+#include <optional>
+#include <vector>
+
+namespace dlo {
+
+//! The canary of a run: sends the first letters, waits, and checks whether any failed again. GUI thread.
+class CanaryTrial
+{
+public:
+    using Time = RedriveClock::Time;
+    enum class Phase : std::uint8_t
+    {
+        Sending,
+        Waiting,
+        Checking,
+        Over, //!< also of a run without a canary
+    };
+    explicit CanaryTrial(const std::optional<Canary> &canary);
+
+    [[nodiscard]] Phase phase() const { return m_phase; }
+    [[nodiscard]] Time due() const { return m_due; } //!< the end of the wait
+    [[nodiscard]] int died() const { return m_died; }
+    [[nodiscard]] bool allowsAnother(qsizetype underWay) const;
+    void noteEnded(const RedriveRow &row);
+    //! While Sending with nothing under way. Begins the wait if enough were sent. False: as many failed instead, and
+    //! the trial starts again.
+    [[nodiscard]] bool review(Time now);
+
+    /*! How many have died again, by Canary::look or else by the DLQs of their destinations, which are searched for the
+        ids they were sent under (SentLetters). Errors: the broker's; Malformed "no-transaction-id" (one was sent under
+        ids that were not told); Timeout "list-too-long"; NotFound "no-dead-letter-queue"; Conflict "not-seen" (none was
+        found in a list that has gaps); Cancelled "not-connected". */
+    QCoro::Task<Result<int>> check(Broker *broker);
+    //! The response to check() is no longer awaited.
+    void interrupt() { m_phase = m_phase == Phase::Checking ? Phase::Waiting : m_phase; }
+    void finish(int died);
+
+private:
+    Canary m_canary;
+    Phase m_phase;
+    std::vector<Verdict> m_sent;
+    int m_failed = 0;
+    int m_died = 0;
+    Time m_due{0};
+};
+
+} // namespace dlo

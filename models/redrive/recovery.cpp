@@ -1,0 +1,219 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/recovery.h"
+
+#include "core/offload.h"
+#include "journal/journalrow.h"
+#include "redrive/outcomes.h"
+#include "redrive/sendsteps.h"
+#include "redrive/transactionid.h"
+
+#include <QDateTime>
+
+namespace dlo {
+
+std::chrono::milliseconds ageOf(const JournalEntry &entry)
+{
+    return std::chrono::milliseconds(QDateTime::currentMSecsSinceEpoch() - entry.at);
+}
+
+QCoro::Task<> Recovery::resolve()
+{
+    if (!m_action.resources().journal)
+        co_return m_action.setOutcome(Outcome::Unknown, VerdictCode::Journal);
+    const bool removesOnly = m_entry.action == RedriveAction::Remove;
+    const bool sent = m_entry.step == Step::Sent || m_entry.step == Step::Removing;
+    const Outcome open = sent && !removesOnly ? Outcome::SentNotRemoved : Outcome::Unknown;
+    // A listed key may be an identical message, and an absent one may have been renumbered. A Push needs neither.
+    if (m_action.capabilities().identity == Identity::Weak && m_entry.action != RedriveAction::Push)
+        co_return co_await m_action.conclude(open, VerdictCode::AmbiguousIdentity);
+    auto kept = co_await m_action.resources().journal->kept(m_entry.id);
+    if (!kept)
+        co_return co_await m_action.conclude(open, codeOf(kept.error()), kept.error());
+    m_letter = *std::move(kept);
+    if (sent || removesOnly)
+        co_await finishRemoval();
+    else if (m_entry.action == RedriveAction::Replay)
+        co_await resolveReplay();
+    else
+        co_await resolvePush();
+}
+
+//! By the list, or by a reservation where a list would receive the whole queue.
+QCoro::Task<Result<bool>> Recovery::isLetterThere()
+{
+    const Capabilities &can = m_action.capabilities();
+    return can.removesByReceipt && can.reading == ReadEffect::Received ? m_action.reserve(m_letter)
+                                                                       : m_action.isListed(m_letter);
+}
+
+/*! The row is looked for first: on C++ 0.15 a removal takes whatever message now has that transaction id, and one that
+   came later under the same id is not ours to remove. */
+QCoro::Task<> Recovery::finishRemoval()
+{
+    const bool only = m_entry.action == RedriveAction::Remove;
+    const bool reachesOthers = m_action.capabilities().removal != RemovalReach::RowOnly;
+    Result<std::optional<RemovalDecision>> decision;
+    if (reachesOthers)
+        decision = co_await m_action.decideRemoval(RedriveRequest::remove(m_letter, {}));
+    const auto listed = reachesOthers ? decision.transform([](const auto &made) { return made.has_value(); })
+                                      : co_await isLetterThere();
+    if (!listed)
+        co_return co_await m_action.conclude(only ? Outcome::Unknown : Outcome::SentNotRemoved, {}, listed.error());
+    m_verdict.letterGone = !*listed;
+    if (!*listed)
+        co_return co_await m_action.conclude(Outcome::Done, VerdictCode::WasGone);
+    const auto left = only ? Outcome::Failed : Outcome::SentNotRemoved; // it is still there
+    if (const Broker *broker = m_action.broker();
+        !broker || !broker->info().capabilities.can(Ability::Remove) || !broker->addressable(m_letter))
+        co_return co_await m_action.conclude(left, VerdictCode::NotAddressable);
+    if (reachesOthers) {
+        // Other dead letters may have come to this address since the first attempt.
+        if ((*decision)->kind != RemovalDecision::Kind::Proceed)
+            co_return co_await m_action.conclude(left, (*decision)->code);
+        if (const auto prepared = co_await m_action.prepareRemoval(**decision); !prepared)
+            co_return co_await m_action.conclude(left, VerdictCode::Journal, prepared.error());
+        m_verdict = (*decision)->applyTo(m_verdict);
+    }
+    SendSteps steps(m_action, m_letter);
+    if (!only)
+        co_return co_await steps.removeSent(true);
+    if (!co_await m_action.advance(Step::Removing) || !m_action.broker())
+        co_return co_await m_action.conclude(Outcome::Unknown, VerdictCode::Journal);
+    co_await steps.removeOnly();
+}
+
+//! Never repeated by itself: before 1.6 a second replay may make a second copy (queen-http.md 3.1).
+QCoro::Task<> Recovery::resolveReplay()
+{
+    // The row tells nothing: what was taken into a buffer need not ever be stored.
+    if (verdictCodeOf(m_entry.note) == VerdictCode::Buffered)
+        co_return co_await m_action.conclude(Outcome::Unknown, VerdictCode::Buffered);
+    const auto listed = co_await isLetterThere();
+    if (!listed)
+        co_return co_await m_action.conclude(Outcome::Unknown, {}, listed.error());
+    m_verdict.letterGone = !*listed;
+    const bool atomic = m_action.broker() && m_action.capabilities().replay == ReplayKind::AtomicMove;
+    if (!*listed) {
+        // By that replay or by somebody's removal: only the message it became would tell them apart.
+        const QString id = atomic && m_entry.to == m_letter.home()
+            ? m_action.broker()->replayTransactionId(m_letter.key())
+            : QString();
+        if (co_await isMessageThere(id))
+            co_return co_await m_action.conclude(Outcome::Done, VerdictCode::ReplayFound);
+        co_return co_await m_action.conclude(Outcome::Gone, VerdictCode::GoneUnproven);
+    }
+    if (atomic && ageOf(m_entry) < Redriver::replaySettles)
+        co_return co_await m_action.conclude(Outcome::Unknown, VerdictCode::TooEarly);
+    // One transaction: a row that is still there was not moved, and the same replay again meets the same id.
+    co_await m_action.conclude(atomic ? Outcome::Failed : Outcome::Unknown, VerdictCode::StillThere);
+}
+
+/*! Whether the letter's home partition has a message with \a transactionId. Broker::details() hands back what it was
+    given when the message is not there, so it is given as good as nothing. */
+QCoro::Task<bool> Recovery::isMessageThere(const QString &transactionId)
+{
+    if (!m_action.broker() || transactionId.isEmpty() || m_letter.transactionId.isEmpty())
+        co_return false;
+    DeadLetter moved;
+    moved.transactionId = transactionId;
+    moved.address = m_letter.address;
+    const auto found = co_await m_action.broker()->details(std::move(moved));
+    co_return found && found->transactionId == transactionId
+        && (found->enqueuedAt.has_value() || found->payload.isPresent() || !found->messageId.isEmpty());
+}
+
+//! Whether the broker would drop the same push again, as far as can be told.
+QCoro::Task<bool> Recovery::isRemembered()
+{
+    const Deduplication deduplication = m_action.broker() ? m_action.capabilities().deduplication : Deduplication::None;
+    if (deduplication != Deduplication::Window)
+        co_return deduplication == Deduplication::Forever;
+    const auto window = co_await m_action.broker()->dedupWindow(m_entry.to.queue);
+    const auto age = ageOf(m_entry);
+    // The push that follows takes its time too, and may be under way in a proxy for as long as a replay.
+    co_return window.has_value() && age >= std::chrono::milliseconds(0) && age <= Redriver::repeatWindow
+        && (age + Redriver::replaySettles <= *window);
+}
+
+//! What the push of unknown outcome was of, from wherever it can still be had.
+QCoro::Task<std::optional<PushedMessage>> Recovery::pushedMessage()
+{
+    const QPointer<Journal> &journal = m_action.resources().journal;
+    if (!journal)
+        co_return std::nullopt;
+    const auto payload = (co_await journal->sentPayload(m_entry.id)).value_or(std::nullopt);
+    if (!journal)
+        co_return std::nullopt;
+    const auto headers = (co_await journal->sentHeaders(m_entry.id)).value_or(std::nullopt);
+    if (payload && headers)
+        co_return PushedMessage{*payload, *headers};
+    if (const UnwrittenMessages &unwritten = *m_action.resources().unwritten; unwritten.contains(m_entry.id))
+        co_return unwritten.value(m_entry.id);
+    if (!headers || !m_action.broker())
+        co_return std::nullopt;
+    // A decrypted payload that was not edited can be had again; its hash shows that it is the same.
+    const auto again = co_await m_action.broker()->details(m_letter);
+    if (!again || !again->payload.isPresent() || !journal)
+        co_return std::nullopt;
+    const auto isSame = [letter = m_letter, entry = m_entry, key = journal->idKey(),
+                         changed = Redriver::changedHeaders(m_action.capabilities().headers, m_letter, headers)](
+                            const QByteArray &bytes) {
+        if (!entry.sentHash.isEmpty())
+            return journalrow::hashOf(bytes, key) == entry.sentHash;
+        // Entries before version 4 have no hash, but an id that is made of one.
+        return derivedTransactionId(letter, bytes, key, changed) == entry.newTransactionId
+            || legacyTransactionId(letter, bytes) == entry.newTransactionId;
+    };
+    const bool same = co_await offload(again->payload.bytes(), isSame);
+    co_return same ? std::optional(PushedMessage{again->payload.bytes(), *headers}) : std::nullopt;
+}
+
+QCoro::Task<> Recovery::resolvePush()
+{
+    if (m_entry.action != RedriveAction::Push) {
+        const auto listed = co_await isLetterThere();
+        if (!listed)
+            co_return co_await m_action.conclude(Outcome::Unknown, {}, listed.error());
+        m_verdict.letterGone = !*listed;
+        if (!*listed) // whoever removed it may have replayed it: pushing now could make a second copy
+            co_return co_await m_action.conclude(Outcome::Unknown, VerdictCode::RowGone);
+    }
+    const bool removes = m_entry.action == RedriveAction::Republish && m_entry.removesOriginal;
+    const bool remembered = co_await isRemembered();
+    if (const auto message = remembered ? co_await pushedMessage() : std::nullopt)
+        co_return co_await pushAgain(*message, removes);
+    // It cannot be pushed again, but it may be found.
+    const bool sentElsewhere = m_entry.to != m_letter.home(); // GCC 14 crashes on its temporary beside co_await
+    if (sentElsewhere || !co_await isMessageThere(m_entry.newTransactionId))
+        co_await m_action.conclude(Outcome::Unknown, remembered ? VerdictCode::PayloadNotKept : VerdictCode::TooLate);
+    else if (removes)
+        co_await finishRemoval();
+    else
+        co_await m_action.conclude(Outcome::Done, VerdictCode::AlreadyThere);
+}
+
+QCoro::Task<> Recovery::pushAgain(const PushedMessage &message, bool removes)
+{
+    if (const auto code = m_action.notNow(); code != VerdictCode::None)
+        co_return co_await m_action.conclude(Outcome::Unknown, code);
+    if (removes && m_action.capabilities().removal != RemovalReach::RowOnly) {
+        // The removal follows the push at once, so what it would take along is checked now.
+        const auto decision = co_await m_action.decideRemoval(RedriveRequest::remove(m_letter, {}));
+        if (!decision)
+            co_return co_await m_action.conclude(Outcome::Unknown, {}, decision.error());
+        if (!*decision || (*decision)->kind != RemovalDecision::Kind::Proceed)
+            co_return co_await m_action.conclude(Outcome::Unknown,
+                                                 *decision ? (*decision)->code : VerdictCode::RowGone);
+        if (!co_await m_action.prepareRemoval(**decision))
+            co_return co_await m_action.conclude(Outcome::Unknown, VerdictCode::Journal);
+        m_verdict = (*decision)->applyTo(m_verdict);
+    }
+    if (!co_await m_action.advance(Step::Sending) || !m_action.broker())
+        co_return co_await m_action.conclude(Outcome::Unknown, VerdictCode::Journal);
+    SendSteps steps(m_action, m_letter);
+    co_await steps.push(message, removes, true);
+}
+
+} // namespace dlo

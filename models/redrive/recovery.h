@@ -1,0 +1,42 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "redrive/actioncontext.h"
+
+namespace dlo {
+
+//! Finds out what became of an unfinished action on one letter, and finishes it. See Redriver::resolve().
+class Recovery
+{
+public:
+    //! \a entry has been taken over.
+    Recovery(ActionContext &action, const JournalEntry &entry)
+        : m_action(action)
+        , m_verdict(action.verdict())
+        , m_entry(entry)
+    { }
+
+    QCoro::Task<> resolve();
+
+private:
+    QCoro::Task<> finishRemoval();
+    QCoro::Task<> resolveReplay();
+    QCoro::Task<> resolvePush();
+    QCoro::Task<> pushAgain(const PushedMessage &message, bool removes);
+    QCoro::Task<Result<bool>> isLetterThere();
+    QCoro::Task<bool> isMessageThere(const QString &transactionId);
+    QCoro::Task<bool> isRemembered();
+    QCoro::Task<std::optional<PushedMessage>> pushedMessage();
+
+    ActionContext &m_action;
+    Verdict &m_verdict;
+    const JournalEntry &m_entry;
+    DeadLetter m_letter; //!< as the journal kept it
+};
+
+//! By the wall clock, which does not stand still in sleep; negative when it was set back.
+[[nodiscard]] std::chrono::milliseconds ageOf(const JournalEntry &entry);
+
+} // namespace dlo

@@ -1,0 +1,78 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/runtally.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace dlo {
+
+namespace {
+constexpr RedriveClock::Time rateStep = std::chrono::milliseconds(250);
+constexpr RedriveClock::Time rateStretch = std::chrono::seconds(5);
+} // namespace
+
+bool isFailure(RowState state)
+{
+    return state == RowState::Refused || state == RowState::Failed || state == RowState::Unknown
+        || state == RowState::SentNotRemoved;
+}
+
+RunTally::RunTally(std::size_t letters)
+    : m_rows(letters)
+    , m_isChanged(letters)
+{
+    m_counts.add(qsizetype(letters));
+}
+
+void RunTally::put(std::size_t row, RowState state, const LetterRefusal &why)
+{
+    RedriveRow &entry = m_rows[row];
+    m_counts.move(entry.state, state);
+    entry.state = state;
+    entry.code = why.code;
+    entry.detail = why.detail;
+    if (!m_isChanged[row]) {
+        m_isChanged[row] = true;
+        m_changed.append(qsizetype(row));
+    }
+}
+
+void RunTally::noteSideEffects(const Verdict &verdict)
+{
+    if (verdict.removed) {
+        m_counts.alsoRemoved += verdict.alsoRemoved.size();
+        for (const QString &group : verdict.alsoRemoved)
+            ++m_alsoRemoved[group];
+    }
+    m_counts.possibleDuplicates += verdict.code == VerdictCode::GoneMeanwhile ? 1 : 0;
+}
+
+QList<qsizetype> RunTally::takeChanges()
+{
+    for (const qsizetype row : std::as_const(m_changed))
+        m_isChanged[std::size_t(row)] = false;
+    return std::exchange(m_changed, {});
+}
+
+void RunTally::noteEnded(Time now)
+{
+    const Time step = now - now % rateStep;
+    if (m_ends.empty() || m_ends.back().first != step)
+        m_ends.emplace_back(step, 0);
+    ++m_ends.back().second;
+    while (m_ends.front().first <= now - rateStretch)
+        m_ends.pop_front();
+}
+
+double RunTally::rate(Time now) const
+{
+    qsizetype ended = 0;
+    for (const auto &[at, letters] : m_ends)
+        ended += at > now - rateStretch ? letters : 0;
+    const auto stretch = std::clamp<Time>(now - m_runningSince, rateStep, rateStretch);
+    return double(ended) * 1e6 / double(stretch.count());
+}
+
+} // namespace dlo

@@ -1,0 +1,46 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "redrive/actioncontext.h"
+
+namespace dlo {
+
+//! The requests of a replay, republish, push or removal of one letter, each journalled before it is sent.
+class SendSteps
+{
+public:
+    SendSteps(ActionContext &action, const DeadLetter &letter)
+        : m_action(action)
+        , m_verdict(action.verdict())
+        , m_letter(letter)
+    { }
+
+    //! From the claim to the verdict.
+    QCoro::Task<> execute(JournalEntry entry, const RedriveRequest &request, const PushedMessage &message);
+    //! Step Sending is on disk. \a repeated: an earlier push has an unknown outcome, so a duplicate is that one.
+    QCoro::Task<> push(const PushedMessage &message, bool removeOriginal, bool repeated);
+    //! The push was accepted. \a resolving: an earlier attempt may have removed the letter.
+    QCoro::Task<> removeSent(bool resolving);
+    //! For RedriveAction::Remove. Step Removing is on disk.
+    QCoro::Task<> removeOnly();
+
+private:
+    [[nodiscard]] bool isChecked(const RedriveRequest &request, bool reachesOthers) const;
+    QCoro::Task<> checkAndPerform(const RedriveRequest &request, const PushedMessage &message, bool reachesOthers);
+    QCoro::Task<> pushReserved(const PushedMessage &message);
+    QCoro::Task<> perform(const RedriveRequest &request, const PushedMessage &message);
+    QCoro::Task<> replay(const std::optional<Destination> &to);
+    QCoro::Task<Result<RemoveReceipt>> settle();
+    QCoro::Task<bool> wasSentBefore();
+    QCoro::Task<> concludeGone();
+    void noteResponse() const;
+    void noteRemoved() const;
+
+    ActionContext &m_action;
+    Verdict &m_verdict;
+    const DeadLetter &m_letter;
+};
+
+} // namespace dlo
