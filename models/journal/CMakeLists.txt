@@ -1,8 +1,6 @@
 dlo_add_library(NAME journal ROOT ${PROJECT_SOURCE_DIR}/models
     SOURCES
         alertrecord.h
-        archivesql.cpp
-        archivesql.h
         causeactions.cpp
         causeactions.h
         diedagain.h
@@ -12,11 +10,9 @@ dlo_add_library(NAME journal ROOT ${PROJECT_SOURCE_DIR}/models
         instancelock.h
         journal.cpp
         journal.h
-        journalalerts.cpp
         journalarchive.cpp
         journalarchive.h
         journalaside.cpp
-        journaldied.cpp
         journalexport.cpp
         journalexport.h
         journalfile.cpp
@@ -25,10 +21,6 @@ dlo_add_library(NAME journal ROOT ${PROJECT_SOURCE_DIR}/models
         journalline.h
         journalrow.cpp
         journalrow.h
-        journalruns.cpp
-        journalstore.cpp
-        journalstore.h
-        journaltransaction.h
         journalworker.cpp
         journalworker.h
         kinship.cpp
@@ -44,8 +36,6 @@ dlo_add_library(NAME journal ROOT ${PROJECT_SOURCE_DIR}/models
         runrecord.h
         sentletters.cpp
         sentletters.h
-        siblingsent.cpp
-        siblingsent.h
         trashemptying.cpp
         trashemptying.h
         trashfile.cpp
@@ -59,4 +49,25 @@ dlo_add_library(NAME journal ROOT ${PROJECT_SOURCE_DIR}/models
         verdict.h
         verdictcode.cpp
         verdictcode.h
+        journalmarks.h
+        alerttable.cpp
+        alerttable.h
+        claimcheck.cpp
+        claimcheck.h
+        entryreader.cpp
+        entryreader.h
+        entrywriter.cpp
+        entrywriter.h
+        journalaside.h
+        journalfile.h
+        journalkey.h
+        journalmarks.cpp
+        journalschema.cpp
+        journalschema.h
+        journalsql.cpp
+        journalsql.h
+        repeatfailures.cpp
+        repeatfailures.h
+        runtable.cpp
+        runtable.h
     LINK dlo_storage dlo_exchange dlo_letters dlo_brokers)

@@ -3,12 +3,10 @@
 
 #include "journal/causeactions.h"
 
-#include "journal/archivesql.h"
+#include "journal/journalworker.h"
 #include "letters/errorsignature.h"
 #include "journal/journalrow.h"
 #include "journal/letterrecord.h"
-
-#include <QSqlQuery>
 
 #include <algorithm>
 #include <limits>
@@ -43,27 +41,24 @@ struct CauseSearch
         row.failedAgain += entry.diedAgainAt ? 1 : 0;
     }
 
-    Result<void> readPiece(const QSqlDatabase &db)
+    Result<void> readPiece(JournalFile &file)
     {
         constexpr int piece = 500;
-        auto rows = archivesql::select(
-            db, u"SELECT %1 FROM entries WHERE id<? ORDER BY id DESC LIMIT ?"_s.arg(journalrow::columns),
-            {below, piece});
-        if (!rows)
-            return fail(rows.error());
+        auto rows = file.query(u"SELECT %1 FROM entries WHERE id<? ORDER BY id DESC LIMIT ?"_s.arg(journalrow::columns),
+                               {below, piece});
         int count = 0;
-        for (; rows->next(); ++count) {
-            const JournalEntry entry = journalrow::entryOf(*rows);
+        for (; rows.next(); ++count) {
+            const JournalEntry entry = journalrow::entryOf(rows.row());
             below = entry.id;
             if (entry.broker != broker || entry.letter.queue != queue || isOfAll(entry.action))
                 continue;
-            const auto letter = readLetterRecord(rows->value(u"letter"_s).toByteArray());
+            const auto letter = readLetterRecord(rows.value(u"letter"_s).toByteArray());
             if (letter && errorSignature(letter->error) == cause)
                 add(entry);
         }
         read += count;
         hasMore = count == piece;
-        return {};
+        return rows.result();
     }
 };
 
@@ -76,9 +71,7 @@ QCoro::Task<Result<CauseActions>> readCauseActions(QPointer<Journal> journal, QS
 {
     const auto search = std::make_shared<CauseSearch>(std::move(broker), std::move(queue), std::move(cause));
     while (search->hasMore && search->read < CauseActions::mostEntries) {
-        if (!journal)
-            co_return fail({.kind = ErrorKind::Cancelled});
-        auto reading = journal->onFile([search](const QSqlDatabase &db) { return search->readPiece(db); });
+        auto reading = callJournal(journal, [search](JournalFile &file) { return search->readPiece(file); });
         if (const auto piece = co_await reading; !piece)
             co_return fail(piece.error());
     }

@@ -3,17 +3,28 @@
 
 #include "journal/journal.h"
 
+#include "journal/alerttable.h"
+#include "journal/claimcheck.h"
+#include "journal/entryreader.h"
+#include "journal/entrywriter.h"
 #include "journal/journalworker.h"
-#include "redrive/removalguard.h"
-
-#include <QCoroFuture>
-#include <QPointer>
-
-#include <tuple>
+#include "journal/pendingremovals.h"
+#include "journal/repeatfailures.h"
+#include "journal/runtable.h"
 
 using namespace Qt::StringLiterals;
 
 namespace dlo {
+
+namespace {
+
+QCoro::Task<Result<void>> writeStep(Journal *journal, qint64 id, entrywriter::Update change)
+{
+    auto write = [id, change = std::move(change)](JournalFile &file) { return entrywriter::update(file, id, change); };
+    return JournalWorker::ask(journal, JournalAccess::Write, std::move(write), id);
+}
+
+} // namespace
 
 Journal::Journal(const QString &file, QObject *parent)
     : QObject(parent)
@@ -39,203 +50,164 @@ void Journal::note(const std::optional<Error> &error, const Secret &idKey)
         Q_EMIT openErrorChanged();
 }
 
-template <typename Call>
-QCoro::Task<std::invoke_result_t<Call, JournalStore &>> Journal::ask(Call call, Writes writes)
-{
-    const QPointer<Journal> self(this);
-    auto future = m_worker->run(
-        [call = std::move(call)](JournalStore &store) mutable {
-            auto result = call(store);
-            if (!result && result.error().code == "journal-corrupt"_L1)
-                store.giveUp(result.error());
-            return std::tuple(std::move(result), store.trouble(), store.idKey());
-        },
-        writes == Writes::Together);
-    const auto [result, trouble, idKey] = co_await future;
-    if (self && result && writes != Writes::Nothing)
-        Q_EMIT changed();
-    if (self)
-        note(trouble, idKey);
-    co_return result;
-}
-
 QCoro::Task<Result<void>> Journal::ready()
 {
-    return ask([](JournalStore &store) { return store.open(); });
+    return callJournal(this, [](JournalFile &) { return Result<void>(); });
 }
 
 QCoro::Task<Result<QString>> Journal::keepAside()
 {
-    return ask(
-        [](JournalStore &store) -> Result<QString> {
-            auto kept = store.keepAside();
-            if (!kept)
-                return kept;
-            const auto opened = store.open();
-            return opened ? kept : Result<QString>(fail(opened.error()));
-        },
-        Writes::Alone);
+    return callJournal<JournalAccess::Recover>(this, &JournalFile::keepAside);
 }
 
 QCoro::Task<Result<qint64>> Journal::claim(JournalEntry entry, DeadLetter letter)
 {
-    return ask([entry = std::move(entry),
-                letter = std::move(letter)](JournalStore &store) { return store.claim(entry, letter); },
-               Writes::Together);
+    return callJournal<JournalAccess::Write>(this, entrywriter::claim, std::move(entry), std::move(letter));
 }
 
 QCoro::Task<Result<QStringList>> Journal::claimRefusals(std::vector<JournalEntry> entries)
 {
-    return ask([entries = std::move(entries)](JournalStore &store) { return store.claimRefusals(entries); });
+    return callJournal(this, claimcheck::refusals, std::move(entries));
 }
 
-QCoro::Task<Result<void>> Journal::prepareRemoval(qint64 id, RemovalDecision decision)
+QCoro::Task<Result<qsizetype>> Journal::countSentBefore(QString broker, std::vector<LetterKey> letters)
 {
-    return ask([id, decision = std::move(decision)](JournalStore &store) { return store.prepareRemoval(id, decision); },
-               Writes::Together);
+    return callJournal(this, claimcheck::countSentBefore, std::move(broker), std::move(letters));
+}
+
+QCoro::Task<Result<void>> Journal::prepareRemoval(qint64 id, std::vector<TakenAlong> takenAlong, bool isDeferred)
+{
+    return callJournal<JournalAccess::Write>(this, pendingremovals::prepare, id, std::move(takenAlong), isDeferred);
 }
 
 QCoro::Task<Result<void>> Journal::advance(qint64 id, Step step, QString note)
 {
-    return ask([id, step, note = std::move(note)](JournalStore &store) { return store.advance(id, step, note); },
-               Writes::Together);
+    return writeStep(this, id, {.step = step, .note = std::move(note)});
 }
 
 QCoro::Task<Result<void>> Journal::release(qint64 id, Step step, QString note, SentAs sent)
 {
-    return ask([id, step, note = std::move(note),
-                sent = std::move(sent)](JournalStore &store) { return store.release(id, step, note, sent); },
-               Writes::Together);
+    return writeStep(this, id, {.step = step, .note = std::move(note), .releases = true, .sent = std::move(sent)});
 }
 
 QCoro::Task<Result<JournalEntry>> Journal::entry(qint64 id)
 {
-    return ask([id](JournalStore &store) { return store.entry(id); });
+    return callJournal(this, entryreader::entry, id);
 }
 
 QCoro::Task<Result<std::vector<JournalEntry>>> Journal::followed(QString broker, EpochMs since, FollowedPlace after)
 {
-    return ask([broker = std::move(broker), since, after](JournalStore &store) {
-        return store.followed(broker, since, after, followedAtOnce);
-    });
+    return callJournal(this, repeatfailures::followed, std::move(broker), since, after);
 }
 
 QCoro::Task<Result<bool>> Journal::noteDiedAgain(qint64 id, LetterKey letter, EpochMs failedAt, KinshipBy by)
 {
-    return ask([id, letter = std::move(letter), failedAt,
-                by](JournalStore &store) { return store.noteDiedAgain(id, letter, failedAt, by); },
-               Writes::Together);
+    return callJournal<JournalAccess::Write>(this, repeatfailures::note, id, std::move(letter), failedAt, by);
 }
 
 QCoro::Task<Result<std::optional<JournalEntry>>> Journal::cameOf(QString broker, LetterKey letter)
 {
-    return ask([broker = std::move(broker), letter = std::move(letter)](JournalStore &store) {
-        return store.cameOf(broker, letter);
-    });
+    return callJournal(this, repeatfailures::cameOf, std::move(broker), std::move(letter));
 }
 
 QCoro::Task<Result<QHash<LetterKey, LetterKey>>> Journal::diedOfRun(qint64 id)
 {
-    return ask([id](JournalStore &store) { return store.diedOfRun(id); });
+    return callJournal(this, repeatfailures::ofRun, id);
 }
 
 QCoro::Task<Result<qint64>> Journal::addAlert(AlertRecord alert)
 {
-    return ask([alert = std::move(alert)](JournalStore &store) { return store.addAlert(alert); }, Writes::Together);
+    return callJournal<JournalAccess::Write>(this, alerttable::add, std::move(alert));
 }
 
 QCoro::Task<Result<void>> Journal::endAlert(qint64 id, EpochMs at)
 {
-    return ask([id, at](JournalStore &store) { return store.endAlert(id, at); }, Writes::Together);
+    return callJournal<JournalAccess::Write>(this, alerttable::end, id, at);
 }
 
 QCoro::Task<Result<void>> Journal::acknowledgeAlert(qint64 id, QString note, EpochMs at)
 {
-    return ask([id, note = std::move(note), at](JournalStore &store) { return store.acknowledgeAlert(id, note, at); },
-               Writes::Together);
+    return callJournal<JournalAccess::Write>(this, alerttable::acknowledge, id, std::move(note), at);
 }
 
 QCoro::Task<Result<std::vector<AlertRecord>>> Journal::alerts(int limit)
 {
-    return ask([limit](JournalStore &store) { return store.alerts(limit); });
+    return callJournal(this, alerttable::select, u"ORDER BY id DESC LIMIT ?"_s, limit);
 }
 
 QCoro::Task<Result<qint64>> Journal::beginRun(RunRecord run)
 {
-    return ask([run = std::move(run)](JournalStore &store) { return store.beginRun(run); }, Writes::Together);
+    return callJournal<JournalAccess::Write>(this, runtable::begin, std::move(run));
 }
 
 QCoro::Task<Result<void>> Journal::noteRun(qint64 id, RunRecord::State state, RedriveCounts counts)
 {
-    return ask([id, state, counts](JournalStore &store) { return store.noteRun(id, state, counts); }, Writes::Together);
+    return callJournal<JournalAccess::Write>(this, runtable::note, id, state, counts);
 }
 
 QCoro::Task<Result<void>> Journal::leaveRun(qint64 id)
 {
-    return ask([id](JournalStore &store) { return store.leaveRun(id); }, Writes::Together);
+    return callJournal<JournalAccess::Write>(this, runtable::leave, id);
 }
 
 QCoro::Task<Result<RunRecord>> Journal::takeOverRun(qint64 id)
 {
-    return ask([id](JournalStore &store) { return store.takeOverRun(id); }, Writes::Alone);
+    return callJournal<JournalAccess::Write>(this, runtable::takeOver, id);
 }
 
 QCoro::Task<Result<std::vector<RunRecord>>> Journal::runs(int limit)
 {
-    return ask([limit](JournalStore &store) { return store.runs(limit); });
+    return callJournal(this, runtable::newest, limit);
 }
 
 QCoro::Task<Result<std::vector<RunRecord>>> Journal::interruptedRuns()
 {
-    return ask([](JournalStore &store) { return store.interruptedRuns(); });
+    return callJournal(this, runtable::interrupted);
 }
 
 QCoro::Task<Result<QHash<QString, Step>>> Journal::stepsOfRun(qint64 id)
 {
-    return ask([id](JournalStore &store) { return store.stepsOfRun(id); });
+    return callJournal(this, runtable::steps, id);
 }
 
 QCoro::Task<Result<JournalEntry>> Journal::takeOver(qint64 id)
 {
-    return ask([id](JournalStore &store) { return store.takeOver(id); }, Writes::Alone);
+    return callJournal<JournalAccess::WriteAlone>(this, entrywriter::takeOver, id);
 }
 
 QCoro::Task<Result<bool>> Journal::sentBefore(qint64 id)
 {
-    return ask([id](JournalStore &store) { return store.sentBefore(id); });
+    return callJournal(this, entryreader::sentBefore, id);
 }
 
 QCoro::Task<Result<std::optional<QByteArray>>> Journal::sentPayload(qint64 id)
 {
-    return ask([id](JournalStore &store) { return store.sentPayload(id); });
+    return callJournal(this, entryreader::sentPayload, id);
 }
 
 QCoro::Task<Result<std::optional<std::vector<Header>>>> Journal::sentHeaders(qint64 id)
 {
-    return ask([id](JournalStore &store) { return store.sentHeaders(id); });
+    return callJournal(this, entryreader::sentHeaders, id);
 }
 
 QCoro::Task<Result<std::vector<JournalEntry>>> Journal::entries(int limit)
 {
-    return ask([limit](JournalStore &store) { return store.entries(limit); });
+    return callJournal(this, entryreader::select, u"TRUE ORDER BY id DESC LIMIT ?"_s, QVariantList{limit});
 }
 
 QCoro::Task<Result<std::vector<JournalEntry>>> Journal::unfinished()
 {
-    return ask([](JournalStore &store) { return store.unfinished(); });
+    return callJournal(this, entrywriter::unfinished);
 }
 
 QCoro::Task<Result<DeadLetter>> Journal::kept(qint64 id)
 {
-    return ask([id](JournalStore &store) { return store.kept(id); });
+    return callJournal(this, entryreader::kept, id);
 }
 
 QCoro::Task<Result<void>> Journal::onFile(std::function<Result<void>(const QSqlDatabase &db)> work)
 {
-    return ask([work = std::move(work)](JournalStore &store) {
-        auto done = store.open();
-        return done ? work(store.database()) : done;
-    });
+    return callJournal(this, [work = std::move(work)](JournalFile &file) { return work(file.database().sql()); });
 }
 
 } // namespace dlo

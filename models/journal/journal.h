@@ -18,16 +18,13 @@
 
 #include <functional>
 #include <memory>
-#include <type_traits>
 #include <vector>
 
 class QSqlDatabase;
 
 namespace dlo {
 
-class JournalStore;
 class JournalWorker;
-struct RemovalDecision;
 
 //! Where one action on one letter stands. On disk before each request, and after each answer.
 enum class Step : std::uint8_t
@@ -90,6 +87,14 @@ struct JournalEntry
     //! that are not the letter's own are written as its bytes are: not of a letter that has been decrypted. See
     //! Journal::sentHeaders().
     std::optional<std::vector<Header>> headers = std::nullopt;
+};
+
+//! A dead letter that the removal of another one takes along.
+struct TakenAlong
+{
+    DeadLetter letter = {};
+    bool isSideEffect = true; //!< it was not selected
+    bool isOtherMessage = false; //!< nor was any other letter of its message: only by force
 };
 
 //! How far followed() has read.
@@ -171,10 +176,13 @@ public:
     //! What claim() would say of each now, without writing anything: empty (it may begin), "claimed", "unresolved" or
     //! "sent-before".
     QCoro::Task<Result<QStringList>> claimRefusals(std::vector<JournalEntry> entries);
+    //! How many of \a letters were sent, or may have been, themselves or through another consumer group. Writes wait
+    //! meanwhile, so pass some hundreds at most.
+    QCoro::Task<Result<qsizetype>> countSentBefore(QString broker, std::vector<LetterKey> letters);
     //! Before the first request of a claimed entry. The letters that its removal takes along are kept, and become
     //! entries of the trash (wasTakenAlong()) in the transaction that closes it as removed. A deferred
     //! removal clears JournalEntry::removesOriginal.
-    QCoro::Task<Result<void>> prepareRemoval(qint64 id, RemovalDecision decision);
+    QCoro::Task<Result<void>> prepareRemoval(qint64 id, std::vector<TakenAlong> takenAlong, bool isDeferred);
     //! Writes a step; when it returns without error it is on disk.
     //! Conflict "claimed": the entry is not (any more) this instance's.
     QCoro::Task<Result<void>> advance(qint64 id, Step step, QString note = {});
@@ -242,7 +250,7 @@ public:
     QCoro::Task<Result<QHash<QString, Step>>> stepsOfRun(qint64 id);
     //! The letter as it was kept, for an entry. Its payload is not present when it was not to be written.
     QCoro::Task<Result<DeadLetter>> kept(qint64 id);
-    //! Lets \a work look things up in the file in ways of its own (models/archive), on the worker and in no
+    //! Lets \a work look things up in the file in ways of its own, on the worker and in no
     //! transaction. Nothing else is written or answered meanwhile, so it must be short; claims and steps are not its
     //! business.
     QCoro::Task<Result<void>> onFile(std::function<Result<void>(const QSqlDatabase &db)> work);
@@ -252,16 +260,8 @@ Q_SIGNALS:
     void openErrorChanged();
 
 private:
+    friend class JournalWorker;
     void note(const std::optional<Error> &error, const Secret &idKey);
-    enum class Writes : std::uint8_t
-    {
-        Nothing,
-        Together, //!< in one transaction with others that wait
-        Alone,
-    };
-    //! Runs \a call (JournalStore &) on the worker and notes whether the file could be used, and that it was changed.
-    template <typename Call>
-    QCoro::Task<std::invoke_result_t<Call, JournalStore &>> ask(Call call, Writes writes = Writes::Nothing);
 
     QString m_file;
     std::unique_ptr<JournalWorker> m_worker;

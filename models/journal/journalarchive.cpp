@@ -3,13 +3,16 @@
 
 #include "journal/journalarchive.h"
 
-#include "journal/archivesql.h"
+#include "journal/alerttable.h"
+#include "journal/entryreader.h"
+#include "journal/repeatfailures.h"
+#include "journal/journalschema.h"
+#include "journal/journalworker.h"
 #include "journal/trashemptying.h"
 #include "journal/trashfile.h"
 
 #include <QCoroFuture>
 #include <QDeadlineTimer>
-#include <QSqlDatabase>
 #include <QtConcurrentRun>
 
 #include <algorithm>
@@ -32,6 +35,16 @@ Error stopped()
     return {.kind = ErrorKind::Cancelled, .code = u"stopped"_s};
 }
 
+Result<void> createIndexes(JournalFile &file)
+{
+    return journalschema::createBrowsingIndexes(file.database());
+}
+
+Result<qint64> selectNumber(JournalFile &file, const QString &sql)
+{
+    return file.query(sql).number();
+}
+
 } // namespace
 
 JournalArchive::JournalArchive(Journal &journal, QObject *parent)
@@ -39,28 +52,6 @@ JournalArchive::JournalArchive(Journal &journal, QObject *parent)
     , m_journal(&journal)
 {
     connect(&journal, &Journal::changed, this, &JournalArchive::changed);
-}
-
-template <typename Work>
-QCoro::Task<std::invoke_result_t<Work, const QSqlDatabase &>> JournalArchive::onFile(QPointer<Journal> journal,
-                                                                                     Work work)
-{
-    using Answer = std::invoke_result_t<Work, const QSqlDatabase &>;
-    if (!journal)
-        co_return Answer(fail(stopped()));
-    const auto answer = std::make_shared<std::optional<Answer>>();
-    const auto done = co_await journal->onFile([answer, work = std::move(work)](const QSqlDatabase &db) {
-        answer->emplace(work(db));
-        return *answer ? answer->value() ? Result<void>() : fail(answer->value().error()) : Result<void>();
-    });
-    if (!done)
-        co_return Answer(fail(done.error()));
-    co_return *std::move(*answer);
-}
-
-QCoro::Task<Result<void>> JournalArchive::prepare(QPointer<Journal> journal)
-{
-    return onFile(std::move(journal), [](const QSqlDatabase &db) { return archivesql::prepare(db); });
 }
 
 QCoro::Task<Result<TrashPage>> JournalArchive::trash(TrashQuery query, std::optional<qint64> below, qsizetype most,
@@ -75,8 +66,8 @@ QCoro::Task<Result<TrashPage>> JournalArchive::trash(TrashQuery query, std::opti
         if (stop.stop_requested())
             co_return fail(stopped());
         const qsizetype missing = most - qsizetype(found.letters.size());
-        auto part = co_await onFile(journal, [query, words, from = found.next, missing](const QSqlDatabase &db) {
-            return trashfile::page(db, query, *words, from, missing, QDeadlineTimer(piece));
+        auto part = co_await callJournal(journal, [query, words, from = found.next, missing](JournalFile &source) {
+            return trashfile::page(source, query, *words, from, missing, QDeadlineTimer(piece));
         });
         if (!self)
             co_return fail(stopped());
@@ -97,7 +88,7 @@ QCoro::Task<Result<TrashSurvey>> JournalArchive::survey(std::stop_token stop,
 {
     const QPointer self(this);
     const auto journal = m_journal;
-    if (auto ready = co_await prepare(journal); !ready)
+    if (auto ready = co_await callJournal(journal, createIndexes); !ready)
         co_return fail(ready.error());
     TrashSurvey survey;
     trashfile::Place place;
@@ -105,9 +96,9 @@ QCoro::Task<Result<TrashSurvey>> JournalArchive::survey(std::stop_token stop,
         if (!self || stop.stop_requested())
             co_return fail(stopped());
         using Part = std::pair<trashfile::Place, TrashSurvey>;
-        const auto part = co_await onFile(journal, [place, survey](const QSqlDatabase &db) -> Result<Part> {
+        const auto part = co_await callJournal(journal, [place, survey](JournalFile &source) -> Result<Part> {
             TrashSurvey more = survey;
-            const auto reached = trashfile::count(db, place, more, QDeadlineTimer(piece));
+            const auto reached = trashfile::count(source, place, more, QDeadlineTimer(piece));
             return reached ? Result<Part>(Part(*reached, more)) : fail(reached.error());
         });
         if (!part)
@@ -121,16 +112,12 @@ QCoro::Task<Result<TrashSurvey>> JournalArchive::survey(std::stop_token stop,
 
 QCoro::Task<Result<DeadLetter>> JournalArchive::letter(qint64 id)
 {
-    if (!m_journal)
-        co_return fail(stopped());
-    co_return co_await m_journal->kept(id);
+    return callJournal(m_journal, entryreader::kept, id);
 }
 
 QCoro::Task<Result<std::optional<JournalEntry>>> JournalArchive::cameOf(QString broker, LetterKey letter)
 {
-    if (!m_journal)
-        co_return fail(stopped());
-    co_return co_await m_journal->cameOf(std::move(broker), std::move(letter));
+    return callJournal(m_journal, repeatfailures::cameOf, std::move(broker), std::move(letter));
 }
 
 QCoro::Task<Result<EmptiedTrash>> JournalArchive::empty(std::vector<qint64> ids, std::stop_token stop)
@@ -143,21 +130,15 @@ QCoro::Task<Result<EmptiedTrash>> JournalArchive::empty(std::vector<qint64> ids,
             break;
         const auto until = std::min(ids.size(), from + emptiedAtOnce);
         std::vector<qint64> some(ids.begin() + std::ptrdiff_t(from), ids.begin() + std::ptrdiff_t(until));
-        const auto part = co_await onFile(
-            journal, [some = std::move(some)](const QSqlDatabase &db) { return trashemptying::empty(db, some); });
+        const auto part = co_await callJournal(journal, trashemptying::empty, std::move(some));
         if (!part)
             co_return fail(part.error());
         done.letters += part->letters;
         done.bytes += part->bytes;
         done.spared += part->spared;
     }
-    if (!self)
-        co_return done;
-    if (done.letters > 0) {
-        co_await giveBack();
-        if (self)
-            Q_EMIT emptied();
-    }
+    if (self && done.letters > 0)
+        co_await finishEmptying();
     co_return done;
 }
 
@@ -197,72 +178,35 @@ QCoro::Task<Result<EmptiedTrash>> JournalArchive::emptyOldest(EpochMs before, qi
 {
     const QPointer self(this);
     const auto journal = m_journal;
-    if (auto ready = co_await prepare(journal); !ready)
+    if (auto ready = co_await callJournal(journal, createIndexes); !ready)
         co_return fail(ready.error());
-    const auto newest = co_await onFile(
-        journal, [](const QSqlDatabase &db) { return archivesql::number(db, u"SELECT max(id) FROM entries"_s); });
+    const auto newest = co_await callJournal(journal, selectNumber, u"SELECT max(id) FROM entries"_s);
     if (!newest)
         co_return fail(newest.error());
     EmptiedTrash done;
     bool more = true;
     while (more && self && !stop.stop_requested() && done.bytes < excess) {
-        const qint64 missing = excess - done.bytes;
-        using Part = std::pair<EmptiedTrash, bool>;
-        const auto part
-            = co_await onFile(journal, [before, missing, newest = *newest](const QSqlDatabase &db) -> Result<Part> {
-                  const auto found = trashemptying::oldest(db, newest, before, emptiedAtOnce);
-                  if (!found)
-                      return fail(found.error());
-                  std::vector<qint64> ids;
-                  for (qint64 bytes = 0; const auto &kept : *found) {
-                      if (bytes >= missing)
-                          break;
-                      ids.push_back(kept.id);
-                      bytes += kept.bytes;
-                  }
-                  const auto emptied = trashemptying::empty(db, ids);
-                  return emptied ? Result<Part>(Part(*emptied, found->size() == emptiedAtOnce)) : fail(emptied.error());
-              });
+        const auto part = co_await callJournal(journal, trashemptying::emptyOldest, *newest, before,
+                                               excess - done.bytes, emptiedAtOnce);
         if (!part)
             co_return fail(part.error());
-        done.letters += part->first.letters;
-        done.bytes += part->first.bytes;
-        more = part->second && part->first.letters > 0;
+        done.letters += part->letters;
+        done.bytes += part->bytes;
+        more = part->letters > 0;
     }
-    if (self && done.letters > 0) {
-        co_await giveBack();
-        if (self)
-            Q_EMIT emptied();
-    }
+    if (self && done.letters > 0)
+        co_await finishEmptying();
     co_return done;
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<LetterHistory>> JournalArchive::history(QString broker, DeadLetter letter)
 {
-    const QPointer self(this);
-    const auto journal = m_journal;
-    if (auto ready = co_await prepare(journal); !ready)
-        co_return fail(ready.error());
-    if (!self || !journal)
-        co_return fail(stopped());
-    co_return co_await onFile(journal, [broker, letter, key = journal->idKey()](const QSqlDatabase &db) {
-        return letterhistory::read(db, broker, letter, key);
-    });
+    return callJournal(m_journal, letterhistory::read, std::move(broker), std::move(letter));
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<void>> JournalArchive::noteSeen(QString broker, LetterKey letter, EpochMs at)
 {
-    const QPointer self(this);
-    const auto journal = m_journal;
-    if (auto ready = co_await prepare(journal); !ready)
-        co_return fail(ready.error());
-    if (!self)
-        co_return fail(stopped());
-    co_return co_await onFile(journal, [broker, letter, at](const QSqlDatabase &db) {
-        return letterhistory::noteSeen(db, broker, letter, at);
-    });
+    return callJournal(m_journal, letterhistory::noteSeen, std::move(broker), std::move(letter), at);
 }
 
 QCoro::Task<JournalExportOutcome> JournalArchive::exportJournal(JournalExport what, std::stop_token stop,
@@ -270,8 +214,7 @@ QCoro::Task<JournalExportOutcome> JournalArchive::exportJournal(JournalExport wh
 {
     const QPointer self(this);
     const auto journal = m_journal;
-    const auto all = co_await onFile(
-        journal, [](const QSqlDatabase &db) { return archivesql::number(db, u"SELECT count(*) FROM entries"_s); });
+    const auto all = co_await callJournal(journal, selectNumber, u"SELECT count(*) FROM entries"_s);
     if (!all)
         co_return JournalExportOutcome{.error = all.error()};
     const auto file = std::make_shared<JournalExportFile>(std::move(what));
@@ -285,8 +228,8 @@ QCoro::Task<JournalExportOutcome> JournalArchive::exportJournal(JournalExport wh
     while (written) {
         if (!self || stop.stop_requested())
             co_return failed(stopped());
-        auto rows = co_await onFile(
-            journal, [last](const QSqlDatabase &db) { return journalexport::rows(db, last, QDeadlineTimer(piece)); });
+        auto rows = co_await callJournal(
+            journal, [last](JournalFile &source) { return journalexport::rows(source, last, QDeadlineTimer(piece)); });
         if (!rows)
             co_return failed(rows.error());
         if (rows->empty())
@@ -299,8 +242,7 @@ QCoro::Task<JournalExportOutcome> JournalArchive::exportJournal(JournalExport wh
     for (last = 0; written && file->takesAlerts();) {
         if (!self || stop.stop_requested())
             co_return failed(stopped());
-        auto alerts
-            = co_await onFile(journal, [last](const QSqlDatabase &db) { return journalexport::alerts(db, last); });
+        auto alerts = co_await callJournal(journal, alerttable::select, u"WHERE id>? ORDER BY id LIMIT 500"_s, last);
         if (!alerts)
             co_return failed(alerts.error());
         if (alerts->empty())
@@ -315,15 +257,14 @@ QCoro::Task<JournalExportOutcome> JournalArchive::exportJournal(JournalExport wh
     co_return written ? file->outcome() : failed(written.error());
 }
 
-//! That it does not succeed is no trouble: the room is used again.
-QCoro::Task<void> JournalArchive::giveBack()
+//! If the file cannot be shrunk, its space is reused.
+QCoro::Task<void> JournalArchive::finishEmptying()
 {
     const QPointer self(this);
-    const auto journal = m_journal;
-    for (bool more = true; more && self;) {
-        const auto done = co_await onFile(journal, [](const QSqlDatabase &db) { return trashemptying::giveBack(db); });
-        more = done.value_or(false);
-    }
+    for (bool more = true; more && self;)
+        more = (co_await callJournal(m_journal, trashemptying::giveBack)).value_or(false);
+    if (self)
+        Q_EMIT emptied();
 }
 
 } // namespace dlo

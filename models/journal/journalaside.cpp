@@ -1,108 +1,70 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-// JournalStore: putting a file that cannot be used aside.
+#include "journal/journalaside.h"
 
-#include "journal/journalstore.h"
-#include "journal/journaltransaction.h"
 #include "core/platform.h"
+#include "journal/instancelock.h"
+#include "journal/journalsql.h"
+#include "storage/setaside.h"
 
-#include <QDateTime>
-#include <QDir>
 #include <QFile>
 #include <QFileInfo>
 #include <QSaveFile>
 
-#include <algorithm>
-#include <array>
-
 using namespace Qt::StringLiterals;
 
-namespace dlo {
+namespace dlo::journalaside {
 
 namespace {
 
-//! SQLite's own files beside a database; each is found by the database's name, so all keep the same ending.
-constexpr std::array companions = {"-journal"_L1, "-wal"_L1, "-shm"_L1};
-
-bool isFree(const QString &name)
+QString targetName(const QString &file)
 {
-    return !QFileInfo::exists(name)
-        && std::ranges::none_of(companions, [&name](QLatin1StringView end) { return QFileInfo::exists(name + end); });
+    if (QFile marker(markerFile(file)); isHalfMoved(file) && marker.open(QIODevice::ReadOnly)) {
+        QString begun = QString::fromUtf8(marker.readAll());
+        if (begun.startsWith(file + ".kept-"_L1) && QFileInfo::exists(begun))
+            return begun;
+    }
+    return setAsideName(file);
 }
 
 } // namespace
 
-//! Holds the name while the files are moved, so that what a power cut leaves here can follow the rest.
-QString JournalStore::asideNote() const
+QString markerFile(const QString &file)
 {
-    return m_file + "-aside"_L1;
+    return file + "-aside"_L1;
 }
 
-QString JournalStore::asideName() const
+bool isHalfMoved(const QString &file)
 {
-    const QString start = m_file + ".kept-"_L1;
-    if (QFile note(asideNote()); isHalfMoved() && note.open(QIODevice::ReadOnly)) {
-        const QString begun = QString::fromUtf8(note.readAll());
-        if (begun.startsWith(start) && QFileInfo::exists(begun))
-            return begun;
-    }
-    const QString dated = start + QDateTime::currentDateTime().toString(u"yyyy-MM-dd-HHmmss"_s);
-    QString name = dated;
-    for (int n = 2; !isFree(name); ++n)
-        name = dated + u'-' + QString::number(n);
-    return name;
+    return QFileInfo(file).size() == 0 && QFileInfo(file + "-wal"_L1).size() > 0;
 }
 
-/*! The database goes before its WAL, and is gone from here on disk before the WAL follows. Power failing in between
-   leaves a WAL without its database, which open() tells as not usable (isHalfMoved()) and the next keepAside() brings
-   to the same name. The other order could leave the database without its WAL: a file that looks whole and has forgotten
-   the latest actions. A rollback journal goes first: a journal of ours has none, and beside a new file it would be
-   played back into that. What is left of an -shm file is made anew by SQLite. */
-Result<QString> JournalStore::moveAside() const
+/*! The database is renamed, durably, before its log. The other order could leave a database that looks whole and has
+    forgotten the latest actions. A rollback journal goes first, because it would be played back into a new file. */
+Result<QString> move(const QString &file)
 {
-    QString name = asideName();
-    const QString folder = QFileInfo(m_file).absolutePath();
-    QSaveFile note(asideNote());
-    const QByteArray words = name.toUtf8();
-    if (!note.open(QIODevice::WriteOnly) || note.write(words) != words.size() || !note.commit())
-        return fail(journalError(note.errorString()));
-    for (const QLatin1StringView end : {companions[0], ""_L1, companions[1], companions[2]}) {
-        QFile file(m_file + end);
-        // Moved by the try before; a database made here since holds nothing (isHalfMoved()).
-        if (!file.exists() || (end.isEmpty() && QFileInfo::exists(name)))
-            continue;
-        if (!file.rename(name + end)) // never over another file
-            return fail(journalError(file.errorString()));
-        platform::syncFolder(folder);
-    }
-    QFile::remove(asideNote());
-    return name;
-}
-
-Result<QString> JournalStore::keepAside()
-{
-    if (open())
-        return fail({.kind = ErrorKind::Conflict, .code = u"journal-works"_s});
-    const Error trouble = *m_trouble;
-    // What cannot be opened or written for another reason may be whole: that passes, or is for the person to mend.
-    if (trouble.code == "journal"_L1)
-        return fail(trouble);
-    close();
-    QDir().mkpath(QFileInfo(m_file).absolutePath()); // it may have gone with the file
-    InstanceLock aside(asideLockName(m_file));
-    if (auto locked = aside.acquire(); !locked)
+    InstanceLock lock(markerFile(file));
+    if (const auto locked = lock.acquire(); !locked)
         return fail(locked.error());
-    if (aside.hasOthers() || InstanceLock(m_file).hasOthers())
+    if (lock.hasOthers() || InstanceLock(file).hasOthers())
         return fail({.kind = ErrorKind::Conflict, .code = u"journal-in-use"_s});
-    auto name = moveAside();
-    if (!name)
-        return name;
-    if (m_idKey.isEmpty())
-        m_idKey = idKeyOfKept(*name);
-    m_givenUp = false;
-    m_lost.clear();
+    QString name = targetName(file);
+    QSaveFile marker(markerFile(file));
+    const QByteArray bytes = name.toUtf8();
+    if (!marker.open(QIODevice::WriteOnly) || marker.write(bytes) != bytes.size() || !marker.commit())
+        return fail(journalError(marker.errorString()));
+    for (const QLatin1StringView end : {"-journal"_L1, ""_L1, "-wal"_L1, "-shm"_L1}) {
+        QFile part(file + end);
+        // If the previous attempt moved the database, one created here since is empty.
+        if (!part.exists() || (end.isEmpty() && QFileInfo::exists(name)))
+            continue;
+        if (!part.rename(name + end)) // never overwrites
+            return fail(journalError(part.errorString()));
+        platform::syncFolder(QFileInfo(file).absolutePath());
+    }
+    QFile::remove(markerFile(file));
     return name;
 }
 
-} // namespace dlo
+} // namespace dlo::journalaside

@@ -3,16 +3,12 @@
 
 #include "journal/journalexport.h"
 
-#include "journal/archivesql.h"
 #include "journal/trashfile.h"
 #include "exchange/letterswriter.h"
 #include "journal/journalrow.h"
 #include "journal/letterrecord.h"
 
 #include <QFileInfo>
-#include <QSqlDatabase>
-#include <QSqlQuery>
-#include <QVariant>
 
 using namespace Qt::StringLiterals;
 
@@ -94,47 +90,32 @@ Result<void> JournalExportFile::put(const QByteArray &bytes)
     return written;
 }
 
-Result<std::vector<ExportedEntry>> journalexport::rows(const QSqlDatabase &db, qint64 id, const QDeadlineTimer &until)
+Result<std::vector<ExportedEntry>> journalexport::rows(JournalFile &file, qint64 id, const QDeadlineTimer &until)
 {
     constexpr qint64 largeBytes = qint64(4) * 1024 * 1024;
     constexpr size_t most = 500;
-    auto found = archivesql::select(
-        db,
+    auto found = file.query(
         u"SELECT %1, may_have_been_sent, payload_kept, payload, sent_payload_kept, sent_payload, sent_headers_kept, "
         "sent_headers FROM entries WHERE id>? ORDER BY id LIMIT %2"_s.arg(journalrow::columns, QString::number(most)),
         {id});
-    if (!found)
-        return fail(found.error());
     std::vector<ExportedEntry> rows;
-    for (qint64 bytes = 0; bytes < largeBytes && (rows.empty() || !until.hasExpired()) && found->next();) {
-        ExportedEntry row{.entry = journalrow::entryOf(*found)};
-        if (auto letter = readLetterRecord(found->value(u"letter"_s).toByteArray()))
+    for (qint64 bytes = 0; bytes < largeBytes && (rows.empty() || !until.hasExpired()) && found.next();) {
+        ExportedEntry row{.entry = journalrow::entryOf(found.row())};
+        if (auto letter = readLetterRecord(found.value(u"letter"_s).toByteArray()))
             row.letter = std::move(*letter);
-        row.mayHaveBeenSent = found->value(u"may_have_been_sent"_s).toBool();
-        row.kept = trashfile::keptOf(found->value(u"payload_kept"_s).toInt());
+        row.mayHaveBeenSent = found.value(u"may_have_been_sent"_s).toBool();
+        row.kept = trashfile::keptOf(found.value(u"payload_kept"_s).toInt());
         if (row.kept == TrashKept::Whole)
-            row.letter.payload = Slice::of(found->value(u"payload"_s).toByteArray());
-        row.sentKept = trashfile::keptOf(found->value(u"sent_payload_kept"_s).toInt());
+            row.letter.payload = Slice::of(found.value(u"payload"_s).toByteArray());
+        row.sentKept = trashfile::keptOf(found.value(u"sent_payload_kept"_s).toInt());
         if (row.sentKept == TrashKept::Whole)
-            row.sentPayload = found->value(u"sent_payload"_s).toByteArray();
-        if (found->value(u"sent_headers_kept"_s).toInt() == journalrow::Kept)
-            row.sentHeaders = readHeadersRecord(found->value(u"sent_headers"_s).toByteArray());
+            row.sentPayload = found.value(u"sent_payload"_s).toByteArray();
+        if (found.value(u"sent_headers_kept"_s).toInt() == journalrow::Kept)
+            row.sentHeaders = readHeadersRecord(found.value(u"sent_headers"_s).toByteArray());
         bytes += row.letter.payload.size() + (row.sentPayload ? row.sentPayload->size() : 0);
         rows.push_back(std::move(row));
     }
-    return rows;
-}
-
-Result<std::vector<AlertRecord>> journalexport::alerts(const QSqlDatabase &db, qint64 id)
-{
-    auto found = archivesql::select(
-        db, u"SELECT %1 FROM alerts WHERE id>? ORDER BY id LIMIT 500"_s.arg(journalrow::alertColumns), {id});
-    if (!found)
-        return fail(found.error());
-    std::vector<AlertRecord> alerts;
-    while (found->next())
-        alerts.push_back(journalrow::alertOf(*found));
-    return alerts;
+    return found.result(std::move(rows));
 }
 
 } // namespace dlo

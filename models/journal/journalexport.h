@@ -15,9 +15,9 @@
 #include <optional>
 #include <vector>
 
-class QSqlDatabase;
-
 namespace dlo {
+
+class JournalFile;
 
 enum class JournalFormat : std::uint8_t
 {
@@ -73,10 +73,8 @@ private:
 namespace journalexport {
 
 //! Entries after \a id, the oldest first, until \a until or so many that they are large. Empty: there are no more. On
-//! the thread of \a db.
-[[nodiscard]] Result<std::vector<ExportedEntry>> rows(const QSqlDatabase &db, qint64 id, const QDeadlineTimer &until);
-//! The same of alerts.
-[[nodiscard]] Result<std::vector<AlertRecord>> alerts(const QSqlDatabase &db, qint64 id);
+//! the journal's worker.
+[[nodiscard]] Result<std::vector<ExportedEntry>> rows(JournalFile &file, qint64 id, const QDeadlineTimer &until);
 
 } // namespace journalexport
 

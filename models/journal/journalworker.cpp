@@ -3,76 +3,105 @@
 
 #include "journal/journalworker.h"
 
-#include <QMutexLocker>
+#include <QCoreApplication>
 
-#include <iterator>
+#include <utility>
 
 using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-JournalWorker::JournalWorker(const QString &file)
-    : m_store(file)
-{
-    m_pool.setMaxThreadCount(1);
-    m_pool.setExpiryTimeout(-1);
-    m_pool.setObjectName(u"journal"_s);
-}
+JournalWorker::JournalWorker(const QString &path)
+    : m_file(path)
+    , m_thread(u"journal"_s)
+{ }
 
 JournalWorker::~JournalWorker()
 {
-    add({.work = [](JournalStore &store) { store.close(); }, .tell = [] {}});
-    m_pool.waitForDone();
+    start();
+    m_thread.post([this] { m_file.close(); });
+    m_thread.drain();
 }
 
-void JournalWorker::add(Job job)
+void JournalWorker::Job::await_suspend(std::coroutine_handle<> handle)
 {
-    const QMutexLocker lock(&m_mutex);
-    m_jobs.push_back(std::move(job));
-    if (!std::exchange(m_working, true))
-        m_pool.start([this] { workOff(); });
+    waiter = handle;
+    {
+        const QMutexLocker lock(&worker->m_mutex);
+        worker->m_jobs.push_back(this);
+    }
+    if (access != JournalAccess::Write)
+        worker->start();
+    else if (!std::exchange(worker->m_startIsPosted, true))
+        QMetaObject::invokeMethod(&worker->m_context, [self = worker] { self->start(); }, Qt::QueuedConnection);
 }
 
-//! One that must be alone, or all that wait and may be written together.
-std::vector<JournalWorker::Job> JournalWorker::next()
+void JournalWorker::start()
 {
+    m_startIsPosted = false;
     const QMutexLocker lock(&m_mutex);
-    std::vector<Job> jobs;
-    while (!m_jobs.empty() && jobs.size() < maxTogether
-           && (jobs.empty() || (jobs.back().joins && m_jobs.front().joins))) {
-        jobs.push_back(std::move(m_jobs.front()));
+    if (m_jobs.empty() || std::exchange(m_isWorking, true))
+        return;
+    m_thread.post([this] {
+        for (auto jobs = takeBatch(); !jobs.empty(); jobs = takeBatch())
+            run(jobs);
+    });
+}
+
+//! The next job, with the writes that may share its transaction.
+std::vector<JournalWorker::Job *> JournalWorker::takeBatch()
+{
+    constexpr std::size_t largestBatch = 256;
+    const QMutexLocker lock(&m_mutex);
+    std::vector<Job *> jobs;
+    while (!m_jobs.empty() && jobs.size() < largestBatch
+           && (jobs.empty()
+               || (jobs.back()->access == JournalAccess::Write && m_jobs.front()->access == JournalAccess::Write))) {
+        jobs.push_back(m_jobs.front());
         m_jobs.pop_front();
     }
-    if (jobs.empty())
-        m_working = false;
+    m_isWorking = !jobs.empty();
     return jobs;
 }
 
-void JournalWorker::workOff()
+void JournalWorker::run(std::span<Job *const> jobs)
 {
-    for (auto jobs = next(); !jobs.empty(); jobs = next()) {
-        if (jobs.size() == 1 || !writeTogether(jobs)) {
-            for (const Job &job : jobs) {
-                job.work(m_store);
-                job.tell();
-            }
-            continue;
+    const auto work = [&]() -> Result<void> {
+        for (Job *job : jobs) {
+            job->outcome = job->work(m_file);
+            if (!job->outcome && job->outcome.error().kind == ErrorKind::Unavailable)
+                return job->outcome;
         }
-        for (const Job &job : jobs)
-            job.tell();
+        return {};
+    };
+    Job &first = *jobs.front();
+    auto done = first.access == JournalAccess::Recover ? Result<void>() : m_file.open();
+    if (done)
+        done = first.access == JournalAccess::Write ? m_file.transact(work) : work();
+    if (!done) {
+        m_file.noteFailure(done.error());
+        if (jobs.size() > 1) {
+            for (Job *const &job : jobs)
+                run({&job, 1});
+            return;
+        }
+        first.outcome = done;
+        if (first.entry != 0)
+            m_file.lostEntries().insert(first.entry);
     }
-}
-
-bool JournalWorker::writeTogether(const std::vector<Job> &jobs)
-{
-    if (!m_store.beginTogether())
-        return false;
-    for (const Job &job : jobs) {
-        if (m_store.isTogetherUndone())
-            break;
-        job.work(m_store);
+    std::vector<std::coroutine_handle<>> waiters;
+    waiters.reserve(jobs.size());
+    for (Job *job : jobs) {
+        job->trouble = m_file.trouble();
+        job->idKey = m_file.idKey();
+        waiters.push_back(job->waiter);
     }
-    return m_store.endTogether().has_value();
+    // Through the application, because callers are answered even after the journal is destroyed.
+    const auto resume = [waiters = std::move(waiters)] {
+        for (const auto waiter : waiters)
+            waiter.resume();
+    };
+    QMetaObject::invokeMethod(QCoreApplication::instance(), resume, Qt::QueuedConnection);
 }
 
 } // namespace dlo

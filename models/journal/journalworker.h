@@ -3,77 +3,100 @@
 
 #pragma once
 
-#include "journal/journalstore.h"
+#include "journal/journal.h"
+#include "journal/journalfile.h"
+#include "storage/serialworker.h"
 
-#include <QFuture>
 #include <QMutex>
-#include <QPromise>
-#include <QThreadPool>
+#include <QPointer>
 
+#include <coroutine>
 #include <deque>
 #include <functional>
-#include <memory>
-#include <optional>
-#include <type_traits>
-#include <utility>
-#include <vector>
+#include <span>
 
 namespace dlo {
 
-/*! The one thread that works on a journal's file, because a database connection belongs to the thread that opened it.
+enum class JournalAccess : std::uint8_t
+{
+    Read, //!< in no transaction, and without Journal::changed()
+    Write, //!< in a shared transaction; may run twice, and a refusal is not rolled back
+    WriteAlone, //!< the call makes its own transaction
+    Recover, //!< also on a file that cannot be opened
+};
 
-    What is asked for while the disk is busy is written together, in one transaction: many letters under way wait for
-   the disk once, not once each. Nothing is answered before it is on disk. When writing together fails as a whole,
-   nothing of it was written, and each is tried by itself, so that each has its own answer. Calls are carried out in
-   their order.
-
-    Any thread may call; answers come through the future. */
+/*! Runs calls on a journal's file in order, on one thread, with group commit: the writes of one turn of the event loop,
+    and those that arrive while the disk is busy, share a transaction. Nothing is answered before it is on disk. If the
+    transaction fails, each write is retried alone, so that each has its own answer. Call it from the GUI thread. */
 class JournalWorker
 {
 public:
-    explicit JournalWorker(const QString &file);
-    ~JournalWorker(); //!< waits for what is being written
-    JournalWorker(const JournalWorker &) = delete;
-    JournalWorker &operator=(const JournalWorker &) = delete;
+    explicit JournalWorker(const QString &path);
+    ~JournalWorker(); //!< waits for all calls
+    Q_DISABLE_COPY_MOVE(JournalWorker)
 
-    //! Calls that are written in one transaction at most: what they hold is in memory meanwhile.
-    static constexpr std::size_t maxTogether = 256;
-
-    //! \a call (JournalStore &) may be carried out twice when \a joins: it may be written together with others.
-    template <typename Call>
-    auto run(Call call, bool joins)
+    //! Runs \a call (JournalFile &). Cancelled without a journal. If the file fails, \a entry (0: none) is lost, see
+    //! JournalFile::lostEntries().
+    template <typename Call, typename Answer = std::invoke_result_t<Call &, JournalFile &>>
+    // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
+    static QCoro::Task<Answer> ask(QPointer<Journal> journal, JournalAccess access, Call call, qint64 entry = 0)
     {
-        using Answer = std::invoke_result_t<Call, JournalStore &>;
-        auto promise = std::make_shared<QPromise<Answer>>();
-        auto answer = std::make_shared<std::optional<Answer>>();
-        promise->start();
-        add({.work = [answer, todo = std::move(call)](JournalStore &store) mutable { answer->emplace(todo(store)); },
-             .tell =
-                 [answer, promise] {
-                     promise->addResult(*std::move(*answer));
-                     promise->finish();
-                 },
-             .joins = joins});
-        return promise->future();
+        if (!journal)
+            co_return fail({.kind = ErrorKind::Cancelled, .code = QStringLiteral("stopped")});
+        Answer answer;
+        Job job{.worker = journal->m_worker.get(), .access = access, .entry = entry};
+        job.work = [&](JournalFile &file) {
+            answer = call(file);
+            return answer ? Result<void>() : fail(answer.error());
+        };
+        co_await job;
+        if (journal && job.outcome && access != JournalAccess::Read)
+            Q_EMIT journal->changed();
+        if (journal)
+            journal->note(job.trouble, job.idKey);
+        if (!job.outcome)
+            co_return fail(job.outcome.error());
+        co_return std::move(answer);
     }
 
 private:
+    //! Lives in the frame of the coroutine that awaits it.
     struct Job
     {
-        std::function<void(JournalStore &)> work;
-        std::function<void()> tell;
-        bool joins = false;
-    };
-    void add(Job job);
-    void workOff();
-    [[nodiscard]] std::vector<Job> next();
-    [[nodiscard]] bool writeTogether(const std::vector<Job> &jobs);
+        JournalWorker *worker = nullptr;
+        JournalAccess access = JournalAccess::Read;
+        qint64 entry = 0;
+        std::function<Result<void>(JournalFile &)> work = {};
+        std::coroutine_handle<> waiter = {};
+        Result<void> outcome = {};
+        std::optional<Error> trouble = std::nullopt;
+        Secret idKey = {};
 
-    QThreadPool m_pool;
-    JournalStore m_store; //!< of the pool's thread
-    QMutex m_mutex; //!< for what follows
-    std::deque<Job> m_jobs;
-    bool m_working = false;
+        [[nodiscard]] static bool await_ready() { return false; }
+        void await_suspend(std::coroutine_handle<> handle);
+        static void await_resume() { }
+    };
+    void start();
+    [[nodiscard]] std::vector<Job *> takeBatch();
+    void run(std::span<Job *const> jobs);
+
+    JournalFile m_file; //!< of the worker thread
+    QObject m_context;
+    bool m_startIsPosted = false;
+    QMutex m_mutex; //!< for the next two
+    std::deque<Job *> m_jobs;
+    bool m_isWorking = false;
+    SerialWorker m_thread;
 };
+
+//! Calls function(file, arguments...) on the worker of \a journal.
+template <JournalAccess access = JournalAccess::Read, typename Function, typename... Arguments>
+auto callJournal(Journal *journal, Function function, Arguments... arguments)
+{
+    return JournalWorker::ask(
+        journal, access, [function = std::move(function), ... arguments = std::move(arguments)](JournalFile &file) {
+            return std::invoke(function, file, arguments...);
+        });
+}
 
 } // namespace dlo

@@ -3,16 +3,13 @@
 
 #include "journal/letterhistory.h"
 
-#include "journal/archivesql.h"
+#include "journal/journalfile.h"
 #include "journal/trashquery.h"
 #include "journal/journalrow.h"
-#include "journal/journaltransaction.h"
+#include "journal/journalschema.h"
 #include "journal/letterrecord.h"
 
 #include <QSet>
-#include <QSqlDatabase>
-#include <QSqlQuery>
-#include <QVariant>
 
 #include <algorithm>
 #include <deque>
@@ -55,8 +52,8 @@ bool wentTo(const JournalEntry &sending, const QString &queue)
 class Reader
 {
 public:
-    Reader(const QSqlDatabase &db, QString broker, LetterHistory &history)
-        : m_db(db)
+    Reader(JournalFile &file, QString broker, LetterHistory &history)
+        : m_file(file)
         , m_broker(std::move(broker))
         , m_history(history)
     { }
@@ -64,7 +61,7 @@ public:
     //! Own actions, then both ways along the links.
     Result<void> follow(const Letter &letter)
     {
-        auto own = select(u"broker=? AND letter_key=?"_s, {m_broker, letter.key.toString()});
+        auto own = actionsOn(letter.key);
         if (!own)
             return fail(own.error());
         m_keys.insert(letter.key.toString());
@@ -75,13 +72,14 @@ public:
         return goOn(std::move(*own));
     }
 
-    Result<void> addSameContent(const DeadLetter &letter, const Secret &key)
+    Result<void> addSameContent(const DeadLetter &letter)
     {
-        if (!letter.payload.isPresent() || key.isEmpty())
+        if (!letter.payload.isPresent())
             return {};
-        const QByteArray hash = journalrow::hashOf(letter.payload.view(), key);
+        const QByteArray hash = journalrow::hashOf(letter.payload.view(), m_file.idKey());
         for (const auto &column : {u"letter_hash"_s, u"sent_hash"_s}) {
-            auto alike = select(u"%1 IS NOT NULL AND substr(%1,1,8)=? AND %1=? AND broker=?"_s.arg(column),
+            const auto isIndexed = column == "sent_hash"_L1 ? journalrow::sentOtherBytes : "letter_hash IS NOT NULL"_L1;
+            auto alike = select(u"%1 AND substr(%2,1,8)=? AND %2=? AND +broker=?"_s.arg(isIndexed, column),
                                 {hash.first(8), hash, m_broker});
             if (!alike)
                 return fail(alike.error());
@@ -97,27 +95,30 @@ public:
 private:
     Result<std::vector<Found>> select(const QString &where, const QVariantList &values) const
     {
-        auto rows = archivesql::select(
-            m_db,
+        auto rows = m_file.query(
             u"SELECT %1, payload_kept, letter_hash, sent_hash FROM entries WHERE %2 ORDER BY id DESC LIMIT %3"_s.arg(
                 journalrow::columns, where, QString::number(LetterHistory::mostEntries + 1)),
             values);
-        if (!rows)
-            return fail(rows.error());
         std::vector<Found> found;
-        while (rows->next()) {
+        while (rows.next()) {
             Found each;
-            each.entry.entry = journalrow::entryOf(*rows);
-            if (auto letter = readLetterRecord(rows->value(u"letter"_s).toByteArray()))
+            each.entry.entry = journalrow::entryOf(rows.row());
+            if (auto letter = readLetterRecord(rows.value(u"letter"_s).toByteArray()))
                 each.letter = std::move(*letter);
-            const auto own = rows->value(u"letter_hash"_s).toByteArray();
-            const auto sent = rows->value(u"sent_hash"_s).toByteArray();
+            const auto own = rows.value(u"letter_hash"_s).toByteArray();
+            const auto sent = rows.value(u"sent_hash"_s).toByteArray();
             each.entry.edited = !own.isEmpty() && !sent.isEmpty() && own != sent;
             each.entry.isKept
-                = fateOf(each.entry.entry) && rows->value(u"payload_kept"_s).toInt() != journalrow::Emptied;
+                = fateOf(each.entry.entry) && rows.value(u"payload_kept"_s).toInt() != journalrow::Emptied;
             found.push_back(std::move(each));
         }
-        return found;
+        return rows.result(std::move(found));
+    }
+
+    Result<std::vector<Found>> actionsOn(const LetterKey &letter) const
+    {
+        return select(u"broker=? AND %1=?"_s.arg(journalrow::messageKey),
+                      {m_broker, journalrow::messageKeyOf(letter.toString())});
     }
 
     void add(const Found &found, Kinship kinship, KinshipBy by)
@@ -183,7 +184,7 @@ private:
         for (; !open.empty() && m_history.isWhole; open.pop_front()) {
             const JournalEntry sending = open.front().entry.entry;
             if (sending.diedAgainAt) {
-                auto noted = select(u"broker=? AND letter_key=?"_s, {m_broker, sending.diedAs.toString()});
+                auto noted = actionsOn(sending.diedAs);
                 if (!noted)
                     return fail(noted.error());
                 for (const Found &each : *noted) {
@@ -195,8 +196,8 @@ private:
             }
             if (sending.newTransactionId.isEmpty())
                 continue;
-            auto found = select(u"broker=? AND %1=?"_s.arg(archivesql::letterTransaction),
-                                {m_broker, archivesql::encodedTransaction(sending.newTransactionId)});
+            const QString encoded = LetterKey{.transactionId = sending.newTransactionId}.toString().section(u'/', 3, 3);
+            auto found = select(u"broker=? AND %1=?"_s.arg(journalrow::letterTransaction), {m_broker, encoded});
             if (!found)
                 return fail(found.error());
             for (const Found &each : *found) {
@@ -221,7 +222,7 @@ private:
         return true;
     }
 
-    const QSqlDatabase &m_db;
+    JournalFile &m_file;
     QString m_broker;
     LetterHistory &m_history;
     QSet<qint64> m_ids;
@@ -230,19 +231,22 @@ private:
 
 } // namespace
 
-Result<LetterHistory> read(const QSqlDatabase &db, const QString &broker, const DeadLetter &letter, const Secret &key)
+Result<LetterHistory> read(JournalFile &file, const QString &broker, const DeadLetter &letter)
 {
+    if (const auto indexed = journalschema::createBrowsingIndexes(file.database()); !indexed)
+        return fail(indexed.error());
     LetterHistory history;
-    Reader reader(db, journalrow::text(broker), history);
+    Reader reader(file, broker, history);
     if (auto followed
         = reader.follow({.key = letter.key(), .messageId = letter.messageId, .diedIn = letter.home().queue});
         !followed)
         return fail(followed.error());
-    if (auto alike = reader.addSameContent(letter, key); !alike)
+    if (auto alike = reader.addSameContent(letter); !alike)
         return fail(alike.error());
     std::ranges::sort(history.entries, std::ranges::greater(), [](const HistoryEntry &each) { return each.entry.id; });
-    const auto seen = archivesql::number(db, u"SELECT at FROM seen WHERE broker=? AND letter_key=?"_s,
-                                         {journalrow::text(broker), letter.key().toString()});
+    const auto seen
+        = file.query(u"SELECT at FROM seen WHERE broker=? AND letter_key=?"_s, {broker, letter.key().toString()})
+              .number();
     if (!seen)
         return fail(seen.error());
     if (*seen > 0)
@@ -250,14 +254,11 @@ Result<LetterHistory> read(const QSqlDatabase &db, const QString &broker, const 
     return history;
 }
 
-Result<void> noteSeen(const QSqlDatabase &db, const QString &broker, const LetterKey &letter, EpochMs at)
+Result<void> noteSeen(JournalFile &file, const QString &broker, const LetterKey &letter, EpochMs at)
 {
-    QSqlQuery query(db);
-    query.prepare(u"INSERT OR IGNORE INTO seen (broker, letter_key, at) VALUES (?,?,?)"_s);
-    query.addBindValue(journalrow::text(broker));
-    query.addBindValue(letter.toString());
-    query.addBindValue(at);
-    return query.exec() ? Result<void>() : fail(journalError(query.lastError()));
+    return file
+        .query(u"INSERT OR IGNORE INTO seen (broker, letter_key, at) VALUES (?,?,?)"_s, {broker, letter.toString(), at})
+        .result();
 }
 
 } // namespace dlo::letterhistory

@@ -4,7 +4,6 @@
 #pragma once
 
 #include "core/result.h"
-#include "core/secret.h"
 #include "journal/journal.h"
 #include "journal/kinship.h"
 
@@ -12,9 +11,9 @@
 #include <optional>
 #include <vector>
 
-class QSqlDatabase;
-
 namespace dlo {
+
+class JournalFile;
 
 //! What an entry of the journal has to do with a letter.
 enum class Kinship : std::uint8_t
@@ -52,12 +51,10 @@ struct LetterHistory
    (JournalEntry::diedAs). */
 namespace letterhistory {
 
-//! \a key: of the journal, for letters of the same content; the payload's bytes are those of \a letter. On the thread
-//! of \a db.
-[[nodiscard]] Result<LetterHistory> read(const QSqlDatabase &db, const QString &broker, const DeadLetter &letter,
-                                         const Secret &key);
+//! With a payload, also finds letters of the same content. On the journal's worker.
+[[nodiscard]] Result<LetterHistory> read(JournalFile &file, const QString &broker, const DeadLetter &letter);
 //! Writes down that a letter was shown, unless it was before.
-[[nodiscard]] Result<void> noteSeen(const QSqlDatabase &db, const QString &broker, const LetterKey &letter, EpochMs at);
+[[nodiscard]] Result<void> noteSeen(JournalFile &file, const QString &broker, const LetterKey &letter, EpochMs at);
 
 } // namespace letterhistory
 

@@ -89,7 +89,9 @@ std::optional<std::vector<Header>> readHeadersRecord(const QByteArray &bytes)
 
 QByteArray writeLetterRecord(const DeadLetter &letter)
 {
+    constexpr qsizetype typicalSize = 1000;
     QByteArray bytes;
+    bytes.reserve(typicalSize);
     QDataStream stream(&bytes, QIODevice::WriteOnly);
     stream.setVersion(QDataStream::Qt_6_5);
     stream << recordVersion << letter.rowId << letter.messageId << letter.transactionId << letter.address.queue;

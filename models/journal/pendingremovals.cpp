@@ -4,47 +4,32 @@
 #include "journal/pendingremovals.h"
 
 #include "journal/journalrow.h"
-#include "journal/journaltransaction.h"
 #include "journal/letterrecord.h"
-
-#include <QSqlQuery>
 
 using namespace Qt::StringLiterals;
 
 namespace dlo::pendingremovals {
 
-namespace {
-Result<void> execute(Statements &statements, const QString &sql, const QVariantList &values)
+Result<void> prepare(JournalFile &file, qint64 entry, const std::vector<TakenAlong> &takenAlong, bool isDeferred)
 {
-    auto query = statements.use(sql);
-    for (const QVariant &value : values)
-        query->addBindValue(value);
-    return query->exec() ? Result<void>() : fail(journalError(query->lastError()));
-}
-} // namespace
-
-QStringList create()
-{
-    return {u"CREATE TABLE pending_removals (entry INTEGER NOT NULL, letter_key TEXT NOT NULL, letter BLOB NOT NULL, "
-            "payload_kept INTEGER NOT NULL, payload BLOB, letter_hash BLOB, side_effect INTEGER NOT NULL, "
-            "UNIQUE (entry, letter_key))"_s,
-            u"CREATE INDEX side_effects_of_run ON entries(run) WHERE side_effect"_s};
-}
-
-Result<void> add(Statements &statements, qint64 entry, const TakenAlong &row, const Secret &key)
-{
-    const DeadLetter &letter = row.letter;
-    const auto kept = journalrow::payloadKept(letter);
-    const QByteArray payload = letter.payload.size() > 0 ? letter.payload.bytes() : QByteArray("");
-    // Resolving an entry adds its rows again, when it is no longer known which were selected.
-    return execute(statements, u"INSERT OR IGNORE INTO pending_removals VALUES (?,?,?,?,?,?,?)"_s,
-                   {entry, letter.key().toString(), writeLetterRecord(letter), int(kept),
-                    kept == journalrow::Kept ? QVariant(payload) : QVariant(),
-                    letter.payload.isPresent() ? QVariant(journalrow::hashOf(payload, key)) : QVariant(),
-                    row.isSideEffect ? 1 : 0});
+    for (const TakenAlong &row : takenAlong) {
+        const DeadLetter &letter = row.letter;
+        const auto kept = journalrow::payloadKept(letter);
+        const QByteArray payload = letter.payload.bytes();
+        const auto hash = letter.payload.isPresent() ? QVariant(journalrow::hashOf(payload, file.idKey())) : QVariant();
+        // Resolving an entry adds its rows again, when it is no longer known which were selected.
+        auto added = file.query(u"INSERT OR IGNORE INTO pending_removals VALUES (?,?,?,?,?,?,?)"_s,
+                                {entry, letter.key().toString(), writeLetterRecord(letter), int(kept),
+                                 kept == journalrow::Kept ? QVariant(payload) : QVariant(), hash, row.isSideEffect})
+                         .result();
+        if (!added)
+            return added;
+    }
+    return isDeferred ? file.query(u"UPDATE entries SET removes_original=0 WHERE id=?"_s, {entry}).result()
+                      : Result<void>();
 }
 
-Result<void> close(Statements &statements, qint64 entry, bool removed)
+Result<void> close(JournalFile &file, qint64 entry, bool removed)
 {
     static const QString intoTrash
         = u"INSERT INTO entries (at, changed_at, broker, account, connection, connection_name, who, run, action, step, "
@@ -54,19 +39,14 @@ Result<void> close(Statements &statements, qint64 entry, bool removed)
           "CASE WHEN p.side_effect THEN 'remove' ELSE e.action END, "
           "'gone', 'taken-along', '', '', '', 1, 0, p.letter_key, p.letter, p.payload_kept, p.payload, "
           "p.letter_hash, p.side_effect FROM pending_removals p JOIN entries e ON e.id=p.entry WHERE p.entry=?"_s;
-    {
-        auto any = statements.use(u"SELECT 1 FROM pending_removals WHERE entry=?"_s);
-        any->addBindValue(entry);
-        if (!any->exec())
-            return fail(journalError(any->lastError()));
-        if (!any->next())
-            return {};
-    }
+    const auto any = file.query(u"SELECT 1 FROM pending_removals WHERE entry=?"_s, {entry}).hasRow();
+    if (!any || !*any)
+        return any ? Result<void>() : fail(any.error());
     // Emptying the trash must not leave a payload behind in a free page of this table.
-    auto done = execute(statements, u"PRAGMA secure_delete=ON"_s, {});
+    auto done = file.database().run(u"PRAGMA secure_delete=ON"_s);
     if (done && removed)
-        done = execute(statements, intoTrash, {entry});
-    return done ? execute(statements, u"DELETE FROM pending_removals WHERE entry=?"_s, {entry}) : done;
+        done = file.query(intoTrash, {entry}).result();
+    return done ? file.query(u"DELETE FROM pending_removals WHERE entry=?"_s, {entry}).result() : done;
 }
 
 } // namespace dlo::pendingremovals

@@ -5,6 +5,7 @@
 
 #include "journal/journal.h"
 #include "brokers/endpointoptions.h"
+#include "brokers/lease.h"
 
 using namespace Qt::StringLiterals;
 
@@ -102,6 +103,8 @@ HaltReason haltFor(const Verdict &verdict)
         return HaltReason::Journal;
     if (isAccountError(*verdict.error))
         return HaltReason::OtherAccount;
+    if (verdict.error->code == leaseLostError().code)
+        return HaltReason::LeaseLost;
     switch (verdict.error->kind) {
     case ErrorKind::Auth:
         return HaltReason::Auth;

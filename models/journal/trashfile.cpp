@@ -3,13 +3,8 @@
 
 #include "journal/trashfile.h"
 
-#include "journal/archivesql.h"
 #include "journal/journalrow.h"
 #include "journal/letterrecord.h"
-
-#include <QSqlDatabase>
-#include <QSqlQuery>
-#include <QVariant>
 
 #include <algorithm>
 #include <array>
@@ -57,22 +52,38 @@ Statement statement(const TrashQuery &query, bool withPayload)
     Statement made{.sql = u"SELECT %1, payload_kept, length(payload) AS payload_bytes%2 FROM entries "
                           "WHERE id<? AND id>=? AND %3"_s.arg(journalrow::columns,
                                                               withPayload ? ", payload"_L1 : QLatin1StringView(),
-                                                              archivesql::isTrash),
+                                                              journalrow::isTrash),
                    .values = {}};
     const auto add = [&made](QLatin1StringView condition, const QVariant &value) {
         made.sql += condition;
         made.values.append(value);
     };
     if (query.broker)
-        add(" AND +broker=?"_L1, journalrow::text(*query.broker));
+        add(" AND +broker=?"_L1, *query.broker);
     if (query.connection)
-        add(" AND connection=?"_L1, journalrow::text(*query.connection));
+        add(" AND connection=?"_L1, *query.connection);
     if (query.from)
         add(" AND +at>=?"_L1, *query.from);
     if (query.until)
         add(" AND +at<?"_L1, *query.until);
     made.sql += " ORDER BY id DESC"_L1;
     return made;
+}
+
+//! Nothing if the row is not in the trash.
+std::optional<TrashedLetter> letterOf(const QSqlQuery &row)
+{
+    TrashedLetter found;
+    found.entry = journalrow::entryOf(row);
+    const auto fate = fateOf(found.entry);
+    if (!fate)
+        return std::nullopt;
+    found.fate = *fate;
+    if (auto letter = readLetterRecord(row.value(u"letter"_s).toByteArray()))
+        found.letter = std::move(*letter);
+    found.kept = keptOf(row.value(u"payload_kept"_s).toInt());
+    found.payloadBytes = row.value(u"payload_bytes"_s).toLongLong();
+    return found;
 }
 
 } // namespace
@@ -91,26 +102,11 @@ TrashKept keptOf(int kept)
     }
 }
 
-std::optional<TrashedLetter> letterOf(const QSqlQuery &row)
-{
-    TrashedLetter found;
-    found.entry = journalrow::entryOf(row);
-    const auto fate = fateOf(found.entry);
-    if (!fate)
-        return std::nullopt;
-    found.fate = *fate;
-    if (auto letter = readLetterRecord(row.value(u"letter"_s).toByteArray()))
-        found.letter = std::move(*letter);
-    found.kept = keptOf(row.value(u"payload_kept"_s).toInt());
-    found.payloadBytes = row.value(u"payload_bytes"_s).toLongLong();
-    return found;
-}
-
-Result<TrashPage> page(const QSqlDatabase &db, const TrashQuery &query, const TrashWords &words,
-                       std::optional<qint64> below, qsizetype most, const QDeadlineTimer &until)
+Result<TrashPage> page(JournalFile &file, const TrashQuery &query, const TrashWords &words, std::optional<qint64> below,
+                       qsizetype most, const QDeadlineTimer &until)
 {
     if (!below) {
-        const auto newest = archivesql::number(db, u"SELECT max(id) FROM entries"_s);
+        const auto newest = file.query(u"SELECT max(id) FROM entries"_s).number();
         if (!newest)
             return fail(newest.error());
         below = *newest + 1;
@@ -119,14 +115,12 @@ Result<TrashPage> page(const QSqlDatabase &db, const TrashQuery &query, const Tr
     const Statement wanted = statement(query, !words.isEmpty());
     while (*below > 1) {
         const qint64 floor = std::max<qint64>(1, *below - window);
-        auto rows = archivesql::select(db, wanted.sql, QVariantList{*below, floor} + wanted.values);
-        if (!rows)
-            return fail(rows.error());
-        while (rows->next()) {
-            below = rows->value(0).toLongLong();
-            page.reached = rows->value(1).toLongLong();
-            auto found = letterOf(*rows);
-            const auto payload = words.isEmpty() ? QByteArray() : rows->value(u"payload"_s).toByteArray();
+        auto rows = file.query(wanted.sql, QVariantList{*below, floor} + wanted.values);
+        while (rows.next()) {
+            below = rows.value(0).toLongLong();
+            page.reached = rows.value(1).toLongLong();
+            auto found = letterOf(rows.row());
+            const auto payload = words.isEmpty() ? QByteArray() : rows.value(u"payload"_s).toByteArray();
             if (found && areIn(words, *found, payload))
                 page.letters.push_back(std::move(*found));
             if (qsizetype(page.letters.size()) >= most || until.hasExpired()) {
@@ -134,6 +128,8 @@ Result<TrashPage> page(const QSqlDatabase &db, const TrashQuery &query, const Tr
                 return page;
             }
         }
+        if (const auto read = rows.result(); !read)
+            return fail(read.error());
         below = floor;
         if (until.hasExpired())
             break;
@@ -143,30 +139,28 @@ Result<TrashPage> page(const QSqlDatabase &db, const TrashQuery &query, const Tr
     return page;
 }
 
-Result<Place> count(const QSqlDatabase &db, Place place, TrashSurvey &survey, const QDeadlineTimer &until)
+Result<Place> count(JournalFile &file, Place place, TrashSurvey &survey, const QDeadlineTimer &until)
 {
     constexpr int atOnce = 500;
     while (!place.isEnd && !until.hasExpired()) {
-        auto rows
-            = archivesql::select(db,
-                                 u"SELECT at, id, %1, %2, step IN %3 FROM entries WHERE %4 AND action<>'purge' AND "
-                                 "(at, id)>(?, ?) ORDER BY at, id LIMIT %5"_s.arg(
-                                     archivesql::keptBytes, archivesql::isTrash, journalrow::openSteps,
-                                     archivesql::isKept, QString::number(atOnce)),
-                                 {place.at, place.id});
-        if (!rows)
-            return fail(rows.error());
+        auto rows = file.query(u"SELECT at, id, %1, %2, step IN %3 FROM entries WHERE %4 AND action<>'purge' AND "
+                               "(at, id)>(?, ?) ORDER BY at, id LIMIT %5"_s.arg(
+                                   journalrow::keptBytes, journalrow::isTrash, journalrow::openSteps,
+                                   journalrow::isKept, QString::number(atOnce)),
+                               {place.at, place.id});
         int seen = 0;
-        for (; rows->next(); ++seen) {
-            place = {.at = rows->value(0).toLongLong(), .id = rows->value(1).toLongLong()};
-            const qint64 bytes = rows->value(2).toLongLong();
-            ++(rows->value(3).toBool() ? survey.letters : survey.others);
+        for (; rows.next(); ++seen) {
+            place = {.at = rows.value(0).toLongLong(), .id = rows.value(1).toLongLong()};
+            const qint64 bytes = rows.value(2).toLongLong();
+            ++(rows.value(3).toBool() ? survey.letters : survey.others);
             survey.bytes += bytes;
-            if (rows->value(4).toBool()) {
+            if (rows.value(4).toBool()) {
                 ++survey.open;
                 survey.openBytes += bytes;
             }
         }
+        if (const auto read = rows.result(); !read)
+            return fail(read.error());
         place.isEnd = seen < atOnce;
     }
     return place;

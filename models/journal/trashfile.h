@@ -5,19 +5,16 @@
 
 #include "journal/trashquery.h"
 #include "journal/trashwords.h"
-#include "core/result.h"
+#include "journal/journalfile.h"
 
 #include <QDeadlineTimer>
-
-class QSqlDatabase;
-class QSqlQuery;
 
 //! The trash as it lies in the journal's file: a piece of work each, so that what is asked of the file meanwhile has
 //! its turn. On the thread of the database.
 namespace dlo::trashfile {
 
 //! Letters in entries below \a below (nothing: from the newest), at most \a most, until \a until.
-[[nodiscard]] Result<TrashPage> page(const QSqlDatabase &db, const TrashQuery &query, const TrashWords &words,
+[[nodiscard]] Result<TrashPage> page(JournalFile &file, const TrashQuery &query, const TrashWords &words,
                                      std::optional<qint64> below, qsizetype most, const QDeadlineTimer &until);
 
 //! Where counting goes on.
@@ -28,11 +25,7 @@ struct Place
     bool isEnd = false;
 };
 //! Adds to \a survey what comes after \a place, until \a until.
-[[nodiscard]] Result<Place> count(const QSqlDatabase &db, Place place, TrashSurvey &survey,
-                                  const QDeadlineTimer &until);
-
-//! Of a row with journalrow::columns, payload_kept and length(payload) as payload_bytes; nothing: not in the trash.
-[[nodiscard]] std::optional<TrashedLetter> letterOf(const QSqlQuery &row);
+[[nodiscard]] Result<Place> count(JournalFile &file, Place place, TrashSurvey &survey, const QDeadlineTimer &until);
 
 //! Of a value of journalrow::PayloadKept.
 [[nodiscard]] TrashKept keptOf(int kept);

@@ -96,6 +96,9 @@ struct Verdict
 }
 
 //! Does this stand for all dead letters of a queue or group (isOfAll())?
-[[nodiscard]] bool isPurge(const LetterKey &key);
+[[nodiscard]] inline bool isPurge(const LetterKey &key)
+{
+    return key.rowId.isEmpty() && key.transactionId.isEmpty() && key.partitionId.isEmpty() && key.failedAt == 0;
+}
 
 } // namespace dlo

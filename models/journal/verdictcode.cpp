@@ -69,6 +69,7 @@ constexpr std::array verdictNames{
     NamedCode{VerdictCode::MoveFound, "move-found"_L1},
     NamedCode{VerdictCode::NoMove, "no-move"_L1},
     NamedCode{VerdictCode::OtherMove, "other-move"_L1},
+    NamedCode{VerdictCode::AmbiguousIdentity, "ambiguous-identity"_L1},
     NamedCode{VerdictCode::SettledByHand, "settled-by-hand"_L1},
 };
 static_assert(verdictNames.size() + 1 == std::size_t(VerdictCode::SettledByHand));
@@ -134,6 +135,8 @@ QString codeName(HaltReason reason)
         return u"plan-file-not-read"_s;
     case HaltReason::SecondOperator:
         return u"second-operator"_s;
+    case HaltReason::LeaseLost:
+        return u"lease-lost"_s;
     }
     return {};
 }

@@ -74,6 +74,7 @@ enum class VerdictCode : std::uint8_t
     MoveFound,
     NoMove,
     OtherMove,
+    AmbiguousIdentity, //!< the broker cannot tell the letter from an identical one (Identity::Weak)
     SettledByHand,
 };
 
@@ -99,6 +100,7 @@ enum class HaltReason : std::uint8_t
     PlanFileChanged,
     PlanFileNotRead,
     SecondOperator, //!< somebody else seems to redrive the same letters
+    LeaseLost, //!< the broker took back the letters that the run held
 };
 
 //! Why a letter is left alone before any request is made.

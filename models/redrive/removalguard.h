@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "journal/journal.h"
 #include "redrive/letterlook.h"
 #include "redrive/redriverequest.h"
 
@@ -10,14 +11,6 @@
 #include <QList>
 
 namespace dlo {
-
-//! A dead letter that the removal of another one takes along.
-struct TakenAlong
-{
-    DeadLetter letter = {};
-    bool isSideEffect = true; //!< it was not selected
-    bool isOtherMessage = false; //!< nor was any other letter of its message: only by force
-};
 
 //! What may be done about one letter whose removal reaches others.
 struct RemovalDecision

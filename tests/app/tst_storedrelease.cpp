@@ -310,22 +310,11 @@ private Q_SLOTS:
         QCOMPARE(open.planFile, data(keptPlan));
     }
 
-    void summaryTablesAreAddedOnFirstUse_data()
+    void summaryTablesAreAddedByTheMigration()
     {
-        QTest::addColumn<int>("version");
-        QTest::newRow("version 5") << 5;
-        QTest::newRow("version 6") << 6;
-    }
-    void summaryTablesAreAddedOnFirstUse()
-    {
-        QFETCH(const int, version);
         const QString path = data(u"journal.sqlite"_s);
         const auto storedVersion = [&] { return qFromBigEndian<qint32>(contentsOf(path).sliced(60, 4).constData()); };
-        if (version == 6) {
-            Journal journal(path);
-            QVERIFY(await(journal.ready()));
-        }
-        QCOMPARE(storedVersion(), version);
+        QCOMPARE(storedVersion(), 5);
         QVERIFY(!contentsOf(path).contains("run_notes"));
         constexpr EpochMs checkedAt = failedAt + 3'600'000;
         {
@@ -337,7 +326,7 @@ private Q_SLOTS:
             QVERIFY(!runs.front().note.change && !runs.front().checkedAt);
             QVERIFY(await(redrivesummary::storeChecks(journal, {{{.run = 2}, checkedAt}})));
         }
-        QCOMPARE(storedVersion(), 6);
+        QCOMPARE(storedVersion(), 7);
         Journal journal(path);
         QCOMPARE(await(redrivesummary::runs(&journal)).value()[1].checkedAt, std::optional(checkedAt));
     }
@@ -348,7 +337,7 @@ private Q_SLOTS:
         {
             Journal journal(path);
             JournalArchive archive(journal);
-            QCOMPARE(await(archive.empty({1})).value().letters, 1); // before the tables exist
+            QCOMPARE(await(archive.empty({1})).value().letters, 1); // before there is a note
             const auto fix = deriveFix({.original = "{\"name\":\"Meier\"}", .edited = "{\"name\":\"Meyer\"}"});
             const SavedPlan plan{.head = {.action = RedriveAction::Republish, .change = fix.value()}};
             QVERIFY(await(redrivesummary::storeNote(&journal, 3, plan)));

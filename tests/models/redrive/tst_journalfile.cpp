@@ -69,7 +69,7 @@ void JournalFileTest::settingsOfTheFile()
     Journal journal(m_file);
     QVERIFY(await(journal.ready()));
     QCOMPARE(peek(m_file, u"PRAGMA journal_mode"_s), QStringList{u"wal"_s});
-    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"6"_s});
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"7"_s});
 }
 
 //! A file of an earlier version is brought up to date and keeps what it remembers.
@@ -96,6 +96,13 @@ void JournalFileTest::upgrades()
                            u"DROP INDEX died_as"_s,         u"DROP INDEX died_sent_as"_s,
                            u"DROP TABLE alerts"_s,          u"DROP INDEX side_effects_of_run"_s,
                            u"DROP TABLE pending_removals"_s};
+    statements += QStringList{u"DROP INDEX by_message"_s,
+                              u"DROP INDEX single_actions"_s,
+                              u"DROP TABLE handled_marks"_s,
+                              u"DROP TABLE seen"_s,
+                              u"DROP TABLE run_notes"_s,
+                              u"DROP TABLE repeat_checks"_s,
+                              u"CREATE INDEX by_letter ON entries(broker, letter_key, new_transaction_id)"_s};
     QStringList columns{u"died_at"_s, u"died_as"_s, u"died_by"_s, u"account"_s, u"side_effect"_s};
     if (version < 4) {
         statements += QStringList{u"DROP INDEX by_run"_s, u"DROP TABLE runs"_s};
@@ -124,7 +131,7 @@ void JournalFileTest::upgrades()
     QCOMPARE(await(journal.followed(entry().broker, 0))->size(), size_t(1));
     QCOMPARE(await(journal.noteDiedAgain(*next, sampleLetter(3).key(), 7)), true);
     QVERIFY(await(journal.addAlert({.queue = u"orders"_s})));
-    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"6"_s});
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"7"_s});
 }
 
 void JournalFileTest::survivesReopening()

@@ -77,6 +77,8 @@ private Q_SLOTS:
     void inTheirOrder();
     void theDiskIsFullInTheMiddle();
     void nothingIsToldBeforeItIsWritten();
+    void oneFailureSparesTheOthers();
+    void writtenAndAnsweredWhenTheJournalIsDestroyed();
 
 private:
     using Claims = std::vector<QCoro::Task<Result<qint64>>>;
@@ -104,8 +106,7 @@ void JournalTogetherTest::oneWaitForTheDisk()
     writer.end();
     for (auto &claim : claims)
         QVERIFY(await(std::move(claim)));
-    // The first alone perhaps, as it was being written when the others came.
-    QVERIFY(transactions(m_file) - before <= 2);
+    QCOMPARE(transactions(m_file) - before, 1);
     QCOMPARE(test::peek(m_file, u"SELECT count(*) FROM entries"_s), QStringList(QString::number(many)));
 }
 
@@ -207,6 +208,34 @@ void JournalTogetherTest::nothingIsToldBeforeItIsWritten()
         QVERIFY(id);
         QCOMPARE(test::peek(m_file, u"SELECT step FROM entries WHERE id=%1"_s.arg(*id)), QStringList(u"planned"_s));
     }
+}
+
+void JournalTogetherTest::oneFailureSparesTheOthers()
+{
+    Journal journal(m_file);
+    const auto id = await(journal.claim(entry(), sampleLetter(many + 1)));
+    QVERIFY(id);
+    QVERIFY(test::peek(m_file, u"CREATE TRIGGER fails AFTER UPDATE ON entries BEGIN SELECT RAISE(FAIL, 'no'); END"_s)
+                .isEmpty());
+    auto failing = journal.advance(*id, Step::Sending); // its change stays in the transaction
+    auto claims = claimMany(journal);
+    QCOMPARE(await(std::move(failing)).error().code, u"journal"_s);
+    for (auto &claim : claims)
+        QVERIFY(await(std::move(claim)));
+    QCOMPARE(test::peek(m_file, u"SELECT count(*) FROM entries WHERE step='planned'"_s),
+             QStringList(QString::number(many + 1)));
+}
+
+void JournalTogetherTest::writtenAndAnsweredWhenTheJournalIsDestroyed()
+{
+    Claims claims;
+    {
+        Journal journal(m_file);
+        claims = claimMany(journal);
+    }
+    QCOMPARE(test::peek(m_file, u"SELECT count(*) FROM entries"_s), QStringList(QString::number(many)));
+    for (auto &claim : claims)
+        QVERIFY(await(std::move(claim)));
 }
 
 QTEST_GUILESS_MAIN(JournalTogetherTest)

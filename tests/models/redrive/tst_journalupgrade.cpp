@@ -3,6 +3,9 @@
 
 #include "journalfixture.h"
 
+#include "journal/journalarchive.h"
+#include "journal/journalmarks.h"
+
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
@@ -18,18 +21,28 @@ using test::await;
 using test::peek;
 using test::sampleLetter;
 
-//! A file as version 4 left it (tests/data/journal/version-4.sql), brought up to date by one process or by several.
+//! A file as an earlier version left it (tests/data/journal), brought up to date by one process or by several.
 class JournalUpgradeTest : public QObject, protected test::JournalFixture
 {
     Q_OBJECT
 private Q_SLOTS:
+    void initTestCase_data()
+    {
+        QTest::addColumn<QString>("version");
+        QTest::newRow("from 4") << u"4"_s;
+        QTest::newRow("from 6") << u"6"_s;
+    }
     void init()
     {
+        QFETCH_GLOBAL(const QString, version);
+        m_version = version;
         setUp();
-        makeVersion4();
+        makeOldFile();
     }
     void cleanup() { tearDown(); }
     void keepsWhatItRemembers();
+    void stillGuardsAgainstSendingTwice();
+    void keepsTheTablesMadeOnFirstUse();
     void isTheSameAsANewOne();
     void severalProcessesAtOnce();
     void killedWhileItIsBroughtUpToDate();
@@ -37,7 +50,7 @@ private Q_SLOTS:
 
 private:
     //! The file with entries 1 (a republish that was done, of run 1), 2 (a replay of unknown outcome), 3 (a deletion).
-    void makeVersion4();
+    void makeOldFile();
     [[nodiscard]] std::unique_ptr<QProcess> helper() const
     {
         auto process = std::make_unique<QProcess>();
@@ -46,12 +59,14 @@ private:
         return process;
     }
     void verifyWhole();
+
+    QString m_version;
 };
 
-void JournalUpgradeTest::makeVersion4()
+void JournalUpgradeTest::makeOldFile()
 {
     QVERIFY(QDir().mkpath(QFileInfo(m_file).absolutePath()));
-    QFile text(QStringLiteral(DLO_TEST_DATA "/journal/version-4.sql"));
+    QFile text(QStringLiteral(DLO_TEST_DATA "/journal/version-%1.sql").arg(m_version));
     QVERIFY(text.open(QIODevice::ReadOnly));
     {
         auto db = QSqlDatabase::addDatabase(u"QSQLITE"_s, u"old"_s);
@@ -69,7 +84,7 @@ void JournalUpgradeTest::makeVersion4()
         db.close();
     }
     QSqlDatabase::removeDatabase(u"old"_s);
-    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"4"_s});
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{m_version});
 }
 
 void JournalUpgradeTest::verifyWhole()
@@ -78,7 +93,7 @@ void JournalUpgradeTest::verifyWhole()
     const auto entries = await(journal.entries());
     QVERIFY(entries);
     QCOMPARE(entries->size(), size_t(3));
-    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"6"_s});
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"7"_s});
     const JournalEntry &sent = entries->at(2);
     QCOMPARE(sent.id, 1);
     QCOMPARE(sent.letter, sampleLetter(1).key());
@@ -116,6 +131,35 @@ void JournalUpgradeTest::keepsWhatItRemembers()
     QVERIFY(await(journal.acknowledgeAlert(*alert, u"seen"_s, 5)));
 }
 
+void JournalUpgradeTest::stillGuardsAgainstSendingTwice()
+{
+    Journal journal(m_file);
+    QCOMPARE(await(journal.claim(entry(), sampleLetter(1))).error().code, u"sent-before"_s);
+    QCOMPARE(await(journal.claim(entry(), sampleLetter(2))).error().code, u"unresolved"_s);
+    DeadLetter sibling = sampleLetter(1);
+    sibling.rowId = u"another row"_s;
+    sibling.address.group = u"another group"_s;
+    QCOMPARE(await(journal.claim(entry(), sibling)).error().code, u"sent-before"_s);
+    QCOMPARE(
+        await(journal.countSentBefore(entry().broker, {sampleLetter(1).key(), sibling.key(), sampleLetter(4).key()})),
+        2);
+    QVERIFY(await(journal.claim(entry(), sampleLetter(4))));
+}
+
+void JournalUpgradeTest::keepsTheTablesMadeOnFirstUse()
+{
+    Journal journal(m_file);
+    JournalArchive archive(journal);
+    const bool hadThem = m_version == "6"_L1;
+    const auto history = await(archive.history(entry().broker, sampleLetter(1)));
+    QVERIFY(history);
+    QCOMPARE(history->entries.back().entry.id, 1);
+    QCOMPARE(history->seenAt.has_value(), hadThem);
+    for (const QString &table : {u"run_notes"_s, u"repeat_checks"_s})
+        QCOMPARE(peek(m_file, u"SELECT count(*) FROM "_s + table), QStringList(QString::number(hadThem ? 1 : 0)));
+    QCOMPARE(await(handledMarks(journal, entry().broker)->mark(sampleLetter(1).key())), true);
+}
+
 //! The same columns and indexes, whichever way it came to be.
 void JournalUpgradeTest::isTheSameAsANewOne()
 {
@@ -123,8 +167,10 @@ void JournalUpgradeTest::isTheSameAsANewOne()
     {
         Journal upgraded(m_file);
         Journal made(fresh);
-        QVERIFY(await(upgraded.ready()));
-        QVERIFY(await(made.ready()));
+        for (Journal *journal : {&upgraded, &made}) {
+            JournalArchive archive(*journal);
+            QVERIFY(await(archive.survey())); // creates the indexes for browsing
+        }
     }
     for (const QString &table : {u"entries"_s, u"alerts"_s, u"runs"_s, u"pending_removals"_s}) {
         const auto sql = u"SELECT name||' '||type||' '||\"notnull\"||' '||ifnull(dflt_value,'') FROM "
@@ -132,8 +178,8 @@ void JournalUpgradeTest::isTheSameAsANewOne()
         QVERIFY(peek(fresh, sql).size() > 5);
         QCOMPARE(peek(m_file, sql), peek(fresh, sql));
     }
-    const auto indexes = u"SELECT sql FROM sqlite_master WHERE type='index' AND sql<>'' ORDER BY name"_s;
-    QCOMPARE(peek(m_file, indexes), peek(fresh, indexes));
+    const auto schema = u"SELECT sql FROM sqlite_master WHERE sql<>'' AND name<>'entries' ORDER BY name"_s;
+    QCOMPARE(peek(m_file, schema), peek(fresh, schema));
 }
 
 void JournalUpgradeTest::severalProcessesAtOnce()
@@ -158,7 +204,7 @@ void JournalUpgradeTest::killedWhileItIsBroughtUpToDate()
     for (int round = 0; round < 8; ++round) {
         for (const QString &left : QFileInfo(m_file).dir().entryList(QDir::Files))
             QVERIFY(QFile::remove(QFileInfo(m_file).dir().filePath(left)));
-        makeVersion4();
+        makeOldFile();
         const auto process = helper();
         QVERIFY(process->waitForStarted());
         process->waitForReadyRead(3 * round); // a little later each time
@@ -178,7 +224,7 @@ void JournalUpgradeTest::noRoomForIt()
         const test::FullDisk full;
         QCOMPARE(await(journal.ready()).error().code, u"journal"_s);
     }
-    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"4"_s});
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{m_version});
     verifyWhole();
 }
 

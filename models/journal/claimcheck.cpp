@@ -1,0 +1,142 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "journal/claimcheck.h"
+
+#include "journal/journalrow.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo::claimcheck {
+
+namespace {
+
+//! The parts of LetterKey::toString().
+enum KeyPart : std::uint8_t
+{
+    RowId,
+    QueueName,
+    PartitionId,
+    TransactionId,
+    GroupName
+};
+
+QStringView part(QStringView key, KeyPart which)
+{
+    for (int i = 0; i < which; ++i)
+        key = key.sliced(key.indexOf(u'/') + 1);
+    return key.first(std::max<qsizetype>(0, key.indexOf(u'/')));
+}
+
+//! Would a purge or move of \a all, a queue or one group of it, take \a other along, or meet another one?
+bool isWithin(QStringView other, QStringView all)
+{
+    const QStringView group = part(other, GroupName);
+    const QStringView allGroup = part(all, GroupName);
+    return part(other, QueueName) == part(all, QueueName)
+        && (allGroup.isEmpty() || group.isEmpty() || group == allGroup);
+}
+
+enum Column : std::uint8_t
+{
+    Id,
+    Key,
+    StepName,
+    Owner,
+    WasSent,
+    SentAsId,
+    LeftOriginal,
+    Run
+};
+
+/*! The open or sent entries that can matter: those with the letter's queue, partition and transaction id, which are one
+    range of the index. A purge concerns every open entry; "+broker" makes SQLite read only those. */
+JournalQuery related(JournalFile &file, const JournalEntry &entry, const QString &key)
+{
+    static const QString select = u"SELECT id, letter_key, step, owner, may_have_been_sent AND action<>'remove', "
+                                  "new_transaction_id, NOT removes_original OR step='duplicate', run FROM entries "_s;
+    static const QString allOpen = select + u"WHERE +broker=? AND step IN %1"_s.arg(journalrow::openSteps);
+    static const QString inRange = select
+        + u"INDEXED BY by_message WHERE broker=? AND %1 BETWEEN ? AND ? AND (may_have_been_sent OR step IN %2)"_s.arg(
+            journalrow::messageKey, journalrow::openSteps);
+    if (isOfAll(entry.action))
+        return file.query(allOpen, {entry.broker});
+    const QString own = journalrow::messageKeyOf(key);
+    if (part(key, TransactionId).isEmpty())
+        return file.query(inRange, {entry.broker, own, own});
+    const QString address = u"%1/%2/%3"_s.arg(part(key, QueueName), part(key, PartitionId), part(key, TransactionId));
+    return file.query(inRange, {entry.broker, QString(address + u'/'), QString(address + u'0')}); // '0' follows '/'
+}
+
+//! Would \a entry repeat what the sent entry in \a row did?
+bool repeats(JournalQuery &row, const JournalEntry &entry, QStringView key, QStringView rowKey)
+{
+    if (rowKey != key) {
+        // Every consumer group got the copy that was sent for another group (queen-http.md 3.2). Within one run, the
+        // plan has already dealt with the letters of one message.
+        const QStringView group = part(key, GroupName);
+        return !group.isEmpty() && part(rowKey, GroupName) != group
+            && (entry.run == 0 || row.value(Run).toLongLong() != entry.run);
+    }
+    // A copy made with the letter kept counts, because an edit gives another transaction id, which the broker would
+    // accept. Every push from the trash is a further copy.
+    if (entry.action == RedriveAction::Push || row.value(LeftOriginal).toBool())
+        return true;
+    const QString sentAs = row.value(SentAsId).toString();
+    return !sentAs.isEmpty() && (sentAs == entry.newTransactionId || entry.otherTransactionIds.contains(sentAs));
+}
+
+} // namespace
+
+Result<Findings> check(JournalFile &file, const JournalEntry &entry, const QString &key)
+{
+    const bool sends = entry.action != RedriveAction::Remove && !isOfAll(entry.action) && !entry.knowsSentBefore;
+    Findings found;
+    auto rows = related(file, entry, key);
+    while (rows.next()) {
+        const QString other = rows.value(Key).toString();
+        found.wasSent = found.wasSent || (sends && rows.value(WasSent).toBool() && repeats(rows, entry, key, other));
+        const Step step = journalrow::stepOf(rows.value(StepName).toString());
+        const bool isConcerned = other == key || (isOfAll(entry.action) ? isWithin(other, key) : entry.removesSiblings);
+        if (!isOpen(step) || !isConcerned)
+            continue;
+        const QString owner = rows.value(Owner).toString();
+        const bool isWorkedOn = file.isWorkedOn(owner, rows.value(Id).toLongLong());
+        const bool isAbandoned = !isWorkedOn && !owner.isEmpty();
+        found.hasAbandonedEntry = found.hasAbandonedEntry || (isAbandoned && other == key);
+        // What a dead process had only planned was not sent.
+        if (found.openEntry == VerdictCode::None && !(isAbandoned && step == Step::Planned))
+            found.openEntry = isWorkedOn ? VerdictCode::Claimed : VerdictCode::Unresolved;
+    }
+    return rows.result(found);
+}
+
+Result<QStringList> refusals(JournalFile &file, const std::vector<JournalEntry> &entries)
+{
+    QStringList codes;
+    codes.reserve(qsizetype(entries.size()));
+    for (const JournalEntry &entry : entries) {
+        const auto found = check(file, entry, entry.letter.toString());
+        if (!found)
+            return fail(found.error());
+        codes.append(codeName(found->refusal()));
+    }
+    return codes;
+}
+
+Result<qsizetype> countSentBefore(JournalFile &file, const QString &broker, const std::vector<LetterKey> &letters)
+{
+    const JournalEntry anyCopy{.broker = broker, .action = RedriveAction::Push};
+    qsizetype count = 0;
+    for (const LetterKey &letter : letters) {
+        const auto found = check(file, anyCopy, letter.toString());
+        if (!found)
+            return fail(found.error());
+        count += found->wasSent ? 1 : 0;
+    }
+    return count;
+}
+
+} // namespace dlo::claimcheck

@@ -1,0 +1,145 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "journal/journalschema.h"
+
+#include "journal/journalrow.h"
+
+#include <array>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo::journalschema {
+
+namespace {
+
+QString addColumn(QLatin1StringView definition)
+{
+    return "ALTER TABLE entries ADD COLUMN "_L1 + definition;
+}
+
+QStringList version2()
+{
+    return {u"CREATE TABLE entries (id INTEGER PRIMARY KEY AUTOINCREMENT, at INTEGER NOT NULL, "
+            "changed_at INTEGER NOT NULL, broker TEXT NOT NULL, connection TEXT NOT NULL, "
+            "connection_name TEXT NOT NULL, action TEXT NOT NULL, step TEXT NOT NULL, letter_key TEXT NOT NULL, "
+            "to_queue TEXT NOT NULL, to_partition TEXT NOT NULL, new_transaction_id TEXT NOT NULL, note TEXT NOT NULL, "
+            "removes_original INTEGER NOT NULL, may_have_been_sent INTEGER NOT NULL DEFAULT 0, owner TEXT, "
+            "letter BLOB NOT NULL, payload_kept INTEGER NOT NULL, payload BLOB, sent_payload_kept INTEGER NOT NULL, "
+            "sent_payload BLOB)"_s,
+            u"CREATE UNIQUE INDEX one_open_entry ON entries(broker, letter_key) WHERE step IN %1"_s.arg(
+                journalrow::openSteps)};
+}
+
+QStringList version3()
+{
+    return {addColumn("sent_headers_kept INTEGER NOT NULL DEFAULT 0"_L1), addColumn("sent_headers BLOB"_L1)};
+}
+
+QStringList version4()
+{
+    return {addColumn("who TEXT NOT NULL DEFAULT ''"_L1),
+            addColumn("run INTEGER NOT NULL DEFAULT 0"_L1),
+            addColumn("new_message_id TEXT NOT NULL DEFAULT ''"_L1),
+            addColumn("letter_hash BLOB"_L1),
+            addColumn("sent_hash BLOB"_L1),
+            u"CREATE TABLE runs (id INTEGER PRIMARY KEY AUTOINCREMENT, at INTEGER NOT NULL, "
+            "changed_at INTEGER NOT NULL, broker TEXT NOT NULL, connection TEXT NOT NULL, "
+            "connection_name TEXT NOT NULL, who TEXT NOT NULL, name TEXT NOT NULL, action TEXT NOT NULL, "
+            "state TEXT NOT NULL, counts TEXT NOT NULL, plan_file TEXT NOT NULL, owner TEXT)"_s};
+}
+
+QStringList version5()
+{
+    return {addColumn("died_at INTEGER"_L1),
+            addColumn("died_as TEXT NOT NULL DEFAULT ''"_L1),
+            addColumn("died_by TEXT NOT NULL DEFAULT ''"_L1),
+            u"CREATE TABLE alerts (id INTEGER PRIMARY KEY AUTOINCREMENT, at INTEGER NOT NULL, broker TEXT NOT NULL, "
+            "connection TEXT NOT NULL, connection_name TEXT NOT NULL, queue TEXT NOT NULL, "
+            "consumer_group TEXT NOT NULL, rule TEXT NOT NULL, rule_name TEXT NOT NULL, kind TEXT NOT NULL, "
+            "value INTEGER NOT NULL, bound INTEGER NOT NULL, detail TEXT NOT NULL, ended_at INTEGER, "
+            "acknowledged_at INTEGER, acknowledged_by TEXT NOT NULL DEFAULT '', note TEXT NOT NULL DEFAULT '')"_s,
+            u"CREATE INDEX followed ON entries(broker, changed_at, id) WHERE %1"_s.arg(journalrow::isFollowed),
+            u"CREATE INDEX died_of_run ON entries(run) WHERE died_at IS NOT NULL"_s,
+            u"CREATE INDEX died_as ON entries(broker, died_as) WHERE died_at IS NOT NULL"_s,
+            u"CREATE INDEX died_sent_as ON entries(broker, new_transaction_id) WHERE died_at IS NOT NULL"_s};
+}
+
+QStringList version6()
+{
+    return {addColumn("account TEXT NOT NULL DEFAULT ''"_L1), addColumn("side_effect INTEGER NOT NULL DEFAULT 0"_L1),
+            u"CREATE TABLE pending_removals (entry INTEGER NOT NULL, letter_key TEXT NOT NULL, letter BLOB NOT NULL, "
+            "payload_kept INTEGER NOT NULL, payload BLOB, letter_hash BLOB, side_effect INTEGER NOT NULL, "
+            "UNIQUE (entry, letter_key))"_s,
+            u"CREATE INDEX side_effects_of_run ON entries(run) WHERE side_effect"_s};
+}
+
+//! An index in key order costs one page write for each message, so three of those become one. Earlier versions created
+//! what has IF NOT EXISTS on first use.
+QStringList version7()
+{
+    return {u"DROP INDEX IF EXISTS by_letter"_s,
+            u"DROP INDEX IF EXISTS sent_messages"_s,
+            u"DROP INDEX IF EXISTS by_run"_s,
+            u"DROP INDEX IF EXISTS archive_sent_content"_s,
+            u"CREATE INDEX by_message ON entries(broker, %1)"_s.arg(journalrow::messageKey),
+            u"CREATE INDEX by_run ON entries(run) WHERE run<>0"_s,
+            u"CREATE TABLE handled_marks (broker TEXT NOT NULL, queue TEXT NOT NULL, letter_key TEXT NOT NULL, "
+            "at INTEGER NOT NULL, who TEXT NOT NULL, PRIMARY KEY (broker, queue, letter_key)) WITHOUT ROWID"_s,
+            u"CREATE TABLE IF NOT EXISTS seen (broker TEXT NOT NULL, letter_key TEXT NOT NULL, at INTEGER NOT NULL, "
+            "PRIMARY KEY (broker, letter_key)) WITHOUT ROWID"_s,
+            u"CREATE TABLE IF NOT EXISTS run_notes (run INTEGER PRIMARY KEY, queues TEXT NOT NULL, "
+            "more_queues INTEGER NOT NULL, change TEXT NOT NULL, patch TEXT NOT NULL)"_s,
+            u"CREATE TABLE IF NOT EXISTS repeat_checks (run INTEGER NOT NULL, entry INTEGER NOT NULL, "
+            "at INTEGER NOT NULL, PRIMARY KEY (run, entry)) WITHOUT ROWID"_s,
+            u"CREATE INDEX IF NOT EXISTS single_actions ON entries(broker, id) WHERE run=0"_s};
+}
+
+//! Version 1 was never released. Its entries do not name their broker, so they could not guard anything.
+constexpr int oldestVersion = 2;
+constexpr std::array versions = {version2, version3, version4, version5, version6, version7};
+
+QStringList migrationFrom(int stored)
+{
+    QStringList statements;
+    for (int version = oldestVersion; const auto step : versions) {
+        if (version++ > stored)
+            statements += step();
+    }
+    return statements;
+}
+
+} // namespace
+
+const DatabaseFormat &format()
+{
+    // fullfsync matters on macOS only, where fsync() leaves the data in the drive's cache.
+    static const DatabaseFormat journal{.name = "journal"_L1,
+                                        .applicationId = 0x444c4f4a, // "DLOJ"
+                                        .version = oldestVersion + int(versions.size()) - 1,
+                                        .oldestVersion = oldestVersion,
+                                        .incrementalVacuum = true,
+                                        .pragmas = {u"synchronous=FULL"_s, u"fullfsync=ON"_s},
+                                        .migration = migrationFrom};
+    return journal;
+}
+
+Result<void> createBrowsingIndexes(Database &database)
+{
+    // Eight bytes of a hash are enough for a lookup and keep the index small.
+    const std::array indexes{
+        u"archive_kept ON entries(at) WHERE %1"_s.arg(journalrow::isKept),
+        u"archive_sent_as ON entries(broker, new_transaction_id) WHERE new_transaction_id<>''"_s,
+        u"archive_sent_message ON entries(broker, new_message_id) WHERE new_message_id<>''"_s,
+        u"archive_transaction ON entries(broker, %1)"_s.arg(journalrow::letterTransaction),
+        u"archive_content ON entries(substr(letter_hash,1,8)) WHERE letter_hash IS NOT NULL"_s,
+        u"archive_edited_content ON entries(substr(sent_hash,1,8)) WHERE %1"_s.arg(journalrow::sentOtherBytes),
+    };
+    for (const QString &index : indexes) {
+        if (auto created = database.run("CREATE INDEX IF NOT EXISTS "_L1 + index); !created)
+            return created;
+    }
+    return {};
+}
+
+} // namespace dlo::journalschema

@@ -1,0 +1,175 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "journal/runtable.h"
+
+#include "journal/entrywriter.h"
+#include "journal/journalrow.h"
+
+#include <QDateTime>
+#include <QDir>
+#include <QFileInfo>
+
+#include <array>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo::runtable {
+
+namespace {
+
+constexpr std::array stateNames = {"open"_L1, "ended"_L1, "stopped"_L1};
+//! In the order of RowState. Those that are under way are written as what they are for somebody who goes on: begun.
+constexpr std::array countNames
+    = {"not-started"_L1, "under-way"_L1,        "done"_L1,    "refused"_L1, "failed"_L1, "gone"_L1,
+       "duplicate"_L1,   "sent-not-removed"_L1, "unknown"_L1, "skipped"_L1};
+static_assert(countNames.size() == std::size_t(RowState::Repeated));
+
+constexpr auto possibleDuplicatesName = "possible-duplicates"_L1;
+
+QString runStateName(RunRecord::State state)
+{
+    return stateNames[std::size_t(state)];
+}
+
+//! A state not known here is of a newer version and no business of this one's: never Open.
+RunRecord::State runStateOf(QStringView name)
+{
+    return name == stateNames[0] ? RunRecord::State::Open
+        : name == stateNames[2]  ? RunRecord::State::Stopped
+                                 : RunRecord::State::Ended;
+}
+
+//! "done=12 failed=1": words, as more may come.
+QString textOf(const RedriveCounts &counts)
+{
+    QStringList parts;
+    for (std::size_t i = 0; i < countNames.size(); ++i) {
+        if (const auto letters = counts.of(RowState(i)); letters > 0)
+            parts.append(u"%1=%2"_s.arg(countNames[i]).arg(letters));
+    }
+    if (counts.possibleDuplicates > 0)
+        parts.append(u"%1=%2"_s.arg(possibleDuplicatesName).arg(counts.possibleDuplicates));
+    return parts.join(u' ');
+}
+
+RedriveCounts countsOf(const QString &text)
+{
+    RedriveCounts counts;
+    for (const QString &part : text.split(u' ', Qt::SkipEmptyParts)) {
+        const auto middle = part.indexOf(u'=');
+        if (middle > 0 && QStringView(part).first(middle) == possibleDuplicatesName)
+            counts.possibleDuplicates = QStringView(part).sliced(middle + 1).toLongLong();
+        for (std::size_t i = 0; i < countNames.size(); ++i) {
+            if (middle > 0 && QStringView(part).first(middle) == countNames[i])
+                counts.set(RowState(i), QStringView(part).sliced(middle + 1).toLongLong());
+        }
+    }
+    return counts;
+}
+
+//! A kept plan lies in the folder "plans" beside the journal, wherever both were when its path was stored.
+QString currentPlanFile(const QString &stored, const QString &journalFile)
+{
+    const QFileInfo plan(stored);
+    if (plan.dir().dirName() != "plans"_L1)
+        return stored;
+    return QFileInfo(journalFile).absoluteDir().filePath(u"plans/"_s + plan.fileName());
+}
+
+Result<std::vector<RunRecord>> selectRuns(JournalFile &file, QLatin1StringView clauses, const QVariantList &values)
+{
+    const auto runOf = [&file](const QSqlQuery &row) {
+        RunRecord run{.id = row.value(0).toLongLong(),
+                      .at = row.value(1).toLongLong(),
+                      .changedAt = row.value(2).toLongLong(),
+                      .broker = row.value(3).toString(),
+                      .connection = row.value(4).toString(),
+                      .connectionName = row.value(5).toString(),
+                      .who = row.value(6).toString(),
+                      .name = row.value(7).toString(),
+                      .action = journalrow::actionOf(row.value(8).toString()),
+                      .state = runStateOf(row.value(9).toString()),
+                      .counts = countsOf(row.value(10).toString()),
+                      .planFile = currentPlanFile(row.value(11).toString(), file.path()),
+                      .diedAgain = row.value(13).toLongLong(),
+                      .isWorkedOn = file.isWorkedOn(row.value(12).toString())};
+        run.counts.alsoRemoved = row.value(14).toLongLong();
+        return run;
+    };
+    const auto sql = u"SELECT id, at, changed_at, broker, connection, connection_name, who, name, action, state, "
+                     "counts, plan_file, owner, "
+                     "(SELECT count(*) FROM entries INDEXED BY died_of_run WHERE run=runs.id AND died_at IS NOT NULL), "
+                     "(SELECT count(*) FROM entries WHERE run=runs.id AND side_effect) FROM runs "_s;
+    return file.query(sql + clauses, values).list(runOf);
+}
+
+} // namespace
+
+Result<qint64> begin(JournalFile &file, const RunRecord &run)
+{
+    const EpochMs now = QDateTime::currentMSecsSinceEpoch();
+    return file
+        .query(u"INSERT INTO runs (at, changed_at, broker, connection, connection_name, who, name, action, state, "
+               "counts, plan_file, owner) VALUES (?,?,?,?,?,?,?,?,?,?,?,?)"_s,
+               {run.at > 0 ? run.at : now, now, run.broker, run.connection, run.connectionName, journalrow::userName(),
+                run.name, journalrow::nameOf(run.action), runStateName(RunRecord::State::Open), textOf(run.counts),
+                run.planFile, file.owner()})
+        .insertedId();
+}
+
+Result<void> note(JournalFile &file, qint64 id, RunRecord::State state, const RedriveCounts &counts)
+{
+    const auto changed
+        = file.query(u"UPDATE runs SET state=?, counts=?, changed_at=?, owner=CASE WHEN ? THEN owner END "
+                     "WHERE id=? AND owner=?"_s,
+                     {runStateName(state), textOf(counts), QDateTime::currentMSecsSinceEpoch(),
+                      state == RunRecord::State::Open, id, file.owner()})
+              .changedRows();
+    if (!changed.value_or(false))
+        return fail(changed.error_or(Error{.kind = ErrorKind::Conflict, .code = u"claimed"_s}));
+    return {};
+}
+
+Result<void> leave(JournalFile &file, qint64 id)
+{
+    return file.query(u"UPDATE runs SET owner=NULL WHERE id=? AND owner=?"_s, {id, file.owner()}).result();
+}
+
+Result<RunRecord> takeOver(JournalFile &file, qint64 id)
+{
+    // The entries that its process left open are settled before anything else is done with its letters.
+    auto found = entrywriter::settleAbandoned(file).and_then([&] { return selectRuns(file, "WHERE id=?"_L1, {id}); });
+    if (!found)
+        return fail(found.error());
+    if (found->empty() || found->front().state != RunRecord::State::Open)
+        return fail({.kind = ErrorKind::Conflict, .code = u"settled"_s});
+    if (std::exchange(found->front().isWorkedOn, true))
+        return fail({.kind = ErrorKind::Conflict, .code = u"claimed"_s});
+    return file.query(u"UPDATE runs SET owner=? WHERE id=?"_s, {file.owner(), id}).result(found->front());
+}
+
+Result<std::vector<RunRecord>> newest(JournalFile &file, int limit)
+{
+    return selectRuns(file, "ORDER BY id DESC LIMIT ?"_L1, {limit});
+}
+
+Result<std::vector<RunRecord>> interrupted(JournalFile &file)
+{
+    auto open = selectRuns(file, "WHERE state=? ORDER BY id DESC"_L1, {runStateName(RunRecord::State::Open)});
+    if (open)
+        std::erase_if(*open, [](const RunRecord &run) { return run.isWorkedOn; });
+    return open;
+}
+
+Result<QHash<QString, Step>> steps(JournalFile &file, qint64 id)
+{
+    auto rows = file.query(
+        u"SELECT letter_key, step FROM entries WHERE run=? AND run<>0 AND NOT side_effect ORDER BY id"_s, {id});
+    QHash<QString, Step> last;
+    while (rows.next())
+        last.insert(rows.value(0).toString(), journalrow::stepOf(rows.value(1).toString()));
+    return rows.result(std::move(last));
+}
+
+} // namespace dlo::runtable

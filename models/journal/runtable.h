@@ -1,0 +1,21 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "journal/journal.h"
+#include "journal/journalfile.h"
+
+//! The journal's runs. See the functions of Journal.
+namespace dlo::runtable {
+
+[[nodiscard]] Result<qint64> begin(JournalFile &file, const RunRecord &run);
+[[nodiscard]] Result<void> note(JournalFile &file, qint64 id, RunRecord::State state, const RedriveCounts &counts);
+[[nodiscard]] Result<void> leave(JournalFile &file, qint64 id);
+//! Inside a transaction.
+[[nodiscard]] Result<RunRecord> takeOver(JournalFile &file, qint64 id);
+[[nodiscard]] Result<std::vector<RunRecord>> newest(JournalFile &file, int limit);
+[[nodiscard]] Result<std::vector<RunRecord>> interrupted(JournalFile &file);
+[[nodiscard]] Result<QHash<QString, Step>> steps(JournalFile &file, qint64 id);
+
+} // namespace dlo::runtable
