@@ -14,7 +14,6 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         connectionchoice.cpp
         connectionchoice.h
         connectionscommand.cpp
-        connectionscommand.h
         environmentcredential.cpp
         environmentcredential.h
         exitcode.cpp
@@ -22,7 +21,6 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         exportcommand.cpp
         exportcommand.h
         journalcommand.cpp
-        journalcommand.h
         jsonrecord.cpp
         jsonrecord.h
         lettersink.cpp
@@ -32,7 +30,6 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         lettertext.cpp
         lettertext.h
         listcommand.cpp
-        listcommand.h
         origin.h
         outputpipe.cpp
         outputpipe.h
@@ -52,7 +49,6 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         queuecheck.cpp
         queuecheck.h
         queuescommand.cpp
-        queuescommand.h
         redrivecommand.cpp
         redrivecommand.h
         redriverecord.cpp
@@ -64,10 +60,8 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         runcommand.cpp
         runcommand.h
         runscommand.cpp
-        runscommand.h
         samemessage.cpp
         samemessage.h
         showcommand.cpp
-        showcommand.h
         counted.h
     LINK dlo_plan dlo_exchange dlo_session dlo_views_common)

@@ -36,6 +36,20 @@ private:
     CommandContext &m_context;
 };
 
+// A command that keeps no state is a function.
+[[nodiscard]] CommandPage connectionsPage();
+QCoro::Task<ExitCode> runConnections(CommandContext *context);
+[[nodiscard]] CommandPage queuesPage();
+QCoro::Task<ExitCode> runQueues(CommandContext *context);
+[[nodiscard]] CommandPage listPage();
+QCoro::Task<ExitCode> runList(CommandContext *context);
+[[nodiscard]] CommandPage showPage();
+QCoro::Task<ExitCode> runShow(CommandContext *context);
+[[nodiscard]] CommandPage runsPage();
+QCoro::Task<ExitCode> runRuns(CommandContext *context);
+[[nodiscard]] CommandPage journalPage();
+QCoro::Task<ExitCode> runJournal(CommandContext *context);
+
 //! A command as it is found by its name.
 struct CommandEntry
 {

@@ -3,11 +3,13 @@
 
 #include "command/commandcontext.h"
 
-#include "brokers/brokerregistry.h"
+#include "brokers/descriptor.h"
 #include "brokers/endpointoptions.h"
 #include "command/connectionchoice.h"
 #include "core/wakeup.h"
 #include "journal/journal.h"
+#include "journal/journalmarks.h"
+#include "session/brokerkey.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
 #include "session/decryptionkeys.h"
@@ -46,17 +48,6 @@ QCoro::Task<void> readSecret(SecretStore *store, QString profileId, std::shared_
 }
 // NOLINTEND(performance-unnecessary-value-param)
 
-BrokerEndpoint endpointOf(const ConnectionProfile &profile, const Credential &credential)
-{
-    return {.kind = profile.kind,
-            .url = profile.url,
-            .tls = {.caFile = profile.caFile,
-                    .clientCertificateFile = profile.clientCertificateFile,
-                    .clientKeyFile = profile.clientKeyFile},
-            .credential = credential,
-            .options = profile.options};
-}
-
 QString profilesFile(const CommandFolders &folders)
 {
     return folders.config + u"/connections.json"_s;
@@ -73,8 +64,8 @@ CommandContext::CommandContext(CommandArguments arguments, const CommandFolders 
     , m_secrets(std::move(secrets))
     , m_out(out)
 {
-    m_out.guard(m_environment.token());
-    m_out.guard(m_environment.password());
+    for (const Secret &secret : m_environment.secrets())
+        m_out.guard(secret);
 }
 
 CommandContext::~CommandContext()
@@ -169,8 +160,9 @@ QCoro::Task<Result<Secret>> CommandContext::keptSecret(QString profileId)
 QCoro::Task<std::expected<Credential, ExitCode>> CommandContext::credentialFor(ConnectionProfile profile,
                                                                                Credentials which)
 {
+    const BrokerDescriptor &broker = descriptorFor(profile.kind);
     if (which == Credentials::OfEnvironment) {
-        const auto given = m_environment.forKind(profile.credentialKind, profile.user);
+        const auto given = m_environment.forKind(profile.credentialKind, profile.user, broker);
         if (!given)
             co_return std::unexpected(m_out.fail(ExitCode::Usage, given.error(), {.code = u"credential"_s}));
         if (*given)
@@ -184,7 +176,7 @@ QCoro::Task<std::expected<Credential, ExitCode>> CommandContext::credentialFor(C
         co_return Credential{.kind = profile.credentialKind, .user = profile.user, .secret = *kept};
     }
     const Error &error = kept.error();
-    const QString variable = hasUser(profile.credentialKind) ? u"DLO_PASSWORD"_s : u"DLO_TOKEN"_s;
+    const QString variable = QString::fromLatin1(broker.credentialType(profile.credentialKind).secretVariable);
     const QString why = error.kind == ErrorKind::NotFound
         ? u"The keychain has no credentials for connection \"%1\"."_s.arg(profile.name)
         : u"Cannot read the credentials for connection \"%1\" from the keychain (%2)."_s.arg(profile.name,
@@ -201,7 +193,10 @@ QCoro::Task<CommandContext::Opened> CommandContext::open(ConnectionProfile profi
     const auto saved = profiles();
     if (!saved)
         co_return std::unexpected(saved.error());
-    auto made = makeBroker(endpointOf(profile, *credential));
+    BrokerEndpoint endpoint = profile.endpoint(*credential);
+    if (descriptorFor(profile.kind).needsHandledMarks())
+        endpoint.marks = handledMarks(journal(), brokerKey(profile));
+    auto made = makeBroker(endpoint);
     if (!made)
         co_return std::unexpected(m_out.fail(made.error()));
     auto *connection = m_connections

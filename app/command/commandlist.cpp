@@ -3,27 +3,28 @@
 
 #include "command/command.h"
 
-#include "command/connectionscommand.h"
 #include "command/exportcommand.h"
-#include "command/journalcommand.h"
-#include "command/listcommand.h"
 #include "command/plancommand.h"
-#include "command/queuescommand.h"
 #include "command/redrivecommand.h"
 #include "command/resolvecommand.h"
 #include "command/resumecommand.h"
-#include "command/runscommand.h"
-#include "command/showcommand.h"
 
 namespace dlo {
 
 namespace {
 
-template <typename T>
-CommandEntry entry()
+template <auto function>
+class FunctionCommand final : public Command
 {
-    return {.page = T::page(),
-            .make = [](CommandContext &context) -> std::unique_ptr<Command> { return std::make_unique<T>(context); }};
+public:
+    using Command::Command;
+    QCoro::Task<ExitCode> run() override { return function(&context()); }
+};
+
+template <typename T>
+std::unique_ptr<Command> makeCommand(CommandContext &context)
+{
+    return std::make_unique<T>(context);
 }
 
 } // namespace
@@ -31,9 +32,17 @@ CommandEntry entry()
 const std::vector<CommandEntry> &commandList()
 {
     static const std::vector<CommandEntry> list{
-        entry<ConnectionsCommand>(), entry<QueuesCommand>(),  entry<ListCommand>(),    entry<ShowCommand>(),
-        entry<ExportCommand>(),      entry<PlanCommand>(),    entry<RedriveCommand>(), entry<RunsCommand>(),
-        entry<ResumeCommand>(),      entry<JournalCommand>(), entry<ResolveCommand>(),
+        {connectionsPage(), makeCommand<FunctionCommand<runConnections>>},
+        {queuesPage(), makeCommand<FunctionCommand<runQueues>>},
+        {listPage(), makeCommand<FunctionCommand<runList>>},
+        {showPage(), makeCommand<FunctionCommand<runShow>>},
+        {ExportCommand::page(), makeCommand<ExportCommand>},
+        {PlanCommand::page(), makeCommand<PlanCommand>},
+        {RedriveCommand::page(), makeCommand<RedriveCommand>},
+        {runsPage(), makeCommand<FunctionCommand<runRuns>>},
+        {ResumeCommand::page(), makeCommand<ResumeCommand>},
+        {journalPage(), makeCommand<FunctionCommand<runJournal>>},
+        {ResolveCommand::page(), makeCommand<ResolveCommand>},
     };
     return list;
 }

@@ -40,6 +40,10 @@ public:
 
     //! Why the command ends. {"error":{"exitCode":3,"reason":"broker","code":"…","httpStatus":…,"message":"…"}}
     ExitCode fail(ExitCode code, const QString &message, const Error &error = {});
+    ExitCode failUsage(const QString &message)
+    {
+        return fail(ExitCode::Usage, message, {.code = QStringLiteral("usage")});
+    }
     //! \a journal: its file, to be named when it is what cannot be used.
     ExitCode fail(const Error &error, const QString &journal = {});
     //! Something to know that ends nothing. {"warning":{"code":"…","message":"…"}}

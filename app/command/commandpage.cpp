@@ -3,6 +3,8 @@
 
 #include "command/commandpage.h"
 
+#include "brokers/descriptor.h"
+
 #include <algorithm>
 #include <array>
 
@@ -44,12 +46,19 @@ std::vector<CommandOption> commonOptions()
             {u"help"_s, {}, u"Show this help."_s}};
 }
 
+CommandOption unlockOption()
+{
+    return {u"unlock"_s, u"NAME"_s, u"Allow writes on the production connection with this exact name."_s, true};
+}
+
 std::vector<CommandOption> connectionOptions()
 {
     return std::vector<CommandOption>{
                {u"connection"_s, u"NAME"_s,
                 u"Use the saved connection with this name or ID. Optional if there is only one."_s},
-               {u"url"_s, u"URL"_s, u"Use the Queen broker at this address. Credentials come from the environment."_s},
+               {u"url"_s, u"URL"_s,
+                u"Use the %1 broker at this address. Credentials come from the environment."_s.arg(
+                    defaultDescriptor().name())},
                {u"ca-file"_s, u"FILE"_s, u"With --url, trust these PEM certificates in addition to the system's."_s}}
     + commonOptions();
 }

@@ -52,5 +52,6 @@ private:
                                                    const std::vector<CommandOption> &others);
 //! \a text in lines of at most \a width characters, each after \a indent blanks, the first after none.
 [[nodiscard]] QString wrapped(const QString &text, qsizetype indent, qsizetype width = 80);
+[[nodiscard]] CommandOption unlockOption();
 
 } // namespace dlo

@@ -3,6 +3,7 @@
 
 #include "command/connectionchoice.h"
 
+#include "brokers/descriptor.h"
 #include "session/brokerkey.h"
 
 #include <algorithm>
@@ -28,18 +29,26 @@ QString namesOf(const std::vector<ConnectionProfile> &saved)
     return u"Saved connections: %1."_s.arg(names.join(u", "_s));
 }
 
+//! The scheme selects the broker: the first that has it. One that shares its address needs a saved connection, because
+//! lockOf() could not tell which saved connections reach the same account.
 std::expected<ConnectionProfile, QString> byAddress(const CommandArguments &arguments)
 {
-    const QUrl url(arguments.value(u"url"_s), QUrl::StrictMode);
-    const bool web = url.scheme() == "http"_L1 || url.scheme() == "https"_L1;
-    if (!url.isValid() || !web || url.host().isEmpty() || url.hasQuery() || url.hasFragment())
-        return std::unexpected(u"--url must be an address such as https://queen.example:6632."_s);
-    ConnectionProfile profile;
-    profile.id = profile.name = url.toString(QUrl::FullyEncoded);
-    profile.url = url;
-    profile.caFile = arguments.value(u"ca-file"_s);
-    profile.temporary = true;
-    return profile;
+    const QString typed = arguments.value(u"url"_s);
+    for (const BrokerDescriptor *broker : brokerDescriptors()) {
+        const UrlInput input = broker->parseAddress(typed);
+        if (broker->sharesAddress() || !typed.contains("://"_L1) || input.problem != UrlInput::Problem::None)
+            continue;
+        const QUrl exact(typed, QUrl::StrictMode); // the journal stores it as the connection's ID
+        const QUrl url = broker->accepts(exact) ? exact : input.url;
+        const QString name = url.toString(QUrl::FullyEncoded);
+        return ConnectionProfile{.id = name,
+                                 .name = name,
+                                 .kind = broker->id(),
+                                 .url = url,
+                                 .caFile = arguments.value(u"ca-file"_s),
+                                 .temporary = true};
+    }
+    return std::unexpected(u"--url must be an address such as %1."_s.arg(defaultDescriptor().addressFormat().example));
 }
 
 std::expected<ConnectionProfile, QString> byName(const QString &name, const std::vector<ConnectionProfile> &saved)

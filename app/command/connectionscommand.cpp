@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "command/connectionscommand.h"
+#include "command/command.h"
 
 #include "brokers/endpointoptions.h"
 #include "command/jsonrecord.h"
@@ -30,7 +30,7 @@ QString credentialName(CredentialKind kind)
 
 } // namespace
 
-CommandPage ConnectionsCommand::page()
+CommandPage connectionsPage()
 {
     return {.name = u"connections"_s,
             .summary = u"List the saved connections."_s,
@@ -42,37 +42,37 @@ CommandPage ConnectionsCommand::page()
             .options = commonOptions()};
 }
 
-QCoro::Task<ExitCode> ConnectionsCommand::run()
+QCoro::Task<ExitCode> runConnections(CommandContext *context)
 {
-    const auto saved = context().profiles();
+    const auto saved = context->profiles();
     if (!saved)
         co_return saved.error();
-    if (!out().isJson() && !saved->empty())
-        out().line(u"ENVIRONMENT  READ-ONLY  CREDENTIAL  NAME  ADDRESS  ID  ACCOUNT"_s);
+    if (!context->out().isJson() && !saved->empty())
+        context->out().line(u"ENVIRONMENT  READ-ONLY  CREDENTIAL  NAME  ADDRESS  ID  ACCOUNT"_s);
     for (const ConnectionProfile &profile : *saved) {
         const QString address = addressWithoutSecrets(profile.url);
-        if (out().isJson()) {
-            out().record(JsonRecord()
-                             .text("id", profile.id)
-                             .text("name", profile.name)
-                             .text("kind", profile.kind)
-                             .text("address", address)
-                             .text("environment", credentialName(profile.environment))
-                             .flag("readOnly", profile.readOnly)
-                             .text("credential", credentialName(profile.credentialKind))
-                             .text("user", profile.user)
-                             .text("broker", brokerKey(profile))
-                             .text("account", profile.options.value(accountOption))
-                             .take());
+        if (context->out().isJson()) {
+            context->out().record(JsonRecord()
+                                      .text("id", profile.id)
+                                      .text("name", profile.name)
+                                      .text("kind", profile.kind)
+                                      .text("address", address)
+                                      .text("environment", credentialName(profile.environment))
+                                      .flag("readOnly", profile.readOnly)
+                                      .text("credential", credentialName(profile.credentialKind))
+                                      .text("user", profile.user)
+                                      .text("broker", brokerKey(profile))
+                                      .text("account", profile.options.value(accountOption))
+                                      .take());
             continue;
         }
-        out().line(credentialName(profile.environment).leftJustified(13)
-                   + (profile.readOnly ? u"yes"_s : u"no"_s).leftJustified(11)
-                   + credentialName(profile.credentialKind).leftJustified(12) + profile.name + u"  "_s + address
-                   + u"  "_s + profile.id + u"  "_s + profile.options.value(accountOption));
+        context->out().line(credentialName(profile.environment).leftJustified(13)
+                            + (profile.readOnly ? u"yes"_s : u"no"_s).leftJustified(11)
+                            + credentialName(profile.credentialKind).leftJustified(12) + profile.name + u"  "_s
+                            + address + u"  "_s + profile.id + u"  "_s + profile.options.value(accountOption));
     }
     if (saved->empty())
-        out().note(u"No saved connections."_s);
+        context->out().note(u"No saved connections."_s);
     co_return ExitCode::Done;
 }
 

@@ -3,8 +3,9 @@
 
 #include "command/environmentcredential.h"
 
+#include "brokers/descriptor.h"
+
 #include <cstdlib>
-#include <cstring>
 
 using namespace Qt::StringLiterals;
 
@@ -29,34 +30,45 @@ QByteArray taken(const char *name)
 
 } // namespace
 
-EnvironmentCredential EnvironmentCredential::take()
+EnvironmentCredential EnvironmentCredential::take(const BrokerDescriptors &brokers)
 {
     EnvironmentCredential result;
-    result.m_token = Secret(taken("DLO_TOKEN"));
-    result.m_password = Secret(taken("DLO_PASSWORD"));
-    result.m_user = QString::fromLocal8Bit(taken("DLO_USER"));
+    for (const BrokerDescriptor *broker : brokers) {
+        for (const CredentialKind kind : broker->credentialKinds()) {
+            const CredentialType type = broker->credentialType(kind);
+            if (const QByteArray secret = taken(type.secretVariable.constData()); !secret.isEmpty())
+                result.m_secrets.insert(type.secretVariable, Secret(secret));
+            if (const QByteArray user = taken(type.userVariable.constData()); !user.isEmpty())
+                result.m_users.insert(type.userVariable, QString::fromLocal8Bit(user));
+        }
+    }
     return result;
 }
 
 std::expected<std::optional<Credential>, QString> EnvironmentCredential::forKind(CredentialKind kind,
-                                                                                 const QString &user) const
+                                                                                 const QString &user,
+                                                                                 const BrokerDescriptor &broker) const
 {
-    const bool hasToken = !m_token.isEmpty();
-    const bool hasPassword = !m_password.isEmpty();
-    Credential byToken{.kind = kind == CredentialKind::ApiKey ? kind : CredentialKind::Token, .secret = m_token};
-    Credential byLogin{.kind = kind == CredentialKind::AccessKey ? kind : CredentialKind::UserLogin,
-                       .user = m_user.isEmpty() ? user : m_user,
-                       .secret = m_password};
+    const auto token = broker.credentialType(kind == CredentialKind::ApiKey ? kind : CredentialKind::Token);
+    const auto login = broker.credentialType(hasUser(kind) ? kind : CredentialKind::UserLogin);
+    const QLatin1StringView passwordName(login.secretVariable);
+    const QLatin1StringView userName(login.userVariable);
+    const bool hasToken = m_secrets.contains(token.secretVariable);
+    const bool hasPassword = m_secrets.contains(login.secretVariable);
     if (hasToken && hasPassword && kind == CredentialKind::None)
-        return std::unexpected(u"Both DLO_TOKEN and DLO_PASSWORD are set. Unset one of them."_s);
-    const bool login = hasPassword && (hasUser(kind) || !hasToken);
-    if (login && byLogin.user.isEmpty())
-        return std::unexpected(u"DLO_PASSWORD is set, but DLO_USER is not."_s);
-    if (!hasPassword && !hasToken && !m_user.isEmpty() && kind == CredentialKind::None)
-        return std::unexpected(u"DLO_USER is set, but DLO_PASSWORD is not."_s);
-    if (login)
-        return byLogin;
-    return hasToken ? std::optional(byToken) : std::nullopt;
+        return std::unexpected(
+            u"Both %1 and %2 are set. Unset one of them."_s.arg(QLatin1StringView(token.secretVariable), passwordName));
+    if (hasPassword && (hasUser(kind) || !hasToken)) {
+        const QString name = m_users.value(login.userVariable, user);
+        if (name.isEmpty())
+            return std::unexpected(u"%1 is set, but %2 is not."_s.arg(passwordName, userName));
+        return Credential{.kind = login.kind, .user = name, .secret = m_secrets.value(login.secretVariable)};
+    }
+    if (hasToken)
+        return Credential{.kind = token.kind, .secret = m_secrets.value(token.secretVariable)};
+    if (m_users.contains(login.userVariable) && kind == CredentialKind::None)
+        return std::unexpected(u"%1 is set, but %2 is not."_s.arg(userName, passwordName));
+    return std::nullopt;
 }
 
 } // namespace dlo

@@ -3,33 +3,32 @@
 
 #pragma once
 
-#include "brokers/credential.h"
+#include "brokers/brokerregistry.h"
 
 #include <expected>
 #include <optional>
 
 namespace dlo {
 
-/*! The credential that the environment has: DLO_TOKEN (a token or an API key), or DLO_USER and DLO_PASSWORD. Taken out
+/*! The credential that the environment has in the variables that the brokers name (CredentialType). Taken out
    of the environment of this process when it is read, so that no child and nobody who lists processes sees it. */
 class EnvironmentCredential
 {
 public:
     //! Before there is a second thread.
-    [[nodiscard]] static EnvironmentCredential take();
+    [[nodiscard]] static EnvironmentCredential take(const BrokerDescriptors &brokers = brokerDescriptors());
 
-    [[nodiscard]] const Secret &token() const { return m_token; }
-    [[nodiscard]] const Secret &password() const { return m_password; }
+    [[nodiscard]] QList<Secret> secrets() const { return m_secrets.values(); }
 
     //! For a connection that proves itself by \a kind as \a user (None: it is not said); nothing when the environment
     //! has none. The error is a sentence: half of a login, or both ways at once with nothing to choose by.
-    [[nodiscard]] std::expected<std::optional<Credential>, QString> forKind(CredentialKind kind,
-                                                                            const QString &user) const;
+    [[nodiscard]] std::expected<std::optional<Credential>, QString> forKind(CredentialKind kind, const QString &user,
+                                                                            const BrokerDescriptor &broker
+                                                                            = defaultDescriptor()) const;
 
 private:
-    Secret m_token;
-    Secret m_password;
-    QString m_user;
+    QMap<QByteArray, Secret> m_secrets; //!< by variable
+    QMap<QByteArray, QString> m_users;
 };
 
 } // namespace dlo

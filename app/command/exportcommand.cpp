@@ -74,7 +74,7 @@ ExitCode ExportCommand::notWritten(const QString &file, const QString &why)
 QCoro::Task<ExitCode> ExportCommand::writeAll(CommandConnection *connection, LetterSink *sink)
 {
     const QString file = arguments().words.at(1);
-    LetterStream stream(*connection->broker, queryOf(arguments()));
+    LetterStream stream(*connection->broker, queryOf(arguments()), ReadAhead::Allowed);
     if (const auto begun = sink->begin(headOf(*connection, stream.query())); !begun)
         co_return notWritten(file, begun.error().serverText);
     while (true) {
@@ -100,7 +100,7 @@ QCoro::Task<ExitCode> ExportCommand::writeAll(CommandConnection *connection, Let
     co_return ExitCode::Done;
 }
 
-ExitCode ExportCommand::tellWritten(const QString &file, const LetterSink &sink, qint64 unreadable)
+ExitCode ExportCommand::tellWritten(const QString &file, const LetterSink &sink)
 {
     out().note(u"Exported %1 to %2."_s.arg(counted(sink.letters(), u"dead letter", u"dead letters"),
                                            isStandardOutput(file) ? u"standard output"_s : file),
@@ -111,7 +111,7 @@ ExitCode ExportCommand::tellWritten(const QString &file, const LetterSink &sink,
                             .number("letters", sink.letters())
                             .number("payloadsLeftOut", sink.leftOut())
                             .number("tooLarge", sink.tooLarge())
-                            .number("unreadable", unreadable)
+                            .number("unreadable", m_unreadable)
                             .take())
                    .take());
     if (sink.leftOut() > 0)
@@ -121,12 +121,12 @@ ExitCode ExportCommand::tellWritten(const QString &file, const LetterSink &sink,
         out().warn(u"letter-too-large"_s,
                    u"%1 the line size limit and could not be exported."_s.arg(
                        counted(sink.tooLarge(), u"message exceeds", u"messages exceed")));
-    if (unreadable > 0)
-        out().warn(
-            u"unreadable"_s,
-            u"%1 in the broker's response could not be read or exported."_s.arg(counted(unreadable, u"row", u"rows")));
-    return warnOfUnseen(context(), m_unseen) || sink.tooLarge() + unreadable > 0 ? ExitCode::Incomplete
-                                                                                 : ExitCode::Done;
+    if (m_unreadable > 0)
+        out().warn(u"unreadable"_s,
+                   u"%1 in the broker's response could not be read or exported."_s.arg(
+                       counted(m_unreadable, u"row", u"rows")));
+    return warnOfUnseen(context(), m_unseen) || sink.tooLarge() + m_unreadable > 0 ? ExitCode::Incomplete
+                                                                                   : ExitCode::Done;
 }
 
 QCoro::Task<ExitCode> ExportCommand::run()
@@ -134,7 +134,7 @@ QCoro::Task<ExitCode> ExportCommand::run()
     const QString file = arguments().words.at(1);
     const QString format = arguments().has(u"format"_s) ? arguments().value(u"format"_s) : u"jsonl"_s;
     if (format != "jsonl"_L1 && format != "csv"_L1)
-        co_return out().fail(ExitCode::Usage, u"--format must be jsonl or csv."_s, {.code = u"usage"_s});
+        co_return out().failUsage(u"--format must be jsonl or csv."_s);
     const QFileInfo there(file);
     if (!isStandardOutput(file) && there.isDir())
         co_return out().fail(ExitCode::Output, u"\"%1\" is a folder."_s.arg(file), {.code = u"file-is-folder"_s});
@@ -156,7 +156,7 @@ QCoro::Task<ExitCode> ExportCommand::run()
         LetterSink sink(device, as, decrypted);
         sink.setForTerminal(platform::isTerminal(platform::standardOutput));
         const auto written = co_await writeAll(*opened, &sink);
-        co_return written == ExitCode::Done ? tellWritten(file, sink, m_unreadable) : written;
+        co_return written == ExitCode::Done ? tellWritten(file, sink) : written;
     }
     QSaveFile device(file); // without commit() nothing of it stays
     if (!device.open(QIODevice::WriteOnly))
@@ -170,7 +170,7 @@ QCoro::Task<ExitCode> ExportCommand::run()
         co_return ExitCode::Failed;
     if (!device.commit())
         co_return notWritten(file, writeTrouble(device));
-    co_return tellWritten(file, sink, m_unreadable);
+    co_return tellWritten(file, sink);
 }
 
 } // namespace dlo

@@ -21,7 +21,7 @@ public:
 private:
     QCoro::Task<ExitCode> writeAll(CommandConnection *connection, LetterSink *sink);
     [[nodiscard]] ExitCode notWritten(const QString &file, const QString &why);
-    [[nodiscard]] ExitCode tellWritten(const QString &file, const LetterSink &sink, qint64 unreadable);
+    [[nodiscard]] ExitCode tellWritten(const QString &file, const LetterSink &sink);
     qint64 m_unreadable = 0;
     qint64 m_unseen = 0;
 };

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "command/journalcommand.h"
+#include "command/command.h"
 
 #include "command/redriverecord.h"
 #include "journal/journalrow.h"
@@ -23,7 +23,7 @@ QString rowOf(const JournalEntry &entry)
 
 } // namespace
 
-CommandPage JournalCommand::page()
+CommandPage journalPage()
 {
     return {.name = u"journal"_s,
             .summary = u"List journal entries, newest first."_s,
@@ -44,30 +44,30 @@ CommandPage JournalCommand::page()
                 + commonOptions()};
 }
 
-QCoro::Task<ExitCode> JournalCommand::run()
+QCoro::Task<ExitCode> runJournal(CommandContext *context)
 {
-    const bool unfinished = arguments().has(u"unfinished"_s);
+    const bool unfinished = context->arguments().has(u"unfinished"_s);
     int limit = 500;
-    if (arguments().has(u"limit"_s)) {
+    if (context->arguments().has(u"limit"_s)) {
         bool isNumber = false;
-        limit = arguments().value(u"limit"_s).toInt(&isNumber);
+        limit = context->arguments().value(u"limit"_s).toInt(&isNumber);
         if (!isNumber || limit < 1)
-            co_return out().fail(ExitCode::Usage, u"--limit must be a number, 1 or greater."_s, {.code = u"usage"_s});
+            co_return context->out().failUsage(u"--limit must be a number, 1 or greater."_s);
     }
-    Journal &journal = context().journal();
+    Journal &journal = context->journal();
     const auto entries = unfinished ? co_await journal.unfinished() : co_await journal.entries(limit);
     if (!entries)
-        co_return out().fail(entries.error(), context().journalFile());
-    if (!out().isJson() && !entries->empty())
-        out().line(u"ENTRY   BEGUN (UTC)               ACTION     STEP       CONNECTION  QUEUE  GROUP  ID"_s);
+        co_return context->out().fail(entries.error(), context->journalFile());
+    if (!context->out().isJson() && !entries->empty())
+        context->out().line(u"ENTRY   BEGUN (UTC)               ACTION     STEP       CONNECTION  QUEUE  GROUP  ID"_s);
     int listed = 0;
     for (const JournalEntry &entry : *entries) {
         if (listed++ == limit)
             break;
-        if (out().isJson())
-            out().record(redriverecord::ofEntry(entry));
+        if (context->out().isJson())
+            context->out().record(redriverecord::ofEntry(entry));
         else
-            out().line(rowOf(entry));
+            context->out().line(rowOf(entry));
     }
     co_return unfinished && !entries->empty() ? ExitCode::Unknown : ExitCode::Done;
 }

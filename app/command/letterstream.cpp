@@ -20,10 +20,11 @@ LetterQuery withCanonicalName(const Broker &broker, LetterQuery query)
 
 } // namespace
 
-LetterStream::LetterStream(Broker &broker, const LetterQuery &query)
+LetterStream::LetterStream(Broker &broker, const LetterQuery &query, ReadAhead ahead)
     : m_broker(broker)
     , m_query(withCanonicalName(broker, query))
     , m_pages(m_query)
+    , m_reader(broker.read(m_query, ahead))
 { }
 
 QCoro::Task<Result<std::vector<DeadLetter>>> LetterStream::next()
@@ -37,14 +38,13 @@ QCoro::Task<Result<std::vector<DeadLetter>>> LetterStream::next()
                             .code = *role == QueueRole::Live ? u"live-queue"_s : u"queue-role-unknown"_s});
         m_mayRead = true;
     }
-    while (m_cursor) {
-        auto page = co_await m_broker.letters(m_query, *m_cursor);
+    while (!m_reader->atEnd()) {
+        auto page = co_await m_reader->next();
         if (!page)
             co_return fail(page.error());
         if (!m_pages.take(*page))
             co_return fail({.kind = ErrorKind::Malformed, .code = u"endless-pages"_s});
         m_unseen = page->unseen.value_or(0);
-        m_cursor = std::move(page->next);
         if (!page->letters.empty())
             co_return std::move(page->letters);
     }

@@ -8,7 +8,7 @@
 
 #include <QCoroTask>
 
-#include <optional>
+#include <memory>
 #include <vector>
 
 namespace dlo {
@@ -18,7 +18,7 @@ namespace dlo {
 class LetterStream
 {
 public:
-    LetterStream(Broker &broker, const LetterQuery &query);
+    LetterStream(Broker &broker, const LetterQuery &query, ReadAhead ahead = ReadAhead::None);
 
     //! With the queue's canonical name.
     [[nodiscard]] const LetterQuery &query() const { return m_query; }
@@ -34,9 +34,9 @@ private:
     Broker &m_broker;
     LetterQuery m_query;
     LetterPages m_pages;
+    std::shared_ptr<LetterReader> m_reader;
     qint64 m_unseen = 0;
     bool m_mayRead = false;
-    std::optional<LetterCursor> m_cursor = LetterCursor();
 };
 
 } // namespace dlo

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "command/listcommand.h"
+#include "command/command.h"
 
 #include "command/counted.h"
 #include "command/letterstream.h"
@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-CommandPage ListCommand::page()
+CommandPage listPage()
 {
     return {.name = u"list"_s,
             .arguments = u"QUEUE"_s,
@@ -31,53 +31,54 @@ CommandPage ListCommand::page()
                 + queryOptions() + connectionOptions()};
 }
 
-QCoro::Task<ExitCode> ListCommand::run()
+QCoro::Task<ExitCode> runList(CommandContext *context)
 {
     qint64 left = std::numeric_limits<qint64>::max();
-    if (arguments().has(u"limit"_s)) {
+    if (context->arguments().has(u"limit"_s)) {
         bool isNumber = false;
-        left = arguments().value(u"limit"_s).toLongLong(&isNumber);
+        left = context->arguments().value(u"limit"_s).toLongLong(&isNumber);
         if (!isNumber || left < 0)
-            co_return out().fail(ExitCode::Usage, u"--limit must be a number, 0 or greater."_s, {.code = u"usage"_s});
+            co_return context->out().failUsage(u"--limit must be a number, 0 or greater."_s);
     }
-    const auto opened = co_await context().open();
+    const auto opened = co_await context->open();
     if (!opened)
         co_return opened.error();
-    if (const auto may = mayList(context(), **opened); may != ExitCode::Done)
+    if (const auto may = mayList(*context, **opened); may != ExitCode::Done)
         co_return may;
-    const bool decrypted = arguments().has(u"decrypted"_s);
-    LetterStream stream(*(*opened)->broker, queryOf(arguments()));
+    const bool decrypted = context->arguments().has(u"decrypted"_s);
+    LetterStream stream(*(*opened)->broker, queryOf(context->arguments()),
+                        context->arguments().has(u"limit"_s) ? ReadAhead::None : ReadAhead::Allowed);
     qint64 listed = 0;
     while (left > 0) {
         const auto letters = co_await stream.next();
         if (!letters)
-            co_return out().fail(letters.error());
+            co_return context->out().fail(letters.error());
         if (letters->empty())
             break;
         for (const DeadLetter &letter : *letters) {
             if (left-- == 0)
                 break;
-            if (listed++ == 0 && !out().isJson())
-                out().line(lettertext::heading());
-            if (out().isJson())
-                out().record(letterline::write(letter, payloadUse(letter, decrypted)));
+            if (listed++ == 0 && !context->out().isJson())
+                context->out().line(lettertext::heading());
+            if (context->out().isJson())
+                context->out().record(letterline::write(letter, payloadUse(letter, decrypted)));
             else
-                out().line(lettertext::row(letter));
+                context->out().line(lettertext::row(letter));
         }
-        if (!out().drain()) // so that a reader who stops reading does not fill the memory
+        if (!context->out().drain()) // so that a reader who stops reading does not fill the memory
             co_return ExitCode::Output;
     }
-    const bool unseen = warnOfUnseen(context(), stream.unseen());
+    const bool unseen = warnOfUnseen(*context, stream.unseen());
     if (stream.unreadable() > 0) {
-        out().warn(u"unreadable"_s,
-                   u"%1 in the broker's response could not be read or listed."_s.arg(
-                       counted(stream.unreadable(), u"row", u"rows")));
+        context->out().warn(u"unreadable"_s,
+                            u"%1 in the broker's response could not be read or listed."_s.arg(
+                                counted(stream.unreadable(), u"row", u"rows")));
         co_return ExitCode::Incomplete;
     }
     if (unseen)
         co_return ExitCode::Incomplete;
-    if (listed == 0 && arguments().value(u"limit"_s) != "0"_L1)
-        co_return co_await checkQueue(&context(), (*opened)->broker.get(), arguments().words.constFirst());
+    if (listed == 0 && context->arguments().value(u"limit"_s) != "0"_L1)
+        co_return co_await checkQueue(context, (*opened)->broker.get(), context->arguments().words.constFirst());
     co_return ExitCode::Done;
 }
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "command/queuescommand.h"
+#include "command/command.h"
 
 #include "brokers/endpointoptions.h"
 #include "command/jsonrecord.h"
@@ -58,7 +58,7 @@ void addGroups(std::map<QString, Groups> &of, const std::vector<ConsumerGroup> &
 
 } // namespace
 
-CommandPage QueuesCommand::page()
+CommandPage queuesPage()
 {
     return {.name = u"queues"_s,
             .summary = u"List queues and their DLQ depth."_s,
@@ -69,24 +69,24 @@ CommandPage QueuesCommand::page()
             .options = connectionOptions()};
 }
 
-QCoro::Task<ExitCode> QueuesCommand::run()
+QCoro::Task<ExitCode> runQueues(CommandContext *context)
 {
-    const auto opened = co_await context().open();
+    const auto opened = co_await context->open();
     if (!opened)
         co_return opened.error();
     Broker &broker = *(*opened)->broker;
     const Capabilities can = broker.info().capabilities;
     if (const Permission able = can.can(Ability::ListQueues);
         !able && !(*opened)->profile.options.contains(queuesOption))
-        co_return refuse(context(), able);
+        co_return refuse(*context, able);
     auto queues = co_await broker.queues();
     if (!queues)
-        co_return out().fail(queues.error());
+        co_return context->out().fail(queues.error());
     Depths depths;
     if (can.can(Ability::Depth)) {
         const auto read = co_await broker.depth();
         if (!read)
-            co_return out().fail(read.error());
+            co_return context->out().fail(read.error());
         for (const DepthReading &each : *read)
             depths.insert({each.queue, each.group}, each.depth);
     }
@@ -94,21 +94,22 @@ QCoro::Task<ExitCode> QueuesCommand::run()
     if (can.can(Ability::ListGroups)) {
         const auto read = co_await broker.groups();
         if (!read)
-            co_return out().fail(read.error());
+            co_return context->out().fail(read.error());
         addGroups(groups, *read, depths);
     }
-    if (!out().isJson() && !queues->empty())
-        out().line(u"DEAD      PENDING   QUEUE"_s);
+    if (!context->out().isJson() && !queues->empty())
+        context->out().line(u"DEAD      PENDING   QUEUE"_s);
     for (Queue &queue : *queues) {
         if (const auto dead = depths.value({queue.name, QString()}); dead)
             queue.deadLetters = dead;
-        if (out().isJson()) {
-            out().record(recordOf(queue, groups[queue.name]));
+        if (context->out().isJson()) {
+            context->out().record(recordOf(queue, groups[queue.name]));
             continue;
         }
-        out().line(shown(queue.deadLetters).leftJustified(10) + shown(queue.pending).leftJustified(10) + queue.name);
+        context->out().line(shown(queue.deadLetters).leftJustified(10) + shown(queue.pending).leftJustified(10)
+                            + queue.name);
         for (const auto &[name, dead] : groups[queue.name])
-            out().line(shown(dead).leftJustified(20) + u"  group "_s + name);
+            context->out().line(shown(dead).leftJustified(20) + u"  group "_s + name);
     }
     co_return ExitCode::Done;
 }

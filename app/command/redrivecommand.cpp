@@ -55,16 +55,14 @@ CommandPage RedriveCommand::page()
               "preflight {destinations, changed, samples, removed, irreversible, unknownFields, effects}.\n\n"
               "Exit codes: 0 if all messages are done; 6 if some are not; 7 if an outcome is unknown or a delete is "
               "pending; 3, 4 or 9 if a broker, credentials or journal error stopped the run."_s,
-            .options
-            = std::vector<CommandOption>{{u"dry-run"_s, {}, u"Check the plan without sending or deleting."_s},
-                                         {u"run"_s, {}, u"Execute the plan."_s},
-                                         {u"yes-sent-before"_s,
-                                          {},
-                                          u"Also send messages that the journal shows as already sent. "
-                                          "This delivers a second copy."_s},
-                                         samemessage::option(),
-                                         {u"unlock"_s, u"NAME"_s,
-                                          u"Allow writes on the production connection with this exact name."_s, true}}
+            .options = std::vector<CommandOption>{{u"dry-run"_s, {}, u"Check the plan without sending or deleting."_s},
+                                                  {u"run"_s, {}, u"Execute the plan."_s},
+                                                  {u"yes-sent-before"_s,
+                                                   {},
+                                                   u"Also send messages that the journal shows as already sent. "
+                                                   "This delivers a second copy."_s},
+                                                  samemessage::option(),
+                                                  unlockOption()}
                 + paceoptions::options() + connectionOptions()};
 }
 
@@ -72,13 +70,12 @@ QCoro::Task<ExitCode> RedriveCommand::run()
 {
     const bool isTrial = arguments().has(u"dry-run"_s);
     if (isTrial == arguments().has(u"run"_s))
-        co_return out().fail(ExitCode::Usage, u"Specify either --dry-run to check the plan or --run to execute it."_s,
-                             {.code = u"usage"_s});
+        co_return out().failUsage(u"Specify either --dry-run to check the plan or --run to execute it."_s);
     auto plan = co_await openPlanFile(&context(), arguments().words.constFirst());
     if (!plan)
         co_return plan.error();
     if (const auto applied = paceoptions::apply(arguments(), plan->head); !applied)
-        co_return out().fail(ExitCode::Usage, applied.error(), {.code = u"usage"_s});
+        co_return out().failUsage(applied.error());
     plan->head.knowsSentBefore = plan->head.knowsSentBefore || arguments().has(u"yes-sent-before"_s);
 
     const auto opened = co_await openBrokerOf(&context(), plan->head);

@@ -5,6 +5,7 @@
 
 #include "command/connectionchoice.h"
 #include "command/jsonrecord.h"
+#include "command/origin.h"
 #include "command/redriverecord.h"
 #include "redrive/redriver.h"
 #include "session/brokerkey.h"
@@ -111,8 +112,7 @@ CommandPage ResolveCommand::page()
             = std::vector<CommandOption>{{u"all"_s, {}, u"Resolve all unfinished entries."_s},
                                          {u"run"_s, u"N"_s, u"Only entries of this run, as numbered by `runs`."_s},
                                          {u"as"_s, u"ANSWER"_s, u"Record the outcome yourself: sent or not-sent."_s},
-                                         {u"unlock"_s, u"NAME"_s,
-                                          u"Allow writes on the production connection with this exact name."_s, true}}
+                                         unlockOption()}
                 + connectionOptions()};
 }
 
@@ -123,7 +123,7 @@ QCoro::Task<std::expected<std::optional<qint64>, ExitCode>> ResolveCommand::want
     bool isNumber = false;
     const qint64 id = arguments().value(u"run"_s).toLongLong(&isNumber);
     if (!isNumber)
-        co_return std::unexpected(out().fail(ExitCode::Usage, u"--run must be a run number."_s, {.code = u"usage"_s}));
+        co_return std::unexpected(out().failUsage(u"--run must be a run number."_s));
     const auto runs = co_await context().journal().runs(std::numeric_limits<int>::max());
     if (!runs)
         co_return std::unexpected(out().fail(runs.error(), context().journalFile()));
@@ -138,8 +138,7 @@ QCoro::Task<std::expected<ResolveCommand::Entries, ExitCode>> ResolveCommand::wa
     const bool all = arguments().has(u"all"_s);
     const auto ids = idsOf(arguments().words);
     if (all != arguments().words.isEmpty() || !ids)
-        co_return std::unexpected(
-            out().fail(ExitCode::Usage, u"Specify either entry numbers or --all."_s, {.code = u"usage"_s}));
+        co_return std::unexpected(out().failUsage(u"Specify either entry numbers or --all."_s));
     const auto run = co_await wantedRun();
     if (!run)
         co_return std::unexpected(run.error());
@@ -239,10 +238,7 @@ QCoro::Task<ExitCode> ResolveCommand::resolveAt(QString broker, std::vector<Jour
     const CommandConnection &connection = **opened;
     if (connection.lock)
         co_return out().fail(ExitCode::Refused, *connection.lock, {.code = u"read-only"_s});
-    Redriver redriver({.broker = brokerKey(connection.profile),
-                       .connection = connection.profile.id,
-                       .connectionName = connection.profile.name},
-                      context().journal());
+    Redriver redriver(originOf(connection.profile), context().journal());
     redriver.setBroker(connection.broker.get());
     context().setSending(true);
     auto code = ExitCode::Done;
@@ -270,7 +266,7 @@ QCoro::Task<ExitCode> ResolveCommand::run()
 {
     const auto mode = resolveModeOf(arguments());
     if (!mode)
-        co_return out().fail(ExitCode::Usage, u"--as must be sent or not-sent."_s, {.code = u"usage"_s});
+        co_return out().failUsage(u"--as must be sent or not-sent."_s);
     m_mode = *mode;
     const auto entries = co_await wanted();
     if (!entries)

@@ -25,10 +25,7 @@ CommandPage ResumeCommand::page()
               "messages are not processed.\n\n"
               "Output and exit codes are the same as for `redrive`. The summary covers the whole run; row numbers "
               "count only the remaining messages."_s,
-            .options
-            = std::vector<CommandOption>{{u"stop"_s, {}, u"Abandon the run."_s},
-                                         {u"unlock"_s, u"NAME"_s,
-                                          u"Allow writes on the production connection with this exact name."_s, true}}
+            .options = std::vector<CommandOption>{{u"stop"_s, {}, u"Abandon the run."_s}, unlockOption()}
                 + paceoptions::options() + connectionOptions()};
 }
 
@@ -78,7 +75,7 @@ QCoro::Task<ExitCode> ResumeCommand::goOn(qint64 id)
         co_return report.result(rest->before, HaltReason::None, std::nullopt);
     }
     if (const auto applied = paceoptions::apply(arguments(), rest->plan.head); !applied)
-        co_return out().fail(ExitCode::Usage, applied.error(), {.code = u"usage"_s});
+        co_return out().failUsage(applied.error());
     const auto opened = co_await openBrokerOf(&context(), rest->plan.head);
     if (!opened)
         co_return opened.error();
@@ -95,7 +92,7 @@ QCoro::Task<ExitCode> ResumeCommand::run()
     bool isNumber = false;
     const qint64 id = arguments().words.constFirst().toLongLong(&isNumber);
     if (!isNumber)
-        co_return out().fail(ExitCode::Usage, u"RUN must be a run number."_s, {.code = u"usage"_s});
+        co_return out().failUsage(u"RUN must be a run number."_s);
     const auto code = co_await (arguments().has(u"stop"_s) ? giveUp(id) : goOn(id));
     co_return code;
 }

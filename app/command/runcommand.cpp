@@ -94,7 +94,7 @@ int runCommand(int argc, char **argv, const QStringList &words)
     const bool json = read ? read->has(u"json"_s) : words.contains("--json"_L1);
     CommandOutput out(json ? CommandOutput::Form::Json : CommandOutput::Form::Text, read && read->has(u"quiet"_s));
     if (!read) {
-        const auto code = out.fail(ExitCode::Usage, read.error(), {.code = u"usage"_s});
+        const auto code = out.failUsage(read.error());
         out.drain();
         return int(code);
     }

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "command/runscommand.h"
+#include "command/command.h"
 
 #include "command/redriverecord.h"
 #include "journal/journalrow.h"
@@ -32,7 +32,7 @@ QString runRow(const RunRecord &run)
 
 } // namespace
 
-CommandPage RunsCommand::page()
+CommandPage runsPage()
 {
     return {.name = u"runs"_s,
             .summary = u"List runs, newest first."_s,
@@ -47,18 +47,18 @@ CommandPage RunsCommand::page()
             = std::vector<CommandOption>{{u"unfinished"_s, {}, u"List only resumable runs."_s}} + commonOptions()};
 }
 
-QCoro::Task<ExitCode> RunsCommand::run()
+QCoro::Task<ExitCode> runRuns(CommandContext *context)
 {
-    const bool unfinished = arguments().has(u"unfinished"_s);
-    Journal &journal = context().journal();
+    const bool unfinished = context->arguments().has(u"unfinished"_s);
+    Journal &journal = context->journal();
     const auto runs = unfinished ? co_await journal.interruptedRuns() : co_await journal.runs();
     if (!runs)
-        co_return out().fail(runs.error(), context().journalFile());
+        co_return context->out().fail(runs.error(), context->journalFile());
     for (const RunRecord &run : *runs) {
-        if (out().isJson())
-            out().record(redriverecord::ofRun(run));
+        if (context->out().isJson())
+            context->out().record(redriverecord::ofRun(run));
         else
-            out().line(runRow(run));
+            context->out().line(runRow(run));
     }
     co_return unfinished && !runs->empty() ? ExitCode::Incomplete : ExitCode::Done;
 }

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "command/showcommand.h"
+#include "command/command.h"
 
 #include "command/jsonrecord.h"
 #include "command/letterstream.h"
@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-CommandPage ShowCommand::page()
+CommandPage showPage()
 {
     return {.name = u"show"_s,
             .arguments = u"QUEUE ID"_s,
@@ -35,15 +35,32 @@ CommandPage ShowCommand::page()
                 + queryOptions() + connectionOptions()};
 }
 
-QCoro::Task<std::expected<DeadLetter, ExitCode>> ShowCommand::find(Broker *broker, QString queue, QString id)
+namespace {
+
+ExitCode tellSeveral(CommandContext *context, const std::vector<DeadLetter> &found)
 {
-    LetterStream stream(*broker, queryOf(arguments()));
+    QStringList places;
+    for (const DeadLetter &letter : found) {
+        places << u"ID %1, consumer group %2, failed %3"_s.arg(
+            letter.rowId, letter.address.group, letter.failedAt ? sentences::utcTime(*letter.failedAt) : u"-"_s);
+    }
+    return context->out().fail(ExitCode::NotFound,
+                               u"%1 dead letters match: %2. Specify one by its ID or with --group."_s.arg(
+                                   QString::number(found.size()), places.join(u"; "_s)),
+                               {.code = u"ambiguous"_s});
+}
+
+QCoro::Task<std::expected<DeadLetter, ExitCode>> findLetter(CommandContext *context, Broker *broker)
+{
+    const QString queue = context->arguments().words.at(0);
+    const QString id = context->arguments().words.at(1);
+    LetterStream stream(*broker, queryOf(context->arguments()), ReadAhead::Allowed);
     std::vector<DeadLetter> byRow;
     std::vector<DeadLetter> byTransaction;
     while (true) {
         auto letters = co_await stream.next();
         if (!letters)
-            co_return std::unexpected(out().fail(letters.error()));
+            co_return std::unexpected(context->out().fail(letters.error()));
         if (letters->empty())
             break;
         for (DeadLetter &letter : *letters) {
@@ -58,70 +75,58 @@ QCoro::Task<std::expected<DeadLetter, ExitCode>> ShowCommand::find(Broker *broke
     if (found.size() == 1)
         co_return found.front();
     if (found.size() > 1)
-        co_return std::unexpected(tellSeveral(found));
-    warnOfUnseen(context(), stream.unseen());
+        co_return std::unexpected(tellSeveral(context, found));
+    warnOfUnseen(*context, stream.unseen());
     if (stream.read() == 0) {
-        if (const auto known = co_await checkQueue(&context(), broker, queue); known != ExitCode::Done)
+        if (const auto known = co_await checkQueue(context, broker, queue); known != ExitCode::Done)
             co_return std::unexpected(known);
     }
-    co_return std::unexpected(out().fail(
+    co_return std::unexpected(context->out().fail(
         ExitCode::NotFound, u"Queue \"%1\" has no dead letter with ID or transaction ID \"%2\"."_s.arg(queue, id),
         {.code = u"no-letter"_s}));
 }
 
-ExitCode ShowCommand::tellSeveral(const std::vector<DeadLetter> &found)
+ExitCode showLetter(CommandContext *context, const DeadLetter &letter)
 {
-    QStringList places;
-    for (const DeadLetter &letter : found) {
-        places << u"ID %1, consumer group %2, failed %3"_s.arg(
-            letter.rowId, letter.address.group, letter.failedAt ? sentences::utcTime(*letter.failedAt) : u"-"_s);
-    }
-    return out().fail(ExitCode::NotFound,
-                      u"%1 dead letters match: %2. Specify one by its ID or with --group."_s.arg(
-                          QString::number(found.size()), places.join(u"; "_s)),
-                      {.code = u"ambiguous"_s});
-}
-
-ExitCode ShowCommand::tell(const DeadLetter &letter)
-{
-    if (arguments().has(u"payload"_s)) {
+    if (context->arguments().has(u"payload"_s)) {
         if (!letter.payload.isPresent())
-            return out().fail(ExitCode::NotFound,
-                              letter.bodyNotKept ? u"The broker did not keep the body."_s
-                                                 : u"The broker returned no payload."_s,
-                              {.code = u"no-payload"_s});
-        out().raw(letter.payload.bytes());
-    } else if (out().isJson()) {
-        out().record(letterline::write(letter));
+            return context->out().fail(ExitCode::NotFound,
+                                       letter.bodyNotKept ? u"The broker did not keep the body."_s
+                                                          : u"The broker returned no payload."_s,
+                                       {.code = u"no-payload"_s});
+        context->out().raw(letter.payload.bytes());
+    } else if (context->out().isJson()) {
+        context->out().record(letterline::write(letter));
     } else {
-        lettertext::show(out(), letter);
+        lettertext::show(context->out(), letter);
     }
-    return out().drain() ? ExitCode::Done : ExitCode::Output;
+    return context->out().drain() ? ExitCode::Done : ExitCode::Output;
 }
 
-QCoro::Task<ExitCode> ShowCommand::run()
+} // namespace
+
+QCoro::Task<ExitCode> runShow(CommandContext *context)
 {
-    if (arguments().has(u"payload"_s) && platform::isTerminal(platform::standardOutput))
-        co_return out().fail(ExitCode::Usage,
-                             u"--payload cannot write to a terminal. Redirect the output to a file or pipe."_s,
-                             {.code = u"usage"_s});
-    const auto opened = co_await context().open();
+    if (context->arguments().has(u"payload"_s) && platform::isTerminal(platform::standardOutput))
+        co_return context->out().failUsage(
+            u"--payload cannot write to a terminal. Redirect the output to a file or pipe."_s);
+    const auto opened = co_await context->open();
     if (!opened)
         co_return opened.error();
-    if (const auto may = mayList(context(), **opened); may != ExitCode::Done)
+    if (const auto may = mayList(*context, **opened); may != ExitCode::Done)
         co_return may;
     Broker *broker = (*opened)->broker.get();
-    auto letter = co_await find(broker, arguments().words.at(0), arguments().words.at(1));
+    auto letter = co_await findLetter(context, broker);
     if (!letter)
         co_return letter.error();
     const auto details = co_await broker->details(*letter);
     if (!details) {
-        out().warn(details.error().code,
-                   u"Showing only the listed fields. Could not fetch the details: %1"_s.arg(
-                       sentences::ofError(details.error()).what));
-        co_return tell(*letter);
+        context->out().warn(details.error().code,
+                            u"Showing only the listed fields. Could not fetch the details: %1"_s.arg(
+                                sentences::ofError(details.error()).what));
+        co_return showLetter(context, *letter);
     }
-    co_return tell(*details);
+    co_return showLetter(context, *details);
 }
 
 } // namespace dlo

@@ -3,93 +3,52 @@
 
 #include "brokers/brokerregistry.h"
 
-#include "brokers/ezgh/ezghclient.h"
-#include "brokers/queen/queenclient.h"
-#include "brokers/sqs/sqsclient.h"
+#include "brokers/broker.h"
+#include "brokers/ezgh/ezghdescriptor.h"
+#include "brokers/queen/queendescriptor.h"
+#include "brokers/sqs/sqsdescriptor.h"
 
 #include <algorithm>
-#include <array>
 
 using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-namespace {
-
-bool isUsable(const QUrl &url)
+const BrokerDescriptors &brokerDescriptors()
 {
-    const bool web = url.scheme() == u"http" || url.scheme() == u"https";
-    // A password in an address would end up in titles and logs; there is a field for it.
-    return url.isValid() && web && !url.host().isEmpty() && url.userInfo().isEmpty();
+    // The first is the default, on which stored connections and --url rely.
+    static const BrokerDescriptors all{
+        &queen::descriptor(),
+        &ezgh::descriptor(),
+        &sqs::descriptor(),
+    };
+    return all;
 }
 
-using Made = Result<std::unique_ptr<Broker>>;
-
-template <typename Client>
-Made withTls(std::unique_ptr<Client> client, const TlsOptions &options)
+const BrokerDescriptor &defaultDescriptor()
 {
-    if (const auto tls = client->setTls(options); !tls)
-        return fail(tls.error());
-    return client;
+    return *brokerDescriptors().constFirst();
 }
 
-Made makeQueen(const BrokerEndpoint &endpoint)
+QString defaultBrokerKind()
 {
-    return withTls(std::make_unique<queen::QueenClient>(endpoint), endpoint.tls);
+    return defaultDescriptor().id();
 }
 
-Made makeEzgh(const BrokerEndpoint &endpoint)
+const BrokerDescriptor &descriptorFor(const QString &kind)
 {
-    const auto routes = ezgh::EzghRoutes::from(endpoint.options);
-    if (!routes)
-        return fail(routes.error());
-    return withTls(std::make_unique<ezgh::EzghClient>(endpoint, *routes), endpoint.tls);
-}
-
-Made makeSqs(const BrokerEndpoint &endpoint)
-{
-    return withTls(std::make_unique<sqs::SqsClient>(endpoint), endpoint.tls);
-}
-
-struct Kind
-{
-    const char *name;
-    Made (*make)(const BrokerEndpoint &endpoint);
-    bool sharesAddress = false;
-};
-
-//! One line for each kind of broker.
-constexpr std::array kinds{
-    Kind{.name = "queen", .make = makeQueen},
-    Kind{.name = "ezgh", .make = makeEzgh, .sharesAddress = true},
-    Kind{.name = "sqs", .make = makeSqs, .sharesAddress = true},
-};
-
-} // namespace
-
-QStringList brokerKinds()
-{
-    QStringList names;
-    for (const auto &kind : kinds)
-        names += QString::fromLatin1(kind.name);
-    return names;
-}
-
-bool sharesAddress(const QString &kind)
-{
-    return std::ranges::any_of(
-        kinds, [&](const Kind &known) { return known.sharesAddress && kind == QLatin1StringView(known.name); });
+    const auto found = std::ranges::find(brokerDescriptors(), kind, &BrokerDescriptor::id);
+    return found == brokerDescriptors().end() ? defaultDescriptor() : **found;
 }
 
 Result<std::unique_ptr<Broker>> makeBroker(const BrokerEndpoint &endpoint)
 {
-    const auto kind = std::ranges::find_if(
-        kinds, [&](const Kind &known) { return endpoint.kind == QLatin1StringView(known.name); });
-    if (kind == kinds.end())
+    const BrokerDescriptor &descriptor = descriptorFor(endpoint.kind);
+    if (descriptor.id() != endpoint.kind)
         return fail({.kind = ErrorKind::Rejected, .code = u"unknown-kind"_s});
-    if (!isUsable(endpoint.url))
+    if (!descriptor.accepts(endpoint.url))
         return fail({.kind = ErrorKind::Rejected, .code = u"bad-url"_s});
-    return kind->make(endpoint);
+    return descriptor.create(endpoint);
 }
 
 } // namespace dlo

@@ -7,7 +7,6 @@
 #include "core/httpclient.h"
 
 #include <QMap>
-#include <QStringList>
 #include <QUrl>
 
 #include <memory>
@@ -15,22 +14,29 @@
 namespace dlo {
 
 class Broker;
+class BrokerDescriptor;
+class HandledMarks;
 
 //! What is needed to reach a broker. A value.
 struct BrokerEndpoint
 {
-    QString kind = {}; //!< "queen", "ezgh", "sqs"
+    QString kind = {}; //!< BrokerDescriptor::id()
     QUrl url = {}; //!< scheme, host, port, and a path prefix when behind one
     TlsOptions tls = {};
     Credential credential = {};
-    //! What only one kind of broker knows, by names that its folder documents ("region", "profile", "route.purge").
-    QMap<QString, QString> options = {};
+    QMap<QString, QString> options = {}; //!< see BrokerDescriptor::options()
+    std::shared_ptr<HandledMarks> marks = {}; //!< for Settlement::MarkHandled
 };
 
-//! The kinds that can be connected to, in the order in which they are offered.
-[[nodiscard]] QStringList brokerKinds();
-//! One address serves many accounts, and the credential decides whose queues are seen.
-[[nodiscard]] bool sharesAddress(const QString &kind);
+using BrokerDescriptors = QList<const BrokerDescriptor *>;
+
+//! In the order in which they are offered.
+[[nodiscard]] const BrokerDescriptors &brokerDescriptors();
+//! The broker of a connection that names none.
+[[nodiscard]] const BrokerDescriptor &defaultDescriptor();
+[[nodiscard]] QString defaultBrokerKind();
+//! defaultDescriptor() for an unknown kind, such as a newer version's. makeBroker() refuses those.
+[[nodiscard]] const BrokerDescriptor &descriptorFor(const QString &kind);
 //! Error Rejected ("unknown-kind", "bad-url", "bad-option") or Tls ("tls-file") when it cannot be made.
 [[nodiscard]] Result<std::unique_ptr<Broker>> makeBroker(const BrokerEndpoint &endpoint);
 

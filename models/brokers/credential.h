@@ -18,7 +18,7 @@ enum class CredentialKind : std::uint8_t
     ApiKey,
     UserLogin,
     AccessKey, //!< an id (user) and a secret key
-    Ambient, //!< what this machine has for this broker: environment variables and files (sqs/awscredentials.h)
+    Ambient, //!< what this machine has for this broker: environment variables and files
 };
 
 //! Kinds for which there is nothing to be typed and kept.

@@ -3,12 +3,7 @@
 
 #pragma once
 
-#include "brokers/credential.h"
-#include "core/httpclient.h"
-
-#include <QMap>
-#include <QString>
-#include <QUrl>
+#include "brokers/brokerregistry.h"
 
 #include <cstdint>
 
@@ -26,7 +21,7 @@ struct ConnectionProfile
 {
     QString id = {}; //!< uuid without braces, made once
     QString name = {};
-    QString kind = QStringLiteral("queen");
+    QString kind = defaultBrokerKind();
     QUrl url = {};
     CredentialKind credentialKind = CredentialKind::None;
     QString user = {};
@@ -46,6 +41,15 @@ struct ConnectionProfile
     //! practice broker has another one at each start, because it is seeded anew; empty for every other broker.
     QString instance = {};
 
+    [[nodiscard]] BrokerEndpoint endpoint(const Credential &credential) const
+    {
+        return {.kind = kind,
+                .url = url,
+                .tls
+                = {.caFile = caFile, .clientCertificateFile = clientCertificateFile, .clientKeyFile = clientKeyFile},
+                .credential = credential,
+                .options = options};
+    }
     bool operator==(const ConnectionProfile &) const = default;
 };
 

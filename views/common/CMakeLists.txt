@@ -7,7 +7,6 @@ dlo_add_library(NAME views_common ROOT ${PROJECT_SOURCE_DIR}
         banner.cpp
         banner.h
         brokersentences.cpp
-        brokersentences.h
         changesentences.cpp
         changesentences.h
         checkbox.cpp
@@ -28,17 +27,14 @@ dlo_add_library(NAME views_common ROOT ${PROJECT_SOURCE_DIR}
         icons.h
         journalsentences.cpp
         jsonerrors.cpp
-        moveverdicts.cpp
         plainlabel.cpp
         plainlabel.h
         plaintextdelegate.cpp
         plaintextdelegate.h
         preflightsentences.cpp
         preflightsentences.h
-        purgeverdicts.cpp
         schemasentences.cpp
         searchsentences.cpp
-        searchsentences.h
         sentences.cpp
         sentences.h
         sentencescontext.h
@@ -58,4 +54,5 @@ dlo_add_library(NAME views_common ROOT ${PROJECT_SOURCE_DIR}
         masknotice.h
         masktexts.cpp
         masktexts.h
+        queueverdicts.cpp
     LINK dlo_plan dlo_session dlo_resources Qt6::Svg Qt6::Widgets)

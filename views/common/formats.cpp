@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "brokers/descriptor.h"
 #include "core/displaytime.h"
 #include "views/common/sentences.h"
 
@@ -25,11 +26,21 @@ QString generation(const BrokerInfo &info)
 
 QString groupName(const QString &group)
 {
-    if (group == "__QUEUE_MODE__"_L1)
-        return Tr::tr("no consumer group (queue mode)");
+    for (const BrokerDescriptor *broker : brokerDescriptors()) {
+        if (QString name = broker->reservedGroupName(group); !name.isEmpty())
+            return name;
+    }
     if (group.isEmpty())
         return Tr::tr("no consumer group");
     return visible(group);
+}
+
+QString anyOf(QStringList choices)
+{
+    if (choices.size() < 2)
+        return choices.value(0);
+    const QString last = choices.takeLast();
+    return Tr::tr("%1 or %2").arg(choices.join(", "_L1), last);
 }
 
 QString destination(const Destination &to)

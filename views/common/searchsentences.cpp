@@ -1,8 +1,9 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/common/searchsentences.h"
+#include "views/common/sentences.h"
 
+#include "letters/search/searcherror.h"
 #include "views/common/visibletext.h"
 #include "views/common/sentencescontext.h"
 

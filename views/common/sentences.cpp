@@ -6,7 +6,6 @@
 #include "masking/maskmarker.h"
 #include "journal/journal.h"
 #include "views/common/alertsentences.h"
-#include "views/common/brokersentences.h"
 #include "views/common/visibletext.h"
 #include "views/common/sentencescontext.h"
 
@@ -16,156 +15,93 @@ namespace dlo::sentences {
 
 namespace {
 
-//! An answer that is of a broker, or may be, but cannot be used: its code says in which way.
-enum class Unusable : std::uint8_t
-{
-    NotThisKind, //!< not an answer of a broker at all
-    OtherForm, //!< well-formed, but not as expected
-    Endless,
-    Packed, //!< could not be decompressed
-};
-
-Unusable unusable(const Error &error)
+Message ofMalformed(const Error &error)
 {
     if (error.code == "wrong-member"_L1)
-        return Unusable::OtherForm;
+        return {Tr::tr("The response has an unexpected format."),
+                Tr::tr("Refresh. If the error persists, this broker version may be unsupported.")};
     if (error.code == "endless-pages"_L1)
-        return Unusable::Endless;
-    return error.code == "decompression"_L1 ? Unusable::Packed : Unusable::NotThisKind;
-}
-
-QString ofUnusable(const Error &error)
-{
-    switch (unusable(error)) {
-    case Unusable::OtherForm:
-        return Tr::tr("The response has an unexpected format.");
-    case Unusable::Endless:
-        return Tr::tr("The broker keeps returning the same messages, so the list never ends.");
-    case Unusable::Packed:
-        return Tr::tr("The response could not be decompressed.");
-    case Unusable::NotThisKind:
-        break;
-    }
-    return Tr::tr("The response is not from this type of broker.");
-}
-
-QString adviceForUnusable(const Error &error)
-{
-    switch (unusable(error)) {
-    case Unusable::OtherForm:
-        return Tr::tr("Refresh. If the error persists, this broker version may be unsupported.");
-    case Unusable::Endless:
-        return Tr::tr("Select a single queue or consumer group, or try again shortly.");
-    case Unusable::Packed:
-        return Tr::tr("Refresh. If the error persists, check any proxy or gateway in front of the broker.");
-    case Unusable::NotThisKind:
-        break;
-    }
-    return Tr::tr("Check that the address points to a broker, not a website.");
+        return {Tr::tr("The broker keeps returning the same messages, so the list never ends."),
+                Tr::tr("Select a single queue or consumer group, or try again shortly.")};
+    if (error.code == "decompression"_L1)
+        return {Tr::tr("The response could not be decompressed."),
+                Tr::tr("Refresh. If the error persists, check any proxy or gateway in front of the broker.")};
+    return {Tr::tr("The response is not from this type of broker."),
+            Tr::tr("Check that the address points to a broker, not a website.")};
 }
 
 //! Those of ours, besides the broker's.
-QString ofConflict(const Error &error)
+Message ofConflict(const Error &error)
 {
     if (error.code == "claimed"_L1)
-        return Tr::tr("Another window is processing this message.");
+        return {Tr::tr("Another window is processing this message."), Tr::tr("Wait for it to finish, then refresh.")};
     if (error.code == "busy"_L1)
-        return Tr::tr("An action is in progress. Nothing was changed.");
+        return {Tr::tr("An action is in progress. Nothing was changed."),
+                Tr::tr("Wait for it to finish, then try again.")};
     if (error.code == "journal-in-use"_L1)
-        return Tr::tr("The journal was not moved: another Dead Letter Office window or process is using it.");
+        return {Tr::tr("The journal was not moved: another Dead Letter Office window or process is using it."),
+                Tr::tr("Close the other Dead Letter Office windows first.")};
     if (error.code == "journal-works"_L1)
-        return Tr::tr("The journal is available again and was not moved.");
-    return Tr::tr("The broker rejected the request because it conflicts with the current state.");
+        return {Tr::tr("The journal is available again and was not moved.")};
+    return {Tr::tr("The broker rejected the request because it conflicts with the current state."),
+            Tr::tr("Refresh and review the current state.")};
 }
 
-QString ofKind(const Error &error)
+QString adviceWhileUnavailable(const Error &error)
+{
+    if (canBeKeptAside(error))
+        return Tr::tr("See the journal notice at the top of the window.");
+    if (isJournalTrouble(error.code))
+        return Tr::tr("Check the data folder's free space and permissions.");
+    if (error.retryAfter)
+        return Tr::tr("Try again in %1 s.").arg((error.retryAfter->count() + 999) / 1000);
+    return Tr::tr("Try again shortly.");
+}
+
+Message ofKind(const Error &error)
 {
     switch (error.kind) {
     case ErrorKind::Network:
-        return Tr::tr("The broker could not be reached, or the connection was lost.");
+        return {Tr::tr("The broker could not be reached, or the connection was lost."),
+                Tr::tr("Check the address, the network and that the broker is running, then refresh.")};
     case ErrorKind::Timeout:
-        return Tr::tr("The request to the broker timed out.");
+        return {Tr::tr("The request to the broker timed out."), Tr::tr("Refresh to see the current state.")};
     case ErrorKind::Tls:
-        return error.code == "tls-file"_L1 ? Tr::tr("A certificate or key file could not be read.")
-                                           : Tr::tr("A TLS connection could not be established.");
+        return {error.code == "tls-file"_L1 ? Tr::tr("A certificate or key file could not be read.")
+                                            : Tr::tr("A TLS connection could not be established."),
+                Tr::tr("Check this connection's TLS settings.")};
     case ErrorKind::Auth:
-        return Tr::tr("The broker rejected the credentials.");
+        return {Tr::tr("The broker rejected the credentials."),
+                Tr::tr("Re-enter the credentials. They may be incorrect or expired.")};
     case ErrorKind::Forbidden:
-        return Tr::tr("The credentials lack permission for this action.");
+        return {Tr::tr("The credentials lack permission for this action."),
+                Tr::tr("Use credentials with the required permission, or contact the broker's administrator.")};
     case ErrorKind::NotFound:
-        return Tr::tr("The item no longer exists on the broker.");
+        return {Tr::tr("The item no longer exists on the broker."),
+                Tr::tr("Refresh. Someone else may have handled it.")};
     case ErrorKind::RouteMissing:
-        return Tr::tr("The broker does not support this request.");
+        return {Tr::tr("The broker does not support this request.")};
     case ErrorKind::Conflict:
         return ofConflict(error);
     case ErrorKind::RateLimited:
-        return Tr::tr("The broker is throttling requests.");
+        return {Tr::tr("The broker is throttling requests."), adviceWhileUnavailable(error)};
     case ErrorKind::Unavailable:
-        return isJournalTrouble(error.code) ? Tr::tr("The journal is unavailable, so nothing was sent.")
-                                            : Tr::tr("The broker is temporarily unable to handle the request.");
+        return {isJournalTrouble(error.code) ? Tr::tr("The journal is unavailable, so nothing was sent.")
+                                             : Tr::tr("The broker is temporarily unable to handle the request."),
+                adviceWhileUnavailable(error)};
     case ErrorKind::Rejected:
         if (error.code == "too-many-redirects"_L1)
-            return Tr::tr("The request failed after too many redirects.");
+            return {Tr::tr("The request failed after too many redirects.")};
         if (error.code == "redirect-refused"_L1)
-            return Tr::tr("The request was redirected to an address that is not a broker.");
-        return Tr::tr("The broker rejected the request.");
+            return {Tr::tr("The request was redirected to an address that is not a broker.")};
+        return {Tr::tr("The broker rejected the request.")};
     case ErrorKind::Malformed:
-        return ofUnusable(error);
+        return ofMalformed(error);
     case ErrorKind::TooLarge:
-        return Tr::tr("The response exceeds the size limit.");
+        return {Tr::tr("The response exceeds the size limit."),
+                Tr::tr("Select a single queue or consumer group to load less at once.")};
     case ErrorKind::Cancelled:
-        return Tr::tr("The request was cancelled.");
-    }
-    return {};
-}
-
-QString adviceForConflict(const Error &error)
-{
-    if (error.code == "claimed"_L1)
-        return Tr::tr("Wait for it to finish, then refresh.");
-    if (error.code == "busy"_L1)
-        return Tr::tr("Wait for it to finish, then try again.");
-    if (error.code == "journal-in-use"_L1)
-        return Tr::tr("Close the other Dead Letter Office windows first.");
-    if (error.code == "journal-works"_L1)
-        return {};
-    return Tr::tr("Refresh and review the current state.");
-}
-
-QString adviceFor(const Error &error)
-{
-    switch (error.kind) {
-    case ErrorKind::Network:
-        return Tr::tr("Check the address, the network and that the broker is running, then refresh.");
-    case ErrorKind::Timeout:
-        return Tr::tr("Refresh to see the current state.");
-    case ErrorKind::Tls:
-        return Tr::tr("Check this connection's TLS settings.");
-    case ErrorKind::Auth:
-        return Tr::tr("Re-enter the credentials. They may be incorrect or expired.");
-    case ErrorKind::Forbidden:
-        return Tr::tr("Use credentials with the required permission, or contact the broker's administrator.");
-    case ErrorKind::NotFound:
-        return Tr::tr("Refresh. Someone else may have handled it.");
-    case ErrorKind::Conflict:
-        return adviceForConflict(error);
-    case ErrorKind::RateLimited:
-    case ErrorKind::Unavailable:
-        if (canBeKeptAside(error))
-            return Tr::tr("See the journal notice at the top of the window.");
-        if (isJournalTrouble(error.code))
-            return Tr::tr("Check the data folder's free space and permissions.");
-        if (error.retryAfter)
-            return Tr::tr("Try again in %1 s.").arg((error.retryAfter->count() + 999) / 1000);
-        return Tr::tr("Try again shortly.");
-    case ErrorKind::Malformed:
-        return adviceForUnusable(error);
-    case ErrorKind::TooLarge:
-        return Tr::tr("Select a single queue or consumer group to load less at once.");
-    case ErrorKind::RouteMissing:
-    case ErrorKind::Rejected:
-    case ErrorKind::Cancelled:
-        return {};
+        return {Tr::tr("The request was cancelled.")};
     }
     return {};
 }
@@ -218,7 +154,8 @@ Message ofError(const Error &error)
         return *known;
     if (const auto known = ofBroker(error))
         return *known;
-    Message message{withServerWords(ofKind(error), error), adviceFor(error)};
+    Message message = ofKind(error);
+    message.what = withServerWords(message.what, error);
     if (error.mayHaveHappened) {
         message.what = Tr::tr("%1 It is unknown whether the request took effect.").arg(message.what);
         message.next = Tr::tr("Do not retry until you have checked the outcome.");

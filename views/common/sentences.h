@@ -10,9 +10,13 @@
 #include "journal/verdict.h"
 #include "session/connectionprofile.h"
 
-#include <QString>
+#include <QStringList>
+
+#include <optional>
 
 namespace dlo {
+
+struct SearchError;
 
 /*! Codes of the models as sentences for a person, translated. Everything returned is plain text: words of a server are
    quoted in it, so it must never be shown as rich text. Pure functions, GUI thread (they translate). */
@@ -26,6 +30,8 @@ struct Message
 };
 
 [[nodiscard]] Message ofError(const Error &error);
+//! The part of ofError() for codes that only some brokers use, including those of BrokerDescriptor::explain().
+[[nodiscard]] std::optional<Message> ofBroker(const Error &error);
 //! Why nothing can be sent, for Journal::openError(), and what to do about it.
 [[nodiscard]] Message ofJournal(const Error &error, const QString &file);
 //! Is it a trouble that Journal::keepAside() helps against?
@@ -34,10 +40,8 @@ struct Message
 [[nodiscard]] QString whyNot(Reason reason);
 //! The answer to "what happened to this letter?"; never says "failed" of what is unknown.
 [[nodiscard]] Message ofVerdict(const Verdict &verdict);
-//! The same of RedriveAction::Purge: what happened to all dead letters of a queue, or of one group of it.
-[[nodiscard]] Message ofPurge(const Verdict &verdict);
-//! The same of RedriveAction::MoveAll.
-[[nodiscard]] Message ofMoveAll(const Verdict &verdict);
+//! What is wrong with a search line, and how it is written instead.
+[[nodiscard]] QString ofSearchError(const SearchError &error);
 //! "Line 3, column 5: a comma is missing before this value."
 [[nodiscard]] QString jsonError(const JsonError &error);
 //! What a schema does not allow at one place: "/total: must be at least 1."
@@ -51,8 +55,10 @@ struct Message
 
 //! "Queen C++ 0.15", "Queen 1.6 through its proxy".
 [[nodiscard]] QString generation(const BrokerInfo &info);
-//! As it is to be shown, see visible(). "__QUEUE_MODE__" is consumption without a group (queen-http.md section 6).
+//! As it is to be shown, see visible() and BrokerDescriptor::reservedGroupName().
 [[nodiscard]] QString groupName(const QString &group);
+//! "a, b or c".
+[[nodiscard]] QString anyOf(QStringList choices);
 //! "orders, partition 8812", as it is to be shown.
 [[nodiscard]] QString destination(const Destination &to);
 [[nodiscard]] QString environment(Environment environment);

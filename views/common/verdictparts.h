@@ -14,6 +14,7 @@ namespace dlo::sentences {
 //! What to do when it is not known whether it arrived.
 [[nodiscard]] QString lookThere(const Verdict &verdict);
 
+[[nodiscard]] Message ofQueueAction(const Verdict &verdict); //!< Purge and MoveAll
 [[nodiscard]] Message ofDone(const Verdict &verdict);
 [[nodiscard]] Message ofGone(const Verdict &verdict);
 //! Two messages where one was meant: said of an action that otherwise went well.

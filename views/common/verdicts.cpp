@@ -87,6 +87,12 @@ std::optional<Message> refusedHere(VerdictCode code)
     return std::nullopt;
 }
 
+QString ambiguousIdentity()
+{
+    return Tr::tr("This broker cannot tell the dead letter from an identical one, so the DLQ does not show what "
+                  "happened. Nothing more was sent or deleted.");
+}
+
 Message refused(const Verdict &verdict)
 {
     if (const auto known = refusedHere(verdict.code))
@@ -173,6 +179,9 @@ Message sentNotRemoved(const Verdict &verdict)
         return {Tr::tr("The message was sent to %1. The connection was closed before the dead letter was deleted.")
                     .arg(place),
                 finish};
+    if (code == VerdictCode::AmbiguousIdentity)
+        return {Tr::tr("The message was sent to %1. %2").arg(place, ambiguousIdentity()),
+                Tr::tr("Do not send it again. Once it has been handled, resolve it under “Unfinished actions”.")};
     if (code == VerdictCode::NotAddressable)
         return {Tr::tr("The message was sent to %1. The dead letter cannot be deleted from here. %2")
                     .arg(place, whyNot(Reason::CannotBeAddressed)),
@@ -225,6 +234,8 @@ std::optional<Message> stillUnknown(const Verdict &verdict)
     if (code == VerdictCode::ReadOnly)
         return Message{Tr::tr("The connection was locked before the outcome was resolved. Nothing was sent."),
                        Tr::tr("Unlock it, then resolve the outcome.")};
+    if (code == VerdictCode::AmbiguousIdentity)
+        return Message{ambiguousIdentity(), look};
     if (code == VerdictCode::RowGone)
         return Message{Tr::tr("The dead letter is no longer in the DLQ: someone deleted or replayed it. It is unknown "
                               "whether this action's message arrived, and it was not sent again."),
@@ -265,10 +276,8 @@ Message unknown(const Verdict &verdict)
 
 Message ofOutcome(const Verdict &verdict)
 {
-    if (verdict.action == RedriveAction::Purge)
-        return ofPurge(verdict);
-    if (verdict.action == RedriveAction::MoveAll)
-        return ofMoveAll(verdict);
+    if (verdict.action == RedriveAction::Purge || verdict.action == RedriveAction::MoveAll)
+        return ofQueueAction(verdict);
     switch (verdict.outcome) {
     case Outcome::Done:
         return ofDone(verdict);

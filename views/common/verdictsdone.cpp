@@ -78,7 +78,6 @@ QString sentTo(const Verdict &verdict)
     return parts.join(u' ');
 }
 
-//! Two messages where one was meant: said of an action that otherwise went well.
 Message removed(const Verdict &verdict)
 {
     if (verdict.code == VerdictCode::WasGone)

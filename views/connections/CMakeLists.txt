@@ -14,8 +14,6 @@ dlo_add_library(NAME views_connections ROOT ${PROJECT_SOURCE_DIR}
         connectiontreeproxy.h
         credentialdialog.cpp
         credentialdialog.h
-        credentialtexts.cpp
-        credentialtexts.h
         filefield.cpp
         filefield.h
         startpage.cpp
@@ -24,6 +22,4 @@ dlo_add_library(NAME views_connections ROOT ${PROJECT_SOURCE_DIR}
         treerowdelegate.h
         treerowdepths.cpp
         treerowdepths.h
-        urlinput.cpp
-        urlinput.h
     LINK dlo_views_depth)

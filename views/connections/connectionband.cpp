@@ -135,17 +135,15 @@ void ConnectionBand::setFiringAlerts(int count)
 
 QString ConnectionBand::status() const
 {
-    if (!m_session || m_session->state() != Session::State::Ready || m_session->reachChangedAt() == 0)
+    if (!m_session || m_session->state() != Session::State::Ready || m_session->health().reachChangedAt() == 0)
         return {};
     const DepthSampler &sampler = m_session->depth();
-    const EpochMs changedAt = m_session->reachChangedAt();
+    const EpochMs changedAt = m_session->health().reachChangedAt();
     const EpochMs now = sampler.now();
     const bool today = DisplayTime::at(changedAt).date() == DisplayTime::at(now).date();
     const QString when = today ? DisplayTime::minute(changedAt) : DisplayTime::dateAndMinute(changedAt);
     if (!m_session->isUnreachable())
         return !sampler.error() && now - changedAt < recoveryShownFor ? tr("Reconnected at %1").arg(when) : QString();
-    if (sampler.isStandingStill())
-        return tr("Offline since %1, refresh to retry").arg(when);
     const EpochMs left = sampler.sampledAt() + sampler.nextDelay().count() - now;
     return left > 0 ? tr("Offline since %1, retrying in %2 s").arg(when, QLocale().toString((left + 999) / 1000))
                     : tr("Offline since %1, retrying…").arg(when);
@@ -176,9 +174,9 @@ QString ConnectionBand::text() const
             parts << tr("account %1").arg(visible(account));
         break;
     }
-    if (m_session->isReadOnly())
+    if (m_session->writeLock().isLocked())
         parts << tr("read-only");
-    else if (const auto left = m_session->unlockedFor(); left.count() > 0)
+    else if (const auto left = m_session->writeLock().unlockedFor(); left.count() > 0)
         parts << tr("unlocked until %1").arg(DisplayTime::minute(QDateTime::currentMSecsSinceEpoch() + left.count()));
     return parts.join(u" · "_s);
 }
@@ -186,8 +184,9 @@ QString ConnectionBand::text() const
 void ConnectionBand::reflect()
 {
     m_text->setText(text());
-    m_unlock->setVisible(m_session && m_session->isReadOnly());
-    m_lock->setVisible(m_session && !m_session->isReadOnly() && m_session->unlockedFor().count() > 0);
+    m_unlock->setVisible(m_session && m_session->writeLock().isLocked());
+    m_lock->setVisible(m_session && !m_session->writeLock().isLocked()
+                       && m_session->writeLock().unlockedFor().count() > 0);
     reflectReading();
     const bool offline = m_session && m_session->isUnreachable();
     const bool wasOffline = !m_environment->isHidden();
@@ -229,7 +228,7 @@ void ConnectionBand::reflectColours()
 
 void ConnectionBand::reflectReading()
 {
-    const EpochMs at = m_session ? qMax(m_session->readAt(), m_session->loader().readAt()) : 0;
+    const EpochMs at = m_session ? qMax(m_session->catalogue().readAt(), m_session->loader().readAt()) : 0;
     const bool reading = m_session && m_session->loader().state() == LetterLoader::State::Loading;
     m_readAt->setVisible(m_session);
     m_refresh->setVisible(m_session);

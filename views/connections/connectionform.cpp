@@ -3,15 +3,13 @@
 
 #include "views/connections/connectionform.h"
 
-#include "brokers/brokerregistry.h"
+#include "brokers/descriptor.h"
 #include "views/common/checkbox.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
 #include "views/connections/brokeroptions.h"
-#include "views/connections/credentialtexts.h"
 #include "views/connections/filefield.h"
-#include "views/connections/urlinput.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -21,6 +19,9 @@
 #include <QLineEdit>
 #include <QSpinBox>
 #include <QVBoxLayout>
+
+#include <algorithm>
+#include <utility>
 
 namespace dlo {
 
@@ -53,24 +54,25 @@ PlainLabel *note(const QString &name, QWidget *parent)
     return label;
 }
 
-QString brokerName(const QString &kind)
+QString schemeList(const QList<UrlScheme> &schemes, bool onlyEncrypted)
 {
-    if (kind == "ezgh"_L1)
-        return u"EZGH Cloud"_s;
-    if (kind == "sqs"_L1)
-        return u"Amazon SQS"_s;
-    return kind == "queen"_L1 ? u"Queen MQ"_s : kind;
+    QStringList names;
+    for (const UrlScheme &scheme : schemes) {
+        if (scheme.encrypted || !onlyEncrypted)
+            names.append(scheme.name + "://"_L1);
+    }
+    return sentences::anyOf(names);
 }
 
 } // namespace
 
-ConnectionForm::ConnectionForm(QWidget *parent)
+ConnectionForm::ConnectionForm(QWidget *parent, BrokerDescriptors brokers)
     : QWidget(parent)
+    , m_brokers(std::move(brokers))
     , m_name(lineEdit(u"connectionName"_s, tr("Name"), this))
     , m_broker(comboBox(u"connectionKind"_s, tr("Broker"), this))
     , m_url(lineEdit(u"connectionUrl"_s, tr("URL"), this))
     , m_urlNote(note(u"connectionUrlNote"_s, this))
-    , m_options(new BrokerOptions(this))
     , m_credential(comboBox(u"connectionCredential"_s, tr("Authentication"), this))
     , m_user(lineEdit(u"connectionUser"_s, tr("Username"), this))
     , m_secret(lineEdit(u"connectionSecret"_s, tr("Password or token"), this))
@@ -96,8 +98,10 @@ ConnectionForm::ConnectionForm(QWidget *parent)
     m_pace->setRange(1, ConnectionProfile::slowestSamplePace);
     m_pace->setSuffix(tr(" s", "seconds, behind a number"));
     m_secret->setEchoMode(QLineEdit::Password);
-    for (const QString &kind : brokerKinds())
-        m_broker->addItem(brokerName(kind), kind);
+    m_safetyNote->setText(
+        tr("Production connections always open read-only. Typing the connection name unlocks them for 15 minutes."));
+    for (const BrokerDescriptor *each : std::as_const(m_brokers))
+        m_broker->addItem(each->name(), each->id());
     offerCredentials();
     for (const auto environment : {Environment::Development, Environment::Staging, Environment::Production})
         m_environment->addItem(sentences::environment(environment), int(environment));
@@ -109,7 +113,10 @@ ConnectionForm::ConnectionForm(QWidget *parent)
 
 void ConnectionForm::build()
 {
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
     m_form = new QFormLayout;
+    column->addLayout(m_form);
     m_form->addRow(tr("&Broker:"), m_broker);
     m_form->addRow(tr("&URL:"), m_url);
     m_form->addRow(QString(), m_urlNote);
@@ -118,29 +125,25 @@ void ConnectionForm::build()
     m_form->addRow(tr("Use&rname:"), m_user);
     m_form->addRow(tr("&Password:"), m_secret);
     m_form->addRow(QString(), m_remember);
-    m_form->addRow(m_options);
+    for (const BrokerDescriptor *each : std::as_const(m_brokers))
+        m_options.push_back(new BrokerOptions(*each, m_form));
     m_form->addRow(tr("&Environment:"), m_environment);
     m_form->addRow(QString(), m_readOnly);
     m_form->addRow(QString(), m_safetyNote);
     m_form->addRow(tr("Polling inter&val:"), m_pace);
-    setTabOrder({m_broker, m_url, m_name, m_credential, m_user, m_secret, m_remember});
+    QWidget *previous = m_broker;
+    for (int row = 1; row < m_form->rowCount(); ++row) {
+        if (QWidget *field = m_form->itemAt(row, QFormLayout::FieldRole)->widget(); !qobject_cast<QLabel *>(field))
+            setTabOrder(std::exchange(previous, field), field);
+    }
     auto *tls = new QGroupBox(tr("TLS"), this);
-    tls->setLayout(buildTls());
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->addLayout(m_form);
+    auto *files = new QFormLayout(tls);
+    files->addRow(tr("C&A certificate:"), m_ca);
+    files->addRow(tr("Client &certificate:"), m_clientCertificate);
+    files->addRow(tr("C&lient key:"), m_clientKey);
+    files->addRow(QString(), m_tlsNote);
     column->addWidget(tls);
     setFocusProxy(m_url);
-}
-
-QFormLayout *ConnectionForm::buildTls()
-{
-    auto *form = new QFormLayout;
-    form->addRow(tr("C&A certificate:"), m_ca);
-    form->addRow(tr("Client &certificate:"), m_clientCertificate);
-    form->addRow(tr("C&lient key:"), m_clientKey);
-    form->addRow(QString(), m_tlsNote);
-    return form;
 }
 
 void ConnectionForm::connectFields()
@@ -151,7 +154,8 @@ void ConnectionForm::connectFields()
         connect(edit, &QLineEdit::textChanged, this, &ConnectionForm::reflect);
     for (FileField *field : {m_ca, m_clientCertificate, m_clientKey})
         connect(field, &FileField::changed, this, &ConnectionForm::reflect);
-    connect(m_options, &BrokerOptions::changed, this, &ConnectionForm::reflect);
+    for (BrokerOptions *each : m_options)
+        connect(each, &BrokerOptions::changed, this, &ConnectionForm::reflect);
     connect(m_broker, &QComboBox::currentIndexChanged, this, &ConnectionForm::offerCredentials);
     for (QComboBox *box : {m_broker, m_credential, m_environment})
         connect(box, &QComboBox::currentIndexChanged, this, &ConnectionForm::reflect);
@@ -166,10 +170,10 @@ void ConnectionForm::setProfile(const ConnectionProfile &profile)
 {
     m_profile = profile;
     m_name->setText(profile.name);
-    m_url->setText(profile.url.toString());
     m_broker->setCurrentIndex(qMax(0, m_broker->findData(profile.kind)));
+    m_url->setText(broker().addressText(profile.url));
     m_credential->setCurrentIndex(qMax(0, m_credential->findData(int(profile.credentialKind))));
-    m_options->setOptions(profile.options);
+    options().setOptions(profile.options);
     m_user->setText(profile.user);
     m_ca->setFile(profile.caFile);
     m_clientCertificate->setFile(profile.clientCertificateFile);
@@ -187,16 +191,26 @@ void ConnectionForm::offerCredentials()
     const QVariant before = m_credential->currentData();
     const QSignalBlocker quiet(m_credential);
     m_credential->clear();
-    for (const CredentialKind kind : credentialtexts::offeredFor(m_broker->currentData().toString()))
-        m_credential->addItem(credentialtexts::name(kind), int(kind));
+    for (const CredentialKind kind : broker().credentialKinds())
+        m_credential->addItem(broker().credentialType(kind).name, int(kind));
     m_credential->setCurrentIndex(qMax(0, m_credential->findData(before)));
 }
 
-//! The one that is typed, or the usual one of the broker.
-QUrl ConnectionForm::url() const
+const BrokerDescriptor &ConnectionForm::broker() const
 {
-    const QString typed = m_url->text();
-    return UrlInput::parse(typed.trimmed().isEmpty() ? m_options->usualUrl() : typed).url;
+    return *m_brokers.at(m_broker->currentIndex());
+}
+
+BrokerOptions &ConnectionForm::options() const
+{
+    return *m_options.at(size_t(m_broker->currentIndex()));
+}
+
+//! The one that is typed, or else the broker's default.
+UrlInput ConnectionForm::address() const
+{
+    const QString typed = m_url->text().trimmed();
+    return broker().parseAddress(typed.isEmpty() ? broker().defaultAddress(options().options()) : typed);
 }
 
 CredentialKind ConnectionForm::kind() const
@@ -207,14 +221,14 @@ CredentialKind ConnectionForm::kind() const
 ConnectionProfile ConnectionForm::profile() const
 {
     ConnectionProfile profile = m_profile;
-    profile.url = url();
+    profile.url = address().url;
     profile.name = m_name->text().trimmed();
     if (profile.name.isEmpty())
         profile.name = profile.url.host();
-    profile.kind = m_broker->currentData().toString();
+    profile.kind = broker().id();
     profile.credentialKind = kind();
     profile.user = hasUser(kind()) ? m_user->text() : QString();
-    profile.options = m_options->options();
+    profile.options = options().options();
     profile.caFile = m_ca->file();
     profile.clientCertificateFile = m_clientCertificate->file();
     profile.clientKeyFile = m_clientKey->file();
@@ -248,7 +262,7 @@ void ConnectionForm::clearSecret()
 
 void ConnectionForm::focusQueues()
 {
-    m_options->focusQueues();
+    options().focusQueues();
 }
 
 void ConnectionForm::urlEdited(const QString &text)
@@ -256,6 +270,13 @@ void ConnectionForm::urlEdited(const QString &text)
     // More than a key stroke came at once: it was pasted, and a password in it is taken out of sight now.
     const bool pasted = text.size() - m_urlLength > 1;
     m_urlLength = text.size();
+    if (address().problem == UrlInput::Problem::WrongScheme) {
+        const auto other = std::ranges::find_if(m_brokers, [&text](const BrokerDescriptor *each) {
+            return each->parseAddress(text).problem == UrlInput::Problem::None;
+        });
+        if (other != m_brokers.end())
+            m_broker->setCurrentIndex(int(other - m_brokers.begin()));
+    }
     if (pasted)
         moveUserInfo();
     reflect();
@@ -263,7 +284,7 @@ void ConnectionForm::urlEdited(const QString &text)
 
 void ConnectionForm::moveUserInfo()
 {
-    const UrlInput input = UrlInput::parse(m_url->text());
+    const UrlInput input = address();
     if (!input.hadUserInfo())
         return;
     if (const int login = m_credential->findData(int(CredentialKind::UserLogin)); login >= 0)
@@ -271,19 +292,19 @@ void ConnectionForm::moveUserInfo()
     m_user->setText(input.user);
     if (!input.password.isEmpty())
         m_secret->setText(QString::fromUtf8(input.password.reveal()));
-    m_url->setText(input.url.toString()); // also forgets the undo steps, which still held it
+    m_url->setText(broker().addressText(input.url)); // also forgets the undo steps, which still held it
 }
 
 QString ConnectionForm::urlProblem() const
 {
-    switch (UrlInput::parse(m_url->text()).problem) {
+    switch (address().problem) {
     case UrlInput::Problem::None:
     case UrlInput::Problem::Empty:
         return {};
     case UrlInput::Problem::NotAnUrl:
-        return tr("Invalid URL. Example: https://broker.example.com:6632.");
+        return tr("Invalid URL. Example: %1.").arg(broker().addressFormat().example);
     case UrlInput::Problem::WrongScheme:
-        return tr("The URL must start with http:// or https://.");
+        return tr("The URL must start with %1.").arg(schemeList(broker().addressFormat().schemes, false));
     case UrlInput::Problem::NoHost:
         return tr("The URL must include a host.");
     case UrlInput::Problem::HasQuery:
@@ -294,10 +315,8 @@ QString ConnectionForm::urlProblem() const
 
 QString ConnectionForm::problem() const
 {
-    if (m_url->text().trimmed().isEmpty() && url().isEmpty()) {
-        return m_broker->currentData().toString() == "sqs"_L1 ? tr("Enter a region or an endpoint URL.")
-                                                              : tr("Enter the broker URL.");
-    }
+    if (address().problem == UrlInput::Problem::Empty)
+        return broker().addressFormat().prompt;
     for (const QLineEdit *edit : {m_url, m_name, m_user, m_secret}) {
         if (fieldlimit::exceeds(edit))
             return tr("%1: %2", "a field, and what is wrong with it")
@@ -306,49 +325,48 @@ QString ConnectionForm::problem() const
     if (const QString problem = urlProblem(); !problem.isEmpty())
         return problem;
     if (hasUser(kind()) && m_user->text().isEmpty())
-        return kind() == CredentialKind::AccessKey ? tr("Enter the access key ID.") : tr("Enter the username.");
-    if (const QString problem = m_options->problem(); !problem.isEmpty())
+        return broker().credentialType(kind()).userPrompt;
+    if (const QString problem = options().problem(); !problem.isEmpty())
         return problem;
     for (const FileField *field : {m_ca, m_clientCertificate, m_clientKey}) {
         if (!field->file().isEmpty() && !QFileInfo(field->file()).isReadable())
             return tr("Cannot read the file %1.").arg(field->file());
     }
-    if (m_clientCertificate->file().isEmpty() != m_clientKey->file().isEmpty())
-        return tr("Specify both the client certificate and its key.");
-    return {};
+    return tlsProblem();
+}
+
+QString ConnectionForm::tlsProblem() const
+{
+    if (m_clientCertificate->file().isEmpty() == m_clientKey->file().isEmpty())
+        return {};
+    return tr("Specify both the client certificate and its key.");
 }
 
 void ConnectionForm::reflect()
 {
-    const ConnectionProfile typed = profile();
-    m_name->setPlaceholderText(typed.url.host());
-    const bool any = needsSecret(kind());
-    m_options->setKind(typed.kind);
-    m_options->setAmbient(kind() == CredentialKind::Ambient);
-    m_form->setRowVisible(m_options, !m_options->isHidden());
-    const QString usual = m_options->usualUrl();
-    m_url->setPlaceholderText(usual.isEmpty() ? u"https://broker.example.com:6632"_s : usual);
+    const UrlInput input = address();
+    const AddressFormat format = broker().addressFormat();
+    const CredentialType type = broker().credentialType(kind());
+    m_name->setPlaceholderText(input.url.host());
+    const QString fallback = broker().defaultAddress(options().options());
+    m_url->setPlaceholderText(fallback.isEmpty() ? format.example : fallback);
+    for (BrokerOptions *each : m_options)
+        each->setShown(each == &options(), kind());
     m_form->setRowVisible(m_user, hasUser(kind()));
-    m_form->setRowVisible(m_secret, any);
-    m_form->setRowVisible(m_remember, any);
-    if (auto *label = qobject_cast<QLabel *>(m_form->labelForField(m_secret)))
-        label->setText(credentialtexts::secretLabel(kind()));
-    if (auto *label = qobject_cast<QLabel *>(m_form->labelForField(m_user)))
-        label->setText(credentialtexts::userLabel(kind()));
+    m_form->setRowVisible(m_secret, needsSecret(kind()));
+    m_form->setRowVisible(m_remember, needsSecret(kind()));
+    for (const auto &[field, label] :
+         {std::pair{m_url, format.label}, {m_user, type.userLabel}, {m_secret, type.secretLabel}})
+        static_cast<QLabel *>(m_form->labelForField(field))->setText(label);
     QString urlNote = urlProblem();
-    if (urlNote.isEmpty() && UrlInput::exposesCredential(typed.url, kind()))
-        urlNote = tr("Warning: http:// sends the credentials unencrypted. Use https:// if the broker supports it.");
+    if (urlNote.isEmpty() && input.exposesCredential(kind(), format.schemes))
+        urlNote = tr("Warning: %1:// sends the credentials unencrypted. Use %2 if the broker supports it.")
+                      .arg(input.url.scheme(), schemeList(format.schemes, true));
     m_urlNote->setText(urlNote);
     m_form->setRowVisible(m_urlNote, !urlNote.isEmpty());
-    const QString tlsNote = m_clientCertificate->file().isEmpty() != m_clientKey->file().isEmpty()
-        ? tr("Specify both the client certificate and its key.")
-        : QString();
-    m_tlsNote->setText(tlsNote);
-    m_tlsNote->setVisible(!tlsNote.isEmpty());
-    const bool production = typed.environment == Environment::Production;
-    m_safetyNote->setText(
-        tr("Production connections always open read-only. Typing the connection name unlocks them for 15 minutes."));
-    m_form->setRowVisible(m_safetyNote, production);
+    m_tlsNote->setText(tlsProblem());
+    m_tlsNote->setVisible(!tlsProblem().isEmpty());
+    m_form->setRowVisible(m_safetyNote, m_environment->currentData().toInt() == int(Environment::Production));
     Q_EMIT changed();
 }
 

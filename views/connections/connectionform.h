@@ -7,7 +7,7 @@
 
 #include <QWidget>
 
-#include <optional>
+#include <vector>
 
 class QCheckBox;
 class QComboBox;
@@ -20,6 +20,7 @@ namespace dlo {
 class FileField;
 class BrokerOptions;
 class PlainLabel;
+struct UrlInput;
 
 /*! The fields of a connection, and what is wrong with them, said beside the field. A user and password pasted as part
    of the URL are moved into their own fields at once, so that they are neither shown nor saved with it. */
@@ -27,7 +28,7 @@ class ConnectionForm final : public QWidget
 {
     Q_OBJECT
 public:
-    explicit ConnectionForm(QWidget *parent = nullptr);
+    explicit ConnectionForm(QWidget *parent = nullptr, BrokerDescriptors brokers = brokerDescriptors());
 
     void setProfile(const ConnectionProfile &profile);
     //! As typed; id and temporary are those of setProfile().
@@ -45,22 +46,25 @@ Q_SIGNALS:
 
 private:
     void build();
-    QFormLayout *buildTls();
     void connectFields();
     void urlEdited(const QString &text);
     void moveUserInfo();
     void offerCredentials();
-    [[nodiscard]] QUrl url() const;
+    [[nodiscard]] const BrokerDescriptor &broker() const;
+    [[nodiscard]] BrokerOptions &options() const;
+    [[nodiscard]] UrlInput address() const;
     void reflect();
     [[nodiscard]] QString urlProblem() const;
+    [[nodiscard]] QString tlsProblem() const;
     [[nodiscard]] CredentialKind kind() const;
 
+    BrokerDescriptors m_brokers;
     ConnectionProfile m_profile;
     QLineEdit *m_name;
     QComboBox *m_broker;
     QLineEdit *m_url;
     PlainLabel *m_urlNote;
-    BrokerOptions *m_options;
+    std::vector<BrokerOptions *> m_options; //!< in the order of m_brokers
     QComboBox *m_credential;
     QLineEdit *m_user;
     QLineEdit *m_secret;

@@ -409,7 +409,7 @@ void ConnectionTreePane::showCurrent()
     m_workspace.setCurrent(session);
     LetterQuery query;
     if (const QString queue = index.data(QueueTreeModel::QueueRole).toString(); !queue.isEmpty())
-        query.queue = session->listedFor(queue);
+        query.queue = session->catalogue().listedFor(queue);
     if (const QString group = index.data(QueueTreeModel::GroupRole).toString(); !group.isEmpty())
         query.group = group;
     LetterLoader &loader = session->loader();
@@ -425,8 +425,8 @@ void ConnectionTreePane::showSelectedDepths()
     for (const QModelIndex &index : m_tree->selectionModel()->selectedRows()) {
         const QString queue = index.data(QueueTreeModel::QueueRole).toString();
         if (!queue.isEmpty() && index.data(QueueTreeModel::ProfileIdRole).toString() == currentProfileId())
-            keys.append(
-                {session ? session->listedFor(queue) : queue, index.data(QueueTreeModel::GroupRole).toString()});
+            keys.append({session ? session->catalogue().listedFor(queue) : queue,
+                         index.data(QueueTreeModel::GroupRole).toString()});
     }
     Q_EMIT depthOf(keys);
 }

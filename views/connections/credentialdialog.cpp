@@ -3,10 +3,10 @@
 
 #include "views/connections/credentialdialog.h"
 
+#include "brokers/descriptor.h"
 #include "views/common/checkbox.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/plainlabel.h"
-#include "views/connections/credentialtexts.h"
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"
 
@@ -55,11 +55,12 @@ CredentialDialog::CredentialDialog(const ConnectionProfile &profile, const std::
         m_remember->setToolTip(tr("No keychain is available"));
 
     auto *form = new QFormLayout;
+    const CredentialType type = descriptorFor(profile.kind).credentialType(profile.credentialKind);
     const bool login = hasUser(profile.credentialKind);
     m_user->setVisible(login);
     if (login)
-        form->addRow(credentialtexts::userLabel(profile.credentialKind), m_user);
-    form->addRow(credentialtexts::secretLabel(profile.credentialKind), m_secret);
+        form->addRow(type.userLabel, m_user);
+    form->addRow(type.secretLabel, m_secret);
     form->addRow(QString(), m_remember);
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     m_confirm = buttons->addButton(tr("&Connect"), QDialogButtonBox::AcceptRole);

@@ -3,6 +3,7 @@
 
 #include "views/connections/startpage.h"
 
+#include "brokers/descriptor.h"
 #include "session/profilestore.h"
 #include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
@@ -86,6 +87,9 @@ void StartPage::build(QAction *newConnection, QAction *practice)
     headText->addWidget(words);
     head->addLayout(headText, 1);
 
+    QStringList brokers;
+    for (const BrokerDescriptor *broker : brokerDescriptors())
+        brokers.append(broker->name());
     auto *column = new QVBoxLayout;
     column->setSpacing(6);
     column->addStretch(2);
@@ -93,7 +97,7 @@ void StartPage::build(QAction *newConnection, QAction *practice)
     column->addSpacing(14);
     column->addWidget(m_connections);
     column->addWidget(beginning(newConnection, u"startNewConnection"_s, tr("New connection…"),
-                                tr("Connect to Queen MQ, EZGH Cloud or Amazon SQS."), this));
+                                tr("Connect to %1.").arg(sentences::anyOf(brokers)), this));
     column->addWidget(beginning(
         practice, u"startPractice"_s, tr("Practice mode"),
         tr("Try every feature on a simulated broker with sample dead letters. Nothing leaves this computer."), this));

@@ -6,7 +6,7 @@
 #include "letters/search/searchmemory.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/plainlabel.h"
-#include "views/common/searchsentences.h"
+#include "views/common/sentences.h"
 #include "views/list/failedchip.h"
 #include "views/list/filtermenu.h"
 #include "views/list/searchline.h"

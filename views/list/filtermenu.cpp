@@ -13,11 +13,7 @@
 
 namespace dlo {
 
-namespace {
-
 using namespace Qt::StringLiterals;
-
-} // namespace
 
 FilterMenu::FilterMenu(SearchMemory &memory, QWidget *parent)
     : QToolButton(parent)

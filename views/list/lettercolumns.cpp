@@ -17,7 +17,6 @@
 
 #include <algorithm>
 #include <array>
-#include <span>
 #include <utility>
 
 namespace dlo {
@@ -49,28 +48,7 @@ constexpr std::array<std::pair<Model::Column, int>, Model::ColumnCount> defaultW
     {Model::ExpiresAt, 0},
 }};
 
-//! A column that is shown unless the user chose otherwise.
-struct AutomaticColumn
-{
-    Model::Column column;
-    int mainCharacters = 0; //!< only if so many are left for the main column; 0: always
-};
-
-//! In the order in which they get room.
-constexpr std::array automaticOfGroups{
-    AutomaticColumn{Model::FailedAt},
-    AutomaticColumn{Model::TransactionId},
-    AutomaticColumn{Model::Error},
-    AutomaticColumn{Model::Queue, fewestMainCharacters},
-    AutomaticColumn{Model::Group, fewestMainCharacters},
-    AutomaticColumn{Model::Retries, 60},
-};
-constexpr std::array automaticOfQueues{
-    AutomaticColumn{Model::EnqueuedAt},
-    AutomaticColumn{Model::MessageId},
-    AutomaticColumn{Model::Queue, fewestMainCharacters},
-    AutomaticColumn{Model::Size, fewestMainCharacters},
-};
+static_assert(int(ListColumn::MessageId) == int(Model::MessageId), "fields are numbered like columns");
 
 //! Whether release 0.1.0 showed \a column by default.
 bool wasDefault(int column, bool ofQueues)
@@ -290,6 +268,12 @@ void LetterColumns::setOfQueues(bool ofQueues)
     fitHeaders();
 }
 
+void LetterColumns::setBroker(const BrokerDescriptor &broker)
+{
+    m_automatic = broker.listColumns();
+    arrange();
+}
+
 void LetterColumns::setScope(Scope scope)
 {
     if (std::exchange(m_scope, scope) != scope)
@@ -313,33 +297,31 @@ void LetterColumns::arrange()
     if (!m_letters || header()->count() < Model::ColumnCount)
         return;
     const QScopedValueRollback arranging(m_arranging, true);
-    const auto automatic = m_ofQueues ? std::span<const AutomaticColumn>(automaticOfQueues)
-                                      : std::span<const AutomaticColumn>(automaticOfGroups);
     Choices shown = m_choices;
     shown.insert(Model::ExpiresAt, showsExpiry());
-    std::vector<AutomaticColumn> optional;
-    for (const AutomaticColumn &each : automatic) {
-        const bool isConstant
-            = (each.column == Model::Queue && m_scope.oneQueue) || (each.column == Model::Group && m_scope.oneGroup);
-        if (isConstant || shown.contains(each.column))
+    std::vector<ListColumn> optional;
+    for (const ListColumn &each : m_automatic) {
+        const bool isConstant = (each.field == ListColumn::Queue && m_scope.oneQueue)
+            || (each.field == ListColumn::Group && m_scope.oneGroup);
+        if (isConstant || shown.contains(each.field))
             continue;
-        if (each.mainCharacters == 0 || each.column == header()->sortIndicatorSection())
-            shown.insert(each.column, true);
+        if (each.mainCharacters == 0 || each.field == header()->sortIndicatorSection())
+            shown.insert(each.field, true);
         else
             optional.push_back(each);
     }
     for (int column = 0; column < Model::ColumnCount; ++column)
         header()->setSectionHidden(column, !shown.value(column));
     int room = m_view->viewport()->width() - header()->length() + header()->sectionSize(mainColumn(*m_view));
-    for (const AutomaticColumn &each : optional) {
-        const int width = widthOf(each.column);
+    for (const ListColumn &each : optional) {
+        const int width = widthOf(each.field);
         if (room - width < each.mainCharacters * m_view->fontMetrics().averageCharWidth())
             continue;
-        header()->showSection(each.column);
+        header()->showSection(each.field);
         room -= width;
     }
     if (header()->hiddenSectionCount() == header()->count()) // the header is the way to the column menu
-        header()->showSection(automatic.front().column);
+        header()->showSection(m_automatic.front().field);
     stretch();
 }
 

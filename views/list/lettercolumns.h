@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/descriptor.h"
 #include "letters/payloadpath.h"
 
 #include <QByteArray>
@@ -37,8 +38,8 @@ public:
     void apply(); //!< the view has them now
     [[nodiscard]] QByteArray state() const; //!< kept while there are no letters
     void restore(const QByteArray &state); //!< empty, or of another version: the defaults
-    //! Capabilities::deadLetterQueues: such brokers tell neither an error nor a consumer group, so that their letters
-    //! have a choice of columns of their own.
+    void setBroker(const BrokerDescriptor &broker); //!< whose columns are shown by default
+    //! Capabilities::deadLetterQueues: the user's choices and widths are kept apart for such brokers.
     void setOfQueues(bool ofQueues);
     struct Scope
     {
@@ -91,6 +92,7 @@ private:
     Choices m_choices;
     Choices m_otherChoices; //!< like m_otherWidths
     bool m_isLegacy = false; //!< m_header is of release 0.1.0, which did not record choices
+    std::vector<ListColumn> m_automatic = defaultDescriptor().listColumns();
     Scope m_scope;
     bool m_arranging = false;
 };

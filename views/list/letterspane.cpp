@@ -216,6 +216,7 @@ void LettersPane::setSession(Session *session)
     m_reading->setSession(session);
     m_failures->setLetters(session ? &session->letters() : nullptr);
     if (session) {
+        m_table->columns().setBroker(descriptorFor(session->profile().kind));
         connect(session, &Session::stateChanged, this, &LettersPane::reflectScope);
         connect(session, &Session::dataChanged, this, &LettersPane::reflectScope);
         connect(&session->loader(), &LetterLoader::changed, this, &LettersPane::reflectScope);
@@ -303,7 +304,7 @@ void LettersPane::reflectScope()
         return;
     const bool ofQueues = m_session->info().capabilities.deadLetterQueues;
     const LetterQuery &query = m_session->loader().query();
-    const auto groups = std::ranges::count(m_session->groups(), query.queue, &ConsumerGroup::queue);
+    const auto groups = std::ranges::count(m_session->catalogue().groups(), query.queue, &ConsumerGroup::queue);
     m_table->columns().setOfQueues(ofQueues);
     // Where DLQs are queues of their own, the Queue column also names each message's source.
     m_table->columns().setScope(
@@ -359,7 +360,7 @@ void LettersPane::reflectError()
 //! stays away until there are more.
 void LettersPane::reflectNews()
 {
-    const qint64 news = m_session ? m_session->newLetters() : 0;
+    const qint64 news = m_session ? m_session->listUpdater().newLetters() : 0;
     if (std::exchange(m_newsTold, news) == news)
         return;
     if (news == 0)

@@ -11,10 +11,6 @@
 
 namespace dlo {
 
-SearchLine::SearchLine(QWidget *parent)
-    : QLineEdit(parent)
-{ }
-
 void SearchLine::mark(const SearchError &error)
 {
     const auto length = text().size();

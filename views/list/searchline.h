@@ -14,7 +14,7 @@ class SearchLine final : public QLineEdit
 {
     Q_OBJECT
 public:
-    explicit SearchLine(QWidget *parent = nullptr);
+    using QLineEdit::QLineEdit;
 
     void mark(const SearchError &error); //!< in the text as it is now
     void unmark();

@@ -114,6 +114,16 @@ private Q_SLOTS:
         QVERIFY(!connectionchoice::forBroker(list, u"queen http://else:80"_s, u"id-1"_s)); // it leads elsewhere now
     }
 
+    void anHttpAddressMeansTheDefaultBroker()
+    {
+        for (const QString &address : {u"https://sqs.eu-west-1.amazonaws.com"_s, u"http://queen.example/mq/"_s}) {
+            const auto chosen = connectionchoice::choose(with(u"url"_s, address), saved());
+            QVERIFY(chosen);
+            QCOMPARE(chosen->kind, u"queen"_s);
+            QCOMPARE(chosen->id, address);
+        }
+    }
+
     void credentialLeavesTheEnvironment()
     {
         qputenv("DLO_TOKEN", "hush-hush");

@@ -1,20 +1,72 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/connections/brokeroptions.h"
+#include "brokers/broker.h"
+#include "brokers/descriptor.h"
 #include "views/connections/connectionform.h"
-#include "views/connections/credentialtexts.h"
 
 #include <QCheckBox>
 #include <QComboBox>
 #include <QLabel>
+#include <QLayout>
 #include <QLineEdit>
 #include <QPlainTextEdit>
-#include <QSignalSpy>
 #include <QTest>
+
+#include <algorithm>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
+
+namespace {
+
+//! A broker without HTTP, whose address is a list of servers. The first is the URL's host, and the rest are its path.
+class ClusterDescriptor final : public BrokerDescriptor
+{
+public:
+    QString id() const override { return u"cluster"_s; }
+    QString name() const override { return u"Cluster"_s; }
+    Result<std::unique_ptr<Broker>> create(const BrokerEndpoint &) const override
+    {
+        return fail(missingAbilityError());
+    }
+    AddressFormat addressFormat() const override
+    {
+        return {{{u"wire"_s, 7000, false}, {u"wires"_s, 7001, true}},
+                u"&Servers:"_s,
+                u"one:7001,two:7001"_s,
+                u"Enter the servers."_s};
+    }
+    UrlInput parseAddress(const QString &typed) const override
+    {
+        return BrokerDescriptor::parseAddress(QString(typed).replace(u',', u'/'));
+    }
+    QString addressText(const QUrl &url) const override
+    {
+        return url.toString(QUrl::RemovePath) + url.path().replace(u'/', u',');
+    }
+    QList<CredentialKind> credentialKinds() const override { return {CredentialKind::None, CredentialKind::UserLogin}; }
+    CredentialType credentialType(CredentialKind kind) const override
+    {
+        CredentialType type = BrokerDescriptor::credentialType(kind);
+        if (kind == CredentialKind::UserLogin)
+            type.name = u"SCRAM"_s;
+        return type;
+    }
+    std::vector<BrokerOption> options() const override
+    {
+        return {
+            {.key = u"client"_s,
+             .label = u"Client:"_s,
+             .defaultValue = u"office"_s,
+             .validate = [](const QString &value) { return value.contains(u' ') ? u"No spaces."_s : QString(); }},
+            {.key = u"compress"_s, .type = BrokerOption::Type::Flag, .label = u"Compress"_s, .defaultValue = u"yes"_s}};
+    }
+};
+
+const ClusterDescriptor cluster;
+
+} // namespace
 
 //! The fields of a connection that only one kind of broker has.
 class BrokerOptionsTest : public QObject
@@ -40,7 +92,7 @@ class BrokerOptionsTest : public QObject
 private Q_SLOTS:
     void init()
     {
-        m_form = new ConnectionForm;
+        m_form = new ConnectionForm(nullptr, brokerDescriptors() + BrokerDescriptors{&cluster});
         m_form->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_form));
     }
@@ -49,10 +101,10 @@ private Q_SLOTS:
     void aRegionIsEnoughForSqs()
     {
         choose(u"sqs"_s);
-        QVERIFY(part<QLineEdit>("connectionRegion")->isVisible());
-        QVERIFY(part<QLineEdit>("connectionAwsProfile")->isVisible());
+        QVERIFY(part<QLineEdit>("sqs.region")->isVisible());
+        QVERIFY(part<QLineEdit>("sqs.profile")->isVisible());
         QVERIFY(!m_form->problem().isEmpty());
-        part<QLineEdit>("connectionRegion")->setText(u"eu-central-1"_s);
+        part<QLineEdit>("sqs.region")->setText(u"eu-central-1"_s);
         QVERIFY2(m_form->problem().isEmpty(), qPrintable(m_form->problem()));
         const auto profile = m_form->profile();
         QCOMPARE(profile.kind, u"sqs"_s);
@@ -62,17 +114,17 @@ private Q_SLOTS:
         QVERIFY(m_form->credential().secret.isEmpty());
         part<QLineEdit>("connectionUrl")->setText(u"http://127.0.0.1:5000"_s); // a compatible server
         QCOMPARE(m_form->profile().url, QUrl(u"http://127.0.0.1:5000"_s));
-        part<QLineEdit>("connectionRegion")->setText(u"no region/"_s);
+        part<QLineEdit>("sqs.region")->setText(u"no region/"_s);
         QVERIFY(m_form->problem().contains(u"region"_s));
     }
 
     void anAccessKeyHasTwoParts()
     {
         choose(u"sqs"_s);
-        part<QLineEdit>("connectionRegion")->setText(u"cn-north-1"_s);
+        part<QLineEdit>("sqs.region")->setText(u"cn-north-1"_s);
         auto *credential = part<QComboBox>("connectionCredential");
         credential->setCurrentIndex(credential->findData(int(CredentialKind::AccessKey)));
-        QVERIFY(!part<QLineEdit>("connectionAwsProfile")->isVisible());
+        QVERIFY(!part<QLineEdit>("sqs.profile")->isVisible());
         QVERIFY(m_form->problem().contains(u"access key"_s));
         part<QLineEdit>("connectionUser")->setText(u"AKIDEXAMPLE"_s);
         part<QLineEdit>("connectionSecret")->setText(u"hunter2"_s);
@@ -89,16 +141,89 @@ private Q_SLOTS:
         part<QLineEdit>("connectionUrl")->setText(u"https://queues.example/v1"_s);
         QCOMPARE(m_form->profile().credentialKind, CredentialKind::ApiKey);
         QVERIFY(m_form->profile().options.isEmpty());
-        part<QCheckBox>("confirmed.delete")->setChecked(true);
-        part<QPlainTextEdit>("connectionRoutes")
+        part<QCheckBox>("ezgh.confirmed.delete")->setChecked(true);
+        part<QPlainTextEdit>("ezgh.overrides")
             ->setPlainText(u"route.purge = queues/{queue}/empty\n\nfield.retention=ttl\n"_s);
         QVERIFY2(m_form->problem().isEmpty(), qPrintable(m_form->problem()));
         const QMap<QString, QString> expected{{u"confirmed.delete"_s, u"yes"_s},
                                               {u"field.retention"_s, u"ttl"_s},
                                               {u"route.purge"_s, u"queues/{queue}/empty"_s}};
         QCOMPARE(m_form->profile().options, expected);
-        part<QPlainTextEdit>("connectionRoutes")->appendPlainText(u"nonsense"_s);
+        part<QPlainTextEdit>("ezgh.overrides")->appendPlainText(u"nonsense"_s);
         QVERIFY(m_form->problem().contains(u"nonsense"_s));
+    }
+
+    void documentedOverridesAreAcceptedAndKept()
+    {
+        const ConnectionProfile profile{
+            .name = u"cloud"_s,
+            .kind = u"ezgh"_s,
+            .url = QUrl(u"https://queues.example"_s),
+            .credentialKind = CredentialKind::ApiKey,
+            .options = {{u"route.purge"_s, u"POST /queues/{queue}/purge"_s}, {u"parameter.cursor"_s, u"after"_s}}};
+        m_form->setProfile(profile);
+        QCOMPARE(m_form->problem(), QString());
+        QCOMPARE(m_form->profile(), profile);
+    }
+
+    void aDescriptorIsEnoughForAForm()
+    {
+        choose(u"cluster"_s);
+        auto *address = part<QLineEdit>("connectionUrl");
+        QCOMPARE(m_form->problem(), u"Enter the servers."_s);
+        QCOMPARE(address->placeholderText(), u"one:7001,two:7001"_s);
+        QVERIFY(std::ranges::contains(m_form->findChildren<QLabel *>(), u"&Servers:"_s, &QLabel::text));
+        address->setText(u"ftp://one"_s);
+        QCOMPARE(m_form->problem(), u"The URL must start with wire:// or wires://."_s);
+        address->setText(u"one:7001,two:7002"_s);
+        QCOMPARE(m_form->problem(), QString());
+        QCOMPARE(m_form->profile().url, QUrl(u"wires://one:7001/two:7002"_s));
+        QVERIFY(m_form->profile().options.isEmpty());
+
+        auto *client = part<QLineEdit>("cluster.client");
+        QVERIFY(client->isVisible());
+        QCOMPARE(client->text(), u"office"_s);
+        client->setText(u"a b"_s);
+        QCOMPARE(m_form->problem(), u"No spaces."_s);
+        client->setText(u"desk"_s);
+        part<QCheckBox>("cluster.compress")->click();
+        const ConnectionProfile saved = m_form->profile();
+        QCOMPARE(saved.kind, u"cluster"_s);
+        QCOMPARE(saved.options, (QMap<QString, QString>{{u"client"_s, u"desk"_s}, {u"compress"_s, u"no"_s}}));
+
+        cleanup();
+        init();
+        m_form->setProfile(saved);
+        QCOMPARE(part<QLineEdit>("connectionUrl")->text(), u"wires://one:7001,two:7002"_s);
+        QCOMPARE(m_form->profile(), saved);
+    }
+
+    void aPastedUrlSelectsItsBroker()
+    {
+        part<QLineEdit>("connectionUrl")->setText(u"wire://ann:hunter2@one.example/%2F"_s);
+        QCOMPARE(m_form->profile().kind, u"cluster"_s);
+        QCOMPARE(part<QComboBox>("connectionCredential")->currentText(), u"SCRAM"_s);
+        QCOMPARE(m_form->credential().secret.reveal(), "hunter2");
+        QVERIFY(!part<QLineEdit>("connectionUrl")->text().contains(u"hunter2"_s));
+        QVERIFY(part<QLabel>("connectionUrlNote")->text().contains(u"Use wires:// if"_s));
+        QCOMPARE(cluster.addressKey(cluster.parseAddress(u"wire://One./%2F/"_s).url), u"wire://one:7000/%2F"_s);
+    }
+
+    void tabFollowsTheRows()
+    {
+        for (const BrokerDescriptor *broker : brokerDescriptors()) {
+            choose(broker->id());
+            m_form->layout()->activate();
+            int above = -1;
+            const QWidget *last = part<QWidget>("connectionPace");
+            for (const QWidget *each = part<QWidget>("connectionKind"); each != last; each = each->nextInFocusChain()) {
+                if (each->isVisible() && (each->focusPolicy() & Qt::TabFocus) != 0 && each->parentWidget() == m_form) {
+                    QVERIFY2(each->y() > above, qPrintable(each->objectName()));
+                    above = each->y();
+                }
+            }
+            QCOMPARE_GT(above, 0);
+        }
     }
 
     void comesBack()
@@ -124,11 +249,11 @@ private Q_SLOTS:
     void theOtherKindsHaveNone()
     {
         choose(u"ezgh"_s);
-        part<QCheckBox>("confirmed.purge")->setChecked(true);
+        part<QCheckBox>("ezgh.confirmed.purge")->setChecked(true);
         choose(u"queen"_s);
         QVERIFY(m_form->profile().options.isEmpty());
-        QVERIFY(!part<QCheckBox>("confirmed.purge")->isVisible());
-        QVERIFY(!part<QLineEdit>("connectionRegion")->isVisible());
+        QVERIFY(!part<QCheckBox>("ezgh.confirmed.purge")->isVisible());
+        QVERIFY(!part<QLineEdit>("sqs.region")->isVisible());
     }
 };
 

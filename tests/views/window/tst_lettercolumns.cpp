@@ -84,6 +84,12 @@ class TestLetterColumns : public QObject
     }
     static PayloadPath path(const QString &text) { return *PayloadPath::read(text); }
 
+    void useBroker(bool ofQueues)
+    {
+        m_view->columns().setBroker(descriptorFor(ofQueues ? u"sqs"_s : u"queen"_s));
+        m_view->columns().setOfQueues(ofQueues);
+    }
+
 private Q_SLOTS:
     void init()
     {
@@ -119,7 +125,7 @@ private Q_SLOTS:
     void theDefaultsFitTheWidthAndTheirTitles()
     {
         for (const bool ofQueues : {false, true}) {
-            m_view->columns().setOfQueues(ofQueues);
+            useBroker(ofQueues);
             for (const int width : {1400, 900, 560, 480}) {
                 m_view->resize(width, 400);
                 QTRY_COMPARE(header()->length(), m_view->viewport()->width());
@@ -143,9 +149,9 @@ private Q_SLOTS:
         menu()->actions().at(Partition)->trigger();
         m_view->setColumnWidth(Group, 173);
         m_view->columns().setScope({.oneGroup = true});
-        m_view->columns().setOfQueues(true);
+        useBroker(true);
         QCOMPARE(shownColumns(), (QList<int>{Queue, EnqueuedAt, Size, MessageId}));
-        m_view->columns().setOfQueues(false);
+        useBroker(false);
         m_view->columns().setScope({.oneQueue = true});
         QCOMPARE(shownColumns(), (QList<int>{FailedAt, TransactionId, Error, Group, Partition}));
         QCOMPARE(m_view->columnWidth(Group), 173);

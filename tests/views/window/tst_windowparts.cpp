@@ -6,7 +6,7 @@
 #include "views/connections/credentialdialog.h"
 #include "views/common/icons.h"
 #include "views/common/plaintextdelegate.h"
-#include "views/connections/urlinput.h"
+#include "brokers/descriptor.h"
 #include "views/window/windowstyle.h"
 
 #include <QAction>
@@ -56,7 +56,7 @@ private Q_SLOTS:
         QFETCH(QString, typed);
         QFETCH(int, problem);
         QFETCH(QString, url);
-        const UrlInput input = UrlInput::parse(typed);
+        const UrlInput input = defaultDescriptor().parseAddress(typed);
         QCOMPARE(int(input.problem), problem);
         if (!url.isEmpty())
             QCOMPARE(input.url.toString(), url);
@@ -64,7 +64,7 @@ private Q_SLOTS:
 
     void userInfoIsTakenOut()
     {
-        const UrlInput input = UrlInput::parse(u"https://ann:s%40cret@broker.example:6632"_s);
+        const UrlInput input = defaultDescriptor().parseAddress(u"https://ann:s%40cret@broker.example:6632"_s);
         QVERIFY(input.hadUserInfo());
         QCOMPARE(input.user, u"ann"_s);
         QCOMPARE(input.password.reveal().toByteArray(), "s@cret");
@@ -73,11 +73,14 @@ private Q_SLOTS:
 
     void exposedCredential()
     {
-        QVERIFY(UrlInput::exposesCredential(QUrl(u"http://broker.example"_s), CredentialKind::Token));
-        QVERIFY(!UrlInput::exposesCredential(QUrl(u"http://broker.example"_s), CredentialKind::None));
-        QVERIFY(!UrlInput::exposesCredential(QUrl(u"https://broker.example"_s), CredentialKind::Token));
-        QVERIFY(!UrlInput::exposesCredential(QUrl(u"http://127.0.0.1:1"_s), CredentialKind::Token));
-        QVERIFY(!UrlInput::exposesCredential(QUrl(u"http://localhost"_s), CredentialKind::UserLogin));
+        const auto exposes = [](const QUrl &url, CredentialKind kind) {
+            return UrlInput{.url = url}.exposesCredential(kind, defaultDescriptor().addressFormat().schemes);
+        };
+        QVERIFY(exposes(QUrl(u"http://broker.example"_s), CredentialKind::Token));
+        QVERIFY(!exposes(QUrl(u"http://broker.example"_s), CredentialKind::None));
+        QVERIFY(!exposes(QUrl(u"https://broker.example"_s), CredentialKind::Token));
+        QVERIFY(!exposes(QUrl(u"http://127.0.0.1:1"_s), CredentialKind::Token));
+        QVERIFY(!exposes(QUrl(u"http://localhost"_s), CredentialKind::UserLogin));
     }
 
     void cellsAreOneLineOfPlainText()

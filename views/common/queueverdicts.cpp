@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "journal/journal.h"
-#include "views/common/sentences.h"
+#include "views/common/verdictparts.h"
+
 #include "views/common/visibletext.h"
 #include "views/common/sentencescontext.h"
 
@@ -36,21 +36,23 @@ Message done(const Verdict &verdict)
     return {Tr::tr("Purged %Ln dead letter(s) from %1.", nullptr, int(*verdict.rowsRemoved)).arg(of), {}};
 }
 
-Message purgeRefused(const Verdict &verdict)
+Message queueActionRefused(const Verdict &verdict)
 {
+    const bool isPurge = verdict.action == RedriveAction::Purge;
+    const QString lead = isPurge ? Tr::tr("Nothing was purged") : Tr::tr("Redrive not started");
     const auto &code = verdict.code;
     if (code == VerdictCode::ReadOnly)
-        return {Tr::tr("Nothing was purged: this connection is read-only."), Tr::tr("Unlock it and try again.")};
+        return {Tr::tr("%1: this connection is read-only.").arg(lead), Tr::tr("Unlock it and try again.")};
     if (code == VerdictCode::NotConnected)
-        return {Tr::tr("Nothing was purged: not connected to the broker."), Tr::tr("Reconnect.")};
+        return {Tr::tr("%1: not connected to the broker.").arg(lead), Tr::tr("Reconnect.")};
     if (code == VerdictCode::NotPermitted)
-        return {Tr::tr("Nothing was purged: the broker or the credentials do not allow it."), {}};
+        return {Tr::tr("%1: the broker or the credentials do not allow it.").arg(lead), {}};
     if (code == VerdictCode::Busy || code == VerdictCode::Claimed)
-        return {Tr::tr("Nothing was purged: an action on a message in this queue is in progress, here or in another "
-                       "window or process."),
+        return {Tr::tr("%1: an action on a message in this queue is in progress, here or in another window or process.")
+                    .arg(lead),
                 Tr::tr("Wait for it to finish, then try again.")};
     if (code == VerdictCode::Unresolved)
-        return {Tr::tr("Nothing was purged: an earlier action on this queue has an unknown outcome."),
+        return {Tr::tr("%1: an earlier action on this queue has an unknown outcome.").arg(lead),
                 Tr::tr("Resolve it first under “Unfinished actions”.")};
     if (code == VerdictCode::Settled)
         return {Tr::tr("Nothing was done: the action has already been resolved."), {}};
@@ -58,10 +60,12 @@ Message purgeRefused(const Verdict &verdict)
         return {Tr::tr("Nothing was done: the action was started on another broker."),
                 Tr::tr("Connect to that broker to resolve it.")};
     if (code == VerdictCode::Journal)
-        return {Tr::tr("Nothing was purged: the journal is unavailable."),
+        return {Tr::tr("%1: the journal is unavailable.").arg(lead),
                 Tr::tr("Check the data folder's free space and permissions.")};
     const auto why = verdict.error ? ofError(*verdict.error) : Message{};
-    return {Tr::tr("The purge was refused. Nothing changed. %1").arg(why.what).trimmed(), why.next};
+    const QString what = isPurge ? Tr::tr("The purge was refused. Nothing changed. %1")
+                                 : Tr::tr("The server-side redrive was refused. Nothing changed. %1");
+    return {what.arg(why.what).trimmed(), why.next};
 }
 
 Message purgeFailed(const Verdict &verdict)
@@ -88,33 +92,62 @@ Message purgeUnknown(const Verdict &verdict)
         return {Tr::tr("Dead letters from about the time of the purge remain. They do not show whether the purge ran "
                        "before they failed or did not run at all."),
                 settle};
-    auto why = verdict.error ? *verdict.error : Error{};
-    why.mayHaveHappened = false; // that is what the sentence says
-    const auto because = verdict.error ? ofError(why).what : QString();
     return {Tr::tr("It is unknown whether the dead letters of %1 were purged. %2")
-                .arg(whose(verdict.letter), because)
+                .arg(whose(verdict.letter), because(verdict).trimmed())
                 .trimmed(),
             Tr::tr("Refresh and check the DLQ, then resolve the outcome under “Unfinished actions”.")};
 }
 
+Message moveBegun(const Verdict &verdict)
+{
+    const auto of = visible(verdict.letter.queue);
+    const auto look = Tr::tr("The server-side redrive dialog shows its progress.");
+    if (verdict.code == VerdictCode::MoveJoined)
+        return {Tr::tr("A server-side redrive of %1 was already running, and the broker allows only one at a time. "
+                       "That redrive is shown; its destination may differ.")
+                    .arg(of),
+                look};
+    if (verdict.code == VerdictCode::SettledByHand)
+        return {Tr::tr("Resolved manually in the journal: the server-side redrive of %1 started.").arg(of), {}};
+    if (verdict.to.queue.isEmpty())
+        return {Tr::tr("Started a server-side redrive from %1 to the source queues.").arg(of), look};
+    return {Tr::tr("Started a server-side redrive from %1 to %2.").arg(of, visible(verdict.to.queue)), look};
+}
+
+Message moveFailed(const Verdict &verdict)
+{
+    const auto why = verdict.error ? ofError(*verdict.error) : Message{};
+    return {Tr::tr("The server-side redrive failed to start. Nothing changed. %1").arg(why.what).trimmed(),
+            Tr::tr("It is safe to try again.")};
+}
+
+Message moveUnknown(const Verdict &verdict)
+{
+    if (verdict.code == VerdictCode::TooEarly)
+        return {Tr::tr("The broker reports no matching server-side redrive, but the request is recent and it may still "
+                       "start."),
+                Tr::tr("Wait a moment, then resolve it again.")};
+    if (verdict.code == VerdictCode::OtherMove)
+        return {Tr::tr("The broker reports a server-side redrive at about that time, but it may be a different one."),
+                Tr::tr("Check the queue, then record the outcome under “Unfinished actions”.")};
+    return {Tr::tr("It is unknown whether the server-side redrive of %1 started. %2")
+                .arg(visible(verdict.letter.queue), because(verdict).trimmed())
+                .trimmed(),
+            Tr::tr("Resolve the outcome under “Unfinished actions”.")};
+}
+
 } // namespace
 
-Message ofPurge(const Verdict &verdict)
+Message ofQueueAction(const Verdict &verdict)
 {
-    switch (verdict.outcome) {
-    case Outcome::Done:
-        return done(verdict);
-    case Outcome::Refused:
-        return purgeRefused(verdict);
-    case Outcome::Failed:
-        return purgeFailed(verdict);
-    case Outcome::Gone:
-    case Outcome::Duplicate:
-    case Outcome::SentNotRemoved:
-    case Outcome::Unknown:
-        break;
-    }
-    return purgeUnknown(verdict);
+    const bool isPurge = verdict.action == RedriveAction::Purge;
+    if (verdict.outcome == Outcome::Done)
+        return isPurge ? done(verdict) : moveBegun(verdict);
+    if (verdict.outcome == Outcome::Refused)
+        return queueActionRefused(verdict);
+    if (verdict.outcome == Outcome::Failed)
+        return isPurge ? purgeFailed(verdict) : moveFailed(verdict);
+    return isPurge ? purgeUnknown(verdict) : moveUnknown(verdict);
 }
 
 } // namespace dlo::sentences

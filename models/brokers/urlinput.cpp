@@ -1,9 +1,11 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/connections/urlinput.h"
+#include "brokers/urlinput.h"
 
-#include <QHostAddress>
+#include "core/accessmanager.h"
+
+#include <algorithm>
 
 namespace dlo {
 
@@ -11,30 +13,24 @@ namespace {
 
 using namespace Qt::StringLiterals;
 
-bool isLoopback(const QString &host)
-{
-    if (host.compare("localhost"_L1, Qt::CaseInsensitive) == 0 || host.endsWith(".localhost"_L1, Qt::CaseInsensitive))
-        return true;
-    return QHostAddress(host).isLoopback();
-}
-
-QUrl withScheme(const QString &text)
+QUrl withScheme(const QString &text, const QList<UrlScheme> &schemes)
 {
     if (text.contains("://"_L1))
         return QUrl(text, QUrl::StrictMode);
-    const QUrl guess(u"http://"_s + text, QUrl::StrictMode);
-    return isLoopback(guess.host()) ? guess : QUrl(u"https://"_s + text, QUrl::StrictMode);
+    const bool remote = !isLoopback(QUrl(u"//"_s + text, QUrl::StrictMode).host());
+    const auto scheme = std::ranges::find(schemes, remote, &UrlScheme::encrypted);
+    return QUrl((scheme == schemes.end() ? schemes.value(0) : *scheme).name + "://"_L1 + text, QUrl::StrictMode);
 }
 
 } // namespace
 
-UrlInput UrlInput::parse(const QString &typed)
+UrlInput UrlInput::parse(const QString &typed, const QList<UrlScheme> &schemes)
 {
     UrlInput result;
     const QString text = typed.trimmed();
     if (text.isEmpty())
         return result;
-    QUrl url = withScheme(text);
+    QUrl url = withScheme(text, schemes);
     if (!url.isValid()) {
         result.problem = Problem::NotAnUrl;
         return result;
@@ -43,8 +39,7 @@ UrlInput UrlInput::parse(const QString &typed)
     if (const QString password = url.password(QUrl::FullyDecoded); !password.isEmpty())
         result.password = Secret(password.toUtf8());
     url.setUserInfo({});
-    const QString scheme = url.scheme();
-    if (scheme != "http"_L1 && scheme != "https"_L1)
+    if (!std::ranges::contains(schemes, url.scheme(), &UrlScheme::name))
         result.problem = Problem::WrongScheme;
     else if (url.host().isEmpty())
         result.problem = Problem::NoHost;
@@ -52,16 +47,17 @@ UrlInput UrlInput::parse(const QString &typed)
         result.problem = Problem::HasQuery;
     else
         result.problem = Problem::None;
-    while (url.path().endsWith(u'/'))
-        url.setPath(url.path().chopped(1));
+    while (url.path(QUrl::FullyEncoded).endsWith(u'/')) // "%2F" is part of a name
+        url.setPath(url.path(QUrl::FullyEncoded).chopped(1), QUrl::TolerantMode);
     result.url = url;
     return result;
 }
 
-bool UrlInput::exposesCredential(const QUrl &url, CredentialKind kind)
+bool UrlInput::exposesCredential(CredentialKind kind, const QList<UrlScheme> &schemes) const
 {
+    const auto scheme = std::ranges::find(schemes, url.scheme(), &UrlScheme::name);
     // Of an access key only signatures travel.
-    return needsSecret(kind) && kind != CredentialKind::AccessKey && url.scheme() == "http"_L1
+    return needsSecret(kind) && kind != CredentialKind::AccessKey && scheme != schemes.end() && !scheme->encrypted
         && !isLoopback(url.host());
 }
 

@@ -4,14 +4,20 @@
 #pragma once
 
 #include "brokers/credential.h"
-#include "core/secret.h"
 
-#include <QString>
+#include <QList>
 #include <QUrl>
 
 #include <cstdint>
 
 namespace dlo {
+
+struct UrlScheme
+{
+    QString name = {};
+    int defaultPort = 0;
+    bool encrypted = false;
+};
 
 //! What a person typed or pasted as a broker's address, taken apart. Pure.
 struct UrlInput
@@ -32,10 +38,9 @@ struct UrlInput
     Secret password = {};
     [[nodiscard]] bool hadUserInfo() const { return !user.isEmpty() || !password.isEmpty(); }
 
-    //! "broker.example:6632" is taken as http for a loopback host and as https for any other.
-    [[nodiscard]] static UrlInput parse(const QString &typed);
-    //! A credential would travel where others can read it: http to another computer.
-    [[nodiscard]] static bool exposesCredential(const QUrl &url, CredentialKind kind);
+    [[nodiscard]] static UrlInput parse(const QString &typed, const QList<UrlScheme> &schemes);
+    //! A credential would travel where others can read it: unencrypted to another computer.
+    [[nodiscard]] bool exposesCredential(CredentialKind kind, const QList<UrlScheme> &schemes) const;
 };
 
 } // namespace dlo

@@ -1,0 +1,150 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "brokers/brokerregistry.h"
+#include "brokers/urlinput.h"
+
+#include <QCoreApplication>
+
+#include <optional>
+#include <vector>
+
+namespace dlo {
+
+struct AddressFormat
+{
+    //! Without a scheme, a loopback host gets the first unencrypted one and any other host the first encrypted one.
+    QList<UrlScheme> schemes = {};
+    QString label = {}; //!< with a mnemonic and a colon, like every label here
+    QString example = {};
+    QString prompt = {}; //!< shown while there is no address
+};
+
+struct CredentialType
+{
+    CredentialKind kind = CredentialKind::None;
+    QString name = {};
+    QString secretLabel = {};
+    QByteArray secretVariable = {}; //!< the environment variable that commands read
+    QString userLabel = {};
+    QByteArray userVariable = {};
+    QString userPrompt = {}; //!< shown while there is no user
+};
+
+//! An entry of BrokerEndpoint::options, and its row in the connection form.
+struct BrokerOption
+{
+    enum class Type : std::uint8_t
+    {
+        Text,
+        Flag, //!< "yes" or "no"
+        Queues, //!< queuesOption
+        Account, //!< accountOption, which can only be cleared
+        Settings, //!< "name = value" lines, each an entry under its own name
+        Note, //!< only the label
+    };
+
+    QString key = {};
+    Type type = Type::Text;
+    QString label = {};
+    QString help = {};
+    QString placeholder = {};
+    QString defaultValue = {}; //!< of Text and Flag; not stored, so the client must assume it too
+    std::optional<CredentialKind> onlyWith = {}; //!< hidden with any other credential
+    //! What is wrong with a value that is not empty, or with one line of Settings. Empty: nothing.
+    QString (*validate)(const QString &value) = nullptr;
+};
+
+//! A column of the message list that is shown unless the user chose otherwise.
+struct ListColumn
+{
+    enum Field : std::uint8_t
+    {
+        FailedAt,
+        Error,
+        Queue,
+        Group,
+        Partition,
+        Retries,
+        TransactionId,
+        EnqueuedAt,
+        Size,
+        MessageId
+    };
+    Field field = FailedAt;
+    int mainCharacters = 0; //!< only if so many are left for the column that stretches; 0: always
+};
+
+struct Vocabulary
+{
+    QString partition = {}; //!< what the broker calls a partition
+    QString partitionLabel = {};
+    QString membersHelp = {}; //!< what it counts as the members of a consumer group
+};
+
+/*! Everything that the program knows of a kind of broker before it connects. Code outside the broker's folder asks the
+    descriptor or the Capabilities, and never tests a name. The defaults suit a broker that speaks HTTP.
+
+    Stateless; any thread. Text is translated at each call. */
+class BrokerDescriptor
+{
+    Q_DECLARE_TR_FUNCTIONS(BrokerDescriptor)
+public:
+    virtual ~BrokerDescriptor() = default;
+
+    [[nodiscard]] virtual QString id() const = 0; //!< BrokerEndpoint::kind. Stored, so it must never change.
+    [[nodiscard]] virtual QString name() const = 0;
+    //! \a endpoint has an address that accepts() allows. Makes no request.
+    [[nodiscard]] virtual Result<std::unique_ptr<Broker>> create(const BrokerEndpoint &endpoint) const = 0;
+    //! create() needs BrokerEndpoint::marks, so even a command that only reads has to open the journal.
+    [[nodiscard]] virtual bool needsHandledMarks() const { return false; }
+
+    [[nodiscard]] virtual AddressFormat addressFormat() const;
+    //! Override this and addressText() for an address that is not typed as one URL, such as a list of servers.
+    [[nodiscard]] virtual UrlInput parseAddress(const QString &typed) const;
+    [[nodiscard]] virtual QString addressText(const QUrl &url) const { return url.toString(); }
+    //! Used when none is typed. Empty: it has to be typed.
+    [[nodiscard]] virtual QString defaultAddress(const QMap<QString, QString> & /*options*/) const { return {}; }
+    //! It has one of the schemes and a host, and no user info, which would end up in titles and logs.
+    [[nodiscard]] bool accepts(const QUrl &url) const;
+    /*! The address in a broker key. Stored, so it must never change. By default: scheme, host in lower case without a
+        final dot, port (the scheme's own if none is given) and path without final slashes. */
+    [[nodiscard]] virtual QString addressKey(const QUrl &url) const;
+    //! One address serves many accounts, and the credential decides whose queues are seen.
+    [[nodiscard]] virtual bool sharesAddress() const { return false; }
+
+    [[nodiscard]] virtual QList<CredentialKind> credentialKinds() const = 0; //!< the usual one first
+    [[nodiscard]] virtual CredentialType credentialType(CredentialKind kind) const;
+    [[nodiscard]] virtual std::vector<BrokerOption> options() const { return {}; }
+
+    //! In the order in which they get room. The default suits DLQs whose messages have no error and no consumer group.
+    [[nodiscard]] virtual std::vector<ListColumn> listColumns() const;
+    [[nodiscard]] virtual Vocabulary vocabulary() const;
+    //! The display name of a consumer group that the broker reserves; empty for any other group.
+    [[nodiscard]] virtual QString reservedGroupName(const QString & /*group*/) const { return {}; }
+
+    struct Explanation
+    {
+        QString what = {};
+        QString next = {};
+    };
+    using Escape = QString (*)(const QString &text);
+    //! For the error codes that no other broker uses. Text from \a error must go through \a escape.
+    [[nodiscard]] virtual std::optional<Explanation> explain(const Error & /*error*/, Escape /*escape*/) const
+    {
+        return std::nullopt;
+    }
+
+protected:
+    template <typename Client>
+    static Result<std::unique_ptr<Broker>> withTls(std::unique_ptr<Client> client, const TlsOptions &options)
+    {
+        if (const auto tls = client->setTls(options); !tls)
+            return fail(tls.error());
+        return client;
+    }
+};
+
+} // namespace dlo
