@@ -25,6 +25,11 @@ public:
 
     //! \a text with "[secret]" in their place, also of one that begins there and is cut off at the end.
     [[nodiscard]] QString redact(const QString &text) const;
+    [[nodiscard]] Error redacted(Error error) const
+    {
+        error.serverText = redact(error.serverText);
+        return error;
+    }
 
 private:
     std::deque<Secret> m_credentials;

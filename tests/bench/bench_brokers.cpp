@@ -122,12 +122,11 @@ Sum readByClient(const BrokerEndpoint &endpoint)
     Sum sum;
     QElapsedTimer timer;
     timer.start();
-    for (std::optional<LetterCursor> cursor = LetterCursor(); cursor;) {
-        const auto page = finished(client.letters({.queue = u"orders-dlq"_s}, *cursor));
+    for (const auto reader = client.read({.queue = u"orders-dlq"_s}, ReadAhead::Allowed); !reader->atEnd();) {
+        const auto page = finished(reader->next());
         if (!page)
             return {};
         sum.letters += qint64(page->letters.size());
-        cursor = page->next;
     }
     sum.seconds = double(timer.nsecsElapsed()) / 1e9;
     return sum;

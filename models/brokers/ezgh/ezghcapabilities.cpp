@@ -79,6 +79,10 @@ Capabilities capabilitiesOf(const EzghRoutes &routes)
     can.reading = ReadEffect::Audited;
     can.deadLetterQueues = true;
     can.removesByReceipt = true;
+    can.settlement = Settlement::Delete;
+    can.identity = Identity::Strong;
+    can.deduplication = Deduplication::Window; // of length zero, see EzghClient::dedupWindow()
+    can.tellsDuplicates = true;
     return can;
 }
 

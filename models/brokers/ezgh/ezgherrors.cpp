@@ -124,11 +124,4 @@ Result<HttpResponse> accepted(Result<HttpResponse> response, Intent intent)
     return response;
 }
 
-Error unknownOutcome(Error error, int httpStatus)
-{
-    error.httpStatus = httpStatus;
-    error.mayHaveHappened = true;
-    return error;
-}
-
 } // namespace dlo::ezgh

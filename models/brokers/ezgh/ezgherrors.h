@@ -3,19 +3,15 @@
 
 #pragma once
 
+#include "brokers/adaptererrors.h"
 #include "core/httpmessage.h"
 #include "core/result.h"
 
-#include <cstdint>
-
 namespace dlo::ezgh {
 
-//! What a request is to the broker: a change that fails may have been made all the same.
-enum class Intent : std::uint8_t
-{
-    Read,
-    Change
-};
+using adapter::Intent;
+using adapter::rejected;
+using adapter::unknownOutcome;
 
 /*! The error of an answer whose status is not 2xx. The codes "queue_type_mismatch", "queue_in_use" and "redrive_active"
    are documented, their place in the body is not: {"error":{"code","message"}} and {"code","message"} are both read,
@@ -25,8 +21,5 @@ enum class Intent : std::uint8_t
 
 //! The answer when its status is 2xx and it is no web page. Status 200, 201, 202 and 204 are not told apart (1.5).
 [[nodiscard]] Result<HttpResponse> accepted(Result<HttpResponse> response, Intent intent);
-
-//! An answer to a change that cannot be understood: whether it was made is not known.
-[[nodiscard]] Error unknownOutcome(Error error, int httpStatus);
 
 } // namespace dlo::ezgh

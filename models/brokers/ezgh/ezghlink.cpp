@@ -37,7 +37,7 @@ EzghLink::EzghLink(const BrokerEndpoint &endpoint, EzghRoutes routes)
     const auto key = keyOf(endpoint.credential);
     if (!key.isEmpty()) {
         m_bearer = Secret("Bearer " + key.reveal().toByteArray());
-        m_hidden->addCredential(key);
+        m_hidden.addCredential(key);
     }
     m_clock.now = [] {
         return std::chrono::duration_cast<std::chrono::milliseconds>(
@@ -46,17 +46,12 @@ EzghLink::EzghLink(const BrokerEndpoint &endpoint, EzghRoutes routes)
     m_clock.wait = [this](std::chrono::milliseconds duration) { return m_http.wait(duration); };
 }
 
-void EzghLink::close()
-{
-    m_http.close();
-}
-
 // NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<HttpResponse>> EzghLink::send(Route route, Ids ids, Query query, QByteArray body, Intent intent)
 {
     const auto url = m_paths.to(route, ids, query);
     if (!url)
-        co_return fail({.kind = ErrorKind::Rejected, .code = u"cannot-be-addressed"_s});
+        co_return fail(rejected(u"cannot-be-addressed"_s));
     const bool change = intent == Intent::Change;
     HttpRequest request{.verb = route.verb,
                         .url = *url,
@@ -71,7 +66,10 @@ QCoro::Task<Result<HttpResponse>> EzghLink::send(Route route, Ids ids, Query que
         request.secretHeaders.emplace_back("Authorization", m_bearer);
     if (m_patience)
         request.timeout = std::min(request.timeout, *m_patience);
-    co_return accepted(co_await m_http.send(std::move(request)), intent);
+    auto response = accepted(co_await m_http.send(std::move(request)), intent);
+    if (!response)
+        co_return fail(m_hidden.redacted(response.error()));
+    co_return response;
 }
 // NOLINTEND(performance-unnecessary-value-param)
 

@@ -36,17 +36,17 @@ public:
     [[nodiscard]] const EzghRoutes &routes() const { return m_routes; }
     [[nodiscard]] const Paths &paths() const { return m_paths; }
     [[nodiscard]] bool hasKey() const { return !m_bearer.isEmpty(); }
-    [[nodiscard]] std::shared_ptr<const HiddenSecrets> hidden() const { return m_hidden; }
     [[nodiscard]] Clock &clock() { return m_clock; }
 
     //! Every waiting call returns Cancelled.
-    void close();
+    void close() { m_http.close(); }
     [[nodiscard]] bool isClosed() const { return m_http.isClosed(); }
     //! No answer is waited for longer than this, whatever the request. For tests.
     void setPatience(std::chrono::milliseconds patience) { m_patience = patience; }
 
     //! One request and its answer, which says that all is well. Error Rejected "cannot-be-addressed" without a request
-    //! when the ids make no address. A null \a body is none.
+    //! when the ids make no address. A null \a body is none. A server may repeat what it was sent, so errors are
+    //! redacted.
     QCoro::Task<Result<HttpResponse>> send(Route route, Ids ids, Query query, QByteArray body, Intent intent);
 
 private:
@@ -54,7 +54,7 @@ private:
     EzghRoutes m_routes;
     Paths m_paths;
     Secret m_bearer;
-    std::shared_ptr<HiddenSecrets> m_hidden = std::make_shared<HiddenSecrets>();
+    HiddenSecrets m_hidden;
     Clock m_clock;
     std::optional<std::chrono::milliseconds> m_patience;
 };

@@ -4,9 +4,11 @@
 #include "brokers/sqs/sqsclient.h"
 
 #include "brokers/curlcommand.h"
+#include "brokers/sqs/sqslease.h"
 #include "brokers/sqs/sqslimits.h"
-
-#include <QPointer>
+#include "brokers/sqs/sqsmover.h"
+#include "brokers/sqs/sqsreader.h"
+#include "brokers/sqs/sqssender.h"
 
 #include <utility>
 
@@ -14,222 +16,124 @@ using namespace Qt::StringLiterals;
 
 namespace dlo::sqs {
 
-namespace {
-
-constexpr qint64 usualPageRows = 500;
-
-//! Only of servers that do not have the call; a credential that may not start a move on one queue may on another.
-bool isMissingCall(const Error &error)
-{
-    return error.kind == ErrorKind::RouteMissing && error.httpStatus != 0;
-}
-
-} // namespace
-
 SqsClient::SqsClient(const BrokerEndpoint &endpoint, AwsEnvironment environment, AwsClock::Source clock,
                      QObject *parent)
     : Broker(parent)
-    , m_link(std::make_shared<SqsLink>(endpoint, std::move(environment), std::move(clock)))
-    , m_catalogue(std::make_shared<SqsCatalogue>(m_link))
-    , m_pageRows(usualPageRows)
+    , m_sqs(std::make_shared<SqsConnection>(
+          this, std::make_shared<SqsLink>(endpoint, std::move(environment), std::move(clock))))
+    , m_mover(std::make_shared<SqsMover>(m_sqs))
 {
-    connect(&m_link->http(), &HttpClient::exchanged, this, &Broker::exchanged);
+    connect(&m_sqs->link->http(), &HttpClient::exchanged, this, &Broker::exchanged);
 }
 
 SqsClient::~SqsClient()
 {
-    m_link->close();
+    m_sqs->link->close();
 }
 
 void SqsClient::close()
 {
-    m_link->close();
+    m_sqs->link->close();
 }
 
 Result<void> SqsClient::setTls(const TlsOptions &options)
 {
-    return m_link->http().setTls(options);
-}
-
-// What a server says may repeat what it was sent: every error leaves through here.
-
-QCoro::Task<Result<BrokerInfo>> SqsClient::probe()
-{
-    return withoutSecrets(hidden(), probeAsTold());
-}
-
-QCoro::Task<Result<std::vector<Queue>>> SqsClient::queues()
-{
-    return withoutSecrets(hidden(), queuesAsTold());
-}
-
-QCoro::Task<Result<QueueRole>> SqsClient::role(QString queue)
-{
-    return withoutSecrets(hidden(), m_catalogue->role(std::move(queue)));
+    return m_sqs->link->http().setTls(options);
 }
 
 Result<QString> SqsClient::canonicalName(const QString &queue) const
 {
-    return canonicalQueueName(queue, m_link->scope());
+    return canonicalQueueName(queue, m_sqs->link->scope());
 }
 
-QCoro::Task<Result<LetterPage>> SqsClient::letters(LetterQuery query, LetterCursor cursor)
+std::shared_ptr<LetterReader> SqsClient::read(LetterQuery query, [[maybe_unused]] ReadAhead ahead)
 {
-    return withoutSecrets(hidden(), lettersAsTold(std::move(query), std::move(cursor)));
+    return std::make_shared<SqsReader>(m_sqs, std::move(query), m_pageRows);
+}
+
+std::shared_ptr<Lease> SqsClient::lease()
+{
+    return std::make_shared<SqsLease>(m_sqs);
 }
 
 QCoro::Task<Result<PushReceipt>> SqsClient::push(PushItem item)
 {
-    return withoutSecrets(hidden(), pushAsTold(std::move(item)));
+    return sendMessage(m_sqs, std::move(item));
 }
 
-QCoro::Task<Result<bool>> SqsClient::reserve(DeadLetter letter)
+QCoro::Task<Result<void>> SqsClient::accepts(Destination to, qsizetype bytes)
 {
-    return withoutSecrets(hidden(), reserveAsTold(std::move(letter)));
+    return checkDestination(m_sqs, std::move(to), bytes);
 }
 
-QCoro::Task<Result<RemoveReceipt>> SqsClient::remove(DeadLetter letter)
+QCoro::Task<Result<QueueRole>> SqsClient::role(QString queue)
 {
-    return withoutSecrets(hidden(), removeAsTold(std::move(letter)));
+    return m_sqs->catalogue->role(std::move(queue));
 }
 
-QCoro::Task<Result<PurgeReceipt>> SqsClient::purge(QString queue, std::optional<QString> group)
+QCoro::Task<> SqsClient::giveBack()
 {
-    return withoutSecrets(hidden(), purgeAsTold(std::move(queue), std::move(group)));
-}
-
-QCoro::Task<Result<MoveTask>> SqsClient::startMove(MoveRequest request)
-{
-    return withoutSecrets(hidden(), startMoveAsTold(std::move(request)));
-}
-
-QCoro::Task<Result<MoveTask>> SqsClient::move(MoveTask task)
-{
-    return withoutSecrets(hidden(), moveAsTold(std::move(task)));
-}
-
-QCoro::Task<Result<std::vector<MoveTask>>> SqsClient::moves(QString queue)
-{
-    return withoutSecrets(hidden(), movesAsTold(std::move(queue)));
-}
-
-QCoro::Task<Result<MoveTask>> SqsClient::cancelMove(MoveTask task)
-{
-    return withoutSecrets(hidden(), cancelMoveAsTold(std::move(task)));
-}
-
-QCoro::Task<Result<void>> SqsClient::setPolicy(QString queue, std::optional<RedrivePolicy> policy)
-{
-    return withoutSecrets(hidden(), setPolicyAsTold(std::move(queue), std::move(policy)));
-}
-
-QCoro::Task<Result<std::vector<DepthReading>>> SqsClient::depth()
-{
-    return withoutSecrets(hidden(), depthAsTold());
+    const auto searches = m_sqs->searches();
+    for (const auto &search : searches) {
+        search->hold()->releaseAll();
+        co_await search->hold()->giveBack();
+    }
 }
 
 //! One cheap call that needs a credential. A credential without the right to list may still reach a queue by its name.
-QCoro::Task<Result<BrokerInfo>> SqsClient::probeAsTold()
+QCoro::Task<Result<BrokerInfo>> SqsClient::probe()
 {
-    const QPointer<SqsClient> alive(this);
-    const auto link = m_link;
+    const auto sqs = m_sqs;
+    const auto &link = sqs->link;
     const auto identity = co_await link->identify();
-    if (!alive || link->isClosed())
+    if (link->isClosed())
         co_return fail(closedError());
     if (!identity)
         co_return fail(identity.error());
-    m_info = BrokerInfo{.product = u"Amazon SQS"_s,
-                        .generation = link->isAws() ? QString::fromLatin1(link->region()) : u"JSON 1.0"_s,
-                        .account = identity->account,
-                        .capabilities = sqsCapabilities()};
+    BrokerInfo info{.product = u"Amazon SQS"_s,
+                    .generation = link->isAws() ? QString::fromLatin1(link->region()) : u"JSON 1.0"_s,
+                    .account = identity->account,
+                    .capabilities = sqsCapabilities()};
     if (!identity->mayListQueues) {
         for (const auto ability : {Ability::ListQueues, Ability::Depth})
-            m_info.capabilities.set(ability, Reason::CredentialMayNot);
+            info.capabilities.set(ability, Reason::CredentialMayNot);
     }
-    co_return BrokerInfo(m_info); // a copy: co_return moves from what it is given
+    sqs->info.edit() = info;
+    co_return info;
 }
 
-void SqsClient::learn(Ability ability, const Error *error)
+QCoro::Task<Result<std::vector<Queue>>> SqsClient::queues()
 {
-    const auto known = m_info.capabilities.can(ability).reason;
-    auto reason = known;
-    if (!error)
-        reason = Reason::None;
-    else if (error->kind == ErrorKind::Forbidden)
-        reason = Reason::CredentialMayNot;
-    else if (isMissingCall(*error))
-        reason = Reason::NotInThisVersion;
-    if (reason == known)
-        return;
-    m_info.capabilities.set(ability, reason);
-    Q_EMIT infoChanged();
-}
-
-void SqsClient::learnMoves(const Error &error)
-{
-    if (!isMissingCall(error))
-        return;
-    const QPointer<SqsClient> alive(this);
-    for (const auto ability : {Ability::MoveAll, Ability::MoveAllElsewhere, Ability::CancelMove}) {
-        if (alive)
-            learn(ability, &error);
-    }
-}
-
-QCoro::Task<Result<std::vector<Queue>>> SqsClient::queuesAsTold()
-{
-    const QPointer<SqsClient> alive(this);
-    const auto catalogue = m_catalogue;
-    const auto read = co_await catalogue->readAll();
-    if (!alive)
-        co_return fail(closedError());
-    const Error denied{.kind = ErrorKind::Forbidden};
-    if (!read)
-        learn(Ability::ListQueues, &read.error());
-    else
-        learn(Ability::ListQueues, catalogue->hasOnlyEnteredQueues() ? &denied : nullptr);
+    const auto sqs = m_sqs;
+    const auto read = co_await sqs->catalogue->readAll();
+    if (read ? sqs->catalogue->hasOnlyEnteredQueues() : read.error().kind == ErrorKind::Forbidden)
+        sqs->info.correct(Ability::ListQueues, Reason::CredentialMayNot);
+    else if (read || isMissingCall(read.error()))
+        sqs->info.correct(Ability::ListQueues, read ? Reason::None : Reason::NotInThisVersion);
     if (!read)
         co_return fail(read.error());
-    co_return catalogue->queues();
+    co_return sqs->catalogue->queues();
 }
 
 QCoro::Task<Result<std::vector<ConsumerGroup>>> SqsClient::groups()
 {
+    if (m_sqs->link->isClosed())
+        co_return fail(closedError());
     co_return std::vector<ConsumerGroup>();
 }
 
 //! A receive tells all there is. To ask again would be another receive.
 QCoro::Task<Result<DeadLetter>> SqsClient::details(DeadLetter letter)
 {
-    if (m_link->isClosed())
+    if (m_sqs->link->isClosed())
         co_return fail(closedError());
     co_return letter;
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
-QCoro::Task<Result<ReplayReceipt>> SqsClient::replay([[maybe_unused]] DeadLetter letter,
-                                                     [[maybe_unused]] std::optional<Destination> to)
+QCoro::Task<Result<std::vector<DepthReading>>> SqsClient::depth()
 {
-    co_return fail({.kind = ErrorKind::RouteMissing, .code = u"not-in-this-version"_s});
-}
-
-//! FIFO queues remember for five minutes (brokers-http.md section 2.5).
-QCoro::Task<std::optional<std::chrono::seconds>> SqsClient::dedupWindow(QString queue)
-{
-    constexpr std::chrono::seconds window{300};
-    const auto catalogue = m_catalogue;
-    const auto facts = co_await catalogue->knownFacts(queue);
-    // In doubt none: a standard queue would store a repeated push a second time.
-    co_return facts && facts->fifo ? window : std::chrono::seconds(0);
-}
-
-// NOLINTEND(performance-unnecessary-value-param)
-
-QCoro::Task<Result<std::vector<DepthReading>>> SqsClient::depthAsTold()
-{
-    const QPointer<SqsClient> alive(this);
-    const auto catalogue = m_catalogue;
+    const auto sqs = m_sqs;
+    const auto &catalogue = sqs->catalogue;
     QStringList unanswered; // what is known of these is of another time
     if (!catalogue->isComplete()) {
         const auto read = co_await catalogue->readAll();
@@ -248,16 +152,74 @@ QCoro::Task<Result<std::vector<DepthReading>>> SqsClient::depthAsTold()
         const auto *facts = unanswered.contains(name) ? nullptr : catalogue->known(name);
         readings.push_back({.queue = name, .depth = facts ? facts->lying() : std::nullopt});
     }
-    if (alive)
-        learn(Ability::Depth, nullptr);
+    if (sqs->link->isClosed())
+        co_return fail(closedError());
+    sqs->info.correct(Ability::Depth, Reason::None);
     co_return readings;
 }
 
+// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
+
+//! FIFO queues remember for five minutes (brokers-http.md section 2.5).
+QCoro::Task<std::optional<std::chrono::seconds>> SqsClient::dedupWindow(QString queue)
+{
+    constexpr std::chrono::seconds window{300};
+    const auto facts = co_await m_sqs->catalogue->knownFacts(queue);
+    // In doubt none: a standard queue would store a repeated push a second time.
+    co_return facts && facts->fifo ? window : std::chrono::seconds(0);
+}
+
+QCoro::Task<Result<PurgeReceipt>> SqsClient::purge(QString queue, std::optional<QString> group)
+{
+    if (queue.isEmpty() || (group && group->isEmpty()))
+        co_return fail(rejected(u"empty-name"_s));
+    if (const auto name = canonicalName(queue); !name)
+        co_return fail(name.error());
+    if (group)
+        co_return fail(missingAbilityError());
+    const auto sqs = m_sqs;
+    // Asked anew: a queue that was deleted and made again may not be the one that the person saw.
+    const auto facts = co_await sqs->catalogue->facts(queue);
+    if (!facts)
+        co_return fail(facts.error());
+    const auto done = co_await sqs->link->change(
+        {.operation = operation::purgeQueue, .body = writeQueueUrl(facts->url), .queueUrl = facts->url}, readNothing);
+    co_return done.transform([] { return PurgeReceipt(); });
+}
+
+QCoro::Task<Result<void>> SqsClient::setPolicy(QString queue, std::optional<RedrivePolicy> policy)
+{
+    constexpr int mostReceives = 1000;
+    const auto sqs = m_sqs;
+    const auto &catalogue = sqs->catalogue;
+    if (policy
+        && canonicalName(policy->deadLetterQueue).value_or(policy->deadLetterQueue)
+            == canonicalName(queue).value_or(queue))
+        co_return fail(rejected(u"own-dead-letter-queue"_s));
+    if (policy && (policy->maxReceiveCount < 1 || policy->maxReceiveCount > mostReceives))
+        co_return fail(rejected(u"receive-count"_s));
+    const auto source = co_await catalogue->knownFacts(queue);
+    const auto target = source && policy ? co_await catalogue->knownFacts(policy->deadLetterQueue) : source;
+    if (!target) {
+        const bool unknown
+            = target.error().kind == ErrorKind::NotFound || target.error().code == u"cannot-be-addressed";
+        co_return fail(unknown ? rejected(u"unknown-queue"_s, target.error().serverText) : target.error());
+    }
+    if (target->fifo != source->fifo)
+        co_return fail(rejected(u"queue-type-mismatch"_s));
+    const auto body = writePolicy(source->url, policy ? target->arn : QString(), policy ? policy->maxReceiveCount : 1);
+    auto done = co_await sqs->link->change(
+        {.operation = operation::setQueueAttributes, .body = body, .queueUrl = source->url}, readNothing);
+    if (done)
+        std::ignore = co_await catalogue->facts(queue); // updates the catalogue
+    co_return done;
+}
+
+// NOLINTEND(performance-unnecessary-value-param)
+
 Permission SqsClient::addressable(const DeadLetter &letter) const
 {
-    const auto arn = Arn::parse(letter.address.queue);
-    const bool named = isQueueName(arn ? arn->name : letter.address.queue);
-    return {named && !letter.rowId.isEmpty() ? Reason::None : Reason::CannotBeAddressed};
+    return {SqsLease::isAddressable(letter) ? Reason::None : Reason::CannotBeAddressed};
 }
 
 Broker::PayloadCheck SqsClient::payloadCheck() const
@@ -270,7 +232,7 @@ QString SqsClient::curl(CurlOf what, const DeadLetter &letter) const
     if (what == CurlOf::Replay || !addressable(letter) || (what == CurlOf::Push && !letter.payload.isPresent()))
         return {};
     const auto queue = what == CurlOf::Push ? letter.home().queue : letter.address.queue;
-    const auto *facts = m_catalogue->known(queue);
+    const auto *facts = m_sqs->catalogue->known(queue);
     if (!facts)
         return {};
     const auto &url = facts->url;
@@ -291,10 +253,11 @@ QString SqsClient::curl(CurlOf what, const DeadLetter &letter) const
                                                         .attributes = letter.headers,
                                                         .group = letter.home().partition})));
     }
-    const auto endpoint = m_link->urlFor(url);
+    const auto endpoint = m_sqs->link->urlFor(url);
     QString command = u"curl -sS --globoff --path-as-is -X POST"_s;
-    if (!m_link->credentials().isAnonymous())
-        command += u" --aws-sigv4 "_s + shellQuoted(u"aws:amz:"_s + QString::fromLatin1(m_link->region()) + u":sqs"_s)
+    if (!m_sqs->link->credentials().isAnonymous())
+        command += u" --aws-sigv4 "_s
+            + shellQuoted(u"aws:amz:"_s + QString::fromLatin1(m_sqs->link->region()) + u":sqs"_s)
             + uR"( --user "$AWS_ACCESS_KEY_ID:$AWS_SECRET_ACCESS_KEY")"
               uR"( -H "X-Amz-Security-Token: $AWS_SESSION_TOKEN")"_s;
     return command + u" -H 'Content-Type: application/x-amz-json-1.0' -H "_s

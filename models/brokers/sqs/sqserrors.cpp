@@ -179,13 +179,6 @@ Error errorOf(const HttpResponse &response, Intent intent)
     return error;
 }
 
-Error unknownOutcome(Error error, Intent intent, int httpStatus)
-{
-    error.httpStatus = httpStatus;
-    error.mayHaveHappened = intent == Intent::Change;
-    return error;
-}
-
 std::optional<qint64> clockAhead(const HttpResponse &response, qint64 here)
 {
     auto time = QLocale::c().toDateTime(QString::fromLatin1(response.header("date")).trimmed(),

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/adaptererrors.h"
 #include "core/httpmessage.h"
 #include "core/result.h"
 
@@ -11,12 +12,9 @@
 // What an SQS endpoint says when it refuses (brokers-http.md section 2.7). Pure; any thread.
 namespace dlo::sqs {
 
-//! What a request is to the broker: a change that fails may have been made all the same.
-enum class Intent : std::uint8_t
-{
-    Read,
-    Change
-};
+using adapter::Intent;
+using adapter::rejected;
+using adapter::unknownOutcome;
 
 //! The members of an error body.
 struct Complaint
@@ -39,9 +37,11 @@ struct Complaint
    Error::code is the type; Error::serverText the words and, in a line of its own, the id of the request. */
 [[nodiscard]] Error errorOf(const HttpResponse &response, Intent intent);
 
-//! An answer to a change that cannot be understood: whether it was made is not known.
-[[nodiscard]] Error unknownOutcome(Error error, Intent intent, int httpStatus = 0);
-
+//! The server does not have the call.
+[[nodiscard]] inline bool isMissingCall(const Error &error)
+{
+    return error.kind == ErrorKind::RouteMissing && error.httpStatus != 0;
+}
 //! The request was refused before anything was done, because of a rate.
 [[nodiscard]] bool isThrottling(const Complaint &complaint);
 //! The session of the credential has ended.
@@ -54,11 +54,5 @@ struct Complaint
    line that holds nothing but a decimal number, the seconds by which this machine's clock is ahead of the server's
    (negative: behind); the server's own words follow. */
 [[nodiscard]] Error clockSkew(Error error, qint64 serverAheadMs);
-
-//! What is refused here, before SQS is asked.
-[[nodiscard]] inline Error rejected(const QString &code, const QString &words = {})
-{
-    return {.kind = ErrorKind::Rejected, .code = code, .serverText = words};
-}
 
 } // namespace dlo::sqs

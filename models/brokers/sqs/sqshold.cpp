@@ -8,8 +8,6 @@
 
 #include <QElapsedTimer>
 
-using namespace Qt::StringLiterals;
-
 namespace dlo::sqs {
 
 namespace {
@@ -96,28 +94,35 @@ std::vector<const Received *> SqsHold::held(quint64 from, quint64 *next) const
     return messages;
 }
 
-qint64 SqsHold::ours() const
+qint64 SqsHold::heldCount() const
 {
     return std::ranges::count_if(m_held, [](const Held &held) { return !held.until.hasExpired(); });
 }
 
-void SqsHold::giveBackLater()
+void SqsHold::removeReader()
 {
-    // Goes on by itself; ends at once when the link is closed.
-    const auto later = giveBackAfter(shared_from_this(), ++m_uses);
-    Q_UNUSED(later);
+    --m_readers;
+    giveBackSoon();
 }
 
-QCoro::Task<> SqsHold::giveBackAfter(std::shared_ptr<SqsHold> self, quint64 use)
+void SqsHold::giveBackSoon()
 {
-    const bool open = co_await self->m_link->http().wait(self->m_link->patience().linger);
-    if (!open || use != self->m_uses)
+    giveBackAfter(m_readers > 0 ? m_link->patience().linger : std::chrono::milliseconds(0));
+}
+
+//! Nobody waits for it. Ends at once when the link is closed.
+QCoro::Task<> SqsHold::giveBackAfter(std::chrono::milliseconds delay)
+{
+    const auto self = shared_from_this();
+    const auto use = ++m_uses;
+    const bool open = co_await m_link->http().wait(delay);
+    if (!open || use != m_uses)
         co_return;
     // A search would take what is on its way back for another consumer's.
-    co_await Turns::enter(self->m_turns);
-    if (use == self->m_uses && self->m_reserved.isEmpty())
-        co_await self->giveBack();
-    Turns::leave(self->m_turns);
+    co_await Turns::enter(m_turns);
+    if (use == m_uses && m_reserved.isEmpty())
+        co_await giveBack();
+    Turns::leave(m_turns);
 }
 
 QCoro::Task<> SqsHold::giveBack()
@@ -137,12 +142,14 @@ QCoro::Task<> SqsHold::giveBack()
     // Whole batches to each of them, by turns.
     for (size_t at = 0; at < handles.size(); ++at)
         lots[at / perBatch % lots.size()].push_back(std::move(handles[at]));
+    co_await Turns::enter(m_returns);
     std::vector<QCoro::Task<>> workers;
     workers.reserve(lots.size());
     for (auto &lot : lots)
         workers.push_back(giveBatch(self, std::move(lot)));
     for (auto &worker : workers)
         co_await worker;
+    Turns::leave(m_returns);
 }
 
 //! An entry that is refused, or an answer that is lost, is healed by the end of the visibility time-out.
@@ -168,9 +175,32 @@ QCoro::Task<> SqsHold::giveBatch(std::shared_ptr<SqsHold> self, std::vector<QStr
     }
 }
 
+/*! A message whose time is too short to act on is still hidden, so a search would take it for gone. Given back instead,
+   it would not come again while others of its FIFO group are held. */
+QCoro::Task<std::optional<QString>> SqsHold::reserveOrExtend(QString rowId)
+{
+    const auto self = shared_from_this();
+    if (auto handle = reserve(rowId); handle || m_held.value(rowId).until.hasExpired())
+        co_return handle;
+    const auto longer = m_link->patience().visibility;
+    const QDeadlineTimer until(longer);
+    const std::vector handles{m_held.value(rowId).message.handle};
+    m_reserved.insert(rowId);
+    const auto answer = co_await m_link->send({.operation = operation::changeMessageVisibilityBatch,
+                                               .body = writeVisibility(m_facts.url, handles, longer),
+                                               .queueUrl = m_facts.url});
+    m_reserved.remove(rowId);
+    const auto refused = answer ? readBatch(*answer, 1) : fail(answer.error());
+    if (refused && refused->empty() && m_held.contains(rowId))
+        m_held[rowId].until = until;
+    else
+        forget(rowId);
+    co_return reserve(rowId);
+}
+
 // NOLINTEND(performance-unnecessary-value-param)
 
-std::optional<QString> SqsHold::take(const QString &rowId)
+std::optional<QString> SqsHold::reserve(const QString &rowId)
 {
     const auto found = m_held.constFind(rowId);
     if (found == m_held.cend() || found->until.remainingTimeAsDuration() < margin || found->message.handle.isEmpty())

@@ -167,9 +167,12 @@ Capabilities sqsCapabilities()
     can.reading = ReadEffect::Received;
     can.deadLetterQueues = true;
     can.removesByReceipt = true;
-    // Queues encrypted at rest are decrypted without a word; the attributes tell which they are, a message does not.
+    can.settlement = Settlement::Delete;
+    can.identity = Identity::Strong;
+    can.deduplication = Deduplication::Window; // of FIFO queues only
     can.tellsDuplicates = false;
     can.purgeSeconds = 60;
+    // Queues encrypted at rest are decrypted without a word; the attributes tell which they are, a message does not.
     can.marksDecrypted = false;
     return can;
 }

@@ -100,6 +100,11 @@ HttpRequest SqsLink::signedRequest(const Call &call, const AwsKeys &keys)
     return request;
 }
 
+std::unexpected<Error> SqsLink::redacted(const Error &error) const
+{
+    return fail(m_credentials->hidden()->redacted(error));
+}
+
 bool SqsLink::renews(const AwsKeys &keys, Tries &tries)
 {
     return tries.expired && !std::exchange(tries.renewed, true) && m_credentials->renew(keys);
@@ -244,10 +249,12 @@ QCoro::Task<Result<SqsLink::Identity>> SqsLink::identify()
     for (Tries tries;;) {
         const auto keys = co_await currentKeys();
         if (!keys)
-            co_return fail(keys.error());
+            co_return redacted(keys.error());
         auto identity = co_await identify(*keys, &tries);
-        if (identity || !renews(*keys, tries))
+        if (identity)
             co_return identity;
+        if (!renews(*keys, tries))
+            co_return redacted(identity.error());
     }
 }
 
@@ -257,14 +264,16 @@ QCoro::Task<Result<QByteArray>> SqsLink::send(Call call)
     for (Tries tries;;) {
         const auto keys = co_await currentKeys();
         if (!keys)
-            co_return fail(keys.error());
+            co_return redacted(keys.error());
         Result<QByteArray> answer;
         if (const auto checked = co_await checkAccount(*keys, &tries); checked)
             answer = co_await exchange(call, *keys, &tries);
         else
             answer = fail(checked.error());
-        if (answer || !renews(*keys, tries))
+        if (answer)
             co_return answer;
+        if (!renews(*keys, tries))
+            co_return redacted(answer.error());
     }
 }
 

@@ -49,7 +49,7 @@ struct Call
 
     Repeats a request only where nothing can have been done: it was throttled, its session had ended, its time was
    refused; and reads that failed inside the broker. Error Rejected "no-region"; those of AwsCredentials; those of
-   errorOf(); Auth "clock-skew".
+   errorOf(); Auth "clock-skew". A server may repeat what it was sent, so every error is redacted.
 
     The link is bound to one account: that of the option "account", else the first that identify() finds. From then on
    the account of every new access key is checked before a call is signed with it (isAccountError()).
@@ -86,8 +86,23 @@ public:
     [[nodiscard]] QCoro::Task<Result<Identity>> identify();
     //! The body of an answer with status 200.
     [[nodiscard]] QCoro::Task<Result<QByteArray>> send(Call call);
+    //! Sends a change and parses the response with \a read. If that fails, the outcome is unknown.
+    template <typename Read>
+    [[nodiscard]] QCoro::Task<std::invoke_result_t<Read, QByteArray>> change(Call call, Read read)
+    {
+        const auto self = shared_from_this();
+        call.intent = Intent::Change;
+        const auto answer = co_await send(std::move(call));
+        if (!answer)
+            co_return fail(answer.error());
+        auto value = read(*answer);
+        if (!value)
+            co_return redacted(unknownOutcome(value.error(), 200));
+        co_return value;
+    }
 
 private:
+    [[nodiscard]] std::unexpected<Error> redacted(const Error &error) const;
     struct Tries
     {
         bool expired = false; //!< the last response said that the keys have expired

@@ -46,11 +46,11 @@ void TestEzghClient::requestsAsDocumented()
     QVERIFY(page && page->next && page->letters.size() == 4 && page->unreadable.size() == 2);
     QVERIFY(!await(ezgh.client().letters({.queue = u"dead"_s}, *page->next))->next);
     ezgh.then(u"redrive-running"_s).then(u"redrive-done"_s).then(u"redrive-running"_s).then(u"redrives"_s);
-    const auto started = await(ezgh.client().startMove({.queue = u"dead"_s}));
+    const auto started = await(ezgh.client().mover()->startMove({.queue = u"dead"_s}));
     QVERIFY(started.has_value());
-    QVERIFY(await(ezgh.client().startMove({.queue = u"dead"_s, .destination = u"emails"_s})).has_value());
-    QVERIFY(await(ezgh.client().move(*started)).has_value());
-    QCOMPARE(await(ezgh.client().moves(u"dead"_s))->size(), 2U);
+    QVERIFY(await(ezgh.client().mover()->startMove({.queue = u"dead"_s, .destination = u"emails"_s})).has_value());
+    QVERIFY(await(ezgh.client().mover()->move(*started)).has_value());
+    QCOMPARE(await(ezgh.client().mover()->moves(u"dead"_s))->size(), 2U);
     ezgh.then(u"queues"_s).thenBytes("{}");
     QVERIFY(await(ezgh.client().setPolicy(u"orders"_s, RedrivePolicy{u"dead"_s, 3})).has_value());
     ezgh.then(u"queues"_s).thenBytes("", "204 No Content");
@@ -82,7 +82,7 @@ void TestEzghClient::routesAsOverridden()
                        {u"route.purge"_s, u"DELETE /queues/{queue}/messages"_s},
                        {u"confirmed.purge"_s, u"yes"_s}});
     ezgh.probed().then(u"redrives"_s).then(u"peek-empty"_s).thenBytes("", "202 Accepted");
-    QVERIFY(await(ezgh.client().moves(u"dead"_s)).has_value());
+    QVERIFY(await(ezgh.client().mover()->moves(u"dead"_s)).has_value());
     LetterCursor cursor;
     cursor.token = u"x y"_s;
     QVERIFY(await(ezgh.client().letters({.queue = u"dead"_s}, cursor)).has_value());
@@ -100,7 +100,7 @@ void TestEzghClient::changesOnTheirOwnConnection()
 {
     ScriptedEzgh ezgh(allConfirmed);
     ezgh.probed().then(u"redrive-running"_s).then(u"queues"_s).thenBytes("{}");
-    QVERIFY(await(ezgh.client().startMove({.queue = u"dead"_s})).has_value());
+    QVERIFY(await(ezgh.client().mover()->startMove({.queue = u"dead"_s})).has_value());
     QVERIFY(await(ezgh.client().setPolicy(u"orders"_s, std::nullopt)).has_value());
     for (const auto &request : ezgh.server().requests()) {
         if (request.verb != "GET")
@@ -201,7 +201,7 @@ void TestEzghClient::movesThatCannotBeJoined()
     const QByteArray active = R"({"code":"redrive_active","message":"one runs"})";
     ScriptedEzgh ezgh;
     ezgh.probed();
-    const auto start = [&ezgh] { return await(ezgh.client().startMove({.queue = u"dead"_s})); };
+    const auto start = [&ezgh] { return await(ezgh.client().mover()->startMove({.queue = u"dead"_s})); };
     ezgh.thenBytes(active, "409 X").thenBytes(R"({"redrives":[]})");
     ezgh.thenBytes(active, "409 X").thenBytes("", "503 X");
     for (int i = 0; i < 2; ++i) {
@@ -223,7 +223,7 @@ void TestEzghClient::anotherRedrive()
 {
     ScriptedEzgh ezgh;
     ezgh.probed().then(u"redrive-done"_s);
-    const auto task = await(ezgh.client().move({.id = u"e9"_s, .queue = u"dead"_s}));
+    const auto task = await(ezgh.client().mover()->move({.id = u"e9"_s, .queue = u"dead"_s}));
     QCOMPARE(task.error().code, u"another-redrive"_s);
     QVERIFY(!task.error().mayHaveHappened);
 }
@@ -257,7 +257,7 @@ void TestEzghClient::startAnsweredOddly()
     QFETCH(const bool, unknown);
     ScriptedEzgh ezgh;
     ezgh.probed().thenBytes(body, status);
-    const auto task = await(ezgh.client().startMove({.queue = u"dead"_s}));
+    const auto task = await(ezgh.client().mover()->startMove({.queue = u"dead"_s}));
     QVERIFY(!task);
     QCOMPARE(task.error().kind, kind);
     QCOMPARE(task.error().mayHaveHappened, unknown);
@@ -296,7 +296,7 @@ void TestEzghClient::removal()
     ScriptedEzgh ezgh(allConfirmed);
     ezgh.probed().then(u"queues"_s).thenBytes(R"({"messages":[{"messageId":"m-0","receiptHandle":"r-0"}]})");
     ezgh.then(u"received"_s).thenBytes("", "204 X");
-    const auto receipt = await(ezgh.client().remove(scriptedLetter()));
+    const auto receipt = await(ezgh.client().lease()->settle(scriptedLetter()));
     QVERIFY(receipt.has_value());
     QCOMPARE(receipt->status, RemoveStatus::Removed);
     const auto d1 = u"/base/queues/"_s + ezghId(u"d1"_s);
@@ -343,7 +343,7 @@ void TestEzghClient::removalThatFails()
         else
             ezgh.thenBytes(answer.mid(4), answer.left(3) + " X");
     }
-    const auto receipt = await(ezgh.client().remove(scriptedLetter()));
+    const auto receipt = await(ezgh.client().lease()->settle(scriptedLetter()));
     QVERIFY(!receipt);
     QCOMPARE(receipt.error().kind, kind);
     QCOMPARE(receipt.error().mayHaveHappened, unknown);
@@ -372,7 +372,7 @@ void TestEzghClient::secretsAreHidden()
     QCOMPARE(probed.error().serverText, u"the key [secret] is not known"_s);
     ezgh.probed().thenBytes(words, "400 X").thenBytes(words, "400 X").then(u"queues"_s).thenBytes(words, "400 X");
     QVERIFY(!await(ezgh.client().letters({.queue = u"dead"_s}, {})).error().serverText.contains(u"12345"_s));
-    QVERIFY(!await(ezgh.client().startMove({.queue = u"dead"_s})).error().serverText.contains(u"12345"_s));
+    QVERIFY(!await(ezgh.client().mover()->startMove({.queue = u"dead"_s})).error().serverText.contains(u"12345"_s));
     QVERIFY(!await(ezgh.client().setPolicy(u"orders"_s, std::nullopt)).error().serverText.contains(u"12345"_s));
 }
 

@@ -44,13 +44,13 @@ QString carryOut(EzghPractice &practice, Call call, const DeadLetter &letter)
     case Call::Letters:
         return word(await(client.letters({.queue = dead}, {})));
     case Call::Start:
-        return word(await(client.startMove({.queue = dead, .destination = u"emails"_s})));
+        return word(await(client.mover()->startMove({.queue = dead, .destination = u"emails"_s})));
     case Call::Policy:
         return word(await(client.setPolicy(u"orders"_s, std::nullopt)));
     case Call::Push:
         return word(await(client.push({.to = {u"orders"_s, {}}, .payload = "1"})));
     case Call::Remove:
-        return word(await(client.remove(letter)));
+        return word(await(client.lease()->settle(letter)));
     case Call::Purge:
         return word(await(client.purge(dead, std::nullopt)));
     }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "models/brokers/ezgh/scriptedezgh.h"
+#include "support/scale.h"
 #include "support/threadshare.h"
 
 #include <QCoreApplication>
@@ -73,7 +74,7 @@ void TestEzghLifetime::lostAnswer()
             error = result.error();
     };
     if (call == u"start")
-        keep(await(client.startMove({.queue = u"dead"_s})));
+        keep(await(client.mover()->startMove({.queue = u"dead"_s})));
     else if (call == u"policy")
         keep(await(client.setPolicy(u"orders"_s, std::nullopt)));
     else if (call == u"push")
@@ -85,9 +86,9 @@ void TestEzghLifetime::lostAnswer()
     else if (call == u"queues")
         keep(await(client.queues()));
     else if (call == u"moves")
-        keep(await(client.moves(u"dead"_s)));
+        keep(await(client.mover()->moves(u"dead"_s)));
     else if (call == u"move")
-        keep(await(client.move({.id = u"e1"_s, .queue = u"dead"_s})));
+        keep(await(client.mover()->move({.id = u"e1"_s, .queue = u"dead"_s})));
     else
         keep(await(client.depth()));
     QVERIFY(error.has_value());
@@ -104,7 +105,7 @@ void TestEzghLifetime::endlessAnswerToAChange()
     ezgh.probed();
     ezgh.server().then({RawStep::read(), RawStep::write("HTTP/1.1 200 OK\r\nContent-Length: 9000000\r\n\r\n["),
                         RawStep::flood(QByteArray(qsizetype(64) * 1024, ' '))});
-    const auto error = await(ezgh.client().startMove({.queue = u"dead"_s})).error();
+    const auto error = await(ezgh.client().mover()->startMove({.queue = u"dead"_s})).error();
     QCOMPARE(error.kind, ErrorKind::TooLarge);
     QVERIFY(error.mayHaveHappened);
 }
@@ -115,7 +116,7 @@ void TestEzghLifetime::noAnswer()
     ezgh.probed();
     ezgh.client().setPatience(std::chrono::milliseconds(50));
     ezgh.server().always({RawStep::read(), RawStep::wait()});
-    const auto started = await(ezgh.client().startMove({.queue = u"dead"_s}));
+    const auto started = await(ezgh.client().mover()->startMove({.queue = u"dead"_s}));
     QCOMPARE(started.error().kind, ErrorKind::Timeout);
     QVERIFY(started.error().mayHaveHappened);
     QVERIFY(!await(ezgh.client().letters({.queue = u"dead"_s}, {})).error().mayHaveHappened);
@@ -135,12 +136,12 @@ void TestEzghLifetime::closeResumesWaiters()
     client.queues().then(count);
     client.letters({}, {}).then(count);
     client.letters({.queue = u"dead"_s}, {}).then(count);
-    client.startMove({.queue = u"dead"_s}).then(count);
-    client.move({.id = u"e1"_s, .queue = u"dead"_s}).then(count);
-    client.moves(u"dead"_s).then(count);
+    client.mover()->startMove({.queue = u"dead"_s}).then(count);
+    client.mover()->move({.id = u"e1"_s, .queue = u"dead"_s}).then(count);
+    client.mover()->moves(u"dead"_s).then(count);
     client.setPolicy(u"orders"_s, std::nullopt).then(count);
     client.push({.to = {u"orders"_s, {}}, .payload = "1"}).then(count);
-    client.remove(scriptedLetter()).then(count);
+    client.lease()->settle(scriptedLetter()).then(count);
     client.purge(u"dead"_s, std::nullopt).then(count);
     client.depth().then(count);
     client.probe().then(count);
@@ -215,4 +216,3 @@ void TestEzghLifetime::bigAnswersDoNotStopTheLoop()
 
 QTEST_GUILESS_MAIN(TestEzghLifetime)
 #include "tst_ezghlifetime.moc"
-#include "support/scale.h"

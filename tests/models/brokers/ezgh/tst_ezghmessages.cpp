@@ -122,7 +122,7 @@ void TestEzghMessages::removed()
     const auto wanted = std::ranges::find_if(letters.rbegin(), letters.rend(), [](const DeadLetter &letter) {
         return letter.state == LetterState::Visible; // one of the last: it takes several batches
     });
-    const auto receipt = await(practice.client->remove(*wanted));
+    const auto receipt = await(practice.client->lease()->settle(*wanted));
     QVERIFY2(receipt.has_value(), receipt ? "" : qPrintable(receipt.error().code));
     QCOMPARE(receipt->status, RemoveStatus::Removed);
     const auto left = practice.lying(names::dead);
@@ -133,7 +133,7 @@ void TestEzghMessages::removed()
         const auto before = std::ranges::find(letters, letter.messageId, &DeadLetter::messageId);
         QCOMPARE(letter.state, before->state);
     }
-    QCOMPARE(await(practice.client->remove(*wanted))->status, RemoveStatus::Gone);
+    QCOMPARE(await(practice.client->lease()->settle(*wanted))->status, RemoveStatus::Gone);
     QCOMPARE(practice.lying(names::dead).size(), left.size());
 }
 
@@ -141,7 +141,7 @@ void TestEzghMessages::removedFromFifo()
 {
     EzghPractice practice({.letters = 50, .options = everythingConfirmed});
     const auto letter = practice.all(paymentsDead).back();
-    const auto receipt = await(practice.client->remove(letter));
+    const auto receipt = await(practice.client->lease()->settle(letter));
     QVERIFY2(receipt.has_value(), receipt ? "" : qPrintable(receipt.error().code));
     practice.pass(21s);
     // While one of its group is held, nobody gets those behind it: too far behind is out of reach.
@@ -150,7 +150,7 @@ void TestEzghMessages::removedFromFifo()
             world.send(*world.named(names::paymentsDead), {.body = "1", .group = "long"});
     });
     const auto last = practice.all(paymentsDead).back();
-    QCOMPARE(await(practice.client->remove(last)).error().code, u"not-reached"_s);
+    QCOMPARE(await(practice.client->lease()->settle(last)).error().code, u"not-reached"_s);
 }
 
 void TestEzghMessages::heldByAnother()
@@ -159,7 +159,7 @@ void TestEzghMessages::heldByAnother()
     const auto letters = practice.all(dead);
     const auto held = std::ranges::find(letters, LetterState::InFlight, &DeadLetter::state);
     QVERIFY(held != letters.end());
-    const auto receipt = await(practice.client->remove(*held));
+    const auto receipt = await(practice.client->lease()->settle(*held));
     QVERIFY(!receipt);
     QCOMPARE(receipt.error().code, u"held-by-another"_s);
     QCOMPARE(receipt.error().kind, ErrorKind::Conflict);
@@ -173,7 +173,7 @@ void TestEzghMessages::notFromAQueueThatMovesOn()
     EzghPractice practice({.options = everythingConfirmed});
     QVERIFY(await(practice.client->setPolicy(dead, RedrivePolicy{u"emails"_s, 1})).has_value());
     const auto letter = practice.all(dead).front();
-    QCOMPARE(await(practice.client->remove(letter)).error().code, u"reading-moves-letters"_s);
+    QCOMPARE(await(practice.client->lease()->settle(letter)).error().code, u"reading-moves-letters"_s);
     for (const auto &message : practice.lying(names::dead))
         QCOMPARE(message.receiveCount, 0);
 }

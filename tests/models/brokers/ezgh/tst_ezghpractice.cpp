@@ -224,20 +224,20 @@ void TestEzghPractice::redrives()
 {
     EzghPractice practice({.letters = 1000});
     const auto there = qint64(practice.lying(names::dead).size());
-    const auto started = await(practice.client->startMove({.queue = dead}));
+    const auto started = await(practice.client->mover()->startMove({.queue = dead}));
     QVERIFY(started.has_value());
     QCOMPARE(started->state, MoveState::Running);
     QCOMPARE(started->moved, 0);
     QVERIFY(!started->joined && !started->destination && started->startedAt);
     practice.pass(500ms);
-    auto task = await(practice.client->move(*started));
+    auto task = await(practice.client->mover()->move(*started));
     QVERIFY(task.has_value());
     QVERIFY(*task->moved > 100 && *task->moved < 300 && !task->hasEnded());
     practice.pass(10s);
     // Done, and only then finished: both are waited for.
-    task = await(practice.client->move(*started));
+    task = await(practice.client->mover()->move(*started));
     for (int i = 0; i < 5 && !task->hasEnded(); ++i)
-        task = await(practice.client->move(*task));
+        task = await(practice.client->mover()->move(*task));
     QCOMPARE(task->state, MoveState::Done);
     QVERIFY(*task->skipped > 0);
     QCOMPARE(*task->moved + *task->skipped, there);
@@ -250,25 +250,25 @@ void TestEzghPractice::redrives()
         for (const auto &[name, value] : message.attributes)
             QVERIFY(!name.startsWith("ezgh."));
     }
-    const auto all = await(practice.client->moves(dead));
+    const auto all = await(practice.client->mover()->moves(dead));
     QVERIFY(all && all->size() == 1 && all->front().id == task->id);
-    QVERIFY(await(practice.client->moves(paymentsDead))->empty());
+    QVERIFY(await(practice.client->mover()->moves(paymentsDead))->empty());
 }
 
 void TestEzghPractice::redrivesElsewhere()
 {
     EzghPractice practice({});
-    const auto started = await(practice.client->startMove({.queue = dead, .destination = u"emails"_s}));
+    const auto started = await(practice.client->mover()->startMove({.queue = dead, .destination = u"emails"_s}));
     QVERIFY(started.has_value());
     QCOMPARE(started->destination, u"emails"_s);
     practice.pass(10s);
-    const auto task = await(practice.client->move(*started));
+    const auto task = await(practice.client->mover()->move(*started));
     QVERIFY(*task->moved > 0);
     QVERIFY(practice.lying(names::orders).empty());
-    const auto mixed = await(practice.client->startMove({.queue = dead, .destination = u"payments.fifo"_s}));
+    const auto mixed = await(practice.client->mover()->startMove({.queue = dead, .destination = u"payments.fifo"_s}));
     QCOMPARE(mixed.error().code, u"queue_type_mismatch"_s);
     QVERIFY(!mixed.error().mayHaveHappened);
-    QCOMPARE(await(practice.client->startMove({.queue = u"nowhere"_s})).error().code, u"unknown-queue"_s);
+    QCOMPARE(await(practice.client->mover()->startMove({.queue = u"nowhere"_s})).error().code, u"unknown-queue"_s);
 }
 
 void TestEzghPractice::redriveJoins_data()
@@ -283,26 +283,26 @@ void TestEzghPractice::redriveJoins()
 {
     QFETCH(const Service, service);
     EzghPractice practice({.service = service, .letters = 1000});
-    const auto first = await(practice.client->startMove({.queue = dead, .destination = u"emails"_s}));
+    const auto first = await(practice.client->mover()->startMove({.queue = dead, .destination = u"emails"_s}));
     QVERIFY(first.has_value());
-    const auto second = await(practice.client->startMove({.queue = dead}));
+    const auto second = await(practice.client->mover()->startMove({.queue = dead}));
     QVERIFY(second.has_value());
     QVERIFY(second->joined);
     QCOMPARE(second->id, first->id);
     QCOMPARE(second->destination, u"emails"_s); // and says that it is another one than was wanted
-    const auto followed = await(practice.client->move(*second));
+    const auto followed = await(practice.client->mover()->move(*second));
     QVERIFY(followed && followed->joined);
     practice.pass(10s);
     for (int i = 0; i < 3; ++i)
-        QVERIFY(await(practice.client->move(*second)).has_value());
-    const auto third = await(practice.client->startMove({.queue = dead}));
+        QVERIFY(await(practice.client->mover()->move(*second)).has_value());
+    const auto third = await(practice.client->mover()->startMove({.queue = dead}));
     QVERIFY(third && !third->joined && third->id != first->id);
 }
 
 void TestEzghPractice::laterLettersStay()
 {
     EzghPractice practice({});
-    QVERIFY(await(practice.client->startMove({.queue = dead})).has_value());
+    QVERIFY(await(practice.client->mover()->startMove({.queue = dead})).has_value());
     practice.pass(1ms);
     practice.broker.with([](EzghWorld &world) {
         world.addDeadLetter(*world.named(names::dead), world.named(names::orders)->id, {.body = "too late"});
@@ -326,9 +326,9 @@ void TestEzghPractice::expiringIsForetold()
     const auto foretold = countExpiring(moving, *queues, std::nullopt, practice.now());
     QVERIFY(foretold.expiring > 0 && foretold.expiring < foretold.letters);
     QCOMPARE(foretold.unknown, 0);
-    const auto started = await(practice.client->startMove({.queue = dead}));
+    const auto started = await(practice.client->mover()->startMove({.queue = dead}));
     practice.pass(2s);
-    const auto task = await(practice.client->move(*started));
+    const auto task = await(practice.client->mover()->move(*started));
     QCOMPARE(*task->moved, foretold.letters);
     const auto arrived = qint64(practice.lying(names::orders).size() + practice.lying(names::emails).size());
     QCOMPARE(arrived, foretold.letters - foretold.expiring);
@@ -379,7 +379,7 @@ void TestEzghPractice::keyRunsOut()
     const auto refused = await(practice.client->letters({.queue = dead}, {}));
     QCOMPARE(refused.error().kind, ErrorKind::Auth);
     QCOMPARE(refused.error().code, u"key_expired"_s);
-    const auto notStarted = await(practice.client->startMove({.queue = dead}));
+    const auto notStarted = await(practice.client->mover()->startMove({.queue = dead}));
     QCOMPARE(notStarted.error().kind, ErrorKind::Auth);
     QVERIFY(!notStarted.error().mayHaveHappened);
     // It says nothing of what the credential may do.
@@ -392,7 +392,7 @@ void TestEzghPractice::readers()
 {
     EzghPractice practice({.key = practice::ezghReadKey});
     QVERIFY(!practice.all().empty());
-    const auto started = await(practice.client->startMove({.queue = dead}));
+    const auto started = await(practice.client->mover()->startMove({.queue = dead}));
     QCOMPARE(started.error().kind, ErrorKind::Forbidden);
     QCOMPARE(practice.client->info().capabilities.can(Ability::MoveAll).reason, Reason::None);
     QVERIFY(practice.client->info().capabilities.can(Ability::MoveAllElsewhere));
@@ -409,10 +409,10 @@ void TestEzghPractice::notConfirmed()
     const auto letter = practice.all(dead).front();
     const auto before = practice.broker.requests();
     QCOMPARE(await(practice.client->push({.to = letter.home(), .payload = "1"})).error().kind, ErrorKind::RouteMissing);
-    QCOMPARE(await(practice.client->remove(letter)).error().kind, ErrorKind::RouteMissing);
+    QCOMPARE(await(practice.client->lease()->settle(letter)).error().kind, ErrorKind::RouteMissing);
     QCOMPARE(await(practice.client->purge(dead, std::nullopt)).error().kind, ErrorKind::RouteMissing);
-    QCOMPARE(await(practice.client->replay(letter, std::nullopt)).error().kind, ErrorKind::RouteMissing);
-    QCOMPARE(await(practice.client->cancelMove({})).error().kind, ErrorKind::RouteMissing);
+    QVERIFY(!practice.client->replayer());
+    QCOMPARE(await(practice.client->mover()->cancelMove({})).error().kind, ErrorKind::RouteMissing);
     QCOMPARE(practice.broker.requests(), before);
     QVERIFY(practice.client->curl(CurlOf::Push, letter).isEmpty());
     QVERIFY(practice.client->curl(CurlOf::Remove, letter).isEmpty());

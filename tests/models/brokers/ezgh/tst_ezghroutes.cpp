@@ -129,7 +129,6 @@ void TestEzghRoutes::confirmed()
 
 void TestEzghRoutes::registered()
 {
-    QVERIFY(brokerKinds().contains(u"ezgh"_s));
     const BrokerEndpoint endpoint{.kind = u"ezgh"_s, .url = QUrl(u"https://h/base"_s)};
     QVERIFY(makeBroker(endpoint).has_value());
     auto wrong = endpoint;

@@ -33,18 +33,21 @@ struct StubbedSqs
                              .poll = std::chrono::seconds(0),
                              .linger = std::chrono::milliseconds(0)});
     }
+    [[nodiscard]] std::shared_ptr<LetterReader> reader() const
+    {
+        return client->read({.queue = QStringLiteral("orders-dlq")}, ReadAhead::None);
+    }
     //! All pages of the dead letters.
     [[nodiscard]] Result<LetterPage> all(LetterQuery query = {.queue = QStringLiteral("orders-dlq")}) const
     {
         LetterPage whole;
-        for (std::optional<LetterCursor> cursor = LetterCursor(); cursor;) {
-            auto page = await(client->letters(query, *cursor));
+        for (const auto pass = client->read(std::move(query), ReadAhead::None); !pass->atEnd();) {
+            auto page = await(pass->next());
             if (!page)
                 return page;
             whole.letters.insert(whole.letters.end(), page->letters.begin(), page->letters.end());
             whole.unreadable.insert(whole.unreadable.end(), page->unreadable.begin(), page->unreadable.end());
             whole.unseen = page->unseen;
-            cursor = page->next;
         }
         return whole;
     }

@@ -75,7 +75,6 @@ private Q_SLOTS:
 
 void TestSqsClient::registered()
 {
-    QVERIFY(brokerKinds().contains(u"sqs"_s));
     QVERIFY(makeBroker({.kind = u"sqs"_s, .url = QUrl(u"http://127.0.0.1:1"_s)}).has_value());
     QCOMPARE(makeBroker({.kind = u"sqs"_s, .url = QUrl(u"ftp://x"_s)}).error().code, u"bad-url"_s);
 }
@@ -201,14 +200,13 @@ void TestSqsClient::pagesHoldTogether()
     sqs.client->setPatience({.retries = 0, .poll = std::chrono::seconds(0), .linger = std::chrono::seconds(60)});
     sqs.client->setPageRows(10);
     QSet<QString> seen;
-    LetterCursor cursor;
+    const auto reader = sqs.reader();
     for (const qsizetype expected : {10, 10, 5}) {
-        const auto page = await(sqs.client->letters({.queue = u"orders-dlq"_s}, cursor));
+        const auto page = await(reader->next());
         QCOMPARE(qsizetype(page->letters.size()), expected);
         for (const auto &letter : page->letters)
             seen.insert(letter.messageId);
         QCOMPARE(page->next.has_value(), expected == 10);
-        cursor = page->next.value_or(LetterCursor());
     }
     QCOMPARE(seen.size(), 25);
     for (const auto &message : sqs.stub.queue(u"orders-dlq"_s).messages)
@@ -221,10 +219,11 @@ void TestSqsClient::givesBackWhenNobodyGoesOn()
 {
     StubbedSqs sqs(25);
     sqs.client->setPageRows(10);
-    const auto first = await(sqs.client->letters({.queue = u"orders-dlq"_s}, {}));
+    const auto reader = sqs.reader();
+    const auto first = await(reader->next());
     QCOMPARE(first->letters.size(), 10U);
     QTRY_COMPARE(sqs.stub.hidden(u"orders-dlq"_s), 0);
-    const auto second = await(sqs.client->letters({.queue = u"orders-dlq"_s}, *first->next));
+    const auto second = await(reader->next());
     QCOMPARE(second->letters.size(), 10U);
     const auto before = ids(*first);
     for (const auto &id : ids(*second))
@@ -249,7 +248,7 @@ void TestSqsClient::lettersOfAllQueues()
     QCOMPARE(sqs.stub.queue(u"mail"_s).messages.front().received, 0);
     // Of a group there is nothing here, and nobody's message is touched to say so.
     sqs.stub.forget();
-    const auto none = await(sqs.client->letters({.queue = u"orders-dlq"_s, .group = u"g"_s}, {}));
+    const auto none = await(sqs.client->read({.queue = u"orders-dlq"_s, .group = u"g"_s}, ReadAhead::None)->next());
     QVERIFY(none->letters.empty() && !none->next);
     QVERIFY(sqs.stub.requests().empty());
 }
@@ -298,7 +297,7 @@ void TestSqsClient::fifoGroupBlocks()
     QCOMPARE(sqs.stub.hidden(u"mail-dlq.fifo"_s), 0);
     auto behind = page->letters.back();
     behind.rowId = u"f-12"_s;
-    const auto removed = await(sqs.client->remove(behind));
+    const auto removed = await(sqs.client->lease()->settle(behind));
     QCOMPARE(removed.error().kind, ErrorKind::Conflict);
     QCOMPARE(removed.error().code, u"behind-its-group"_s);
 }
@@ -446,7 +445,7 @@ void TestSqsClient::fifoAlwaysHasAnId()
 void TestSqsClient::removes()
 {
     StubbedSqs sqs(25);
-    const auto receipt = await(sqs.client->remove(StubbedSqs::letter(u"m-17"_s)));
+    const auto receipt = await(sqs.client->lease()->settle(StubbedSqs::letter(u"m-17"_s)));
     QCOMPARE(receipt->status, RemoveStatus::Removed);
     const auto &left = sqs.stub.queue(u"orders-dlq"_s).messages;
     QCOMPARE(left.size(), 24U);
@@ -454,7 +453,7 @@ void TestSqsClient::removes()
     // The others are everybody's again.
     QTRY_COMPARE(sqs.stub.hidden(u"orders-dlq"_s), 0);
     auto nowhere = StubbedSqs::letter({});
-    QCOMPARE(await(sqs.client->remove(nowhere)).error().code, u"cannot-be-addressed"_s);
+    QCOMPARE(await(sqs.client->lease()->settle(nowhere)).error().code, u"cannot-be-addressed"_s);
     QCOMPARE(sqs.client->addressable(nowhere).reason, Reason::CannotBeAddressed);
     QVERIFY(sqs.client->addressable(left.empty() ? nowhere : StubbedSqs::letter(left.front().id)));
 }
@@ -464,9 +463,11 @@ void TestSqsClient::removesManyWithOneSearch()
     StubbedSqs sqs(40);
     int removed = 0;
     for (int i = 0; i < 40; ++i)
-        sqs.client->remove(StubbedSqs::letter(u"m-%1"_s.arg(i))).then([&removed](const Result<RemoveReceipt> &receipt) {
-            removed += receipt && receipt->status == RemoveStatus::Removed ? 1 : 0;
-        });
+        sqs.client->lease()
+            ->settle(StubbedSqs::letter(u"m-%1"_s.arg(i)))
+            .then([&removed](const Result<RemoveReceipt> &receipt) {
+                removed += receipt && receipt->status == RemoveStatus::Removed ? 1 : 0;
+            });
     QTRY_COMPARE(removed, 40);
     QVERIFY(sqs.stub.queue(u"orders-dlq"_s).messages.empty());
     QCOMPARE(sqs.stub.count(u"ReceiveMessage"_s), 4);
@@ -476,11 +477,11 @@ void TestSqsClient::removesManyWithOneSearch()
 void TestSqsClient::removeOfWhatIsNotThere()
 {
     StubbedSqs sqs(5);
-    QCOMPARE(await(sqs.client->remove(StubbedSqs::letter(u"other"_s)))->status, RemoveStatus::Gone);
+    QCOMPARE(await(sqs.client->lease()->settle(StubbedSqs::letter(u"other"_s)))->status, RemoveStatus::Gone);
     QCOMPARE(sqs.stub.queue(u"orders-dlq"_s).messages.size(), 5U);
     QTRY_COMPARE(sqs.stub.hidden(u"orders-dlq"_s), 0);
     sqs.stub.removeQueue(u"orders-dlq"_s);
-    const auto error = await(sqs.client->remove(StubbedSqs::letter(u"m-1"_s))).error();
+    const auto error = await(sqs.client->lease()->settle(StubbedSqs::letter(u"m-1"_s))).error();
     QCOMPARE(error.kind, ErrorKind::NotFound);
     QCOMPARE(error.code, u"QueueDoesNotExist"_s);
 }
@@ -490,14 +491,14 @@ void TestSqsClient::removeOfWhatAnotherHolds()
 {
     StubbedSqs sqs(5);
     sqs.stub.queue(u"orders-dlq"_s).messages[2].elsewhere = true;
-    const auto error = await(sqs.client->remove(StubbedSqs::letter(u"m-2"_s))).error();
+    const auto error = await(sqs.client->lease()->settle(StubbedSqs::letter(u"m-2"_s))).error();
     QCOMPARE(error.kind, ErrorKind::Conflict);
     QCOMPARE(error.code, u"held-by-another"_s);
     QVERIFY(!error.mayHaveHappened);
     QCOMPARE(sqs.stub.count(u"DeleteMessage"_s), 0);
     sqs.stub.queue(u"orders-dlq"_s).messages[2].elsewhere = false;
     sqs.stub.queue(u"orders-dlq"_s).attributes["ApproximateNumberOfMessagesDelayed"_L1] = u"3"_s;
-    QCOMPARE(await(sqs.client->remove(StubbedSqs::letter(u"other"_s))).error().code, u"delayed"_s);
+    QCOMPARE(await(sqs.client->lease()->settle(StubbedSqs::letter(u"other"_s))).error().code, u"delayed"_s);
 }
 
 void TestSqsClient::staleHandlesAreRenewed()
@@ -509,7 +510,7 @@ void TestSqsClient::staleHandlesAreRenewed()
         if (request.operation == u"DeleteMessage" && sqs.stub.count(u"DeleteMessage"_s) < 3)
             sqs.stub.queue(u"orders-dlq"_s).messages[1].hiddenUntil = QDeadlineTimer(0);
     };
-    QCOMPARE(await(sqs.client->remove(StubbedSqs::letter(u"m-1"_s)))->status, RemoveStatus::Removed);
+    QCOMPARE(await(sqs.client->lease()->settle(StubbedSqs::letter(u"m-1"_s)))->status, RemoveStatus::Removed);
     QCOMPARE(sqs.stub.queue(u"orders-dlq"_s).messages.size(), 2U);
     QStringList handles;
     for (const auto &request : sqs.stub.requests()) {
@@ -548,8 +549,8 @@ void TestSqsClient::moves()
                                                       {"Status"_L1, u"RUNNING"_s},
                                                       {"StartedTimestamp"_L1, qint64(1'717'000'200'000)}}}}};
     };
-    const auto task
-        = await(sqs.client->startMove({.queue = u"orders-dlq"_s, .destination = u"orders"_s, .mostPerSecond = 9}));
+    const auto task = await(
+        sqs.client->mover()->startMove({.queue = u"orders-dlq"_s, .destination = u"orders"_s, .mostPerSecond = 9}));
     QVERIFY(task.has_value());
     QCOMPARE(task->id, u"task-1"_s);
     QCOMPARE(task->state, MoveState::Running);
@@ -564,18 +565,18 @@ void TestSqsClient::moves()
                        QJsonArray{QJsonObject{{"Status"_L1, u"COMPLETED"_s},
                                               {"StartedTimestamp"_L1, qint64(1'717'000'200'000)},
                                               {"ApproximateNumberOfMessagesMoved"_L1, 3}}}}};
-    const auto now = await(sqs.client->move(*task));
+    const auto now = await(sqs.client->mover()->move(*task));
     QCOMPARE(now->state, MoveState::Done);
     QCOMPARE(now->moved, 3);
     QCOMPARE(now->id, u"task-1"_s);
-    QCOMPARE(await(sqs.client->moves(u"orders-dlq"_s))->size(), 1U);
-    const auto cancelled = await(sqs.client->cancelMove(*task));
+    QCOMPARE(await(sqs.client->mover()->moves(u"orders-dlq"_s))->size(), 1U);
+    const auto cancelled = await(sqs.client->mover()->cancelMove(*task));
     QCOMPARE(cancelled->state, MoveState::Cancelling);
     QCOMPARE(cancelled->moved, 17);
     sqs.stub.moves = {};
-    QCOMPARE(await(sqs.client->move(*task)).error().kind, ErrorKind::NotFound);
+    QCOMPARE(await(sqs.client->mover()->move(*task)).error().kind, ErrorKind::NotFound);
     sqs.stub.add(u"x.fifo"_s);
-    QCOMPARE(await(sqs.client->startMove({.queue = u"orders-dlq"_s, .destination = u"x.fifo"_s})).error().code,
+    QCOMPARE(await(sqs.client->mover()->startMove({.queue = u"orders-dlq"_s, .destination = u"x.fifo"_s})).error().code,
              u"queue-type-mismatch"_s);
 }
 
@@ -584,7 +585,7 @@ void TestSqsClient::moveJoinsTheRunningOne()
     StubbedSqs sqs(3);
     sqs.stub.moves
         = {{"Results"_L1, QJsonArray{QJsonObject{{"TaskHandle"_L1, u"theirs"_s}, {"Status"_L1, u"RUNNING"_s}}}}};
-    const auto task = await(sqs.client->startMove({.queue = u"orders-dlq"_s}));
+    const auto task = await(sqs.client->mover()->startMove({.queue = u"orders-dlq"_s}));
     QVERIFY(task->joined);
     QCOMPARE(task->id, u"theirs"_s);
     QCOMPARE(sqs.stub.count(u"StartMessageMoveTask"_s), 0);
@@ -595,21 +596,21 @@ void TestSqsClient::moveRaces()
 {
     StubbedSqs sqs(3);
     sqs.stub.fault(u"StartMessageMoveTask"_s, SqsStub::error("InvalidParameterValueException"), 2);
-    const auto refused = await(sqs.client->startMove({.queue = u"orders-dlq"_s}));
+    const auto refused = await(sqs.client->mover()->startMove({.queue = u"orders-dlq"_s}));
     QCOMPARE(refused.error().code, u"InvalidParameterValueException"_s);
     sqs.stub.before = [&sqs](const SqsStub::Request &request) {
         if (request.operation == u"StartMessageMoveTask")
             sqs.stub.moves = {
                 {"Results"_L1, QJsonArray{QJsonObject{{"TaskHandle"_L1, u"theirs"_s}, {"Status"_L1, u"RUNNING"_s}}}}};
     };
-    const auto task = await(sqs.client->startMove({.queue = u"orders-dlq"_s}));
+    const auto task = await(sqs.client->mover()->startMove({.queue = u"orders-dlq"_s}));
     QVERIFY(task->joined);
     // A server that has no such call: the ability goes, with its reason.
     sqs.stub.before = {};
     QVERIFY(await(sqs.client->probe()).has_value());
     QSignalSpy changed(sqs.client.get(), &Broker::infoChanged);
     sqs.stub.fault(u"ListMessageMoveTasks"_s, SqsStub::error("UnknownOperationException"));
-    QCOMPARE(await(sqs.client->startMove({.queue = u"orders-dlq"_s})).error().kind, ErrorKind::RouteMissing);
+    QCOMPARE(await(sqs.client->mover()->startMove({.queue = u"orders-dlq"_s})).error().kind, ErrorKind::RouteMissing);
     QCOMPARE(sqs.client->info().capabilities.can(Ability::MoveAll).reason, Reason::NotInThisVersion);
     QVERIFY(changed.count() > 0);
 }
@@ -655,12 +656,15 @@ void TestSqsClient::otherRegion()
 {
     StubbedSqs sqs;
     const auto error
-        = await(sqs.client->letters({.queue = u"arn:aws:sqs:eu-west-1:111122223333:orders-dlq"_s}, {})).error();
+        = await(
+              sqs.client->read({.queue = u"arn:aws:sqs:eu-west-1:111122223333:orders-dlq"_s}, ReadAhead::None)->next())
+              .error();
     QCOMPARE(error.code, u"other-region"_s);
     QCOMPARE(error.serverText, u"eu-west-1"_s);
     QVERIFY(sqs.stub.requests().empty());
     sqs.stub.put(u"orders-dlq"_s, u"m"_s, u"x"_s);
-    const auto page = await(sqs.client->letters({.queue = u"arn:aws:sqs:us-east-1:999:orders-dlq"_s}, {}));
+    const auto page
+        = await(sqs.client->read({.queue = u"arn:aws:sqs:us-east-1:999:orders-dlq"_s}, ReadAhead::None)->next());
     QCOMPARE(page->letters.size(), 1U);
     QCOMPARE(sqs.stub.requests().front().body["QueueOwnerAWSAccountId"_L1].toString(), u"999"_s);
 }
@@ -689,7 +693,7 @@ void TestSqsClient::detailsAskNothing()
     StubbedSqs sqs;
     const auto letter = StubbedSqs::letter(u"m-1"_s);
     QCOMPARE(await(sqs.client->details(letter))->key(), letter.key());
-    QCOMPARE(await(sqs.client->replay(letter, std::nullopt)).error().kind, ErrorKind::RouteMissing);
+    QVERIFY(!sqs.client->replayer());
     QVERIFY(sqs.stub.requests().empty());
 }
 

@@ -60,17 +60,17 @@ std::optional<Error> carryOut(SqsClient &client, Asked call)
     case Asked::Queues:
         return errorIn(await(client.queues()));
     case Asked::Letters:
-        return errorIn(await(client.letters({.queue = u"orders-dlq"_s}, {})));
+        return errorIn(await(client.read({.queue = u"orders-dlq"_s}, ReadAhead::None)->next()));
     case Asked::Push:
         return errorIn(await(client.push({.to = {u"orders"_s, {}}, .payload = "x"})));
     case Asked::Remove:
-        return errorIn(await(client.remove(StubbedSqs::letter(u"m-1"_s))));
+        return errorIn(await(client.lease()->settle(StubbedSqs::letter(u"m-1"_s))));
     case Asked::Purge:
         return errorIn(await(client.purge(u"orders-dlq"_s, {})));
     case Asked::StartMove:
-        return errorIn(await(client.startMove({.queue = u"orders-dlq"_s})));
+        return errorIn(await(client.mover()->startMove({.queue = u"orders-dlq"_s})));
     case Asked::CancelMove:
-        return errorIn(await(client.cancelMove({.id = u"t"_s, .queue = u"orders-dlq"_s})));
+        return errorIn(await(client.mover()->cancelMove({.id = u"t"_s, .queue = u"orders-dlq"_s})));
     case Asked::SetPolicy:
         return errorIn(await(client.setPolicy(u"orders"_s, RedrivePolicy{u"orders-dlq"_s, 5})));
     case Asked::Depth:
@@ -313,19 +313,19 @@ void TestSqsFaults::errorInTheMiddleOfAReading()
 {
     StubbedSqs sqs(25);
     sqs.client->setPageRows(10);
-    const auto first = await(sqs.client->letters({.queue = u"orders-dlq"_s}, {}));
+    const auto reader = sqs.reader();
+    const auto first = await(reader->next());
     sqs.stub.fault(u"ReceiveMessage"_s, SqsStub::error("AccessDeniedException", "403 Forbidden"));
-    QCOMPARE(await(sqs.client->letters({.queue = u"orders-dlq"_s}, *first->next)).error().kind, ErrorKind::Forbidden);
+    QCOMPARE(await(reader->next()).error().kind, ErrorKind::Forbidden);
     QTRY_COMPARE(sqs.stub.hidden(u"orders-dlq"_s), 0);
     QSet<QString> seen;
     for (const auto &letter : first->letters)
         seen.insert(letter.messageId);
-    for (auto cursor = first->next; cursor;) {
-        const auto page = await(sqs.client->letters({.queue = u"orders-dlq"_s}, *cursor));
+    while (!reader->atEnd()) {
+        const auto page = await(reader->next());
         QVERIFY(page.has_value());
         for (const auto &letter : page->letters)
             seen.insert(letter.messageId);
-        cursor = page->next;
     }
     QCOMPARE(seen.size(), 25);
 }

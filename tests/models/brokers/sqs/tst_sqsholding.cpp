@@ -21,9 +21,11 @@ private Q_SLOTS:
         for (const auto &id : {u"a"_s, u"b"_s})
             sqs.stub.put(u"orders-dlq"_s, id, u"{}"_s, u"group"_s);
         sqs.client->setPatience({.poll = 0s, .linger = 1h, .visibility = 4s});
-        QVERIFY(await(sqs.client->letters({.queue = u"orders-dlq"_s}, {.rows = 1}))->next);
+        sqs.client->setPageRows(1);
+        const auto reader = sqs.reader();
+        QVERIFY(await(reader->next())->next);
         sqs.client->setPatience({.poll = 0s, .linger = 1h});
-        const auto removed = await(sqs.client->remove(StubbedSqs::letter(u"a"_s)));
+        const auto removed = await(sqs.client->lease()->settle(StubbedSqs::letter(u"a"_s)));
         QVERIFY(removed && removed->status == RemoveStatus::Removed);
         QCOMPARE(sqs.stub.count(u"ReceiveMessage"_s), 1);
     }
@@ -51,8 +53,8 @@ private Q_SLOTS:
         sqs.client->setPatience({.poll = 0s, .linger = 1h});
         sqs.stub.fault(u"DeleteMessage"_s, {.status = status, .body = "<html>", .carriedOut = true});
         const auto letter = StubbedSqs::letter(u"m-0"_s);
-        QVERIFY(await(sqs.client->remove(letter)).error_or(Error()).mayHaveHappened);
-        QVERIFY(!await(sqs.client->reserve(letter)).value_or(true));
+        QVERIFY(await(sqs.client->lease()->settle(letter)).error_or(Error()).mayHaveHappened);
+        QCOMPARE(await(sqs.client->lease()->reserve(letter)), Reservation::Gone);
         QCOMPARE(sqs.all()->letters.size(), 1U);
     }
 
@@ -65,7 +67,47 @@ private Q_SLOTS:
             if (request.operation == u"GetQueueAttributes" && sqs.stub.count(u"ReceiveMessage"_s) > 0)
                 message.elsewhere = false;
         };
-        QVERIFY(await(sqs.client->reserve(StubbedSqs::letter(u"m-0"_s))).value_or(false));
+        QCOMPARE(await(sqs.client->lease()->reserve(StubbedSqs::letter(u"m-0"_s))), Reservation::Held);
+    }
+
+    void aDroppedReaderLeavesAnotherReadersMessagesHidden()
+    {
+        StubbedSqs sqs(25);
+        sqs.client->setPatience({.poll = 0s, .linger = 1h});
+        sqs.client->setPageRows(10);
+        const auto kept = sqs.reader();
+        QVERIFY(await(kept->next()));
+        QVERIFY(await(sqs.reader()->next()));
+        QVERIFY(await(sqs.client->queues())); // a round trip, in which a release would have been sent
+        while (!kept->atEnd())
+            QVERIFY(await(kept->next()));
+        for (const auto &message : sqs.stub.queue(u"orders-dlq"_s).messages)
+            QCOMPARE(message.received, 1);
+    }
+
+    void aDroppedLeaseLeavesAnotherLeasesLetterReserved()
+    {
+        StubbedSqs sqs(2);
+        const auto kept = sqs.client->lease();
+        QCOMPARE(await(kept->reserve(StubbedSqs::letter(u"m-0"_s))), Reservation::Held);
+        QCOMPARE(await(sqs.client->lease()->reserve(StubbedSqs::letter(u"m-1"_s))), Reservation::Held);
+        QVERIFY(await(sqs.client->queues()));
+        QCOMPARE(await(kept->settle(StubbedSqs::letter(u"m-0"_s)))->status, RemoveStatus::Removed);
+        QCOMPARE(sqs.stub.count(u"ReceiveMessage"_s), 1);
+        QTRY_COMPARE(sqs.stub.hidden(u"orders-dlq"_s), 0);
+    }
+
+    void giveBackWaitsForAReleaseThatIsUnderWay()
+    {
+        StubbedSqs sqs(25);
+        sqs.client->setPageRows(10);
+        std::optional<qsizetype> hiddenAfterwards;
+        sqs.stub.before = [&](const SqsStub::Request &request) {
+            if (request.operation == u"ChangeMessageVisibilityBatch")
+                sqs.client->giveBack().then([&] { hiddenAfterwards = sqs.stub.hidden(u"orders-dlq"_s); });
+        };
+        QVERIFY(await(sqs.reader()->next()));
+        QTRY_COMPARE(hiddenAfterwards, 0);
     }
 };
 

@@ -33,16 +33,16 @@ int callAll(SqsClient &client, const std::shared_ptr<Ends> &ends)
     const MoveTask task{.id = u"t"_s, .queue = u"orders-dlq"_s};
     client.probe().then(note);
     client.queues().then(note);
-    client.letters({.queue = u"orders-dlq"_s}, {}).then(note);
-    client.letters({}, {}).then(note);
+    client.read({.queue = u"orders-dlq"_s}, ReadAhead::None)->next().then(note);
+    client.read({}, ReadAhead::None)->next().then(note);
     client.push({.to = {u"orders"_s, {}}, .payload = "x"}).then(note);
-    client.remove(StubbedSqs::letter(u"m-1"_s)).then(note);
-    client.remove(StubbedSqs::letter(u"m-2"_s)).then(note);
+    client.lease()->settle(StubbedSqs::letter(u"m-1"_s)).then(note);
+    client.lease()->settle(StubbedSqs::letter(u"m-2"_s)).then(note);
     client.purge(u"orders-dlq"_s, {}).then(note);
-    client.startMove({.queue = u"orders-dlq"_s}).then(note);
-    client.move(task).then(note);
-    client.moves(u"orders-dlq"_s).then(note);
-    client.cancelMove(task).then(note);
+    client.mover()->startMove({.queue = u"orders-dlq"_s}).then(note);
+    client.mover()->move(task).then(note);
+    client.mover()->moves(u"orders-dlq"_s).then(note);
+    client.mover()->cancelMove(task).then(note);
     client.setPolicy(u"orders"_s, std::nullopt).then(note);
     client.depth().then(note);
     return 14;
@@ -140,11 +140,13 @@ void TestSqsLifetime::destroyedByOneWhoWaited()
     StubbedSqs sqs(3);
     int ended = 0;
     for (int i = 0; i < 3; ++i)
-        sqs.client->remove(StubbedSqs::letter(u"other-%1"_s.arg(i))).then([&](const Result<RemoveReceipt> &receipt) {
-            ++ended;
-            QVERIFY(!receipt || receipt->status == RemoveStatus::Gone);
-            sqs.client.reset();
-        });
+        sqs.client->lease()
+            ->settle(StubbedSqs::letter(u"other-%1"_s.arg(i)))
+            .then([&](const Result<RemoveReceipt> &receipt) {
+                ++ended;
+                QVERIFY(!receipt || receipt->status == RemoveStatus::Gone);
+                sqs.client.reset();
+            });
     QTRY_COMPARE(ended, 3);
 }
 

@@ -98,8 +98,8 @@ void TestSqsMoto::create(const QString &name, const QString &deadLetterQueue)
 LetterPage TestSqsMoto::read(const QString &queue) const
 {
     LetterPage whole;
-    for (std::optional<LetterCursor> cursor = LetterCursor(); cursor;) {
-        auto page = await(m_client->letters({.queue = queue}, *cursor), 60'000);
+    for (const auto reader = m_client->read({.queue = queue}, ReadAhead::None); !reader->atEnd();) {
+        auto page = await(reader->next(), 60'000);
         if (!page) {
             qWarning("%s", qPrintable(page.error().code));
             return {};
@@ -107,7 +107,6 @@ LetterPage TestSqsMoto::read(const QString &queue) const
         std::ranges::move(page->letters, std::back_inserter(whole.letters));
         std::ranges::move(page->unreadable, std::back_inserter(whole.unreadable));
         whole.unseen = page->unseen;
-        cursor = page->next;
     }
     return whole;
 }
@@ -216,13 +215,13 @@ void TestSqsMoto::repairedAndSentBack()
     const auto pushed = await(m_client->push(
         {.to = {m_name, {}}, .transactionId = u"fix-1"_s, .payload = R"({"version":6})", .headers = letter.headers}));
     QCOMPARE(pushed->status, PushStatus::Queued);
-    QCOMPARE(await(m_client->remove(letter))->status, RemoveStatus::Removed);
+    QCOMPARE(await(m_client->lease()->settle(letter))->status, RemoveStatus::Removed);
     const auto arrived = read(m_name).letters.at(0);
     QCOMPARE(arrived.messageId, pushed->messageId);
     QCOMPARE(arrived.payload.bytes(), R"({"version":6})");
     QCOMPARE(arrived.headers, letter.headers);
     QVERIFY(read(m_name + u"-dlq"_s).letters.empty());
-    QCOMPARE(await(m_client->remove(letter))->status, RemoveStatus::Gone);
+    QCOMPARE(await(m_client->lease()->settle(letter))->status, RemoveStatus::Gone);
 }
 
 void TestSqsMoto::removesTheOnesThatWereMeant()
@@ -233,7 +232,7 @@ void TestSqsMoto::removesTheOnesThatWereMeant()
     const auto before = read(m_name).letters;
     int removed = 0;
     for (size_t i = 0; i < before.size(); i += 2) {
-        const auto receipt = await(m_client->remove(before[i]));
+        const auto receipt = await(m_client->lease()->settle(before[i]));
         removed += receipt && receipt->status == RemoveStatus::Removed ? 1 : 0;
     }
     QCOMPARE(removed, 18);
@@ -254,7 +253,7 @@ void TestSqsMoto::fifo()
     QCOMPARE(page.letters[0].address.partition, u"customer-7"_s);
     QVERIFY(!page.letters[0].transactionId.isEmpty());
     QVERIFY(!page.letters[0].sequence.isEmpty());
-    QCOMPARE(await(m_client->remove(page.letters[1]))->status, RemoveStatus::Removed);
+    QCOMPARE(await(m_client->lease()->settle(page.letters[1]))->status, RemoveStatus::Removed);
     QTRY_VERIFY(read(queue).letters.size() == 1U);
     QCOMPARE(await(m_client->push({.to = {queue, {}}, .payload = "x"})).error().code, u"fifo-needs-group"_s);
 }
@@ -268,9 +267,10 @@ void TestSqsMoto::policies()
     QCOMPARE(named(*with, m_name)->policy, (RedrivePolicy{m_name + u"-dlq"_s, 12}));
     QVERIFY(await(m_client->setPolicy(m_name + u"-dlq"_s, RedrivePolicy{m_name, 3})).has_value());
     QVERIFY(await(m_client->queues()).has_value());
-    QCOMPARE(await(m_client->letters({.queue = m_name + u"-dlq"_s}, {})).error().code, u"reading-moves-letters"_s);
+    QCOMPARE(await(m_client->read({.queue = m_name + u"-dlq"_s}, ReadAhead::None)->next()).error().code,
+             u"reading-moves-letters"_s);
     QVERIFY(await(m_client->setPolicy(m_name + u"-dlq"_s, std::nullopt)).has_value());
-    QVERIFY(await(m_client->letters({.queue = m_name + u"-dlq"_s}, {})).has_value());
+    QVERIFY(await(m_client->read({.queue = m_name + u"-dlq"_s}, ReadAhead::None)->next()).has_value());
 }
 
 void TestSqsMoto::purge()
@@ -283,7 +283,7 @@ void TestSqsMoto::purge()
 
 void TestSqsMoto::unknownQueue()
 {
-    const auto letters = await(m_client->letters({.queue = m_name}, {}));
+    const auto letters = await(m_client->read({.queue = m_name}, ReadAhead::None)->next());
     QCOMPARE(letters.error().kind, ErrorKind::NotFound);
     QCOMPARE(await(m_client->push({.to = {m_name, {}}, .payload = "x"})).error().kind, ErrorKind::NotFound);
 }
@@ -292,7 +292,7 @@ void TestSqsMoto::unknownQueue()
 void TestSqsMoto::moveTasksAreMissing()
 {
     create(m_name);
-    const auto moves = await(m_client->moves(m_name));
+    const auto moves = await(m_client->mover()->moves(m_name));
     QVERIFY(!moves.has_value());
     QVERIFY(!moves.error().mayHaveHappened);
     QVERIFY(await(m_client->queues()).has_value());

@@ -1,14 +1,12 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-// The part of EzghClient that peeks.
+#include "brokers/ezgh/ezghpeeker.h"
 
-#include "brokers/ezgh/ezghclient.h"
 #include "brokers/ezgh/ezghletters.h"
 #include "brokers/jsonread.h"
 #include "core/offload.h"
 
-#include <QPointer>
 #include <QUrl>
 
 #include <algorithm>
@@ -51,52 +49,42 @@ LetterCursor cursorTo(const QString &token)
 } // namespace
 
 // NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-QCoro::Task<Result<LetterPage>> EzghClient::lettersAsTold(LetterQuery query, LetterCursor cursor)
+
+QCoro::Task<Result<LetterPage>> EzghPeeker::letters(LetterQuery query, LetterCursor cursor)
 {
-    const QPointer<EzghClient> alive(this);
-    if (m_link.isClosed())
+    const auto self = shared_from_this();
+    if (m_ezgh->link.isClosed())
         co_return fail(closedError());
     if (query.group && !query.group->isEmpty())
         co_return LetterPage(); // of a group that no broker of this kind has
     if (!query.queue)
         co_return co_await pageOfAll(std::move(cursor));
-    const auto id = co_await idOf(*query.queue);
-    if (isGone(alive))
-        co_return fail(closedError());
+    const auto id = co_await m_ezgh->idOf(*query.queue);
     if (!id)
         co_return fail(id.error());
     co_return co_await pageOf(*id, cursor.token, cursor.rows);
 }
 
 //! One dead-letter queue after the other, by their ids. One that was deleted meanwhile has no letters any more.
-QCoro::Task<Result<LetterPage>> EzghClient::pageOfAll(LetterCursor cursor)
+QCoro::Task<Result<LetterPage>> EzghPeeker::pageOfAll(LetterCursor cursor)
 {
-    const QPointer<EzghClient> alive(this);
     // At the beginning the list is read anew: a queue may have become one for dead letters.
-    auto listed = Result<SharedDirectory>(m_directory);
-    if (cursor.token.isEmpty())
-        listed = co_await readDirectory();
-    else if (!m_directory)
-        listed = co_await directory();
-    if (isGone(alive))
-        co_return fail(closedError());
-    if (!listed && (!isUnlisted(listed.error()) || m_unlisted.enteredIds().isEmpty()))
+    const auto listed = co_await (cursor.token.isEmpty() ? m_ezgh->readDirectory() : m_ezgh->directory());
+    if (!listed && (!m_ezgh->isUnlisted(listed.error()) || m_ezgh->unlisted.enteredIds().isEmpty()))
         co_return fail(listed.error());
-    const bool unlisted = !listed || !m_info.capabilities.can(Ability::ListQueues);
-    const auto ids = unlisted ? m_unlisted.enteredIds() : (*listed)->deadLetterQueueIds();
+    const bool unlisted = !listed || !m_ezgh->info.can(Ability::ListQueues);
+    const auto ids = unlisted ? m_ezgh->unlisted.enteredIds() : (*listed)->deadLetterQueueIds();
     auto place = Place::from(cursor.token);
     if (place.queueId.isEmpty() && !ids.isEmpty())
         place.queueId = ids.first();
     if (place.queueId.isEmpty())
         co_return LetterPage();
     auto page = co_await pageOf(place.queueId, place.at, cursor.rows);
-    if (isGone(alive))
-        co_return fail(closedError());
     if (!page && page.error().kind == ErrorKind::NotFound)
         page = LetterPage();
     if (!page)
         co_return page;
-    if (unlisted && !m_unlisted.isDeadLetterQueue(place.queueId))
+    if (unlisted && !m_ezgh->unlisted.isDeadLetterQueue(place.queueId))
         page = LetterPage(); // it may be live
     if (page->next) {
         page->next = cursorTo(Place{place.queueId, page->next->token}.token());
@@ -106,61 +94,57 @@ QCoro::Task<Result<LetterPage>> EzghClient::pageOfAll(LetterCursor cursor)
     co_return page;
 }
 
-QCoro::Task<Result<LetterPage>> EzghClient::pageOf(QString queueId, QString at, qint64 rows)
+QCoro::Task<Result<LetterPage>> EzghPeeker::pageOf(QString queueId, QString at, qint64 rows)
 {
-    const QPointer<EzghClient> alive(this);
-    const auto known = co_await directory();
-    if (isGone(alive))
-        co_return fail(closedError());
+    const auto self = shared_from_this();
+    const auto known = co_await m_ezgh->directory();
     if (!known)
         co_return fail(known.error());
     auto response = co_await peek(queueId, at, rows > 0 ? std::min(rows, rowsOfAPage) : rowsOfAPage);
-    if (isGone(alive))
-        co_return fail(closedError());
     if (!response)
         co_return fail(response.error());
     constexpr qsizetype few = qsizetype(64) * 1024; // there may be thousands of pages
     auto read = co_await offload(
         std::move(response->body),
         [queueId, queues = *known](QByteArray body) { return readPeek(std::move(body), queueId, *queues); }, few);
-    if (isGone(alive))
+    if (m_ezgh->link.isClosed())
         co_return fail(closedError());
     if (!read)
         co_return fail(read.error());
     // It would be read for ever.
     if (!read->next.isEmpty() && read->next == at)
         co_return fail(jsonread::malformed(u"cursor-stands-still"_s));
-    if (!m_info.capabilities.can(Ability::ListQueues))
-        m_unlisted.notePeek(queueId, read->letters);
+    if (!m_ezgh->info.can(Ability::ListQueues))
+        m_ezgh->unlisted.notePeek(queueId, read->letters);
     LetterPage page{.letters = std::move(read->letters), .unreadable = std::move(read->unreadable)};
     if (!read->next.isEmpty())
         page.next = cursorTo(read->next);
     co_return page;
 }
 
-QCoro::Task<Result<HttpResponse>> EzghClient::peek(QString queueId, QString at, qint64 rows)
+QCoro::Task<Result<HttpResponse>> EzghPeeker::peek(QString queueId, QString at, qint64 rows)
 {
-    const QPointer<EzghClient> alive(this);
     Query query{{"limit", QString::number(rows)}};
     if (!at.isEmpty())
-        query.emplace_back(m_link.routes().cursorParameter, at);
+        query.emplace_back(m_ezgh->link.routes().cursorParameter, at);
     for (int tries = 1;; ++tries) {
-        if (const auto pause = m_pacer.take(queueId, m_link.clock().now()); pause > std::chrono::milliseconds(0)) {
-            const bool elapsed = co_await m_link.clock().wait(pause);
-            if (isGone(alive) || !elapsed)
+        if (const auto pause = m_pacer.take(queueId, m_ezgh->link.clock().now());
+            pause > std::chrono::milliseconds(0)) {
+            const bool elapsed = co_await m_ezgh->link.clock().wait(pause);
+            if (m_ezgh->link.isClosed() || !elapsed)
                 co_return fail(closedError());
         }
-        auto response = co_await m_link.send(documented::peek, {.queue = queueId}, query, QByteArray(), Intent::Read);
-        if (isGone(alive))
-            co_return fail(closedError());
+        auto response
+            = co_await m_ezgh->link.send(documented::peek, {.queue = queueId}, query, QByteArray(), Intent::Read);
         if (response || response.error().kind != ErrorKind::RateLimited)
             co_return response;
         const auto asked = response.error().retryAfter.value_or(usualWait);
-        m_pacer.hold(queueId, m_link.clock().now() + std::min(asked, longestWait));
+        m_pacer.hold(queueId, m_ezgh->link.clock().now() + std::min(asked, longestWait));
         if (tries == mostTries || asked > longestWait)
             co_return response;
     }
 }
+
 // NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo::ezgh

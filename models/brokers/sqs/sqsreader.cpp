@@ -1,0 +1,183 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "brokers/sqs/sqsreader.h"
+
+#include <QElapsedTimer>
+
+#include <algorithm>
+#include <utility>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo::sqs {
+
+namespace {
+
+//! A queue that answers so often in a row with nothing new has nothing more to give. When as many were seen as it is
+//! said to hold, one empty answer will do.
+constexpr int enoughEmpty = 2;
+constexpr int enoughStale = 10;
+//! A page is shown after this time, however few letters it has.
+constexpr qint64 pageMs = 2000;
+constexpr qint64 pageBytes = qint64(32) * 1024 * 1024;
+
+} // namespace
+
+SqsReader::SqsReader(std::shared_ptr<SqsConnection> connection, LetterQuery query, qint64 rows)
+    : m_sqs(std::move(connection))
+    , m_query(std::move(query))
+    , m_rows(rows)
+{ }
+
+SqsReader::~SqsReader()
+{
+    if (m_begun)
+        m_queues[m_at]->removeReader();
+}
+
+/*! The queues are checked before a message is received: one that has a policy itself would hand on what was received
+   too often, and the count is carried over from where the message died (brokers-http.md section 2.4). */
+QCoro::Task<Result<void>> SqsReader::chooseQueues()
+{
+    if (m_query.queue) {
+        const auto name = canonicalQueueName(*m_query.queue, m_sqs->link->scope());
+        if (!name)
+            co_return fail(name.error());
+        m_query.queue = *name;
+    }
+    // There are no consumer groups, so nothing need be received to say that one has no letters.
+    if (m_query.group && !m_query.group->isEmpty())
+        co_return Result<void>();
+    // Accepted once, it also holds for the later checks and removals of those letters.
+    if (m_query.queue && m_query.whateverItDoes)
+        m_sqs->readAnyway.insert(*m_query.queue);
+    else if (m_query.queue)
+        m_query.whateverItDoes = m_sqs->readAnyway.contains(*m_query.queue);
+    const auto &catalogue = m_sqs->catalogue;
+    if (!m_query.queue && !catalogue->isComplete()) {
+        if (const auto read = co_await catalogue->readAll(); !read)
+            co_return fail(read.error());
+    }
+    for (const auto &name : m_query.queue ? QStringList{*m_query.queue} : catalogue->deadLetterQueues()) {
+        const auto *facts = catalogue->known(name);
+        const bool movesOn = facts && !facts->deadLetterArn.isEmpty() && !m_query.whateverItDoes;
+        if (movesOn && m_query.queue)
+            co_return fail(rejected(u"reading-moves-letters"_s,
+                                    name + u'\n' + shownName(facts->deadLetterArn, facts->parsedArn())));
+        if (movesOn)
+            m_unseen += facts->lying().value_or(0); // of all queues, those that it does no harm to are read
+        else
+            m_queues.push_back(m_sqs->holdOf(name));
+    }
+    co_return Result<void>();
+}
+
+bool SqsReader::isFull(const LetterPage &page) const
+{
+    return qint64(page.letters.size()) >= m_rows || m_pageBytes >= pageBytes;
+}
+
+//! Into the page whatever is held and was not told yet, also what somebody else's search received.
+void SqsReader::deliver(LetterPage &page)
+{
+    quint64 next = 0;
+    for (const auto *received : m_queues[m_at]->held(m_from, &next)) {
+        const auto &letter = received->letter;
+        if (isFull(page))
+            return;
+        if (m_told.contains(letter.rowId) || m_inPage.contains(letter.rowId))
+            continue;
+        m_inPage.insert(letter.rowId);
+        m_pageBytes += letter.payload.size();
+        if (!received->readable) {
+            page.unreadable.push_back(letter.key());
+        } else if (m_query.matches(letter)) {
+            m_sqs->noteIds(letter);
+            page.letters.push_back(letter);
+        }
+    }
+    m_from = next;
+}
+
+QCoro::Task<Result<SqsReader::Ended>> SqsReader::readQueue(LetterPage *page)
+{
+    const auto hold = m_queues[m_at];
+    if (!m_begun) {
+        const auto facts = co_await hold->begin();
+        if (!facts)
+            co_return fail(facts.error());
+        if (!facts->deadLetterArn.isEmpty() && !m_query.whateverItDoes)
+            co_return fail(rejected(u"reading-moves-letters"_s, shownName(facts->deadLetterArn, facts->parsedArn())));
+        m_lying = facts->lying().value_or(0);
+        m_begun = true;
+        hold->addReader();
+    }
+    QElapsedTimer elapsed;
+    elapsed.start();
+    int empty = 0;
+    int stale = 0;
+    for (;;) {
+        deliver(*page);
+        if (isFull(*page) || (elapsed.hasExpired(pageMs) && !page->letters.empty()))
+            co_return Ended::PageFull;
+        // Nobody waits for what is not expected: the long poll is for when the broker owes us some.
+        const bool all = seen() > 0 && seen() >= m_lying;
+        if (empty >= (all ? 1 : enoughEmpty) || stale >= enoughStale)
+            co_return Ended::Queue;
+        const auto caught
+            = co_await hold->receive(all || empty == 0 ? std::chrono::seconds(0) : m_sqs->link->patience().poll);
+        if (!caught)
+            co_return fail(caught.error());
+        empty = caught->messages == 0 ? empty + 1 : 0;
+        stale = caught->unmet == 0 ? stale + 1 : 0;
+    }
+}
+
+QCoro::Task<Result<LetterPage>> SqsReader::fetch()
+{
+    if (m_sqs->link->isClosed())
+        co_return fail(closedError());
+    if (!m_chosen) {
+        if (const auto chosen = co_await chooseQueues(); !chosen)
+            co_return fail(chosen.error());
+        m_chosen = true;
+    }
+    LetterPage page;
+    m_inPage.clear();
+    m_pageBytes = 0;
+    m_from = 0;
+    while (m_at < m_queues.size()) {
+        const auto hold = m_queues[m_at];
+        co_await Turns::enter(hold->turns());
+        const auto ended = co_await readQueue(&page);
+        Turns::leave(hold->turns());
+        if (!ended) {
+            hold->giveBackLater();
+            co_return fail(ended.error());
+        }
+        m_told.unite(std::exchange(m_inPage, {}));
+        if (*ended == Ended::PageFull) {
+            hold->giveBackLater();
+            page.next = LetterCursor();
+            co_return page;
+        }
+        co_await hold->giveBack();
+        if (m_sqs->link->isClosed())
+            co_return fail(closedError());
+        m_unseen += std::max<qint64>(0, m_lying - m_told.size());
+        m_told.clear();
+        m_begun = false;
+        hold->removeReader();
+        m_from = 0;
+        // An error of the next queue would take along what is in the page, and this queue is not read again.
+        if (++m_at < m_queues.size() && (!page.letters.empty() || !page.unreadable.empty())) {
+            page.next = LetterCursor();
+            co_return page;
+        }
+    }
+    page.unseen = m_unseen;
+    co_return page;
+}
+
+} // namespace dlo::sqs

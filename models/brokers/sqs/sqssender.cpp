@@ -1,0 +1,87 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "brokers/sqs/sqssender.h"
+
+#include "brokers/sqs/sqslimits.h"
+#include "core/offload.h"
+
+#include <QUuid>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo::sqs {
+
+namespace {
+
+//! What of \a item the queue would not take, apart from its payload.
+std::optional<Error> refusalOf(const PushItem &item, const QueueFacts &queue)
+{
+    const auto problems = headerrules::problems(sqsCapabilities().headers, item.headers, {});
+    if (!problems.empty())
+        return rejected(problems.front().code, u"row %1"_s.arg(problems.front().row));
+    if (const auto problem = attributeProblem(item.headers))
+        return rejected(problem->code, u"row %1"_s.arg(problem->row));
+    if (queue.fifo && item.to.partition.isEmpty())
+        return rejected(u"fifo-needs-group"_s);
+    if (!item.to.partition.isEmpty() && !isToken(item.to.partition))
+        return rejected(u"partition-invalid"_s);
+    if (queue.fifo && !item.transactionId.isEmpty() && !isToken(item.transactionId))
+        return rejected(u"transaction-id-invalid"_s);
+    return std::nullopt;
+}
+
+} // namespace
+
+// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
+
+QCoro::Task<Result<void>> checkDestination(std::shared_ptr<SqsConnection> sqs, Destination to, qsizetype bytes)
+{
+    const auto facts = co_await sqs->catalogue->knownFacts(to.queue);
+    if (!facts)
+        co_return fail(facts.error());
+    if (const auto error = refusalOf({.to = to}, *facts))
+        co_return fail(*error);
+    if (const auto most = facts->longestMessage.value_or(longestMessage); bytes > most)
+        co_return fail(rejected(u"too-large"_s));
+    co_return Result<void>();
+}
+
+QCoro::Task<Result<PushReceipt>> sendMessage(std::shared_ptr<SqsConnection> sqs, PushItem item)
+{
+    const auto facts = co_await sqs->catalogue->knownFacts(item.to.queue);
+    if (!facts)
+        co_return fail(facts.error());
+    item.to.queue = facts->name;
+    if (const auto error = refusalOf(item, *facts))
+        co_return fail(*error);
+    const auto room = std::min(facts->longestMessage.value_or(longestMessage), longestMessage) - sizeOf(item.headers);
+    const auto refusal
+        = co_await offload(item.payload, [room](const QByteArray &payload) { return payloadRefusal(payload, room); });
+    if (refusal)
+        co_return fail(rejected(refusal->code, u"byte %1"_s.arg(refusal->offset)));
+    Outgoing message{.queueUrl = facts->url,
+                     .body = item.payload,
+                     .attributes = item.headers,
+                     .group = item.to.partition,
+                     .deduplicationId = facts->fifo ? item.transactionId : QString()};
+    if (facts->fifo && message.deduplicationId.isEmpty())
+        message.deduplicationId = QUuid::createUuid().toString(QUuid::WithoutBraces);
+    const auto sent = co_await sqs->link->change(
+        {.operation = operation::sendMessage, .body = writeSend(message), .queueUrl = facts->url},
+        [&message](const QByteArray &body) { return readSent(body, message); });
+    if (!sent)
+        co_return fail(sent.error());
+    // Of a FIFO queue, an id that was there before means that the broker dropped the message.
+    const bool isNew = sqs->noteId(item.to.queue, sent->messageId);
+    co_return PushReceipt{.status = isNew || !facts->fifo ? PushStatus::Queued : PushStatus::Duplicate,
+                          .transactionId = message.deduplicationId,
+                          .messageId = sent->messageId,
+                          .to = item.to};
+}
+
+// NOLINTEND(performance-unnecessary-value-param)
+
+} // namespace dlo::sqs
