@@ -7,18 +7,9 @@
 
 namespace dlo {
 
-void JsonRecord::name(QByteArrayView name)
-{
-    if (!m_out.endsWith('{'))
-        m_out += ',';
-    jsonwrite::appendString(m_out, name);
-    m_out += ':';
-}
-
 JsonRecord &JsonRecord::text(QByteArrayView name, const QString &value)
 {
-    this->name(name);
-    jsonwrite::appendString(m_out, value);
+    jsonwrite::appendMember(m_out, name, value);
     return *this;
 }
 
@@ -29,7 +20,7 @@ JsonRecord &JsonRecord::text(QByteArrayView name, const std::optional<QString> &
 
 JsonRecord &JsonRecord::texts(QByteArrayView name, const QStringList &values)
 {
-    this->name(name);
+    jsonwrite::appendName(m_out, name);
     m_out += '[';
     for (const QString &value : values) {
         if (!m_out.endsWith('['))
@@ -53,7 +44,7 @@ JsonRecord &JsonRecord::flag(QByteArrayView name, std::optional<bool> value)
 
 JsonRecord &JsonRecord::raw(QByteArrayView name, QByteArrayView json)
 {
-    this->name(name);
+    jsonwrite::appendName(m_out, name);
     m_out += json;
     return *this;
 }
@@ -79,7 +70,7 @@ QByteArray terminalSafe(const QByteArray &json)
             safe += json[i];
             continue;
         }
-        safe += "\\u" + QByteArray::number(unit, 16).rightJustified(4, '0');
+        safe += jsonwrite::unicodeEscapes(QString(QChar(char16_t(unit))));
         i += unit == 0x7f ? 0 : unit < 0x100 ? 1 : 2;
     }
     return safe;

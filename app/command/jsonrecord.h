@@ -29,7 +29,6 @@ public:
     [[nodiscard]] QByteArray take() { return std::move(m_out) + '}'; }
 
 private:
-    void name(QByteArrayView name);
     QByteArray m_out = "{";
 };
 

@@ -4,11 +4,11 @@
 #include "brokers/jsonread.h"
 
 #include "json/jsoncheck.h"
-
-#include <simdjson.h>
+#include "json/jsonindex.h"
+#include "json/jsonstring.h"
 
 #include <chrono>
-#include <memory>
+#include <functional>
 
 using namespace Qt::StringLiterals;
 
@@ -16,152 +16,57 @@ namespace dlo::jsonread {
 
 namespace {
 
-namespace ondemand = simdjson::ondemand;
+//! An answer, its list and the list's rows. Anything deeper, such as a payload, is validated and stepped over.
+constexpr int indexedLevels = 3;
 
-//! On-Demand parsers keep buffers that are worth keeping: one for each level of values that are walked at the same
-//! time.
-class ParserLoan
-{
-public:
-    ParserLoan()
-    {
-        if (s_inUse == s_parsers.size())
-            s_parsers.push_back(std::make_unique<ondemand::parser>());
-        m_parser = s_parsers[s_inUse++].get();
-    }
-    ~ParserLoan() { --s_inUse; }
-    Q_DISABLE_COPY_MOVE(ParserLoan)
-
-    //! \a raw lies in a page that has padding after its last byte (JsonAnswer::read).
-    auto iterate(QByteArrayView raw)
-    {
-        const auto size = size_t(raw.size());
-        return m_parser->iterate(simdjson::padded_string_view(raw.data(), size, size + simdjson::SIMDJSON_PADDING));
-    }
-
-private:
-    static thread_local std::vector<std::unique_ptr<ondemand::parser>> s_parsers;
-    static thread_local size_t s_inUse;
-    ondemand::parser *m_parser = nullptr;
-};
-
-thread_local std::vector<std::unique_ptr<ondemand::parser>> ParserLoan::s_parsers;
-thread_local size_t ParserLoan::s_inUse = 0;
-
-JsonValue toValue(std::string_view raw)
-{
-    return JsonValue(QByteArrayView(raw.data(), qsizetype(raw.size())).trimmed());
-}
-
-void appendEscape(QString &out, QByteArrayView text, qsizetype &at)
-{
-    const char kind = text[at + 1];
-    at += 2;
-    static constexpr QByteArrayView from("bfnrt");
-    static constexpr char16_t to[] = {u'\b', u'\f', u'\n', u'\r', u'\t'};
-    if (kind == 'u') {
-        out += QChar(text.sliced(at, 4).toUShort(nullptr, 16));
-        at += 4;
-    } else if (const auto index = from.indexOf(kind); index >= 0) {
-        out += QChar(to[index]);
-    } else {
-        out += QLatin1Char(kind);
-    }
-}
-
-void replaceLoneSurrogates(QString &text)
-{
-    for (qsizetype i = 0; i < text.size(); ++i) {
-        if (text.at(i).isHighSurrogate() && i + 1 < text.size() && text.at(i + 1).isLowSurrogate())
-            ++i;
-        else if (text.at(i).isSurrogate())
-            text[i] = QChar::ReplacementCharacter;
-    }
-}
-
-//! \a text is the inside of a JSON string that was checked.
+//! \a text is the content of a valid JSON string.
 QString unescaped(QByteArrayView text)
 {
+    if (!text.contains('\\'))
+        return QString::fromUtf8(text);
     QString out;
     out.reserve(text.size());
-    for (qsizetype at = 0; at < text.size();) {
-        if (text[at] == '\\') {
-            appendEscape(out, text, at);
-            continue;
-        }
-        auto next = text.indexOf('\\', at);
-        if (next < 0)
-            next = text.size();
-        out += QString::fromUtf8(text.sliced(at, next - at));
-        at = next;
-    }
-    replaceLoneSurrogates(out);
+    jsonstring::forEachPart(
+        text, [&](QByteArrayView plain) { out += QString::fromUtf8(plain); },
+        [&](jsonstring::Escape escape) {
+            out += QChar::fromUcs4(escape.character(jsonstring::LoneSurrogate::Replace));
+        });
     return out;
 }
 
-void appendUnit(QByteArray &out, unsigned code)
-{
-    if (code < 0x80) {
-        out += char(code);
-    } else if (code < 0x800) {
-        out += char(0xC0 | (code >> 6));
-        out += char(0x80 | (code & 0x3F));
-    } else if (code < 0x10000) {
-        out += char(0xE0 | (code >> 12));
-        out += char(0x80 | ((code >> 6) & 0x3F));
-        out += char(0x80 | (code & 0x3F));
-    } else {
-        out += char(0xF0 | (code >> 18));
-        out += char(0x80 | ((code >> 12) & 0x3F));
-        out += char(0x80 | ((code >> 6) & 0x3F));
-        out += char(0x80 | (code & 0x3F));
-    }
-}
-
-//! The escape at \a at, which ends up after it; both halves of a surrogate pair at once.
-unsigned escapedCode(QByteArrayView text, qsizetype &at)
-{
-    QString units;
-    appendEscape(units, text, at);
-    const QChar first = units.front();
-    if (!first.isHighSurrogate() || at + 6 > text.size() || text[at] != '\\' || text[at + 1] != 'u')
-        return first.unicode();
-    const QChar second(text.sliced(at + 2, 4).toUShort(nullptr, 16));
-    if (!second.isLowSurrogate())
-        return first.unicode();
-    at += 6;
-    return QChar::surrogateToUcs4(first, second);
-}
-
 } // namespace
+
+JsonValue::JsonValue(const JsonIndex &index, quint32 token)
+    : m_raw(index.value(token))
+    , m_index(&index)
+    , m_token(token)
+{ }
+
+template <typename Visit>
+void JsonValue::forEach(Visit visit) const
+{
+    if (!m_index || m_index->isEmpty(m_token)) {
+        jsontext::forEachChild(m_raw, [&](QByteArrayView name, QByteArrayView raw) { visit(name, JsonValue(raw)); });
+        return;
+    }
+    m_index->forEach(m_token, [&](JsonIndex::Token name, JsonIndex::Token value) {
+        visit(m_index->token(name), JsonValue(*m_index, value));
+        return true;
+    });
+}
 
 std::optional<QByteArray> JsonValue::toBytes() const
 {
     if (!isString() || m_raw.size() < 2)
         return std::nullopt;
-    const auto inside = m_raw.sliced(1, m_raw.size() - 2);
-    QByteArray out;
-    out.reserve(inside.size());
-    for (qsizetype at = 0; at < inside.size();) {
-        if (inside[at] == '\\') {
-            appendUnit(out, escapedCode(inside, at));
-            continue;
-        }
-        auto next = inside.indexOf('\\', at);
-        if (next < 0)
-            next = inside.size();
-        out += inside.sliced(at, next - at);
-        at = next;
-    }
-    return out;
+    return jsonstring::unescape(m_raw, jsonstring::LoneSurrogate::Keep);
 }
 
 std::optional<QString> JsonValue::toText() const
 {
     if (!isString() || m_raw.size() < 2)
         return std::nullopt;
-    const auto inside = m_raw.sliced(1, m_raw.size() - 2);
-    return inside.contains('\\') ? unescaped(inside) : QString::fromUtf8(inside);
+    return unescaped(jsonstring::content(m_raw));
 }
 
 std::optional<qint64> JsonValue::toInteger() const
@@ -183,19 +88,8 @@ std::optional<bool> JsonValue::toBool() const
 std::vector<JsonValue> JsonValue::elements() const
 {
     std::vector<JsonValue> out;
-    if (!isArray())
-        return out;
-    ParserLoan parser;
-    ondemand::document document;
-    ondemand::array array;
-    if (parser.iterate(m_raw).get(document) || document.get_array().get(array))
-        return out;
-    for (auto element : array) {
-        std::string_view raw;
-        if (element.raw_json().get(raw))
-            break;
-        out.push_back(toValue(raw));
-    }
+    if (isArray())
+        forEach([&](QByteArrayView /*name*/, const JsonValue &element) { out.push_back(element); });
     return out;
 }
 
@@ -203,20 +97,10 @@ JsonMembers::JsonMembers(const JsonValue &object)
 {
     if (!object.isObject())
         return;
-    ParserLoan parser;
-    ondemand::document document;
-    ondemand::object members;
-    if (parser.iterate(object.raw()).get(document) || document.get_object().get(members))
-        return;
     constexpr size_t usual = 16;
     m_members.reserve(usual);
-    for (auto field : members) {
-        std::string_view key;
-        std::string_view raw;
-        if (field.escaped_key().get(key) || field.value().raw_json().get(raw))
-            break;
-        m_members.push_back({QByteArrayView(key.data(), qsizetype(key.size())), toValue(raw)});
-    }
+    object.forEach(
+        [&](QByteArrayView name, const JsonValue &value) { m_members.push_back({jsonstring::content(name), value}); });
 }
 
 const JsonValue *JsonMembers::find(QByteArrayView key) const
@@ -248,71 +132,44 @@ QStringList JsonMembers::namesNotIn(std::span<const QByteArrayView> known) const
     return names;
 }
 
-const JsonValue *JsonMembers::given(QByteArrayView key) const
+template <typename Convert>
+auto JsonMembers::read(QByteArrayView key, Convert convert)
 {
     const auto *value = find(key);
-    return value && !value->isNull() ? value : nullptr;
-}
-
-void JsonMembers::noteWrong(QByteArrayView key)
-{
-    if (m_wrong.isEmpty())
+    const bool given = value && !value->isNull();
+    auto result = given ? std::invoke(convert, *value) : std::nullopt;
+    if (given && !result && m_wrong.isEmpty())
         m_wrong = QString::fromUtf8(key);
+    return result;
 }
 
 std::optional<QString> JsonMembers::text(QByteArrayView key)
 {
-    const auto *value = given(key);
-    if (!value)
-        return std::nullopt;
-    auto text = value->toText();
-    if (!text)
-        noteWrong(key);
-    return text;
+    return read(key, &JsonValue::toText);
 }
 
 std::optional<qint64> JsonMembers::integer(QByteArrayView key)
 {
-    const auto *value = given(key);
-    if (!value)
-        return std::nullopt;
-    const auto number = value->toInteger();
-    if (!number)
-        noteWrong(key);
-    return number;
+    return read(key, &JsonValue::toInteger);
 }
 
 std::optional<bool> JsonMembers::flag(QByteArrayView key)
 {
-    const auto *value = given(key);
-    if (!value)
-        return std::nullopt;
-    const auto flag = value->toBool();
-    if (!flag)
-        noteWrong(key);
-    return flag;
+    return read(key, &JsonValue::toBool);
 }
 
 std::optional<EpochMs> JsonMembers::time(QByteArrayView key)
 {
-    const auto *value = given(key);
-    if (!value)
-        return std::nullopt;
-    if (!value->isString()) {
-        noteWrong(key);
-        return std::nullopt;
-    }
-    return parseTime(value->raw().sliced(1, value->raw().size() - 2));
+    const auto token = read(
+        key, [](const JsonValue &value) { return value.isString() ? std::optional(value.raw()) : std::nullopt; });
+    return token ? parseTime(jsonstring::content(*token)) : std::nullopt;
 }
 
 JsonMembers JsonMembers::object(QByteArrayView key)
 {
-    const auto *value = given(key);
-    if (!value)
-        return {};
-    if (!value->isObject())
-        noteWrong(key);
-    return JsonMembers(*value);
+    const auto found
+        = read(key, [](const JsonValue &value) { return value.isObject() ? std::optional(value) : std::nullopt; });
+    return JsonMembers(found.value_or(JsonValue()));
 }
 
 Result<JsonAnswer> JsonAnswer::read(QByteArray body)
@@ -321,14 +178,13 @@ Result<JsonAnswer> JsonAnswer::read(QByteArray body)
         return fail(malformed(u"html"_s));
     if (body.trimmed().isEmpty())
         return fail(malformed(u"empty-answer"_s));
-    const auto report = jsoncheck::check(body);
-    if (report.fault != jsoncheck::Fault::None)
-        return fail(malformed(u"invalid-json"_s, u"byte %1"_s.arg(report.offset)));
-    // simdjson reads a little past the end; the room must be there, what stands in it does not matter.
-    body.reserve(body.size() + qsizetype(simdjson::SIMDJSON_PADDING));
+    auto index = JsonIndex::of(body, indexedLevels);
+    if (!index)
+        return fail(malformed(u"invalid-json"_s, u"byte %1"_s.arg(jsoncheck::check(body).offset)));
     JsonAnswer answer;
-    answer.m_page = std::make_shared<const QByteArray>(std::move(body));
-    answer.m_root = JsonValue(QByteArrayView(*answer.m_page).trimmed());
+    answer.m_page = std::make_shared<const QByteArray>(std::move(body)); // shares its bytes with the index
+    answer.m_index = std::make_shared<const JsonIndex>(std::move(*index));
+    answer.m_root = JsonValue(*answer.m_index, 0);
     return answer;
 }
 

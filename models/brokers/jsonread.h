@@ -9,10 +9,15 @@
 
 #include <QByteArrayView>
 
+#include <memory>
 #include <optional>
 #include <span>
 #include <utility>
 #include <vector>
+
+namespace dlo {
+class JsonIndex;
+}
 
 namespace dlo::jsonread {
 
@@ -43,7 +48,16 @@ public:
     [[nodiscard]] std::vector<JsonValue> elements() const;
 
 private:
+    friend class JsonAnswer;
+    friend class JsonMembers;
+    JsonValue(const JsonIndex &index, quint32 token);
+    //! Calls visit(name with its quotes, value) for each member or element.
+    template <typename Visit>
+    void forEach(Visit visit) const;
+
     QByteArrayView m_raw;
+    const JsonIndex *m_index = nullptr; //!< null: the children are found by scanning m_raw
+    quint32 m_token = 0;
 };
 
 /*! The members of an object. The readers give an empty optional for a member that is absent or null; a member of
@@ -70,9 +84,9 @@ public:
     [[nodiscard]] QString wrong() const { return m_wrong; }
 
 private:
-    JsonMembers() = default;
-    const JsonValue *given(QByteArrayView key) const;
-    void noteWrong(QByteArrayView key);
+    //! The result of \a convert for a member that is present and not null; notes the member when there is none.
+    template <typename Convert>
+    auto read(QByteArrayView key, Convert convert);
 
     struct Member
     {
@@ -97,6 +111,7 @@ public:
 private:
     JsonAnswer() = default;
     Slice::Page m_page;
+    std::shared_ptr<const JsonIndex> m_index;
     JsonValue m_root;
 };
 

@@ -11,18 +11,13 @@ dlo_add_library(NAME change ROOT ${PROJECT_SOURCE_DIR}/models
         jsondecimal.h
         jsonedit.cpp
         jsonedit.h
-        jsoneditwriting.cpp
         jsonequal.cpp
         jsonequal.h
-        jsonindex.cpp
         jsonindex.h
-        jsonlayout.cpp
-        jsonlayout.h
         jsonpatch.cpp
         jsonpatch.h
         jsonpath/evaluation.cpp
         jsonpath/evaluation.h
-        jsonpath/filter.cpp
         jsonpath/iregexp.cpp
         jsonpath/iregexp.h
         jsonpath/parser.cpp

@@ -4,7 +4,7 @@
 #include "change/changejson.h"
 
 #include "change/exactstring.h"
-#include "change/jsonindex.h"
+#include "json/jsonindex.h"
 #include "json/utf8.h"
 
 #include <QByteArrayList>

@@ -24,7 +24,6 @@ namespace dlo::exactstring {
 [[nodiscard]] bool hasLoneSurrogate(QByteArrayView text);
 //! For showing: a lone surrogate is U+FFFD. Not QString::fromUtf8, which takes a mark U+FEFF away from the beginning.
 [[nodiscard]] QString shown(QByteArrayView text);
-[[nodiscard]] qsizetype characters(QByteArrayView text);
 
 //! What a string token means, in UTF-16, and where in the token each unit is written.
 struct Units

@@ -5,6 +5,7 @@
 
 #include "change/exactstring.h"
 #include "change/jsonequal.h"
+#include "json/jsonpointer.h"
 #include "payload/sequencediff.h"
 
 #include <algorithm>
@@ -57,9 +58,9 @@ private:
         std::vector<std::uint64_t> hashes = {};
     };
 
-    static QByteArray pathOf(const QByteArray &parent, QByteArray name)
+    static QByteArray pathOf(const QByteArray &parent, const QByteArray &name)
     {
-        return parent + '/' + name.replace('~', "~0").replace('/', "~1");
+        return parent + jsonpointer::step(QString::fromLatin1(name)).toLatin1(); // Latin-1 keeps any bytes
     }
 
     static QByteArray pathOf(const QByteArray &parent, size_t index)

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "change/derivedfix.h"
-#include "change/jsonindex.h"
+#include "json/jsonindex.h"
 
 namespace dlo {
 

@@ -4,8 +4,8 @@
 #pragma once
 
 #include "change/jsonequal.h"
-#include "change/jsonindex.h"
-#include "change/jsonlayout.h"
+#include "json/jsonindex.h"
+#include "json/jsonlayout.h"
 #include "change/refusal.h"
 #include "change/work.h"
 
@@ -114,6 +114,7 @@ private:
     [[nodiscard]] QByteArrayView nameOf(const Child &child) const;
     [[nodiscard]] Lead &lead(Child &child);
     [[nodiscard]] Lead leadFor(std::vector<Child> &children, const Slot &slot, bool isObject);
+    [[nodiscard]] QByteArray gap(JsonTokenKind left, JsonTokenKind right, int depth);
     [[nodiscard]] QByteArray commaGap(QByteArrayView before, int depth);
     [[nodiscard]] bool isOneLine(const Slot &slot);
     [[nodiscard]] Outcome<Content> keep(QByteArray text);

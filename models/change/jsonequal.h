@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "change/jsonindex.h"
+#include "json/jsonindex.h"
 #include "change/work.h"
 
 #include <cstdint>

@@ -4,63 +4,27 @@
 #include "change/pointerpath.h"
 
 #include "change/exactstring.h"
+#include "json/jsonpointer.h"
 
 #include <algorithm>
 
-using namespace Qt::StringLiterals;
-
 namespace dlo::pointerpath {
-
-namespace {
-
-std::optional<QByteArray> segmentOf(QByteArrayView text)
-{
-    QByteArray result;
-    result.reserve(text.size());
-    for (qsizetype i = 0; i < text.size(); ++i) {
-        if (text[i] != '~') {
-            result += text[i];
-            continue;
-        }
-        ++i;
-        if (i == text.size() || (text[i] != '0' && text[i] != '1')) {
-            return std::nullopt;
-        }
-        result += text[i] == '0' ? '~' : '/';
-    }
-    return result;
-}
-
-} // namespace
 
 std::optional<Segments> parse(QByteArrayView pointer)
 {
-    Segments result;
-    if (pointer.isEmpty()) {
+    // Latin-1 carries any bytes through a QString unchanged.
+    return jsonpointer::parse(QString::fromLatin1(pointer)).transform([](const std::vector<QString> &names) {
+        Segments result(names.size());
+        std::ranges::transform(names, result.begin(), [](const QString &name) { return name.toLatin1(); });
         return result;
-    }
-    if (pointer[0] != '/') {
-        return std::nullopt;
-    }
-    for (qsizetype from = 1; from <= pointer.size();) {
-        auto to = pointer.indexOf('/', from);
-        to = to < 0 ? pointer.size() : to;
-        auto segment = segmentOf(pointer.sliced(from, to - from));
-        if (!segment) {
-            return std::nullopt;
-        }
-        result.push_back(std::move(*segment));
-        from = to + 1;
-    }
-    return result;
+    });
 }
 
 QString write(std::span<const QByteArray> segments)
 {
     QString result;
     for (const auto &segment : segments) {
-        result += u'/';
-        result += exactstring::shown(segment).replace(u'~', "~0"_L1).replace(u'/', "~1"_L1);
+        result += jsonpointer::step(exactstring::shown(segment));
     }
     return result;
 }

@@ -4,8 +4,8 @@
 #pragma once
 
 #include "change/changespecification.h"
-#include "change/jsonindex.h"
-#include "change/jsonlayout.h"
+#include "json/jsonindex.h"
+#include "json/jsonlayout.h"
 #include "change/jsonpath/query.h"
 #include "change/pointerpath.h"
 #include "change/refusal.h"

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "change/changespecification.h"
-#include "change/jsonindex.h"
+#include "json/jsonindex.h"
 
 namespace dlo::specificationtext {
 

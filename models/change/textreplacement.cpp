@@ -4,7 +4,7 @@
 #include "change/textreplacement.h"
 
 #include "change/exactstring.h"
-#include "change/jsonindex.h"
+#include "json/jsonindex.h"
 #include "change/jsonpath/iregexp.h"
 
 #include <algorithm>

@@ -38,11 +38,10 @@ void appendName(QByteArray &out, QByteArrayView name)
 void appendString(QByteArray &out, QByteArrayView utf8)
 {
     constexpr QByteArrayView mark("\xEF\xBB\xBF");
-    const auto begin = out.size();
     const bool marked = utf8.startsWith(mark);
-    jsonwrite::appendString(out, marked ? utf8.sliced(mark.size()) : utf8);
-    if (marked)
-        out.insert(begin + 1, "\\ufeff");
+    out += marked ? "\"\\ufeff" : "\"";
+    jsonwrite::appendEscaped(out, marked ? utf8.sliced(mark.size()) : utf8);
+    out += '"';
 }
 
 void appendText(QByteArray &out, QByteArrayView name, const QString &text)

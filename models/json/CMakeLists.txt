@@ -2,7 +2,6 @@ dlo_add_library(NAME json ROOT ${PROJECT_SOURCE_DIR}/models
     SOURCES
         jsonbrackets.cpp
         jsonbrackets.h
-        jsonbyte.h
         jsoncheck.cpp
         jsoncheck.h
         jsonfields.cpp
@@ -18,4 +17,8 @@ dlo_add_library(NAME json ROOT ${PROJECT_SOURCE_DIR}/models
         jsonwrite.cpp
         jsonwrite.h
         utf8.h
+        jsonindex.cpp
+        jsonindex.h
+        jsonlayout.cpp
+        jsonlayout.h
     LINK dlo_core)

@@ -3,9 +3,8 @@
 
 #include "json/jsonfields.h"
 
+#include "json/jsonpointer.h"
 #include "json/jsonstring.h"
-
-using namespace Qt::StringLiterals;
 
 namespace dlo {
 
@@ -69,7 +68,7 @@ private:
     {
         enter();
         const bool isArray = token.kind == JsonTokenKind::OpenArray;
-        if (next.kind == JsonTokenKind::CloseObject || next.kind == JsonTokenKind::CloseArray) {
+        if (closesContainer(next.kind)) {
             add({token.kind, token.offset, next.offset + next.size - token.offset},
                 isArray ? JsonField::Type::EmptyArray : JsonField::Type::EmptyObject, true);
         }
@@ -90,9 +89,8 @@ private:
     void name(const JsonToken &token)
     {
         m_pointer.truncate(m_open.back().pointerSize);
-        m_pointer += u'/';
-        auto name = QString::fromUtf8(jsontext::unescape(view(token)));
-        m_pointer += name.replace(u'~', u"~0"_s).replace(u'/', u"~1"_s);
+        m_pointer += jsonpointer::step(
+            QString::fromUtf8(jsonstring::unescape(view(token), jsonstring::LoneSurrogate::Replace)));
     }
 
     void add(const JsonToken &token, JsonField::Type type, bool entered = false)

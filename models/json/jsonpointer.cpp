@@ -121,11 +121,7 @@ public:
             const auto &frame = m_frames[i];
             if (frame.isObject && frame.name.isNull())
                 break; // no member yet: the object itself
-            result += u'/';
-            if (frame.isObject)
-                result += unescaped(frame.name).replace(u'~', "~0"_L1).replace(u'/', "~1"_L1);
-            else
-                result += QString::number(frame.index);
+            result += step(frame.isObject ? unescaped(frame.name) : QString::number(frame.index));
         }
         return result;
     }
@@ -198,6 +194,11 @@ std::optional<std::vector<QString>> parse(QStringView pointer)
         segments.push_back(segment.toString().replace("~1"_L1, "/"_L1).replace("~0"_L1, "~"_L1));
     }
     return segments;
+}
+
+QString step(QString name)
+{
+    return u'/' + name.replace(u'~', "~0"_L1).replace(u'/', "~1"_L1);
 }
 
 std::vector<JsonRange> find(QStringView text, QStringView pointer)

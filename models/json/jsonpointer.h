@@ -40,6 +40,9 @@ inline constexpr size_t maxPlaces = 1'000; //!< that find() returns
 //! with '/', and '~' is followed by 0 or 1).
 [[nodiscard]] std::optional<std::vector<QString>> parse(QStringView pointer);
 
+//! What \a name adds to a pointer: a slash, then the name with "~0" for '~' and "~1" for '/'.
+[[nodiscard]] QString step(QString name);
+
 } // namespace jsonpointer
 
 } // namespace dlo

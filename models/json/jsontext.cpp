@@ -12,17 +12,6 @@ namespace dlo::jsontext {
 
 namespace {
 
-struct NoSink
-{
-    void token(JsonTokenKind /*kind*/, qsizetype /*offset*/, qsizetype /*size*/) { }
-};
-
-struct VectorSink
-{
-    std::vector<JsonToken> tokens;
-    void token(JsonTokenKind kind, qsizetype offset, qsizetype size) { tokens.push_back({kind, offset, size}); }
-};
-
 //! Copies tokens in runs as long as nothing lies between them.
 struct MinifySink
 {
@@ -31,7 +20,7 @@ struct MinifySink
     qsizetype from = 0;
     qsizetype to = 0;
 
-    void token(JsonTokenKind /*kind*/, qsizetype offset, qsizetype size)
+    void operator()(JsonTokenKind /*kind*/, qsizetype offset, qsizetype size)
     {
         if (offset != to) {
             flush();
@@ -53,17 +42,17 @@ public:
         grow(2 * text.size());
     }
 
-    void token(JsonTokenKind kind, qsizetype offset, qsizetype size)
+    void operator()(JsonTokenKind kind, qsizetype offset, qsizetype size)
     {
         if (m_end - m_at < size + roomForSpace) {
             grow(size + roomForSpace);
         }
-        const bool closes = kind == JsonTokenKind::CloseObject || kind == JsonTokenKind::CloseArray;
+        const bool closes = closesContainer(kind);
         m_depth -= closes ? 1 : 0;
         if (m_justOpened != closes) {
             newLine();
         }
-        m_justOpened = kind == JsonTokenKind::OpenObject || kind == JsonTokenKind::OpenArray;
+        m_justOpened = opensContainer(kind);
         copy(m_text.data() + offset, size);
         if (m_justOpened) {
             ++m_depth;
@@ -147,54 +136,25 @@ JsonError located(JsonError error, QByteArrayView text)
 template <typename Sink>
 std::expected<void, JsonError> scan(QByteArrayView text, Sink &sink)
 {
-    return JsonScanner<Sink>(text, sink).run().transform_error([&](const JsonError &error) {
+    return JsonScanner(text, sink).run().result.transform_error([&](const JsonError &error) {
         return located(error, text);
     });
-}
-
-int hexAt(QByteArrayView text, qsizetype at)
-{
-    bool ok = false;
-    const int value = at + 4 <= text.size() ? text.sliced(at, 4).toInt(&ok, 16) : -1;
-    return ok ? value : -1;
-}
-
-//! Calls \a visit(offset) for each backslash or raw NUL inside of strings; it returns how far to go on, 0 to stop
-//! there.
-template <typename Visit>
-qsizetype searchStrings(QByteArrayView text, Visit visit)
-{
-    bool inString = false;
-    for (qsizetype i = 0; i < text.size();) {
-        const char c = text[i];
-        if (c == '"') {
-            inString = !inString;
-        } else if (inString && (c == '\\' || c == '\0')) {
-            const qsizetype step = visit(i);
-            if (step == 0) {
-                return i;
-            }
-            i += step;
-            continue;
-        }
-        ++i;
-    }
-    return -1;
 }
 
 } // namespace
 
 std::expected<std::vector<JsonToken>, JsonError> tokenize(QByteArrayView text)
 {
-    VectorSink sink;
-    sink.tokens.reserve(size_t(text.size() / 6 + 8));
-    return scan(text, sink).transform([&] { return std::move(sink.tokens); });
+    std::vector<JsonToken> tokens;
+    tokens.reserve(size_t(text.size() / 6 + 8));
+    auto sink = [&](JsonTokenKind kind, qsizetype offset, qsizetype size) { tokens.push_back({kind, offset, size}); };
+    return scan(text, sink).transform([&] { return std::move(tokens); });
 }
 
 std::expected<void, JsonError> validate(QByteArrayView text)
 {
-    NoSink sink;
-    return scan(text, sink);
+    auto ignore = [](JsonTokenKind, qsizetype, qsizetype) { };
+    return scan(text, ignore);
 }
 
 std::expected<QByteArray, JsonError> indent(QByteArrayView text)
@@ -213,33 +173,25 @@ std::expected<QByteArray, JsonError> minify(QByteArrayView text)
     });
 }
 
-qsizetype firstLoneSurrogate(QByteArrayView text)
+bool forEachChild(QByteArrayView text, const std::function<void(QByteArrayView, QByteArrayView)> &visit, int depthLimit)
 {
-    return searchStrings(text, [&](qsizetype at) -> qsizetype {
-        if (text[at] == '\0') {
-            return 1;
+    int depth = 0;
+    QByteArrayView name;
+    QByteArrayView last; // the latest string or value in the outermost container
+    auto sink = [&](JsonTokenKind kind, qsizetype offset, qsizetype size) {
+        if (depth == 1 && kind == JsonTokenKind::Colon) {
+            name = last;
+        } else if (depth == 1 && (kind == JsonTokenKind::Comma || closesContainer(kind))) {
+            if (!last.isEmpty())
+                visit(name, last);
+        } else if (depth == 1) {
+            last = text.sliced(offset, size);
+        } else if (depth == 2 && closesContainer(kind)) {
+            last = QByteArrayView(last.begin(), text.begin() + offset + size);
         }
-        if (at + 1 >= text.size() || text[at + 1] != 'u') {
-            return 2;
-        }
-        const int unit = hexAt(text, at + 2);
-        if (unit < 0xd800 || unit > 0xdfff) {
-            return 2;
-        }
-        const bool escapeFollows = unit < 0xdc00 && at + 7 < text.size() && text[at + 6] == '\\' && text[at + 7] == 'u';
-        const int next = escapeFollows ? hexAt(text, at + 8) : -1;
-        return next >= 0xdc00 && next <= 0xdfff ? 12 : 0;
-    });
-}
-
-qsizetype firstNulEscape(QByteArrayView text)
-{
-    return searchStrings(text, [&](qsizetype at) -> qsizetype {
-        if (text[at] == '\0') {
-            return 0;
-        }
-        return at + 1 < text.size() && text[at + 1] == 'u' && hexAt(text, at + 2) == 0 ? 0 : 2;
-    });
+        depth += int(opensContainer(kind)) - int(closesContainer(kind));
+    };
+    return JsonScanner(text, sink, depthLimit).run().result.has_value();
 }
 
 } // namespace dlo::jsontext

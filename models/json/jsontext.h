@@ -9,6 +9,7 @@
 
 #include <cstdint>
 #include <expected>
+#include <functional>
 #include <vector>
 
 namespace dlo {
@@ -25,6 +26,16 @@ enum class JsonTokenKind : std::uint8_t
     Colon,
     Comma
 };
+
+[[nodiscard]] constexpr bool opensContainer(JsonTokenKind kind)
+{
+    return kind == JsonTokenKind::OpenObject || kind == JsonTokenKind::OpenArray;
+}
+
+[[nodiscard]] constexpr bool closesContainer(JsonTokenKind kind)
+{
+    return kind == JsonTokenKind::CloseObject || kind == JsonTokenKind::CloseArray;
+}
 
 //! One token: its bytes are text.sliced(offset, size). White space between tokens belongs to nobody.
 struct JsonToken
@@ -84,9 +95,12 @@ inline constexpr int maxIndentDepth = 500;
 [[nodiscard]] std::expected<QByteArray, JsonError> indent(QByteArrayView text);
 //! Removes the white space between tokens and nothing else.
 [[nodiscard]] std::expected<QByteArray, JsonError> minify(QByteArrayView text);
-//! First lone surrogate escape / first \\u0000 escape / raw NUL inside a string; -1 when there is none.
-[[nodiscard]] qsizetype firstLoneSurrogate(QByteArrayView text);
-[[nodiscard]] qsizetype firstNulEscape(QByteArrayView text);
+
+/*! Validates \a text and calls visit(name, value) for each member or element of its outermost object or array, with the
+   bytes as they are written; \a name has its quotes, and is empty for an element. Children before an error are visited.
+ */
+bool forEachChild(QByteArrayView text, const std::function<void(QByteArrayView, QByteArrayView)> &visit,
+                  int depthLimit = maxDepth);
 
 } // namespace jsontext
 

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <QByteArrayView>
+#include <QString>
 
 #include <algorithm>
 
@@ -50,6 +51,27 @@ namespace dlo::utf8 {
         at += length;
     }
     return -1;
+}
+
+//! Writes the one to four bytes of \a code, which may be a surrogate, and returns their end.
+inline char *write(char *to, char32_t code)
+{
+    const unsigned following = code < 0x80 ? 0 : code < 0x800 ? 1 : code < 0x10000 ? 2 : 3;
+    *to++ = char(following == 0 ? code : (0xff80U >> following) | (code >> (6 * following)));
+    for (unsigned i = following; i-- > 0;) {
+        *to++ = char(0x80U | ((code >> (6 * i)) & 0x3fU));
+    }
+    return to;
+}
+
+//! QString::fromUtf8, except that a byte order mark at the start is kept.
+[[nodiscard]] inline QString toString(QByteArrayView text)
+{
+    auto result = QString::fromUtf8(text);
+    if (text.startsWith("\xef\xbb\xbf")) {
+        result.prepend(QChar(QChar::ByteOrderMark));
+    }
+    return result;
 }
 
 //! Code points of valid UTF-8.

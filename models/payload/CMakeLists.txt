@@ -15,8 +15,6 @@ dlo_add_library(NAME payload ROOT ${PROJECT_SOURCE_DIR}/models
         decode/bsonvalues.h
         decode/bytereader.h
         decode/cbor.cpp
-        decode/cborsink.cpp
-        decode/cborsink.h
         decode/codec.h
         decode/decimal128.cpp
         decode/decimal128.h
@@ -35,8 +33,6 @@ dlo_add_library(NAME payload ROOT ${PROJECT_SOURCE_DIR}/models
         decode/lz4codec.cpp
         decode/lz4codec.h
         decode/messagepack.cpp
-        decode/messagepacksink.cpp
-        decode/messagepacksink.h
         decode/protobufwire.cpp
         decode/protobufwire.h
         decode/respell.h
@@ -65,8 +61,6 @@ dlo_add_library(NAME payload ROOT ${PROJECT_SOURCE_DIR}/models
         editabletext.h
         envelope.cpp
         envelope.h
-        jsonspacing.cpp
-        jsonspacing.h
         linediff.cpp
         linediff.h
         linereader.h
@@ -95,6 +89,8 @@ dlo_add_library(NAME payload ROOT ${PROJECT_SOURCE_DIR}/models
         textcharset.h
         tokenmerge.cpp
         tokenmerge.h
+        decode/binaryreader.h
+        decode/binarywriter.h
     LINK dlo_json dlo_core OpenSSL::Crypto ZLIB::ZLIB zstd::libzstd_shared LZ4::lz4_shared Snappy::snappy jsoncons)
 # jsoncons takes longer than all its neighbours together.
 set_source_files_properties(schema/jsonschemacheck.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

@@ -20,15 +20,6 @@ bool breaksInEditor(char16_t unit)
     return unit == 0x2028 || unit == 0x2029 || (unit >= 0xfdd0 && unit <= 0xfdef) || unit == 0xfffc || unit >= 0xfffe;
 }
 
-//! QString::fromUtf8 drops a byte order mark at the start.
-QString decoded(const QByteArray &utf8)
-{
-    const auto text = QString::fromUtf8(utf8);
-    return utf8.startsWith("\xef\xbb\xbf") && !text.startsWith(QChar::ByteOrderMark)
-        ? QChar(QChar::ByteOrderMark) + text
-        : text;
-}
-
 QString withEscapes(const QString &text)
 {
     QString result;
@@ -80,10 +71,16 @@ std::optional<JsonError> halfCharacter(const QString &text)
 
 } // namespace
 
+struct EditableText::Tokens
+{
+    JsonIndex original;
+    JsonIndex shown; //!< one token for each of the original
+};
+
 EditableText::EditableText(QByteArray original)
     : m_original(std::move(original))
 {
-    if (auto tokens = jsontext::tokenize(m_original)) {
+    if (auto tokens = JsonIndex::of(m_original)) {
         showJson(std::move(*tokens));
     } else {
         showText();
@@ -98,18 +95,16 @@ EditableText EditableText::asPlainText(QByteArray original)
     return result;
 }
 
-void EditableText::showJson(std::vector<JsonToken> tokens)
+void EditableText::showJson(JsonIndex original)
 {
     m_isJson = true;
-    m_shown = withEscapes(decoded(*jsontext::indent(m_original)));
-    auto shownText = m_shown.toUtf8();
-    auto shown = *jsontext::tokenize(shownText);
-    m_tokens = std::make_shared<const Tokens>(Tokens{std::move(tokens), std::move(shownText), std::move(shown)});
+    m_shown = withEscapes(utf8::toString(*jsontext::indent(m_original)));
+    m_tokens = std::make_shared<const Tokens>(Tokens{std::move(original), *JsonIndex::of(m_shown.toUtf8())});
 }
 
 void EditableText::showText()
 {
-    m_shown = decoded(m_original);
+    m_shown = utf8::toString(m_original);
     const auto lineFeeds = m_original.count('\n');
     const auto returns = m_original.count('\r');
     const auto pairs = m_original.count("\r\n");
@@ -137,7 +132,7 @@ EditableText::Composed EditableText::compose(const QString &edited) const
         result.error = half;
         return result;
     }
-    const auto tokens = jsontext::tokenize(text);
+    const auto tokens = JsonIndex::of(text);
     if (!m_isJson || !tokens) {
         auto result = composeText(text);
         if (!tokens) {
@@ -145,8 +140,7 @@ EditableText::Composed EditableText::compose(const QString &edited) const
         }
         return result;
     }
-    const TokenText originalTokens{m_original, m_tokens->original};
-    auto merged = mergeTokens(originalTokens, {m_tokens->shownText, m_tokens->shown}, {text, *tokens});
+    auto merged = mergeTokens(m_tokens->original, m_tokens->shown, *tokens);
     const auto differing = std::max(m_original.size(), merged.bytes.size()) - merged.takenOver;
     return {.bytes = std::move(merged.bytes), .changedBytes = differing, .identicalBytes = merged.takenOver};
 }

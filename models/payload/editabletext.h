@@ -10,6 +10,8 @@
 
 namespace dlo {
 
+class JsonIndex;
+
 /*! The bridge between the bytes of a payload and the text in an editor.
 
     Shown: valid JSON indented; anything else as it is. Inside the strings of JSON, characters that a text editor of Qt
@@ -56,14 +58,9 @@ public:
     [[nodiscard]] Composed compose(const QString &edited) const;
 
 private:
-    struct Tokens
-    {
-        std::vector<JsonToken> original = {};
-        QByteArray shownText = {}; //!< UTF-8
-        std::vector<JsonToken> shown = {}; //!< one for each of original
-    };
+    struct Tokens;
 
-    void showJson(std::vector<JsonToken> tokens);
+    void showJson(JsonIndex original);
     void showText();
     [[nodiscard]] Composed composeText(QByteArray edited) const;
 

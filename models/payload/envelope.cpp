@@ -83,33 +83,20 @@ std::optional<Members> members(QByteArrayView json)
     if (!mayBeOne(json)) {
         return std::nullopt;
     }
-    const auto tokens = jsontext::tokenize(json);
-    if (!tokens) {
-        return std::nullopt;
-    }
     Members found;
-    int depth = 0;
-    for (size_t i = 0; i < tokens->size(); ++i) {
-        const auto &token = (*tokens)[i];
-        if (token.kind == JsonTokenKind::OpenObject || token.kind == JsonTokenKind::OpenArray) {
-            ++depth;
-        } else if (token.kind == JsonTokenKind::CloseObject || token.kind == JsonTokenKind::CloseArray) {
-            --depth;
-        } else if (token.kind == JsonTokenKind::Colon && depth == 1) {
-            const auto name = jsontext::unescape(json.sliced((*tokens)[i - 1].offset, (*tokens)[i - 1].size));
-            auto *const slot = name == "encrypted" ? &found.encrypted
-                : name == "iv"                     ? &found.iv
-                : name == "authTag"                ? &found.authTag
-                                                   : nullptr;
-            const auto &value = (*tokens)[i + 1];
-            if (slot != nullptr && value.kind == JsonTokenKind::String) {
-                *slot = jsontext::unescape(json.sliced(value.offset, value.size));
-            } else if (slot != nullptr) {
-                slot->reset(); // of two members with the same name the last counts, as the brokers read it
-            }
+    const bool valid = jsontext::forEachChild(json, [&](QByteArrayView token, QByteArrayView value) {
+        const auto text
+            = [](QByteArrayView string) { return jsonstring::unescape(string, jsonstring::LoneSurrogate::Replace); };
+        const auto name = text(token);
+        auto *const slot = name == "encrypted" ? &found.encrypted
+            : name == "iv"                     ? &found.iv
+            : name == "authTag"                ? &found.authTag
+                                               : nullptr;
+        if (slot != nullptr) { // of two members with the same name the last counts, as the brokers read it
+            *slot = value.startsWith('"') ? std::optional(text(value)) : std::nullopt;
         }
-    }
-    return found.complete() ? std::optional(std::move(found)) : std::nullopt;
+    });
+    return valid && found.complete() ? std::optional(std::move(found)) : std::nullopt;
 }
 
 std::optional<QByteArray> decode(const QByteArray &base64)

@@ -3,18 +3,20 @@
 
 #include "payload/tokenmerge.h"
 
-#include "payload/jsonspacing.h"
+#include "json/jsonlayout.h"
 #include "payload/sequencediff.h"
 #include "json/utf8.h"
 
 #include <QHash>
 
 #include <algorithm>
-#include <optional>
+#include <ranges>
 
 namespace dlo {
 
 namespace {
+
+using Token = JsonIndex::Token;
 
 //! The work of a comparison grows with the square of this. Above, everything between the first and the last difference
 //! is new.
@@ -27,16 +29,17 @@ struct Origin
     bool kept = false; //!< it is that token
 };
 
-bool sameShape(const TokenText &a, const TokenText &b)
+bool sameShape(const JsonIndex &a, const JsonIndex &b)
 {
-    return std::ranges::equal(a.tokens, b.tokens, {}, &JsonToken::kind, &JsonToken::kind);
+    return a.count() == b.count()
+        && std::ranges::all_of(std::views::iota(Token(0), a.count()), [&](Token i) { return a.kind(i) == b.kind(i); });
 }
 
-std::vector<int> interned(const TokenText &text, qsizetype from, qsizetype to, QHash<QByteArrayView, int> &ids)
+std::vector<int> interned(const JsonIndex &text, Token from, Token to, QHash<QByteArrayView, int> &ids)
 {
     std::vector<int> result;
-    result.reserve(size_t(to - from));
-    for (qsizetype i = from; i < to; ++i) {
+    result.reserve(to - from);
+    for (Token i = from; i < to; ++i) {
         const auto token = text.token(i);
         const auto found = ids.constFind(token);
         result.push_back(found != ids.cend() ? *found : *ids.insert(token, int(ids.size())));
@@ -44,26 +47,26 @@ std::vector<int> interned(const TokenText &text, qsizetype from, qsizetype to, Q
     return result;
 }
 
-std::vector<Origin> kept(const TokenText &shown, const TokenText &edited)
+std::vector<Origin> kept(const JsonIndex &shown, const JsonIndex &edited)
 {
-    std::vector<Origin> origins(size_t(edited.count()));
+    std::vector<Origin> origins(edited.count());
     if (sameShape(shown, edited)) {
-        for (qsizetype i = 0; i < edited.count(); ++i) {
-            origins[size_t(i)] = {int(i), shown.token(i) == edited.token(i)};
+        for (Token i = 0; i < edited.count(); ++i) {
+            origins[i] = {int(i), shown.token(i) == edited.token(i)};
         }
         return origins;
     }
     const auto least = std::min(shown.count(), edited.count());
-    qsizetype prefix = 0;
+    Token prefix = 0;
     while (prefix < least && shown.token(prefix) == edited.token(prefix)) {
-        origins[size_t(prefix)] = {int(prefix), true};
+        origins[prefix] = {int(prefix), true};
         ++prefix;
     }
-    qsizetype suffix = 0;
+    Token suffix = 0;
     while (suffix < least - prefix
            && shown.token(shown.count() - 1 - suffix) == edited.token(edited.count() - 1 - suffix)) {
         ++suffix;
-        origins[size_t(edited.count() - suffix)] = {int(shown.count() - suffix), true};
+        origins[edited.count() - suffix] = {int(shown.count() - suffix), true};
     }
     QHash<QByteArrayView, int> ids;
     const auto before = interned(shown, prefix, shown.count() - suffix, ids);
@@ -71,7 +74,7 @@ std::vector<Origin> kept(const TokenText &shown, const TokenText &edited)
     if (const auto match = matchSequences(before, after, maxMergedEdits)) {
         for (size_t i = 0; i < match->size(); ++i) {
             if ((*match)[i] >= 0) {
-                origins[size_t(prefix) + i] = {int(prefix) + (*match)[i], true};
+                origins[prefix + i] = {int(prefix) + (*match)[i], true};
             }
         }
     }
@@ -105,26 +108,27 @@ void pairReplaced(std::vector<Origin> &origins, int originalCount)
 class Merger
 {
 public:
-    Merger(const TokenText &original, const TokenText &edited, std::vector<Origin> origins)
+    Merger(const JsonIndex &original, const JsonIndex &edited, std::vector<Origin> origins)
         : m_original(original)
         , m_edited(edited)
         , m_origins(std::move(origins))
+        , m_layout(original, original.count())
     {
-        m_result.bytes.reserve(original.text.size() + edited.text.size() / 4);
+        m_result.bytes.reserve(original.text().size() + edited.text().size() / 4);
     }
 
     MergedTokens run()
     {
         takeOver(m_original.gap(0));
         int depth = 0;
-        for (qsizetype i = 0; i < m_edited.count(); ++i) {
+        for (Token i = 0; i < m_edited.count(); ++i) {
             const auto kind = m_edited.kind(i);
-            depth -= kind == JsonTokenKind::CloseObject || kind == JsonTokenKind::CloseArray ? 1 : 0;
+            depth -= closesContainer(kind) ? 1 : 0;
             if (i > 0) {
                 space(i, depth);
             }
             put(i);
-            depth += kind == JsonTokenKind::OpenObject || kind == JsonTokenKind::OpenArray ? 1 : 0;
+            depth += opensContainer(kind) ? 1 : 0;
         }
         takeOver(m_original.gap(m_original.count()));
         return std::move(m_result);
@@ -137,50 +141,47 @@ private:
         m_result.takenOver += bytes.size();
     }
 
-    void space(qsizetype i, int depth)
+    void space(Token i, int depth)
     {
-        const int left = m_origins[size_t(i - 1)].index;
-        const int right = m_origins[size_t(i)].index;
+        const int left = m_origins[i - 1].index;
+        const int right = m_origins[i].index;
         const auto kinds = std::pair(m_edited.kind(i - 1), m_edited.kind(i));
         const int gap = right > 0 && left + 1 == right
             ? right
-            : JsonSpacing::gapOfNeighbour(m_original, kinds.first, kinds.second, left, right);
+            : JsonLayout::gapOfNeighbour(m_original, kinds.first, kinds.second, left, right);
         if (gap > m_lastGap) {
-            takeOver(m_original.gap(gap));
+            takeOver(m_original.gap(Token(gap)));
             m_lastGap = gap;
         } else if (gap > 0) {
-            m_result.bytes.append(m_original.gap(gap)); // a second time: counts as new
+            m_result.bytes.append(m_original.gap(Token(gap))); // a second time: counts as new
         } else {
-            if (!m_spacing) {
-                m_spacing.emplace(m_original);
-            }
-            m_result.bytes.append(m_spacing->between(kinds.first, kinds.second, depth));
+            m_result.bytes.append(m_layout.between(kinds.first, kinds.second, depth));
         }
     }
 
-    void put(qsizetype i)
+    void put(Token i)
     {
-        const auto origin = m_origins[size_t(i)];
+        const auto origin = m_origins[i];
         if (origin.kept) {
-            takeOver(m_original.token(origin.index));
+            takeOver(m_original.token(Token(origin.index)));
         } else {
             m_result.bytes.append(m_edited.token(i));
             m_result.takenOver
-                += origin.index >= 0 ? utf8::commonEnds(m_original.token(origin.index), m_edited.token(i)) : 0;
+                += origin.index >= 0 ? utf8::commonEnds(m_original.token(Token(origin.index)), m_edited.token(i)) : 0;
         }
     }
 
-    TokenText m_original;
-    TokenText m_edited;
+    const JsonIndex &m_original;
+    const JsonIndex &m_edited;
     std::vector<Origin> m_origins;
-    std::optional<JsonSpacing> m_spacing; //!< made when first needed: most edits replace a value
+    JsonLayout m_layout;
     int m_lastGap = 0;
     MergedTokens m_result;
 };
 
 } // namespace
 
-MergedTokens mergeTokens(const TokenText &original, const TokenText &shown, const TokenText &edited)
+MergedTokens mergeTokens(const JsonIndex &original, const JsonIndex &shown, const JsonIndex &edited)
 {
     auto origins = kept(shown, edited);
     pairReplaced(origins, int(original.count()));

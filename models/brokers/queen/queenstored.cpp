@@ -5,6 +5,9 @@
 
 #include "brokers/queen/queennumber.h"
 #include "brokers/queen/queenpush.h"
+#include "json/jsonindex.h"
+#include "json/jsonscanner.h"
+#include "json/jsonwrite.h"
 
 #include <algorithm>
 #include <limits>
@@ -14,129 +17,15 @@ namespace dlo::queen {
 
 namespace {
 
-//! A value or a key. In the order of the text: an object is followed by its keys, each before its value.
-struct Node
-{
-    quint32 offset;
-    quint32 size; //!< bytes; of an object or array not used
-    quint32 next; //!< node behind this one and all that is in it
-};
-
-bool isNumberByte(char c)
-{
-    return (c >= '0' && c <= '9') || c == '-' || c == '+' || c == '.' || c == 'e' || c == 'E';
-}
-
-//! The length of the token that begins at \a at, in JSON that is known to be right.
-qsizetype tokenSize(QByteArrayView text, qsizetype at)
-{
-    auto end = at + 1;
-    if (text[at] == '"') {
-        while (text[end] != '"')
-            end += text[end] == '\\' ? 2 : 1;
-        return end + 1 - at;
-    }
-    const bool number = isNumberByte(text[at]);
-    while (end < text.size() && (number ? isNumberByte(text[end]) : text[end] >= 'a' && text[end] <= 'z'))
-        ++end;
-    return end - at;
-}
-
-std::vector<Node> nodesOf(QByteArrayView text)
-{
-    std::vector<Node> nodes;
-    std::vector<size_t> open;
-    for (qsizetype at = 0; at < text.size();) {
-        switch (text[at]) {
-        case ' ':
-        case '\t':
-        case '\r':
-        case '\n':
-        case ':':
-        case ',':
-            ++at;
-            break;
-        case '{':
-        case '[':
-            open.push_back(nodes.size());
-            nodes.push_back({.offset = quint32(at++), .size = 1, .next = 0});
-            break;
-        case '}':
-        case ']':
-            nodes[open.back()].next = quint32(nodes.size());
-            open.pop_back();
-            ++at;
-            break;
-        default:
-            const auto size = tokenSize(text, at);
-            nodes.push_back({.offset = quint32(at), .size = quint32(size), .next = quint32(nodes.size() + 1)});
-            at += size;
-        }
-    }
-    return nodes;
-}
-
-//! The characters of a string token, as UTF-8.
-QByteArray charactersOf(QByteArrayView token)
-{
-    const auto inner = token.sliced(1, token.size() - 2);
-    if (!inner.contains('\\'))
-        return inner.toByteArray();
-    QByteArray result;
-    QString units; // of \u escapes in a row: a pair of surrogates is one character
-    const auto flush = [&] {
-        result += units.toUtf8();
-        units.clear();
-    };
-    for (qsizetype i = 0; i < inner.size(); ++i) {
-        if (inner[i] == '\\' && inner[i + 1] == 'u') {
-            units += QChar(inner.sliced(i + 2, 4).toUShort(nullptr, 16));
-            i += 5;
-            continue;
-        }
-        flush();
-        if (inner[i] != '\\') {
-            result += inner[i];
-            continue;
-        }
-        constexpr QByteArrayView names("bfnrt");
-        const auto which = names.indexOf(inner[++i]);
-        result += which < 0 ? inner[i] : "\b\f\n\r\t"[which];
-    }
-    flush();
-    return result;
-}
-
-//! As the broker's JSON library escapes.
-void appendString(QByteArray &out, QByteArrayView characters)
-{
-    static constexpr char hex[] = "0123456789abcdef";
-    constexpr QByteArrayView named("\b\f\n\r\t\"\\");
-    out += '"';
-    for (const char c : characters) {
-        const auto byte = uchar(c);
-        if (const auto which = named.indexOf(c); which >= 0) {
-            out += '\\';
-            out += "bfnrt\"\\"[which];
-        } else if (byte < 0x20) {
-            out += "\\u00";
-            out += hex[byte >> 4U];
-            out += hex[byte & 15U];
-        } else {
-            out += c;
-        }
-    }
-    out += '"';
-}
+using Token = JsonIndex::Token;
 
 class Writer
 {
 public:
-    explicit Writer(QByteArrayView text)
-        : m_text(text)
-        , m_nodes(nodesOf(text))
+    explicit Writer(const JsonIndex &json)
+        : m_json(json)
     {
-        m_result.bytes.reserve(text.size());
+        m_result.bytes.reserve(json.text().size());
     }
 
     std::optional<Broker::Normalised> run()
@@ -154,7 +43,7 @@ public:
                 m_result.bytes += ',';
             const auto &item = frame.items[frame.at++];
             if (frame.isObject) {
-                putString(item.key, m_nodes[item.value - 1]);
+                putString(item.key, m_json.token(item.value - 2));
                 m_result.bytes += ':';
             }
             if (!put(item.value)) // which may move frame
@@ -167,7 +56,7 @@ private:
     struct Item
     {
         QByteArray key;
-        quint32 value; //!< node
+        Token value;
     };
     struct Frame
     {
@@ -176,12 +65,9 @@ private:
         bool isObject = false;
     };
 
-    [[nodiscard]] QByteArrayView tokenOf(const Node &node) const { return m_text.sliced(node.offset, node.size); }
-
-    bool put(quint32 index)
+    bool put(Token index)
     {
-        const auto &node = m_nodes[index];
-        const auto token = tokenOf(node);
+        const auto token = m_json.token(index);
         switch (token.front()) {
         case '{':
             m_result.bytes += '{';
@@ -189,10 +75,10 @@ private:
             return true;
         case '[':
             m_result.bytes += '[';
-            m_open.push_back({.items = elementsOf(index)});
+            m_open.push_back({.items = childrenOf(index)});
             return true;
         case '"':
-            putString(charactersOf(token), node);
+            putString(charactersOf(token), token);
             return true;
         case 't':
         case 'f':
@@ -204,11 +90,11 @@ private:
         }
     }
 
-    void putString(const QByteArray &characters, const Node &node)
+    void putString(const QByteArray &characters, QByteArrayView token)
     {
         const auto from = m_result.bytes.size();
-        appendString(m_result.bytes, characters);
-        m_result.stringsRewritten += QByteArrayView(m_result.bytes).sliced(from) == tokenOf(node) ? 0 : 1;
+        jsonwrite::appendString(m_result.bytes, characters, jsonwrite::ShortEscapes::All); // as the broker escapes
+        m_result.stringsRewritten += QByteArrayView(m_result.bytes).sliced(from) == token ? 0 : 1;
     }
 
     bool putNumber(QByteArrayView token)
@@ -224,19 +110,24 @@ private:
         return true;
     }
 
-    std::vector<Item> elementsOf(quint32 array) const
+    static QByteArray charactersOf(QByteArrayView token)
+    {
+        return jsonstring::unescape(token, jsonstring::LoneSurrogate::Keep); // the broker has refused those already
+    }
+
+    std::vector<Item> childrenOf(Token container) const
     {
         std::vector<Item> items;
-        for (auto at = array + 1; at < m_nodes[array].next; at = m_nodes[at].next)
-            items.push_back({.key = {}, .value = at});
+        m_json.forEach(container, [&](Token name, Token value) {
+            items.push_back({.key = name == value ? QByteArray() : charactersOf(m_json.token(name)), .value = value});
+            return true;
+        });
         return items;
     }
 
-    std::vector<Item> membersOf(quint32 object)
+    std::vector<Item> membersOf(Token object)
     {
-        std::vector<Item> items;
-        for (auto at = object + 1; at < m_nodes[object].next; at = m_nodes[at + 1].next)
-            items.push_back({.key = charactersOf(tokenOf(m_nodes[at])), .value = at + 1});
+        auto items = childrenOf(object);
         if (!std::ranges::is_sorted(items, {}, &Item::key)) {
             m_result.keysMoved = true;
             std::ranges::stable_sort(items, {}, &Item::key);
@@ -256,8 +147,7 @@ private:
         return kept;
     }
 
-    QByteArrayView m_text;
-    std::vector<Node> m_nodes;
+    const JsonIndex &m_json;
     std::vector<Frame> m_open;
     Broker::Normalised m_result;
 };
@@ -268,7 +158,8 @@ std::optional<Broker::Normalised> storedByCpp(QByteArrayView payload)
 {
     if (payload.size() >= std::numeric_limits<qint32>::max() || refusalOf(payload, Generation::Cpp015))
         return std::nullopt;
-    return Writer(payload).run();
+    const auto json = JsonIndex::ofView(payload);
+    return json ? Writer(*json).run() : std::nullopt;
 }
 
 Broker::Normaliser normaliserOf(Generation generation)
@@ -278,21 +169,17 @@ Broker::Normaliser normaliserOf(Generation generation)
 
 qsizetype firstOverflow(QByteArrayView payload)
 {
-    for (qsizetype at = 0; at < payload.size();) {
-        const char c = payload[at];
-        if (c != '"' && c != '-' && (c < '0' || c > '9')) {
-            ++at;
-            continue;
-        }
-        const auto size = tokenSize(payload, at);
+    qsizetype found = -1;
+    auto sink = [&](JsonTokenKind kind, qsizetype offset, qsizetype size) {
+        if (kind != JsonTokenKind::Number || found >= 0)
+            return;
         // The largest double has 309 digits: most numbers need no look.
-        const bool mayOverflow = c != '"'
-            && (size > 300 || payload.sliced(at, size).contains('e') || payload.sliced(at, size).contains('E'));
-        if (mayOverflow && !storedNumber(payload.sliced(at, size)))
-            return at;
-        at += size;
-    }
-    return -1;
+        const auto number = payload.sliced(offset, size);
+        if ((size > 300 || number.contains('e') || number.contains('E')) && !storedNumber(number))
+            found = offset;
+    };
+    static_cast<void>(JsonScanner(payload, sink).run());
+    return found;
 }
 
 } // namespace dlo::queen

@@ -82,7 +82,6 @@ struct Expression
 
     //! A query counts as Value where it is singular.
     [[nodiscard]] bool isValue() const;
-    [[nodiscard]] bool isComparison() const { return kind >= Kind::Equal && kind <= Kind::GreaterOrEqual; }
 };
 
 } // namespace dlo::jsonpath

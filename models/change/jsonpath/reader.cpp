@@ -3,7 +3,7 @@
 
 #include "change/jsonpath/reader.h"
 
-#include <cstring>
+#include "json/jsonstring.h"
 
 namespace dlo::jsonpath {
 
@@ -85,60 +85,20 @@ std::optional<QByteArray> Reader::string()
     return std::nullopt;
 }
 
+//! As in JSON, except that only the enclosing quote is escaped and a lone surrogate is a fault (section 2.3.1.1).
 bool Reader::escape(QByteArray &out, char quote)
 {
-    static constexpr const char *simple = "bftnr/\\";
-    static constexpr const char *meaning = "\b\f\t\n\r/\\";
-    const char c = peek(1);
-    if (c == 'u') {
-        return unicodeEscape(out);
-    }
-    if (c == quote) {
-        out += c;
-    } else if (const char *const found = c == '\0' ? nullptr : std::strchr(simple, c); found != nullptr) {
-        out += meaning[found - simple];
-    } else {
-        return fail();
-    }
-    m_at += 2;
-    return true;
-}
-
-std::optional<char32_t> Reader::hexUnit(qsizetype at) const
-{
-    if (at + 6 > m_text.size() || m_text[at] != '\\' || m_text[at + 1] != 'u') {
-        return std::nullopt;
-    }
-    char32_t result = 0;
-    for (const char c : m_text.sliced(at + 2, 4)) {
-        const char lower = char(c | 0x20);
-        if (!isDigit(c) && (lower < 'a' || lower > 'f')) {
-            return std::nullopt;
-        }
-        result = result * 16 + char32_t(isDigit(c) ? c - '0' : lower - 'a' + 10);
-    }
-    return result;
-}
-
-//! Half of a pair alone is a fault (section 2.3.1.1), other than in JSON.
-bool Reader::unicodeEscape(QByteArray &out)
-{
-    const auto first = hexUnit(m_at);
-    if (!first || (*first >= 0xdc00 && *first < 0xe000)) {
-        return fail();
-    }
-    if (*first < 0xd800 || *first >= 0xe000) {
-        out += QString(QChar(char16_t(*first))).toUtf8();
-        m_at += 6;
+    if (peek(1) == quote) {
+        out += quote;
+        m_at += 2;
         return true;
     }
-    const auto second = hexUnit(m_at + 6);
-    if (!second || *second < 0xdc00 || *second >= 0xe000) {
+    const auto found = jsonstring::readEscape(m_text.sliced(m_at));
+    if (found.size == 0 || found.isLoneSurrogate() || peek(1) == '"') {
         return fail();
     }
-    const char32_t character = 0x10000 + ((*first - 0xd800) << 10U) + (*second - 0xdc00);
-    out += QString::fromUcs4(&character, 1).toUtf8();
-    m_at += 12;
+    out += jsonstring::resolveEscapes(m_text.sliced(m_at, found.size), jsonstring::LoneSurrogate::Keep);
+    m_at += found.size;
     return true;
 }
 

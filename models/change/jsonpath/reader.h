@@ -51,9 +51,7 @@ public:
     bool fail() { return fail(ChangeError::Code::BadPath, m_at); }
 
 private:
-    [[nodiscard]] std::optional<char32_t> hexUnit(qsizetype at) const;
     bool escape(QByteArray &out, char quote);
-    bool unicodeEscape(QByteArray &out);
     qsizetype digits();
 
     QByteArrayView m_text;

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "change/jsonindex.h"
+#include "json/jsonindex.h"
 #include "change/jsonpath/query.h"
 #include "change/refusal.h"
 #include "change/work.h"

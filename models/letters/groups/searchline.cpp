@@ -4,6 +4,7 @@
 #include "letters/groups/searchline.h"
 
 #include "change/exactstring.h"
+#include "json/jsonwrite.h"
 #include "letters/errorsignature.h"
 #include "letters/search/searchlexer.h"
 #include "letters/search/searchnode.h"
@@ -58,12 +59,7 @@ QString withEscapes(const QString &token)
     QString result;
     for (const char32_t c : token.toUcs4()) {
         const QString character = QString::fromUcs4(&c, 1);
-        if (!isHidden(c)) {
-            result += character;
-            continue;
-        }
-        for (const QChar unit : character)
-            result += u"\\u%1"_s.arg(uint(unit.unicode()), 4, 16, QChar(u'0'));
+        result += isHidden(c) ? QString::fromLatin1(jsonwrite::unicodeEscapes(character)) : character;
     }
     return result;
 }

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "change/exactstring.h"
-#include "change/jsonindex.h"
+#include "json/jsonindex.h"
 #include "change/jsonpath/query.h"
 #include "change/jsonpath/select.h"
 #include "change/pointerpath.h"

@@ -6,7 +6,7 @@
 #include "change/exactstring.h"
 #include "change/jsondecimal.h"
 #include "change/jsonequal.h"
-#include "change/jsonindex.h"
+#include "json/jsonindex.h"
 
 #include <algorithm>
 #include <compare>
@@ -67,7 +67,7 @@ bool JsonTest::holds(QByteArrayView payload) const
 {
     if (!mayHold(payload))
         return false;
-    const auto document = JsonIndex::of(QByteArray::fromRawData(payload.data(), payload.size()));
+    const auto document = JsonIndex::ofView(payload);
     return document && jsonplace::anyAt(*document, m_place, [&](Token value) {
                return m_is == Is::There || (!document->isContainer(value) && fits(document->token(value)));
            });

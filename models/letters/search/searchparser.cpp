@@ -4,7 +4,7 @@
 #include "letters/search/searchparser.h"
 
 #include "change/exactstring.h"
-#include "change/jsonindex.h"
+#include "json/jsonindex.h"
 #include "change/jsonpath/parser.h"
 #include "letters/search/lettersearch.h"
 #include "letters/search/searchnumbers.h"

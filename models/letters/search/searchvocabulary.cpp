@@ -4,7 +4,7 @@
 #include "letters/search/searchvocabulary.h"
 
 #include "change/exactstring.h"
-#include "change/jsonindex.h"
+#include "json/jsonindex.h"
 #include "change/pointerpath.h"
 #include "letters/errorsignature.h"
 #include "letters/search/searchlexer.h"

@@ -3,10 +3,11 @@
 
 #include "letters/search/textpattern.h"
 
+#include "json/jsonstring.h"
+
 #include <QChar>
 
 #include <algorithm>
-#include <string_view>
 
 using namespace Qt::StringLiterals;
 
@@ -25,29 +26,6 @@ bool isAscii(QByteArrayView bytes)
 bool isAscii(QStringView text)
 {
     return std::ranges::all_of(text, [](QChar c) { return c.unicode() < 0x80; });
-}
-
-int hexDigit(char c)
-{
-    if (c >= '0' && c <= '9')
-        return c - '0';
-    const char folded = asciiLower(c);
-    return folded >= 'a' && folded <= 'f' ? folded - 'a' + 10 : -1;
-}
-
-//! The unit of a "\uXXXX" at \a at; -1: there is none.
-int unitAt(QByteArrayView bytes, qsizetype at)
-{
-    if (bytes.size() - at < 6 || bytes[at] != '\\' || bytes[at + 1] != 'u')
-        return -1;
-    int unit = 0;
-    for (qsizetype i = at + 2; i < at + 6; ++i) {
-        const int digit = hexDigit(bytes[i]);
-        if (digit < 0)
-            return -1;
-        unit = unit * 16 + digit;
-    }
-    return unit;
 }
 
 QRegularExpression expressionOf(const QString &text, TextPattern::Kind kind)
@@ -124,29 +102,7 @@ bool TextPattern::isIn(QByteArrayView bytes) const
 
 QByteArray withoutJsonEscapes(QByteArrayView bytes)
 {
-    constexpr std::string_view written = "\"\\/bfnrt";
-    constexpr std::string_view meant = "\"\\/\b\f\n\r\t";
-    QByteArray result;
-    result.reserve(bytes.size());
-    for (qsizetype at = 0; at < bytes.size();) {
-        if (bytes[at] != '\\' || at + 1 == bytes.size()) {
-            result.append(bytes[at++]);
-            continue;
-        }
-        if (const int unit = unitAt(bytes, at); unit >= 0) {
-            char16_t units[2] = {char16_t(unit), 0};
-            const int low = QChar::isHighSurrogate(char32_t(unit)) ? unitAt(bytes, at + 6) : -1;
-            const bool pair = low >= 0 && QChar::isLowSurrogate(char32_t(low));
-            units[1] = pair ? char16_t(low) : u'\0';
-            result.append(QStringView(units, pair ? 2 : 1).toUtf8());
-            at += pair ? 12 : 6;
-            continue;
-        }
-        const auto escape = written.find(bytes[at + 1]);
-        result.append(escape == std::string_view::npos ? bytes[at] : meant[escape]);
-        at += escape == std::string_view::npos ? 1 : 2;
-    }
-    return result;
+    return jsonstring::resolveEscapes(bytes, jsonstring::LoneSurrogate::Replace);
 }
 
 } // namespace dlo

@@ -45,7 +45,7 @@ QByteArray fullName(const QByteArray &name, const QByteArray &space)
 
 auto bad(const JsonValues &json, JsonValues::Index i)
 {
-    return problem(Code::BadSchema, json.offset(i));
+    return problem(Code::BadSchema, json.begin(i));
 }
 
 } // namespace
@@ -125,11 +125,10 @@ AvroSchema::TypeResult AvroSchema::named(const JsonValues &json, Index i, const 
 AvroSchema::TypeResult AvroSchema::readUnion(const JsonValues &json, Index i, const QByteArray &space, int depth)
 {
     Type type{.kind = AvroType::Union, .name = "union"};
-    auto at = json.count(i) == 0 ? std::nullopt : std::optional(JsonValues::firstChild(i));
-    for (; at; at = json.after(*at)) {
-        const auto branch = read(json, *at, space, depth + 1);
+    for (const auto at : json.children(i)) {
+        const auto branch = read(json, at, space, depth + 1);
         if (!branch || m_types[*branch].kind == AvroType::Union) {
-            return branch ? TypeResult(bad(json, *at)) : branch;
+            return branch ? TypeResult(bad(json, at)) : branch;
         }
         type.types.push_back(*branch);
     }
@@ -188,12 +187,11 @@ AvroSchema::TypeResult AvroSchema::readNamed(const JsonValues &json, Index i, Av
     if (!symbols || !json.isArray(*symbols)) {
         return bad(json, i);
     }
-    auto at = json.count(*symbols) == 0 ? std::nullopt : std::optional(JsonValues::firstChild(*symbols));
-    for (; at; at = json.after(*at)) {
-        if (!json.isString(*at)) {
-            return bad(json, *at);
+    for (const auto at : json.children(*symbols)) {
+        if (!json.isString(at)) {
+            return bad(json, at);
         }
-        m_types[type].names.push_back(json.string(*at));
+        m_types[type].names.push_back(json.string(at));
     }
     return type;
 }
@@ -205,12 +203,11 @@ AvroSchema::TypeResult AvroSchema::readFields(const JsonValues &json, Index i, s
     if (!fields || !json.isArray(*fields)) {
         return bad(json, i);
     }
-    auto at = json.count(*fields) == 0 ? std::nullopt : std::optional(JsonValues::firstChild(*fields));
-    for (; at; at = json.after(*at)) {
-        const auto name = json.memberString(*at, "name");
-        const auto typeAt = json.member(*at, "type");
+    for (const auto at : json.children(*fields)) {
+        const auto name = json.memberString(at, "name");
+        const auto typeAt = json.member(at, "type");
         if (!name || !typeAt) {
-            return bad(json, *at);
+            return bad(json, at);
         }
         const auto type = read(json, *typeAt, space, depth + 1);
         if (!type) {

@@ -1,49 +1,24 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "payload/decode/binaryjson.h"
-#include "payload/decode/bytereader.h"
+#include "payload/decode/binaryreader.h"
 #include "payload/decode/bsonsink.h"
 #include "payload/decode/bsonvalues.h"
-#include "payload/decode/jsonwriter.h"
 #include "json/utf8.h"
-
-#include <bit>
 
 namespace dlo::codec {
 
 namespace {
 
 //! Reads one document; bsonspec.org, version 1.1.
-class BsonReader
+class BsonReader : BinaryReader
 {
 public:
-    BsonReader(QByteArrayView bytes, qsizetype limit)
-        : m_out(limit)
-        , m_reader(bytes)
-    { }
+    using BinaryReader::BinaryReader;
 
-    DecodeResult run()
-    {
-        if (!document(false, 0)) {
-            return problem(m_code, m_reader.offset(), m_out.take());
-        }
-        if (m_out.isFull()) {
-            return shown(m_out.take(), true);
-        }
-        if (!m_reader.atEnd()) {
-            return problem(Code::TrailingBytes, m_reader.offset(), m_out.take());
-        }
-        return Decoded{.bytes = m_out.take(), .reversal = m_dollar ? Reversal::None : Reversal::SameContent};
-    }
+    DecodeResult run() { return finish(document(false, 0)); }
 
 private:
-    bool fail(Code code)
-    {
-        m_code = code;
-        return false;
-    }
-
     bool document(bool isArray, int depth)
     {
         if (depth > decoder::maxNesting) {
@@ -100,7 +75,7 @@ private:
     {
         switch (type) {
         case 0x01:
-            return number();
+            return number<double>(m_out, m_reader.little<quint64>());
         case 0x02:
             return string();
         case 0x03:
@@ -114,9 +89,9 @@ private:
             m_out.null();
             return true;
         case 0x10:
-            return integer();
+            return number<qint32>(m_out, m_reader.little<qint32>());
         case 0x12:
-            return longInteger();
+            return use(m_reader.little<qint64>(), [&](qint64 whole) { writeLong(m_out, whole); });
         default:
             return extended(type, depth);
         }
@@ -135,7 +110,7 @@ private:
             done = objectId();
             break;
         case 0x09:
-            done = date();
+            done = use(m_reader.little<qint64>(), [&](qint64 ms) { writeDate(m_out, ms); });
             break;
         case 0x0b:
             done = regularExpression();
@@ -214,36 +189,6 @@ private:
         return true;
     }
 
-    bool number()
-    {
-        const auto bits = m_reader.little<quint64>();
-        if (!bits) {
-            return fail(Code::Truncated);
-        }
-        m_out.number(std::bit_cast<double>(*bits));
-        return true;
-    }
-
-    bool integer()
-    {
-        const auto number = m_reader.little<qint32>();
-        if (!number) {
-            return fail(Code::Truncated);
-        }
-        m_out.integer(*number);
-        return true;
-    }
-
-    bool longInteger()
-    {
-        const auto number = m_reader.little<qint64>();
-        if (!number) {
-            return fail(Code::Truncated);
-        }
-        writeLong(m_out, *number);
-        return true;
-    }
-
     bool binary()
     {
         const auto size = m_reader.little<qint32>();
@@ -270,22 +215,7 @@ private:
 
     bool objectId()
     {
-        const auto id = m_reader.take(12);
-        if (!id) {
-            return fail(Code::Truncated);
-        }
-        m_out.member("$oid", id->toByteArray().toHex());
-        return true;
-    }
-
-    bool date()
-    {
-        const auto ms = m_reader.little<qint64>();
-        if (!ms) {
-            return fail(Code::Truncated);
-        }
-        writeDate(m_out, *ms);
-        return true;
+        return use(m_reader.take(12), [&](QByteArrayView id) { m_out.member("$oid", id.toByteArray().toHex()); });
     }
 
     bool regularExpression()
@@ -366,11 +296,6 @@ private:
         writeDecimal(m_out, {.high = *high, .low = *low});
         return true;
     }
-
-    JsonWriter m_out;
-    ByteReader m_reader;
-    bool m_dollar = false; //!< a key that could be taken for one of Extended JSON
-    Code m_code = Code::Malformed;
 };
 
 DecodeResult bsonToJson(QByteArrayView bytes, qsizetype limit)
@@ -380,11 +305,7 @@ DecodeResult bsonToJson(QByteArrayView bytes, qsizetype limit)
 
 EncodeResult jsonToBson(QByteArrayView text, FloatForm /*form*/)
 {
-    const auto json = JsonValues::parse(text);
-    if (!json) {
-        return std::unexpected(json.error());
-    }
-    return writeBson(*json);
+    return JsonValues::parse(text).and_then(writeBson);
 }
 
 } // namespace

@@ -28,7 +28,7 @@ public:
     EncodeResult run()
     {
         if (!m_json.isObject(0)) {
-            return problem(Code::BadValue, m_json.offset(0));
+            return problem(Code::BadValue, m_json.begin(0));
         }
         if (!document(0, 0)) {
             return problem(m_code, m_offset);
@@ -40,7 +40,7 @@ private:
     bool fail(Code code, Index i)
     {
         m_code = code;
-        m_offset = m_json.offset(i);
+        m_offset = m_json.begin(i);
         return false;
     }
 
@@ -71,17 +71,14 @@ private:
         fixed(qint32(0));
         const bool isArray = m_json.isArray(i);
         qsizetype number = 0;
-        auto at = m_json.count(i) == 0 ? std::nullopt : std::optional(JsonValues::firstChild(i));
-        while (at) {
-            const auto value = *at + (isArray ? 0 : 2);
-            const auto name = isArray ? QByteArray::number(number++) : keyOf(*at);
+        for (const auto at : m_json.children(i)) {
+            const auto name = isArray ? QByteArray::number(number++) : keyOf(at);
             if (name.contains('\0')) {
-                return fail(Code::BadValue, *at);
+                return fail(Code::BadValue, at);
             }
-            if (!element(name, value, depth)) {
+            if (!element(name, isArray ? at : at + 2, depth)) {
                 return false;
             }
-            at = m_json.after(value);
         }
         m_bytes += '\0';
         return patch(begin, i);
@@ -118,7 +115,7 @@ private:
             string(m_json.string(i));
             return 0x02;
         case JsonTokenKind::Literal:
-            return literal(m_json.raw(i));
+            return literal(m_json.token(i));
         case JsonTokenKind::Number:
             return number(i);
         case JsonTokenKind::OpenArray:
@@ -126,7 +123,7 @@ private:
         default:
             break;
         }
-        if (m_json.count(i) > 0 && m_json.string(JsonValues::firstChild(i)).startsWith('$')) {
+        if (!m_json.isEmpty(i) && m_json.string(i + 1).startsWith('$')) {
             const auto begin = m_bytes.size();
             if (const auto type = extended(i, depth); type != 0 || m_code != Code::NotThis) {
                 return type;
@@ -155,7 +152,7 @@ private:
             fixed(*whole);
             return 0x12;
         }
-        const auto digits = m_json.raw(i);
+        const auto digits = m_json.token(i);
         const bool isWhole = std::ranges::none_of(digits, [](char c) { return c == '.' || c == 'e' || c == 'E'; });
         const auto real = isWhole ? std::nullopt : toDouble(digits);
         if (!real) {
@@ -186,12 +183,13 @@ private:
     //! A value of Extended JSON; 0 when the object is none, and an ordinary document then.
     quint8 extended(Index i, int depth)
     {
-        const auto name = m_json.string(JsonValues::firstChild(i));
-        const auto first = JsonValues::firstChild(i) + 2;
-        if (m_json.count(i) == 2) {
+        const auto name = m_json.string(i + 1);
+        const auto first = i + 3;
+        const auto count = m_json.children(i).size();
+        if (count == 2) {
             return name == "$code" ? scopedCode(i, depth) : 0;
         }
-        if (m_json.count(i) != 1) {
+        if (count != 1) {
             return 0;
         }
         if (name == "$undefined") {
@@ -247,7 +245,7 @@ private:
             return fits ? 0x12 : 0;
         }
         if (name == "$numberDouble") {
-            const auto real = toDouble(text == "NaN" ? "nan" : QByteArrayView(text));
+            const auto real = toDouble(text);
             fixed(std::bit_cast<quint64>(real.value_or(0)));
             return real ? 0x01 : 0;
         }

@@ -1,14 +1,13 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "payload/decode/binaryjson.h"
-#include "payload/decode/bytereader.h"
-#include "payload/decode/cborsink.h"
-#include "payload/decode/jsonwriter.h"
+#include "payload/decode/binaryreader.h"
+#include "payload/decode/binarywriter.h"
 
 #include <QFloat16>
 
 #include <bit>
+#include <cmath>
 
 namespace dlo::codec {
 
@@ -18,27 +17,12 @@ constexpr quint8 indefinite = 31;
 constexpr quint8 endMark = 0xff;
 
 //! Reads one data item; RFC 8949, section 3.
-class CborReader
+class CborReader : BinaryReader
 {
 public:
-    CborReader(QByteArrayView bytes, qsizetype limit)
-        : m_reader(bytes)
-        , m_out(limit)
-    { }
+    using BinaryReader::BinaryReader;
 
-    DecodeResult run()
-    {
-        if (!item(m_out, 0)) {
-            return problem(m_code, m_reader.offset(), m_out.take());
-        }
-        if (m_out.isFull()) {
-            return shown(m_out.take(), true);
-        }
-        if (!m_reader.atEnd()) {
-            return problem(Code::TrailingBytes, m_reader.offset(), m_out.take());
-        }
-        return Decoded{.bytes = m_out.take(), .reversal = m_dollar ? Reversal::None : Reversal::SameContent};
-    }
+    DecodeResult run() { return finish(item(m_out, 0)); }
 
 private:
     struct Head
@@ -47,12 +31,6 @@ private:
         quint8 info;
         quint64 argument;
     };
-
-    bool fail(Code code)
-    {
-        m_code = code;
-        return false;
-    }
 
     std::optional<Head> head()
     {
@@ -194,7 +172,7 @@ private:
     {
         out.openObject();
         for (quint64 i = 0; goesOn(h, i); ++i) {
-            if (!key(out, depth + 1) || !item(out, depth + 1)) {
+            if (!key(out, [&](JsonWriter &inner) { return item(inner, depth + 1); }) || !item(out, depth + 1)) {
                 return false;
             }
             if (out.isFull()) {
@@ -202,27 +180,6 @@ private:
             }
         }
         out.closeObject();
-        return true;
-    }
-
-    bool key(JsonWriter &out, int depth)
-    {
-        // Escapes in escapes double with each level.
-        if (m_keys == mostKeysInKeys) {
-            return fail(Code::TooDeep);
-        }
-        JsonWriter inner(out.limit());
-        ++m_keys;
-        if (!item(inner, depth)) {
-            return false;
-        }
-        --m_keys;
-        if (inner.json().startsWith('"') && !inner.isFull()) {
-            m_dollar = m_dollar || inner.json().startsWith("\"$");
-            out.rawKey(inner.json());
-        } else {
-            out.key(keyPrefix.toByteArray() + inner.json());
-        }
         return true;
     }
 
@@ -264,12 +221,87 @@ private:
             return true;
         }
     }
+};
 
-    ByteReader m_reader;
-    JsonWriter m_out;
-    int m_keys = 0;
-    bool m_dollar = false; //!< a key that could be taken for one of ours
-    Code m_code = Code::Malformed;
+//! Writes the fewest bytes; for floating-point numbers see FloatForm.
+class CborWriter : public BinaryWriter<CborWriter>
+{
+public:
+    void null() { m_bytes += char(0xf6); }
+    void boolean(bool value) { m_bytes += char(value ? 0xf5 : 0xf4); }
+    bool integer(bool negative, quint64 magnitude)
+    {
+        const bool below = negative && magnitude > 0;
+        head(below ? 1 : 0, below ? magnitude - 1 : magnitude);
+        return true;
+    }
+    void number(double value)
+    {
+        const auto narrow = float(value);
+        const bool isNarrow = std::isnan(value) || double(narrow) == value;
+        const auto half = qfloat16(narrow);
+        if (m_form == FloatForm::Double || !isNarrow) {
+            fixed(0xfb, std::bit_cast<quint64>(std::isnan(value) ? std::nan("") : value));
+        } else if (std::isnan(value)) {
+            fixed(0xf9, quint16(0x7e00));
+        } else if (float(half) == narrow) {
+            fixed(0xf9, std::bit_cast<quint16>(half));
+        } else {
+            fixed(0xfa, std::bit_cast<quint32>(narrow));
+        }
+    }
+    void text(QByteArrayView text)
+    {
+        head(3, quint64(text.size()));
+        m_bytes += text;
+    }
+    void bytes(QByteArrayView bytes)
+    {
+        head(2, quint64(bytes.size()));
+        m_bytes += bytes;
+    }
+    void array(quint32 count) { head(4, count); }
+    void map(quint32 count) { head(5, count); }
+
+    std::expected<bool, DecodeProblem> special(const JsonValues &json, const std::vector<Index> &keys, int depth)
+    {
+        const auto name = json.string(keys[0]);
+        const auto first = keys[0] + 2;
+        if (name == "$tag" && keys.size() == 2 && json.string(keys[1]) == "value") {
+            bool fits = false;
+            if (const auto tag = json.token(first).toULongLong(&fits); fits) {
+                head(6, tag);
+                return value(json, keys[1] + 2, depth + 1).transform([] { return true; });
+            }
+        }
+        if (name == "$undefined" && keys.size() == 1 && json.token(first) == "true") {
+            m_bytes += char(0xf7);
+            return true;
+        }
+        const auto simple = name == "$simple" && keys.size() == 1 ? json.integer(first).value_or(-1) : -1;
+        const bool known = (simple >= 0 && simple < 20) || (simple > 31 && simple < 256);
+        if (known) {
+            head(7, quint64(simple));
+        }
+        return known;
+    }
+
+private:
+    void head(int major, quint64 argument)
+    {
+        const int first = major << 5;
+        if (argument < 24) {
+            m_bytes += char(first | int(argument));
+        } else if (argument <= 0xff) {
+            fixed(first | 24, quint8(argument));
+        } else if (argument <= 0xffff) {
+            fixed(first | 25, quint16(argument));
+        } else if (argument <= 0xffffffff) {
+            fixed(first | 26, quint32(argument));
+        } else {
+            fixed(first | 27, argument);
+        }
+    }
 };
 
 DecodeResult cborToJson(QByteArrayView bytes, qsizetype limit)
@@ -277,17 +309,11 @@ DecodeResult cborToJson(QByteArrayView bytes, qsizetype limit)
     return CborReader(bytes, limit).run();
 }
 
-EncodeResult jsonToCbor(QByteArrayView text, FloatForm form)
-{
-    const auto json = JsonValues::parse(text);
-    return json ? writeCbor(*json, form) : std::unexpected(json.error());
-}
-
 } // namespace
 
 const BinaryJson &cbor()
 {
-    static constexpr BinaryJson format{.toJson = cborToJson, .toBinary = jsonToCbor};
+    static constexpr BinaryJson format{.toJson = cborToJson, .toBinary = CborWriter::write};
     return format;
 }
 

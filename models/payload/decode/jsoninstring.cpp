@@ -7,23 +7,16 @@
 #include "payload/decode/respell.h"
 #include "json/jsonstring.h"
 #include "json/jsontext.h"
+#include "json/jsonwrite.h"
 #include "json/utf8.h"
 
 #include <QMap>
-#include <QStringView>
+
+#include <array>
 
 namespace dlo::codec {
 
 namespace {
-
-//! UTF-16 unit of the escape \uXXXX at the beginning of \a escape, or nothing when it is not such an escape.
-std::optional<char16_t> unicodeEscape(QByteArrayView escape)
-{
-    if (escape.size() < 6 || escape[0] != '\\' || escape[1] != 'u') {
-        return std::nullopt;
-    }
-    return char16_t(QByteArray::fromRawData(escape.data() + 2, 4).toUShort(nullptr, 16));
-}
 
 //! One character in the text between the quotes of a valid JSON string.
 SpelledUnit unitAt(QByteArrayView inner, qsizetype at)
@@ -33,25 +26,15 @@ SpelledUnit unitAt(QByteArrayView inner, qsizetype at)
         const int length = std::max(utf8::sequenceLength(rest.begin(), rest.end()), 1);
         return {.spelled = length, .meant = length};
     }
-    const auto unit = unicodeEscape(rest);
-    if (!unit) {
-        return {.spelled = 2, .meant = 1};
-    }
-    if (QChar::isHighSurrogate(*unit)) {
-        return {.spelled = 12, .meant = 4};
-    }
-    return {.spelled = 6, .meant = *unit < 0x80 ? 1 : *unit < 0x800 ? 2 : 3};
+    const auto escape = jsonstring::readEscape(rest);
+    std::array<char, 4> bytes{};
+    return {.spelled = escape.size, .meant = utf8::write(bytes.data(), escape.code) - bytes.data()};
 }
 
 QByteArray unicodeEscaped(QByteArrayView character, bool upper)
 {
-    QByteArray escaped;
-    const auto utf16 = QString::fromUtf8(character);
-    for (const QChar unit : utf16) {
-        const auto hex = QByteArray::number(unit.unicode(), 16).rightJustified(4, '0');
-        escaped += "\\u" + (upper ? hex.toUpper() : hex);
-    }
-    return escaped;
+    const auto escaped = jsonwrite::unicodeEscapes(utf8::toString(character));
+    return upper ? escaped.toUpper().replace('U', 'u') : escaped;
 }
 
 //! How a string writes its characters.
@@ -98,19 +81,9 @@ private:
         if (const auto known = m_escapes.constFind(c); known != m_escapes.constEnd()) {
             return *known;
         }
-        switch (c) {
-        case '"':
-        case '\\':
-            return QByteArray("\\") + c;
-        case '\n':
-            return "\\n";
-        case '\r':
-            return "\\r";
-        case '\t':
-            return "\\t";
-        default:
-            return quint8(c) < 0x20 ? unicodeEscaped(character, m_upper) : QByteArray(1, c);
-        }
+        QByteArray escaped;
+        jsonwrite::appendEscaped(escaped, character, jsonwrite::ShortEscapes::WhiteSpace);
+        return escaped.startsWith("\\u") ? unicodeEscaped(character, m_upper) : escaped;
     }
 
     QMap<char, QByteArray> m_escapes; //!< of ASCII
@@ -142,11 +115,11 @@ DecodeResult decodeJsonString(QByteArrayView json, qsizetype limit)
     if (!token) {
         return std::unexpected(token.error());
     }
-    const auto text = json.sliced(token->offset, token->size);
-    if (const auto lone = jsontext::firstLoneSurrogate(json); lone >= 0) {
-        return problem(Code::BadCharacter, lone, jsontext::unescape(text));
+    auto text = jsonstring::unescape(json.sliced(token->offset, token->size), jsonstring::LoneSurrogate::Replace);
+    if (const auto lone = jsonstring::firstLoneSurrogate(json); lone >= 0) {
+        return problem(Code::BadCharacter, lone, std::move(text));
     }
-    Decoded decoded{.bytes = jsontext::unescape(text)};
+    Decoded decoded{.bytes = std::move(text)};
     if (decoded.bytes.size() > limit) {
         decoded.bytes.truncate(limit);
         decoded.cutAtLimit = true;

@@ -11,73 +11,41 @@ namespace dlo::codec {
 
 std::expected<JsonValues, DecodeProblem> JsonValues::parse(QByteArrayView text)
 {
-    auto tokens = jsontext::tokenize(text);
-    if (!tokens) {
-        return problem(Code::NotJson, tokens.error().offset);
+    auto index = ofView(text);
+    if (!index) {
+        return problem(Code::NotJson, index.error().offset);
     }
-    if (const auto lone = jsontext::firstLoneSurrogate(text); lone >= 0) {
+    if (const auto lone = jsonstring::firstLoneSurrogate(text); lone >= 0) {
         return problem(Code::BadValue, lone);
     }
-    return JsonValues(text, std::move(*tokens));
-}
-
-JsonValues::JsonValues(QByteArrayView text, std::vector<JsonToken> tokens)
-    : m_text(text)
-    , m_tokens(std::move(tokens))
-    , m_counts(m_tokens.size(), 0)
-    , m_ends(m_tokens.size())
-{
-    std::vector<Index> open;
-    for (Index i = 0; i < m_tokens.size(); ++i) {
-        m_ends[i] = i;
-        switch (m_tokens[i].kind) {
-        case JsonTokenKind::OpenArray:
-        case JsonTokenKind::OpenObject:
-            open.push_back(i);
-            break;
-        case JsonTokenKind::CloseArray:
-        case JsonTokenKind::CloseObject:
-            m_ends[open.back()] = i;
-            m_counts[open.back()] += i == open.back() + 1 ? 0 : 1;
-            open.pop_back();
-            break;
-        case JsonTokenKind::Comma:
-            ++m_counts[open.back()];
-            break;
-        default:
-            break;
-        }
-    }
-}
-
-QByteArrayView JsonValues::rawValue(Index i) const
-{
-    const auto &last = m_tokens[m_ends[i]];
-    return m_text.sliced(m_tokens[i].offset, last.offset + last.size - m_tokens[i].offset);
+    return JsonValues(std::move(*index));
 }
 
 QByteArray JsonValues::string(Index i) const
 {
-    return jsontext::unescape(raw(i));
+    return jsonstring::unescape(token(i), jsonstring::LoneSurrogate::Keep);
 }
 
-std::optional<JsonValues::Index> JsonValues::after(Index i) const
+std::vector<JsonValues::Index> JsonValues::children(Index i) const
 {
-    const auto next = m_ends[i] + 1;
-    return next < m_tokens.size() && kind(next) == JsonTokenKind::Comma ? std::optional(next + 1) : std::nullopt;
+    std::vector<Index> result;
+    forEach(i, [&](Index name, Index /*value*/) {
+        result.push_back(name);
+        return true;
+    });
+    return result;
 }
 
 std::optional<JsonValues::Index> JsonValues::member(Index object, QByteArrayView key) const
 {
-    if (!isObject(object) || count(object) == 0) {
-        return std::nullopt;
-    }
-    for (std::optional at = firstChild(object); at; at = after(*at + 2)) {
-        if (string(*at) == key) {
-            return *at + 2;
+    std::optional<Index> found;
+    forEach(object, [&](Index name, Index value) {
+        if (name != value && string(name) == key) {
+            found = value;
         }
-    }
-    return std::nullopt;
+        return !found;
+    });
+    return found;
 }
 
 std::optional<QByteArray> JsonValues::memberString(Index object, QByteArrayView key) const
@@ -89,9 +57,9 @@ std::optional<QByteArray> JsonValues::memberString(Index object, QByteArrayView 
 std::optional<qint64> JsonValues::integer(Index i) const
 {
     qint64 value = 0;
-    const auto digits = raw(i);
-    const auto [end, error] = std::from_chars(digits.begin(), digits.end(), value);
-    return error == std::errc() && end == digits.end() ? std::optional(value) : std::nullopt;
+    const auto digits = token(i);
+    const auto [stop, error] = std::from_chars(digits.begin(), digits.end(), value);
+    return error == std::errc() && stop == digits.end() ? std::optional(value) : std::nullopt;
 }
 
 } // namespace dlo::codec

@@ -3,6 +3,7 @@
 
 #include "payload/decode/jsonwriter.h"
 
+#include "json/jsonwrite.h"
 #include "json/utf8.h"
 
 #include <array>
@@ -14,34 +15,7 @@ namespace dlo::codec {
 QByteArray quotedJson(QByteArrayView text)
 {
     QByteArray quoted;
-    quoted.reserve(text.size() + 2);
-    quoted += '"';
-    for (const char c : text) {
-        switch (c) {
-        case '"':
-            quoted += "\\\"";
-            break;
-        case '\\':
-            quoted += "\\\\";
-            break;
-        case '\n':
-            quoted += "\\n";
-            break;
-        case '\r':
-            quoted += "\\r";
-            break;
-        case '\t':
-            quoted += "\\t";
-            break;
-        default:
-            if (static_cast<unsigned char>(c) < 0x20) {
-                quoted += "\\u00" + QByteArray(1, c).toHex();
-            } else {
-                quoted += c;
-            }
-        }
-    }
-    quoted += '"';
+    jsonwrite::appendString(quoted, text, jsonwrite::ShortEscapes::WhiteSpace);
     return quoted;
 }
 

@@ -1,78 +1,29 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "payload/decode/binaryjson.h"
-#include "payload/decode/bytereader.h"
-#include "payload/decode/messagepacksink.h"
-#include "payload/decode/jsonwriter.h"
+#include "payload/decode/binaryreader.h"
+#include "payload/decode/binarywriter.h"
 
 #include <bit>
+#include <cmath>
 
 namespace dlo::codec {
 
 namespace {
 
 //! Reads one object; the MessagePack specification, "Formats".
-class MessagePackReader
+class MessagePackReader : BinaryReader
 {
 public:
-    MessagePackReader(QByteArrayView bytes, qsizetype limit)
-        : m_reader(bytes)
-        , m_out(limit)
-    { }
+    using BinaryReader::BinaryReader;
 
-    DecodeResult run()
-    {
-        if (!item(m_out, 0)) {
-            return problem(m_code, m_reader.offset(), m_out.take());
-        }
-        if (m_out.isFull()) {
-            return shown(m_out.take(), true);
-        }
-        if (!m_reader.atEnd()) {
-            return problem(Code::TrailingBytes, m_reader.offset(), m_out.take());
-        }
-        return Decoded{.bytes = m_out.take(), .reversal = m_dollar ? Reversal::None : Reversal::SameContent};
-    }
+    DecodeResult run() { return finish(item(m_out, 0)); }
 
 private:
-    bool fail(Code code)
+    template <typename Number, typename Bits = Number>
+    bool big(JsonWriter &out)
     {
-        m_code = code;
-        return false;
-    }
-
-    template <typename T>
-    bool natural(JsonWriter &out)
-    {
-        const auto value = m_reader.big<T>();
-        if (!value) {
-            return fail(Code::Truncated);
-        }
-        out.natural(*value);
-        return true;
-    }
-
-    template <typename T>
-    bool integer(JsonWriter &out)
-    {
-        const auto value = m_reader.big<T>();
-        if (!value) {
-            return fail(Code::Truncated);
-        }
-        out.integer(*value);
-        return true;
-    }
-
-    template <typename Float, typename Bits>
-    bool number(JsonWriter &out)
-    {
-        const auto bits = m_reader.big<Bits>();
-        if (!bits) {
-            return fail(Code::Truncated);
-        }
-        out.number(double(std::bit_cast<Float>(*bits)));
-        return true;
+        return number<Number>(out, m_reader.big<Bits>());
     }
 
     //! A length of 1, 2 or 4 bytes.
@@ -126,25 +77,25 @@ private:
             out.boolean(tag == 0xc3);
             return true;
         case 0xca:
-            return number<float, quint32>(out);
+            return big<float, quint32>(out);
         case 0xcb:
-            return number<double, quint64>(out);
+            return big<double, quint64>(out);
         case 0xcc:
-            return natural<quint8>(out);
+            return big<quint8>(out);
         case 0xcd:
-            return natural<quint16>(out);
+            return big<quint16>(out);
         case 0xce:
-            return natural<quint32>(out);
+            return big<quint32>(out);
         case 0xcf:
-            return natural<quint64>(out);
+            return big<quint64>(out);
         case 0xd0:
-            return integer<qint8>(out);
+            return big<qint8>(out);
         case 0xd1:
-            return integer<qint16>(out);
+            return big<qint16>(out);
         case 0xd2:
-            return integer<qint32>(out);
+            return big<qint32>(out);
         case 0xd3:
-            return integer<qint64>(out);
+            return big<qint64>(out);
         case 0xd4:
         case 0xd5:
         case 0xd6:
@@ -181,22 +132,12 @@ private:
         if (tag >= 0xc7) {
             return extension(out, *size);
         }
-        const auto bytes = m_reader.take(*size);
-        if (!bytes) {
-            return fail(Code::Truncated);
-        }
-        out.binary(*bytes);
-        return true;
+        return use(m_reader.take(*size), [&](QByteArrayView bytes) { out.binary(bytes); });
     }
 
     bool string(JsonWriter &out, quint32 size)
     {
-        const auto text = m_reader.take(size);
-        if (!text) {
-            return fail(Code::Truncated);
-        }
-        out.text(*text);
-        return true;
+        return use(m_reader.take(size), [&](QByteArrayView text) { out.text(text); });
     }
 
     bool extension(JsonWriter &out, quint32 size)
@@ -230,40 +171,144 @@ private:
     {
         out.openObject();
         for (quint32 i = 0; i < count && !out.isFull(); ++i) {
-            if (!key(out, depth + 1) || !item(out, depth + 1)) {
+            if (!key(out, [&](JsonWriter &inner) { return item(inner, depth + 1); }) || !item(out, depth + 1)) {
                 return false;
             }
         }
         out.closeObject();
         return true;
     }
+};
 
-    bool key(JsonWriter &out, int depth)
+//! Writes the fewest bytes; for floating-point numbers see FloatForm.
+class MessagePackWriter : public BinaryWriter<MessagePackWriter>
+{
+public:
+    void null() { m_bytes += char(0xc0); }
+    void boolean(bool value) { m_bytes += char(value ? 0xc3 : 0xc2); }
+    bool integer(bool negative, quint64 magnitude)
     {
-        // Escapes in escapes double with each level.
-        if (m_keys == mostKeysInKeys) {
-            return fail(Code::TooDeep);
+        if (!negative) {
+            natural(magnitude);
+            return true;
         }
-        JsonWriter inner(out.limit());
-        ++m_keys;
-        if (!item(inner, depth)) {
+        if (magnitude > quint64(1) << 63U) {
             return false;
         }
-        --m_keys;
-        if (inner.json().startsWith('"') && !inner.isFull()) {
-            m_dollar = m_dollar || inner.json().startsWith("\"$");
-            out.rawKey(inner.json());
+        below(qint64(~magnitude + 1));
+        return true;
+    }
+    void number(double value)
+    {
+        const auto narrow = float(value);
+        if (m_form == FloatForm::Shortest && (std::isnan(value) || double(narrow) == value)) {
+            fixed(0xca, std::bit_cast<quint32>(narrow));
         } else {
-            out.key(keyPrefix.toByteArray() + inner.json());
+            fixed(0xcb, std::bit_cast<quint64>(value));
         }
+    }
+    void text(QByteArrayView text)
+    {
+        const auto size = quint32(text.size());
+        if (size < 32) {
+            m_bytes += char(0xa0U | size);
+        } else {
+            length(0xd9, size);
+        }
+        m_bytes += text;
+    }
+    void bytes(QByteArrayView bytes)
+    {
+        length(0xc4, quint32(bytes.size()));
+        m_bytes += bytes;
+    }
+    void array(quint32 count) { collection(0x90, 0xdc, count); }
+    void map(quint32 count) { collection(0x80, 0xde, count); }
+
+    std::expected<bool, DecodeProblem> special(const JsonValues &json, const std::vector<Index> &keys, int /*depth*/)
+    {
+        if (keys.size() != 2 || json.string(keys[0]) != "$ext") {
+            return false;
+        }
+        const auto type = json.integer(keys[0] + 2);
+        const auto data = fromBase64(json.memberString(keys[0] - 1, "base64"));
+        if (!type || *type < -128 || *type >= 128 || !data) {
+            return false;
+        }
+        extension(qint8(*type), *data);
         return true;
     }
 
-    ByteReader m_reader;
-    JsonWriter m_out;
-    int m_keys = 0;
-    bool m_dollar = false; //!< a key that could be taken for one of ours
-    Code m_code = Code::Malformed;
+private:
+    void natural(quint64 value)
+    {
+        if (value < 0x80) {
+            m_bytes += char(value);
+        } else if (value <= 0xff) {
+            fixed(0xcc, quint8(value));
+        } else if (value <= 0xffff) {
+            fixed(0xcd, quint16(value));
+        } else if (value <= 0xffffffff) {
+            fixed(0xce, quint32(value));
+        } else {
+            fixed(0xcf, value);
+        }
+    }
+
+    void below(qint64 value)
+    {
+        if (value >= -32) {
+            m_bytes += char(value);
+        } else if (value >= -128) {
+            fixed(0xd0, qint8(value));
+        } else if (value >= -32768) {
+            fixed(0xd1, qint16(value));
+        } else if (value >= -qint64(0x80000000)) {
+            fixed(0xd2, qint32(value));
+        } else {
+            fixed(0xd3, value);
+        }
+    }
+
+    //! The three widths of a length have tags one after the other.
+    void length(int first, quint32 size)
+    {
+        if (size <= 0xff) {
+            fixed(first, quint8(size));
+        } else if (size <= 0xffff) {
+            fixed(first + 1, quint16(size));
+        } else {
+            fixed(first + 2, size);
+        }
+    }
+
+    void collection(unsigned fix, int first, quint32 count)
+    {
+        if (count < 16) {
+            m_bytes += char(fix | count);
+        } else if (count <= 0xffff) {
+            fixed(first, quint16(count));
+        } else {
+            fixed(first + 1, count);
+        }
+    }
+
+    void extension(qint8 type, QByteArrayView data)
+    {
+        switch (data.size()) {
+        case 1:
+        case 2:
+        case 4:
+        case 8:
+        case 16:
+            m_bytes += char(0xd4 + std::countr_zero(quint64(data.size())));
+            break;
+        default:
+            length(0xc7, quint32(data.size()));
+        }
+        m_bytes += char(type);
+        m_bytes += data;
+    }
 };
 
 DecodeResult messagePackToJson(QByteArrayView bytes, qsizetype limit)
@@ -271,20 +316,11 @@ DecodeResult messagePackToJson(QByteArrayView bytes, qsizetype limit)
     return MessagePackReader(bytes, limit).run();
 }
 
-EncodeResult jsonToMessagePack(QByteArrayView text, FloatForm form)
-{
-    if (quint64(text.size()) > 0xffffffffU) {
-        return problem(Code::LimitReached, 0);
-    }
-    const auto json = JsonValues::parse(text);
-    return json ? writeMessagePack(*json, form) : std::unexpected(json.error());
-}
-
 } // namespace
 
 const BinaryJson &messagePack()
 {
-    static constexpr BinaryJson format{.toJson = messagePackToJson, .toBinary = jsonToMessagePack};
+    static constexpr BinaryJson format{.toJson = messagePackToJson, .toBinary = MessagePackWriter::write};
     return format;
 }
 

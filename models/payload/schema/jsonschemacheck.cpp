@@ -3,6 +3,8 @@
 
 #include "payload/schema/jsonschemacheck.h"
 
+#include "json/jsonpointer.h"
+#include "json/jsonstring.h"
 #include "payload/schema/pointerplaces.h"
 #include "payload/schema/schemajson.h"
 
@@ -43,38 +45,11 @@ QString toQString(std::string_view text)
     return QString::fromUtf8(text.data(), qsizetype(text.size()));
 }
 
-int depthOf(const std::vector<JsonToken> &tokens)
-{
-    int depth = 0;
-    int deepest = 0;
-    for (const auto &token : tokens) {
-        if (token.kind == JsonTokenKind::OpenObject || token.kind == JsonTokenKind::OpenArray)
-            deepest = std::max(deepest, ++depth);
-        else if (token.kind == JsonTokenKind::CloseObject || token.kind == JsonTokenKind::CloseArray)
-            --depth;
-    }
-    return deepest;
-}
-
-//! The half of a surrogate pair that the escape at \a at stands for; 0: it stands for something else.
-unsigned surrogateAt(QByteArrayView text, qsizetype at)
-{
-    if (text.size() - at < 6 || text[at] != '\\' || text[at + 1] != 'u')
-        return 0;
-    const auto unit = text.sliced(at + 2, 4).toUInt(nullptr, 16);
-    return unit >= 0xd800 && unit < 0xe000 ? unit : 0;
-}
-
 //! The library does not read a lone half of a surrogate pair, which is legal JSON: U+FFFD in its place, as long.
 QByteArray withoutLoneSurrogates(QByteArray text)
 {
-    for (qsizetype at = jsontext::firstLoneSurrogate(text); at >= 0 && at < text.size();) {
-        const auto unit = surrogateAt(text, at);
-        const bool pair = unit != 0 && unit < 0xdc00 && surrogateAt(text, at + 6) >= 0xdc00;
-        if (unit != 0 && !pair)
-            text.replace(at, 6, "\\ufffd");
-        at += pair ? 12 : unit != 0 ? 6 : text[at] == '\\' ? 2 : 1;
-    }
+    for (auto at = jsonstring::firstLoneSurrogate(text); at >= 0; at = jsonstring::firstLoneSurrogate(text, at))
+        text.replace(at, 6, "\\ufffd");
     return text;
 }
 
@@ -149,7 +124,7 @@ QString placeOf(const js::validation_message &message)
 {
     const auto pointer = toQString(message.instance_location().string());
     return message.message().ends_with("found but was invalid.")
-        ? pointer + u'/' + escapePointerPart(memberOf(message.message()))
+        ? pointer + jsonpointer::step(memberOf(message.message()))
         : pointer;
 }
 
@@ -266,12 +241,12 @@ std::expected<JsonSchemaCheck, Trouble> JsonSchemaCheck::compile(QByteArrayView 
 {
     if (text.size() > maxSchema)
         return std::unexpected(Trouble{.code = Code::TooLarge});
-    const auto tokens = jsontext::tokenize(text);
+    const auto tokens = JsonIndex::ofView(text);
     if (!tokens)
         return std::unexpected(Trouble{.code = Code::NotJson, .offset = tokens.error().offset, .json = tokens.error()});
-    if (qsizetype(tokens->size()) > maxSchemaTokens)
+    if (qsizetype(tokens->count()) > maxSchemaTokens)
         return std::unexpected(Trouble{.code = Code::TooLarge});
-    if (depthOf(*tokens) > maxSchemaDepth)
+    if (tokens->depth() > maxSchemaDepth)
         return std::unexpected(Trouble{.code = Code::TooDeep});
     std::shared_ptr<const Compiled> result;
     auto trouble = guarded([&]() -> std::optional<Trouble> {
@@ -292,7 +267,7 @@ std::expected<JsonSchemaCheck, Trouble> JsonSchemaCheck::compile(QByteArrayView 
     if (!trouble)
         return JsonSchemaCheck(std::move(result));
     if (!trouble->pointer.isEmpty())
-        trouble->offset = placesOf(text, *tokens, {trouble->pointer}).front().offset;
+        trouble->offset = placesOf(*tokens, {trouble->pointer}).front().offset;
     return std::unexpected(std::move(*trouble));
 }
 
@@ -300,11 +275,11 @@ std::expected<JsonSchemaCheck::Report, Trouble> JsonSchemaCheck::validate(QByteA
 {
     if (payload.size() > maxPayload)
         return std::unexpected(Trouble{.code = Code::PayloadTooLarge});
-    const auto tokens = jsontext::tokenize(payload);
+    const auto tokens = JsonIndex::ofView(payload);
     if (!tokens)
         return std::unexpected(
             Trouble{.code = Code::PayloadNotJson, .offset = tokens.error().offset, .json = tokens.error()});
-    if (depthOf(*tokens) > maxPayloadDepth)
+    if (tokens->depth() > maxPayloadDepth)
         return std::unexpected(Trouble{.code = Code::PayloadTooDeep});
     Report report;
     auto &found = report.violations;
@@ -322,7 +297,7 @@ std::expected<JsonSchemaCheck::Report, Trouble> JsonSchemaCheck::validate(QByteA
     QStringList pointers;
     for (const auto &violation : found)
         pointers.append(violation.pointer);
-    const auto places = placesOf(payload, *tokens, pointers);
+    const auto places = placesOf(*tokens, pointers);
     for (size_t i = 0; i < found.size(); ++i) {
         found[i].offset = places[i].offset;
         found[i].size = places[i].size;

@@ -3,6 +3,7 @@
 
 #include "payload/schema/learnschema.h"
 
+#include "json/jsonindex.h"
 #include "json/jsonstring.h"
 
 #include <QHash>
@@ -51,130 +52,66 @@ struct Shape
     std::vector<QByteArray> texts; //!< as written, one more than an enum may have at most
 };
 
-class Learner
+void learnText(Shape &shape, QByteArrayView token)
 {
-public:
-    explicit Learner(Shape &root)
-        : m_root(root)
-    { }
+    ++shape.seen[String];
+    if (shape.texts.size() > size_t(enumValues))
+        return;
+    const auto written = token.toByteArray();
+    if (written.size() > enumLength + 2)
+        shape.texts.resize(size_t(enumValues) + 1); // no enum
+    else if (!std::ranges::contains(shape.texts, written))
+        shape.texts.push_back(written);
+}
 
-    void add(QByteArrayView json, const std::vector<JsonToken> &tokens)
-    {
-        m_json = json;
-        m_tokens = &tokens;
-        m_at = 0;
-        value(&m_root, 0);
-    }
-
-private:
-    [[nodiscard]] const JsonToken &token() const { return (*m_tokens)[m_at]; }
-    [[nodiscard]] QByteArrayView bytes() const { return m_json.sliced(token().offset, token().size); }
-
-    //! \a shape null: only gone over. The depth of what is looked into is limited, so that this may recur.
-    void value(Shape *shape, int depth)
-    {
-        if (depth > maxDepth || !shape)
-            return skip();
-        switch (token().kind) {
-        case JsonTokenKind::OpenObject:
-            return object(*shape, depth);
-        case JsonTokenKind::OpenArray:
-            return array(*shape, depth);
-        case JsonTokenKind::String:
-            text(*shape);
-            break;
-        case JsonTokenKind::Number: {
-            const auto number = bytes();
-            const bool integer = std::ranges::none_of(number, [](char c) { return c == '.' || c == 'e' || c == 'E'; });
-            ++shape->seen[integer ? Integer : Number];
-            break;
-        }
-        default:
-            ++shape->seen[bytes() == "null" ? Null : Boolean];
-            break;
-        }
-        ++m_at;
-    }
-
-    void skip()
-    {
-        qsizetype depth = 0;
-        do {
-            const auto kind = token().kind;
-            depth += kind == JsonTokenKind::OpenObject || kind == JsonTokenKind::OpenArray ? 1 : 0;
-            depth -= kind == JsonTokenKind::CloseObject || kind == JsonTokenKind::CloseArray ? 1 : 0;
-            ++m_at;
-        } while (depth > 0);
-    }
-
-    void text(Shape &shape) const
-    {
-        ++shape.seen[String];
-        if (shape.texts.size() > size_t(enumValues))
-            return;
-        const auto written = bytes().toByteArray();
-        if (written.size() > enumLength + 2)
-            shape.texts.resize(size_t(enumValues) + 1); // no enum
-        else if (!std::ranges::contains(shape.texts, written))
-            shape.texts.push_back(written);
-    }
-
-    void object(Shape &shape, int depth)
-    {
-        const auto number = shape.seen[Object]++;
-        ++m_at;
-        while (token().kind != JsonTokenKind::CloseObject) {
-            if (token().kind == JsonTokenKind::Comma)
-                ++m_at;
-            auto *below = member(shape, number);
-            m_at += 2; // name and colon
-            value(below, depth + 1);
-        }
-        ++m_at;
-    }
-
-    Shape *member(Shape &shape, qsizetype number) const
-    {
-        if (shape.isTable)
+//! The shape of the member named by \a token in the latest object; null when \a shape has too many names.
+Shape *learnMember(Shape &shape, QByteArrayView token)
+{
+    if (shape.isTable)
+        return nullptr;
+    const auto name = jsonstring::unescape(token, jsonstring::LoneSurrogate::Replace);
+    auto index = shape.byName.value(name, -1);
+    if (index < 0) {
+        if (qsizetype(shape.members.size()) >= maxMembers) {
+            shape.isTable = true;
+            shape.members.clear();
+            shape.byName.clear();
             return nullptr;
-        const auto name = jsontext::unescape(bytes());
-        auto index = shape.byName.value(name, -1);
-        if (index < 0) {
-            if (qsizetype(shape.members.size()) >= maxMembers) {
-                shape.isTable = true;
-                shape.members.clear();
-                shape.byName.clear();
-                return nullptr;
-            }
-            index = qsizetype(shape.members.size());
-            shape.byName.insert(name, index);
-            shape.members.push_back({.name = bytes().toByteArray(), .shape = std::make_unique<Shape>()});
         }
-        auto &member = shape.members[size_t(index)];
-        if (std::exchange(member.lastObject, number) != number)
-            ++member.objects;
-        return member.shape.get();
+        index = qsizetype(shape.members.size());
+        shape.byName.insert(name, index);
+        shape.members.push_back({.name = token.toByteArray(), .shape = std::make_unique<Shape>()});
     }
+    auto &member = shape.members[size_t(index)];
+    if (std::exchange(member.lastObject, shape.seen[Object]) != shape.seen[Object])
+        ++member.objects;
+    return member.shape.get();
+}
 
-    void array(Shape &shape, int depth)
-    {
-        ++shape.seen[Array];
-        if (!shape.items)
+//! The depth of what is looked into is limited, so that this may recur.
+void learnValue(Shape &shape, const JsonIndex &json, JsonIndex::Token value, int depth)
+{
+    if (depth > maxDepth)
+        return;
+    const auto token = json.token(value);
+    if (json.isContainer(value)) {
+        ++shape.seen[json.isObject(value) ? Object : Array];
+        if (json.isArray(value) && !shape.items)
             shape.items = std::make_unique<Shape>();
-        ++m_at;
-        while (token().kind != JsonTokenKind::CloseArray) {
-            if (token().kind == JsonTokenKind::Comma)
-                ++m_at;
-            value(shape.items.get(), depth + 1);
-        }
-        ++m_at;
+        json.forEach(value, [&](JsonIndex::Token name, JsonIndex::Token child) {
+            if (auto *below = name == child ? shape.items.get() : learnMember(shape, json.token(name)))
+                learnValue(*below, json, child, depth + 1);
+            return true;
+        });
+    } else if (json.isString(value)) {
+        learnText(shape, token);
+    } else if (json.kind(value) == JsonTokenKind::Number) {
+        const bool integer = std::ranges::none_of(token, [](char c) { return c == '.' || c == 'e' || c == 'E'; });
+        ++shape.seen[integer ? Integer : Number];
+    } else {
+        ++shape.seen[json.isNull(value) ? Null : Boolean];
     }
-
-    Shape &m_root;
-    QByteArrayView m_json;
-    const std::vector<JsonToken> *m_tokens = nullptr;
-    size_t m_at = 0;
-};
+}
 
 QByteArray typesOf(const Shape &shape)
 {
@@ -237,12 +174,11 @@ std::expected<QByteArray, Problem> from(const std::vector<QByteArray> &samples)
     if (samples.empty())
         return std::unexpected(Problem{});
     Shape root;
-    Learner learner(root);
     for (size_t i = 0; i < samples.size(); ++i) {
-        const auto tokens = jsontext::tokenize(samples[i]);
+        const auto tokens = JsonIndex::of(samples[i]);
         if (!tokens)
             return std::unexpected(Problem{.code = Problem::Code::NotJson, .sample = i, .json = tokens.error()});
-        learner.add(samples[i], *tokens);
+        learnValue(root, *tokens, 0, 0);
     }
     QByteArray text;
     write(root, text, true);
@@ -252,20 +188,11 @@ std::expected<QByteArray, Problem> from(const std::vector<QByteArray> &samples)
 std::expected<std::vector<QByteArray>, Problem> samplesIn(const QByteArray &file)
 {
     std::vector<QByteArray> samples;
-    if (const auto whole = jsontext::tokenize(file)) {
-        if (whole->front().kind != JsonTokenKind::OpenArray)
+    if (jsontext::validate(file)) {
+        if (!QByteArrayView(file).trimmed().startsWith('['))
             return std::vector{file};
-        qsizetype from = whole->front().offset + 1;
-        int depth = 0;
-        for (const auto &token : *whole) {
-            depth += token.kind == JsonTokenKind::OpenObject || token.kind == JsonTokenKind::OpenArray ? 1 : 0;
-            const bool last = &token == &whole->back();
-            if ((token.kind == JsonTokenKind::Comma && depth == 1) || (last && whole->size() > 2)) {
-                samples.push_back(file.sliced(from, token.offset - from).trimmed());
-                from = token.offset + 1;
-            }
-            depth -= token.kind == JsonTokenKind::CloseObject || token.kind == JsonTokenKind::CloseArray ? 1 : 0;
-        }
+        jsontext::forEachChild(
+            file, [&](QByteArrayView /*name*/, QByteArrayView sample) { samples.push_back(sample.toByteArray()); });
         if (samples.empty())
             return std::unexpected(Problem{});
         return samples;

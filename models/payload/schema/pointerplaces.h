@@ -3,9 +3,8 @@
 
 #pragma once
 
-#include "json/jsontext.h"
+#include "json/jsonindex.h"
 
-#include <QByteArrayView>
 #include <QStringList>
 
 #include <vector>
@@ -21,12 +20,8 @@ struct TextPlace
 
 /*! The places of values named by JSON Pointers (RFC 6901), one for each of \a pointers: the token of a string, number
    or literal; of an object or array the name of the member it is, or its opening bracket where it has none. Of members
-   with the same name the first counts. A pointer to nothing: the place of the last value on its way. \a tokens are
-   those of \a json. One pass, whatever the number of pointers. */
-[[nodiscard]] std::vector<TextPlace> placesOf(QByteArrayView json, const std::vector<JsonToken> &tokens,
-                                              const QStringList &pointers);
-
-//! "~0" for "~" and "~1" for "/".
-[[nodiscard]] QString escapePointerPart(QString name);
+   with the same name the first counts. A pointer to nothing: the place of the last value on its way. One pass,
+   whatever the number of pointers. Recursive: the caller limits the depth of \a json. */
+[[nodiscard]] std::vector<TextPlace> placesOf(const JsonIndex &json, const QStringList &pointers);
 
 } // namespace dlo

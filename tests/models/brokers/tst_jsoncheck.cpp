@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "json/jsoncheck.h"
+#include "json/jsonindex.h"
+#include "json/jsonstring.h"
 #include "json/jsonwrite.h"
 
 #include <QTest>
@@ -21,6 +23,10 @@ private Q_SLOTS:
     void oddEscapes();
     void written_data();
     void written();
+    void escapesAtEveryPosition();
+    void shortEscapes();
+    void children();
+    void shallowIndex();
 };
 
 void TestJsonCheck::good_data()
@@ -152,6 +158,61 @@ void TestJsonCheck::written()
     jsonwrite::appendString(out, text);
     QCOMPARE(out, json);
     QCOMPARE(jsoncheck::check(out).fault, jsoncheck::Fault::None);
+}
+
+//! Around the eight bytes that are tested at once, and around the end of the writer's buffer.
+void TestJsonCheck::escapesAtEveryPosition()
+{
+    for (const qsizetype from : {0, 2030}) {
+        for (qsizetype before = from; before < from + 24; ++before) {
+            const QByteArray plain(before, 'a');
+            const QByteArray text = plain + "\x1f\"\xc3\xa9" + plain + '\\';
+            QByteArray out;
+            jsonwrite::appendString(out, QByteArrayView(text));
+            QCOMPARE(out, '"' + plain + "\\u001f\\\"\xc3\xa9" + plain + "\\\\\"");
+            QCOMPARE(jsoncheck::check(out).fault, jsoncheck::Fault::None);
+            QCOMPARE(jsonstring::unescape(out, jsonstring::LoneSurrogate::Keep), text);
+            QCOMPARE(jsoncheck::check('"' + text + "        \"").offset, before + 1);
+        }
+    }
+}
+
+void TestJsonCheck::shortEscapes()
+{
+    const auto escaped = [](jsonwrite::ShortEscapes escapes) {
+        QByteArray out;
+        jsonwrite::appendEscaped(out, "\b\f\n\r\t\x01", escapes);
+        return out;
+    };
+    QCOMPARE(escaped(jsonwrite::ShortEscapes::None), "\\u0008\\u000c\\u000a\\u000d\\u0009\\u0001"_ba);
+    QCOMPARE(escaped(jsonwrite::ShortEscapes::WhiteSpace), "\\u0008\\u000c\\n\\r\\t\\u0001"_ba);
+    QCOMPARE(escaped(jsonwrite::ShortEscapes::All), "\\b\\f\\n\\r\\t\\u0001"_ba);
+}
+
+void TestJsonCheck::children()
+{
+    const auto listed = [](QByteArrayView text) {
+        QByteArray out;
+        const bool valid = jsontext::forEachChild(text, [&](QByteArrayView name, QByteArrayView value) {
+            out.append(name).append('=').append(value).append(';');
+        });
+        return valid ? out : "invalid"_ba;
+    };
+    QCOMPARE(listed(" { \"a\" : [ {\"b\":1} ] , \"c\":\"]\" } "), "\"a\"=[ {\"b\":1} ];\"c\"=\"]\";"_ba);
+    QCOMPARE(listed("[{},2]"), "={};=2;"_ba);
+    QCOMPARE(listed("[ ]"), ""_ba);
+    QCOMPARE(listed("1"), ""_ba);
+    QCOMPARE(listed("[1,]"), "invalid"_ba);
+}
+
+void TestJsonCheck::shallowIndex()
+{
+    const auto index = JsonIndex::of("[[1,[2]],3]", 1).value();
+    QCOMPARE(index.depth(), 3);
+    QVERIFY(index.isEmpty(1));
+    QCOMPARE(index.value(1), "[1,[2]]");
+    QCOMPARE(index.value(index.last(1) + 2), "3");
+    QVERIFY(!JsonIndex::of("[[1,[x]],3]", 1));
 }
 
 QTEST_GUILESS_MAIN(TestJsonCheck)

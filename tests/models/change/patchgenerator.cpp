@@ -4,7 +4,7 @@
 #include "patchgenerator.h"
 
 #include "change/exactstring.h"
-#include "change/jsonindex.h"
+#include "json/jsonindex.h"
 
 #include <algorithm>
 #include <array>

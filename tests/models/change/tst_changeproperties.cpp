@@ -2,10 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "change/exactstring.h"
-#include "change/jsonindex.h"
+#include "json/jsonindex.h"
 #include "changes.h"
 #include "models/payload/jsongenerator.h"
 #include "patchgenerator.h"
+#include "json/jsonstring.h"
 #include "json/utf8.h"
 
 #include <jsoncons/json.hpp>
@@ -144,7 +145,7 @@ void TestChangeProperties::whatIsAroundStays()
             + exactstring::quoted(index->pointerOf(token).toUtf8()) + R"(,"value":)" + with + "}]";
         const auto result = patched(patch, document);
         if (!result) { // a name twice, or one with a lone surrogate, which a QString does not tell
-            QVERIFY(result.error().code == Refusal::Code::Ambiguous || jsontext::firstLoneSurrogate(document) >= 0);
+            QVERIFY(result.error().code == Refusal::Code::Ambiguous || jsonstring::firstLoneSurrogate(document) >= 0);
             continue;
         }
         ++applied;

@@ -5,7 +5,7 @@
 
 #include "change/derivedfix.h"
 #include "change/fixsummary.h"
-#include "change/jsonindex.h"
+#include "json/jsonindex.h"
 #include "models/payload/jsongenerator.h"
 
 using namespace Qt::StringLiterals;

@@ -184,6 +184,7 @@ void TestJsonPath::comparisons_data()
                                     "$.big == 100000000000000000000000000001",
                                     "$.small < 0.1",
                                     "'\\u00e9' == \"\xc3\xa9\"",
+                                    "'\\ufeff' == '\xef\xbb\xbf'",
                                     "'b' > 'a'",
                                     "null == null",
                                     "$.n == null",

@@ -165,6 +165,7 @@ void EditableTextTest::keepsTextThatIsNotJson_data()
     QTest::newRow("CR and LF apart") << QByteArray("a\rb\nc") << u"a\rb\nc"_s << false;
     QTest::newRow("empty") << QByteArray() << QString() << true;
     QTest::newRow("byte order mark") << QByteArray("\xef\xbb\xbf{\"a\":1}") << u"\ufeff{\"a\":1}"_s << true;
+    QTest::newRow("two byte order marks") << QByteArray("\xef\xbb\xbf\xef\xbb\xbfx") << u"\ufeff\ufeffx"_s << true;
     QTest::newRow("bell") << QByteArray("{\"a\":\"\x07\"}") << u"{\"a\":\"\u0007\"}"_s << true;
     QTest::newRow("NUL") << QByteArray("a\0b", 3) << u"a\0b"_s << false;
     QTest::newRow("line separator") << QByteArray("a\xe2\x80\xa8"

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "json/jsoncheck.h"
 #include "json/jsonstring.h"
 #include "json/jsontext.h"
 
@@ -325,19 +326,26 @@ void JsonTextTest::findsSurrogatesAndNuls_data()
 void JsonTextTest::findsSurrogatesAndNuls()
 {
     QFETCH(QByteArray, text);
-    QTEST(int(jsontext::firstLoneSurrogate(text)), "surrogate");
-    QTEST(int(jsontext::firstNulEscape(text)), "nul");
+    QTEST(int(jsonstring::firstLoneSurrogate(text)), "surrogate");
+    const auto report = jsoncheck::check(text);
+    QTEST(int(report.loneSurrogate), "surrogate");
+    // A raw NUL in a string is a fault, not an escape.
+    QTEST(int(text.startsWith('"') && text.contains('\0') ? report.offset : report.nulCharacter), "nul");
 }
 
 void JsonTextTest::unescapes()
 {
-    QCOMPARE(jsontext::unescape("\"plain\""), QByteArray("plain"));
+    using enum jsonstring::LoneSurrogate;
+    QCOMPARE(jsonstring::unescape("\"plain\"", Replace), QByteArray("plain"));
     const QByteArray simple = R"("\"\\\/\b\f\n\r\t")";
-    QCOMPARE(jsontext::unescape(simple), QByteArray("\"\\/\b\f\n\r\t"));
+    QCOMPARE(jsonstring::unescape(simple, Replace), QByteArray("\"\\/\b\f\n\r\t"));
     const QByteArray units = R"("\u0069\ud83d\ude00v")";
-    QCOMPARE(jsontext::unescape(units), QByteArray("i\xf0\x9f\x98\x80v"));
+    QCOMPARE(jsonstring::unescape(units, Replace), QByteArray("i\xf0\x9f\x98\x80v"));
     const QByteArray nul = R"("\u0000")";
-    QCOMPARE(jsontext::unescape(nul), QByteArray(1, '\0'));
+    QCOMPARE(jsonstring::unescape(nul, Replace), QByteArray(1, '\0'));
+    const QByteArray lone = "\"a\\ud800\\ud83d\\ude00\\udfff\"";
+    QCOMPARE(jsonstring::unescape(lone, Replace), QByteArray("a\xef\xbf\xbd\xf0\x9f\x98\x80\xef\xbf\xbd"));
+    QCOMPARE(jsonstring::unescape(lone, Keep), QByteArray("a\xed\xa0\x80\xf0\x9f\x98\x80\xed\xbf\xbf"));
 }
 
 QTEST_GUILESS_MAIN(JsonTextTest)

@@ -24,6 +24,7 @@ private Q_SLOTS:
     void jsonString_data();
     void jsonString();
     void jsonStringFaults();
+    void jsonStringKeepsTypedByteOrderMark();
     void jsonStringRoundTrips();
     void jwt();
     void jwtFaults_data();
@@ -234,6 +235,12 @@ void TextDecodersTest::jsonString()
     QCOMPARE(decoder::decode(DecoderId::JsonInString, original)->bytes, decoded);
     QCOMPARE(decoder::encode(DecoderId::JsonInString, decoded, original).value(), original);
     QCOMPARE(decoder::encode(DecoderId::JsonInString, edited, original).value(), encoded);
+}
+
+void TextDecodersTest::jsonStringKeepsTypedByteOrderMark()
+{
+    QCOMPARE(decoder::encode(DecoderId::JsonInString, "\xc3\xa9\xef\xbb\xbf", "\"\\u00e9\"").value(),
+             QByteArray("\"\\u00e9\\ufeff\""));
 }
 
 void TextDecodersTest::jsonStringFaults()

@@ -1,40 +1,22 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "payload/jsonspacing.h"
+#include "json/jsonlayout.h"
 
 #include <algorithm>
 
 namespace dlo {
 
-namespace {
-
-bool opens(JsonTokenKind kind)
+JsonLayout::JsonLayout(const JsonIndex &document, Token sample)
+    : m_document(document)
+    , m_sample(std::min(sample, document.count()))
 {
-    return kind == JsonTokenKind::OpenObject || kind == JsonTokenKind::OpenArray;
-}
-
-bool closes(JsonTokenKind kind)
-{
-    return kind == JsonTokenKind::CloseObject || kind == JsonTokenKind::CloseArray;
-}
-
-} // namespace
-
-JsonSpacing::JsonSpacing(const TokenText &text)
-    : m_text(text)
-{
-    qsizetype inTokens = 0;
-    for (const auto &token : text.tokens) {
-        inTokens += token.size;
-    }
-    m_minified = inTokens + text.gap(0).size() + text.gap(text.count()).size() == text.text.size();
-    if (!m_minified) {
-        learn();
+    for (Token i = 1; i < m_sample && m_minified; ++i) {
+        m_minified = document.gap(i).isEmpty();
     }
 }
 
-JsonSpacing::Place JsonSpacing::placeOf(JsonTokenKind left, JsonTokenKind right)
+JsonLayout::Place JsonLayout::placeOf(JsonTokenKind left, JsonTokenKind right)
 {
     if (right == JsonTokenKind::Colon) {
         return Place::BeforeColon;
@@ -45,24 +27,24 @@ JsonSpacing::Place JsonSpacing::placeOf(JsonTokenKind left, JsonTokenKind right)
     if (right == JsonTokenKind::Comma) {
         return Place::BeforeComma;
     }
-    if (closes(right)) {
-        return opens(left) ? Place::Empty : Place::BeforeClose;
+    if (closesContainer(right)) {
+        return opensContainer(left) ? Place::Empty : Place::BeforeClose;
     }
-    return opens(left) ? Place::AfterOpen : Place::AfterComma;
+    return opensContainer(left) ? Place::AfterOpen : Place::AfterComma;
 }
 
-void JsonSpacing::learn()
+void JsonLayout::learn()
 {
-    int depth = opens(m_text.kind(0)) ? 1 : 0;
-    for (qsizetype i = 1; i < m_text.count(); ++i) {
-        const auto kind = m_text.kind(i);
-        depth -= closes(kind) ? 1 : 0;
-        note(placeOf(m_text.kind(i - 1), kind), depth, m_text.gap(i));
-        depth += opens(kind) ? 1 : 0;
+    int depth = opensContainer(m_document.kind(0)) ? 1 : 0;
+    for (Token i = 1; i < m_sample; ++i) {
+        const auto kind = m_document.kind(i);
+        depth -= closesContainer(kind) ? 1 : 0;
+        note(placeOf(m_document.kind(i - 1), kind), depth, m_document.gap(i));
+        depth += opensContainer(kind) ? 1 : 0;
     }
 }
 
-void JsonSpacing::note(Place place, int depth, QByteArrayView gap)
+void JsonLayout::note(Place place, int depth, QByteArrayView gap)
 {
     if (const auto [at, isNew] = m_byPlace.try_emplace(place); isNew) {
         at->second = gap.toByteArray();
@@ -87,12 +69,13 @@ void JsonSpacing::note(Place place, int depth, QByteArrayView gap)
     }
 }
 
-int JsonSpacing::gapOfNeighbour(const TokenText &text, JsonTokenKind left, JsonTokenKind right, int leftIndex,
-                                int rightIndex)
+int JsonLayout::gapOfNeighbour(const JsonIndex &document, JsonTokenKind left, JsonTokenKind right, int leftIndex,
+                               int rightIndex)
 {
     const auto place = placeOf(left, right);
     const auto sameIn = [&](int index) {
-        return index > 0 && index < text.count() && placeOf(text.kind(index - 1), text.kind(index)) == place;
+        return index > 0 && Token(index) < document.count()
+            && placeOf(document.kind(Token(index - 1)), document.kind(Token(index))) == place;
     };
     if (sameIn(rightIndex)) {
         return rightIndex;
@@ -100,10 +83,13 @@ int JsonSpacing::gapOfNeighbour(const TokenText &text, JsonTokenKind left, JsonT
     return leftIndex >= 0 && sameIn(leftIndex + 1) ? leftIndex + 1 : -1;
 }
 
-QByteArray JsonSpacing::between(JsonTokenKind left, JsonTokenKind right, int depth) const
+QByteArray JsonLayout::between(JsonTokenKind left, JsonTokenKind right, int depth)
 {
     if (m_minified) {
         return {};
+    }
+    if (m_byPlace.empty()) {
+        learn();
     }
     const auto place = placeOf(left, right);
     if (breaksLines(place)) {
@@ -126,6 +112,32 @@ QByteArray JsonSpacing::between(JsonTokenKind left, JsonTokenKind right, int dep
         return found != m_byPlace.end() && !found->second.contains('\n') ? found->second : QByteArray(" ");
     }
     return {};
+}
+
+std::optional<QByteArray> JsonLayout::write(const JsonIndex &source, Token value, int depth, bool oneLine)
+{
+    QByteArray result;
+    const auto last = source.last(value);
+    auto before = source.kind(value);
+    result += source.token(value);
+    depth += opensContainer(before) ? 1 : 0;
+    for (auto i = value + 1; i <= last; ++i) {
+        const auto kind = source.kind(i);
+        depth -= closesContainer(kind) ? 1 : 0;
+        const auto gap = between(before, kind, std::min(depth, jsontext::maxIndentDepth));
+        if (!oneLine || !gap.contains('\n')) {
+            result += gap;
+        } else if (before == JsonTokenKind::Comma || before == JsonTokenKind::Colon) {
+            result += ' ';
+        }
+        result += source.token(i);
+        if (result.size() > JsonIndex::maxText) {
+            return std::nullopt;
+        }
+        depth += opensContainer(kind) ? 1 : 0;
+        before = kind;
+    }
+    return result;
 }
 
 } // namespace dlo

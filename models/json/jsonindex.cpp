@@ -1,42 +1,47 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "change/jsonindex.h"
+#include "json/jsonindex.h"
 
-#include "change/exactstring.h"
+#include "json/jsonpointer.h"
 #include "json/jsonscanner.h"
 
 #include <algorithm>
+#include <limits>
+#include <utility>
 
 namespace dlo {
 
-struct JsonIndex::Sink
+std::expected<JsonIndex, JsonError> JsonIndex::of(QByteArray text, int levels)
 {
-    JsonIndex &index;
-    std::vector<Token> open = {};
-
-    void token(JsonTokenKind kind, qsizetype offset, qsizetype size)
-    {
-        const auto number = index.count();
-        index.m_tokens.push_back({.offset = quint32(offset), .size = quint32(size)});
-        if (kind == JsonTokenKind::OpenObject || kind == JsonTokenKind::OpenArray) {
-            open.push_back(number);
-            index.m_depth = std::max(index.m_depth, int(open.size()));
-        } else if (kind == JsonTokenKind::CloseObject || kind == JsonTokenKind::CloseArray) {
-            index.m_tokens[open.back()].size = number;
-            open.pop_back();
-        }
+    if (constexpr auto longest = std::numeric_limits<quint32>::max(); std::cmp_greater(text.size(), longest)) {
+        return std::unexpected(JsonError{.code = JsonError::Code::UnexpectedEnd, .offset = qsizetype(longest)});
     }
-};
-
-std::expected<JsonIndex, JsonError> JsonIndex::of(QByteArray text)
-{
-    Q_ASSERT(text.size() <= maxText);
     JsonIndex result;
     result.m_text = std::move(text);
-    result.m_tokens.reserve(size_t(result.m_text.size() / 8 + 4));
-    Sink sink{.index = result};
-    if (!JsonScanner<Sink>(result.m_text, sink).run()) {
+    auto &tokens = result.m_tokens;
+    tokens.reserve(size_t(result.m_text.size() / 8 + 4));
+    int depth = 0;
+    Token open = 0; // the innermost open bracket; until it closes, its size links to the one around it
+    const auto add = [&](JsonTokenKind kind, qsizetype offset, qsizetype size) {
+        if (opensContainer(kind)) {
+            size = std::exchange(open, result.count());
+        } else if (closesContainer(kind)) {
+            open = std::exchange(tokens[open].size, result.count());
+        }
+        tokens.push_back({.offset = quint32(offset), .size = quint32(size)});
+    };
+    // Inlined, the tests of the kind fold away.
+    auto sink = [&](JsonTokenKind kind, qsizetype offset, qsizetype size) __attribute__((always_inline)) {
+        depth -= closesContainer(kind) ? 1 : 0;
+        if (depth <= levels) {
+            add(kind, offset, size);
+        }
+        if (opensContainer(kind)) {
+            result.m_depth = std::max(result.m_depth, ++depth);
+        }
+    };
+    if (!JsonScanner(result.m_text, sink).run().result) {
         return std::unexpected(jsontext::validate(result.m_text).error()); // with line and column
     }
     return result;
@@ -101,8 +106,9 @@ QString JsonIndex::pointerOf(Token value) const
                 return true;
             }
             if (name <= value) {
-                segment
-                    = name != child ? exactstring::shown(exactstring::unescape(token(name))) : QString::number(index);
+                segment = name != child
+                    ? utf8::toString(jsonstring::unescape(token(name), jsonstring::LoneSurrogate::Keep))
+                    : QString::number(index);
                 found = child;
             }
             return false;
@@ -110,8 +116,7 @@ QString JsonIndex::pointerOf(Token value) const
         if (found == at) {
             break;
         }
-        result += u'/';
-        result += segment.replace(u'~', QStringLiteral("~0")).replace(u'/', QStringLiteral("~1"));
+        result += jsonpointer::step(segment);
         at = found;
     }
     return result;
