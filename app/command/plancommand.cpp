@@ -18,7 +18,6 @@
 
 #include <QCoreApplication>
 #include <QCoroFuture>
-#include <QDateTime>
 #include <QFile>
 #include <QtConcurrentRun>
 
@@ -174,7 +173,7 @@ QCoro::Task<std::expected<std::vector<DeadLetter>, ExitCode>> PlanCommand::lette
     const QString queue = arguments().words.constFirst();
     const auto ids = arguments().values(u"id"_s);
     QSet<QString> missing(ids.begin(), ids.end());
-    LetterStream stream(*broker, queryOf(arguments()));
+    LetterStream stream(*broker, queryOf(arguments()), ReadAhead::Allowed);
     std::vector<DeadLetter> taken;
     while (true) {
         auto page = co_await stream.next();

@@ -50,6 +50,8 @@ QString sentenceOf(HaltReason halt)
         return u"Stopped: the broker accepts the copies but refuses to delete the dead letters."_s;
     case HaltReason::HeldByAnother:
         return u"Stopped: the messages are held by another consumer or by an interrupted run."_s;
+    case HaltReason::LeaseLost:
+        return u"Stopped: the broker took back the reserved messages. They are still in the DLQ."_s;
     case HaltReason::Tls:
         return u"Stopped: could not establish a secure connection."_s;
     case HaltReason::ReadOnly:

@@ -57,6 +57,10 @@ ExitCode PlanRun::notLaunched(const Error &error)
         return m_context.out().fail(
             ExitCode::Refused, u"Nothing was sent: another window or process is purging this queue's dead letters."_s,
             error);
+    if (error.code == "payloads-not-read"_L1)
+        return m_context.out().fail(
+            exitCodeOf(error),
+            u"Nothing was sent. Cannot read the remaining messages from the DLQ: %1"_s.arg(error.serverText), error);
     if (isJournalTrouble(error.code))
         return m_context.out().fail(error, m_context.journalFile());
     return m_context.out().fail(

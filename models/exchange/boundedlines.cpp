@@ -28,20 +28,20 @@ void BoundedLines::take(QByteArrayView bytes, qsizetype longest, bool &tooLong)
     m_offset += bytes.size();
     if (!tooLong && m_line.size() + bytes.size() > longest) {
         tooLong = true;
-        m_hash.addData(m_line); // it is not kept, so it cannot be added later
+        m_hash.add(m_line); // it is not kept, so it cannot be added later
         m_line = {};
     }
     if (tooLong)
-        m_hash.addData(bytes);
+        m_hash.add(bytes);
     else
         m_line += bytes;
 }
 
 std::optional<BoundedLines::Line> BoundedLines::next(qsizetype longest)
 {
-    m_hash.addData(m_line);
+    m_hash.add(m_line);
     if (m_lineEnded)
-        m_hash.addData("\n");
+        m_hash.add("\n");
     if (m_line.capacity() > keptBuffer)
         m_line = {};
     m_line.resize(0);

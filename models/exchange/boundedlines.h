@@ -3,9 +3,10 @@
 
 #pragma once
 
+#include "exchange/sha256.h"
+
 #include <QByteArray>
 #include <QByteArrayView>
-#include <QCryptographicHash>
 
 #include <optional>
 
@@ -36,14 +37,14 @@ public:
     [[nodiscard]] std::optional<Line> next(qsizetype longest);
     [[nodiscard]] bool failed() const { return m_failed; }
     //! In hexadecimal, of every byte before the line that next() gave last.
-    [[nodiscard]] QByteArray sha256Before() const { return m_hash.result().toHex(); }
+    [[nodiscard]] QByteArray sha256Before() const { return m_hash.hex(); }
 
 private:
     bool fill();
     void take(QByteArrayView bytes, qsizetype longest, bool &tooLong);
 
     QIODevice &m_device;
-    QCryptographicHash m_hash{QCryptographicHash::Sha256};
+    Sha256 m_hash;
     QByteArray m_buffer; //!< read and not yet given
     qsizetype m_at = 0;
     QByteArray m_line; //!< given last

@@ -23,23 +23,13 @@ std::optional<QByteArrayView> payloadOf(const DeadLetter &letter)
     return letter.payload.isPresent() ? std::optional(letter.payload.view()) : std::nullopt;
 }
 
-bool isDecrypted(std::optional<QByteArrayView> payload, Protection protection)
-{
-    return payload && (protection == Protection::DecryptedByBroker || protection == Protection::DecryptedHere);
-}
-
 void count(ExportSurvey &survey, std::optional<QByteArrayView> payload, Protection protection)
 {
     ++survey.letters;
     survey.payloadBytes += payload ? payload->size() : 0;
-    survey.decrypted += isDecrypted(payload, protection) ? 1 : 0;
+    survey.decrypted += payload && isDecrypted(protection) ? 1 : 0;
     survey.withoutPayload += payload ? 0 : 1;
     survey.envelopes += payload && protection == Protection::Envelope ? 1 : 0;
-}
-
-Error unavailable(const QString &code, const QString &words = {})
-{
-    return {.kind = ErrorKind::Unavailable, .code = code, .serverText = words.left(Error::maxServerText)};
 }
 
 //! What is written after one another, whatever the format.
@@ -66,7 +56,8 @@ public:
     }
     Result<void> add(const DeadLetter &letter)
     {
-        const bool leaveOut = !isTable() && isDecrypted(payloadOf(letter), letter.protection) && !m_what.decrypted;
+        const bool leaveOut
+            = !isTable() && letter.payload.isPresent() && isDecrypted(letter.protection) && !m_what.decrypted;
         auto done = isTable()
             ? addRow(letter)
             : m_writer.add(letter, leaveOut ? letterline::PayloadUse::LeftOut : letterline::PayloadUse::Written);
@@ -123,16 +114,6 @@ private:
     bool m_full = false;
 };
 
-std::optional<Error> whyNot(const LettersExport &what)
-{
-    const QFileInfo there(what.file);
-    if (there.isDir())
-        return unavailable(u"file-is-folder"_s);
-    if (!what.replace && (there.exists() || there.isSymLink()))
-        return Error{.kind = ErrorKind::Conflict, .code = u"file-exists"_s};
-    return std::nullopt;
-}
-
 //! Nothing when all was written.
 std::optional<Error> writeTo(QIODevice &file, const LettersExport &what, ExportOutcome &outcome,
                              const std::stop_token &stop, std::atomic<qint64> *counter)
@@ -167,20 +148,20 @@ ExportSurvey surveyLetters(const LetterList &letters)
 ExportOutcome exportLetters(const LettersExport &what, const std::stop_token &stop, std::atomic<qint64> *done)
 {
     ExportOutcome outcome;
-    outcome.error = whyNot(what);
+    outcome.error = whyNotWritable(what.file, what.replace);
     if (outcome.error)
         return outcome;
     const bool isNew = !QFileInfo::exists(what.file);
     QSaveFile file(what.file); // without commit() nothing of it stays
     if (!file.open(QIODevice::WriteOnly)) {
-        outcome.error = unavailable(u"file-not-written"_s, file.errorString());
+        outcome.error = notWritten(file.errorString());
         return outcome;
     }
     if (isNew)
         file.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner);
     outcome.error = writeTo(file, what, outcome, stop, done);
     if (!outcome.error && !file.commit()) // what is in its buffers is written here
-        outcome.error = unavailable(u"file-not-written"_s, writeTrouble(file));
+        outcome.error = notWritten(writeTrouble(file));
     return outcome;
 }
 

@@ -4,8 +4,8 @@
 #include "exchange/letterline.h"
 
 #include "exchange/jsonmemberwrite.h"
+#include "exchange/sha256.h"
 
-#include <QCryptographicHash>
 #include <QUrl>
 
 using namespace Qt::StringLiterals;
@@ -56,9 +56,13 @@ QByteArrayView protectionName(Protection protection)
 
 QByteArray letterline::write(const DeadLetter &letter, PayloadUse use)
 {
-    const QByteArrayView payload = letter.payload.view();
     QByteArray out;
-    out.reserve(payload.size() + payload.size() / 4 + letter.error.size() + 1024);
+    append(out, letter, use);
+    return out;
+}
+
+void letterline::append(QByteArray &out, const DeadLetter &letter, PayloadUse use)
+{
     out += '{';
     appendText(out, "rowId", letter.rowId);
     appendText(out, "messageId", letter.messageId);
@@ -90,9 +94,8 @@ QByteArray letterline::write(const DeadLetter &letter, PayloadUse use)
         appendText(out, "keyName", letter.keyName);
     if (letter.payload.isPresent() && use == PayloadUse::Written) {
         appendName(out, "payloadSha256");
-        const auto sum = QCryptographicHash::hash(payload, QCryptographicHash::Sha256).toHex();
-        appendString(out, sum);
-        appendBytes(out, "payload", payload);
+        appendString(out, Sha256::hexOf(letter.payload.view()));
+        appendBytes(out, "payload", letter.payload.view());
     } else {
         appendName(out, "payload");
         out += "null";
@@ -100,7 +103,18 @@ QByteArray letterline::write(const DeadLetter &letter, PayloadUse use)
             out += R"(,"payloadLeftOut":"decrypted")";
     }
     out += '}';
-    return out;
+}
+
+void letterline::appendSource(QByteArray &out, const LettersSource &source)
+{
+    appendName(out, "broker");
+    out += '{';
+    appendText(out, "connection", source.connection);
+    appendText(out, "address", source.address);
+    appendText(out, "product", source.product);
+    appendText(out, "generation", source.generation);
+    appendText(out, "version", source.version);
+    out += '}';
 }
 
 QByteArray letterline::writeHead(const LettersHead &head)
@@ -111,15 +125,7 @@ QByteArray letterline::writeHead(const LettersHead &head)
     appendNumber(out, "version", head.version);
     appendText(out, "program", head.program);
     appendNumber(out, "exportedAtMs", head.exportedAt);
-    appendName(out, "broker");
-    QByteArray broker("{");
-    appendText(broker, "connection", head.source.connection);
-    appendText(broker, "address", head.source.address);
-    appendText(broker, "product", head.source.product);
-    appendText(broker, "generation", head.source.generation);
-    appendText(broker, "version", head.source.version);
-    out += broker;
-    out += '}';
+    appendSource(out, head.source);
     appendText(out, "queue", head.query.queue);
     appendText(out, "group", head.query.group);
     appendText(out, "filter", head.filter);

@@ -14,6 +14,8 @@ class QUrl;
 
 namespace dlo {
 
+class JsonMembers;
+
 /*! One line of a letters file (lettersfile.h) ↔ a value. Lines here have no line feed at their end. Pure, any thread.
 
     A letter: {"rowId":"…","messageId":"…","transactionId":"…","queue":"…","partition":"…","partitionId":"…",
@@ -32,6 +34,11 @@ enum class PayloadUse : std::uint8_t
 };
 
 [[nodiscard]] QByteArray write(const DeadLetter &letter, PayloadUse use = PayloadUse::Written);
+//! Appends what write() returns.
+void append(QByteArray &out, const DeadLetter &letter, PayloadUse use);
+//! The member "broker" of a head, here and in plan files.
+void appendSource(QByteArray &out, const LettersSource &source);
+[[nodiscard]] LettersSource readSource(JsonMembers &of);
 [[nodiscard]] QByteArray writeHead(const LettersHead &head);
 [[nodiscard]] QByteArray writeEnd(const LettersEnd &end);
 
@@ -50,6 +57,12 @@ enum class HeadFault : std::uint8_t
 [[nodiscard]] std::optional<LettersEnd> readEnd(QByteArrayView line);
 
 } // namespace letterline
+
+//! Such a payload is written to a file only on request.
+[[nodiscard]] constexpr bool isDecrypted(Protection protection)
+{
+    return protection == Protection::DecryptedByBroker || protection == Protection::DecryptedHere;
+}
 
 //! For LettersSource::address: scheme, host, port and path; a user's name, a password, a query and a fragment are not
 //! told.

@@ -4,8 +4,7 @@
 #include "exchange/jsonmembers.h"
 #include "exchange/jsonobject.h"
 #include "exchange/letterline.h"
-
-#include <QCryptographicHash>
+#include "exchange/sha256.h"
 
 #include <limits>
 
@@ -81,7 +80,7 @@ void readPayload(JsonMembers &members, ReadLetter &into)
     if (!sum)
         return members.note(LineCode::ChecksumMissing, "payloadSha256");
     const auto told = jsonvalue::bytes(*sum);
-    if (!told || told->toLower() != QCryptographicHash::hash(*payload, QCryptographicHash::Sha256).toHex())
+    if (!told || told->toLower() != Sha256::hexOf(*payload))
         return members.note(LineCode::ChecksumDiffers, "payloadSha256");
     into.payloadSha256 = QByteArray::fromHex(*told);
     into.letter.payload = Slice::of(std::move(*payload));
@@ -151,13 +150,18 @@ std::expected<LettersHead, letterline::HeadFault> letterline::readHead(QByteArra
         if (!broker)
             return std::unexpected(HeadFault::NoHead);
         JsonMembers of(*broker);
-        head.source = {.connection = of.text("connection"),
-                       .address = of.text("address"),
-                       .product = of.text("product"),
-                       .generation = of.text("generation"),
-                       .version = of.text("version")};
+        head.source = readSource(of);
     }
     return head;
+}
+
+LettersSource letterline::readSource(JsonMembers &of)
+{
+    return {.connection = of.text("connection"),
+            .address = of.text("address"),
+            .product = of.text("product"),
+            .generation = of.text("generation"),
+            .version = of.text("version")};
 }
 
 bool letterline::beginsHead(QByteArrayView line)

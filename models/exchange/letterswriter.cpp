@@ -4,6 +4,7 @@
 #include "exchange/letterswriter.h"
 
 #include <QBuffer>
+#include <QFileInfo>
 #include <QIODevice>
 
 #include <cerrno>
@@ -23,14 +24,28 @@ QString writeTrouble(const QIODevice &device)
     return isOfWrite ? qt_error_string(error) : QString();
 }
 
+std::optional<Error> whyNotWritable(const QString &file, bool replace)
+{
+    const QFileInfo there(file);
+    if (there.isDir())
+        return Error{.kind = ErrorKind::Unavailable, .code = u"file-is-folder"_s};
+    if (!replace && (there.exists() || there.isSymLink()))
+        return Error{.kind = ErrorKind::Conflict, .code = u"file-exists"_s};
+    return std::nullopt;
+}
+
+Error notWritten(const QString &words)
+{
+    return {
+        .kind = ErrorKind::Unavailable, .code = u"file-not-written"_s, .serverText = words.left(Error::maxServerText)};
+}
+
 Result<void> writeAll(QIODevice &device, QByteArrayView bytes)
 {
     while (!bytes.isEmpty()) {
         const auto written = device.write(bytes.data(), bytes.size());
-        if (written <= 0) {
-            return fail(
-                {.kind = ErrorKind::Unavailable, .code = u"file-not-written"_s, .serverText = writeTrouble(device)});
-        }
+        if (written <= 0)
+            return fail(notWritten(writeTrouble(device)));
         bytes = bytes.sliced(written);
     }
     return {};
@@ -41,35 +56,42 @@ Result<void> LettersWriter::begin(const LettersHead &head)
     auto line = letterline::writeHead(head);
     if (line.size() > lettersfile::longestHead)
         return fail({.kind = ErrorKind::TooLarge, .code = u"head-too-large"_s});
-    return put(std::move(line));
+    return addLines(line.append('\n'), 0);
+}
+
+Result<void> LettersWriter::encode(QByteArray &lines, const DeadLetter &letter, letterline::PayloadUse use,
+                                   qsizetype longestLine)
+{
+    const qsizetype begin = lines.size();
+    if (letter.payload.size() <= longestLine) { // otherwise do not even make the line
+        letterline::append(lines, letter, use);
+        if (lines.size() - begin <= longestLine) {
+            lines += '\n';
+            return {};
+        }
+    }
+    lines.truncate(begin);
+    return fail({.kind = ErrorKind::TooLarge, .code = u"letter-too-large"_s});
 }
 
 Result<void> LettersWriter::add(const DeadLetter &letter, letterline::PayloadUse use)
 {
-    const Error tooLarge{.kind = ErrorKind::TooLarge, .code = u"letter-too-large"_s};
-    if (letter.payload.size() > m_longest) // do not even make the line
-        return fail(tooLarge);
-    auto line = letterline::write(letter, use);
-    if (line.size() > m_longest)
-        return fail(tooLarge);
-    auto done = put(std::move(line));
-    if (done)
-        ++m_letters;
-    return done;
+    QByteArray line;
+    return encode(line, letter, use, m_longest).and_then([&] { return addLines(line, 1); });
 }
 
 Result<void> LettersWriter::end()
 {
-    return put(letterline::writeEnd({.letters = m_letters, .sha256 = m_hash.result().toHex()}));
+    return addLines(letterline::writeEnd({.letters = m_letters, .sha256 = m_hash.hex()}).append('\n'), 0);
 }
 
-Result<void> LettersWriter::put(QByteArray line)
+Result<void> LettersWriter::addLines(QByteArrayView lines, qint64 letters)
 {
-    line += '\n';
-    auto done = writeAll(m_device, line);
+    auto done = writeAll(m_device, lines);
     if (done) {
-        m_hash.addData(line);
-        m_bytes += line.size();
+        m_hash.add(lines);
+        m_bytes += lines.size();
+        m_letters += letters;
     }
     return done;
 }

@@ -6,8 +6,7 @@
 #include "core/result.h"
 #include "exchange/letterline.h"
 #include "exchange/lettersfile.h"
-
-#include <QCryptographicHash>
+#include "exchange/sha256.h"
 
 class QIODevice;
 
@@ -30,21 +29,29 @@ public:
     //! the next one can be added.
     [[nodiscard]] Result<void> add(const DeadLetter &letter,
                                    letterline::PayloadUse use = letterline::PayloadUse::Written);
+    //! Whole \a lines, each with its line feed, of which \a letters are letters.
+    [[nodiscard]] Result<void> addLines(QByteArrayView lines, qint64 letters);
     [[nodiscard]] Result<void> end();
+
+    //! Appends to \a lines what add() would write, or nothing and fails as add() does. Any thread.
+    [[nodiscard]] static Result<void> encode(QByteArray &lines, const DeadLetter &letter, letterline::PayloadUse use,
+                                             qsizetype longestLine);
 
     [[nodiscard]] qint64 letters() const { return m_letters; }
     [[nodiscard]] qint64 bytes() const { return m_bytes; } //!< handed to the device
 
 private:
-    [[nodiscard]] Result<void> put(QByteArray line);
-
     QIODevice &m_device;
     qsizetype m_longest;
-    QCryptographicHash m_hash{QCryptographicHash::Sha256};
+    Sha256 m_hash;
     qint64 m_letters = 0;
     qint64 m_bytes = 0;
 };
 
+//! Unavailable "file-is-folder", or Conflict "file-exists" unless \a replace.
+[[nodiscard]] std::optional<Error> whyNotWritable(const QString &file, bool replace);
+//! Unavailable "file-not-written", with the operating system's \a words.
+[[nodiscard]] Error notWritten(const QString &words);
 //! Writes all of \a bytes; Error Unavailable "file-not-written".
 [[nodiscard]] Result<void> writeAll(QIODevice &device, QByteArrayView bytes);
 //! Why \a device was not written, in the operating system's words; to be asked at once. Empty: it does not tell, as

@@ -10,4 +10,6 @@ dlo_add_library(NAME plan ROOT ${PROJECT_SOURCE_DIR}/models
         runkeeper.cpp runkeeper.h
         runlauncher.cpp runlauncher.h
         savedplan.cpp savedplan.h
+        brokerpayloads.cpp
+        brokerpayloads.h
     LINK dlo_redrive dlo_change dlo_exchange dlo_brokers dlo_core Qt6::Concurrent)

@@ -36,4 +36,9 @@ struct PlanFault
     std::optional<ChangeError> change = std::nullopt;
 };
 
+[[nodiscard]] inline PlanFault planFault(ErrorKind kind, const QString &code, qint64 line = 0)
+{
+    return {.error = {.kind = kind, .code = code}, .line = line};
+}
+
 } // namespace dlo

@@ -20,25 +20,19 @@ namespace {
 
 using Code = LineProblem::Code;
 
-struct ActionWord
-{
-    RedriveAction action;
-    QByteArrayView word;
-};
-constexpr std::array actionWords{ActionWord{RedriveAction::Replay, "replay"},
-                                 ActionWord{RedriveAction::Republish, "republish"},
-                                 ActionWord{RedriveAction::Remove, "remove"}, ActionWord{RedriveAction::Push, "push"}};
-
 constexpr int mostAttempts = 1'000;
 constexpr double fastest = 1'000'000; //!< a second
 constexpr qint64 mostOfCanary = planfile::mostLetters;
 constexpr std::chrono::milliseconds longestWait = std::chrono::days(30);
 
-constexpr std::array<QByteArrayView, 18> headNames{
-    "format",    "version",         "program",        "name",    "madeAtMs",    "who",
-    "brokerKey", "broker",          "action",         "to",      "change",      "reason",
-    "pace",      "knowsSentBefore", "removeOriginal", "account", "sideEffects", "ids"};
-//! In the order of SideEffectPolicy and IdScheme.
+constexpr std::array<QByteArrayView, 19> headNames{
+    "format",         "version", "program",     "name",   "madeAtMs",        "who",  "brokerKey",
+    "broker",         "action",  "to",          "change", "reason",          "pace", "knowsSentBefore",
+    "removeOriginal", "account", "sideEffects", "ids",    "payloadsAtBroker"};
+//! How many of headNames each version knows.
+constexpr std::array<std::size_t, planfile::newestVersion> namesOfVersion{15, 18, 19};
+//! In the order of RedriveAction, SideEffectPolicy and IdScheme.
+constexpr std::array<QByteArrayView, 4> actionWords{"replay", "republish", "remove", "push"};
 constexpr std::array<QByteArrayView, 3> sideEffectWords{"skip", "allow", "force"};
 constexpr std::array<QByteArrayView, 2> idWords{"shared", "journal"};
 constexpr std::array<QByteArrayView, 2> placeNames{"queue", "partition"};
@@ -72,23 +66,9 @@ void appendPlace(QByteArray &out, const std::optional<Destination> &to)
         out += "null";
         return;
     }
-    QByteArray place("{");
-    appendText(place, "queue", to->queue);
-    appendText(place, "partition", to->partition);
-    out += place;
-    out += '}';
-}
-
-void appendSource(QByteArray &out, const LettersSource &source)
-{
-    QByteArray broker("{");
-    appendText(broker, "connection", source.connection);
-    appendText(broker, "address", source.address);
-    appendText(broker, "product", source.product);
-    appendText(broker, "generation", source.generation);
-    appendText(broker, "version", source.version);
-    appendName(out, "broker");
-    out += broker;
+    out += '{';
+    appendText(out, "queue", to->queue);
+    appendText(out, "partition", to->partition);
     out += '}';
 }
 
@@ -100,24 +80,20 @@ QByteArray paceText(const RedrivePace &pace)
     appendFlag(out, "keepOrder", pace.keepOrder);
     appendFlag(out, "stopPartition", pace.stopPartition);
     appendNumber(out, "attempts", pace.attempts);
-    QByteArray limit("null");
-    if (pace.failureLimit) {
-        limit = "{";
-        appendReal(limit, "share", pace.failureLimit->share);
-        appendNumber(limit, "among", pace.failureLimit->among);
-        limit += '}';
-    }
     appendName(out, "failureLimit");
-    out += limit;
-    QByteArray canary("null");
-    if (pace.canary) {
-        canary = "{";
-        appendNumber(canary, "letters", pace.canary->letters);
-        appendNumber(canary, "waitMs", pace.canary->wait.count());
-        canary += '}';
+    out += pace.failureLimit ? "{" : "null";
+    if (pace.failureLimit) {
+        appendReal(out, "share", pace.failureLimit->share);
+        appendNumber(out, "among", pace.failureLimit->among);
+        out += '}';
     }
     appendName(out, "canary");
-    out += canary;
+    out += pace.canary ? "{" : "null";
+    if (pace.canary) {
+        appendNumber(out, "letters", pace.canary->letters);
+        appendNumber(out, "waitMs", pace.canary->wait.count());
+        out += '}';
+    }
     return out + '}';
 }
 
@@ -127,16 +103,14 @@ class Reading
 public:
     std::optional<PlanFault> fault = std::nullopt;
 
-    //! Calls \a take (JsonMembers &) with the object \a value.
+    //! Calls \a take (JsonMembers &) with the object \a value. Without \a names, any member is allowed.
     template <typename Take>
     void object(QByteArrayView value, QByteArrayView name, std::span<const QByteArrayView> names, Take take)
     {
-        const auto read = JsonObject::within(value);
-        if (!read) {
+        if (const auto read = JsonObject::within(value))
+            members(*read, names, take);
+        else
             note(malformed(u"plan-wrong-member"_s, QString::fromUtf8(name)));
-            return;
-        }
-        members(*read, names, take);
     }
     template <typename Take>
     void members(const JsonObject &read, std::span<const QByteArrayView> names, Take take)
@@ -145,8 +119,7 @@ public:
         take(of);
         if (of.problem())
             note(faultOf(*of.problem()));
-        const auto other = unknown(read, names);
-        if (other)
+        if (const auto other = names.empty() ? std::nullopt : unknown(read, names))
             note(malformed(u"plan-unknown-member"_s, QString::fromUtf8(other->left(100))));
     }
     void note(PlanFault what)
@@ -226,35 +199,6 @@ RedrivePace readPace(Reading &reading, QByteArrayView value)
     return pace;
 }
 
-LettersSource readSource(Reading &reading, QByteArrayView value)
-{
-    LettersSource source;
-    const auto read = JsonObject::within(value);
-    if (!read) {
-        reading.note(malformed(u"plan-wrong-member"_s, u"broker"_s));
-        return source;
-    }
-    JsonMembers of(*read);
-    source = {.connection = of.text("connection"),
-              .address = of.text("address"),
-              .product = of.text("product"),
-              .generation = of.text("generation"),
-              .version = of.text("version")};
-    if (of.problem())
-        reading.note(faultOf(*of.problem()));
-    return source;
-}
-
-void readAction(JsonMembers &of, PlanHead &head)
-{
-    const auto word = of.bytes("action");
-    const auto found = std::ranges::find_if(actionWords, [&word](const auto &each) { return each.word == word; });
-    if (found == actionWords.end())
-        of.note(Code::WrongMember, "action");
-    else
-        head.action = found->action;
-}
-
 template <typename Enum>
 Enum readWord(JsonMembers &of, QByteArrayView name, std::span<const QByteArrayView> words)
 {
@@ -279,7 +223,10 @@ void readHead(Reading &reading, JsonMembers &of, qint64 version, PlanHead &head)
     head.reason = of.text("reason");
     head.knowsSentBefore = of.flag("knowsSentBefore").value_or(false);
     head.removeOriginal = of.flag("removeOriginal").value_or(true);
-    readAction(of, head);
+    head.action = readWord<RedriveAction>(of, "action", actionWords);
+    head.payloadsAtBroker = of.flag("payloadsAtBroker").value_or(false);
+    if (head.payloadsAtBroker && head.action != RedriveAction::Replay && head.action != RedriveAction::Remove)
+        of.note(Code::WrongMember, "payloadsAtBroker");
     if (version == 1) {
         head.ids = IdScheme::PerJournal;
     } else {
@@ -288,7 +235,7 @@ void readHead(Reading &reading, JsonMembers &of, qint64 version, PlanHead &head)
         head.ids = readWord<IdScheme>(of, "ids", idWords);
     }
     if (const auto source = of.given("broker"))
-        head.source = readSource(reading, *source);
+        reading.object(*source, "broker", {}, [&head](JsonMembers &own) { head.source = letterline::readSource(own); });
     if (const auto to = of.given("to"))
         head.to = readPlace(reading, *to);
     if (const auto pace = of.given("pace"))
@@ -318,20 +265,19 @@ bool isLettersFile(QByteArrayView line)
 
 QByteArray write(const PlanHead &head)
 {
-    const auto word = std::ranges::find_if(actionWords, [&](const auto &each) { return each.action == head.action; });
     QByteArray out("{");
     appendName(out, "format");
     appendString(out, planfile::format);
-    appendNumber(out, "version", planfile::version);
+    appendNumber(out, "version", head.payloadsAtBroker ? planfile::newestVersion : planfile::version);
     appendText(out, "program", head.program);
     appendText(out, "name", head.name);
     appendNumber(out, "madeAtMs", head.madeAt);
     appendText(out, "who", head.who);
     appendText(out, "brokerKey", head.broker);
     appendText(out, "account", head.account);
-    appendSource(out, head.source);
+    letterline::appendSource(out, head.source);
     appendName(out, "action");
-    appendString(out, word == actionWords.end() ? QByteArrayView() : word->word);
+    appendString(out, isOfAll(head.action) ? QByteArrayView() : actionWords[std::size_t(head.action)]);
     appendPlace(out, head.to);
     appendFlag(out, "removeOriginal", head.removeOriginal);
     appendName(out, "change");
@@ -342,6 +288,8 @@ QByteArray write(const PlanHead &head)
     appendString(out, sideEffectWords[std::size_t(head.sideEffects)]);
     appendName(out, "ids");
     appendString(out, idWords[std::size_t(head.ids)]);
+    if (head.payloadsAtBroker)
+        appendFlag(out, "payloadsAtBroker", true);
     appendName(out, "pace");
     out += paceText(head.pace);
     out += '}';
@@ -358,13 +306,11 @@ std::expected<PlanHead, PlanFault> read(QByteArrayView line)
     const auto version = start.integer("version", 1);
     if (!format || *format != planfile::format || !version)
         return std::unexpected(malformed(isLettersFile(line) ? u"plan-letters-file"_s : u"plan-foreign"_s));
-    if (*version > planfile::version)
+    if (*version > planfile::newestVersion)
         return std::unexpected(malformed(u"plan-newer"_s));
     PlanHead head;
     Reading reading;
-    constexpr std::size_t namesOfVersion1 = 15;
-    const auto names
-        = std::span<const QByteArrayView>(headNames).first(*version == 1 ? namesOfVersion1 : headNames.size());
+    const auto names = std::span<const QByteArrayView>(headNames).first(namesOfVersion[std::size_t(*version) - 1]);
     reading.members(*object, names, [&](JsonMembers &of) { readHead(reading, of, *version, head); });
     if (reading.fault)
         return std::unexpected(std::move(*reading.fault));

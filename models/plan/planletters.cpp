@@ -5,11 +5,12 @@
 
 #include "exchange/letterline.h"
 
-#include <QDateTime>
 #include <QFile>
 #include <QFileInfo>
 
 #include <algorithm>
+#include <filesystem>
+#include <memory>
 #include <utility>
 
 using namespace Qt::StringLiterals;
@@ -35,50 +36,126 @@ std::array<char, 32> sumOf(const ReadLetter &letter)
     return sum;
 }
 
-} // namespace
-
-PlanLetters::Stamp PlanLetters::Stamp::of(const QString &file)
+std::pair<qint64, qint64> stampOf(const QString &file)
 {
     const QFileInfo now(file); // a new one: an open QFile remembers what it was told first
-    return {.size = now.size(), .changedAt = now.lastModified().toMSecsSinceEpoch()};
+    return {now.size(), now.lastModified().toMSecsSinceEpoch()};
 }
 
-PlanLetters::PlanLetters(QString file, Stamp stamp, std::vector<Place> places)
-    : m_file(std::move(file))
-    , m_stamp(stamp)
-    , m_places(std::move(places))
-{
-    std::ranges::sort(m_places, {}, [](const Place &place) { return std::pair(place.hash, place.offset); });
-}
+} // namespace
 
-PlanLetters::Place PlanLetters::place(const ReadLetter &letter, qint64 offset, qsizetype size)
+//! Immutable: any thread, many at once. Each call opens the file.
+struct PlanLetters::Index
 {
-    return {.hash = qHash(letter.letter.key()), .offset = offset, .size = size, .payloadSha256 = sumOf(letter)};
-}
+    QString name = {};
+    Stamp stamp = {};
+    std::vector<Place> places = {}; //!< by hash, then offset
 
-std::expected<DeadLetter, LetterRefusal> PlanLetters::whole(const DeadLetter &letter) const
-{
-    const auto changed = std::unexpected(LetterRefusal{VerdictCode::PlanFileChanged});
-    const auto notRead = std::unexpected(LetterRefusal{VerdictCode::PlanFileNotRead});
-    QFile file(m_file);
-    if (!file.open(QIODevice::ReadOnly | QIODevice::Unbuffered))
-        return QFileInfo::exists(m_file) ? notRead : changed;
-    if (Stamp::of(m_file) != m_stamp)
-        return changed;
-    const auto places = std::ranges::equal_range(m_places, qHash(letter.key()), {}, &Place::hash);
-    for (const Place &place : places) {
-        if (!file.seek(place.offset))
-            return notRead;
-        const auto line = file.read(place.size);
-        if (line.size() != place.size)
-            return file.error() == QFileDevice::NoError ? changed : notRead;
-        auto read = letterline::read(line);
-        if (!read || sumOf(*read) != place.payloadSha256)
+    [[nodiscard]] std::expected<DeadLetter, LetterRefusal> whole(const DeadLetter &letter) const
+    {
+        const auto changed = std::unexpected(LetterRefusal{VerdictCode::PlanFileChanged});
+        const auto notRead = std::unexpected(LetterRefusal{VerdictCode::PlanFileNotRead});
+        QFile file(name);
+        if (!file.open(QIODevice::ReadOnly | QIODevice::Unbuffered))
+            return QFileInfo::exists(name) ? notRead : changed;
+        if (stampOf(name) != stamp)
             return changed;
-        if (isSameButPayload(read->letter, letter))
-            return std::move(read->letter);
+        for (const Place &place : std::ranges::equal_range(places, qHash(letter.key()), {}, &Place::hash)) {
+            if (!file.seek(place.offset))
+                return notRead;
+            const auto line = file.read(place.size);
+            if (line.size() != place.size)
+                return file.error() == QFileDevice::NoError ? changed : notRead;
+            auto read = letterline::read(line);
+            if (!read || sumOf(*read) != place.payloadSha256)
+                return changed;
+            if (isSameButPayload(read->letter, letter))
+                return std::move(read->letter);
+        }
+        return changed;
     }
-    return changed;
+};
+
+PlanLetters::PlanLetters(const PlanOpening &what)
+    : m_what(what)
+    , m_file(what.file)
+{ }
+
+std::optional<PlanFault> PlanLetters::open(const QString &notAFile, bool acceptsPipe)
+{
+    const QFileInfo there(m_what.file);
+    if (there.isDir())
+        return planFault(ErrorKind::Unavailable, u"file-is-folder"_s);
+    std::error_code ignored;
+    const bool isPipe = acceptsPipe && std::filesystem::is_fifo(there.filesystemFilePath(), ignored);
+    if (there.exists() && !there.isFile() && !isPipe)
+        return planFault(ErrorKind::Malformed, notAFile);
+    if (!m_file.open(QIODevice::ReadOnly))
+        return notRead();
+    m_stamp = stampOf(m_what.file);
+    return std::nullopt;
+}
+
+PlanFault PlanLetters::notRead() const
+{
+    auto fault = planFault(ErrorKind::Unavailable, u"file-not-read"_s);
+    fault.error.serverText = m_file.errorString().left(Error::maxServerText);
+    return fault;
+}
+
+void PlanLetters::share(QString &text)
+{
+    constexpr qsizetype most = 50'000;
+    if (const auto found = m_texts.constFind(text); found != m_texts.cend())
+        text = *found;
+    else if (m_texts.size() < most)
+        m_texts.insert(text);
+}
+
+std::optional<PlanFault> PlanLetters::add(ReadLetter read)
+{
+    if (count() >= m_what.mostLetters)
+        return planFault(ErrorKind::TooLarge, u"plan-too-many-letters"_s);
+    DeadLetter &letter = read.letter;
+    m_places.push_back({qHash(letter.key()), read.offset, read.size, sumOf(read)});
+    const auto payload = letter.payload.size();
+    m_plan.payloadBytes += payload;
+    m_plan.leftOut += read.payloadLeftOut ? 1 : 0;
+    if (m_file.isSequential()) // a pipe cannot be read again, so every payload is held
+        m_held += payload;
+    else if (m_payloadsHeld + payload > m_what.payloadsHeld)
+        letter.payload = {};
+    m_payloadsHeld += letter.payload.size();
+    for (auto *text : {&letter.error, &letter.producer, &letter.keyName, &letter.sourceQueue, &letter.address.queue,
+                       &letter.address.partitionId, &letter.address.group})
+        share(*text);
+    if (letter.address.partition)
+        share(*letter.address.partition);
+    for (Header &header : letter.headers) {
+        share(header.name);
+        share(header.type);
+    }
+    m_held += heldBytes(letter) - letter.payload.size();
+    if (m_held > m_what.mostHeld)
+        return planFault(ErrorKind::TooLarge, u"plan-too-large"_s, read.line);
+    m_letters.push_back(std::move(letter));
+    return std::nullopt;
+}
+
+std::expected<SavedPlan, PlanFault> PlanLetters::finish(PlanHead head)
+{
+    const QFileInfo now(m_what.file);
+    if (!m_file.isSequential() && (stampOf(m_what.file) != m_stamp || !now.exists()))
+        return std::unexpected(planFault(ErrorKind::Conflict, u"plan-file-changed"_s));
+    m_plan.head = std::move(head);
+    m_plan.letters = std::move(m_letters);
+    if (m_payloadsHeld < m_plan.payloadBytes) {
+        std::ranges::sort(m_places, {}, [](const Place &place) { return std::pair(place.hash, place.offset); });
+        m_plan.file = now.absoluteFilePath();
+        m_plan.whole = [index = std::make_shared<const Index>(Index{m_plan.file, m_stamp, std::move(m_places)})](
+                           const DeadLetter &letter) { return index->whole(letter); };
+    }
+    return std::move(m_plan);
 }
 
 } // namespace dlo

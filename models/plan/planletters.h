@@ -3,24 +3,37 @@
 
 #pragma once
 
-#include "exchange/lettersfile.h"
-#include "journal/verdictcode.h"
+#include "plan/planreader.h"
 
-#include <QString>
+#include <QFile>
+#include <QSet>
 
 #include <array>
-#include <expected>
 #include <vector>
 
 namespace dlo {
 
-/*! Where in a plan file each letter stands, so that one that is held without its payload can be read again. Gives a
-   letter only as it was when the file was opened: the file must have the same size and the same time of its last
-   change, and the line the same letter with the same SHA-256 of its payload. A value that does not change: any thread,
-   many at once; each call opens the file. */
+/*! Collects the letters of a plan or letters file within the limits of a PlanOpening. Payloads beyond those limits are
+    dropped, and SavedPlan::whole reads them again, but only as they were: the file must have the same size and time of
+    its last change, and the line the same letter with the same SHA-256 of its payload. One thread at a time. */
 class PlanLetters
 {
 public:
+    //! \a what lives longer.
+    explicit PlanLetters(const PlanOpening &what);
+
+    //! Opens the file; \a notAFile is the code for a device or an unwanted pipe.
+    [[nodiscard]] std::optional<PlanFault> open(const QString &notAFile, bool acceptsPipe);
+    [[nodiscard]] QFile &file() { return m_file; }
+    [[nodiscard]] PlanFault notRead() const;
+
+    //! \a read has its line, offset and size.
+    [[nodiscard]] std::optional<PlanFault> add(ReadLetter read);
+    [[nodiscard]] qint64 count() const { return std::ssize(m_letters); }
+    //! Once, after the last letter. Conflict "plan-file-changed": somebody wrote to the file meanwhile.
+    [[nodiscard]] std::expected<SavedPlan, PlanFault> finish(PlanHead head);
+
+private:
     struct Place
     {
         std::size_t hash = 0; //!< of the letter's key
@@ -28,27 +41,20 @@ public:
         qsizetype size = 0; //!< of the line
         std::array<char, 32> payloadSha256 = {}; //!< zeros: it has none there
     };
-    //! How a file was when it was opened.
-    struct Stamp
-    {
-        qint64 size = 0;
-        qint64 changedAt = 0; //!< ms since the epoch
+    using Stamp = std::pair<qint64, qint64>; //!< size, and time of the last change
+    struct Index;
 
-        bool operator==(const Stamp &) const = default;
-        //! As it is now.
-        [[nodiscard]] static Stamp of(const QString &file);
-    };
+    void share(QString &text);
 
-    PlanLetters(QString file, Stamp stamp, std::vector<Place> places);
-
-    [[nodiscard]] static Place place(const ReadLetter &letter, qint64 offset, qsizetype size);
-    //! Codes "plan-file-changed" (also when it is not there any more), "plan-file-not-read".
-    [[nodiscard]] std::expected<DeadLetter, LetterRefusal> whole(const DeadLetter &letter) const;
-
-private:
-    QString m_file;
+    const PlanOpening &m_what;
+    QFile m_file;
     Stamp m_stamp;
-    std::vector<Place> m_places; //!< by hash, then offset
+    SavedPlan m_plan;
+    std::vector<DeadLetter> m_letters;
+    std::vector<Place> m_places;
+    QSet<QString> m_texts; //!< names that many letters have in common take memory once
+    qint64 m_payloadsHeld = 0;
+    qint64 m_held = 0;
 };
 
 } // namespace dlo

@@ -4,16 +4,16 @@
 #include "plan/planwriter.h"
 
 #include "core/platform.h"
-#include "exchange/letterline.h"
 #include "exchange/letterswriter.h"
-#include "plan/planhead.h"
 #include "journal/journalrow.h"
+#include "plan/planhead.h"
 
-#include <QCryptographicHash>
 #include <QFileInfo>
 #include <QSaveFile>
+#include <QtConcurrentRun>
 
-#include <utility>
+#include <algorithm>
+#include <deque>
 
 using namespace Qt::StringLiterals;
 
@@ -21,141 +21,114 @@ namespace dlo {
 
 namespace {
 
-Error errorOf(ErrorKind kind, const QString &code, const QString &words = {})
-{
-    return {.kind = kind, .code = code, .serverText = words.left(Error::maxServerText)};
-}
+constexpr std::size_t blockLetters = 1000;
+constexpr qsizetype blockBytes = qsizetype(4) * 1024 * 1024; //!< a block ends early once it has so many
+constexpr std::size_t blocksAhead = 8;
 
 std::optional<Error> whyNot(const PlanWriting &what)
 {
     const QFileInfo there(what.file);
-    if (there.isDir())
-        return errorOf(ErrorKind::Unavailable, u"file-is-folder"_s);
     if (!what.plan.file.isEmpty() && there.exists()
         && there.canonicalFilePath() == QFileInfo(what.plan.file).canonicalFilePath())
-        return errorOf(ErrorKind::Conflict, u"plan-file-in-use"_s);
-    if (!what.replace && (there.exists() || there.isSymLink()))
-        return errorOf(ErrorKind::Conflict, u"file-exists"_s);
+        return Error{.kind = ErrorKind::Conflict, .code = u"plan-file-in-use"_s};
+    if (auto error = whyNotWritable(what.file, what.replace))
+        return error;
     if (what.plan.head.change.specification().decrypted && !what.decrypted)
-        return errorOf(ErrorKind::Rejected, u"change-decrypted"_s);
+        return Error{.kind = ErrorKind::Rejected, .code = u"change-decrypted"_s};
     if (qint64(what.plan.letters.size()) > planfile::mostLetters)
-        return errorOf(ErrorKind::TooLarge, u"plan-too-many-letters"_s);
+        return Error{.kind = ErrorKind::TooLarge, .code = u"plan-too-many-letters"_s};
     return std::nullopt;
 }
 
-//! One file being written.
-class Sink
+//! The lines of consecutive letters.
+struct LineBlock
 {
-public:
-    Sink(QIODevice &device, const PlanWriting &what, PlanWritten &written)
-        : m_device(device)
-        , m_what(what)
-        , m_written(written)
-    { }
-
-    Result<void> begin()
-    {
-        auto head = m_what.plan.head;
-        if (head.who.isEmpty())
-            head.who = journalrow::userName();
-        auto line = planhead::write(head);
-        if (line.size() > planfile::longestHead)
-            return fail(errorOf(ErrorKind::TooLarge, u"head-too-large"_s));
-        return put(std::move(line));
-    }
-
-    Result<void> add(const DeadLetter &held)
-    {
-        m_written.rowId = held.rowId;
-        const bool isDecrypted
-            = held.protection == Protection::DecryptedByBroker || held.protection == Protection::DecryptedHere;
-        const bool leaveOut = isDecrypted && !m_what.decrypted;
-        auto letter = wholeOf(held);
-        if (!letter)
-            return fail(errorOf(ErrorKind::Unavailable, codeName(letter.error())));
-        const auto size = letter->payload.size();
-        auto line = size > m_what.longestLine // do not even make the line
-            ? QByteArray()
-            : letterline::write(*letter, leaveOut ? letterline::PayloadUse::LeftOut : letterline::PayloadUse::Written);
-        if (line.isEmpty() || line.size() > m_what.longestLine)
-            return fail(errorOf(ErrorKind::TooLarge, u"letter-too-large"_s));
-        auto done = put(std::move(line));
-        if (done) {
-            ++m_written.letters;
-            m_written.leftOut += leaveOut && letter->payload.isPresent() ? 1 : 0;
-        }
-        return done;
-    }
-
-    Result<void> end()
-    {
-        m_written.rowId.clear();
-        return put(letterline::writeEnd({.letters = m_written.letters, .sha256 = m_hash.result().toHex()}));
-    }
-
-private:
-    std::expected<DeadLetter, LetterRefusal> wholeOf(const DeadLetter &held) const
-    {
-        if (!m_what.plan.whole || held.payload.isPresent())
-            return held;
-        return m_what.plan.whole(held);
-    }
-    Result<void> put(QByteArray line)
-    {
-        line += '\n';
-        auto done = writeAll(m_device, line);
-        if (done) {
-            m_hash.addData(line);
-            m_written.bytes += line.size();
-        }
-        return done;
-    }
-
-    QIODevice &m_device;
-    const PlanWriting &m_what;
-    PlanWritten &m_written;
-    QCryptographicHash m_hash{QCryptographicHash::Sha256};
+    QByteArray lines = {};
+    PlanWritten written = {};
 };
 
-//! Nothing when all was written.
-std::optional<Error> writeTo(QIODevice &file, const PlanWriting &what, PlanWritten &written,
-                             const std::stop_token &stop, std::atomic<qint64> *counter)
+LineBlock encodeBlock(const PlanWriting &what, std::size_t from, std::size_t to, const std::stop_token &stop)
 {
-    Sink sink(file, what, written);
-    auto done = sink.begin();
-    for (auto it = what.plan.letters.begin(); done && it != what.plan.letters.end(); ++it) {
-        if (stop.stop_requested())
-            return errorOf(ErrorKind::Cancelled, u"stopped"_s);
-        done = sink.add(*it);
-        if (counter)
-            ++*counter;
+    const SavedPlan &plan = what.plan;
+    LineBlock block;
+    for (std::size_t row = from; row < to && block.lines.size() < blockBytes && !stop.stop_requested(); ++row) {
+        std::expected<DeadLetter, LetterRefusal> letter = plan.letters[row];
+        if (plan.head.payloadsAtBroker && letter->protection == Protection::Plain)
+            letter->payload = {};
+        else if (plan.whole && !letter->payload.isPresent())
+            letter = plan.whole(*letter);
+        const bool leaveOut = letter && isDecrypted(letter->protection) && !what.decrypted;
+        const auto use = leaveOut ? letterline::PayloadUse::LeftOut : letterline::PayloadUse::Written;
+        const Result<void> encoded = letter ? LettersWriter::encode(block.lines, *letter, use, what.longestLine)
+                                            : fail({.kind = ErrorKind::Unavailable, .code = codeName(letter.error())});
+        if (!encoded) {
+            block.written.error = encoded.error();
+            block.written.rowId = plan.letters.key(row).rowId;
+            break;
+        }
+        ++block.written.letters;
+        block.written.leftOut += leaveOut && letter->payload.isPresent() ? 1 : 0;
     }
-    if (done)
-        done = sink.end();
-    if (!done)
-        return done.error();
-    return stop.stop_requested() ? std::optional(errorOf(ErrorKind::Cancelled, u"stopped"_s)) : std::nullopt;
+    return block;
+}
+
+Result<void> writeLines(LettersWriter &writer, const PlanWriting &what, PlanWritten &written,
+                        const std::stop_token &stop, std::atomic<qint64> *done)
+{
+    const Error stopped{.kind = ErrorKind::Cancelled, .code = u"stopped"_s};
+    auto head = what.plan.head;
+    if (head.who.isEmpty())
+        head.who = journalrow::userName();
+    auto line = planhead::write(head);
+    if (line.size() > planfile::longestHead)
+        return fail({.kind = ErrorKind::TooLarge, .code = u"head-too-large"_s});
+    if (auto begun = writer.addLines(line.append('\n'), 0); !begun)
+        return begun;
+
+    std::deque<QFuture<LineBlock>> ahead;
+    const auto wait = qScopeGuard([&ahead] { std::ranges::for_each(ahead, &QFuture<LineBlock>::waitForFinished); });
+    const std::size_t count = what.plan.letters.size();
+    const auto endOfBlock
+        = [count](std::size_t row) { return std::min(count, (row / blockLetters + 1) * blockLetters); };
+    for (std::size_t row = 0, started = 0; row < count; row = std::size_t(writer.letters())) {
+        for (; started < count && ahead.size() < blocksAhead; started = endOfBlock(started))
+            ahead.push_back(QtConcurrent::run(encodeBlock, std::cref(what), started, endOfBlock(started), stop));
+        const bool isRest = row % blockLetters != 0; // of a block that ended early
+        const LineBlock block = isRest ? encodeBlock(what, row, endOfBlock(row), stop) : ahead.front().takeResult();
+        if (!isRest)
+            ahead.pop_front();
+        if (auto added = writer.addLines(block.lines, block.written.letters); !added)
+            return added;
+        written.leftOut += block.written.leftOut;
+        written.rowId = block.written.rowId;
+        if (done)
+            *done += block.written.letters;
+        if (block.written.error || stop.stop_requested())
+            return fail(block.written.error.value_or(stopped));
+    }
+    return stop.stop_requested() ? fail(stopped) : writer.end();
 }
 
 } // namespace
 
 PlanWritten writePlan(const PlanWriting &what, const std::stop_token &stop, std::atomic<qint64> *done)
 {
-    PlanWritten written;
-    written.error = whyNot(what);
+    PlanWritten written{.error = whyNot(what)};
     if (written.error)
         return written;
     QSaveFile file(what.file); // without commit() nothing of it stays
-    if (!file.open(QIODevice::WriteOnly)) {
-        written.error = errorOf(ErrorKind::Unavailable, u"file-not-written"_s, file.errorString());
-        return written;
-    }
+    if (!file.open(QIODevice::WriteOnly))
+        return {.error = notWritten(file.errorString())};
     file.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner);
-    written.error = writeTo(file, what, written, stop, done);
-    if (!written.error && (!platform::syncFile(file) || !file.commit()))
-        written.error = errorOf(ErrorKind::Unavailable, u"file-not-written"_s, writeTrouble(file));
-    if (!written.error)
+    LettersWriter writer(file);
+    if (const auto complete = writeLines(writer, what, written, stop, done); !complete)
+        written.error = complete.error();
+    else if (!platform::syncFile(file) || !file.commit())
+        written.error = notWritten(writeTrouble(file));
+    else
         platform::syncFolder(QFileInfo(what.file).absolutePath());
+    written.letters = writer.letters();
+    written.bytes = writer.bytes();
     return written;
 }
 

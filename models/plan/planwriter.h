@@ -32,7 +32,8 @@ struct PlanWritten
     QString rowId = {}; //!< of the letter that error is about
 };
 
-/*! Writes a plan file (FORMAT.md); blocks, so on a worker. One letter is held at a time. Counts the letters written in
+/*! Writes a plan file (FORMAT.md); blocks, so on a worker. Blocks of letters are encoded on other workers. Counts the
+   letters written in
    \a done; a stop is looked for before each and before the file takes its place (Cancelled "stopped"). The file is
    written beside its place and renamed, and only its owner may read it.
 

@@ -3,6 +3,7 @@
 
 #include "plan/runkeeper.h"
 
+#include "exchange/letterswriter.h"
 #include "plan/keptplan.h"
 #include "plan/planreader.h"
 #include "plan/planwriter.h"
@@ -100,7 +101,7 @@ bool takeOut(RunKeeper::Rest &rest, const QHash<QString, Step> &steps)
 Result<void> makeFolder(const QString &folder)
 {
     if (!QDir().mkpath(folder))
-        return fail({.kind = ErrorKind::Unavailable, .code = u"file-not-written"_s, .serverText = folder});
+        return fail(notWritten(folder));
     QFile::setPermissions(folder, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
     return {};
 }
@@ -122,15 +123,9 @@ Result<RedrivePlan::LetterFor> writeKept(const PlanWriting &what)
     return kept ? kept->whole : RedrivePlan::LetterFor();
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
-QCoro::Task<Result<void>> refuseWhilePurged(QPointer<Journal> journal, QString broker, FrozenLetters letters)
+std::unexpected<Error> runStopped()
 {
-    auto looking = QtConcurrent::run(planasks::groupsOf, std::move(letters));
-    const auto groups = co_await qCoro(looking).takeResult();
-    const auto purged = co_await planasks::isBeingPurged(journal, broker, groups);
-    if (!purged)
-        co_return fail(purged.error());
-    co_return *purged ? Result<void>(fail({.kind = ErrorKind::Conflict, .code = u"being-purged"_s})) : Result<void>();
+    return fail({.kind = ErrorKind::Cancelled, .code = u"stopped"_s});
 }
 
 } // namespace
@@ -155,10 +150,11 @@ QCoro::Task<Result<void>> RunKeeper::begin(SavedPlan plan)
     m_record.name = plan.head.name;
     m_record.counts = {};
     m_record.counts.add(qsizetype(plan.letters.size()));
-    if (const auto free = co_await refuseWhilePurged(journal, m_record.broker, plan.letters); !free)
-        co_return free;
+    if (const auto purged = co_await planasks::isBeingPurged(journal, m_record.broker, plan.letters);
+        !purged || *purged)
+        co_return fail(purged.error_or(Error{.kind = ErrorKind::Conflict, .code = u"being-purged"_s}));
     if (!self)
-        co_return fail({.kind = ErrorKind::Cancelled, .code = u"stopped"_s});
+        co_return runStopped();
     const QString folder = keptplan::folderOf(*m_journal);
     const QString file = plan.head.change.specification().decrypted ? QString() : keptplan::newName(folder);
     auto writing = QtConcurrent::run(writeKept, PlanWriting{.file = file, .plan = std::move(plan)});
@@ -184,7 +180,7 @@ QCoro::Task<Result<void>> RunKeeper::begin(SavedPlan plan)
             co_await journal->noteRun(*id, RunRecord::State::Stopped, counts);
     }
     keptplan::forget(file, folder);
-    co_return fail({.kind = ErrorKind::Cancelled, .code = u"stopped"_s});
+    co_return runStopped();
 }
 
 void RunKeeper::goOn(const Rest &rest)
@@ -214,7 +210,15 @@ void RunKeeper::follow()
     connect(m_run, &RedriveRunner::stateChanged, this, look);
     look(); // it may have been stopped while its plan was written
     // Left without an end: the session is closed, or the program. It can be gone on with.
-    connect(m_run, &QObject::destroyed, m_journal, [journal = m_journal, id = m_record.id] { journal->leaveRun(id); });
+    m_leaving = connect(m_run, &QObject::destroyed, m_journal,
+                        [journal = m_journal, id = m_record.id] { journal->leaveRun(id); });
+}
+
+void RunKeeper::leave()
+{
+    m_ended = true;
+    if (disconnect(m_leaving) && m_journal)
+        m_journal->leaveRun(m_record.id);
 }
 
 RedriveCounts RunKeeper::counts() const
@@ -232,7 +236,7 @@ QCoro::Task<Result<void>> RunKeeper::settle()
     m_ended = true;
     m_pace.stop();
     if (!m_journal)
-        co_return fail({.kind = ErrorKind::Cancelled, .code = u"stopped"_s});
+        co_return runStopped();
     const RedriveCounts all = counts();
     if (all.of(RowState::NotStarted) > 0)
         co_return co_await m_journal->noteRun(m_record.id, RunRecord::State::Open, all);
@@ -271,7 +275,6 @@ QCoro::Task<Result<void>> RunKeeper::close(QPointer<Journal> journal, RunRecord 
 // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<RunKeeper::Rest>> RunKeeper::take(QPointer<Journal> journal, qint64 id)
 {
-    const Error gone{.kind = ErrorKind::Cancelled, .code = u"stopped"_s};
     const auto taken = co_await journal->takeOverRun(id);
     if (!taken)
         co_return fail(taken.error());
@@ -281,13 +284,17 @@ QCoro::Task<Result<RunKeeper::Rest>> RunKeeper::take(QPointer<Journal> journal, 
         auto reading = QtConcurrent::run([what] { return openPlan(what); });
         auto plan = co_await qCoro(reading).takeResult();
         if (!journal)
-            co_return fail(gone);
+            co_return runStopped();
         const auto steps = co_await journal->stepsOfRun(id);
         if (plan && steps && journal) {
             Rest rest{.run = *taken, .plan = *std::move(plan)};
             rest.before.alsoRemoved = taken->counts.alsoRemoved;
             rest.before.possibleDuplicates = taken->counts.possibleDuplicates;
-            if (!takeOut(rest, *steps)) {
+            auto sorting = QtConcurrent::run([&rest, &steps] { return takeOut(rest, *steps); });
+            const bool keepsOrder = co_await qCoro(sorting).takeResult();
+            if (!journal)
+                co_return runStopped();
+            if (!keepsOrder) {
                 co_await journal->leaveRun(id);
                 co_return fail({.kind = ErrorKind::Conflict, .code = u"order-in-doubt"_s});
             }
@@ -309,11 +316,10 @@ QCoro::Task<Result<void>> RunKeeper::giveUp(QPointer<Journal> journal, qint64 id
     if (!taken)
         co_return fail(taken.error());
     if (!journal)
-        co_return fail({.kind = ErrorKind::Cancelled, .code = u"stopped"_s});
+        co_return runStopped();
     const auto steps = co_await journal->stepsOfRun(id);
     if (!steps || !journal)
-        co_return steps ? fail({.kind = ErrorKind::Cancelled, .code = u"stopped"_s})
-                        : Result<void>(fail(steps.error()));
+        co_return steps ? runStopped() : fail(steps.error());
     RedriveCounts counts;
     for (const Step step : *steps)
         count(counts, taken->action, step);

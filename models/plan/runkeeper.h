@@ -51,6 +51,8 @@ public:
     //! For a run that nobody attends, when it is under way no more: writes down how it ended, or that something of it
     //! waits. The run's number is written and known from begin() on.
     QCoro::Task<Result<void>> settle();
+    //! The run will not be started: leaves it to be resumed, whatever becomes of the runner.
+    void leave();
     [[nodiscard]] RedriveCounts counts() const; //!< of the whole, also of what had ended before goOn()
 
     /*! Takes over an interrupted run and reads what is left of it: no letters, when nothing is; then it is Ended now
@@ -81,6 +83,7 @@ private:
     RedriveCounts m_before;
     Attended m_attended;
     QTimer m_pace;
+    QMetaObject::Connection m_leaving;
     bool m_ended = false;
 };
 

@@ -4,9 +4,13 @@
 #include "plan/runlauncher.h"
 
 #include "exchange/letterline.h"
+#include "plan/brokerpayloads.h"
+#include "plan/keptplan.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
+
+using namespace Qt::StringLiterals;
 
 namespace dlo {
 
@@ -26,6 +30,7 @@ void stampPlan(PlanHead &head, const QString &broker, const BrokerInfo &info, co
 
 RunLauncher::RunLauncher(const SavedPlan &plan, const MakeRunner &make, Journal &journal, RunKeeper::Attended attended)
     : m_runner(make(plan.redrivePlan()))
+    , m_folder(keptplan::folderOf(journal))
 {
     setParent(m_runner);
     const Redriver::Origin &origin = m_runner->redriver().origin();
@@ -55,8 +60,24 @@ QCoro::Task<Result<void>> RunLauncher::launch(std::optional<EpochMs> at)
 {
     const QPointer<RunLauncher> self(this);
     if (auto plan = std::exchange(m_unwritten, std::nullopt)) {
+        if (const Broker *broker = m_runner->redriver().broker())
+            plan->head.payloadsAtBroker |= brokerpayloads::mayLeaveOut(*plan, broker->info().capabilities);
         if (auto begun = co_await m_keeper->begin(*std::move(plan)); !begun || !self)
             co_return begun;
+    }
+    if (m_runner->plan().payloadsAtBroker) {
+        const auto isWanted = [self] { return self && self->m_runner->state() == RedriveRunner::State::Ready; };
+        auto whole = co_await brokerpayloads::read(m_runner->redriver().broker(), m_runner->plan(), m_folder, isWanted);
+        if (!isWanted())
+            co_return Result<void>();
+        if (!whole) {
+            m_keeper->leave();
+            const Error &error = whole.error();
+            co_return fail({.kind = error.kind,
+                            .code = u"payloads-not-read"_s,
+                            .serverText = error.serverText.isEmpty() ? error.code : error.serverText});
+        }
+        m_runner->setWhole(*std::move(whole));
     }
     if (at)
         m_runner->startAt(*at);

@@ -30,7 +30,8 @@ public:
                                              RunKeeper::Attended attended);
 
     //! \a at: not before that time. After an error (those of RunKeeper::begin()) nothing was sent and the runner is
-    //! still Ready. A runner that was cancelled meanwhile is not started.
+    //! still Ready. A runner that was cancelled meanwhile is not started. After "payloads-not-read" (see
+    //! brokerpayloads.h) the run can be resumed later.
     QCoro::Task<Result<void>> launch(std::optional<EpochMs> at = std::nullopt);
 
     [[nodiscard]] RedriveRunner &runner() const { return *m_runner; }
@@ -41,7 +42,7 @@ private:
 
     RedriveRunner *m_runner = nullptr;
     RunKeeper *m_keeper = nullptr;
-
+    QString m_folder; //!< of kept plans
     std::optional<SavedPlan> m_unwritten; //!< of a new run
 };
 

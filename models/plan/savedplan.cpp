@@ -44,7 +44,8 @@ RedrivePlan SavedPlan::redrivePlan() const
             .pace = head.pace,
             .sideEffects = head.sideEffects,
             .ids = head.ids,
-            .account = head.account};
+            .account = head.account,
+            .payloadsAtBroker = head.payloadsAtBroker};
 }
 
 qint64 heldBytes(const DeadLetter &letter)

@@ -11,7 +11,6 @@
 #include <QString>
 
 #include <optional>
-#include <vector>
 
 namespace dlo {
 
@@ -21,6 +20,8 @@ namespace planfile {
 
 inline constexpr QByteArrayView format("dead-letter-office/plan");
 inline constexpr int version = 2;
+//! Written only with PlanHead::payloadsAtBroker, so that other plans stay readable by programs that know version 2.
+inline constexpr int newestVersion = 3;
 //! Bytes: a change may hold an edited payload (Change::maxEditedPayload).
 inline constexpr qsizetype longestHead = qsizetype(64) * 1024 * 1024;
 inline constexpr qint64 mostLetters = 1'000'000;
@@ -51,6 +52,7 @@ struct PlanHead
     SideEffectPolicy sideEffects = SideEffectPolicy::Allow;
     IdScheme ids = IdScheme::Shared;
     RedrivePace pace = {}; //!< Canary::look is not kept
+    bool payloadsAtBroker = false; //!< as in RedrivePlan; writePlan() then leaves the plain payloads out
 };
 
 /*! A plan as a file holds it: what is to be done, to which letters. Letters may be without their payloads; then \c

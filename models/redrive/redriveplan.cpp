@@ -7,17 +7,6 @@
 
 namespace dlo {
 
-RedrivePlan::PayloadFor RedrivePlan::prepared(QHash<LetterKey, QByteArray> payloads, VerdictCode codeOfOthers)
-{
-    return [payloads = std::move(payloads),
-            codeOfOthers](const DeadLetter &letter) -> std::expected<QByteArray, LetterRefusal> {
-        const auto found = payloads.constFind(letter.key());
-        if (found == payloads.cend())
-            return std::unexpected(LetterRefusal{codeOfOthers});
-        return *found;
-    };
-}
-
 RedrivePace defaultPace(RedriveAction action, const Capabilities &can, const FrozenLetters &letters)
 {
     RedrivePace pace;

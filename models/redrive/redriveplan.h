@@ -27,7 +27,7 @@ struct Canary
     int letters = 1; //!< that must have been sent, 1 or more
     std::chrono::milliseconds wait{std::chrono::minutes(1)};
     //! How many of those that were sent have died again, by whatever it can find out. Called once after the wait.
-    //! Empty: countDiedAgain().
+    //! Empty: CanaryTrial::check() searches the DLQs.
     using Look = std::function<QCoro::Task<Result<int>>(std::vector<Verdict> sent)>;
     Look look = {};
 };
@@ -96,6 +96,9 @@ struct RedrivePlan
     IdScheme ids = IdScheme::Shared;
     QString account = {};
     KeySource keys = {};
+    //! Of Replay and Remove: the plain letters lack their payloads, which RunLauncher reads from the broker for the
+    //! trash.
+    bool payloadsAtBroker = false;
 
     //! The plan whose only request is \a request.
     [[nodiscard]] static RedrivePlan of(const RedriveRequest &request);
@@ -105,8 +108,6 @@ struct RedrivePlan
                                                                           const std::optional<DeadLetter> &readable
                                                                           = std::nullopt) const;
 
-    //! Payloads made beforehand; a letter that has none is left alone with \a codeOfOthers.
-    [[nodiscard]] static PayloadFor prepared(QHash<LetterKey, QByteArray> payloads, VerdictCode codeOfOthers);
     //! Messages that we make are sent, and payloadOf() is asked.
     [[nodiscard]] bool pushes() const { return action == RedriveAction::Republish || action == RedriveAction::Push; }
     //! Where \a letter goes.

@@ -67,6 +67,29 @@ private Q_SLOTS:
         }
     }
 
+    //! Blocks are encoded at the same time, and end early when their letters are large.
+    void manyLettersKeepTheirOrder()
+    {
+        auto letters = some(9'500);
+        for (const size_t row : {0U, 1U, 999U, 1'000U, 4'500U, 9'499U})
+            letters[row].payload = Slice::of(QByteArray(qsizetype(4) * 1024 * 1024, 'x'));
+        const auto written = writePlan({.file = path(), .plan = {.letters = letters}});
+        QVERIFY(!written.error);
+        QCOMPARE(written.letters, 9'500);
+        const auto opened = openPlan({.file = path()});
+        QVERIFY(opened);
+        QCOMPARE(opened->letters.size(), letters.size());
+        for (size_t row = 0; row < letters.size(); ++row)
+            QCOMPARE(test::difference(opened->letters[row], letters[row]), QString());
+
+        const auto refused = writePlan({.file = path(u"other"_s),
+                                        .plan = {.letters = std::vector(letters.begin() + 1'001, letters.end())},
+                                        .longestLine = 10'000});
+        QCOMPARE(refused.error.value_or(Error()).code, u"letter-too-large"_s);
+        QCOMPARE(refused.rowId, letters[4'500].rowId);
+        QCOMPARE(entries(), QStringList{u"plan.jsonl"_s});
+    }
+
     void planIsCarriedOver()
     {
         const auto head = test::fullHead();

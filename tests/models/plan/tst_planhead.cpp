@@ -62,12 +62,16 @@ private Q_SLOTS:
             = [](const char *name, const char *from, const char *to, const QString &code, const QString &member = {}) {
                   QTest::newRow(name) << QByteArray(from) << QByteArray(to) << code << member;
               };
-        row("newer", "\"version\":2,\"program\"", "\"version\":3,\"program\"", u"plan-newer"_s);
-        row("much newer", "\"version\":2,\"program\"", "\"version\":3,\"x\":[],\"program\"", u"plan-newer"_s);
+        row("newer", "\"version\":2,\"program\"", "\"version\":4,\"program\"", u"plan-newer"_s);
+        row("much newer", "\"version\":2,\"program\"", "\"version\":4,\"x\":[],\"program\"", u"plan-newer"_s);
         row("version 1 with members of 2", "\"version\":2,\"program\"", "\"version\":1,\"program\"",
             u"plan-unknown-member"_s, u"account"_s);
         row("other side effects", "\"sideEffects\":\"allow\"", "\"sideEffects\":\"all\"", u"plan-wrong-member"_s,
             u"sideEffects"_s);
+        row("version 2 with a member of 3", "\"pace\"", "\"payloadsAtBroker\":false,\"pace\"", u"plan-unknown-member"_s,
+            u"payloadsAtBroker"_s);
+        row("republish without payloads", "\"version\":2,\"program\"",
+            "\"version\":3,\"payloadsAtBroker\":true,\"program\"", u"plan-wrong-member"_s, u"payloadsAtBroker"_s);
         row("no version", "\"version\":2,\"program\"", "\"program\"", u"plan-foreign"_s);
         row("version 0", "\"version\":2,\"program\"", "\"version\":0,\"program\"", u"plan-foreign"_s);
         row("other format", "office/plan", "office/plans", u"plan-foreign"_s);

@@ -258,7 +258,11 @@ void RedrivePartsTest::prepared()
     DeadLetter closed = sampleLetter(1);
     closed.protection = Protection::Envelope;
     QVERIFY(plan.payloadOf(closed) == std::unexpected(LetterRefusal{VerdictCode::NotDecryptable}));
-    plan.payload = RedrivePlan::prepared({{sampleLetter(2).key(), "2"}}, VerdictCode::DoesNotApply);
+    plan.payload = [](const DeadLetter &letter) -> std::expected<QByteArray, LetterRefusal> {
+        if (letter.key() == sampleLetter(2).key())
+            return QByteArray("2");
+        return std::unexpected(LetterRefusal{VerdictCode::DoesNotApply});
+    };
     QVERIFY(plan.payloadOf(sampleLetter(2)) == QByteArray("2"));
     QVERIFY(plan.payloadOf(sampleLetter(1)) == std::unexpected(LetterRefusal{VerdictCode::DoesNotApply}));
     QVERIFY(plan.destinationOf(sampleLetter(9)) == (Destination{u"orders"_s, u"2"_s}));

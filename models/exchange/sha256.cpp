@@ -1,0 +1,48 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "exchange/sha256.h"
+
+#include <openssl/evp.h>
+
+#include <array>
+
+namespace dlo {
+
+namespace {
+//! These calls fail only without memory or with a broken OpenSSL installation. A wrong checksum must not be written.
+void requireDigest(int result)
+{
+    if (result != 1)
+        qFatal("OpenSSL cannot compute SHA-256");
+}
+} // namespace
+
+Sha256::Sha256()
+    : m_context(EVP_MD_CTX_new(), EVP_MD_CTX_free)
+{
+    static const EVP_MD *const algorithm = EVP_MD_fetch(nullptr, "SHA256", nullptr); // the look-up takes a lock
+    requireDigest(m_context ? EVP_DigestInit_ex(m_context.get(), algorithm, nullptr) : 0);
+}
+
+QByteArray Sha256::hexOf(QByteArrayView bytes)
+{
+    Sha256 hash;
+    hash.add(bytes);
+    return hash.hex();
+}
+
+void Sha256::add(QByteArrayView bytes)
+{
+    requireDigest(EVP_DigestUpdate(m_context.get(), bytes.data(), std::size_t(bytes.size())));
+}
+
+QByteArray Sha256::hex() const
+{
+    const decltype(m_context) copy(EVP_MD_CTX_dup(m_context.get()), EVP_MD_CTX_free);
+    std::array<unsigned char, 32> digest{};
+    requireDigest(copy ? EVP_DigestFinal_ex(copy.get(), digest.data(), nullptr) : 0);
+    return QByteArrayView(digest).toByteArray().toHex();
+}
+
+} // namespace dlo
