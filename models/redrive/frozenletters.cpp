@@ -5,27 +5,62 @@
 
 #include "letters/manyletters.h"
 
+#include <map>
+#include <mutex>
+
 namespace dlo {
 
+struct FrozenLetters::Cache
+{
+    size_t letters = 0;
+    std::unique_ptr<std::mutex> mutex = std::make_unique<std::mutex>(); //!< of the map, not of its values
+    mutable std::map<CacheKey, std::pair<std::once_flag, Cached>> values = {};
+
+    [[nodiscard]] size_t size() const { return letters; } //!< for sharedList()
+};
+
 FrozenLetters::FrozenLetters(std::vector<DeadLetter> letters)
-    : m_size(letters.size())
-    , m_letterAt([all = sharedList(std::move(letters))](size_t at) { return (*all)[at]; })
-{ }
+{
+    setSize(letters.size());
+    const auto all = sharedList(std::move(letters));
+    m_letterAt = [all](size_t at) { return (*all)[at]; };
+    m_keyAt = [all](size_t at) { return (*all)[at].key(); };
+}
 
 FrozenLetters FrozenLetters::of(const LetterList &letters)
 {
     FrozenLetters frozen;
-    frozen.m_size = letters.size();
+    frozen.setSize(letters.size());
     frozen.m_letterAt = [letters](size_t at) { return letters[at].letter(); };
+    frozen.m_keyAt = [letters](size_t at) { return letters[at].key(); };
     return frozen;
 }
 
 FrozenLetters FrozenLetters::only(std::vector<quint32> rows) const
 {
     FrozenLetters some;
-    some.m_size = rows.size();
-    some.m_letterAt = [all = *this, rows = sharedList(std::move(rows))](size_t at) { return all[(*rows)[at]]; };
+    some.setSize(rows.size());
+    const auto shared = sharedList(std::move(rows));
+    some.m_letterAt = [letterAt = m_letterAt, shared](size_t at) { return letterAt((*shared)[at]); };
+    some.m_keyAt = [keyAt = m_keyAt, shared](size_t at) { return keyAt((*shared)[at]); };
     return some;
+}
+
+void FrozenLetters::setSize(size_t size)
+{
+    m_size = size;
+    m_cache = size > fewLetters ? sharedList(Cache{size}) : nullptr;
+}
+
+FrozenLetters::Cached FrozenLetters::cached(CacheKey key, const std::function<Cached()> &make) const
+{
+    if (!m_cache)
+        return make();
+    std::unique_lock lock(*m_cache->mutex);
+    auto &entry = m_cache->values[key];
+    lock.unlock();
+    std::call_once(entry.first, [&] { entry.second = make(); });
+    return entry.second;
 }
 
 } // namespace dlo

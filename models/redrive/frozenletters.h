@@ -6,6 +6,8 @@
 #include "letters/letterlist.h"
 
 #include <functional>
+#include <memory>
+#include <typeindex>
 
 namespace dlo {
 
@@ -29,14 +31,34 @@ public:
     [[nodiscard]] size_t size() const { return m_size; }
     [[nodiscard]] bool empty() const { return m_size == 0; }
     [[nodiscard]] DeadLetter operator[](size_t at) const { return m_letterAt(at); }
+    //! Cheaper than making the letter.
+    [[nodiscard]] LetterKey key(size_t at) const { return m_keyAt(at); }
     [[nodiscard]] DeadLetter front() const { return (*this)[0]; }
     [[nodiscard]] DeadLetter back() const { return (*this)[m_size - 1]; }
     [[nodiscard]] Iterator begin() const { return {this, 0}; }
     [[nodiscard]] Iterator end() const { return {this, std::ptrdiff_t(m_size)}; }
 
+    /*! What \a make returns, which must depend only on these letters and \a variant, and must not hold them. For many
+        letters it is made once and shared by all copies, so that a run starts with what its preview has worked out. */
+    template <typename Make>
+    [[nodiscard]] auto derived(int variant, const Make &make) const
+    {
+        using Value = decltype(make());
+        const auto value = cached({typeid(Value), variant}, [&] { return std::make_shared<const Value>(make()); });
+        return *static_cast<const Value *>(value.get());
+    }
+
 private:
+    struct Cache;
+    using CacheKey = std::pair<std::type_index, int>;
+    using Cached = std::shared_ptr<const void>;
+    [[nodiscard]] Cached cached(CacheKey key, const std::function<Cached()> &make) const;
+    void setSize(size_t size);
+
     size_t m_size = 0;
     std::function<DeadLetter(size_t)> m_letterAt;
+    std::function<LetterKey(size_t)> m_keyAt;
+    std::shared_ptr<const Cache> m_cache; //!< null for few letters
 };
 
 } // namespace dlo

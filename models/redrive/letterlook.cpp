@@ -11,6 +11,7 @@
 #include <QRandomGenerator>
 #include <QSet>
 
+#include <array>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -30,6 +31,16 @@ struct LetterLook::Pass
         return {qHash(key, seeds.first), qHash(key, seeds.second)};
     }
 
+    [[nodiscard]] bool hasMet(const Mark &mark) const { return met[mark.first % met.size()].contains(mark); }
+    //! False when it was met before.
+    bool meet(const Mark &mark)
+    {
+        QSet<Mark> &part = met[mark.first % met.size()];
+        const auto before = part.size();
+        part.insert(mark);
+        return part.size() > before;
+    }
+
     //! Why a letter that was not met may be there all the same.
     [[nodiscard]] std::optional<Error> gap() const
     {
@@ -39,9 +50,8 @@ struct LetterLook::Pass
                           : Error{.kind = ErrorKind::Malformed, .code = u"wrong-member"_s};
     }
 
-    void keep(const DeadLetter &row)
+    void keep(const DeadLetter &row, const LetterKey &key)
     {
-        const LetterKey key = row.key();
         if (!row.unknownFields.isEmpty() && selection->contains(key)) {
             withUnknownFields.insert(markOf(key));
             unknownFields.append(row.unknownFields);
@@ -57,8 +67,9 @@ struct LetterLook::Pass
 
     [[nodiscard]] LetterLookup lookup(const LetterKey &letter) const
     {
-        LetterLookup found{.isListed = met.contains(markOf(letter)), .isComplete = allRead};
-        if (withUnknownFields.contains(markOf(letter)))
+        const Mark mark = markOf(letter);
+        LetterLookup found{.isListed = hasMet(mark), .isComplete = allRead};
+        if (withUnknownFields.contains(mark))
             found.unknownFields = unknownFields;
         const auto rows = kept.value(addressOf(letter).value_or(letter));
         for (const DeadLetter &row : rows) {
@@ -78,13 +89,12 @@ struct LetterLook::Pass
     EpochMs ended = 0;
     QPointer<Broker> broker = nullptr;
     std::shared_ptr<bool> alive = nullptr;
-    LetterQuery query = {};
+    std::shared_ptr<LetterReader> reader = nullptr; //!< null once the pass has ended
     EpochMs begun = 0;
     QDeadlineTimer limit = {};
     std::pair<size_t, size_t> seeds
         = {size_t(QRandomGenerator::global()->generate64()), size_t(QRandomGenerator::global()->generate64())};
-    LetterCursor cursor = {};
-    QSet<Mark> met = {};
+    std::array<QSet<Mark>, 64> met = {}; //!< in parts, because rehashing a million at once stops the window
     bool allRead = true;
     bool someHidden = false;
     bool atEnd = false;
@@ -120,21 +130,7 @@ bool LetterLook::hasSeen(const QPointer<Broker> &broker, const DeadLetter &lette
     if (maxAge.count() <= 0 || wasTakenAlong(letter.key()))
         return false;
     const PassPtr pass = latest(broker, letter, maxAge);
-    return pass && pass->met.contains(pass->markOf(letter.key()));
-}
-
-LetterLook::PassPtr LetterLook::passFor(const QPointer<Broker> &broker, const DeadLetter &letter,
-                                        std::chrono::milliseconds maxAge, std::chrono::milliseconds limit)
-{
-    const bool shared = maxAge.count() > 0;
-    if (auto pass = shared ? latest(broker, letter, maxAge) : nullptr)
-        return pass;
-    auto pass = begin(broker, {.queue = letter.address.queue}, limit);
-    if (!letter.address.group.isEmpty())
-        pass->query.group = letter.address.group;
-    if (shared)
-        m_latest.insert({letter.address.queue, letter.address.group}, pass);
-    return pass;
+    return pass && pass->hasMet(pass->markOf(letter.key()));
 }
 
 QCoro::Task<Result<bool>> LetterLook::isListed(const QPointer<Broker> &broker, DeadLetter letter,
@@ -143,11 +139,18 @@ QCoro::Task<Result<bool>> LetterLook::isListed(const QPointer<Broker> &broker, D
     const bool mayBeOld = maxAge.count() > 0;
     if (mayBeOld && wasTakenAlong(letter.key()))
         return [](bool listed) -> QCoro::Task<Result<bool>> { co_return listed; }(false);
-    auto pass = passFor(broker, letter, maxAge, limit);
+    const Address &at = letter.address;
+    PassPtr pass = mayBeOld ? latest(broker, letter, maxAge) : nullptr;
+    if (!pass) {
+        const auto group = at.group.isEmpty() ? std::nullopt : std::optional(at.group);
+        pass = begin(broker, {.queue = at.queue, .group = group}, ReadAhead::None, limit);
+        if (mayBeOld)
+            m_latest.insert({at.queue, at.group}, pass);
+    }
     return ask(std::move(pass), std::move(letter));
 }
 
-LetterLook::PassPtr LetterLook::begin(const QPointer<Broker> &broker, LetterQuery query,
+LetterLook::PassPtr LetterLook::begin(const QPointer<Broker> &broker, LetterQuery query, ReadAhead ahead,
                                       std::chrono::milliseconds limit) const
 {
     auto pass = std::make_shared<Pass>();
@@ -156,7 +159,7 @@ LetterLook::PassPtr LetterLook::begin(const QPointer<Broker> &broker, LetterQuer
     pass->clock = m_clock;
     pass->begun = m_clock();
     pass->limit.setRemainingTime(limit);
-    pass->query = std::move(query);
+    pass->reader = broker ? broker->read(std::move(query), ahead) : nullptr;
     return pass;
 }
 
@@ -184,7 +187,7 @@ QCoro::Task<Result<LetterLookup>> LetterLook::lookUp(const QPointer<Broker> &bro
     const LetterKey key = letter.key();
     PassPtr pass = latestOfQueue(broker, key.queue, maxAge);
     if (!pass) {
-        pass = begin(broker, {.queue = key.queue}, limit);
+        pass = begin(broker, {.queue = key.queue}, ReadAhead::Allowed, limit);
         pass->selection
             = m_selection ? m_selection : std::make_shared<const Selection>(FrozenLetters{std::move(letter)});
         if (m_selection && maxAge.count() > 0)
@@ -231,7 +234,7 @@ bool LetterLook::wasTakenAlong(const LetterKey &letter) const
 QCoro::Task<Result<bool>> LetterLook::ask(PassPtr pass, DeadLetter letter)
 {
     const auto mark = pass->markOf(letter.key());
-    while (!pass->met.contains(mark)) {
+    while (!pass->hasMet(mark)) {
         if (pass->error)
             co_return fail(*pass->error);
         if (const auto gap = pass->gap(); pass->atEnd)
@@ -248,7 +251,9 @@ QCoro::Task<void> LetterLook::readOn(PassPtr pass)
     if (!*pass->alive || !pass->broker)
         take(*pass, fail({.kind = ErrorKind::Cancelled, .code = u"not-connected"_s}));
     else
-        take(*pass, co_await pass->broker->letters(pass->query, pass->cursor));
+        take(*pass, co_await pass->reader->next());
+    if (pass->atEnd || pass->error)
+        pass->reader.reset(); // releases what it holds at the broker
     pass->isReading = false;
     for (const auto &wakeup : std::exchange(pass->waiting, {}))
         wakeup->open();
@@ -261,17 +266,14 @@ void LetterLook::take(Pass &pass, const Result<LetterPage> &page)
         return;
     }
     for (const DeadLetter &row : page->letters) {
-        const auto before = pass.met.size();
-        pass.met.insert(pass.markOf(row.key()));
-        if (pass.selection && pass.met.size() > before)
-            pass.keep(row);
+        const LetterKey key = row.key();
+        if (pass.meet(pass.markOf(key)) && pass.selection)
+            pass.keep(row, key);
     }
     pass.ended = pass.clock();
     pass.allRead = pass.allRead && page->tellsAll();
     pass.someHidden = page->unseen.value_or(0) > 0;
-    pass.atEnd = !page->next;
-    if (page->next)
-        pass.cursor = *page->next;
+    pass.atEnd = pass.reader->atEnd();
     if (!pass.atEnd && pass.limit.hasExpired())
         pass.error = Error{.kind = ErrorKind::Timeout, .code = u"list-too-long"_s};
 }

@@ -79,10 +79,8 @@ private:
     using PassPtr = std::shared_ptr<Pass>;
     [[nodiscard]] PassPtr latest(const QPointer<Broker> &broker, const DeadLetter &letter,
                                  std::chrono::milliseconds maxAge) const;
-    [[nodiscard]] PassPtr passFor(const QPointer<Broker> &broker, const DeadLetter &letter,
-                                  std::chrono::milliseconds maxAge, std::chrono::milliseconds limit);
     static QCoro::Task<Result<bool>> ask(PassPtr pass, DeadLetter letter);
-    [[nodiscard]] PassPtr begin(const QPointer<Broker> &broker, LetterQuery query,
+    [[nodiscard]] PassPtr begin(const QPointer<Broker> &broker, LetterQuery query, ReadAhead ahead,
                                 std::chrono::milliseconds limit) const;
     [[nodiscard]] PassPtr latestOfQueue(const QPointer<Broker> &broker, const QString &queue,
                                         std::chrono::milliseconds maxAge) const;

@@ -6,13 +6,16 @@
 #include "journal/journal.h"
 #include "journal/journalrow.h"
 #include "journal/letterrecord.h"
-#include "journal/siblingsent.h"
 
+#include <QCoroFuture>
 #include <QSqlError>
 #include <QSqlQuery>
+#include <QUrl>
 #include <QVariant>
+#include <QtConcurrentRun>
 
 #include <algorithm>
+#include <memory>
 
 using namespace Qt::StringLiterals;
 
@@ -21,104 +24,139 @@ namespace dlo::planasks {
 namespace {
 
 //! Looked up at once: others wait for the journal meanwhile.
-constexpr std::size_t atOnce = 500;
+constexpr std::size_t atOnce = 1000;
 
-Error trouble(const QSqlQuery &query)
+//! Calls \a take on the journal's worker for each row of \a sql.
+// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<Result<void>> eachRow(QPointer<Journal> journal, QString sql, QVariantList values,
+                                  std::function<void(const QSqlQuery &)> take)
 {
-    return {.kind = ErrorKind::Unavailable, .code = u"journal"_s, .serverText = query.lastError().databaseText()};
+    if (!journal)
+        co_return fail({.kind = ErrorKind::Cancelled, .code = u"stopped"_s});
+    auto reading = journal->onFile([sql, values, take = std::move(take)](const QSqlDatabase &db) -> Result<void> {
+        QSqlQuery query(db);
+        query.setForwardOnly(true);
+        query.prepare(sql);
+        for (const QVariant &value : values)
+            query.addBindValue(value);
+        query.exec();
+        while (query.isActive() && query.next())
+            take(query);
+        if (!query.lastError().isValid())
+            return {};
+        return fail(
+            {.kind = ErrorKind::Unavailable, .code = u"journal"_s, .serverText = query.lastError().databaseText()});
+    });
+    co_return co_await reading;
 }
 
-Result<void> countSent(const QSqlDatabase &db, const QString &broker, const FrozenLetters &letters, std::size_t from,
-                       qsizetype &count)
+//! As in LetterKey::toString(), which is too slow to be called for a million letters.
+QString written(const QString &member)
 {
-    QSqlQuery query(db);
-    query.setForwardOnly(true);
-    query.prepare(u"SELECT 1 FROM entries WHERE broker=? AND letter_key=? AND may_have_been_sent AND action NOT IN "
-                  "('remove','purge') LIMIT 1"_s);
-    QSqlQuery sibling(db);
-    sibling.setForwardOnly(true);
-    sibling.prepare(siblingsent::select());
-    for (std::size_t i = from; i < std::min(from + atOnce, letters.size()); ++i) {
-        const LetterKey key = letters[i].key();
-        query.bindValue(0, journalrow::text(broker));
-        query.bindValue(1, key.toString());
-        if (!query.exec())
-            return fail(trouble(query));
-        bool wasSent = query.next();
-        if (!wasSent && siblingsent::bind(sibling, broker, key, 0)) {
-            if (!sibling.exec())
-                return fail(trouble(sibling));
-            wasSent = sibling.next();
-            sibling.finish();
-        }
-        count += wasSent ? 1 : 0;
-        query.finish();
-    }
-    return {};
+    const auto isUnreserved = [](QChar c) { return c == u'-' || (c.unicode() < 0x80 && c.isLetterOrNumber()); };
+    return std::ranges::all_of(member, isUnreserved) ? member : QString::fromLatin1(QUrl::toPercentEncoding(member));
 }
 
-//! One that nobody works on any more has been told so by Journal::unfinished().
-Result<void> lookForPurge(const QSqlDatabase &db, const QString &broker, const Groups &groups, bool &found)
+size_t hashOfWritten(QStringView queue, QStringView partition, QStringView transaction)
 {
-    QSqlQuery query(db);
-    query.setForwardOnly(true);
-    query.prepare(
-        u"SELECT letter FROM entries WHERE +broker=? AND action='purge' AND owner IS NOT NULL AND step IN %1"_s.arg(
-            journalrow::openSteps));
-    query.addBindValue(journalrow::text(broker));
-    if (!query.exec())
-        return fail(trouble(query));
-    while (query.next() && !found) {
-        const auto purged = readLetterRecord(query.value(0).toByteArray());
-        if (!purged)
-            continue;
-        const Address &at = purged->address;
-        found = std::ranges::any_of(groups, [&at](const auto &each) {
-            return each.first == at.queue && (at.group.isEmpty() || each.second == at.group);
-        });
-    }
-    return {};
+    return qHashMulti(0, queue, partition, transaction);
 }
 
 } // namespace
 
-Groups groupsOf(const FrozenLetters &letters)
+bool KnownMessages::mayContain(const LetterKey &letter) const
 {
-    Groups groups;
-    for (const DeadLetter &letter : letters)
-        groups.insert({letter.address.queue, letter.address.group});
-    return groups;
+    if (!hashes || hashes->isEmpty())
+        return !hashes;
+    return hashes->contains(
+        hashOfWritten(written(letter.queue), written(letter.partitionId), written(letter.transactionId)));
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
+// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<Result<KnownMessages>> knownMessages(QPointer<Journal> journal, QString broker, size_t letters)
+{
+    struct Scan
+    {
+        QSet<size_t> hashes;
+        qint64 last = 0;
+        size_t rows = 0;
+    };
+    const auto scan = std::make_shared<Scan>();
+    const auto take = [scan](const QSqlQuery &row) {
+        ++scan->rows;
+        scan->last = row.value(0).toLongLong();
+        const QString key = row.value(1).toString();
+        if (const auto parts = QStringView(key).split(u'/'); parts.size() > 3)
+            scan->hashes.insert(hashOfWritten(parts[1], parts[2], parts[3]));
+    };
+    constexpr size_t rowsPerQuestion = 4; // that take as long to read as one letter takes to ask about
+    const size_t step = std::min(atOnce, letters * rowsPerQuestion);
+    const auto sql = u"SELECT id, CASE WHEN broker=? THEN letter_key END FROM entries WHERE id>? ORDER BY id LIMIT ?"_s;
+    while (scan->rows < letters * rowsPerQuestion) {
+        const size_t before = scan->rows;
+        const QVariantList values{journalrow::text(broker), scan->last, qint64(step)};
+        if (const auto read = co_await eachRow(journal, sql, values, take); !read)
+            co_return fail(read.error());
+        if (scan->rows < before + step)
+            co_return KnownMessages{std::move(scan->hashes)};
+    }
+    co_return KnownMessages();
+}
+
 QCoro::Task<Result<qsizetype>> sentBefore(QPointer<Journal> journal, QString broker, FrozenLetters letters)
 {
-    const auto count = std::make_shared<qsizetype>(0);
-    for (std::size_t from = 0; from < letters.size() && journal; from += atOnce) {
-        const auto counted = co_await journal->onFile([count, broker, letters, from](const QSqlDatabase &db) {
-            return countSent(db, broker, letters, from, *count);
+    const auto known = co_await knownMessages(journal, broker, letters.size());
+    if (!known)
+        co_return fail(known.error());
+    qsizetype count = 0;
+    for (size_t from = 0; from < letters.size() && !known->isEmpty(); from += atOnce) {
+        auto choosing = QtConcurrent::run([letters, known = *known, from] {
+            std::vector<LetterKey> keys;
+            for (size_t row = from; row < std::min(from + atOnce, letters.size()); ++row) {
+                if (LetterKey key = letters.key(row); known.mayContain(key))
+                    keys.push_back(std::move(key));
+            }
+            return keys;
         });
+        auto keys = co_await qCoro(choosing).takeResult();
+        if (!journal)
+            break;
+        const auto counted = co_await journal->countSentBefore(broker, std::move(keys));
         if (!counted)
-            co_return fail(counted.error());
+            co_return counted;
+        count += *counted;
     }
-    co_return *count;
+    co_return count;
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
-QCoro::Task<Result<bool>> isBeingPurged(QPointer<Journal> journal, QString broker, Groups groups)
+QCoro::Task<Result<bool>> isBeingPurged(QPointer<Journal> journal, QString broker, FrozenLetters letters)
 {
     if (!journal)
         co_return false;
+    // This takes the owner from a purge that nobody works on any more.
     if (const auto settled = co_await journal->unfinished(); !settled)
         co_return fail(settled.error());
-    if (!journal)
+    const auto purges = std::make_shared<std::vector<Address>>();
+    const auto take = [purges](const QSqlQuery &row) {
+        if (const auto purged = readLetterRecord(row.value(0).toByteArray()))
+            purges->push_back(purged->address);
+    };
+    const auto sql
+        = u"SELECT letter FROM entries WHERE +broker=? AND action='purge' AND owner IS NOT NULL AND step IN %1"_s;
+    const QVariantList values{journalrow::text(broker)};
+    if (const auto read = co_await eachRow(journal, sql.arg(journalrow::openSteps), values, take); !read)
+        co_return fail(read.error());
+    if (purges->empty())
         co_return false;
-    const auto found = std::make_shared<bool>(false);
-    const auto looked = co_await journal->onFile(
-        [found, broker, groups](const QSqlDatabase &db) { return lookForPurge(db, broker, groups, *found); });
-    if (!looked)
-        co_return fail(looked.error());
-    co_return *found;
+    auto comparing = QtConcurrent::run([purges, letters] {
+        return std::ranges::any_of(letters, [&](const DeadLetter &letter) {
+            return std::ranges::any_of(*purges, [&own = letter.address](const Address &all) {
+                return own.queue == all.queue && (all.group.isEmpty() || own.group == all.group);
+            });
+        });
+    });
+    co_return co_await qCoro(comparing).takeResult();
 }
+// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo::planasks

@@ -12,9 +12,7 @@
 #include <QSet>
 #include <QString>
 
-#include <memory>
-#include <utility>
-#include <vector>
+#include <optional>
 
 namespace dlo {
 
@@ -24,14 +22,24 @@ class Journal;
 //! journal.
 namespace planasks {
 
-using Groups = QSet<std::pair<QString, QString>>; //!< queue and group
-[[nodiscard]] Groups groupsOf(const FrozenLetters &letters);
+//! The messages that the journal has entries for, by queue, partition and transaction id. It has nothing to say about
+//! a letter of any other message, so it need not be asked. A value; any thread.
+struct KnownMessages
+{
+    std::optional<QSet<size_t>> hashes = std::nullopt; //!< nothing: any message may be known
+
+    [[nodiscard]] bool isEmpty() const { return hashes && hashes->isEmpty(); }
+    [[nodiscard]] bool mayContain(const LetterKey &letter) const;
+};
+
+//! Reads through the journal, unless that is more work than asking it about so many \a letters.
+QCoro::Task<Result<KnownMessages>> knownMessages(QPointer<Journal> journal, QString broker, size_t letters);
 
 //! How many of them were sent, or may have been, by whichever action and edited or not.
 QCoro::Task<Result<qsizetype>> sentBefore(QPointer<Journal> journal, QString broker, FrozenLetters letters);
 
-//! True while a purge of one of \a groups is under way, here or in another process.
-QCoro::Task<Result<bool>> isBeingPurged(QPointer<Journal> journal, QString broker, Groups groups);
+//! True while a purge of some of \a letters is under way, here or in another process.
+QCoro::Task<Result<bool>> isBeingPurged(QPointer<Journal> journal, QString broker, FrozenLetters letters);
 
 } // namespace planasks
 

@@ -6,21 +6,27 @@
 #include "brokers/messageidentity.h"
 #include "journal/earliertaking.h"
 #include "journal/journalrow.h"
+#include "letters/manyletters.h"
+#include "redrive/outcomes.h"
 #include "redrive/preconditions.h"
-#include "redrive/redrivesteps.h"
 
 #include <QCoroFuture>
+#include <QCoroTimer>
 #include <QtConcurrentRun>
 
 #include <algorithm>
+#include <deque>
 
 using namespace Qt::StringLiterals;
 
 namespace dlo {
 
 namespace {
-//! Letters that are checked between two turns of the event loop.
-constexpr std::size_t batchSize = 100;
+//! Letters that are checked between two turns of the event loop; fewer where each has a payload made or read for it.
+constexpr std::size_t batchSize = 1000;
+constexpr std::size_t payloadBatchSize = 100;
+//! Batches that workers prepare while one is checked.
+constexpr std::size_t batchesAhead = 3;
 //! One reading of each queue serves all letters.
 constexpr std::chrono::hours readingAge{24};
 } // namespace
@@ -31,6 +37,7 @@ struct Preflight::Rules
     Capabilities can = {};
     Broker::PayloadCheck check = {};
     Secret key = {};
+    planasks::KnownMessages known = {};
 };
 
 //! One letter on its way to its row.
@@ -44,6 +51,7 @@ struct Preflight::Case
     bool isOpen = true; //!< nothing is in its way so far
     bool hasRequest = true;
     bool isChanged = false;
+    bool isKnown = false; //!< the journal may have something to say about it
     RemovalDecision removal = {};
     QStringList unknownFields = {};
 
@@ -54,11 +62,24 @@ struct Preflight::Case
         verdict = request.verdict();
         isOpen = hasRequest = true;
         effects = effectsOf(request, rules.can);
+        isKnown = rules.known.mayContain(verdict.letter);
         if (!request.pushes())
             return;
         facts = sendFacts(request, rules.can, rules.check, rules.key);
         verdict.newTransactionId = facts.transactionId;
         isChanged = request.payload != request.letter.payload.view();
+    }
+
+    //! For a worker.
+    void make(const RedrivePlan &plan, const Rules &rules)
+    {
+        const DeadLetter letter = plan.letters[row];
+        auto made = plan.requestFor(letter);
+        if (made)
+            return take(*std::move(made), rules);
+        hasRequest = false;
+        verdict.letter = letter.key();
+        close(Outcome::Refused, made.error());
     }
 
     void close(Outcome outcome, const LetterRefusal &why, const std::optional<Error> &error = std::nullopt)
@@ -140,47 +161,93 @@ bool Preflight::mayRead() const
     return m_mode == Mode::DryRun || m_can.reading == ReadEffect::None;
 }
 
+bool Preflight::reachesOthers() const
+{
+    return preconditions::reach(m_can, m_plan->action, m_plan->removeOriginal) != RemovalReach::RowOnly;
+}
+
+Preflight::Cases Preflight::takeBatch()
+{
+    const std::size_t most = std::min(m_lanes.left(), m_plan->pushes() || m_plan->whole ? payloadBatchSize : batchSize);
+    auto cases = std::make_shared<std::vector<Case>>();
+    cases->reserve(most);
+    while (cases->size() < most && m_lanes.hasNext()) {
+        cases->emplace_back().row = m_lanes.next();
+        m_lanes.ended(cases->back().row); // those behind it need not wait: nothing is sent
+    }
+    return cases;
+}
+
 QCoro::Task<void> Preflight::run()
 {
     const QPointer<Preflight> self(this);
     if (!co_await prepare())
         co_return;
+    const Rules rules{m_can, m_broker ? m_broker->payloadCheck() : nullptr, m_journal.idKey(), m_known};
+    std::deque<QFuture<Cases>> ahead;
     do {
-        if (m_lanes.hasNext() && !co_await checkBatch())
-            co_return;
+        if (!m_broker)
+            co_return halt(HaltReason::NotConnected);
+        while (ahead.size() < batchesAhead && m_lanes.hasNext()) {
+            ahead.push_back(QtConcurrent::run([plan = m_plan, cases = takeBatch(), rules, stop = m_stop.get_token()] {
+                for (auto each = cases->begin(); each != cases->end() && !stop.stop_requested(); ++each)
+                    each->make(*plan, rules);
+                return cases;
+            }));
+        }
+        if (!ahead.empty()) {
+            if (ahead.front().isFinished()) // awaiting it would not let the event loop turn
+                co_await QCoro::sleepFor(std::chrono::milliseconds(0));
+            Cases cases = co_await qCoro(ahead.front()).takeResult();
+            ahead.pop_front();
+            if (!self || !isRunning() || !co_await checkBatch(std::move(cases), rules))
+                co_return;
+        }
         Q_EMIT progressed(std::exchange(m_changed, {}));
         if (!self || !isRunning())
             co_return;
-    } while (m_lanes.hasNext());
+    } while (m_lanes.hasNext() || !ahead.empty());
     end(State::Finished);
 }
 
 QCoro::Task<bool> Preflight::prepare()
 {
     const QPointer<Preflight> self(this);
-    const bool byReceipt = m_broker && m_broker->info().capabilities.removesByReceipt;
-    auto future = QtConcurrent::run([plan = m_plan, byReceipt, selected = m_readings->look->hasSelection()] {
-        return std::pair(RedriveLanes(*plan, byReceipt),
-                         selected ? nullptr : std::make_shared<const Selection>(plan->letters));
-    });
-    auto [lanes, selection] = co_await qCoro(future).takeResult();
+    const auto look = m_readings->look;
+    const FrozenLetters letters = m_plan->letters;
+    if (m_broker)
+        m_can = m_broker->info().capabilities;
+    auto ordering = QtConcurrent::run(
+        [plan = m_plan, byReceipt = m_can.removesByReceipt] { return RedriveLanes(*plan, byReceipt); });
+    if (!look->hasSelection()) {
+        auto selecting = QtConcurrent::run([letters] { return std::make_shared<const Selection>(letters); });
+        look->setSelection(co_await qCoro(selecting).takeResult());
+        if (!self || !isRunning())
+            co_return false;
+    }
+    // A long list is read while the letters are put in order. lookUp() joins this pass.
+    if (letters.size() > fewLetters && m_plan->action != RedriveAction::Push && m_can.reading == ReadEffect::None)
+        look->lookUp(m_broker, letters.front(), readingAge, Redriver::lookLimit);
+    auto lanes = co_await qCoro(ordering).takeResult();
     if (!self || !isRunning())
         co_return false;
     m_lanes = std::move(lanes);
-    if (selection)
-        m_readings->look->setSelection(std::move(selection));
     for (const Row row : m_lanes.repeated())
         put(row, RowState::Repeated, {});
 
     const auto ready = co_await m_journal.ready(); // for its key
     if (!self || !isRunning())
         co_return false;
-    if (!ready || !m_broker) {
-        halt(ready ? HaltReason::NotConnected : HaltReason::Journal,
-             ready ? std::nullopt : std::optional(ready.error()));
+    auto known
+        = ready ? co_await planasks::knownMessages(&m_journal, m_origin.broker, letters.size()) : fail(ready.error());
+    if (!self || !isRunning())
+        co_return false;
+    if (!known || !m_broker) {
+        halt(known ? HaltReason::NotConnected : HaltReason::Journal,
+             known ? std::nullopt : std::optional(known.error()));
         co_return false;
     }
-    m_can = m_broker->info().capabilities;
+    m_known = *std::move(known);
     if (m_plan->account.isEmpty() && !m_broker->info().account.isEmpty())
         m_report.effects.insert(Effect::AccountUnchecked);
     // Where dead letters have queues of their own, Broker::accepts() refuses a destination that does not exist.
@@ -195,49 +262,29 @@ QCoro::Task<bool> Preflight::prepare()
     co_return true;
 }
 
-QCoro::Task<bool> Preflight::checkBatch()
+// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<bool> Preflight::checkBatch(Cases cases, Rules rules)
 {
-    const QPointer<Preflight> self(this);
-    if (!m_broker) {
-        halt(HaltReason::NotConnected);
+    if (!co_await recoverPayloads(cases, rules) || !co_await askJournal(cases))
         co_return false;
-    }
-    const auto cases = std::make_shared<std::vector<Case>>();
-    while (cases->size() < batchSize && m_lanes.hasNext()) {
-        cases->push_back({.row = m_lanes.next()});
-        m_lanes.ended(cases->back().row); // those behind it need not wait: nothing is sent
-    }
-    const Rules rules{m_can, m_broker->payloadCheck(), m_journal.idKey()};
-    auto making = QtConcurrent::run([plan = m_plan, cases, rules, stop = m_stop.get_token()] {
-        for (Case &each : *cases) {
-            if (stop.stop_requested())
-                return;
-            const DeadLetter letter = plan->letters[each.row];
-            auto request = plan->requestFor(letter);
-            if (request) {
-                each.take(*std::move(request), rules);
-            } else {
-                each.hasRequest = false;
-                each.verdict.letter = letter.key();
-                each.close(Outcome::Refused, request.error());
-            }
-        }
-    });
-    co_await qCoro(making).waitForFinished();
-    if (!self || !isRunning() || !co_await recoverPayloads(cases, rules) || !co_await askJournal(cases))
-        co_return false;
-
     for (Case &each : *cases) {
         if (m_lanes.isStopped(each.row)) {
             put(each.row, RowState::Skipped, {VerdictCode::PartitionStopped});
             continue;
         }
-        if (const auto address = addressOf(each.verdict.letter); address && m_removed.contains(*address))
+        if (!m_removed.isEmpty() && m_removed.contains(addressOf(each.verdict.letter).value_or(LetterKey())))
             each.close(Outcome::Gone, {VerdictCode::TakenAlong});
-        if (each.isOpen && !co_await lookUp(&each))
+        if (each.isOpen && !lookUpAtOnce(each) && !co_await lookUp(&each))
             co_return false;
-        if (each.isOpen && !co_await askDestination(&each))
+        if (each.isOpen && !isAccepted(each) && !co_await askDestination(&each))
             co_return false;
+        // The letters of several groups are pushed under one id there.
+        if (each.isOpen && m_plan->pushes() && m_can.deduplication == Deduplication::Forever) {
+            const QStringList push{each.verdict.to.queue, each.verdict.to.partition, each.facts.transactionId};
+            if (m_pushed.contains(push))
+                each.close(Outcome::Duplicate, {});
+            m_pushed.insert(push);
+        }
         if (haltsAt(each))
             co_return false;
         settle(each);
@@ -245,7 +292,6 @@ QCoro::Task<bool> Preflight::checkBatch()
     co_return true;
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<bool> Preflight::recoverPayloads(Cases cases, Rules rules)
 {
     const QPointer<Preflight> self(this);
@@ -293,12 +339,14 @@ QCoro::Task<bool> Preflight::askJournal(Cases cases)
             each.close(Outcome::Refused, {code});
         } else if (!each.facts.refusal.isEmpty()) {
             each.close(Outcome::Refused, {VerdictCode::BrokerRule, each.facts.refusal});
-        } else {
+        } else if (each.isKnown) {
             claims.push_back(m_origin.stamp(preconditions::claim(each.request, m_broker->info())));
             claims.back().newTransactionId = each.facts.transactionId;
             claims.back().otherTransactionIds = each.facts.otherTransactionIds;
         }
     }
+    if (claims.empty())
+        co_return true;
     const auto codes = co_await m_journal.claimRefusals(std::move(claims));
     if (!self || !isRunning())
         co_return false;
@@ -308,7 +356,7 @@ QCoro::Task<bool> Preflight::askJournal(Cases cases)
     }
     auto next = codes->cbegin();
     for (Case &each : *cases) {
-        if (!each.isOpen)
+        if (!each.isOpen || !each.isKnown)
             continue;
         if (const QString &code = *next++; !code.isEmpty()) {
             each.verdict = notBegun(each.verdict, {.kind = ErrorKind::Conflict, .code = code});
@@ -319,32 +367,44 @@ QCoro::Task<bool> Preflight::askJournal(Cases cases)
 }
 // NOLINTEND(performance-unnecessary-value-param)
 
+bool Preflight::lookUpAtOnce(Case &letter)
+{
+    const QString &queue = letter.verdict.letter.queue;
+    if (m_plan->action == RedriveAction::Push)
+        return true;
+    if (m_can.deadLetterQueues && m_broker && !m_readings->roles.contains(queue))
+        return false;
+    if (m_readings->roles.value(queue, QueueRole::DeadLetter) != QueueRole::DeadLetter)
+        letter.effects.insert(Effect::LiveQueue);
+    const bool gaveUp
+        = m_plan->action != RedriveAction::Republish && m_report.effects.contains(Effect::PresenceUnchecked);
+    if (!reachesOthers() && (!mayRead() || gaveUp)) {
+        m_report.effects.insert(Effect::PresenceUnchecked);
+        return true;
+    }
+    const auto found = m_readings->look->lookedUp(m_broker, letter.request.letter, readingAge);
+    if (!found || !found->isListed)
+        return false;
+    checkRemoval(letter, *found);
+    return true;
+}
+
 QCoro::Task<bool> Preflight::lookUp(Case *letter)
 {
     const QPointer<Preflight> self(this);
     const auto readings = m_readings;
     const RedriveRequest &request = letter->request;
     const LetterKey key = letter->verdict.letter;
-    if (request.action == RedriveAction::Push)
-        co_return true;
     if (m_can.deadLetterQueues && m_broker && !readings->roles.contains(key.queue)) {
         const auto role = co_await m_broker->role(key.queue);
         if (!self || !isRunning())
             co_return false;
         readings->roles.insert(key.queue, role.value_or(QueueRole::Unknown));
+        if (lookUpAtOnce(*letter))
+            co_return true;
     }
-    if (readings->roles.value(key.queue, QueueRole::DeadLetter) != QueueRole::DeadLetter)
-        letter->effects.insert(Effect::LiveQueue);
-
-    const bool reachesOthers
-        = preconditions::reach(m_can, request.action, request.removeOriginal) != RemovalReach::RowOnly;
-
     // A run reads the list only for these. Of the others the broker itself would tell that they are gone.
-    const bool needsList = reachesOthers || request.action == RedriveAction::Republish;
-    if (!reachesOthers && (!mayRead() || (!needsList && m_report.effects.contains(Effect::PresenceUnchecked)))) {
-        m_report.effects.insert(Effect::PresenceUnchecked);
-        co_return true;
-    }
+    const bool needsList = reachesOthers() || request.action == RedriveAction::Republish;
     const auto found = co_await readings->look->lookUp(m_broker, request.letter, readingAge, Redriver::lookLimit);
     if (!self || !isRunning())
         co_return false;
@@ -357,44 +417,54 @@ QCoro::Task<bool> Preflight::lookUp(Case *letter)
             *letter = std::move(failed);
         else
             m_report.effects.insert(Effect::PresenceUnchecked);
-    } else if (!found->isListed) {
-        const auto earlier = co_await earlierTaking(&m_journal, m_origin.broker, key);
-        if (!self || !isRunning())
-            co_return false;
-        letter->verdict.earlier = earlier.value_or(std::nullopt);
-        letter->close(Outcome::Gone, {letter->verdict.earlier ? VerdictCode::GoneByUs : VerdictCode::None});
+    } else if (found->isListed) {
+        checkRemoval(*letter, *found);
     } else {
-        letter->unknownFields = found->unknownFields;
-        if (reachesOthers) {
-            letter->removal = m_guard.decide(request, *found);
-            letter->verdict = letter->removal.applyTo(letter->verdict);
-            letter->isOpen = letter->removal.kind == RemovalDecision::Kind::Proceed
-                || letter->removal.kind == RemovalDecision::Kind::Defer;
+        if (letter->isKnown || m_known.mayContain({.queue = key.queue})) { // a purge names only the queue
+            const auto earlier = co_await earlierTaking(&m_journal, m_origin.broker, key);
+            if (!self || !isRunning())
+                co_return false;
+            letter->verdict.earlier = earlier.value_or(std::nullopt);
         }
+        letter->close(Outcome::Gone, {letter->verdict.earlier ? VerdictCode::GoneByUs : VerdictCode::None});
     }
     co_return true;
+}
+
+void Preflight::checkRemoval(Case &letter, const LetterLookup &found)
+{
+    letter.unknownFields = found.unknownFields;
+    if (!reachesOthers())
+        return;
+    letter.removal = m_guard.decide(letter.request, found);
+    letter.verdict = letter.removal.applyTo(std::move(letter.verdict));
+    letter.isOpen
+        = letter.removal.kind == RemovalDecision::Kind::Proceed || letter.removal.kind == RemovalDecision::Kind::Defer;
+}
+
+bool Preflight::isAccepted(const Case &letter) const
+{
+    const Destination &to = letter.verdict.to;
+    if (!letter.request.pushes() || !m_broker)
+        return true;
+    // The partition that a dead letter lies beside exists, whatever its name.
+    if (!m_can.deadLetterQueues && letter.request.action == RedriveAction::Republish
+        && to == letter.request.letter.home())
+        return true;
+    return letter.facts.bytes <= m_accepted.value({to.queue, to.partition}, -1);
 }
 
 QCoro::Task<bool> Preflight::askDestination(Case *letter)
 {
     const QPointer<Preflight> self(this);
     const Destination to = letter->verdict.to;
-    if (!letter->request.pushes() || !m_broker)
-        co_return true;
-    // The partition that a dead letter lies beside exists, whatever its name.
-    const bool exists = !m_can.deadLetterQueues && letter->request.action == RedriveAction::Republish
-        && to == letter->request.letter.home();
-    const auto accepted = exists ? Result<void>() : co_await m_broker->accepts(to, letter->facts.bytes);
+    const auto accepted = co_await m_broker->accepts(to, letter->facts.bytes);
     if (!self || !isRunning())
         co_return false;
-    if (!accepted) {
+    if (accepted)
+        m_accepted.insert({to.queue, to.partition}, letter->facts.bytes);
+    else
         letter->close(Outcome::Refused, {}, accepted.error());
-    } else if (m_can.dedupForever) { // the letters of several groups are pushed under one id there
-        const QStringList push{to.queue, to.partition, letter->facts.transactionId};
-        if (m_pushed.contains(push))
-            letter->close(Outcome::Duplicate, {});
-        m_pushed.insert(push);
-    }
     co_return true;
 }
 
@@ -454,9 +524,9 @@ void Preflight::countSending(const Case &letter)
                 m_report.newQueues.append(queue);
         }
     }
-    if (const auto partition = RedriveLanes::partitionOf(request.letter);
-        !m_plan->pace.keepOrder && !partition.second.isEmpty()) {
-        if (m_partitions.contains(partition))
+    if (!m_plan->pace.keepOrder && !m_report.effects.contains(Effect::Unordered)) {
+        const auto partition = RedriveLanes::partitionOf(request.letter);
+        if (!partition.second.isEmpty() && m_partitions.contains(partition))
             m_report.effects.insert(Effect::Unordered);
         m_partitions.insert(partition);
     }
@@ -483,11 +553,11 @@ void Preflight::countRemoval(const Case &letter)
     const bool deletes = letter.request.action == RedriveAction::Remove;
     const auto isLost = [](const DeadLetter &row) { return journalrow::payloadKept(row) != journalrow::Kept; };
     ++m_report.removed;
+    const bool isReadLater = m_plan->payloadsAtBroker && own.protection == Protection::Plain && !own.bodyNotKept;
     m_report.irreversible
-        += (deletes || letter.isChanged) && isLost(own) && (deletes || own.payload.isPresent()) ? 1 : 0;
+        += (deletes || letter.isChanged) && !isReadLater && isLost(own) && (deletes || own.payload.isPresent()) ? 1 : 0;
     m_report.withSideEffects += letter.verdict.alsoRemoved.isEmpty() ? 0 : 1;
     for (const TakenAlong &other : letter.removal.takenAlong) {
-
         m_report.irreversible += (deletes || other.isOtherMessage) && isLost(other.letter) ? 1 : 0;
         m_report.otherMessages += other.isOtherMessage ? 1 : 0;
         if (other.isSideEffect) {

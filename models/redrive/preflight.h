@@ -4,6 +4,7 @@
 #pragma once
 
 #include "redrive/payloadrecovery.h"
+#include "redrive/planasks.h"
 #include "redrive/preflightreport.h"
 #include "redrive/redrivelanes.h"
 #include "redrive/redriver.h"
@@ -89,13 +90,19 @@ private:
 
     // These give false when this has ended meanwhile.
     QCoro::Task<bool> prepare();
-    QCoro::Task<bool> checkBatch();
+    QCoro::Task<bool> checkBatch(Cases cases, Rules rules);
     QCoro::Task<bool> recoverPayloads(Cases cases, Rules rules);
     QCoro::Task<bool> askJournal(Cases cases);
     QCoro::Task<bool> lookUp(Case *letter);
     QCoro::Task<bool> askDestination(Case *letter);
 
     QCoro::Task<void> run();
+    [[nodiscard]] Cases takeBatch();
+    //! These two return false when the broker or the journal has to be asked first.
+    [[nodiscard]] bool lookUpAtOnce(Case &letter);
+    [[nodiscard]] bool isAccepted(const Case &letter) const;
+    void checkRemoval(Case &letter, const LetterLookup &found);
+    [[nodiscard]] bool reachesOthers() const;
     [[nodiscard]] bool mayRead() const;
     //! Halts when \a letter has met what would halt a run.
     [[nodiscard]] bool haltsAt(const Case &letter);
@@ -114,6 +121,8 @@ private:
     Mode m_mode = Mode::DryRun;
     std::shared_ptr<Readings> m_readings;
     Capabilities m_can;
+    planasks::KnownMessages m_known;
+    QHash<std::pair<QString, QString>, qsizetype> m_accepted; //!< the most bytes so far, by destination
     std::stop_source m_stop;
     RedriveLanes m_lanes;
     RemovalGuard m_guard;

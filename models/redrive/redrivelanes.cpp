@@ -3,7 +3,9 @@
 
 #include "redrive/redrivelanes.h"
 
-#include <QSet>
+#include "letters/serialindex.h"
+
+#include <QHash>
 
 #include <utility>
 #include <algorithm>
@@ -53,21 +55,31 @@ RedriveLanes::Partition RedriveLanes::partitionOf(const DeadLetter &letter)
 }
 
 RedriveLanes::RedriveLanes(const RedrivePlan &plan, bool byReceipt)
-    : m_keepOrder(plan.pace.keepOrder)
-    , m_laneOf(plan.letters.size())
 {
     const bool apart = plan.pace.keepOrder || plan.pace.stopPartition;
+    const int variant = (plan.pace.keepOrder ? 1 : 0) | (apart ? 2 : 0) | (byReceipt ? 4 : 0);
+    *this = plan.letters.derived(variant, [&] {
+        RedriveLanes lanes;
+        lanes.m_keepOrder = plan.pace.keepOrder;
+        lanes.fill(plan.letters, apart, byReceipt);
+        return lanes;
+    });
+}
+
+void RedriveLanes::fill(const FrozenLetters &letters, bool apart, bool byReceipt)
+{
+    m_laneOf.resize(letters.size());
     QHash<Partition, std::uint32_t> lanes;
-    QSet<LetterKey> met;
-    met.reserve(qsizetype(plan.letters.size()));
-    for (Row row = 0; row < plan.letters.size(); ++row) {
-        const DeadLetter &letter = plan.letters[row];
-        const auto before = met.size();
-        met.insert(letter.key());
-        if (met.size() == before) {
+    SerialIndex met;
+    for (Row row = 0; row < letters.size(); ++row) {
+        const DeadLetter letter = letters[row];
+        const LetterKey key = letter.key();
+        const quint32 hash = LetterBlock::hashOf(key);
+        if (met.find(hash, [&](quint64 earlier) { return letters.key(earlier) == key; })) {
             m_repeated.push_back(row);
             continue;
         }
+        met.insert(hash, row);
         auto &lane = lanes[apart ? partitionOf(letter) : Partition()];
         if (lane == 0) {
             m_lanes.emplace_back();
@@ -79,7 +91,7 @@ RedriveLanes::RedriveLanes(const RedrivePlan &plan, bool byReceipt)
     }
     for (std::uint32_t lane = 0; lane < m_lanes.size(); ++lane) {
         if (m_keepOrder || byReceipt)
-            putOldestFirst(m_lanes[lane].rows, plan.letters, byReceipt);
+            putOldestFirst(m_lanes[lane].rows, letters, byReceipt);
         offer(lane);
     }
 }

@@ -48,6 +48,7 @@ private:
         bool stopped = false;
     };
     using Head = std::pair<Row, std::uint32_t>; //!< and its lane
+    void fill(const FrozenLetters &letters, bool apart, bool byReceipt);
     void offer(std::uint32_t lane);
     void dropStopped();
 

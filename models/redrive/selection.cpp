@@ -10,23 +10,31 @@
 namespace dlo {
 
 Selection::Selection(const FrozenLetters &letters)
-    : m_seed(size_t(QRandomGenerator::global()->generate64()))
+    : Selection(letters.derived(0, [&letters] { return of(letters); }))
+{ }
+
+Selection Selection::of(const FrozenLetters &letters)
 {
-    m_rows.reserve(qsizetype(letters.size()));
+    Selection made;
+    made.m_seed = size_t(QRandomGenerator::global()->generate64());
+    made.m_rows.reserve(qsizetype(letters.size()));
+    made.m_addresses.reserve(qsizetype(letters.size()));
     for (const DeadLetter &letter : letters) {
         const LetterKey key = letter.key();
-        if (contains(key))
+        const size_t hash = qHash(key, made.m_seed);
+        if (made.m_rows.contains(hash))
             continue;
-        m_rows.insert(qHash(key, m_seed));
+        made.m_rows.insert(hash);
         if (!letter.payload.isPresent() && letter.protection != Protection::Plain)
-            m_withoutPayload.insert(qHash(key, m_seed));
+            made.m_withoutPayload.insert(hash);
         if (!letter.headers.empty())
-            m_withHeaders.insert(qHash(key, m_seed));
+            made.m_withHeaders.insert(hash);
         if (const auto address = addressOf(key)) {
-            const size_t hash = qHash(*address, m_seed);
-            m_addresses.insert(hash, m_addresses.contains(hash));
+            const size_t addressHash = qHash(*address, made.m_seed);
+            made.m_addresses.insert(addressHash, made.m_addresses.contains(addressHash));
         }
     }
+    return made;
 }
 
 bool Selection::needs(const DeadLetter &row) const

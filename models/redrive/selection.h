@@ -22,7 +22,10 @@ public:
     [[nodiscard]] bool needs(const DeadLetter &row) const;
 
 private:
-    size_t m_seed; //!< random, so that no message can be made to collide
+    Selection() = default;
+    [[nodiscard]] static Selection of(const FrozenLetters &letters);
+
+    size_t m_seed = 0; //!< random, so that no message can be made to collide
     QSet<size_t> m_rows;
     QSet<size_t> m_withoutPayload;
     QSet<size_t> m_withHeaders;

@@ -101,9 +101,9 @@ bool FidelityEzghTest::act(EzghPractice &practice, Way way, const DeadLetter &le
     const auto bytes = letter.payload.bytes();
     switch (way) {
     case Way::Moved: {
-        const auto task = await(practice.client->startMove({.queue = letter.address.queue}));
+        const auto task = await(practice.client->mover()->startMove({.queue = letter.address.queue}));
         practice.pass(std::chrono::seconds(1));
-        return task && await(practice.client->move(*task))->moved == 1;
+        return task && await(practice.client->mover()->move(*task))->moved == 1;
     }
     case Way::Republish:
         return await(redriver.execute(RedriveRequest::republish(letter, bytes, letter.home(), true))).outcome
@@ -199,7 +199,8 @@ void FidelityEzghTest::unknownIsNotRepeated()
     Journal journal(dir.filePath(u"journal.sqlite"_s));
     Redriver redriver({.broker = u"practice"_s}, journal);
     redriver.setBroker(practice.client.get());
-    QVERIFY(await(practice.client->reserve(letter)).value_or(false)); // so that the next POST is the push
+    const auto lease = practice.client->lease();
+    QVERIFY(await(lease->reserve(letter)) == Reservation::Held); // so that the next POST is the push
     practice.broker.arm(practice::Fault::CommitThenDrop, 1, 0, "POST");
     const auto verdict
         = await(redriver.execute(RedriveRequest::republish(letter, letter.payload.bytes(), letter.home(), true)));

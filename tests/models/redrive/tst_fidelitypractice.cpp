@@ -149,7 +149,7 @@ void FidelityPracticeTest::makeTheLetter()
 
 std::vector<DeadLetter> FidelityPracticeTest::listed() const
 {
-    auto page = await(m_broker->letters({.queue = u"orders"_s}, {}));
+    auto page = await(m_broker->read({.queue = u"orders"_s}, ReadAhead::None)->next());
     return page ? std::move(page->letters) : std::vector<DeadLetter>();
 }
 
