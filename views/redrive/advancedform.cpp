@@ -6,11 +6,11 @@
 #include "core/displaytime.h"
 #include "views/common/checkbox.h"
 #include "views/common/fieldlimit.h"
-#include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
 #include "views/redrive/paceform.h"
 #include "views/redrive/plantexts.h"
 #include "views/redrive/startform.h"
+#include "views/send/dialogparts.h"
 #include "views/send/fidelityview.h"
 
 #include <QHBoxLayout>
@@ -30,16 +30,13 @@ constexpr int mostDestinationName = 300;
 
 AdvancedForm::AdvancedForm(RedriveAction action, const Capabilities &can, QWidget *parent)
     : QWidget(parent)
-    , m_toggle(new QPushButton(this))
-    , m_summary(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_toggle(plainButton("planAdvanced"_L1, {}, this))
+    , m_summary(wrappedLabel("planAdvancedSummary"_L1, this))
     , m_fields(new QWidget(this))
 {
-    m_toggle->setObjectName("planAdvanced"_L1);
     m_toggle->setAccessibleName(tr("Advanced settings"));
     m_toggle->setCheckable(true);
     m_toggle->setFlat(true);
-    m_toggle->setAutoDefault(false);
-    m_summary->setObjectName("planAdvancedSummary"_L1);
     m_summary->setAlignment(Qt::AlignLeading | Qt::AlignVCenter);
 
     auto *destination = buildDestination(can.deadLetterQueues);
@@ -48,8 +45,7 @@ AdvancedForm::AdvancedForm(RedriveAction action, const Capabilities &can, QWidge
     m_pace = new PaceForm(action != RedriveAction::Remove, m_fields);
     m_start = new StartForm(m_fields);
     m_fidelity = new FidelityView(m_fields);
-    m_details = new PlainLabel(PlainLabel::Fit::Wrap, m_fields);
-    m_details->setObjectName("planDetails"_L1);
+    m_details = wrappedLabel("planDetails"_L1, m_fields);
     m_defaults = m_pace->pace();
 
     auto *fields = new QVBoxLayout(m_fields);
@@ -60,9 +56,7 @@ AdvancedForm::AdvancedForm(RedriveAction action, const Capabilities &can, QWidge
     auto *heading = new QHBoxLayout;
     heading->addWidget(m_toggle);
     heading->addWidget(m_summary, 1);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(6);
+    auto *column = innerColumn(this, 6);
     column->addLayout(heading);
     column->addWidget(m_fields);
     showExpanded(false);
@@ -81,8 +75,7 @@ AdvancedForm::AdvancedForm(RedriveAction action, const Capabilities &can, QWidge
 QWidget *AdvancedForm::buildDestination(bool hasFifoGroups)
 {
     auto *row = new QWidget(m_fields);
-    m_elsewhere = new CheckBox(tr("Send &to a different queue"), row);
-    m_elsewhere->setObjectName("planElsewhere"_L1);
+    m_elsewhere = checkBox("planElsewhere"_L1, tr("Send &to a different queue"), row);
     auto *names = new QWidget(row);
     auto *line = new QHBoxLayout(names);
     line->setContentsMargins(24, 0, 0, 0);

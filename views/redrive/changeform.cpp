@@ -5,6 +5,7 @@
 
 #include "views/common/checkbox.h"
 #include "views/common/decodersentences.h"
+#include "views/send/dialogparts.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -24,7 +25,7 @@ ChangeForm::ChangeForm(QWidget *parent)
     , m_form(new QFormLayout(this))
     , m_place(new QLineEdit(this))
     , m_find(new QLineEdit(this))
-    , m_expression(new CheckBox(tr("Re&gular expression"), this))
+    , m_expression(checkBox("changeExpression"_L1, tr("Re&gular expression"), this))
     , m_with(new QLineEdit(this))
     , m_patch(new QPlainTextEdit(this))
     , m_decoders(new QLabel(this))
@@ -35,7 +36,6 @@ ChangeForm::ChangeForm(QWidget *parent)
                       tr("Apply JSON Patch")});
     m_place->setObjectName("changePlace"_L1);
     m_find->setObjectName("changeFind"_L1);
-    m_expression->setObjectName("changeExpression"_L1);
     m_with->setObjectName("changeWith"_L1);
     m_patch->setObjectName("changePatch"_L1);
     m_patch->setTabChangesFocus(true);

@@ -4,12 +4,12 @@
 #include "views/redrive/dryrunview.h"
 
 #include "views/common/colours.h"
-#include "views/common/plainlabel.h"
 #include "views/common/preflightsentences.h"
 #include "views/common/visibledelegate.h"
 #include "views/redrive/leftoutmodel.h"
 #include "views/redrive/plantexts.h"
 #include "views/redrive/runtexts.h"
+#include "views/send/dialogparts.h"
 
 #include <QEvent>
 #include <QHBoxLayout>
@@ -73,27 +73,22 @@ DryRunView::DryRunView(bool readingHasEffects, QWidget *parent)
     : QWidget(parent)
     , m_readingHasEffects(readingHasEffects)
     , m_leftOut(new LeftOutModel(this))
-    , m_result(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_destinations(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_readQueue(new QPushButton(tr("Check that the messages are still in the DLQ"), this))
-    , m_reasons(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_result(wrappedLabel("dryRunResult"_L1, this))
+    , m_destinations(wrappedLabel("planDestinations"_L1, this))
+    , m_readQueue(plainButton("dryRunReadQueue"_L1, tr("Check that the messages are still in the DLQ"), this))
+    , m_reasons(wrappedLabel("planRefusals"_L1, this))
     , m_table(new QTreeView(this))
 {
-    m_result->setObjectName("dryRunResult"_L1);
     m_result->setToolTip(tr("Nothing was sent. The broker may still reject messages in the real run."));
     m_result->setAutoFillBackground(true);
     m_result->setMargin(6);
     auto bold = m_result->font();
     bold.setBold(true);
     m_result->setFont(bold);
-    m_destinations->setObjectName("planDestinations"_L1);
     m_destinations->setAutoFillBackground(true);
     m_destinations->setMargin(6);
     m_destinations->setAlignment(Qt::AlignTrailing | Qt::AlignTop);
-    m_readQueue->setObjectName("dryRunReadQueue"_L1);
     m_readQueue->setToolTip(tr("Reads the DLQ. On this broker, reading is audited or counts as receiving."));
-    m_readQueue->setAutoDefault(false);
-    m_reasons->setObjectName("planRefusals"_L1);
     m_table->setObjectName("dryRunTable"_L1);
     m_table->setAccessibleName(tr("Messages that are left out"));
     m_table->setModel(m_leftOut);
@@ -107,22 +102,24 @@ DryRunView::DryRunView(bool readingHasEffects, QWidget *parent)
     band->setSpacing(0);
     band->addWidget(m_result, 3);
     band->addWidget(m_destinations, 2);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(4);
+    auto *column = innerColumn(this, 4);
     column->addLayout(band);
     column->addWidget(m_readQueue, 0, Qt::AlignLeading);
     column->addWidget(m_reasons);
     column->addWidget(m_table);
     connect(m_readQueue, &QPushButton::clicked, this, &DryRunView::readQueueRequested);
+    m_progress.setInterval(100);
+    connect(&m_progress, &QTimer::timeout, this, &DryRunView::showResult);
     showDryRun(nullptr, {});
 }
 
 void DryRunView::showDryRun(const Preflight *dryRun, const FrozenLetters &leftAlone)
 {
     m_dryRun = dryRun;
-    if (dryRun)
-        connect(dryRun, &Preflight::progressed, this, &DryRunView::showResult, Qt::UniqueConnection);
+    if (dryRun && dryRun->state() == Preflight::State::Running)
+        m_progress.start();
+    else
+        m_progress.stop();
     showResult();
 
     const Preflight *finished = dryRun && dryRun->state() == Preflight::State::Finished ? dryRun : nullptr;
@@ -133,8 +130,7 @@ void DryRunView::showDryRun(const Preflight *dryRun, const FrozenLetters &leftAl
     if (!leftAlone.empty())
         reasons.append(
             tr("%Ln similar message(s) left alone: the fix does not match.", nullptr, int(leftAlone.size())));
-    m_reasons->setText(reasons.join(u'\n'));
-    m_reasons->setVisible(!reasons.isEmpty());
+    showLine(m_reasons, reasons.join(u'\n'));
 
     m_leftOut->setMessages(finished, leftAlone);
     const int rows = std::min(m_leftOut->rowCount(), 3);

@@ -6,6 +6,7 @@
 #include "redrive/preflight.h"
 
 #include <QPointer>
+#include <QTimer>
 #include <QWidget>
 
 class QPushButton;
@@ -45,6 +46,7 @@ private:
     QPushButton *m_readQueue;
     PlainLabel *m_reasons;
     QTreeView *m_table;
+    QTimer m_progress; //!< showing it costs more than checking a batch
 };
 
 } // namespace dlo

@@ -3,7 +3,7 @@
 
 #include "views/redrive/fileworkdialog.h"
 
-#include "views/common/plainlabel.h"
+#include "views/send/dialogparts.h"
 
 #include <QHBoxLayout>
 #include <QProgressBar>
@@ -21,9 +21,9 @@ FileWorkDialog::FileWorkDialog(const QString &title, QWidget *parent)
     : QDialog(parent)
     , m_form(new QVBoxLayout)
     , m_banner(new Banner(this))
-    , m_doing(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_bar(new QProgressBar(this))
-    , m_close(new QPushButton(this))
+    , m_doing(wrappedLabel("fileWorkDoing"_L1, this))
+    , m_bar(progressBar("fileWorkBar"_L1, tr("Progress"), this))
+    , m_close(plainButton("fileWorkClose"_L1, {}, this))
     , m_buttons(new QHBoxLayout)
 {
     setObjectName("fileWorkDialog"_L1);
@@ -31,18 +31,10 @@ FileWorkDialog::FileWorkDialog(const QString &title, QWidget *parent)
     setWindowTitle(title);
     m_banner->setObjectName("fileWorkBanner"_L1);
     m_banner->setClosable(false);
-    m_doing->setObjectName("fileWorkDoing"_L1);
-    m_bar->setObjectName("fileWorkBar"_L1);
-    m_bar->setAccessibleName(tr("Progress"));
-    m_bar->setTextVisible(false);
     m_bar->setRange(0, 1000);
-    m_close->setObjectName("fileWorkClose"_L1);
-    m_close->setAutoDefault(false);
     m_buttons->addStretch(1);
     m_buttons->addWidget(m_close);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 16, 16, 16);
-    column->setSpacing(8);
+    auto *column = dialogColumn(this);
     column->addLayout(m_form);
     column->addWidget(m_banner);
     column->addWidget(m_doing);

@@ -7,9 +7,9 @@
 #include "views/common/changesentences.h"
 #include "views/common/checkbox.h"
 #include "views/common/fieldlimit.h"
-#include "views/common/plainlabel.h"
 #include "views/common/visibletext.h"
 #include "views/redrive/fixtexts.h"
+#include "views/send/dialogparts.h"
 
 #include <QHBoxLayout>
 #include <QLineEdit>
@@ -25,25 +25,19 @@ FixForm::FixForm(SavedFix fix, SavedFixes &store, QWidget *parent)
     : QWidget(parent)
     , m_fix(std::move(fix))
     , m_store(&store)
-    , m_summary(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_edit(new QPushButton(tr("&Edit patch"), this))
-    , m_offerSave(new QPushButton(tr("Save &fix"), this))
+    , m_summary(wrappedLabel("fixSummary"_L1, this))
+    , m_edit(plainButton("fixEdit"_L1, tr("&Edit patch"), this))
+    , m_offerSave(plainButton("fixSave"_L1, tr("Save &fix"), this))
     , m_fields(new QWidget(this))
     , m_name(new QLineEdit(m_fix.name, m_fields))
-    , m_decrypted(new CheckBox(tr("Write its decrypted values to disk"), m_fields))
-    , m_replace(new CheckBox(tr("Replace the saved fix"), m_fields))
-    , m_save(new QPushButton(tr("Save"), m_fields))
-    , m_status(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_decrypted(checkBox("fixDecrypted"_L1, tr("Write its decrypted values to disk"), m_fields))
+    , m_replace(checkBox("fixReplace"_L1, tr("Replace the saved fix"), m_fields))
+    , m_save(plainButton("fixSaveConfirm"_L1, tr("Save"), m_fields))
+    , m_status(wrappedLabel("fixSaveStatus"_L1, this))
 {
-    m_summary->setObjectName("fixSummary"_L1);
     m_summary->setAlignment(Qt::AlignLeading | Qt::AlignVCenter);
-    m_edit->setObjectName("fixEdit"_L1);
-    m_offerSave->setObjectName("fixSave"_L1);
     m_offerSave->setToolTip(tr("Suggest this fix when the failure cause returns"));
-    m_status->setObjectName("fixSaveStatus"_L1);
     m_status->hide();
-    for (auto *button : {m_edit, m_offerSave, m_save})
-        button->setAutoDefault(false);
     buildSaveFields();
 
     auto *line = new QHBoxLayout;
@@ -74,10 +68,7 @@ void FixForm::buildSaveFields()
 {
     m_name->setObjectName("fixName"_L1);
     fieldlimit::guard(m_name, int(SavedFix::longestName));
-    m_decrypted->setObjectName("fixDecrypted"_L1);
-    m_replace->setObjectName("fixReplace"_L1);
     m_replace->hide();
-    m_save->setObjectName("fixSaveConfirm"_L1);
     auto *label = new QLabel(tr("Name:"), m_fields);
     label->setBuddy(m_name);
     auto *line = new QHBoxLayout(m_fields);
@@ -151,8 +142,7 @@ QCoro::Task<void> FixForm::save()
 
 void FixForm::say(const QString &status)
 {
-    m_status->setText(status);
-    m_status->setVisible(!status.isEmpty());
+    showLine(m_status, status);
     Q_EMIT resized();
 }
 

@@ -127,7 +127,7 @@ void ManyFlow::begin(const SavedPlan &plan, std::optional<EpochMs> at)
 
 RunLauncher::MakeRunner ManyFlow::runnerMaker() const
 {
-    return std::bind_front(&Session::makeRun, m_session.data());
+    return std::bind_front(&RunRegistry::make, &m_session->runs());
 }
 
 void ManyFlow::resume(const RunKeeper::Rest &rest)
@@ -188,11 +188,7 @@ void ManyFlow::askAgain(const SavedPlan &plan)
          .lines
          = {tr("The failed attempts changed nothing. The retry uses the same changes, destination and options.")},
          .confirm = runtexts::confirm(plan.head.action, count),
-         .whyNot =
-             [session = m_session, action = plan.head.action] {
-                 const auto reason = session ? session->may(action, nullptr).reason : Reason::NotProbed;
-                 return reason == Reason::NothingSelected ? QString() : sentences::whyNot(reason);
-             }},
+         .whyNot = [session = m_session, action = plan.head.action] { return runtexts::whyNotRun(session, action); }},
         m_session, m_window); // deletes itself when closed
     m_question = dialog;
     connect(dialog, &CarefulDialog::confirmed, this, [this, plan] { begin(plan); });

@@ -6,17 +6,16 @@
 #include "brokers/expiry.h"
 #include "session/session.h"
 #include "views/common/colours.h"
-#include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
 #include "views/common/visibledelegate.h"
 #include "views/common/visibletext.h"
 #include "views/common/growtofit.h"
 #include "views/common/checkbox.h"
 #include "views/redrive/purgedialog.h"
+#include "views/send/dialogparts.h"
 
 #include <QComboBox>
 #include <QDateTime>
-#include <QDialogButtonBox>
 #include <QFormLayout>
 #include <QLocale>
 #include <QPushButton>
@@ -35,15 +34,15 @@ MoveDialog::MoveDialog(const QString &queue, Session *session, QWidget *parent)
     , m_queue(queue)
     , m_session(session)
     , m_destination(new QComboBox(this))
-    , m_count(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_expiry(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_count(wrappedLabel("moveCount"_L1, this))
+    , m_expiry(wrappedLabel("moveExpiry"_L1, this))
     , m_irreversible(
           new PlainLabel(tr("This cannot be undone. Messages that expire on arrival are not kept in the trash."),
                          PlainLabel::Fit::Wrap, this))
-    , m_export(new QPushButton(tr("E&xport first…"), this))
-    , m_whyNoExport(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_acceptLoss(new CheckBox(tr("I &accept that expired messages will be lost"), this))
-    , m_why(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_export(plainButton("moveExport"_L1, tr("E&xport first…"), this))
+    , m_whyNoExport(wrappedLabel("moveWhyNoExport"_L1, this))
+    , m_acceptLoss(checkBox("moveAcceptLoss"_L1, tr("I &accept that expired messages will be lost"), this))
+    , m_why(wrappedLabel("moveWhyNot"_L1, this))
     , m_confirm(new QPushButton(this))
 {
     setObjectName("moveDialog"_L1);
@@ -60,10 +59,7 @@ MoveDialog::MoveDialog(const QString &queue, Session *session, QWidget *parent)
             update();
         }
     });
-    connect(m_export, &QPushButton::clicked, this, [this] {
-        reject();
-        Q_EMIT exportRequested();
-    });
+    connect(m_export, &QPushButton::clicked, this, &MoveDialog::leaveForExport);
     connect(m_acceptLoss, &QCheckBox::toggled, this, &MoveDialog::update);
     connect(session, &Session::permissionsChanged, this, &MoveDialog::update);
     connect(session, &Session::dataChanged, this, &MoveDialog::update);
@@ -97,7 +93,7 @@ MoveRequest MoveDialog::request() const
 
 QString MoveDialog::whyNot(const Session &session, const QString &queue)
 {
-    const auto reason = session.mayMoveAll(queue).reason;
+    const auto reason = session.policy().mayMoveAll(queue).reason;
     if (reason == Reason::Busy)
         return tr(
             "A server-side redrive or another action is running on this connection. Wait for it to finish or stop it.");
@@ -130,41 +126,21 @@ QString MoveDialog::limits() const
 
 void MoveDialog::buildLayout()
 {
-    auto *connection = new PlainLabel(PlainLabel::Fit::Elide, this);
-    connection->setObjectName("moveConnection"_L1);
-    connection->setText(sentences::connection(m_session->profile()));
-    auto bold = connection->font();
-    bold.setBold(true);
-    connection->setFont(bold);
-    auto *what = new PlainLabel(
-        tr("The broker redrives all dead letters in %1 at its maximum rate.").arg(visible(m_queue)) + u' ' + limits(),
-        PlainLabel::Fit::Wrap, this);
-    what->setObjectName("moveText"_L1);
+    auto *connection = connectionLabel("moveConnection"_L1, m_session->profile(), this);
+    auto *what = wrappedLabel(
+        "moveText"_L1, this,
+        tr("The broker redrives all dead letters in %1 at its maximum rate.").arg(visible(m_queue)) + u' ' + limits());
     m_destination->setObjectName("moveDestination"_L1);
     m_destination->setItemDelegate(new VisibleDelegate(m_destination));
-    m_count->setObjectName("moveCount"_L1);
-    m_expiry->setObjectName("moveExpiry"_L1);
     auto own = m_expiry->palette();
     own.setColor(QPalette::WindowText, colours::accent(colours::State::Warning, palette()));
     m_expiry->setPalette(own);
     m_irreversible->setObjectName("moveIrreversible"_L1);
     m_irreversible->setPalette(own);
-    m_export->setObjectName("moveExport"_L1);
-    m_export->setAutoDefault(false);
-    m_whyNoExport->setObjectName("moveWhyNoExport"_L1);
-    m_acceptLoss->setObjectName("moveAcceptLoss"_L1);
-    m_why->setObjectName("moveWhyNot"_L1);
-    m_confirm->setObjectName("moveConfirm"_L1);
-    auto *buttons = new QDialogButtonBox(this);
-    auto *cancel = buttons->addButton(QDialogButtonBox::Cancel);
-    cancel->setObjectName("moveCancel"_L1);
-    buttons->addButton(m_confirm, QDialogButtonBox::ActionRole);
     auto *form = new QFormLayout;
     form->addRow(tr("&Destination:"), m_destination);
     form->addRow(tr("Messages:"), m_count);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 16, 16, 16);
-    column->setSpacing(8);
+    auto *column = dialogColumn(this);
     column->addWidget(connection);
     column->addWidget(what);
     column->addLayout(form);
@@ -177,8 +153,7 @@ void MoveDialog::buildLayout()
     column->addWidget(m_acceptLoss);
     column->addStretch(1);
     column->addWidget(m_why);
-    column->addWidget(buttons);
-    setButtons(m_confirm, cancel);
+    column->addWidget(buttonRow(u"move"_s, m_confirm));
 }
 
 //! What a move that keeps the time of sending loses on arrival, as far as the list that is shown tells it. Counted on a
@@ -236,8 +211,7 @@ void MoveDialog::tellExpiring(const ArrivalCount &count, bool isWhole)
                      + tr("The list is not fully loaded, so many more messages may be lost. They are counted when "
                           "loading finishes."));
     m_acceptLoss->setVisible(!lines.isEmpty());
-    m_expiry->setText(lines.join(u'\n'));
-    m_expiry->setVisible(!lines.isEmpty());
+    showLine(m_expiry, lines.join(u'\n'));
     update();
     growToFit(*this);
 }
@@ -246,7 +220,7 @@ void MoveDialog::update()
 {
     if (!m_session)
         return;
-    const auto known = m_session->deadLetters(m_queue);
+    const auto known = m_session->counts().of(m_queue);
     m_count->setText(known ? tr("About %1").arg(QLocale().toString(*known)) : tr("Not reported"));
     m_confirm->setText(tr("&Redrive all messages"));
     const bool mayLose = !m_acceptLoss->isHidden();
@@ -259,8 +233,7 @@ void MoveDialog::update()
     auto why = whyNot(*m_session, m_queue);
     if (why.isEmpty() && !request().destination)
         why = whyNotBack(*m_session, m_queue);
-    m_why->setText(why);
-    m_why->setVisible(!why.isEmpty());
+    showLine(m_why, why);
     m_confirm->setEnabled(why.isEmpty() && (!mayLose || m_acceptLoss->isChecked()));
 }
 

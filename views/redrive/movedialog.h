@@ -10,7 +10,6 @@
 
 class QCheckBox;
 class QComboBox;
-class QSpinBox;
 
 namespace dlo {
 
@@ -29,10 +28,6 @@ public:
     [[nodiscard]] MoveRequest request() const;
     //! Why there can be no move now, in the words of this dialog; empty: there can.
     [[nodiscard]] static QString whyNot(const Session &session, const QString &queue);
-
-Q_SIGNALS:
-    //! The letters in the list are to be exported first. The dialog has closed.
-    void exportRequested();
 
 private:
     void buildLayout();

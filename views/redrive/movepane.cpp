@@ -4,11 +4,11 @@
 #include "views/redrive/movepane.h"
 
 #include "session/session.h"
-#include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"
 #include "views/redrive/movetexts.h"
 #include "views/common/banner.h"
+#include "views/send/dialogparts.h"
 
 #include <QProgressBar>
 #include <QPushButton>
@@ -25,11 +25,11 @@ MovePane::MovePane(const QString &queue, Session *session, QWidget *parent)
     , m_queue(queue)
     , m_session(session)
     , m_banner(new Banner(this))
-    , m_what(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_bar(new QProgressBar(this))
-    , m_text(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_note(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_stop(new QPushButton(tr("&Stop redrive"), this))
+    , m_what(wrappedLabel("moveProgressWhat"_L1, this))
+    , m_bar(progressBar("moveProgressBar"_L1, tr("Redrive progress"), this))
+    , m_text(wrappedLabel("moveProgressText"_L1, this))
+    , m_note(wrappedLabel("moveProgressNote"_L1, this))
+    , m_stop(plainButton("moveProgressStop"_L1, tr("&Stop redrive"), this))
 {
     setObjectName("moveProgress"_L1);
     setWindowTitle(tr("Server-side redrive: %1").arg(visible(queue)));
@@ -45,13 +45,6 @@ void MovePane::buildLayout()
     m_banner->setObjectName("moveBanner"_L1);
     m_banner->setClosable(false);
     m_banner->hide();
-    m_what->setObjectName("moveProgressWhat"_L1);
-    m_bar->setObjectName("moveProgressBar"_L1);
-    m_bar->setTextVisible(false);
-    m_bar->setAccessibleName(tr("Redrive progress"));
-    m_text->setObjectName("moveProgressText"_L1);
-    m_note->setObjectName("moveProgressNote"_L1);
-    m_stop->setObjectName("moveProgressStop"_L1);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 8, 0, 0);
     column->setSpacing(8);
@@ -127,7 +120,7 @@ void MovePane::reflect()
     if (isVisible()) // the tabs do not pass on in time how high wrapped text is
         setMinimumHeight(heightForWidth(width()));
     const Permission able = m_session->info().capabilities.can(Ability::CancelMove);
-    const bool lock = m_session->isReadOnly();
+    const bool lock = m_session->writeLock().isLocked();
     m_stop->setEnabled(able && !lock && !task->hasEnded() && task->state != MoveState::Cancelling);
     m_stop->setToolTip(!able      ? sentences::whyNot(able.reason)
                            : lock ? sentences::whyNot(Reason::ReadOnlyConnection)
@@ -154,8 +147,7 @@ void MovePane::reflectNotes(const MoveTask &task)
         notes.append(tr("The redrive continues if you quit Dead Letter Office."));
     notes.append(m_stopTrouble);
     notes.removeAll(QString());
-    m_note->setText(notes.join(u'\n'));
-    m_note->setVisible(!notes.isEmpty());
+    showLine(m_note, notes.join(u'\n'));
 }
 
 void MovePane::reflectEnding(const MoveTask &task)

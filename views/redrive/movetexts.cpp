@@ -3,8 +3,6 @@
 
 #include "views/redrive/movetexts.h"
 
-#include "views/common/visibletext.h"
-
 #include <QCoreApplication>
 #include <QLocale>
 

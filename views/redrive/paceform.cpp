@@ -4,6 +4,7 @@
 #include "views/redrive/paceform.h"
 
 #include "views/common/checkbox.h"
+#include "views/send/dialogparts.h"
 
 #include <QCheckBox>
 #include <QHBoxLayout>
@@ -30,13 +31,6 @@ QSpinBox *spinBox(QWidget *parent, const char *name, int least, int most, int va
     return box;
 }
 
-QCheckBox *checkBox(QWidget *parent, const char *name, const QString &text)
-{
-    auto *box = new CheckBox(text, parent);
-    box->setObjectName(QLatin1StringView(name));
-    return box;
-}
-
 //! "At most [10] a second": words around fields, one line.
 void addLine(QVBoxLayout *to, const QList<QWidget *> &widgets)
 {
@@ -53,13 +47,13 @@ void addLine(QVBoxLayout *to, const QList<QWidget *> &widgets)
 PaceForm::PaceForm(bool triesFirst, QWidget *parent)
     : QWidget(parent)
     , m_atOnce(spinBox(this, "paceAtOnce", 1, RedrivePace::mostAtOnce, RedrivePace().atOnce))
-    , m_limited(checkBox(this, "paceLimited", tr("Rate li&mit:")))
+    , m_limited(checkBox("paceLimited"_L1, tr("Rate li&mit:"), this))
     , m_perSecond(spinBox(this, "pacePerSecond", 1, 10'000, 50))
-    , m_failures(checkBox(this, "paceFailures", tr("Pause if the error rate exceeds")))
+    , m_failures(checkBox("paceFailures"_L1, tr("Pause if the error rate exceeds"), this))
     , m_share(spinBox(this, "paceShare", 1, 100, 20))
-    , m_order(checkBox(this, "paceOrder", tr("Preserve order within each partition")))
-    , m_stopPartition(checkBox(this, "paceStopPartition", tr("Stop a partition at its first failure")))
-    , m_first(checkBox(this, "paceFirst", tr("&Canary: send")))
+    , m_order(checkBox("paceOrder"_L1, tr("Preserve order within each partition"), this))
+    , m_stopPartition(checkBox("paceStopPartition"_L1, tr("Stop a partition at its first failure"), this))
+    , m_first(checkBox("paceFirst"_L1, tr("&Canary: send"), this))
     , m_firstLetters(spinBox(this, "paceFirstLetters", 1, 1000, 1))
     , m_firstSeconds(spinBox(this, "paceFirstSeconds", 1, 3600, 30))
 {
@@ -68,9 +62,7 @@ PaceForm::PaceForm(bool triesFirst, QWidget *parent)
     m_share->setSuffix(tr("%", "suffix of a percentage"));
     auto *atOnce = new QLabel(tr("Co&ncurrency:"), this);
     atOnce->setBuddy(m_atOnce);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(6);
+    auto *column = innerColumn(this, 6);
     addLine(column, {atOnce, m_atOnce, m_limited, m_perSecond, new QLabel(tr("msg/s"), this)});
     addLine(column, {m_failures, m_share, new QLabel(tr("(last 20 messages)"), this)});
     addLine(column, {m_order, m_stopPartition});

@@ -14,7 +14,6 @@
 #include "views/common/fidelitysentences.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/masknotice.h"
-#include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
 #include "views/redrive/advancedform.h"
 #include "views/redrive/changeform.h"
@@ -24,6 +23,7 @@
 #include "views/redrive/runtexts.h"
 #include "views/redrive/samplesview.h"
 #include "views/redrive/sentbeforeform.h"
+#include "views/send/dialogparts.h"
 #include "views/send/fidelityview.h"
 #include "views/send/preflightpanel.h"
 
@@ -50,17 +50,10 @@ constexpr int mostReason = 500;
 //! A line of the sheet that is hidden while it has nothing to say.
 PlainLabel *addSheetLine(QVBoxLayout *column, QLatin1StringView name)
 {
-    auto *label = new PlainLabel(PlainLabel::Fit::Wrap, column->parentWidget());
-    label->setObjectName(name);
+    auto *label = wrappedLabel(name, column->parentWidget());
     label->hide();
     column->addWidget(label);
     return label;
-}
-
-void setSheetLine(PlainLabel *label, const QString &text)
-{
-    label->setText(text);
-    label->setVisible(!text.isEmpty());
 }
 
 int preferredHeight(const QLayoutItem &item, int width)
@@ -139,13 +132,9 @@ void PlanDialog::buildLayout(FixForm *fix)
     setObjectName("planDialog"_L1);
     m_fix = fix;
     m_letters = m_given.letters;
-    auto *connection = new PlainLabel(sentences::connection(m_session->profile()), PlainLabel::Fit::Elide, this);
-    connection->setObjectName("planConnection"_L1);
-    m_headline = new PlainLabel(PlainLabel::Fit::Wrap, this);
-    m_headline->setObjectName("planSummary"_L1);
-    auto bold = font();
-    bold.setBold(true);
-    connection->setFont(bold);
+    auto *connection = connectionLabel("planConnection"_L1, m_session->profile(), this);
+    m_headline = wrappedLabel("planSummary"_L1, this);
+    auto bold = connection->font();
     bold.setPointSizeF(bold.pointSizeF() * 1.2);
     m_headline->setFont(bold);
 
@@ -155,7 +144,7 @@ void PlanDialog::buildLayout(FixForm *fix)
     m_body->setFrameShape(QFrame::NoFrame);
     m_body->setFocusPolicy(Qt::NoFocus);
     auto *inside = new QWidget(m_body);
-    buildBody(new QVBoxLayout(inside));
+    buildBody(innerColumn(inside, 6));
     m_body->setWidget(inside);
 
     auto *rows = new QVBoxLayout(this);
@@ -187,8 +176,6 @@ void PlanDialog::buildBody(QVBoxLayout *column)
 {
     const RedriveAction action = m_given.head.action;
     auto *inside = column->parentWidget();
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(6);
     m_notice = addSheetLine(column, "planNotice"_L1);
     column->addWidget(buildMoveOffer(), 0, Qt::AlignLeading);
     if (m_fix)
@@ -219,15 +206,14 @@ void PlanDialog::buildBody(QVBoxLayout *column)
         pushes(), [this](const DeadLetter &letter) { return sentences::whyNot(forbids(letter)); }, m_session, inside);
     column->addWidget(m_samples, 1);
     m_same = addSheetLine(column, "planSameMessage"_L1);
-    m_onlyFirst = new CheckBox(tr("Send one cop&y per message and skip the other dead letters"), inside);
-    m_onlyFirst->setObjectName("planOnlyFirst"_L1);
+    m_onlyFirst
+        = checkBox("planOnlyFirst"_L1, tr("Send one cop&y per message and skip the other dead letters"), inside);
     m_onlyFirst->setChecked(true); // the safe choice
     m_onlyFirst->hide();
     column->addWidget(m_onlyFirst);
     m_sentBefore = new SentBeforeForm(m_session->journal(), inside);
     column->addWidget(m_sentBefore);
-    m_keep = new CheckBox(tr("Keep the &originals in the DLQ"), inside);
-    m_keep->setObjectName("planKeep"_L1);
+    m_keep = checkBox("planKeep"_L1, tr("Keep the &originals in the DLQ"), inside);
     m_keep->setVisible(action == RedriveAction::Republish);
     column->addWidget(m_keep);
     m_advanced = new AdvancedForm(action, m_session->info().capabilities, inside);
@@ -236,14 +222,12 @@ void PlanDialog::buildBody(QVBoxLayout *column)
 
 QWidget *PlanDialog::buildMoveOffer()
 {
-    auto *offer = new QPushButton(tr("Use server-side redrive instead…"), this);
-    offer->setObjectName("planMove"_L1);
+    auto *offer = plainButton("planMove"_L1, tr("Use server-side redrive instead…"), this);
     offer->setToolTip(tr("The broker redrives the whole DLQ unchanged. No message passes through this computer."));
-    offer->setAutoDefault(false);
     const QString queue = m_given.letters.front().address.queue;
     offer->setVisible(m_given.head.action == RedriveAction::Republish && !m_fix
                       && m_session->info().capabilities.deadLetterQueues && m_session->loader().query().queue == queue
-                      && m_session->mayMoveAll(queue));
+                      && m_session->policy().mayMoveAll(queue));
     connect(offer, &QPushButton::clicked, this, [this] {
         reject();
         Q_EMIT moveRequested();
@@ -253,18 +237,13 @@ QWidget *PlanDialog::buildMoveOffer()
 
 QWidget *PlanDialog::buildButtons()
 {
-    auto *buttons = new QDialogButtonBox(this);
-    m_save = buttons->addButton(tr("&Save plan…"), QDialogButtonBox::ResetRole);
-    m_save->setObjectName("planSave"_L1);
+    m_save = plainButton("planSave"_L1, tr("&Save plan…"), this);
     m_save->setToolTip(tr("Save the messages and the action to a file"));
-    m_save->setAutoDefault(false);
-    m_confirm = buttons->addButton(QString(), QDialogButtonBox::ActionRole);
-    m_confirm->setObjectName("planConfirm"_L1);
-    m_confirm->setToolTip(QKeySequence(Qt::CTRL | Qt::Key_Return).toString(QKeySequence::NativeText));
-    auto *cancel = buttons->addButton(QDialogButtonBox::Cancel);
-    cancel->setObjectName("planCancel"_L1);
     connect(m_save, &QPushButton::clicked, this, &PlanDialog::saveRequested);
-    setButtons(m_confirm, cancel);
+    m_confirm = new QPushButton(this);
+    m_confirm->setToolTip(QKeySequence(Qt::CTRL | Qt::Key_Return).toString(QKeySequence::NativeText));
+    auto *buttons = buttonRow(u"plan"_s, m_confirm);
+    buttons->addButton(m_save, QDialogButtonBox::ResetRole);
     return buttons;
 }
 
@@ -315,12 +294,9 @@ void PlanDialog::connectFields()
         Qt::QueuedConnection);
     connect(m_dryRun, &DryRunView::readQueueRequested, m_preflight, &PreflightPanel::readQueue);
     connect(m_preflight, &PreflightPanel::changed, this, &PlanDialog::showDryRun);
-    connect(m_preflight, &PreflightPanel::exportRequested, this, [this] {
-        reject();
-        Q_EMIT exportRequested();
-    });
+    connect(m_preflight, &PreflightPanel::exportRequested, this, &PlanDialog::leaveForExport);
     connect(m_session, &Session::permissionsChanged, this, [this] {
-        m_samples->recheck();
+        m_samples->showChosen();
         updateButtons();
     });
     connect(m_session, &QObject::destroyed, this, &QDialog::reject);
@@ -363,7 +339,7 @@ void PlanDialog::showEvent(QShowEvent *event)
 
 void PlanDialog::setNotice(const QString &text)
 {
-    setSheetLine(m_notice, text);
+    showLine(m_notice, text);
     grow();
 }
 
@@ -373,11 +349,11 @@ void PlanDialog::takeChange()
     m_changeError = made ? QString() : changesentences::ofError(made.error());
     m_change = made ? std::optional(*made) : std::nullopt;
     m_samples->setChange(m_form->isNone() ? std::nullopt : m_change);
-    setSheetLine(m_decrypted,
-                 made && made->specification().decrypted
-                     ? tr("The fix may contain decrypted values and is not written to disk, so this run cannot be "
-                          "resumed after a crash.")
-                     : QString());
+    showLine(m_decrypted,
+             made && made->specification().decrypted
+                 ? tr("The fix may contain decrypted values and is not written to disk, so this run cannot be "
+                      "resumed after a crash.")
+                 : QString());
     if (m_fix) {
         m_fix->setChange(m_change);
         if (m_change)
@@ -470,7 +446,7 @@ void PlanDialog::chooseLetters(bool scopeChanged)
     const RedriveAction action = m_given.head.action;
     const bool copies = !m_scope->onePerMessage.empty()
         && copiesEachLetter(action, !m_keep->isChecked(), m_session->info().capabilities);
-    setSheetLine(m_same, copies ? plantexts::sameMessage(m_scope->totals.ofSameMessage) : QString());
+    showLine(m_same, copies ? plantexts::sameMessage(m_scope->totals.ofSameMessage) : QString());
     m_onlyFirst->setVisible(copies);
     const FrozenLetters &letters = copies && m_onlyFirst->isChecked() ? m_scope->onePerMessage : m_scope->letters;
     if (scopeChanged || letters.size() != m_letters.size()) {
@@ -480,7 +456,7 @@ void PlanDialog::chooseLetters(bool scopeChanged)
             m_sentBefore->setLetters(m_session->broker(), m_letters);
         m_preflight->forgetReadings();
     } else {
-        m_samples->recheck();
+        m_samples->showChosen();
     }
     recheck();
 }
@@ -499,7 +475,7 @@ void PlanDialog::recheck()
                                    m_session->info().capabilities);
     m_advanced->fidelity().showFidelity(fidelity);
     std::erase_if(fidelity, [](const Difference &difference) { return difference.fate != Fate::Lost; });
-    setSheetLine(m_lost, sentences::fidelityLine(fidelity));
+    showLine(m_lost, sentences::fidelityLine(fidelity));
 }
 
 void PlanDialog::showDryRun()
@@ -521,7 +497,7 @@ void PlanDialog::updateButtons()
     m_confirm->setText(runtexts::confirm(m_given.head.action, processed));
     m_confirm->setMinimumWidth(m_confirm->fontMetrics().horizontalAdvance(m_confirm->text()) + 32);
     const QString why = whyNot(processed);
-    setSheetLine(m_why, why);
+    showLine(m_why, why);
     m_confirm->setEnabled(why.isEmpty());
     m_save->setEnabled(isComplete()); // also while nothing may be sent
     if (!m_advanced->problem().isEmpty())
@@ -531,7 +507,7 @@ void PlanDialog::updateButtons()
 QString PlanDialog::whyNot(qsizetype processed) const
 {
     const RedriveAction action = m_given.head.action;
-    if (const auto reason = m_session->may(action, nullptr).reason; reason != Reason::NothingSelected)
+    if (const auto reason = m_session->policy().may(action, nullptr).reason; reason != Reason::NothingSelected)
         return sentences::whyNot(reason);
     if (!m_changeError.isEmpty())
         return m_changeError;
@@ -564,11 +540,11 @@ Reason PlanDialog::forbids(const DeadLetter &letter) const
 {
     if (!m_session)
         return Reason::NotProbed;
-    auto reason = m_session->may(m_given.head.action, &letter).reason;
+    auto reason = m_session->policy().may(m_given.head.action, &letter).reason;
     if (reason == Reason::NotDecryptable)
         reason = Reason::None; // the dry run tries
     const bool removes = m_given.head.action == RedriveAction::Republish && !m_keep->isChecked();
-    return removes && reason == Reason::None ? m_session->may(RedriveAction::Remove, &letter).reason : reason;
+    return removes && reason == Reason::None ? m_session->policy().may(RedriveAction::Remove, &letter).reason : reason;
 }
 
 std::optional<EpochMs> PlanDialog::startsAt() const
@@ -594,6 +570,7 @@ SavedPlan PlanDialog::plan() const
     if (m_session)
         stampPlan(head, m_session->broker(), m_session->info(), m_session->profile().name, m_session->profile().url);
     head.account = m_given.head.account;
+    head.payloadsAtBroker = m_given.head.payloadsAtBroker && !pushes();
     head.ids = m_given.head.ids;
     head.sideEffects = m_preflight->policy();
     head.action = m_given.head.action;

@@ -55,7 +55,6 @@ public:
 
 Q_SIGNALS:
     void saveRequested();
-    void exportRequested(); //!< of the selection, instead of running now
     void moveRequested(); //!< a server-side redrive of the listed queue, instead of this plan
 
 protected:

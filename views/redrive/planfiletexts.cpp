@@ -5,9 +5,9 @@
 
 #include "views/common/visibletext.h"
 #include "views/common/changesentences.h"
+#include "views/redrive/plantexts.h"
 
 #include <QCoreApplication>
-#include <QLocale>
 
 using namespace Qt::StringLiterals;
 
@@ -20,10 +20,7 @@ struct Tr
     Q_DECLARE_TR_FUNCTIONS(Tr)
 };
 
-QString number(qint64 count)
-{
-    return QLocale().toString(count);
-}
+using plantexts::number;
 
 QString whereIn(const PlanFault &fault)
 {

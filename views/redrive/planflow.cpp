@@ -80,10 +80,7 @@ void PlanFlow::openPlanFile(const QString &file)
 
 void PlanFlow::importFile(const QString &file)
 {
-    const auto reading = [](const PlanOpening &what, const std::stop_token &stop, std::atomic<qint64> *done) {
-        return dlo::importLetters(what, stop, done);
-    };
-    read(tr("Import messages"), file, reading, &PlanFlow::takeLetters);
+    read(tr("Import messages"), file, &dlo::importLetters, &PlanFlow::takeLetters);
 }
 
 void PlanFlow::read(const QString &title, const QString &file, const Reading &reading, Take take)

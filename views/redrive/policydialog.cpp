@@ -4,10 +4,10 @@
 #include "views/redrive/policydialog.h"
 
 #include "session/session.h"
-#include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
 #include "views/common/visibledelegate.h"
 #include "views/common/visibletext.h"
+#include "views/send/dialogparts.h"
 #include "views/send/questiondialog.h"
 #include "views/common/growtofit.h"
 
@@ -30,10 +30,10 @@ PolicyDialog::PolicyDialog(const QString &queue, Session *session, QWidget *pare
     , m_queue(new QComboBox(this))
     , m_deadLetters(new QComboBox(this))
     , m_count(new QSpinBox(this))
-    , m_now(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_note(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_now(wrappedLabel("policyNow"_L1, this))
+    , m_note(wrappedLabel("policyNote"_L1, this))
     , m_set(new QPushButton(tr("&Save"), this))
-    , m_clear(new QPushButton(tr("&Remove policy…"), this))
+    , m_clear(plainButton("policyClear"_L1, tr("&Remove policy…"), this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName("policyDialog"_L1);
@@ -77,11 +77,7 @@ void PolicyDialog::buildLayout()
     m_count->setObjectName("policyCount"_L1);
     m_count->setRange(1, 1000);
     m_count->setAccessibleName(tr("Maximum receives before a message goes to the DLQ"));
-    m_now->setObjectName("policyNow"_L1);
-    m_note->setObjectName("policyNote"_L1);
     m_set->setObjectName("policySet"_L1);
-    m_clear->setObjectName("policyClear"_L1);
-    m_clear->setAutoDefault(false);
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
     buttons->addButton(m_set, QDialogButtonBox::ActionRole);
     buttons->addButton(m_clear, QDialogButtonBox::ActionRole);
@@ -91,9 +87,7 @@ void PolicyDialog::buildLayout()
     form->addRow(m_now);
     form->addRow(tr("&DLQ:"), m_deadLetters);
     form->addRow(tr("&Maximum receives:"), m_count);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 16, 16, 16);
-    column->setSpacing(8);
+    auto *column = dialogColumn(this);
     column->addWidget(new PlainLabel(sentences::connection(m_session->profile()), PlainLabel::Fit::Elide, this));
     column->addLayout(form);
     column->addWidget(m_note);
@@ -125,7 +119,7 @@ RedrivePolicy PolicyDialog::typed() const
 //! The broker's rules, which it would refuse with a code of its own.
 QString PolicyDialog::problem() const
 {
-    if (const Permission may = m_session->maySetPolicy(); !may)
+    if (const Permission may = m_session->policy().maySetPolicy(); !may)
         return sentences::whyNot(may.reason);
     const Queue *from = queue(m_queue->currentText());
     const Queue *to = queue(m_deadLetters->currentText());
@@ -154,9 +148,8 @@ void PolicyDialog::update()
         m_now->setText(tr("Current policy: unknown. Saving replaces any existing policy."));
     const QString why = problem();
     m_set->setEnabled(why.isEmpty() && !m_busy);
-    m_clear->setEnabled((has || unknown) && m_session->maySetPolicy() && !m_busy);
-    m_note->setText(why.isEmpty() ? m_result : why);
-    m_note->setVisible(!m_note->text().isEmpty());
+    m_clear->setEnabled((has || unknown) && m_session->policy().maySetPolicy() && !m_busy);
+    showLine(m_note, why.isEmpty() ? m_result : why);
     growToFit(*this);
 }
 
@@ -168,9 +161,10 @@ void PolicyDialog::askToClear()
          .subject = visible(m_queue->currentText()),
          .lines = {tr("Without a policy, failing messages are redelivered until they expire and are then lost.")},
          .confirm = tr("&Remove policy"),
-         .whyNot
-         = [session
-            = m_session] { return sentences::whyNot(session ? session->maySetPolicy().reason : Reason::NotProbed); }},
+         .whyNot =
+             [session = m_session] {
+                 return sentences::whyNot(session ? session->policy().maySetPolicy().reason : Reason::NotProbed);
+             }},
         m_session, this); // deletes itself when closed
     connect(question, &CarefulDialog::confirmed, this, [this] { set(std::nullopt); });
     question->open();
@@ -181,16 +175,18 @@ void PolicyDialog::set(const std::optional<RedrivePolicy> &policy)
     m_busy = true;
     m_result = tr("Saving…");
     update();
-    QCoro::connect(m_session->setPolicy(m_queue->currentText(), policy), this, [this](const Result<void> &result) {
-        m_busy = false;
-        if (result) {
-            m_result = tr("Saved on the broker.");
-        } else {
-            const auto message = sentences::ofError(result.error());
-            m_result = result.error().mayHaveHappened ? message.what : tr("Nothing was changed. %1").arg(message.what);
-        }
-        update();
-    });
+    QCoro::connect(m_session->catalogue().setPolicy(m_queue->currentText(), policy), this,
+                   [this](const Result<void> &result) {
+                       m_busy = false;
+                       if (result) {
+                           m_result = tr("Saved on the broker.");
+                       } else {
+                           const auto message = sentences::ofError(result.error());
+                           m_result = result.error().mayHaveHappened ? message.what
+                                                                     : tr("Nothing was changed. %1").arg(message.what);
+                       }
+                       update();
+                   });
 }
 
 } // namespace dlo

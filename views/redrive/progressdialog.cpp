@@ -4,10 +4,10 @@
 #include "views/redrive/progressdialog.h"
 
 #include "session/session.h"
-#include "views/common/plainlabel.h"
 #include "views/common/visibletext.h"
 #include "views/redrive/movepane.h"
 #include "views/redrive/runpane.h"
+#include "views/send/dialogparts.h"
 
 #include <QTabWidget>
 #include <QVBoxLayout>
@@ -24,17 +24,12 @@ ProgressDialog::ProgressDialog(Session *session, QWidget *parent)
     , m_tabs(new QTabWidget(this))
 {
     setObjectName("progressDialog"_L1);
-    auto *connection = new PlainLabel(sentences::connection(session->profile()), PlainLabel::Fit::Elide, this);
-    connection->setObjectName("runConnection"_L1);
-    auto bold = connection->font();
-    bold.setBold(true);
-    connection->setFont(bold);
+    auto *connection = connectionLabel("runConnection"_L1, session->profile(), this);
     m_tabs->setAccessibleName(tr("Runs and server-side redrives on this connection"));
     m_tabs->setDocumentMode(true);
     m_tabs->setTabBarAutoHide(true);
     m_tabs->setElideMode(Qt::ElideMiddle);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 16, 16, 16);
+    auto *column = dialogColumn(this);
     column->setSpacing(4);
     column->addWidget(connection);
     column->addWidget(m_tabs, 1);

@@ -23,10 +23,8 @@ ProgressPane::ProgressPane(QWidget *parent)
 QWidget *ProgressPane::buttonRow(const QList<QPushButton *> &actions)
 {
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
-    for (auto *button : actions) {
-        button->setAutoDefault(false);
+    for (auto *button : actions)
         buttons->addButton(button, QDialogButtonBox::ActionRole);
-    }
     connect(buttons, &QDialogButtonBox::rejected, this, &ProgressPane::closeRequested);
     return buttons;
 }

@@ -6,15 +6,13 @@
 #include "core/displaytime.h"
 #include "session/session.h"
 #include "views/common/colours.h"
-#include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
 #include "views/common/visibledelegate.h"
 #include "views/common/visibletext.h"
-#include "views/redrive/runtexts.h"
+#include "views/send/dialogparts.h"
 
 #include <QComboBox>
 #include <QDateTime>
-#include <QDialogButtonBox>
 #include <QFormLayout>
 #include <QLineEdit>
 #include <QLocale>
@@ -31,13 +29,13 @@ PurgeDialog::PurgeDialog(const QString &queue, const QString &group, Session *se
     : CarefulDialog(parent)
     , m_queue(queue)
     , m_session(session)
-    , m_scope(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_scope(wrappedLabel("purgeText"_L1, this))
     , m_group(new QComboBox(this))
-    , m_count(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_ofExport(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_export(new QPushButton(tr("E&xport first…"), this))
+    , m_count(wrappedLabel("purgeCount"_L1, this))
+    , m_ofExport(wrappedLabel("purgeOfExport"_L1, this))
+    , m_export(plainButton("purgeExport"_L1, tr("E&xport first…"), this))
     , m_name(new QLineEdit(this))
-    , m_why(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_why(wrappedLabel("purgeWhyNot"_L1, this))
     , m_confirm(new QPushButton(this))
 {
     setObjectName("purgeDialog"_L1);
@@ -46,10 +44,7 @@ PurgeDialog::PurgeDialog(const QString &queue, const QString &group, Session *se
     buildLayout();
     connect(m_name, &QLineEdit::textChanged, this, &PurgeDialog::update);
     connect(m_group, &QComboBox::currentIndexChanged, this, &PurgeDialog::update);
-    connect(m_export, &QPushButton::clicked, this, [this] {
-        reject();
-        Q_EMIT exportRequested();
-    });
+    connect(m_export, &QPushButton::clicked, this, &PurgeDialog::leaveForExport);
     connect(session, &Session::permissionsChanged, this, &PurgeDialog::update);
     connect(session, &Session::dataChanged, this, &PurgeDialog::update);
     connect(&session->loader(), &LetterLoader::changed, this, &PurgeDialog::update);
@@ -68,7 +63,7 @@ PurgeDialog::PurgeDialog(const QString &queue, const QString &group, Session *se
 void PurgeDialog::addGroups(const QString &chosen)
 {
     QStringList names;
-    for (const auto &group : m_session->groups()) {
+    for (const auto &group : m_session->catalogue().groups()) {
         if (group.queue == m_queue && !group.name.isEmpty() && !names.contains(group.name))
             names.append(group.name);
     }
@@ -88,36 +83,18 @@ QString PurgeDialog::group() const
 
 void PurgeDialog::buildLayout()
 {
-    auto *connection = new PlainLabel(PlainLabel::Fit::Elide, this);
-    connection->setObjectName("purgeConnection"_L1);
-    connection->setText(sentences::connection(m_session->profile()));
-    auto bold = connection->font();
-    bold.setBold(true);
-    connection->setFont(bold);
-    m_scope->setObjectName("purgeText"_L1);
-    auto *kept
-        = new PlainLabel(u"⚠ "_s + tr("This cannot be undone.") + u' '
-                             + tr("Nothing is kept in the trash, and the journal records only the purge. To keep "
-                                  "copies, export the messages first or delete them from the list instead."),
-                         PlainLabel::Fit::Wrap, this);
-    kept->setObjectName("purgeNotKept"_L1);
+    auto *connection = connectionLabel("purgeConnection"_L1, m_session->profile(), this);
+    auto *kept = wrappedLabel("purgeNotKept"_L1, this,
+                              u"⚠ "_s + tr("This cannot be undone.") + u' '
+                                  + tr("Nothing is kept in the trash, and the journal records only the purge. To keep "
+                                       "copies, export the messages first or delete them from the list instead."));
     auto own = kept->palette();
     own.setColor(QPalette::WindowText, colours::accent(colours::State::Warning, palette()));
     kept->setPalette(own);
     m_group->setObjectName("purgeGroup"_L1);
     m_group->setItemDelegate(new VisibleDelegate(m_group));
-    m_count->setObjectName("purgeCount"_L1);
-    m_export->setObjectName("purgeExport"_L1);
-    m_export->setAutoDefault(false);
-    m_ofExport->setObjectName("purgeOfExport"_L1);
     m_name->setObjectName("purgeName"_L1);
     m_name->setPlaceholderText(visible(m_queue));
-    m_why->setObjectName("purgeWhyNot"_L1);
-    m_confirm->setObjectName("purgeConfirm"_L1);
-    auto *buttons = new QDialogButtonBox(this);
-    auto *cancel = buttons->addButton(QDialogButtonBox::Cancel);
-    cancel->setObjectName("purgeCancel"_L1);
-    buttons->addButton(m_confirm, QDialogButtonBox::ActionRole);
 
     auto *form = new QFormLayout;
     form->addRow(tr("Consumer &group:"), m_group);
@@ -128,9 +105,7 @@ void PurgeDialog::buildLayout()
     line->addWidget(m_ofExport, 1);
     auto *label = new QLabel(tr("&Type the queue name to confirm:"), this);
     label->setBuddy(m_name);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 16, 16, 16);
-    column->setSpacing(8);
+    auto *column = dialogColumn(this);
     column->addWidget(connection);
     column->addWidget(m_scope);
     column->addLayout(form);
@@ -141,8 +116,7 @@ void PurgeDialog::buildLayout()
     column->addWidget(m_name);
     column->addStretch(1);
     column->addWidget(m_why);
-    column->addWidget(buttons);
-    setButtons(m_confirm, cancel);
+    column->addWidget(buttonRow(u"purge"_s, m_confirm));
 }
 
 //! Anew: what the window shows may be as old as the pace at which it is read.
@@ -169,7 +143,7 @@ QString PurgeDialog::scopeText() const
 
 QString PurgeDialog::countText() const
 {
-    const auto known = m_session->deadLetters(m_queue, group());
+    const auto known = m_session->counts().of(m_queue, group());
     const auto number = known ? QLocale().toString(*known) : QString();
     if (m_counting)
         return known ? tr("%1 (updating…)").arg(number) : tr("Counting…");
@@ -199,7 +173,7 @@ QString PurgeDialog::whyNoExport(Session &session, const QString &queue, const Q
 
 QString PurgeDialog::whyNot(const Session &session, const QString &queue, const QString &group)
 {
-    const auto reason = session.mayPurge(queue, group).reason;
+    const auto reason = session.policy().mayPurge(queue, group).reason;
     if (reason == Reason::Busy)
         return tr("An action or run on this connection has not finished. Wait for it or stop it.");
     if (reason == Reason::UnknownOutcome)
@@ -213,7 +187,7 @@ void PurgeDialog::update()
 {
     if (!m_session)
         return;
-    const auto known = m_session->deadLetters(m_queue, group());
+    const auto known = m_session->counts().of(m_queue, group());
     m_scope->setText(scopeText());
     m_count->setText(countText());
     m_confirm->setText(known && *known > 0 ? tr("&Purge %Ln message(s)", nullptr, int(*known))
@@ -226,8 +200,7 @@ void PurgeDialog::update()
         why = tr("There are no messages to purge.");
     if (why.isEmpty() && m_name->text() != m_queue)
         why = m_name->text().isEmpty() ? tr("Enter the queue name to confirm.") : tr("The queue name does not match.");
-    m_why->setText(why);
-    m_why->setVisible(!why.isEmpty());
+    showLine(m_why, why);
     m_confirm->setEnabled(why.isEmpty());
 }
 

@@ -32,10 +32,6 @@ public:
     //! Why an export of the list would not hold all of these dead letters; empty: it would.
     [[nodiscard]] static QString whyNoExport(Session &session, const QString &queue, const QString &group);
 
-Q_SIGNALS:
-    //! The letters in the list are to be exported first. The dialog has closed: it is opened again afterwards.
-    void exportRequested();
-
 private:
     void buildLayout();
     void addGroups(const QString &chosen);

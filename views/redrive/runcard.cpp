@@ -5,10 +5,10 @@
 
 #include "core/displaytime.h"
 #include "session/workspace.h"
-#include "views/common/plainlabel.h"
 #include "views/redrive/manyflow.h"
 #include "views/redrive/runpane.h"
 #include "views/redrive/runtexts.h"
+#include "views/send/dialogparts.h"
 #include "watch/diedagainfollower.h"
 #include "watch/diedagainwatch.h"
 #include "watch/latestredrive.h"
@@ -50,7 +50,7 @@ RunCard::RunCard(Workspace &workspace, ManyFlow &flow, QWidget *parent)
     , m_latest(new LatestRedrive(workspace.journal(), this))
     , m_icon(new QLabel(this))
     , m_text(new PlainLabel(PlainLabel::Fit::Elide, this))
-    , m_bar(new QProgressBar(this))
+    , m_bar(progressBar("runCardBar"_L1, tr("Redrive progress"), this))
 {
     setObjectName("runCard"_L1);
     setAccessibleName(tr("Latest redrive"));
@@ -69,9 +69,6 @@ void RunCard::buildLayout()
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     m_icon->setObjectName("runCardIcon"_L1);
     m_text->setObjectName("runCardText"_L1);
-    m_bar->setObjectName("runCardBar"_L1);
-    m_bar->setAccessibleName(tr("Redrive progress"));
-    m_bar->setTextVisible(false);
     m_bar->setFixedSize(14 * fontMetrics().averageCharWidth(), fontMetrics().ascent());
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(8, 0, 2, 0);

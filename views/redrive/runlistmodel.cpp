@@ -11,7 +11,6 @@
 #include <QApplication>
 #include <QIcon>
 #include <QPalette>
-#include <QPixmap>
 
 #include <algorithm>
 

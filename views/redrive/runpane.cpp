@@ -5,12 +5,12 @@
 
 #include "journal/journal.h"
 #include "views/common/banner.h"
-#include "views/common/plainlabel.h"
 #include "views/common/visibledelegate.h"
 #include "views/redrive/columnfitter.h"
 #include "views/redrive/runtablemodel.h"
 #include "views/redrive/runtexts.h"
 #include "views/common/checkbox.h"
+#include "views/send/dialogparts.h"
 #include "watch/redrivesummary.h"
 
 #include <QAction>
@@ -34,15 +34,15 @@ RunPane::RunPane(RedriveRunner *run, QWidget *parent)
     , m_rows(new RunTableModel(run, this))
     , m_banner(new Banner(this))
     , m_state(new PlainLabel(PlainLabel::Fit::Elide, this))
-    , m_counts(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_empty(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_bar(new QProgressBar(this))
+    , m_counts(wrappedLabel("runCounts"_L1, this))
+    , m_empty(wrappedLabel("runEmpty"_L1, this))
+    , m_bar(progressBar("runBar"_L1, tr("Redrive progress"), this))
     , m_table(new QTableView(this))
-    , m_trouble(new CheckBox(tr("Only pr&oblems"), this))
-    , m_onlyDied(new CheckBox(tr("Only repeat &failures"), this))
-    , m_pause(new QPushButton(this))
-    , m_stop(new QPushButton(tr("&Stop"), this))
-    , m_again(new QPushButton(tr("Re&try failed…"), this))
+    , m_trouble(checkBox("runTrouble"_L1, tr("Only pr&oblems"), this))
+    , m_onlyDied(checkBox("runOnlyDied"_L1, tr("Only repeat &failures"), this))
+    , m_pause(plainButton("runPause"_L1, {}, this))
+    , m_stop(plainButton("runStop"_L1, tr("&Stop"), this))
+    , m_again(plainButton("runAgain"_L1, tr("Re&try failed…"), this))
     , m_showTrash(new QAction(tr("Show in trash"), this))
 {
     setObjectName("runPane"_L1);
@@ -78,10 +78,6 @@ void RunPane::buildLayout()
     m_banner->setObjectName("runBanner"_L1);
     m_banner->setClosable(false);
     m_state->setObjectName("runState"_L1);
-    m_counts->setObjectName("runCounts"_L1);
-    m_bar->setObjectName("runBar"_L1);
-    m_bar->setTextVisible(false);
-    m_bar->setAccessibleName(tr("Redrive progress"));
     m_table->setObjectName("runTable"_L1);
     m_table->setAccessibleName(tr("Messages in this run"));
     m_table->setModel(m_rows);
@@ -96,13 +92,7 @@ void RunPane::buildLayout()
     m_table->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     m_table->horizontalHeader()->setHighlightSections(false);
     new ColumnFitter(m_table, RunTableModel::Why);
-    m_empty->setObjectName("runEmpty"_L1);
-    m_trouble->setObjectName("runTrouble"_L1);
-    m_onlyDied->setObjectName("runOnlyDied"_L1);
     m_onlyDied->hide();
-    m_pause->setObjectName("runPause"_L1);
-    m_stop->setObjectName("runStop"_L1);
-    m_again->setObjectName("runAgain"_L1);
 
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 8, 0, 0);

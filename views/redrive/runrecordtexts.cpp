@@ -66,9 +66,15 @@ QString whyNotResume(const RunRecord &run, const Session *session)
     if (!session || session->state() != Session::State::Ready || session->broker() != run.broker)
         return Tr::tr("To resume, open “%1” or another connection to the same broker.")
             .arg(visible(run.connectionName));
-    if (session->isReadOnly())
+    if (session->writeLock().isLocked())
         return sentences::whyNot(Reason::ReadOnlyConnection);
     return {};
+}
+
+QString whyNotRun(const Session *session, RedriveAction action)
+{
+    const auto reason = session ? session->policy().may(action, nullptr).reason : Reason::NotProbed;
+    return reason == Reason::NothingSelected ? QString() : sentences::whyNot(reason);
 }
 
 sentences::Message notBegun(const Error &error)
@@ -76,6 +82,10 @@ sentences::Message notBegun(const Error &error)
     if (error.code == "being-purged"_L1)
         return {Tr::tr("Nothing was sent: the DLQ is being purged."),
                 Tr::tr("Wait for the purge to finish, then refresh.")};
+    if (error.code == "payloads-not-read"_L1)
+        return {Tr::tr("Nothing was sent: could not read the remaining messages from the DLQ. %1")
+                    .arg(visible(error.serverText)),
+                Tr::tr("Check the connection, then resume the run in “Runs”.")};
     const bool ofFile = error.code.startsWith("file-"_L1) || error.code.endsWith("-too-large"_L1);
     const auto why = ofFile ? error.serverText : sentences::ofError(error).what;
     return {Tr::tr("Nothing was sent: could not save the plan, which is required for crash recovery. %1")

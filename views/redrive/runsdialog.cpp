@@ -6,15 +6,14 @@
 #include "journal/journal.h"
 #include "session/session.h"
 #include "views/common/banner.h"
-#include "views/common/plainlabel.h"
 #include "views/redrive/columnfitter.h"
 #include "views/redrive/runlistmodel.h"
 #include "views/redrive/runstatus.h"
 #include "views/redrive/runtexts.h"
 #include "views/common/checkbox.h"
+#include "views/send/dialogparts.h"
 
 #include <QCheckBox>
-#include <QDialogButtonBox>
 #include <QHeaderView>
 #include <QPushButton>
 #include <QScreen>
@@ -33,11 +32,11 @@ RunsDialog::RunsDialog(Journal &journal, Session *session, QWidget *parent)
     , m_runs(new RunListModel(this))
     , m_banner(new Banner(this))
     , m_table(new QTableView(this))
-    , m_empty(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_details(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_onlyDied(new CheckBox(tr("Only runs with repeat &failures"), this))
-    , m_goOn(new QPushButton(tr("&Resume…"), this))
-    , m_giveUp(new QPushButton(tr("&Abandon…"), this))
+    , m_empty(wrappedLabel("runsEmpty"_L1, this))
+    , m_details(wrappedLabel("runsDetails"_L1, this))
+    , m_onlyDied(checkBox("runsOnlyDied"_L1, tr("Only runs with repeat &failures"), this))
+    , m_goOn(plainButton("runsGoOn"_L1, tr("&Resume…"), this))
+    , m_giveUp(plainButton("runsGiveUp"_L1, tr("&Abandon…"), this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName("runsDialog"_L1);
@@ -85,28 +84,16 @@ void RunsDialog::buildLayout()
     m_table->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     m_table->horizontalHeader()->setHighlightSections(false);
     new ColumnFitter(m_table, RunListModel::Patch);
-    m_empty->setObjectName("runsEmpty"_L1);
     m_empty->setText(tr("No runs yet. To start one, select several messages and choose Replay, Republish or Delete. "
                         "Interrupted runs can be resumed here."));
-    m_details->setObjectName("runsDetails"_L1);
-    m_onlyDied->setObjectName("runsOnlyDied"_L1);
     m_onlyDied->hide();
     connect(m_onlyDied, &QCheckBox::toggled, this, &RunsDialog::fill);
-    m_goOn->setObjectName("runsGoOn"_L1);
-    m_giveUp->setObjectName("runsGiveUp"_L1);
     auto *ways = new QHBoxLayout;
     ways->setSpacing(8);
-    for (auto *button : {m_goOn, m_giveUp}) {
-        button->setAutoDefault(false);
+    for (auto *button : {m_goOn, m_giveUp})
         ways->addWidget(button);
-    }
     ways->addStretch(1);
-    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
-    buttons->button(QDialogButtonBox::Close)->setObjectName("runsClose"_L1);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 16, 16, 16);
-    column->setSpacing(8);
+    auto *column = dialogColumn(this);
     column->addWidget(m_banner);
     column->addWidget(m_onlyDied);
     column->addWidget(m_empty);
@@ -114,7 +101,7 @@ void RunsDialog::buildLayout()
     column->addWidget(m_details);
     column->addLayout(ways);
     column->addStretch(0);
-    column->addWidget(buttons);
+    column->addWidget(closeButtonRow("runsClose"_L1, this));
 }
 
 void RunsDialog::setSession(Session *session)

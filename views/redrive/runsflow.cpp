@@ -114,19 +114,14 @@ void RunsFlow::askToResume(const RunKeeper::Rest &rest)
         lines.append(tr("The stored plan omits %Ln decrypted payload(s). Messages are skipped if their payload is "
                         "needed for sending.",
                         nullptr, int(rest.plan.leftOut)));
-    auto *dialog
-        = new QuestionDialog({.name = u"goOn"_s,
-                              .title = tr("Resume interrupted run"),
-                              .subject = sentences::connection(m_session->profile()),
-                              .lines = lines,
-                              .confirm = runtexts::confirm(rest.run.action, left),
-                              .whyNot =
-                                  [session = m_session, action = rest.run.action] {
-                                      const auto reason
-                                          = session ? session->may(action, nullptr).reason : Reason::NotProbed;
-                                      return reason == Reason::NothingSelected ? QString() : sentences::whyNot(reason);
-                                  }},
-                             m_session, m_dialog ? static_cast<QWidget *>(m_dialog) : m_window);
+    auto *dialog = new QuestionDialog(
+        {.name = u"goOn"_s,
+         .title = tr("Resume interrupted run"),
+         .subject = sentences::connection(m_session->profile()),
+         .lines = lines,
+         .confirm = runtexts::confirm(rest.run.action, left),
+         .whyNot = [session = m_session, action = rest.run.action] { return runtexts::whyNotRun(session, action); }},
+        m_session, m_dialog ? static_cast<QWidget *>(m_dialog) : m_window);
     m_question = dialog;
     const auto answered = std::make_shared<bool>(false);
     connect(dialog, &CarefulDialog::confirmed, this, [this, rest, answered] {

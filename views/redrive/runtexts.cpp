@@ -3,6 +3,7 @@
 
 #include "views/redrive/runtexts.h"
 
+#include "views/redrive/plantexts.h"
 #include "core/displaytime.h"
 #include "views/redrive/runcontext.h"
 #include "views/common/preflightsentences.h"
@@ -19,10 +20,7 @@ namespace dlo::runtexts {
 
 namespace {
 
-QString number(qsizetype count)
-{
-    return QLocale().toString(count);
-}
+using plantexts::number;
 
 QString startTime(EpochMs at)
 {
@@ -332,6 +330,9 @@ sentences::Message halt(const RedriveRunner &run)
     if (code == HaltReason::HeldByAnother)
         return {Tr::tr("Paused: the messages are held by another consumer or an interrupted run."),
                 Tr::tr("Wait for their visibility timeout to expire. %1").arg(resume)};
+    if (code == HaltReason::LeaseLost)
+        return {Tr::tr("Paused: the broker took back the messages that this run had reserved."),
+                Tr::tr("They are still in the DLQ. %1").arg(resume)};
     if (code == HaltReason::CanaryUnchecked)
         return {Tr::tr("Paused: could not check whether the canary failed again."),
                 Tr::tr("Check the DLQ manually. %1").arg(resume)};

@@ -50,6 +50,8 @@ namespace dlo::runtexts {
 [[nodiscard]] QString patch(const RunNote &note);
 //! Why an interrupted run cannot be gone on with by \a session (may be null) now; empty: it can.
 [[nodiscard]] QString whyNotResume(const RunRecord &run, const Session *session);
+//! Why \a session, which may be null, cannot run \a action now; empty when it can.
+[[nodiscard]] QString whyNotRun(const Session *session, RedriveAction action);
 //! Why what is left of a run could not be had, or it could not be given up.
 [[nodiscard]] sentences::Message runError(const Error &error);
 //! Why a run did not begin: what it is to do could not be written down.

@@ -3,17 +3,18 @@
 
 #include "views/redrive/samplesview.h"
 
+#include "brokers/descriptor.h"
 #include "masking/displaymask.h"
 #include "masking/maskedmessage.h"
 #include "redrive/plantotals.h"
 #include "session/session.h"
-#include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"
 #include "views/payload/diffview.h"
 #include "views/common/changesentences.h"
 #include "views/redrive/samplepreview.h"
 #include "views/redrive/lookthrough.h"
+#include "views/send/dialogparts.h"
 
 #include <QHeaderView>
 #include <QTreeWidget>
@@ -60,17 +61,15 @@ SamplesView::SamplesView(bool showsPayload, WhyNot whyNot, Session *session, QWi
     , m_session(session)
     , m_layout(new QBoxLayout(QBoxLayout::TopToBottom, this))
     , m_list(new QTreeWidget(this))
-    , m_words(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_words(wrappedLabel("planSampleWords"_L1, this))
     , m_diff(new DiffView(nullptr, this))
 {
     m_list->setObjectName("planSamples"_L1);
-    const Capabilities &can = session->info().capabilities;
-    m_list->setHeaderLabels({tr("Message"), can.deadLetterQueues ? tr("FIFO group") : tr("Partition"),
+    m_list->setHeaderLabels({tr("Message"), descriptorFor(session->profile().kind).vocabulary().partition,
                              tr("Consumer group"), tr("Size"), tr("Error")});
     m_list->setRootIsDecorated(false);
     m_list->setUniformRowHeights(true);
     m_list->setAllColumnsShowFocus(true);
-    m_words->setObjectName("planSampleWords"_L1);
     m_diff->setObjectName("planSampleDiff"_L1);
     m_diff->setMinimumHeight(120);
     m_diff->hide();
@@ -153,11 +152,6 @@ void SamplesView::setWhole(RedrivePlan::LetterFor whole)
     showChosen();
 }
 
-void SamplesView::recheck()
-{
-    showChosen();
-}
-
 void SamplesView::setStale()
 {
     ++m_preview; // what is under way is of the change before
@@ -192,8 +186,7 @@ void SamplesView::showChosen()
     }
     const auto whyNot = m_whyNot(*letter);
     if (!m_showsPayload) {
-        m_words->setText(whyNot);
-        m_words->setVisible(!whyNot.isEmpty());
+        showLine(m_words, whyNot);
         Q_EMIT shown();
         return;
     }
@@ -221,8 +214,7 @@ void SamplesView::showPreview(const SamplePreview &preview, const QString &whyNo
     // That it is closed is why it may not be sent.
     QStringList lines{preview.trouble == Trouble::Closed ? QString() : whyNot, words(preview)};
     lines.removeAll(QString());
-    m_words->setText(lines.join(u'\n'));
-    m_words->setVisible(!lines.isEmpty());
+    showLine(m_words, lines.join(u'\n'));
     const bool comparable = preview.trouble == Trouble::None || preview.trouble == Trouble::BrokerRefuses;
     m_diff->setVisible(comparable && preview.isChanged);
     if (comparable && preview.isChanged) {

@@ -10,7 +10,6 @@
 #include <QWidget>
 
 #include <functional>
-#include <memory>
 #include <optional>
 #include <vector>
 
@@ -46,7 +45,7 @@ public:
     //! None: the payloads are sent as they are.
     void setChange(const std::optional<Change> &change);
     //! What \a WhyNot says may be another now.
-    void recheck();
+    void showChosen();
     //! A change is being typed: what is shown is of the one before.
     void setStale();
 
@@ -56,7 +55,6 @@ Q_SIGNALS:
 private:
     void fillList(const std::vector<qsizetype> &samples);
     void arrange();
-    void showChosen();
     void showPreview(const SamplePreview &preview, const QString &whyNot);
     [[nodiscard]] std::optional<DeadLetter> chosen() const;
     [[nodiscard]] QString words(const SamplePreview &preview) const;

@@ -3,11 +3,12 @@
 
 #include "views/redrive/saveplandialog.h"
 
+#include "exchange/letterline.h"
 #include "views/common/checkbox.h"
 #include "views/common/fieldlimit.h"
-#include "views/common/plainlabel.h"
 #include "views/redrive/planfiletexts.h"
 #include "views/redrive/lookthrough.h"
+#include "views/send/dialogparts.h"
 
 #include <QDateTime>
 #include <QDir>
@@ -16,7 +17,6 @@
 #include <QHBoxLayout>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QVBoxLayout>
 #include <QtConcurrentRun>
 
 #include <algorithm>
@@ -29,11 +29,6 @@ namespace {
 
 constexpr int mostPlanName = 200;
 
-bool isDecrypted(const DeadLetter &letter)
-{
-    return letter.protection == Protection::DecryptedByBroker || letter.protection == Protection::DecryptedHere;
-}
-
 } // namespace
 
 SavePlanDialog::SavePlanDialog(SavedPlan plan, const QString &folder, QWidget *parent)
@@ -41,9 +36,9 @@ SavePlanDialog::SavePlanDialog(SavedPlan plan, const QString &folder, QWidget *p
     , m_plan(std::move(plan))
     , m_name(new QLineEdit(m_plan.head.name, this))
     , m_file(new QLineEdit(this))
-    , m_decrypted(new CheckBox(tr("Include &decrypted payloads"), this))
-    , m_replace(new CheckBox(tr("&Replace the existing file"), this))
-    , m_why(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_decrypted(checkBox("savePlanDecrypted"_L1, tr("Include &decrypted payloads"), this))
+    , m_replace(checkBox("savePlanReplace"_L1, tr("&Replace the existing file"), this))
+    , m_why(wrappedLabel("savePlanWhyNot"_L1, this))
     , m_save(new QPushButton(tr("&Save"), this))
 {
     setObjectName("savePlanDialog"_L1);
@@ -69,15 +64,10 @@ void SavePlanDialog::build(const QString &folder)
     m_file->setObjectName("savePlanFile"_L1);
     m_file->setText(QDir::toNativeSeparators(
         QDir(folder).filePath(u"redrive-%1.plan.jsonl"_s.arg(QDate::currentDate().toString(Qt::ISODate)))));
-    m_decrypted->setObjectName("savePlanDecrypted"_L1);
-    m_replace->setObjectName("savePlanReplace"_L1);
     m_replace->hide();
-    m_why->setObjectName("savePlanWhyNot"_L1);
     m_save->setObjectName("savePlanSave"_L1);
     m_save->setDefault(true);
-    auto *browse = new QPushButton(tr("&Browse…"), this);
-    browse->setObjectName("savePlanBrowse"_L1);
-    browse->setAutoDefault(false);
+    auto *browse = plainButton("savePlanBrowse"_L1, tr("&Browse…"), this);
     connect(browse, &QPushButton::clicked, this, &SavePlanDialog::browse);
     auto *file = new QHBoxLayout;
     file->addWidget(m_file, 1);
@@ -100,8 +90,11 @@ void SavePlanDialog::build(const QString &folder)
     };
     tell(0);
     lookThrough(
-        m_plan.letters, [](const FrozenLetters &all) { return qint64(std::ranges::count_if(all, isDecrypted)); }, this,
-        tell);
+        m_plan.letters,
+        [](const FrozenLetters &all) {
+            return qint64(std::ranges::count_if(all, isDecrypted, &DeadLetter::protection));
+        },
+        this, tell);
     form()->addWidget(note);
     form()->addLayout(fields);
     form()->addWidget(ofDecrypted);
@@ -135,8 +128,7 @@ QString SavePlanDialog::whyNot() const
 void SavePlanDialog::reflectForm()
 {
     const auto why = whyNot();
-    m_why->setText(why);
-    m_why->setVisible(!why.isEmpty());
+    showLine(m_why, why);
     m_save->setEnabled(!isWorking() && why.isEmpty());
     for (QWidget *field : std::initializer_list<QWidget *>{m_name, m_file, m_decrypted, m_replace})
         field->setEnabled(!isWorking());

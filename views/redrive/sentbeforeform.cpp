@@ -5,7 +5,7 @@
 
 #include "journal/journal.h"
 #include "views/common/checkbox.h"
-#include "views/common/plainlabel.h"
+#include "views/send/dialogparts.h"
 
 #include <QVBoxLayout>
 
@@ -16,14 +16,10 @@ namespace dlo {
 SentBeforeForm::SentBeforeForm(Journal &journal, QWidget *parent)
     : QWidget(parent)
     , m_journal(&journal)
-    , m_words(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_anyway(new CheckBox(tr("Send even if sent &before (creates duplicates)"), this))
+    , m_words(wrappedLabel("planSentBefore"_L1, this))
+    , m_anyway(checkBox("planSendAnyway"_L1, tr("Send even if sent &before (creates duplicates)"), this))
 {
-    m_words->setObjectName("planSentBefore"_L1);
-    m_anyway->setObjectName("planSendAnyway"_L1);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(4);
+    auto *column = innerColumn(this, 4);
     column->addWidget(m_words);
     column->addWidget(m_anyway);
     connect(m_anyway, &QCheckBox::toggled, this, &SentBeforeForm::reflect);

@@ -4,9 +4,9 @@
 #include "views/redrive/startform.h"
 
 #include "core/displaytime.h"
-#include "views/common/plainlabel.h"
 #include "views/redrive/runtexts.h"
 #include "views/common/checkbox.h"
+#include "views/send/dialogparts.h"
 
 #include <QCheckBox>
 #include <QDateTimeEdit>
@@ -32,14 +32,13 @@ QDateTime proposal(EpochMs now)
 
 StartForm::StartForm(QWidget *parent)
     : QWidget(parent)
-    , m_later(new CheckBox(tr("Sc&hedule for"), this))
+    , m_later(checkBox("startLater"_L1, tr("Sc&hedule for"), this))
     , m_at(new QDateTimeEdit(this))
     , m_zone(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_away(new PlainLabel(PlainLabel::Fit::Elide, this))
     , m_clock(&QDateTime::currentMSecsSinceEpoch)
 {
     setObjectName("startForm"_L1);
-    m_later->setObjectName("startLater"_L1);
     m_later->setToolTip(tr("The run starts only if Dead Letter Office is still running, in its window or in the tray"));
     m_at->setObjectName("startAt"_L1);
     m_at->setAccessibleName(tr("Start date and time"));

@@ -30,4 +30,6 @@ dlo_add_library(NAME views_send ROOT ${PROJECT_SOURCE_DIR}
         unlockdialog.h
         dialogbody.cpp
         dialogbody.h
+        dialogparts.cpp
+        dialogparts.h
     LINK dlo_views_payload)

@@ -45,6 +45,25 @@ void CarefulDialog::setButtons(QPushButton *confirm, QPushButton *cancel)
     }
 }
 
+QDialogButtonBox *CarefulDialog::buttonRow(const QString &name, QPushButton *confirm, bool focusesCancel)
+{
+    auto *buttons = new QDialogButtonBox(this);
+    auto *cancel = buttons->addButton(QDialogButtonBox::Cancel);
+    cancel->setObjectName(name + u"Cancel"_s);
+    confirm->setObjectName(name + u"Confirm"_s);
+    buttons->addButton(confirm, QDialogButtonBox::ActionRole);
+    setButtons(confirm, cancel);
+    if (focusesCancel)
+        cancel->setFocus();
+    return buttons;
+}
+
+void CarefulDialog::leaveForExport()
+{
+    reject();
+    Q_EMIT exportRequested();
+}
+
 void CarefulDialog::keyPressEvent(QKeyEvent *event)
 {
     const bool enter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <QDialog>
+#include <QDialogButtonBox>
 
 class QPushButton;
 
@@ -25,10 +26,15 @@ public:
 
 Q_SIGNALS:
     void confirmed(); //!< once
+    void exportRequested(); //!< of the messages, instead of confirming
 
 protected:
     //! To be called once by the constructor of each subclass.
     void setButtons(QPushButton *confirm, QPushButton *cancel);
+    //! Instead of setButtons(): a row of \a confirm and Cancel, named \a name + "Confirm" and "Cancel".
+    [[nodiscard]] QDialogButtonBox *buttonRow(const QString &name, QPushButton *confirm, bool focusesCancel = false);
+    //! Closes the dialog and emits exportRequested().
+    void leaveForExport();
     void keyPressEvent(QKeyEvent *event) override;
 
 private:

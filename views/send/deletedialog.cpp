@@ -5,13 +5,12 @@
 
 #include "session/session.h"
 #include "views/common/fieldlimit.h"
-#include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
+#include "views/send/dialogparts.h"
 #include "views/send/preflightpanel.h"
 #include "views/common/visibletext.h"
 #include "views/send/dialogbody.h"
 
-#include <QDialogButtonBox>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -32,41 +31,27 @@ DeleteDialog::DeleteDialog(const DeadLetter &letter, const DeadLetter &row, Sess
     , m_body(new DialogBody(this))
     , m_preflight(new PreflightPanel(session, u"deleteEffects"_s, this))
     , m_reason(new QLineEdit(this))
-    , m_why(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_why(wrappedLabel("deleteWhyNot"_L1, this))
     , m_confirm(new QPushButton(tr("&Delete"), this))
 {
     setObjectName("deleteDialog"_L1);
     setWindowTitle(tr("Delete message"));
     const auto &address = letter.address;
     const auto kept = tr("Deletes the dead letter (%1) from %2 without redriving it. The trash keeps a record of it.");
-    auto *connection = new PlainLabel(PlainLabel::Fit::Elide, this);
-    connection->setObjectName("deleteConnection"_L1);
-    connection->setText(sentences::connection(session->profile()));
-    auto bold = connection->font();
-    bold.setBold(true);
-    connection->setFont(bold);
+    auto *connection = connectionLabel("deleteConnection"_L1, session->profile(), this);
     const QString id = visible(letter.transactionId.isEmpty() ? letter.rowId : letter.transactionId);
     const QString name = address.group.isEmpty()
         ? tr("message %1").arg(id)
         : tr("message %1, consumer group %2").arg(id, sentences::groupName(address.group));
     const QString place = sentences::destination({address.queue, address.partition.value_or(QString())});
-    auto *which = new PlainLabel(kept.arg(name, place), PlainLabel::Fit::Wrap, this);
-    which->setObjectName("deleteText"_L1);
+    auto *which = wrappedLabel("deleteText"_L1, this, kept.arg(name, place));
     m_reason->setObjectName("deleteReason"_L1);
     m_reason->setPlaceholderText(tr("For example: test data, handled manually, ticket 4711"));
     fieldlimit::guard(m_reason, mostReason);
     auto *label = new QLabel(tr("&Reason (required, saved in the journal):"), this);
     label->setBuddy(m_reason);
-    m_why->setObjectName("deleteWhyNot"_L1);
-    m_confirm->setObjectName("deleteConfirm"_L1);
 
-    auto *buttons = new QDialogButtonBox(this);
-    auto *cancel = buttons->addButton(QDialogButtonBox::Cancel);
-    cancel->setObjectName("deleteCancel"_L1);
-    buttons->addButton(m_confirm, QDialogButtonBox::ActionRole);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 16, 16, 16);
-    column->setSpacing(8);
+    auto *column = dialogColumn(this);
     m_body->column()->addWidget(connection);
     m_body->column()->addWidget(which);
     m_body->column()->addWidget(m_preflight);
@@ -76,17 +61,13 @@ DeleteDialog::DeleteDialog(const DeadLetter &letter, const DeadLetter &row, Sess
     column->addWidget(label);
     column->addWidget(m_reason);
     column->addWidget(m_why);
-    column->addWidget(buttons);
-    setButtons(m_confirm, cancel);
+    column->addWidget(buttonRow(u"delete"_s, m_confirm));
     m_reason->setFocus();
 
     connect(m_reason, &QLineEdit::textChanged, this, &DeleteDialog::update);
     connect(session, &Session::permissionsChanged, this, &DeleteDialog::update);
     connect(m_preflight, &PreflightPanel::changed, this, &DeleteDialog::update);
-    connect(m_preflight, &PreflightPanel::exportRequested, this, [this] {
-        reject();
-        Q_EMIT exportRequested();
-    });
+    connect(m_preflight, &PreflightPanel::exportRequested, this, &DeleteDialog::leaveForExport);
     connect(session, &QObject::destroyed, this, &QDialog::reject);
     auto plan = RedrivePlan::of(request());
     plan.account = session->info().account;
@@ -111,15 +92,14 @@ void DeleteDialog::update()
 {
     if (!m_session)
         return;
-    auto why = sentences::whyNot(m_session->may(RedriveAction::Remove, &m_row).reason);
+    auto why = sentences::whyNot(m_session->policy().may(RedriveAction::Remove, &m_row).reason);
     if (why.isEmpty() && reason().isEmpty())
         why = tr("Enter a reason.");
     else if (why.isEmpty() && fieldlimit::exceeds(m_reason, mostReason))
         why = fieldlimit::sentence(mostReason);
     else if (why.isEmpty())
         why = m_preflight->whyNot();
-    m_why->setText(why);
-    m_why->setVisible(!why.isEmpty());
+    showLine(m_why, why);
     m_confirm->setEnabled(why.isEmpty());
     if (isVisible())
         m_body->fitDialog();

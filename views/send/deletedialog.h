@@ -28,9 +28,6 @@ public:
     [[nodiscard]] QString reason() const;
     [[nodiscard]] RedriveRequest request() const; //!< as the fields are now
 
-Q_SIGNALS:
-    void exportRequested(); //!< instead of deleting now
-
 private:
     void update();
 

@@ -9,8 +9,6 @@
 
 #include <QGridLayout>
 
-#include <algorithm>
-
 using namespace Qt::StringLiterals;
 
 namespace dlo {

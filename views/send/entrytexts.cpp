@@ -10,9 +10,6 @@
 
 #include <QCoreApplication>
 #include <QDateTime>
-#include <QLocale>
-
-using namespace Qt::StringLiterals;
 
 namespace dlo::entrytexts {
 
@@ -193,9 +190,10 @@ QString whyNotFindOut(Session *session, const LetterKey &letter)
 {
     if (!session || session->state() != Session::State::Ready)
         return Tr::tr("Not connected to the broker.");
-    if (session->isReadOnly())
+    if (session->writeLock().isLocked())
         return sentences::whyNot(Reason::ReadOnlyConnection);
-    if (const auto reason = session->may(RedriveAction::Replay, nullptr).reason; reason == Reason::JournalUnusable)
+    if (const auto reason = session->policy().may(RedriveAction::Replay, nullptr).reason;
+        reason == Reason::JournalUnusable)
         return sentences::whyNot(reason);
     return session->redriver().isBusy(letter) ? sentences::whyNot(Reason::Busy) : QString();
 }

@@ -4,10 +4,9 @@
 #include "views/send/fidelityview.h"
 
 #include "views/common/fidelitysentences.h"
-#include "views/common/plainlabel.h"
+#include "views/send/dialogparts.h"
 
 #include <QDialog>
-#include <QDialogButtonBox>
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QPushButton>
@@ -62,12 +61,9 @@ QTableWidget *tableOf(const Fidelity &fidelity, QWidget *parent)
 
 FidelityView::FidelityView(QWidget *parent)
     : QWidget(parent)
-    , m_line(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_more(new QPushButton(tr("Sho&w differences…"), this))
+    , m_line(wrappedLabel("fidelityLine"_L1, this))
+    , m_more(plainButton("fidelityMore"_L1, tr("Sho&w differences…"), this))
 {
-    m_line->setObjectName("fidelityLine"_L1);
-    m_more->setObjectName("fidelityMore"_L1);
-    m_more->setAutoDefault(false);
     m_more->setToolTip(tr("Show how and why the delivered message differs from the original"));
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
@@ -101,15 +97,11 @@ void FidelityView::openTable()
     dialog->setObjectName("fidelityDialog"_L1);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(tr("Differences from the original"));
-    auto *column = new QVBoxLayout(dialog);
-    column->setContentsMargins(16, 16, 16, 16);
-    column->setSpacing(8);
+    auto *column = dialogColumn(dialog);
     column->addWidget(new PlainLabel(tr("Consumers receive a new message, not the dead letter itself."),
                                      PlainLabel::Fit::Wrap, dialog));
     column->addWidget(tableOf(m_fidelity, dialog), 1);
-    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close, dialog);
-    connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
-    column->addWidget(buttons);
+    column->addWidget(closeButtonRow("fidelityClose"_L1, dialog));
     dialog->resize(680, 400);
     dialog->open();
 }

@@ -6,7 +6,7 @@
 #include "masking/displaymask.h"
 #include "masking/maskmarker.h"
 #include "views/common/headersentences.h"
-#include "views/common/plainlabel.h"
+#include "views/send/dialogparts.h"
 
 #include <QFontDatabase>
 #include <QPlainTextEdit>
@@ -72,8 +72,7 @@ HeaderChangesView::HeaderChangesView(const std::vector<Header> &own, const std::
     else
         summary = tr("Headers: %1, %Ln unchanged", "what was changed; how many were not", same)
                       .arg(sentences::headerSummary(changes));
-    auto *title = new PlainLabel(summary, PlainLabel::Fit::Wrap, this);
-    title->setObjectName("sendHeadersSummary"_L1);
+    auto *title = wrappedLabel("sendHeadersSummary"_L1, this, summary);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 4, 0, 4);
     column->setSpacing(4);
@@ -101,8 +100,7 @@ HeaderChangesView::HeaderChangesView(const std::vector<Header> &own, const std::
     }
     if (rules.carried && !behind.isEmpty()) {
         auto *note
-            = new PlainLabel(tr("Not sent (set by the broker): %1").arg(listed(behind)), PlainLabel::Fit::Wrap, this);
-        note->setObjectName("sendHeadersBehind"_L1);
+            = wrappedLabel("sendHeadersBehind"_L1, this, tr("Not sent (set by the broker): %1").arg(listed(behind)));
         column->addWidget(note);
     }
 }

@@ -6,10 +6,10 @@
 #include "masking/maskmarker.h"
 #include "session/session.h"
 #include "views/common/checkbox.h"
-#include "views/common/plainlabel.h"
 #include "views/common/preflightsentences.h"
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"
+#include "views/send/dialogparts.h"
 #include "views/send/effectsview.h"
 
 #include <QPushButton>
@@ -46,9 +46,7 @@ PreflightPanel::PreflightPanel(Session *session, const QString &effectsName, QWi
 {
     setObjectName("preflightPanel"_L1);
     m_effects->setObjectName(effectsName);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(4);
+    auto *column = innerColumn(this, 4);
     column->addWidget(m_effects);
     const auto add = [column](QWidget *widget, QLatin1StringView name, Qt::Alignment alignment = {}) {
         widget->setObjectName(name);
@@ -137,10 +135,10 @@ void PreflightPanel::restart()
     }
     m_retry->hide();
     if (m_plan && m_session) {
-        if (m_session->readAt() > 0)
+        if (m_session->catalogue().readAt() > 0)
             m_readings->queues = m_session->queues();
         m_plan->sideEffects = policy();
-        m_preflight = m_session->makePreflight(*m_plan, this);
+        m_preflight = m_session->runs().makePreflight(*m_plan, this);
         m_preflight->setMode(m_mode);
         m_preflight->setReadings(m_readings);
         connect(m_preflight, &Preflight::stateChanged, this, &PreflightPanel::showReport);

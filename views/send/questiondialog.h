@@ -5,7 +5,6 @@
 
 #include "views/send/carefuldialog.h"
 
-#include <QPointer>
 #include <QStringList>
 
 #include <functional>

@@ -125,7 +125,7 @@ void RedriveFlow::askToSendAgain(const LetterKey &letter)
     auto request = *found;
     request.knowsSentBefore = true;
     const auto whyNot = [this, action = request.action, row = request.letter] {
-        return m_session ? sentences::whyNot(m_session->may(action, &row).reason) : QString();
+        return m_session ? sentences::whyNot(m_session->policy().may(action, &row).reason) : QString();
     };
     const auto *dialog = ask({.name = u"sendAgain"_s,
                               .title = tr("Send again?"),

@@ -7,13 +7,14 @@
 #include "views/common/checkbox.h"
 #include "views/common/colours.h"
 #include "views/common/fieldlimit.h"
-#include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
 #include "views/common/visibledelegate.h"
 #include "views/common/visibletext.h"
 #include "views/payload/diffview.h"
+#include "views/send/dialogparts.h"
 #include "views/send/preflightpanel.h"
 #include "views/send/fidelityview.h"
+#include "brokers/descriptor.h"
 #include "brokers/queueroles.h"
 #include "views/common/headersentences.h"
 #include "views/send/dialogbody.h"
@@ -23,10 +24,8 @@
 #include <QCheckBox>
 #include <QComboBox>
 #include <QCompleter>
-#include <QDialogButtonBox>
 #include <QFontDatabase>
 #include <QFormLayout>
-#include <QLineEdit>
 #include <QPushButton>
 #include <QVBoxLayout>
 
@@ -49,8 +48,7 @@ QLabel *heading(const QString &text, QWidget *parent)
 
 PlainLabel *monospace(const QString &text, const QString &name, QWidget *parent)
 {
-    auto *label = new PlainLabel(text, PlainLabel::Fit::Wrap, parent);
-    label->setObjectName(name);
+    auto *label = wrappedLabel(name, parent, text);
     label->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     return label;
 }
@@ -80,56 +78,40 @@ SendDialog::SendDialog(const SendPlan &plan, Session *session, QSettings *settin
     , m_body(new DialogBody(this))
     , m_queue(editableCombo(u"sendQueue"_s, tr("Queue"), this))
     , m_partition(editableCombo(u"sendPartition"_s, tr("Partition"), this))
-    , m_hidden(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_hidden(wrappedLabel("sendHidden"_L1, this))
     , m_preflight(new PreflightPanel(session, u"sendEffects"_s, this))
     , m_fidelity(new FidelityView(this))
-    , m_keep(new CheckBox(tr("Keep the &original in the DLQ"), this))
-    , m_envelope(new CheckBox(tr("Send the encrypted &envelope as is"), this))
-    , m_reason(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_keep(checkBox("sendKeepOriginal"_L1, tr("Keep the &original in the DLQ"), this))
+    , m_envelope(checkBox("sendEnvelope"_L1, tr("Send the encrypted &envelope as is"), this))
+    , m_reason(wrappedLabel("sendReason"_L1, this))
     , m_confirm(new QPushButton(this))
 {
     setObjectName("sendDialog"_L1);
     setWindowTitle(plan.action == RedriveAction::Replay ? tr("Replay message") : tr("Republish message"));
 
-    m_keep->setObjectName("sendKeepOriginal"_L1);
-    m_envelope->setObjectName("sendEnvelope"_L1);
-    m_reason->setObjectName("sendReason"_L1);
-    m_confirm->setObjectName("sendConfirm"_L1);
-
     auto *form = new QFormLayout;
     form->setHorizontalSpacing(16);
     form->setVerticalSpacing(8);
     form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
-    addConnection(form, session->profile());
+    form->addRow(tr("Connection:"), connectionLabel("sendConnection"_L1, session->profile(), this));
     addDestination(form);
     addFacts(form);
 
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 16, 16, 16);
-    column->setSpacing(8);
+    auto *column = dialogColumn(this);
     column->addWidget(m_body, 1);
     column->addWidget(m_reason);
     m_body->column()->addLayout(form);
     m_body->column()->addWidget(m_hidden);
     addChoices(m_body->column(), settings);
 
-    auto *buttons = new QDialogButtonBox(this);
-    auto *cancel = buttons->addButton(QDialogButtonBox::Cancel);
-    cancel->setObjectName("sendCancel"_L1);
-    buttons->addButton(m_confirm, QDialogButtonBox::ActionRole);
-    column->addWidget(buttons);
-    setButtons(m_confirm, cancel);
-    cancel->setFocus();
+    column->addWidget(buttonRow(u"send"_s, m_confirm, true));
 
     connect(m_queue, &QComboBox::currentTextChanged, this, &SendDialog::recheck);
     connect(m_partition, &QComboBox::currentTextChanged, this, &SendDialog::recheck);
     connect(m_keep, &QCheckBox::toggled, this, &SendDialog::recheck);
     connect(m_envelope, &QCheckBox::toggled, this, &SendDialog::update);
     connect(m_preflight, &PreflightPanel::changed, this, &SendDialog::update);
-    connect(m_preflight, &PreflightPanel::exportRequested, this, [this] {
-        reject();
-        Q_EMIT exportRequested();
-    });
+    connect(m_preflight, &PreflightPanel::exportRequested, this, &SendDialog::leaveForExport);
     connect(session, &Session::permissionsChanged, this, &SendDialog::update);
     connect(session, &QObject::destroyed, this, &QDialog::reject);
     const FidelityQuestion question{.action = plan.action,
@@ -144,7 +126,6 @@ SendDialog::SendDialog(const SendPlan &plan, Session *session, QSettings *settin
 
 void SendDialog::addDestination(QFormLayout *form)
 {
-    m_hidden->setObjectName("sendHidden"_L1);
     auto own = m_hidden->palette();
     own.setColor(QPalette::WindowText, colours::state(colours::State::Warning, palette()).text);
     m_hidden->setPalette(own);
@@ -156,7 +137,7 @@ void SendDialog::addDestination(QFormLayout *form)
         offerPlaces();
         form->addRow(tr("&Queue:"), m_queue);
         const bool hasGroups = m_session->info().capabilities.deadLetterQueues;
-        form->addRow(hasGroups ? tr("&FIFO group:") : tr("&Partition:"), m_partition);
+        form->addRow(descriptorFor(m_session->profile().kind).vocabulary().partitionLabel, m_partition);
         if (hasGroups) {
             m_partition->setAccessibleName(tr("FIFO group"));
             m_partition->lineEdit()->setPlaceholderText(tr("FIFO queues only"));
@@ -164,17 +145,6 @@ void SendDialog::addDestination(QFormLayout *form)
     } else {
         addFixedPlace(form);
     }
-}
-
-void SendDialog::addConnection(QFormLayout *form, const ConnectionProfile &profile)
-{
-    auto *label = new PlainLabel(PlainLabel::Fit::Elide, this);
-    label->setObjectName(u"sendConnection"_s);
-    label->setText(sentences::connection(profile));
-    auto bold = label->font();
-    bold.setBold(true);
-    label->setFont(bold);
-    form->addRow(tr("Connection:"), label);
 }
 
 void SendDialog::addFixedPlace(QFormLayout *form)
@@ -255,8 +225,7 @@ void SendDialog::addWhatIsSent(QVBoxLayout *column, QSettings *settings)
     const auto kept = m_plan.edited || m_plan.headers
         ? tr("Replay sends the payload stored on the broker, without your edits. To send them, use “Republish…”.")
         : tr("The payload stored on the broker, unchanged.");
-    auto *same = new PlainLabel(replay ? kept : unchanged, PlainLabel::Fit::Wrap, this);
-    same->setObjectName("sendUnchanged"_L1);
+    auto *same = wrappedLabel("sendUnchanged"_L1, this, replay ? kept : unchanged);
     column->addWidget(same);
     if (replay && !m_plan.choosesDestination)
         column->addWidget(
@@ -288,21 +257,20 @@ void SendDialog::addChoices(QVBoxLayout *column, QSettings *settings)
     column->addWidget(m_fidelity);
     column->addWidget(m_preflight);
 
-    const bool mayRemove = bool(m_session->may(RedriveAction::Remove, &m_plan.letter));
+    const bool mayRemove = bool(m_session->policy().may(RedriveAction::Remove, &m_plan.letter));
     const bool takesLiveMessage = m_session->info().capabilities.removal == RemovalReach::LiveMessage;
     m_keep->setVisible(!replay);
     // Where removing would take the stored message from other groups too, a copy is the safe choice.
     m_keep->setChecked(!replay && (takesLiveMessage || !mayRemove));
     m_keep->setEnabled(mayRemove);
     if (!mayRemove)
-        m_keep->setToolTip(sentences::whyNot(m_session->may(RedriveAction::Remove, &m_plan.letter).reason));
+        m_keep->setToolTip(sentences::whyNot(m_session->policy().may(RedriveAction::Remove, &m_plan.letter).reason));
     column->addWidget(m_keep);
     if (!replay && takesLiveMessage) {
-        auto *plainly = new PlainLabel(
+        auto *plainly = wrappedLabel(
+            "sendLiveMessage"_L1, this,
             tr("On this broker, deleting a dead letter also deletes the stored message and its dead letters in all "
-               "consumer groups. Consumer groups that have not read it yet never receive it."),
-            PlainLabel::Fit::Wrap, this);
-        plainly->setObjectName("sendLiveMessage"_L1);
+               "consumer groups. Consumer groups that have not read it yet never receive it."));
         plainly->setContentsMargins(24, 0, 0, 0);
         column->addWidget(plainly);
     }
@@ -364,8 +332,8 @@ QString SendDialog::whyNot() const
 {
     const auto &letter = m_plan.letter;
     const bool replay = m_plan.action == RedriveAction::Replay;
-    auto reason = replay && m_plan.choosesDestination ? m_session->mayReplayElsewhere(&letter).reason
-                                                      : m_session->may(m_plan.action, &letter).reason;
+    auto reason = replay && m_plan.choosesDestination ? m_session->policy().mayReplayElsewhere(&letter).reason
+                                                      : m_session->policy().may(m_plan.action, &letter).reason;
     if (reason == Reason::NotDecryptable && !replay)
         reason = Reason::None; // asked below
     if (reason != Reason::None)
@@ -422,8 +390,7 @@ void SendDialog::reflectHidden()
         if (hasHidden(name))
             lines.append(tr("This name contains invisible characters: %1").arg(visible(name).left(shown)));
     }
-    m_hidden->setText(lines.join(u'\n'));
-    m_hidden->setVisible(!lines.isEmpty());
+    showLine(m_hidden, lines.join(u'\n'));
 }
 
 void SendDialog::update()
@@ -432,8 +399,7 @@ void SendDialog::update()
         return;
     reflectHidden();
     const auto why = whyNot();
-    m_reason->setText(why);
-    m_reason->setVisible(!why.isEmpty());
+    showLine(m_reason, why);
     m_confirm->setEnabled(why.isEmpty());
     if (m_plan.action == RedriveAction::Replay)
         m_confirm->setText(changedDestination() ? tr("&Replay to this destination") : tr("&Replay"));

@@ -9,7 +9,6 @@
 #include "views/send/carefuldialog.h"
 
 #include <QPointer>
-#include <QSet>
 
 class QCheckBox;
 class QComboBox;
@@ -19,7 +18,6 @@ class QVBoxLayout;
 
 namespace dlo {
 
-struct ConnectionProfile;
 class DialogBody;
 class FidelityView;
 class PlainLabel;
@@ -58,11 +56,7 @@ public:
 
     [[nodiscard]] RedriveRequest request() const; //!< as the fields are now
 
-Q_SIGNALS:
-    void exportRequested(); //!< instead of sending now
-
 private:
-    void addConnection(QFormLayout *form, const ConnectionProfile &profile);
     void addDestination(QFormLayout *form);
     void addFixedPlace(QFormLayout *form);
     void offerPlaces();

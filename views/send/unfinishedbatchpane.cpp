@@ -4,6 +4,7 @@
 #include "views/send/unfinishedbatchpane.h"
 
 #include "session/session.h"
+#include "views/send/dialogparts.h"
 #include "views/send/entrytexts.h"
 #include "views/send/questiondialog.h"
 
@@ -22,13 +23,11 @@ UnfinishedBatchPane::UnfinishedBatchPane(Session *session, QWidget *parent)
     : QWidget(parent)
     , m_session(session)
     , m_progress(new QProgressBar(this))
-    , m_stop(new QPushButton(tr("S&top"), this))
+    , m_stop(plainButton("batchStop"_L1, tr("S&top"), this))
 {
     m_progress->setObjectName("batchProgress"_L1);
     m_progress->setAccessibleName(tr("Progress"));
     m_progress->setFormat(u"%v / %m"_s);
-    m_stop->setObjectName("batchStop"_L1);
-    m_stop->setAutoDefault(false);
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins({});
     row->addWidget(m_progress, 1);

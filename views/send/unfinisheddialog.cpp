@@ -5,13 +5,12 @@
 
 #include "core/displaytime.h"
 #include "session/session.h"
-#include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"
+#include "views/send/dialogparts.h"
 #include "views/send/entrytexts.h"
 #include "views/send/unfinishedbatchpane.h"
 
-#include <QDialogButtonBox>
 #include <QLabel>
 #include <QListWidget>
 #include <QPushButton>
@@ -29,11 +28,11 @@ UnfinishedDialog::UnfinishedDialog(Session *session, QWidget *parent)
     , m_session(session)
     , m_banner(new Banner(this))
     , m_list(new QListWidget(this))
-    , m_known(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_reason(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_findOut(new QPushButton(tr("&Resolve…"), this))
-    , m_arrived(new QPushButton(this))
-    , m_notArrived(new QPushButton(this))
+    , m_known(wrappedLabel("unfinishedKnown"_L1, this))
+    , m_reason(wrappedLabel("unfinishedReason"_L1, this))
+    , m_findOut(plainButton("unfinishedFindOut"_L1, tr("&Resolve…"), this))
+    , m_arrived(plainButton("unfinishedArrived"_L1, {}, this))
+    , m_notArrived(plainButton("unfinishedNotArrived"_L1, {}, this))
     , m_batch(new UnfinishedBatchPane(session, this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
@@ -76,27 +75,15 @@ void UnfinishedDialog::buildLayout()
     m_list->setObjectName("unfinishedList"_L1);
     m_list->setSelectionMode(QAbstractItemView::ExtendedSelection);
     m_list->setAccessibleName(tr("Actions with an unknown outcome"));
-    m_known->setObjectName("unfinishedKnown"_L1);
-    m_reason->setObjectName("unfinishedReason"_L1);
-    m_findOut->setObjectName("unfinishedFindOut"_L1);
-    m_arrived->setObjectName("unfinishedArrived"_L1);
-    m_notArrived->setObjectName("unfinishedNotArrived"_L1);
     auto *label = new QLabel(tr("&Actions that are incomplete or have an unknown outcome:"), this);
     label->setWordWrap(true);
     label->setBuddy(m_list);
     auto *ways = new QHBoxLayout;
     ways->setSpacing(8);
-    for (auto *button : {m_findOut, m_arrived, m_notArrived}) {
-        button->setAutoDefault(false);
+    for (auto *button : {m_findOut, m_arrived, m_notArrived})
         ways->addWidget(button);
-    }
     ways->addStretch(1);
-    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
-    buttons->button(QDialogButtonBox::Close)->setObjectName("unfinishedClose"_L1);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 16, 16, 16);
-    column->setSpacing(8);
+    auto *column = dialogColumn(this);
     column->addWidget(m_banner);
     column->addWidget(label);
     column->addWidget(m_list, 1);
@@ -104,7 +91,7 @@ void UnfinishedDialog::buildLayout()
     column->addWidget(m_batch);
     column->addLayout(ways);
     column->addWidget(m_reason);
-    column->addWidget(buttons);
+    column->addWidget(closeButtonRow("unfinishedClose"_L1, this));
 }
 
 std::vector<JournalEntry> UnfinishedDialog::selected() const
@@ -151,7 +138,7 @@ void UnfinishedDialog::fill()
     const auto selectedBefore = selected();
     const auto before = current();
     const int row = m_list->currentRow();
-    m_entries = m_session->unfinished();
+    m_entries = m_session->policy().unfinished();
     const auto isChosen = [this](const JournalEntry &entry) { return entry.id == m_chosen; };
     // What is being found out has left the list until that is done; another one must not stand in its place meanwhile.
     if (before && isChosen(*before) && m_session->redriver().isBusy(before->letter)
@@ -250,8 +237,7 @@ void UnfinishedDialog::updateButtons()
     m_notArrived->setEnabled(any && !busy && !sent);
     m_notArrived->setToolTip(sent ? tr("The broker accepted the message. Only deleting the original is pending.")
                                   : QString());
-    m_reason->setText(why.isEmpty() ? QString() : tr("Cannot resolve: %1").arg(why));
-    m_reason->setVisible(!why.isEmpty());
+    showLine(m_reason, why.isEmpty() ? QString() : tr("Cannot resolve: %1").arg(why));
 }
 
 } // namespace dlo

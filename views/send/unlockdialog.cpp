@@ -4,9 +4,9 @@
 #include "views/send/unlockdialog.h"
 
 #include "session/session.h"
-#include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"
+#include "views/send/dialogparts.h"
 
 #include <QDialogButtonBox>
 #include <QLineEdit>
@@ -21,18 +21,17 @@ UnlockDialog::UnlockDialog(Session *session, QWidget *parent)
     : QDialog(parent)
     , m_session(session)
     , m_name(new QLineEdit(this))
-    , m_confirm(new QPushButton(tr("&Unlock for %Ln minute(s)", nullptr, int(Session::unlockTime.count())), this))
+    , m_confirm(new QPushButton(tr("&Unlock for %Ln minute(s)", nullptr, int(WriteLock::unlockTime.count())), this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName("unlockDialog"_L1);
     setWindowTitle(tr("Unlock connection"));
     const auto &profile = session->profile();
-    auto *text = new PlainLabel(
+    auto *text = wrappedLabel(
+        "unlockText"_L1, this,
         tr("%1 (%2) is read-only to prevent accidental changes. To unlock it for %Ln minute(s), enter its name.",
-           nullptr, int(Session::unlockTime.count()))
-            .arg(visible(profile.name), sentences::environment(profile.environment)),
-        PlainLabel::Fit::Wrap, this);
-    text->setObjectName("unlockText"_L1);
+           nullptr, int(WriteLock::unlockTime.count()))
+            .arg(visible(profile.name), sentences::environment(profile.environment)));
     m_name->setObjectName("unlockName"_L1);
     m_name->setAccessibleName(tr("Connection name"));
     m_name->setPlaceholderText(profile.name);
@@ -43,9 +42,7 @@ UnlockDialog::UnlockDialog(Session *session, QWidget *parent)
     auto *cancel = buttons->addButton(QDialogButtonBox::Cancel);
     cancel->setObjectName("unlockCancel"_L1);
     buttons->addButton(m_confirm, QDialogButtonBox::ActionRole);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 16, 16, 16);
-    column->setSpacing(8);
+    auto *column = dialogColumn(this);
     column->addWidget(text);
     column->addWidget(m_name);
     column->addStretch(1);
@@ -67,7 +64,7 @@ UnlockDialog::UnlockDialog(Session *session, QWidget *parent)
 
 void UnlockDialog::unlock()
 {
-    if (m_session && m_session->unlock(m_name->text()))
+    if (m_session && m_session->writeLock().unlock(m_name->text()))
         accept();
 }
 

@@ -135,7 +135,7 @@ private Q_SLOTS:
         QVERIFY2(m_flow->line().startsWith(u"Starts at "_s) && m_flow->line().endsWith(u"Replay 6 messages"_s),
                  qPrintable(m_flow->line()));
         QVERIFY(!m_session->isBusy());
-        QCOMPARE(m_session->openRuns().size(), size_t(1));
+        QCOMPARE(m_session->runs().open().size(), size_t(1));
         auto *now = find<QPushButton>("runPause");
         QCOMPARE(now->text(), u"Start &now"_s);
         auto *pressed = stop ? find<QPushButton>("runStop") : now;
@@ -144,7 +144,7 @@ private Q_SLOTS:
         QTest::keyClick(pressed, Qt::Key_Space);
         QTRY_COMPARE(run()->state(), stop ? RedriveRunner::State::Cancelled : RedriveRunner::State::Finished);
         QCOMPARE(m_broker->replays.calls().size(), size_t(stop ? 0 : 6));
-        QVERIFY(m_session->openRuns().empty());
+        QVERIFY(m_session->runs().open().empty());
     }
 
     void stopped()
@@ -210,15 +210,15 @@ private Q_SLOTS:
         ConnectionProfile profile;
         profile.environment = Environment::Production;
         begin(40, profile);
-        QVERIFY(m_session->unlock(u"payments"_s));
+        QVERIFY(m_session->writeLock().unlock(u"payments"_s));
         m_broker->replays.hold();
         start(RedriveAction::Replay);
         QTRY_VERIFY(!m_broker->replays.calls().empty());
-        m_session->lock();
+        m_session->writeLock().lock();
         m_broker->openAll();
         QTRY_COMPARE(run()->state(), RedriveRunner::State::Paused);
         QVERIFY2(text("bannerText").contains(u"read-only"_s), qPrintable(text("bannerText")));
-        QVERIFY(m_session->unlock(u"payments"_s));
+        QVERIFY(m_session->writeLock().unlock(u"payments"_s));
         find<QPushButton>("runPause")->click();
         finish();
         QCOMPARE(run()->counts().of(RowState::Done), qsizetype(40));

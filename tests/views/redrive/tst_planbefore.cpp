@@ -154,7 +154,7 @@ private Q_SLOTS:
                                         [](const QLabel *label) { return label->text().contains(u"being purged"_s); }));
         QCOMPARE(m_broker->replays.count(), 0);
         QVERIFY(await(m_journal->release(*claimed, Step::Done)));
-        QVERIFY(!*await(planasks::isBeingPurged(m_journal.get(), m_session->broker(), planasks::groupsOf(m_letters))));
+        QVERIFY(!*await(planasks::isBeingPurged(m_journal.get(), m_session->broker(), m_letters)));
     }
 
     void aMessageSentForAnotherGroupWasSent_data()

@@ -511,10 +511,10 @@ private Q_SLOTS:
         ConnectionProfile profile;
         profile.environment = Environment::Production;
         begin(3, profile);
-        QVERIFY(m_session->unlock(u"payments"_s));
+        QVERIFY(m_session->writeLock().unlock(u"payments"_s));
         m_flow->ask(RedriveAction::Replay, entries());
         QVERIFY(find<QPushButton>("planConfirm")->isEnabled());
-        m_session->lock();
+        m_session->writeLock().lock();
         QVERIFY(!find<QPushButton>("planConfirm")->isEnabled());
         QVERIFY(!text("planWhyNot").isEmpty());
     }

@@ -18,7 +18,7 @@ class TestRunTableModel : public test::ManyFixture
     {
         RedrivePlan plan{.letters = m_letters};
         plan.pace.failureLimit = std::nullopt;
-        return m_session->makeRun(plan);
+        return m_session->runs().make(plan);
     }
 
 private Q_SLOTS:
