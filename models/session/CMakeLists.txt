@@ -9,8 +9,6 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         connectionprofile.h
         decryptionkeys.cpp
         decryptionkeys.h
-        draftrule.cpp
-        draftrule.h
         groupcounts.cpp
         groupcounts.h
         groupnotes.cpp
@@ -31,19 +29,28 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         secretstore.h
         session.cpp
         session.h
-        sessionaccepted.cpp
-        sessioncensus.cpp
-        sessionrules.cpp
-        sessionruns.cpp
-        sessiontrouble.cpp
         workspace.cpp
         workspace.h
-        groupmonitor.cpp
-        groupmonitor.h
         consumergroupmodel.cpp
         consumergroupmodel.h
         savedfixes.cpp
         savedfixes.h
         savedfixesfile.cpp
         savedfixesfile.h
+        actionpolicy.cpp
+        actionpolicy.h
+        connectionhealth.cpp
+        connectionhealth.h
+        deadlettercounts.cpp
+        deadlettercounts.h
+        listupdater.cpp
+        listupdater.h
+        queuecatalogue.cpp
+        queuecatalogue.h
+        runregistry.cpp
+        runregistry.h
+        siblingindex.cpp
+        siblingindex.h
+        writelock.cpp
+        writelock.h
     LINK dlo_letters dlo_redrive dlo_drafts dlo_depth Qt6::Concurrent Qt6Keychain::Qt6Keychain)

@@ -35,6 +35,15 @@ QString statusText(const HttpExchange &exchange)
 
 } // namespace
 
+ActivityModel::ActivityModel()
+{
+    connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, [this] {
+        Q_EMIT headerDataChanged(Qt::Horizontal, At, At);
+        if (!m_rows.empty())
+            Q_EMIT dataChanged(index(0, At), index(rowCount() - 1, At));
+    });
+}
+
 //! True when it repeats one of the last three rows: a poll takes up to two calls for depths and one for groups.
 bool ActivityModel::repeat(const HttpExchange &exchange)
 {
@@ -59,19 +68,13 @@ void ActivityModel::add(const HttpExchange &exchange)
     if (repeat(exchange))
         return;
     m_previewBytes += previewBytes(exchange);
-    int drop = std::max(0, rowCount() + 1 - capacity);
-    qint64 dropped = 0;
-    for (int row = 0; row < rowCount(); ++row) {
-        if (row >= drop && m_previewBytes - dropped <= previewLimit)
-            break;
-        dropped += previewBytes(m_rows[size_t(row)].exchange);
-        drop = std::max(drop, row + 1);
-    }
+    int drop = 0;
+    while (drop < rowCount() && (rowCount() - drop >= capacity || m_previewBytes > previewLimit))
+        m_previewBytes -= previewBytes(m_rows[size_t(drop++)].exchange);
     if (drop > 0) {
         beginRemoveRows({}, 0, drop - 1);
         m_rows.erase(m_rows.begin(), m_rows.begin() + drop);
         endRemoveRows();
-        m_previewBytes -= dropped;
     }
     beginInsertRows({}, rowCount(), rowCount());
     m_rows.push_back({.exchange = exchange});
@@ -140,26 +143,15 @@ QVariant ActivityModel::headerData(int section, Qt::Orientation orientation, int
 {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
         return {};
-    switch (section) {
-    case At:
-        return tr("Time (%1)").arg(DisplayTime::zoneName());
-    case Verb:
-        return tr("Method");
-    case Url:
-        return tr("URL");
-    case Status:
-        return tr("Status");
-    case Times:
-        return tr("Count");
-    case Elapsed:
-        return tr("Duration (ms)");
-    case Sent:
-        return tr("Sent (bytes)");
-    case Received:
-        return tr("Received (bytes)");
-    default:
-        return {};
-    }
+    const QStringList titles{tr("Time (%1)").arg(DisplayTime::zoneName()),
+                             tr("Method"),
+                             tr("URL"),
+                             tr("Status"),
+                             tr("Count"),
+                             tr("Duration (ms)"),
+                             tr("Sent (bytes)"),
+                             tr("Received (bytes)")};
+    return section >= 0 && section < ColumnCount ? titles[section] : QVariant();
 }
 
 } // namespace dlo

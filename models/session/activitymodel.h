@@ -32,7 +32,7 @@ public:
     };
     static constexpr int capacity = 2000;
 
-    using QAbstractTableModel::QAbstractTableModel;
+    ActivityModel();
     void add(const HttpExchange &exchange);
     void clear();
     //! The latest of those that the row is of.

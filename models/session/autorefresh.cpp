@@ -52,7 +52,7 @@ QCoro::Task<void> AutoRefresh::look()
     if (!isPossible() || !isFree || (!failed && loader.state() != LetterLoader::State::Complete))
         co_return;
     const bool hasHead = m_session.info().capabilities.newestFirst;
-    const auto depth = m_session.listDepth();
+    const auto depth = m_session.counts().ofList();
     const bool someMayHaveGone = !depth || *depth < m_session.letters().total() + loader.unreadable();
     if ((failed || !hasHead || someMayHaveGone) && m_rest.hasExpired()) {
         loader.refresh();

@@ -3,7 +3,7 @@
 
 #include "session/consumergroupmodel.h"
 
-#include "session/groupmonitor.h"
+#include "brokers/descriptor.h"
 #include "session/session.h"
 
 #include <QLocale>
@@ -60,10 +60,8 @@ void ConsumerGroupModel::setScope(Session *session, const QString &queue)
     if (sameSession && queue == m_queue)
         return;
     if (!sameSession) {
-        if (m_session) {
-            m_session->disconnect(this);
-            m_session->depth().disconnect(this);
-        }
+        if (m_session)
+            m_session->disconnectFrom(this);
         merge({});
         m_session = session;
         if (session != nullptr) {
@@ -90,8 +88,8 @@ void ConsumerGroupModel::poll()
 {
     if (!m_polling || !m_session || m_session->isUnreachable())
         return;
-    m_session->groupMonitor().countMissing(m_queue);
-    m_session->refreshGroups();
+    m_session->counts().countMissing(m_queue);
+    m_session->catalogue().refreshGroups();
 }
 
 void ConsumerGroupModel::update()
@@ -101,43 +99,38 @@ void ConsumerGroupModel::update()
     Q_EMIT updated();
 }
 
-std::vector<ConsumerGroupModel::Row> ConsumerGroupModel::currentRows() const
+std::map<DepthKey, ConsumerGroupModel::Row> ConsumerGroupModel::currentRows() const
 {
     if (!m_session)
         return {};
     std::map<DepthKey, ConsumerGroup> groups;
-    for (const ConsumerGroup &group : m_session->groups())
+    for (const ConsumerGroup &group : m_session->catalogue().groups())
         groups.try_emplace(keyOfGroup(group), group);
     // A group that consumes no more may have left dead letters behind.
     for (const DepthKey &key : m_session->depth().keys())
         groups.try_emplace(key, ConsumerGroup{.name = key.second, .queue = key.first});
     const bool offline = m_session->isUnreachable();
-    std::vector<Row> rows;
+    std::map<DepthKey, Row> rows;
     for (const auto &[key, group] : groups) {
         if (group.name.isEmpty() || (!m_queue.isEmpty() && group.queue != m_queue))
             continue;
-        const DepthSeries *series = m_session->groupMonitor().history(group.queue, group.name);
+        const DepthSeries *series = m_session->counts().history(group.queue, group.name);
         Row row{.group = group, .hasHistory = series != nullptr};
         // Offline, the session falls back on figures that may be older than those in the row.
         row.group.deadLetters = offline && rowOf(group.queue, group.name) >= 0
             ? std::nullopt
-            : m_session->deadLetters(group.queue, group.name);
+            : m_session->counts().of(group.queue, group.name);
         if (series != nullptr)
-            row.change
-                = series->growth(m_session->depth().now(), std::chrono::milliseconds(Session::growthWindow).count());
-        rows.push_back(std::move(row));
+            row.change = series->growth(m_session->depth().now(),
+                                        std::chrono::milliseconds(DeadLetterCounts::growthWindow).count());
+        rows.emplace(key, std::move(row));
     }
     return rows;
 }
 
 //! Removes, updates and appends; the order is left to arrange().
-void ConsumerGroupModel::merge(std::vector<Row> rows)
+void ConsumerGroupModel::merge(std::map<DepthKey, Row> fresh)
 {
-    std::map<DepthKey, Row> fresh;
-    for (Row &row : rows) {
-        const DepthKey key = keyOfGroup(row.group);
-        fresh.emplace(key, std::move(row));
-    }
     for (int at = rowCount() - 1; at >= 0; --at) {
         Row &shown = m_rows[size_t(at)];
         auto found = fresh.extract(keyOfGroup(shown.group));
@@ -239,7 +232,7 @@ const DepthSeries *ConsumerGroupModel::history(int row) const
     if (!m_session || row < 0 || row >= rowCount())
         return nullptr;
     const ConsumerGroup &group = m_rows[size_t(row)].group;
-    return m_session->groupMonitor().history(group.queue, group.name);
+    return m_session->counts().history(group.queue, group.name);
 }
 
 int ConsumerGroupModel::rowCount(const QModelIndex &parent) const
@@ -295,7 +288,7 @@ bool ConsumerGroupModel::isStale(const Row &row, int column) const
         return false;
     if (m_session->isUnreachable() || m_session->state() != Session::State::Ready)
         return true;
-    return column == DeadLetters || column == Trend ? row.staleCount : m_session->groupsError().has_value();
+    return column == DeadLetters || column == Trend ? row.staleCount : m_session->catalogue().groupsError().has_value();
 }
 
 QVariant ConsumerGroupModel::data(const QModelIndex &index, int role) const
@@ -347,7 +340,9 @@ QVariant ConsumerGroupModel::headerData(int section, Qt::Orientation orientation
     case State:
         return title ? tr("State") : tr("The state that the broker reports");
     case Members:
-        return title ? tr("Members") : tr("Queen counts partition cursors, not processes");
+        return title    ? tr("Members")
+            : m_session ? descriptorFor(m_session->profile().kind).vocabulary().membersHelp
+                        : QString();
     case Lag:
         return title ? tr("Lag") : tr("How far the group is behind its queue, in time and in messages");
     case DeadLetters:

@@ -4,10 +4,12 @@
 #pragma once
 
 #include "brokers/values.h"
+#include "depth/depthpoint.h"
 
 #include <QAbstractTableModel>
 #include <QPointer>
 
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -31,7 +33,7 @@ public:
         Members,
         Lag, //!< sorts by time, then by messages
         DeadLetters,
-        Trend, //!< the change of DeadLetters over Session::growthWindow
+        Trend, //!< the change of DeadLetters over DeadLetterCounts::growthWindow
         ColumnCount
     };
     enum Role
@@ -72,8 +74,8 @@ private:
 
     void poll();
     void update();
-    [[nodiscard]] std::vector<Row> currentRows() const;
-    void merge(std::vector<Row> rows);
+    [[nodiscard]] std::map<DepthKey, Row> currentRows() const;
+    void merge(std::map<DepthKey, Row> fresh);
     void arrange();
     [[nodiscard]] bool isBefore(const Row &one, const Row &other) const;
     [[nodiscard]] bool isStale(const Row &row, int column) const;

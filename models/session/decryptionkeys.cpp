@@ -5,21 +5,16 @@
 
 #include "session/secretstore.h"
 
+#include <QCoroSignal>
 #include <QSettings>
 #include <QUuid>
 
 #include <algorithm>
-#include <QCoroSignal>
+#include <cctype>
 
 using namespace Qt::StringLiterals;
 
 namespace dlo {
-
-struct DecryptionKeys::Value
-{
-    QString id;
-    Secret value;
-};
 
 namespace {
 
@@ -37,11 +32,6 @@ QString entryOf(const QString &id)
     return u"decryption-key-"_s + id;
 }
 
-bool isHexDigit(char c)
-{
-    return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f') || (c >= 'A' && c <= 'F');
-}
-
 Error rejected(const QString &code, const QString &text = {})
 {
     return {.kind = ErrorKind::Rejected, .code = code, .serverText = text};
@@ -56,8 +46,6 @@ DecryptionKeys::DecryptionKeys(QSettings &settings, SecretStore &secrets, QObjec
 {
     load();
 }
-
-DecryptionKeys::~DecryptionKeys() = default;
 
 DecryptionKeys::Key *DecryptionKeys::find(const QString &id)
 {
@@ -99,10 +87,10 @@ void DecryptionKeys::read(bool again)
     if (m_reading || (m_read && !again))
         return;
     m_reading = true;
-    readAll(m_secrets);
+    readAll();
 }
 
-QCoro::Task<void> DecryptionKeys::readAll(QPointer<SecretStore> secrets)
+QCoro::Task<void> DecryptionKeys::readAll()
 {
     const QPointer<DecryptionKeys> self(this);
     QStringList ids;
@@ -111,9 +99,9 @@ QCoro::Task<void> DecryptionKeys::readAll(QPointer<SecretStore> secrets)
             ids.append(key.id);
     }
     for (const auto &id : std::as_const(ids)) {
-        if (!secrets)
+        if (!m_secrets)
             co_return;
-        auto value = co_await secrets->read(entryOf(id));
+        auto value = co_await m_secrets->read(entryOf(id));
         if (!self)
             co_return;
         auto *key = find(id);
@@ -122,7 +110,7 @@ QCoro::Task<void> DecryptionKeys::readAll(QPointer<SecretStore> secrets)
         key->trouble.reset();
         if (value && problemOf(value->reveal()).isNull()) {
             key->place = Place::Keychain;
-            m_values.push_back({id, *value});
+            m_values.insert(id, *value);
         } else if (value || value.error().kind == ErrorKind::NotFound) {
             key->place = Place::Lost; // also when something else lies there
         } else {
@@ -138,11 +126,10 @@ DecryptionKeys::Usable DecryptionKeys::usable() const
 {
     Usable usable;
     for (const auto &key : m_keys) {
-        const auto value = std::ranges::find(m_values, key.id, &Value::id);
-        if (value == m_values.end())
+        if (!m_values.contains(key.id))
             continue;
         usable.names.push_back(key.name);
-        usable.values.push_back(value->value);
+        usable.values.push_back(m_values[key.id]);
     }
     return usable;
 }
@@ -165,7 +152,7 @@ QString DecryptionKeys::problemOf(QByteArrayView value)
         return u"key-empty"_s;
     if (value.contains('\n') || value.contains('\r'))
         return u"key-line-break"_s;
-    if (!std::ranges::all_of(value, isHexDigit))
+    if (!std::ranges::all_of(value, [](uchar c) { return std::isxdigit(c) != 0; }))
         return u"key-not-hex"_s;
     return value.size() == digits ? QString() : u"key-length"_s;
 }
@@ -189,15 +176,13 @@ Result<void> DecryptionKeys::add(const QString &name, const Secret &value)
         return fail(rejected(problem));
     if (m_keys.size() >= size_t(maxKeys))
         return fail(rejected(u"too-many-keys"_s));
-    for (const auto &known : m_values) {
-        if (known.value.reveal().compare(value.reveal(), Qt::CaseInsensitive) == 0) {
-            const auto *key = find(known.id);
-            return fail(rejected(u"key-known"_s, key ? key->name : QString()));
-        }
+    for (const Key &key : m_keys) {
+        if (m_values.value(key.id).reveal().compare(value.reveal(), Qt::CaseInsensitive) == 0)
+            return fail(rejected(u"key-known"_s, key.name));
     }
     const auto id = QUuid::createUuid().toString(QUuid::WithoutBraces);
     m_keys.push_back({.id = id, .name = name.trimmed(), .place = Place::ThisRun});
-    m_values.push_back({id, value});
+    m_values.insert(id, value);
     Q_EMIT changed();
     keep(id, value);
     return {};
@@ -208,8 +193,7 @@ QCoro::Task<void> DecryptionKeys::keep(QString id, Secret value)
     if (!m_secrets)
         co_return;
     const QPointer<DecryptionKeys> self(this);
-    const QPointer<SecretStore> secrets(m_secrets);
-    const auto kept = co_await secrets->write(entryOf(id), std::move(value));
+    const auto kept = co_await m_secrets->write(entryOf(id), std::move(value));
     if (!self)
         co_return;
     auto *key = find(id);
@@ -263,7 +247,7 @@ void DecryptionKeys::remove(const QString &id)
         return;
     const auto name = key->name;
     std::erase_if(m_keys, [&](const Key &one) { return one.id == id; });
-    std::erase_if(m_values, [&](const Value &one) { return one.id == id; });
+    m_values.remove(id);
     m_removed.append(id);
     save();
     Q_EMIT changed();
@@ -276,8 +260,7 @@ QCoro::Task<void> DecryptionKeys::forget(QString id, QString name)
     if (!m_secrets)
         co_return;
     const QPointer<DecryptionKeys> self(this);
-    const QPointer<SecretStore> secrets(m_secrets);
-    const auto removed = co_await secrets->remove(entryOf(id));
+    const auto removed = co_await m_secrets->remove(entryOf(id));
     if (self && !removed && !name.isEmpty())
         Q_EMIT notRemoved(name, removed.error());
 }

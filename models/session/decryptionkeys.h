@@ -7,6 +7,7 @@
 #include "core/secret.h"
 
 #include <QCoroTask>
+#include <QHash>
 #include <QObject>
 #include <QPointer>
 #include <QString>
@@ -47,7 +48,6 @@ public:
     static constexpr int maxName = 100; //!< UTF-16 units
 
     DecryptionKeys(QSettings &settings, SecretStore &secrets, QObject *parent = nullptr);
-    ~DecryptionKeys() override;
 
     [[nodiscard]] const std::vector<Key> &keys() const { return m_keys; }
 
@@ -88,18 +88,17 @@ Q_SIGNALS:
     void notRemoved(const QString &name, const dlo::Error &error);
 
 private:
-    struct Value;
     [[nodiscard]] Key *find(const QString &id);
     void load();
     void save();
-    QCoro::Task<void> readAll(QPointer<SecretStore> secrets);
+    QCoro::Task<void> readAll();
     QCoro::Task<void> keep(QString id, Secret value);
     QCoro::Task<void> forget(QString id, QString name);
 
     QSettings &m_settings;
     QPointer<SecretStore> m_secrets;
     std::vector<Key> m_keys;
-    std::vector<Value> m_values;
+    QHash<QString, Secret> m_values; //!< by id
     QStringList m_removed; //!< ids, so that another window's list does not bring them back
     bool m_read = false;
     bool m_reading = false;

@@ -45,11 +45,6 @@ void GroupCounts::remove(const LetterKey &letter)
     --queue->total;
 }
 
-void GroupCounts::clear()
-{
-    m_queues.clear();
-}
-
 std::optional<qint64> GroupCounts::of(const QString &queue, const QString &group,
                                       std::optional<qint64> queueDepth) const
 {

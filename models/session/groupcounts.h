@@ -27,7 +27,6 @@ public:
     void count(const QString &queue, const QSet<LetterKey> &letters);
     //! One letter less.
     void remove(const LetterKey &letter);
-    void clear();
     [[nodiscard]] std::optional<qint64> of(const QString &queue, const QString &group,
                                            std::optional<qint64> queueDepth) const;
 

@@ -4,7 +4,6 @@
 #include "session/groupnotes.h"
 
 #include <QFuture>
-#include <QtConcurrentRun>
 
 #include <utility>
 
@@ -13,25 +12,22 @@ namespace dlo {
 GroupNotes::GroupNotes(const QString &file, QObject *parent)
     : QObject(parent)
     , m_file(file)
-{
-    m_pool.setMaxThreadCount(1);
-}
+{ }
 
 GroupNotes::~GroupNotes()
 {
-    m_pool.waitForDone(int(std::chrono::milliseconds(exitWait).count()));
+    m_worker.drain(exitWait);
 }
 
 void GroupNotes::load()
 {
-    QtConcurrent::run(&m_pool, [file = m_file] {
-        return file.read();
-    }).then(this, [this](const Result<GroupNotesFile::Outcome> &outcome) {
-        if (outcome)
-            takeOver(*outcome);
-        else
-            Q_EMIT failed(outcome.error());
-    });
+    m_worker.run([file = m_file] { return file.read(); })
+        .then(this, [this](const Result<GroupNotesFile::Outcome> &outcome) {
+            if (outcome)
+                takeOver(*outcome);
+            else
+                Q_EMIT failed(outcome.error());
+        });
 }
 
 QHash<QByteArray, QString> GroupNotes::notes(const QString &connection, const QString &by) const
@@ -67,17 +63,16 @@ void GroupNotes::set(const GroupNoteId &id, const QString &note, bool kept)
 
 void GroupNotes::write(const GroupNoteId &id, const QString &note)
 {
-    QtConcurrent::run(&m_pool, [file = m_file, id, note] {
-        return file.put(id, note);
-    }).then(this, [this, id, note](const Result<GroupNotesFile::Outcome> &outcome) {
-        if (!outcome) {
-            Q_EMIT failed(outcome.error());
-            return;
-        }
-        if (m_unwritten.value(id) == note)
-            m_unwritten.remove(id); // nothing newer was typed meanwhile
-        takeOver(*outcome);
-    });
+    m_worker.run([file = m_file, id, note] { return file.put(id, note); })
+        .then(this, [this, id, note](const Result<GroupNotesFile::Outcome> &outcome) {
+            if (!outcome) {
+                Q_EMIT failed(outcome.error());
+                return;
+            }
+            if (m_unwritten.value(id) == note)
+                m_unwritten.remove(id); // nothing newer was typed meanwhile
+            takeOver(*outcome);
+        });
 }
 
 void GroupNotes::takeOver(const GroupNotesFile::Outcome &outcome)

@@ -4,9 +4,9 @@
 #pragma once
 
 #include "session/groupnotesfile.h"
+#include "storage/serialworker.h"
 
 #include <QObject>
-#include <QThreadPool>
 
 #include <chrono>
 
@@ -46,7 +46,7 @@ private:
     GroupNotesFile::Notes m_notes; //!< in the file, as far as is known
     GroupNotesFile::Notes m_unwritten; //!< typed here and not known to be in the file; an empty one removes
     GroupNotesFile::Notes m_unkept;
-    QThreadPool m_pool; //!< one thread: in the order in which they were typed
+    SerialWorker m_worker{QStringLiteral("notes")}; //!< in the order in which they were typed
 };
 
 } // namespace dlo

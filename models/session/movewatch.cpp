@@ -15,19 +15,12 @@ namespace {
 constexpr int slowest = 32; //!< times the pace
 constexpr int mostMisses = 5; //!< one that has just begun may not be listed yet
 
-MoveTask lostMove(MoveTask task)
-{
-    task.state = MoveState::Lost;
-    return task;
-}
-
 } // namespace
 
-MoveWatch::MoveWatch(QObject *parent)
-    : QObject(parent)
+MoveWatch::MoveWatch()
 {
     m_timer.setSingleShot(true);
-    connect(&m_timer, &QTimer::timeout, this, [this] { QCoro::connect(ask(), this, [] { }); });
+    connect(&m_timer, &QTimer::timeout, this, &MoveWatch::ask);
 }
 
 void MoveWatch::setBroker(Broker *broker)
@@ -50,17 +43,13 @@ void MoveWatch::watch(const MoveTask &task)
         Q_EMIT ended(task);
 }
 
-void MoveWatch::look(const QString &queue)
+QCoro::Task<void> MoveWatch::look(QString queue)
 {
-    if (m_broker)
-        QCoro::connect(lookAt(queue), this, [] { });
-}
-
-QCoro::Task<void> MoveWatch::lookAt(QString queue)
-{
+    if (!mover())
+        co_return;
     const QPointer<MoveWatch> self(this);
     const auto generation = m_generation;
-    const auto found = co_await m_broker->moves(queue);
+    const auto found = co_await mover()->moves(queue);
     if (!self || generation != m_generation)
         co_return;
     m_error = found ? std::nullopt : std::optional(found.error());
@@ -87,7 +76,7 @@ bool MoveWatch::isRunning(const QString &queue) const
 void MoveWatch::schedule()
 {
     const bool any = std::ranges::any_of(m_tasks, [](const MoveTask &task) { return !task.hasEnded(); });
-    if (any && m_broker && !m_timer.isActive())
+    if (any && mover() && !m_timer.isActive())
         m_timer.start(m_pace * std::min(slowest, 1 << std::min(m_failures, 5)));
 }
 
@@ -96,20 +85,18 @@ QCoro::Task<void> MoveWatch::ask()
 {
     const QPointer<MoveWatch> self(this);
     const auto generation = m_generation;
-    const auto tasks = m_tasks;
     std::optional<Error> trouble;
-    for (const MoveTask &task : tasks) {
-        if (task.hasEnded())
+    for (MoveTask &task : std::vector(m_tasks)) {
+        if (task.hasEnded() || !mover())
             continue;
-        const auto now = co_await m_broker->move(task);
+        const auto now = co_await mover()->move(task);
         if (!self || generation != m_generation)
             co_return;
         int &misses = m_misses[task.queue];
         misses = !now && now.error().kind == ErrorKind::NotFound ? misses + 1 : 0;
-        if (now)
-            note(*now);
-        else if (misses >= mostMisses)
-            note(lostMove(task));
+        task.state = MoveState::Lost; // unless the broker knows better
+        if (now || misses >= mostMisses)
+            note(now.value_or(task));
         else
             trouble = now.error();
         if (!self)
@@ -140,10 +127,10 @@ QCoro::Task<Result<void>> MoveWatch::cancel(QString queue)
 {
     const QPointer<MoveWatch> self(this);
     const auto known = task(queue);
-    if (!known || known->hasEnded() || !m_broker)
+    if (!known || known->hasEnded() || !mover())
         co_return fail({.kind = ErrorKind::NotFound, .code = u"no-move"_s});
     const auto generation = m_generation;
-    const auto now = co_await m_broker->cancelMove(*known);
+    const auto now = co_await mover()->cancelMove(*known);
     if (!now)
         co_return fail(now.error());
     if (self && generation == m_generation) {

@@ -23,13 +23,13 @@ class MoveWatch : public QObject
 {
     Q_OBJECT
 public:
-    explicit MoveWatch(QObject *parent = nullptr);
+    MoveWatch();
 
     //! Another connection to the same broker, or none: what was watched is asked of it.
     void setBroker(Broker *broker);
     void watch(const MoveTask &task);
     //! Asks the broker for moves out of \a queue and watches one that is under way, begun by whomever.
-    void look(const QString &queue);
+    QCoro::Task<void> look(QString queue);
 
     //! The newest of \a queue that is known.
     [[nodiscard]] std::optional<MoveTask> task(const QString &queue) const;
@@ -50,7 +50,7 @@ Q_SIGNALS:
 private:
     void schedule();
     QCoro::Task<void> ask();
-    QCoro::Task<void> lookAt(QString queue);
+    [[nodiscard]] QueueMover *mover() const { return m_broker ? m_broker->mover() : nullptr; }
     void note(const MoveTask &task);
 
     QPointer<Broker> m_broker;

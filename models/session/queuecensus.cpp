@@ -26,15 +26,12 @@ size_t messageHash(const LetterKey &letter)
 
 } // namespace
 
-QueueCensus::QueueCensus(QObject *parent)
-    : QObject(parent)
+QueueCensus::QueueCensus()
 {
     m_timer.setSingleShot(true);
     m_timer.setInterval(300ms);
     connect(&m_timer, &QTimer::timeout, this, &QueueCensus::readNext);
 }
-
-QueueCensus::~QueueCensus() = default;
 
 void QueueCensus::setBroker(Broker *broker)
 {
@@ -105,7 +102,7 @@ void QueueCensus::readNext()
     if (m_reading || m_wanted.isEmpty() || !m_broker)
         return; // what runs goes on to the next when it ends
     m_reading = true;
-    QCoro::connect(read(m_wanted.takeFirst(), m_generation), this, [] { });
+    read(m_wanted.takeFirst(), m_generation);
 }
 
 void QueueCensus::end(const QString &queue, std::optional<Count> count)
@@ -123,14 +120,11 @@ void QueueCensus::end(const QString &queue, std::optional<Count> count)
 QCoro::Task<void> QueueCensus::read(QString queue, quint64 generation)
 {
     const QPointer<QueueCensus> self(this);
-    const QPointer<Broker> broker(m_broker);
     const LetterQuery query{.queue = queue};
     LetterPages pages(query);
     Count count;
-    for (std::optional<LetterCursor> cursor = LetterCursor{}; cursor;) {
-        if (!broker)
-            co_return;
-        auto page = co_await broker->letters(query, std::move(*cursor));
+    for (const auto reader = m_broker->read(query, ReadAhead::None); !reader->atEnd();) {
+        auto page = co_await reader->next();
         if (!self || generation != m_generation)
             co_return;
         if (!page || !pages.take(*page)) {
@@ -138,13 +132,11 @@ QCoro::Task<void> QueueCensus::read(QString queue, quint64 generation)
                 m_refused = true;
                 m_wanted.clear();
             }
-            end(queue, std::nullopt);
-            co_return;
+            co_return end(queue, std::nullopt);
         }
         if (pages.read() > mostRows || page->total.value_or(0) > mostRows) {
             m_tooLong.insert(queue);
-            end(queue, std::nullopt);
-            co_return;
+            co_return end(queue, std::nullopt);
         }
         for (const DeadLetter &letter : page->letters) {
             const LetterKey key = letter.key();
@@ -154,7 +146,6 @@ QCoro::Task<void> QueueCensus::read(QString queue, quint64 generation)
             count.ofMessage.insert(messageHash(key), key);
         }
         count.unreadable = pages.unreadable();
-        cursor = std::move(page->next);
     }
     m_tooLong.remove(queue);
     end(queue, std::move(count));

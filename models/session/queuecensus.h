@@ -27,8 +27,7 @@ class QueueCensus : public QObject
 public:
     static constexpr qsizetype mostRows = 2000;
 
-    explicit QueueCensus(QObject *parent = nullptr);
-    ~QueueCensus() override;
+    QueueCensus();
 
     void setBroker(Broker *broker); //!< null: none; forgets everything
     //! Reads \a queue soon; several wishes in a row are one reading. What was read before stays until then. \a depth,

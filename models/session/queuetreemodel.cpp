@@ -9,7 +9,8 @@
 #include <QLocale>
 
 #include <algorithm>
-#include <ranges>
+#include <map>
+#include <set>
 
 using namespace Qt::StringLiterals;
 
@@ -48,14 +49,6 @@ struct QueueTreeModel::Node
 
 namespace {
 
-template <typename Row>
-bool mostFirst(const Row &one, const Row &other)
-{
-    const qint64 left = one.depth.value_or(-1);
-    const qint64 right = other.depth.value_or(-1);
-    return left != right ? left > right : one.name < other.name;
-}
-
 QVariant number(const std::optional<qint64> &value)
 {
     return value ? QVariant(*value) : QVariant();
@@ -69,10 +62,8 @@ QueueTreeModel::QueueTreeModel(Workspace &workspace, QObject *parent)
     , m_root(std::make_unique<Node>())
 {
     connect(&workspace.profiles(), &ProfileStore::changed, this, &QueueTreeModel::updateConnections);
-    connect(&workspace, &Workspace::sessionOpened, this, &QueueTreeModel::watch);
     connect(&workspace, &Workspace::sessionClosing, this, [this](Session *session) {
-        session->disconnect(this);
-        session->depth().disconnect(this);
+        session->disconnectFrom(this);
         m_open.remove(session->profile().id); // it is still in the workspace
         if (Node *connection = child(m_root.get(), session->profile().id)) {
             sync(connection, {});
@@ -80,10 +71,7 @@ QueueTreeModel::QueueTreeModel(Workspace &workspace, QObject *parent)
         }
     });
     updateConnections();
-    for (const ConnectionProfile &profile : workspace.profiles().profiles()) {
-        if (Session *session = workspace.session(profile.id))
-            watch(session);
-    }
+    workspace.forEachSession(this, &QueueTreeModel::watch);
 }
 
 QueueTreeModel::~QueueTreeModel() = default;
@@ -130,42 +118,31 @@ void QueueTreeModel::updateSession(const QString &profileId)
         return;
     if (session->isUnreachable() && !connection->children.empty())
         return updateConnections();
-    QHash<QString, std::vector<Wanted>> groups;
-    QSet<std::pair<QString, QString>> seen;
-    const auto addGroup = [&](const QString &queue, const QString &group) {
-        if (group.isEmpty() || seen.contains({queue, group}))
-            return;
-        seen.insert({queue, group});
-        groups[queue].push_back({.key = group,
-                                 .name = group,
-                                 .depth = session->deadLetters(queue, group),
-                                 .growth = session->growth(queue, group)});
-    };
-    for (const ConsumerGroup &group : session->groups())
-        addGroup(group.queue, group.name);
-    for (const auto &[queue, group] : session->depth().keys())
-        addGroup(queue, group); // one that has left dead letters behind and consumes no more
-    std::vector<Wanted> queues;
-    QSet<QString> names;
-    const auto addQueue = [&](const QString &queue) {
-        if (names.contains(queue))
-            return;
-        names.insert(queue);
-        queues.push_back(
-            {.key = queue, .name = queue, .depth = session->deadLetters(queue), .growth = session->growth(queue)});
-    };
+    std::map<QString, std::set<QString>> groups; // by queue
+    for (const ConsumerGroup &group : session->catalogue().groups())
+        groups[group.queue].insert(group.name);
+    std::set<QString> queues;
     for (const Queue &queue : session->queues())
-        addQueue(queue.name);
-    if (session->readAt() == 0) { // no list of queues (yet, or for this credential): those heard of
-        for (const auto &key : session->depth().keys())
-            addQueue(key.first);
+        queues.insert(queue.name);
+    for (const auto &[queue, group] : session->depth().keys()) {
+        groups[queue].insert(group); // one that has left dead letters behind and consumes no more
+        if (session->catalogue().readAt() == 0) // no list of queues (yet, or for this credential): those heard of
+            queues.insert(queue);
     }
-    std::ranges::sort(queues, mostFirst<Wanted>);
-    sync(connection, queues);
+    const auto rowsOf = [&counts = session->counts()](const std::set<QString> &names, const Node &parent) {
+        std::vector<Wanted> rows;
+        for (const QString &name : names) {
+            const auto [queue, group] = parent.level == 1 ? DepthKey(name, {}) : DepthKey(parent.shown.key, name);
+            rows.push_back({name, name, counts.of(queue, group), counts.growth(queue, group)});
+        }
+        std::ranges::stable_sort(rows, std::greater(), [](const Wanted &row) { return row.depth.value_or(-1); });
+        return rows;
+    };
+    sync(connection, rowsOf(queues, *connection));
     for (const auto &queue : connection->children) {
-        auto wanted = groups.value(queue->shown.key);
-        std::ranges::sort(wanted, mostFirst<Wanted>);
-        sync(queue.get(), wanted);
+        auto &names = groups[queue->shown.key];
+        names.erase(QString());
+        sync(queue.get(), rowsOf(names, *queue));
     }
     updateConnections();
 }
@@ -218,20 +195,14 @@ void QueueTreeModel::insertNew(Node *parent, const std::vector<Wanted> &wanted)
     QSet<QString> keys;
     for (const auto &node : parent->children)
         keys.insert(node->shown.key);
+    const int first = int(parent->children.size());
     std::vector<std::unique_ptr<Node>> added;
     for (const Wanted &row : wanted) {
-        if (keys.contains(row.key))
-            continue;
-        auto node = std::make_unique<Node>();
-        node->parent = parent;
-        node->level = parent->level + 1;
-        node->row = int(parent->children.size() + added.size());
-        node->shown = row;
-        added.push_back(std::move(node));
+        if (!keys.contains(row.key))
+            added.push_back(std::make_unique<Node>(parent, first + int(added.size()), parent->level + 1, row));
     }
     if (added.empty())
         return;
-    const int first = int(parent->children.size());
     beginInsertRows(indexOf(parent), first, first + int(added.size()) - 1);
     std::ranges::move(added, std::back_inserter(parent->children));
     endInsertRows();
@@ -317,21 +288,12 @@ int QueueTreeModel::columnCount(const QModelIndex & /*parent*/) const
 
 QVariant QueueTreeModel::text(const Node &node, int column) const
 {
-    const QLocale locale;
-    switch (column) {
-    case Name:
-        return node.shown.name;
-    case DeadLetters:
-        return node.shown.depth ? locale.toString(*node.shown.depth) : u"–"_s;
-    case Growth: {
-        if (!node.shown.growth)
-            return QString();
-        const QString sign = *node.shown.growth > 0 ? u"+"_s : QString();
-        return sign + locale.toString(*node.shown.growth);
-    }
-    default:
-        return {};
-    }
+    const Wanted &row = node.shown;
+    if (column == Name)
+        return row.name;
+    if (column == DeadLetters)
+        return row.depth ? QLocale().toString(*row.depth) : u"–"_s;
+    return row.growth ? (row.growth > 0 ? u"+"_s : QString()) + QLocale().toString(*row.growth) : QString();
 }
 
 QVariant QueueTreeModel::data(const QModelIndex &index, int role) const
@@ -372,16 +334,8 @@ QVariant QueueTreeModel::headerData(int section, Qt::Orientation orientation, in
 {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
         return {};
-    switch (section) {
-    case Name:
-        return tr("Queue");
-    case DeadLetters:
-        return tr("DLQ");
-    case Growth:
-        return tr("Last 5 min");
-    default:
-        return {};
-    }
+    const QStringList titles{tr("Queue"), tr("DLQ"), tr("Last 5 min")};
+    return section >= 0 && section < ColumnCount ? titles[section] : QVariant();
 }
 
 } // namespace dlo

@@ -3,10 +3,11 @@
 
 #include "session/schemastore.h"
 
+#include "storage/lockedfile.h"
+
 #include <QCryptographicHash>
 #include <QDir>
 #include <QFile>
-#include <QSaveFile>
 
 using namespace Qt::StringLiterals;
 
@@ -34,11 +35,9 @@ Result<void> SchemaStore::attach(const QString &connection, const QString &queue
 {
     if (!QDir().exists(m_folder) && QDir().mkpath(m_folder))
         QFile::setPermissions(m_folder, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
-    QSaveFile file(fileOf(connection, queue));
-    const bool written = file.open(QIODevice::WriteOnly) && file.setPermissions(QFile::ReadOwner | QFile::WriteOwner)
-        && file.write(text) == text.size() && file.commit();
-    if (!written)
-        return fail({.kind = ErrorKind::Unavailable, .code = u"schema-not-saved"_s, .serverText = file.errorString()});
+    const LockedFile file(fileOf(connection, queue), "schema"_L1);
+    if (auto written = file.write(text, QFile::ReadOwner | QFile::WriteOwner); !written)
+        return written;
     Q_EMIT changed(connection, queue);
     return {};
 }

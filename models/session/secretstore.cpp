@@ -3,9 +3,8 @@
 
 #include "session/secretstore.h"
 
+#include <QCoroSignal>
 #include <qt6keychain/keychain.h>
-
-#include <coroutine>
 
 using namespace Qt::StringLiterals;
 
@@ -13,85 +12,50 @@ namespace dlo {
 
 namespace {
 
-//! Starts a job and resumes on its finished(), at once: a job deletes itself soon after.
-class Finished
-{
-public:
-    explicit Finished(QKeychain::Job *job)
-        : m_job(job)
-    { }
-    [[nodiscard]] bool await_ready() const { return false; }
-    void await_suspend(std::coroutine_handle<> coroutine) const
-    {
-        QObject::connect(
-            m_job, &QKeychain::Job::finished, m_job, [coroutine] { coroutine.resume(); }, Qt::SingleShotConnection);
-        m_job->start();
-    }
-    void await_resume() const { }
-
-private:
-    QKeychain::Job *m_job;
-};
-
 template <typename Job>
-Job *makeJob(const QString &profileId)
+auto makeJob(const QString &profileId)
 {
-    auto *job = new Job(u"dead-letter-office"_s); // deletes itself after finished()
-    job->setAutoDelete(true);
+    std::unique_ptr<Job, QScopedPointerDeleteLater> job(new Job(u"dead-letter-office"_s));
+    job->setAutoDelete(false);
     job->setInsecureFallback(false);
     job->setKey(profileId);
     return job;
 }
 
-std::optional<Error> errorOf(const QKeychain::Job &job)
+QCoro::Task<Result<void>> runJob(QKeychain::Job *job)
 {
-    Error error{.kind = ErrorKind::Unavailable, .code = u"no-keychain"_s, .serverText = job.errorString()};
-    switch (job.error()) {
-    case QKeychain::NoError:
-        return std::nullopt;
-    case QKeychain::EntryNotFound:
-        error.kind = ErrorKind::NotFound;
-        error.code = u"no-secret"_s;
-        break;
-    case QKeychain::AccessDenied:
-    case QKeychain::AccessDeniedByUser:
-        error.code = u"keychain-denied"_s;
-        break;
-    default:
-        break;
-    }
-    return error;
+    job->start(); // only queues it, so finished() cannot be missed
+    co_await qCoro(job, &QKeychain::Job::finished);
+    if (job->error() == QKeychain::NoError)
+        co_return {};
+    if (job->error() == QKeychain::EntryNotFound)
+        co_return fail({.kind = ErrorKind::NotFound, .code = u"no-secret"_s, .serverText = job->errorString()});
+    const bool denied = job->error() == QKeychain::AccessDenied || job->error() == QKeychain::AccessDeniedByUser;
+    const QString code = denied ? u"keychain-denied"_s : u"no-keychain"_s;
+    co_return fail({.kind = ErrorKind::Unavailable, .code = code, .serverText = job->errorString()});
 }
 
 } // namespace
 
 QCoro::Task<Result<Secret>> KeychainSecretStore::read(QString profileId)
 {
-    auto *job = makeJob<QKeychain::ReadPasswordJob>(profileId);
-    co_await Finished(job);
-    if (auto error = errorOf(*job))
-        co_return fail(*error);
-    co_return Secret(job->binaryData());
+    const auto job = makeJob<QKeychain::ReadPasswordJob>(profileId);
+    const auto read = co_await runJob(job.get());
+    co_return read.transform([&job] { return Secret(job->binaryData()); });
 }
 
 QCoro::Task<Result<void>> KeychainSecretStore::write(QString profileId, Secret secret)
 {
-    auto *job = makeJob<QKeychain::WritePasswordJob>(profileId);
+    const auto job = makeJob<QKeychain::WritePasswordJob>(profileId);
     job->setBinaryData(secret.reveal().toByteArray());
-    co_await Finished(job);
-    if (auto error = errorOf(*job))
-        co_return fail(*error);
-    co_return Result<void>();
+    co_return co_await runJob(job.get());
 }
 
 QCoro::Task<Result<void>> KeychainSecretStore::remove(QString profileId)
 {
-    auto *job = makeJob<QKeychain::DeletePasswordJob>(profileId);
-    co_await Finished(job);
-    const auto error = errorOf(*job);
-    if (error && error->kind != ErrorKind::NotFound)
-        co_return fail(*error);
-    co_return Result<void>();
+    const auto job = makeJob<QKeychain::DeletePasswordJob>(profileId);
+    const auto removed = co_await runJob(job.get());
+    co_return !removed && removed.error().kind == ErrorKind::NotFound ? Result<void>() : removed;
 }
 
 QCoro::Task<Result<Secret>> MemorySecretStore::read(QString profileId)

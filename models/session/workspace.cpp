@@ -47,6 +47,14 @@ Session *Workspace::session(const QString &profileId) const
     return found == m_sessions.end() ? nullptr : found->second.get();
 }
 
+std::vector<Session *> Workspace::sessions() const
+{
+    std::vector<Session *> open;
+    for (const auto &[id, session] : m_sessions)
+        open.push_back(session.get());
+    return open;
+}
+
 Session *Workspace::sessionFor(const ConnectionProfile &profile)
 {
     if (Session *open = session(profile.id))
@@ -111,13 +119,10 @@ void Workspace::open(const QString &profileId, const Credential &credential, boo
         return;
     if (remember && !credential.secret.isEmpty())
         keepSecret(profileId, credential.secret);
-    Session *session = sessionFor(*profile);
-    if (session == nullptr)
-        return;
-    const QPointer<Session> alive(session);
-    if (m_current == nullptr)
+    const QPointer<Session> session(sessionFor(*profile));
+    if (session && m_current == nullptr)
         setCurrent(session);
-    if (alive)
+    if (session)
         session->open(credential);
 }
 
@@ -129,18 +134,10 @@ QCoro::Task<void> Workspace::keepSecret(QString profileId, Secret secret)
         Q_EMIT secretNotKept(profileId, kept.error());
 }
 
-QCoro::Task<void> Workspace::forgetSecret(QString profileId)
-{
-    // Nothing to tell: without a keychain there is no secret in it.
-    co_await m_secrets.remove(std::move(profileId));
-}
-
 Result<void> Workspace::close(const QString &profileId, Closing how)
 {
-    if (how == Closing::WhenIdle) {
-        if (auto free = refuseWhileBusy(profileId); !free)
-            return free;
-    }
+    if (auto free = refuseWhileBusy(profileId); !free && how == Closing::WhenIdle)
+        return free;
     closeNow(profileId);
     return {};
 }
@@ -174,7 +171,7 @@ std::vector<std::pair<Session *, RedriveRunner *>> Workspace::openRuns() const
 {
     std::vector<std::pair<Session *, RedriveRunner *>> open;
     for (const auto &[id, session] : m_sessions) {
-        for (RedriveRunner *run : session->openRuns())
+        for (RedriveRunner *run : session->runs().open())
             open.emplace_back(session.get(), run);
     }
     return open;
@@ -235,21 +232,14 @@ Result<void> Workspace::remove(const QString &profileId)
     if (auto removed = m_profiles.remove(profileId); !removed)
         return removed;
     closeNow(profileId);
-    forgetSecret(profileId);
+    m_secrets.remove(profileId); // nothing to report: without a keychain there is no secret in it
     return {};
 }
 
+// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<BrokerInfo>> Workspace::test(ConnectionProfile profile, Credential credential)
 {
-    BrokerEndpoint endpoint;
-    endpoint.kind = profile.kind;
-    endpoint.url = profile.url;
-    endpoint.tls.caFile = profile.caFile;
-    endpoint.tls.clientCertificateFile = profile.clientCertificateFile;
-    endpoint.tls.clientKeyFile = profile.clientKeyFile;
-    endpoint.credential = std::move(credential);
-    endpoint.options = profile.options;
-    auto made = makeBroker(endpoint);
+    auto made = makeBroker(profile, credential, m_journal);
     if (!made)
         co_return fail(made.error());
     // Deleted later, because its own code is on the stack below when probe() comes back.

@@ -27,6 +27,15 @@ public:
     [[nodiscard]] SecretStore &secrets() { return m_secrets; }
     [[nodiscard]] Journal &journal() { return m_journal; }
     [[nodiscard]] Session *session(const QString &profileId) const; //!< null: not open
+    [[nodiscard]] std::vector<Session *> sessions() const;
+    //! Calls \a slot for each open session, and for each one that is opened later.
+    template <typename Receiver, typename Slot>
+    void forEachSession(Receiver *receiver, Slot slot)
+    {
+        connect(this, &Workspace::sessionOpened, receiver, slot);
+        for (Session *open : sessions())
+            std::invoke(slot, receiver, open);
+    }
     //! Opens with the secret of the keychain; asks by secretNeeded() when there is none or no keychain.
     void open(const QString &profileId);
     //! Opens with this credential; \a remember writes it into the keychain (reported by secretNotKept() when that
@@ -39,7 +48,7 @@ public:
     };
     //! Conflict "busy", nothing closed, while an action is under way, unless \a how allows it.
     Result<void> close(const QString &profileId, Closing how = Closing::WhenIdle);
-    //! Session::openRuns() of all.
+    //! RunRegistry::open() of all.
     [[nodiscard]] std::vector<std::pair<Session *, RedriveRunner *>> openRuns() const;
     //! Is an action of the connection under way? Empty \a profileId: of any.
     [[nodiscard]] bool isBusy(const QString &profileId = {}) const;
@@ -75,7 +84,6 @@ Q_SIGNALS:
 private:
     QCoro::Task<void> openWithKeptSecret(QString profileId, CredentialKind kind, QString user);
     QCoro::Task<void> keepSecret(QString profileId, Secret secret);
-    QCoro::Task<void> forgetSecret(QString profileId);
     [[nodiscard]] Result<void> refuseWhileBusy(const QString &profileId) const;
     Session *sessionFor(const ConnectionProfile &profile);
     void bindAccount(Session *session);

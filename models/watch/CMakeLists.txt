@@ -1,8 +1,6 @@
 # What follows all open sessions of a workspace.
 dlo_add_library(NAME watch ROOT ${PROJECT_SOURCE_DIR}/models
     SOURCES
-        alertactions.cpp
-        alertactions.h
         alertlog.cpp
         alertlog.h
         alertreader.cpp
@@ -21,7 +19,6 @@ dlo_add_library(NAME watch ROOT ${PROJECT_SOURCE_DIR}/models
         diedagainfollower.h
         diedagainwatch.cpp
         diedagainwatch.h
-        followpace.h
         lettermatcher.cpp
         lettermatcher.h
         lettersummary.cpp
@@ -47,4 +44,5 @@ dlo_add_library(NAME watch ROOT ${PROJECT_SOURCE_DIR}/models
         runnote.cpp
         runnote.h
         repeatcheck.h
+        followpace.h
     LINK dlo_alerts dlo_plan dlo_session)

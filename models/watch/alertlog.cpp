@@ -22,22 +22,17 @@ AlertLog::AlertLog(Journal &journal, QObject *parent)
     });
 }
 
-AlertLog::~AlertLog() = default;
-
 QCoro::Task<Result<void>> AlertLog::load()
 {
     const QPointer self(this);
-    auto kept = co_await m_journal.alerts(int(most));
+    const auto kept = co_await m_journal.alerts(int(most));
     if (!self)
         co_return fail({.kind = ErrorKind::Cancelled});
     if (!kept)
         co_return fail(kept.error());
-    for (auto &alert : *kept) {
-        if (line(alert.id))
-            continue;
-        m_lines.push_back({.alert = std::move(alert), .added = true});
-        m_lines.back().endWritten = m_lines.back().alert.endedAt.has_value();
-        m_lines.back().acknowledgedWritten = m_lines.back().alert.acknowledgedAt.has_value();
+    for (const auto &alert : *kept) {
+        if (!line(alert.id))
+            m_lines.push_back({alert, true, alert.endedAt.has_value(), alert.acknowledgedAt.has_value()});
     }
     std::ranges::stable_sort(m_lines, std::ranges::greater(), [](const Line &each) { return each.alert.at; });
     Q_EMIT changed();
@@ -48,12 +43,6 @@ AlertLog::Line *AlertLog::line(qint64 id)
 {
     const auto found = std::ranges::find(m_lines, id, [](const Line &each) { return each.alert.id; });
     return found == m_lines.end() ? nullptr : &*found;
-}
-
-const AlertRecord *AlertLog::find(qint64 id) const
-{
-    const auto found = std::ranges::find(m_lines, id, [](const Line &each) { return each.alert.id; });
-    return found == m_lines.end() ? nullptr : &found->alert;
 }
 
 std::vector<AlertRecord> AlertLog::alerts() const
@@ -71,7 +60,7 @@ void AlertLog::add(const AlertRecord &alert)
     // The oldest go that are over and written.
     for (auto at = m_lines.size(); at-- > most;) {
         const auto &each = m_lines[at];
-        if (each.endWritten && (!each.alert.acknowledgedAt || each.acknowledgedWritten))
+        if (each.endWritten && !each.needsAcknowledgement())
             m_lines.erase(m_lines.begin() + qsizetype(at));
     }
     write();
@@ -99,69 +88,57 @@ void AlertLog::acknowledge(qint64 id, const QString &note, EpochMs at)
     Q_EMIT changed();
 }
 
-void AlertLog::write()
+//! One change at a time, the oldest alert first. What changes meanwhile is found again by its id.
+QCoro::Task<void> AlertLog::write()
 {
-    if (!std::exchange(m_writing, true))
-        QCoro::connect(writeAll(), this, [] { });
-}
-
-QCoro::Task<void> AlertLog::writeAll()
-{
+    if (std::exchange(m_writing, true))
+        co_return;
     const QPointer self(this);
-    bool wrote = true;
-    while (wrote) {
-        wrote = false;
-        const auto written = co_await writeNext(&wrote);
+    Result<void> written;
+    while (written) {
+        const auto next = std::find_if(m_lines.rbegin(), m_lines.rend(), [](const Line &each) {
+            return !each.added || each.needsEnd() || each.needsAcknowledgement();
+        });
+        if (next == m_lines.rend())
+            break;
+        written = co_await (next->added ? writeChange(*next) : writeNew(next->alert));
         if (!self)
             co_return;
-        if (!written) {
-            m_writing = false; // the next alert tries again, with all that is not there yet
-            Q_EMIT failed(written.error());
-            co_return;
-        }
     }
-    m_writing = false;
+    m_writing = false; // after an error, the next alert tries again with all that is not there yet
+    if (!written)
+        Q_EMIT failed(written.error());
 }
 
-//! The oldest first. What changes while it is written is found again by its id.
-QCoro::Task<Result<void>> AlertLog::writeNext(bool *wrote)
+// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<Result<void>> AlertLog::writeNew(AlertRecord alert)
 {
     const QPointer self(this);
-    for (auto at = m_lines.size(); at-- > 0;) {
-        auto &next = m_lines[at];
-        const auto id = next.alert.id;
-        if (!next.added) {
-            const auto kept = co_await m_journal.addAlert(next.alert);
-            if (!self || !kept)
-                co_return fail(kept ? Error{.kind = ErrorKind::Cancelled} : kept.error());
-            if (auto *added = line(id)) {
-                added->added = true;
-                added->alert.id = *kept;
-            }
-            *wrote = true;
-            Q_EMIT keptAs(id, *kept);
-            co_return {};
-        }
-        const bool ends = next.alert.endedAt && !next.endWritten;
-        const bool acknowledges = next.alert.acknowledgedAt && !next.acknowledgedWritten;
-        if (!ends && !acknowledges)
-            continue;
-        Result<void> written;
-        if (ends)
-            written = co_await m_journal.endAlert(id, *next.alert.endedAt);
-        else
-            written = co_await m_journal.acknowledgeAlert(id, next.alert.note, *next.alert.acknowledgedAt);
-        if (!self)
-            co_return fail({.kind = ErrorKind::Cancelled});
-        // Somebody else was first, or it is in a journal that was put aside: trying again changes nothing.
-        if (!written && written.error().kind != ErrorKind::Conflict && written.error().kind != ErrorKind::NotFound)
-            co_return written;
-        if (auto *done = line(id))
-            (ends ? done->endWritten : done->acknowledgedWritten) = true;
-        *wrote = true;
-        co_return {};
+    const auto kept = co_await m_journal.addAlert(alert);
+    if (!self || !kept)
+        co_return fail(kept.error_or(Error{.kind = ErrorKind::Cancelled}));
+    if (auto *added = line(alert.id)) {
+        added->added = true;
+        added->alert.id = *kept;
     }
+    Q_EMIT keptAs(alert.id, *kept);
     co_return {};
 }
+
+QCoro::Task<Result<void>> AlertLog::writeChange(Line next)
+{
+    const QPointer self(this);
+    const AlertRecord &alert = next.alert;
+    const auto written
+        = co_await (next.needsEnd() ? m_journal.endAlert(alert.id, *alert.endedAt)
+                                    : m_journal.acknowledgeAlert(alert.id, alert.note, *alert.acknowledgedAt));
+    // Somebody else was first, or it is in a journal that was put aside: trying again changes nothing.
+    if (!written && written.error().kind != ErrorKind::Conflict && written.error().kind != ErrorKind::NotFound)
+        co_return written;
+    if (auto *done = self ? line(alert.id) : nullptr)
+        (next.needsEnd() ? done->endWritten : done->acknowledgedWritten) = true;
+    co_return {};
+}
+// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo

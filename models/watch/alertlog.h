@@ -25,12 +25,10 @@ public:
     static constexpr std::size_t most = 500; //!< older ones are in the journal only
 
     explicit AlertLog(Journal &journal, QObject *parent = nullptr);
-    ~AlertLog() override;
 
     //! Reads what was kept. Alerts that were added meanwhile stay.
     QCoro::Task<Result<void>> load();
     [[nodiscard]] std::vector<AlertRecord> alerts() const;
-    [[nodiscard]] const AlertRecord *find(qint64 id) const;
     void add(const AlertRecord &alert);
     void end(qint64 id, EpochMs at);
     void acknowledge(qint64 id, const QString &note, EpochMs at);
@@ -47,11 +45,14 @@ private:
         bool added = false;
         bool endWritten = false;
         bool acknowledgedWritten = false;
+
+        [[nodiscard]] bool needsEnd() const { return alert.endedAt && !endWritten; }
+        [[nodiscard]] bool needsAcknowledgement() const { return alert.acknowledgedAt && !acknowledgedWritten; }
     };
     [[nodiscard]] Line *line(qint64 id);
-    void write();
-    QCoro::Task<void> writeAll();
-    QCoro::Task<Result<void>> writeNext(bool *wrote);
+    QCoro::Task<void> write();
+    QCoro::Task<Result<void>> writeNew(AlertRecord alert);
+    QCoro::Task<Result<void>> writeChange(Line next);
 
     Journal &m_journal;
     std::vector<Line> m_lines; //!< newest first

@@ -9,10 +9,8 @@
 #include <QtConcurrentRun>
 
 #include <algorithm>
-#include <memory>
 #include <utility>
 
-using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
 namespace dlo {
@@ -30,8 +28,6 @@ AlertReader::AlertReader(Session &session, std::function<EpochMs()> clock, QObje
             [this](const Verdict &verdict) { tallyRemoval(m_tally, verdict, m_clock()); });
     connect(&session.loader(), &LetterLoader::changed, this, &AlertReader::takeList);
 }
-
-AlertReader::~AlertReader() = default;
 
 void AlertReader::setPace(const Pace &pace)
 {
@@ -103,18 +99,13 @@ void AlertReader::takeList()
     if (loader.state() != LetterLoader::State::Complete
         || !(wants(AlertKind::NewSignature, {}) || wants(AlertKind::Oldest, {})))
         return;
-    QCoro::connect(summariseList(++m_list), this, [] { });
-}
-
-QCoro::Task<void> AlertReader::summariseList(quint64 number)
-{
-    const QPointer self(this);
-    const auto covered = m_session.loader().query();
-    const bool whole = m_session.loader().tellsAll();
-    auto future = QtConcurrent::run([letters = m_session.letters().store().snapshot()] { return summarise(*letters); });
-    const auto summary = co_await qCoro(future).takeResult();
-    if (self && number == m_list)
-        takeSummary(summary, covered, whole);
+    const auto work = [letters = m_session.letters().store().snapshot()](const std::atomic_bool &) {
+        return std::optional(summarise(*letters));
+    };
+    m_summary.start(*QThreadPool::globalInstance(), this, work,
+                    [this, covered = loader.query(), whole = loader.tellsAll()](const auto &summary) {
+                        takeSummary(summary, covered, whole);
+                    });
 }
 
 //! \a whole: nothing of \a covered is missing from the summary.
@@ -124,7 +115,7 @@ void AlertReader::takeSummary(const std::map<DepthKey, LetterSummary> &summary, 
     if (whole) { // of what there is nothing in the list, there is none
         for (const auto &queue : m_session.queues())
             all[{queue.name, {}}];
-        for (const auto &group : m_session.groups())
+        for (const auto &group : m_session.catalogue().groups())
             all[{group.queue, group.name}];
     }
     for (const auto &[key, each] : summary)
@@ -156,9 +147,7 @@ void AlertReader::wantLook(const QString &queue)
 
 void AlertReader::lookNext()
 {
-    if (m_looking || m_session.state() != Session::State::Ready
-        || !m_session.info().capabilities.can(Ability::ListLetters)
-        || m_session.info().capabilities.reading != ReadEffect::None)
+    if (m_looking || !m_session.isReady() || !m_session.canReadFreely())
         return;
     const auto due = std::ranges::find_if(
         m_queue, [this](const QString &queue) { return m_lookedAt.value(queue, QDeadlineTimer(0)).hasExpired(); });
@@ -171,7 +160,7 @@ void AlertReader::lookNext()
     auto queue = std::move(*due);
     m_queue.erase(due);
     m_lookedAt[queue] = QDeadlineTimer(m_pace.ofAQueue);
-    QCoro::connect(look(queue), this, [] { });
+    look(std::move(queue));
 }
 
 //! The newest page; further ones only where a rule asks for the oldest letter.
@@ -181,24 +170,20 @@ QCoro::Task<void> AlertReader::look(QString queue)
     const QPointer self(this);
     const LetterQuery query{.queue = queue};
     const int most = wants(AlertKind::Oldest, queue) ? mostPages : 1;
-    LetterCursor cursor;
+    auto reader = m_session.read(query);
     std::vector<DeadLetter> letters;
     bool whole = false;
-    for (int pages = 0; pages < most && !whole; ++pages) {
-        auto page = co_await m_session.letterPage(query, cursor);
+    for (int pages = 0; pages < most && !reader->atEnd(); ++pages) {
+        auto page = co_await reader->next();
         if (!self)
             co_return;
         if (!page)
             co_return endLook(page.error());
-        whole = !page->next && page->tellsAll();
-        for (auto &letter : page->letters) {
-            if (query.matches(letter))
-                letters.push_back(std::move(letter));
-        }
-        if (!page->next)
-            break;
-        cursor = *page->next;
+        whole = reader->atEnd() && page->tellsAll();
+        std::erase_if(page->letters, [&](const DeadLetter &letter) { return !query.matches(letter); });
+        std::ranges::move(page->letters, std::back_inserter(letters));
     }
+    reader.reset();
     auto future = QtConcurrent::run(
         [letters = std::move(letters)] mutable { return summarise(LetterStore::Entry::ofAll(std::move(letters))); });
     const auto summary = co_await qCoro(future).takeResult();

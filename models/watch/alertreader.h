@@ -4,6 +4,7 @@
 #pragma once
 
 #include "alerts/alertengine.h"
+#include "core/latestjob.h"
 #include "session/session.h"
 #include "watch/arrivalrate.h"
 #include "watch/lettersummary.h"
@@ -39,11 +40,9 @@ public:
         std::chrono::milliseconds longest = std::chrono::minutes(10); //!< after errors
     };
     AlertReader(Session &session, std::function<EpochMs()> clock, QObject *parent);
-    ~AlertReader() override;
 
     void setPace(const Pace &pace);
     void setRules(const std::vector<AlertRule> &rules);
-    [[nodiscard]] Session &session() const { return m_session; }
     [[nodiscard]] AlertEngine::Place place() const;
     [[nodiscard]] EpochMs gapLimit() const;
 
@@ -65,7 +64,6 @@ private:
     };
     void takeDepths();
     void takeList();
-    QCoro::Task<void> summariseList(quint64 number);
     void takeSummary(const std::map<DepthKey, LetterSummary> &summary, const LetterQuery &covered, bool whole);
     [[nodiscard]] bool wants(AlertKind kind, const QString &queue) const;
     void wantLook(const QString &queue);
@@ -82,7 +80,7 @@ private:
     std::deque<QString> m_queue; //!< to be looked at
     QHash<QString, QDeadlineTimer> m_lookedAt; //!< until when a queue is left alone
     QTimer m_next;
-    quint64 m_list = 0; //!< of the list that is looked through
+    LatestJob<std::map<DepthKey, LetterSummary>> m_summary; //!< of the shown list
     int m_failures = 0;
     bool m_looking = false;
 };

@@ -28,7 +28,6 @@ AlertWatch::AlertWatch(Workspace &workspace, AlertRuleStore &rules, QObject *par
     , m_log(workspace.journal())
 {
     connect(&rules, &AlertRuleStore::changed, this, &AlertWatch::useRules);
-    connect(&workspace, &Workspace::sessionOpened, this, &AlertWatch::follow);
     connect(&workspace, &Workspace::sessionClosing, this, &AlertWatch::leave);
     connect(&m_log, &AlertLog::changed, this, &AlertWatch::changed);
     connect(&m_log, &AlertLog::failed, this, &AlertWatch::notKept);
@@ -36,17 +35,12 @@ AlertWatch::AlertWatch(Workspace &workspace, AlertRuleStore &rules, QObject *par
         m_engine.keptAs(id, journalId);
         Q_EMIT idChanged(id, journalId);
     });
-    connect(&m_actions, &AlertActions::notify, this, &AlertWatch::notify);
-    connect(&m_actions, &AlertActions::ended, this, &AlertWatch::told);
-    for (const auto &profile : workspace.profiles().profiles()) {
-        if (auto *session = workspace.session(profile.id))
-            follow(session);
-    }
+    connect(&m_commands, &CommandRunner::ended, this, &AlertWatch::told);
+    connect(&m_webhooks, &WebhookSender::ended, this, &AlertWatch::told);
+    workspace.forEachSession(this, &AlertWatch::follow);
     useRules();
     QCoro::connect(load(), this, [] { });
 }
-
-AlertWatch::~AlertWatch() = default;
 
 QCoro::Task<void> AlertWatch::load()
 {
@@ -58,8 +52,9 @@ QCoro::Task<void> AlertWatch::load()
     if (!loaded)
         Q_EMIT notKept(loaded.error());
     std::vector<AlertRecord> known;
+    const auto keyOf = qOverload<const ConnectionProfile &>(&brokerKey);
     for (const auto &alert : m_log.alerts()) {
-        if (alert.endedAt || isKnownBroker(alert))
+        if (alert.endedAt || std::ranges::contains(m_workspace.profiles().profiles(), alert.broker, keyOf))
             known.push_back(alert);
         else
             m_log.end(alert.id, std::max(m_clock(), alert.at)); // nobody will ever read how it goes on
@@ -67,12 +62,6 @@ QCoro::Task<void> AlertWatch::load()
     process(m_engine.restore(known, m_clock()));
     for (const auto &[place, readings] : std::exchange(m_early, {}))
         process(m_engine.take(place, m_clock(), readings));
-}
-
-bool AlertWatch::isKnownBroker(const AlertRecord &alert) const
-{
-    return std::ranges::any_of(m_workspace.profiles().profiles(),
-                               [&](const ConnectionProfile &profile) { return brokerKey(profile) == alert.broker; });
 }
 
 void AlertWatch::follow(Session *session)
@@ -151,8 +140,18 @@ void AlertWatch::process(const AlertEngine::Outcome &outcome)
     }
     for (const auto &alert : outcome.tell) {
         if (const auto *rule = m_engine.rule(alert.rule))
-            m_actions.tell(AlertRule(*rule), alert);
+            tell(AlertRule(*rule), alert, false);
     }
+}
+
+void AlertWatch::tell(const AlertRule &rule, const AlertRecord &alert, bool test)
+{
+    if (rule.notify)
+        Q_EMIT notify(alert, test);
+    if (rule.command.enabled)
+        m_commands.start(rule.command, alert);
+    if (rule.webhook.enabled)
+        m_webhooks.send(rule.webhook, alert, test);
 }
 
 int AlertWatch::unacknowledged() const
@@ -170,8 +169,8 @@ void AlertWatch::acknowledge(qint64 id, const QString &note)
 
 void AlertWatch::tryOut(const AlertRule &rule)
 {
-    AlertRecord alert{.at = m_clock(), .connection = rule.connection};
     const auto *profile = m_workspace.profiles().find(rule.connection);
+    AlertRecord alert{.at = m_clock(), .connection = rule.connection};
     alert.connectionName = profile ? profile->name : QString();
     alert.queue = rule.queue.isEmpty() ? u"orders"_s : rule.queue;
     alert.group = rule.group;
@@ -180,7 +179,7 @@ void AlertWatch::tryOut(const AlertRule &rule)
     alert.kind = rule.kind;
     alert.limit = alertrules::hasLimit(rule.kind) ? rule.limit : 0;
     alert.value = alert.limit + 1;
-    m_actions.tell(rule, alert, true);
+    tell(rule, alert, true);
 }
 
 void AlertWatch::takeDiedAgain(Session *session, const LetterKey &letter)

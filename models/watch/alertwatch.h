@@ -5,9 +5,10 @@
 
 #include "alerts/alertengine.h"
 #include "alerts/alertrulestore.h"
-#include "watch/alertactions.h"
 #include "watch/alertlog.h"
 #include "watch/alertreader.h"
+#include "watch/commandrunner.h"
+#include "watch/webhooksender.h"
 
 #include <QCoroTask>
 #include <QLockFile>
@@ -30,10 +31,8 @@ class AlertWatch : public QObject
     Q_OBJECT
 public:
     AlertWatch(Workspace &workspace, AlertRuleStore &rules, QObject *parent = nullptr);
-    ~AlertWatch() override;
 
     [[nodiscard]] AlertRuleStore &rules() { return m_rules; }
-    [[nodiscard]] AlertActions &actions() { return m_actions; }
     [[nodiscard]] Workspace &workspace() { return m_workspace; }
     //! Newest first; an alert whose id is negative is not in the journal yet, see idChanged().
     [[nodiscard]] std::vector<AlertRecord> alerts() const { return m_log.alerts(); }
@@ -57,7 +56,7 @@ Q_SIGNALS:
     void idChanged(qint64 id, qint64 journalId);
     //! The desktop is to show it. \a test: somebody tries out the rule.
     void notify(const dlo::AlertRecord &alert, bool test);
-    //! See AlertActions::ended().
+    //! See CommandRunner::ended() and WebhookSender::ended().
     void told(const dlo::AlertRecord &alert, const QString &code, const QString &detail);
     void notKept(const dlo::Error &error); //!< the journal could not be written
 
@@ -66,8 +65,8 @@ private:
     void leave(Session *session);
     void useRules();
     QCoro::Task<void> load();
-    [[nodiscard]] bool isKnownBroker(const AlertRecord &alert) const;
     void process(const AlertEngine::Outcome &outcome);
+    void tell(const AlertRule &rule, const AlertRecord &alert, bool test);
     void take(const AlertReader &reader, const std::vector<AlertEngine::Reading> &readings);
     [[nodiscard]] bool isOurs(const QString &broker);
 
@@ -76,7 +75,8 @@ private:
     std::function<EpochMs()> m_clock;
     AlertEngine m_engine;
     AlertLog m_log;
-    AlertActions m_actions;
+    CommandRunner m_commands;
+    WebhookSender m_webhooks;
     AlertReader::Pace m_pace;
     std::map<Session *, std::unique_ptr<AlertReader>> m_readers;
     std::map<QString, std::unique_ptr<QLockFile>> m_locks; //!< by broker

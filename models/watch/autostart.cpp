@@ -3,11 +3,12 @@
 
 #include "watch/autostart.h"
 
+#include "storage/lockedfile.h"
+
 #include <QCoreApplication>
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
-#include <QSaveFile>
 #include <QStandardPaths>
 
 #include <algorithm>
@@ -112,11 +113,7 @@ Result<void> Autostart::switchOn(const QString &program) const
         + exec + u'\n';
     if (!QDir().mkpath(QFileInfo(file()).path()))
         return fail(notSaved(QFileInfo(file()).path()));
-    QSaveFile out(file());
-    const auto bytes = entry.toUtf8();
-    if (!out.open(QIODevice::WriteOnly) || out.write(bytes) != bytes.size() || !out.commit())
-        return fail(notSaved(out.errorString()));
-    return {};
+    return LockedFile(file(), "autostart"_L1).write(entry.toUtf8());
 }
 
 Result<void> Autostart::switchOff() const

@@ -15,10 +15,6 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-CommandRunner::CommandRunner(QObject *parent)
-    : QObject(parent)
-{ }
-
 CommandRunner::~CommandRunner()
 {
     for (auto *process : m_running) {

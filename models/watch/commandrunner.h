@@ -25,7 +25,7 @@ public:
     static constexpr std::size_t mostAtOnce = 4;
     static constexpr std::size_t mostWaiting = 50;
 
-    explicit CommandRunner(QObject *parent = nullptr);
+    using QObject::QObject;
     ~CommandRunner() override; //!< kills what still runs
 
     //! Tells by ended(). A command that alertcommand::fault() refuses is not started.

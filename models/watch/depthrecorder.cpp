@@ -5,7 +5,6 @@
 
 #include "depth/depthkeeper.h"
 #include "depth/depthtally.h"
-#include "session/profilestore.h"
 #include "session/workspace.h"
 #include "watch/oldestletters.h"
 #include "watch/tallyremoval.h"
@@ -79,15 +78,9 @@ DepthRecorder::DepthRecorder(Workspace &workspace, DepthKeeper &keeper, QObject 
     : QObject(parent)
     , m_keeper(keeper)
 {
-    connect(&workspace, &Workspace::sessionOpened, this, &DepthRecorder::follow);
     connect(&workspace, &Workspace::sessionClosing, this, [this](Session *session) { m_followers.erase(session); });
-    for (const ConnectionProfile &profile : workspace.profiles().profiles()) {
-        if (Session *open = workspace.session(profile.id))
-            follow(open);
-    }
+    workspace.forEachSession(this, &DepthRecorder::follow);
 }
-
-DepthRecorder::~DepthRecorder() = default;
 
 void DepthRecorder::follow(Session *session)
 {

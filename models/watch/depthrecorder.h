@@ -22,14 +22,13 @@ class DepthRecorder : public QObject
     Q_OBJECT
 public:
     DepthRecorder(Workspace &workspace, DepthKeeper &keeper, QObject *parent = nullptr);
-    ~DepthRecorder() override;
 
 private:
     class Follower;
     void follow(Session *session);
 
     DepthKeeper &m_keeper;
-    std::map<Session *, std::unique_ptr<Follower>> m_followers;
+    std::map<Session *, std::unique_ptr<QObject>> m_followers;
 };
 
 } // namespace dlo

@@ -60,12 +60,12 @@ DiedAgainFollower::DiedAgainFollower(Session &session, Journal &journal, QThread
     connect(&m_looks, &QueueLooks::began, this, [this] { m_addedBeforeLook = m_checks.added(); });
     connect(&m_looks, &QueueLooks::read, this,
             [this](const DlqReading &reading) { m_readings.emplace_back(reading, m_addedBeforeLook); });
-    connect(&m_looks, &QueueLooks::ended, this, &DiedAgainFollower::tellIdle);
+    connect(&m_looks, &QueueLooks::ended, this, &DiedAgainFollower::recordChecks);
     connect(&m_matcher, &LetterMatcher::found, this, [this](const std::vector<LetterMatcher::Match> &matches) {
         m_found.insert(m_found.end(), matches.cbegin(), matches.cend());
         note();
     });
-    connect(&m_matcher, &LetterMatcher::idle, this, &DiedAgainFollower::tellIdle);
+    connect(&m_matcher, &LetterMatcher::idle, this, &DiedAgainFollower::recordChecks);
     m_tickTimer.start();
     read();
 }
@@ -107,13 +107,6 @@ QCoro::Task<void> DiedAgainFollower::recordChecks()
         Q_EMIT checked();
 }
 
-void DiedAgainFollower::tellIdle()
-{
-    recordChecks();
-    if (isIdle())
-        Q_EMIT idle();
-}
-
 void DiedAgainFollower::readSoon()
 {
     m_stale = true;
@@ -151,7 +144,7 @@ QCoro::Task<void> DiedAgainFollower::read()
     takeWaiting();
     m_looks.lookNext();
     if (self)
-        tellIdle();
+        recordChecks();
 }
 
 void DiedAgainFollower::follow(const std::vector<JournalEntry> &entries, const Secret &key)
@@ -192,13 +185,10 @@ void DiedAgainFollower::letGo()
         return;
     m_lettingGo.start();
     const EpochMs before = QDateTime::currentMSecsSinceEpoch() - m_pace.followFor.count();
-    std::vector<qint64> old;
-    for (auto it = m_followed.cbegin(); it != m_followed.cend(); ++it) {
-        if (it->at < before)
-            old.push_back(it.key());
+    for (const qint64 id : m_followed.keys()) {
+        if (m_followed[id].at < before)
+            drop(id);
     }
-    for (const qint64 id : old)
-        drop(id);
     m_matcher.forgetBefore(before);
 }
 
@@ -272,15 +262,23 @@ QCoro::Task<void> DiedAgainFollower::note()
         m_found.erase(m_found.begin(), end);
         const auto news = co_await write(std::move(matches));
         for (const LetterMatcher::Match &match : news) {
-            if (!self)
-                co_return;
-            co_await tell(match);
+            if (!self || !m_journal)
+                break;
+            const auto entry = co_await m_journal->entry(match.sent.id);
+            if (!self || !entry) // the journal tells of its trouble itself
+                continue;
+            Q_EMIT diedAgain({.sent = *entry,
+                              .letter = match.letter.key(),
+                              .failedAt = match.letter.failedAt().value_or(0),
+                              .errorText = match.letter.error(),
+                              .transactionId = match.letter.transactionId(),
+                              .by = match.by});
         }
         if (!self)
             co_return;
     }
     m_noting = false;
-    tellIdle();
+    recordChecks();
 }
 
 //! Those that nobody had written down before.
@@ -316,22 +314,6 @@ void DiedAgainFollower::followAgain(const LetterMatcher::Match &match)
     m_addedBeforeLook = 0; // the look in progress may be the one that found it
     m_matcher.follow({match.sent}, m_journal->idKey());
     m_looks.noteSent(match.sent.queue, match.sent.at, true);
-}
-
-QCoro::Task<void> DiedAgainFollower::tell(LetterMatcher::Match match)
-{
-    const QPointer self(this);
-    if (!m_journal)
-        co_return;
-    const auto entry = co_await m_journal->entry(match.sent.id);
-    if (!self || !entry) // the journal tells of its trouble itself
-        co_return;
-    Q_EMIT diedAgain({.sent = *entry,
-                      .letter = match.letter.key(),
-                      .failedAt = match.letter.failedAt().value_or(0),
-                      .errorText = match.letter.error(),
-                      .transactionId = match.letter.transactionId(),
-                      .by = match.by});
 }
 
 } // namespace dlo

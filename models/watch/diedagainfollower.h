@@ -53,7 +53,6 @@ public:
 Q_SIGNALS:
     void diedAgain(const dlo::DiedAgain &what);
     void checked(); //!< a completed check is in the journal, after the repeat failures that it found
-    void idle();
 
 private:
     struct Followed
@@ -75,10 +74,8 @@ private:
     void takeWaiting();
     QCoro::Task<void> note();
     QCoro::Task<std::vector<LetterMatcher::Match>> write(std::vector<LetterMatcher::Match> matches);
-    QCoro::Task<void> tell(LetterMatcher::Match match);
     void followAgain(const LetterMatcher::Match &match);
     QCoro::Task<void> recordChecks();
-    void tellIdle();
 
     Session &m_session;
     QPointer<Journal> m_journal;

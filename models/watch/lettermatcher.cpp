@@ -85,18 +85,16 @@ QCoro::Task<void> LetterMatcher::workOff()
 {
     const QPointer self(this);
     const auto state = m_state;
-    while (self && !m_work.empty()) {
+    while (!m_work.empty()) {
         auto work = std::move(m_work.front());
         m_work.pop_front();
         const auto matches
             = co_await QtConcurrent::run(m_pool, [state, work = std::move(work)] { return work(*state); });
+        if (self && !matches.empty())
+            Q_EMIT found(matches);
         if (!self)
             co_return;
-        if (!matches.empty())
-            Q_EMIT found(matches);
     }
-    if (!self)
-        co_return;
     m_working = false;
     Q_EMIT idle();
 }

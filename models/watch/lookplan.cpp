@@ -101,9 +101,4 @@ void LookPlan::failed(const QString &queue)
         want(*found, found->begunAt.value_or(Time(0)) + m_pace);
 }
 
-void LookPlan::forget(const QString &queue)
-{
-    m_queues.remove(queue);
-}
-
 } // namespace dlo

@@ -52,7 +52,7 @@ public:
     void done(const QString &queue, std::optional<EpochMs> newest);
     //! It could not be read: wanted still, by the same pace.
     void failed(const QString &queue);
-    void forget(const QString &queue); //!< nothing that was sent to it is followed any more
+    void forget(const QString &queue) { m_queues.remove(queue); } //!< nothing that was sent to it is followed any more
     [[nodiscard]] QStringList queues() const { return m_queues.keys(); }
 
     static constexpr Time unknownPace = std::chrono::minutes(5);

@@ -12,13 +12,8 @@ OldestLetters::Table OldestLetters::of(const EntryList &letters, const LetterQue
     Table table;
     const auto count = [&table](const DepthKey &key, const std::optional<EpochMs> &failedAt) {
         Known &known = table[key];
-        const bool isFirst = known.letters++ == 0;
-        if (isFirst)
-            known.oldest = failedAt;
-        else if (known.oldest && failedAt)
-            known.oldest = std::min(*known.oldest, *failedAt);
-        else
-            known.oldest.reset();
+        // A missing time sorts before any other, so it stays missing.
+        known.oldest = known.letters++ == 0 ? failedAt : std::min(known.oldest, failedAt);
     };
     for (const auto &letter : letters) {
         if (!query.group) // a list of one group does not tell of its queue

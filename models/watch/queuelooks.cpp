@@ -10,7 +10,6 @@
 #include <QPointer>
 
 #include <algorithm>
-#include <memory>
 
 using namespace std::chrono_literals;
 
@@ -51,15 +50,13 @@ void QueueLooks::onDepths()
 
 bool QueueLooks::mayLook() const
 {
-    const Capabilities &can = m_session.info().capabilities;
-    return m_session.state() == Session::State::Ready && !m_session.isUnreachable() && !m_session.depth().error()
-        && can.can(Ability::ListLetters) && can.reading == ReadEffect::None && !m_refused
-        && (!m_troubleUntil || *m_troubleUntil <= now());
+    return m_session.isReady() && !m_session.isUnreachable() && !m_session.depth().error() && m_session.canReadFreely()
+        && !m_refused && (!m_troubleUntil || *m_troubleUntil <= now());
 }
 
 CheckState QueueLooks::state() const
 {
-    if (m_session.state() != Session::State::Ready || m_session.isUnreachable())
+    if (!m_session.isReady() || m_session.isUnreachable())
         return CheckState::Offline;
     const Capabilities &can = m_session.info().capabilities;
     // With separate DLQs, a repeat failure is not in the queue that a look reads.
@@ -93,11 +90,9 @@ void QueueLooks::lookNext()
 {
     if (m_looking || !mayLook())
         return;
-    if (const auto what = m_plan.begin(now())) {
+    if (const auto what = m_plan.begin(now()))
         look(*what);
-        return;
-    }
-    if (const auto next = m_plan.nextAt())
+    else if (const auto next = m_plan.nextAt())
         m_timer.start(std::max<LookPlan::Time>(*next - now(), 1ms));
 }
 
@@ -107,15 +102,15 @@ QCoro::Task<void> QueueLooks::look(LookPlan::Look what)
     m_looking = true;
     DlqReading reading{.queue = what.queue, .beganAt = QDateTime::currentMSecsSinceEpoch()};
     Q_EMIT began();
-    LetterQuery query;
-    query.queue = what.queue;
+    const LetterQuery query{.queue = what.queue};
     std::optional<EpochMs> newest;
     std::optional<EpochMs> oldest;
     bool sawAllRows = true;
-    std::optional<LetterCursor> cursor = LetterCursor();
+    bool isFarEnough = false;
     bool whole = true;
-    for (int pages = 0; cursor && whole && pages < m_pace.mostPages; ++pages) {
-        auto page = co_await m_session.letterPage(query, *cursor);
+    auto reader = m_session.read(query);
+    for (int pages = 0; !isFarEnough && pages < m_pace.mostPages; ++pages) {
+        auto page = co_await reader->next();
         if (!self)
             co_return;
         whole = page.has_value();
@@ -124,27 +119,24 @@ QCoro::Task<void> QueueLooks::look(LookPlan::Look what)
             break;
         }
         sawAllRows = sawAllRows && page->tellsAll();
-        bool isFarEnough = false;
-        std::vector<DeadLetter> letters;
-        for (DeadLetter &letter : page->letters) {
-            if (!query.matches(letter))
-                continue;
+        isFarEnough = reader->atEnd();
+        std::erase_if(page->letters, [&](const DeadLetter &letter) { return !query.matches(letter); });
+        for (const DeadLetter &letter : page->letters) {
             if (letter.failedAt) {
-                newest = std::max(newest.value_or(*letter.failedAt), *letter.failedAt);
+                newest = std::max(newest, letter.failedAt);
                 oldest = std::min(oldest.value_or(*letter.failedAt), *letter.failedAt);
                 isFarEnough = isFarEnough || !kinship::failedAfter(*letter.failedAt, what.since);
             }
-            letters.push_back(std::move(letter));
         }
-        cursor = isFarEnough ? std::nullopt : std::move(page->next);
-        Q_EMIT seen(LetterStore::Entry::ofAll(std::move(letters)));
+        Q_EMIT seen(LetterStore::Entry::ofAll(std::move(page->letters)));
         if (!self)
             co_return;
     }
+    reader.reset();
     m_hasFailed = !whole;
     if (whole) {
         m_plan.done(what.queue, newest);
-        reading.isComplete = sawAllRows && !cursor;
+        reading.isComplete = sawAllRows && isFarEnough;
         if (reading.isComplete)
             reading.coversFrom = what.since;
         else if (sawAllRows && oldest)

@@ -5,7 +5,7 @@
 
 #include "plan/savedplan.h"
 #include "journal/journalrow.h"
-#include "journal/journaltransaction.h"
+#include "journal/journalsql.h"
 #include "journal/letterrecord.h"
 
 #include <QCoroFuture>
@@ -70,19 +70,9 @@ QCoro::Task<Result<void>> onTables(Journal &journal, std::function<void(Sql &)> 
 {
     return journal.onFile([work = std::move(work)](const QSqlDatabase &db) {
         Sql sql(db);
-        sql.run(u"CREATE TABLE IF NOT EXISTS run_notes (run INTEGER PRIMARY KEY, queues TEXT NOT NULL, "
-                "more_queues INTEGER NOT NULL, change TEXT NOT NULL, patch TEXT NOT NULL)"_s);
-        sql.run(u"CREATE TABLE IF NOT EXISTS repeat_checks (run INTEGER NOT NULL, entry INTEGER NOT NULL, "
-                "at INTEGER NOT NULL, PRIMARY KEY (run, entry)) WITHOUT ROWID"_s);
-        sql.run(u"CREATE INDEX IF NOT EXISTS single_actions ON entries(broker, id) WHERE run=0"_s);
         work(sql);
         return sql.result();
     });
-}
-
-Error journalGone()
-{
-    return {.kind = ErrorKind::Cancelled, .code = u"stopped"_s};
 }
 
 RunNote readNote(Sql &sql, const RunRecord &run)
@@ -216,11 +206,11 @@ QCoro::Task<Result<std::optional<RedriveSummary>>> latest(QPointer<Journal> jour
                                                           std::optional<RunRecord> known)
 {
     if (!journal)
-        co_return fail(journalGone());
+        co_return fail(closedError());
     const auto newest = std::make_shared<Newest>();
     auto finding = onTables(*journal, [newest, broker](Sql &sql) { *newest = findNewest(sql, broker); });
     if (const auto found = co_await finding; !found || !journal)
-        co_return fail(found ? journalGone() : found.error());
+        co_return fail(found ? closedError() : found.error());
     if (newest->run == 0)
         co_return newest->summary;
     if (!known || known->id != newest->run || known->changedAt != newest->runChangedAt
@@ -228,7 +218,7 @@ QCoro::Task<Result<std::optional<RedriveSummary>>> latest(QPointer<Journal> jour
         constexpr int begunMeanwhile = 2;
         const auto all = co_await journal->runs(newest->runsSince + begunMeanwhile);
         if (!all || !journal)
-            co_return fail(all ? journalGone() : all.error());
+            co_return fail(all ? closedError() : all.error());
         const auto run = std::ranges::find(*all, newest->run, &RunRecord::id);
         if (run == all->end())
             co_return std::optional<RedriveSummary>();
@@ -236,15 +226,13 @@ QCoro::Task<Result<std::optional<RedriveSummary>>> latest(QPointer<Journal> jour
     }
     auto reading
         = onTables(*journal, [newest, run = *known](Sql &sql) { newest->summary = summariseRun(sql, run, noLimit); });
-    if (const auto read = co_await reading; !read)
-        co_return fail(read.error());
-    co_return newest->summary;
+    co_return (co_await reading).transform([&newest] { return newest->summary; });
 }
 
 QCoro::Task<Result<std::vector<RedriveSummary>>> runs(QPointer<Journal> journal)
 {
     if (!journal)
-        co_return fail(journalGone());
+        co_return fail(closedError());
     auto found = co_await journal->runs();
     if (!found)
         co_return fail(found.error());
@@ -252,7 +240,7 @@ QCoro::Task<Result<std::vector<RedriveSummary>>> runs(QPointer<Journal> journal)
     const auto summaries = std::make_shared<std::vector<RedriveSummary>>();
     while (summaries->size() < records->size()) {
         if (!journal)
-            co_return fail(journalGone());
+            co_return fail(closedError());
         auto reading = onTables(*journal, [records, summaries](Sql &sql) {
             const size_t end = std::min(records->size(), summaries->size() + runsPerTurn);
             while (summaries->size() < end) {
@@ -272,7 +260,7 @@ QCoro::Task<Result<void>> storeNote(QPointer<Journal> journal, qint64 run, Saved
     auto noting = QtConcurrent::run(&RunNote::of, std::move(plan));
     const RunNote note = co_await qCoro(noting).takeResult();
     if (!journal || !note.change)
-        co_return fail(journalGone());
+        co_return fail(closedError());
     const QJsonDocument queues(QJsonArray::fromStringList(note.queues));
     const QVariantList values{run, QString::fromUtf8(queues.toJson(QJsonDocument::Compact)), note.mayHaveMoreQueues,
                               QString(changeNames[size_t(*note.change)]), journalrow::text(note.patch)};

@@ -31,8 +31,7 @@ struct RedriveSummary
     [[nodiscard]] RedriveId id() const { return {run.id, entry}; }
 };
 
-/*! Reads and writes summaries. Notes and check times are in tables of their own, which are created on first use and
-    which older releases ignore. Errors are those of Journal. GUI thread. */
+//! Reads and writes summaries. Errors are those of Journal. GUI thread.
 namespace redrivesummary {
 
 //! The most recent run or single redrive on \a broker. \a known saves counting a large run again.

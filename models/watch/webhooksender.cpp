@@ -24,10 +24,6 @@ bool isWorthAnother(const Result<HttpResponse> &answer)
 
 } // namespace
 
-WebhookSender::WebhookSender(QObject *parent)
-    : QObject(parent)
-{ }
-
 WebhookSender::~WebhookSender()
 {
     m_http.close(); // what waits ends here, while the members still live

@@ -23,7 +23,7 @@ public:
     static constexpr int mostTries = 3;
     static constexpr int mostAtOnce = 20;
 
-    explicit WebhookSender(QObject *parent = nullptr);
+    using QObject::QObject;
     ~WebhookSender() override;
 
     //! Tells by ended(). An address that alertwebhook::fault() refuses is not asked.

@@ -87,9 +87,8 @@ bool waitsForAReader(const AlertRule &rule, Workspace &workspace)
 {
     if (rule.kind == AlertKind::Depth || rule.kind == AlertKind::Arrivals)
         return false;
-    return std::ranges::any_of(workspace.profiles().profiles(), [&](const ConnectionProfile &profile) {
-        const Session *session = workspace.session(profile.id);
-        return session && (rule.connection.isEmpty() || rule.connection == profile.id)
+    return std::ranges::any_of(workspace.sessions(), [&](const Session *session) {
+        return (rule.connection.isEmpty() || rule.connection == session->profile().id)
             && session->info().capabilities.reading != ReadEffect::None;
     });
 }
@@ -348,13 +347,12 @@ void AlertRuleForm::offerNames()
     QSet<QString> queues;
     QSet<QString> groups;
     const auto chosen = m_connection->currentData().toString();
-    for (const auto &profile : m_workspace.profiles().profiles()) {
-        const auto *session = m_workspace.session(profile.id);
-        if (!session || (!chosen.isEmpty() && chosen != profile.id))
+    for (const Session *session : m_workspace.sessions()) {
+        if (!chosen.isEmpty() && chosen != session->profile().id)
             continue;
         for (const auto &queue : session->queues())
             queues.insert(queue.name);
-        for (const auto &group : session->groups())
+        for (const auto &group : session->catalogue().groups())
             groups.insert(group.name);
     }
     m_filling = true;

@@ -34,7 +34,7 @@ namespace alerttexts {
 [[nodiscard]] QString usualName(const AlertRule &rule);
 //! What is wrong with a rule, for the field it concerns.
 [[nodiscard]] QString fault(const AlertRule &rule, alertrules::Fault fault);
-//! How a command or webhook has failed; see AlertActions::ended().
+//! How a command or webhook has failed; see AlertWatch::told().
 [[nodiscard]] sentences::Message failure(const AlertRecord &alert, const QString &code, const QString &detail);
 //! Why rules could not be read or saved, or alerts not be kept.
 [[nodiscard]] sentences::Message ofError(const Error &error);

@@ -150,9 +150,9 @@ QString ConsumerGroupsPane::whyEmpty() const
         return tr("This broker has no consumer groups: all consumers of a queue share its messages and its DLQ.");
     if (const Permission able = can.can(Ability::ListGroups); !able)
         return tr("Consumer groups cannot be listed. %1").arg(sentences::whyNot(able.reason));
-    if (const auto &error = m_session->groupsError())
+    if (const auto &error = m_session->catalogue().groupsError())
         return tr("Consumer groups cannot be listed. %1").arg(sentences::ofError(*error).what);
-    return m_session->isReadingGroups() ? tr("Loading…") : tr("No consumer groups.");
+    return m_session->catalogue().isReadingGroups() ? tr("Loading…") : tr("No consumer groups.");
 }
 
 void ConsumerGroupsPane::reflect()

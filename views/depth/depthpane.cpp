@@ -203,10 +203,8 @@ void DepthPane::setKeeper(DepthKeeper *keeper)
 
 void DepthPane::setSession(Session *session)
 {
-    if (m_session) {
-        m_session->disconnect(this);
-        m_session->depth().disconnect(this);
-    }
+    if (m_session)
+        m_session->disconnectFrom(this);
     m_session = session;
     m_content->showAll();
     m_loader->setKeys({});

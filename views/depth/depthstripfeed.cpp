@@ -42,10 +42,8 @@ bool DepthStripFeed::eventFilter(QObject *watched, QEvent *event)
 
 void DepthStripFeed::follow()
 {
-    if (m_session) {
-        m_session->disconnect(this);
-        m_session->depth().disconnect(this);
-    }
+    if (m_session)
+        m_session->disconnectFrom(this);
     m_session = m_pane->session();
     m_selected = m_pane->keys();
     m_forecasts.clear();
@@ -130,7 +128,7 @@ std::optional<qint64> DepthStripFeed::depth() const
         return std::nullopt;
     qint64 sum = 0;
     for (const auto &[queue, group] : keys) {
-        const auto part = m_session->deadLetters(queue, group);
+        const auto part = m_session->counts().of(queue, group);
         if (!part || qAddOverflow(sum, *part, &sum))
             return std::nullopt;
     }
@@ -144,7 +142,7 @@ QStringList DepthStripFeed::trend(qint64 depth, EpochMs now)
     if (keys.size() == 1 || m_selected.isEmpty())
         entry.forecast = m_forecasts.of(m_session->depth(), keys.size() == 1 ? keys.first() : DepthKey(), now);
     for (const auto &[queue, group] : keys) {
-        const auto part = m_session->growth(queue, group);
+        const auto part = m_session->counts().growth(queue, group);
         entry.growth = entry.growth && part ? std::optional(*entry.growth + *part) : std::nullopt;
     }
     if (entry.forecast.kind == Forecast::Kind::Growing && entry.growth.value_or(0) < 0)

@@ -104,7 +104,7 @@ bool comesFirst(const OverviewConnection &one, const OverviewConnection &other)
 std::optional<qint64> depthOf(const OverviewConnection &connection, Session &session, const DepthKey &key)
 {
     if (!connection.isOld())
-        return session.deadLetters(key.first, key.second);
+        return session.counts().of(key.first, key.second);
     const DepthSeries *series = session.depth().series(key.first, key.second);
     return series != nullptr ? lastKnown(*series).depth : std::nullopt;
 }
@@ -136,7 +136,7 @@ Forecast::Kind OverviewEntry::direction() const
 
 double OverviewEntry::perHour() const
 {
-    constexpr auto windowsAnHour = double(std::chrono::hours(1) / Session::growthWindow);
+    constexpr auto windowsAnHour = double(std::chrono::hours(1) / DeadLetterCounts::growthWindow);
     return forecast.kind != Forecast::Kind::Unknown ? forecast.perHour : double(growth.value_or(0)) * windowsAnHour;
 }
 
@@ -151,19 +151,14 @@ OverviewModel::OverviewModel(Workspace &workspace, QObject *parent)
     m_minutes.setInterval(15s); // "3 min ago" is no longer true, and a reading that does not come tells nothing itself
     connect(&m_minutes, &QTimer::timeout, this, &OverviewModel::update);
     connect(&workspace.profiles(), &ProfileStore::changed, &m_soon, qOverload<>(&QTimer::start));
-    connect(&workspace, &Workspace::sessionOpened, this, &OverviewModel::watch);
     connect(&workspace, &Workspace::sessionClosing, this, [this](Session *session) {
-        session->disconnect(&m_soon);
-        session->depth().disconnect(&m_soon);
+        session->disconnectFrom(&m_soon);
         m_forecasts.erase(session->profile().id);
         m_expiries.erase(session->profile().id);
         m_past.remove(session->profile().id);
         m_soon.start(); // it is still in the workspace
     });
-    for (const ConnectionProfile &profile : workspace.profiles().profiles()) {
-        if (Session *session = workspace.session(profile.id))
-            watch(session);
-    }
+    workspace.forEachSession(this, &OverviewModel::watch);
 }
 
 void OverviewModel::watch(Session *session)
@@ -238,13 +233,13 @@ OverviewConnection OverviewModel::connectionOf(const ConnectionProfile &profile)
 
 void OverviewModel::addQueues(OverviewConnection &connection, Session &session)
 {
-    connection.isListed = session.readAt() > 0;
+    connection.isListed = session.catalogue().readAt() > 0;
     QSet<QString> names;
     for (const Queue &queue : session.queues()) {
         if (!isLiveQueue(session.info().capabilities, session.queues(), queue.name))
             names.insert(queue.name);
     }
-    if (session.readAt() == 0) { // no list of queues (yet, or for this credential): those heard of
+    if (session.catalogue().readAt() == 0) { // no list of queues (yet, or for this credential): those heard of
         for (const DepthKey &key : session.depth().keys())
             names.insert(key.first);
     }
@@ -280,7 +275,7 @@ OverviewEntry OverviewModel::entryOf(const OverviewConnection &connection, Sessi
     }
     if (connection.isOld())
         return entry;
-    entry.growth = session.growth(entry.key.first, entry.key.second);
+    entry.growth = session.counts().growth(entry.key.first, entry.key.second);
     entry.forecast = m_forecasts[connection.profileId].of(session.depth(), entry.key, m_clock());
     const auto first = m_expiries[connection.profileId].figures().first;
     if (first && *first > m_clock() && session.loader().query().queue == queue)

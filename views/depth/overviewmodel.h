@@ -26,7 +26,7 @@ struct OverviewEntry
     DepthKey key = {}; //!< with a group when it is one of its groups that there is an alert for
     std::optional<qint64> depth = std::nullopt; //!< nothing: unknown; as it was last known where the connection is old
     Forecast forecast = {};
-    std::optional<qint64> growth = std::nullopt; //!< Session::growth()
+    std::optional<qint64> growth = std::nullopt; //!< DeadLetterCounts::growth()
     bool isAlerting = false;
     //! Milliseconds until the broker drops the first letter, within ExpiryWatch::soon. Only letters tell it: known of
     //! the queue whose list is open.

@@ -19,13 +19,9 @@ OverviewPast::OverviewPast(Workspace &workspace, DepthKeeper &keeper, OverviewMo
     , m_keeper(keeper)
     , m_model(model)
 {
-    connect(&workspace, &Workspace::sessionOpened, this, &OverviewPast::watch);
     connect(&workspace, &Workspace::sessionClosing, this,
             [this](const Session *session) { m_read.remove(session->profile().id); });
-    for (const ConnectionProfile &profile : workspace.profiles().profiles()) {
-        if (Session *session = workspace.session(profile.id))
-            watch(session);
-    }
+    workspace.forEachSession(this, &OverviewPast::watch);
 }
 
 OverviewPast::~OverviewPast()

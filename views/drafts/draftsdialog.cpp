@@ -72,10 +72,8 @@ DraftsDialog::DraftsDialog(Workspace &workspace, DraftStore &store, LetterPane &
     connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, nameZone);
     connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &DraftsDialog::fill);
     connect(&letter, &LetterPane::draftsChanged, this, &DraftsDialog::fill);
-    for (const auto &profile : workspace.profiles().profiles()) {
-        if (auto *session = workspace.session(profile.id))
-            connect(&session->loader(), &LetterLoader::changed, this, &DraftsDialog::fill);
-    }
+    for (Session *session : workspace.sessions())
+        connect(&session->loader(), &LetterLoader::changed, this, &DraftsDialog::fill);
     connect(&workspace, &Workspace::sessionOpened, this, [this](Session *session) {
         connect(&session->loader(), &LetterLoader::changed, this, &DraftsDialog::fill);
         fill();

@@ -33,11 +33,7 @@ DraftsNotice::DraftsNotice(Workspace &workspace, LettersPane &letters, LetterPan
 {
     setObjectName(u"draftsNotice"_s);
     connectStore();
-    connect(&workspace, &Workspace::sessionOpened, this, &DraftsNotice::watch);
-    for (const auto &profile : workspace.profiles().profiles()) {
-        if (auto *session = workspace.session(profile.id))
-            watch(session);
-    }
+    workspace.forEachSession(this, &DraftsNotice::watch);
     connect(&letter, &LetterPane::draftsChanged, this, &DraftsNotice::mark);
     letter.setDraftStore(m_store);
 }
@@ -99,10 +95,8 @@ void DraftsNotice::mark()
         marked[entry.connection].insert(entry.letter);
     for (const auto &[connection, letter] : m_letter.drafts().ids())
         marked[connection].insert(letter);
-    for (const auto &profile : m_workspace.profiles().profiles()) {
-        if (auto *session = m_workspace.session(profile.id))
-            session->letters().setDrafts(marked.value(profile.id));
-    }
+    for (Session *session : m_workspace.sessions())
+        session->letters().setDrafts(marked.value(session->profile().id));
 }
 
 void DraftsNotice::openDialog()

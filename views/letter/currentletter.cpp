@@ -68,10 +68,8 @@ bool CurrentLetter::isBusy() const
 
 void CurrentLetter::setSession(Session *session)
 {
-    if (m_session) {
-        m_session->letters().disconnect(this);
-        m_session->loader().disconnect(this);
-    }
+    if (m_session)
+        m_session->disconnectFrom(this);
     m_session = session;
     if (!session)
         return;

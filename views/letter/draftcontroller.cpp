@@ -5,7 +5,6 @@
 
 #include "core/displaytime.h"
 #include "drafts/draftstore.h"
-#include "session/draftrule.h"
 #include "session/session.h"
 #include "views/common/visibletext.h"
 #include "views/letter/draftrecords.h"
@@ -203,7 +202,7 @@ void DraftController::scheduleSave()
 bool DraftController::mayBeSaved() const
 {
     auto *session = m_current.session();
-    return session && draftRule(*session, *m_current.listed(), m_payload.protection()) == DraftRule::Keep;
+    return session && session->policy().draftRule(*m_current.listed(), m_payload.protection()) == DraftRule::Keep;
 }
 
 void DraftController::save()
@@ -241,7 +240,7 @@ QString DraftController::warning() const
     if (!m_store || !session || !m_current.key() || !isEdited())
         return {};
     QString why;
-    switch (draftRule(*session, *m_current.listed(), m_payload.protection())) {
+    switch (session->policy().draftRule(*m_current.listed(), m_payload.protection())) {
     case DraftRule::Temporary:
         return tr("Practice drafts are discarded on exit.");
     case DraftRule::Encrypted:
@@ -493,7 +492,7 @@ void DraftController::evictEncrypted()
         letter.address.queue = entry.letter.queue;
         letter.protection = row >= 0 ? letters.at(row).protection : Protection::Plain;
         const auto shown = m_current.key() == entry.letter ? m_payload.protection() : Protection::Plain;
-        const auto rule = draftRule(*session, letter, shown);
+        const auto rule = session->policy().draftRule(letter, shown);
         if (rule == DraftRule::Encrypted || rule == DraftRule::EncryptedQueue)
             encrypted.emplace_back(entry.connection, entry.letter);
     }

@@ -20,7 +20,7 @@ class LetterNotice;
 class PayloadPanel;
 
 /*! Loads the current message into the editors and keeps what the user changes there: in memory for every message, and
-   on disk where draftRule() allows it. */
+   on disk where ActionPolicy::draftRule() allows it. */
 class DraftController : public QObject
 {
     Q_OBJECT

@@ -60,15 +60,15 @@ LetterActions::LetterActions(QObject *parent)
 {
     m_republish->setShortcuts({QKeySequence(u"Ctrl+Return"_s), QKeySequence(u"Ctrl+Enter"_s)});
     const std::pair<CurlOf, QString> forms[] = {{CurlOf::Read, tr("&Read message")},
-                                                        {CurlOf::Replay, tr("Re&play message")},
-                                                        {CurlOf::Remove, tr("&Delete message")},
-                                                        {CurlOf::Push, tr("P&ublish payload")}};
+                                                {CurlOf::Replay, tr("Re&play message")},
+                                                {CurlOf::Remove, tr("&Delete message")},
+                                                {CurlOf::Push, tr("P&ublish payload")}};
     const char *const names[]
         = {"actionCopyCurlRead", "actionCopyCurlReplay", "actionCopyCurlRemove", "actionCopyCurlPush"};
     for (size_t i = 0; i < std::size(forms); ++i) {
         auto *action = m_curlMenu->addAction(forms[i].second);
         action->setObjectName(QLatin1StringView(names[i]));
-        connect(action, &QAction::triggered, this, [this, what = int(forms[i].first)] { copyCurlNow(what); });
+        connect(action, &QAction::triggered, this, [this, what = forms[i].first] { copyCurlNow(what); });
     }
     m_copyCurl->setMenu(m_curlMenu.get());
     const std::pair<QAction *, RedriveAction> many[] = {
@@ -80,7 +80,7 @@ LetterActions::LetterActions(QObject *parent)
         });
     }
     connect(m_copyPayload, &QAction::triggered, this, &LetterActions::copyPayloadNow);
-    connect(m_copyCurl, &QAction::triggered, this, [this] { copyCurlNow(int(CurlOf::Read)); });
+    connect(m_copyCurl, &QAction::triggered, this, [this] { copyCurlNow(CurlOf::Read); });
     connect(m_copyAddress, &QAction::triggered, this, &LetterActions::copyAddressNow);
     connect(&DisplayMask::instance(), &DisplayMask::changed, this, &LetterActions::update);
     update();
@@ -143,12 +143,6 @@ void LetterActions::setState(const State &state)
     update();
 }
 
-void LetterActions::setLetter(const std::optional<DeadLetter> &letter)
-{
-    m_state.letter = letter;
-    update();
-}
-
 void LetterActions::setSeveral(bool several)
 {
     m_several = several;
@@ -177,7 +171,7 @@ void LetterActions::update()
 {
     const DeadLetter *letter = m_state.letter ? &*m_state.letter : nullptr;
     const auto ask = [&](RedriveAction action) {
-        const auto reason = m_session ? m_session->may(action, letter).reason : Reason::NothingSelected;
+        const auto reason = m_session ? m_session->policy().may(action, letter).reason : Reason::NothingSelected;
         // What cannot be done to each of several, the question says.
         return m_several && m_session && reason == Reason::NothingSelected ? Reason::None : reason;
     };
@@ -190,7 +184,7 @@ void LetterActions::update()
 
     // Of several, the question lets the destination be chosen.
     const auto elsewhere = m_several ? Reason::SelectOne
-        : m_session                  ? m_session->mayReplayElsewhere(letter).reason
+        : m_session                  ? m_session->policy().mayReplayElsewhere(letter).reason
                                      : Reason::NothingSelected;
     setReason(m_replayElsewhere, firstOf(m_state.blocked, firstOf(say(elsewhere), noBody)));
 
@@ -211,7 +205,9 @@ void LetterActions::updateCopying()
                                 : sentences::whyNot(Reason::NothingSelected);
     setReason(m_edit, none);
     setReason(m_copyAddress, none);
-    setReason(m_copyCurl, firstOf(none, m_session ? QString() : sentences::whyNot(Reason::NotProbed)));
+    const Reason noCurl = m_session && m_session->client() ? Reason::NotOfThisBroker : Reason::NotProbed;
+    setReason(m_copyCurl,
+              firstOf(none, m_session && m_session->curlExporter() ? QString() : sentences::whyNot(noCurl)));
     m_curlMenu->setEnabled(m_copyCurl->isEnabled());
     const auto masked = DisplayMask::active().isEmpty() ? QString() : masktexts::revealFirst();
     m_curlMenu->actions().constLast()->setEnabled(masked.isEmpty()); // the publish command holds payload and headers
@@ -224,7 +220,7 @@ void LetterActions::updateCopying()
 
 void LetterActions::updateOpenOutcomes()
 {
-    const auto open = m_session ? m_session->unfinished().size() : 0;
+    const auto open = m_session ? m_session->policy().unfinished().size() : 0;
     m_unfinished->setText(open == 0 ? tr("Unfinished a&ctions…")
                                     : tr("Unfinished a&ctions (%1)…").arg(QLocale().toString(open)));
     setReason(m_unfinished, open == 0 ? tr("No action on this connection has an unknown outcome.") : QString());
@@ -245,10 +241,10 @@ void LetterActions::copyPayloadNow() const
     QGuiApplication::clipboard()->setMimeData(data);
 }
 
-void LetterActions::copyCurlNow(int what) const
+void LetterActions::copyCurlNow(CurlOf what) const
 {
-    if (m_state.letter && m_session)
-        QGuiApplication::clipboard()->setText(m_session->curl(CurlOf(what), *m_state.letter));
+    if (m_state.letter && m_session && m_session->curlExporter())
+        QGuiApplication::clipboard()->setText(m_session->curlExporter()->curl(what, *m_state.letter));
 }
 
 void LetterActions::copyAddressNow() const

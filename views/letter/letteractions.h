@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "brokers/values.h"
+#include "brokers/abilities.h"
 #include "journal/verdict.h"
 
 #include <QList>
@@ -58,7 +58,6 @@ public:
         bool unresolved = false; //!< an earlier action on this letter waits to be resolved
     };
     void setState(const State &state);
-    void setLetter(const std::optional<DeadLetter> &letter);
     //! Replay, republish and delete are then for all of them: severalRequested().
     void setSeveral(bool several);
 
@@ -78,7 +77,7 @@ private:
     void updateCopying();
     void updateOpenOutcomes();
     void copyPayloadNow() const;
-    void copyCurlNow(int what) const;
+    void copyCurlNow(CurlOf what) const;
     void copyAddressNow() const;
 
     QAction *m_replay;

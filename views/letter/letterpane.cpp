@@ -415,12 +415,12 @@ void LetterPane::updateState()
     m_schema->setProtection(m_payload->protection());
     m_schema->setEditorShown(m_payload->isTextShown());
     m_actionBar->setBusy(m_current->isBusy() || m_sending->isPreparing());
-    m_actionBar->setLocked(session && session->isReadOnly());
+    m_actionBar->setLocked(session && session->writeLock().isLocked());
     m_actions->setState({.letter = m_current->shown(),
                          .blocked = m_current->isGone() ? tr("This message is no longer in the DLQ.") : QString(),
                          .republishBlocked = whyNotRepublish(),
                          .edited = m_payload->isEdited(),
-                         .unresolved = session && key && session->unresolved(*key)});
+                         .unresolved = session && key && session->policy().unresolved(*key)});
     updateDraftWarning();
     m_history->setDraft(m_drafts->editedAt());
     m_tabs->setTabText(m_masked->indexOf(m_payload), m_payload->isEdited() ? tr("&Payload •") : tr("&Payload"));
@@ -432,7 +432,7 @@ void LetterPane::updateHeaders()
     const auto *session = m_current->session();
     m_headers->setRules(session ? session->info().capabilities.headers : HeaderRules());
     auto blocked = m_current->isBusy() ? Reason::Busy : Reason::None;
-    if (session && session->isReadOnly())
+    if (session && session->writeLock().isLocked())
         blocked = Reason::ReadOnlyConnection;
     m_headers->setBlocked(sentences::whyNot(blocked));
     m_masked->setEdited(m_payload->isEdited() || m_headers->isEdited());

@@ -41,7 +41,8 @@ SendController::SendController(const CurrentLetter &current, PayloadPanel &paylo
     });
     connect(actions.resolve(), &QAction::triggered, this, [this] {
         const auto *session = m_current.session();
-        if (const auto entry = session && m_current.key() ? session->unresolved(*m_current.key()) : std::nullopt)
+        if (const auto entry
+            = session && m_current.key() ? session->policy().unresolved(*m_current.key()) : std::nullopt)
             m_flow.askToResolve(*entry);
     });
     connect(&payload, &PayloadPanel::composedChanged, this, &SendController::revalidatePayload);

@@ -13,10 +13,10 @@ SiblingGroups SiblingLookup::find(Session &session, const DeadLetter &letter)
     const auto key = letter.key();
     if (key.group.isEmpty() || !addressOf(key))
         return {};
-    const bool complete = session.listTellsSiblings(letter);
+    const bool complete = session.siblings().areKnown(letter);
     if (!complete)
         requestCensus(session, letter.address);
-    return {.groups = session.siblingGroups(key), .complete = complete};
+    return {.groups = session.siblings().groups(key), .complete = complete};
 }
 
 void SiblingLookup::requestCensus(Session &session, const Address &address)
@@ -27,15 +27,15 @@ void SiblingLookup::requestCensus(Session &session, const Address &address)
     if (!sessionSkipsIt || can.reading != ReadEffect::None || session.state() != Session::State::Ready || !query.group
         || session.loader().state() != LetterLoader::State::Complete)
         return;
-    const auto depth = session.deadLetters(address.queue);
-    const bool othersHaveNone = depth && depth == session.deadLetters(address.queue, address.group);
+    const auto depth = session.counts().of(address.queue);
+    const bool othersHaveNone = depth && depth == session.counts().of(address.queue, address.group);
     const bool requested = m_connection == session.profile().id && m_query == query && !m_nextRequest.hasExpired();
     if (othersHaveNone || requested)
         return;
     m_connection = session.profile().id;
     m_query = query;
-    m_nextRequest.setRemainingTime(Session::censusPace);
-    session.census().want(address.queue, depth);
+    m_nextRequest.setRemainingTime(SiblingIndex::censusPace);
+    session.siblings().census().want(address.queue, depth);
 }
 
 } // namespace dlo

@@ -20,7 +20,8 @@ struct SiblingGroups
 };
 
 /*! Asks a session for SiblingGroups. The session takes a census of a queue only where its safety checks need one, so
-   this requests it on the other brokers, at most once in Session::censusPace. Session::dataChanged() announces it. */
+   this requests it on the other brokers, at most once in SiblingIndex::censusPace. Session::dataChanged() announces it.
+ */
 class SiblingLookup
 {
 public:

@@ -106,7 +106,7 @@ SavedPlan TrashRepublishDialog::confirmedPlan() const
 
 void TrashRepublishDialog::updateButton()
 {
-    const Reason reason = m_session ? m_session->may(RedriveAction::Push, nullptr).reason : Reason::NotProbed;
+    const Reason reason = m_session ? m_session->policy().may(RedriveAction::Push, nullptr).reason : Reason::NotProbed;
     const QString why = reason == Reason::NothingSelected ? m_preflight->whyNot() : sentences::whyNot(reason);
     const PreflightReport *report = m_preflight->report();
     m_whyNot->setText(why);

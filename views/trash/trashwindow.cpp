@@ -398,7 +398,7 @@ QString TrashWindow::whyNotPutBack() const
     if (bytes > mostBytes)
         return tr("The selection is too large to republish at once (%1). Select fewer messages.")
             .arg(sentences::size(bytes));
-    const auto reason = session->may(RedriveAction::Push, nullptr).reason;
+    const auto reason = session->policy().may(RedriveAction::Push, nullptr).reason;
     return reason == Reason::NothingSelected ? QString() : sentences::whyNot(reason);
 }
 

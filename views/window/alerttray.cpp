@@ -48,12 +48,8 @@ AlertTray::AlertTray(AlertWatch &watch, ClosingFlow &closing, QMainWindow *windo
     connect(&watch, &AlertWatch::notify, this, &AlertTray::collect);
     connect(&closing, &ClosingFlow::trayChanged, this, &AlertTray::reflectPresence);
     auto &workspace = watch.workspace();
-    connect(&workspace, &Workspace::sessionOpened, this, &AlertTray::follow);
     connect(&workspace, &Workspace::sessionClosing, this, soon);
-    for (const auto &profile : workspace.profiles().profiles()) {
-        if (auto *session = workspace.session(profile.id))
-            follow(session);
-    }
+    workspace.forEachSession(this, &AlertTray::follow);
     window->installEventFilter(this);
     soon();
 }
@@ -119,13 +115,11 @@ void AlertTray::reflect()
 std::optional<qint64> AlertTray::total() const
 {
     std::optional<qint64> total;
-    auto &workspace = m_watch.workspace();
-    for (const auto &profile : workspace.profiles().profiles()) {
-        const auto *session = workspace.session(profile.id);
-        if (!session || session->state() != Session::State::Ready)
+    for (const Session *session : m_watch.workspace().sessions()) {
+        if (!session->isReady())
             continue;
         for (const auto &queue : session->queues()) {
-            if (const auto letters = session->deadLetters(queue.name))
+            if (const auto letters = session->counts().of(queue.name))
                 total = total.value_or(0) + *letters;
         }
     }

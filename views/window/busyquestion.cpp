@@ -22,9 +22,8 @@ BusyQuestion::BusyQuestion(Workspace &workspace, const QString &profileId, QWidg
     , m_workspace(workspace)
     , m_profileId(profileId)
 {
-    for (const ConnectionProfile &profile : workspace.profiles().profiles()) {
-        Session *session = workspace.session(profile.id);
-        if (session && (profileId.isEmpty() || profileId == profile.id))
+    for (Session *session : workspace.sessions()) {
+        if (profileId.isEmpty() || profileId == session->profile().id)
             watch(session);
     }
     connect(&workspace, &Workspace::sessionOpened, this, [this](Session *session) {

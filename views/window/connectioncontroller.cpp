@@ -59,13 +59,12 @@ ConnectionController::ConnectionController(Workspace &workspace, WindowActions &
     connect(actions.unlock, &QAction::triggered, this, &ConnectionController::askUnlock);
     connect(actions.lock, &QAction::triggered, this, [this] {
         if (Session *session = m_workspace.current())
-            session->lock();
+            session->writeLock().lock();
     });
     connect(&workspace, &Workspace::secretNeeded, this, &ConnectionController::noteSecretNeeded);
     connect(&workspace, &Workspace::secretNotKept, this,
             [this](const QString &, const Error &error) { Q_EMIT failed(error); });
     connect(&workspace, &Workspace::accountNotBound, this, &ConnectionController::failed);
-    connect(&workspace, &Workspace::sessionOpened, this, &ConnectionController::watch);
     connect(&workspace, &Workspace::currentChanged, this, &ConnectionController::reflect);
     // Later, when the window shows it.
     connect(&workspace, &Workspace::currentChanged, this, &ConnectionController::askNextSecret, Qt::QueuedConnection);
@@ -73,10 +72,7 @@ ConnectionController::ConnectionController(Workspace &workspace, WindowActions &
             [this](const Session *session) { forgetSecretNeeded(session->profile().id); });
     connect(&workspace, &Workspace::sessionClosing, this, &ConnectionController::reflect, Qt::QueuedConnection);
     connect(&workspace.profiles(), &ProfileStore::changed, this, &ConnectionController::reflect);
-    for (const ConnectionProfile &profile : workspace.profiles().profiles()) {
-        if (Session *session = workspace.session(profile.id))
-            watch(session);
-    }
+    workspace.forEachSession(this, &ConnectionController::watch);
     reflect();
 }
 
@@ -116,8 +112,9 @@ void ConnectionController::reflect()
             action, profile ? unless(!profile->temporary, tr("This connection is temporary.")) : noneSelected);
     WindowActions::permit(m_actions.refresh, unless(current != nullptr, noneOpen));
     WindowActions::permit(m_actions.unlock,
-                          current ? unless(current->isReadOnly(), tr("This connection is not locked.")) : noneOpen);
-    const bool unlocked = current && !current->isReadOnly() && current->unlockedFor().count() > 0;
+                          current ? unless(current->writeLock().isLocked(), tr("This connection is not locked."))
+                                  : noneOpen);
+    const bool unlocked = current && !current->writeLock().isLocked() && current->writeLock().unlockedFor().count() > 0;
     WindowActions::permit(m_actions.lock,
                           current ? unless(unlocked, tr("This connection has not been unlocked.")) : noneOpen);
 }
@@ -319,7 +316,7 @@ void ConnectionController::askSecret(const QString &profileId, const std::option
 void ConnectionController::askUnlock()
 {
     Session *session = m_workspace.current();
-    if (!session || !session->isReadOnly())
+    if (!session || !session->writeLock().isLocked())
         return;
     auto *dialog = new UnlockDialog(session, m_window); // deletes itself
     dialog->open();

@@ -70,11 +70,8 @@ QWidget *ConsumerGroupsFlow::pane() const
 void ConsumerGroupsFlow::setSession(Session *session)
 {
     dropRequest();
-    if (m_session) {
-        m_session->disconnect(this);
-        m_session->loader().disconnect(this);
-        m_session->depth().disconnect(this);
-    }
+    if (m_session)
+        m_session->disconnectFrom(this);
     m_session = session;
     if (session) {
         for (const auto changed : {&Session::stateChanged, &Session::dataChanged, &Session::permissionsChanged})
@@ -111,15 +108,16 @@ QString ConsumerGroupsFlow::whyNot(Kind kind, const QString &queue, const QStrin
         return tr("Select a queue or consumer group first.");
     if (m_session->isUnreachable() && kind != Kind::ShowMessages)
         return tr("The broker is offline.");
-    const QString listed = m_session->listedFor(queue);
+    const QString listed = m_session->catalogue().listedFor(queue);
     Reason reason = Reason::None;
     if (kind == Kind::Replay || kind == Kind::Republish)
-        reason
-            = m_session->may(kind == Kind::Replay ? RedriveAction::Replay : RedriveAction::Republish, nullptr).reason;
+        reason = m_session->policy()
+                     .may(kind == Kind::Replay ? RedriveAction::Replay : RedriveAction::Republish, nullptr)
+                     .reason;
     if (kind != Kind::Purge && (reason == Reason::None || reason == Reason::NothingSelected))
         reason = m_session->info().capabilities.can(Ability::ListLetters).reason;
     QString why = kind == Kind::Purge ? PurgeDialog::whyNot(*m_session, listed, group) : sentences::whyNot(reason);
-    if (why.isEmpty() && kind != Kind::ShowMessages && m_session->deadLetters(listed, group) == 0)
+    if (why.isEmpty() && kind != Kind::ShowMessages && m_session->counts().of(listed, group) == 0)
         why = tr("There are no dead letters.");
     return why;
 }
@@ -129,7 +127,7 @@ void ConsumerGroupsFlow::request(Kind kind, const QString &queue, const QString 
     dropRequest();
     if (const QString why = whyNot(kind, queue, group); !why.isEmpty())
         return refuse(why);
-    const LetterQuery query{.queue = m_session->listedFor(queue),
+    const LetterQuery query{.queue = m_session->catalogue().listedFor(queue),
                             .group = group.isEmpty() ? std::nullopt : std::optional(group)};
     LetterLoader &loader = m_session->loader();
     const bool wasListed = loader.query() == query;

@@ -3,7 +3,7 @@
 
 #include "views/window/fixflow.h"
 
-#include "session/draftrule.h"
+#include "session/session.h"
 #include "session/workspace.h"
 #include "views/common/icons.h"
 #include "views/common/sentences.h"
@@ -100,11 +100,8 @@ void FixFlow::setSession(Session *session)
 {
     if (m_session == session && session)
         return;
-    if (m_session) {
-        m_session->disconnect(this);
-        m_session->loader().disconnect(this);
-        m_session->letters().disconnect(this);
-    }
+    if (m_session)
+        m_session->disconnectFrom(this);
     m_session = session;
     m_editInRun.reset();
     forgetOffers();
@@ -167,7 +164,8 @@ void FixFlow::onActed(const Verdict &verdict)
 //! A fix may reach the disk only where a draft of its message could.
 MessageEdit FixFlow::marked(MessageEdit edit) const
 {
-    const DraftRule rule = m_session ? draftRule(*m_session, edit.letter, edit.letter.protection) : DraftRule::NotKnown;
+    const DraftRule rule
+        = m_session ? m_session->policy().draftRule(edit.letter, edit.letter.protection) : DraftRule::NotKnown;
     if (edit.letter.protection != Protection::Plain || (rule != DraftRule::Keep && rule != DraftRule::Temporary))
         edit.payload.decrypted = true;
     return edit;
@@ -227,7 +225,7 @@ QString FixFlow::whyNot() const
 {
     if (!m_session || !m_offer || m_offer->matching == 0)
         return tr("Edit a message that has the same failure cause as others.");
-    const Reason reason = m_session->may(RedriveAction::Republish, nullptr).reason;
+    const Reason reason = m_session->policy().may(RedriveAction::Republish, nullptr).reason;
     return reason == Reason::NothingSelected ? QString() : sentences::whyNot(reason);
 }
 

@@ -50,11 +50,8 @@ GroupsFlow::~GroupsFlow() = default;
 
 void GroupsFlow::follow(Session *session)
 {
-    if (m_session) {
-        m_session->disconnect(this);
-        m_session->letters().disconnect(this);
-        m_session->loader().disconnect(this);
-    }
+    if (m_session)
+        m_session->disconnectFrom(this);
     m_session = session;
     m_commonClause.clear();
     m_then = GroupsPane::Then::Nothing;
@@ -117,7 +114,7 @@ void GroupsFlow::reflectPermissions()
 {
     m_pane.setRestrictions([this](RedriveAction action) {
         // What cannot be done to single messages, the review says.
-        const Reason reason = m_session ? m_session->may(action, nullptr).reason : Reason::NotProbed;
+        const Reason reason = m_session ? m_session->policy().may(action, nullptr).reason : Reason::NotProbed;
         return reason == Reason::NothingSelected ? QString() : sentences::whyNot(reason);
     });
 }

@@ -378,7 +378,7 @@ void MainWindow::showStartPage()
 void MainWindow::showSession(Session *session)
 {
     if (session)
-        session->setKeySource([keys = QPointer(m_keys)] { return DecryptionKeys::values(keys); });
+        session->runs().setKeySource([keys = QPointer(m_keys)] { return DecryptionKeys::values(keys); });
     m_band->setSession(session);
     m_letters->setSession(session);
     m_many->setSession(session);

@@ -27,10 +27,8 @@ void PayloadCacheLimit::applyTo(Session *session) const
 
 void PayloadCacheLimit::applyToAll() const
 {
-    for (const ConnectionProfile &profile : m_workspace.profiles().profiles()) {
-        if (Session *open = m_workspace.session(profile.id))
-            applyTo(open);
-    }
+    for (Session *open : m_workspace.sessions())
+        applyTo(open);
 }
 
 } // namespace dlo

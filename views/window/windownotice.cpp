@@ -68,7 +68,7 @@ void WindowNotice::setSession(Session *session)
 void WindowNotice::tell()
 {
     // Only what was there at the beginning: of an action of today the letter's own pane tells.
-    const auto entries = m_session ? m_session->unfinished() : QList<JournalEntry>();
+    const auto entries = m_session ? m_session->policy().unfinished() : QList<JournalEntry>();
     const auto open = std::ranges::count_if(entries, [this](const auto &entry) { return entry.at <= m_since; });
     const int runs = m_session ? m_runs.interruptedRuns() : 0;
     if (open == 0 && runs == 0) {

@@ -44,7 +44,7 @@ protected:
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
     }
 
-    void makeSession(std::chrono::milliseconds unlockFor = Session::unlockTime)
+    void makeSession(std::chrono::milliseconds unlockFor = WriteLock::unlockTime)
     {
         m_session = std::make_unique<Session>(m_profile, *m_journal, &m_pool, nullptr, unlockFor);
     }
@@ -67,7 +67,7 @@ protected:
         [&] {
             QTRY_COMPARE(m_session->state(), Session::State::Ready);
             QTRY_COMPARE(m_session->queues().size(), size_t(2));
-            QTRY_COMPARE(m_session->groups().size(), size_t(1));
+            QTRY_COMPARE(m_session->catalogue().groups().size(), size_t(1));
             QTRY_COMPARE(m_session->letters().rowCount(), 2);
         }();
         return opened;

@@ -136,7 +136,7 @@ private Q_SLOTS:
         sample();
         QCOMPARE(m_broker->groupLists.count(), before);
         m_model->setPolling(true);
-        QTRY_VERIFY(!m_session->isReadingGroups());
+        QTRY_VERIFY(!m_session->catalogue().isReadingGroups());
         m_groups[1].members = 100;
         m_broker->setGroups(m_groups);
         sample();

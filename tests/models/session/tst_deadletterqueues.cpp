@@ -27,7 +27,7 @@ class DeadLetterQueuesTest : public QObject, protected sessions::SessionFixture
     RedriveRunner *republish(std::vector<DeadLetter> letters, const RedrivePace &pace = {})
     {
         auto *run
-            = m_session->makeRun({.action = RedriveAction::Republish, .letters = std::move(letters), .pace = pace});
+            = m_session->runs().make({.action = RedriveAction::Republish, .letters = std::move(letters), .pace = pace});
         run->start();
         using State = RedriveRunner::State;
         [&] { QTRY_VERIFY_WITH_TIMEOUT(run->state() == State::Finished || run->state() == State::Paused, 40'000); }();
@@ -43,10 +43,10 @@ private Q_SLOTS:
     {
         StubbedSqs sqs(1);
         connectTo(std::move(sqs.client));
-        QCOMPARE(m_session->listedFor(u"orders"_s), u"orders-dlq"_s);
-        QVERIFY(m_session->mayPurge(u"orders-dlq"_s));
-        QCOMPARE(m_session->mayPurge(u"orders"_s).reason, Reason::LiveQueue);
-        QCOMPARE(m_session->mayMoveAll(u"orders"_s).reason, Reason::LiveQueue);
+        QCOMPARE(m_session->catalogue().listedFor(u"orders"_s), u"orders-dlq"_s);
+        QVERIFY(m_session->policy().mayPurge(u"orders-dlq"_s));
+        QCOMPARE(m_session->policy().mayPurge(u"orders"_s).reason, Reason::LiveQueue);
+        QCOMPARE(m_session->policy().mayMoveAll(u"orders"_s).reason, Reason::LiveQueue);
         m_session->loader().load({.queue = u"orders"_s});
         QCOMPARE(m_session->loader().held(), LetterLoader::Held::Live);
         m_session->loader().readAllTheSame();
@@ -104,9 +104,10 @@ private Q_SLOTS:
     {
         EzghPractice ezgh({.letters = 8, .options = everythingConfirmed});
         const auto letters = ezgh.all(QString::fromLatin1(practice::ezghnames::dead));
-        QVERIFY(await(ezgh.client->remove(letters.at(1))));
+        const auto lease = ezgh.client->lease();
+        QVERIFY(await(lease->settle(letters.at(1))));
         ezgh.pass(19s);
-        QVERIFY(await(ezgh.client->remove(letters.at(2))));
+        QVERIFY(await(lease->settle(letters.at(2))));
         QVERIFY(ezgh.waitedFor() >= 1s);
         QCOMPARE(ezgh.lying(practice::ezghnames::dead).size(), letters.size() - 2);
     }
@@ -127,7 +128,7 @@ private Q_SLOTS:
         sqs.stub.add(u"last"_s);
         sqs.stub.add(u"orders-dlq"_s, u"last"_s);
         sqs.stub.put(u"orders-dlq"_s, u"m"_s, u"{}"_s);
-        QVERIFY(!await(sqs.client->remove(StubbedSqs::letter(u"m"_s))));
+        QVERIFY(!await(sqs.client->lease()->settle(StubbedSqs::letter(u"m"_s))));
         QCOMPARE(sqs.stub.count(u"ReceiveMessage"_s), 0);
         const auto letters = sqs.all({.queue = u"orders-dlq"_s, .whateverItDoes = true})->letters;
         connectTo(std::move(sqs.client));
@@ -157,7 +158,8 @@ private Q_SLOTS:
     {
         StubbedSqs sqs(5);
         sqs.client->setPatience({.poll = 0s, .linger = 1h});
-        QVERIFY(await(sqs.client->remove(StubbedSqs::letter(u"m-0"_s))));
+        const auto lease = sqs.client->lease();
+        QVERIFY(await(lease->settle(StubbedSqs::letter(u"m-0"_s))));
         QCOMPARE(sqs.stub.hidden(u"orders-dlq"_s), 4);
         const auto giving = sqs.client->giveBack();
         QTRY_VERIFY(giving.isReady());
@@ -218,7 +220,7 @@ private Q_SLOTS:
         auto letters = ezgh.all(QString::fromLatin1(practice::ezghnames::dead));
         std::erase_if(letters, [](const DeadLetter &letter) { return letter.state != LetterState::Visible; });
         QVERIFY(letters.size() > 600);
-        QVERIFY(await(ezgh.client->remove(letters.back())));
+        QVERIFY(await(ezgh.client->lease()->settle(letters.back())));
     }
 
     void aRunReceivesEachOnceAndBeforeItIsSent()
@@ -263,7 +265,7 @@ private Q_SLOTS:
             await(m_session->redriver().execute(RedriveRequest::republish(letter, "{}", letter.home(), true))).outcome,
             "outcome");
         QTRY_COMPARE(sqs.stub.hidden(u"orders-dlq"_s), 0);
-        QCOMPARE(await(client.remove(letter))->status, RemoveStatus::Removed);
+        QCOMPARE(await(client.lease()->settle(letter))->status, RemoveStatus::Removed);
     }
 
     void whoMayNotDeleteDoesNotCopyTheQueue()
@@ -302,8 +304,8 @@ private Q_SLOTS:
         QCOMPARE(
             await(m_session->redriver().execute(RedriveRequest::republish(letter, "{}", letter.home(), true))).outcome,
             Outcome::SentNotRemoved);
-        QTRY_COMPARE(m_session->unfinished().size(), 1);
-        QVERIFY(await(m_session->redriver().resolve(m_session->unfinished().front())).removed);
+        QTRY_COMPARE(m_session->policy().unfinished().size(), 1);
+        QVERIFY(await(m_session->redriver().resolve(m_session->policy().unfinished().front())).removed);
         QCOMPARE(sqs.stub.queue(u"orders-dlq"_s).messages.back().received, 1);
     }
 
@@ -323,10 +325,10 @@ private Q_SLOTS:
         RedrivePlan plan{.action = RedriveAction::Republish, .letters = sqs.all()->letters};
         plan.to = Destination{queue, {}};
         connectTo(std::move(sqs.client));
-        auto *dry = m_session->makePreflight(plan, m_session.get());
+        auto *dry = m_session->runs().makePreflight(plan, m_session.get());
         dry->start();
         QTRY_COMPARE(dry->counts().of(RowState::Refused), 1);
-        auto *run = m_session->makeRun(plan);
+        auto *run = m_session->runs().make(plan);
         run->start();
         QTRY_COMPARE(run->counts().of(RowState::Refused), 1);
         QCOMPARE(codeName(dry->row(0)), codeName(run->row(0)));
@@ -344,13 +346,14 @@ private Q_SLOTS:
     {
         EzghPractice ezgh({.letters = 8, .options = everythingConfirmed});
         const auto letter = ezgh.all(QString::fromLatin1(practice::ezghnames::dead)).at(1);
-        QVERIFY(await(ezgh.client->reserve(letter)).value_or(false));
+        const auto lease = ezgh.client->lease();
+        QVERIFY(await(lease->reserve(letter)) == Reservation::Held);
         ezgh.pass(15s);
         ezgh.client->setClock({.wait = [&](std::chrono::milliseconds time) {
             ezgh.pass(time - time / 20); // as Qt::CoarseTimer may
             return []() -> QCoro::Task<bool> { co_return true; }();
         }});
-        QVERIFY(await(ezgh.client->remove(letter)));
+        QVERIFY(await(lease->settle(letter)));
     }
 };
 

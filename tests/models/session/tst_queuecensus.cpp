@@ -73,7 +73,7 @@ private:
             return std::vector<DepthReading>{{.queue = u"emails"_s, .depth = 0},
                                              {.queue = u"orders"_s, .depth = qint64(there->lettersThere().size())}};
         });
-        m_session->census().setDelay(std::chrono::milliseconds(0));
+        m_session->siblings().census().setDelay(std::chrono::milliseconds(0));
         m_session->loader().load(oneGroup);
         open(std::move(broker));
         return there;
@@ -187,8 +187,8 @@ void QueueCensusTest::siblingsAreKnownBesideAListOfOneGroup()
 {
     openOneGroup();
     QCOMPARE(m_session->letters().total(), 2);
-    QTRY_VERIFY(m_session->listTellsSiblings(sampleLetter(1)));
-    QCOMPARE(m_session->siblingGroups(sampleLetter(1).key()), QStringList{u"audit"_s});
+    QTRY_VERIFY(m_session->siblings().areKnown(sampleLetter(1)));
+    QCOMPARE(m_session->siblings().groups(sampleLetter(1).key()), QStringList{u"audit"_s});
     // In Activity, as every call is: by Broker::exchanged(), which a fake has no part in.
     const Verdict verdict = await(m_session->redriver().execute(RedriveRequest::remove(sampleLetter(1), {})));
     QCOMPARE(verdict.outcome, Outcome::Done);
@@ -202,7 +202,7 @@ void QueueCensusTest::noCensusWhereItTellsNothing()
     auto info = broker->info();
     info.capabilities.removal = RemovalReach::RowOnly;
     broker->setInfo(info);
-    m_session->census().setDelay(std::chrono::milliseconds(0));
+    m_session->siblings().census().setDelay(std::chrono::milliseconds(0));
     m_session->loader().load(oneGroup);
     FakeBroker *there = open(std::move(broker));
     QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Complete);
@@ -216,8 +216,8 @@ void QueueCensusTest::noCensusWhereItTellsNothing()
 void QueueCensusTest::countsComeBackAfterARepair()
 {
     FakeBroker *broker = openOneGroup();
-    QTRY_COMPARE(m_session->deadLetters(u"orders"_s, u"billing"_s), 2);
-    QTRY_COMPARE(m_session->deadLetters(u"orders"_s, u"audit"_s), 2);
+    QTRY_COMPARE(m_session->counts().of(u"orders"_s, u"billing"_s), 2);
+    QTRY_COMPARE(m_session->counts().of(u"orders"_s, u"audit"_s), 2);
     broker->removes.answerWith([broker](const DeadLetter &) {
         broker->setLetters(pairOf(2)); // the sibling went too
         return RemoveReceipt{.status = RemoveStatus::Removed};
@@ -226,21 +226,21 @@ void QueueCensusTest::countsComeBackAfterARepair()
                        RedriveRequest::republish(sampleLetter(1), "{}", {u"orders"_s, u"1"_s}, true)))
                  .outcome,
              Outcome::Done);
-    QTRY_COMPARE(m_session->deadLetters(u"orders"_s), 2);
-    QTRY_COMPARE(m_session->deadLetters(u"orders"_s, u"billing"_s), 1);
-    QTRY_COMPARE(m_session->deadLetters(u"orders"_s, u"audit"_s), 1);
+    QTRY_COMPARE(m_session->counts().of(u"orders"_s), 2);
+    QTRY_COMPARE(m_session->counts().of(u"orders"_s, u"billing"_s), 1);
+    QTRY_COMPARE(m_session->counts().of(u"orders"_s, u"audit"_s), 1);
 }
 
 void QueueCensusTest::aChangedDepthIsCountedAgain()
 {
     FakeBroker *broker = openOneGroup();
-    QTRY_COMPARE(m_session->deadLetters(u"orders"_s, u"audit"_s), 2);
+    QTRY_COMPARE(m_session->counts().of(u"orders"_s, u"audit"_s), 2);
     const int before = readingsOf(*broker, wholeQueue);
     std::vector<DeadLetter> letters = broker->lettersThere();
     letters.push_back(sampleLetter(9, u"orders"_s, u"audit"_s));
     broker->setLetters(letters);
     m_session->depth().sampleNow();
-    QTRY_COMPARE(m_session->deadLetters(u"orders"_s, u"audit"_s), 3);
+    QTRY_COMPARE(m_session->counts().of(u"orders"_s, u"audit"_s), 3);
     QCOMPARE(readingsOf(*broker, wholeQueue), before + 1);
     // A queue in which much happens is not read all the time.
     letters.push_back(sampleLetter(10, u"orders"_s, u"audit"_s));
@@ -250,23 +250,23 @@ void QueueCensusTest::aChangedDepthIsCountedAgain()
     QTRY_VERIFY(sampled.count() > 0);
     QCoreApplication::processEvents();
     QCOMPARE(readingsOf(*broker, wholeQueue), before + 1);
-    QVERIFY(!m_session->listTellsSiblings(sampleLetter(1))); // it does not fit any more
+    QVERIFY(!m_session->siblings().areKnown(sampleLetter(1))); // it does not fit any more
     letters.pop_back();
     broker->setLetters(letters);
     QSignalSpy changed(m_session.get(), &Session::dataChanged);
     m_session->depth().sampleNow();
-    QTRY_VERIFY(m_session->listTellsSiblings(sampleLetter(1))); // and does again
+    QTRY_VERIFY(m_session->siblings().areKnown(sampleLetter(1))); // and does again
     QVERIFY(changed.count() > 0);
 }
 
 void QueueCensusTest::anotherListEndsIt()
 {
     FakeBroker *broker = openOneGroup();
-    QTRY_VERIFY(m_session->listTellsSiblings(sampleLetter(1)));
+    QTRY_VERIFY(m_session->siblings().areKnown(sampleLetter(1)));
     m_session->loader().load({.queue = u"emails"_s});
     QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Complete);
-    QVERIFY(!m_session->listTellsSiblings(sampleLetter(1)));
-    QVERIFY(m_session->census().queues().isEmpty());
+    QVERIFY(!m_session->siblings().areKnown(sampleLetter(1)));
+    QVERIFY(m_session->siblings().census().queues().isEmpty());
     m_session->close();
     QVERIFY(broker->isClosed());
 }
@@ -285,22 +285,23 @@ void QueueCensusTest::newLettersAreTold()
     sample();
     broker->setLetters({sampleLetter(3), sampleLetter(2), sampleLetter(1)});
     sample();
-    QCOMPARE(m_session->newLetters(), 0); // nobody did anything: what grows is in the tree and in the chart
+    QCOMPARE(m_session->listUpdater().newLetters(),
+             0); // nobody did anything: what grows is in the tree and in the chart
     m_session->refresh();
     QTRY_COMPARE(m_session->letters().total(), 3);
     QCOMPARE(await(m_session->redriver().execute(RedriveRequest::replay(sampleLetter(1), std::nullopt))).outcome,
              Outcome::Done);
     QTRY_COMPARE(m_session->letters().total(), 2);
     sample();
-    QCOMPARE(m_session->newLetters(), 0);
+    QCOMPARE(m_session->listUpdater().newLetters(), 0);
     broker->setLetters({sampleLetter(4), sampleLetter(3), sampleLetter(2)}); // died again
     QSignalSpy changed(m_session.get(), &Session::dataChanged);
     sample();
-    QCOMPARE(m_session->newLetters(), 1);
+    QCOMPARE(m_session->listUpdater().newLetters(), 1);
     QVERIFY(changed.count() > 0);
     m_session->refresh();
     QTRY_COMPARE(m_session->letters().total(), 3);
-    QCOMPARE(m_session->newLetters(), 0);
+    QCOMPARE(m_session->listUpdater().newLetters(), 0);
 }
 
 QTEST_GUILESS_MAIN(QueueCensusTest)

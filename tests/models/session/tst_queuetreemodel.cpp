@@ -92,7 +92,7 @@ FakeBroker *QueueTreeModelTest::open(std::vector<Queue> queues, std::vector<Cons
     Session *session = m_workspace->session(u"1"_s);
     session->open(std::unique_ptr<Broker>(std::move(broker)));
     [&] {
-        QTRY_VERIFY(session->readAt() > 0);
+        QTRY_VERIFY(session->catalogue().readAt() > 0);
         QTRY_COMPARE(opened->groupLists.waiting() + opened->depths.waiting() + opened->queueLists.waiting(), 0);
     }();
     return opened;

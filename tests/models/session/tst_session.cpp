@@ -41,12 +41,12 @@ void SessionTest::opens()
     QCOMPARE(m_session->state(), Session::State::Closed);
     m_session->open(std::unique_ptr<Broker>(made()));
     QCOMPARE(m_session->state(), Session::State::Connecting);
-    QCOMPARE(m_session->may(RedriveAction::Replay, nullptr).reason, Reason::NotProbed);
+    QCOMPARE(m_session->policy().may(RedriveAction::Replay, nullptr).reason, Reason::NotProbed);
     QTRY_COMPARE(m_session->state(), Session::State::Ready);
     QCOMPARE(m_session->info().generation, u"1.6"_s);
     QTRY_COMPARE(m_session->queues().size(), size_t(2)); // the one without dead letters too
     QTRY_COMPARE(m_session->letters().rowCount(), 2);
-    QVERIFY(m_session->readAt() > 0);
+    QVERIFY(m_session->catalogue().readAt() > 0);
     QVERIFY(!m_session->error());
     QVERIFY(states.count() >= 2);
     m_session->close();
@@ -79,7 +79,7 @@ void SessionTest::probeFails()
     m_session->open(std::unique_ptr<Broker>(std::move(broker)));
     QTRY_COMPARE(m_session->state(), Session::State::Failed);
     QCOMPARE(m_session->error()->kind, ErrorKind::Network);
-    QCOMPARE(m_session->may(RedriveAction::Remove, nullptr).reason, Reason::NotProbed);
+    QCOMPARE(m_session->policy().may(RedriveAction::Remove, nullptr).reason, Reason::NotProbed);
     m_session->refresh(); // tries again
     QTRY_COMPARE(m_session->state(), Session::State::Ready);
     QVERIFY(!m_session->error());
@@ -92,7 +92,7 @@ void SessionTest::oneListFailsTheOthersStay()
     broker->setGroups({{.name = u"billing"_s, .queue = u"orders"_s}, {.name = u"audit"_s, .queue = u"orders"_s}});
     broker->setLetters({sampleLetter(3), sampleLetter(2), sampleLetter(1)});
     m_session->refresh();
-    QTRY_COMPARE(m_session->groups().size(), size_t(2));
+    QTRY_COMPARE(m_session->catalogue().groups().size(), size_t(2));
     QTRY_COMPARE(m_session->letters().rowCount(), 3);
     QTRY_VERIFY(m_session->error());
     QCOMPARE(m_session->queues().size(), size_t(2)); // what was read stays
@@ -217,14 +217,14 @@ void SessionTest::reopenWaitsForActions()
 void SessionTest::goneLetterLeavesTheTable()
 {
     FakeBroker *broker = open();
-    QTRY_COMPARE(m_session->deadLetters(u"orders"_s), std::optional<qint64>(2));
+    QTRY_COMPARE(m_session->counts().of(u"orders"_s), std::optional<qint64>(2));
     QCOMPARE(await(m_session->redriver().execute(
                        RedriveRequest::republish(sampleLetter(1), "{}", {u"orders"_s, u"1"_s}, true)))
                  .outcome,
              Outcome::Done);
     QCOMPARE(m_session->letters().rowOf(sampleLetter(1).key()), -1);
     QCOMPARE(m_session->letters().total(), 1);
-    QTRY_COMPARE(m_session->deadLetters(u"orders"_s), std::optional<qint64>(1)); // counted again by itself
+    QTRY_COMPARE(m_session->counts().of(u"orders"_s), std::optional<qint64>(1)); // counted again by itself
     // Somebody else was quicker.
     broker->setLetters({});
     QCOMPARE(await(m_session->redriver().execute(RedriveRequest::replay(sampleLetter(2), std::nullopt))).outcome,
@@ -247,11 +247,11 @@ void SessionTest::figures()
     auto broker = made();
     broker->setQueues({{.name = u"emails"_s, .deadLetters = 7}, {.name = u"orders"_s, .deadLetters = 99}});
     open(std::move(broker));
-    QTRY_COMPARE(m_session->deadLetters(u"orders"_s), std::optional<qint64>(2)); // sampled: newer than the list
-    QCOMPARE(m_session->deadLetters(u"orders"_s, u"billing"_s), std::optional<qint64>(2));
-    QCOMPARE(m_session->deadLetters(u"emails"_s), std::optional<qint64>(7));
-    QCOMPARE(m_session->deadLetters(u"none"_s), std::nullopt);
-    QCOMPARE(m_session->growth(u"emails"_s), std::nullopt);
+    QTRY_COMPARE(m_session->counts().of(u"orders"_s), std::optional<qint64>(2)); // sampled: newer than the list
+    QCOMPARE(m_session->counts().of(u"orders"_s, u"billing"_s), std::optional<qint64>(2));
+    QCOMPARE(m_session->counts().of(u"emails"_s), std::optional<qint64>(7));
+    QCOMPARE(m_session->counts().of(u"none"_s), std::nullopt);
+    QCOMPARE(m_session->counts().growth(u"emails"_s), std::nullopt);
 }
 
 void SessionTest::anotherProfile()
@@ -261,9 +261,9 @@ void SessionTest::anotherProfile()
     production.environment = Environment::Production;
     production.name = u"live"_s;
     m_session->setProfile(production);
-    QVERIFY(m_session->isReadOnly());
-    QVERIFY(!m_session->unlock(u"payments"_s));
-    QVERIFY(m_session->unlock(u"live"_s));
+    QVERIFY(m_session->writeLock().isLocked());
+    QVERIFY(!m_session->writeLock().unlock(u"payments"_s));
+    QVERIFY(m_session->writeLock().unlock(u"live"_s));
 }
 
 QTEST_GUILESS_MAIN(SessionTest)

@@ -83,21 +83,22 @@ void SessionRulesTest::permissions()
         m_session->redriver().execute(RedriveRequest::replay(letter, std::nullopt));
     }
     const DeadLetter *selected = situation.contains("nothing"_L1) ? nullptr : &letter;
-    QTEST(m_session->may(RedriveAction::Replay, selected).reason, "replay");
-    QTEST(m_session->may(RedriveAction::Republish, selected).reason, "republish");
-    QTEST(m_session->may(RedriveAction::Remove, selected).reason, "remove");
+    QTEST(m_session->policy().may(RedriveAction::Replay, selected).reason, "replay");
+    QTEST(m_session->policy().may(RedriveAction::Republish, selected).reason, "republish");
+    QTEST(m_session->policy().may(RedriveAction::Remove, selected).reason, "remove");
 }
 
 //! Not beside anything else on this connection: what is under way would be of a letter that goes.
 void SessionRulesTest::purge()
 {
-    const auto reason = [this](const QString &group = {}) { return m_session->mayPurge(u"orders"_s, group).reason; };
+    const auto reason
+        = [this](const QString &group = {}) { return m_session->policy().mayPurge(u"orders"_s, group).reason; };
     QCOMPARE(reason(), Reason::NotProbed);
     FakeBroker *broker = open();
     QCOMPARE(reason(), Reason::None);
-    QCOMPARE(m_session->mayPurge({}).reason, Reason::NothingSelected);
+    QCOMPARE(m_session->policy().mayPurge({}).reason, Reason::NothingSelected);
     const DeadLetter letter = sampleLetter(1);
-    QCOMPARE(m_session->may(RedriveAction::Purge, &letter).reason, Reason::None);
+    QCOMPARE(m_session->policy().may(RedriveAction::Purge, &letter).reason, Reason::None);
 
     broker->replays.hold();
     broker->replays.failNext(timeout);
@@ -109,14 +110,14 @@ void SessionRulesTest::purge()
     QTRY_COMPARE(reason(), Reason::UnknownOutcome);
     QCOMPARE(reason(u"billing"_s), Reason::UnknownOutcome);
     QCOMPARE(reason(u"audit"_s), Reason::None);
-    QCOMPARE(m_session->mayPurge(u"emails"_s).reason, Reason::None);
-    await(m_session->redriver().settle(*m_session->unresolved(letter.key()), false));
+    QCOMPARE(m_session->policy().mayPurge(u"emails"_s).reason, Reason::None);
+    await(m_session->redriver().settle(*m_session->policy().unresolved(letter.key()), false));
     QTRY_COMPARE(reason(), Reason::None);
 
-    auto *run = m_session->makeRun({.letters = {letter}});
+    auto *run = m_session->runs().make({.letters = {letter}});
     run->startAt(QDateTime::currentMSecsSinceEpoch() + 3'600'000);
     QVERIFY(!m_session->isBusy());
-    QCOMPARE(m_session->openRuns().size(), size_t(1));
+    QCOMPARE(m_session->runs().open().size(), size_t(1));
     QCOMPARE(reason(), Reason::Busy);
     run->cancel();
     QCOMPARE(reason(), Reason::None);
@@ -150,35 +151,35 @@ void SessionRulesTest::lockedProduction()
     makeSession();
     open();
     const DeadLetter letter = sampleLetter(1);
-    const auto reason = [&] { return m_session->may(RedriveAction::Remove, &letter).reason; };
-    QCOMPARE(m_session->isReadOnly(), locked);
+    const auto reason = [&] { return m_session->policy().may(RedriveAction::Remove, &letter).reason; };
+    QCOMPARE(m_session->writeLock().isLocked(), locked);
     QCOMPARE(reason(), locked ? Reason::ReadOnlyConnection : Reason::None);
-    QCOMPARE(m_session->mayPurge(u"orders"_s).reason, reason());
+    QCOMPARE(m_session->policy().mayPurge(u"orders"_s).reason, reason());
     QSignalSpy changed(m_session.get(), &Session::permissionsChanged);
     for (const QString &typed : {u"Payments"_s, u"payments "_s, u"pay"_s, QString()})
-        QCOMPARE(m_session->unlock(typed), !locked);
-    QCOMPARE(m_session->isReadOnly(), locked);
-    QVERIFY(m_session->unlock(u"payments"_s));
-    QVERIFY(!m_session->isReadOnly());
+        QCOMPARE(m_session->writeLock().unlock(typed), !locked);
+    QCOMPARE(m_session->writeLock().isLocked(), locked);
+    QVERIFY(m_session->writeLock().unlock(u"payments"_s));
+    QVERIFY(!m_session->writeLock().isLocked());
     QCOMPARE(reason(), Reason::None);
     if (!locked)
         return;
     QVERIFY(changed.count() > 0);
-    QVERIFY(m_session->unlockedFor() > std::chrono::minutes(14));
-    QVERIFY(m_session->unlockedFor() <= std::chrono::minutes(15));
-    m_session->lock();
-    QVERIFY(m_session->isReadOnly());
-    QCOMPARE(m_session->unlockedFor().count(), 0);
+    QVERIFY(m_session->writeLock().unlockedFor() > std::chrono::minutes(14));
+    QVERIFY(m_session->writeLock().unlockedFor() <= std::chrono::minutes(15));
+    m_session->writeLock().lock();
+    QVERIFY(m_session->writeLock().isLocked());
+    QCOMPARE(m_session->writeLock().unlockedFor().count(), 0);
 }
 
 void SessionRulesTest::lockComesBack()
 {
     m_profile.environment = Environment::Production;
     makeSession(std::chrono::milliseconds(50));
-    QVERIFY(m_session->unlock(u"payments"_s));
+    QVERIFY(m_session->writeLock().unlock(u"payments"_s));
     QSignalSpy changed(m_session.get(), &Session::permissionsChanged);
     QVERIFY(changed.wait());
-    QVERIFY(m_session->isReadOnly());
+    QVERIFY(m_session->writeLock().isLocked());
 }
 
 void SessionRulesTest::lockedRedriverRefuses()
@@ -189,7 +190,7 @@ void SessionRulesTest::lockedRedriverRefuses()
     QCOMPARE(codeName(await(m_session->redriver().execute(RedriveRequest::remove(sampleLetter(1), {})))),
              u"read-only"_s);
     QCOMPARE(broker->removes.count(), 0);
-    QVERIFY(m_session->unlock(u"payments"_s));
+    QVERIFY(m_session->writeLock().unlock(u"payments"_s));
     QCOMPARE(await(m_session->redriver().execute(RedriveRequest::remove(sampleLetter(1), {}))).outcome, Outcome::Done);
 }
 
@@ -200,8 +201,8 @@ void SessionRulesTest::lockHoldsAfterSleep()
     makeSession();
     FakeBroker *broker = open();
     EpochMs now = 1'000'000;
-    m_session->setClock([&now] { return now; });
-    QVERIFY(m_session->unlock(u"payments"_s));
+    m_session->writeLock().setClock([&now] { return now; });
+    QVERIFY(m_session->writeLock().unlock(u"payments"_s));
     QSignalSpy changed(m_session.get(), &Session::permissionsChanged);
     now += 16 * 60 * 1000;
     const Verdict verdict = await(m_session->redriver().execute(RedriveRequest::replay(sampleLetter(1), std::nullopt)));
@@ -210,7 +211,7 @@ void SessionRulesTest::lockHoldsAfterSleep()
     QCOMPARE(broker->replays.count(), 0);
     QTRY_VERIFY(changed.count() > 0);
     now -= 16 * 60 * 1000; // locked for good, not only by the clock
-    QVERIFY(m_session->isReadOnly());
+    QVERIFY(m_session->writeLock().isLocked());
 }
 
 void SessionRulesTest::listTellsSiblings_data()
@@ -231,10 +232,10 @@ void SessionRulesTest::listTellsSiblings()
     QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Complete);
     broker->pages.hold();
     m_session->loader().load(query);
-    QVERIFY(!m_session->listTellsSiblings(sampleLetter(1)));
+    QVERIFY(!m_session->siblings().areKnown(sampleLetter(1)));
     broker->pages.gate().open();
     QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Complete);
-    QCOMPARE(m_session->listTellsSiblings(sampleLetter(1)), tells);
+    QCOMPARE(m_session->siblings().areKnown(sampleLetter(1)), tells);
     // A removal may have taken rows that are not shown: what is shown is read again.
     const auto readings = [&] {
         return std::ranges::count_if(broker->pages.calls(),
@@ -255,27 +256,27 @@ void SessionRulesTest::unfinishedNewestFirst()
             await(m_session->redriver().execute(RedriveRequest::replay(sampleLetter(number), std::nullopt))).outcome,
             Outcome::Unknown);
     }
-    QTRY_COMPARE(m_session->unfinished().size(), 2);
-    QCOMPARE(m_session->unfinished().front().letter, sampleLetter(2).key());
-    QVERIFY(m_session->unfinished().front().id > m_session->unfinished().back().id);
+    QTRY_COMPARE(m_session->policy().unfinished().size(), 2);
+    QCOMPARE(m_session->policy().unfinished().front().letter, sampleLetter(2).key());
+    QVERIFY(m_session->policy().unfinished().front().id > m_session->policy().unfinished().back().id);
 }
 
 void SessionRulesTest::unknownOutcomeUntilResolved()
 {
     FakeBroker *broker = open();
     const DeadLetter letter = sampleLetter(1);
-    const auto reason = [&] { return m_session->may(RedriveAction::Replay, &letter).reason; };
+    const auto reason = [&] { return m_session->policy().may(RedriveAction::Replay, &letter).reason; };
     broker->pushes.failNext(timeout);
     QCOMPARE(await(m_session->redriver().execute(RedriveRequest::republish(letter, "{}", {u"orders"_s, u"1"_s}, true)))
                  .outcome,
              Outcome::Unknown);
     QTRY_COMPARE(reason(), Reason::UnknownOutcome);
     QVERIFY(m_session->letters().rowOf(letter.key()) >= 0);
-    const auto entry = m_session->unresolved(letter.key());
+    const auto entry = m_session->policy().unresolved(letter.key());
     QVERIFY(entry);
     QCOMPARE(await(m_session->redriver().resolve(*entry)).outcome, Outcome::Done);
     QTRY_COMPARE(reason(), Reason::None);
-    QVERIFY(!m_session->unresolved(letter.key()));
+    QVERIFY(!m_session->policy().unresolved(letter.key()));
 }
 
 void SessionRulesTest::unknownOutcomeOfEarlierRun()
@@ -293,9 +294,9 @@ void SessionRulesTest::unknownOutcomeOfEarlierRun()
     open();
     const DeadLetter one = sampleLetter(1);
     const DeadLetter two = sampleLetter(2);
-    QTRY_COMPARE(m_session->may(RedriveAction::Replay, &one).reason, Reason::UnknownOutcome);
-    QCOMPARE(m_session->may(RedriveAction::Replay, &two).reason, Reason::None);
-    QCOMPARE(m_session->unfinished().size(), 1);
+    QTRY_COMPARE(m_session->policy().may(RedriveAction::Replay, &one).reason, Reason::UnknownOutcome);
+    QCOMPARE(m_session->policy().may(RedriveAction::Replay, &two).reason, Reason::None);
+    QCOMPARE(m_session->policy().unfinished().size(), 1);
 }
 
 //! Open at the same time as this one, to the same broker by another spelling of its address.
@@ -314,11 +315,12 @@ void SessionRulesTest::unknownOutcomeOfAnotherConnection()
     const DeadLetter letter = sampleLetter(1);
     there->replays.failNext(timeout);
     QCOMPARE(await(other.redriver().execute(RedriveRequest::replay(letter, std::nullopt))).outcome, Outcome::Unknown);
-    QTRY_COMPARE(m_session->may(RedriveAction::Replay, &letter).reason, Reason::UnknownOutcome);
-    QCOMPARE(m_session->unfinished().size(), 1);
-    QCOMPARE(m_session->unfinished().front().connectionName, u"payments again"_s);
-    QCOMPARE(await(m_session->redriver().settle(m_session->unfinished().front(), false)).outcome, Outcome::Failed);
-    QTRY_VERIFY(other.unfinished().isEmpty());
+    QTRY_COMPARE(m_session->policy().may(RedriveAction::Replay, &letter).reason, Reason::UnknownOutcome);
+    QCOMPARE(m_session->policy().unfinished().size(), 1);
+    QCOMPARE(m_session->policy().unfinished().front().connectionName, u"payments again"_s);
+    QCOMPARE(await(m_session->redriver().settle(m_session->policy().unfinished().front(), false)).outcome,
+             Outcome::Failed);
+    QTRY_VERIFY(other.policy().unfinished().isEmpty());
 }
 
 void SessionRulesTest::unusableJournal()
@@ -329,11 +331,11 @@ void SessionRulesTest::unusableJournal()
     file.close();
     open(); // reading works
     const DeadLetter letter = sampleLetter(1);
-    const auto reason = [&](RedriveAction action) { return m_session->may(action, &letter).reason; };
+    const auto reason = [&](RedriveAction action) { return m_session->policy().may(action, &letter).reason; };
     QTRY_COMPARE(reason(RedriveAction::Replay), Reason::JournalUnusable);
     QCOMPARE(reason(RedriveAction::Republish), Reason::JournalUnusable);
     QCOMPARE(reason(RedriveAction::Remove), Reason::JournalUnusable);
-    QCOMPARE(m_session->mayReplayElsewhere(&letter).reason, Reason::JournalUnusable);
+    QCOMPARE(m_session->policy().mayReplayElsewhere(&letter).reason, Reason::JournalUnusable);
     QSignalSpy changed(m_session.get(), &Session::permissionsChanged);
     QVERIFY(await(m_journal->keepAside()));
     QVERIFY(changed.count() > 0);

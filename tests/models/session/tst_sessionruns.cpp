@@ -69,7 +69,7 @@ private Q_SLOTS:
         auto *broker = open();
         ready();
         QTRY_COMPARE(m_session->letters().store().size(), qsizetype(30));
-        auto *run = m_session->makeRun(plan());
+        auto *run = m_session->runs().make(plan());
         QVERIFY(!m_session->isBusy());
         run->start();
         QVERIFY(m_session->isBusy());
@@ -84,7 +84,7 @@ private Q_SLOTS:
     {
         auto *before = open();
         ready();
-        auto *run = m_session->makeRun(plan());
+        auto *run = m_session->runs().make(plan());
         before->replays.hold();
         run->start();
         QTRY_VERIFY(before->replays.waiting() > 0);
@@ -107,7 +107,7 @@ private Q_SLOTS:
     {
         auto *broker = open();
         ready();
-        auto *run = m_session->makeRun(plan());
+        auto *run = m_session->runs().make(plan());
         broker->replays.hold();
         run->start();
         QTRY_VERIFY(broker->replays.waiting() > 0);
@@ -122,7 +122,7 @@ private Q_SLOTS:
     {
         auto *broker = open();
         ready();
-        QPointer<RedriveRunner> run(m_session->makeRun(plan(RedriveAction::Remove)));
+        QPointer<RedriveRunner> run(m_session->runs().make(plan(RedriveAction::Remove)));
         broker->removes.hold();
         run->start();
         QTRY_VERIFY(broker->removes.waiting() > 0);
@@ -149,7 +149,7 @@ private Q_SLOTS:
         ready();
         auto wanted = plan(RedriveAction::Republish);
         wanted.pace.canary = Canary{.letters = 2, .wait = 20ms};
-        auto *run = m_session->makeRun(wanted);
+        auto *run = m_session->runs().make(wanted);
         connect(run, &RedriveRunner::stateChanged, this, [run, broker, dies] {
             if (!dies || run->state() != State::Watching)
                 return;

@@ -326,7 +326,7 @@ void WorkspaceTest::closedAnyway()
     QVERIFY(m_workspace->remove(u"1"_s));
     put(u"2"_s, CredentialKind::None);
     openWithFake(u"2"_s);
-    QTRY_COMPARE(m_workspace->session(u"2"_s)->unfinished().size(), 1);
+    QTRY_COMPARE(m_workspace->session(u"2"_s)->policy().unfinished().size(), 1);
 }
 
 void WorkspaceTest::countsWhatIsUnfinishedAtItsBroker()

@@ -2,8 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "alerts/alertwebhook.h"
+#include "session/profilestore.h"
+#include "session/secretstore.h"
+#include "session/workspace.h"
 #include "support/rawserver.h"
-#include "watch/alertactions.h"
+#include "watch/alertwatch.h"
 
 #include <QFile>
 #include <QSignalSpy>
@@ -223,25 +226,33 @@ private Q_SLOTS:
     {
         RawServer server;
         server.always({RawStep::read(), RawStep::write(RawServer::answer("ok")), RawStep::close()});
-        AlertActions actions;
-        QSignalSpy notified(&actions, &AlertActions::notify);
-        QSignalSpy ended(&actions, &AlertActions::ended);
+        const QTemporaryDir folder;
+        ProfileStore profiles(folder.filePath(u"connections.json"_s));
+        MemorySecretStore secrets;
+        Journal journal(folder.filePath(u"journal.sqlite"_s));
+        AlertRuleStore rules(folder.filePath(u"alerts.json"_s));
+        Workspace workspace(profiles, secrets, journal, nullptr);
+        AlertWatch watch(workspace, rules);
+        QSignalSpy notified(&watch, &AlertWatch::notify);
+        QSignalSpy ended(&watch, &AlertWatch::told);
         AlertRule rule;
-        actions.tell(rule, alertOf(u"orders"_s));
+        watch.tryOut(rule);
         QCOMPARE(notified.size(), 1);
-        QCOMPARE(notified.at(0).at(1).toBool(), false);
         rule.notify = false;
         rule.webhook = webhookOf(server);
         rule.command = {.enabled = true, .program = u"true"_s};
-        actions.tell(rule, alertOf(u"orders"_s), true);
+        watch.tryOut(rule);
         QTRY_COMPARE(ended.size(), 2);
         QCOMPARE(notified.size(), 1);
         rule.webhook.enabled = false;
         rule.command.enabled = false;
-        actions.tell(rule, alertOf(u"orders"_s));
-        QCOMPARE(actions.commands().running(), size_t(0));
+        watch.tryOut(rule);
+        rule.command.enabled = true;
+        rule.command.program = u"false"_s; // ends after anything that the disabled command could have started
+        watch.tryOut(rule);
+        QTRY_VERIFY(ended.last().at(1).toString() == "command-exit"_L1);
         QCOMPARE(int(server.requests().size()), 1);
-        QCOMPARE(ended.size(), 2);
+        QCOMPARE(ended.size(), 3);
     }
 };
 

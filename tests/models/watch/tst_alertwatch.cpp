@@ -158,6 +158,7 @@ private Q_SLOTS:
         world.sample(10);
         QCOMPARE(raised.size(), 1);
         QCOMPARE(notified.size(), 1);
+        QVERIFY(!notified.at(0).at(1).toBool()); // not marked as a test
         QCOMPARE(world.alerts->unacknowledged(), 1);
         QTRY_COMPARE(world.kept().size(), size_t(1));
         const auto kept = world.kept().at(0);

@@ -116,7 +116,7 @@ DeadLetter DiedAgainPracticeTest::letter()
 {
     m_practice->addDeadLetter(u"orders"_s, u"p1"_s, u"billing"_s, u"order-1"_s, R"({"orderId":1,"version":9})",
                               u"unknown payload version 9"_s);
-    const auto page = await(m_session->letterPage({.queue = u"orders"_s}, {}));
+    const auto page = await(m_session->read({.queue = u"orders"_s})->next());
     return page && !page->letters.empty() ? page->letters.front() : DeadLetter();
 }
 
@@ -130,7 +130,7 @@ void DiedAgainPracticeTest::act(Way way, const DeadLetter &letter, const QByteAr
         auto broker = makeBroker({.kind = u"queen"_s, .url = m_practice->url()});
         QVERIFY(broker);
         QVERIFY(await((*broker)->probe()));
-        QVERIFY(await((*broker)->replay(letter, std::nullopt)));
+        QVERIFY(await((*broker)->replayer()->replay(letter, std::nullopt)));
         QVERIFY(await(m_journal->release(*id, Step::Done)));
         return;
     }

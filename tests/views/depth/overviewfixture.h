@@ -59,7 +59,7 @@ public:
         broker->depths.alwaysAnswer(depths);
         session->open(std::move(made));
         [&] { QTRY_COMPARE(session->state(), Session::State::Ready); }();
-        [&] { QTRY_VERIFY(session->readAt() > 0); }();
+        [&] { QTRY_VERIFY(session->catalogue().readAt() > 0); }();
         [&] { QTRY_VERIFY(!depths.empty() == !session->depth().keys().isEmpty()); }();
         session->depth().setInterval(std::chrono::seconds(10));
         return session;

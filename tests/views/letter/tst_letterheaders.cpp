@@ -289,7 +289,7 @@ void TestLetterHeaders::notWhileReadOnly()
     open(profile);
     carry();
     show(1);
-    QVERIFY(m_session->isReadOnly());
+    QVERIFY(m_session->writeLock().isLocked());
     QVERIFY(find<QLabel>(u"headersStatus"_s)->text().contains(sentences::whyNot(Reason::ReadOnlyConnection)));
     QVERIFY(!find<QAction>(u"headersAdd"_s)->isEnabled());
 }

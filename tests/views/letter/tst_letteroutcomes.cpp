@@ -69,14 +69,14 @@ void TestLetterOutcomes::anUnknownOutcomeOffersToFindOut()
 void TestLetterOutcomes::findingOutNeedsAnUnlockedConnection()
 {
     open({.name = u"live"_s, .environment = Environment::Production});
-    QVERIFY(m_session->unlock(u"live"_s));
+    QVERIFY(m_session->writeLock().unlock(u"live"_s));
     show(1);
     m_broker->replays.failNext({.kind = ErrorKind::Timeout, .mayHaveHappened = true});
     m_pane->actions()->replay()->trigger();
     find<QPushButton>(u"sendConfirm"_s)->click();
     auto *resolve = m_pane->actions()->resolve();
     QTRY_VERIFY(resolve->isEnabled());
-    m_session->lock();
+    m_session->writeLock().lock();
     QVERIFY(!resolve->isEnabled());
     QCOMPARE(m_pane->actions()->whyDisabled(resolve), sentences::whyNot(Reason::ReadOnlyConnection));
     QVERIFY(m_pane->actions()->unfinished()->isEnabled());
@@ -97,7 +97,7 @@ void TestLetterOutcomes::unfinishedActionsCanBeSettled()
         m_broker->pushes.failNext({.kind = ErrorKind::Timeout, .mayHaveHappened = true});
         m_pane->actions()->republish()->trigger();
         find<QPushButton>(u"sendConfirm"_s)->click();
-        QTRY_COMPARE(m_session->unfinished().size(), qsizetype(number));
+        QTRY_COMPARE(m_session->policy().unfinished().size(), qsizetype(number));
         QTRY_VERIFY(!m_pane->findChild<QDialog *>(u"sendDialog"_s));
     }
     // Their rows go: nothing of them can be selected any more.
@@ -121,7 +121,8 @@ void TestLetterOutcomes::unfinishedActionsCanBeSettled()
     m_broker->pages.hold();
     confirm->click();
     QTRY_VERIFY(m_broker->pages.count() > read);
-    QTRY_COMPARE(m_session->unfinished().size(), qsizetype(1)); // taken over; the other one must not take its place
+    QTRY_COMPARE(m_session->policy().unfinished().size(),
+                 qsizetype(1)); // taken over; the other one must not take its place
     QVERIFY(find<QLabel>(u"unfinishedKnown"_s)->text().contains(u"fix-row-2-"_s));
     QCOMPARE(list->count(), 2);
     m_broker->pages.release();

@@ -55,7 +55,7 @@ private Q_SLOTS:
             broker.setInfo(info);
         };
         open();
-        m_session->census().setDelay(std::chrono::milliseconds(0));
+        m_session->siblings().census().setDelay(std::chrono::milliseconds(0));
         const QObject context;
         connect(&m_session->loader(), &LetterLoader::changed, &context, [this] {
             if (m_session->loader().state() == LetterLoader::State::Complete)

@@ -35,7 +35,7 @@ class TestUnfinishedBatch : public LetterFixture
                 m_broker->pushes.failNext(timeout);
             QCOMPARE(republish(i), i < knownSent ? Outcome::SentNotRemoved : Outcome::Unknown);
         }
-        QTRY_COMPARE(m_session->unfinished().size(), 3);
+        QTRY_COMPARE(m_session->policy().unfinished().size(), 3);
         m_pane->actions()->unfinished()->trigger();
         QTest::keyClick(list(), Qt::Key_A, Qt::ControlModifier);
         QCOMPARE(text(u"unfinishedKnown"_s), u"Selected: 3 of 3."_s);
@@ -51,7 +51,7 @@ private Q_SLOTS:
     {
         begin();
         open({.name = u"live"_s, .environment = Environment::Production});
-        QVERIFY(m_session->unlock(u"live"_s));
+        QVERIFY(m_session->writeLock().unlock(u"live"_s));
     }
     void cleanup() { end(); }
 
@@ -98,7 +98,7 @@ private Q_SLOTS:
         QTRY_COMPARE(summary(), u"Closed: 1 of 3. Not started: 2."_s);
         QTRY_COMPARE(text(u"unfinishedKnown"_s), u"Selected: 2 of 2."_s);
         QCOMPARE(m_broker->removes.count(), 1);
-        QVERIFY(!m_session->unresolved(m_letters[0].key())); // oldest first
+        QVERIFY(!m_session->policy().unresolved(m_letters[0].key())); // oldest first
     }
 
     void closingTheDialogFinishesOnlyTheCurrentAction()
@@ -119,7 +119,7 @@ private Q_SLOTS:
     {
         selectThreeUnfinished();
         click(u"unfinishedArrived"_s);
-        m_session->lock();
+        m_session->writeLock().lock();
         QVERIFY(!find<QPushButton>(u"batchConfirm"_s)->isEnabled());
         QVERIFY(!find<QPushButton>(u"unfinishedArrived"_s)->isEnabled());
         QVERIFY(!find<QPushButton>(u"unfinishedFindOut"_s)->isEnabled());

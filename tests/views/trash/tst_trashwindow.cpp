@@ -275,9 +275,9 @@ void TrashWindowTest::nothingIsSentWhileReadOnly()
     table()->selectRow(0);
     QTRY_VERIFY(!text("trashWhyNot").isEmpty());
     QVERIFY(!find<QPushButton>("trashPutBack")->isEnabled());
-    QVERIFY(session()->unlock(u"payments"_s));
+    QVERIFY(session()->writeLock().unlock(u"payments"_s));
     QTRY_VERIFY(find<QPushButton>("trashPutBack")->isEnabled());
-    session()->lock();
+    session()->writeLock().lock();
     QTRY_VERIFY(!find<QPushButton>("trashPutBack")->isEnabled());
     QCOMPARE(asked.count(), 0);
 }

@@ -44,7 +44,7 @@ private Q_SLOTS:
         broker().setInfo(info);
         m_session->loader().load({.queue = u"orders"_s});
         QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Complete);
-        QTRY_COMPARE(m_session->listDepth(), std::optional<qint64>(400));
+        QTRY_COMPARE(m_session->counts().ofList(), std::optional<qint64>(400));
     }
     void cleanup() { m_fixture.reset(); }
 

@@ -194,7 +194,7 @@ private Q_SLOTS:
         RedrivePlan plan;
         plan.letters = test::decryptedLetters(2);
         plan.pace.atOnce = 1;
-        RedriveRunner *run = m_fixture->workspace.session(m_id)->makeRun(plan);
+        RedriveRunner *run = m_fixture->workspace.session(m_id)->runs().make(plan);
         run->start();
         QTRY_COMPARE(m_fixture->broker->replays.waiting(), 1);
         run->pause();

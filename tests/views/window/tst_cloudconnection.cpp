@@ -83,7 +83,7 @@ private Q_SLOTS:
         QCOMPARE(storedOption(accountOption), u"111122223333"_s);
 
         m_fixture->find<QAction>("actionEditConnection")->trigger();
-        QCOMPARE(m_fixture->find<PlainLabel>("connectionAccount")->text(), u"111122223333"_s);
+        QCOMPARE(m_fixture->find<PlainLabel>("sqs.account")->text(), u"111122223333"_s);
         m_fixture->find<QCheckBox>("connectionRebind")->setChecked(true);
         m_fixture->find<QPushButton>("connectionSave")->click();
         QTRY_VERIFY(isIn(Session::State::Ready));
@@ -128,8 +128,8 @@ private Q_SLOTS:
         QCOMPARE(sqs.stub.count(u"ReceiveMessage"_s), 0);
         loader.readAllTheSame();
         QTRY_COMPARE(session()->letters().total(), 1);
-        QCOMPARE(session()->mayPurge(u"live"_s).reason, Reason::LiveQueue);
-        QCOMPARE(session()->mayMoveAll(u"live"_s).reason, Reason::LiveQueue);
+        QCOMPARE(session()->policy().mayPurge(u"live"_s).reason, Reason::LiveQueue);
+        QCOMPARE(session()->policy().mayMoveAll(u"live"_s).reason, Reason::LiveQueue);
     }
 
     void ezghWorksFromEnteredIds()
@@ -145,12 +145,12 @@ private Q_SLOTS:
              practice::ezghKey);
         QTRY_VERIFY(m_fixture->find<QPushButton>("enterQueues")->isVisible());
         m_fixture->find<QPushButton>("enterQueues")->click();
-        m_fixture->find<QLineEdit>("connectionQueueIds")->setText(dead + u", "_s + orders);
+        m_fixture->find<QLineEdit>("ezgh.queues")->setText(dead + u", "_s + orders);
         m_fixture->find<QPushButton>("connectionSave")->click();
         QTRY_VERIFY(session() && session()->queues().size() == 2);
         QCOMPARE(storedOption(queuesOption), dead + u' ' + orders);
         QCOMPARE(ezgh.audits(), 0);
-        QCOMPARE(session()->mayMoveAll(dead).reason, Reason::LiveQueue);
+        QCOMPARE(session()->policy().mayMoveAll(dead).reason, Reason::LiveQueue);
 
         select(orders);
         QCOMPARE(session()->loader().state(), LetterLoader::State::Held);
@@ -161,7 +161,7 @@ private Q_SLOTS:
         select({});
         QTRY_COMPARE(session()->letters().total(), lying);
 
-        QTRY_VERIFY(session()->mayMoveAll(dead));
+        QTRY_VERIFY(session()->policy().mayMoveAll(dead));
         QCOMPARE(await(session()->redriver().moveAll({.queue = dead})).outcome, Outcome::Done);
         ezgh.pass(std::chrono::seconds(5));
         QTRY_COMPARE(std::ssize(ezgh.lying(names::orders)) + std::ssize(ezgh.lying(names::emails)), lying);

@@ -202,7 +202,7 @@ private Q_SLOTS:
         }
         QVERIFY(label("consumerGroupsNote").contains(u"read-only"_s));
         QVERIFY(action("consumerGroupExport")->isEnabled());
-        QVERIFY(m_session->unlock(u"payments"_s));
+        QVERIFY(m_session->writeLock().unlock(u"payments"_s));
         QVERIFY(action("consumerGroupReplay")->isEnabled());
     }
 

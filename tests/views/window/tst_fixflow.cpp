@@ -448,11 +448,11 @@ private Q_SLOTS:
     {
         start({.letters = 0, .consumers = false}, Environment::Production);
         addJobs({job(1, 7), job(2, 7)});
-        QVERIFY(m_session->unlock(u"practice"_s));
+        QVERIFY(m_session->writeLock().unlock(u"practice"_s));
         show(u"job-1"_s);
         editVersion();
         QTRY_VERIFY(m_flow->applyAction()->isEnabled());
-        m_session->lock();
+        m_session->writeLock().lock();
         QVERIFY(!m_flow->applyAction()->isEnabled() && !find<QPushButton>("fixOfferApply")->isEnabled());
         QVERIFY(!note().isEmpty());
     }

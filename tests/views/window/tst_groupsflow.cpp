@@ -227,7 +227,7 @@ private Q_SLOTS:
         const auto *remove = m_fixture->find<QAction>("groupsDelete");
         QVERIFY(!remove->isEnabled());
         QVERIFY2(remove->toolTip().contains(u"read-only"_s), qPrintable(remove->toolTip()));
-        QVERIFY(m_session->unlock(u"shop"_s));
+        QVERIFY(m_session->writeLock().unlock(u"shop"_s));
         QVERIFY(remove->isEnabled());
     }
 

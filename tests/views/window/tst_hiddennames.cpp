@@ -69,7 +69,7 @@ class TestHiddenNames : public QObject
             return std::vector<DepthReading>{{.queue = name, .depth = deadLetters}};
         });
         session->depth().sampleNow();
-        QTRY_VERIFY(session->deadLetters(name) == deadLetters);
+        QTRY_VERIFY(session->counts().of(name) == deadLetters);
         QTRY_VERIFY(queueRow().isValid());
         tree()->expandAll();
     }

@@ -186,12 +186,12 @@ private Q_SLOTS:
         list({.queue = u"orders"_s}, 5);
         QTRY_VERIFY2(action()->toolTip().contains(u"read-only"_s), qPrintable(action()->toolTip()));
         QVERIFY(!action()->isEnabled());
-        QVERIFY(m_session->unlock(u"payments"_s));
+        QVERIFY(m_session->writeLock().unlock(u"payments"_s));
         ask();
         type(u"orders"_s);
         auto *confirm = m_fixture->find<QPushButton>("purgeConfirm");
         QVERIFY(confirm->isEnabled());
-        m_session->lock(); // while one thinks
+        m_session->writeLock().lock(); // while one thinks
         QVERIFY(!confirm->isEnabled());
         QVERIFY(text("purgeWhyNot").contains(u"read-only"_s));
     }
@@ -202,7 +202,7 @@ private Q_SLOTS:
         list({.queue = u"orders"_s}, 5);
         ask();
         type(u"orders"_s);
-        auto *run = m_session->makeRun({.letters = {test::sampleLetter(1)}});
+        auto *run = m_session->runs().make({.letters = {test::sampleLetter(1)}});
         run->startAt(QDateTime::currentMSecsSinceEpoch() + 3'600'000);
         QVERIFY(!m_fixture->find<QPushButton>("purgeConfirm")->isEnabled());
         QVERIFY2(text("purgeWhyNot").contains(u"run on this connection has not finished"_s),

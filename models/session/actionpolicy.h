@@ -1,0 +1,61 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "brokers/capabilities.h"
+#include "journal/journal.h"
+
+#include <QHash>
+#include <QTimer>
+
+namespace dlo {
+
+class Session;
+
+//! May what a person types over the payload of a letter be kept on disk, where it would lie in plain text?
+enum class DraftRule : std::uint8_t
+{
+    Keep,
+    Encrypted, //!< the payload is, or was when it came
+    EncryptedQueue, //!< by the queue's options
+    NotKnown, //!< the broker may decrypt without a word, and it did not tell whether the queue is an encrypted one
+    Temporary //!< the connection ends with the program, and its letters with it
+};
+
+/*! Decides whether an action is allowed on a connection now, and if not, why. Follows the journal's unresolved entries,
+    because they block further actions. Session::permissionsChanged() reports every change. GUI thread. */
+class ActionPolicy final : public QObject
+{
+public:
+    explicit ActionPolicy(Session &session);
+
+    //! \a letter null: nothing (or more than one) is selected.
+    [[nodiscard]] Permission may(RedriveAction action, const DeadLetter *letter) const;
+    [[nodiscard]] Permission mayReplayElsewhere(const DeadLetter *letter) const;
+    //! Busy also while a run has letters left; UnknownOutcome while any action on a letter of \a queue has one.
+    [[nodiscard]] Permission mayPurge(const QString &queue, const QString &group = {}) const;
+    //! As mayPurge(), for a server-side redrive; Busy also while one of this queue is running.
+    [[nodiscard]] Permission mayMoveAll(const QString &queue) const;
+    [[nodiscard]] Permission maySetPolicy() const;
+    //! \a letter as it was listed; \a shown: how what is on the screen is protected.
+    [[nodiscard]] DraftRule draftRule(const DeadLetter &letter, Protection shown) const;
+
+    //! The journal entry because of which may() says UnknownOutcome.
+    [[nodiscard]] std::optional<JournalEntry> unresolved(const LetterKey &key) const;
+    //! All such entries of this broker, whichever connection began them, newest first.
+    [[nodiscard]] QList<JournalEntry> unfinished() const;
+    QCoro::Task<void> readUnresolved();
+
+private:
+    [[nodiscard]] Permission mayAtAll(RedriveAction action, bool elsewhere) const;
+    [[nodiscard]] Permission mayWith(RedriveAction action, bool elsewhere, const DeadLetter *letter) const;
+    [[nodiscard]] Permission mayWithAll(RedriveAction action, const QString &queue, const QString &group) const;
+
+    Session &m_session;
+    QHash<LetterKey, JournalEntry> m_unresolved;
+    quint64 m_readings = 0; //!< only the newest counts
+    QTimer m_readSoon;
+};
+
+} // namespace dlo

@@ -1,0 +1,84 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "session/connectionhealth.h"
+
+#include "session/session.h"
+
+#include <utility>
+
+namespace dlo {
+
+ConnectionHealth::ConnectionHealth(Session &session)
+    : m_session(session)
+{
+    connect(&session.depth(), &DepthSampler::sampled, this, &ConnectionHealth::onSampled);
+    connect(&session.loader(), &LetterLoader::changed, this, [this, &loader = session.loader()] {
+        if (loader.state() == LetterLoader::State::Failed)
+            noteError(loader.error());
+        else if (loader.state() == LetterLoader::State::Complete)
+            noteSuccess();
+    });
+}
+
+void ConnectionHealth::reset()
+{
+    m_unreachable = false;
+    m_reachChangedAt = 0;
+    m_credentialAsked = false;
+}
+
+void ConnectionHealth::noteRefresh()
+{
+    m_errorOfCall = false;
+    if (std::exchange(m_error, m_session.catalogue().error()) || m_error)
+        Q_EMIT m_session.stateChanged();
+}
+
+//! Asks once for each time the connection was opened: several calls under way all come back with the same 401.
+void ConnectionHealth::noteError(const Error &error)
+{
+    if (error.kind != ErrorKind::Auth || std::exchange(m_credentialAsked, true))
+        return;
+    m_error = error;
+    m_errorOfCall = true;
+    Q_EMIT m_session.credentialNeeded();
+}
+
+void ConnectionHealth::noteSuccess()
+{
+    if (!m_session.isReady() || !std::exchange(m_errorOfCall, false))
+        return;
+    m_error = m_session.catalogue().error();
+    Q_EMIT m_session.stateChanged();
+}
+
+//! The depth is asked for all the time, so it is the first to know.
+void ConnectionHealth::onSampled()
+{
+    const auto &error = m_session.depth().error();
+    if (error)
+        noteError(*error);
+    else
+        noteSuccess();
+    const bool unreachable = error
+        && (error->kind == ErrorKind::Network || error->kind == ErrorKind::Timeout || error->kind == ErrorKind::Tls);
+    if (std::exchange(m_unreachable, unreachable) == unreachable)
+        return;
+    m_reachChangedAt = m_session.depth().now();
+    const QPointer self(this);
+    Q_EMIT m_session.stateChanged();
+    if (!self || error || !m_session.isReady())
+        return;
+    // Back online: repeat what failed meanwhile, so that its error goes. A list with side effects is left to the user.
+    m_session.catalogue().retryFailed();
+    LetterLoader &loader = m_session.loader();
+    if (loader.state() != LetterLoader::State::Failed || m_session.info().capabilities.reading != ReadEffect::None)
+        return;
+    if (loader.canResume())
+        loader.resume();
+    else
+        loader.refresh();
+}
+
+} // namespace dlo

@@ -1,0 +1,45 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "journal/verdict.h"
+
+#include <QTimer>
+
+namespace dlo {
+
+class Session;
+
+/*! Applies the results of actions to the shown list and its counts, and notices letters that arrive afterwards.
+    GUI thread. */
+class ListUpdater final : public QObject
+{
+public:
+    explicit ListUpdater(Session &session);
+
+    //! Dead letters that arrived since the list was read, going by its depth. 0 until something was sent or deleted in
+    //! this session. Session::dataChanged() reports every change.
+    [[nodiscard]] qint64 newLetters() const { return m_newLetters; }
+
+    void apply(const Verdict &verdict); //!< of a single action
+    void removeSoon(const std::vector<LetterKey> &letters); //!< that a run has removed
+    void noteWrite(); //!< depths sampled so far no longer fit the list
+
+private:
+    void onList();
+    void takeOut(const Verdict &verdict);
+    void uncount(const LetterKey &letter);
+    void lookForNews();
+    void setNewLetters(qint64 count);
+
+    Session &m_session;
+    LetterQuery m_listed; //!< of the list to which the following belong
+    std::optional<qint64> m_leastSurplus; //!< the least that a depth was above the list
+    qint64 m_newLetters = 0;
+    quint64 m_newsAfter = 0; //!< readings of depths that were begun before the list last changed tell nothing of it
+    bool m_hasActed = false;
+    QTimer m_recount; //!< several actions in a row are followed by one reading of the counts
+};
+
+} // namespace dlo

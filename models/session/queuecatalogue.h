@@ -1,0 +1,58 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "brokers/broker.h"
+#include "depth/depthpoint.h"
+
+#include <QHash>
+
+namespace dlo {
+
+class Session;
+
+/*! The queues and consumer groups of a connection. A refresh that fails keeps what was read before.
+    Session::dataChanged() reports every change. GUI thread. */
+class QueueCatalogue final : public QObject
+{
+public:
+    explicit QueueCatalogue(Session &session);
+
+    void setBroker(Broker *broker); //!< null: none; drops the responses that are pending
+    void refresh(); //!< queues, groups and depths
+    void refreshGroups(); //!< unless such a request is in flight
+    void retryFailed();
+    //! PolicyEditor::setPolicy(), after which the session is refreshed.
+    QCoro::Task<Result<void>> setPolicy(QString queue, std::optional<RedrivePolicy> policy);
+
+    [[nodiscard]] const std::vector<Queue> &queues() const { return m_queues; }
+    [[nodiscard]] const std::vector<ConsumerGroup> &groups() const { return m_groups; }
+    [[nodiscard]] EpochMs readAt() const { return m_readAt; } //!< when queues were last read, 0: never
+    [[nodiscard]] bool isReadingGroups() const { return m_groupsAnswered != m_groupsRead; }
+    [[nodiscard]] const std::optional<Error> &groupsError() const { return m_groupsError; } //!< of the last reading
+    [[nodiscard]] const std::optional<Error> &error() const { return m_queuesError ? m_queuesError : m_groupsError; }
+    //! The depths that came with the two lists.
+    [[nodiscard]] const QHash<DepthKey, qint64> &depths() const { return m_depths; }
+    //! What is listed when \a queue is chosen: its dead-letter queue where it is a live one that has one, else itself.
+    [[nodiscard]] QString listedFor(const QString &queue) const;
+
+private:
+    QCoro::Task<void> readQueues();
+    QCoro::Task<void> readGroups();
+    void publish(std::optional<Error> &lastError, const Error *error);
+
+    Session &m_session;
+    Broker *m_broker = nullptr;
+    std::vector<Queue> m_queues;
+    std::vector<ConsumerGroup> m_groups;
+    QHash<DepthKey, qint64> m_depths;
+    std::optional<Error> m_queuesError;
+    std::optional<Error> m_groupsError;
+    EpochMs m_readAt = 0;
+    quint64 m_queuesRead = 0; //!< only the newest reading counts
+    quint64 m_groupsRead = 0;
+    quint64 m_groupsAnswered = 0;
+};
+
+} // namespace dlo

@@ -1,0 +1,132 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "session/runregistry.h"
+
+#include "redrive/preflight.h"
+#include "redrive/redriverunner.h"
+#include "session/session.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace dlo {
+
+namespace {
+
+bool isActive(const RedriveRunner &run)
+{
+    using State = RedriveRunner::State;
+    switch (run.state()) {
+    case State::Running:
+    case State::Watching:
+    case State::Pausing:
+    case State::Cancelling:
+        return true;
+    case State::Ready:
+    case State::Paused:
+    case State::Cancelled:
+    case State::Finished:
+        break;
+    }
+    return run.counts().of(RowState::UnderWay) > 0;
+}
+
+bool isOpen(const RedriveRunner &run)
+{
+    using State = RedriveRunner::State;
+    switch (run.state()) {
+    case State::Ready:
+        return run.startsAt().has_value();
+    case State::Running:
+    case State::Watching:
+    case State::Pausing:
+    case State::Paused:
+        return run.counts().ended() < run.counts().matched();
+    case State::Cancelling:
+    case State::Cancelled:
+    case State::Finished:
+        break;
+    }
+    return false;
+}
+
+} // namespace
+
+RedriveRunner *RunRegistry::make(RedrivePlan plan)
+{
+    plan.keys = m_keys;
+    auto *run = new RedriveRunner(std::move(plan), m_session.origin(), m_session.journal(), {}, &m_session);
+    m_session.writeLock().guard(run->redriver());
+    run->redriver().shareUnwritten(m_session.redriver());
+    if (m_session.isReady())
+        run->redriver().setBroker(m_session.client());
+    std::erase(m_runs, nullptr);
+    m_runs.emplace_back(run);
+    connect(&run->redriver(), &Redriver::finished, &m_session, &Session::acted);
+    connect(run, &RedriveRunner::progressed, this,
+            [this, run](const QList<qsizetype> &rows) { onProgress(*run, rows); });
+    connect(run, &RedriveRunner::stateChanged, this, [this, run] { onState(*run); });
+    connect(run, &QObject::destroyed, this, &RunRegistry::stopped);
+    return run;
+}
+
+Preflight *RunRegistry::makePreflight(RedrivePlan plan, QObject *parent) const
+{
+    plan.keys = m_keys;
+    auto *preflight = new Preflight(std::move(plan), m_session.origin(), m_session.journal(), parent);
+    if (m_session.isReady())
+        preflight->setBroker(m_session.client());
+    return preflight;
+}
+
+std::vector<RedriveRunner *> RunRegistry::open() const
+{
+    std::vector<RedriveRunner *> runs;
+    std::ranges::copy_if(m_runs, std::back_inserter(runs), [](const auto &run) { return run && isOpen(*run); });
+    return runs;
+}
+
+void RunRegistry::forEach(const std::function<void(RedriveRunner &)> &call) const
+{
+    for (const auto &run : std::vector(m_runs)) {
+        if (run)
+            call(*run);
+    }
+}
+
+bool RunRegistry::isAnyActive() const
+{
+    return std::ranges::any_of(m_runs, [](const auto &run) { return run && isActive(*run); });
+}
+
+void RunRegistry::onProgress(const RedriveRunner &run, const QList<qsizetype> &rows)
+{
+    std::vector<LetterKey> gone;
+    for (const auto row : rows) {
+        const auto &verdict = run.row(row).verdict;
+        if (verdict && verdict->error)
+            m_session.health().noteError(*verdict->error);
+        if (verdict && verdict->letterGone)
+            gone.push_back(verdict->letter);
+    }
+    m_session.listUpdater().removeSoon(gone);
+}
+
+//! The list is read again when the run stands still: of other groups, whose dead letters went along, it knows nothing.
+void RunRegistry::onState(const RedriveRunner &run)
+{
+    Q_EMIT m_session.permissionsChanged();
+    if (isActive(run) || run.state() == RedriveRunner::State::Ready)
+        return;
+    Q_EMIT stopped();
+    m_session.listUpdater().noteWrite();
+    // Later: it may have halted because the broker is being taken from it.
+    const auto refresh = [this] {
+        if (m_session.isReady())
+            m_session.refresh();
+    };
+    QMetaObject::invokeMethod(this, refresh, Qt::QueuedConnection);
+}
+
+} // namespace dlo

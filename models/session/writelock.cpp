@@ -1,0 +1,64 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "session/writelock.h"
+
+#include "redrive/redriver.h"
+
+#include <algorithm>
+
+namespace dlo {
+
+WriteLock::WriteLock(const ConnectionProfile &profile, std::chrono::milliseconds unlockFor)
+    : m_profile(profile)
+    , m_unlockFor(unlockFor)
+{
+    connect(&m_timer, &QTimer::timeout, this, &WriteLock::lock);
+}
+
+bool WriteLock::isLockable() const
+{
+    return m_profile.readOnly || m_profile.environment == Environment::Production;
+}
+
+std::chrono::milliseconds WriteLock::unlockedFor() const
+{
+    using std::chrono::milliseconds;
+    // The wall clock too: the other one stands still while the machine sleeps.
+    const milliseconds left(m_unlockedUntil.remainingTime());
+    const milliseconds awake = m_unlockFor - milliseconds(m_clock() - m_unlockedAt);
+    return std::max(milliseconds(0), std::min(left, awake));
+}
+
+bool WriteLock::unlock(const QString &typedName)
+{
+    if (!isLockable())
+        return true;
+    if (typedName != m_profile.name || typedName.isEmpty())
+        return false;
+    m_unlockedUntil.setRemainingTime(m_unlockFor);
+    m_unlockedAt = m_clock();
+    m_timer.start(m_unlockFor);
+    Q_EMIT changed();
+    return true;
+}
+
+void WriteLock::lock()
+{
+    m_unlockedUntil.setRemainingTime(0);
+    m_unlockedAt = 0;
+    m_timer.stop();
+    Q_EMIT changed();
+}
+
+void WriteLock::guard(Redriver &redriver)
+{
+    redriver.setLockCheck([this] {
+        const bool locked = isLocked();
+        if (locked && m_unlockedAt != 0) // the timer stood still while the machine slept
+            QMetaObject::invokeMethod(this, &WriteLock::lock, Qt::QueuedConnection);
+        return locked;
+    });
+}
+
+} // namespace dlo

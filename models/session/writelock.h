@@ -1,0 +1,51 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "brokers/values.h"
+#include "session/connectionprofile.h"
+
+#include <QDateTime>
+#include <QDeadlineTimer>
+#include <QTimer>
+
+#include <functional>
+
+namespace dlo {
+
+class Redriver;
+
+//! Keeps a production or read-only connection from writing, except for a while after it was unlocked. GUI thread.
+class WriteLock final : public QObject
+{
+    Q_OBJECT
+public:
+    static constexpr std::chrono::minutes unlockTime{15};
+
+    //! \a profile must outlive this.
+    WriteLock(const ConnectionProfile &profile, std::chrono::milliseconds unlockFor);
+
+    [[nodiscard]] bool isLocked() const { return isLockable() && unlockedFor().count() == 0; }
+    [[nodiscard]] std::chrono::milliseconds unlockedFor() const; //!< the time left; 0 when locked
+    //! False, and nothing changes, unless \a typedName is exactly the connection's name.
+    bool unlock(const QString &typedName);
+    void lock();
+    void guard(Redriver &redriver); //!< it refuses to write while this is locked
+    void setClock(std::function<EpochMs()> clock) { m_clock = std::move(clock); } //!< the wall clock, for tests
+
+Q_SIGNALS:
+    void changed();
+
+private:
+    [[nodiscard]] bool isLockable() const;
+
+    const ConnectionProfile &m_profile;
+    std::chrono::milliseconds m_unlockFor;
+    std::function<EpochMs()> m_clock = &QDateTime::currentMSecsSinceEpoch;
+    QDeadlineTimer m_unlockedUntil{0};
+    EpochMs m_unlockedAt = 0;
+    QTimer m_timer;
+};
+
+} // namespace dlo
