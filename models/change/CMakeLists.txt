@@ -13,7 +13,6 @@ dlo_add_library(NAME change ROOT ${PROJECT_SOURCE_DIR}/models
         jsonedit.h
         jsonequal.cpp
         jsonequal.h
-        jsonindex.h
         jsonpatch.cpp
         jsonpatch.h
         jsonpath/evaluation.cpp
