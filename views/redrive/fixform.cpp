@@ -3,6 +3,7 @@
 
 #include "views/redrive/fixform.h"
 
+#include "core/workerresult.h"
 #include "masking/displaymask.h"
 #include "views/common/changesentences.h"
 #include "views/common/checkbox.h"
@@ -15,7 +16,6 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QVBoxLayout>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -98,13 +98,12 @@ void FixForm::setChange(const std::optional<Change> &change)
         if (*change != m_fix.change)
             say({}); // what was saved is another fix
         m_fix.change = *change;
-        QtConcurrent::run(summariseFix, *change)
-            .then(this, [this, described = *change](const std::vector<FixOperation> &steps) {
-                if (described != m_fix.change)
-                    return;
-                m_summary->setText(tr("Fix: %1").arg(fixtexts::describe(described, steps)));
-                Q_EMIT resized();
-            });
+        onWorker(summariseFix, *change).then(this, [this, described = *change](const std::vector<FixOperation> &steps) {
+            if (described != m_fix.change)
+                return;
+            m_summary->setText(tr("Fix: %1").arg(fixtexts::describe(described, steps)));
+            Q_EMIT resized();
+        });
     }
     updateButtons();
 }

@@ -3,10 +3,9 @@
 
 #pragma once
 
+#include "core/workerresult.h"
 #include "letters/manyletters.h"
 #include "redrive/frozenletters.h"
-
-#include <QtConcurrentRun>
 
 namespace dlo {
 
@@ -18,7 +17,7 @@ void lookThrough(const FrozenLetters &letters, Look look, QObject *context, Done
     if (letters.size() <= fewLetters)
         done(look(letters));
     else
-        QtConcurrent::run(std::move(look), letters).then(context, std::move(done));
+        onWorker(std::move(look), letters).then(context, std::move(done));
 }
 
 } // namespace dlo

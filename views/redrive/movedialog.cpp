@@ -4,6 +4,7 @@
 #include "views/redrive/movedialog.h"
 
 #include "brokers/expiry.h"
+#include "core/workerresult.h"
 #include "session/session.h"
 #include "views/common/colours.h"
 #include "views/common/sentences.h"
@@ -20,7 +21,6 @@
 #include <QLocale>
 #include <QPushButton>
 #include <QVBoxLayout>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <utility>
@@ -188,7 +188,7 @@ void MoveDialog::countExpiring()
         }
         return result;
     };
-    QtConcurrent::run(count).then(this, [this, number, isWhole](const ArrivalCount &result) {
+    onWorker(count).then(this, [this, number, isWhole](const ArrivalCount &result) {
         if (number == m_counting)
             tellExpiring(result, isWhole);
     });

@@ -5,6 +5,7 @@
 
 #include "brokers/queueroles.h"
 #include "core/displaytime.h"
+#include "core/workerresult.h"
 #include "letters/manyletters.h"
 #include "masking/displaymask.h"
 #include "plan/runlauncher.h"
@@ -34,7 +35,6 @@
 #include <QScreen>
 #include <QScrollArea>
 #include <QVBoxLayout>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <numeric>
@@ -385,7 +385,7 @@ void PlanDialog::findScope()
                        can = m_session->info().capabilities] { return scopeOf(all, fix, action, can); };
     if (!m_fix && m_given.letters.size() <= fewLetters)
         return takeScope(find());
-    QtConcurrent::run(find).then(this, [this, request](const PlanScope &scope) {
+    onWorker(find).then(this, [this, request](const PlanScope &scope) {
         if (request == m_scopeRequest && m_session)
             takeScope(scope);
     });

@@ -3,6 +3,7 @@
 
 #include "views/redrive/planflow.h"
 
+#include "core/workerresult.h"
 #include "exchange/letterline.h"
 #include "plan/planreader.h"
 #include "session/session.h"
@@ -16,7 +17,6 @@
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QStandardPaths>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -92,7 +92,7 @@ void PlanFlow::read(const QString &title, const QString &file, const Reading &re
     auto *dialog = new FileWorkDialog(title, m_window);
     m_reading = dialog;
     const auto work = dialog->begin(tr("Reading %1…").arg(visible(QFileInfo(file).fileName())), QFileInfo(file).size());
-    QtConcurrent::run([reading, work, file] {
+    onWorker([reading, work, file] {
         return std::make_shared<const Opened>(reading({.file = file}, work->stop.get_token(), &work->done));
     }).then(dialog, [this, dialog, take](const std::shared_ptr<const Opened> &opened) {
         if (*opened)

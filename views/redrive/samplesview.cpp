@@ -4,6 +4,7 @@
 #include "views/redrive/samplesview.h"
 
 #include "brokers/descriptor.h"
+#include "core/workerresult.h"
 #include "masking/displaymask.h"
 #include "masking/maskedmessage.h"
 #include "redrive/plantotals.h"
@@ -19,7 +20,6 @@
 #include <QHeaderView>
 #include <QTreeWidget>
 #include <QVBoxLayout>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 
@@ -197,7 +197,7 @@ void SamplesView::showChosen()
         showPreview(previewOf(*letter, m_change, check), whyNot);
         return;
     }
-    QtConcurrent::run([letter = *letter, change = m_change, check, whole = isInFile ? m_whole : nullptr] {
+    onWorker([letter = *letter, change = m_change, check, whole = isInFile ? m_whole : nullptr] {
         if (!whole)
             return previewOf(letter, change, check);
         const auto read = whole(letter);

@@ -3,6 +3,7 @@
 
 #include "views/redrive/saveplandialog.h"
 
+#include "core/workerresult.h"
 #include "exchange/letterline.h"
 #include "views/common/checkbox.h"
 #include "views/common/fieldlimit.h"
@@ -17,7 +18,6 @@
 #include <QHBoxLayout>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 
@@ -146,7 +146,7 @@ void SavePlanDialog::start()
     what.plan.head.madeAt = QDateTime::currentMSecsSinceEpoch();
     m_mayReplace.clear();
     const auto work = begin(tr("Saving…"), qint64(what.plan.letters.size()));
-    QtConcurrent::run([what = std::move(what), work] {
+    onWorker([what = std::move(what), work] {
         return std::pair(writePlan(what, work->stop.get_token(), &work->done), what.file);
     }).then(this, [this](const std::pair<PlanWritten, QString> &result) {
         finish(result.first);

@@ -33,7 +33,7 @@ class TestManyFlow : public test::ManyFixture
         QTRY_VERIFY(shownRun());
     }
     RedriveRunner *run() { return shownRun()->run(); }
-    void finish() { QTRY_COMPARE_WITH_TIMEOUT(run()->state(), RedriveRunner::State::Finished, 20'000); }
+    void finish() { QTRY_COMPARE(run()->state(), RedriveRunner::State::Finished); }
 
 private Q_SLOTS:
     void initTestCase() { QStandardPaths::setTestModeEnabled(true); }

@@ -44,7 +44,7 @@ private Q_SLOTS:
         model.show(trouble ? RunTableModel::Show::Trouble : RunTableModel::Show::All);
         QCOMPARE(model.rowCount(), trouble ? 0 : 50);
         run->start();
-        QTRY_COMPARE_WITH_TIMEOUT(run->state(), RedriveRunner::State::Finished, 20'000);
+        QTRY_COMPARE(run->state(), RedriveRunner::State::Finished);
         QCOMPARE(model.rowCount(), trouble ? 7 : 50);
         int refused = 0;
         for (int row = 0; row < model.rowCount(); ++row) {
