@@ -1,7 +1,5 @@
 dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
     SOURCES
-        canarylook.cpp
-        canarylook.h
         fidelity.cpp
         fidelity.h
         frozenletters.cpp
@@ -32,25 +30,13 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         redrivelanes.h
         redriveplan.cpp
         redriveplan.h
-        queuesteps.h
         redriver.cpp
         redriver.h
-        redrivermove.cpp
-        redriverpurge.cpp
-        redrivereserve.cpp
-        redriveresolve.cpp
         redriverows.h
         redriverunner.cpp
         redriverunner.h
-        redriverunnersending.cpp
-        redriverunnerverdicts.cpp
-        redrivesteps.cpp
-        redrivesteps.h
-        redriveturn.cpp
-        redriveturn.h
         sendfacts.cpp
         sendfacts.h
-        sendgate.h
         sendpacer.cpp
         sendpacer.h
         siblingline.cpp
@@ -61,4 +47,24 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         unfinishedbatch.h
         runqueues.cpp
         runqueues.h
+        actioncontext.cpp
+        actioncontext.h
+        canarytrial.cpp
+        canarytrial.h
+        haltpolicy.cpp
+        haltpolicy.h
+        outcomes.cpp
+        outcomes.h
+        queueactions.cpp
+        queueactions.h
+        recovery.cpp
+        recovery.h
+        runscheduler.cpp
+        runscheduler.h
+        runtally.cpp
+        runtally.h
+        sendsteps.cpp
+        sendsteps.h
+        sendwindow.cpp
+        sendwindow.h
     LINK dlo_journal dlo_brokers dlo_letters dlo_payload Qt6::Concurrent)

@@ -31,7 +31,7 @@ QCoro::Task<bool> SendGate::waitIn(SendWindow::Queue SendWindow::*queue)
     const auto changed = m_window->m_changed; // the call may destroy the window
     changed();
     co_await m_wakeup;
-    co_return m_admitted;
+    co_return bool(m_admitted);
 }
 
 QCoro::Task<bool> SendGate::mayWrite()
