@@ -39,6 +39,7 @@ private Q_SLOTS:
     void theBrokersPlainTextIsShown();
     void unlockingNeedsTheName();
     void copying();
+    void curlNeedsABrokerThatExportsIt();
     void payloadShapesAreNamed_data();
     void payloadShapesAreNamed();
     void aDroppedBodyIsExplained();
@@ -210,6 +211,25 @@ void TestLetterPane::copying()
     QVERIFY(QApplication::clipboard()->text().startsWith(u"curl "_s));
     m_pane->actions()->copyAddress()->trigger();
     QVERIFY(QApplication::clipboard()->text().contains(u"Transaction ID: tx-1"_s));
+}
+
+void TestLetterPane::curlNeedsABrokerThatExportsIt()
+{
+    struct BrokerWithoutCurl : FakeBroker
+    {
+        const CurlExporter *curlExporter() const override { return nullptr; }
+    };
+    open();
+    show(1);
+    const QAction *copyCurl = m_pane->actions()->copyCurl();
+    QVERIFY(copyCurl->isEnabled());
+    auto broker = std::make_unique<BrokerWithoutCurl>();
+    broker->setLetters(m_letters);
+    m_session->open(std::move(broker));
+    QTRY_VERIFY(m_session->isReady());
+    QTRY_VERIFY(!copyCurl->isEnabled());
+    QVERIFY2(copyCurl->toolTip().contains(sentences::whyNot(Reason::NotOfThisBroker)), qPrintable(copyCurl->toolTip()));
+    QVERIFY(m_pane->actions()->copyPayload()->isEnabled());
 }
 
 void TestLetterPane::payloadShapesAreNamed_data()
