@@ -3,6 +3,8 @@
 
 #include "session/groupnotes.h"
 
+#include "core/workerresult.h"
+
 #include <QFuture>
 
 #include <utility>
@@ -21,13 +23,14 @@ GroupNotes::~GroupNotes()
 
 void GroupNotes::load()
 {
-    m_worker.run([file = m_file] { return file.read(); })
-        .then(this, [this](const Result<GroupNotesFile::Outcome> &outcome) {
-            if (outcome)
-                takeOver(*outcome);
-            else
-                Q_EMIT failed(outcome.error());
-        });
+    WorkerResult(m_worker.run([file = m_file] {
+        return file.read();
+    })).then(this, [this](const Result<GroupNotesFile::Outcome> &outcome) {
+        if (outcome)
+            takeOver(*outcome);
+        else
+            Q_EMIT failed(outcome.error());
+    });
 }
 
 QHash<QByteArray, QString> GroupNotes::notes(const QString &connection, const QString &by) const
@@ -63,16 +66,17 @@ void GroupNotes::set(const GroupNoteId &id, const QString &note, bool kept)
 
 void GroupNotes::write(const GroupNoteId &id, const QString &note)
 {
-    m_worker.run([file = m_file, id, note] { return file.put(id, note); })
-        .then(this, [this, id, note](const Result<GroupNotesFile::Outcome> &outcome) {
-            if (!outcome) {
-                Q_EMIT failed(outcome.error());
-                return;
-            }
-            if (m_unwritten.value(id) == note)
-                m_unwritten.remove(id); // nothing newer was typed meanwhile
-            takeOver(*outcome);
-        });
+    WorkerResult(m_worker.run([file = m_file, id, note] {
+        return file.put(id, note);
+    })).then(this, [this, id, note](const Result<GroupNotesFile::Outcome> &outcome) {
+        if (!outcome) {
+            Q_EMIT failed(outcome.error());
+            return;
+        }
+        if (m_unwritten.value(id) == note)
+            m_unwritten.remove(id); // nothing newer was typed meanwhile
+        takeOver(*outcome);
+    });
 }
 
 void GroupNotes::takeOver(const GroupNotesFile::Outcome &outcome)

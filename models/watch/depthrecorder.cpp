@@ -3,6 +3,7 @@
 
 #include "watch/depthrecorder.h"
 
+#include "core/workerresult.h"
 #include "depth/depthkeeper.h"
 #include "depth/depthtally.h"
 #include "session/workspace.h"
@@ -10,7 +11,6 @@
 #include "watch/tallyremoval.h"
 
 #include <QFuture>
-#include <QtConcurrentRun>
 
 #include <utility>
 
@@ -69,7 +69,7 @@ void DepthRecorder::Follower::onList()
         return;
     m_listed = loader.readAt();
     // A list may be long: not on this thread.
-    QtConcurrent::run([letters = m_session.letters().store().snapshot(), query = loader.query()] {
+    onWorker([letters = m_session.letters().store().snapshot(), query = loader.query()] {
         return OldestLetters::of(*letters, query);
     }).then(this, [this](const OldestLetters::Table &table) { m_oldest.learn(table); });
 }

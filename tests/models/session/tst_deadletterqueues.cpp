@@ -292,7 +292,7 @@ private Q_SLOTS:
                           std::move(clock));
         run.redriver().setBroker(sqs.client.get());
         run.start();
-        QTRY_COMPARE_WITH_TIMEOUT(run.row(0).state, RowState::Done, 20'000);
+        QTRY_COMPARE(run.row(0).state, RowState::Done);
     }
 
     void finishingARemovalDoesNotReceiveTheWholeQueue()

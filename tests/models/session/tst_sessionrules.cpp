@@ -178,7 +178,7 @@ void SessionRulesTest::lockComesBack()
     makeSession(std::chrono::milliseconds(50));
     QVERIFY(m_session->writeLock().unlock(u"payments"_s));
     QSignalSpy changed(m_session.get(), &Session::permissionsChanged);
-    QVERIFY(changed.wait());
+    QVERIFY(changed.wait(dlo::test::tryTimeout()));
     QVERIFY(m_session->writeLock().isLocked());
 }
 

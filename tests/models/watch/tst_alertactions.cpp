@@ -90,7 +90,7 @@ private Q_SLOTS:
         QSignalSpy ended(&runner, &CommandRunner::ended);
         runner.start({.enabled = true, .program = program, .arguments = {u"q={queue}"_s, QString(), u"n={value}"_s}},
                      alertOf(queue));
-        QVERIFY(ended.wait());
+        QVERIFY(ended.wait(dlo::test::tryTimeout()));
         QCOMPARE(ended.at(0).at(1).toString(), QString());
         QCOMPARE(contents(out), "q=" + queue.toUtf8() + '\0' + '\0' + "n=117" + '\0' + queue.toUtf8());
         QVERIFY(!QFile::exists(m_dir.filePath(u"broken"_s)));
@@ -116,7 +116,7 @@ private Q_SLOTS:
             runner.setTimeLimit(100ms);
         QSignalSpy ended(&runner, &CommandRunner::ended);
         runner.start({.enabled = true, .program = script(body)}, alertOf(u"orders"_s));
-        QVERIFY(ended.wait(10'000));
+        QVERIFY(ended.wait(dlo::test::tryTimeout()));
         QCOMPARE(ended.at(0).at(1).toString(), code);
         QTEST(ended.at(0).at(2).toString(), "detail");
         QCOMPARE(runner.running(), size_t(0));
@@ -157,7 +157,7 @@ private Q_SLOTS:
         QSignalSpy ended(&sender, &WebhookSender::ended);
         const auto alert = alertOf(u"a\"b\n"_s);
         sender.send(webhookOf(server), alert, true);
-        QVERIFY(ended.wait());
+        QVERIFY(ended.wait(dlo::test::tryTimeout()));
         QCOMPARE(ended.at(0).at(1).toString(), QString());
         const auto &request = server.requests().at(0);
         QCOMPARE(request.verb, "POST"_ba);
@@ -191,7 +191,7 @@ private Q_SLOTS:
         sender.setTimes(5s, 1ms);
         QSignalSpy ended(&sender, &WebhookSender::ended);
         sender.send(webhookOf(server), alertOf(u"orders"_s), false);
-        QVERIFY(ended.wait(10'000));
+        QVERIFY(ended.wait(dlo::test::tryTimeout()));
         QCOMPARE(ended.at(0).at(1).toString(), code);
         QCOMPARE(int(server.requests().size()), tries);
         for (const auto &request : server.requests())
@@ -206,7 +206,7 @@ private Q_SLOTS:
         sender.setTimes(50ms, 1ms);
         QSignalSpy ended(&sender, &WebhookSender::ended);
         sender.send(webhookOf(server), alertOf(u"orders"_s), false);
-        QVERIFY(ended.wait(10'000));
+        QVERIFY(ended.wait(dlo::test::tryTimeout()));
         QCOMPARE(ended.at(0).at(1).toString(), u"timeout"_s);
         QCOMPARE(int(server.requests().size()), 3);
     }

@@ -167,7 +167,7 @@ void DiedAgainPracticeTest::isNoticed()
     QCOMPARE(dead.transactionId, u"order-1"_s);
     act(way, dead, R"({"orderId":1,"version":8})");
     QVERIFY(!QTest::currentTestFailed());
-    QTRY_COMPARE_WITH_TIMEOUT(m_told.size(), size_t(1), 20'000);
+    QTRY_COMPARE(m_told.size(), size_t(1));
     const DiedAgain what = m_told[0];
     QCOMPARE(what.sent.letter, dead.key());
     QCOMPARE(what.by, by);
@@ -176,7 +176,7 @@ void DiedAgainPracticeTest::isNoticed()
     QVERIFY(what.errorText.contains(u"unknown payload version"_s));
     QVERIFY(kinship::failedAfter(what.failedAt, what.sent.at));
     // Both groups give up on it: it is one sending, and stays so over a restart.
-    QTRY_VERIFY_WITH_TIMEOUT(m_practice->deadLetters(u"orders"_s) >= 2, 20'000);
+    QTRY_VERIFY(m_practice->deadLetters(u"orders"_s) >= 2);
     QTRY_VERIFY(m_watch->follower(m_session)->isIdle());
     close();
     connectTo();
@@ -205,7 +205,7 @@ void DiedAgainPracticeTest::repairedIsNot()
     QVERIFY(!QTest::currentTestFailed());
     QTRY_COMPARE(m_watch->follower(m_session)->followed(), 1);
     const int before = m_practice->requests();
-    QTRY_VERIFY_WITH_TIMEOUT(m_practice->requests() > before + 10, 20'000); // it was looked for several times
+    QTRY_VERIFY(m_practice->requests() > before + 10); // it was looked for several times
     QVERIFY(m_told.empty());
     QCOMPARE(m_watch->follower(m_session)->followed(), 1);
     close();
