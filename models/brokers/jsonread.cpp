@@ -7,6 +7,8 @@
 #include "json/jsonindex.h"
 #include "json/jsonstring.h"
 
+#include <QStringDecoder>
+
 #include <chrono>
 #include <functional>
 
@@ -19,15 +21,23 @@ namespace {
 //! An answer, its list and the list's rows. Anything deeper, such as a payload, is validated and stepped over.
 constexpr int indexedLevels = 3;
 
+//! QString::fromUtf8() drops a leading U+FEFF, which in a name or an id is data.
+QString exactText(QByteArrayView utf8)
+{
+    if (!utf8.startsWith("\xef\xbb\xbf"))
+        return QString::fromUtf8(utf8);
+    return QStringDecoder(QStringDecoder::Utf8, QStringDecoder::Flag::ConvertInitialBom).decode(utf8);
+}
+
 //! \a text is the content of a valid JSON string.
 QString unescaped(QByteArrayView text)
 {
     if (!text.contains('\\'))
-        return QString::fromUtf8(text);
+        return exactText(text);
     QString out;
     out.reserve(text.size());
     jsonstring::forEachPart(
-        text, [&](QByteArrayView plain) { out += QString::fromUtf8(plain); },
+        text, [&](QByteArrayView plain) { out += exactText(plain); },
         [&](jsonstring::Escape escape) {
             out += QChar::fromUcs4(escape.character(jsonstring::LoneSurrogate::Replace));
         });

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "brokers/jsonread.h"
 #include "json/jsoncheck.h"
 #include "json/jsonindex.h"
 #include "json/jsonstring.h"
@@ -27,7 +28,14 @@ private Q_SLOTS:
     void shortEscapes();
     void children();
     void shallowIndex();
+    void textKeepsByteOrderMarks();
 };
+
+void TestJsonCheck::textKeepsByteOrderMarks()
+{
+    const jsonread::JsonValue value(QByteArrayView("\"\xef\xbb\xbfx\\n\xef\xbb\xbfy\""));
+    QCOMPARE(value.toText().value_or(QString()), u"\ufeffx\n\ufeffy"_s);
+}
 
 void TestJsonCheck::good_data()
 {
