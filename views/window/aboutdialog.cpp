@@ -49,7 +49,7 @@ void openAboutDialog(QWidget *window)
     auto *libraries = new PlainLabel(
         AboutDialog::tr(
             "Built on Qt %1 (LGPL 3; Qt Charts: GPL 3), KDE Frameworks 6 Syntax Highlighting (MIT), QCoro (MIT), "
-            "QtKeychain (BSD 3-clause), simdjson (Apache 2.0), jsoncons (Boost), OpenSSL (Apache 2.0), zlib (zlib), "
+            "QtKeychain (BSD 3-clause), jsoncons (Boost), OpenSSL (Apache 2.0), zlib (zlib), "
             "Zstandard, LZ4 and Snappy (BSD), and SQLite (public domain).")
             .arg(QString::fromLatin1(qVersion())),
         PlainLabel::Fit::Wrap, dialog);
