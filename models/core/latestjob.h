@@ -3,10 +3,11 @@
 
 #pragma once
 
+#include "core/workerresult.h"
+
 #include <QFuture>
 #include <QObject>
 #include <QThreadPool>
-#include <QtConcurrentRun>
 
 #include <atomic>
 #include <memory>
@@ -43,7 +44,7 @@ public:
         cancel();
         const auto state = std::make_shared<State>();
         m_state = state;
-        QtConcurrent::run(&pool, [state, work = std::make_unique<Work>(std::move(work))]() mutable {
+        onWorker(&pool, [state, work = std::make_unique<Work>(std::move(work))]() mutable {
             if (!state->cancelled)
                 state->result = (*work)(state->cancelled);
             work.reset();

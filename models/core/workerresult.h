@@ -14,7 +14,7 @@ namespace dlo {
 /*! A result that always arrives through the event loop. QFuture::then() calls its continuation at once if the worker
    has already finished, so on a busy machine the result could arrive inside the call that asked for it. */
 template <typename T>
-class [[nodiscard]] WorkerResult
+class WorkerResult
 {
 public:
     explicit WorkerResult(QFuture<T> future)
@@ -42,7 +42,7 @@ private:
 
 //! QtConcurrent::run() for a caller that continues with WorkerResult::then().
 template <typename... Arguments>
-auto onWorker(Arguments &&...arguments)
+[[nodiscard]] auto onWorker(Arguments &&...arguments)
 {
     return WorkerResult(QtConcurrent::run(std::forward<Arguments>(arguments)...));
 }

@@ -3,6 +3,7 @@
 
 #include "drafts/draftstore.h"
 
+#include "core/workerresult.h"
 #include "storage/serialworker.h"
 
 #include <QCoroFuture>
@@ -81,17 +82,19 @@ void DraftStore::writeNext()
         return;
     m_writing = m_waiting.constBegin().key();
     const auto make = m_waiting.take(*m_writing);
-    run([make](DraftFile &file) -> Result<Written> {
+    auto future = run([make](DraftFile &file) -> Result<Written> {
         QElapsedTimer time;
         time.start();
         auto saved = file.save(make());
         if (!saved && saved.error().code == "drafts-corrupt"_L1)
             return fail(saved.error());
         return Written{.saved = std::move(saved), .took = time.elapsed()};
-    }).then(this, [this, id = *m_writing](const std::pair<Result<Written>, std::optional<DraftFile::Aside>> &done) {
-        lookAside(done.second);
-        written(id, done.first ? *done.first : Written{.saved = fail(done.first.error())});
     });
+    WorkerResult(std::move(future))
+        .then(this, [this, id = *m_writing](const std::pair<Result<Written>, std::optional<DraftFile::Aside>> &done) {
+            lookAside(done.second);
+            written(id, done.first ? *done.first : Written{.saved = fail(done.first.error())});
+        });
 }
 
 void DraftStore::written(const Id &id, const Written &written)
@@ -132,17 +135,17 @@ void DraftStore::forget(const Id &id)
     }
     ++m_changes;
     const auto stamp = m_entries.take(id).stamp;
-    run([id, stamp](DraftFile &file) {
-        return file.remove(id.first, id.second, stamp);
-    }).then(this, [this, id](const std::pair<Result<void>, std::optional<DraftFile::Aside>> &done) {
-        lookAside(done.second);
-        if (m_writing != id && m_entries.contains(id) && done.first && !m_waiting.contains(id)) {
-            m_entries.remove(id); // was being written when it was to be forgotten
-            ++m_changes;
-            Q_EMIT changed();
-        }
-        refresh();
-    });
+    auto future = run([id, stamp](DraftFile &file) { return file.remove(id.first, id.second, stamp); });
+    WorkerResult(std::move(future))
+        .then(this, [this, id](const std::pair<Result<void>, std::optional<DraftFile::Aside>> &done) {
+            lookAside(done.second);
+            if (m_writing != id && m_entries.contains(id) && done.first && !m_waiting.contains(id)) {
+                m_entries.remove(id); // was being written when it was to be forgotten
+                ++m_changes;
+                Q_EMIT changed();
+            }
+            refresh();
+        });
     Q_EMIT changed();
 }
 
@@ -159,7 +162,7 @@ QCoro::Task<Result<DraftRecord>> DraftStore::read(Id id)
 
 void DraftStore::refresh()
 {
-    run([](DraftFile &file) { return file.entries(); })
+    WorkerResult(run([](DraftFile &file) { return file.entries(); }))
         .then(this,
               [this, changes = m_changes](
                   const std::pair<Result<std::vector<DraftEntry>>, std::optional<DraftFile::Aside>> &done) {

@@ -3,6 +3,7 @@
 
 #include "letters/expirywatch.h"
 
+#include "core/workerresult.h"
 #include "letters/lettertablemodel.h"
 
 #include <QDateTime>
@@ -70,7 +71,7 @@ void ExpiryWatch::look()
         return take({});
     }
     m_minute.start();
-    QtConcurrent::run([letters = m_letters->store().snapshot(), now = m_clock()] {
+    onWorker([letters = m_letters->store().snapshot(), now = m_clock()] {
         return Figures::of(*letters, now);
     }).then(this, [this, generation = m_generation](const Figures &figures) {
         if (generation == m_generation)

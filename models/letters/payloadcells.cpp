@@ -3,6 +3,7 @@
 
 #include "letters/payloadcells.h"
 
+#include "core/workerresult.h"
 #include "masking/maskedmessage.h"
 #include "masking/maskmarker.h"
 
@@ -74,7 +75,7 @@ void PayloadCells::ask(quint64 serial, const LetterStore::Entry &letter)
     if (m_asked.contains(serial) || m_asked.size() >= mostAsked)
         return;
     m_asked.insert(serial);
-    QtConcurrent::run(&m_pool, [letter, paths = m_paths, masks = m_masks] {
+    onWorker(&m_pool, [letter, paths = m_paths, masks = m_masks] {
         return cellsOf(letter, paths, masks);
     }).then(this, [this, serial, letter, generation = m_generation](const QStringList &cells) {
         if (generation != m_generation)

@@ -3,6 +3,7 @@
 
 #include "views/depth/depthsaver.h"
 
+#include "core/workerresult.h"
 #include "depth/depthkeeper.h"
 #include "views/common/visibletext.h"
 
@@ -99,7 +100,7 @@ void DepthSaver::save(const QString &file, const Figures &figures)
 
 void DepthSaver::write(const QString &file, std::function<QByteArray()> bytes)
 {
-    QtConcurrent::run([file, make = std::move(bytes)] {
+    onWorker([file, make = std::move(bytes)] {
         return written(file, make());
     }).then(this, [this, file](const QString &error) {
         if (error.isEmpty())

@@ -3,12 +3,12 @@
 
 #include "views/editor/cursorplace.h"
 
+#include "core/workerresult.h"
 #include "json/jsonpointer.h"
 #include "views/common/colours.h"
 #include "views/editor/texteditor.h"
 
 #include <QTextBlock>
-#include <QtConcurrentRun>
 
 #include <chrono>
 
@@ -68,11 +68,10 @@ void CursorPlace::look()
         return;
     }
     m_looking = true;
-    QtConcurrent::run(&CursorPlace::find, *text, cursor)
-        .then(this, [this, generation = m_generation](const Found &found) {
-            m_looking = false;
-            take(found, generation);
-        });
+    onWorker(&CursorPlace::find, *text, cursor).then(this, [this, generation = m_generation](const Found &found) {
+        m_looking = false;
+        take(found, generation);
+    });
 }
 
 void CursorPlace::take(const Found &found, quint64 generation)

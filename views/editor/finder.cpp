@@ -3,11 +3,11 @@
 
 #include "views/editor/finder.h"
 
+#include "core/workerresult.h"
 #include "views/common/colours.h"
 #include "views/editor/texteditor.h"
 
 #include <QTextBlock>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <chrono>
@@ -103,7 +103,7 @@ void Finder::start()
         return;
     }
     Q_EMIT changed();
-    QtConcurrent::run([text = *text, query = m_query, token = m_stop.get_token()] {
+    onWorker([text = *text, query = m_query, token = m_stop.get_token()] {
         return textsearch::find(text, query, token);
     }).then(this, [this, generation = m_generation](const textsearch::Found &found) { take(generation, found); });
 }
@@ -237,7 +237,7 @@ void Finder::replaceIn(const QString &text, const QString &replacement)
         return;
     }
     Q_EMIT changed();
-    QtConcurrent::run([text, query = m_query, replacement, token = m_stop.get_token()] {
+    onWorker([text, query = m_query, replacement, token = m_stop.get_token()] {
         return textsearch::replace(text, query, replacement, token);
     }).then(this, [this, generation = m_generation](const textsearch::Replaced &result) {
         if (generation == m_generation)

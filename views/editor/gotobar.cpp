@@ -3,6 +3,7 @@
 
 #include "views/editor/gotobar.h"
 
+#include "core/workerresult.h"
 #include "views/common/plainlabel.h"
 #include "views/editor/texteditor.h"
 
@@ -12,7 +13,6 @@
 #include <QTextBlock>
 #include <QToolButton>
 #include <QVBoxLayout>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 
@@ -114,7 +114,7 @@ void GoToBar::goToPointer(const QString &pointer)
     }
     say(tr("Searching…"));
     const auto generation = ++m_generation;
-    QtConcurrent::run([text = *text, pointer] {
+    onWorker([text = *text, pointer] {
         return jsonpointer::find(text, pointer);
     }).then(this, [this, generation](const std::vector<JsonRange> &places) {
         if (generation == m_generation && isVisible())

@@ -3,6 +3,7 @@
 
 #include "views/editor/largebars.h"
 
+#include "core/workerresult.h"
 #include "views/common/plainlabel.h"
 #include "views/editor/largefinder.h"
 #include "views/editor/largetextview.h"
@@ -13,7 +14,6 @@
 #include <QLocale>
 #include <QToolButton>
 #include <QVBoxLayout>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -189,7 +189,7 @@ void LargeGoToBar::go()
         return;
     }
     say(tr("Searching…"));
-    QtConcurrent::run([buffer = m_view->buffer().withoutHistory(), number] {
+    onWorker([buffer = m_view->buffer().withoutHistory(), number] {
         return bytesearch::startOfLine(buffer, number);
     }).then(this, [this, generation = ++m_generation](std::optional<qsizetype> start) {
         if (generation == m_generation && isVisible())

@@ -3,9 +3,8 @@
 
 #include "views/editor/largefinder.h"
 
+#include "core/workerresult.h"
 #include "views/editor/largetextview.h"
-
-#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <chrono>
@@ -67,8 +66,8 @@ void LargeFinder::search(Then then)
     m_searching = true;
     m_then = then;
     Q_EMIT changed();
-    QtConcurrent::run([buffer = m_view->buffer().withoutHistory(), query = m_query, matchCase = m_matchCase,
-                       cancel = m_stop.get_token()] {
+    onWorker([buffer = m_view->buffer().withoutHistory(), query = m_query, matchCase = m_matchCase,
+              cancel = m_stop.get_token()] {
         return std::make_shared<const bytesearch::Found>(bytesearch::find(buffer, query, matchCase, cancel));
     }).then(this, [this, generation](const std::shared_ptr<const bytesearch::Found> &found) {
         if (generation == m_generation)

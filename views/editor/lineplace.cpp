@@ -3,10 +3,9 @@
 
 #include "views/editor/lineplace.h"
 
+#include "core/workerresult.h"
 #include "json/utf8.h"
 #include "views/editor/largetextview.h"
-
-#include <QtConcurrentRun>
 
 #include <chrono>
 #include <cstdlib>
@@ -73,7 +72,7 @@ void LinePlace::onMoved()
 void LinePlace::count()
 {
     const auto cursor = m_view->cursor();
-    QtConcurrent::run([buffer = m_view->buffer().withoutHistory(), cursor] {
+    onWorker([buffer = m_view->buffer().withoutHistory(), cursor] {
         return bytesearch::lineFeeds(buffer, 0, cursor) + 1;
     }).then(this, [this, cursor, generation = m_generation](qsizetype line) {
         if (generation != m_generation)

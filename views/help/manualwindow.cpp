@@ -3,6 +3,7 @@
 
 #include "views/help/manualwindow.h"
 
+#include "core/workerresult.h"
 #include "views/common/banner.h"
 #include "views/common/colours.h"
 
@@ -18,7 +19,6 @@
 #include <QTextBrowser>
 #include <QToolButton>
 #include <QVBoxLayout>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -124,7 +124,7 @@ void ManualWindow::buildLayout()
 void ManualWindow::search()
 {
     const QString query = m_search->text();
-    QtConcurrent::run(manual::search, query).then(this, [this, query](const QList<manual::Entry> &entries) {
+    onWorker(manual::search, query).then(this, [this, query](const QList<manual::Entry> &entries) {
         if (query == m_search->text())
             showEntries(entries);
     });
@@ -194,7 +194,7 @@ void ManualWindow::load(const Visit &visit)
         document->moveToThread(gui);
         return document;
     };
-    QtConcurrent::run(render).then(this, [this, visit, number = ++m_loads](std::shared_ptr<QTextDocument> document) {
+    onWorker(render).then(this, [this, visit, number = ++m_loads](std::shared_ptr<QTextDocument> document) {
         if (number == m_loads)
             display(std::move(document), visit);
     });

@@ -3,6 +3,7 @@
 
 #include "views/letter/decryptioncontroller.h"
 
+#include "core/workerresult.h"
 #include "session/decryptionkeys.h"
 #include "views/common/banner.h"
 #include "views/common/visibletext.h"
@@ -12,7 +13,6 @@
 #include "views/payload/payloadpanel.h"
 
 #include <QAction>
-#include <QtConcurrentRun>
 
 #include <utility>
 
@@ -106,7 +106,7 @@ void DecryptionController::decrypt()
     if (m_current.shown()->payload.size() <= PayloadEditor::syncLimit)
         return finish(tryKeys());
     m_running = true;
-    QtConcurrent::run(tryKeys).then(this, [this, attempt](const Attempt &result) {
+    onWorker(tryKeys).then(this, [this, attempt](const Attempt &result) {
         if (attempt == m_attempt)
             finish(result);
     });

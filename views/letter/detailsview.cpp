@@ -4,6 +4,7 @@
 #include "views/letter/detailsview.h"
 
 #include "core/displaytime.h"
+#include "core/workerresult.h"
 #include "views/common/icons.h"
 #include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
@@ -17,7 +18,6 @@
 #include <QGuiApplication>
 #include <QLocale>
 #include <QToolButton>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 
@@ -246,7 +246,7 @@ void DetailsView::updateHash()
     if (m_payload.size() <= hashedAtOnce)
         return showHash(sha256(m_payload));
     set(u"sha256"_s, tr("Calculating…"), {});
-    QtConcurrent::run([payload = m_payload, sha256] {
+    onWorker([payload = m_payload, sha256] {
         return sha256(payload);
     }).then(this, [this, generation = m_generation](const QByteArray &hash) {
         if (generation == m_generation)

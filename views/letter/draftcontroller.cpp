@@ -4,6 +4,7 @@
 #include "views/letter/draftcontroller.h"
 
 #include "core/displaytime.h"
+#include "core/workerresult.h"
 #include "drafts/draftstore.h"
 #include "session/session.h"
 #include "views/common/visibletext.h"
@@ -312,7 +313,7 @@ void DraftController::removeIfSent(const LetterId &id, const QByteArray &payload
             remove(id);
         return;
     }
-    QtConcurrent::run([draft = *draft, payload] {
+    onWorker([draft = *draft, payload] {
         return draft.composed() == payload;
     }).then(this, [this, id, revision = m_drafts.revision(id.first, id.second)](bool same) {
         if (same && m_drafts.revision(id.first, id.second) == revision && id != m_current.id())
@@ -456,7 +457,7 @@ void DraftController::rebase()
     const auto draft = m_payload.draft();
     if (!m_current.key() || !draft)
         return;
-    QtConcurrent::run([draft = *draft, payload = m_current.latest()->payload] {
+    onWorker([draft = *draft, payload = m_current.latest()->payload] {
         return draft.on(payload.bytes());
     }).then(this, [this, revision = ++m_revision](const std::optional<Draft> &rebased) {
         if (revision != m_revision)

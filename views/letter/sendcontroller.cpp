@@ -3,6 +3,7 @@
 
 #include "views/letter/sendcontroller.h"
 
+#include "core/workerresult.h"
 #include "payload/envelope.h"
 #include "session/session.h"
 #include "views/letter/draftcontroller.h"
@@ -14,7 +15,6 @@
 #include "views/send/redriveflow.h"
 
 #include <QAction>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 
@@ -119,7 +119,7 @@ void SendController::prepare()
     };
     if (std::max({payload.size(), before.size(), after.size()}) <= PayloadController::syncLimit)
         return confirm(work());
-    QtConcurrent::run(work).then(this, [this, preparation = ++m_preparation](const Prepared &prepared) {
+    onWorker(work).then(this, [this, preparation = ++m_preparation](const Prepared &prepared) {
         if (m_preparing && preparation == m_preparation)
             confirm(prepared);
     });
@@ -178,7 +178,7 @@ void SendController::revalidatePayload()
             m_notice.withdraw(topic);
         return;
     }
-    QtConcurrent::run([check, payload] {
+    onWorker([check, payload] {
         return check(payload).has_value();
     }).then(this, [this, validation = m_validation](bool refused) {
         if (!refused && validation == m_validation)

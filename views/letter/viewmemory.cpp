@@ -3,9 +3,8 @@
 
 #include "views/letter/viewmemory.h"
 
+#include "core/workerresult.h"
 #include "views/payload/payloadpanel.h"
-
-#include <QtConcurrentRun>
 
 namespace dlo {
 
@@ -51,7 +50,7 @@ void ViewMemory::restore()
                              .charset = entry.look.charset},
                             shown.protectionAssumed);
     };
-    QtConcurrent::run([layers = found->look.layers, payload = letter.payload] {
+    onWorker([layers = found->look.layers, payload = letter.payload] {
         return PayloadDocument::of({.payload = payload.bytes(), .layers = layers});
     }).then(this, apply);
 }

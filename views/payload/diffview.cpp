@@ -3,6 +3,7 @@
 
 #include "views/payload/diffview.h"
 
+#include "core/workerresult.h"
 #include "masking/displaymask.h"
 #include "masking/maskedmessage.h"
 #include "payload/editabletext.h"
@@ -22,7 +23,6 @@
 #include <QStyle>
 #include <QToolButton>
 #include <QVBoxLayout>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 
@@ -218,9 +218,7 @@ void DiffView::compare(const Input &input)
     }
     m_isComparing = true;
     updateSummary();
-    QtConcurrent::run([input, masks] {
-        return outcomeOf(input, masks);
-    }).then(this, [this, generation](const Outcome &outcome) {
+    onWorker([input, masks] { return outcomeOf(input, masks); }).then(this, [this, generation](const Outcome &outcome) {
         if (generation == m_generation)
             showOutcome(outcome);
     });

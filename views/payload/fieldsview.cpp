@@ -3,6 +3,7 @@
 
 #include "views/payload/fieldsview.h"
 
+#include "core/workerresult.h"
 #include "json/utf8.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/plainlabel.h"
@@ -21,7 +22,6 @@
 #include <QScrollBar>
 #include <QTableView>
 #include <QVBoxLayout>
-#include <QtConcurrentRun>
 
 #include <chrono>
 
@@ -125,7 +125,7 @@ void FieldsView::refresh()
     if (!m_reading)
         return took(std::make_shared<const JsonFields>(JsonFields::of(text.toUtf8(), filter)), text);
     updateNote();
-    QtConcurrent::run([text, filter] {
+    onWorker([text, filter] {
         return std::make_shared<const JsonFields>(JsonFields::of(text.toUtf8(), filter));
     }).then(this, [this, generation, text](const std::shared_ptr<const JsonFields> &fields) {
         if (generation == m_generation)

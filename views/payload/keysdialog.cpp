@@ -3,6 +3,7 @@
 
 #include "views/payload/keysdialog.h"
 
+#include "core/workerresult.h"
 #include "payload/envelope.h"
 #include "views/common/banner.h"
 #include "views/common/fieldlimit.h"
@@ -20,7 +21,6 @@
 #include <QPushButton>
 #include <QTreeWidget>
 #include <QVBoxLayout>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 
@@ -355,7 +355,7 @@ void KeysDialog::test()
 
 void KeysDialog::testOnLong(const QString &name, const Secret &value)
 {
-    QtConcurrent::run([envelope = m_envelope, value] {
+    onWorker([envelope = m_envelope, value] {
         return envelope::openWithAny(envelope, {&value, 1}).has_value();
     }).then(this, [this, name, test = ++m_tests](bool opens) {
         if (test == m_tests)

@@ -3,7 +3,7 @@
 
 #include "views/payload/payloadcontroller.h"
 
-#include <QtConcurrentRun>
+#include "core/workerresult.h"
 
 #include <algorithm>
 
@@ -38,7 +38,7 @@ void PayloadController::run(bool atOnce, const Work &work)
     }
     m_working = true;
     Q_EMIT workingChanged();
-    QtConcurrent::run([work] { return work(DecoderStack::maxTotal); }).then(this, [this, generation](const Done &done) {
+    onWorker([work] { return work(DecoderStack::maxTotal); }).then(this, [this, generation](const Done &done) {
         if (generation == m_generation)
             took(done);
     });
@@ -112,7 +112,7 @@ void PayloadController::lookAtAll()
 {
     if (m_looks.isSure)
         return;
-    QtConcurrent::run([bytes = m_document.before()] {
+    onWorker([bytes = m_document.before()] {
         return payloadtext::looksOf(bytes);
     }).then(this, [this, generation = m_generation](const payloadtext::Looks &looks) {
         if (generation != m_generation)
@@ -284,7 +284,7 @@ void PayloadController::compose(const ViewEdit &edit)
 {
     m_workerComposes = true;
     const bool guessed = !m_looks.isSure;
-    QtConcurrent::run([document = m_document, edit, mustBeJson = m_looks.isJson || guessed] {
+    onWorker([document = m_document, edit, mustBeJson = m_looks.isJson || guessed] {
         return composed(document, edit, mustBeJson);
     }).then(this, [this, edition = m_edition, guessed](Edited edited) {
         m_workerComposes = false;
@@ -336,7 +336,7 @@ void PayloadController::suggest()
         return;
     const auto &layers = m_document.stack().layers();
     const bool isXml = !layers.empty() && layers.back().id == DecoderId::Xml;
-    QtConcurrent::run([bytes = m_document.present(), isXml] {
+    onWorker([bytes = m_document.present(), isXml] {
         return suggestionsFor(bytes, isXml);
     }).then(this, [this, generation = m_generation](const Suggestions &suggestions) {
         if (generation != m_generation)

@@ -3,6 +3,7 @@
 
 #include "views/payload/payloadeditor.h"
 
+#include "core/workerresult.h"
 #include "views/common/sentences.h"
 #include "views/editor/hiddencharacters.h"
 #include "views/payload/jsonhighlighter.h"
@@ -17,7 +18,6 @@
 #include <QMimeData>
 #include <QPointer>
 #include <QTextBlock>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <chrono>
@@ -265,7 +265,7 @@ void PayloadEditor::validate()
         EditableText::Composed composed = {};
     };
     m_composing = generation;
-    QtConcurrent::run([base = m_base, raw = rawText]() mutable {
+    onWorker([base = m_base, raw = rawText]() mutable {
         raw.replace(QChar::ParagraphSeparator, u'\n');
         auto composed = base.compose(raw);
         return Long{.text = std::move(raw), .composed = std::move(composed)};

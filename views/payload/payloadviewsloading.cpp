@@ -4,6 +4,7 @@
 // The other half of PayloadViews: bytes into the views, and what was edited out of them.
 
 #include "views/common/banner.h"
+#include "core/workerresult.h"
 #include "views/common/decodersentences.h"
 #include "views/editor/largetextpane.h"
 #include "views/editor/largetextview.h"
@@ -16,7 +17,6 @@
 #include <QAction>
 #include <QStackedWidget>
 #include <QTextCursor>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 
@@ -52,9 +52,7 @@ void PayloadViews::showPayload(const Slice &payload, bool editable)
     takeDocument({});
     m_preparing = true;
     Q_EMIT stateChanged();
-    QtConcurrent::run([payload] {
-        return payload.bytes();
-    }).then(this, [this, loading = m_loading](const QByteArray &bytes) {
+    onWorker([payload] { return payload.bytes(); }).then(this, [this, loading = m_loading](const QByteArray &bytes) {
         if (loading != m_loading)
             return;
         m_preparing = false;
@@ -147,7 +145,7 @@ void PayloadViews::loadBytes()
         return setBytes(before.constData() == shown.constData() ? ByteBuffer(shown) : ByteBuffer(before, shown));
     m_preparing = true;
     setBytes({});
-    QtConcurrent::run([before, shown] {
+    onWorker([before, shown] {
         return ByteBuffer(before, shown);
     }).then(this, [this, loading = m_loading](const ByteBuffer &buffer) {
         if (loading != m_loading)
@@ -182,7 +180,7 @@ void PayloadViews::loadEditor()
     m_preparing = true;
     m_editor->clearContent();
     m_fields->clear();
-    QtConcurrent::run(make).then(this, [this, loading = m_loading](const payloadtext::EditorText &text) {
+    onWorker(make).then(this, [this, loading = m_loading](const payloadtext::EditorText &text) {
         if (loading != m_loading)
             return;
         m_preparing = false;

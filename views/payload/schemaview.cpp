@@ -3,6 +3,7 @@
 
 #include "views/payload/schemaview.h"
 
+#include "core/workerresult.h"
 #include "session/schemastore.h"
 #include "session/session.h"
 #include "views/common/colours.h"
@@ -18,7 +19,6 @@
 #include <QMenu>
 #include <QToolButton>
 #include <QVBoxLayout>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <utility>
@@ -166,7 +166,7 @@ void SchemaView::reload()
     m_checking = false;
     setMarks({});
     if (m_store && !m_queue.isEmpty() && m_store->has(m_connection, m_queue)) {
-        QtConcurrent::run([file = m_store->fileOf(m_connection, m_queue)] {
+        onWorker([file = m_store->fileOf(m_connection, m_queue)] {
             auto text = readUpTo(file, JsonSchemaCheck::maxSchema);
             auto compiled = JsonSchemaCheck::compile(text);
             return std::pair(std::move(text), std::move(compiled));
@@ -201,7 +201,7 @@ void SchemaView::checkSoon()
     if (m_again)
         return;
     const auto text = m_editor->isComposedCurrent() ? m_editor->lastTyped() : m_editor->typedText();
-    QtConcurrent::run([schema = **m_schema, text] {
+    onWorker([schema = **m_schema, text] {
         const auto bytes = text.toUtf8();
         Checked checked{.report = schema.validate(bytes)};
         if (!checked.report)

@@ -4,6 +4,7 @@
 // The other half of SchemaView: what its menu does.
 
 #include "session/schemastore.h"
+#include "core/workerresult.h"
 #include "session/session.h"
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"
@@ -17,7 +18,6 @@
 #include <QPushButton>
 #include <QSaveFile>
 #include <QToolButton>
-#include <QtConcurrentRun>
 
 #include <tuple>
 
@@ -108,7 +108,7 @@ void SchemaView::openDialog(bool save, const QString &title, void (SchemaView::*
 
 void SchemaView::attachFile(const QString &path)
 {
-    QtConcurrent::run([path] {
+    onWorker([path] {
         auto read = readFile(path, JsonSchemaCheck::maxSchema);
         auto compiled = JsonSchemaCheck::compile(read.bytes);
         return std::pair(std::move(read), std::move(compiled));
@@ -126,7 +126,7 @@ void SchemaView::attachFile(const QString &path)
 
 void SchemaView::learnFromFile(const QString &path)
 {
-    QtConcurrent::run([path] {
+    onWorker([path] {
         const auto read = readFile(path, maxSamples);
         const auto samples = read.tooLarge || !read.problem.isEmpty() ? std::unexpected(learnschema::Problem{})
                                                                       : learnschema::samplesIn(read.bytes);
@@ -151,7 +151,7 @@ void SchemaView::learnFromPayload()
     if (m_protection != Protection::Plain)
         return;
     const auto text = m_editor->isComposedCurrent() ? m_editor->lastTyped() : m_editor->typedText();
-    QtConcurrent::run([text] {
+    onWorker([text] {
         return learnschema::from({text.toUtf8()});
     }).then(this, [this, place = m_queueShown](const std::expected<QByteArray, learnschema::Problem> &learned) {
         if (place == m_queueShown)
@@ -183,7 +183,7 @@ QCoro::Task<void> SchemaView::readAccepted(Session *session, QString queue)
                 "payloads that were encrypted."));
         co_return;
     }
-    QtConcurrent::run([samples = *payloads] { return learnschema::from(samples); })
+    onWorker([samples = *payloads] { return learnschema::from(samples); })
         .then(this,
               [this, place, count = payloads->size()](const std::expected<QByteArray, learnschema::Problem> &learned) {
                   if (place == m_queueShown)

@@ -3,6 +3,7 @@
 
 #include "views/window/lettercopy.h"
 
+#include "core/workerresult.h"
 #include "masking/displaymask.h"
 #include "session/session.h"
 #include "views/common/masktexts.h"
@@ -18,7 +19,6 @@
 #include <QFuture>
 #include <QGuiApplication>
 #include <QLocale>
-#include <QtConcurrentRun>
 
 #include <utility>
 
@@ -70,7 +70,7 @@ void LetterCopy::copy(ExportFormat format)
                        .letters = some ? m_pane.table()->selectedLetters() : m_pane.table()->shownLetters(),
                        .columns = ExportFlow::columnsOf(m_pane)};
     what.head.exportedAt = QDateTime::currentMSecsSinceEpoch();
-    QtConcurrent::run([what = std::move(what)] {
+    onWorker([what = std::move(what)] {
         return copyLetters(what, most);
     }).then(this, [this, generation = ++m_generation](const CopyOutcome &outcome) {
         if (generation == m_generation)

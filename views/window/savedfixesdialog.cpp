@@ -3,6 +3,7 @@
 
 #include "views/window/savedfixesdialog.h"
 
+#include "core/workerresult.h"
 #include "masking/displaymask.h"
 #include "masking/maskmarker.h"
 #include "views/common/changesentences.h"
@@ -15,7 +16,6 @@
 #include <QShortcut>
 #include <QTreeWidget>
 #include <QVBoxLayout>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 
@@ -120,7 +120,7 @@ void SavedFixesDialog::showCurrent()
         return m_summary->setText(tr("No saved fixes. Edit a message, apply the edit to similar messages and click "
                                      "“Save fix” in the review."));
     m_summary->setText({});
-    QtConcurrent::run(summariseFix, fix->change)
+    onWorker(summariseFix, fix->change)
         .then(this, [this, described = fix->change](const std::vector<FixOperation> &steps) {
             if (current() && current()->change == described)
                 m_summary->setText(fixtexts::describe(described, steps));
