@@ -44,7 +44,7 @@ class TestPracticeHistory : public QObject
         m_office = std::make_unique<Application>(Application::Folders{.config = m_dir->path(), .data = m_dir->path()},
                                                  std::make_unique<MemorySecretStore>(), options);
         m_office->openPractice();
-        QTRY_VERIFY_WITH_TIMEOUT(isBackfilled(), 30'000);
+        QTRY_VERIFY(isBackfilled());
     }
 
 private Q_SLOTS:

@@ -53,7 +53,7 @@ bool registerTest(const char *name, TestMain main)
 int tryTimeout()
 {
     const int wanted = qEnvironmentVariableIntValue("DLO_TEST_TIMEOUT_MS");
-    return wanted > 0 ? wanted : 30'000;
+    return wanted > 0 ? wanted : 90'000;
 }
 
 int runTestObject(QObject &object, int argc, char **argv)

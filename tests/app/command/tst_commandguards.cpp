@@ -26,7 +26,7 @@ class CommandGuardsTest : public QObject
     {
         const auto process = m_program->start(line.split(u' ').replaceInStrings(u"FILE"_s, m_program->path(u"f"_s)));
         // The SQS stub answers from this thread's event loop.
-        [&] { QTRY_COMPARE_WITH_TIMEOUT(process->state(), QProcess::NotRunning, 30'000); }();
+        [&] { QTRY_COMPARE(process->state(), QProcess::NotRunning); }();
         return {process->exitCode(), process->readAllStandardOutput(), process->readAllStandardError()};
     }
     void connectTo(const SqsStub &stub) const

@@ -28,7 +28,7 @@ class CommandSqsTest : public QObject
         const auto process
             = program.start(line.arg(queue).split(u' ').replaceInStrings(u"FILE"_s, program.path(u"file"_s)) + more);
         // The stub answers from this thread's event loop.
-        [&] { QTRY_COMPARE_WITH_TIMEOUT(process->state(), QProcess::NotRunning, 30'000); }();
+        [&] { QTRY_COMPARE(process->state(), QProcess::NotRunning); }();
         return {process->exitCode(), process->readAllStandardOutput(), process->readAllStandardError()};
     }
 

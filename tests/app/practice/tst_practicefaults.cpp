@@ -196,10 +196,10 @@ void TestPracticeFaults::truncatedAndHuge()
     m_broker->arm(Fault::Huge);
     QTcpSocket socket;
     socket.connectToHost(u"127.0.0.1"_s, port());
-    QVERIFY(socket.waitForConnected(5000));
+    QVERIFY(socket.waitForConnected(dlo::test::tryTimeout()));
     socket.write("GET /api/v1/dlq HTTP/1.1\r\nHost: x\r\n\r\n");
     qint64 read = 0;
-    while (read < 8 * 1024 * 1024 && socket.waitForReadyRead(5000))
+    while (read < 8 * 1024 * 1024 && socket.waitForReadyRead(dlo::test::tryTimeout()))
         read += socket.readAll().size();
     QVERIFY(read >= 8 * 1024 * 1024);
     socket.abort();
@@ -229,12 +229,11 @@ void TestPracticeFaults::repairedIsTakenAndBrokenDiesAgain()
     };
     QCOMPARE(push("repaired", "2"), 201);
     QCOMPARE(push("broken", "8"), 201);
-    QTRY_COMPARE_WITH_TIMEOUT(m_broker->deadLetters(), 2, 10'000); // billing and audit
+    QTRY_COMPARE(m_broker->deadLetters(), 2); // billing and audit
     const QByteArray list = ask(port(), "GET", "/api/v1/dlq").body;
     QVERIFY(list.contains("unknown payload version 8") && !list.contains("repaired"));
-    QTRY_VERIFY_WITH_TIMEOUT(ask(port(), "GET", "/api/v1/resources/queues/orders/depth?group=billing")
-                                 .body.contains(R"("pending":0,"processing":0)"),
-                             10'000);
+    QTRY_VERIFY(ask(port(), "GET", "/api/v1/resources/queues/orders/depth?group=billing")
+                    .body.contains(R"("pending":0,"processing":0)"));
 }
 
 void TestPracticeFaults::consumesOnDemand()

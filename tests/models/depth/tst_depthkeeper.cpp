@@ -89,7 +89,7 @@ void DepthKeeperTest::doesNotWaitForTheFile()
         keeper.keep(someBroker, someTime + 1000, samples(2));
         QVERIFY(!kept.wait(300));
         QVERIFY(QSqlQuery(db).exec(u"COMMIT"_s));
-        QTRY_COMPARE_WITH_TIMEOUT(kept.size(), 2, 20'000);
+        QTRY_COMPARE(kept.size(), 2);
         QVERIFY(!keeper.trouble());
     }
     QSqlDatabase::removeDatabase(u"holder"_s);

@@ -45,7 +45,7 @@ class DraftStoreTest : public QObject
     }
     static QString line(QProcess &process)
     {
-        while (!process.canReadLine() && process.waitForReadyRead(20'000)) { }
+        while (!process.canReadLine() && process.waitForReadyRead(dlo::test::tryTimeout())) { }
         return QString::fromUtf8(process.readLine()).trimmed();
     }
 
@@ -203,7 +203,7 @@ private Q_SLOTS:
         QSignalSpy saved(&store, &DraftStore::saved);
         test::LoopWatch watch;
         save(store, draft);
-        QVERIFY(saved.wait(30'000));
+        QVERIFY(saved.wait(dlo::test::tryTimeout()));
         watch.report();
     }
 };

@@ -56,7 +56,7 @@ Carried carryOut(LetterOrdering &ordering, int threads)
             carried.early.push_back(*std::move(rows));
     });
     watcher.setFuture(QtConcurrent::run(&pool, [&](QPromise<bool> &promise) { ordering.run(pool, promise); }));
-    [&] { QTRY_VERIFY_WITH_TIMEOUT(watcher.isFinished(), 30'000); }();
+    [&] { QTRY_VERIFY(watcher.isFinished()); }();
     QCoreApplication::sendPostedEvents();
     carried.all = ordering.takeAll();
     return carried;

@@ -154,12 +154,12 @@ void LetterTableChangesTest::manyRowsDoNotStallTheLoop()
                      QItemSelectionModel::Select);
     const auto expectSmooth = [&](const char *what, auto action, auto undo) {
         undo();
-        QTRY_VERIFY_WITH_TIMEOUT(!model.isBusy(), 30'000);
+        QTRY_VERIFY(!model.isBusy());
         ordered.clear();
         test::LoopWatch watch;
         action();
         QVERIFY(model.isBusy());
-        QTRY_COMPARE_WITH_TIMEOUT(ordered.size(), 1, 30'000);
+        QTRY_COMPARE(ordered.size(), 1);
         QVERIFY(!model.isBusy());
         watch.report(what);
     };
@@ -268,7 +268,7 @@ void LetterTableChangesTest::manyRowsAreComparedOnTheWorker()
     QTRY_VERIFY_WITH_TIMEOUT(task.isReady(), 60'000);
     watch.report();
     QCOMPARE(changed.size(), 1);
-    QTRY_VERIFY_WITH_TIMEOUT(!model.isBusy(), 30'000);
+    QTRY_VERIFY(!model.isBusy());
     QCOMPARE(model.rowCount(), count);
     QCOMPARE(model.rowOf(letters(100, 100).front().key()), -1);
     QCOMPARE(model.letter(model.rowOf(changedKey))->retries, 1001);

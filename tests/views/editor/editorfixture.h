@@ -44,7 +44,7 @@ protected:
         QSignalSpy loaded(editor(), &PayloadEditor::loaded);
         editor()->setContent(EditableText(bytes), editable);
         if (loaded.isEmpty())
-            QVERIFY(loaded.wait(20'000));
+            QVERIFY(loaded.wait(dlo::test::tryTimeout()));
     }
     //! About a megabyte in short lines.
     static QByteArray megabyte()

@@ -162,7 +162,7 @@ private Q_SLOTS:
         load(test::EditorFixture::megabyte());
         press(Qt::Key_F, Qt::ControlModifier);
         enter(u"orderId"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(m_pane->finder()->found().matches.size() > 10'000, 20'000);
+        QTRY_VERIFY(m_pane->finder()->found().matches.size() > 10'000);
         QTRY_VERIFY(editor()->extraSelections().size() > 3);
         QVERIFY(editor()->extraSelections().size() < 60);
         const auto count = m_pane->finder()->found().matches.size();
@@ -180,7 +180,7 @@ private Q_SLOTS:
         find<QLineEdit>(u"findText"_s)->setFocus();
         test::LoopWatch watch;
         find<QLineEdit>(u"findText"_s)->setText(u"(a+)+b"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(label(u"findMessage"_s).contains(u"Search stopped"_s), 20'000);
+        QTRY_VERIFY(label(u"findMessage"_s).contains(u"Search stopped"_s));
         watch.report();
     }
 
@@ -188,7 +188,7 @@ private Q_SLOTS:
     {
         load(test::EditorFixture::megabyte());
         editor()->goTo(editor()->document()->characterCount() / 2);
-        QTRY_VERIFY_WITH_TIMEOUT(editor()->isComposedCurrent(), 20'000);
+        QTRY_VERIFY(editor()->isComposedCurrent());
         test::LoopWatch watch;
         const auto turn = [] { QCoreApplication::processEvents(); };
         for (int i = 0; i < 10; ++i) {
@@ -200,7 +200,7 @@ private Q_SLOTS:
         press(Qt::Key_F, Qt::ControlModifier);
         turn();
         find<QLineEdit>(u"findText"_s)->setText(u"amount"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(m_pane->finder()->found().matches.size() > 10'000, 20'000);
+        QTRY_VERIFY(m_pane->finder()->found().matches.size() > 10'000);
         for (int i = 0; i < 10; ++i) {
             press(Qt::Key_F3);
             turn();

@@ -92,9 +92,9 @@ private Q_SLOTS:
     {
         load(test::EditorFixture::megabyte());
         editor()->goTo(editor()->typedText().lastIndexOf(u"amount"_s));
-        QTRY_VERIFY_WITH_TIMEOUT(label(u"payloadPointer"_s).endsWith(u"/amount"_s), 20'000);
+        QTRY_VERIFY(label(u"payloadPointer"_s).endsWith(u"/amount"_s));
         QTest::keyClick(editor(), Qt::Key_End, Qt::ControlModifier);
-        QTRY_COMPARE_WITH_TIMEOUT(label(u"payloadPointer"_s), u"(root)"_s, 20'000);
+        QTRY_COMPARE(label(u"payloadPointer"_s), u"(root)"_s);
         QTRY_VERIFY(editor()->place()->brackets()); // a megabyte away
         press(Qt::Key_M, Qt::ControlModifier);
         QCOMPARE(editor()->textCursor().position(), 0);

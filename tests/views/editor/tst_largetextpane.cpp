@@ -167,7 +167,7 @@ void TestLargeTextPane::aLargeSearchDoesNotStopTheLoop()
     press(Qt::Key_F, Qt::ControlModifier);
     LoopWatch watch;
     type(u"needle"_s);
-    QTRY_COMPARE_WITH_TIMEOUT(count(), u"1 of 1"_s, 20'000);
+    QTRY_COMPARE(count(), u"1 of 1"_s);
     watch.report();
     QCOMPARE(view()->cursor(), view()->buffer().size());
 }

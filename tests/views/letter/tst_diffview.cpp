@@ -305,7 +305,7 @@ void TestDiffView::tenMegabytesDoNotStall()
     QSignalSpy compared(m_view.get(), &DiffView::compared);
     test::LoopWatch watch;
     compare(before, after);
-    QTRY_COMPARE_WITH_TIMEOUT(compared.count(), 1, 30'000);
+    QTRY_COMPARE(compared.count(), 1);
     QTRY_VERIFY(find<DiffColumn>("diffAfter")->lines().size() > 4000);
     QTest::keyClick(find<DiffColumn>("diffAfter"), Qt::Key_F7);
     watch.report();

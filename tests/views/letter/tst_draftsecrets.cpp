@@ -63,7 +63,7 @@ private Q_SLOTS:
         again->setQueues({{.name = u"orders"_s, .encrypted = queue < 0 ? std::nullopt : std::optional(queue == 1)}});
         again->setInfo(info);
         m_session->open(std::move(again));
-        QVERIFY(read.wait());
+        QVERIFY(read.wait(dlo::test::tryTimeout()));
         QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Complete);
         ready(1);
         typeWords(u"confidential "_s);

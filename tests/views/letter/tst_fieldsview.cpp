@@ -158,7 +158,7 @@ void TestFieldsView::longOnesAreReadByAWorker()
     LoopWatch watch;
     m_view->refresh();
     QVERIFY(m_view->isReading());
-    QTRY_COMPARE_WITH_TIMEOUT(m_table->model()->rowCount(), int(JsonFields::maxFields), 20'000);
+    QTRY_COMPARE(m_table->model()->rowCount(), int(JsonFields::maxFields));
     QVERIFY(m_view->findChild<QLabel *>(u"fieldsNote"_s)->text().startsWith(u"Showing the first 100,000 of"_s));
     watch.report();
 }

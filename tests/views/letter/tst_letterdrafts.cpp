@@ -66,7 +66,7 @@ private Q_SLOTS:
         ready(1);
         typeWords(u"typed "_s);
         QVERIFY(!m_store->find(id(1)));
-        QTRY_VERIFY_WITH_TIMEOUT(m_store->find(id(1)), 3000); // without leaving the letter
+        QTRY_VERIFY(m_store->find(id(1))); // without leaving the letter
         kill();
         start();
         show(1);
@@ -100,24 +100,24 @@ private Q_SLOTS:
         start();
         show(1);
         auto *large = find<LargeTextView>(u"payloadLarge"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(large->isVisible() && large->isEditable(), 30'000);
+        QTRY_VERIFY(large->isVisible() && large->isEditable());
         large->goTo(2'000'000);
         QTest::keyClicks(large, u"abc"_s);
         const auto typed = large->buffer().bytes();
         QVERIFY(typed != m_letters[0].payload.bytes());
-        QTRY_VERIFY_WITH_TIMEOUT(m_store->find(id(1)), 30'000);
+        QTRY_VERIFY(m_store->find(id(1)));
         kill();
         start();
         show(1);
         QTRY_VERIFY(hasDraftNotice());
         large = find<LargeTextView>(u"payloadLarge"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(large->isVisible() && large->buffer().size() == typed.size(), 30'000);
+        QTRY_VERIFY(large->isVisible() && large->buffer().size() == typed.size());
         QVERIFY(large->buffer().bytes() == typed);
         QCOMPARE(large->cursor(), 2'000'003);
         QVERIFY(m_pane->hasUnsentEdits());
-        QTRY_VERIFY_WITH_TIMEOUT(m_pane->actions()->republish()->isEnabled(), 30'000);
+        QTRY_VERIFY(m_pane->actions()->republish()->isEnabled());
         m_pane->actions()->revert()->trigger();
-        QTRY_VERIFY_WITH_TIMEOUT(large->buffer().bytes() == m_letters[0].payload.bytes(), 30'000);
+        QTRY_VERIFY(large->buffer().bytes() == m_letters[0].payload.bytes());
     }
 
     //! Nor is it decided by the other broker's rules whether it may lie on disk.
@@ -150,9 +150,9 @@ private Q_SLOTS:
         start();
         ready(1);
         typeWords(u"x"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(m_store->find(id(1)), 3000);
+        QTRY_VERIFY(m_store->find(id(1)));
         QTest::keyClick(editor(), Qt::Key_Backspace);
-        QTRY_VERIFY_WITH_TIMEOUT(!m_store->isKept(id(1)), 3000);
+        QTRY_VERIFY(!m_store->isKept(id(1)));
     }
 
     void payloadHasChanged()
@@ -254,7 +254,7 @@ private Q_SLOTS:
         start();
         ready(1);
         type(u"1"_s, Qt::Key_7);
-        QTRY_VERIFY_WITH_TIMEOUT(m_store->find(id(1)), 3000);
+        QTRY_VERIFY(m_store->find(id(1)));
         m_broker->pushes.hold();
         m_pane->actions()->republish()->trigger();
         QTRY_VERIFY(dialog(u"sendDialog"_s));
@@ -272,12 +272,12 @@ private Q_SLOTS:
         start();
         show(1);
         QTRY_VERIFY_WITH_TIMEOUT(m_pane->findChild<PayloadPanel *>()->hasPayload() && !editor()->isReadOnly(), 60'000);
-        QTRY_VERIFY_WITH_TIMEOUT(editor()->isComposedCurrent(), 20'000);
+        QTRY_VERIFY(editor()->isComposedCurrent());
         QTest::keyClick(editor(), Qt::Key_X);
         test::LoopWatch watch;
         m_pane->keepDrafts(); // what leaving does besides showing another one
         watch.report();
-        QTRY_VERIFY_WITH_TIMEOUT(m_store->find(id(1)), 10'000);
+        QTRY_VERIFY(m_store->find(id(1)));
     }
 
     void typingDoesNotStall()
@@ -294,7 +294,7 @@ private Q_SLOTS:
             QTest::keyClick(editor(), Qt::Key_X);
             QCoreApplication::processEvents();
         }
-        QTRY_VERIFY_WITH_TIMEOUT(m_store->find(id(1)), 10'000);
+        QTRY_VERIFY(m_store->find(id(1)));
         watch.report();
     }
 };

@@ -113,7 +113,7 @@ void TestLetterEditing::aLargePayloadDoesNotStopTheLoop()
     LoopWatch watch;
     show(1);
     QVERIFY(!m_pane->actions()->republish()->isEnabled());
-    QTRY_VERIFY_WITH_TIMEOUT(m_pane->actions()->republish()->isEnabled(), 20'000);
+    QTRY_VERIFY(m_pane->actions()->republish()->isEnabled());
     watch.report();
     QCOMPARE(editor()->composed().bytes, large);
 }
@@ -192,18 +192,18 @@ void TestLetterEditing::typingTakesTheWishBack()
     m_letters[0].payload = Slice::of(largeJson(scaled(300'000, 1024 * 1024)));
     open();
     show(1);
-    QTRY_VERIFY_WITH_TIMEOUT(m_pane->actions()->republish()->isEnabled(), 20'000);
+    QTRY_VERIFY(m_pane->actions()->republish()->isEnabled());
     editor()->document()->find(u"8812"_s).insertText(u"7812"_s);
     m_pane->actions()->republish()->trigger();
     QVERIFY(!dialog(u"sendDialog"_s));
     editor()->document()->find(u"8812"_s).insertText(u"6812"_s);
     QSignalSpy composed(editor(), &PayloadEditor::composedChanged);
-    QTRY_VERIFY_WITH_TIMEOUT(editor()->isComposedCurrent(), 20'000);
+    QTRY_VERIFY(editor()->isComposedCurrent());
     QVERIFY(!dialog(u"sendDialog"_s));
     m_pane->actions()->republish()->trigger();
-    QTRY_VERIFY_WITH_TIMEOUT(dialog(u"sendDialog"_s), 20'000);
+    QTRY_VERIFY(dialog(u"sendDialog"_s));
     find<QPushButton>(u"sendConfirm"_s)->click();
-    QTRY_COMPARE_WITH_TIMEOUT(m_broker->stored().size(), size_t(1), 20'000);
+    QTRY_COMPARE(m_broker->stored().size(), size_t(1));
     QVERIFY(m_broker->stored()[0].payload.contains("7812") && m_broker->stored()[0].payload.contains("6812"));
 }
 

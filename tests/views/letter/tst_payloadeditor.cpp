@@ -244,7 +244,7 @@ private Q_SLOTS:
         m_editor->setContent(text, true);
         QVERIFY(m_editor->isLoading());
         QVERIFY(m_editor->isReadOnly());
-        QTRY_COMPARE_WITH_TIMEOUT(loaded.count(), 1, 20'000);
+        QTRY_COMPARE(loaded.count(), 1);
         watch.report();
         QCOMPARE(m_editor->typedText(), text.shown());
         QCOMPARE(m_editor->composed().bytes, large);
@@ -269,7 +269,7 @@ private Q_SLOTS:
         }
         QSignalSpy loaded(m_editor.get(), &PayloadEditor::loaded);
         m_editor->setContent(longText, true, u"{\n}"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(loaded.count(), 1, 20'000);
+        QTRY_COMPARE(loaded.count(), 1);
         QCOMPARE(m_editor->typedText(), u"{\n}"_s);
         m_editor->setContent(EditableText("{}"), true);
         QTRY_VERIFY(m_editor->isHighlighted());

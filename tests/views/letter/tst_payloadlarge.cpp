@@ -52,7 +52,7 @@ private:
         m_letters[0].payload = Slice::of(payload);
         open();
         show(1);
-        QTRY_VERIFY_WITH_TIMEOUT(m_pane->actions()->republish()->isEnabled(), 30'000);
+        QTRY_VERIFY(m_pane->actions()->republish()->isEnabled());
     }
     LargeTextView *large() { return find<LargeTextView>(u"payloadLarge"_s); }
     HexView *hex() { return find<HexView>(u"payloadHex"_s); }
@@ -75,7 +75,7 @@ private:
     void republish()
     {
         m_pane->actions()->republish()->trigger();
-        QTRY_VERIFY_WITH_TIMEOUT(dialog(u"sendDialog"_s), 30'000);
+        QTRY_VERIFY(dialog(u"sendDialog"_s));
     }
     QByteArray sent()
     {
@@ -118,7 +118,7 @@ void TestPayloadLarge::whichViewIsUsed()
         QVERIFY(large()->buffer().bytes() == payload);
     showAs(view == u"JSON"_s ? u"Text"_s : u"JSON"_s);
     showAs(view);
-    QTRY_VERIFY_WITH_TIMEOUT(m_pane->actions()->republish()->isEnabled(), 30'000);
+    QTRY_VERIFY(m_pane->actions()->republish()->isEnabled());
     QVERIFY(!m_pane->hasUnsentEdits());
     republish();
     QVERIFY(sent() == payload);
@@ -131,12 +131,12 @@ void TestPayloadLarge::whatIsEditedIsSent()
     const auto place = payload.indexOf("8812", payload.size() / 2);
     typeAt(place, u"9"_s);
     QVERIFY(m_pane->hasUnsentEdits());
-    QTRY_VERIFY_WITH_TIMEOUT(status().startsWith(u"1 byte changed"_s), 20'000);
+    QTRY_VERIFY(status().startsWith(u"1 byte changed"_s));
     republish();
     auto expected = payload;
     expected.insert(place, '9');
     QVERIFY(sent() == expected);
-    QTRY_VERIFY_WITH_TIMEOUT(!m_pane->hasUnsentEdits(), 20'000);
+    QTRY_VERIFY(!m_pane->hasUnsentEdits());
 }
 
 void TestPayloadLarge::switchingKeepsTheEdit()
@@ -175,11 +175,11 @@ void TestPayloadLarge::draftsAreKept()
     QTRY_VERIFY(large()->isVisible() && large()->buffer().size() == payload.size() + 3);
     QCOMPARE(large()->cursor(), 2'000'003);
     QVERIFY(m_pane->hasUnsentEdits());
-    QTRY_VERIFY_WITH_TIMEOUT(m_pane->actions()->republish()->isEnabled(), 20'000);
+    QTRY_VERIFY(m_pane->actions()->republish()->isEnabled());
     large()->setFocus();
     QTest::keyClick(large(), Qt::Key_Z, Qt::ControlModifier); // undo is kept as well
     QVERIFY(large()->buffer().isOriginal());
-    QTRY_VERIFY_WITH_TIMEOUT(!m_pane->hasUnsentEdits(), 20'000);
+    QTRY_VERIFY(!m_pane->hasUnsentEdits());
 }
 
 void TestPayloadLarge::revertAndUndo()
@@ -187,12 +187,12 @@ void TestPayloadLarge::revertAndUndo()
     const auto payload = json(test::scaled(4'200'000, 5'000'000));
     openWith(payload);
     typeAt(100, u"abc"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(status().startsWith(u"3 bytes changed"_s), 20'000);
+    QTRY_VERIFY(status().startsWith(u"3 bytes changed"_s));
     m_pane->actions()->revert()->trigger();
     QVERIFY(large()->buffer().isOriginal());
-    QTRY_VERIFY_WITH_TIMEOUT(!m_pane->hasUnsentEdits(), 20'000);
+    QTRY_VERIFY(!m_pane->hasUnsentEdits());
     QTest::keyClick(large(), Qt::Key_Z, Qt::ControlModifier);
-    QTRY_VERIFY_WITH_TIMEOUT(m_pane->hasUnsentEdits(), 20'000);
+    QTRY_VERIFY(m_pane->hasUnsentEdits());
 }
 
 //! Where, when a worker has read all of it.
@@ -202,9 +202,9 @@ void TestPayloadLarge::whatIsNotJsonIsTold()
     payload.replace(payload.size() - 100, 1, "\x01");
     openWith(payload);
     QVERIFY(large()->isVisible());
-    QTRY_VERIFY_WITH_TIMEOUT(note().contains(u"Not valid JSON. Shown unformatted. Line 1"_s), 20'000);
+    QTRY_VERIFY(note().contains(u"Not valid JSON. Shown unformatted. Line 1"_s));
     typeAt(100, u"x"_s); // nobody said that it is JSON
-    QTRY_VERIFY_WITH_TIMEOUT(status().startsWith(u"1 byte changed"_s), 20'000);
+    QTRY_VERIFY(status().startsWith(u"1 byte changed"_s));
     republish();
     payload.insert(100, 'x');
     QVERIFY(sent() == payload);
@@ -215,7 +215,7 @@ void TestPayloadLarge::brokenByAnEdit()
     const auto payload = json(test::scaled(4'200'000, 5'000'000));
     openWith(payload);
     typeAt(0, u"{"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>(u"payloadError"_s)->isVisible(), 20'000);
+    QTRY_VERIFY(find<QLabel>(u"payloadError"_s)->isVisible());
     large()->goTo(4'000'000);
     find<QToolButton>(u"payloadGoToError"_s)->click();
     QCOMPARE(large()->cursor(), 1);
@@ -223,7 +223,7 @@ void TestPayloadLarge::brokenByAnEdit()
     QTRY_VERIFY(find<QWidget>(u"letterNotice"_s)->isVisible());
     QVERIFY(!dialog(u"sendDialog"_s));
     QTest::keyClick(large(), Qt::Key_Z, Qt::ControlModifier);
-    QTRY_VERIFY_WITH_TIMEOUT(!find<QLabel>(u"payloadError"_s)->isVisible(), 20'000);
+    QTRY_VERIFY(!find<QLabel>(u"payloadError"_s)->isVisible());
 }
 
 void TestPayloadLarge::invalidBytesAreSentAsTheyCame()
@@ -238,7 +238,7 @@ void TestPayloadLarge::invalidBytesAreSentAsTheyCame()
     commit.setCommitString(u"ë"_s); // as a keyboard with dead keys sends it
     QCoreApplication::sendEvent(large(), &commit);
     payload.insert(4'000'003, "ë");
-    QTRY_VERIFY_WITH_TIMEOUT(status().startsWith(u"2 bytes changed"_s), 20'000);
+    QTRY_VERIFY(status().startsWith(u"2 bytes changed"_s));
     republish();
     QVERIFY(sent() == payload);
 }
@@ -266,7 +266,7 @@ void TestPayloadLarge::findingAndPosition()
     auto *field = find<QLineEdit>(u"largeFindText"_s);
     QVERIFY(field->isVisible());
     QTest::keyClicks(field, u"NAME OF"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(find<PlainLabel>(u"largeFindCount"_s)->fullText().contains(u" of "_s), 20'000);
+    QTRY_VERIFY(find<PlainLabel>(u"largeFindCount"_s)->fullText().contains(u" of "_s));
     QCOMPARE(large()->selectedBytes(), QByteArray("name of"));
     QVERIFY(large()->cursor() > 4'000'000);
 }
@@ -298,7 +298,7 @@ void TestPayloadLarge::onlyTheLastEditIsComposed()
     controller.setDocument(PayloadDocument(payload));
     QCOMPARE(controller.shown().constData(), payload.constData()); // at once, and not a copy
     QVERIFY(!controller.looks().isSure && controller.looks().view == PayloadView::Json);
-    QVERIFY(looked.wait(20'000));
+    QVERIFY(looked.wait(dlo::test::tryTimeout()));
     QVERIFY(controller.looks().isSure && controller.looks().isJson);
     QSignalSpy composed(&controller, &PayloadController::composedChanged);
     ByteBuffer buffer(payload);
@@ -307,7 +307,7 @@ void TestPayloadLarge::onlyTheLastEditIsComposed()
         controller.edit({.bytes = buffer});
     }
     QVERIFY(!controller.isComposedCurrent());
-    QTRY_VERIFY_WITH_TIMEOUT(controller.isComposedCurrent(), 20'000);
+    QTRY_VERIFY(controller.isComposedCurrent());
     QCOMPARE(composed.count(), 1);
     QCOMPARE(controller.lastComposed().changedBytes, 20);
     // Another payload: what was being composed is forgotten.
@@ -327,13 +327,13 @@ void TestPayloadLarge::fortyMegabytesDoNotStopTheLoop()
     show(2);
     LoopWatch watch;
     show(1);
-    QTRY_VERIFY_WITH_TIMEOUT(large()->isVisible() && large()->buffer().size() == payload.size(), 20'000);
+    QTRY_VERIFY(large()->isVisible() && large()->buffer().size() == payload.size());
     for (int i = 0; i < 3; ++i) {
         typeAt(payload.size() / 2, u"7"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(m_pane->hasUnsentEdits(), 30'000);
+        QTRY_VERIFY(m_pane->hasUnsentEdits());
         QTest::keyClick(large(), Qt::Key_Backspace);
     }
-    QTRY_VERIFY_WITH_TIMEOUT(!m_pane->hasUnsentEdits(), 30'000);
+    QTRY_VERIFY(!m_pane->hasUnsentEdits());
     watch.report();
     typeAt(payload.size() / 2, u"7"_s);
     auto expected = payload;

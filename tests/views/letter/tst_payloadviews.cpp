@@ -208,7 +208,7 @@ void TestPayloadViews::moreIsDecoded()
     LoopWatch watch;
     decode(DecoderId::Gzip);
     auto *more = find<QAction>(u"payloadDecodeMore"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(hintShown() && hint().contains(u"Decoded output is truncated at 64"_s), 30'000);
+    QTRY_VERIFY(hintShown() && hint().contains(u"Decoded output is truncated at 64"_s));
     QVERIFY(note().contains(u"Read-only: "_s));
     more->trigger();
     QTRY_VERIFY_WITH_TIMEOUT(!note().contains(u"Read-only: "_s), 60'000);
@@ -402,17 +402,17 @@ void TestPayloadViews::aLargePayloadInHex()
     show(2);
     LoopWatch watch;
     show(1);
-    QTRY_VERIFY_WITH_TIMEOUT(hex()->isVisible() && hex()->isEditable(), 20'000);
+    QTRY_VERIFY(hex()->isVisible() && hex()->isEditable());
     QTest::keyClick(hex(), Qt::Key_End, Qt::ControlModifier);
     QTest::keyClick(hex(), Qt::Key_Left);
     QTest::keyClicks(hex(), u"41"_s);
     showAs(u"Text"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(m_pane->actions()->republish()->isEnabled(), 20'000);
+    QTRY_VERIFY(m_pane->actions()->republish()->isEnabled());
     showAs(u"Hex"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(hex()->isVisible() && hex()->isEditable(), 20'000);
+    QTRY_VERIFY(hex()->isVisible() && hex()->isEditable());
     watch.report();
     m_pane->actions()->revert()->trigger();
-    QTRY_VERIFY_WITH_TIMEOUT(!m_pane->hasUnsentEdits(), 20'000);
+    QTRY_VERIFY(!m_pane->hasUnsentEdits());
 }
 
 QTEST_MAIN(TestPayloadViews)

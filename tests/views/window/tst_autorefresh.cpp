@@ -69,7 +69,7 @@ private Q_SLOTS:
         for (const auto &letters : {upTo(430), upTo(430, {410, 300, 5})}) {
             broker().setLetters(letters);
             m_session->depth().sampleNow();
-            QTRY_COMPARE_WITH_TIMEOUT(m_session->letters().total(), int(letters.size()), 30'000);
+            QTRY_COMPARE(m_session->letters().total(), int(letters.size()));
             QCOMPARE(m_session->letters().letter(table->rowAt(0))->rowId, u"row-200"_s);
             QCOMPARE(table->selectedCount(), 1);
             QCOMPARE(table->selectedLetters().front().key().rowId, u"row-198"_s);
@@ -93,7 +93,7 @@ private Q_SLOTS:
         QCOMPARE(m_session->loader().state(), LetterLoader::State::Failed);
         m_session->depth().setInterval(std::chrono::milliseconds(50));
         action()->trigger();
-        QTRY_COMPARE_WITH_TIMEOUT(m_session->loader().state(), LetterLoader::State::Complete, 30'000);
+        QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Complete);
     }
 
     void notWhereReadingIsADelivery()

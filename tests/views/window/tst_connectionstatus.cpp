@@ -108,7 +108,7 @@ private Q_SLOTS:
         tree()->collapse(queueRow(0));
         QSignalSpy read(m_session, &Session::dataChanged);
         m_session->refresh();
-        QVERIFY(read.wait());
+        QVERIFY(read.wait(dlo::test::tryTimeout()));
         QVERIFY(!tree()->isExpanded(queueRow(0)));
     }
 

@@ -109,7 +109,7 @@ private Q_SLOTS:
             = [this](int row, int role) { return table()->model()->index(row, LetterTableModel::Error).data(role); };
         QVERIFY(!error(1, LetterTableModel::HasDraftRole).toBool());
         type(1, u"typed "_s);
-        QTRY_VERIFY_WITH_TIMEOUT(error(1, LetterTableModel::HasDraftRole).toBool(), 3000);
+        QTRY_VERIFY(error(1, LetterTableModel::HasDraftRole).toBool());
         QVERIFY(error(1, Qt::AccessibleTextRole).toString().contains(u"unsent draft"_s));
         QVERIFY(error(1, Qt::ToolTipRole).toString().contains(u"unsent draft"_s));
         QVERIFY(!error(0, LetterTableModel::HasDraftRole).toBool());

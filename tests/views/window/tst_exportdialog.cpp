@@ -38,7 +38,7 @@ class TestExportDialog : public QObject
     {
         m_session = m_fixture->open(m_fixture->addProfile(name), letters);
         m_table = m_fixture->find<LetterTableView>("letterTable");
-        [&] { QTRY_COMPARE_WITH_TIMEOUT(m_table->model()->rowCount(), int(letters.size()), 20'000); }();
+        [&] { QTRY_COMPARE(m_table->model()->rowCount(), int(letters.size())); }();
         m_table->setFocus();
     }
     QAction *action() const { return m_fixture->find<QAction>("actionExport"); }
@@ -74,7 +74,7 @@ class TestExportDialog : public QObject
     {
         part<Banner>("exportBanner")->dismiss();
         QTest::keyClick(part<QWidget>(where), Qt::Key_Return);
-        [&] { QTRY_VERIFY_WITH_TIMEOUT(part<Banner>("exportBanner")->isVisible(), 30'000); }();
+        [&] { QTRY_VERIFY(part<Banner>("exportBanner")->isVisible()); }();
         QStringList said;
         for (const auto *label : part<Banner>("exportBanner")->findChildren<PlainLabel *>())
             said << label->fullText();
@@ -315,7 +315,7 @@ private Q_SLOTS:
         QTest::keyClick(part<QWidget>("exportFile"), Qt::Key_Return);
         QTRY_VERIFY(part<QProgressBar>("exportProgress")->value() > 0);
         m_fixture->window.reset();
-        QVERIFY(QThreadPool::globalInstance()->waitForDone(10'000)); // it was stopped
+        QVERIFY(QThreadPool::globalInstance()->waitForDone(dlo::test::tryTimeout())); // it was stopped
         QCOMPARE(files(), QStringList());
     }
 

@@ -196,7 +196,7 @@ private Q_SLOTS:
         key(Qt::Key_Return);
         m_line->clear();
         type(u"tx-1"_s); // stays, without Enter
-        QTRY_COMPARE_WITH_TIMEOUT(SearchMemory(*m_settings).lines().size(), 2, 10'000);
+        QTRY_COMPARE(SearchMemory(*m_settings).lines().size(), 2);
         const auto *history = openMenu()->findChild<QMenu *>(u"filterHistory"_s);
         QCOMPARE(history->actions().size(), 2);
         QCOMPARE(history->actions().at(0)->text(), u"tx-1"_s);

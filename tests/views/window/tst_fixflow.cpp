@@ -218,7 +218,7 @@ private Q_SLOTS:
         QTRY_COMPARE(find<QScrollArea>("planBody")->verticalScrollBar()->maximum(), 0);
 
         click("planConfirm");
-        QTRY_COMPARE_WITH_TIMEOUT(broker().deadLetters(u"orders"_s, u"billing"_s), before - 68, 30'000);
+        QTRY_COMPARE(broker().deadLetters(u"orders"_s, u"billing"_s), before - 68);
         QCOMPARE(broker().deadLetters(u"orders"_s, u"audit"_s), 0);
         const auto sent = published(u"orders"_s);
         QCOMPARE(sent.size(), 68);

@@ -333,7 +333,7 @@ private Q_SLOTS:
         click("planConfirm");
         QTRY_VERIFY(m_fixture->find<QWidget>("runCardBar")->isVisible());
         check(u"running"_s, window());
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->find<QWidget>("runCardCheck")->isVisible(), 30'000);
+        QTRY_VERIFY(m_fixture->find<QWidget>("runCardCheck")->isVisible());
         click("runCardCheck");
         const auto *card = m_fixture->find<PlainLabel>("runCardText");
         QTRY_VERIFY2(card->fullText().contains(u" · 0 "_s), qPrintable(card->fullText()));

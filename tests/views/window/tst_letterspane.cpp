@@ -507,7 +507,7 @@ private Q_SLOTS:
         const LetterQuery query{.queue = u"orders"_s};
         test::LoopWatch watch;
         m_session->loader().load(query);
-        QTRY_COMPARE_WITH_TIMEOUT(m_table->model()->rowCount(), 20'000, 20'000);
+        QTRY_COMPARE(m_table->model()->rowCount(), 20'000);
         m_table->selectAll();
         QTRY_VERIFY(summary().contains(u"20,000 selected"_s) || summary().contains(u"20000 selected"_s));
         m_fixture->find<QLineEdit>("letterFilter")->setText(u"4711"_s);

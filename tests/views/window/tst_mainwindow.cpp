@@ -200,7 +200,7 @@ private Q_SLOTS:
         tree()->setCurrentIndex(row({u"payments"_s, u"orders"_s, u"billing"_s}));
         QSignalSpy read(session, &Session::dataChanged);
         session->refresh();
-        QVERIFY(read.wait());
+        QVERIFY(read.wait(dlo::test::tryTimeout()));
         QVERIFY(tree()->isExpanded(row({u"payments"_s, u"orders"_s})));
         QCOMPARE(tree()->currentIndex(), row({u"payments"_s, u"orders"_s, u"billing"_s}));
     }

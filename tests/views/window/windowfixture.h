@@ -76,7 +76,7 @@ public:
         broker->setGroups(consumers);
         session->open(std::move(made));
         [&] { QTRY_COMPARE(session->state(), Session::State::Ready); }();
-        [&] { QTRY_COMPARE_WITH_TIMEOUT(session->letters().total(), int(letters.size()), 20'000); }();
+        [&] { QTRY_COMPARE(session->letters().total(), int(letters.size())); }();
         return session;
     }
 
