@@ -4,7 +4,7 @@
 #include "session/savedfixesfile.h"
 
 #include "change/exactstring.h"
-#include "change/jsonindex.h"
+#include "json/jsonindex.h"
 #include "storage/lockedfile.h"
 
 #include <QSet>

@@ -15,27 +15,9 @@ namespace {
 QStringList knownSplitClasses()
 {
     return {
-        u"app/practice/State"_s,
-        u"models/brokers/ezgh/EzghClient"_s,
-        u"models/brokers/queen/QueenClient"_s,
-        u"models/brokers/sqs/SqsClient"_s,
-        u"models/brokers/sqs/SqsHold"_s,
-        u"models/change/JsonEdit"_s,
-        u"models/change/jsonpath/Evaluation"_s,
-        u"models/drafts/DraftFile"_s,
-        u"models/letters/HeadersModel"_s,
-        u"models/letters/LetterTableModel"_s,
-        u"models/redrive/JournalStore"_s,
-        u"models/redrive/RedriveRunner"_s,
-        u"models/redrive/Redriver"_s,
-        u"models/redrive/Redriver::Steps"_s,
-        u"models/session/Session"_s,
-        u"views/editor/LargeTextView"_s,
-        u"views/editor/TextEditor"_s,
-        u"views/payload/HeadersView"_s,
-        u"views/payload/HexView"_s,
-        u"views/payload/PayloadViews"_s,
-        u"views/payload/SchemaView"_s,
+        u"app/practice/State"_s,         u"models/letters/HeadersModel"_s, u"models/letters/LetterTableModel"_s,
+        u"views/editor/LargeTextView"_s, u"views/editor/TextEditor"_s,     u"views/payload/HeadersView"_s,
+        u"views/payload/HexView"_s,      u"views/payload/PayloadViews"_s,  u"views/payload/SchemaView"_s,
     };
 }
 

@@ -4,7 +4,7 @@
 #include "letters/groups/letterfields.h"
 
 #include "change/exactstring.h"
-#include "change/jsonindex.h"
+#include "json/jsonindex.h"
 #include "change/pointerpath.h"
 #include "letters/errorsignature.h"
 

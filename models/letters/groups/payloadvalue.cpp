@@ -4,7 +4,7 @@
 #include "letters/groups/payloadvalue.h"
 
 #include "change/exactstring.h"
-#include "change/jsonindex.h"
+#include "json/jsonindex.h"
 #include "change/jsonpath/select.h"
 #include "change/work.h"
 

@@ -94,18 +94,15 @@ private Q_SLOTS:
         QVERIFY(database.open(m_file));
     }
 
-    void savepointRollsBackAlone()
+    void uncommittedTransactionRollsBack()
     {
         Database database(sampleFormat(1));
         QVERIFY(database.open(m_file));
-        Transaction outer(database);
-        QVERIFY(outer.begin() && database.run(u"INSERT INTO t1 VALUES(1)"_s));
         {
-            Transaction inner(database, &outer);
-            QVERIFY(inner.begin() && database.run(u"INSERT INTO t1 VALUES(100)"_s));
+            Transaction transaction(database);
+            QVERIFY(transaction.begin() && database.run(u"INSERT INTO t1 VALUES(100)"_s));
         }
-        QVERIFY(outer.commit());
-        QCOMPARE(database.value(u"SELECT sum(n) FROM t1"_s).value().toInt(), 43);
+        QCOMPARE(database.value(u"SELECT sum(n) FROM t1"_s).value().toInt(), 42);
     }
 };
 
