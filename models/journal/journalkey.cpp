@@ -4,7 +4,6 @@
 #include "journal/journalkey.h"
 
 #include <QRandomGenerator>
-#include <QUrl>
 
 #include <array>
 #include <tuple>
@@ -50,21 +49,11 @@ Result<Secret> load(JournalFile &file)
     return Secret(key->toByteArray());
 }
 
-//! Opened as immutable, so that SQLite touches neither the log nor its index.
 Secret salvage(const QString &path)
 {
-    const QString connection = u"dlo-journal-key-"_s + path;
-    QByteArray key;
-    {
-        auto db = QSqlDatabase::addDatabase(u"QSQLITE"_s, connection);
-        db.setConnectOptions(u"QSQLITE_OPEN_READONLY;QSQLITE_OPEN_URI"_s);
-        db.setDatabaseName(QUrl::fromLocalFile(path).toString(QUrl::FullyEncoded) + "?immutable=1"_L1);
-        if (db.open()) {
-            if (QSqlQuery query(selectKey, db); query.next())
-                key = query.value(0).toByteArray();
-        }
-    }
-    QSqlDatabase::removeDatabase(connection);
+    Database database({});
+    const QByteArray key
+        = database.openForSalvage(path) ? database.value(selectKey).value_or(QVariant()).toByteArray() : QByteArray();
     return key.size() == keySize ? Secret(key) : Secret();
 }
 

@@ -6,6 +6,7 @@
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
+#include <QRegularExpression>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -194,6 +195,7 @@ void JournalAsideTest::damagedWhileInUse()
     const QByteArray noise(file.size() - 4096, '\xee');
     QCOMPARE(file.write(noise), noise.size());
     file.close();
+    QTest::ignoreMessage(QtWarningMsg, QRegularExpression(u"malformed"_s)); // the schema is among the damaged pages
     const QStringList rows = peek(m_file, u"CREATE TABLE marker (a)"_s); // makes the journal read its pages anew
     QVERIFY(rows.isEmpty());
     QVERIFY(!await(journal.claim(entry(), sampleLetter(2))));

@@ -123,7 +123,7 @@ void JournalKeyTest::eachJournalHasItsOwn()
 void JournalKeyTest::isOnDiskBeforeItIsGiven()
 {
     const auto process = helper();
-    QVERIFY(process->waitForReadyRead(20'000));
+    QVERIFY(process->waitForReadyRead(dlo::test::tryTimeout()));
     const QByteArray said = process->readLine().trimmed();
     process->kill();
     QVERIFY(process->waitForFinished());
@@ -140,7 +140,7 @@ void JournalKeyTest::severalProcessesAtOnce()
             processes.push_back(helper());
         QSet<QByteArray> keys;
         for (const auto &process : processes) {
-            while (!process->canReadLine() && process->waitForReadyRead(20'000)) { }
+            while (!process->canReadLine() && process->waitForReadyRead(dlo::test::tryTimeout())) { }
             keys.insert(process->readLine().trimmed());
         }
         for (const auto &process : processes) {
@@ -259,7 +259,7 @@ void JournalKeyTest::goesOnAfterDamage()
         QVERIFY(!await(journal->claim(entry(), sampleLetter(201))));
     } else {
         journal.reset();
-        damage(qint64(24) * 4096);
+        damage(qint64(32) * 4096); // behind the schema and the tables' first pages
         journal = std::make_unique<Journal>(m_file);
         QVERIFY(!await(journal->ready()));
         QVERIFY(journal->idKey().isEmpty());

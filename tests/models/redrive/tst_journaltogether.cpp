@@ -99,14 +99,14 @@ void JournalTogetherTest::oneWaitForTheDisk()
 {
     Journal journal(m_file);
     QVERIFY(await(journal.ready()));
+    QCOMPARE(test::peek(m_file, u"PRAGMA wal_checkpoint(TRUNCATE)"_s), QStringList(u"0"_s));
     Writer writer(m_file);
     QVERIFY(writer.writes());
-    const int before = transactions(m_file);
     auto claims = claimMany(journal);
     writer.end();
     for (auto &claim : claims)
         QVERIFY(await(std::move(claim)));
-    QCOMPARE(transactions(m_file) - before, 1);
+    QCOMPARE(transactions(m_file), 1);
     QCOMPARE(test::peek(m_file, u"SELECT count(*) FROM entries"_s), QStringList(QString::number(many)));
 }
 

@@ -188,7 +188,7 @@ void JournalUpgradeTest::severalProcessesAtOnce()
     for (int i = 0; i < 4; ++i)
         processes.push_back(helper());
     for (const auto &process : processes) {
-        while (!process->canReadLine() && process->waitForReadyRead(20'000)) { }
+        while (!process->canReadLine() && process->waitForReadyRead(dlo::test::tryTimeout())) { }
         QCOMPARE(process->readLine().trimmed().size(), 64); // it could use the file
     }
     for (const auto &process : processes) {
