@@ -17,9 +17,9 @@ Reason given(bool confirmed)
 }
 
 //! A string map (brokers-http.md 1.3). Its limits are not written down.
-HeaderRules headerRules(bool carried)
+HeaderRules headerRules()
 {
-    return {.carried = carried,
+    return {.carried = true,
             .ordered = false,
             .duplicates = false,
             .nulls = false,
@@ -59,8 +59,7 @@ CopyRules rulesOfSends()
 Capabilities capabilitiesOf(const EzghRoutes &routes)
 {
     Capabilities can;
-    for (size_t i = 0; i < size_t(Ability::AbilityCount); ++i)
-        can.set(Ability(i), Reason::None);
+    can.abilities.fill({Reason::None});
     // A redrive takes all there are: no filter, no single message (1.5).
     for (const auto ability :
          {Ability::ListGroups, Ability::GroupDepth, Ability::Replay, Ability::ReplayElsewhere, Ability::DecryptOnRead})
@@ -72,7 +71,7 @@ Capabilities capabilitiesOf(const EzghRoutes &routes)
     can.set(Ability::Purge, given(routes.purgeConfirmed));
     can.removal = RemovalReach::RowOnly;
     can.replay = ReplayKind::None;
-    can.headers = headerRules(true);
+    can.headers = headerRules();
     can.replayed = rulesOfMoves();
     can.pushed = rulesOfSends();
     can.lettersExpire = true;

@@ -144,12 +144,9 @@ QCoro::Task<Result<Reservation>> EzghLease::notHeld(QString queueId, QString mes
         const auto there = std::ranges::find(page->letters, messageId, &DeadLetter::messageId);
         if (there != page->letters.end() && there->state == LetterState::InFlight)
             co_return fail({.kind = ErrorKind::Conflict, .code = u"held-by-another"_s});
-        // Behind others of its FIFO group, or delayed.
-        if (there != page->letters.end())
-            co_return fail({.kind = ErrorKind::Conflict, .code = u"not-reached"_s});
-        // Where a row cannot be read, it may be that one.
-        if (!page->unreadable.empty())
-            co_return fail({.kind = ErrorKind::Conflict, .code = u"not-reached"_s});
+        // It is behind others of its FIFO group, or delayed; or it may be a row that cannot be read.
+        if (there != page->letters.end() || !page->unreadable.empty())
+            break;
         if (!page->next)
             co_return Reservation::Gone;
         at = page->next->token;

@@ -109,27 +109,6 @@ LetterKey standIn(const JsonValue &row, QHash<QByteArray, int> &counts)
     return {.rowId = u"unreadable-%1-%2"_s.arg(QString::fromLatin1(digest)).arg(counts[digest]++)};
 }
 
-//! Bytes of the sequence at \a at, 0 when there is none: the table of the Unicode standard, 3.9, "Well-Formed UTF-8".
-qsizetype sequenceAt(QByteArrayView text, qsizetype at)
-{
-    const auto byte = [&](qsizetype i) { return i < text.size() ? static_cast<unsigned char>(text[i]) : 0U; };
-    const unsigned first = byte(at);
-    if (first < 0x80)
-        return 1;
-    const qsizetype size = first >= 0xC2 && first <= 0xDF ? 2
-        : first >= 0xE0 && first <= 0xEF                  ? 3
-        : first >= 0xF0 && first <= 0xF4                  ? 4
-                                                          : 0;
-    for (qsizetype i = 1; i < size; ++i) {
-        if ((byte(at + i) & 0xC0) != 0x80)
-            return 0;
-    }
-    const unsigned second = byte(at + 1);
-    const bool tooLong = (first == 0xE0 && second < 0xA0) || (first == 0xF0 && second < 0x90);
-    const bool outside = (first == 0xED && second > 0x9F) || (first == 0xF4 && second > 0x8F);
-    return tooLong || outside ? 0 : size;
-}
-
 } // namespace
 
 Result<PeekedRows> readPeek(QByteArray body, const QString &queueId, const Directory &directory)
@@ -160,17 +139,6 @@ Result<PeekedRows> readPeek(QByteArray body, const QString &queueId, const Direc
             rows.unreadable.push_back(standIn(element, standIns));
     }
     return rows;
-}
-
-std::optional<qsizetype> firstNotUtf8(QByteArrayView payload)
-{
-    for (qsizetype at = 0; at < payload.size();) {
-        const auto size = sequenceAt(payload, at);
-        if (size == 0)
-            return at;
-        at += size;
-    }
-    return std::nullopt;
 }
 
 } // namespace dlo::ezgh

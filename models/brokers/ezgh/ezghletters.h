@@ -7,10 +7,6 @@
 #include "brokers/values.h"
 #include "core/result.h"
 
-#include <QByteArrayView>
-
-#include <memory>
-#include <optional>
 #include <vector>
 
 namespace dlo::ezgh {
@@ -34,8 +30,5 @@ struct PeekedRows
    the order of the answer; the two that say whence and when it came are read out, and stay headers only where they
    cannot be understood. Error Malformed ("wrong-member" and those of JsonAnswer). */
 [[nodiscard]] Result<PeekedRows> readPeek(QByteArray body, const QString &queueId, const Directory &directory);
-
-//! Where \a payload stops being UTF-8: a message's body is text. Empty: nowhere.
-[[nodiscard]] std::optional<qsizetype> firstNotUtf8(QByteArrayView payload);
 
 } // namespace dlo::ezgh

@@ -13,17 +13,6 @@ namespace dlo::ezgh {
 
 using namespace jsonread;
 
-namespace {
-
-void appendNumber(QByteArray &out, QByteArrayView name, int number)
-{
-    jsonwrite::appendString(out, name);
-    out += ':';
-    out += QByteArray::number(number);
-}
-
-} // namespace
-
 QByteArray writeSend(const PushItem &item, bool fifo, const EzghRoutes &routes)
 {
     QByteArray body;
@@ -31,11 +20,8 @@ QByteArray writeSend(const PushItem &item, bool fifo, const EzghRoutes &routes)
     body += R"({"body":)";
     jsonwrite::appendString(body, QByteArrayView(item.payload));
     body += R"(,"attributes":{)";
-    for (bool first = true; const auto &header : item.headers) {
-        body += first ? "" : ",";
-        first = false;
-        jsonwrite::appendString(body, header.name);
-        body += ':';
+    for (const auto &header : item.headers) {
+        jsonwrite::appendName(body, header.name.toUtf8());
         jsonwrite::appendString(body, QByteArrayView(header.value.value_or(QByteArray())));
     }
     body += '}';
@@ -63,10 +49,10 @@ Result<PushReceipt> readSent(const HttpResponse &response, const PushItem &item)
 QByteArray writeReceive(int most, int seconds, const EzghRoutes &routes)
 {
     QByteArray body = "{";
-    appendNumber(body, routes.maxMessages, most);
-    body += ',';
-    appendNumber(body, routes.visibilityTimeout, seconds);
-    return body + '}';
+    jsonwrite::appendName(body, routes.maxMessages);
+    body += QByteArray::number(most);
+    jsonwrite::appendName(body, routes.visibilityTimeout);
+    return body + QByteArray::number(seconds) + '}';
 }
 
 Result<std::vector<Held>> readReceived(const HttpResponse &response, const EzghRoutes &routes)

@@ -3,9 +3,9 @@
 
 #include "brokers/ezgh/ezghsender.h"
 
-#include "brokers/ezgh/ezghletters.h"
 #include "brokers/ezgh/ezghmessages.h"
 #include "core/offload.h"
+#include "json/utf8.h"
 
 using namespace Qt::StringLiterals;
 
@@ -13,8 +13,8 @@ namespace dlo::ezgh {
 
 std::optional<Broker::Refusal> payloadRefusal(QByteArrayView payload)
 {
-    return firstNotUtf8(payload).transform(
-        [](qsizetype at) { return Broker::Refusal{.code = u"invalid-utf8"_s, .offset = at}; });
+    const auto at = utf8::firstInvalid(payload);
+    return at < 0 ? std::nullopt : std::optional(Broker::Refusal{.code = u"invalid-utf8"_s, .offset = at});
 }
 
 // NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references

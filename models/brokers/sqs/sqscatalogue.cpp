@@ -87,9 +87,7 @@ QCoro::Task<Result<QStringList>> SqsCatalogue::pages(QByteArray operation, QStri
         auto body = queueUrl.isEmpty() ? writeListQueues(queuesPerPage, token) : writeSources(queueUrl, token);
         const auto answer
             = co_await m_link->send({.operation = operation, .body = std::move(body), .queueUrl = queueUrl});
-        if (!answer)
-            co_return fail(answer.error());
-        const auto read = readUrls(*answer);
+        const auto read = answer.and_then(readUrls);
         if (!read)
             co_return fail(read.error());
         urls += read->urls;
@@ -203,9 +201,7 @@ QCoro::Task<Result<QString>> SqsCatalogue::urlOf(QString name)
     const auto bare = arn ? arn->name : name;
     const auto answer = co_await m_link->send(
         {.operation = operation::getQueueUrl, .body = writeGetQueueUrl(bare, arn ? arn->account : QString())});
-    if (!answer)
-        co_return fail(answer.error());
-    auto url = readQueueUrl(*answer);
+    auto url = answer.and_then(readQueueUrl);
     if (url)
         m_urls.insert(name, *url);
     co_return url;

@@ -4,6 +4,7 @@
 #include "brokers/sqs/sqslimits.h"
 
 #include "brokers/sqs/sqsmd5.h"
+#include "json/utf8.h"
 
 #include <algorithm>
 
@@ -15,21 +16,6 @@ namespace {
 
 constexpr qsizetype longestType = 256;
 constexpr qsizetype longestToken = 128;
-
-//! Length of the character that begins at \a at, 0 when it is no UTF-8.
-qsizetype lengthAt(QByteArrayView text, qsizetype at)
-{
-    const auto lead = uchar(text[at]);
-    const qsizetype length = lead < 0x80 ? 1
-        : lead < 0xC2                    ? 0
-        : lead < 0xE0                    ? 2
-        : lead < 0xF0                    ? 3
-        : lead < 0xF5                    ? 4
-                                         : 0;
-    if (length == 0 || at + length > text.size())
-        return 0;
-    return text.sliced(at, length).isValidUtf8() ? length : 0;
-}
 
 //! Of ASCII, what is no character that a message may have.
 bool isForbiddenByte(uchar c)
@@ -51,7 +37,7 @@ std::optional<Broker::Refusal> characterRefusal(QByteArrayView text)
             ++at;
             continue;
         }
-        const auto length = lengthAt(text, at);
+        const auto length = utf8::sequenceLength(text.data() + at, text.data() + text.size());
         if (length == 0)
             return Broker::Refusal{.code = u"invalid-utf8"_s, .offset = at};
         if (c == 0)
@@ -154,8 +140,7 @@ bool isToken(const QString &text)
 Capabilities sqsCapabilities()
 {
     Capabilities can;
-    for (size_t i = 0; i < size_t(Ability::AbilityCount); ++i)
-        can.set(Ability(i), Reason::None);
+    can.abilities.fill({Reason::None});
     // There are no groups of consumers, and the broker moves all of a queue or nothing: replays of one are MoveAll's.
     for (const auto ability :
          {Ability::ListGroups, Ability::Replay, Ability::ReplayElsewhere, Ability::GroupDepth, Ability::DecryptOnRead})

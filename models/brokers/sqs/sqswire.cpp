@@ -144,8 +144,8 @@ Received readMessage(const JsonAnswer &answer, const JsonValue &value, const Que
 
 void appendAttribute(QByteArray &out, const Header &attribute)
 {
-    jsonwrite::appendString(out, attribute.name);
-    out += ":{";
+    jsonwrite::appendName(out, attribute.name.toUtf8());
+    out += '{';
     jsonwrite::appendMember(out, "DataType", attribute.type);
     const bool binary = isBinaryType(attribute.type);
     const auto value = attribute.value.value_or(QByteArray());
@@ -243,11 +243,8 @@ QByteArray writeSend(const Outgoing &message)
     jsonwrite::appendString(body, QByteArrayView(message.body));
     if (!message.attributes.empty()) {
         body += R"(,"MessageAttributes":{)";
-        for (bool first = true; const auto &attribute : message.attributes) {
-            if (!std::exchange(first, false))
-                body += ',';
+        for (const auto &attribute : message.attributes)
             appendAttribute(body, attribute);
-        }
         body += '}';
     }
     if (!message.group.isEmpty())
@@ -262,8 +259,6 @@ Result<Sent> readSent(const QByteArray &body, const Outgoing &message)
     const auto answer = JsonAnswer::read(body);
     if (!answer)
         return fail(answer.error());
-    if (!answer->root().isObject())
-        return fail(jsonread::wrongMember(u"MessageId"_s));
     const JsonMembers members(answer->root());
     Sent sent{.messageId = textIn(members, "MessageId"), .sequence = textIn(members, "SequenceNumber")};
     if (sent.messageId.isEmpty())

@@ -3,6 +3,8 @@
 
 #include "models/brokers/ezgh/ezghanswers.h"
 
+#include "brokers/ezgh/ezghsender.h"
+
 #include <QTest>
 
 using namespace dlo;
@@ -224,7 +226,7 @@ void TestEzghWire::payloadIsTheCharacters()
     const auto read = readPeek(R"({"messages":[{"messageId":"1","body":)" + token + R"(}],"nextCursor":null})", {}, {});
     QVERIFY(read.has_value());
     QCOMPARE(read->letters.front().payload.bytes(), payload);
-    if (firstNotUtf8(payload))
+    if (payloadRefusal(payload))
         return;
     const auto sent = writeSend({.payload = payload}, false, {});
     const auto again = readPeek(R"({"messages":[{"messageId":"1",)" + sent.mid(1) + R"(],"nextCursor":null})", {}, {});
@@ -255,7 +257,7 @@ void TestEzghWire::notUtf8()
 {
     QFETCH(const QByteArray, payload);
     QFETCH(const int, at);
-    QCOMPARE(firstNotUtf8(payload).value_or(-1), qsizetype(at));
+    QCOMPARE(payloadRefusal(payload).value_or(Broker::Refusal{.offset = -1}).offset, qsizetype(at));
     QCOMPARE(payload.isValidUtf8(), at < 0);
 }
 
