@@ -325,7 +325,8 @@ std::vector<DepthReading> FakeBroker::count() const
     std::map<std::pair<QString, QString>, qint64> counts;
     for (const auto &letter : m_letters) {
         ++counts[{letter.address.queue, QString()}];
-        ++counts[{letter.address.queue, letter.address.group}];
+        if (!letter.address.group.isEmpty())
+            ++counts[{letter.address.queue, letter.address.group}];
     }
     std::vector<DepthReading> readings;
     for (const auto &[name, depth] : counts) {
