@@ -7,8 +7,6 @@ dlo_add_library(NAME app ROOT ${CMAKE_CURRENT_SOURCE_DIR}
         application.h
         commandline.cpp
         commandline.h
-        firstpaint.cpp
-        firstpaint.h
         tour/driver.cpp
         tour/driver.h
         tour/effortcounter.cpp

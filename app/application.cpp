@@ -5,7 +5,6 @@
 
 #include "alerts/alertrulestore.h"
 #include "depth/depthkeeper.h"
-#include "firstpaint.h"
 #include "practice/practicebroker.h"
 #include "practicehistory.h"
 #include "journal/journal.h"
@@ -19,9 +18,11 @@
 #include "watch/diedagainwatch.h"
 
 #include <QDir>
+#include <QEvent>
 #include <QSettings>
 #include <QStandardPaths>
 #include <QThreadPool>
+#include <QTimer>
 #include <QUuid>
 
 #include <cstdio>
@@ -36,6 +37,29 @@ namespace {
 const auto practiceId = u"practice"_s;
 //! The practice broker is ours and near: ask it often, so that a newcomer sees the chart move.
 constexpr auto practicePace = 1s;
+
+void announceLine(const QByteArray &line)
+{
+    std::fputs(line.constData(), stdout);
+    std::fflush(stdout);
+}
+
+//! Announces when the window that it filters has been painted for the first time.
+class FirstPaint final : public QObject
+{
+public:
+    using QObject::QObject;
+
+    bool eventFilter(QObject *watched, QEvent *event) override
+    {
+        if (event->type() == QEvent::Paint) {
+            watched->removeEventFilter(this);
+            // The event comes before the pixels; the next turn of the loop comes after them.
+            QTimer::singleShot(0ms, this, [] { announceLine("painted\n"); });
+        }
+        return false;
+    }
+};
 
 } // namespace
 
@@ -136,16 +160,11 @@ void Application::startInTray()
 
 void Application::announce()
 {
-    const auto say = [](const QByteArray &line) {
-        std::fputs(line.constData(), stdout);
-        std::fflush(stdout);
-    };
-    auto *firstPaint = new FirstPaint(*m_window, this);
-    connect(firstPaint, &FirstPaint::painted, this, [say] { say("painted\n"); });
-    connect(m_workspace.get(), &Workspace::sessionOpened, this, [this, say](Session *session) {
-        connect(&session->loader(), &LetterLoader::changed, this, [session, say] {
+    m_window->installEventFilter(new FirstPaint(this));
+    connect(m_workspace.get(), &Workspace::sessionOpened, this, [this](Session *session) {
+        connect(&session->loader(), &LetterLoader::changed, this, [session] {
             if (session->loader().state() == LetterLoader::State::Complete)
-                say("letters " + QByteArray::number(session->letters().total()) + '\n');
+                announceLine("letters " + QByteArray::number(session->letters().total()) + '\n');
         });
     });
 }

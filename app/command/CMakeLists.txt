@@ -19,7 +19,6 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         exitcode.cpp
         exitcode.h
         exportcommand.cpp
-        exportcommand.h
         journalcommand.cpp
         jsonrecord.cpp
         jsonrecord.h

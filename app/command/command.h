@@ -45,6 +45,8 @@ QCoro::Task<ExitCode> runQueues(CommandContext *context);
 QCoro::Task<ExitCode> runList(CommandContext *context);
 [[nodiscard]] CommandPage showPage();
 QCoro::Task<ExitCode> runShow(CommandContext *context);
+[[nodiscard]] CommandPage exportPage();
+QCoro::Task<ExitCode> runExport(CommandContext *context);
 [[nodiscard]] CommandPage runsPage();
 QCoro::Task<ExitCode> runRuns(CommandContext *context);
 [[nodiscard]] CommandPage journalPage();

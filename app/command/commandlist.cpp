@@ -3,7 +3,6 @@
 
 #include "command/command.h"
 
-#include "command/exportcommand.h"
 #include "command/plancommand.h"
 #include "command/redrivecommand.h"
 #include "command/resolvecommand.h"
@@ -36,7 +35,7 @@ const std::vector<CommandEntry> &commandList()
         {queuesPage(), makeCommand<FunctionCommand<runQueues>>},
         {listPage(), makeCommand<FunctionCommand<runList>>},
         {showPage(), makeCommand<FunctionCommand<runShow>>},
-        {ExportCommand::page(), makeCommand<ExportCommand>},
+        {exportPage(), makeCommand<FunctionCommand<runExport>>},
         {PlanCommand::page(), makeCommand<PlanCommand>},
         {RedriveCommand::page(), makeCommand<RedriveCommand>},
         {runsPage(), makeCommand<FunctionCommand<runRuns>>},

@@ -1,10 +1,11 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "command/exportcommand.h"
+#include "command/command.h"
 
 #include "command/counted.h"
 #include "command/jsonrecord.h"
+#include "command/lettersink.h"
 #include "command/letterstream.h"
 #include "command/queuecheck.h"
 #include "core/platform.h"
@@ -35,9 +36,78 @@ bool isStandardOutput(const QString &file)
     return file == "-"_L1;
 }
 
+ExitCode notWritten(CommandContext *context, const QString &file, const QString &why)
+{
+    if (isStandardOutput(file) && why == qt_error_string(EPIPE))
+        return ExitCode::Output; // nobody reads: there is nobody to tell
+    const QString name = isStandardOutput(file) ? u"standard output"_s : u'"' + file + u'"';
+    return context->out().fail(ExitCode::Output,
+                               why.isEmpty()
+                                   ? u"Cannot write to %1. No reason was reported; the disk may be full."_s.arg(name)
+                                   : u"Cannot write to %1: %2."_s.arg(name, why),
+                               {.code = u"file-not-written"_s, .serverText = why});
+}
+
+QCoro::Task<ExitCode> exportAll(CommandContext *context, CommandConnection *connection, LetterStream *stream,
+                                LetterSink *sink)
+{
+    const QString file = context->arguments().words.at(1);
+    if (const auto begun = sink->begin(headOf(*connection, stream->query())); !begun)
+        co_return notWritten(context, file, begun.error().serverText);
+    while (true) {
+        const auto letters = co_await stream->next();
+        if (!letters)
+            co_return context->out().fail(letters.error());
+        if (letters->empty())
+            break;
+        for (const DeadLetter &letter : *letters) {
+            if (const auto added = sink->add(letter); !added)
+                co_return notWritten(context, file, added.error().serverText);
+        }
+    }
+    if (stream->read() == 0) {
+        if (const auto known = co_await checkQueue(context, connection->broker.get(), context->arguments().words.at(0));
+            known != ExitCode::Done)
+            co_return known;
+    }
+    if (const auto ended = sink->end(); !ended)
+        co_return notWritten(context, file, ended.error().serverText);
+    co_return ExitCode::Done;
+}
+
+ExitCode tellWritten(CommandContext *context, const QString &file, const LetterSink &sink, const LetterStream &stream)
+{
+    const qint64 unreadable = stream.unreadable();
+    context->out().note(u"Exported %1 to %2."_s.arg(counted(sink.letters(), u"dead letter", u"dead letters"),
+                                                    isStandardOutput(file) ? u"standard output"_s : file),
+                        JsonRecord()
+                            .raw("exported",
+                                 JsonRecord()
+                                     .text("file", file)
+                                     .number("letters", sink.letters())
+                                     .number("payloadsLeftOut", sink.leftOut())
+                                     .number("tooLarge", sink.tooLarge())
+                                     .number("unreadable", unreadable)
+                                     .take())
+                            .take());
+    if (sink.leftOut() > 0)
+        context->out().note(u"Omitted %1. Use --decrypted to include decrypted payloads."_s.arg(
+            counted(sink.leftOut(), u"payload", u"payloads")));
+    if (sink.tooLarge() > 0)
+        context->out().warn(u"letter-too-large"_s,
+                            u"%1 the line size limit and could not be exported."_s.arg(
+                                counted(sink.tooLarge(), u"message exceeds", u"messages exceed")));
+    if (unreadable > 0)
+        context->out().warn(
+            u"unreadable"_s,
+            u"%1 in the broker's response could not be read or exported."_s.arg(counted(unreadable, u"row", u"rows")));
+    return warnOfUnseen(*context, stream.unseen()) || sink.tooLarge() + unreadable > 0 ? ExitCode::Incomplete
+                                                                                       : ExitCode::Done;
+}
+
 } // namespace
 
-CommandPage ExportCommand::page()
+CommandPage exportPage()
 {
     return {.name = u"export"_s,
             .arguments = u"QUEUE FILE"_s,
@@ -60,117 +130,51 @@ CommandPage ExportCommand::page()
                 + queryOptions() + connectionOptions()};
 }
 
-ExitCode ExportCommand::notWritten(const QString &file, const QString &why)
+QCoro::Task<ExitCode> runExport(CommandContext *context)
 {
-    if (isStandardOutput(file) && why == qt_error_string(EPIPE))
-        return ExitCode::Output; // nobody reads: there is nobody to tell
-    const QString name = isStandardOutput(file) ? u"standard output"_s : u'"' + file + u'"';
-    return out().fail(ExitCode::Output,
-                      why.isEmpty() ? u"Cannot write to %1. No reason was reported; the disk may be full."_s.arg(name)
-                                    : u"Cannot write to %1: %2."_s.arg(name, why),
-                      {.code = u"file-not-written"_s, .serverText = why});
-}
-
-QCoro::Task<ExitCode> ExportCommand::writeAll(CommandConnection *connection, LetterSink *sink)
-{
-    const QString file = arguments().words.at(1);
-    LetterStream stream(*connection->broker, queryOf(arguments()), ReadAhead::Allowed);
-    if (const auto begun = sink->begin(headOf(*connection, stream.query())); !begun)
-        co_return notWritten(file, begun.error().serverText);
-    while (true) {
-        const auto letters = co_await stream.next();
-        if (!letters)
-            co_return out().fail(letters.error());
-        if (letters->empty())
-            break;
-        for (const DeadLetter &letter : *letters) {
-            if (const auto added = sink->add(letter); !added)
-                co_return notWritten(file, added.error().serverText);
-        }
-    }
-    m_unreadable = stream.unreadable();
-    m_unseen = stream.unseen();
-    if (stream.read() == 0) {
-        if (const auto known = co_await checkQueue(&context(), connection->broker.get(), arguments().words.at(0));
-            known != ExitCode::Done)
-            co_return known;
-    }
-    if (const auto ended = sink->end(); !ended)
-        co_return notWritten(file, ended.error().serverText);
-    co_return ExitCode::Done;
-}
-
-ExitCode ExportCommand::tellWritten(const QString &file, const LetterSink &sink)
-{
-    out().note(u"Exported %1 to %2."_s.arg(counted(sink.letters(), u"dead letter", u"dead letters"),
-                                           isStandardOutput(file) ? u"standard output"_s : file),
-               JsonRecord()
-                   .raw("exported",
-                        JsonRecord()
-                            .text("file", file)
-                            .number("letters", sink.letters())
-                            .number("payloadsLeftOut", sink.leftOut())
-                            .number("tooLarge", sink.tooLarge())
-                            .number("unreadable", m_unreadable)
-                            .take())
-                   .take());
-    if (sink.leftOut() > 0)
-        out().note(u"Omitted %1. Use --decrypted to include decrypted payloads."_s.arg(
-            counted(sink.leftOut(), u"payload", u"payloads")));
-    if (sink.tooLarge() > 0)
-        out().warn(u"letter-too-large"_s,
-                   u"%1 the line size limit and could not be exported."_s.arg(
-                       counted(sink.tooLarge(), u"message exceeds", u"messages exceed")));
-    if (m_unreadable > 0)
-        out().warn(u"unreadable"_s,
-                   u"%1 in the broker's response could not be read or exported."_s.arg(
-                       counted(m_unreadable, u"row", u"rows")));
-    return warnOfUnseen(context(), m_unseen) || sink.tooLarge() + m_unreadable > 0 ? ExitCode::Incomplete
-                                                                                   : ExitCode::Done;
-}
-
-QCoro::Task<ExitCode> ExportCommand::run()
-{
-    const QString file = arguments().words.at(1);
-    const QString format = arguments().has(u"format"_s) ? arguments().value(u"format"_s) : u"jsonl"_s;
+    const QString file = context->arguments().words.at(1);
+    const QString format = context->arguments().has(u"format"_s) ? context->arguments().value(u"format"_s) : u"jsonl"_s;
     if (format != "jsonl"_L1 && format != "csv"_L1)
-        co_return out().failUsage(u"--format must be jsonl or csv."_s);
+        co_return context->out().failUsage(u"--format must be jsonl or csv."_s);
     const QFileInfo there(file);
     if (!isStandardOutput(file) && there.isDir())
-        co_return out().fail(ExitCode::Output, u"\"%1\" is a folder."_s.arg(file), {.code = u"file-is-folder"_s});
-    if (!isStandardOutput(file) && !arguments().has(u"overwrite"_s) && (there.exists() || there.isSymLink()))
-        co_return out().fail(ExitCode::Output, u"\"%1\" already exists. Use --overwrite to replace it."_s.arg(file),
-                             {.code = u"file-exists"_s});
-    const auto opened = co_await context().open();
+        co_return context->out().fail(ExitCode::Output, u"\"%1\" is a folder."_s.arg(file),
+                                      {.code = u"file-is-folder"_s});
+    if (!isStandardOutput(file) && !context->arguments().has(u"overwrite"_s) && (there.exists() || there.isSymLink()))
+        co_return context->out().fail(ExitCode::Output,
+                                      u"\"%1\" already exists. Use --overwrite to replace it."_s.arg(file),
+                                      {.code = u"file-exists"_s});
+    const auto opened = co_await context->open();
     if (!opened)
         co_return opened.error();
-    if (const auto may = mayList(context(), **opened); may != ExitCode::Done)
+    if (const auto may = mayList(*context, **opened); may != ExitCode::Done)
         co_return may;
+    LetterStream stream(*(*opened)->broker, queryOf(context->arguments()), ReadAhead::Allowed);
     const auto as = format == "csv"_L1 ? ExportFormat::Csv : ExportFormat::Letters;
-    const bool decrypted = arguments().has(u"decrypted"_s);
+    const bool decrypted = context->arguments().has(u"decrypted"_s);
     if (isStandardOutput(file)) {
         QFile device;
         if (!device.open(platform::standardOutput, QIODevice::WriteOnly | QIODevice::Unbuffered,
                          QFileDevice::DontCloseHandle))
-            co_return notWritten(file, device.errorString());
+            co_return notWritten(context, file, device.errorString());
         LetterSink sink(device, as, decrypted);
         sink.setForTerminal(platform::isTerminal(platform::standardOutput));
-        const auto written = co_await writeAll(*opened, &sink);
-        co_return written == ExitCode::Done ? tellWritten(file, sink) : written;
+        const auto written = co_await exportAll(context, *opened, &stream, &sink);
+        co_return written == ExitCode::Done ? tellWritten(context, file, sink, stream) : written;
     }
     QSaveFile device(file); // without commit() nothing of it stays
     if (!device.open(QIODevice::WriteOnly))
-        co_return notWritten(file, device.errorString());
+        co_return notWritten(context, file, device.errorString());
     if (!there.exists())
         device.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner);
     LetterSink sink(device, as, decrypted);
-    if (const auto written = co_await writeAll(*opened, &sink); written != ExitCode::Done)
+    if (const auto written = co_await exportAll(context, *opened, &stream, &sink); written != ExitCode::Done)
         co_return written;
-    if (context().isInterrupted())
+    if (context->isInterrupted())
         co_return ExitCode::Failed;
     if (!device.commit())
-        co_return notWritten(file, writeTrouble(device));
-    co_return tellWritten(file, sink);
+        co_return notWritten(context, file, writeTrouble(device));
+    co_return tellWritten(context, file, sink, stream);
 }
 
 } // namespace dlo

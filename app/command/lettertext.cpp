@@ -66,11 +66,9 @@ QString row(const DeadLetter &letter)
 void show(CommandOutput &out, const DeadLetter &letter)
 {
     field(out, u"Queue"_s, letter.address.queue);
-    if (!letter.sourceQueue.isEmpty())
-        field(out, u"Source queue"_s, letter.sourceQueue);
+    field(out, u"Source queue"_s, letter.sourceQueue);
     field(out, u"Partition"_s, letter.address.partition.value_or(u"(no longer known)"_s));
-    if (!letter.sequence.isEmpty())
-        field(out, u"Sequence"_s, letter.sequence);
+    field(out, u"Sequence"_s, letter.sequence);
     field(out, u"Consumer group"_s, letter.address.group);
     field(out, u"Failed"_s, time(letter.failedAt));
     field(out, u"Enqueued"_s, time(letter.enqueuedAt));

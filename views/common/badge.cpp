@@ -3,7 +3,6 @@
 
 #include "views/common/badge.h"
 
-#include <QEvent>
 #include <QPainter>
 
 namespace dlo {
@@ -23,13 +22,6 @@ void Badge::show(colours::State state, const QString &text)
     setText(text);
     update();
     QWidget::show();
-}
-
-void Badge::changeEvent(QEvent *event)
-{
-    QLabel::changeEvent(event);
-    if (event->type() == QEvent::PaletteChange)
-        update();
 }
 
 void Badge::paintEvent(QPaintEvent * /*event*/)

@@ -18,7 +18,6 @@ public:
     void show(colours::State state, const QString &text);
 
 protected:
-    void changeEvent(QEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
 
 private:

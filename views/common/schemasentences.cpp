@@ -77,11 +77,35 @@ QString whatIsWrong(const SchemaViolation &violation)
     return Tr::tr("violates the schema keyword “%1”.").arg(word(keyword));
 }
 
-QString ofSchema(const JsonSchemaCheck::Trouble &trouble)
+} // namespace
+
+QString schemaViolation(const SchemaViolation &violation)
+{
+    const auto wrong = whatIsWrong(violation);
+    return violation.pointer.isEmpty()
+        ? Tr::tr("(root): %1", "a place, and what is wrong there").arg(wrong)
+        : Tr::tr("%1: %2", "a place, and what is wrong there").arg(word(violation.pointer), wrong);
+}
+
+QString schemaTrouble(const JsonSchemaCheck::Trouble &trouble)
 {
     using Code = JsonSchemaCheck::Trouble::Code;
     const auto detail = word(trouble.detail);
     switch (trouble.code) {
+    case Code::NotJson:
+        return Tr::tr("The schema is not valid JSON. %1").arg(trouble.json ? jsonError(*trouble.json) : QString());
+    case Code::PayloadNotJson:
+        return Tr::tr("Schema validation skipped: the payload is not JSON.");
+    case Code::PayloadTooLarge:
+        return Tr::tr("Schema validation skipped: the payload is larger than %1.")
+            .arg(size(JsonSchemaCheck::maxPayload));
+    case Code::PayloadTooDeep:
+        return Tr::tr("Schema validation skipped: the payload is nested more than %1 levels deep.")
+            .arg(JsonSchemaCheck::maxPayloadDepth);
+    case Code::Endless:
+        return Tr::tr("Schema validation skipped: the schema has a circular reference.");
+    case Code::TooExpensive:
+        return Tr::tr("Schema validation skipped: it exceeds the work limit for one payload.");
     case Code::NotASchema:
         return Tr::tr("A JSON Schema must be an object, true or false.");
     case Code::TooLarge:
@@ -105,38 +129,6 @@ QString ofSchema(const JsonSchemaCheck::Trouble &trouble)
         return Tr::tr("The schema pattern %1 is not a valid regular expression.").arg(detail);
     default:
         return Tr::tr("The schema cannot be used: %1").arg(detail);
-    }
-}
-} // namespace
-
-QString schemaViolation(const SchemaViolation &violation)
-{
-    const auto wrong = whatIsWrong(violation);
-    return violation.pointer.isEmpty()
-        ? Tr::tr("(root): %1", "a place, and what is wrong there").arg(wrong)
-        : Tr::tr("%1: %2", "a place, and what is wrong there").arg(word(violation.pointer), wrong);
-}
-
-QString schemaTrouble(const JsonSchemaCheck::Trouble &trouble)
-{
-    using Code = JsonSchemaCheck::Trouble::Code;
-    switch (trouble.code) {
-    case Code::NotJson:
-        return Tr::tr("The schema is not valid JSON. %1").arg(trouble.json ? jsonError(*trouble.json) : QString());
-    case Code::PayloadNotJson:
-        return Tr::tr("Schema validation skipped: the payload is not JSON.");
-    case Code::PayloadTooLarge:
-        return Tr::tr("Schema validation skipped: the payload is larger than %1.")
-            .arg(size(JsonSchemaCheck::maxPayload));
-    case Code::PayloadTooDeep:
-        return Tr::tr("Schema validation skipped: the payload is nested more than %1 levels deep.")
-            .arg(JsonSchemaCheck::maxPayloadDepth);
-    case Code::Endless:
-        return Tr::tr("Schema validation skipped: the schema has a circular reference.");
-    case Code::TooExpensive:
-        return Tr::tr("Schema validation skipped: it exceeds the work limit for one payload.");
-    default:
-        return ofSchema(trouble);
     }
 }
 

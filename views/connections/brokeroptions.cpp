@@ -57,7 +57,7 @@ QWidget *BrokerOptions::addRow(const BrokerOption &option)
     switch (option.type) {
     case OptionType::Note: {
         auto *note = new PlainLabel(option.label, PlainLabel::Fit::Wrap);
-        m_form->addRow(QString(), note);
+        m_form->addRow(note);
         return note;
     }
     case OptionType::Flag: {

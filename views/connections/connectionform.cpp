@@ -133,8 +133,9 @@ void ConnectionForm::build()
     m_form->addRow(tr("Polling inter&val:"), m_pace);
     QWidget *previous = m_broker;
     for (int row = 1; row < m_form->rowCount(); ++row) {
-        if (QWidget *field = m_form->itemAt(row, QFormLayout::FieldRole)->widget(); !qobject_cast<QLabel *>(field))
-            setTabOrder(std::exchange(previous, field), field);
+        const QLayoutItem *item = m_form->itemAt(row, QFormLayout::FieldRole);
+        if (item && !qobject_cast<QLabel *>(item->widget()))
+            setTabOrder(std::exchange(previous, item->widget()), item->widget());
     }
     auto *tls = new QGroupBox(tr("TLS"), this);
     auto *files = new QFormLayout(tls);

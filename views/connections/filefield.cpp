@@ -13,9 +13,7 @@
 
 namespace dlo {
 
-namespace {
 using namespace Qt::StringLiterals;
-} // namespace
 
 FileField::FileField(const QString &objectName, const QString &accessibleName, const QString &filter, QWidget *parent)
     : QWidget(parent)

@@ -24,8 +24,6 @@ dlo_add_library(NAME views_list ROOT ${PROJECT_SOURCE_DIR}
         searchline.h
         searchsuggester.cpp
         searchsuggester.h
-        selectiontexts.cpp
-        selectiontexts.h
         wideselection.cpp
         wideselection.h
     LINK dlo_views_depth dlo_views_groups)

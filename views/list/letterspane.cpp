@@ -10,6 +10,7 @@
 #include "views/common/fieldlimit.h"
 #include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
+#include "views/common/timerange.h"
 #include "views/common/visibletext.h"
 #include "views/groups/failurestrip.h"
 #include "views/list/expirynotice.h"
@@ -17,7 +18,6 @@
 #include "views/list/filterbar.h"
 #include "views/common/icons.h"
 #include "views/list/lettertableview.h"
-#include "views/list/selectiontexts.h"
 #include "views/list/lettercolumns.h"
 
 #include <QAction>
@@ -56,6 +56,22 @@ QString placesOf(const std::vector<qint64> &places)
 QString number(qint64 value)
 {
     return QLocale().toString(value);
+}
+
+//! "12 selected", "4.0 KiB", "failed 09:40 to 09:55": what is known of them so far.
+QStringList selectionSummary(qint64 selected, const SelectionTally &tally, EpochMs now)
+{
+    QStringList parts{LettersPane::tr("%1 selected").arg(number(selected))};
+    const auto &figures = tally.figures();
+    if (!tally.isComplete() || figures.letters != selected)
+        return parts << LettersPane::tr("calculating…");
+    parts << sentences::size(figures.bytes);
+    if (!figures.oldest)
+        return parts;
+    return parts << LettersPane::tr("failed %1", "a time, or a range: 09:40 to 09:55")
+                        .arg(figures.oldest == figures.newest
+                                 ? sentences::localTime(*figures.oldest)
+                                 : sentences::timeRange(*figures.oldest, *figures.newest, now));
 }
 
 } // namespace
@@ -399,7 +415,7 @@ void LettersPane::reflectSummary()
     if (const qint64 unreadable = loader.unreadable() - qint64(loader.holes().size()); unreadable > 0)
         parts << tr("%Ln unreadable row(s) not shown", nullptr, int(unreadable));
     if (const int selected = m_table->selectedCount(); selected > 0)
-        parts << selectiontexts::of(selected, *m_tally, QDateTime::currentMSecsSinceEpoch());
+        parts << selectionSummary(selected, *m_tally, QDateTime::currentMSecsSinceEpoch());
     if (loader.state() == LetterLoader::State::Loading && m_loadingSince.isValid()) {
         parts << tr("%1 loaded").arg(number(loader.read()));
         if (m_loadingSince.elapsed() > 500)

@@ -3,6 +3,7 @@
 
 #include "views/list/payloadcolumndialog.h"
 
+#include "core/workerresult.h"
 #include "masking/displaymask.h"
 #include "views/common/plainlabel.h"
 #include "views/common/visibledelegate.h"
@@ -16,7 +17,6 @@
 #include <QPushButton>
 #include <QStringListModel>
 #include <QVBoxLayout>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -40,7 +40,7 @@ PayloadColumnDialog::PayloadColumnDialog(const LetterStore &letters, QWidget *pa
         m_path->setText(index.data().toString());
         choose();
     });
-    QtConcurrent::run([sample = SearchVocabulary::sample(letters), masks = DisplayMask::active()] {
+    onWorker([sample = SearchVocabulary::sample(letters), masks = DisplayMask::active()] {
         return SearchVocabulary::of(sample, masks);
     }).then(this, [this](const SearchVocabulary &vocabulary) { offer(vocabulary); });
     reflect();

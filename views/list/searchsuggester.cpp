@@ -3,6 +3,7 @@
 
 #include "views/list/searchsuggester.h"
 
+#include "core/workerresult.h"
 #include "masking/displaymask.h"
 #include "views/common/visibledelegate.h"
 
@@ -13,7 +14,6 @@
 #include <QListView>
 #include <QStringListModel>
 #include <QVBoxLayout>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <utility>
@@ -120,7 +120,7 @@ void SearchSuggester::learn()
     if (!m_letters || m_learning || mark == m_learned)
         return;
     m_learning = true;
-    QtConcurrent::run([sample = SearchVocabulary::sample(m_letters->store()), masks = DisplayMask::active()] {
+    onWorker([sample = SearchVocabulary::sample(m_letters->store()), masks = DisplayMask::active()] {
         return SearchVocabulary::of(sample, masks);
     }).then(this, [this, mark, generation = m_generation](const SearchVocabulary &vocabulary) {
         if (generation != m_generation)

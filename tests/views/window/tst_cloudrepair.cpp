@@ -92,8 +92,11 @@ private Q_SLOTS:
     void eachKindOfBrokerKeepsItsColumns()
     {
         table()->setColumnWidth(LetterTableModel::TransactionId, 123);
-        StubbedSqs sqs;
-        m_session->open(std::move(sqs.client));
+        ConnectionProfile profile = m_session->profile();
+        profile.id = profile.kind = u"ezgh"_s;
+        QVERIFY(m_fixture->profiles.put(profile));
+        EzghPractice ezgh({.letters = 1});
+        m_fixture->open(profile.id, {})->open(std::move(ezgh.client));
         QTRY_VERIFY(table()->isColumnHidden(LetterTableModel::TransactionId));
         QTRY_VERIFY(!table()->isColumnHidden(LetterTableModel::MessageId));
         m_fixture->open(m_fixture->addProfile(u"queen"_s), sampleLetters(1));
