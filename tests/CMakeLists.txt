@@ -24,9 +24,12 @@ list(FILTER qt_widgets_folder INCLUDE REGEX "/QtWidgets$")
 dlo_add_suite(house DEFINE DLO_SOURCE_DIR="${PROJECT_SOURCE_DIR}" DLO_WIDGETS_FOLDER="${qt_widgets_folder}")
 
 dlo_add_suite(models/core LINK dlo_core)
+dlo_add_suite(models/storage LINK dlo_storage)
 dlo_add_suite(models/brokers LINK dlo_brokers dlo_practice dlo_jsongenerator)
 dlo_add_suite(models/brokers/ezgh LINK dlo_brokers dlo_practice)
 dlo_add_suite(models/brokers/sqs LINK dlo_brokers dlo_sqsstub dlo_motoserver LIVE tst_sqsmoto)
+dlo_add_suite(contract SOURCES cases.cpp fakes.cpp
+    LINK dlo_redrive dlo_practice dlo_fakebroker dlo_sqsstub dlo_motoserver LIVE tst_contractmoto)
 dlo_add_suite(models/exchange LINK dlo_lettersamples Qt6::Concurrent)
 dlo_add_suite(models/payload LINK dlo_jsongenerator Qt6::Widgets)
 dlo_add_suite(models/payload/decode LINK dlo_payload PkgConfig::AvroC jsoncons)

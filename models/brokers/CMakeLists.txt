@@ -11,7 +11,7 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         endpointoptions.cpp endpointoptions.h
         expiry.cpp expiry.h
         ezgh/ezghcapabilities.cpp ezgh/ezghcapabilities.h
-        ezgh/ezghclient.cpp ezgh/ezghclient.h ezgh/ezghclientletters.cpp ezgh/ezghclientmessages.cpp ezgh/ezghclientmoves.cpp
+        ezgh/ezghclient.cpp ezgh/ezghclient.h
         ezgh/ezgherrors.cpp ezgh/ezgherrors.h
         ezgh/ezghletters.cpp ezgh/ezghletters.h
         ezgh/ezghlink.cpp ezgh/ezghlink.h
@@ -31,7 +31,7 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         values.cpp values.h
         queen/queenauth.cpp queen/queenauth.h
         queen/queenchange.cpp queen/queenchange.h
-        queen/queenclient.cpp queen/queenclient.h queen/queenclientletters.cpp
+        queen/queenclient.cpp queen/queenclient.h
         queen/queencounts.cpp
         queen/queenencryption.cpp queen/queenencryption.h
         queen/queenerrors.cpp queen/queenerrors.h
@@ -54,7 +54,7 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         sqs/awsprofiles.cpp sqs/awsprofiles.h
         sqs/awstokens.cpp sqs/awstokens.h
         sqs/sqscatalogue.cpp sqs/sqscatalogue.h
-        sqs/sqsclient.cpp sqs/sqsclient.h sqs/sqsclientletters.cpp sqs/sqsclientmoves.cpp sqs/sqsclientsend.cpp
+        sqs/sqsclient.cpp sqs/sqsclient.h
         sqs/sqserrors.cpp sqs/sqserrors.h
         sqs/sqshold.cpp sqs/sqshold.h sqs/sqssearch.cpp
         sqs/sqslimits.cpp sqs/sqslimits.h
@@ -63,7 +63,6 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         sqs/sqsmoves.cpp sqs/sqsmoves.h
         sqs/sqsnames.cpp sqs/sqsnames.h
         sqs/sqsqueues.cpp sqs/sqsqueues.h
-        sqs/sqsreading.cpp sqs/sqsreading.h
         sqs/sqssigv4.cpp sqs/sqssigv4.h
         sqs/sqswire.cpp sqs/sqswire.h
         abilities.h
@@ -72,4 +71,44 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         lease.h
         letterreader.cpp
         letterreader.h
-    LINK dlo_json dlo_core Qt6::Concurrent simdjson::simdjson OpenSSL::Crypto)
+        descriptor.h
+        ezgh/ezghdescriptor.h
+        queen/queendescriptor.h
+        sqs/sqsdescriptor.h
+        urlinput.cpp
+        urlinput.h
+        adaptererrors.h
+        descriptor.cpp
+        ezgh/ezghconnection.cpp
+        ezgh/ezghconnection.h
+        ezgh/ezghdescriptor.cpp
+        ezgh/ezghlease.cpp
+        ezgh/ezghlease.h
+        ezgh/ezghmover.cpp
+        ezgh/ezghmover.h
+        ezgh/ezghpeeker.cpp
+        ezgh/ezghpeeker.h
+        ezgh/ezghsender.cpp
+        ezgh/ezghsender.h
+        markhandled.cpp
+        markhandled.h
+        probedinfo.h
+        queen/queencounts.h
+        queen/queendescriptor.cpp
+        queen/queenprefetcher.cpp
+        queen/queenprefetcher.h
+        queen/queenreader.cpp
+        queen/queenreader.h
+        sqs/sqsconnection.cpp
+        sqs/sqsconnection.h
+        sqs/sqsdescriptor.cpp
+        sqs/sqslease.cpp
+        sqs/sqslease.h
+        sqs/sqsmover.cpp
+        sqs/sqsmover.h
+        sqs/sqsreader.cpp
+        sqs/sqsreader.h
+        sqs/sqssearch.h
+        sqs/sqssender.cpp
+        sqs/sqssender.h
+    LINK dlo_json dlo_core Qt6::Concurrent OpenSSL::Crypto)
