@@ -22,9 +22,10 @@ namespace dlo {
 namespace {
 
 using namespace std::chrono_literals;
-constexpr auto betweenShowings = 100ms;
+//! Each showing repaints the window, which costs as much as reading some thousand letters.
+constexpr auto betweenShowings = 250ms;
 //! More letters than this at once would keep the table busy for longer than a frame.
-constexpr size_t mostWaiting = 4000;
+constexpr size_t mostWaiting = 10'000;
 
 Error endlessPagesError()
 {
@@ -240,7 +241,9 @@ QCoro::Task<LetterLoader::Packed> LetterLoader::pack(std::shared_ptr<LetterPages
     for (const auto &letter : page.letters) {
         bytes += LetterBlock::contentSize(letter);
     }
-    const bool isBeyond = m_packed > m_memoryLimit;
+    // Rows, ids and indexes are never spilled, so room is kept for those of all letters that are known to come.
+    constexpr qint64 residentPerLetter = 256;
+    const bool isBeyond = std::max(m_read, m_total.value_or(0)) > (m_memoryLimit - m_packed) / residentPerLetter;
     const auto spill = isBeyond && mayTouchADisk(page.letters) ? m_spill : nullptr;
     m_keptBeyondLimit = m_keptBeyondLimit || (isBeyond && !spill);
     auto work = [pages = std::move(pages), page = std::move(page), spill] mutable {

@@ -12,6 +12,7 @@ namespace dlo::queen {
 namespace {
 
 constexpr int serverError = 500; //!< HTTP
+constexpr qint64 smallPage = qint64(64) * 1024; //!< bytes; the rows of a larger one are compared on a worker
 
 } // namespace
 
@@ -85,7 +86,16 @@ QCoro::Task<Result<LetterPage>> QueenReader::readPage(LetterCursor cursor, PageS
         auto rows = co_await m_prefetcher.rows(m_offset, pager.limit());
         if (!rows)
             co_return fail(rows.error());
-        if (auto page = pager.take(std::move(*rows))) {
+        std::optional<LetterPage> page;
+        if (rows->bytes <= smallPage) {
+            page = pager.take(std::move(*rows));
+        } else {
+            auto future = QtConcurrent::run([&] { return pager.take(std::move(*rows)); });
+            page = co_await qCoro(future).takeResult();
+        }
+        if (!QueenLink::isOpen(m_link))
+            co_return fail(closedError());
+        if (page) {
             if (const auto marked = co_await m_encryption->mark(page->letters); !marked)
                 co_return fail(marked.error());
             co_return std::move(*page);

@@ -230,7 +230,7 @@ void TestQueenProbe::roles()
 
 void TestQueenProbe::registry()
 {
-    QCOMPARE(brokerKinds().constFirst(), u"queen"_s);
+    QCOMPARE(defaultBrokerKind(), u"queen"_s);
     const auto code = [](const QString &kind, const QUrl &url, const TlsOptions &tls = {}) {
         const auto broker = makeBroker({.kind = kind, .url = url, .tls = tls});
         return broker ? QString() : broker.error().code;

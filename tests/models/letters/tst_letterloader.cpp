@@ -47,6 +47,7 @@ private Q_SLOTS:
     void keepsThePageThatComesAfterAStop();
     void tellsHoles();
     void spillsBeyondItsLimit();
+    void keepsRoomForLettersToCome();
     void keepsInMemoryWhatMayHaveBeenDecrypted();
     void leavesOutWhatWasNotAsked();
     void endsEndlessPages();
@@ -266,6 +267,17 @@ void LetterLoaderTest::spillsBeyondItsLimit()
     m_loader->refresh();
     QTRY_COMPARE(m_loader->state(), State::Complete);
     QCOMPARE(m_model->letter(0)->payload.bytes(), sampleLetter(25).payload.bytes());
+}
+
+void LetterLoaderTest::keepsRoomForLettersToCome()
+{
+    m_loader->setMemoryLimit(1'000'000);
+    for (const qint64 total : {25, 100'000}) {
+        m_broker->pages.alwaysAnswer(LetterPage{.letters = letters(1, 25), .total = total});
+        m_loader->refresh();
+        QTRY_COMPARE(m_loader->state(), State::Complete);
+        QCOMPARE(m_loader->spilled() > 0, total > 25);
+    }
 }
 
 //! Of a broker that does not say what it decrypted, only queues that are not encrypted touch a disk.
