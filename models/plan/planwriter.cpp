@@ -53,10 +53,12 @@ LineBlock encodeBlock(const PlanWriting &what, std::size_t from, std::size_t to,
     LineBlock block;
     for (std::size_t row = from; row < to && block.lines.size() < blockBytes && !stop.stop_requested(); ++row) {
         std::expected<DeadLetter, LetterRefusal> letter = plan.letters[row];
-        if (plan.head.payloadsAtBroker && letter->protection == Protection::Plain)
+        if (plan.head.payloadsAtBroker && letter->protection == Protection::Plain) {
             letter->payload = {};
-        else if (plan.whole && !letter->payload.isPresent())
+            letter->error.clear(); // often a stack trace, and read again with the payload
+        } else if (plan.whole && !letter->payload.isPresent()) {
             letter = plan.whole(*letter);
+        }
         const bool leaveOut = letter && isDecrypted(letter->protection) && !what.decrypted;
         const auto use = leaveOut ? letterline::PayloadUse::LeftOut : letterline::PayloadUse::Written;
         const Result<void> encoded = letter ? LettersWriter::encode(block.lines, *letter, use, what.longestLine)

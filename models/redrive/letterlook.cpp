@@ -4,6 +4,7 @@
 #include "redrive/letterlook.h"
 
 #include "core/wakeup.h"
+#include "letters/manyletters.h"
 #include "brokers/messageidentity.h"
 
 #include <QDateTime>
@@ -24,6 +25,15 @@ namespace dlo {
 
 struct LetterLook::Pass
 {
+    Pass() = default;
+    Q_DISABLE_COPY_MOVE(Pass)
+    ~Pass()
+    {
+        auto *pool = QThreadPool::globalInstance();
+        if (pool && std::size_t(met.front().size()) * met.size() > fewLetters) // freeing them takes its time
+            pool->start([rows = std::move(kept), marks = std::move(met)] { });
+    }
+
     //! Of a key, under seeds nobody can know: that two rows have the same is as good as impossible.
     using Mark = std::pair<quint64, quint64>;
     [[nodiscard]] Mark markOf(const LetterKey &key) const
@@ -31,6 +41,10 @@ struct LetterLook::Pass
         return {qHash(key, seeds.first), qHash(key, seeds.second)};
     }
 
+    [[nodiscard]] std::size_t partOf(const LetterKey &address) const
+    {
+        return qHash(address.transactionId) % kept.size();
+    }
     [[nodiscard]] bool hasMet(const Mark &mark) const { return met[mark.first % met.size()].contains(mark); }
     //! False when it was met before.
     bool meet(const Mark &mark)
@@ -62,7 +76,8 @@ struct LetterLook::Pass
         DeadLetter copy = row;
         if (row.payload.isPresent()) // a slice would keep its whole page in memory
             copy.payload = Slice::of(row.payload.view().toByteArray());
-        kept[addressOf(key).value_or(key)].prepend(std::move(copy));
+        const LetterKey address = addressOf(key).value_or(key);
+        kept[partOf(address)][address].prepend(std::move(copy));
     }
 
     [[nodiscard]] LetterLookup lookup(const LetterKey &letter) const
@@ -71,7 +86,8 @@ struct LetterLook::Pass
         LetterLookup found{.isListed = hasMet(mark), .isComplete = allRead};
         if (withUnknownFields.contains(mark))
             found.unknownFields = unknownFields;
-        const auto rows = kept.value(addressOf(letter).value_or(letter));
+        const LetterKey address = addressOf(letter).value_or(letter);
+        const auto rows = kept[partOf(address)].value(address);
         for (const DeadLetter &row : rows) {
             if (row.key() == letter)
                 found.current = row;
@@ -82,7 +98,7 @@ struct LetterLook::Pass
     }
 
     std::shared_ptr<const Selection> selection = nullptr; //!< of a pass through a whole queue
-    QHash<LetterKey, QList<DeadLetter>> kept = {}; //!< by address
+    std::array<QHash<LetterKey, QList<DeadLetter>>, 64> kept = {}; //!< by address, in parts like met
     QSet<Mark> withUnknownFields = {};
     QStringList unknownFields = {};
     Clock clock = {};

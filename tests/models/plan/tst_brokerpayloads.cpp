@@ -64,7 +64,9 @@ class BrokerPayloadsTest : public QObject, protected RunnerFixture
                 continue;
             ++done;
             const int number = entry.letter.rowId.section(u'-', -1).toInt();
-            QCOMPARE(await(m_journal->kept(entry.id))->payload.bytes(), sampleLetter(number).payload.bytes());
+            const auto kept = await(m_journal->kept(entry.id));
+            QCOMPARE(kept->payload.bytes(), sampleLetter(number).payload.bytes());
+            QCOMPARE(kept->error, sampleLetter(number).error);
         }
         QCOMPARE(done, letters);
     }
