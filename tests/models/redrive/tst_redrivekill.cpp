@@ -52,7 +52,7 @@ std::unique_ptr<QProcess> RedriveKillTest::helper(const QString &mode)
 
 QString RedriveKillTest::line(QProcess &process)
 {
-    while (!process.canReadLine() && process.waitForReadyRead(20'000)) { }
+    while (!process.canReadLine() && process.waitForReadyRead(dlo::test::tryTimeout())) { }
     return QString::fromUtf8(process.readLine()).trimmed();
 }
 

@@ -185,7 +185,7 @@ void RedrivePurgeTest::killedWhilePurging()
     QProcess process;
     process.setProcessChannelMode(QProcess::ForwardedErrorChannel);
     process.start(QStringLiteral(REDRIVE_HELPER), {m_file, u"purging"_s});
-    while (!process.canReadLine() && process.waitForReadyRead(20'000)) { }
+    while (!process.canReadLine() && process.waitForReadyRead(dlo::test::tryTimeout())) { }
     QCOMPARE(process.readLine().trimmed(), "stopped");
     QCOMPARE(stepOnDisk(m_file), u"sending"_s);
     QCOMPARE(codeName(await(m_redriver->purge(u"orders"_s))), u"busy"_s); // it lives
