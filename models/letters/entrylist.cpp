@@ -4,6 +4,8 @@
 #include "letters/entrylist.h"
 
 #include <atomic>
+#include <iterator>
+#include <utility>
 #include <utility>
 #include <algorithm>
 
@@ -16,12 +18,12 @@ EntryList::EntryList(std::vector<LetterEntry> entries)
 }
 
 //! A piece that is to be changed: no copy of the list changes with it.
-EntryList::Piece &EntryList::own(size_t number)
+std::vector<LetterEntry> &EntryList::own(Piece &piece)
 {
-    auto &shared = m_pieces[number];
+    auto &shared = piece.entries;
     if (shared.use_count() > 1) {
-        auto mine = std::make_shared<Piece>();
-        mine->reserve(piece); // a plain copy would be copied once more by the next letter
+        auto mine = std::make_shared<std::vector<LetterEntry>>();
+        mine->reserve(pieceSize); // a plain copy would be copied once more by the next letter
         mine->insert(mine->end(), shared->begin(), shared->end());
         shared = std::move(mine);
     }
@@ -32,40 +34,46 @@ EntryList::Piece &EntryList::own(size_t number)
 
 void EntryList::push_back(LetterEntry entry)
 {
-    if (m_size % piece == 0) {
-        m_pieces.push_back(std::make_shared<Piece>());
-        m_pieces.back()->reserve(m_size == 0 ? 0 : piece); // most lists are short
+    if (m_pieces.empty() || m_pieces.back().entries->size() == pieceSize) {
+        m_pieces.push_back({.entries = std::make_shared<std::vector<LetterEntry>>(), .begin = m_size});
+        m_pieces.back().entries->reserve(m_size == 0 ? 0 : pieceSize); // most lists are short
     }
-    own(m_size / piece).push_back(std::move(entry));
-    ++m_size;
+    if (m_size % pieceSize == 0)
+        m_firstPiece.push_back(m_pieces.size() - 1);
+    own(m_pieces.back()).push_back(std::move(entry));
+    m_pieces.back().end = ++m_size;
 }
 
 void EntryList::set(size_t at, LetterEntry entry)
 {
-    own(at / piece)[at % piece] = std::move(entry);
+    Piece &piece = m_pieces[pieceOf(at)];
+    own(piece)[at - piece.begin] = std::move(entry);
 }
 
 void EntryList::erase(const std::vector<qsizetype> &gone)
 {
-    for (size_t i = 0; i < gone.size(); ++i) {
-        const size_t end = i + 1 < gone.size() ? size_t(gone[i + 1]) : m_size;
-        for (size_t from = size_t(gone[i]) + 1; from < end;) {
-            const size_t to = from - i - 1;
-            const size_t count = std::min({end - from, piece - from % piece, piece - to % piece});
-            LetterEntry *first = &own(from / piece)[from % piece];
-            std::move(first, first + count, &own(to / piece)[to % piece]);
-            from += count;
+    auto next = gone.begin();
+    m_size = 0;
+    m_firstPiece.clear();
+    for (Piece &piece : std::exchange(m_pieces, {})) {
+        if (next != gone.end() && size_t(*next) < piece.end) {
+            auto &entries = own(piece);
+            for (; next != gone.end() && size_t(*next) < piece.end; ++next)
+                entries[size_t(*next) - piece.begin] = {};
+            std::erase_if(entries, [](const LetterEntry &entry) { return !entry; });
         }
+        const size_t size = piece.entries->size();
+        // Short neighbours are joined, so that pieceOf() takes few steps.
+        if (!m_pieces.empty() && m_pieces.back().entries->size() + size <= pieceSize) {
+            std::ranges::copy(*piece.entries, std::back_inserter(own(m_pieces.back())));
+        } else {
+            piece.begin = m_size;
+            m_pieces.push_back(std::move(piece));
+        }
+        m_pieces.back().end = m_size += size;
+        if (m_firstPiece.size() * pieceSize < m_size)
+            m_firstPiece.push_back(m_pieces.size() - 1);
     }
-    shorten(m_size - gone.size());
-}
-
-void EntryList::shorten(size_t size)
-{
-    m_size = size;
-    m_pieces.resize((size + piece - 1) / piece);
-    if (size % piece != 0 && m_pieces.back()->size() > size % piece)
-        own(m_pieces.size() - 1).resize(size % piece);
 }
 
 } // namespace dlo

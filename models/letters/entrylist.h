@@ -26,7 +26,11 @@ public:
 
     [[nodiscard]] size_t size() const { return m_size; }
     [[nodiscard]] bool empty() const { return m_size == 0; }
-    [[nodiscard]] const LetterEntry &operator[](size_t at) const { return (*m_pieces[at / piece])[at % piece]; }
+    [[nodiscard]] const LetterEntry &operator[](size_t at) const
+    {
+        const Piece &piece = m_pieces[pieceOf(at)];
+        return (*piece.entries)[at - piece.begin];
+    }
     [[nodiscard]] const LetterEntry &front() const { return (*this)[0]; }
     [[nodiscard]] const LetterEntry &back() const { return (*this)[m_size - 1]; }
     [[nodiscard]] Iterator begin() const { return {this, 0}; }
@@ -37,13 +41,24 @@ public:
     void erase(const std::vector<qsizetype> &gone); //!< ascending, each once
 
 private:
-    static constexpr size_t piece = 4096; //!< letters; of each but the last
-    using Piece = std::vector<LetterEntry>;
+    static constexpr size_t pieceSize = 4096; //!< at most: erasing shortens only the pieces that it touches
+    struct Piece
+    {
+        std::shared_ptr<std::vector<LetterEntry>> entries;
+        size_t begin = 0;
+        size_t end = 0;
+    };
+    [[nodiscard]] size_t pieceOf(size_t at) const
+    {
+        size_t number = m_firstPiece[at / pieceSize];
+        while (at >= m_pieces[number].end)
+            ++number;
+        return number;
+    }
+    [[nodiscard]] static std::vector<LetterEntry> &own(Piece &piece);
 
-    [[nodiscard]] Piece &own(size_t number);
-    void shorten(size_t size);
-
-    std::vector<std::shared_ptr<Piece>> m_pieces;
+    std::vector<Piece> m_pieces;
+    std::vector<size_t> m_firstPiece; //!< the piece of every pieceSize-th letter
     size_t m_size = 0;
 };
 

@@ -25,7 +25,7 @@ using namespace std::chrono_literals;
 //! Each showing repaints the window, which costs as much as reading some thousand letters.
 constexpr auto betweenShowings = 250ms;
 //! More letters than this at once would keep the table busy for longer than a frame.
-constexpr size_t mostWaiting = 10'000;
+constexpr size_t mostWaiting = 5'000;
 
 Error endlessPagesError()
 {

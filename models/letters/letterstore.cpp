@@ -12,6 +12,7 @@ namespace dlo {
 qsizetype LetterStore::append(const std::vector<Entry> &letters)
 {
     const auto before = m_letters.size();
+    reserveForLongList(m_serials);
     for (const auto &letter : letters) {
         const bool mayBeHere = m_byKey.find(letter.keyHash(), [](quint64) { return true; }); // a key takes long to make
         if (mayBeHere && find(letter.key(), letter.keyHash()) >= 0) {

@@ -13,6 +13,15 @@
 
 namespace dlo {
 
+//! Before appending to a list that may grow to millions. Reserved address space costs no memory, whereas doubling
+//! copies megabytes while the window waits.
+template <typename T>
+void reserveForLongList(std::vector<T> &list)
+{
+    if (list.size() > 30'000)
+        list.reserve(4'000'000);
+}
+
 /*! The dead letters at hand, in the order of arrival, each once (by LetterKey). Plain C++, GUI thread; values that
    leave it are cheap copies. */
 class LetterStore

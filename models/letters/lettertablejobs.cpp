@@ -296,6 +296,7 @@ void LetterTableModel::mergeSorted(const std::vector<quint32> &added)
     if (!added.empty() && (m_order.empty() || !before(added.front(), m_order.back()))) {
         const auto end = int(m_order.size());
         beginInsertRows({}, end, end + int(added.size()) - 1);
+        reserveForLongList(m_order);
         m_order.insert(m_order.end(), added.begin(), added.end());
         endInsertRows();
         return;

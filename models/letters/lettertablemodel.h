@@ -177,6 +177,7 @@ private:
     [[nodiscard]] const DeadLetter &shown(int row) const;
     void setOrder(std::vector<quint32> next);
     void leaveOut(const std::vector<char> &stays);
+    void moveToEnd(const std::vector<char> &stays, int count);
     void permute(std::vector<quint32> next);
     void insertMissing(std::vector<quint32> next);
     void dropRows(std::vector<qsizetype> gone);

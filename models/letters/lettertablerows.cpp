@@ -10,6 +10,7 @@
 #include "letters/lettersorter.h"
 
 #include <algorithm>
+#include <map>
 #include <numeric>
 
 namespace dlo {
@@ -62,13 +63,48 @@ void LetterTableModel::leaveOut(const std::vector<char> &stays)
     if (!std::ranges::all_of(m_order.begin() + first, m_order.begin() + first + count, isGone)) {
         // Scattered: to the end with them, so that they go in one piece.
         first = rowCount() - count;
-        std::vector<quint32> gathered(m_order.size());
-        std::ranges::partition_copy(m_order, gathered.begin() + first, gathered.begin(), isGone);
-        permute(std::move(gathered));
+        moveToEnd(stays, count);
     }
     beginRemoveRows({}, first, first + count - 1);
     m_order.erase(m_order.begin() + first, m_order.begin() + first + count);
     endRemoveRows();
+}
+
+//! Moves the \a count rows that do not stay behind the others, in one pass and in place.
+void LetterTableModel::moveToEnd(const std::vector<char> &stays, int count)
+{
+    Q_EMIT layoutAboutToBeChanged({}, VerticalSortHint);
+    const auto from = persistentIndexList();
+    std::map<int, int> newRows;
+    for (const auto &old : from) {
+        newRows[old.row()] = 0;
+    }
+    std::vector<quint32> gone;
+    gone.reserve(size_t(count));
+    auto kept = m_order.begin();
+    auto next = m_order.begin();
+    const auto advanceTo = [&](int row) {
+        for (const auto end = m_order.begin() + row; next != end; ++next) {
+            if (stays[*next] != 0) {
+                *kept++ = *next;
+            } else {
+                gone.push_back(*next);
+            }
+        }
+    };
+    for (auto &[oldRow, newRow] : newRows) {
+        advanceTo(oldRow);
+        newRow = stays[*next] != 0 ? int(kept - m_order.begin()) : rowCount() - count + int(gone.size());
+    }
+    advanceTo(rowCount());
+    std::ranges::copy(gone, kept);
+    QModelIndexList to;
+    to.reserve(from.size());
+    for (const auto &old : from) {
+        to.append(createIndex(newRows[old.row()], old.column()));
+    }
+    changePersistentIndexList(from, to);
+    Q_EMIT layoutChanged({}, VerticalSortHint);
 }
 
 //! Where they belong when they are of one piece; else at the end, from where they are moved.
@@ -128,9 +164,18 @@ void LetterTableModel::dropRows(std::vector<qsizetype> gone)
     leaveOut(stays);
     outdateJob();
     m_store.removeRows(gone);
-    std::vector<quint32> newRow(stays.size());
-    std::exclusive_scan(stays.begin(), stays.end(), newRow.begin(), quint32(0));
-    std::ranges::transform(m_order, m_order.begin(), [&](quint32 row) { return newRow[row]; });
+    // Only rows between the first and the last that went need a table.
+    const auto first = quint32(gone.front());
+    const auto last = quint32(gone.back());
+    std::vector<quint32> newRow(last - first + 1);
+    std::exclusive_scan(stays.begin() + first, stays.begin() + last + 1, newRow.begin(), first);
+    for (quint32 &row : m_order) {
+        if (row > last) {
+            row -= quint32(gone.size());
+        } else if (row > first) {
+            row = newRow[row - first];
+        }
+    }
 }
 
 std::vector<qsizetype> LetterTableModel::takeOver(LetterDifference &difference)

@@ -18,11 +18,8 @@ void SerialIndex::Part::put(Slot slot)
     ++used;
 }
 
-//! Keeps a quarter of the slots empty: searching ends at one.
 void SerialIndex::Part::makeRoom()
 {
-    if ((used + 1) * 4 <= slots.size() * 3)
-        return;
     const auto old = std::exchange(slots, {});
     const auto live = size_t(std::ranges::count_if(old, [](const Slot &slot) { return slot.value > removed; }));
     slots.resize(std::max<size_t>(8, std::bit_ceil((live + 1) * 3 / 2)));
@@ -36,7 +33,11 @@ void SerialIndex::Part::makeRoom()
 void SerialIndex::insert(quint32 hash, quint64 serial)
 {
     Part &part = m_parts[hash % parts];
-    part.makeRoom();
+    // Searching ends at an empty slot. The parts fill evenly, so each has its own threshold: otherwise they would all
+    // grow within a few pages.
+    const size_t fullPercent = 70 + hash % 16;
+    if ((part.used + 1) * 100 > part.slots.size() * fullPercent)
+        part.makeRoom();
     part.put({.hash = hash, .value = quint32(serial) + firstValue});
 }
 

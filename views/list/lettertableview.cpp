@@ -97,6 +97,14 @@ LetterTableView::LetterTableView(QWidget *parent)
     verticalHeader()->setMinimumSectionSize(1);
     verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 6);
 
+    // QTableView repaints every cell when the row count changes, which is most of the window's work during a long load.
+    disconnect(verticalHeader(), &QHeaderView::sectionCountChanged, this, nullptr);
+    connect(verticalHeader(), &QHeaderView::sectionCountChanged, this, [this](int before, int after) {
+        if (std::exchange(m_insertsBelowView, false) && after > before)
+            updateGeometries();
+        else
+            rowCountChanged(before, after);
+    });
     connect(m_columns, &LetterColumns::changed, this, &LetterTableView::columnsChanged);
 }
 
@@ -132,6 +140,10 @@ void LetterTableView::setLetters(LetterTableModel *letters)
     connect(letters, &QAbstractItemModel::modelReset, this, &LetterTableView::recallSelection);
     connect(letters, &QAbstractItemModel::rowsRemoved, this, &LetterTableView::selectSuccessor);
     connect(letters, &QAbstractItemModel::rowsAboutToBeInserted, this, &LetterTableView::markTop);
+    connect(letters, &QAbstractItemModel::rowsAboutToBeInserted, this, [this](const QModelIndex &, int first) {
+        const int rowsInView = viewport()->height() / verticalHeader()->defaultSectionSize() + 1;
+        m_insertsBelowView = first > verticalScrollBar()->value() + rowsInView;
+    });
     connect(letters, &QAbstractItemModel::rowsAboutToBeRemoved, this, &LetterTableView::markTop);
     connect(letters, &QAbstractItemModel::layoutAboutToBeChanged, this, &LetterTableView::markTop);
     connect(letters, &LetterTableModel::totalChanged, this, &LetterTableView::keepTop);

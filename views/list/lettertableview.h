@@ -72,6 +72,7 @@ private:
     QList<LetterKey> m_rememberedCurrent; //!< none or one
     int m_successor = -1; //!< the row that takes the place of a current one that is being removed
     bool m_vanished = false;
+    bool m_insertsBelowView = false;
     QPersistentModelIndex m_top; //!< the first row in sight, while rows come and go
 };
 
