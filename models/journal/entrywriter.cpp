@@ -82,16 +82,19 @@ Result<void> update(JournalFile &file, qint64 id, const Update &change)
     // If the user says that it was not sent, it may be sent again without another question.
     const bool wasNotSent = step == Step::Failed && code == VerdictCode::SettledByHand;
     const bool ends = change.releases || !isOpen(step) || step == Step::Unknown;
-    // The user's reason for a deletion is kept, whatever the outcome.
+    const bool sends = step == Step::Sending || step == Step::Removing;
+    const EpochMs now = QDateTime::currentMSecsSinceEpoch();
+    // An entry's age counts from its first request, not from when it was planned. The user's reason for a deletion is
+    // kept, whatever the outcome.
     const auto changed
-        = file.query(u"UPDATE entries SET step=?, changed_at=?, "
+        = file.query(u"UPDATE entries SET step=?, changed_at=?, at=CASE WHEN ? AND step='planned' THEN ? ELSE at END, "
                      "note=CASE WHEN action='remove' AND note<>'' THEN note ELSE ifnull(nullif(?,''), note) END, "
                      "may_have_been_sent=(may_have_been_sent AND NOT ?) OR ?, "
                      "owner=CASE WHEN ? THEN NULL ELSE owner END, "
                      "new_transaction_id=ifnull(nullif(?,''), new_transaction_id), "
                      "new_message_id=ifnull(nullif(?,''), new_message_id) WHERE id=? AND owner=?"_s,
-                     {journalrow::nameOf(step), QDateTime::currentMSecsSinceEpoch(), change.note, wasNotSent,
-                      mayHaveBeenSent, ends, change.sent.transactionId, change.sent.messageId, id, file.owner()})
+                     {journalrow::nameOf(step), now, sends, now, change.note, wasNotSent, mayHaveBeenSent, ends,
+                      change.sent.transactionId, change.sent.messageId, id, file.owner()})
               .changedRows();
     if (!changed)
         return fail(changed.error());

@@ -31,6 +31,7 @@ private Q_SLOTS:
     void anotherJournalThatClosed();
     void takeOverOnlyWhatNobodyWorksOn();
     void stepsOfOthersCannotBeWritten();
+    void ageCountsFromTheFirstRequest();
     void sentBefore_data();
     void sentBefore();
     void entriesNewestFirst();
@@ -240,6 +241,19 @@ void JournalTest::stepsOfOthersCannotBeWritten()
     QVERIFY(!written);
     QCOMPARE(written.error().code, u"claimed"_s);
     QCOMPARE(test::stepOnDisk(m_file), u"planned"_s);
+}
+
+void JournalTest::ageCountsFromTheFirstRequest()
+{
+    Journal journal(m_file);
+    const auto id = await(journal.claim(entry(), sampleLetter(1)));
+    const auto atAfter = [&](Step step) {
+        std::ignore = test::peek(m_file, u"UPDATE entries SET at=1"_s);
+        return await(journal.advance(*id, step)) ? await(journal.entries()).value().front().at : 0;
+    };
+    QCOMPARE_GT(atAfter(Step::Sending), 1);
+    QCOMPARE(atAfter(Step::Sent), 1);
+    QCOMPARE(atAfter(Step::Removing), 1);
 }
 
 void JournalTest::sentBefore_data()
