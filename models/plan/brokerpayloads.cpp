@@ -39,9 +39,12 @@ struct Listed
     {
         const LetterKey key = held.key();
         const LetterEntry *entry = nullptr;
-        if (index.find(LetterBlock::hashOf(key), [&](quint64 at) { return (entry = &entries[at])->key() == key; }))
+        const bool found
+            = index.find(LetterBlock::hashOf(key), [&](quint64 at) { return (entry = &entries[at])->key() == key; });
+        // A payload that may now be a decrypted one would not reach the trash, although the preview said so.
+        if (found && entry->protection() == Protection::Plain)
             return entry->letter();
-        if (isComplete)
+        if (!found && isComplete)
             return held; // the run finds it gone
         return std::unexpected(LetterRefusal{VerdictCode::PayloadLeftOut});
     }

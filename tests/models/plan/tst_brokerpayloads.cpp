@@ -130,6 +130,22 @@ private Q_SLOTS:
         verifyTrash(1);
     }
 
+    void aLetterThatMayNowBeDecryptedIsNotRemoved()
+    {
+        interrupt(large(RedriveAction::Remove));
+        const auto rest = takeRest();
+        QVERIFY(rest);
+        auto letters = m_broker->lettersThere();
+        letters.front().protection = Protection::DecryptedByBroker;
+        letters.front().protectionAssumed = true;
+        m_broker->setLetters(letters);
+        QVERIFY(launch(*rest));
+        QVERIFY(reaches(RedriveRunner::State::Finished));
+        QCOMPARE(count(RowState::Refused), 1);
+        QVERIFY(m_broker->isThere(letters.front().key()));
+        verifyTrash(9);
+    }
+
     void staysResumableWhenTheListFails()
     {
         interrupt(large(RedriveAction::Replay));
