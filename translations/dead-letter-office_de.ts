@@ -2,10 +2,374 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="de_DE" sourcelanguage="en">
 <context>
+    <name>BrokerDescriptor</name>
+    <message>
+        <source>&amp;URL:</source>
+        <translation>&amp;URL:</translation>
+    </message>
+    <message>
+        <source>Enter the broker URL.</source>
+        <translation>Geben Sie die Broker-URL ein.</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Keine Datei</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>Token</translation>
+    </message>
+    <message>
+        <source>To&amp;ken:</source>
+        <translation>To&amp;ken:</translation>
+    </message>
+    <message>
+        <source>API key</source>
+        <translation>API-Schlüssel</translation>
+    </message>
+    <message>
+        <source>API &amp;key:</source>
+        <translation>A&amp;PI-Schlüssel:</translation>
+    </message>
+    <message>
+        <source>Username and password</source>
+        <translation>Benutzername und Passwort</translation>
+    </message>
+    <message>
+        <source>&amp;Password:</source>
+        <translation>&amp;Passwort:</translation>
+    </message>
+    <message>
+        <source>Use&amp;rname:</source>
+        <translation>Benut&amp;zername:</translation>
+    </message>
+    <message>
+        <source>Enter the username.</source>
+        <translation>Geben Sie den Benutzernamen ein.</translation>
+    </message>
+    <message>
+        <source>FIFO group</source>
+        <translation>FIFO-Gruppe</translation>
+    </message>
+    <message>
+        <source>&amp;FIFO group:</source>
+        <translation>&amp;FIFO-Gruppe:</translation>
+    </message>
+</context>
+<context>
+    <name>EzghDescriptor</name>
+    <message>
+        <source>Queue &amp;IDs:</source>
+        <translation>&amp;Queue-IDs:</translation>
+    </message>
+    <message>
+        <source>IDs of DLQs and their source queues, separated by spaces or commas</source>
+        <translation>IDs der DLQs und ihrer Quell-Queues, durch Leerzeichen oder Kommas getrennt</translation>
+    </message>
+    <message>
+        <source>Only needed if queues cannot be listed</source>
+        <translation>Nur nötig, wenn Queues nicht auflistbar sind</translation>
+    </message>
+    <message>
+        <source>Reading and redrive are documented for this broker; the operations below are not. Enable only those that you know work.</source>
+        <translation>Lesen und Redrive sind für diesen Broker dokumentiert, die folgenden Operationen nicht. Aktivieren Sie nur, was nachweislich funktioniert.</translation>
+    </message>
+    <message>
+        <source>Sen&amp;d messages</source>
+        <translation>Nachrichten sen&amp;den</translation>
+    </message>
+    <message>
+        <source>Receive &amp;messages</source>
+        <translation>Nachrichten emp&amp;fangen</translation>
+    </message>
+    <message>
+        <source>Delete messa&amp;ges</source>
+        <translation>Nachr&amp;ichten löschen</translation>
+    </message>
+    <message>
+        <source>Purge &amp;queues</source>
+        <translation>Queues l&amp;eeren</translation>
+    </message>
+    <message>
+        <source>Overrides:</source>
+        <translation>Abweichungen:</translation>
+    </message>
+    <message>
+        <source>Route and field overrides, one per line, such as route.purge = POST /queues/{queue}/purge</source>
+        <translation>Abweichende Routen und Felder, eine Angabe pro Zeile, z. B. route.purge = POST /queues/{queue}/purge</translation>
+    </message>
+    <message>
+        <source>Queue depths are unavailable because this server does not list its queues.</source>
+        <translation>Queue-Tiefen sind nicht verfügbar, weil dieser Server seine Queues nicht auflistet.</translation>
+    </message>
+    <message>
+        <source>The server at this address has no endpoint for listing queues.</source>
+        <translation>Der Server unter dieser Adresse hat keinen Endpunkt zum Auflisten von Queues.</translation>
+    </message>
+    <message>
+        <source>Check the URL, or edit the connection and enter the queue IDs.</source>
+        <translation>Prüfen Sie die URL oder tragen Sie die Queue-IDs in der Verbindung ein.</translation>
+    </message>
+    <message>
+        <source>The message could not be received: others in its queue or FIFO message group are ahead of it. Nothing was deleted.</source>
+        <translation>Die Nachricht konnte nicht empfangen werden: Andere ihrer Queue oder FIFO-Nachrichtengruppe stehen vor ihr. Es wurde nichts gelöscht.</translation>
+    </message>
+    <message>
+        <source>Handle the older messages first.</source>
+        <translation>Bearbeiten Sie zuerst die älteren Nachrichten.</translation>
+    </message>
+    <message>
+        <source>Invalid override “%1”. Use route.NAME = PATH or field.NAME = NAME.</source>
+        <translation>Ungültige Angabe „%1“. Verwenden Sie route.NAME = PFAD oder field.NAME = NAME.</translation>
+    </message>
+</context>
+<context>
     <name>PracticeBroker</name>
     <message>
         <source>Cannot start the practice broker: port %1 is in use. Choose another port.</source>
         <translation>Der Übungsbroker kann nicht gestartet werden: Port %1 ist belegt. Wählen Sie einen anderen Port.</translation>
+    </message>
+</context>
+<context>
+    <name>QueenDescriptor</name>
+    <message>
+        <source>Partition</source>
+        <translation>Partition</translation>
+    </message>
+    <message>
+        <source>&amp;Partition:</source>
+        <translation>&amp;Partition:</translation>
+    </message>
+    <message>
+        <source>Queen counts partition cursors, not processes</source>
+        <translation>Queen zählt Partitions-Cursor, nicht Prozesse</translation>
+    </message>
+    <message>
+        <source>no consumer group (queue mode)</source>
+        <translation>keine Consumer-Gruppe (Queue-Modus)</translation>
+    </message>
+    <message>
+        <source>Check the destination.</source>
+        <translation>Prüfen Sie das Ziel.</translation>
+    </message>
+    <message>
+        <source>The broker did not store this dead letter&apos;s payload and cannot replay it.</source>
+        <translation>Der Broker hat die Payload dieses Dead Letters nicht gespeichert und kann kein Replay ausführen.</translation>
+    </message>
+    <message>
+        <source>Republish it while the original message still exists.</source>
+        <translation>Veröffentlichen Sie ihn neu, solange die Originalnachricht noch existiert.</translation>
+    </message>
+    <message>
+        <source>The cluster rejects headers until all its nodes are upgraded. Nothing was sent.</source>
+        <translation>Der Cluster weist Header zurück, bis alle Knoten aktualisiert sind. Es wurde nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>Try again after the upgrade.</source>
+        <translation>Versuchen Sie es nach dem Upgrade erneut.</translation>
+    </message>
+    <message>
+        <source>The queue or partition name contains control characters or invalid text.</source>
+        <translation>Der Queue- oder Partitionsname enthält Steuerzeichen oder ungültigen Text.</translation>
+    </message>
+    <message>
+        <source>The queue and partition names are too long for this broker.</source>
+        <translation>Queue- und Partitionsname sind für diesen Broker zu lang.</translation>
+    </message>
+</context>
+<context>
+    <name>SqsDescriptor</name>
+    <message>
+        <source>Enter a region or an endpoint URL.</source>
+        <translation>Geben Sie eine Region oder Endpunkt-URL ein.</translation>
+    </message>
+    <message>
+        <source>AWS profile or environment</source>
+        <translation>AWS-Profil oder -Umgebung</translation>
+    </message>
+    <message>
+        <source>Access key</source>
+        <translation>Zugriffsschlüssel</translation>
+    </message>
+    <message>
+        <source>Secret access &amp;key:</source>
+        <translation>G&amp;eheimer Schlüssel:</translation>
+    </message>
+    <message>
+        <source>Access key &amp;ID:</source>
+        <translation>Zugriffsschlüssel-&amp;ID:</translation>
+    </message>
+    <message>
+        <source>Enter the access key ID.</source>
+        <translation>Geben Sie die Zugriffsschlüssel-ID ein.</translation>
+    </message>
+    <message>
+        <source>Re&amp;gion:</source>
+        <translation>Re&amp;gion:</translation>
+    </message>
+    <message>
+        <source>Pro&amp;file:</source>
+        <translation>Pro&amp;fil:</translation>
+    </message>
+    <message>
+        <source>A profile from this computer&apos;s AWS config and credentials files</source>
+        <translation>Ein Profil aus den AWS-Dateien „config“ und „credentials“ dieses Computers</translation>
+    </message>
+    <message>
+        <source>Account:</source>
+        <translation>Konto:</translation>
+    </message>
+    <message>
+        <source>&amp;Queues:</source>
+        <translation>&amp;Queues:</translation>
+    </message>
+    <message>
+        <source>Names, URLs or ARNs, separated by spaces or commas</source>
+        <translation>Namen, URLs oder ARNs, durch Leerzeichen oder Kommas getrennt</translation>
+    </message>
+    <message>
+        <source>Only needed if queues cannot be listed</source>
+        <translation>Nur nötig, wenn Queues nicht auflistbar sind</translation>
+    </message>
+    <message>
+        <source>This connection is bound to AWS account %1, but the credentials belong to account %2.</source>
+        <translation>Diese Verbindung ist an das AWS-Konto %1 gebunden, die Zugangsdaten gehören aber zum Konto %2.</translation>
+    </message>
+    <message>
+        <source>Use credentials for the bound account, or edit the connection and rebind it.</source>
+        <translation>Verwenden Sie Zugangsdaten des gebundenen Kontos oder bearbeiten Sie die Verbindung und binden Sie sie neu.</translation>
+    </message>
+    <message>
+        <source>This connection is bound to AWS account %1, and the account of the credentials could not be determined.</source>
+        <translation>Diese Verbindung ist an das AWS-Konto %1 gebunden, und das Konto der Zugangsdaten konnte nicht ermittelt werden.</translation>
+    </message>
+    <message>
+        <source>Allow ListQueues or make STS reachable, or edit the connection and rebind it.</source>
+        <translation>Erlauben Sie ListQueues, machen Sie STS erreichbar oder bearbeiten Sie die Verbindung und binden Sie sie neu.</translation>
+    </message>
+    <message>
+        <source>The queue URL belongs to AWS account %1, not to this connection&apos;s account. To use a queue in another account, give its ARN.</source>
+        <translation>Die Queue-URL gehört zum AWS-Konto %1, nicht zum Konto dieser Verbindung. Geben Sie für eine Queue in einem anderen Konto den ARN an.</translation>
+    </message>
+    <message>
+        <source>The message was not sent: message group and deduplication IDs must be 1 to 128 ASCII letters, digits or punctuation marks.</source>
+        <translation>Die Nachricht wurde nicht gesendet: Nachrichtengruppen- und Deduplizierungs-IDs müssen aus 1 bis 128 ASCII-Buchstaben, Ziffern oder Satzzeichen bestehen.</translation>
+    </message>
+    <message>
+        <source>The message could not be received: others in its FIFO message group are ahead of it. Nothing was deleted.</source>
+        <translation>Die Nachricht konnte nicht empfangen werden: Andere ihrer FIFO-Nachrichtengruppe stehen vor ihr. Es wurde nichts gelöscht.</translation>
+    </message>
+    <message>
+        <source>Try again later.</source>
+        <translation>Versuchen Sie es später erneut.</translation>
+    </message>
+    <message>
+        <source>The queue is in a region or account that this connection cannot access.</source>
+        <translation>Die Queue liegt in einer Region oder einem Konto, auf das diese Verbindung nicht zugreifen kann.</translation>
+    </message>
+    <message>
+        <source>Add a connection for that region.</source>
+        <translation>Fügen Sie eine Verbindung für diese Region hinzu.</translation>
+    </message>
+    <message>
+        <source>Checksum mismatch: a message was altered in transit.</source>
+        <translation>Prüfsummenfehler: Eine Nachricht wurde bei der Übertragung verändert.</translation>
+    </message>
+    <message>
+        <source>The request was rejected by something other than the broker, possibly a proxy.</source>
+        <translation>Die Anfrage wurde zurückgewiesen, aber nicht vom Broker, sondern möglicherweise von einem Proxy.</translation>
+    </message>
+    <message>
+        <source>Check the address and the proxy.</source>
+        <translation>Prüfen Sie die Adresse und den Proxy.</translation>
+    </message>
+    <message>
+        <source>Invalid region. Example: eu-central-1.</source>
+        <translation>Ungültige Region. Beispiel: eu-central-1.</translation>
+    </message>
+    <message>
+        <source>The broker rejects requests because this computer&apos;s clock is %1 minutes behind the broker&apos;s.</source>
+        <translation>Der Broker weist Anfragen zurück, weil die Uhr dieses Computers ihm gegenüber %1 Minuten nachgeht.</translation>
+    </message>
+    <message>
+        <source>The broker rejects requests because this computer&apos;s clock is %1 minutes ahead of the broker&apos;s.</source>
+        <translation>Der Broker weist Anfragen zurück, weil die Uhr dieses Computers ihm gegenüber %1 Minuten vorgeht.</translation>
+    </message>
+    <message>
+        <source>Correct the clock, then reconnect.</source>
+        <translation>Stellen Sie die Uhr und verbinden Sie sich erneut.</translation>
+    </message>
+    <message>
+        <source>No AWS credentials were found on this computer.</source>
+        <translation>Auf diesem Computer wurden keine AWS-Zugangsdaten gefunden.</translation>
+    </message>
+    <message>
+        <source>Sign in with the AWS CLI, choose a profile with credentials, or enter an access key.</source>
+        <translation>Melden Sie sich mit der AWS CLI an, wählen Sie ein Profil mit Zugangsdaten oder geben Sie einen Zugriffsschlüssel ein.</translation>
+    </message>
+    <message>
+        <source>AWS profile %1 was not found.</source>
+        <translation>Das AWS-Profil %1 wurde nicht gefunden.</translation>
+    </message>
+    <message>
+        <source>Correct the profile name in the connection settings.</source>
+        <translation>Korrigieren Sie den Profilnamen in den Verbindungseinstellungen.</translation>
+    </message>
+    <message>
+        <source>AWS profile %1 cannot be used: it is incomplete, refers to itself, or gets its credentials from an external process, which is not supported.</source>
+        <translation>Das AWS-Profil %1 ist nicht verwendbar: Es ist unvollständig, verweist auf sich selbst oder bezieht Zugangsdaten von einem externen Prozess, was nicht unterstützt wird.</translation>
+    </message>
+    <message>
+        <source>Correct the profile, choose another one, or enter an access key.</source>
+        <translation>Korrigieren Sie das Profil, wählen Sie ein anderes oder geben Sie einen Zugriffsschlüssel ein.</translation>
+    </message>
+    <message>
+        <source>An AWS configuration file cannot be read: %1</source>
+        <translation>Eine AWS-Konfigurationsdatei ist nicht lesbar: %1</translation>
+    </message>
+    <message>
+        <source>Check its permissions.</source>
+        <translation>Prüfen Sie die Dateirechte.</translation>
+    </message>
+    <message>
+        <source>An AWS configuration file has an invalid line or a duplicate section or key: %1</source>
+        <translation>Eine AWS-Konfigurationsdatei enthält eine ungültige Zeile oder einen doppelten Abschnitt oder Schlüssel: %1</translation>
+    </message>
+    <message>
+        <source>Correct that line, then reconnect.</source>
+        <translation>Korrigieren Sie die Zeile und verbinden Sie sich erneut.</translation>
+    </message>
+    <message>
+        <source>AWS_ACCESS_KEY_ID is set, but AWS_SECRET_ACCESS_KEY is not.</source>
+        <translation>AWS_ACCESS_KEY_ID ist gesetzt, AWS_SECRET_ACCESS_KEY aber nicht.</translation>
+    </message>
+    <message>
+        <source>Set both variables or neither.</source>
+        <translation>Setzen Sie beide Variablen oder keine.</translation>
+    </message>
+    <message>
+        <source>The AWS SSO session has expired.</source>
+        <translation>Die AWS-SSO-Sitzung ist abgelaufen.</translation>
+    </message>
+    <message>
+        <source>Run “aws sso login”, then reconnect.</source>
+        <translation>Führen Sie „aws sso login“ aus und verbinden Sie sich erneut.</translation>
+    </message>
+    <message>
+        <source>The profile&apos;s role could not be assumed. %1</source>
+        <translation>Die Rolle des Profils konnte nicht übernommen werden. %1</translation>
+    </message>
+    <message>
+        <source>Request permission to assume the role.</source>
+        <translation>Fordern Sie die Berechtigung für diese Rolle an.</translation>
+    </message>
+    <message>
+        <source>No region is set.</source>
+        <translation>Es ist keine Region festgelegt.</translation>
+    </message>
+    <message>
+        <source>Enter the region in the connection settings.</source>
+        <translation>Geben Sie die Region in den Verbindungseinstellungen an.</translation>
     </message>
 </context>
 <context>
@@ -44,7 +408,7 @@
     </message>
     <message>
         <source>Choose a file.</source>
-        <translation>Wählen Sie eine Datei aus.</translation>
+        <translation>Wählen Sie eine Datei.</translation>
     </message>
     <message>
         <source>Nothing was saved.</source>
@@ -625,112 +989,12 @@
         <translation>Korrigieren Sie das Feld mit der Fehlermeldung.</translation>
     </message>
     <message>
-        <source>The broker rejects requests because this computer&apos;s clock is %1 minutes behind the broker&apos;s.</source>
-        <translation>Der Broker weist Anfragen zurück, weil die Uhr dieses Computers ihm gegenüber %1 Minuten nachgeht.</translation>
-    </message>
-    <message>
-        <source>The broker rejects requests because this computer&apos;s clock is %1 minutes ahead of the broker&apos;s.</source>
-        <translation>Der Broker weist Anfragen zurück, weil die Uhr dieses Computers ihm gegenüber %1 Minuten vorgeht.</translation>
-    </message>
-    <message>
-        <source>Correct the clock, then reconnect.</source>
-        <translation>Stellen Sie die Uhr und verbinden Sie sich erneut.</translation>
-    </message>
-    <message>
-        <source>No AWS credentials were found on this computer.</source>
-        <translation>Auf diesem Computer wurden keine AWS-Zugangsdaten gefunden.</translation>
-    </message>
-    <message>
-        <source>Sign in with the AWS CLI, choose a profile with credentials, or enter an access key.</source>
-        <translation>Melden Sie sich mit der AWS CLI an, wählen Sie ein Profil mit Zugangsdaten oder geben Sie einen Zugriffsschlüssel ein.</translation>
-    </message>
-    <message>
-        <source>AWS profile %1 was not found.</source>
-        <translation>Das AWS-Profil %1 wurde nicht gefunden.</translation>
-    </message>
-    <message>
-        <source>Correct the profile name in the connection settings.</source>
-        <translation>Korrigieren Sie den Profilnamen in den Verbindungseinstellungen.</translation>
-    </message>
-    <message>
-        <source>AWS profile %1 cannot be used: it is incomplete, refers to itself, or gets its credentials from an external process, which is not supported.</source>
-        <translation>Das AWS-Profil %1 ist nicht verwendbar: Es ist unvollständig, verweist auf sich selbst oder bezieht Zugangsdaten von einem externen Prozess, was nicht unterstützt wird.</translation>
-    </message>
-    <message>
-        <source>Correct the profile, choose another one, or enter an access key.</source>
-        <translation>Korrigieren Sie das Profil, wählen Sie ein anderes oder geben Sie einen Zugriffsschlüssel ein.</translation>
-    </message>
-    <message>
-        <source>An AWS configuration file cannot be read: %1</source>
-        <translation>Eine AWS-Konfigurationsdatei ist nicht lesbar: %1</translation>
-    </message>
-    <message>
-        <source>Check its permissions.</source>
-        <translation>Prüfen Sie die Dateirechte.</translation>
-    </message>
-    <message>
-        <source>An AWS configuration file has an invalid line or a duplicate section or key: %1</source>
-        <translation>Eine AWS-Konfigurationsdatei enthält eine ungültige Zeile oder einen doppelten Abschnitt oder Schlüssel: %1</translation>
-    </message>
-    <message>
-        <source>Correct that line, then reconnect.</source>
-        <translation>Korrigieren Sie die Zeile und verbinden Sie sich erneut.</translation>
-    </message>
-    <message>
-        <source>AWS_ACCESS_KEY_ID is set, but AWS_SECRET_ACCESS_KEY is not.</source>
-        <translation>AWS_ACCESS_KEY_ID ist gesetzt, AWS_SECRET_ACCESS_KEY aber nicht.</translation>
-    </message>
-    <message>
-        <source>Set both variables or neither.</source>
-        <translation>Setzen Sie beide Variablen oder keine.</translation>
-    </message>
-    <message>
-        <source>The AWS SSO session has expired.</source>
-        <translation>Die AWS-SSO-Sitzung ist abgelaufen.</translation>
-    </message>
-    <message>
-        <source>Run “aws sso login”, then reconnect.</source>
-        <translation>Führen Sie „aws sso login“ aus und verbinden Sie sich erneut.</translation>
-    </message>
-    <message>
-        <source>The profile&apos;s role could not be assumed. %1</source>
-        <translation>Die Rolle des Profils konnte nicht übernommen werden. %1</translation>
-    </message>
-    <message>
-        <source>Request permission to assume the role.</source>
-        <translation>Fordern Sie die Berechtigung für diese Rolle an.</translation>
-    </message>
-    <message>
-        <source>No region is set.</source>
-        <translation>Es ist keine Region festgelegt.</translation>
-    </message>
-    <message>
-        <source>Enter the region in the connection settings.</source>
-        <translation>Geben Sie die Region in den Verbindungseinstellungen an.</translation>
-    </message>
-    <message>
-        <source>This connection is bound to AWS account %1, but the credentials belong to account %2.</source>
-        <translation>Diese Verbindung ist an das AWS-Konto %1 gebunden, die Zugangsdaten gehören aber zum Konto %2.</translation>
-    </message>
-    <message>
-        <source>Use credentials for the bound account, or edit the connection and rebind it.</source>
-        <translation>Verwenden Sie Zugangsdaten des gebundenen Kontos oder bearbeiten Sie die Verbindung und binden Sie sie neu.</translation>
-    </message>
-    <message>
-        <source>This connection is bound to AWS account %1, and the account of the credentials could not be determined.</source>
-        <translation>Diese Verbindung ist an das AWS-Konto %1 gebunden, und das Konto der Zugangsdaten konnte nicht ermittelt werden.</translation>
-    </message>
-    <message>
-        <source>Allow ListQueues or make STS reachable, or edit the connection and rebind it.</source>
-        <translation>Erlauben Sie ListQueues, machen Sie STS erreichbar oder bearbeiten Sie die Verbindung und binden Sie sie neu.</translation>
-    </message>
-    <message>
         <source>Use --read-anyway to read it.</source>
         <translation>Mit --read-anyway wird sie trotzdem gelesen.</translation>
     </message>
     <message>
         <source>Could not determine whether this queue is a DLQ. Its messages may be waiting for a consumer.</source>
-        <translation>Ob diese Queue eine DLQ ist, konnte nicht ermittelt werden. Ihre Nachrichten warten möglicherweise auf einen Consumer.</translation>
+        <translation>Ob diese Queue eine DLQ ist, ließ sich nicht feststellen. Ihre Nachrichten warten möglicherweise auf einen Consumer.</translation>
     </message>
     <message>
         <source>The queue URL points to %1, which is not part of this connection.</source>
@@ -741,32 +1005,12 @@
         <translation>Verwenden Sie den Queue-Namen oder wählen Sie die Verbindung, zu der die Queue gehört.</translation>
     </message>
     <message>
-        <source>The queue URL belongs to AWS account %1, not to this connection&apos;s account. To use a queue in another account, give its ARN.</source>
-        <translation>Die Queue-URL gehört zum AWS-Konto %1, nicht zum Konto dieser Verbindung. Geben Sie für eine Queue in einem anderen Konto den ARN an.</translation>
-    </message>
-    <message>
         <source>The name or ID is not valid for this broker type. The request was not sent.</source>
         <translation>Der Name oder die ID ist für diesen Broker-Typ ungültig. Die Anfrage wurde nicht gesendet.</translation>
     </message>
     <message>
         <source>Check the spelling.</source>
         <translation>Prüfen Sie die Schreibweise.</translation>
-    </message>
-    <message>
-        <source>The message was not sent: message group and deduplication IDs must be 1 to 128 ASCII letters, digits or punctuation marks.</source>
-        <translation>Die Nachricht wurde nicht gesendet: Nachrichtengruppen- und Deduplizierungs-IDs müssen aus 1 bis 128 ASCII-Buchstaben, Ziffern oder Satzzeichen bestehen.</translation>
-    </message>
-    <message>
-        <source>Queue depths are unavailable because this server does not list its queues.</source>
-        <translation>Queue-Tiefen sind nicht verfügbar, weil dieser Server seine Queues nicht auflistet.</translation>
-    </message>
-    <message>
-        <source>The server at this address has no endpoint for listing queues.</source>
-        <translation>Der Server unter dieser Adresse hat keinen Endpunkt zum Auflisten von Queues.</translation>
-    </message>
-    <message>
-        <source>Check the URL, or edit the connection and enter the queue IDs.</source>
-        <translation>Prüfen Sie die URL oder tragen Sie die Queue-IDs in der Verbindung ein.</translation>
     </message>
     <message>
         <source>Try again later.</source>
@@ -781,18 +1025,6 @@
         <translation>Nicht alle Nachrichten der DLQ waren sichtbar. Ob diese darunter ist, ist daher unbekannt.</translation>
     </message>
     <message>
-        <source>The message could not be received: others in its FIFO message group are ahead of it. Nothing was deleted.</source>
-        <translation>Die Nachricht konnte nicht empfangen werden: Andere ihrer FIFO-Nachrichtengruppe stehen vor ihr. Es wurde nichts gelöscht.</translation>
-    </message>
-    <message>
-        <source>The message could not be received: others in its queue or FIFO message group are ahead of it. Nothing was deleted.</source>
-        <translation>Die Nachricht konnte nicht empfangen werden: Andere ihrer Queue oder FIFO-Nachrichtengruppe stehen vor ihr. Es wurde nichts gelöscht.</translation>
-    </message>
-    <message>
-        <source>Handle the older messages first.</source>
-        <translation>Bearbeiten Sie zuerst die älteren Nachrichten.</translation>
-    </message>
-    <message>
         <source>The message could not be received: the broker did not deliver it. Nothing was deleted.</source>
         <translation>Die Nachricht konnte nicht empfangen werden: Der Broker hat sie nicht zugestellt. Es wurde nichts gelöscht.</translation>
     </message>
@@ -803,18 +1035,6 @@
     <message>
         <source>You can still choose to read it in the window.</source>
         <translation>Im Fenster können Sie sie trotzdem lesen.</translation>
-    </message>
-    <message>
-        <source>The queue is in a region or account that this connection cannot access.</source>
-        <translation>Die Queue liegt in einer Region oder einem Konto, auf das diese Verbindung nicht zugreifen kann.</translation>
-    </message>
-    <message>
-        <source>Add a connection for that region.</source>
-        <translation>Fügen Sie eine Verbindung für diese Region hinzu.</translation>
-    </message>
-    <message>
-        <source>Checksum mismatch: a message was altered in transit.</source>
-        <translation>Prüfsummenfehler: Eine Nachricht wurde bei der Übertragung verändert.</translation>
     </message>
     <message>
         <source>A FIFO queue requires a message group ID.</source>
@@ -845,32 +1065,8 @@
         <translation>Prüfen Sie das Ziel.</translation>
     </message>
     <message>
-        <source>The broker did not store this dead letter&apos;s payload and cannot replay it.</source>
-        <translation>Der Broker hat die Payload dieses Dead Letters nicht gespeichert und kann kein Replay ausführen.</translation>
-    </message>
-    <message>
-        <source>Republish it while the original message still exists.</source>
-        <translation>Veröffentlichen Sie ihn neu, solange die Originalnachricht noch existiert.</translation>
-    </message>
-    <message>
-        <source>The cluster rejects headers until all its nodes are upgraded. Nothing was sent.</source>
-        <translation>Der Cluster weist Header zurück, bis alle Knoten aktualisiert sind. Es wurde nichts gesendet.</translation>
-    </message>
-    <message>
-        <source>Try again after the upgrade.</source>
-        <translation>Versuchen Sie es nach dem Upgrade erneut.</translation>
-    </message>
-    <message>
         <source>The queue or partition name is blank.</source>
         <translation>Der Queue- oder Partitionsname ist leer.</translation>
-    </message>
-    <message>
-        <source>The queue or partition name contains control characters or invalid text.</source>
-        <translation>Der Queue- oder Partitionsname enthält Steuerzeichen oder ungültigen Text.</translation>
-    </message>
-    <message>
-        <source>The queue and partition names are too long for this broker.</source>
-        <translation>Queue- und Partitionsname sind für diesen Broker zu lang.</translation>
     </message>
     <message>
         <source>A queue cannot be its own DLQ.</source>
@@ -1191,10 +1387,6 @@
     <message>
         <source>%1 via proxy</source>
         <translation>%1 über Proxy</translation>
-    </message>
-    <message>
-        <source>no consumer group (queue mode)</source>
-        <translation>keine Consumer-Gruppe (Queue-Modus)</translation>
     </message>
     <message>
         <source>no consumer group</source>
@@ -1601,44 +1793,20 @@
         <translation>Serverseitiger Redrive von %1 nach %2 gestartet.</translation>
     </message>
     <message>
-        <source>Redrive not started: this connection is read-only.</source>
-        <translation>Redrive nicht gestartet: Diese Verbindung ist schreibgeschützt.</translation>
-    </message>
-    <message>
         <source>Unlock it and try again.</source>
         <translation>Entsperren Sie sie und versuchen Sie es erneut.</translation>
-    </message>
-    <message>
-        <source>Redrive not started: not connected to the broker.</source>
-        <translation>Redrive nicht gestartet: keine Verbindung zum Broker.</translation>
     </message>
     <message>
         <source>Reconnect.</source>
         <translation>Verbinden Sie sich erneut.</translation>
     </message>
     <message>
-        <source>Redrive not started: the broker or the credentials do not allow it.</source>
-        <translation>Redrive nicht gestartet: Der Broker oder die Zugangsdaten erlauben es nicht.</translation>
-    </message>
-    <message>
-        <source>Redrive not started: an action on a message in this queue is in progress, here or in another window or process.</source>
-        <translation>Redrive nicht gestartet: Für eine Nachricht dieser Queue läuft eine Aktion, hier oder in einem anderen Fenster oder Prozess.</translation>
-    </message>
-    <message>
         <source>Wait for it to finish, then try again.</source>
         <translation>Warten Sie den Abschluss ab und versuchen Sie es erneut.</translation>
     </message>
     <message>
-        <source>Redrive not started: an earlier action on this queue has an unknown outcome.</source>
-        <translation>Redrive nicht gestartet: Das Ergebnis einer früheren Aktion für diese Queue ist unbekannt.</translation>
-    </message>
-    <message>
         <source>Resolve it first under “Unfinished actions”.</source>
         <translation>Klären Sie es zuerst unter „Offene Aktionen“.</translation>
-    </message>
-    <message>
-        <source>Redrive not started: the journal is unavailable.</source>
-        <translation>Redrive nicht gestartet: Das Journal ist nicht verfügbar.</translation>
     </message>
     <message>
         <source>Check the data folder&apos;s free space and permissions.</source>
@@ -1857,26 +2025,6 @@
         </translation>
     </message>
     <message>
-        <source>Nothing was purged: this connection is read-only.</source>
-        <translation>Nicht geleert: Diese Verbindung ist schreibgeschützt.</translation>
-    </message>
-    <message>
-        <source>Nothing was purged: not connected to the broker.</source>
-        <translation>Nicht geleert: keine Verbindung zum Broker.</translation>
-    </message>
-    <message>
-        <source>Nothing was purged: the broker or the credentials do not allow it.</source>
-        <translation>Nicht geleert: Der Broker oder die Zugangsdaten erlauben es nicht.</translation>
-    </message>
-    <message>
-        <source>Nothing was purged: an action on a message in this queue is in progress, here or in another window or process.</source>
-        <translation>Nicht geleert: Für eine Nachricht dieser Queue läuft eine Aktion, hier oder in einem anderen Fenster oder Prozess.</translation>
-    </message>
-    <message>
-        <source>Nothing was purged: an earlier action on this queue has an unknown outcome.</source>
-        <translation>Nicht geleert: Das Ergebnis einer früheren Aktion für diese Queue ist unbekannt.</translation>
-    </message>
-    <message>
         <source>Nothing was done: the action has already been resolved.</source>
         <translation>Nicht ausgeführt: Die Aktion wurde bereits geklärt.</translation>
     </message>
@@ -1887,10 +2035,6 @@
     <message>
         <source>Connect to that broker to resolve it.</source>
         <translation>Verbinden Sie sich mit diesem Broker, um sie zu klären.</translation>
-    </message>
-    <message>
-        <source>Nothing was purged: the journal is unavailable.</source>
-        <translation>Nicht geleert: Das Journal ist nicht verfügbar.</translation>
     </message>
     <message>
         <source>The purge was refused. Nothing changed. %1</source>
@@ -3014,7 +3158,7 @@
         <source>%Ln day(s)</source>
         <translation>
             <numerusform>%Ln Tag</numerusform>
-            <numerusform>%Ln Tagen</numerusform>
+            <numerusform>%Ln Tage</numerusform>
         </translation>
     </message>
     <message>
@@ -3243,8 +3387,8 @@
     <message numerus="yes">
         <source>⋯ %Ln unchanged line(s) hidden</source>
         <translation>
-            <numerusform>⋯ %Ln unveränderte Zeile</numerusform>
-            <numerusform>⋯ %Ln unveränderte Zeilen</numerusform>
+            <numerusform>⋯ %Ln unveränderte Zeile ausgeblendet</numerusform>
+            <numerusform>⋯ %Ln unveränderte Zeilen ausgeblendet</numerusform>
         </translation>
     </message>
     <message>
@@ -4264,54 +4408,6 @@
         <translation>Erneut fehlgeschlagen</translation>
     </message>
     <message>
-        <source>None</source>
-        <translation>Keine</translation>
-    </message>
-    <message>
-        <source>Token</source>
-        <translation>Token</translation>
-    </message>
-    <message>
-        <source>API key</source>
-        <translation>API-Schlüssel</translation>
-    </message>
-    <message>
-        <source>Username and password</source>
-        <translation>Benutzername und Passwort</translation>
-    </message>
-    <message>
-        <source>Access key</source>
-        <translation>Zugriffsschlüssel</translation>
-    </message>
-    <message>
-        <source>AWS profile or environment</source>
-        <translation>AWS-Profil oder -Umgebung</translation>
-    </message>
-    <message>
-        <source>Access key &amp;ID:</source>
-        <translation>Zugriffsschlüssel-&amp;ID:</translation>
-    </message>
-    <message>
-        <source>Use&amp;rname:</source>
-        <translation>Benut&amp;zername:</translation>
-    </message>
-    <message>
-        <source>&amp;Password:</source>
-        <translation>&amp;Passwort:</translation>
-    </message>
-    <message>
-        <source>API &amp;key:</source>
-        <translation>A&amp;PI-Schlüssel:</translation>
-    </message>
-    <message>
-        <source>Secret access &amp;key:</source>
-        <translation>G&amp;eheimer Schlüssel:</translation>
-    </message>
-    <message>
-        <source>To&amp;ken:</source>
-        <translation>To&amp;ken:</translation>
-    </message>
-    <message>
         <source>%1 selected</source>
         <translation>%1 ausgewählt</translation>
     </message>
@@ -4322,12 +4418,12 @@
     <message>
         <source>failed %1</source>
         <comment>a time</comment>
-        <translation>%1</translation>
+        <translation>fehlgeschlagen: %1</translation>
     </message>
     <message>
         <source>failed %1</source>
         <comment>a range of time: 09:40 to 09:55</comment>
-        <translation>%1</translation>
+        <translation>fehlgeschlagen: %1</translation>
     </message>
     <message numerus="yes">
         <source>Omitted %Ln message(s) too large for this format: %1</source>
@@ -4707,6 +4803,70 @@
         <source>This would expose masked data. Reveal it first.</source>
         <translation>Das würde maskierte Daten offenlegen. Decken Sie sie zuerst auf.</translation>
     </message>
+    <message>
+        <source>The broker took back the reserved message. It is still in the DLQ.</source>
+        <translation>Der Broker hat die reservierte Nachricht zurückgenommen. Sie ist noch in der DLQ.</translation>
+    </message>
+    <message>
+        <source>%1 or %2</source>
+        <translation>%1 oder %2</translation>
+    </message>
+    <message>
+        <source>This broker cannot tell the dead letter from an identical one, so the DLQ does not show what happened. Nothing more was sent or deleted.</source>
+        <translation>Dieser Broker kann den Dead Letter nicht von einem identischen unterscheiden, daher zeigt die DLQ nicht, was geschehen ist. Es wurde nichts weiter gesendet oder gelöscht.</translation>
+    </message>
+    <message>
+        <source>The message was sent to %1. %2</source>
+        <translation>Die Nachricht wurde an %1 gesendet. %2</translation>
+    </message>
+    <message>
+        <source>Nothing was purged</source>
+        <translation>Nicht geleert</translation>
+    </message>
+    <message>
+        <source>Redrive not started</source>
+        <translation>Redrive nicht gestartet</translation>
+    </message>
+    <message>
+        <source>%1: this connection is read-only.</source>
+        <translation>%1: Diese Verbindung ist schreibgeschützt.</translation>
+    </message>
+    <message>
+        <source>%1: not connected to the broker.</source>
+        <translation>%1: keine Verbindung zum Broker.</translation>
+    </message>
+    <message>
+        <source>%1: the broker or the credentials do not allow it.</source>
+        <translation>%1: Der Broker oder die Zugangsdaten erlauben es nicht.</translation>
+    </message>
+    <message>
+        <source>%1: an action on a message in this queue is in progress, here or in another window or process.</source>
+        <translation>%1: Für eine Nachricht dieser Queue läuft eine Aktion, hier oder in einem anderen Fenster oder Prozess.</translation>
+    </message>
+    <message>
+        <source>%1: an earlier action on this queue has an unknown outcome.</source>
+        <translation>%1: Das Ergebnis einer früheren Aktion für diese Queue ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>%1: the journal is unavailable.</source>
+        <translation>%1: Das Journal ist nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>Nothing was sent: could not read the remaining messages from the DLQ. %1</source>
+        <translation>Es wurde nichts gesendet: Die restlichen Nachrichten konnten nicht aus der DLQ gelesen werden. %1</translation>
+    </message>
+    <message>
+        <source>Check the connection, then resume the run in “Runs”.</source>
+        <translation>Prüfen Sie die Verbindung und setzen Sie den Lauf dann unter „Läufe“ fort.</translation>
+    </message>
+    <message>
+        <source>Paused: the broker took back the messages that this run had reserved.</source>
+        <translation>Pausiert: Der Broker hat die von diesem Lauf reservierten Nachrichten zurückgenommen.</translation>
+    </message>
+    <message>
+        <source>They are still in the DLQ. %1</source>
+        <translation>Sie liegen weiterhin in der DLQ. %1</translation>
+    </message>
 </context>
 <context>
     <name>decoders</name>
@@ -4904,8 +5064,8 @@ Copyright: the Dead Letter Office authors. Free software under the GNU General P
 Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU General Public License, Version 3 oder neuer. Ohne jede Gewährleistung.</translation>
     </message>
     <message>
-        <source>Built on Qt %1 (LGPL 3; Qt Charts: GPL 3), KDE Frameworks 6 Syntax Highlighting (MIT), QCoro (MIT), QtKeychain (BSD 3-clause), simdjson (Apache 2.0), jsoncons (Boost), OpenSSL (Apache 2.0), zlib (zlib), Zstandard, LZ4 and Snappy (BSD), and SQLite (public domain).</source>
-        <translation>Basiert auf Qt %1 (LGPL 3; Qt Charts: GPL 3), KDE Frameworks 6 Syntax Highlighting (MIT), QCoro (MIT), QtKeychain (BSD 3-Clause), simdjson (Apache 2.0), jsoncons (Boost), OpenSSL (Apache 2.0), zlib (zlib), Zstandard, LZ4 und Snappy (BSD) sowie SQLite (gemeinfrei).</translation>
+        <source>Built on Qt %1 (LGPL 3; Qt Charts: GPL 3), KDE Frameworks 6 Syntax Highlighting (MIT), QCoro (MIT), QtKeychain (BSD 3-clause), jsoncons (Boost), OpenSSL (Apache 2.0), zlib (zlib), Zstandard, LZ4 and Snappy (BSD), and SQLite (public domain).</source>
+        <translation>Basiert auf Qt %1 (LGPL 3; Qt Charts: GPL 3), KDE Frameworks 6 Syntax Highlighting (MIT), QCoro (MIT), QtKeychain (BSD 3-Clause), jsoncons (Boost), OpenSSL (Apache 2.0), zlib (zlib), Zstandard, LZ4 und Snappy (BSD) sowie SQLite (gemeinfrei).</translation>
     </message>
 </context>
 <context>
@@ -5436,104 +5596,12 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
 <context>
     <name>dlo::BrokerOptions</name>
     <message>
-        <source>Region</source>
-        <translation>Region</translation>
-    </message>
-    <message>
-        <source>Profile</source>
-        <translation>Profil</translation>
-    </message>
-    <message>
-        <source>Re&amp;gion:</source>
-        <translation>Re&amp;gion:</translation>
-    </message>
-    <message>
-        <source>Pro&amp;file:</source>
-        <translation>Pro&amp;fil:</translation>
-    </message>
-    <message>
-        <source>Purge &amp;queues</source>
-        <translation>Queues l&amp;eeren</translation>
-    </message>
-    <message>
         <source>Rebind to the account of the next login</source>
         <translation>An das Konto der nächsten Anmeldung binden</translation>
     </message>
     <message>
-        <source>AWS account</source>
-        <translation>AWS-Konto</translation>
-    </message>
-    <message>
-        <source>Account:</source>
-        <translation>Konto:</translation>
-    </message>
-    <message>
-        <source>Queues</source>
-        <translation>Queues</translation>
-    </message>
-    <message>
-        <source>Only needed if queues cannot be listed</source>
-        <translation>Nur nötig, wenn Queues nicht auflistbar sind</translation>
-    </message>
-    <message>
-        <source>Names, URLs or ARNs, separated by spaces or commas</source>
-        <translation>Namen, URLs oder ARNs, durch Leerzeichen oder Kommas getrennt</translation>
-    </message>
-    <message>
-        <source>&amp;Queues:</source>
-        <translation>&amp;Queues:</translation>
-    </message>
-    <message>
-        <source>Queue IDs</source>
-        <translation>Queue-IDs</translation>
-    </message>
-    <message>
-        <source>Queue &amp;IDs:</source>
-        <translation>&amp;Queue-IDs:</translation>
-    </message>
-    <message>
-        <source>A profile from this computer&apos;s AWS config and credentials files</source>
-        <translation>Ein Profil aus den AWS-Dateien „config“ und „credentials“ dieses Computers</translation>
-    </message>
-    <message>
-        <source>Reading and redrive are documented for this broker; the operations below are not. Enable only those that you know work.</source>
-        <translation>Lesen und Redrive sind für diesen Broker dokumentiert, die folgenden Operationen nicht. Aktivieren Sie nur, was nachweislich funktioniert.</translation>
-    </message>
-    <message>
-        <source>IDs of DLQs and their source queues, separated by spaces or commas</source>
-        <translation>IDs der DLQs und ihrer Quell-Queues, durch Leerzeichen oder Kommas getrennt</translation>
-    </message>
-    <message>
-        <source>Sen&amp;d messages</source>
-        <translation>Nachrichten sen&amp;den</translation>
-    </message>
-    <message>
-        <source>Receive &amp;messages</source>
-        <translation>Nachrichten emp&amp;fangen</translation>
-    </message>
-    <message>
-        <source>Delete messa&amp;ges</source>
-        <translation>Nachr&amp;ichten löschen</translation>
-    </message>
-    <message>
-        <source>Route and field overrides</source>
-        <translation>Abweichende Routen und Felder</translation>
-    </message>
-    <message>
-        <source>Route and field overrides, one per line, such as route.purge = POST /queues/{queue}/purge</source>
-        <translation>Abweichende Routen und Felder, eine Angabe pro Zeile, z. B. route.purge = POST /queues/{queue}/purge</translation>
-    </message>
-    <message>
         <source>Saved on first connection</source>
         <translation>Wird beim ersten Verbinden gespeichert</translation>
-    </message>
-    <message>
-        <source>Invalid region. Example: eu-central-1.</source>
-        <translation>Ungültige Region. Beispiel: eu-central-1.</translation>
-    </message>
-    <message>
-        <source>Invalid override “%1”. Use route.NAME = PATH or field.NAME = NAME.</source>
-        <translation>Ungültige Angabe „%1“. Verwenden Sie route.NAME = PFAD oder field.NAME = NAME.</translation>
     </message>
 </context>
 <context>
@@ -5927,10 +5995,6 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <translation>Wieder verbunden um %1</translation>
     </message>
     <message>
-        <source>Offline since %1, refresh to retry</source>
-        <translation>Offline seit %1, zum Wiederholen aktualisieren</translation>
-    </message>
-    <message>
         <source>Offline since %1, retrying in %2 s</source>
         <translation>Offline seit %1, neuer Versuch in %2 s</translation>
     </message>
@@ -6273,36 +6337,12 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <translation>Zum Beibehalten leer lassen</translation>
     </message>
     <message>
-        <source>Invalid URL. Example: https://broker.example.com:6632.</source>
-        <translation>Ungültige URL. Beispiel: https://broker.example.com:6632.</translation>
-    </message>
-    <message>
-        <source>The URL must start with http:// or https://.</source>
-        <translation>Die URL muss mit http:// oder https:// beginnen.</translation>
-    </message>
-    <message>
         <source>The URL must include a host.</source>
         <translation>Die URL muss einen Host enthalten.</translation>
     </message>
     <message>
         <source>The URL must not contain a query (“?”) or fragment (“#”).</source>
         <translation>Die URL darf keine Query („?“) und kein Fragment („#“) enthalten.</translation>
-    </message>
-    <message>
-        <source>Enter a region or an endpoint URL.</source>
-        <translation>Geben Sie eine Region oder Endpunkt-URL ein.</translation>
-    </message>
-    <message>
-        <source>Enter the broker URL.</source>
-        <translation>Geben Sie die Broker-URL ein.</translation>
-    </message>
-    <message>
-        <source>Enter the access key ID.</source>
-        <translation>Geben Sie die Zugriffsschlüssel-ID ein.</translation>
-    </message>
-    <message>
-        <source>Enter the username.</source>
-        <translation>Geben Sie den Benutzernamen ein.</translation>
     </message>
     <message>
         <source>Cannot read the file %1.</source>
@@ -6313,12 +6353,20 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <translation>Geben Sie Client-Zertifikat und Schlüssel gemeinsam an.</translation>
     </message>
     <message>
-        <source>Warning: http:// sends the credentials unencrypted. Use https:// if the broker supports it.</source>
-        <translation>Achtung: http:// überträgt die Zugangsdaten unverschlüsselt. Verwenden Sie https://, wenn der Broker es unterstützt.</translation>
-    </message>
-    <message>
         <source>Production connections always open read-only. Typing the connection name unlocks them for 15 minutes.</source>
         <translation>Produktionsverbindungen öffnen immer schreibgeschützt. Die Eingabe des Verbindungsnamens entsperrt sie für 15 Minuten.</translation>
+    </message>
+    <message>
+        <source>Invalid URL. Example: %1.</source>
+        <translation>Ungültige URL. Beispiel: %1.</translation>
+    </message>
+    <message>
+        <source>The URL must start with %1.</source>
+        <translation>Die URL muss mit %1 beginnen.</translation>
+    </message>
+    <message>
+        <source>Warning: %1:// sends the credentials unencrypted. Use %2 if the broker supports it.</source>
+        <translation>Achtung: %1:// überträgt die Zugangsdaten unverschlüsselt. Verwenden Sie %2, wenn der Broker es unterstützt.</translation>
     </message>
 </context>
 <context>
@@ -6432,10 +6480,6 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <translation>Mitglieder</translation>
     </message>
     <message>
-        <source>Queen counts partition cursors, not processes</source>
-        <translation>Queen zählt Partitions-Cursor, nicht Prozesse</translation>
-    </message>
-    <message>
         <source>Lag</source>
         <translation>Lag</translation>
     </message>
@@ -6453,7 +6497,7 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     </message>
     <message>
         <source>Trend</source>
-        <translation>Trend</translation>
+        <translation>Verlauf</translation>
     </message>
     <message>
         <source>DLQ depth over the last 15 minutes, and its change in the last 5</source>
@@ -12411,20 +12455,12 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>dlo::SamplesView</name>
     <message>
-        <source>Partition</source>
-        <translation>Partition</translation>
-    </message>
-    <message>
         <source>Size</source>
         <translation>Größe</translation>
     </message>
     <message>
         <source>Error</source>
         <translation>Fehler</translation>
-    </message>
-    <message>
-        <source>FIFO group</source>
-        <translation>FIFO-Gruppe</translation>
     </message>
     <message>
         <source>Message</source>
@@ -12793,10 +12829,6 @@ Nicht verfügbar: %2</translation>
         <translation>&amp;Queue:</translation>
     </message>
     <message>
-        <source>&amp;Partition:</source>
-        <translation>&amp;Partition:</translation>
-    </message>
-    <message>
         <source>Size:</source>
         <translation>Größe:</translation>
     </message>
@@ -12819,10 +12851,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Connection:</source>
         <translation>Verbindung:</translation>
-    </message>
-    <message>
-        <source>&amp;FIFO group:</source>
-        <translation>&amp;FIFO-Gruppe:</translation>
     </message>
     <message>
         <source>FIFO group</source>
@@ -13019,16 +13047,16 @@ Nicht verfügbar: %2</translation>
         <translation>Fehler in Queues und Consumer-Gruppen erkennen, die Ursache finden, Nachrichten korrigieren und erneut zustellen. Ein Redrive löscht nichts, bevor der Ersatz angenommen wurde.</translation>
     </message>
     <message>
-        <source>Connect to Queen MQ, EZGH Cloud or Amazon SQS.</source>
-        <translation>Mit Queen MQ, EZGH Cloud oder Amazon SQS verbinden.</translation>
-    </message>
-    <message>
         <source>Practice mode</source>
         <translation>Übungsmodus</translation>
     </message>
     <message>
         <source>Try every feature on a simulated broker with sample dead letters. Nothing leaves this computer.</source>
         <translation>Alle Funktionen mit einem simulierten Broker und Beispieldaten ausprobieren. Nichts verlässt diesen Computer.</translation>
+    </message>
+    <message>
+        <source>Connect to %1.</source>
+        <translation>Mit %1 verbinden.</translation>
     </message>
 </context>
 <context>
@@ -13129,7 +13157,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Retries</source>
-        <translation>Retries</translation>
+        <translation>Wiederholungen</translation>
     </message>
     <message>
         <source>Error:</source>

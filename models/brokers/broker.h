@@ -68,7 +68,7 @@ public:
     //! With Deduplication::Window: for how long \a queue now remembers transaction ids; 0 for not at all. Empty: not
     //! known, which recovery treats as 0.
     virtual QCoro::Task<std::optional<std::chrono::seconds>> dedupWindow(QString queue);
-    //! With Deduplication other than None: the transaction id that the broker's own replay gives the copy of \a letter,
+    //! With ReplayKind::AtomicMove: the transaction id that the broker's own replay gives the copy of \a letter,
     //! by which recovery can look for it. Empty: it cannot be predicted.
     [[nodiscard]] virtual QString replayTransactionId(const LetterKey &letter) const;
 

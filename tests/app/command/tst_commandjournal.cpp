@@ -60,7 +60,7 @@ class TestCommandJournal : public QObject
         auto made = makeBroker({.kind = u"queen"_s, .url = m_broker->url()});
         QVERIFY(made);
         QVERIFY(await((*made)->probe()));
-        const auto page = await((*made)->letters({.queue = u"refunds"_s}, {}));
+        const auto page = await((*made)->read({.queue = u"refunds"_s}, ReadAhead::None)->next());
         QVERIFY(page);
         QCOMPARE(page->letters.size(), size_t(1));
         Redriver redriver({.broker = brokerKey(profile()), .connection = u"id-1"_s, .connectionName = u"orders"_s},
