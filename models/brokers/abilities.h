@@ -27,8 +27,8 @@ class Purger
 {
 public:
     virtual ~Purger() = default;
-    //! Removes every dead letter of \a queue, or of one \a group of it, including those that nobody has listed. Names are
-    //! exact. Rejected without a request: "empty-name", "cannot-be-addressed".
+    //! Removes every dead letter of \a queue, or of one \a group of it, including those that nobody has listed. Names
+    //! are exact. Rejected without a request: "empty-name", "cannot-be-addressed".
     virtual QCoro::Task<Result<PurgeReceipt>> purge(QString queue, std::optional<QString> group) = 0;
 };
 

@@ -100,8 +100,8 @@ enum class Settlement : std::uint8_t
 enum class Identity : std::uint8_t
 {
     Strong, //!< it is the same message
-    //! Only that the content is equal. rowId is a fingerprint and an occurrence, and the occurrences are numbered anew in
-    //! each pass. That a key is listed after a crash does not prove that its settlement failed.
+    //! Only that the content is equal. rowId is a fingerprint and an occurrence, and the occurrences are numbered anew
+    //! in each pass. That a key is listed after a crash does not prove that its settlement failed.
     Weak,
 };
 

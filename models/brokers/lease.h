@@ -22,8 +22,8 @@ enum class Reservation : std::uint8_t
     LeaseLost,
 };
 
-/*! The right to settle dead letters, for one run or one single action. Destroying it releases every letter that is still
-    reserved. It may outlive its broker: calls are then Cancelled.
+/*! The right to settle dead letters, for one run or one single action. Destroying it releases every letter that is
+   still reserved. It may outlive its broker: calls are then Cancelled.
 
     GUI thread. Made by std::make_shared, so that a pending call keeps it alive. */
 class Lease : public std::enable_shared_from_this<Lease>
@@ -47,7 +47,8 @@ public:
 //! Conflict "lease-lost". Nothing was settled.
 [[nodiscard]] Error leaseLostError();
 
-//! The lease of a broker that settles by address and holds nothing. \a settle is not called once \a broker is destroyed.
+//! The lease of a broker that settles by address and holds nothing. \a settle is not called once \a broker is
+//! destroyed.
 using Settler = std::function<QCoro::Task<Result<RemoveReceipt>>(DeadLetter)>;
 [[nodiscard]] std::shared_ptr<Lease> makeDirectLease(const QObject *broker, Settler settle);
 

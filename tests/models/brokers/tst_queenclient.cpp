@@ -364,8 +364,7 @@ void TestQueenClient::curl()
     const auto header = uR"( -H "Authorization: Bearer $TOKEN")"_s;
     const auto path = base + u"/messages/0198aaaa-0000-7000-8000-000000000009/it%27s%20%24%28id%29"_s;
     QCOMPARE(queen.client().curl(CurlOf::Read, letter), start + u"GET"_s + header + u" '"_s + path + u'\'');
-    QCOMPARE(queen.client().curl(CurlOf::Remove, letter),
-             start + u"DELETE"_s + header + u" '"_s + path + u'\'');
+    QCOMPARE(queen.client().curl(CurlOf::Remove, letter), start + u"DELETE"_s + header + u" '"_s + path + u'\'');
     QCOMPARE(queen.client().curl(CurlOf::Replay, letter),
              start + u"POST"_s + header + u" -H 'Content-Type: application/json' --data-binary '{}' '"_s + base
                  + u"/dlq/0198f3b1-0000-7000-8000-000000000001/replay'"_s);
