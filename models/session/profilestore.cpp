@@ -57,7 +57,7 @@ ConnectionProfile profileOf(const QJsonObject &object)
     profile.clientCertificateFile = object["clientCertificateFile"_L1].toString();
     profile.clientKeyFile = object["clientKeyFile"_L1].toString();
     profile.environment = fromName(environments, object["environment"_L1].toString(), Environment::Production);
-    profile.readOnly = object["readOnly"_L1].toBool();
+    profile.readOnly = object.contains("readOnly"_L1) && object["readOnly"_L1].toBool(true); // in doubt, locked
     profile.samplePace
         = std::clamp(object["samplePace"_L1].toInt(profile.samplePace), 1, ConnectionProfile::slowestSamplePace);
     const QJsonObject options = object["options"_L1].toObject();

@@ -26,6 +26,7 @@ private Q_SLOTS:
     void unreadableIsKeptAside();
     void unknownMembersStay();
     void unknownEnvironmentIsProduction();
+    void unclearReadOnlyIsLocked();
     void cannotBeSaved();
     void twoWindows();
     void lockedByAnother();
@@ -180,6 +181,18 @@ void ProfileStoreTest::unknownEnvironmentIsProduction()
     QVERIFY(store.load());
     QCOMPARE(store.profiles().size(), size_t(1));
     QCOMPARE(store.profiles().front().environment, Environment::Production);
+}
+
+void ProfileStoreTest::unclearReadOnlyIsLocked()
+{
+    write(R"({"connections":[{"id":"text","readOnly":"true"},{"id":"number","readOnly":1},)"
+          R"({"id":"false","readOnly":false},{"id":"absent"}]})");
+    ProfileStore store(m_file);
+    QVERIFY(store.load());
+    QVERIFY(store.find(u"text"_s)->readOnly);
+    QVERIFY(store.find(u"number"_s)->readOnly);
+    QVERIFY(!store.find(u"false"_s)->readOnly);
+    QVERIFY(!store.find(u"absent"_s)->readOnly);
 }
 
 void ProfileStoreTest::cannotBeSaved()
