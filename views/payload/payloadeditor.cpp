@@ -28,7 +28,8 @@ using namespace std::chrono_literals;
 namespace dlo {
 
 namespace {
-constexpr qsizetype piece = qsizetype(8) * 1024; // characters put in per turn of the event loop: a few milliseconds
+//! Characters inserted per turn of the event loop: a few milliseconds.
+constexpr qsizetype editorPiece = qsizetype(8) * 1024;
 constexpr qsizetype atOnce = qsizetype(32) * 1024; // up to here all in one go
 
 } // namespace
@@ -167,7 +168,7 @@ void PayloadEditor::insertPiece()
         finishLoading();
         return;
     }
-    auto end = std::min(m_restAt + piece, m_rest.size());
+    auto end = std::min(m_restAt + editorPiece, m_rest.size());
     if (end < m_rest.size()) {
         const auto lineEnd = m_rest.lastIndexOf(u'\n', end - 1);
         if (lineEnd >= m_restAt)
