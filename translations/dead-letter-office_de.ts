@@ -4407,24 +4407,6 @@
         <source>Failed again</source>
         <translation>Erneut fehlgeschlagen</translation>
     </message>
-    <message>
-        <source>%1 selected</source>
-        <translation>%1 ausgewählt</translation>
-    </message>
-    <message>
-        <source>calculating…</source>
-        <translation>wird berechnet…</translation>
-    </message>
-    <message>
-        <source>failed %1</source>
-        <comment>a time</comment>
-        <translation>fehlgeschlagen: %1</translation>
-    </message>
-    <message>
-        <source>failed %1</source>
-        <comment>a range of time: 09:40 to 09:55</comment>
-        <translation>fehlgeschlagen: %1</translation>
-    </message>
     <message numerus="yes">
         <source>Omitted %Ln message(s) too large for this format: %1</source>
         <translation>
@@ -10559,6 +10541,19 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>No matches.</source>
         <translation>Keine Treffer.</translation>
+    </message>
+    <message>
+        <source>%1 selected</source>
+        <translation>%1 ausgewählt</translation>
+    </message>
+    <message>
+        <source>calculating…</source>
+        <translation>wird berechnet…</translation>
+    </message>
+    <message>
+        <source>failed %1</source>
+        <comment>a time, or a range: 09:40 to 09:55</comment>
+        <translation>fehlgeschlagen: %1</translation>
     </message>
 </context>
 <context>

@@ -50,6 +50,7 @@ Session *Workspace::session(const QString &profileId) const
 std::vector<Session *> Workspace::sessions() const
 {
     std::vector<Session *> open;
+    open.reserve(m_sessions.size());
     for (const auto &[id, session] : m_sessions)
         open.push_back(session.get());
     return open;

@@ -64,6 +64,7 @@ public:
             co_return fail(body.error());
         auto parsed = co_await offload(
             std::move(*body),
+            // NOLINTNEXTLINE(performance-unnecessary-value-param): some parsers keep the bytes
             [parse, generation = m_generation](QByteArray bytes) { return parse(std::move(bytes), generation); }, few);
         if (!isOpen(self))
             co_return fail(closedError());
