@@ -11,6 +11,32 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
+namespace {
+
+//! Callers whose answers are ready. They are resumed even after their journal is destroyed, and those that the event
+//! loop no longer reaches stay here until the process ends.
+struct AnsweredCalls
+{
+    QMutex mutex;
+    std::vector<std::coroutine_handle<>> waiters;
+
+    static AnsweredCalls &instance()
+    {
+        static auto *const calls = new AnsweredCalls;
+        return *calls;
+    }
+    static void resumeAll()
+    {
+        QMutexLocker lock(&instance().mutex);
+        const auto ready = std::exchange(instance().waiters, {});
+        lock.unlock();
+        for (const auto waiter : ready)
+            waiter.resume();
+    }
+};
+
+} // namespace
+
 JournalWorker::JournalWorker(const QString &path)
     : m_file(path)
     , m_thread(u"journal"_s)
@@ -89,19 +115,14 @@ void JournalWorker::run(std::span<Job *const> jobs)
         if (first.entry != 0)
             m_file.lostEntries().insert(first.entry);
     }
-    std::vector<std::coroutine_handle<>> waiters;
-    waiters.reserve(jobs.size());
+    auto &answered = AnsweredCalls::instance();
+    const QMutexLocker lock(&answered.mutex);
     for (Job *job : jobs) {
         job->trouble = m_file.trouble();
         job->idKey = m_file.idKey();
-        waiters.push_back(job->waiter);
+        answered.waiters.push_back(job->waiter);
     }
-    // Through the application, because callers are answered even after the journal is destroyed.
-    const auto resume = [waiters = std::move(waiters)] {
-        for (const auto waiter : waiters)
-            waiter.resume();
-    };
-    QMetaObject::invokeMethod(QCoreApplication::instance(), resume, Qt::QueuedConnection);
+    QMetaObject::invokeMethod(QCoreApplication::instance(), &AnsweredCalls::resumeAll, Qt::QueuedConnection);
 }
 
 } // namespace dlo
