@@ -1,0 +1,11 @@
+# The built program on a virtual desktop, driven from outside (docs/testing.md). ./dev test --live installs what that needs.
+file(GLOB scripts CONFIGURE_DEPENDS tst_*.py)
+foreach(script IN LISTS scripts)
+    cmake_path(GET script STEM name)
+    add_test(NAME ${name} COMMAND ${DLO_PYTHON} -B ${script} -v)
+    set_tests_properties(${name} PROPERTIES LABELS live COST 80)
+    set_property(TEST ${name} PROPERTY ENVIRONMENT DLO_PROGRAM=$<TARGET_FILE:dead-letter-office>
+        DLO_TEST_ARTIFACTS=${CMAKE_CURRENT_BINARY_DIR}/failures PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/support)
+    dlo_set_up_test(${name})
+    set_tests_properties(${name} PROPERTIES TIMEOUT 1800)
+endforeach()

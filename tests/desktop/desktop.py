@@ -1,0 +1,200 @@
+# SPDX-FileCopyrightText: The Dead Letter Office authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A private desktop: a virtual screen, a window manager, message buses and input devices."""
+
+import contextlib
+import os
+import select
+import signal
+import subprocess
+import tempfile
+from pathlib import Path
+
+from accessibility import Bus
+from PIL import ImageGrab
+from waiting import TIMEOUT, wait_for
+
+# Without service folders, so that a bus starts nothing by itself.
+BUS_CONFIGURATION = """<busconfig>
+  <type>session</type>
+  <listen>unix:path={socket}</listen>
+  <policy context="default">
+    <allow send_destination="*"/><allow receive_sender="*"/><allow own="*"/>
+  </policy>
+</busconfig>
+"""
+# No key bindings and no menus: every key reaches the program, and no click starts another one.
+OPENBOX_CONFIGURATION = """<openbox_config xmlns="http://openbox.org/3.4/rc">
+  <theme><titleLayout>L</titleLayout><animateIconify>no</animateIconify></theme>
+  <desktops><number>1</number></desktops>
+  <keyboard/>
+  <mouse>
+    <context name="Client">
+      <mousebind button="Left" action="Press"><action name="Focus"/><action name="Raise"/></mousebind>
+    </context>
+  </mouse>
+</openbox_config>
+"""
+
+
+def end_process(process):
+    """Ends a process that leads its own session, and what it started."""
+    if process.poll() is None:
+        os.killpg(process.pid, signal.SIGTERM)
+        try:
+            process.wait(5)
+        except subprocess.TimeoutExpired:
+            os.killpg(process.pid, signal.SIGKILL)
+            process.wait()
+
+
+class Session(contextlib.ExitStack):
+    """What X11 and Wayland desktops share. `env` is the environment of their programs."""
+
+    def __enter__(self):
+        super().__enter__()
+        try:
+            self.folder = Path(
+                self.enter_context(tempfile.TemporaryDirectory(prefix="dlo-desktop-"))
+            )
+            self.log = self.enter_context((self.folder / "desktop.log").open("ab"))
+            self.env = {
+                "PATH": os.environ["PATH"],
+                "HOME": str(self.folder),
+                "LC_ALL": "C.UTF-8",
+                "XDG_RUNTIME_DIR": str(self.folder),
+                "DBUS_SYSTEM_BUS_ADDRESS": "disabled:",
+                "DBUS_SESSION_BUS_ADDRESS": self.start_bus("session"),
+                "AT_SPI_BUS_ADDRESS": self.start_bus("accessibility"),
+            }
+            self.session_bus = self.connect("DBUS_SESSION_BUS_ADDRESS")
+            self.accessibility = self.connect("AT_SPI_BUS_ADDRESS")
+            self.start_display()
+        except BaseException:
+            self.close()
+            raise
+        return self
+
+    def start_display(self):
+        raise NotImplementedError
+
+    def spawn(self, *command, env=None, **options):
+        """Starts a program that runs until the desktop closes or the test process dies."""
+        process = subprocess.Popen(
+            ["setpriv", "--pdeathsig", "TERM", *command],
+            env=env or self.env,
+            start_new_session=True,
+            **{"stdin": subprocess.DEVNULL, "stdout": self.log, "stderr": self.log}
+            | options,
+        )
+        self.enter_context(process)
+        self.callback(end_process, process)
+        return process
+
+    def first_line(self, *command, env=None):
+        """Starts a server and returns the line that it prints when it is ready."""
+        output = self.spawn(*command, env=env, stdout=subprocess.PIPE).stdout
+        line = select.select([output], [], [], TIMEOUT)[0] and output.readline()
+        if not line:
+            log = Path(self.log.name).read_text(errors="replace")
+            raise AssertionError(f"{command[0]} did not start:\n{log}")
+        return line.decode().strip()
+
+    def start_bus(self, name):
+        file = self.folder / f"{name}.conf"
+        file.write_text(BUS_CONFIGURATION.format(socket=self.folder / name))
+        command = ("dbus-daemon", f"--config-file={file}", "--print-address")
+        return self.first_line(*command, env={"PATH": os.environ["PATH"]})
+
+    def connect(self, variable):
+        return self.enter_context(contextlib.closing(Bus(self.env[variable])))
+
+    def screenshot(self, file):
+        """Saves a picture of the screen, where that is possible."""
+
+
+class Desktop(Session):
+    """Xvfb with Openbox. The size is in device pixels; all other coordinates are device-independent."""
+
+    def __init__(self, width=1366, height=768, scale=1):
+        super().__init__()
+        self.width, self.height, self.scale = width, height, scale
+
+    def start_display(self):
+        screen = ("-screen", "0", f"{self.width}x{self.height}x24", "-dpi", "96")
+        # -r: a key that a stalled process releases late must not repeat.
+        options = ("-displayfd", "1", "-nolisten", "tcp", "-noreset", "-r")
+        self.env |= {
+            "DISPLAY": ":" + self.first_line("Xvfb", *screen, *options),
+            "QT_QPA_PLATFORM": "xcb",
+            "QT_XCB_GL_INTEGRATION": "none",
+            "QT_SCALE_FACTOR": str(self.scale),
+        }
+        file = self.folder / "openbox.xml"
+        file.write_text(OPENBOX_CONFIGURATION)
+        self.first_line("openbox", "--config-file", file, "--startup", "echo ready")
+
+    def ask(self, *command):
+        """The output of an X11 tool. It is empty if the window concerned has gone."""
+        return subprocess.run(
+            [str(word) for word in command],
+            env=self.env,
+            capture_output=True,
+            text=True,
+            errors="replace",
+            timeout=TIMEOUT,
+            check=False,
+        ).stdout.strip()
+
+    def xdotool(self, *arguments):
+        return self.ask("xdotool", *arguments)
+
+    def key(self, *keys):
+        self.xdotool("key", *keys)
+
+    def type(self, text):
+        self.xdotool("type", "--delay", 2, "--", text)
+
+    def pointer_to(self, x, y):
+        return "mousemove", max(0, x * self.scale), max(0, y * self.scale)
+
+    def click(self, x, y, button=1, count=1):
+        clicks = ("click", "--repeat", count, "--delay", 1, button)
+        self.xdotool(*self.pointer_to(x, y), *clicks)
+
+    def move_pointer(self, x, y):
+        self.xdotool(*self.pointer_to(x, y))
+
+    @contextlib.contextmanager
+    def button_held(self, x, y):
+        self.xdotool(*self.pointer_to(x, y), "mousedown", 1)
+        try:
+            yield
+        finally:
+            self.xdotool("mouseup", 1)
+
+    def windows(self, pid):
+        """The IDs of a process's mapped windows that the window manager manages, from bottom to top."""
+        stack = self.ask("xprop", "-root", "_NET_CLIENT_LIST_STACKING")
+        own = self.xdotool("search", "--onlyvisible", "--pid", pid).split()
+        listed = [int(w, 16) for w in stack.replace(",", " ").split() if w[:2] == "0x"]
+        return [window for window in listed if str(window) in own]
+
+    def window_property(self, window, name):
+        return self.ask("xprop", "-id", window, name).partition(" = ")[2]
+
+    def active_window(self):
+        return int(self.xdotool("getactivewindow") or 0)
+
+    def activate(self, window):
+        def active():
+            self.xdotool("windowactivate", window)
+            return self.active_window() == window
+
+        wait_for(active, "the window to become active")
+
+    def is_maximised(self, window):
+        return "MAXIMIZED_VERT" in self.window_property(window, "_NET_WM_STATE")
+
+    def screenshot(self, file):
+        ImageGrab.grab(xdisplay=self.env["DISPLAY"]).save(file)
