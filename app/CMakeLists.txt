@@ -7,6 +7,8 @@ dlo_add_library(NAME app ROOT ${CMAKE_CURRENT_SOURCE_DIR}
         application.h
         commandline.cpp
         commandline.h
+        startguard.cpp
+        startguard.h
         tour/driver.cpp
         tour/driver.h
         tour/effortcounter.cpp

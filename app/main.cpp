@@ -11,6 +11,7 @@
 #include "core/userfile.h"
 #include "practice/serve.h"
 #include "session/secretstore.h"
+#include "startguard.h"
 #include "tour/tour.h"
 #include "views/window/windowstyle.h"
 #include "views/window/mainwindow.h"
@@ -82,8 +83,13 @@ void applyPreferences()
 
 int showWindow(QApplication &app, const CommandLine &wanted, const dlo::EnvironmentCredential &environment)
 {
+    dlo::StartGuard guard(settingsFile());
+    applyPreferences();
     dlo::Application office(dlo::Application::userFolders(), std::make_unique<dlo::KeychainSecretStore>(),
                             wanted.practice);
+    guard.watch(office.window());
+    if (const auto warning = guard.warning())
+        office.window().showWarning(*warning);
     if (wanted.announce)
         office.announce();
     if (wanted.open) {
@@ -147,6 +153,5 @@ int main(int argc, char **argv)
         print(stderr, u"dead-letter-office: "_s + settings.error().sentence());
         return int(dlo::ExitCode::File);
     }
-    applyPreferences();
     return showWindow(app, *wanted, environment);
 }

@@ -27,7 +27,6 @@
 #include <QStandardPaths>
 #include <QTemporaryDir>
 #include <QTest>
-#include <QtEndian>
 
 #include <filesystem>
 
@@ -166,21 +165,16 @@ private Q_SLOTS:
         Application office({.config = config({}), .data = data({})}, std::make_unique<MemorySecretStore>(), {});
         MainWindow &window = office.window();
 
-        const std::array docks{std::pair(u"dockConnections"_s, Qt::LeftDockWidgetArea),
-                               std::pair(u"dockLetter"_s, Qt::RightDockWidgetArea),
-                               std::pair(u"dockDepth"_s, Qt::BottomDockWidgetArea),
-                               std::pair(u"dockActivity"_s, Qt::BottomDockWidgetArea)};
-        // The stored layout is close to the default one, so the docks are moved away before it is applied.
-        for (const auto &[name, area] : docks) {
-            auto *dock = window.findChild<QDockWidget *>(name);
-            QVERIFY2(dock, qPrintable(name));
-            window.addDockWidget(Qt::TopDockWidgetArea, dock);
-        }
-        const auto version = qFromBigEndian<qint32>(layout.constData() + 4);
-        QVERIFY(window.restoreState(layout, version));
+        window.show();
+        office.openPractice();
+        QVERIFY(QTest::qWaitForWindowExposed(&window));
+        const std::array docks{
+            std::pair(u"dockConnections"_s, Qt::LeftDockWidgetArea), std::pair(u"dockGroups"_s, Qt::TopDockWidgetArea),
+            std::pair(u"dockLetter"_s, Qt::RightDockWidgetArea), std::pair(u"dockDepth"_s, Qt::BottomDockWidgetArea),
+            std::pair(u"dockActivity"_s, Qt::BottomDockWidgetArea)};
         for (const auto &[name, area] : docks)
             QCOMPARE(window.dockWidgetArea(window.findChild<QDockWidget *>(name)), area);
-        // What the window saves is of the same layout version, so it accepts the stored one at its start too.
+        // What the window saves is of the same layout version.
         window.close();
         QCOMPARE(settings.value("window/layout").toByteArray().first(8), layout.first(8));
     }

@@ -120,8 +120,7 @@ MainWindow::MainWindow(Workspace &workspace, QSettings &settings, QWidget *paren
         if (session == m_workspace.current())
             showSession(nullptr);
     });
-    m_layout->restoreGeometry();
-    m_layout->restorePanes();
+    m_layout->restore();
     if (Session *session = workspace.current())
         showSession(session);
     else
@@ -364,7 +363,6 @@ void MainWindow::setAlerts(AlertWatch &watch)
     connect(m_band, &ConnectionBand::alertsRequested, this, showAlerts);
     connect(m_alertTray, &AlertTray::alertsRequested, this, showAlerts);
     connect(m_alertTray, &AlertTray::lettersRequested, flow, &AlertsFlow::showLetters);
-    m_layout->restorePanes(); // the stored layout may have the new pane open
 }
 
 void MainWindow::setDepthKeeper(DepthKeeper &keeper)
@@ -380,6 +378,14 @@ void MainWindow::setDiedAgainWatch(DiedAgainWatch &watch)
 void MainWindow::showError(const Error &error)
 {
     m_notice->showError(error);
+}
+
+void MainWindow::showWarning(const sentences::Message &message)
+{
+    auto *banner = new Banner(this);
+    banner->setObjectName(u"startWarning"_s);
+    m_layout->addNotice(banner);
+    banner->show(Banner::Kind::Warning, message);
 }
 
 void MainWindow::showStartPage()

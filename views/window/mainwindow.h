@@ -45,6 +45,10 @@ class LimitationNotice;
 class WindowNotice;
 class Workspace;
 
+namespace sentences {
+struct Message;
+}
+
 /*! Creates the panes and the classes behind the menus, and connects them with one another. WindowLayout places the
     panes. objectName "mainWindow". */
 class MainWindow final : public QMainWindow
@@ -65,6 +69,8 @@ public:
     [[nodiscard]] AlertTray *alertTray() const { return m_alertTray; } //!< null: no alerts were set
     //! A trouble of the program itself, not of one connection, above the panes.
     void showError(const Error &error);
+    //! In a banner of its own, which stays until the user closes it.
+    void showWarning(const sentences::Message &message);
     [[nodiscard]] DecryptionKeys &decryptionKeys() { return *m_keys; }
     [[nodiscard]] LetterPane *letterPane() const { return m_letter; }
     [[nodiscard]] OverviewFlow *overview() const { return m_overview; }

@@ -16,6 +16,7 @@
 #include <QTabBar>
 #include <QTabWidget>
 #include <QVBoxLayout>
+#include <QWindow>
 
 #include <algorithm>
 #include <array>
@@ -157,6 +158,8 @@ void WindowLayout::show(Pane pane)
     if (pane != Pane::Connections)
         leaveStartPage();
     if (QDockWidget *dock = m_docks.value(pane)) {
+        if (m_deferred && !onStartPage())
+            m_requested.append(pane);
         dock->show();
         dock->raise();
     } else {
@@ -190,7 +193,9 @@ void WindowLayout::showStartPage()
 {
     if (onStartPage())
         return;
-    m_workLayout = m_window.saveState(layoutVersion);
+    if (!m_deferred)
+        m_deferred = m_window.saveState(layoutVersion);
+    m_requested.clear();
     m_centre->setCurrentIndex(1);
     hideWorkDocks();
     m_centre->currentWidget()->setFocus();
@@ -210,9 +215,33 @@ void WindowLayout::leaveStartPage()
     if (!onStartPage())
         return;
     m_centre->setCurrentWidget(m_tabs);
-    m_window.restoreState(std::exchange(m_workLayout, {}), layoutVersion);
-    if (m_awaitsSize)
-        sizeDocks();
+    m_isApplied = false;
+    applyDeferred();
+    Q_EMIT changed();
+}
+
+/* If a hidden, maximised window restores a state, Qt keeps a copy of it for later, with pointers that the next change
+   of the docks leaves dangling. So docks are arranged only in a visible window. A maximised one has its size only once
+   it is exposed. */
+void WindowLayout::applyDeferred()
+{
+    if (!m_deferred || m_isApplied || !m_window.isVisible())
+        return;
+    if ((m_window.isMaximized() || m_window.isFullScreen()) && !m_window.windowHandle()->isExposed())
+        return;
+    m_isApplied = true;
+    if (!m_window.restoreState(*m_deferred, layoutVersion))
+        arrangeDocks();
+    for (QDockWidget *dock : std::as_const(m_docks)) {
+        if (!dock->widget())
+            dock->hide();
+    }
+    if (onStartPage())
+        hideWorkDocks();
+    else
+        m_deferred.reset();
+    for (const Pane pane : std::exchange(m_requested, {}))
+        show(pane);
     Q_EMIT changed();
 }
 
@@ -226,12 +255,7 @@ void WindowLayout::arrangeDocks()
     }
     m_window.tabifyDockWidget(m_docks[Pane::Depth], m_docks[Pane::Activity]);
     m_window.tabifyDockWidget(m_docks[Pane::Activity], m_docks[Pane::Alerts]);
-    m_tabs->setCurrentIndex(0);
-    sizeDocks();
-}
 
-void WindowLayout::sizeDocks()
-{
     const int width = m_window.width();
     const int height = m_window.height();
     m_window.resizeDocks({m_docks[Pane::Connections], m_docks[Pane::Causes], m_docks[Pane::Message]},
@@ -239,11 +263,14 @@ void WindowLayout::sizeDocks()
                          Qt::Horizontal);
     m_window.resizeDocks({m_docks[Pane::Connections], m_docks[Pane::Causes], m_docks[Pane::Depth]},
                          {height * 40 / 100, height * 45 / 100, height * 30 / 100}, Qt::Vertical);
-    m_awaitsSize = !m_window.isVisible() || onStartPage();
 }
 
-void WindowLayout::restoreGeometry()
+void WindowLayout::restore()
 {
+    m_deferred = m_settings.value(layoutKey).toByteArray();
+    arrangeDocks();
+    if (!m_deferred->isEmpty())
+        hideWorkDocks(); // else the window would grow to the minimum size of panes that the user has closed
     if (m_window.restoreGeometry(m_settings.value(geometryKey).toByteArray()))
         return;
     const QSize size = preferredWindowSize.boundedTo(m_window.screen()->availableSize() - frameAllowance);
@@ -252,43 +279,34 @@ void WindowLayout::restoreGeometry()
         m_maximiseAt = m_window.size();
 }
 
-void WindowLayout::restorePanes()
-{
-    const bool start = onStartPage();
-    leaveStartPage();
-    arrangeDocks();
-    if (m_window.restoreState(m_settings.value(layoutKey).toByteArray(), layoutVersion))
-        m_awaitsSize = false;
-    for (QDockWidget *dock : std::as_const(m_docks)) {
-        if (!dock->widget())
-            dock->hide();
-    }
-    if (start)
-        showStartPage();
-    Q_EMIT changed();
-}
-
 void WindowLayout::reset()
 {
     m_settings.remove(layoutKey);
-    restorePanes();
+    m_tabs->setCurrentIndex(0);
+    m_deferred.emplace();
+    m_isApplied = false;
+    applyDeferred();
 }
 
 void WindowLayout::save()
 {
+    if (!m_wasShown)
+        return;
     m_settings.setValue(geometryKey, m_window.saveGeometry());
-    if (!m_awaitsSize)
-        m_settings.setValue(layoutKey, onStartPage() ? m_workLayout : m_window.saveState(layoutVersion));
+    m_settings.setValue(layoutKey, m_deferred ? *m_deferred : m_window.saveState(layoutVersion));
 }
 
 bool WindowLayout::eventFilter(QObject *watched, QEvent *event)
 {
-    if (event->type() == QEvent::Show) {
-        if (m_awaitsSize)
-            sizeDocks();
+    if (watched == &m_window && event->type() == QEvent::Show) {
+        m_wasShown = true;
+        m_window.windowHandle()->installEventFilter(this);
+        applyDeferred();
         const QSize fitted = std::exchange(m_maximiseAt, {});
         if (fitted.height() == m_window.height()) // the width may have grown to the minimum of the panes
             m_window.setWindowState(m_window.windowState() | Qt::WindowMaximized);
+    } else if (event->type() == QEvent::Expose) {
+        applyDeferred();
     }
     return QObject::eventFilter(watched, event);
 }

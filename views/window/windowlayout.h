@@ -8,6 +8,7 @@
 #include <QSize>
 
 #include <cstdint>
+#include <optional>
 
 class QAction;
 class QDockWidget;
@@ -61,9 +62,9 @@ public:
     void leaveStartPage();
     [[nodiscard]] bool onStartPage() const;
 
-    //! Without a stored geometry the window fits the screen, and opens maximised on a small one.
-    void restoreGeometry();
-    void restorePanes();
+    /*! Once, before the window is shown; the panes take their places when it is. Without a stored geometry the window
+        fits the screen, and opens maximised on a small one. */
+    void restore();
     void reset();
     void save();
 
@@ -76,7 +77,7 @@ protected:
 private:
     void addDock(Pane pane, const QString &name);
     void arrangeDocks();
-    void sizeDocks();
+    void applyDeferred();
     void hideWorkDocks();
 
     QMainWindow &m_window;
@@ -86,9 +87,12 @@ private:
     QTabWidget *m_tabs;
     QMap<Pane, QDockWidget *> m_docks;
     QMap<Pane, QWidget *> m_contents;
-    QByteArray m_workLayout; //!< what the start page has hidden
+    //! The arrangement of the docks while the start page hides it or the window cannot take it yet. Empty: the default.
+    std::optional<QByteArray> m_deferred;
+    bool m_isApplied = false; //!< m_deferred has placed the dock that the start page shows
+    QList<Pane> m_requested; //!< to be opened on top of m_deferred
     QSize m_maximiseAt; //!< maximise on the first show, unless the window no longer has this size
-    bool m_awaitsSize = true; //!< the default arrangement has not been fitted to the visible window yet
+    bool m_wasShown = false;
 };
 
 } // namespace dlo

@@ -150,6 +150,32 @@ private Q_SLOTS:
         verifyDefaultLayout();
     }
 
+    void aPaneRequestedBeforeTheWindowIsShownOpens()
+    {
+        m_fixture->showMessages();
+        QVERIFY(window().close());
+        m_fixture->restart();
+        Q_EMIT window().findChild<ConnectionBand *>()->alertsRequested();
+        m_fixture->show();
+        QTRY_VERIFY(!dock("dockAlerts")->visibleRegion().isEmpty());
+        QVERIFY(dock("dockLetter")->isVisible());
+    }
+
+    void aWindowThatWasNeverShownKeepsTheStoredLayout()
+    {
+        m_fixture->showMessages();
+        m_fixture->trigger("toggledockAlerts");
+        dock("dockLetter")->setFloating(true);
+        QVERIFY(window().close());
+        m_fixture->restart();
+        QVERIFY(!dock("dockLetter")->isVisible()); // nothing floats on the desktop while the window is in the tray
+        QVERIFY(window().close());
+        m_fixture->restart();
+        m_fixture->show();
+        QTRY_VERIFY(dock("dockAlerts")->isVisible());
+        QVERIFY(dock("dockLetter")->isFloating() && dock("dockLetter")->isVisible());
+    }
+
     void aDamagedLayoutGivesTheDefault()
     {
         m_fixture->settings.setValue("window/layout", "nonsense"_ba);
