@@ -25,6 +25,12 @@
     <binary>dead-letter-office</binary>
   </provides>
   <releases>
+    <release version="0.2.0" date="2026-12-27">
+      <description>
+        <p>Adds RabbitMQ and Kafka, failure reasons from headers, saved fixes, masking and alerts to Slack, Teams and PagerDuty.</p>
+        <p>Fixes a crash at every start after the layout of a maximised window was changed.</p>
+      </description>
+    </release>
     <release version="0.1.0" date="2026-11-29">
       <description>
         <p>First release: inspect, repair and redrive dead letters on Queen MQ.</p>

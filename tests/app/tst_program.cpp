@@ -61,7 +61,7 @@ private Q_SLOTS:
     {
         const Ended ended = run({u"--version"_s});
         QCOMPARE(ended.code, 0);
-        QVERIFY2(ended.out.startsWith("Dead Letter Office "_L1), qPrintable(ended.out));
+        QCOMPARE(ended.out, u"Dead Letter Office 0.2.0\n"_s);
     }
 
     void refuses_data()
