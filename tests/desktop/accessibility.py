@@ -140,6 +140,10 @@ class Widget:
             return self.call("Text.GetText", "ii", 0, -1)
         return self.now().name
 
+    def trigger(self):
+        """Performs the widget's default action without an input event."""
+        self.call("Action.DoAction", "i", 0)
+
     def children(self, hidden=False):
         for _, path in self.call("Accessible.GetChildren"):
             try:

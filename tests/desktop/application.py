@@ -5,6 +5,7 @@
 import contextlib
 import os
 import re
+import shutil
 import signal
 import subprocess
 import tempfile
@@ -14,6 +15,7 @@ from accessibility import Gone
 from waiting import wait_for
 
 FOLDER = "dead-letter-office/dead-letter-office"
+SETPRIV = shutil.which("setpriv")
 SANITIZER_REPORT = re.compile(r"ERROR: \w+Sanitizer|runtime error:")
 SANITIZER_OPTIONS = {
     "ASAN_OPTIONS": "handle_sigill=1:handle_abort=1:quarantine_size_mb=64:malloc_context_size=12",
@@ -54,7 +56,7 @@ class Application(contextlib.ExitStack):
         self.root = None
         with self.output_file.open("wb") as output:
             self.process = subprocess.Popen(
-                ["setpriv", "--pdeathsig", "KILL", self.path, "--announce", *arguments],
+                [SETPRIV, "--pdeathsig", "KILL", self.path, "--announce", *arguments],
                 env=self.env,
                 cwd=self.home,
                 stdin=subprocess.DEVNULL,
@@ -175,12 +177,14 @@ class Application(contextlib.ExitStack):
         """Clicks a widget, or the one with this name, once it is enabled."""
         widget = target if hasattr(target, "rect") else self.find(target, role, within)
         self.wait(lambda: widget.has("enabled"), f"{widget} to be enabled")
+        self.desktop.click(*self.point_of(widget), button, count)
+        return widget
+
+    def point_of(self, widget):
         rect = widget.rect()
         x, y = rect.centre
-        if widget.role in ("check box", "radio button"):
-            x = rect.x + 8  # the space after the label does not react
-        self.desktop.click(x, y, button, count)
-        return widget
+        # The space after the label of a box does not react.
+        return (rect.x + 8 if widget.role in ("check box", "radio button") else x), y
 
     def fill(self, target, text, role="text", within=None):
         """Replaces the content of a field by typing."""

@@ -4,13 +4,14 @@
 
 import contextlib
 import os
+import re
 import select
 import signal
 import subprocess
 import tempfile
 from pathlib import Path
 
-from accessibility import Bus
+from accessibility import Bus, Rect
 from PIL import ImageGrab
 from waiting import TIMEOUT, wait_for
 
@@ -93,11 +94,14 @@ class Session(contextlib.ExitStack):
 
     def first_line(self, *command, env=None):
         """Starts a server and returns the line that it prints when it is ready."""
-        output = self.spawn(*command, env=env, stdout=subprocess.PIPE).stdout
+        return self.read_line(self.spawn(*command, env=env, stdout=subprocess.PIPE))
+
+    def read_line(self, process):
+        output = process.stdout
         line = select.select([output], [], [], TIMEOUT)[0] and output.readline()
         if not line:
             log = Path(self.log.name).read_text(errors="replace")
-            raise AssertionError(f"{command[0]} did not start:\n{log}")
+            raise AssertionError(f"{process.args} did not start:\n{log}")
         return line.decode().strip()
 
     def start_bus(self, name):
@@ -132,7 +136,25 @@ class Desktop(Session):
         }
         file = self.folder / "openbox.xml"
         file.write_text(OPENBOX_CONFIGURATION)
-        self.first_line("openbox", "--config-file", file, "--startup", "echo ready")
+        command = ("openbox", "--config-file", file, "--startup", "echo ready")
+        self.window_manager = self.spawn(*command, stdout=subprocess.PIPE)
+        self.read_line(self.window_manager)
+
+    def start_tray(self):
+        """In the top right corner, above other windows."""
+        self.spawn("stalonetray", "--geometry", "1x1-0+0", "--window-strut", "none")
+        search = ("search", "--onlyvisible", "--class", "stalonetray")
+        self.tray = wait_for(lambda: self.xdotool(*search), "the tray").split()[0]
+
+    def tray_icon(self):
+        """The centre of the program's icon, or None."""
+        tree = self.ask("xwininfo", "-tree", "-id", self.tray)
+        icon = re.search(
+            r"(0x\w+) .*dead-letter-office.* (\d+)x(\d+)\S+ +\+(\d+)\+(\d+)", tree
+        )
+        if not icon or "IsViewable" not in self.ask("xwininfo", "-id", icon[1]):
+            return None
+        return Rect(*(int(icon[n]) // self.scale for n in (4, 5, 2, 3))).centre
 
     def ask(self, *command):
         """The output of an X11 tool. It is empty if the window concerned has gone."""
@@ -180,6 +202,14 @@ class Desktop(Session):
         listed = [int(w, 16) for w in stack.replace(",", " ").split() if w[:2] == "0x"]
         return [window for window in listed if str(window) in own]
 
+    def popups(self, pid):
+        """The IDs of a process's open menus."""
+        return [
+            window
+            for window in self.xdotool("search", "--onlyvisible", "--pid", pid).split()
+            if "POPUP_MENU" in self.window_property(window, "_NET_WM_WINDOW_TYPE")
+        ]
+
     def window_property(self, window, name):
         return self.ask("xprop", "-id", window, name).partition(" = ")[2]
 
@@ -196,5 +226,27 @@ class Desktop(Session):
     def is_maximised(self, window):
         return "MAXIMIZED_VERT" in self.window_property(window, "_NET_WM_STATE")
 
+    def set_maximised(self, window, maximised):
+        change = "add" if maximised else "remove"
+        states = f"{change},maximized_vert,maximized_horz"
+        self.ask("wmctrl", "-i", "-r", window, "-b", states)
+
+    def close_window(self, window):
+        """Like the close button of its frame."""
+        self.ask("wmctrl", "-i", "-c", window)
+
     def screenshot(self, file):
         ImageGrab.grab(xdisplay=self.env["DISPLAY"]).save(file)
+
+
+class WaylandDesktop(Session):
+    """Weston without a screen. It has no input devices, so use Widget.trigger()."""
+
+    def start_display(self):
+        backend = ("--backend=headless", "--renderer=pixman", "--no-config")
+        screen = ("--width=1366", "--height=768", "--idle-time=0")
+        weston = self.spawn("weston", *backend, *screen, "--socket=wayland")
+        socket = self.folder / "wayland"
+        wait_for(lambda: socket.exists() or weston.poll() is not None, "Weston")
+        assert weston.poll() is None, Path(self.log.name).read_text(errors="replace")
+        self.env |= {"WAYLAND_DISPLAY": socket.name, "QT_QPA_PLATFORM": "wayland"}
