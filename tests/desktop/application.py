@@ -12,9 +12,10 @@ import tempfile
 from pathlib import Path
 
 from accessibility import Gone
-from waiting import wait_for
+from waiting import TIMEOUT, wait_for
 
 FOLDER = "dead-letter-office/dead-letter-office"
+PASSWORD_ROLE = 40  # Qt names it "text"
 SETPRIV = shutil.which("setpriv")
 SANITIZER_REPORT = re.compile(r"ERROR: \w+Sanitizer|runtime error:")
 SANITIZER_OPTIONS = {
@@ -98,6 +99,13 @@ class Application(contextlib.ExitStack):
             os.killpg(self.process.pid, signal.SIGKILL)
             self.process.wait()
 
+    def abort(self):
+        """Ends a program that hangs. AddressSanitizer then prints its stack."""
+        self.process.send_signal(signal.SIGABRT)
+        with contextlib.suppress(subprocess.TimeoutExpired):
+            self.process.wait(TIMEOUT)
+        self.kill()
+
     def check_exit(self, expected):
         code, output = self.process.returncode, self.output()
         if code != expected or SANITIZER_REPORT.search(output):
@@ -127,6 +135,10 @@ class Application(contextlib.ExitStack):
 
     def active_window(self):
         return next((w for w in self.root.children() if "active" in w.states), None)
+
+    def main_window_id(self):
+        """X11 IDs grow, and the main window is created first."""
+        return min(self.desktop.windows(self.process.pid), default=None)
 
     def look(self, name=None, role=None, within=None, cells=None):
         """The first such widget that is showing now, or None. See Widget.matching()."""
@@ -192,7 +204,7 @@ class Application(contextlib.ExitStack):
         self.wait(lambda: field.has("focused"), f"the focus in {field}")
         self.key("ctrl+a", "BackSpace")
         self.type(text)
-        if field.role == "password text":
+        if field.call("Accessible.GetRole") == PASSWORD_ROLE:
             self.wait_equal(lambda: field.get("Text", "CharacterCount"), len(text))
         else:
             self.wait_equal(field.text, text)
@@ -215,7 +227,9 @@ class Application(contextlib.ExitStack):
         folder.mkdir(parents=True, exist_ok=True)
         self.desktop.screenshot(folder / f"{name}.png")
         widgets = ""
-        with contextlib.suppress(AssertionError):
+        try:
             widgets = self.root.outline() if self.root and self.running() else ""
+        except AssertionError:
+            self.abort()
         (folder / f"{name}.txt").write_text(f"{widgets}\n\n{self.output()}")
         return folder / name

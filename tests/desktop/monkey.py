@@ -22,6 +22,7 @@ from desktop import Desktop
 from panes import docks_in, is_main
 from waiting import wait_for
 
+PATIENCE = 1.5  # seconds
 SCREENS = ((1366, 768, 1), (1366, 768, 1), (1920, 1080, 1), (2732, 1536, 2))
 PROFILES = ("pg-1.6", "pg-1.6", "pg-1.4", "cpp-0.15", "raft-2", "raft-2.7")
 BUTTONS = {"push button", "toggle button"}
@@ -33,7 +34,7 @@ CONTROLS = BUTTONS | {
     "slider",
     "link",
 }
-FIELDS = {"text", "password text", "spin box"}
+FIELDS = {"text", "spin box"}
 DISMISSING = {"Cancel", "Close", "Abbrechen", "Schließen"}
 PANES = [f"{modifier}+{n}" for modifier in ("ctrl", "alt") for n in range(1, 9)]
 SHORTCUTS = (
@@ -148,8 +149,12 @@ class Monkey:
         ]
 
     def act(self):
-        window = self.app.active_window()
-        if not window:
+        # No window is active while the focus passes from one to the next.
+        deadline = time.monotonic() + PATIENCE
+        wait_for(
+            lambda: self.app.active_window() or time.monotonic() > deadline, "the focus"
+        )
+        if not (window := self.app.active_window()):
             return self.leave(None)
         self.steps_in_window = self.steps_in_window + 1 if window == self.window else 0
         self.window = window
@@ -256,7 +261,7 @@ class Monkey:
             self.click(menu)
 
     def reach_messages(self, window):
-        if not self.app.look(role="page tab list", within=window):
+        if "–" not in window.name:  # the title names the connection
             self.key("ctrl+shift+m")
         self.key("ctrl+3", "Home", *["Down"] * self.chance.randrange(6))
 
@@ -266,13 +271,24 @@ class Monkey:
         self.answers()
         self.key("ctrl+e", "ctrl+Home", "Right")
         self.type(f'"fix{self.step}":{self.chance.randrange(9)},')
-        self.answers()
-        self.key(self.chance.choice(REDRIVES[:2]))
+        self.open_dialog(window, self.chance.choice(REDRIVES[:2]))
 
     def redrive_many(self, window):
         self.reach_messages(window)
         self.key(*self.chance.choice([["ctrl+a"], ["shift+Down"] * 3, ["Down"]]))
-        self.key(self.chance.choice(REDRIVES))
+        self.open_dialog(window, self.chance.choice(REDRIVES))
+
+    def open_dialog(self, window, key):
+        """The command is disabled while the payload is being checked. It may also stay so, which is no failure."""
+        self.log(f"key {key}, until a dialog opens")
+        deadline = time.monotonic() + PATIENCE
+
+        def opened():
+            self.app.key(key)
+            return not window.has("active") or time.monotonic() > deadline
+
+        wait_for(opened, "a dialog")
+        self.answers()
 
     def confirm(self, window):
         # The buttons that end a dialog are its last ones.
@@ -282,12 +298,10 @@ class Monkey:
     def leave(self, window):
         """Closes the active dialog or secondary window, or returns to the main window."""
         self.key("Escape")
-        windows = self.desktop.windows(self.app.process.pid)
-        if not windows:
+        if not (main := self.app.main_window_id()):
             return
-        main = min(windows)  # X11 IDs grow, and the main window is the first
         active = self.desktop.active_window()
-        if window and active in windows and active != main:
+        if window and active not in (0, main):
             self.log(f"close {window.name!r}")
             self.desktop.close_window(active)
         else:
@@ -368,7 +382,10 @@ def main(seed, steps, seconds, evidence):
             monkey.play(steps, seconds)
         except (AssertionError, Gone):
             traceback.print_exc(file=sys.stdout)
+            hung = app.running()
             pack_evidence(app, evidence)
+            if hung:
+                print(app.output()[-20000:])
             return 1
     print(
         f"seed {seed}: {monkey.step} steps, {monkey.starts} starts, "

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Reads and rearranges the panes of the main window."""
 
+import contextlib
 from typing import NamedTuple
 
 from accessibility import Rect
@@ -31,27 +32,36 @@ def is_main(window):
     return any(child.role == "menu bar" for child in window.children())
 
 
-def docks_in(window):
+def docks_in(window, parts=None):
     """The rectangles of the docks that can be seen. Qt moves a dock behind another tab out of the window."""
     area = window.rect()
-    docks = {c.name: c.rect() for c in window.children() if c.role == "frame"}
+    docks = {c.name: c.rect() for c in parts or window.children() if c.role == "frame"}
     return {name: rect for name, rect in docks.items() if rect.x >= area.x}
 
 
 class Panes:
     def __init__(self, app):
         self.app, self.desktop = app, app.desktop
+        self._process = self._window = self._window_id = None
 
     def window(self):
-        return self.app.wait(
-            lambda: next(filter(is_main, self.app.root.children()), None),
-            "the main window",
-        )
+        self.locate()
+        return self._window
 
     def window_id(self):
-        """X11 IDs grow, and the main window is created first."""
-        pid = self.app.process.pid
-        return min(self.app.wait(lambda: self.desktop.windows(pid), "a window"))
+        self.locate()
+        return self._window_id
+
+    def locate(self):
+        """Finds the main window once for each start."""
+        app = self.app
+        if self._process is app.process:
+            return
+        self._window = app.wait(
+            lambda: next(filter(is_main, app.root.children()), None), "the main window"
+        )
+        self._window_id = app.wait(app.main_window_id, "the main window's ID")
+        self._process = app.process
 
     def docked(self):
         return docks_in(self.window())
@@ -62,22 +72,21 @@ class Panes:
     def shown(self):
         return set(self.docked() | self.floating())
 
-    def tabs(self):
-        return sorted(
-            [tab.name for tab in bar.children() if tab.role == "page tab"]
-            for bar in self.window().children()
-            if bar.role == "page tab list" and bar.rect().x >= 0
-        )
-
     def layout(self):
         window = self.window()
+        parts = list(window.children())
+        tabs = sorted(
+            [tab.name for tab in bar.children() if tab.role == "page tab"]
+            for bar in parts
+            if bar.role == "page tab list" and bar.rect().x >= 0
+        )
         return Layout(
             self.desktop.is_maximised(self.window_id()),
             window.rect(),
-            self.app.find(role="menu bar", within=window).rect().height,
-            self.docked(),
+            next(part for part in parts if part.role == "menu bar").rect().height,
+            docks_in(window, parts),
             self.floating(),
-            self.tabs(),
+            tabs,
         )
 
     def settled(self):
@@ -133,7 +142,8 @@ class Panes:
         """Drags the separator at the dock's "left", "right" or "top" edge."""
         dock = self.settled().docked[name]
         x, y = dock.centre
-        centre = next(self.window().children()).rect()
+        fillers = (c.rect() for c in self.window().children() if c.role == "filler")
+        centre = max(fillers, key=lambda rect: rect.width * rect.height)
         top = centre.y + centre.height + 2  # tabs may lie between this and the dock
         start, end = {
             "left": ((dock.x - 2, y), (dock.x - 2 + distance, y)),
@@ -147,22 +157,27 @@ class Panes:
             self.desktop.move_pointer(*end)
             self.app.wait(lambda: self.docked()[name] != dock, f"{name} to be resized")
 
-    def title_of(self, name):
+    @contextlib.contextmanager
+    def carrying(self, name):
+        """Picks a dock up by its title, and holds it over the centre, where it cannot dock."""
         dock = self.settled().docked[name]
-        return dock.centre[0], dock.y + 2
-
-    def detach(self, name):
-        self.desktop.click(*self.title_of(name), count=2)
-        self.app.wait(lambda: name in self.floating(), f"{name} to float")
-
-    def move(self, name, target):
-        """Drags a dock by its title. `target()` gives the point to drop it on, once the dock has left its place."""
-        x, y = self.title_of(name)
+        x, y = dock.centre[0], dock.y + 2
         with self.desktop.button_held(x, y):
             self.desktop.move_pointer(x, y + 40)
             self.app.wait(lambda: name in self.floating(), f"{name} to be picked up")
-            self.desktop.move_pointer(*self.window().rect().centre)
+            window = self.window().rect()
+            self.desktop.move_pointer(window.centre[0], window.y + window.height // 3)
             self.settled()
+            yield
+
+    def detach(self, name):
+        with self.carrying(name):
+            pass
+        self.app.wait(lambda: name in self.settled().floating, f"{name} to float")
+
+    def move(self, name, target):
+        """`target()` gives the point to drop the dock on, once it has left its place."""
+        with self.carrying(name):
             x, y = target()
             for offset in (2, 1, 0):
                 self.desktop.move_pointer(x, y + offset)
