@@ -9,3 +9,11 @@ foreach(script IN LISTS scripts)
     dlo_set_up_test(${name})
     set_tests_properties(${name} PROPERTIES TIMEOUT 1800)
 endforeach()
+
+# The main job uses the shared brokers of tests/support/suite.cmake.
+set_tests_properties(tst_desktoprabbit PROPERTIES FIXTURES_REQUIRED rabbitmq_shared COST 90)
+set_property(TEST tst_desktoprabbit APPEND PROPERTY
+    ENVIRONMENT DLO_TEST_RABBITMQ=${PROJECT_BINARY_DIR}/rabbitmq_shared/server.json)
+set_tests_properties(tst_desktopkafka PROPERTIES FIXTURES_REQUIRED kafka COST 90)
+set_property(TEST tst_desktopkafka APPEND PROPERTY ENVIRONMENT DLO_TEST_KAFKA=${PROJECT_BINARY_DIR}/kafka/server.json)
+set_property(GLOBAL APPEND PROPERTY DLO_KAFKA_TESTS tst_desktopkafka)

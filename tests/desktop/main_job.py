@@ -1,0 +1,409 @@
+# SPDX-FileCopyrightText: The Dead Letter Office authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The main job in the window. A subclass supplies the broker, and a client that shares no code with the program."""
+
+import re
+import time
+from collections import Counter, defaultdict
+from dataclasses import dataclass
+
+from desktop_case import DesktopCase
+
+CONNECTION = "Shop"
+REASON = "ticket 4711"
+# No later poll corrects a count that is wrong after an action.
+RARE_POLLS = 3600
+# Polls overlap the actions, and bring statistics from before them.
+FREQUENT_POLLS = 1
+# A dialog ignores a confirmation for 0.4 s after its first paint (views/send/readingtime.h).
+READING_TIME = 0.5
+
+
+def order(number):
+    """A payload whose spacing, escapes and last three numbers would not survive parsing and printing."""
+    return (
+        b'{ "version":7,"n" :%d,  "id":9007199254740993123456, "price":1.10,'
+        b'\t"rate":1E+2, "name":"Zo\\u00eb \\/ Zo\xc3\xab" } '
+    ) % number
+
+
+def repaired(payload):
+    return payload.replace(b'"version":7', b'"version":3')
+
+
+def in_editor(payload):
+    """How the editor's indented view of an order begins."""
+    version, number = re.findall(r"\d+", payload.decode())[:2]
+    return f'{{\n  "version": {version},\n  "n": {number},'
+
+
+def column(table, title):
+    """The values of a table whose cells are named "title: value"."""
+    prefix = f"{title}: "
+    if not table.row_count():
+        return []
+    for index in range(table.get("Table", "NColumns")):
+        if table.cell(0, index).name.startswith(prefix):
+            cells = (table.cell(row, index) for row in range(table.row_count()))
+            return [cell.name.removeprefix(prefix) for cell in cells]
+    return []
+
+
+@dataclass
+class Letter:
+    """A message as the independent client reads it."""
+
+    payload: bytes | None
+    envelope: object  # everything else that a redrive must keep
+    partition: int = 0
+    id: str = ""  # in the list's column "Message ID"
+    cause: str = ""  # the beginning of its name in the window
+
+
+def by_partition(letters, edit=lambda payload: payload):
+    partitions = defaultdict(list)
+    for letter in letters:
+        partitions[letter.partition].append((edit(letter.payload), letter.envelope))
+    return dict(partitions)
+
+
+class MainJob(DesktopCase):
+    maxDiff = None
+    source: str
+    dlq: str
+    cause: str  # the one to repair
+    remove: str  # the command that gives a message up
+    # For a removed and for a republished message: the trash's action, and a pattern for its history.
+    when_removed: tuple[str, str]
+    when_republished: tuple[str, str]
+    never_said: str  # a pattern for what is true only of other brokers
+
+    def fill_in_broker(self, form):
+        raise NotImplementedError
+
+    def sign_in(self):
+        """Answers what the window asks when it reconnects."""
+
+    def allow_reading(self):
+        """Answers what the window asks before its first read."""
+
+    def dead_letters(self):
+        """The content of the DLQ, in the broker's order."""
+        raise NotImplementedError
+
+    def copies(self):
+        """What the program has sent to the source, in the broker's order."""
+        raise NotImplementedError
+
+    def depth(self):
+        """The number of dead letters that nobody has dealt with."""
+        raise NotImplementedError
+
+    def check_broker_at_end(self):
+        raise NotImplementedError
+
+    def await_statistics(self):
+        """Returns when the broker's statistics no longer show the client's own reading."""
+
+    def perform(self, poll_seconds):
+        self.seeded = self.dead_letters()
+        self.await_statistics()
+        self.open = list(self.seeded)
+        self.sent = []
+        self.removed = []
+        self.application().start()
+
+        self.connect(poll_seconds)
+        self.open_dlq()
+        self.pick_cause()
+        self.sort_against_the_broker()
+        self.fix_one()
+        self.apply_to_rest()
+        self.check_for_repeat_failures()
+        self.remove_one()
+
+        self.app.restart()
+        self.find_run()
+        self.find_trash()
+        self.reconnect()
+        self.app.quit()
+        self.check_copies()
+        self.check_broker_at_end()
+
+    def connect(self, poll_seconds):
+        app = self.app
+        app.click("New connection…", "push button")
+        form = app.dialog("New connection")
+        self.fill_in_broker(form)
+        self.enter("Name", CONNECTION, form)
+        app.key("alt+e", "Down")
+        app.find("Staging", "combo box", form)
+        polling = app.find(re.compile("^Polling interval"), "spin box", form)
+        self.focus(polling)
+        app.key("ctrl+a")
+        app.type(f"{poll_seconds}\t")
+        app.wait_equal(lambda: re.sub(r"\D", "", polling.text()), str(poll_seconds))
+        app.click("Save and connect", "push button", form)
+        app.wait_until_closed(form)
+        app.find(re.compile(f"^STAGING · {CONNECTION} · "), "label")
+
+    def open_dlq(self):
+        app = self.app
+        self.tree = app.find("Connections, queues and consumer groups", "tree")
+        app.wait(self.tree_row, f"{self.dlq} in the tree")
+        # The broker may have the queues of other tests.
+        app.fill(re.compile("^Find a connection"), self.dlq)
+        app.wait_equal(self.tree.row_count, 2)
+        app.click(self.tree.cell(self.tree_row()))
+        app.find(self.dlq, "label")
+        self.allow_reading()
+        self.list = app.find("Dead letters", "table")
+        self.causes = app.find("Failure causes", "table")
+        self.check_counts(self.open)
+
+    def pick_cause(self):
+        row = column(self.causes, "Error").index(self.cause)
+        self.app.click(self.causes.cell(row))
+        self.check_counts(self.similar())
+
+    def sort_against_the_broker(self):
+        ids = [letter.id for letter in self.similar()]
+        x, y = self.app.find("Message ID", within=self.list).rect().centre
+        # Two clicks on one spot would be a double click.
+        for descending, shift in ((False, -15), (True, 15)):
+            self.desktop.click(x + shift, y)
+            self.app.wait_equal(self.listed, sorted(ids, reverse=descending))
+        self.assertNotEqual(self.listed(), ids)
+
+    def fix_one(self):
+        app = self.app
+        letter = self.select(self.similar(), 3)
+        editor = self.editor_with(letter.payload)
+        app.wait(lambda: editor.has("editable"), "an editable payload")
+        app.click(editor)
+        app.wait(lambda: editor.has("focused"), "the focus in the editor")
+        app.key("ctrl+Home", "Down", "End", "Left", "BackSpace", "3")
+        self.editor_with(repaired(letter.payload))
+        app.find(re.compile(f"^1 byte changed, {len(letter.payload) - 1} identical"))
+        self.offer(len(self.similar()) - 1)
+
+        app.click("Republish…", "push button", app.find("Message", "frame"))
+        self.confirm(app.dialog("Republish message"), re.compile("^Republish and "))
+        self.card("1 republished")
+        self.expect_sent([letter])
+        self.check_counts(self.similar())
+
+    def apply_to_rest(self):
+        app = self.app
+        rest = self.similar()
+        self.run_size = count = len(rest)
+        app.click(self.offer(count))
+        title = f"Republish {count} messages"
+        review = app.dialog(title)
+        passed = f"Dry run passed: {count} ready to republish."
+        app.find(passed, within=review)
+        self.tick(app.find("Advanced settings", within=review))
+        self.tick(app.find(re.compile("^Preserve order"), "check box", review))
+        for text in (
+            "Fix: /version: 7 → 3, only where it is 7",
+            f"Destination: {self.source} ({count})",
+            passed,
+        ):
+            app.find(text, within=review)
+        self.check_copies()  # a dry run sends nothing
+
+        self.confirm(review, title)
+        self.card(f"{count} republished · ")
+        self.expect_sent(rest)
+        self.check_counts(self.open)
+
+    def check_for_repeat_failures(self):
+        self.app.key("F5")
+        self.card(f"{self.run_size} republished · 0 failed again · checked ")
+        self.check_counts(self.open)
+
+    def remove_one(self):
+        app = self.app
+        letter = self.select(self.open, 1)
+        pane = app.find("Message", "frame")
+        app.find(re.compile(f"^{re.escape(letter.cause)}"), "label", pane)
+        app.click(f"{self.remove}…", "push button", pane)
+        dialog = app.dialog(f"{self.remove} message")
+        self.enter(re.compile("^Reason"), REASON, dialog)
+        self.confirm(dialog, self.remove)
+        self.open.remove(letter)
+        self.removed.append(letter)
+        self.check_counts(self.open)
+
+    def find_run(self):
+        app = self.app
+        app.choose("Redrive", "Runs…")
+        runs = app.dialog("Runs")
+        table = app.find("Runs", "table", runs)
+        app.wait_equal(table.row_count, 1)
+        [[_, action, _, patch, outcome, repeats, status, connection, _]] = table.rows()
+        self.assertEqual(action, f"Republish {self.run_size} messages")
+        self.assertEqual(patch, "/version: 7 → 3")
+        self.assertEqual(outcome, f"{self.run_size} republished")
+        self.assertRegex(repeats, "^0 failed again · checked ")
+        self.assertEqual((status, connection), ("Finished", CONNECTION))
+        self.assertNotRegex(app.texts(runs), self.never_said)
+        self.close(runs)
+
+    def find_trash(self):
+        app = self.app
+        app.choose("Redrive", "Trash and history…")
+        trash = app.dialog("Trash and history")
+        count = len(self.sent) + len(self.removed)
+        app.find(re.compile(f"^In the trash: {count} messages, "), within=trash)
+        app.find(f"{count} shown", within=trash)
+        table = app.find("Messages in the trash", "table", trash)
+        self.assertEqual(
+            [(action, queue) for _, action, queue, *_ in table.rows()],
+            [(self.when_removed[0], self.dlq)]
+            + [(self.when_republished[0], self.dlq)] * len(self.sent),
+        )
+
+        app.click(table.cell(0))
+        self.check_history(trash, f"{self.when_removed[1]}.*{REASON}")
+        # The search reads the stored bytes, which are those from before the fix.
+        for letter in (self.sent[0], self.sent[-1]):
+            piece = re.search(rb'"version":7,"n" :\d+,', letter.payload)[0].decode()
+            self.enter("Search the trash", "", trash)
+            app.find(f"{count} shown", within=trash)
+            self.enter("Search the trash", piece, trash)
+            app.find("1 shown", within=trash)
+            app.click(table.cell(0))
+            app.click("Payload", "page tab", trash)
+            self.editor_with(letter.payload, trash)
+            self.check_history(trash, self.when_republished[1])
+        self.close(trash)
+
+    def check_history(self, trash, pattern):
+        app = self.app
+        app.click("History", "page tab", trash)
+        app.find_text(pattern, app.find("Message history", within=trash))
+        self.assertNotRegex(app.texts(trash), self.never_said)
+
+    def reconnect(self):
+        self.app.click(f"Connect to {CONNECTION}", "push button")
+        self.sign_in()
+        self.open_dlq()
+        self.card(f"{self.run_size} republished · ")
+
+    def similar(self):
+        return [letter for letter in self.open if letter.cause == self.cause]
+
+    def expect_sent(self, letters):
+        self.sent += letters
+        self.open = [letter for letter in self.open if letter not in letters]
+        self.app.wait(lambda: len(self.copies()) >= len(self.sent), "the copies")
+        self.check_copies()
+
+    def check_copies(self):
+        """Once each, in the order of the DLQ, and with no other change than the fix."""
+        self.assertEqual(by_partition(self.copies()), by_partition(self.sent, repaired))
+
+    def check_counts(self, listed):
+        """Waits until the broker and every count in the window agree with `self.open`."""
+        total = len(self.open)
+        causes = Counter(letter.cause for letter in self.open)
+        expected = {
+            "broker": total,
+            "tree": str(total),
+            "depth strip": [f"{self.dlq}: {total}"],
+            "list summary": [f"{len(listed)} of {total}"],
+            "list": sorted(letter.id for letter in listed),
+            "causes summary": [(str(len(causes)), str(total))],
+            "causes": dict(causes),
+        }
+        self.app.wait_equal(self.counts, expected)
+
+    def counts(self):
+        names = "\n".join(widget.name for _, widget in self.app.root.walk())
+        # Nothing arrives in the DLQ during the job.
+        self.assertNotRegex(names, r"new messages? for this list")
+        known = {letter.cause for letter in self.seeded}
+        row = self.tree_row()
+        return {
+            "broker": self.depth(),
+            "tree": row and self.tree.cell(row, 1).name,
+            "depth strip": re.findall(r"(?m)^DLQ depth · (.*: \d+)", names),
+            "list summary": re.findall(r"(?m)^\d+ of \d+", names),
+            "list": sorted(self.listed()),
+            "causes summary": re.findall(r"(?m)^(\d+) causes?, (\d+) messages", names),
+            "causes": {
+                next(filter(error.startswith, known), error): int(count.split()[0])
+                for error, count in zip(
+                    column(self.causes, "Error"),
+                    column(self.causes, "Count"),
+                    strict=False,
+                )
+                if count
+            },
+        }
+
+    def tree_row(self):
+        for row in range(self.tree.row_count()):
+            if self.tree.cell(row).name.partition("\n")[0] == self.dlq:
+                return row
+        return None
+
+    def listed(self):
+        return column(self.list, "Message ID")
+
+    def select(self, letters, row):
+        """Clicks a row of the list, which is sorted by descending ID."""
+        rows = sorted(letters, key=lambda letter: letter.id, reverse=True)
+        self.app.wait_equal(self.listed, [letter.id for letter in rows])
+        spot = self.app.wait(lambda: self.list.cell(row).rect(), f"row {row}")
+        self.desktop.click(*spot.centre)
+        self.app.wait(lambda: self.list.cell(row).has("selected"), "the selection")
+        return rows[row]
+
+    def editor_with(self, payload, within=None):
+        def showing():
+            editor = self.app.look("Payload", "text", within)
+            return editor and editor.text().startswith(in_editor(payload)) and editor
+
+        return self.app.wait(showing, f"{payload} in the editor")
+
+    def offer(self, count):
+        return self.app.find(f"Apply to {count} similar messages…", "push button")
+
+    def card(self, beginning):
+        bar = self.app.find(role="status bar")
+        return self.app.find(re.compile(f"^{re.escape(beginning)}"), "label", bar)
+
+    def focus(self, widget):
+        """Dialogs grow and move while they are filled in, so a click could miss."""
+        widget.call("Component.GrabFocus")
+        self.app.wait(lambda: widget.has("focused"), f"the focus in {widget}")
+
+    def enter(self, name, text, dialog, secret=False):
+        field = self.app.find(name, "text", dialog)
+        self.focus(field)
+        self.app.key("ctrl+a", "BackSpace")
+        self.app.type(text)
+        if secret:
+            self.app.key("Tab")  # the text cannot be read back
+            self.app.wait(lambda: not field.has("focused"), "the end of the typing")
+        else:
+            self.app.wait_equal(field.text, text)
+
+    def tick(self, box):
+        if not box.has("checked"):
+            self.focus(box)
+            self.app.key("space")
+            self.app.wait(lambda: box.has("checked"), f"{box} to be ticked")
+
+    def confirm(self, dialog, name):
+        button = self.app.find(name, "push button", dialog)
+        time.sleep(READING_TIME)
+        self.app.wait(lambda: button.has("enabled"), f"{button} to be enabled")
+        self.app.key("ctrl+Return")
+        self.app.wait_until_closed(dialog)
+
+    def close(self, dialog):
+        self.app.click("Close", "push button", dialog)
+        self.app.wait_until_closed(dialog)

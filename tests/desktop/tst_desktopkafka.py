@@ -1,0 +1,120 @@
+# SPDX-FileCopyrightText: The Dead Letter Office authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The main job in the window, on records that Spring Kafka fails and receives on the real Kafka."""
+
+import base64
+import os
+import re
+import secrets
+import unittest
+from pathlib import Path
+
+from kafka_server import Server
+from main_job import RARE_POLLS, Letter, MainJob, order, repaired
+from waiting import wait_for
+
+RECORDS = 27
+TRACE = [{"name": "trace", "value": b"\xff\x00"}, {"name": "trace", "value": None}]
+NO_VALUE = "Could not resolve method parameter"
+# The program looks for repeat failures by itself 15 s after a run (models/watch/followpace.h).
+OLD_CHECK = re.compile(r"checked ((1[7-9]|[2-5]\d) s|\d+ min) ago")
+
+
+def decoded(text):
+    return None if text is None else base64.b64decode(text)
+
+
+def letter(record, without, **more):
+    headers = [
+        (header["name"], decoded(header["value"]))
+        for header in record["headers"]
+        if not header["name"].startswith(without)
+    ]
+    envelope = (decoded(record["key"]), headers)
+    return Letter(decoded(record["value"]), envelope, record["partition"], **more)
+
+
+class KafkaTest(MainJob):
+    cause = "Unknown payload version"
+    remove = "Discard"
+    when_removed = ("Discarded", "The message stays on the broker")
+    when_republished = ("Republished and marked", "marked as redriven")
+    never_said = r"\bDeleted\b|(was|and) deleted"
+
+    def test_spring_dead_letter_topic(self):
+        self.seed()
+        self.perform(RARE_POLLS)
+
+    def call(self, method, *arguments):
+        return self.kafka.call(method, *arguments, prefix=self.prefix)
+
+    def seed(self):
+        """Spring fails on the version, or on a tombstone. It keeps running, and receives the copies."""
+        self.kafka = Server(Path(os.environ["DLO_TEST_KAFKA"]).parent)
+        self.prefix = f"a{secrets.token_hex(4)}-"
+        self.addCleanup(self.call, "cleanUp")
+        self.source, self.dlq = f"{self.prefix}orders", f"{self.prefix}orders-dlt"
+        for topic in (self.source, self.dlq):
+            self.call("createTopic", topic, 3, {})
+        for topic in ("payments", "payments-retry", "payments-dlt"):
+            self.call("createTopic", self.prefix + topic, 1, {})
+        # The partitions are not those of the keys' hashes.
+        records = [
+            {
+                "partition": n % 3,
+                "key": b"customer-%d" % (n % 6),
+                "value": None if n % 5 == 1 else order(n),
+                "headers": TRACE,
+            }
+            for n in range(RECORDS)
+        ]
+        self.kafka.produce(self.source, records)
+        self.call("startSpring")
+        self.call("awaitRecords", self.dlq, RECORDS)
+
+    def fill_in_broker(self, form):
+        self.enter("URL", f"kafka://{self.kafka.bootstrap}", form)
+        self.app.find("Kafka", "combo box", form)
+
+    def check_for_repeat_failures(self):
+        """The copies stay readable in the source topic, where they are not failures."""
+        super().check_for_repeat_failures()
+
+        def has_aged():
+            card = self.card(f"{self.run_size} republished · ").name
+            self.assertNotRegex(card, r"[1-9]\d* failed again")
+            return OLD_CHECK.search(card)
+
+        self.app.wait(has_aged, "the check to age")
+
+    def dead_letters(self):
+        return [
+            letter(
+                record,
+                without="kafka_dlt-",
+                id=f"{record['partition']}:{record['offset']}",
+                cause=NO_VALUE if record["value"] is None else self.cause,
+            )
+            for record in self.call("records", self.dlq)
+        ]
+
+    def copies(self):
+        return [
+            letter(record, without="x-dlo-")
+            for record in self.call("records", self.source)
+            if record["offset"] >= RECORDS // 3
+        ]
+
+    def depth(self):
+        """Kafka deletes nothing, and does not know of a discard."""
+        return len(self.dead_letters()) - len(self.copies()) - len(self.removed)
+
+    def check_broker_at_end(self):
+        expected = [repaired(each.payload).decode() for each in self.sent]
+        wait_for(lambda: len(self.call("accepted")) >= len(expected), "Spring")
+        self.assertCountEqual(self.call("accepted"), expected)
+        self.assertEqual(self.dead_letters(), self.seeded)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,110 @@
+# SPDX-FileCopyrightText: The Dead Letter Office authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The main job in the window, on messages that pika fails and receives on the real RabbitMQ."""
+
+import re
+import unittest
+
+from main_job import FREQUENT_POLLS, RARE_POLLS, Letter, MainJob, order
+from rabbit_vhost import Vhost, message
+from waiting import wait_for
+
+CAUSES = {"rejected": "Rejected by a consumer", "expired": "Expired (TTL)"}
+FAILURE_HEADERS = ("x-death", "x-first-death-", "x-last-death-", "x-delivery-count")
+
+
+def numbered(number, **more):
+    """Has no timestamp and a shuffled ID, so only the DLQ knows the order."""
+    return message(
+        order(number),
+        {"tenant": f"t-{number % 3}", "attempt": number},
+        message_id=f"order-{number * 7 % 31:02}",
+        content_type="application/json",
+        delivery_mode=2,
+        **more,
+    )
+
+
+def properties(received, without):
+    headers = {
+        name: value
+        for name, value in received.headers.items()
+        if not name.startswith(without)
+    }
+    return vars(received.properties) | {"headers": headers}
+
+
+class RabbitTest(MainJob):
+    source, dlq = "orders", "orders.dlq"
+    cause = CAUSES["rejected"]
+    remove = "Delete"
+    when_removed = ("Deleted", r"Deleted\. A copy is kept in the trash")
+    when_republished = ("Republished and deleted", "The dead letter was deleted")
+    never_said = "(?i)stays on the broker|marked|discarded|reopen"
+
+    def test_quorum_queue(self):
+        self.seed("quorum")
+        self.perform(RARE_POLLS)
+
+    def test_classic_queue_with_frequent_polls(self):
+        self.seed("classic")
+        self.perform(FREQUENT_POLLS)
+
+    def seed(self, kind):
+        """Three rounds of seven rejected and two expired messages."""
+        self.rabbit = rabbit = self.enterContext(Vhost())
+        rabbit.declare_dlq(self.source, self.dlq, kind)
+        for first in (0, 9, 18):
+            rejected = [numbered(first + n) for n in range(7)]
+            rabbit.dead_letter(self.source, self.dlq, rejected)
+            expiring = [numbered(first + n, expiration="0") for n in (7, 8)]
+            rabbit.publish(self.source, expiring)
+            wait_for(lambda total=first + 9: self.depth() == total, "the expiry")
+
+    def await_statistics(self):
+        self.rabbit.await_statistics(self.dlq)
+
+    def fill_in_broker(self, form):
+        self.enter("URL", self.rabbit.url, form)
+        self.enter("Management URL", self.rabbit.management_url, form)
+        self.enter("Username", self.rabbit.user, form)
+        self.enter_password(form)
+
+    def enter_password(self, dialog):
+        self.enter(re.compile("^Password"), self.rabbit.password, dialog, secret=True)
+
+    def sign_in(self):
+        dialog = self.app.dialog("Sign in")  # the desktop has no keychain
+        self.enter_password(dialog)
+        self.app.click("Connect", "push button", dialog)
+        self.app.wait_until_closed(dialog)
+
+    def allow_reading(self):
+        self.app.click("Read messages", "push button")
+
+    def dead_letters(self):
+        return [
+            Letter(
+                each.body,
+                properties(each, without=FAILURE_HEADERS),
+                id=each.properties.message_id,
+                cause=CAUSES[each.headers["x-first-death-reason"]],
+            )
+            for each in self.rabbit.peek(self.dlq)
+        ]
+
+    def copies(self):
+        return [
+            Letter(each.body, properties(each, without="x-dlo-"))
+            for each in self.rabbit.peek(self.source)
+        ]
+
+    def depth(self):
+        return self.rabbit.total(self.dlq)
+
+    def check_broker_at_end(self):
+        self.assertEqual(self.dead_letters(), self.open)
+
+
+if __name__ == "__main__":
+    unittest.main()
