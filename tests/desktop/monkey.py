@@ -9,6 +9,7 @@ as the program's timing does. The log has every action.
 import contextlib
 import os
 import random
+import shutil
 import sys
 import tarfile
 import tempfile
@@ -377,6 +378,8 @@ def main(seed, steps, seconds, evidence):
     print(f"seed {seed}; screen width, height and scale {screen}")
     with Desktop(*screen) as desktop, Application(desktop) as app:
         app.env["PATH"] = "/nonexistent"  # no browser and no alert command
+        if symbolizer := shutil.which("llvm-symbolizer"):
+            app.env["ASAN_SYMBOLIZER_PATH"] = symbolizer
         monkey = Monkey(app, chance)
         try:
             monkey.play(steps, seconds)

@@ -42,26 +42,22 @@ def docks_in(window, parts=None):
 class Panes:
     def __init__(self, app):
         self.app, self.desktop = app, app.desktop
-        self._process = self._window = self._window_id = None
+        self.found = {}
 
     def window(self):
-        self.locate()
-        return self._window
+        return self.found_once(
+            "the main window",
+            lambda: next(filter(is_main, self.app.root.children()), None),
+        )
 
     def window_id(self):
-        self.locate()
-        return self._window_id
+        return self.found_once("the main window's ID", self.app.main_window_id)
 
-    def locate(self):
-        """Finds the main window once for each start."""
-        app = self.app
-        if self._process is app.process:
-            return
-        self._window = app.wait(
-            lambda: next(filter(is_main, app.root.children()), None), "the main window"
-        )
-        self._window_id = app.wait(app.main_window_id, "the main window's ID")
-        self._process = app.process
+    def found_once(self, what, find):
+        key = what, self.app.process
+        if key not in self.found:
+            self.found[key] = self.app.wait(find, what)
+        return self.found[key]
 
     def docked(self):
         return docks_in(self.window())

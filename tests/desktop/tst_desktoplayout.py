@@ -14,7 +14,7 @@ DATA = Path(__file__).resolve().parents[1] / "data"
 
 
 class Layouts(LayoutCase):
-    def test_small_screen_maximised(self):
+    def test_small_screen(self):
         app, panes = self.application(Desktop(1366, 768)), self.panes
         self.start_practice()
         default = self.assert_survives_restart()
@@ -38,9 +38,14 @@ class Layouts(LayoutCase):
 
         panes.reset()
         self.assertEqual(self.assert_survives_restart(), default)
+
+        panes.set_maximised(False)
+        panes.place_window(30, 40, 1250, 700)
+        panes.show("DLQ depth")
+        self.assertFalse(self.assert_survives_restart().maximised)
         app.quit()
 
-    def test_large_screen_not_maximised(self):
+    def test_large_screen(self):
         app, panes = self.application(Desktop(1920, 1080)), self.panes
         self.start_practice()
         self.assertFalse(panes.settled().maximised)

@@ -12,7 +12,7 @@ class RandomInput(unittest.TestCase):
     def test_survives_random_input_and_restarts(self):
         fuzz_window.check_sandbox()
         seed = int(os.environ.get("DLO_TEST_SEED", "1"))
-        passed, log = fuzz_window.play_round(seed, steps=120, seconds=35)
+        passed, log = fuzz_window.play_round(seed, steps=120, seconds=30)
         self.assertTrue(passed, log)
         print(log.splitlines()[-1])
 
