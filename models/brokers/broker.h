@@ -135,7 +135,7 @@ public:
     {
         QString code = {}; //!< "invalid-json", "invalid-utf8", "lone-surrogate", "nul-character", "too-large",
                            //!< "too-deep", "number-overflow"; "empty-payload", "character-not-allowed" (SQS)
-        qsizetype offset = 0;
+        qsizetype offset = -1; //!< from 0, in the outgoing payload; negative: none, or not known
     };
     //! Looks at a payload and tells. A value that needs no broker: any thread, also when the connection has gone.
     using PayloadCheck = std::function<std::optional<Refusal>(QByteArrayView payload)>;

@@ -88,6 +88,7 @@ struct Verdict
     std::optional<Error> error = std::nullopt; //!< why, when there is a why
     VerdictCode code = VerdictCode::None;
     QString detail = {}; //!< LetterRefusal::detail
+    qsizetype offset = -1; //!< Broker::Refusal::offset, for VerdictCode::BrokerRule
     Settlement settlement = Settlement::Delete; //!< what "removed" means on this broker
 };
 

@@ -367,6 +367,7 @@ QCoro::Task<bool> Preflight::askJournal(Cases cases)
             each.close(Outcome::Refused, {code});
         } else if (!each.facts.refusal.isEmpty()) {
             each.close(Outcome::Refused, {VerdictCode::BrokerRule, each.facts.refusal});
+            each.verdict.offset = each.facts.refusalOffset;
         } else if (each.isKnown) {
             claims.push_back(m_origin.stamp(preconditions::claim(each.request, m_broker->info())));
             claims.back().newTransactionId = each.facts.transactionId;
@@ -566,6 +567,10 @@ void Preflight::settle(Case &letter)
     put(letter.row, ruling.state, ruling.why);
     if (letter.verdict.code == VerdictCode::None && letter.verdict.error)
         m_report.errors.insert(ruling.why, *letter.verdict.error);
+    if (letter.verdict.code == VerdictCode::BrokerRule) {
+        const qsizetype offset = letter.verdict.offset;
+        m_report.offsets.insert(ruling.why, m_report.offsets.value(ruling.why, offset) == offset ? offset : -1);
+    }
     if (letter.hasRequest && (!letter.isOpen || m_mode == Mode::DryRun))
         m_rows[letter.row].verdict = std::make_shared<const Verdict>(std::move(letter.verdict));
 

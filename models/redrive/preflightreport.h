@@ -69,6 +69,7 @@ struct PreflightReport
     RedriveCounts counts = {}; //!< Done: would be done
     QMap<LetterRefusal, qsizetype> refusals = {}; //!< why letters would be refused or skipped
     QMap<LetterRefusal, Error> errors = {}; //!< of those that are the broker's words: an example
+    QMap<LetterRefusal, qsizetype> offsets = {}; //!< Verdict::offset of a BrokerRule; negative if the letters differ
     //! Messages that would be sent, by queue and, where the plan names one, partition.
     QMap<std::pair<QString, QString>, qsizetype> destinations = {};
     QStringList newQueues = {}; //!< destinations that sending would create

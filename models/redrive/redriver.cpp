@@ -190,6 +190,7 @@ QCoro::Task<Verdict> Redriver::execute(RedriveRequest request, RedriveCourse cou
     m_busy.remove(verdict.letter); // meanwhile the connection may have gone or been locked
     if (const auto code = refusal(request); code != VerdictCode::None || !facts.refusal.isEmpty()) {
         verdict.detail = code == VerdictCode::None ? facts.refusal : QString();
+        verdict.offset = code == VerdictCode::None ? facts.refusalOffset : -1;
         Q_EMIT busyChanged();
         co_return refused(verdict, code == VerdictCode::None ? VerdictCode::BrokerRule : code);
     }

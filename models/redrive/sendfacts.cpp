@@ -57,15 +57,19 @@ SendFacts sendFacts(const RedriveRequest &request, const Capabilities &can, cons
         others << sharedTransactionId(letter, *wrapped, changed)
                << derivedTransactionId(letter, *wrapped, key, changed);
     QString code;
-    if (maskmarker::isIntroduced(letter, payload, message.headers))
+    qsizetype offset = -1;
+    if (maskmarker::isIntroduced(letter, payload, message.headers)) {
         code = maskmarker::refusalCode;
-    else if (refusal)
+    } else if (refusal) {
         code = refusal->code;
-    else if (!problems.empty())
+        offset = refusal->offset;
+    } else if (!problems.empty()) {
         code = problems.front().code;
+    }
     return {.transactionId = id,
             .otherTransactionIds = others,
             .refusal = code,
+            .refusalOffset = offset,
             .bytes = bytes,
             .message = std::move(message)};
 }

@@ -22,6 +22,7 @@ struct SendFacts
     QString transactionId = {}; //!< see transactionid.h
     QStringList otherTransactionIds = {}; //!< of the same push: under the other IdScheme, and of earlier versions
     QString refusal = {}; //!< of Broker::Refusal, a HeaderProblem or maskmarker; empty: there is none
+    qsizetype refusalOffset = -1; //!< Broker::Refusal::offset
     qsizetype bytes = 0; //!< as Broker::accepts() counts them
     OutgoingMessage message = {};
 };

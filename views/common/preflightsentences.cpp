@@ -200,8 +200,9 @@ QString ofRefusal(const LetterRefusal &refusal, const PreflightReport &report)
         return known;
     switch (refusal.code) {
     case VerdictCode::BrokerRule:
-        return headerrules::isProblem(refusal.detail) ? headerProblem(refusal.detail)
-                                                      : sentences::refusal({refusal.detail, 0});
+        return headerrules::isProblem(refusal.detail)
+            ? headerProblem(refusal.detail)
+            : sentences::refusal({refusal.detail, report.offsets.value(refusal, -1)});
     case VerdictCode::Busy:
         return whyNot(Reason::Busy);
     case VerdictCode::Unresolved:

@@ -252,23 +252,31 @@ QString refusal(const Broker::Refusal &refusal)
             .arg(maskmarker::text);
     if (refusal.code == "invalid-json"_L1)
         return Tr::tr("The payload is not valid JSON, which this broker requires.");
-    if (refusal.code == "invalid-utf8"_L1)
-        return Tr::tr("The payload has invalid UTF-8 at byte %1, which can stop this broker.").arg(refusal.offset);
-    if (refusal.code == "lone-surrogate"_L1)
-        return Tr::tr("This broker cannot store the unpaired surrogate (\\ud800–\\udfff) at byte %1.")
-            .arg(refusal.offset);
-    if (refusal.code == "nul-character"_L1)
-        return Tr::tr("This broker cannot store the character \\u0000 at byte %1.").arg(refusal.offset);
-    if (refusal.code == "number-overflow"_L1)
-        return Tr::tr("The number at byte %1 is too large for this broker.").arg(refusal.offset);
     if (refusal.code == "too-large"_L1)
         return Tr::tr("The payload exceeds this broker's size limit.");
-    if (refusal.code == "character-not-allowed"_L1)
-        return Tr::tr("This broker does not accept the character at byte %1.").arg(refusal.offset);
     if (refusal.code == "empty-payload"_L1)
         return Tr::tr("This broker does not accept an empty payload.");
+    const auto located = [&refusal](const QString &withOffset, const QString &without) {
+        return refusal.offset < 0 ? without : withOffset.arg(refusal.offset);
+    };
+    if (refusal.code == "invalid-utf8"_L1)
+        return located(Tr::tr("The payload has invalid UTF-8 at byte %1, which can stop this broker."),
+                       Tr::tr("The payload has invalid UTF-8, which can stop this broker."));
+    if (refusal.code == "lone-surrogate"_L1)
+        return located(Tr::tr("This broker cannot store the unpaired surrogate (\\ud800–\\udfff) at byte %1."),
+                       Tr::tr("This broker cannot store an unpaired surrogate (\\ud800–\\udfff)."));
+    if (refusal.code == "nul-character"_L1)
+        return located(Tr::tr("This broker cannot store the character \\u0000 at byte %1."),
+                       Tr::tr("This broker cannot store the character \\u0000."));
+    if (refusal.code == "number-overflow"_L1)
+        return located(Tr::tr("The number at byte %1 is too large for this broker."),
+                       Tr::tr("A number in the payload is too large for this broker."));
+    if (refusal.code == "character-not-allowed"_L1)
+        return located(Tr::tr("This broker does not accept the character at byte %1."),
+                       Tr::tr("This broker does not accept a character in the payload."));
     if (refusal.code == "too-deep"_L1)
-        return Tr::tr("The payload exceeds this broker's nesting limit at byte %1.").arg(refusal.offset);
+        return located(Tr::tr("The payload exceeds this broker's nesting limit at byte %1."),
+                       Tr::tr("The payload exceeds this broker's nesting limit."));
     return Tr::tr("This broker would reject the payload (%1).").arg(refusal.code);
 }
 

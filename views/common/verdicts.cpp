@@ -139,7 +139,7 @@ Message refused(const Verdict &verdict)
         return {Tr::tr("Nothing was sent: a header is invalid. %1").arg(headerProblem(verdict.detail)),
                 Tr::tr("Correct the headers and try again.")};
     if (verdict.code == VerdictCode::BrokerRule)
-        return {Tr::tr("Nothing was sent. %1").arg(refusal({verdict.detail, 0})), {}};
+        return {Tr::tr("Nothing was sent. %1").arg(refusal({verdict.detail, verdict.offset})), {}};
     return {Tr::tr("Refused. Nothing changed.%1").arg(because(verdict)), adviceOf(verdict)};
 }
 

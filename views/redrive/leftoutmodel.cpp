@@ -69,6 +69,8 @@ QString LeftOutModel::text(std::size_t row, int column) const
         return runtexts::outcome(checked.state, m_dryRun->report().settlement);
     const LetterRefusal why{checked.code, checked.detail};
     const PreflightReport &report = m_dryRun->report();
+    if (checked.verdict && checked.verdict->offset >= 0)
+        return sentences::refusal({checked.detail, checked.verdict->offset});
     return report.refusals.contains(why) ? sentences::ofRefusal(why, report) : runtexts::reason(checked);
 }
 

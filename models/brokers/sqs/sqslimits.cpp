@@ -102,7 +102,7 @@ CopyRules rulesOfMoves()
 std::optional<Broker::Refusal> payloadRefusal(QByteArrayView payload, qint64 longest)
 {
     if (payload.isEmpty())
-        return Broker::Refusal{.code = u"empty-payload"_s};
+        return Broker::Refusal{.code = u"empty-payload"_s, .offset = 0};
     if (auto refusal = characterRefusal(payload))
         return refusal;
     if (payload.size() > longest)

@@ -22,8 +22,15 @@ std::optional<Error> refusalOf(const PushItem &item, const QueueFacts &queue)
     const auto problems = headerrules::problems(sqsCapabilities().headers, item.headers, {});
     if (!problems.empty())
         return rejected(problems.front().code, u"row %1"_s.arg(problems.front().row));
-    if (const auto problem = attributeProblem(item.headers))
-        return rejected(problem->code, u"row %1"_s.arg(problem->row));
+    if (const auto problem = attributeProblem(item.headers)) {
+        const Header &attribute = item.headers.at(std::size_t(problem->row));
+        const auto character = problem->code == "header-value-not-text"_L1
+            ? payloadRefusal(attribute.value.value_or(QByteArray()))
+            : std::nullopt;
+        return rejected(problem->code,
+                        character ? u"%1, byte %2"_s.arg(attribute.name, QString::number(character->offset))
+                                  : attribute.name);
+    }
     if (queue.fifo && item.to.partition.isEmpty())
         return rejected(u"fifo-needs-group"_s);
     if (!item.to.partition.isEmpty() && !isToken(item.to.partition))

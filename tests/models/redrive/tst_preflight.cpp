@@ -55,6 +55,7 @@ private Q_SLOTS:
     void saysWhatTheRunSays_data();
     void saysWhatTheRunSays();
     void movedElsewhere();
+    void refusalsKeepTheirOffsets();
     void sameMessageInTwoGroups();
     void restOfPartition();
     void haltsWhereARunHalts_data();
@@ -235,6 +236,30 @@ void PreflightTest::movedElsewhere()
     dryRun();
     QCOMPARE(m_dry->counts().of(RowState::Refused), letters);
     QCOMPARE(dry(0).code, u"not-permitted"_s);
+}
+
+void PreflightTest::refusalsKeepTheirOffsets()
+{
+    const LetterRefusal refusal{VerdictCode::BrokerRule, u"character-not-allowed"_s};
+    m_broker->payloadCheckAnswer = [code = refusal.detail](QByteArrayView payload) {
+        return Broker::Refusal{.code = code, .offset = payload.indexOf('!')};
+    };
+    m_plan.action = RedriveAction::Republish;
+    m_plan.to = home;
+    m_plan.payload = [](const DeadLetter &) { return QByteArray("abc!"); };
+    dryRun();
+    QCOMPARE(m_dry->report().offsets.value(refusal), 3);
+
+    m_plan.payload = [](const DeadLetter &letter) { return QByteArray(letter.rowId == u"row-1" ? "a!" : "abc!"); };
+    dryRun();
+    QCOMPARE(m_dry->report().offsets.value(refusal), -1);
+    make();
+    QVERIFY(runs());
+    for (qsizetype row = 0; row < letters; ++row) {
+        const qsizetype offset = m_plan.letters[std::size_t(row)].rowId == u"row-1" ? 1 : 3;
+        QCOMPARE(m_dry->row(row).verdict->offset, offset);
+        QCOMPARE(m_runner->row(row).verdict->offset, offset);
+    }
 }
 
 void PreflightTest::sameMessageInTwoGroups()

@@ -361,6 +361,9 @@ void TestSqsClient::pushRefusals_data()
         {.to = to, .payload = QByteArray(1'048'570, 'x'), .headers = {{u"a"_s, u"String"_s, "v"}}}, "too-large",
         "byte 1048568");
     row("attribute", {.to = to, .payload = "x", .headers = {{u"a"_s, u"String"_s, ""}}}, "header-value-empty", "row 0");
+    row("control character in an attribute",
+        {.to = to, .payload = "x", .headers = {{u"note"_s, u"String"_s, "ab\x02"}}}, "header-value-not-text",
+        "note, byte 2");
     row("eleven attributes",
         {.to = to,
          .payload = "x",
