@@ -132,7 +132,8 @@ void Application::openPractice()
     if (!m_practice) {
         auto broker = std::make_unique<practice::PracticeBroker>(m_practiceOptions);
         if (!broker->start()) {
-            m_window->showError({.kind = ErrorKind::Unavailable, .code = u"practice-port"_s});
+            m_window->showError(
+                {.kind = ErrorKind::Unavailable, .code = u"practice-port"_s, .component = Component::PracticeBroker});
             return;
         }
         m_practice = std::move(broker);

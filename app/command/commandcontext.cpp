@@ -53,15 +53,21 @@ QCoro::Task<Result<T>> withinKeychainLimit(CommandContext *context, QCoro::Task<
         wait->wakeup.open();
     };
     QCoro::connect(std::move(call), context, end);
-    QTimer::singleShot(CommandContext::keychainLimit, context, [end] {
-        end(fail({.kind = ErrorKind::Unavailable, .code = u"no-keychain"_s, .serverText = u"no response"_s}));
-    });
+    QTimer::singleShot(CommandContext::keychainLimit, context, [end] { end(fail(noKeychainError(u"no response"_s))); });
     QObject::connect(context, &CommandContext::interrupted, context,
                      [end] { end(fail({.kind = ErrorKind::Cancelled, .code = u"stopped"_s})); });
     co_await wait->wakeup;
     co_return Result<T>(*wait->result);
 }
 // NOLINTEND(performance-unnecessary-value-param)
+
+//! A sentence and a space if the keychain failed. Empty if it only has no such entry.
+QString keychainFailure(const Result<Secret> &read)
+{
+    if (read || read.error().kind != ErrorKind::Unavailable)
+        return {};
+    return sentences::ofError(read.error()).what + u' ';
+}
 
 //! Opening a missing or empty journal would write to it.
 bool hasJournalContent(const QString &path)
@@ -322,7 +328,8 @@ QCoro::Task<std::expected<Secret, ExitCode>> CommandContext::proxyPasswordFor(Co
     const Secret given = m_environment.proxyPassword();
     if (!hasLogin || (!given.isEmpty() && (which == Credentials::OfEnvironment || !inKeychain)))
         co_return given;
-    Result<Secret> kept = dlo::fail({.kind = ErrorKind::NotFound, .code = u"no-secret"_s});
+    Result<Secret> kept
+        = dlo::fail({.kind = ErrorKind::NotFound, .code = u"no-secret"_s, .component = Component::Keychain});
     if (inKeychain)
         kept = co_await keptSecret(ProxyPasswords::keychainEntry(profile.id));
     if (kept) {
@@ -333,7 +340,8 @@ QCoro::Task<std::expected<Secret, ExitCode>> CommandContext::proxyPasswordFor(Co
         co_return given;
     co_return std::unexpected(m_out.fail(
         ExitCode::Credential,
-        u"No password is available for proxy user \"%1\". Set DLO_PROXY_PASSWORD in the environment."_s.arg(used->user),
+        u"No password is available for proxy user \"%1\". %2Set DLO_PROXY_PASSWORD in the environment."_s.arg(
+            used->user, keychainFailure(kept)),
         kept.error()));
 }
 
@@ -345,14 +353,17 @@ QCoro::Task<Secret> CommandContext::registryPasswordFor(ConnectionProfile profil
     Secret password = which == Credentials::OfEnvironment ? m_environment.registryPassword() : Secret();
     if (password.isEmpty() && profile.temporary && m_clientConfig)
         password = m_clientConfig->credential.registryPassword;
+    QString failure;
     if (password.isEmpty() && !profile.temporary) {
         const auto kept
             = co_await keptSecret(ProxyPasswords::keychainEntry(profile.id, ProxyPasswords::Service::Registry));
         password = kept.value_or(Secret());
+        failure = keychainFailure(kept);
     }
     if (password.isEmpty())
         m_out.warn(u"no-registry-password"_s,
-                   u"No Schema Registry password is available. Set DLO_REGISTRY_PASSWORD in the environment."_s);
+                   u"No Schema Registry password is available. %1Set DLO_REGISTRY_PASSWORD in the environment."_s.arg(
+                       failure));
     else
         m_out.guard(password);
     co_return password;

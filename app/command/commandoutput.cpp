@@ -10,6 +10,8 @@
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"
 
+#include <algorithm>
+#include <array>
 #include <cerrno>
 
 using namespace Qt::StringLiterals;
@@ -106,15 +108,17 @@ ExitCode CommandOutput::fail(const Error &error, const QString &journal)
 {
     const bool ofJournal = isJournalTrouble(error.code) && !journal.isEmpty();
     const auto message = ofJournal ? sentences::ofJournal(error, journal) : sentences::ofError(error);
-    const bool omitsQueue
-        = error.kind == ErrorKind::NotFound && !m_queue.isEmpty() && !message.what.contains(u'"' + m_queue + u'"');
+    const bool omitsQueue = error.kind == ErrorKind::NotFound && error.component == Component::Broker
+        && !m_queue.isEmpty() && !message.what.contains(u'"' + m_queue + u'"');
     const ExitCode code
         = fail(exitCodeOf(error), omitsQueue ? u"Queue \"%1\": %2"_s.arg(m_queue, message.what) : message.what, error);
-    // The general advice is written for the window, but a broker's own applies here too.
-    if (!isJson() && !message.next.isEmpty()
-        && std::ranges::any_of(brokerDescriptors(), [&error](const BrokerDescriptor *broker) {
-               return broker->explain(error, [](const QString &text) { return text; }).has_value();
-           }))
+    // The general advice is written for the window. That of a broker's descriptor or for another component is not.
+    const bool isExplained = std::ranges::any_of(brokerDescriptors(), [&error](const BrokerDescriptor *broker) {
+        return broker->explain(error, [](const QString &text) { return text; }).has_value();
+    });
+    const bool isElsewhere = !std::ranges::contains(
+        std::array{Component::Broker, Component::Program, Component::Journal}, error.component);
+    if (!isJson() && !message.next.isEmpty() && (isExplained || isElsewhere))
         note(message.next);
     return code;
 }

@@ -41,9 +41,12 @@ QCoro::Task<Result<std::vector<DeadLetter>>> LetterStream::next()
         if (!role)
             co_return fail(role.error());
         if (*role == QueueRole::Unknown)
-            co_return fail({.kind = ErrorKind::Rejected, .code = u"queue-role-unknown"_s});
+            co_return fail(
+                {.kind = ErrorKind::Rejected, .code = u"queue-role-unknown"_s, .component = Component::Program});
         if (*role != QueueRole::DeadLetter) {
-            Error live{.kind = ErrorKind::Rejected, .code = u"live-queue"_s}; // serverText: its DLQ, if known
+            Error live{.kind = ErrorKind::Rejected,
+                       .code = u"live-queue"_s,
+                       .component = Component::Program}; // serverText: its DLQ, if known
             if (m_broker.info().capabilities.can(Ability::ListQueues)) {
                 const QStringList names{*m_query.queue};
                 const auto queues = co_await m_broker.queuesNamed(names);

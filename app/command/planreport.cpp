@@ -6,7 +6,7 @@
 #include "command/counted.h"
 #include "command/jsonrecord.h"
 #include "command/redriverecord.h"
-#include "views/common/sentences.h"
+#include "views/common/componentsentences.h"
 #include "command/preflightoutput.h"
 #include "views/common/preflightsentences.h"
 
@@ -200,7 +200,9 @@ ExitCode PlanReport::result(const RedriveCounts &counts, HaltReason halt, const 
                                                                                                 : ExitCode::Incomplete;
     if (halt != HaltReason::None) {
         const QString why = error ? u' ' + sentences::ofError(*error).what : QString();
-        code = m_out.fail(codeOf(halt), sentenceOf(halt) + why, error.value_or(Error{.code = codeName(halt)}));
+        const bool isElsewhere = error && isConnectionTrouble(halt) && !sentences::isBrokerFailure(*error);
+        code = m_out.fail(codeOf(halt), (isElsewhere ? u"Stopped."_s : sentenceOf(halt)) + why,
+                          error.value_or(Error{.code = codeName(halt)}));
     }
     const bool open = counts.of(RowState::Unknown) + counts.of(RowState::SentNotRemoved) > 0 || m_unresolved;
     if (open)

@@ -29,7 +29,8 @@ constexpr auto leftOutCode = "alert-rules-left-out"_L1;
 
 Error storeError(ErrorKind kind, const QString &code, const QString &text)
 {
-    return {.kind = kind, .code = code, .serverText = text.left(Error::maxServerText)};
+    return {
+        .kind = kind, .code = code, .serverText = text.left(Error::maxServerText), .component = Component::Settings};
 }
 
 } // namespace

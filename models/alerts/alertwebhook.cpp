@@ -123,7 +123,7 @@ Result<WebhookTarget> unpack(const Secret &entry)
     const auto member = [&object](QLatin1StringView name) { return Secret(object[name].toString().toUtf8()); };
     WebhookTarget target{member("url"_L1), member("routingKey"_L1), member("authorization"_L1)};
     if (target.url.isEmpty())
-        return fail({.kind = ErrorKind::Malformed, .code = u"webhook-entry"_s});
+        return fail({.kind = ErrorKind::Malformed, .code = u"webhook-entry"_s, .component = Component::Keychain});
     return target;
 }
 

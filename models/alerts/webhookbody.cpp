@@ -87,7 +87,7 @@ QString conditionOf(const AlertRecord &alert)
     case AlertKind::Unreachable:
         break;
     }
-    return u"Cannot reach or sign in to the broker for %1"_s.arg(roughDuration(alert.value)) + detail;
+    return u"Cannot connect or sign in for %1"_s.arg(roughDuration(alert.value)) + detail;
 }
 
 //! The title first.

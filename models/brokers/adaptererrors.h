@@ -18,7 +18,7 @@ enum class Intent : std::uint8_t
 //! Refused by the client, without a request.
 [[nodiscard]] inline Error rejected(const QString &code, const QString &text = {})
 {
-    return {.kind = ErrorKind::Rejected, .code = code, .serverText = text};
+    return {.kind = ErrorKind::Rejected, .code = code, .serverText = text, .component = Component::Program};
 }
 
 //! The response to a change cannot be understood, so it is not known whether the change was made.

@@ -69,9 +69,9 @@ Result<std::unique_ptr<Broker>> makeBroker(const BrokerEndpoint &endpoint)
 {
     const BrokerDescriptor &descriptor = descriptorFor(endpoint.kind);
     if (descriptor.id() != endpoint.kind)
-        return fail({.kind = ErrorKind::Rejected, .code = u"unknown-kind"_s});
+        return fail({.kind = ErrorKind::Rejected, .code = u"unknown-kind"_s, .component = Component::Program});
     if (!descriptor.accepts(endpoint.url))
-        return fail({.kind = ErrorKind::Rejected, .code = u"bad-url"_s});
+        return fail({.kind = ErrorKind::Rejected, .code = u"bad-url"_s, .component = Component::Program});
     auto broker = descriptor.create(endpoint);
     if (broker) {
         (*broker)->setFailureRules(FailureRules::fromOptions(endpoint.options));

@@ -48,12 +48,18 @@ QStringList enteredQueues(const QMap<QString, QString> &options)
 
 Error otherAccountError(const QString &bound, const QString &actual)
 {
-    return {.kind = ErrorKind::Rejected, .code = u"other-account"_s, .serverText = bound + u'\n' + actual};
+    return {.kind = ErrorKind::Rejected,
+            .code = u"other-account"_s,
+            .serverText = bound + u'\n' + actual,
+            .component = Component::Program};
 }
 
 Error unknownAccountError(const QString &bound)
 {
-    return {.kind = ErrorKind::Rejected, .code = u"account-unknown"_s, .serverText = bound};
+    return {.kind = ErrorKind::Rejected,
+            .code = u"account-unknown"_s,
+            .serverText = bound,
+            .component = Component::Program};
 }
 
 bool isAccountError(const Error &error)

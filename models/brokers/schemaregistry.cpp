@@ -26,7 +26,7 @@ constexpr qsizetype maxCachedSchemas = 10'000;
 
 Error registryError(const HttpResponse &response)
 {
-    Error error{.kind = ErrorKind::Unavailable, .httpStatus = response.status};
+    Error error{.kind = ErrorKind::Unavailable, .httpStatus = response.status, .component = Component::SchemaRegistry};
     if (response.status == 401)
         error.kind = ErrorKind::Auth;
     else if (response.status == 403)
@@ -118,14 +118,18 @@ struct SchemaRegistry::Cache
         if (entry->result)
             return *entry->result;
         if (registry->thread()->isCurrentThread())
-            return fail({.kind = ErrorKind::Unavailable, .code = u"schema-not-loaded"_s});
+            return fail({.kind = ErrorKind::Unavailable,
+                         .code = u"schema-not-loaded"_s,
+                         .component = Component::SchemaRegistry});
         QThreadPool::globalInstance()->releaseThread(); // a slow registry must not starve other work
         const QDeadlineTimer deadline(longestSchemaLookup);
         while (registry && !entry->result && loaded.wait(&mutex, deadline)) { }
         QThreadPool::globalInstance()->reserveThread();
         if (entry->result)
             return *entry->result;
-        return fail(registry ? Error{.kind = ErrorKind::Timeout, .code = u"timeout"_s} : closedError());
+        return fail(
+            registry ? Error{.kind = ErrorKind::Timeout, .code = u"timeout"_s, .component = Component::SchemaRegistry}
+                     : closedError());
     }
 };
 
@@ -212,13 +216,16 @@ QCoro::Task<SchemaLookup> SchemaRegistry::fetch(SchemaId id)
             continue;
         seen.insert({link.name, link.path});
         if (seen.size() > maxReferences)
-            co_return fail({.kind = ErrorKind::TooLarge, .code = u"too-many-references"_s});
+            co_return fail({.kind = ErrorKind::TooLarge,
+                            .code = u"too-many-references"_s,
+                            .component = Component::SchemaRegistry});
         auto document = co_await get(serialized ? QByteArray(link.path + "&format=serialized") : link.path);
         if (!document)
             co_return fail(document.error());
         bytes += document->text.size();
         if (bytes > maxSchemaBytes)
-            co_return fail({.kind = ErrorKind::TooLarge, .code = u"too-large"_s});
+            co_return fail(
+                {.kind = ErrorKind::TooLarge, .code = u"too-large"_s, .component = Component::SchemaRegistry});
         open.push_back({.name = link.name, .document = *std::move(document)});
     }
     co_return std::make_shared<const RegisteredSchema>(std::move(schema));
@@ -235,7 +242,8 @@ QCoro::Task<Result<SchemaRegistry::Document>> SchemaRegistry::get(QByteArray pat
     HttpRequest request{.url = QUrl::fromEncoded(base.chopped(base.endsWith('/') ? 1 : 0) + path),
                         .headers = {{"Accept", "application/vnd.schemaregistry.v1+json, application/json"}},
                         .timeout = registryTimeout,
-                        .maxBody = maxSchemaBytes};
+                        .maxBody = maxSchemaBytes,
+                        .component = Component::SchemaRegistry};
     Secret credential = m_options.bearerToken;
     if (credential.isEmpty() && !m_options.user.isEmpty())
         credential = Secret((m_options.user.toUtf8() + ':').append(m_options.password.reveal()).toBase64());
@@ -259,7 +267,8 @@ QCoro::Task<Result<SchemaRegistry::Document>> SchemaRegistry::get(QByteArray pat
     }
     auto document = Document::of(response->body);
     if (!document)
-        co_return fail({.kind = ErrorKind::Malformed, .code = u"not-a-schema"_s});
+        co_return fail(
+            {.kind = ErrorKind::Malformed, .code = u"not-a-schema"_s, .component = Component::SchemaRegistry});
     co_return *std::move(document);
 }
 // NOLINTEND(performance-unnecessary-value-param)

@@ -30,6 +30,23 @@ enum class ErrorKind : std::uint8_t
     Cancelled, //!< we stopped it ourselves
 };
 
+//! What failed. An error's text names it, so only Broker may be reported as the broker's failure.
+enum class Component : std::uint8_t
+{
+    Broker,
+    Program, //!< a rule or a limit of this program
+    Keychain,
+    Journal,
+    Drafts,
+    DepthHistory,
+    Settings, //!< a file in the settings folder
+    File, //!< a file that the user chose, or a plan file
+    PracticeBroker,
+    SchemaRegistry,
+    AwsSignIn, //!< STS, IAM Identity Center, the AWS files or a credential process
+    IdentityProvider, //!< issues OAuth tokens
+};
+
 //! Why a call has no result. A plain value; any thread.
 struct Error
 {
@@ -46,11 +63,20 @@ struct Error
     bool mayHaveHappened = false;
     //! How long the server asked us to wait (Retry-After).
     std::optional<std::chrono::milliseconds> retryAfter = std::nullopt;
+    Component component = Component::Broker;
 
     static constexpr qsizetype maxServerText = 2000;
 };
 
-//! The request failed at a forward proxy. serverText starts with the proxy's host and port.
+//! \a error as a failure of \a component, for errors from shared code such as HttpClient.
+[[nodiscard]] inline Error attributedTo(Component component, Error error)
+{
+    error.component = component;
+    return error;
+}
+
+//! The request failed at a forward proxy, on its way to Error::component. serverText starts with the proxy's host and
+//! port.
 [[nodiscard]] inline bool isProxyError(const Error &error)
 {
     return (error.kind == ErrorKind::Network || error.kind == ErrorKind::Timeout)

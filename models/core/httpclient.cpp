@@ -37,7 +37,7 @@ struct PendingWait
 
 Error refused(ErrorKind kind, const QString &code)
 {
-    return {.kind = kind, .code = code};
+    return {.kind = kind, .code = code, .component = Component::Program};
 }
 
 bool isFieldValue(QByteArrayView value)
@@ -250,7 +250,7 @@ QCoro::Task<Result<HttpResponse>> HttpClient::send(HttpRequest request)
             co_return result;
         auto next = redirected(request, *result, followed);
         if (!next)
-            co_return fail(std::move(next).error());
+            co_return fail(attributedTo(request.component, std::move(next).error()));
         std::optional<HttpRequest> target = *std::move(next);
         if (!target)
             co_return result;

@@ -45,6 +45,8 @@ struct HttpRequest
     std::stop_token stop = {};
     //! Size of the host's connection pool. The first request to a host decides.
     int connections = 6;
+    //! Who the request is for: Error::component of its failure.
+    Component component = Component::Broker;
 };
 
 //! One answer, whatever its status: turning a status into an Error is the broker's business, which knows its bodies.

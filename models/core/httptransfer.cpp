@@ -332,6 +332,8 @@ void HttpTransfer::finish()
     m_limit.stop();
     m_loginRejected = m_loginRejected || (m_reply && !m_stopReason && proxyWantsLogin(statusOf(*m_reply)));
     m_result = evaluate();
+    if (!m_result)
+        m_result.error().component = m_request.component;
     if (m_result && !m_request.idempotent && m_request.url.scheme() == "https"_L1)
         m_tlsSession = m_reply->sslConfiguration().sessionTicket();
     describe();

@@ -29,7 +29,7 @@ Result<void> ProxyResolver::setOptions(const ProxyOptions &options)
 {
     const auto settings = ProxySettings::parse(options.setting);
     if (!settings)
-        return fail({.kind = ErrorKind::Rejected, .code = u"bad-proxy"_s});
+        return fail({.kind = ErrorKind::Rejected, .code = u"bad-proxy"_s, .component = Component::Program});
     m_settings = *settings;
     m_password = options.password;
     return {};

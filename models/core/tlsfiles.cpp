@@ -28,8 +28,10 @@ constexpr qint64 largestTlsFile = qint64(4) * 1024 * 1024; // a CA bundle has so
 
 std::unexpected<Error> badFile(const FileFault &fault)
 {
-    return fail(
-        {.kind = ErrorKind::Tls, .code = u"tls-file"_s, .serverText = fault.sentence().left(Error::maxServerText)});
+    return fail({.kind = ErrorKind::Tls,
+                 .code = u"tls-file"_s,
+                 .serverText = fault.sentence().left(Error::maxServerText),
+                 .component = Component::File});
 }
 
 std::unexpected<Error> badFile(const QString &name, const QString &reason)

@@ -17,7 +17,8 @@ Error File::error() const
 {
     return {.kind = ErrorKind::Unavailable,
             .code = u"file-not-written"_s,
-            .serverText = m_file.errorString().left(Error::maxServerText)};
+            .serverText = m_file.errorString().left(Error::maxServerText),
+            .component = Component::File};
 }
 
 Result<void> File::open()

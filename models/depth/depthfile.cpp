@@ -35,6 +35,7 @@ QStringList depthSchema(int /*from*/)
 DatabaseFormat depthFormat(std::chrono::milliseconds busyTimeout = {})
 {
     return {.name = "depth-history"_L1,
+            .component = Component::DepthHistory,
             .applicationId = DepthFile::applicationId,
             .version = DepthFile::schemaVersion,
             .reportsLocked = true,

@@ -67,6 +67,7 @@ DraftFile::DraftFile(QString file, const Limits &limits)
     , m_limits(limits)
     // NORMAL: what was written survives the end of the process; a power cut may cost the last writes, never the file.
     , m_db({.name = "drafts"_L1,
+            .component = Component::Drafts,
             .applicationId = 0x444c4f44, // "DLOD"
             .version = schemaVersion,
             .busyTimeout = std::chrono::seconds(2),
@@ -88,8 +89,10 @@ Result<void> DraftFile::open()
     auto opened = m_db.open(m_file);
     if (!opened && m_db.format().isUnusable(opened.error())) {
         if (m_lock->hasOthers())
-            return fail(
-                {.kind = ErrorKind::Unavailable, .code = u"drafts-in-use"_s, .serverText = opened.error().code});
+            return fail({.kind = ErrorKind::Unavailable,
+                         .code = u"drafts-in-use"_s,
+                         .serverText = opened.error().code,
+                         .component = Component::Drafts});
         const auto name = setAside(m_file, m_db.format());
         if (!name)
             return fail(name.error());
@@ -195,7 +198,7 @@ Result<std::vector<DraftEntry>> DraftFile::makeRoom(const DraftRecord &kept)
         }
         query.finish();
         if (!oldest)
-            return fail({.kind = ErrorKind::Unavailable, .code = u"drafts-full"_s});
+            return fail({.kind = ErrorKind::Unavailable, .code = u"drafts-full"_s, .component = Component::Drafts});
         query.prepare(u"DELETE FROM drafts WHERE connection=? AND letter_key=?"_s);
         query.addBindValue(text(oldest->connection));
         query.addBindValue(oldest->letter.toString());
@@ -210,7 +213,7 @@ Result<std::vector<DraftEntry>> DraftFile::makeRoom(const DraftRecord &kept)
 Result<DraftFile::Saved> DraftFile::save(const DraftRecord &draft)
 {
     if (draft.isTooLarge())
-        return fail({.kind = ErrorKind::TooLarge, .code = u"draft-too-large"_s});
+        return fail({.kind = ErrorKind::TooLarge, .code = u"draft-too-large"_s, .component = Component::Drafts});
     if (auto opened = open(); !opened)
         return fail(opened.error());
     const auto record = writeDraftRecord(draft);
@@ -289,10 +292,10 @@ Result<DraftRecord> DraftFile::read(const QString &connection, const LetterKey &
     if (auto done = m_db.run(query); !done)
         return fail(done.error());
     if (!query.next())
-        return fail({.kind = ErrorKind::NotFound, .code = u"no-draft"_s});
+        return fail({.kind = ErrorKind::NotFound, .code = u"no-draft"_s, .component = Component::Drafts});
     auto draft = readDraftRecord(query.value(0).toByteArray(), query.value(1).toByteArray());
     if (!draft)
-        return fail({.kind = ErrorKind::Malformed, .code = u"draft-unreadable"_s});
+        return fail({.kind = ErrorKind::Malformed, .code = u"draft-unreadable"_s, .component = Component::Drafts});
     return *std::move(draft);
 }
 

@@ -173,7 +173,7 @@ CopyOutcome copyLetters(const LettersExport &what, qsizetype most)
     buffer.open(QIODevice::WriteOnly);
     copy.error = writeTo(buffer, what, copy.outcome, {}, nullptr);
     if (buffer.isFull())
-        copy.error = Error{.kind = ErrorKind::TooLarge, .code = u"too-much-to-copy"_s};
+        copy.error = Error{.kind = ErrorKind::TooLarge, .code = u"too-much-to-copy"_s, .component = Component::Program};
     if (copy.error)
         return copy;
     copy.bytes = buffer.data();

@@ -28,16 +28,18 @@ std::optional<Error> whyNotWritable(const QString &file, bool replace)
 {
     const QFileInfo there(file);
     if (there.isDir())
-        return Error{.kind = ErrorKind::Unavailable, .code = u"file-is-folder"_s};
+        return Error{.kind = ErrorKind::Unavailable, .code = u"file-is-folder"_s, .component = Component::File};
     if (!replace && (there.exists() || there.isSymLink()))
-        return Error{.kind = ErrorKind::Conflict, .code = u"file-exists"_s};
+        return Error{.kind = ErrorKind::Conflict, .code = u"file-exists"_s, .component = Component::File};
     return std::nullopt;
 }
 
 Error notWritten(const QString &words)
 {
-    return {
-        .kind = ErrorKind::Unavailable, .code = u"file-not-written"_s, .serverText = words.left(Error::maxServerText)};
+    return {.kind = ErrorKind::Unavailable,
+            .code = u"file-not-written"_s,
+            .serverText = words.left(Error::maxServerText),
+            .component = Component::File};
 }
 
 Result<void> writeAll(QIODevice &device, QByteArrayView bytes)
@@ -55,7 +57,7 @@ Result<void> LettersWriter::begin(const LettersHead &head)
 {
     auto line = letterline::writeHead(head);
     if (line.size() > lettersfile::longestHead)
-        return fail({.kind = ErrorKind::TooLarge, .code = u"head-too-large"_s});
+        return fail({.kind = ErrorKind::TooLarge, .code = u"head-too-large"_s, .component = Component::File});
     return addLines(line.append('\n'), 0);
 }
 
@@ -71,7 +73,7 @@ Result<void> LettersWriter::encode(QByteArray &lines, const DeadLetter &letter, 
         }
     }
     lines.truncate(begin);
-    return fail({.kind = ErrorKind::TooLarge, .code = u"letter-too-large"_s});
+    return fail({.kind = ErrorKind::TooLarge, .code = u"letter-too-large"_s, .component = Component::File});
 }
 
 Result<void> LettersWriter::add(const DeadLetter &letter, letterline::PayloadUse use)

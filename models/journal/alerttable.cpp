@@ -69,9 +69,10 @@ Result<void> acknowledge(JournalFile &file, qint64 id, const QString &note, Epoc
 {
     const auto found = select(file, u"WHERE id=?"_s, id);
     if (!found || found->empty())
-        return fail(found.error_or(Error{.kind = ErrorKind::NotFound, .code = u"no-alert"_s}));
+        return fail(
+            found.error_or(Error{.kind = ErrorKind::NotFound, .code = u"no-alert"_s, .component = Component::Journal}));
     if (found->front().acknowledgedAt)
-        return fail({.kind = ErrorKind::Conflict, .code = u"acknowledged"_s});
+        return fail({.kind = ErrorKind::Conflict, .code = u"acknowledged"_s, .component = Component::Journal});
     return file
         .query(u"UPDATE alerts SET acknowledged_at=?, acknowledged_by=?, note=? WHERE id=?"_s,
                {at, journalrow::userName(), note, id})

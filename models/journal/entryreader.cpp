@@ -14,7 +14,7 @@ namespace {
 
 Error noEntry()
 {
-    return {.kind = ErrorKind::NotFound, .code = u"no-entry"_s};
+    return {.kind = ErrorKind::NotFound, .code = u"no-entry"_s, .component = Component::Journal};
 }
 
 } // namespace

@@ -18,7 +18,7 @@ namespace {
 
 std::unexpected<Error> conflict(const QString &code)
 {
-    return fail({.kind = ErrorKind::Conflict, .code = code});
+    return fail({.kind = ErrorKind::Conflict, .code = code, .component = Component::Journal});
 }
 
 //! Settles the abandoned entries among those that match the SQL \a condition.

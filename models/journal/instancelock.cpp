@@ -19,7 +19,7 @@ namespace dlo {
 namespace {
 Error lockError(const QString &text)
 {
-    return {.kind = ErrorKind::Unavailable, .code = u"journal"_s, .serverText = text};
+    return {.kind = ErrorKind::Unavailable, .code = u"journal"_s, .serverText = text, .component = Component::Journal};
 }
 } // namespace
 

@@ -48,7 +48,7 @@ Result<QString> move(const QString &file)
     if (const auto locked = lock.acquire(); !locked)
         return fail(locked.error());
     if (lock.hasOthers() || InstanceLock(file).hasOthers())
-        return fail({.kind = ErrorKind::Conflict, .code = u"journal-in-use"_s});
+        return fail({.kind = ErrorKind::Conflict, .code = u"journal-in-use"_s, .component = Component::Journal});
     QString name = targetName(file);
     QSaveFile marker(markerFile(file));
     const QByteArray bytes = name.toUtf8();

@@ -22,14 +22,15 @@ Result<void> JournalExportFile::begin()
 {
     const QFileInfo there(m_what.file);
     if (there.isDir())
-        return fail({.kind = ErrorKind::Unavailable, .code = u"file-is-folder"_s});
+        return fail({.kind = ErrorKind::Unavailable, .code = u"file-is-folder"_s, .component = Component::File});
     if (!m_what.replace && (there.exists() || there.isSymLink()))
-        return fail({.kind = ErrorKind::Conflict, .code = u"file-exists"_s});
+        return fail({.kind = ErrorKind::Conflict, .code = u"file-exists"_s, .component = Component::File});
     m_file = std::make_unique<QSaveFile>(m_what.file);
     if (!m_file->open(QIODevice::WriteOnly)) {
         return fail({.kind = ErrorKind::Unavailable,
                      .code = u"file-not-written"_s,
-                     .serverText = m_file->errorString().left(Error::maxServerText)});
+                     .serverText = m_file->errorString().left(Error::maxServerText),
+                     .component = Component::File});
     }
     if (!there.exists())
         m_file->setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner);
@@ -74,8 +75,10 @@ Result<void> JournalExportFile::end()
             return written;
     }
     if (!m_file->commit()) {
-        return fail(
-            {.kind = ErrorKind::Unavailable, .code = u"file-not-written"_s, .serverText = writeTrouble(*m_file)});
+        return fail({.kind = ErrorKind::Unavailable,
+                     .code = u"file-not-written"_s,
+                     .serverText = writeTrouble(*m_file),
+                     .component = Component::File});
     }
     return {};
 }

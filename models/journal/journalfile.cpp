@@ -81,7 +81,7 @@ Result<QString> JournalFile::keepAside()
 {
     const auto opened = open();
     if (opened)
-        return fail({.kind = ErrorKind::Conflict, .code = u"journal-works"_s});
+        return fail({.kind = ErrorKind::Conflict, .code = u"journal-works"_s, .component = Component::Journal});
     if (opened.error().code == "journal"_L1) // the file may be whole: this passes, or the user must fix it
         return fail(opened.error());
     close();

@@ -51,7 +51,9 @@ public:
     QCoro::Task<Result<qint64>> save(DeadLetter letter) override
     {
         if (journalrow::payloadKept(letter) != journalrow::Kept)
-            co_return fail({.kind = ErrorKind::Rejected, .code = codeName(VerdictCode::PayloadNotKept)});
+            co_return fail({.kind = ErrorKind::Rejected,
+                            .code = codeName(VerdictCode::PayloadNotKept),
+                            .component = Component::Journal});
         // With a key of its own, the entry blocks no action on the message or on an identical one.
         letter.rowId = rescueRowPrefix + QUuid::createUuid().toString(QUuid::Id128);
         JournalEntry entry = m_origin();

@@ -128,6 +128,7 @@ const DatabaseFormat &format()
 {
     // fullfsync matters on macOS only, where fsync() leaves the data in the drive's cache.
     static const DatabaseFormat journal{.name = "journal"_L1,
+                                        .component = Component::Journal,
                                         .applicationId = 0x444c4f4a, // "DLOJ"
                                         .version = oldestVersion + int(versions.size()) - 1,
                                         .oldestVersion = oldestVersion,

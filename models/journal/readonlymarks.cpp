@@ -22,7 +22,7 @@ namespace {
 template <typename T>
 QCoro::Task<Result<T>> refuseMarkWrite()
 {
-    co_return fail({.kind = ErrorKind::Rejected, .code = QStringLiteral("read-only")});
+    co_return fail({.kind = ErrorKind::Rejected, .code = QStringLiteral("read-only"), .component = Component::Program});
 }
 
 class MarksFile

@@ -127,7 +127,8 @@ Result<void> note(JournalFile &file, qint64 id, RunRecord::State state, const Re
                       state == RunRecord::State::Open, id, file.owner()})
               .changedRows();
     if (!changed.value_or(false))
-        return fail(changed.error_or(Error{.kind = ErrorKind::Conflict, .code = u"claimed"_s}));
+        return fail(changed.error_or(
+            Error{.kind = ErrorKind::Conflict, .code = u"claimed"_s, .component = Component::Journal}));
     return {};
 }
 
@@ -143,9 +144,9 @@ Result<RunRecord> takeOver(JournalFile &file, qint64 id)
     if (!found)
         return fail(found.error());
     if (found->empty() || found->front().state != RunRecord::State::Open)
-        return fail({.kind = ErrorKind::Conflict, .code = u"settled"_s});
+        return fail({.kind = ErrorKind::Conflict, .code = u"settled"_s, .component = Component::Journal});
     if (std::exchange(found->front().isWorkedOn, true))
-        return fail({.kind = ErrorKind::Conflict, .code = u"claimed"_s});
+        return fail({.kind = ErrorKind::Conflict, .code = u"claimed"_s, .component = Component::Journal});
     return file.query(u"UPDATE runs SET owner=? WHERE id=?"_s, {file.owner(), id}).result(found->front());
 }
 

@@ -120,6 +120,13 @@ enum class HaltReason : std::uint8_t
     DestinationFull,
 };
 
+//! A request failed. The error tells whether at the broker, a proxy or a sign-in service.
+[[nodiscard]] constexpr bool isConnectionTrouble(HaltReason reason)
+{
+    return reason == HaltReason::Auth || reason == HaltReason::Tls || reason == HaltReason::Network
+        || reason == HaltReason::Unavailable || reason == HaltReason::RateLimited;
+}
+
 //! Why a letter is left alone before any request is made.
 struct LetterRefusal
 {

@@ -43,19 +43,22 @@ struct PlanFault
 
 [[nodiscard]] inline PlanFault planFault(ErrorKind kind, const QString &code, qint64 line = 0)
 {
-    return {.error = {.kind = kind, .code = code}, .line = line};
+    return {.error = {.kind = kind, .code = code, .component = Component::File}, .line = line};
 }
 
 [[nodiscard]] inline PlanFault planFault(const FileFault &fault)
 {
     if (fault.cause == FileFault::Cause::LineTooLong)
-        return {.error = {.kind = ErrorKind::TooLarge, .code = QStringLiteral("plan-line-too-long")},
-                .line = fault.line,
-                .file = fault};
+        return {
+            .error
+            = {.kind = ErrorKind::TooLarge, .code = QStringLiteral("plan-line-too-long"), .component = Component::File},
+            .line = fault.line,
+            .file = fault};
     const bool isRead = fault.line > 0;
     return {.error = {.kind = isRead ? ErrorKind::Malformed : ErrorKind::Unavailable,
                       .code = fault.code(),
-                      .serverText = fault.reason()},
+                      .serverText = fault.reason(),
+                      .component = Component::File},
             .line = fault.line,
             .file = fault};
 }

@@ -43,7 +43,7 @@ constexpr std::array<QByteArrayView, 2> canaryNames{"letters", "waitMs"};
 
 PlanFault malformed(const QString &code, const QString &member = {})
 {
-    return {.error = {.kind = ErrorKind::Malformed, .code = code}, .member = member};
+    return {.error = {.kind = ErrorKind::Malformed, .code = code, .component = Component::File}, .member = member};
 }
 
 PlanFault faultOf(const LineProblem &problem)

@@ -30,16 +30,16 @@ std::optional<Error> whyNotToFile(const PlanWriting &what)
     const QFileInfo there(what.file);
     if (!what.plan.file.isEmpty() && there.exists()
         && there.canonicalFilePath() == QFileInfo(what.plan.file).canonicalFilePath())
-        return Error{.kind = ErrorKind::Conflict, .code = u"plan-file-in-use"_s};
+        return Error{.kind = ErrorKind::Conflict, .code = u"plan-file-in-use"_s, .component = Component::File};
     return whyNotWritable(what.file, what.replace);
 }
 
 std::optional<Error> whyNotStorable(const PlanWriting &what)
 {
     if (what.plan.head.change.specification().decrypted && !what.decrypted)
-        return Error{.kind = ErrorKind::Rejected, .code = u"change-decrypted"_s};
+        return Error{.kind = ErrorKind::Rejected, .code = u"change-decrypted"_s, .component = Component::Program};
     if (qint64(what.plan.letters.size()) > planfile::mostLetters)
-        return Error{.kind = ErrorKind::TooLarge, .code = u"plan-too-many-letters"_s};
+        return Error{.kind = ErrorKind::TooLarge, .code = u"plan-too-many-letters"_s, .component = Component::File};
     return std::nullopt;
 }
 
@@ -64,8 +64,9 @@ LineBlock encodeBlock(const PlanWriting &what, std::size_t from, std::size_t to,
         }
         const bool leaveOut = letter && isDecrypted(letter->protection) && !what.decrypted;
         const auto use = leaveOut ? letterline::PayloadUse::LeftOut : letterline::PayloadUse::Written;
-        const Result<void> encoded = letter ? LettersWriter::encode(block.lines, *letter, use, what.longestLine)
-                                            : fail({.kind = ErrorKind::Unavailable, .code = codeName(letter.error())});
+        const Result<void> encoded = letter
+            ? LettersWriter::encode(block.lines, *letter, use, what.longestLine)
+            : fail({.kind = ErrorKind::Unavailable, .code = codeName(letter.error()), .component = Component::Program});
         if (!encoded) {
             block.written.error = encoded.error();
             block.written.rowId = plan.letters.key(row).rowId;
@@ -86,7 +87,7 @@ Result<void> writeLines(LettersWriter &writer, const PlanWriting &what, PlanWrit
         head.who = journalrow::userName();
     auto line = planhead::write(head);
     if (line.size() > planfile::longestHead)
-        return fail({.kind = ErrorKind::TooLarge, .code = u"head-too-large"_s});
+        return fail({.kind = ErrorKind::TooLarge, .code = u"head-too-large"_s, .component = Component::File});
     if (auto begun = writer.addLines(line.append('\n'), 0); !begun)
         return begun;
 

@@ -75,7 +75,8 @@ QCoro::Task<Result<void>> RunLauncher::launch(std::optional<EpochMs> at)
             const Error &error = whole.error();
             co_return fail({.kind = error.kind,
                             .code = u"payloads-not-read"_s,
-                            .serverText = error.serverText.isEmpty() ? error.code : error.serverText});
+                            .serverText = error.serverText.isEmpty() ? error.code : error.serverText,
+                            .component = error.component});
         }
         m_runner->setWhole(*std::move(whole));
     }

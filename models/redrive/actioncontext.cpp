@@ -51,7 +51,7 @@ Error cancelledFor(VerdictCode code)
 
 Error noJournalError()
 {
-    return {.kind = ErrorKind::Unavailable, .code = codeName(VerdictCode::Journal)};
+    return {.kind = ErrorKind::Unavailable, .code = codeName(VerdictCode::Journal), .component = Component::Journal};
 }
 
 } // namespace

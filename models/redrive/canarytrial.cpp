@@ -44,7 +44,8 @@ QCoro::Task<Result<CanaryLists>> deadLetterListsOf(QPointer<Broker> broker, QSet
         if (const auto list = deadLetterQueueOf(can, *known, queue))
             found.lists.insert(*list);
         else if (origins.isEmpty())
-            co_return fail({.kind = ErrorKind::NotFound, .code = u"no-dead-letter-queue"_s});
+            co_return fail(
+                {.kind = ErrorKind::NotFound, .code = u"no-dead-letter-queue"_s, .component = Component::Program});
         else
             found.unwatched.insert(queue);
     }
@@ -79,7 +80,8 @@ QCoro::Task<Result<int>> countDiedAgain(QPointer<Broker> broker, std::vector<Ver
     QSet<QString> queues;
     for (const Verdict &verdict : sent) {
         if (verdict.newTransactionId.isEmpty() && verdict.newMessageId.isEmpty())
-            co_return fail({.kind = ErrorKind::Malformed, .code = u"no-transaction-id"_s});
+            co_return fail(
+                {.kind = ErrorKind::Malformed, .code = u"no-transaction-id"_s, .component = Component::Program});
         const QString queue = verdict.to.queue.isEmpty() ? verdict.letter.queue : verdict.to.queue;
         sendings.add({.id = sendings.size(),
                       .queue = queue,
@@ -121,12 +123,14 @@ QCoro::Task<Result<int>> countDiedAgain(QPointer<Broker> broker, std::vector<Ver
                     lists->unwatched.remove(letter.sourceQueue);
             }
             if (limit.hasExpired())
-                co_return fail({.kind = ErrorKind::Timeout, .code = u"list-too-long"_s});
+                co_return fail(
+                    {.kind = ErrorKind::Timeout, .code = u"list-too-long"_s, .component = Component::Program});
             sawAll = sawAll && page->tellsAll();
         }
     }
     if (died.isEmpty() && !lists->unwatched.isEmpty())
-        co_return fail({.kind = ErrorKind::NotFound, .code = u"no-dead-letter-queue"_s});
+        co_return fail(
+            {.kind = ErrorKind::NotFound, .code = u"no-dead-letter-queue"_s, .component = Component::Program});
     if (died.isEmpty() && !sawAll)
         co_return fail({.kind = ErrorKind::Conflict, .code = u"not-seen"_s});
     co_return int(died.size());

@@ -291,7 +291,7 @@ void LetterLook::take(Pass &pass, const Result<LetterPage> &page)
     pass.someHidden = page->unseen.value_or(0) > 0;
     pass.atEnd = pass.reader->atEnd();
     if (!pass.atEnd && pass.limit.hasExpired())
-        pass.error = Error{.kind = ErrorKind::Timeout, .code = u"list-too-long"_s};
+        pass.error = Error{.kind = ErrorKind::Timeout, .code = u"list-too-long"_s, .component = Component::Program};
 }
 
 } // namespace dlo

@@ -44,8 +44,10 @@ QCoro::Task<Result<void>> eachRow(QPointer<Journal> journal, QString sql, QVaria
             take(query);
         if (!query.lastError().isValid())
             return {};
-        return fail(
-            {.kind = ErrorKind::Unavailable, .code = u"journal"_s, .serverText = query.lastError().databaseText()});
+        return fail({.kind = ErrorKind::Unavailable,
+                     .code = u"journal"_s,
+                     .serverText = query.lastError().databaseText(),
+                     .component = Component::Journal});
     });
     co_return co_await reading;
 }

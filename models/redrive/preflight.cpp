@@ -389,7 +389,8 @@ QCoro::Task<bool> Preflight::askJournal(Cases cases)
         if (!each.isOpen || !each.isKnown)
             continue;
         if (const QString &code = *next++; !code.isEmpty()) {
-            each.verdict = notBegun(each.verdict, {.kind = ErrorKind::Conflict, .code = code});
+            each.verdict
+                = notBegun(each.verdict, {.kind = ErrorKind::Conflict, .code = code, .component = Component::Journal});
             each.isOpen = false;
         }
     }

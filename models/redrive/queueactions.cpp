@@ -85,7 +85,7 @@ QCoro::Task<> QueueActions::resolvePurge(const JournalEntry &entry)
         if (!page)
             error = page.error();
         else if (limit.hasExpired())
-            error = Error{.kind = ErrorKind::Timeout, .code = u"list-too-long"_s};
+            error = Error{.kind = ErrorKind::Timeout, .code = u"list-too-long"_s, .component = Component::Program};
     }
     reader.reset();
     if (left == Left::Older)

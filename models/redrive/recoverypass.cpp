@@ -40,7 +40,7 @@ QCoro::Task<Result<RecoveryPass::Census>> takeCensus(QPointer<Broker> broker, QS
                 census.transactionIds.insert(letter.transactionId);
         }
         if (!reader->atEnd() && limit.hasExpired())
-            co_return fail({.kind = ErrorKind::Timeout, .code = u"list-too-long"_s});
+            co_return fail({.kind = ErrorKind::Timeout, .code = u"list-too-long"_s, .component = Component::Program});
     }
     co_return census;
 }

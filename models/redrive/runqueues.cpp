@@ -35,7 +35,10 @@ Result<void> scanRunQueues(const QSqlDatabase &db, qint64 run, RunQueuesScan &sc
     query.addBindValue(scan.after);
     query.addBindValue(rowsAtOnce);
     if (!query.exec())
-        return fail({.kind = ErrorKind::Unavailable, .code = u"run-queues"_s, .serverText = query.lastError().text()});
+        return fail({.kind = ErrorKind::Unavailable,
+                     .code = u"run-queues"_s,
+                     .serverText = query.lastError().text(),
+                     .component = Component::Journal});
     int rows = 0;
     for (; query.next(); ++rows) {
         const QString key = query.value(0).toString();

@@ -35,7 +35,7 @@ QString entryOf(const QString &id)
 
 Error rejected(const QString &code, const QString &text = {})
 {
-    return {.kind = ErrorKind::Rejected, .code = code, .serverText = text};
+    return {.kind = ErrorKind::Rejected, .code = code, .serverText = text, .component = Component::Program};
 }
 
 } // namespace
@@ -219,7 +219,7 @@ Result<void> DecryptionKeys::rename(const QString &id, const QString &name)
 {
     auto *key = find(id);
     if (!key)
-        return fail({.kind = ErrorKind::NotFound, .code = u"no-key"_s});
+        return fail({.kind = ErrorKind::NotFound, .code = u"no-key"_s, .component = Component::Keychain});
     if (const auto problem = problemOfName(name, id); !problem.isNull())
         return fail(rejected(problem));
     if (key->name == name.trimmed())

@@ -25,7 +25,7 @@ constexpr auto connectionsMember = "connections"_L1;
 
 Error storeError(ErrorKind kind, const QString &code, const QString &text)
 {
-    return {.kind = kind, .code = code, .serverText = text};
+    return {.kind = kind, .code = code, .serverText = text, .component = Component::Settings};
 }
 
 } // namespace

@@ -3,8 +3,6 @@
 
 #include "session/proxypasswords.h"
 
-#include "session/secretstore.h"
-
 #include <QPointer>
 
 using namespace Qt::StringLiterals;
@@ -49,9 +47,12 @@ void ProxyPasswords::get(const QString &profileId, Receiver receiver)
 void ProxyPasswords::deliver(const QString &profileId, const Result<Secret> &read)
 {
     // A keychain that is not running yet is asked again. One that the user refused to unlock is not.
-    if (!m_known.contains(profileId) && (read || read.error().code != "no-keychain"_L1))
+    if (!m_known.contains(profileId) && (read || !isNoKeychain(read.error())))
         m_known.insert(profileId, read.value_or(Secret()));
     const Secret password = m_known.value(profileId);
+    // Otherwise the proxy or the registry would be blamed for the missing password.
+    if (!read && read.error().kind != ErrorKind::NotFound && password.isEmpty())
+        Q_EMIT keychainFailed(SecretOperation::Read, read.error());
     for (const Receiver &receiver : m_waiting.take(profileId))
         receiver(password);
 }
@@ -60,16 +61,19 @@ void ProxyPasswords::set(const QString &profileId, const Secret &password)
 {
     m_known.insert(profileId, password);
     QCoro::connect(m_secrets.write(keychainEntry(profileId, m_service), password), this,
-                   [this, profileId](const Result<void> &written) {
+                   [this](const Result<void> &written) {
                        if (!written)
-                           Q_EMIT notSaved(profileId, written.error());
+                           Q_EMIT keychainFailed(SecretOperation::Save, written.error());
                    });
 }
 
 void ProxyPasswords::remove(const QString &profileId)
 {
     m_known.insert(profileId, Secret());
-    m_secrets.remove(keychainEntry(profileId, m_service)); // without a keychain there is nothing to remove
+    QCoro::connect(m_secrets.remove(keychainEntry(profileId, m_service)), this, [this](const Result<void> &removed) {
+        if (!removed && !isNoKeychain(removed.error())) // without a keychain there is nothing to remove
+            Q_EMIT keychainFailed(SecretOperation::Remove, removed.error());
+    });
 }
 
 } // namespace dlo

@@ -5,6 +5,7 @@
 
 #include "core/result.h"
 #include "session/connectionprofile.h"
+#include "session/secretstore.h"
 
 #include <QCoroTask>
 #include <QHash>
@@ -13,8 +14,6 @@
 #include <vector>
 
 namespace dlo {
-
-class SecretStore;
 
 //! The proxy passwords of the saved connections, or those of their Schema Registries. Each is read from the keychain
 //! when it is first needed.
@@ -44,7 +43,7 @@ public:
     void remove(const QString &profileId);
 
 Q_SIGNALS:
-    void notSaved(const QString &profileId, const dlo::Error &error);
+    void keychainFailed(dlo::SecretOperation operation, const dlo::Error &error);
 
 private:
     void deliver(const QString &profileId, const Result<Secret> &read);

@@ -25,7 +25,7 @@ constexpr std::chrono::seconds fixesLockWait{5};
 
 std::unexpected<Error> fixesError(ErrorKind kind, const QString &code, const QString &text = {})
 {
-    return fail({.kind = kind, .code = code, .serverText = text});
+    return fail({.kind = kind, .code = code, .serverText = text, .component = Component::Settings});
 }
 
 //! Reads all of a file or nothing: whatever it passed over would be lost at the next write.

@@ -46,8 +46,10 @@ Result<void> SchemaStore::detach(const QString &connection, const QString &queue
 {
     QFile file(fileOf(connection, queue));
     if (file.exists() && !file.remove())
-        return fail(
-            {.kind = ErrorKind::Unavailable, .code = u"schema-not-removed"_s, .serverText = file.errorString()});
+        return fail({.kind = ErrorKind::Unavailable,
+                     .code = u"schema-not-removed"_s,
+                     .serverText = file.errorString(),
+                     .component = Component::Settings});
     Q_EMIT changed(connection, queue);
     return {};
 }

@@ -29,13 +29,30 @@ QCoro::Task<Result<void>> runJob(QKeychain::Job *job)
     if (job->error() == QKeychain::NoError)
         co_return {};
     if (job->error() == QKeychain::EntryNotFound)
-        co_return fail({.kind = ErrorKind::NotFound, .code = u"no-secret"_s, .serverText = job->errorString()});
-    const bool denied = job->error() == QKeychain::AccessDenied || job->error() == QKeychain::AccessDeniedByUser;
-    const QString code = denied ? u"keychain-denied"_s : u"no-keychain"_s;
-    co_return fail({.kind = ErrorKind::Unavailable, .code = code, .serverText = job->errorString()});
+        co_return fail({.kind = ErrorKind::NotFound,
+                        .code = u"no-secret"_s,
+                        .serverText = job->errorString(),
+                        .component = Component::Keychain});
+    Error error = noKeychainError(job->errorString());
+    if (job->error() == QKeychain::AccessDenied || job->error() == QKeychain::AccessDeniedByUser)
+        error.code = u"keychain-denied"_s;
+    co_return fail(error);
 }
 
 } // namespace
+
+Error noKeychainError(const QString &reason)
+{
+    return {.kind = ErrorKind::Unavailable,
+            .code = u"no-keychain"_s,
+            .serverText = reason,
+            .component = Component::Keychain};
+}
+
+bool isNoKeychain(const Error &error)
+{
+    return error.code == "no-keychain"_L1;
+}
 
 QCoro::Task<Result<Secret>> KeychainSecretStore::read(QString profileId)
 {
@@ -62,7 +79,7 @@ QCoro::Task<Result<Secret>> MemorySecretStore::read(QString profileId)
 {
     const auto found = m_secrets.constFind(profileId);
     if (found == m_secrets.cend())
-        co_return fail({.kind = ErrorKind::NotFound, .code = u"no-secret"_s});
+        co_return fail({.kind = ErrorKind::NotFound, .code = u"no-secret"_s, .component = Component::Keychain});
     co_return *found;
 }
 

@@ -12,6 +12,18 @@
 
 namespace dlo {
 
+enum class SecretOperation : std::uint8_t
+{
+    Read,
+    Save,
+    Remove,
+};
+
+//! There is no keychain, or it does not respond. \a reason: the system's words.
+[[nodiscard]] Error noKeychainError(const QString &reason);
+//! False for a keychain that is locked or denied access.
+[[nodiscard]] bool isNoKeychain(const Error &error);
+
 //! Where passwords and tokens are kept: the OS keychain. Never a file. An interface, so that tests have one in memory.
 class SecretStore : public QObject
 {

@@ -47,7 +47,7 @@ Workspace::Workspace(ProfileStore &profiles, SecretStore &secrets, Journal &jour
 {
     connect(&profiles, &ProfileStore::changed, this, &Workspace::applyQueueOptions);
     for (const ProxyPasswords *passwords : {&m_proxyPasswords, &m_registryPasswords})
-        connect(passwords, &ProxyPasswords::notSaved, this, &Workspace::secretNotKept);
+        connect(passwords, &ProxyPasswords::keychainFailed, this, &Workspace::keychainFailed);
 }
 
 Workspace::~Workspace()
@@ -179,7 +179,7 @@ QCoro::Task<void> Workspace::keepSecret(QString profileId, Secret secret)
     const QPointer<Workspace> self(this);
     const auto kept = co_await m_secrets.write(profileId, std::move(secret));
     if (self && !kept)
-        Q_EMIT secretNotKept(profileId, kept.error());
+        Q_EMIT keychainFailed(SecretOperation::Save, kept.error());
 }
 
 Result<void> Workspace::close(const QString &profileId, Closing how)
@@ -247,7 +247,7 @@ QCoro::Task<Result<QString>> Workspace::keepJournalAside()
 Result<void> Workspace::refuseWhileBusy(const QString &profileId) const
 {
     if (isBusy(profileId))
-        return fail({.kind = ErrorKind::Conflict, .code = QStringLiteral("busy")});
+        return fail({.kind = ErrorKind::Conflict, .code = QStringLiteral("busy"), .component = Component::Program});
     return {};
 }
 
@@ -280,7 +280,10 @@ Result<void> Workspace::remove(const QString &profileId)
     if (auto removed = m_profiles.remove(profileId); !removed)
         return removed;
     closeNow(profileId);
-    m_secrets.remove(profileId); // nothing to report: without a keychain there is no secret in it
+    QCoro::connect(m_secrets.remove(profileId), this, [this](const Result<void> &removed) {
+        if (!removed && !isNoKeychain(removed.error())) // without a keychain there is nothing to remove
+            Q_EMIT keychainFailed(SecretOperation::Remove, removed.error());
+    });
     m_proxyPasswords.remove(profileId);
     m_registryPasswords.remove(profileId);
     return {};

@@ -13,7 +13,6 @@
 namespace dlo {
 
 class ProfileStore;
-class SecretStore;
 
 //! All connections of the window: profiles, their secrets, and the open sessions. GUI thread.
 class Workspace : public QObject
@@ -41,7 +40,7 @@ public:
     }
     //! Opens with the secret of the keychain; asks by secretNeeded() when there is none or no keychain.
     void open(const QString &profileId);
-    //! Opens with this credential; \a remember writes it into the keychain (reported by secretNotKept() when that
+    //! Opens with this credential; \a remember writes it into the keychain (reported by keychainFailed() when that
     //! fails).
     void open(const QString &profileId, const Credential &credential, bool remember);
     enum class Closing : std::uint8_t
@@ -80,7 +79,8 @@ Q_SIGNALS:
     //! The person is to be asked; \a reason is the keychain's answer when that is why (code "no-keychain"), or the
     //! broker's 401.
     void secretNeeded(const QString &profileId, const std::optional<dlo::Error> &reason);
-    void secretNotKept(const QString &profileId, const dlo::Error &error);
+    //! For the password of a connection, its proxy or its Schema Registry, unless secretNeeded() reports it.
+    void keychainFailed(dlo::SecretOperation operation, const dlo::Error &error);
     //! The account of a first connection could not be saved, see ProfileStore::bindAccount().
     void accountNotBound(const dlo::Error &error);
 

@@ -48,7 +48,8 @@ Error DatabaseFormat::error(const QString &text, StorageFault fault) const
 {
     return {.kind = ErrorKind::Unavailable,
             .code = QString(name) + faultSuffixes.at(size_t(fault)),
-            .serverText = text.left(Error::maxServerText)};
+            .serverText = text.left(Error::maxServerText),
+            .component = component};
 }
 
 Error DatabaseFormat::error(const QSqlError &error) const

@@ -41,6 +41,7 @@ enum class FileSystem : std::uint8_t
 struct DatabaseFormat
 {
     QLatin1StringView name = {}; //!< the start of its error codes
+    Component component = Component::Program; //!< of its errors
     int applicationId = 0;
     int version = 0;
     int oldestVersion = 0; //!< that can be migrated

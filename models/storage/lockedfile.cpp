@@ -118,7 +118,8 @@ std::unexpected<Error> LockedFile::failure(QLatin1StringView suffix, const QStri
 {
     return fail({.kind = ErrorKind::Unavailable,
                  .code = QString(m_name) + suffix,
-                 .serverText = text.left(Error::maxServerText)});
+                 .serverText = text.left(Error::maxServerText),
+                 .component = Component::Settings});
 }
 
 } // namespace dlo

@@ -24,7 +24,10 @@ constexpr auto entryName = "io.github.deadletteroffice.DeadLetterOffice.desktop"
 
 Error notSaved(const QString &why)
 {
-    return {.kind = ErrorKind::Unavailable, .code = u"autostart-not-saved"_s, .serverText = why};
+    return {.kind = ErrorKind::Unavailable,
+            .code = u"autostart-not-saved"_s,
+            .serverText = why,
+            .component = Component::Settings};
 }
 
 //! The Exec key has two layers: quotes, within which ", `, $ and \ are escaped; and above them the escapes of every
@@ -104,7 +107,10 @@ Result<void> Autostart::switchOn(const QString &program) const
 {
     const auto exec = execLine({program, u"--tray"_s});
     if (!canSwitchOn() || exec.isEmpty())
-        return fail({.kind = ErrorKind::Rejected, .code = u"autostart-program"_s, .serverText = program});
+        return fail({.kind = ErrorKind::Rejected,
+                     .code = u"autostart-program"_s,
+                     .serverText = program,
+                     .component = Component::Settings});
     const auto entry = u"[Desktop Entry]\n"
                        u"Type=Application\n"
                        u"Name=Dead Letter Office\n"

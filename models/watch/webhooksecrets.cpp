@@ -57,7 +57,8 @@ QCoro::Task<Result<void>> WebhookSecrets::put(AlertRule rule)
     if (!self || !id) {
         co_return fail({.kind = ErrorKind::Unavailable,
                         .code = u"webhook-not-saved"_s,
-                        .serverText = id ? QString() : id.error().serverText});
+                        .serverText = id ? QString() : id.error().serverText,
+                        .component = Component::Keychain});
     }
     rule.webhook.secretId = *id;
     rule.webhook.host = alertwebhook::urlOf(*unsaved).host();
@@ -82,7 +83,7 @@ QCoro::Task<Result<QString>> WebhookSecrets::store(WebhookTarget target)
         co_return fail(closedError());
     if (!read || read->reveal() != entry.reveal()) {
         co_await m_keychain.remove(id);
-        co_return fail(read.error_or(Error{.kind = ErrorKind::Malformed}));
+        co_return fail(read.error_or(Error{.kind = ErrorKind::Malformed, .component = Component::Keychain}));
     }
     m_targets.insert(id, target);
     co_return id;
@@ -98,7 +99,10 @@ QCoro::Task<std::optional<Error>> WebhookSecrets::syncRule(AlertRule rule)
             co_return std::nullopt;
         if (self && id)
             co_await m_keychain.remove(*id);
-        co_return Error{.kind = ErrorKind::Unavailable, .code = u"webhook-not-migrated"_s, .serverText = rule.name};
+        co_return Error{.kind = ErrorKind::Unavailable,
+                        .code = u"webhook-not-migrated"_s,
+                        .serverText = rule.name,
+                        .component = Component::Keychain};
     }
     if (target(webhook))
         co_return std::nullopt;
@@ -107,7 +111,10 @@ QCoro::Task<std::optional<Error>> WebhookSecrets::syncRule(AlertRule rule)
     if (!self || (!read && !webhook.enabled))
         co_return std::nullopt;
     if (!read) {
-        co_return Error{.kind = read.error().kind, .code = u"webhook-unreadable"_s, .serverText = rule.name};
+        co_return Error{.kind = read.error().kind,
+                        .code = u"webhook-unreadable"_s,
+                        .serverText = rule.name,
+                        .component = Component::Keychain};
     }
     m_targets.insert(webhook.secretId, *read);
     co_return std::nullopt;

@@ -95,8 +95,7 @@ QString what(const AlertRecord &alert)
         return alert.value > 1 ? Tr::tr("%1 new failure causes, including: %2").arg(number(alert.value), detail)
                                : Tr::tr("New failure cause: %1").arg(detail);
     case AlertKind::Unreachable: {
-        const auto text
-            = Tr::tr("Cannot reach or sign in to the broker for %1", "duration").arg(duration(alert.value / 60 * 60));
+        const auto text = Tr::tr("Cannot connect or sign in for %1", "duration").arg(duration(alert.value / 60 * 60));
         return detail.isEmpty() ? text : u"%1 (%2)"_s.arg(text, detail);
     }
     case AlertKind::DiedAgain:

@@ -13,6 +13,8 @@ dlo_add_library(NAME views_common ROOT ${PROJECT_SOURCE_DIR}
         checkbox.h
         colours.cpp
         colours.h
+        componentsentences.cpp
+        componentsentences.h
         decodersentences.cpp
         decodersentences.h
         fidelitysentences.cpp

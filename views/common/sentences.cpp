@@ -4,8 +4,8 @@
 #include "views/common/sentences.h"
 
 #include "masking/maskmarker.h"
-#include "journal/journal.h"
 #include "views/common/alertsentences.h"
+#include "views/common/componentsentences.h"
 #include "views/common/visibletext.h"
 #include "views/common/sentencescontext.h"
 
@@ -30,29 +30,25 @@ Message ofMalformed(const Error &error)
             Tr::tr("Check that the address points to a broker, not a website.")};
 }
 
-//! Those of ours, besides the broker's.
-Message ofConflict(const Error &error)
+//! Conflicts with another action or window of this program.
+std::optional<Message> ofOwnConflict(const Error &error)
 {
     if (error.code == "claimed"_L1)
-        return {Tr::tr("Another window is processing this message."), Tr::tr("Wait for it to finish, then refresh.")};
+        return Message{Tr::tr("Another window is processing this message."),
+                       Tr::tr("Wait for it to finish, then refresh.")};
     if (error.code == "busy"_L1)
-        return {Tr::tr("An action is in progress. Nothing was changed."),
-                Tr::tr("Wait for it to finish, then try again.")};
+        return Message{Tr::tr("An action is in progress. Nothing was changed."),
+                       Tr::tr("Wait for it to finish, then try again.")};
     if (error.code == "journal-in-use"_L1)
-        return {Tr::tr("The journal was not moved: another Dead Letter Office window or process is using it."),
-                Tr::tr("Close the other Dead Letter Office windows first.")};
+        return Message{Tr::tr("The journal was not moved: another Dead Letter Office window or process is using it."),
+                       Tr::tr("Close the other Dead Letter Office windows first.")};
     if (error.code == "journal-works"_L1)
-        return {Tr::tr("The journal is available again and was not moved.")};
-    return {Tr::tr("The broker rejected the request because it conflicts with the current state."),
-            Tr::tr("Refresh and review the current state.")};
+        return Message{Tr::tr("The journal is available again and was not moved.")};
+    return std::nullopt;
 }
 
 QString adviceWhileUnavailable(const Error &error)
 {
-    if (canBeKeptAside(error))
-        return Tr::tr("See the journal notice at the top of the window.");
-    if (isJournalTrouble(error.code))
-        return Tr::tr("Check the data folder's free space and permissions.");
     if (error.retryAfter)
         return Tr::tr("Try again in %1 s.").arg((error.retryAfter->count() + 999) / 1000);
     return Tr::tr("Try again shortly.");
@@ -78,6 +74,13 @@ Message ofKind(const Error &error)
         return ofProxy(error);
     if (error.code == "bad-proxy"_L1)
         return {Tr::tr("The proxy setting is invalid."), Tr::tr("Edit the connection and correct it under “Network”.")};
+    if (error.code == "tls-file"_L1)
+        return {Tr::tr("A certificate or key file could not be read."),
+                Tr::tr("Check this connection's TLS settings.")};
+    if (const auto conflict = error.kind == ErrorKind::Conflict ? ofOwnConflict(error) : std::nullopt)
+        return *conflict;
+    if (error.component != Component::Broker && error.kind != ErrorKind::Cancelled)
+        return ofComponent(error);
     switch (error.kind) {
     case ErrorKind::Network:
         return {Tr::tr("The broker could not be reached, or the connection was lost."),
@@ -85,9 +88,7 @@ Message ofKind(const Error &error)
     case ErrorKind::Timeout:
         return {Tr::tr("The request to the broker timed out."), Tr::tr("Refresh to see the current state.")};
     case ErrorKind::Tls:
-        return {error.code == "tls-file"_L1 ? Tr::tr("A certificate or key file could not be read.")
-                                            : Tr::tr("A TLS connection could not be established."),
-                Tr::tr("Check this connection's TLS settings.")};
+        return {Tr::tr("A TLS connection could not be established."), Tr::tr("Check this connection's TLS settings.")};
     case ErrorKind::Auth:
         return {Tr::tr("The broker rejected the credentials."),
                 Tr::tr("Re-enter the credentials. They may be incorrect or expired.")};
@@ -99,13 +100,12 @@ Message ofKind(const Error &error)
     case ErrorKind::RouteMissing:
         return {Tr::tr("The broker does not support this request.")};
     case ErrorKind::Conflict:
-        return ofConflict(error);
+        return {Tr::tr("The broker rejected the request because it conflicts with the current state."),
+                Tr::tr("Refresh and review the current state.")};
     case ErrorKind::RateLimited:
         return {Tr::tr("The broker is throttling requests."), adviceWhileUnavailable(error)};
     case ErrorKind::Unavailable:
-        return {isJournalTrouble(error.code) ? Tr::tr("The journal is unavailable, so nothing was sent.")
-                                             : Tr::tr("The broker is temporarily unable to handle the request."),
-                adviceWhileUnavailable(error)};
+        return {Tr::tr("The broker is temporarily unable to handle the request."), adviceWhileUnavailable(error)};
     case ErrorKind::Rejected:
         if (error.code == "too-many-redirects"_L1)
             return {Tr::tr("The request failed after too many redirects.")};

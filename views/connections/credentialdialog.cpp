@@ -8,7 +8,7 @@
 #include "views/common/checkbox.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/plainlabel.h"
-#include "views/common/sentences.h"
+#include "views/common/componentsentences.h"
 #include "views/common/visibletext.h"
 
 #include <QCheckBox>
@@ -20,11 +20,7 @@
 
 namespace dlo {
 
-namespace {
 using namespace Qt::StringLiterals;
-
-constexpr auto noKeychain = "no-keychain"_L1;
-} // namespace
 
 CredentialDialog::CredentialDialog(const ConnectionProfile &profile, const std::optional<Error> &reason,
                                    QWidget *parent)
@@ -50,7 +46,7 @@ CredentialDialog::CredentialDialog(const ConnectionProfile &profile, const std::
     m_remember->setObjectName(u"credentialRemember"_s);
     m_problem->setObjectName(u"credentialProblem"_s);
     m_problem->hide();
-    const bool keychain = !reason || reason->code != noKeychain;
+    const bool keychain = !reason || !isNoKeychain(*reason);
     m_remember->setEnabled(keychain);
     if (!keychain)
         m_remember->setToolTip(tr("No keychain is available"));
@@ -86,7 +82,7 @@ QString CredentialDialog::why(const std::optional<Error> &reason) const
 {
     if (!reason || reason->kind == ErrorKind::NotFound)
         return tr("No credentials are saved for “%1”. Enter them to connect.").arg(visible(m_profile.name));
-    if (reason->code == noKeychain) {
+    if (isNoKeychain(*reason)) {
         QString text = tr("No keychain is available, so “%1” asks for credentials each time you connect. They are kept "
                           "in memory only, never in a file.")
                            .arg(visible(m_profile.name));
@@ -94,7 +90,7 @@ QString CredentialDialog::why(const std::optional<Error> &reason) const
             text += u"\n\n"_s + tr("System error: %1").arg(visible(reason->serverText.simplified()));
         return text;
     }
-    if (reason->kind == ErrorKind::Auth) {
+    if (reason->kind == ErrorKind::Auth && sentences::isBrokerFailure(*reason)) {
         QString text = tr("“%1” rejected the credentials, or they have expired.").arg(visible(m_profile.name));
         if (!reason->serverText.isEmpty())
             text += u"\n\n"_s + tr("Broker response: %1").arg(visible(reason->serverText.simplified()));

@@ -57,7 +57,10 @@ Result<void> save(QWidget &widget, const QString &file)
     QSaveFile out(file);
     if (!picture.isEmpty() && out.open(QIODevice::WriteOnly) && out.write(picture) == picture.size() && out.commit())
         return {};
-    return fail({.kind = ErrorKind::Unavailable, .code = u"picture-not-written"_s, .serverText = out.errorString()});
+    return fail({.kind = ErrorKind::Unavailable,
+                 .code = u"picture-not-written"_s,
+                 .serverText = out.errorString(),
+                 .component = Component::File});
 }
 
 } // namespace dlo::picturefile

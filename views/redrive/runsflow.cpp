@@ -91,7 +91,7 @@ QCoro::Task<void> RunsFlow::take(RunRecord run)
     if (!rest)
         say(rest.error());
     else if (rest->plan.letters.empty()) // it died between its last letter and its own line
-        say({.kind = ErrorKind::Conflict, .code = u"settled"_s});
+        say({.kind = ErrorKind::Conflict, .code = u"settled"_s, .component = Component::Journal});
     else if (!m_session || m_session->broker() != run.broker)
         co_await m_journal.leaveRun(run.id);
     else

@@ -77,7 +77,7 @@ sentences::Message obstacle(CheckState check)
     case CheckState::Forbidden:
         return {Tr::tr("no permission to check"), Tr::tr("The broker refuses to list the dead letters.")};
     case CheckState::Failed:
-        return {Tr::tr("last check failed"), Tr::tr("The broker returned an error. The check is retried later.")};
+        return {Tr::tr("last check failed"), Tr::tr("The DLQ could not be read. The check is retried later.")};
     case CheckState::Incomplete:
         return {Tr::tr("check incomplete"), Tr::tr("Some recent dead letters were unreadable or too deep in the DLQ.")};
     case CheckState::Untraceable:

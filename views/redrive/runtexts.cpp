@@ -3,6 +3,7 @@
 
 #include "views/redrive/runtexts.h"
 
+#include "views/common/componentsentences.h"
 #include "views/redrive/plantexts.h"
 #include "core/displaytime.h"
 #include "views/redrive/runcontext.h"
@@ -315,6 +316,11 @@ sentences::Message halt(const RedriveRunner &run)
     const auto resume = Tr::tr("Then choose Resume.");
     if (code == HaltReason::None)
         return {};
+    if (const auto &error = run.haltError();
+        error && isConnectionTrouble(code) && !sentences::isBrokerFailure(*error)) {
+        const auto why = sentences::ofError(*error);
+        return {Tr::tr("Paused. %1").arg(why.what), (why.next + u' ' + resume).trimmed()};
+    }
     if (code == HaltReason::Auth)
         return {Tr::tr("Paused: the broker requires you to log in again."), Tr::tr("Log in. %1").arg(resume)};
     if (code == HaltReason::NotConnected)

@@ -62,8 +62,6 @@ ConnectionController::ConnectionController(Workspace &workspace, WindowActions &
             session->writeLock().lock();
     });
     connect(&workspace, &Workspace::secretNeeded, this, &ConnectionController::noteSecretNeeded);
-    connect(&workspace, &Workspace::secretNotKept, this,
-            [this](const QString &, const Error &error) { Q_EMIT failed(error); });
     connect(&workspace, &Workspace::accountNotBound, this, &ConnectionController::failed);
     connect(&workspace, &Workspace::currentChanged, this, &ConnectionController::reflect);
     // Later, when the window shows it.

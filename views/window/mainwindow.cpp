@@ -8,6 +8,7 @@
 #include "session/schemastore.h"
 #include "session/workspace.h"
 #include "views/alerts/alertspane.h"
+#include "views/common/componentsentences.h"
 #include "views/common/visibletext.h"
 #include "views/connections/connectionband.h"
 #include "views/connections/connectiontreepane.h"
@@ -164,6 +165,9 @@ void MainWindow::addConnectionPanes()
         m_letters->focusList();
     });
     connect(m_controller, &ConnectionController::failed, m_notice, &WindowNotice::showError);
+    connect(&m_workspace, &Workspace::keychainFailed, m_notice, [this](SecretOperation operation, const Error &error) {
+        m_notice->showOutcome(Banner::Kind::Warning, sentences::ofPassword(operation, error));
+    });
     connect(m_controller, &ConnectionController::attempted, m_notice, &WindowNotice::forgetError);
 }
 

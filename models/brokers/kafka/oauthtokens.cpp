@@ -25,6 +25,7 @@ Error oidcRefusal(const HttpResponse &response, const QString &reason)
                                                   : ErrorKind::Auth;
     Error error = transportError(kind, errors::tokenFailed, u"HTTP %1 %2"_s.arg(response.status).arg(reason).trimmed());
     error.httpStatus = response.status;
+    error.component = Component::IdentityProvider;
     return error;
 }
 
@@ -140,8 +141,9 @@ QCoro::Task<Result<OAuthToken>> OAuthTokens::requestOidc()
         const Error &error = response.error();
         if (error.kind == ErrorKind::Cancelled)
             co_return fail(closedError());
-        co_return fail(transportError(error.kind, errors::tokenFailed,
-                                      error.serverText.isEmpty() ? error.code : error.serverText));
+        const QString reason = error.serverText.isEmpty() ? error.code : error.serverText;
+        co_return fail(
+            attributedTo(Component::IdentityProvider, transportError(error.kind, errors::tokenFailed, reason)));
     }
     const auto json = jsonread::JsonAnswer::read(response->body);
     if (!json || !json->root().isObject())

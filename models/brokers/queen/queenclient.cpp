@@ -48,7 +48,7 @@ HttpRequest changeRequest(const QByteArray &verb, const QUrl &url, QByteArray bo
 
 Error rejected(const QString &code, const QString &words = {})
 {
-    return {.kind = ErrorKind::Rejected, .code = code, .serverText = words};
+    return {.kind = ErrorKind::Rejected, .code = code, .serverText = words, .component = Component::Program};
 }
 
 //! The payload was left out of a plan or the journal, and the broker's row should still have it.
@@ -281,7 +281,7 @@ QCoro::Task<Result<ReplayReceipt>> QueenClient::replay(DeadLetter letter, std::o
         auto receipt = readReplay(response, letter);
         // The journal and plans of release 0.1.0 do not have DeadLetter::bodyNotKept.
         if (!receipt && response.status == 409 && saysBodyNotKept(letter.error))
-            return fail(rejected(u"body-not-kept"_s, receipt.error().serverText));
+            return fail(attributedTo(Component::Broker, rejected(u"body-not-kept"_s, receipt.error().serverText)));
         return receipt;
     };
     co_return co_await m_link.change(to ? Ability::ReplayElsewhere : Ability::Replay, std::move(*request), readReceipt);

@@ -90,7 +90,7 @@ QCoro::Task<Result<AwsKeys>> AwsCredentials::keys()
     }
     co_await *ended;
     if (!renewal->result)
-        co_return fail(renewal->result.error());
+        co_return fail(attributedTo(Component::AwsSignIn, renewal->result.error()));
     co_return AwsKeys(renewal->result->keys);
 }
 
@@ -109,7 +109,8 @@ HttpRequest AwsCredentials::stsRequest(const QUrl &url, const QByteArray &body, 
                         .body = body,
                         .timeout = stsTimeout,
                         .maxBody = longestCredentials,
-                        .secretAnswer = true};
+                        .secretAnswer = true,
+                        .component = Component::AwsSignIn};
     if (url.path().isEmpty())
         request.url.setPath(u"/"_s);
     SignedParts parts{
@@ -222,6 +223,7 @@ QCoro::Task<Result<HttpResponse>> AwsCredentials::send(HttpRequest request)
 {
     if (!m_http)
         co_return fail(closedError());
+    request.component = Component::AwsSignIn;
     auto response = co_await m_http->send(std::move(request));
     if (!response)
         response.error().mayHaveHappened = false; // no queue was touched

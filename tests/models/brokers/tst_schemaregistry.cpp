@@ -183,6 +183,23 @@ private Q_SLOTS:
         QCOMPARE(server.requests().size(), 2U);
     }
 
+    void failuresAreTheRegistrys()
+    {
+        RawServer server;
+        respondOnce(server, "", "503 Service Unavailable");
+        respondOnce(server, "<html>");
+        server.then(
+            {RawStep::read(), RawStep::write("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\n{"), RawStep::close()});
+        const SchemaRegistry registry({.url = server.url()});
+        std::optional<Error> logged;
+        connect(&registry, &SchemaRegistry::exchanged, this,
+                [&](const HttpExchange &exchange) { logged = exchange.error; });
+        for (const quint32 id : {1U, 2U, 3U})
+            QCOMPARE(lookUpSchema(registry, id).error().component, Component::SchemaRegistry);
+        QVERIFY(logged);
+        QCOMPARE(logged->component, Component::SchemaRegistry);
+    }
+
     void closingWakesWaitingWorkers()
     {
         RawServer server;

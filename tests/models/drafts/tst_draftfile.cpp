@@ -222,6 +222,7 @@ private Q_SLOTS:
             const auto refused = file.save(sampleDraft(2, u"typed"_s));
             QCOMPARE(refused.error().kind, ErrorKind::Unavailable);
             QCOMPARE(refused.error().code, u"drafts"_s);
+            QCOMPARE(refused.error().component, Component::Drafts);
             QVERIFY(query.exec(u"ROLLBACK"_s));
         }
         QSqlDatabase::removeDatabase(u"locker"_s);

@@ -42,6 +42,7 @@ void SecretStoreTest::keychainWithoutThisSecret()
     QVERIFY(!read);
     if (read.error().kind != ErrorKind::NotFound) {
         QCOMPARE(read.error().kind, ErrorKind::Unavailable);
+        QCOMPARE(read.error().component, Component::Keychain);
         QVERIFY(read.error().code == "no-keychain"_L1 || read.error().code == "keychain-denied"_L1);
         QVERIFY(!read.error().serverText.isEmpty());
     }

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "models/watch/lockablekeychain.h"
 #include "session/workspace.h"
 
 #include "session/profilestore.h"
@@ -28,10 +29,7 @@ public:
     QCoro::Task<Result<void>> remove(QString) override { co_return fail(error()); }
 
 private:
-    static Error error()
-    {
-        return {.kind = ErrorKind::Unavailable, .code = u"no-keychain"_s, .serverText = u"no D-Bus"_s};
-    }
+    static Error error() { return noKeychainError(u"no D-Bus"_s); }
 };
 
 } // namespace
@@ -48,6 +46,7 @@ private Q_SLOTS:
     void asksWhenThereIsNoSecret();
     void asksAndSaysWhyWithoutKeychain();
     void remembers();
+    void reportsALockedKeychain();
     void doesNotRememberUnasked();
     void saysWhenNotKept();
     void asksAgainAfter401();
@@ -161,7 +160,7 @@ void WorkspaceTest::asksAndSaysWhyWithoutKeychain()
 void WorkspaceTest::remembers()
 {
     put(u"1"_s);
-    QSignalSpy notKept(m_workspace.get(), &Workspace::secretNotKept);
+    QSignalSpy notKept(m_workspace.get(), &Workspace::keychainFailed);
     m_workspace->open(u"1"_s, {CredentialKind::Token, {}, Secret("token")}, true);
     QVERIFY(m_workspace->session(u"1"_s));
     QCOMPARE(await(m_secrets.read(u"1"_s))->reveal(), QByteArrayView("token"));
@@ -180,10 +179,27 @@ void WorkspaceTest::saysWhenNotKept()
 {
     put(u"1"_s);
     makeWorkspace(m_noSecrets);
-    QSignalSpy notKept(m_workspace.get(), &Workspace::secretNotKept);
+    QSignalSpy notKept(m_workspace.get(), &Workspace::keychainFailed);
     m_workspace->open(u"1"_s, {CredentialKind::Token, {}, Secret("token")}, true);
     QTRY_COMPARE(notKept.count(), 1);
     QVERIFY(m_workspace->session(u"1"_s)); // opened all the same
+}
+
+void WorkspaceTest::reportsALockedKeychain()
+{
+    put(u"1"_s);
+    test::LockableKeychain keychain;
+    keychain.isLocked = true;
+    makeWorkspace(keychain);
+    const auto close = qScopeGuard([this] { m_workspace.reset(); });
+    QList<SecretOperation> failed;
+    connect(m_workspace.get(), &Workspace::keychainFailed, this,
+            [&](SecretOperation operation) { failed << operation; });
+    m_workspace->proxyPasswords().get(u"1"_s, [](const Secret &) { });
+    m_workspace->registryPasswords().set(u"1"_s, Secret("password"));
+    QVERIFY(m_workspace->remove(u"1"_s));
+    using enum SecretOperation;
+    QTRY_COMPARE(failed, (QList{Read, Save, Remove, Remove, Remove}));
 }
 
 void WorkspaceTest::asksAgainAfter401()

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "views/common/sentences.h"
+#include "views/common/componentsentences.h"
 #include "views/common/fidelitysentences.h"
 #include "views/common/preflightsentences.h"
 
@@ -38,6 +39,80 @@ private Q_SLOTS:
             QVERIFY(!message.what.isEmpty());
             QVERIFY2(!seen.contains(message.what), qPrintable(message.what));
             seen.insert(message.what);
+        }
+    }
+
+    void everyErrorNamesItsComponent_data()
+    {
+        QTest::addColumn<Component>("component");
+        const auto row = [](const char *name, Component component) { QTest::newRow(name) << component; };
+        row("Dead Letter Office", Component::Program);
+        row("keychain", Component::Keychain);
+        row("journal", Component::Journal);
+        row("drafts", Component::Drafts);
+        row("depth history", Component::DepthHistory);
+        row("settings file", Component::Settings);
+        row("The file", Component::File);
+        row("practice broker", Component::PracticeBroker);
+        row("Schema Registry", Component::SchemaRegistry);
+        row("AWS sign-in", Component::AwsSignIn);
+        row("identity provider", Component::IdentityProvider);
+    }
+
+    void everyErrorNamesItsComponent()
+    {
+        QFETCH(const Component, component);
+        const QString name = QString::fromLatin1(QTest::currentDataTag());
+        for (int kind = 0; kind < int(ErrorKind::Cancelled); ++kind) {
+            const Error error{.kind = ErrorKind(kind), .serverText = u"cause %1"_s, .component = component};
+            const auto message = sentences::ofError(error);
+            QVERIFY2(message.what.contains(name) && message.what.contains(u"cause %1"_s), qPrintable(message.what));
+            QVERIFY2(!message.next.isEmpty(), qPrintable(message.what));
+            QVERIFY2(!QString(message.what + message.next).remove(name).contains(u"broker"_s),
+                     qPrintable(message.what));
+            QVERIFY(!sentences::isBrokerFailure(error));
+        }
+    }
+
+    void aProxyIsNamedOnTheWayToAnyComponent()
+    {
+        for (const auto component : {Component::Broker, Component::SchemaRegistry, Component::AwsSignIn}) {
+            const Error error{.kind = ErrorKind::Network, .code = u"proxy-refused"_s, .component = component};
+            QVERIFY(sentences::ofError(error).what.startsWith(u"The proxy"_s));
+            QVERIFY(!sentences::isBrokerFailure(error));
+        }
+    }
+
+    void aKeychainFailureSaysWhatBecameOfThePassword()
+    {
+        const Error missing = noKeychainError(u"dbus-launch"_s);
+        Error locked = missing;
+        locked.code = u"keychain-denied"_s;
+        QCOMPARE(sentences::ofPassword(SecretOperation::Save, missing).what,
+                 u"The password was not saved: no keychain is available."_s);
+        QSet<QString> seen;
+        for (const auto operation : {SecretOperation::Read, SecretOperation::Save, SecretOperation::Remove}) {
+            for (const Error &error : {missing, locked}) {
+                const auto message = sentences::ofPassword(operation, error);
+                QVERIFY(message.what.contains(u"keychain"_s) && !message.next.isEmpty());
+                seen.insert(message.what);
+            }
+        }
+        QCOMPARE(seen.size(), 6);
+    }
+
+    void aRefusalHasItsOwnPositionOrNone()
+    {
+        for (const QString &code : {u"invalid-utf8"_s, u"lone-surrogate"_s, u"nul-character"_s, u"number-overflow"_s,
+                                    u"character-not-allowed"_s, u"too-deep"_s}) {
+            Verdict verdict{.outcome = Outcome::Refused, .code = VerdictCode::BrokerRule, .detail = code};
+            const LetterRefusal refusal{verdict.code, code};
+            PreflightReport report;
+            QVERIFY2(!sentences::ofVerdict(verdict).what.contains(u"byte"_s), qPrintable(code));
+            QVERIFY2(!sentences::ofRefusal(refusal, report).contains(u"byte"_s), qPrintable(code));
+            verdict.offset = report.offsets[refusal] = 17;
+            QVERIFY2(sentences::ofVerdict(verdict).what.contains(u"byte 17"_s), qPrintable(code));
+            QVERIFY2(sentences::ofRefusal(refusal, report).contains(u"byte 17"_s), qPrintable(code));
         }
     }
 
@@ -129,7 +204,10 @@ private Q_SLOTS:
         QSet<QString> seen;
         for (const char *code :
              {"journal", "journal-corrupt", "journal-foreign", "journal-newer", "journal-older", "journal-gone"}) {
-            const Error error{.kind = ErrorKind::Unavailable, .code = QString::fromLatin1(code), .serverText = u"%2"_s};
+            const Error error{.kind = ErrorKind::Unavailable,
+                              .code = QString::fromLatin1(code),
+                              .serverText = u"%2"_s,
+                              .component = Component::Journal};
             const auto message = sentences::ofJournal(error, u"/data/%1.sqlite"_s);
             QVERIFY2(message.what.contains(u"/data/%1.sqlite"_s), code);
             QVERIFY2(message.what.contains(u"can be read, but not sent"_s), code);
@@ -137,7 +215,7 @@ private Q_SLOTS:
             seen.insert(message.what);
             QCOMPARE(sentences::canBeKeptAside(error), error.code != u"journal"_s);
             QCOMPARE(message.next.contains(u"start a new journal"_s), error.code != u"journal"_s);
-            QVERIFY2(sentences::ofError(error).what.contains(u"nothing was sent"_s), code);
+            QVERIFY2(sentences::ofError(error).what.startsWith(u"The journal is unavailable."_s), code);
         }
         // Refusals of ours are not the broker's.
         for (const auto &code : {u"busy"_s, u"journal-in-use"_s, u"journal-works"_s})

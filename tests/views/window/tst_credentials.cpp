@@ -165,9 +165,11 @@ private Q_SLOTS:
 
     void theWindowsNoticeGoesWithTheNextAttempt()
     {
-        Q_EMIT m_fixture->workspace.secretNotKept(m_first, {.kind = ErrorKind::Unavailable, .code = u"keychain"_s});
+        Q_EMIT m_fixture->workspace.keychainFailed(SecretOperation::Save, noKeychainError({}));
         auto *notice = m_fixture->find<QWidget>("windowNotice");
         QTRY_VERIFY(notice->isVisible());
+        QVERIFY(notice->accessibleName().startsWith(u"The password was not saved: no keychain is available."_s));
+        QVERIFY(!notice->accessibleName().contains(u"broker"_s));
         Q_EMIT m_fixture->window->findChild<ConnectionTreePane *>()->connectRequested(m_second);
         QTRY_VERIFY(!notice->isVisible());
     }

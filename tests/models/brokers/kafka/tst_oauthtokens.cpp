@@ -85,6 +85,7 @@ private Q_SLOTS:
         const auto refused = await(transport->cluster());
         QVERIFY(!refused);
         QCOMPARE(refused.error().kind, ErrorKind::Auth);
+        QCOMPARE(refused.error().component, Component::IdentityProvider);
         QCOMPARE(refused.error().serverText, u"HTTP 401 invalid_client not [secret]"_s);
         QCOMPARE(transportOutcome(transport->produce(u"t"_s, {})), errors::tokenFailed);
     }

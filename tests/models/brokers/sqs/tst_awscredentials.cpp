@@ -256,6 +256,7 @@ void TestAwsCredentials::refusals()
     QVERIFY(!keys.has_value());
     QCOMPARE(keys.error().kind, ErrorKind::Auth);
     QCOMPARE(keys.error().code, code);
+    QCOMPARE(keys.error().component, Component::AwsSignIn);
     QVERIFY(!keys.error().mayHaveHappened);
     QVERIFY(!keys.error().serverText.contains(u"hush"_s) && !keys.error().serverText.contains(u"SECRET"_s));
 }
@@ -374,6 +375,7 @@ void TestAwsCredentials::roleRefusals()
     QVERIFY(!keys.has_value());
     QCOMPARE(keys.error().kind, kind);
     QCOMPARE(keys.error().code, code);
+    QCOMPARE(keys.error().component, Component::AwsSignIn);
     QVERIFY(!keys.error().mayHaveHappened);
 }
 
