@@ -81,6 +81,9 @@ void PlainLabel::fit()
     const auto shown = fontMetrics().elidedText(line, Qt::ElideRight, contentsRect().width());
     if (shown != text())
         QLabel::setText(shown);
+    // Without a name, screen readers get the text that is shown.
+    if (const QString name = shown == line ? QString() : line; name != accessibleName())
+        setAccessibleName(name);
     setToolTip(shown == m_text ? QString() : escapedToolTip(m_text)); // with our own isolates, if there are any
 }
 

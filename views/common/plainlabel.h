@@ -8,7 +8,8 @@
 namespace dlo {
 
 /*! A label for text from outside: always plain text, never markup, selectable by mouse and keyboard. Wraps, or keeps to
-   one line and elides (the whole text is then in an escaped tooltip). At most maxShown characters are laid out. */
+   one line and elides (the whole text is then in an escaped tooltip). At most maxShown characters are laid out.
+   Its accessible name is its whole text, so give it a caption with setAccessibleDescription(). */
 class PlainLabel : public QLabel
 {
     Q_OBJECT

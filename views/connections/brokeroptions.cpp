@@ -50,7 +50,11 @@ BrokerOptions::BrokerOptions(const BrokerDescriptor &broker, QFormLayout *genera
     for (const BrokerOption &option : broker.options()) {
         QWidget *field = addRow(option);
         field->setObjectName(broker.id() + u'.' + option.key);
-        field->setAccessibleName(QString(option.label).remove(u'&').remove(u':'));
+        const QString caption = QString(option.label).remove(u'&').remove(u':');
+        if (option.type == OptionType::Account)
+            field->setAccessibleDescription(caption);
+        else if (option.type != OptionType::Note)
+            field->setAccessibleName(caption);
         field->setToolTip(option.help);
         m_rows.push_back({option, field});
     }

@@ -67,10 +67,10 @@ ConnectionBand::ConnectionBand(QAction *unlock, QAction *lock, QAction *refresh,
     setAutoFillBackground(true);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     m_text->setObjectName(u"bandText"_s);
-    m_text->setAccessibleName(tr("Connection"));
+    m_text->setAccessibleDescription(tr("Connection"));
     m_readAt->setTextFormat(Qt::PlainText);
     m_readAt->setObjectName(u"bandReadAt"_s);
-    m_readAt->setAccessibleName(tr("Last updated"));
+    m_readAt->setAccessibleDescription(tr("Last updated"));
     m_environment->setObjectName(u"bandEnvironment"_s);
     m_status->setObjectName(u"bandStatus"_s);
     for (QLabel *label : {m_environment, m_status}) {
@@ -194,6 +194,7 @@ void ConnectionBand::reflect()
     const bool wasOffline = !m_environment->isHidden();
     m_environment->setText(offline ? sentences::environment(m_session->profile().environment).toUpper() : QString());
     m_environment->setVisible(offline);
+    setAccessibleName(offline ? QString(m_environment->text() + u" · "_s + m_text->fullText()) : m_text->fullText());
     reflectStatus();
     reflectColours();
     if (offline != wasOffline && !m_status->isHidden()) {

@@ -108,7 +108,7 @@ ConnectionDialog::ConnectionDialog(Workspace &workspace, const ConnectionProfile
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(profile.id.isEmpty() ? tr("New connection") : tr("Edit connection"));
     m_result->setObjectName(u"connectionTestResult"_s);
-    m_result->setAccessibleName(tr("Test result"));
+    m_result->setAccessibleDescription(tr("Test result"));
     m_result->setTextInteractionFlags(Qt::TextSelectableByMouse); // it may contain a command
     m_problem->setObjectName(u"connectionProblem"_s);
     m_banner->setObjectName(u"connectionBanner"_s);

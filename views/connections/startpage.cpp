@@ -133,6 +133,7 @@ void StartPage::listConnections()
         button->setIcon(lineIcon(u"connect"_s));
         button->setAutoDefault(true);
         button->setAccessibleName(tr("Connect to %1").arg(visible(profile.name)));
+        button->setAccessibleDescription(button->description());
         connect(button, &QAbstractButton::clicked, this, [this, id = profile.id] { Q_EMIT connectRequested(id); });
         m_list->addWidget(button);
     }

@@ -18,7 +18,7 @@ BrushBar::BrushBar(QWidget *parent)
 {
     setObjectName(u"depthBrush"_s);
     m_range->setObjectName(u"depthBrushRange"_s);
-    m_range->setAccessibleName(tr("Selected time range"));
+    m_range->setAccessibleDescription(tr("Selected time range"));
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(8, 2, 8, 2);
     row->addWidget(m_range, 1);

@@ -85,7 +85,7 @@ void DepthPane::build()
                                         "pan. Plus and Minus zoom. End returns to the current time."));
     m_view->setMinimumHeight(100);
     m_readout->setObjectName(u"depthReadout"_s);
-    m_readout->setAccessibleName(tr("DLQ depth at the cursor"));
+    m_readout->setAccessibleDescription(tr("DLQ depth at the cursor"));
     m_readout->setContentsMargins(8, 0, 8, 2);
     m_polling->setObjectName(u"depthPolling"_s);
     m_polling->setContentsMargins(8, 0, 8, 2);

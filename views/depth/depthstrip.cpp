@@ -27,7 +27,6 @@ DepthStrip::DepthStrip(QWidget *parent)
 {
     setObjectName(u"depthStrip"_s);
     setText(tr("DLQ depth"));
-    setAccessibleName(text());
     setCheckable(true);
     setFocusPolicy(Qt::TabFocus);
     setAttribute(Qt::WA_Hover);
@@ -56,8 +55,8 @@ void DepthStrip::describe()
             tr("%1: %2", "a queue and its depth").arg(m_summary.scope, m_summary.depth ? value() : tr("no data")));
     if (!m_summary.trend.isEmpty())
         facts.append(m_summary.trend.first());
-    if (const QString description = facts.join(u" · "_s); description != accessibleDescription())
-        setAccessibleDescription(description);
+    if (const QString name = (QStringList{text()} + facts).join(u" · "_s); name != accessibleName())
+        setAccessibleName(name);
     facts.append(isExpanded() ? tr("Last 24 hours. Click to hide the chart.")
                               : tr("Last 24 hours. Click to show the chart."));
     setToolTip(PlainLabel::literalToolTip(facts.join(u" · "_s)));

@@ -215,7 +215,7 @@ void OverviewWindow::layOutHeadline(const QRect &place)
     m_texts.append(WallText::fitted(
         {now + u' ' + DisplayTime::zoneName(), now}, font(),
         mirrored(QRect(inner.right() + 1 - clockWidth, inner.top(), clockWidth, inner.height())), pixels, text, end));
-    setAccessibleDescription(headline.words.first());
+    setAccessibleName(tr("Overview") + u" · "_s + headline.words.first());
     if (m_model.connections().empty()) {
         const QRect middle(0, height() * 2 / 5, width(), height() / 6);
         m_texts.append(WallText::fitted(

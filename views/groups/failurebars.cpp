@@ -109,7 +109,7 @@ QString FailureBars::reading() const
 
 void FailureBars::read()
 {
-    setAccessibleDescription(reading());
+    setAccessibleName((tr("Failures over time") + u' ' + reading()).trimmed());
     Q_EMIT readingChanged();
 }
 

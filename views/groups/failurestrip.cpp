@@ -39,7 +39,7 @@ FailureStrip::FailureStrip(QSettings &settings, QWidget *parent)
     m_toggle->setAutoRaise(true);
     m_toggle->setFocusPolicy(Qt::TabFocus);
     m_reading->setObjectName(u"failureReading"_s);
-    m_reading->setAccessibleName(tr("Failures at the cursor"));
+    m_reading->setAccessibleDescription(tr("Failures at the cursor"));
     m_reading->setAlignment(Qt::AlignVCenter | Qt::AlignRight);
     auto *above = new QHBoxLayout;
     above->setContentsMargins(4, 0, 8, 0);

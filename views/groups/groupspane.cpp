@@ -142,7 +142,7 @@ void GroupsPane::build()
     m_empty->setAttribute(Qt::WA_TransparentForMouseEvents);
     (new QVBoxLayout(m_table->viewport()))->addWidget(m_empty);
     m_amount->setObjectName(u"groupsAmount"_s);
-    m_amount->setAccessibleName(tr("Summary of failure causes"));
+    m_amount->setAccessibleDescription(tr("Summary of failure causes"));
     m_amount->setContentsMargins(8, 2, 8, 2);
     auto *actions = new QToolButton(this);
     actions->setObjectName(u"groupsActions"_s);

@@ -86,7 +86,7 @@ void DetailsView::addRow(QGridLayout *grid, const QString &id, const QString &ti
     name->setAlignment(Qt::AlignLeading | Qt::AlignVCenter);
     auto *value = new PlainLabel(PlainLabel::Fit::Wrap);
     value->setObjectName("details_"_L1 + id);
-    value->setAccessibleName(title);
+    value->setAccessibleDescription(title);
     value->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     auto *copy = new QToolButton;
     copy->setObjectName("detailsCopy_"_L1 + id);
@@ -131,7 +131,7 @@ void DetailsView::setNumbersPartitions(bool numbers)
     const auto retitle = [this](const QString &id, const QString &title) {
         const auto row = std::ranges::find(m_rows, id, &Row::id);
         qobject_cast<QLabel *>(row->name)->setText(title);
-        row->value->setAccessibleName(title);
+        row->value->setAccessibleDescription(title);
         row->copy->setAccessibleName(tr("Copy: %1").arg(title));
         row->copy->setToolTip(row->copy->accessibleName());
     };

@@ -244,7 +244,7 @@ void HistoryView::addFact(QVBoxLayout *column, int number, const Fact &fact)
     heading->setPalette(muted);
     auto *text = new PlainLabel(fact.text, PlainLabel::Fit::Wrap);
     text->setObjectName(u"historyWhat%1"_s.arg(number));
-    text->setAccessibleName(fact.heading);
+    text->setAccessibleDescription(fact.heading);
     column->addWidget(heading);
     column->addWidget(text);
     auto *links = new QHBoxLayout;

@@ -149,7 +149,7 @@ LettersPane::LettersPane(QSettings &settings, QWidget *parent)
 void LettersPane::build()
 {
     m_scope->setObjectName(u"lettersScope"_s);
-    m_scope->setAccessibleName(tr("Message list scope"));
+    m_scope->setAccessibleDescription(tr("Message list scope"));
     QFont bold = m_scope->font();
     bold.setBold(true);
     m_scope->setFont(bold);
@@ -165,7 +165,7 @@ void LettersPane::build()
     m_clear->setAccessibleName(tr("Clear filter"));
     m_clear->hide();
     m_summary->setObjectName(u"lettersSummary"_s);
-    m_summary->setAccessibleName(tr("Message list summary"));
+    m_summary->setAccessibleDescription(tr("Message list summary"));
     m_progress->setObjectName(u"lettersProgress"_s);
     m_progress->setAccessibleName(tr("Loading messages"));
     m_progress->setTextVisible(false);

@@ -53,7 +53,7 @@ RunCard::RunCard(Workspace &workspace, ManyFlow &flow, QWidget *parent)
     , m_bar(progressBar("runCardBar"_L1, tr("Redrive progress"), this))
 {
     setObjectName("runCard"_L1);
-    setAccessibleName(tr("Latest redrive"));
+    setAccessibleDescription(tr("Latest redrive"));
     buildLayout();
     connectButtons();
     m_tick.setInterval(std::chrono::seconds(1));
@@ -207,7 +207,7 @@ void RunCard::showStatus(const RunStatus &status)
         return;
     const bool isNewKind = std::exchange(m_status, status).kind != status.kind;
     m_text->setText(status.text);
-    setAccessibleDescription((status.text + u' ' + status.hint).trimmed());
+    setAccessibleName((status.text + u' ' + status.hint).trimmed());
     updateGeometry();
     if (!isNewKind)
         return;

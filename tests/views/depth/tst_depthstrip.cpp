@@ -94,7 +94,7 @@ private Q_SLOTS:
         m_pane->setKeys(keys);
         QTRY_COMPARE(depth(), expected);
         QTRY_COMPARE(m_strip->sparkline().largest, expected);
-        QCOMPARE(m_strip->accessibleDescription().section(u" · "_s, 0, 0), u"%1: %2"_s.arg(scope).arg(expected));
+        QCOMPARE(m_strip->accessibleName().section(u" · "_s, 1, 1), u"%1: %2"_s.arg(scope).arg(expected));
         QCOMPARE(m_strip->shownTrend(), scope == u"mail" ? u"in mail"_s : QString());
     }
 

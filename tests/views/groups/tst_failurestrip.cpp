@@ -169,7 +169,7 @@ private Q_SLOTS:
         showLetters(60);
         QTest::mouseMove(bars(), middleOf(10));
         QTRY_VERIFY2(reading().endsWith(u": 1 message"_s), qPrintable(reading()));
-        QCOMPARE(bars()->accessibleDescription(), reading());
+        QCOMPARE(bars()->accessibleName(), u"Failures over time "_s + reading());
         QTest::mousePress(bars(), Qt::LeftButton, {}, middleOf(3));
         QTest::mouseRelease(bars(), Qt::LeftButton, {}, middleOf(3));
         QCOMPARE(m_letters->rowCount(), 1);

@@ -7,6 +7,7 @@
 
 #include <QAbstractButton>
 #include <QAbstractSpinBox>
+#include <QAccessible>
 #include <QComboBox>
 #include <QDockWidget>
 #include <QFormLayout>
@@ -22,6 +23,7 @@
 #include <QStyleOption>
 #include <QTabBar>
 #include <QTextDocumentFragment>
+#include <QToolButton>
 
 namespace dlo::test {
 
@@ -159,8 +161,48 @@ private:
             report("cut off", text);
     }
 
+    //! Without mnemonics, symbols and case, in which a name may differ from the text.
+    static QString lettersAndDigits(QString text)
+    {
+        return text.removeIf([](QChar c) { return !c.isLetterOrNumber(); }).toLower();
+    }
+
+    //! The text that a label or a button shows, or the first label of a banner, card or band.
+    static QString contentOf(const QWidget &widget)
+    {
+        if (const auto *plain = qobject_cast<const PlainLabel *>(&widget))
+            return plain->fullText().left(PlainLabel::maxShown);
+        if (const auto *label = qobject_cast<const QLabel *>(&widget))
+            return label->textFormat() == Qt::RichText ? QTextDocumentFragment::fromHtml(label->text()).toPlainText()
+                                                       : label->text();
+        if (const auto *tool = qobject_cast<const QToolButton *>(&widget);
+            tool && !tool->icon().isNull() && tool->toolButtonStyle() == Qt::ToolButtonIconOnly)
+            return {};
+        if (const auto *button = qobject_cast<const QAbstractButton *>(&widget))
+            return lettersAndDigits(button->text()).size() > 2 ? button->text() : QString(); // not symbols such as "Aa"
+        const std::array holders{"dlo::Banner", "dlo::RunCard", "dlo::ConnectionBand"};
+        if (std::ranges::none_of(holders, [&](const char *name) { return widget.inherits(name); }))
+            return {};
+        const auto *first = widget.findChild<PlainLabel *>();
+        return first ? first->fullText() : QString();
+    }
+
+    void exposesItsContent(const QWidget &widget)
+    {
+        const QString content = contentOf(widget);
+        if (content.isEmpty())
+            return;
+        const QString name
+            = QAccessible::queryAccessibleInterface(const_cast<QWidget *>(&widget))->text(QAccessible::Name);
+        // A badge abbreviates, and has the whole text in its tooltip.
+        const bool isInFull = widget.inherits("dlo::Badge") && !name.isEmpty() && hasInToolTip(widget.toolTip(), name);
+        if (!isInFull && !lettersAndDigits(name).contains(lettersAndDigits(content)))
+            report("not in the accessible name", content);
+    }
+
     void inspect(const QWidget &widget)
     {
+        exposesItsContent(widget);
         if (const auto *label = qobject_cast<const QLabel *>(&widget))
             inspectLabel(*label);
         else if (const auto *button = qobject_cast<const QAbstractButton *>(&widget))

@@ -95,6 +95,10 @@ private Q_SLOTS:
         QTRY_VERIFY(text->text().endsWith(u'…'));
         QVERIFY(text->fontMetrics().horizontalAdvance(text->text()) <= text->width());
         QVERIFY(text->toolTip().contains(u"read-only"_s));
+        const QString name = m_fixture->find<QWidget>("connectionBand")->accessibleName();
+        QCOMPARE(text->accessibleName(), name);
+        for (const QString &part : {u"PRODUCTION"_s, m_session->profile().name, u"read-only"_s})
+            QVERIFY2(name.contains(part), qPrintable(name));
         const auto *refresh = m_fixture->find<QWidget>("bandRefresh");
         QVERIFY(
             m_fixture->window->rect().contains(refresh->mapTo(m_fixture->window.get(), refresh->rect().bottomRight())));

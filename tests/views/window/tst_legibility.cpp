@@ -273,6 +273,8 @@ private Q_SLOTS:
         place(new QCheckBox(u"&Near the edge"_s, &dialog), 200)->move(1300, 0);
         place(new QLabel(u"2 minute(s)"_s, &dialog), 200);
         place(new QLabel(u"Sent to %1"_s, &dialog), 200);
+        place(new QLabel(u"138 messages"_s, &dialog), 200)->setAccessibleName(u"Summary"_s);
+        place(new QPushButton(u"Alerts (2)"_s, &dialog), 200)->setAccessibleName(u"Alerts"_s);
         auto *combo = new QComboBox(&dialog);
         combo->addItem(u"Narrow choice"_s);
         place(combo, 90);
@@ -297,14 +299,15 @@ private Q_SLOTS:
         }
         dialog.show();
         elided->setToolTip({});
-        QCOMPARE(
-            test::Legibility::problems(dialog),
-            (QStringList{u"larger than the screen: 1404×428"_s, u"too narrow: Narrow label"_s,
-                         u"too low: Wraps to several lines"_s, u"elided: Has no tooltip"_s,
-                         u"too narrow: &Narrow button"_s, u"cut off: &Near the edge"_s, u"unfilled: 2 minute(s)"_s,
-                         u"unfilled: Sent to %1"_s, u"too narrow: Narrow choice"_s, u"too narrow: Narrow hint"_s,
-                         u"tabs do not fit: Narrow tab"_s, u"column too narrow: Narrow column"_s, u"scrolls: 50 px"_s,
-                         u"same mnemonic: &Narrow button / &Near the edge"_s, u"tab order goes up: middle"_s}));
+        QCOMPARE(test::Legibility::problems(dialog),
+                 (QStringList{u"larger than the screen: 1404×428"_s, u"too narrow: Narrow label"_s,
+                              u"too low: Wraps to several lines"_s, u"elided: Has no tooltip"_s,
+                              u"too narrow: &Narrow button"_s, u"cut off: &Near the edge"_s, u"unfilled: 2 minute(s)"_s,
+                              u"unfilled: Sent to %1"_s, u"not in the accessible name: 138 messages"_s,
+                              u"not in the accessible name: Alerts (2)"_s, u"too narrow: Narrow choice"_s,
+                              u"too narrow: Narrow hint"_s, u"tabs do not fit: Narrow tab"_s,
+                              u"column too narrow: Narrow column"_s, u"scrolls: 50 px"_s,
+                              u"same mnemonic: &Narrow button / &Near the edge"_s, u"tab order goes up: middle"_s}));
     }
 
     void theIncident()
