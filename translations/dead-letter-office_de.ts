@@ -3752,10 +3752,6 @@
         <translation>Beim Neuveröffentlichen gehen Felder verloren, die diese Version nicht kennt: %1. Betroffene Nachrichten: %2. Ein Replay behält diese Felder.</translation>
     </message>
     <message>
-        <source>Order is not preserved: within a partition, an older message may arrive after a newer one.</source>
-        <translation>Die Reihenfolge bleibt nicht erhalten: In einer Partition kann eine ältere Nachricht nach einer neueren ankommen.</translation>
-    </message>
-    <message>
         <source>Not checked: the queue has unreadable entries. Any of them may also be deleted, with no copy in the trash.</source>
         <translation>Nicht geprüft: Die Queue enthält unlesbare Einträge. Jeder davon kann mitgelöscht werden, ohne Kopie im Papierkorb.</translation>
     </message>
@@ -4223,10 +4219,6 @@
     <message>
         <source>The broker is throttling requests.</source>
         <translation>Der Broker drosselt Anfragen.</translation>
-    </message>
-    <message>
-        <source>The journal is unavailable, so nothing was sent.</source>
-        <translation>Das Journal ist nicht verfügbar, daher wurde nichts gesendet.</translation>
     </message>
     <message>
         <source>The broker is temporarily unable to handle the request.</source>
@@ -5412,10 +5404,6 @@
         <translation>Grund: „%1“</translation>
     </message>
     <message>
-        <source>Transaction ID: %1</source>
-        <translation>Transaktions-ID: %1</translation>
-    </message>
-    <message>
         <source>%1 The message was edited before sending.</source>
         <translation>%1 Die Nachricht wurde vor dem Senden bearbeitet.</translation>
     </message>
@@ -6365,10 +6353,6 @@
         <translation>keine automatische Prüfung bei diesem Broker</translation>
     </message>
     <message>
-        <source>This broker&apos;s DLQs are read only on request. Open the DLQ to detect repeat failures.</source>
-        <translation>Die DLQs dieses Brokers werden nur auf Anforderung gelesen. Öffnen Sie die DLQ, um erneute Fehlschläge zu erkennen.</translation>
-    </message>
-    <message>
         <source>no permission to check</source>
         <translation>keine Berechtigung zum Prüfen</translation>
     </message>
@@ -6381,16 +6365,12 @@
         <translation>letzte Prüfung fehlgeschlagen</translation>
     </message>
     <message>
-        <source>The broker returned an error. The check is retried later.</source>
-        <translation>Der Broker hat einen Fehler gemeldet. Die Prüfung wird später wiederholt.</translation>
-    </message>
-    <message>
         <source>check incomplete</source>
         <translation>Prüfung unvollständig</translation>
     </message>
     <message>
-        <source>Some recent dead letters were unreadable or too deep in the DLQ.</source>
-        <translation>Einige neue Dead Letters waren nicht lesbar oder liegen zu tief in der DLQ.</translation>
+        <source>Some recent dead letters were unreadable, too deep in the DLQ, or of unknown origin.</source>
+        <translation>Einige neuere Dead Letters waren unlesbar, lagen zu tief in der DLQ oder sind unbekannter Herkunft.</translation>
     </message>
     <message>
         <source>cannot be checked</source>
@@ -6444,7 +6424,7 @@
     </message>
     <message>
         <source>Also deletes unselected dead letters of the same messages: %1. The trash keeps copies.</source>
-        <translation>Löscht auch nicht ausgewählte Dead Letters derselben Nachrichten: %1. Der Papierkorb behält Kopien.</translation>
+        <translation>Löscht zusätzlich die nicht ausgewählten Dead Letters derselben Nachrichten: %1. Der Papierkorb behält Kopien.</translation>
     </message>
     <message>
         <source>All consumer groups receive the copy, even those that already processed it.</source>
@@ -6788,11 +6768,6 @@
         <translation>Diese Regel kann nicht auslösen: „%1“ ist keine DLQ. Geben Sie ihre DLQ an, oder wählen Sie die Queue aus und dann Redrive → Als DLQ markieren.</translation>
     </message>
     <message>
-        <source>Cannot reach or sign in to the broker for %1</source>
-        <comment>duration</comment>
-        <translation>Broker nicht erreichbar oder Anmeldung nicht möglich, Dauer: %1</translation>
-    </message>
-    <message>
         <source>%1 is not being monitored</source>
         <comment>connection</comment>
         <translation>%1 wird nicht überwacht</translation>
@@ -6952,10 +6927,6 @@
     <message>
         <source>It is unknown whether the dead letter was marked as discarded.</source>
         <translation>Es ist unbekannt, ob der Dead Letter als verworfen markiert wurde.</translation>
-    </message>
-    <message>
-        <source>Discarded. The message stays on the broker and can be reopened.</source>
-        <translation>Verworfen. Die Nachricht bleibt auf dem Broker und kann wieder geöffnet werden.</translation>
     </message>
     <message>
         <source>The message is no longer open.</source>
@@ -7347,6 +7318,243 @@
             <numerusform>%Ln Nachricht ausgelassen, da zu groß für dieses Format (Limit: %1): %2</numerusform>
             <numerusform>%Ln Nachrichten ausgelassen, da zu groß für dieses Format (Limit: %1): %2</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The keychain</source>
+        <translation>Der Schlüsselbund</translation>
+    </message>
+    <message>
+        <source>Unlock the keychain, or install one such as GNOME Keyring or KWallet, then try again.</source>
+        <translation>Entsperren Sie den Schlüsselbund oder installieren Sie einen, etwa GNOME Keyring oder KWallet, und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>The journal</source>
+        <translation>Das Journal</translation>
+    </message>
+    <message>
+        <source>The drafts file</source>
+        <translation>Die Entwurfsdatei</translation>
+    </message>
+    <message>
+        <source>The depth history</source>
+        <translation>Der DLQ-Tiefenverlauf</translation>
+    </message>
+    <message>
+        <source>The settings file</source>
+        <translation>Die Einstellungsdatei</translation>
+    </message>
+    <message>
+        <source>Check the settings folder&apos;s free space and permissions.</source>
+        <translation>Prüfen Sie Speicherplatz und Berechtigungen des Einstellungsordners.</translation>
+    </message>
+    <message>
+        <source>The file</source>
+        <translation>Die Datei</translation>
+    </message>
+    <message>
+        <source>Check the file, its permissions and the free space in its folder.</source>
+        <translation>Prüfen Sie die Datei, ihre Berechtigungen und den Speicherplatz in ihrem Ordner.</translation>
+    </message>
+    <message>
+        <source>The practice broker</source>
+        <translation>Der Übungsbroker</translation>
+    </message>
+    <message>
+        <source>It needs a free port on 127.0.0.1. Check that no firewall or sandbox prevents that.</source>
+        <translation>Er benötigt einen freien Port auf 127.0.0.1. Prüfen Sie, ob eine Firewall oder Sandbox das verhindert.</translation>
+    </message>
+    <message>
+        <source>The Schema Registry</source>
+        <translation>Die Schema Registry</translation>
+    </message>
+    <message>
+        <source>Check the Schema Registry, its URL and its credentials.</source>
+        <translation>Prüfen Sie die Schema Registry, ihre URL und ihre Zugangsdaten.</translation>
+    </message>
+    <message>
+        <source>The AWS sign-in service</source>
+        <translation>Der AWS-Anmeldedienst</translation>
+    </message>
+    <message>
+        <source>Check the AWS profile, and that AWS STS and SSO can be reached from this computer.</source>
+        <translation>Prüfen Sie das AWS-Profil und ob AWS STS und SSO von diesem Computer aus erreichbar sind.</translation>
+    </message>
+    <message>
+        <source>The identity provider</source>
+        <translation>Der Identitätsanbieter</translation>
+    </message>
+    <message>
+        <source>Check the token URL, the client ID, the client secret and the scope.</source>
+        <translation>Prüfen Sie Token-URL, Client-ID, Client-Secret und Scope.</translation>
+    </message>
+    <message>
+        <source>%1 could not be reached.</source>
+        <comment>a component</comment>
+        <translation>%1 ist nicht erreichbar.</translation>
+    </message>
+    <message>
+        <source>%1 did not respond in time.</source>
+        <comment>a component</comment>
+        <translation>%1 hat nicht rechtzeitig geantwortet.</translation>
+    </message>
+    <message>
+        <source>%1 could not be reached over TLS.</source>
+        <comment>a component</comment>
+        <translation>%1 ist über TLS nicht erreichbar.</translation>
+    </message>
+    <message>
+        <source>%1 rejected the credentials.</source>
+        <comment>a component</comment>
+        <translation>%1 hat die Zugangsdaten abgelehnt.</translation>
+    </message>
+    <message>
+        <source>%1 denied access.</source>
+        <comment>a component</comment>
+        <translation>%1 hat den Zugriff verweigert.</translation>
+    </message>
+    <message>
+        <source>%1 does not have the requested entry.</source>
+        <comment>a component</comment>
+        <translation>%1 enthält den angeforderten Eintrag nicht.</translation>
+    </message>
+    <message>
+        <source>%1 did not accept the request.</source>
+        <comment>a component</comment>
+        <translation>%1 hat die Anfrage nicht angenommen.</translation>
+    </message>
+    <message>
+        <source>%1 is in use or was changed in the meantime.</source>
+        <comment>a component</comment>
+        <translation>%1 wird gerade verwendet oder wurde inzwischen geändert.</translation>
+    </message>
+    <message>
+        <source>%1 is throttling requests.</source>
+        <comment>a component</comment>
+        <translation>%1 drosselt Anfragen.</translation>
+    </message>
+    <message>
+        <source>%1 returned invalid data.</source>
+        <comment>a component</comment>
+        <translation>%1 hat ungültige Daten geliefert.</translation>
+    </message>
+    <message>
+        <source>%1 exceeded a size limit.</source>
+        <comment>a component</comment>
+        <translation>%1 hat eine Größenbeschränkung überschritten.</translation>
+    </message>
+    <message>
+        <source>%1 is unavailable.</source>
+        <comment>a component</comment>
+        <translation>%1 ist nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>This broker does not accept one of the message&apos;s headers.</source>
+        <translation>Dieser Broker akzeptiert einen Header der Nachricht nicht.</translation>
+    </message>
+    <message>
+        <source>Dead Letter Office stopped at its own time or size limit.</source>
+        <translation>Dead Letter Office hat an seiner eigenen Zeit- oder Größenbeschränkung abgebrochen.</translation>
+    </message>
+    <message>
+        <source>Try again with fewer messages.</source>
+        <translation>Versuchen Sie es mit weniger Nachrichten erneut.</translation>
+    </message>
+    <message>
+        <source>Dead Letter Office refused the request and did not send it.</source>
+        <translation>Dead Letter Office hat die Anfrage abgelehnt und nicht gesendet.</translation>
+    </message>
+    <message>
+        <source>Dead Letter Office could not carry out the request.</source>
+        <translation>Dead Letter Office konnte die Anfrage nicht ausführen.</translation>
+    </message>
+    <message>
+        <source>Check your input and the connection&apos;s settings.</source>
+        <translation>Prüfen Sie Ihre Eingabe und die Einstellungen der Verbindung.</translation>
+    </message>
+    <message>
+        <source>No keychain is available.</source>
+        <translation>Es ist kein Schlüsselbund verfügbar.</translation>
+    </message>
+    <message>
+        <source>The keychain is locked or denied access.</source>
+        <translation>Der Schlüsselbund ist gesperrt oder hat den Zugriff verweigert.</translation>
+    </message>
+    <message>
+        <source>no keychain is available</source>
+        <translation>Es ist kein Schlüsselbund verfügbar</translation>
+    </message>
+    <message>
+        <source>the keychain is locked or denied access</source>
+        <translation>Der Schlüsselbund ist gesperrt oder hat den Zugriff verweigert</translation>
+    </message>
+    <message>
+        <source>The password of the proxy or Schema Registry could not be read: %1.</source>
+        <translation>Das Passwort des Proxys oder der Schema Registry konnte nicht gelesen werden: %1.</translation>
+    </message>
+    <message>
+        <source>The password was not saved: %1.</source>
+        <translation>Das Passwort wurde nicht gespeichert: %1.</translation>
+    </message>
+    <message>
+        <source>A saved password may not have been deleted: %1.</source>
+        <translation>Ein gespeichertes Passwort wurde möglicherweise nicht gelöscht: %1.</translation>
+    </message>
+    <message>
+        <source>Look for it in the system&apos;s keychain manager.</source>
+        <translation>Suchen Sie es in der Schlüsselbundverwaltung des Systems.</translation>
+    </message>
+    <message>
+        <source>Order is not preserved: an older message may arrive after a newer one.</source>
+        <translation>Die Reihenfolge bleibt nicht erhalten: Eine ältere Nachricht kann nach einer neueren ankommen.</translation>
+    </message>
+    <message>
+        <source>The payload has invalid UTF-8, which can stop this broker.</source>
+        <translation>Die Payload enthält ungültiges UTF-8, das diesen Broker zum Stillstand bringen kann.</translation>
+    </message>
+    <message>
+        <source>This broker cannot store an unpaired surrogate (\ud800–\udfff).</source>
+        <translation>Dieser Broker kann ein einzelnes Surrogat (\ud800–\udfff) nicht speichern.</translation>
+    </message>
+    <message>
+        <source>This broker cannot store the character \u0000.</source>
+        <translation>Dieser Broker kann das Zeichen \u0000 nicht speichern.</translation>
+    </message>
+    <message>
+        <source>A number in the payload is too large for this broker.</source>
+        <translation>Eine Zahl in der Payload ist für diesen Broker zu groß.</translation>
+    </message>
+    <message>
+        <source>This broker does not accept a character in the payload.</source>
+        <translation>Dieser Broker akzeptiert ein Zeichen in der Payload nicht.</translation>
+    </message>
+    <message>
+        <source>The payload exceeds this broker&apos;s nesting limit.</source>
+        <translation>Die Payload ist für diesen Broker zu tief verschachtelt.</translation>
+    </message>
+    <message>
+        <source>Discarded. The message stays on the broker until retention removes it.</source>
+        <translation>Verworfen. Die Nachricht bleibt bis zum Ende der Aufbewahrungsfrist auf dem Broker.</translation>
+    </message>
+    <message>
+        <source>Paused. %1</source>
+        <translation>Pausiert. %1</translation>
+    </message>
+    <message>
+        <source>The DLQ could not be read. The check is retried later.</source>
+        <translation>Die DLQ konnte nicht gelesen werden. Die Prüfung wird später wiederholt.</translation>
+    </message>
+    <message>
+        <source>Cannot connect or sign in for %1</source>
+        <comment>duration</comment>
+        <translation>Verbindung oder Anmeldung nicht möglich, Dauer: %1</translation>
+    </message>
+    <message>
+        <source>Transaction ID: %1.</source>
+        <translation>Transaktions-ID: %1.</translation>
+    </message>
+    <message>
+        <source>This broker&apos;s DLQs are read only on request. Each complete read checks for repeat failures.</source>
+        <translation>Die DLQs dieses Brokers werden nur auf Anforderung gelesen. Jedes vollständige Lesen prüft auf erneute Fehlschläge.</translation>
     </message>
 </context>
 <context>
@@ -9041,6 +9249,10 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <source>Offline: last known value</source>
         <translation>Offline: letzter bekannter Wert</translation>
     </message>
+    <message>
+        <source>Last known value</source>
+        <translation>Letzter bekannter Wert</translation>
+    </message>
 </context>
 <context>
     <name>dlo::ConsumerGroupModel</name>
@@ -9240,10 +9452,6 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <translation>Kein Schlüsselbund verfügbar</translation>
     </message>
     <message>
-        <source>No credentials are saved for “%1”. Enter them to connect.</source>
-        <translation>Für „%1“ sind keine Zugangsdaten gespeichert. Geben Sie sie zum Verbinden ein.</translation>
-    </message>
-    <message>
         <source>No keychain is available, so “%1” asks for credentials each time you connect. They are kept in memory only, never in a file.</source>
         <translation>Da kein Schlüsselbund verfügbar ist, werden die Zugangsdaten für „%1“ bei jedem Verbinden abgefragt. Sie liegen nur im Arbeitsspeicher, nie in einer Datei.</translation>
     </message>
@@ -9258,6 +9466,10 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     <message>
         <source>Broker response: %1</source>
         <translation>Antwort des Brokers: %1</translation>
+    </message>
+    <message>
+        <source>The keychain has no credentials for “%1”, or it is locked. Enter them to connect.</source>
+        <translation>Der Schlüsselbund enthält keine Zugangsdaten für „%1“ oder ist gesperrt. Geben Sie sie ein, um die Verbindung herzustellen.</translation>
     </message>
 </context>
 <context>
@@ -9412,6 +9624,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Marks message %1 in %2 as discarded without redriving it. It stays on the broker until retention removes it, and can be reopened.</source>
         <translation>Markiert Nachricht %1 in %2 ohne Redrive als verworfen. Sie bleibt bis zum Ende der Aufbewahrungsfrist auf dem Broker und kann wieder geöffnet werden.</translation>
+    </message>
+    <message>
+        <source>Marks message %1 in %2 as discarded without redriving it. It stays on the broker until retention removes it.</source>
+        <translation>Markiert Nachricht %1 in %2 ohne Redrive als verworfen. Sie bleibt bis zum Ende der Aufbewahrungsfrist auf dem Broker.</translation>
     </message>
 </context>
 <context>
@@ -11786,10 +12002,6 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
         <translation>Keine Nachricht passt zum Filter.</translation>
     </message>
     <message>
-        <source>No dead letters in the list. Failure causes appear here, most frequent first.</source>
-        <translation>Keine Dead Letters in der Liste. Fehlerursachen erscheinen hier, die häufigste zuerst.</translation>
-    </message>
-    <message>
         <source>This row cannot be expressed as a filter.</source>
         <translation>Diese Zeile lässt sich nicht als Filter ausdrücken.</translation>
     </message>
@@ -11894,6 +12106,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Mark all messages of this cause as discarded</source>
         <translation>Alle Nachrichten dieser Ursache als verworfen markieren</translation>
+    </message>
+    <message>
+        <source>Failure causes of the listed messages appear here, most frequent first.</source>
+        <translation>Hier erscheinen die Fehlerursachen der aufgelisteten Nachrichten, die häufigste zuerst.</translation>
     </message>
 </context>
 <context>
@@ -14146,8 +14362,8 @@ Nicht verfügbar: %2</translation>
         <translation>Pausieren bei einer Fehlerquote über</translation>
     </message>
     <message>
-        <source>Preserve order within each partition</source>
-        <translation>Reihenfolge je Partition beibehalten</translation>
+        <source>Preserve order</source>
+        <translation>Reihenfolge beibehalten</translation>
     </message>
 </context>
 <context>
@@ -16541,6 +16757,33 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The start time must be within %1 days.</source>
         <translation>Die Startzeit muss innerhalb von %1 Tagen liegen.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::StartGuard</name>
+    <message>
+        <source>The last start failed, so the window opened with the default layout.</source>
+        <translation>Der letzte Start ist fehlgeschlagen. Das Fenster wurde daher mit dem Standardlayout geöffnet.</translation>
+    </message>
+    <message>
+        <source>Your other settings are unchanged. The previous file is kept as %1.</source>
+        <translation>Ihre übrigen Einstellungen sind unverändert. Die bisherige Datei wurde als %1 gesichert.</translation>
+    </message>
+    <message>
+        <source>Several starts failed, so the window opened with the default layout and settings. Masking rules, saved filters and decryption keys are not loaded.</source>
+        <translation>Mehrere Starts sind fehlgeschlagen. Das Fenster wurde daher mit Standardlayout und Standardeinstellungen geöffnet. Maskierungsregeln, gespeicherte Filter und Schlüssel zur Entschlüsselung sind nicht geladen.</translation>
+    </message>
+    <message>
+        <source>To get them back, quit and rename %1 to window.ini.</source>
+        <translation>Um sie wiederherzustellen, beenden Sie das Programm und benennen Sie %1 in window.ini um.</translation>
+    </message>
+    <message>
+        <source>window.ini was not a regular file, so the window opened with the default layout and settings.</source>
+        <translation>window.ini war keine reguläre Datei. Das Fenster wurde daher mit Standardlayout und Standardeinstellungen geöffnet.</translation>
+    </message>
+    <message>
+        <source>It is kept as %1.</source>
+        <translation>Sie wurde als %1 gesichert.</translation>
     </message>
 </context>
 <context>

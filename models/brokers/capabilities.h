@@ -16,6 +16,8 @@
 
 namespace dlo {
 
+struct LetterKey;
+
 //! What a person may want of a broker.
 enum class Ability : std::uint8_t
 {
@@ -128,6 +130,9 @@ struct Capabilities
     //! The broker re-writes JSON (keys sorted, decimals through a double): what is stored differs from what was sent.
     bool normalisesJson = false;
     Settlement settlement = Settlement::Delete;
+    //! Picks the letters that are marked as handled whatever \c settlement says, such as those of a stream. May be
+    //! null.
+    bool (*isSettledByMark)(const LetterKey &) = nullptr;
     Identity identity = Identity::Weak;
     Deduplication deduplication = Deduplication::None;
     //! A push that is dropped because its id is remembered says so. SQS answers as if it had stored it.
@@ -147,18 +152,26 @@ struct Capabilities
     bool removesByReceipt = false;
     //! A list begins with the newest failure, so that what is new is found without reading all.
     bool newestFirst = false;
+    //! A list has the order of its queue, oldest first, and nothing else tells that order.
+    bool listsInQueueOrder = false;
     //! Broker::read() honours LetterQuery::range, and sets DeadLetter::handling.
     bool readsRanges = false;
     //! Destination::partition is a number. Empty leaves the choice to the key of the message.
     bool numbersPartitions = false;
     //! For so long a purge may go on after its answer (SQS: 60).
     int purgeSeconds = 0;
+    //! For so long after a change, Broker::depth() may still report the earlier value.
+    int depthLagSeconds = 0;
     //! A purge skips messages that a consumer has received and not acknowledged.
     bool purgeSkipsUnacknowledged = false;
     //! What the broker decrypted it marks so. False: a payload that looks plain may have been encrypted at rest.
     bool marksDecrypted = false;
 
     [[nodiscard]] Permission can(Ability ability) const { return abilities[size_t(ability)]; }
+    [[nodiscard]] Settlement settlementOf(const LetterKey &letter) const
+    {
+        return isSettledByMark && isSettledByMark(letter) ? Settlement::MarkHandled : settlement;
+    }
     [[nodiscard]] bool hasConsumerGroups() const { return can(Ability::ListGroups).reason != Reason::NotOfThisBroker; }
     //! Dead letters belong to a consumer group (Address::group). In a DLQ they never do.
     [[nodiscard]] bool lettersHaveGroups() const { return hasConsumerGroups() && !deadLetterQueues; }

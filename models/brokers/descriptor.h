@@ -14,6 +14,8 @@
 
 namespace dlo {
 
+struct LetterKey;
+
 struct AddressFormat
 {
     //! Without a scheme, a loopback host gets the first unencrypted one and any other host the first encrypted one.
@@ -107,6 +109,8 @@ public:
     [[nodiscard]] virtual Result<std::unique_ptr<Broker>> create(const BrokerEndpoint &endpoint) const = 0;
     //! create() needs BrokerEndpoint::marks, so even a command that only reads has to open the journal.
     [[nodiscard]] virtual bool needsHandledMarks() const { return false; }
+    //! As Capabilities::settlementOf() is MarkHandled, but without a connection. The default key stands for any letter.
+    [[nodiscard]] virtual bool isSettledByMark(const LetterKey & /*letter*/) const { return needsHandledMarks(); }
     //! Reading may need a RescueLog, so even a command that only reads has to open the journal.
     [[nodiscard]] virtual bool needsRescueLog() const { return false; }
 

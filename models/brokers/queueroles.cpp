@@ -42,6 +42,25 @@ std::optional<QString> deadLetterQueueOf(const Capabilities &can, const std::vec
     return queue != queues.end() && queue->policy ? std::optional(queue->policy->deadLetterQueue) : std::nullopt;
 }
 
+std::optional<QString> repeatFailureQueueOf(const Capabilities &can, const std::vector<Queue> &queues,
+                                            const QString &origin, const QString &destination)
+{
+    if (!can.deadLetterQueues)
+        return destination;
+    const auto isFed = [&destination](const Queue &queue) {
+        return queue.retriesTo.isEmpty()
+            && (queue.sources.contains(destination) || queue.defaultDestination == destination);
+    };
+    const auto from = std::ranges::find(queues, origin, &Queue::name);
+    if (from != queues.end() && isFed(*from))
+        return origin;
+    if (const auto other = std::ranges::find_if(queues, isFed); other != queues.end())
+        return other->name;
+    // Consumers fill a DLQ without sources themselves, so the broker cannot name a better one.
+    const bool hasSources = from != queues.end() && !from->sources.isEmpty();
+    return hasSources || origin.isEmpty() ? std::nullopt : std::optional(origin);
+}
+
 QString soleSourceOf(const std::vector<Queue> &queues, const QString &name)
 {
     const auto found = std::ranges::find(queues, name, &Queue::name);

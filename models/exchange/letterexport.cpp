@@ -121,7 +121,8 @@ std::optional<Error> writeTo(QIODevice &file, const LettersExport &what, ExportO
     Error stopped{.kind = ErrorKind::Cancelled, .code = u"stopped"_s};
     Sink sink(file, what, outcome);
     auto done = sink.begin();
-    for (auto it = what.letters.begin(); done && it != what.letters.end(); ++it) {
+    const LetterList letters = what.format == ExportFormat::Csv ? what.letters : what.letters.inBrokerOrder();
+    for (auto it = letters.begin(); done && it != letters.end(); ++it) {
         if (stop.stop_requested())
             return stopped;
         done = sink.add(it->letter());

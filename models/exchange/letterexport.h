@@ -46,7 +46,7 @@ struct LettersExport
     bool replace = false; //!< a file that is there
     bool decrypted = false; //!< write payloads that were decrypted; otherwise these are left out
     LettersHead head = {}; //!< of format Letters
-    LetterList letters = {}; //!< in this order
+    LetterList letters = {}; //!< CSV keeps this order. A file that can be imported has the broker's.
     std::shared_ptr<const CsvColumns> columns = {}; //!< of format Csv, besides its own; null: none
     qsizetype longestLine = lettersfile::longestLine;
 };

@@ -41,6 +41,7 @@ struct RunRecord
     qint64 diedAgain
         = 0; //!< entries of it of which it is known that what they sent died again; counted when it is read
     bool isWorkedOn = false; //!< by a living process; not written
+    LetterKey firstLetter = {}; //!< of its first entry, if it has one; looked up when it is read
 };
 
 } // namespace dlo

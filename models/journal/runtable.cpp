@@ -5,6 +5,7 @@
 
 #include "journal/entrywriter.h"
 #include "journal/journalrow.h"
+#include "journal/letterrecord.h"
 
 #include <QDateTime>
 #include <QDir>
@@ -95,12 +96,14 @@ Result<std::vector<RunRecord>> selectRuns(JournalFile &file, QLatin1StringView c
                       .diedAgain = row.value(13).toLongLong(),
                       .isWorkedOn = file.isWorkedOn(row.value(12).toString())};
         run.counts.alsoRemoved = row.value(14).toLongLong();
+        run.firstLetter = readLetterKey(row.value(15).toString()).value_or(LetterKey());
         return run;
     };
     const auto sql = u"SELECT id, at, changed_at, broker, connection, connection_name, who, name, action, state, "
                      "counts, plan_file, owner, "
                      "(SELECT count(*) FROM entries INDEXED BY died_of_run WHERE run=runs.id AND died_at IS NOT NULL), "
-                     "(SELECT count(*) FROM entries WHERE run=runs.id AND side_effect) FROM runs "_s;
+                     "(SELECT count(*) FROM entries WHERE run=runs.id AND side_effect), "
+                     "(SELECT letter_key FROM entries WHERE run=runs.id AND run<>0 LIMIT 1) FROM runs "_s;
     return file.query(sql + clauses, values).list(runOf);
 }
 

@@ -89,7 +89,7 @@ struct Verdict
     VerdictCode code = VerdictCode::None;
     QString detail = {}; //!< LetterRefusal::detail
     qsizetype offset = -1; //!< Broker::Refusal::offset, for VerdictCode::BrokerRule
-    Settlement settlement = Settlement::Delete; //!< what "removed" means on this broker
+    Settlement settlement = Settlement::Delete; //!< what "removed" means for this letter
 };
 
 //! As the journal and the commands have it.

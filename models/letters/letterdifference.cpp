@@ -54,19 +54,30 @@ LetterDifference compareLetters(const EntryList &entries, const std::vector<quin
     LetterDifference difference;
     std::vector<LetterStore::Entry> after(entries.size());
     std::vector<DeadLetter> added;
+    std::vector<quint32> addedPositions;
     for (const auto &letter : letters) {
         const auto found = rows.constFind(letter.key());
         if (found == rows.cend()) {
             added.push_back(letter.letter());
+            addedPositions.push_back(letter.listPosition());
             continue;
         }
         const auto before = entries[*found].letter();
         auto merged = withKnown(letter.letter(), after[*found] ? after[*found].letter() : before);
-        after[*found] = looksSame(merged, before) ? entries[*found] : LetterStore::Entry::of(merged);
+        after[*found] = (looksSame(merged, before) ? entries[*found] : LetterStore::Entry::of(merged))
+                            .withListPosition(letter.listPosition());
     }
     // Packed anew: otherwise a few new letters would keep the whole of the newer list in memory.
     difference.added = LetterStore::Entry::ofAll(std::move(added));
+    for (size_t at = 0; at < addedPositions.size(); ++at) {
+        difference.added[at] = difference.added[at].withListPosition(addedPositions[at]);
+    }
     for (size_t row = 0; row < entries.size(); ++row) {
+        if (const quint32 position = after[row].listPosition();
+            position > 0 && position != entries[row].listPosition()) {
+            difference.moved.push_back(serials[row]);
+            difference.positions.push_back(position);
+        }
         if (!after[row]) {
             difference.gone.push_back(serials[row]);
         } else if (after[row] != entries[row]) {

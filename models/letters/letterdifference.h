@@ -22,11 +22,13 @@ struct LetterDifference
     std::vector<quint64> changed = {};
     std::vector<Changed> letters = {}; //!< of \c changed, one for each
     std::vector<LetterStore::Entry> added = {};
+    std::vector<quint64> moved = {}; //!< have another list position
+    std::vector<quint32> positions = {}; //!< of \c moved, one for each
 };
 
 /*! Compares \a letters with a store that has \a entries and \a serials. What was found out of a letter since it was
    listed and the newer list does not tell is kept: a decrypted payload above all. Pure, any thread: every payload is
-   looked at. */
+   looked at. The list positions of \a letters, where they have any, replace those in the store. */
 [[nodiscard]] LetterDifference compareLetters(const EntryList &entries, const std::vector<quint64> &serials,
                                               const std::vector<LetterStore::Entry> &letters);
 

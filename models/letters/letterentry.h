@@ -42,7 +42,16 @@ public:
 
     explicit operator bool() const { return m_block != nullptr; }
     //! The same letter of the same block; equal letters that were packed twice are not the same.
-    bool operator==(const LetterEntry &) const = default;
+    bool operator==(const LetterEntry &other) const { return m_block == other.m_block && m_at == other.m_at; }
+
+    //! Where the broker listed it, from 1, however the table is sorted. 0: it is from no list of the broker.
+    [[nodiscard]] quint32 listPosition() const { return m_listPosition; }
+    [[nodiscard]] LetterEntry withListPosition(quint32 position) const
+    {
+        LetterEntry entry = *this;
+        entry.m_listPosition = position;
+        return entry;
+    }
 
     [[nodiscard]] DeadLetter letter() const { return m_block->letter(m_at); }
     [[nodiscard]] LetterKey key() const { return m_block->key(m_at); }
@@ -81,6 +90,7 @@ public:
 private:
     std::shared_ptr<const LetterBlock> m_block;
     quint32 m_at = 0;
+    quint32 m_listPosition = 0;
 };
 
 } // namespace dlo

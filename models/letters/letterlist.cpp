@@ -5,6 +5,8 @@
 
 #include "letters/manyletters.h"
 
+#include <algorithm>
+
 namespace dlo {
 
 LetterList::LetterList(std::vector<LetterEntry> entries)
@@ -24,6 +26,17 @@ LetterList::LetterList(const EntryList &all, std::vector<quint32> rows)
     for (const quint32 row : rows)
         few.push_back(all[row]);
     m_all = sharedList(std::move(few));
+}
+
+LetterList LetterList::inBrokerOrder() const
+{
+    std::vector<quint32> rows(m_size);
+    for (quint32 at = 0; at < m_size; ++at)
+        rows[at] = m_rows ? (*m_rows)[at] : at;
+    std::ranges::stable_sort(rows, {}, [this](quint32 row) { return (*m_all)[row].listPosition(); });
+    LetterList sorted = *this;
+    sorted.m_rows = std::make_shared<const std::vector<quint32>>(std::move(rows));
+    return sorted;
 }
 
 } // namespace dlo

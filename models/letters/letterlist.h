@@ -24,6 +24,9 @@ public:
     //! Those at \a rows, which are in range. Many of them keep \a all alive.
     LetterList(const EntryList &all, std::vector<quint32> rows);
 
+    //! Sorted by LetterEntry::listPosition(), which undoes the table's sort. For many letters, call it on a worker.
+    [[nodiscard]] LetterList inBrokerOrder() const;
+
     [[nodiscard]] size_t size() const { return m_size; }
     [[nodiscard]] bool empty() const { return m_size == 0; }
     [[nodiscard]] const LetterEntry &operator[](size_t at) const { return (*m_all)[m_rows ? (*m_rows)[at] : at]; }

@@ -102,6 +102,11 @@ void LetterLoader::refresh()
     start(m_model && m_model->total() > 0);
 }
 
+void LetterLoader::refreshAfterAction()
+{
+    start(m_model && m_model->total() > 0, true);
+}
+
 void LetterLoader::stop()
 {
     if (m_state == State::Loading) {
@@ -122,9 +127,11 @@ void LetterLoader::resume()
     }
 }
 
-void LetterLoader::start(bool refreshing)
+void LetterLoader::start(bool refreshing, bool followsAction)
 {
     ++m_generation;
+    m_startedAt = QDateTime::currentMSecsSinceEpoch();
+    m_followsAction = followsAction;
     m_pass.reset();
     m_read = 0;
     m_total = std::nullopt;
@@ -313,7 +320,11 @@ QCoro::Task<bool> LetterLoader::readPages()
             interrupt(State::Failed, endlessPagesError());
             co_return false;
         }
-        std::ranges::move(*packed, std::back_inserter(m_waiting));
+        // A refresh keeps the rows that are there, so it has to say where they stand now.
+        const bool renumbers = pass->refreshing && m_broker && m_broker->info().capabilities.listsInQueueOrder;
+        for (LetterEntry &entry : *packed) {
+            m_waiting.push_back(renumbers ? entry.withListPosition(quint32(m_waiting.size() + 1)) : std::move(entry));
+        }
         if (m_state != State::Loading) {
             continue;
         }

@@ -43,6 +43,7 @@ public:
     void load(const LetterQuery &query); //!< another query clears the table first, the same one refreshes
     void setRange(const ReadRange &range); //!< load() of the same queue and group
     void refresh();
+    void refreshAfterAction(); //!< refresh() to show the effect of an action, see followsAction()
     //! Adds what came since a Complete list was read, by reading only as far as the first page that ends with a known
     //! letter (Capabilities::newestFirst). Finds none that went. The state stays, but for an error.
     QCoro::Task<void> catchUp();
@@ -77,6 +78,9 @@ public:
     //! Rows that the broker sent to this run and that cannot be read: they are not shown.
     [[nodiscard]] qint64 unreadable() const { return m_unreadable; }
     [[nodiscard]] EpochMs readAt() const { return m_readAt; } //!< when the list was last complete, 0: never
+    [[nodiscard]] EpochMs startedAt() const { return m_startedAt; } //!< when the latest read began, 0: never
+    //! The latest read came straight after an action, before consumers could fail what was sent.
+    [[nodiscard]] bool followsAction() const { return m_followsAction; }
     //! About how many lie there that this reading could not see, see LetterPage::unseen.
     [[nodiscard]] std::optional<qint64> unseen() const { return m_unseen; }
     [[nodiscard]] const ReadReport &report() const { return m_report; }
@@ -116,7 +120,7 @@ private:
     //! The new letters of a page, packed; nothing for "endless-pages".
     using Packed = std::optional<std::vector<LetterEntry>>;
 
-    void start(bool refreshing);
+    void start(bool refreshing, bool followsAction = false);
     void begin();
     void hold(Held why);
     [[nodiscard]] bool mayBeLive() const;
@@ -140,6 +144,8 @@ private:
     std::optional<qint64> m_total; //!< as counted by the broker
     qint64 m_unreadable = 0;
     EpochMs m_readAt = 0;
+    EpochMs m_startedAt = 0;
+    bool m_followsAction = false;
     std::vector<LetterEntry> m_waiting; //!< to be shown
     QTimer m_showTimer;
     std::vector<qint64> m_holes;

@@ -22,7 +22,9 @@ qsizetype LetterStore::append(const std::vector<Entry> &letters)
             numberAnew();
         }
         m_serials.push_back(m_nextSerial++);
-        m_letters.push_back(letter);
+        const quint32 position = letter.listPosition() > 0 ? letter.listPosition() : m_lastListPosition + 1;
+        m_lastListPosition = std::max(m_lastListPosition, position);
+        m_letters.push_back(letter.withListPosition(position));
         number(m_letters.size() - 1);
         ++m_counts[{letter.queue(), letter.group()}];
     }
@@ -85,13 +87,19 @@ bool LetterStore::replace(const DeadLetter &letter)
     if (row < 0) {
         return false;
     }
-    m_letters.set(size_t(row), Entry::of(letter));
+    replaceAt(row, Entry::of(letter));
     return true;
 }
 
-void LetterStore::replaceAt(qsizetype row, Entry letter)
+void LetterStore::replaceAt(qsizetype row, const Entry &letter)
 {
-    m_letters.set(size_t(row), std::move(letter));
+    m_letters.set(size_t(row), letter.withListPosition(entry(row).listPosition()));
+}
+
+void LetterStore::setListPosition(qsizetype row, quint32 position)
+{
+    m_lastListPosition = std::max(m_lastListPosition, position);
+    m_letters.set(size_t(row), entry(row).withListPosition(position));
 }
 
 std::vector<qsizetype> LetterStore::rowsOf(const std::vector<quint64> &serials) const
@@ -114,6 +122,7 @@ void LetterStore::clear()
     m_letters = {};
     m_serials = {};
     m_counts.clear();
+    m_lastListPosition = 0;
     m_byKey.clear();
     m_byMessage.clear();
     m_firstIndexed = m_nextSerial;

@@ -30,13 +30,14 @@ public:
     //! A letter never changes once it is here (replacing one puts another in its place), so that workers may read it.
     using Entry = LetterEntry;
 
-    //! Appends those not yet here; returns how many.
+    //! Appends those not yet here; returns how many. One without a list position gets the next.
     qsizetype append(const std::vector<Entry> &letters);
     qsizetype append(std::vector<DeadLetter> letters) { return append(Entry::ofAll(std::move(letters))); }
     bool remove(const LetterKey &key);
     void removeRows(const std::vector<qsizetype> &gone); //!< ascending, each once
     bool replace(const DeadLetter &letter); //!< same key
-    void replaceAt(qsizetype row, Entry letter); //!< same key
+    void replaceAt(qsizetype row, const Entry &letter); //!< same key; the list position stays
+    void setListPosition(qsizetype row, quint32 position);
     //! For each of \a serials, which ascend, its row, or -1 when it is gone.
     [[nodiscard]] std::vector<qsizetype> rowsOf(const std::vector<quint64> &serials) const;
     [[nodiscard]] const Entry &entry(qsizetype row) const { return m_letters[size_t(row)]; }
@@ -71,6 +72,7 @@ private:
     Counts m_counts;
     std::vector<quint64> m_serials;
     quint64 m_nextSerial = 0;
+    quint32 m_lastListPosition = 0;
     quint64 m_firstIndexed = 0; //!< what the indexes call 0
     SerialIndex m_byKey;
     SerialIndex m_byMessage;

@@ -186,8 +186,14 @@ std::vector<qsizetype> LetterTableModel::takeOver(LetterDifference &difference)
         auto &[before, after] = difference.letters[i];
         // Gone meanwhile, or something newer is there.
         if (here[i] >= 0 && m_store.entry(here[i]) == before) {
-            m_store.replaceAt(here[i], std::move(after));
+            m_store.replaceAt(here[i], after);
             rows.push_back(here[i]);
+        }
+    }
+    const auto moved = m_store.rowsOf(difference.moved);
+    for (size_t i = 0; i < moved.size(); ++i) {
+        if (moved[i] >= 0) {
+            m_store.setListPosition(moved[i], difference.positions[i]);
         }
     }
     return rows;

@@ -10,6 +10,29 @@
 
 namespace dlo {
 
+namespace {
+
+//! A list by its list positions, sorted by the first thread that reads it.
+class InListedOrder
+{
+public:
+    explicit InListedOrder(LetterList letters)
+        : m_letters(std::move(letters))
+    { }
+
+    [[nodiscard]] const LetterEntry &at(size_t index)
+    {
+        std::call_once(m_sorted, [this] { m_letters = m_letters.inBrokerOrder(); });
+        return m_letters[index];
+    }
+
+private:
+    LetterList m_letters;
+    std::once_flag m_sorted;
+};
+
+} // namespace
+
 struct FrozenLetters::Cache
 {
     size_t letters = 0;
@@ -25,14 +48,17 @@ FrozenLetters::FrozenLetters(std::vector<DeadLetter> letters)
     const auto all = sharedList(std::move(letters));
     m_letterAt = [all](size_t at) { return (*all)[at]; };
     m_keyAt = [all](size_t at) { return (*all)[at].key(); };
+    m_anyKey = empty() ? LetterKey() : key(0);
 }
 
 FrozenLetters FrozenLetters::of(const LetterList &letters)
 {
     FrozenLetters frozen;
     frozen.setSize(letters.size());
-    frozen.m_letterAt = [letters](size_t at) { return letters[at].letter(); };
-    frozen.m_keyAt = [letters](size_t at) { return letters[at].key(); };
+    const auto listed = std::make_shared<InListedOrder>(letters);
+    frozen.m_letterAt = [listed](size_t at) { return listed->at(at).letter(); };
+    frozen.m_keyAt = [listed](size_t at) { return listed->at(at).key(); };
+    frozen.m_anyKey = letters.empty() ? LetterKey() : letters.front().key();
     return frozen;
 }
 
@@ -43,6 +69,7 @@ FrozenLetters FrozenLetters::only(std::vector<quint32> rows) const
     const auto shared = sharedList(std::move(rows));
     some.m_letterAt = [letterAt = m_letterAt, shared](size_t at) { return letterAt((*shared)[at]); };
     some.m_keyAt = [keyAt = m_keyAt, shared](size_t at) { return keyAt((*shared)[at]); };
+    some.m_anyKey = some.empty() ? LetterKey() : some.key(0);
     return some;
 }
 

@@ -23,6 +23,7 @@ public:
     FrozenLetters(std::initializer_list<DeadLetter> letters)
         : FrozenLetters(std::vector(letters))
     { }
+    //! In the broker's order (LetterEntry::listPosition()), whatever order \a letters has. The first access sorts them.
     [[nodiscard]] static FrozenLetters of(const LetterList &letters);
 
     //! Those at \a rows, which are in range.
@@ -33,6 +34,8 @@ public:
     [[nodiscard]] DeadLetter operator[](size_t at) const { return m_letterAt(at); }
     //! Cheaper than making the letter.
     [[nodiscard]] LetterKey key(size_t at) const { return m_keyAt(at); }
+    //! Of one of them, without sorting; the default key if there are none.
+    [[nodiscard]] const LetterKey &anyKey() const { return m_anyKey; }
     [[nodiscard]] DeadLetter front() const { return (*this)[0]; }
     [[nodiscard]] DeadLetter back() const { return (*this)[m_size - 1]; }
     [[nodiscard]] Iterator begin() const { return {this, 0}; }
@@ -56,6 +59,7 @@ private:
     void setSize(size_t size);
 
     size_t m_size = 0;
+    LetterKey m_anyKey;
     std::function<DeadLetter(size_t)> m_letterAt;
     std::function<LetterKey(size_t)> m_keyAt;
     std::shared_ptr<const Cache> m_cache; //!< null for few letters

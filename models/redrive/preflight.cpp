@@ -238,7 +238,7 @@ QCoro::Task<bool> Preflight::prepare()
     if (m_broker) {
         m_can = m_broker->info().capabilities;
         m_preview = m_broker->preview();
-        m_report.settlement = m_can.settlement;
+        m_report.settlement = m_can.settlementOf(letters.anyKey());
     }
     auto ordering = QtConcurrent::run(
         [plan = m_plan, order = RedriveLanes::orderOf(m_can)] { return RedriveLanes(*plan, order); });
@@ -551,7 +551,7 @@ bool Preflight::haltsAt(const Case &letter)
 
 void Preflight::settle(Case &letter)
 {
-    letter.verdict.settlement = m_can.settlement;
+    letter.verdict.settlement = m_can.settlementOf(letter.verdict.letter);
     if (letter.isOpen) {
         letter.verdict.outcome = Outcome::Done;
         m_report.effects.insert(letter.effects.cbegin(), letter.effects.cend());
@@ -605,9 +605,9 @@ void Preflight::countSending(const Case &letter)
     }
     m_report.count(letter.facts.message, queue);
     if (!m_plan->pace.keepOrder && !m_report.effects.contains(Effect::Unordered)
-        && !m_readings->isStandard.value(request.letter.address.queue)) {
+        && (m_can.listsInQueueOrder || !m_readings->isStandard.value(request.letter.address.queue))) {
         const auto partition = RedriveLanes::partitionOf(request.letter);
-        if (!partition.second.isEmpty() && m_partitions.contains(partition))
+        if ((m_can.listsInQueueOrder || !partition.second.isEmpty()) && m_partitions.contains(partition))
             m_report.effects.insert(Effect::Unordered);
         m_partitions.insert(partition);
     }

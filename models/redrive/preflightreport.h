@@ -89,7 +89,7 @@ struct PreflightReport
     QMap<QString, qsizetype> defaultDestinations = {}; //!< messages without a source, by the queue that they go to
     std::set<Effect> effects = {};
     std::vector<ActionNote> notes = {}; //!< the broker's own, the most serious first
-    Settlement settlement = Settlement::Delete; //!< of the broker
+    Settlement settlement = Settlement::Delete; //!< of the letters
 
     //! Counts what RepublishRules did to a message for \a queue.
     void count(const OutgoingMessage &message, const QString &queue);

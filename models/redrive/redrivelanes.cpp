@@ -41,6 +41,18 @@ auto placeInLog(const DeadLetter &letter, RedriveLanes::Row /*row*/)
     return std::pair(letter.messageId.size(), letter.messageId);
 }
 
+//! An imported message may be from any broker, so its own fields say what its order depends on.
+RedriveLanes::Order orderOfImported(const DeadLetter &letter)
+{
+    using enum RedriveLanes::Order;
+    const Address &at = letter.address;
+    if (!at.partitionId.isEmpty() && letter.messageId.startsWith(at.partitionId + u':'))
+        return OfLog;
+    if (!at.partitionId.isEmpty() || !at.group.isEmpty())
+        return OfPlan;
+    return !letter.sequence.isEmpty() || letter.messageId == letter.rowId ? ByReceipt : OfQueue;
+}
+
 template <typename Place>
 void putOldestFirst(std::vector<RedriveLanes::Row> &rows, const FrozenLetters &letters, Place placeOf)
 {
@@ -63,6 +75,8 @@ RedriveLanes::Partition RedriveLanes::partitionOf(const DeadLetter &letter)
 
 RedriveLanes::Order RedriveLanes::orderOf(const Capabilities &can)
 {
+    if (can.listsInQueueOrder)
+        return Order::OfQueue;
     if (can.numbersPartitions)
         return Order::OfLog;
     return can.removesByReceipt ? Order::ByReceipt : Order::OfPlan;
@@ -70,6 +84,8 @@ RedriveLanes::Order RedriveLanes::orderOf(const Capabilities &can)
 
 RedriveLanes::RedriveLanes(const RedrivePlan &plan, Order order)
 {
+    if (plan.action == RedriveAction::Push && !plan.letters.empty())
+        order = orderOfImported(plan.letters.front());
     const bool apart = plan.pace.keepOrder || plan.pace.stopPartition;
     const int variant = (plan.pace.keepOrder ? 1 : 0) | (apart ? 2 : 0) | (int(order) << 2);
     *this = plan.letters.derived(variant, [&] {
@@ -107,7 +123,7 @@ void RedriveLanes::fill(const FrozenLetters &letters, bool apart, Order order)
     for (std::uint32_t lane = 0; lane < m_lanes.size(); ++lane) {
         if (order == Order::OfLog)
             putOldestFirst(m_lanes[lane].rows, letters, placeInLog);
-        else if (m_keepOrder || byReceipt)
+        else if (order != Order::OfQueue && (m_keepOrder || byReceipt))
             putOldestFirst(m_lanes[lane].rows, letters, [byReceipt](const DeadLetter &letter, Row row) {
                 return placeInQueue(letter, row, byReceipt);
             });

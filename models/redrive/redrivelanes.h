@@ -27,10 +27,12 @@ public:
         OfPlan,
         ByReceipt, //!< Capabilities::removesByReceipt: oldest first, as they are handed out
         OfLog, //!< Capabilities::numbersPartitions: by offset, so that records of one key are not reversed
+        OfQueue, //!< Capabilities::listsInQueueOrder: as in the plan, since a producer's timestamps say nothing of it
     };
     [[nodiscard]] static Order orderOf(const Capabilities &can);
 
     RedriveLanes() = default;
+    //! An import has the order of the broker that it came from instead of \a order.
     explicit RedriveLanes(const RedrivePlan &plan, Order order = Order::OfPlan);
 
     //! Letters that are in the plan a second time, in order: they are left out.

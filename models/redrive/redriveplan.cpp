@@ -12,7 +12,8 @@ RedrivePace defaultPace(RedriveAction action, const Capabilities &can, const Fro
 {
     RedrivePace pace;
     pace.stopPartition = needOrder(can, letters, queues);
-    pace.keepOrder = pace.stopPartition || (action != RedriveAction::Remove && !can.deadLetterQueues);
+    const bool hasOrder = !can.deadLetterQueues || can.numbersPartitions || can.listsInQueueOrder;
+    pace.keepOrder = pace.stopPartition || (action != RedriveAction::Remove && hasOrder);
     if (!preconditions::isDoubtResolvable(can, action))
         pace.atOnce /= 2;
     return pace;

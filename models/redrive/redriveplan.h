@@ -59,8 +59,9 @@ struct RedrivePace
     std::optional<Canary> canary = std::nullopt;
 };
 
-//! How a new plan starts out: partitions in order, FIFO groups stopping at a failure, and fewer requests in flight
-//! where a crash would leave them for a person to settle. Goes through all \a letters. \a queues: see needOrder().
+//! How a new plan starts out: in order wherever the broker has one, FIFO groups stopping at a failure, and fewer
+//! requests in flight where a crash would leave them for a person to settle. Goes through all \a letters. \a queues:
+//! see needOrder().
 [[nodiscard]] RedrivePace defaultPace(RedriveAction action, const Capabilities &can, const FrozenLetters &letters,
                                       const std::vector<Queue> &queues = {});
 

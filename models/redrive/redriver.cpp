@@ -121,7 +121,7 @@ ActionContext Redriver::context(Verdict &verdict, RedriveCourse course, std::sha
 Verdict Redriver::withSettlement(Verdict verdict) const
 {
     if (m_broker)
-        verdict.settlement = m_broker->info().capabilities.settlement;
+        verdict.settlement = m_broker->info().capabilities.settlementOf(verdict.letter);
     return verdict;
 }
 
@@ -289,7 +289,7 @@ QCoro::Task<Verdict> Redriver::resolve(JournalEntry entry, std::shared_ptr<Recov
         ActionContext action = context(verdict, {}, sharesLease ? pass->lease(*m_broker) : nullptr);
         if (const auto taken = co_await action.takeOver(entry.id)) {
             verdict = verdictAbout(*taken);
-            verdict.settlement = action.capabilities().settlement;
+            verdict.settlement = action.capabilities().settlementOf(verdict.letter);
             if (taken->action == RedriveAction::Purge)
                 co_await QueueActions(action).resolvePurge(*taken);
             else if (taken->action == RedriveAction::MoveAll)

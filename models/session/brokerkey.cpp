@@ -21,10 +21,10 @@ QString brokerKey(const ConnectionProfile &profile)
     return profile.instance.isEmpty() ? key : key + u' ' + profile.instance;
 }
 
-Settlement settlementOf(const QString &brokerKey)
+Settlement settlementOf(const QString &brokerKey, const LetterKey &letter)
 {
-    return descriptorFor(brokerKey.section(u' ', 0, 0)).needsHandledMarks() ? Settlement::MarkHandled
-                                                                            : Settlement::Delete;
+    return descriptorFor(brokerKey.section(u' ', 0, 0)).isSettledByMark(letter) ? Settlement::MarkHandled
+                                                                                : Settlement::Delete;
 }
 
 } // namespace dlo

@@ -27,7 +27,8 @@ struct ConnectionProfile;
 //! rotated.
 [[nodiscard]] QString brokerKey(const ConnectionProfile &profile);
 
-//! For the wording of stored actions, whose broker may not be connected: MarkHandled or else Delete.
-[[nodiscard]] Settlement settlementOf(const QString &brokerKey);
+/*! What a stored action did to \a letter, whose broker may not be connected: MarkHandled or else Delete. The key that
+   the journal records decides, as it did for the action itself: one broker may delete some letters and mark others. */
+[[nodiscard]] Settlement settlementOf(const QString &brokerKey, const LetterKey &letter);
 
 } // namespace dlo

@@ -108,7 +108,7 @@ QString effect(Effect effect, const PreflightReport &report)
                       "replay keeps these fields.")
             .arg(quotedNames(report.unknownFields), number(report.withUnknownFields));
     case Effect::Unordered:
-        return Tr::tr("Order is not preserved: within a partition, an older message may arrive after a newer one.");
+        return Tr::tr("Order is not preserved: an older message may arrive after a newer one.");
     case Effect::SideEffectsUnchecked:
         return Tr::tr("Not checked: the queue has unreadable entries. Any of them may also be deleted, with no copy in "
                       "the trash.");

@@ -336,7 +336,7 @@ std::optional<Message> ofMarking(const Verdict &verdict)
         return Message{Tr::tr("It is unknown whether the dead letter was marked as discarded.") + because(verdict),
                        Tr::tr("Resolve the outcome before any further action on it.")};
     if (discards && verdict.outcome == Outcome::Done && verdict.code == VerdictCode::None)
-        return Message{Tr::tr("Discarded. The message stays on the broker and can be reopened."), {}};
+        return Message{Tr::tr("Discarded. The message stays on the broker until retention removes it."), {}};
     if (discards && verdict.outcome == Outcome::Done)
         return Message{Tr::tr("The message is no longer open."), {}};
     return std::nullopt;

@@ -53,7 +53,7 @@ QString said(const JournalEntry &entry, const QString &code)
     verdict.removed = entry.removesOriginal && entry.step == Step::Done;
     verdict.letterGone = verdict.removed;
     verdict.code = verdictCodeOf(code);
-    verdict.settlement = settlementOf(entry.broker);
+    verdict.settlement = settlementOf(entry.broker, entry.letter);
     return sentences::ofVerdict(verdict).what;
 }
 
@@ -97,7 +97,7 @@ QString action(const JournalEntry &entry)
     const auto id = visible(entry.newTransactionId);
     if (entry.action != RedriveAction::Remove && !id.isEmpty() && (entry.step == Step::Done || isOpen(entry.step))
         && !parts.first().contains(id))
-        parts << Tr::tr("Transaction ID: %1").arg(id);
+        parts << Tr::tr("Transaction ID: %1.").arg(id);
     return parts.join(u' ');
 }
 

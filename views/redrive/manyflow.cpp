@@ -181,7 +181,7 @@ void ManyFlow::askAgain(const SavedPlan &plan)
     const auto count = qsizetype(plan.letters.size());
     if (count == 0)
         return;
-    const Settlement settlement = m_session->info().capabilities.settlement;
+    const Settlement settlement = m_session->info().capabilities.settlementOf(plan.letters.anyKey());
     auto *dialog = new QuestionDialog(
         {.name = u"again"_s,
          .title = runtexts::title(plan.head.action, count, settlement),

@@ -217,7 +217,7 @@ void PlanDialog::buildBody(QVBoxLayout *column)
     column->addWidget(m_onlyFirst);
     m_sentBefore = new SentBeforeForm(m_session->journal(), inside);
     column->addWidget(m_sentBefore);
-    const bool marks = m_session->info().capabilities.settlement == Settlement::MarkHandled;
+    const bool marks = m_session->info().capabilities.settlementOf(m_given.letters.anyKey()) == Settlement::MarkHandled;
     m_keep = checkBox("planKeep"_L1, marks ? tr("Leave the &originals open") : tr("Keep the &originals in the DLQ"),
                       inside);
     m_keep->setVisible(action == RedriveAction::Republish);
@@ -230,7 +230,7 @@ QWidget *PlanDialog::buildMoveOffer()
 {
     auto *offer = plainButton("planMove"_L1, tr("Use server-side redrive instead…"), this);
     offer->setToolTip(tr("The broker redrives the whole DLQ unchanged. No message passes through this computer."));
-    const QString queue = m_given.letters.front().address.queue;
+    const QString queue = m_given.letters.anyKey().queue;
     offer->setVisible(m_given.head.action == RedriveAction::Republish && !m_fix
                       && m_session->info().capabilities.deadLetterQueues && m_session->loader().query().queue == queue
                       && m_session->policy().mayMoveAll(queue)
@@ -443,7 +443,8 @@ void PlanDialog::showScope()
 {
     const RedriveAction action = m_given.head.action;
     const auto count = std::ssize(m_scope ? m_scope->letters : m_given.letters);
-    const Settlement settlement = m_session ? m_session->info().capabilities.settlement : Settlement::Delete;
+    const Settlement settlement
+        = m_session ? m_session->info().capabilities.settlementOf(m_given.letters.anyKey()) : Settlement::Delete;
     setWindowTitle(runtexts::title(action, count, settlement));
     m_headline->setText(plantexts::headline(action, count, m_scope ? m_scope->totals : PlanTotals(), settlement));
     if (!m_scope || !m_session)

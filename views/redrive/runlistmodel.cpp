@@ -82,7 +82,7 @@ QString RunListModel::text(const RedriveSummary &summary, int column)
     case Begun:
         return DisplayTime::dateTime(run.at);
     case What: {
-        const auto what = runtexts::title(run.action, run.counts.matched(), settlementOf(run.broker));
+        const auto what = runtexts::title(run.action, run.counts.matched(), settlementOf(run.broker, run.firstLetter));
         return run.name.isEmpty() ? what : tr("%1: %2", "name of a plan, what it does").arg(visible(run.name), what);
     }
     case Queue:

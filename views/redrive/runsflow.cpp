@@ -104,8 +104,9 @@ void RunsFlow::askToResume(const RunKeeper::Rest &rest)
     const QLocale locale;
     QStringList lines{tr("Started: %1").arg(DisplayTime::dateTime(rest.run.at) + u' ' + DisplayTime::zoneName())};
     if (rest.before.matched() > 0)
-        lines.append(tr("Before the interruption: %1. These are not processed again.")
-                         .arg(runtexts::counts(rest.before, settlementOf(rest.run.broker))));
+        lines.append(
+            tr("Before the interruption: %1. These are not processed again.")
+                .arg(runtexts::counts(rest.before, settlementOf(rest.run.broker, rest.plan.letters.anyKey()))));
     if (rest.before.of(RowState::Unknown) + rest.before.of(RowState::SentNotRemoved) > 0)
         lines.append(
             tr("Messages whose outcome is unknown or whose redrive is incomplete are in “Unfinished actions”."));
@@ -120,7 +121,7 @@ void RunsFlow::askToResume(const RunKeeper::Rest &rest)
          .title = tr("Resume interrupted run"),
          .subject = sentences::connection(m_session->profile()),
          .lines = lines,
-         .confirm = runtexts::confirm(rest.run.action, left, settlementOf(rest.run.broker)),
+         .confirm = runtexts::confirm(rest.run.action, left, settlementOf(rest.run.broker, rest.plan.letters.anyKey())),
          .whyNot = [session = m_session, action = rest.run.action] { return runtexts::whyNotRun(session, action); }},
         m_session, m_dialog ? static_cast<QWidget *>(m_dialog) : m_window);
     m_question = dialog;
@@ -146,7 +147,7 @@ void RunsFlow::askToGiveUp(const RunRecord &run)
     auto *dialog = new QuestionDialog(
         {.name = u"giveUp"_s,
          .title = tr("Abandon interrupted run"),
-         .subject = runtexts::title(run.action, run.counts.matched(), settlementOf(run.broker)),
+         .subject = runtexts::title(run.action, run.counts.matched(), settlementOf(run.broker, run.firstLetter)),
          .lines
          = {tr("The remaining messages are not processed and stay where they are."),
             tr("Completed actions are not undone. Actions with an unknown outcome stay in “Unfinished actions”."),

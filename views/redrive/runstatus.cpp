@@ -73,19 +73,26 @@ sentences::Message obstacle(CheckState check)
         return {Tr::tr("cannot check while offline"), Tr::tr("Checks resume when the broker is reachable.")};
     case CheckState::Unsupported:
         return {Tr::tr("no automatic check on this broker"),
-                Tr::tr("This broker's DLQs are read only on request. Open the DLQ to detect repeat failures.")};
+                Tr::tr("This broker's DLQs are read only on request. Each complete read checks for repeat failures.")};
     case CheckState::Forbidden:
         return {Tr::tr("no permission to check"), Tr::tr("The broker refuses to list the dead letters.")};
     case CheckState::Failed:
         return {Tr::tr("last check failed"), Tr::tr("The DLQ could not be read. The check is retried later.")};
     case CheckState::Incomplete:
-        return {Tr::tr("check incomplete"), Tr::tr("Some recent dead letters were unreadable or too deep in the DLQ.")};
+        return {Tr::tr("check incomplete"),
+                Tr::tr("Some recent dead letters were unreadable, too deep in the DLQ, or of unknown origin.")};
     case CheckState::Untraceable:
         return {Tr::tr("cannot be checked"), Tr::tr("The broker did not report the ID of every message sent.")};
     case CheckState::Possible:
         break;
     }
     return {};
+}
+
+//! Without automatic checks, the user's own complete read of the DLQ is the check.
+bool isChecked(const RedriveSummary &summary, CheckState check)
+{
+    return summary.checkedAt && (check == CheckState::Possible || check == CheckState::Unsupported);
 }
 
 Kind kindOf(const RedriveSummary &summary, CheckState check)
@@ -101,8 +108,7 @@ Kind kindOf(const RedriveSummary &summary, CheckState check)
         return Kind::Failed;
     if (run.state == RunRecord::State::Open || run.counts.of(RowState::Done) < run.counts.matched())
         return Kind::Incomplete;
-    const bool isChecked = summary.checkedAt && check == CheckState::Possible;
-    return isChecked || run.action == RedriveAction::Remove ? Kind::Clean : Kind::Unchecked;
+    return isChecked(summary, check) || run.action == RedriveAction::Remove ? Kind::Clean : Kind::Unchecked;
 }
 
 QString iconName(Kind kind)
@@ -145,7 +151,7 @@ QString outcome(const RedriveSummary &summary)
         counts.set(state, left);
     }
     const bool hasUncounted = open > 0 && !isInProgress(run);
-    return dotted({runtexts::results(counts, run.action, settlementOf(run.broker)),
+    return dotted({runtexts::results(counts, run.action, settlementOf(run.broker, run.firstLetter)),
                    resolved > 0 ? Tr::tr("%Ln resolved later", nullptr, int(resolved)) : QString(),
                    hasUncounted ? Tr::tr("%Ln unresolved", nullptr, int(summary.unresolved)) : QString()});
 }
@@ -157,10 +163,10 @@ QString verification(const RedriveSummary &summary, CheckState check, qint64 now
     QString known = run.diedAgain > 0 ? failedAgain : QString();
     if (isInProgress(run) || run.diedAgain >= sentCount(summary))
         return known;
+    if (isChecked(summary, check))
+        return dotted({failedAgain, checkedAgo(now - *summary.checkedAt)});
     if (check != CheckState::Possible)
         return dotted({known, obstacle(check).what});
-    if (summary.checkedAt)
-        return dotted({failedAgain, checkedAgo(now - *summary.checkedAt)});
     if (run.diedAgain > 0)
         return Tr::tr("%Ln failed again so far", nullptr, int(run.diedAgain));
     return now - run.changedAt < FollowPace().followFor.count() ? Tr::tr("not checked yet") : Tr::tr("not checked");

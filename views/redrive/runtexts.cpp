@@ -92,7 +92,7 @@ QString ofCode(const RedriveRow &row)
 
 Settlement settlement(const RedriveRunner &run)
 {
-    return settlementOf(run.redriver().origin().broker);
+    return settlementOf(run.redriver().origin().broker, run.plan().letters.anyKey());
 }
 
 QString title(RedriveAction action, qsizetype letters, Settlement settlement)

@@ -35,13 +35,17 @@ DeleteDialog::DeleteDialog(const DeadLetter &letter, const DeadLetter &row, Sess
     , m_confirm(new QPushButton(this))
 {
     setObjectName("deleteDialog"_L1);
-    const bool marks = session->info().capabilities.settlement == Settlement::MarkHandled;
+    const Capabilities &can = session->info().capabilities;
+    const bool marks = can.settlementOf(letter.key()) == Settlement::MarkHandled;
     setWindowTitle(marks ? tr("Discard message") : tr("Delete message"));
     m_confirm->setText(marks ? tr("&Discard") : tr("&Delete"));
     const auto &address = letter.address;
     const auto kept = tr("Deletes the dead letter (%1) from %2 without redriving it. The trash keeps a record of it.");
-    const auto marked = tr("Marks message %1 in %2 as discarded without redriving it. It stays on the broker until "
-                           "retention removes it, and can be reopened.");
+    const auto marked = can.readsRanges
+        ? tr("Marks message %1 in %2 as discarded without redriving it. It stays on the broker until "
+             "retention removes it, and can be reopened.")
+        : tr("Marks message %1 in %2 as discarded without redriving it. It stays on the broker until "
+             "retention removes it.");
     auto *connection = connectionLabel("deleteConnection"_L1, session->profile(), this);
     const QString id = visible(letter.transactionId.isEmpty() ? letter.rowId : letter.transactionId);
     const QString name = address.group.isEmpty()

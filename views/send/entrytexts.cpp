@@ -40,7 +40,7 @@ QString said(const JournalEntry &entry, const QString &code)
     verdict.to = entry.to;
     verdict.newTransactionId = entry.newTransactionId;
     verdict.code = verdictCodeOf(code);
-    verdict.settlement = settlementOf(entry.broker);
+    verdict.settlement = settlementOf(entry.broker, entry.letter);
     return sentences::ofVerdict(verdict).what;
 }
 } // namespace
@@ -73,7 +73,7 @@ QString action(const JournalEntry &entry)
 {
     if (rescueCodeOf(entry) != VerdictCode::None)
         return Tr::tr("Rescue on last delivery");
-    const bool marks = settlementOf(entry.broker) == Settlement::MarkHandled;
+    const bool marks = settlementOf(entry.broker, entry.letter) == Settlement::MarkHandled;
     switch (entry.action) {
     case RedriveAction::Replay:
         return Tr::tr("Replay");
@@ -128,7 +128,8 @@ QStringList findingOut(const JournalEntry &entry, bool mayResend)
     if (entry.action == RedriveAction::MoveAll)
         return {Tr::tr("Checks whether the broker has a server-side redrive that started at that time."),
                 Tr::tr("No new redrive is started.")};
-    if (settlementOf(entry.broker) == Settlement::MarkHandled) {
+    // Only a broker that marks every letter has a log to scan.
+    if (settlementOf(entry.broker, {}) == Settlement::MarkHandled) {
         if (isSent(entry) || entry.action == RedriveAction::Remove)
             return {Tr::tr("Marks the dead letter as handled if it is still open. Nothing is sent.")};
         return {

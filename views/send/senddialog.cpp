@@ -101,7 +101,7 @@ SendDialog::SendDialog(const SendPlan &plan, Session *session, QSettings *settin
     setObjectName("sendDialog"_L1);
     setWindowTitle(plan.action == RedriveAction::Replay ? tr("Replay message") : tr("Republish message"));
 
-    if (session->info().capabilities.settlement == Settlement::MarkHandled)
+    if (session->info().capabilities.settlementOf(plan.letter.key()) == Settlement::MarkHandled)
         m_keep->setText(tr("Leave the &original open"));
 
     auto *form = new QFormLayout;
@@ -454,7 +454,7 @@ void SendDialog::update()
     m_confirm->setEnabled(why.isEmpty());
     if (m_plan.action == RedriveAction::Replay)
         m_confirm->setText(changedDestination() ? tr("&Replay to this destination") : tr("&Replay"));
-    else if (m_session->info().capabilities.settlement == Settlement::MarkHandled)
+    else if (m_session->info().capabilities.settlementOf(m_plan.letter.key()) == Settlement::MarkHandled)
         m_confirm->setText(removesOriginal() ? tr("&Republish and mark as redriven") : tr("&Republish and leave open"));
     else
         m_confirm->setText(removesOriginal() ? tr("&Republish and delete original")

@@ -30,7 +30,7 @@ QString letters(qint64 count)
 QString fate(const TrashedLetter &letter)
 {
     const bool republished = letter.entry.action == RedriveAction::Republish;
-    const bool marks = settlementOf(letter.entry.broker) == Settlement::MarkHandled;
+    const bool marks = settlementOf(letter.entry.broker, letter.entry.letter) == Settlement::MarkHandled;
     switch (letter.fate) {
     case TrashFate::Removed:
         if (marks)

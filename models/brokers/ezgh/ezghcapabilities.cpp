@@ -82,6 +82,7 @@ Capabilities capabilitiesOf(const EzghRoutes &routes)
     can.identity = Identity::Strong;
     can.deduplication = Deduplication::Window; // of length zero, see EzghClient::dedupWindow()
     can.tellsDuplicates = true;
+    can.depthLagSeconds = 15; // a precaution: the age of the counts is not documented
     return can;
 }
 

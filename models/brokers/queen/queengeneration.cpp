@@ -92,6 +92,9 @@ Capabilities capabilitiesOf(Generation generation)
     // Only 2.x counts the rows of one group; elsewhere the whole list would have to be read (queen-http.md 6.5).
     if (generation != Generation::Raft)
         can.set(Ability::GroupDepth, Reason::NotInThisVersion);
+    // 1.x refreshes its counts about every 10 s (queen-http.md 6.5).
+    if (!cpp && generation != Generation::Raft)
+        can.depthLagSeconds = 15;
     // The Rust brokers decrypt in the list already.
     if (!cpp)
         can.set(Ability::DecryptOnRead, Reason::NotInThisVersion);

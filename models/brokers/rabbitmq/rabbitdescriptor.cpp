@@ -7,6 +7,7 @@
 #include "brokers/rabbitmq/passerrors.h"
 #include "brokers/rabbitmq/rabbitaddress.h"
 #include "brokers/rabbitmq/rabbitclient.h"
+#include "brokers/rabbitmq/rabbitletter.h"
 #include "brokers/rabbitmq/rabbiterrortext.h"
 #include "brokers/rabbitmq/rabbitsenderrors.h"
 
@@ -23,6 +24,7 @@ public:
     QString id() const override { return u"rabbitmq"_s; }
     QString name() const override { return u"RabbitMQ"_s; }
     bool needsHandledMarks() const override { return true; } // for streams
+    bool isSettledByMark(const LetterKey &letter) const override { return isInStream(letter); }
     bool needsRescueLog() const override { return true; }
 
     Result<std::unique_ptr<Broker>> create(const BrokerEndpoint &endpoint) const override

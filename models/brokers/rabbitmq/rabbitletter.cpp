@@ -73,6 +73,11 @@ std::optional<RowId> RowId::parse(QStringView text)
     return id.number <= id.count ? std::optional(id) : std::nullopt;
 }
 
+bool isInStream(const LetterKey &letter)
+{
+    return letter.rowId.contains("-at-"_L1);
+}
+
 std::vector<RowId> rowIdsOf(const std::vector<Delivery> &deliveries)
 {
     QHash<QByteArray, int> counts;

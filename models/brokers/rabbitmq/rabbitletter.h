@@ -24,6 +24,8 @@ struct RowId
     [[nodiscard]] static std::optional<RowId> parse(QStringView text);
 };
 
+[[nodiscard]] bool isInStream(const LetterKey &letter);
+
 //! One for each delivery from a queue, numbered in their order.
 [[nodiscard]] std::vector<RowId> rowIdsOf(const std::vector<Delivery> &deliveries);
 

@@ -3,6 +3,7 @@
 
 #include "brokers/rabbitmq/rabbitprobe.h"
 
+#include "brokers/rabbitmq/rabbitletter.h"
 #include "brokers/rabbitmq/amqperrors.h"
 #include "brokers/rabbitmq/rabbitaddress.h"
 #include "brokers/rabbitmq/rabbiterrortext.h"
@@ -20,14 +21,17 @@ namespace {
 Capabilities capabilitiesWith(bool amqp, bool management)
 {
     Capabilities can{.settlement = Settlement::Acknowledge,
+                     .isSettledByMark = isInStream,
                      .identity = Identity::Weak,
                      .headers = amqpHeaderRules(),
                      .pushed = pushedCopyRules(),
                      .reading = ReadEffect::Received,
                      .deadLetterQueues = true,
                      .removesByReceipt = true,
+                     .depthLagSeconds = 15, // up to 13 s with the default statistics intervals
                      .purgeSkipsUnacknowledged = true,
                      .marksDecrypted = true};
+    can.listsInQueueOrder = true;
     can.abilities.fill({Reason::NotOfThisBroker});
     for (const auto ability : {Ability::ListLetters, Ability::Depth})
         can.set(ability, Reason::None);

@@ -157,6 +157,7 @@ Capabilities sqsCapabilities()
     can.deduplication = Deduplication::Window; // of FIFO queues only
     can.tellsDuplicates = false;
     can.purgeSeconds = 60;
+    can.depthLagSeconds = 90; // "a minute or more" (brokers-http.md)
     // Queues encrypted at rest are decrypted without a word; the attributes tell which they are, a message does not.
     can.marksDecrypted = false;
     return can;

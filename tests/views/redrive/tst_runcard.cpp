@@ -219,7 +219,11 @@ private Q_SLOTS:
         summary.run.counts.set(RowState::Done, 67);
         QCOMPARE(runstatus::of(summary, CheckState::Possible, 15'000),
                  (RunStatus{Kind::Clean, u"67 republished · 0 failed again · checked 10 s ago"_s}));
+        const RunStatus readByHand = runstatus::of(summary, CheckState::Unsupported, 15'000);
+        QCOMPARE(readByHand.kind, Kind::Clean);
+        QCOMPARE(readByHand.text, u"67 republished · 0 failed again · checked 10 s ago"_s);
         for (int state = int(CheckState::Offline); state <= int(CheckState::Untraceable); ++state) {
+            summary.checkedAt = CheckState(state) == CheckState::Unsupported ? std::nullopt : std::optional(5000);
             summary.run.diedAgain = 0;
             const RunStatus status = runstatus::of(summary, CheckState(state), 15'000);
             QCOMPARE(status.kind, Kind::Unchecked);

@@ -112,6 +112,7 @@ private Q_SLOTS:
         bury(30);
         RedrivePlan all = plan();
         all.pace = defaultPace(all.action, m_client->info().capabilities, all.letters);
+        QVERIFY(std::exchange(all.pace.keepOrder, false));
         const qint64 fetched = m_kafka->recordsFetched();
         m_kafka->gate(Call::Produce).hold();
         RedriveRunner runner(all, m_origin, *m_journal);

@@ -1,0 +1,158 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "exchange/letterexport.h"
+#include "letters/letterloader.h"
+#include "letters/lettertablemodel.h"
+#include "plan/lettersimport.h"
+#include "redrive/redrivelanes.h"
+#include "support/fakebroker.h"
+
+#include <QStandardPaths>
+#include <QTemporaryDir>
+#include <QTest>
+#include <QThreadPool>
+
+using namespace Qt::StringLiterals;
+using namespace dlo;
+
+//! The order of a redrive comes from the broker, never from the table.
+class TestBrokerOrder : public QObject
+{
+    Q_OBJECT
+
+    //! As a RabbitMQ queue has them: no failure time, and producers' clocks that disagree.
+    static std::vector<DeadLetter> queued(const QList<int> &numbers)
+    {
+        std::vector<DeadLetter> letters;
+        for (const int number : numbers) {
+            DeadLetter letter = test::sampleLetter(number);
+            letter.address = {.queue = u"orders"_s, .partition = QString()};
+            letter.failedAt = std::nullopt;
+            letter.enqueuedAt = number % 3 == 0 ? std::nullopt : std::optional(1'000'000 - number);
+            letter.retries = number;
+            letters.push_back(std::move(letter));
+        }
+        return letters;
+    }
+
+    //! The rows of \a model in the order \a rows, as a sorted table would select them.
+    static QList<int> sent(const LetterTableModel &model, std::vector<quint32> rows, const Capabilities &can)
+    {
+        const auto letters = FrozenLetters::of(LetterList(model.store().entries(), std::move(rows)));
+        return sent({.action = RedriveAction::Republish, .letters = letters}, can);
+    }
+
+    static QList<int> sent(RedrivePlan plan, const Capabilities &can)
+    {
+        plan.pace = defaultPace(plan.action, can, plan.letters);
+        RedriveLanes lanes(plan, RedriveLanes::orderOf(can));
+        QList<int> numbers;
+        while (lanes.hasNext()) {
+            const auto row = lanes.next();
+            numbers.append(plan.letters[row].retries.value_or(-1));
+            lanes.ended(row);
+        }
+        return numbers;
+    }
+
+private Q_SLOTS:
+    void initTestCase() { QStandardPaths::setTestModeEnabled(true); }
+
+    void aQueueIsSentAsItWasLastListed()
+    {
+        test::FakeBroker broker;
+        BrokerInfo info = broker.info();
+        info.capabilities.listsInQueueOrder = true;
+        info.capabilities.removesByReceipt = true;
+        broker.setInfo(info);
+        broker.setPageSize(2);
+        broker.setLetters(queued({1, 2, 3, 4, 5}));
+        LetterTableModel model(QThreadPool::globalInstance());
+        LetterLoader loader(model);
+        loader.setBroker(&broker);
+        loader.load({});
+        QTRY_COMPARE(loader.state(), LetterLoader::State::Complete);
+        QCOMPARE(sent(model, {4, 3, 2, 1, 0}, info.capabilities), (QList{1, 2, 3, 4, 5}));
+        QCOMPARE(sent(model, {2, 4, 0}, info.capabilities), (QList{1, 3, 5}));
+
+        // A message that is replaced, as after a decryption, keeps its place.
+        model.replaceLetter(queued({1}).front());
+        QCOMPARE(sent(model, {1, 0}, info.capabilities), (QList{1, 2}));
+
+        // One left, one has a new ID in the middle, and one was renewed and went to the end.
+        broker.setLetters(queued({3, 6, 4, 5, 2}));
+        loader.refresh();
+        QTRY_COMPARE(loader.state(), LetterLoader::State::Complete);
+        QCOMPARE(sent(model, {0, 1, 2, 3, 4}, info.capabilities), (QList{3, 6, 4, 5, 2}));
+    }
+
+    void equalFailureTimesFallBackOnTheBrokersList()
+    {
+        auto letters = queued({4, 3, 2, 1}); // newest first
+        for (DeadLetter &letter : letters) {
+            letter.failedAt = 1'000;
+            letter.enqueuedAt = std::nullopt;
+            letter.messageId.clear();
+            letter.rowId = u"row-%1"_s.arg(letter.retries.value_or(0));
+        }
+        LetterTableModel model(QThreadPool::globalInstance());
+        model.append(LetterEntry::ofAll(std::move(letters)));
+        QCOMPARE(sent(model, {0, 1, 2, 3}, {}), (QList{1, 2, 3, 4}));
+        QCOMPARE(sent(model, {3, 1, 2, 0}, {}), (QList{1, 2, 3, 4}));
+    }
+
+    void anImportHasTheOrderOfItsSource_data()
+    {
+        QTest::addColumn<std::vector<DeadLetter>>("listed");
+        const auto addRow = [](const char *name, const QList<int> &numbers, auto describe) {
+            auto letters = queued(numbers);
+            for (DeadLetter &letter : letters)
+                describe(letter, letter.retries.value_or(0));
+            QTest::newRow(name) << letters;
+        };
+        addRow("RabbitMQ", {8, 9, 10, 11},
+               [](DeadLetter &letter, int number) { letter.messageId = u"order-%1"_s.arg(20 - number); });
+        addRow("Kafka", {11, 10, 9, 8}, [](DeadLetter &letter, int number) {
+            letter.address.partitionId = u"0"_s;
+            letter.messageId = u"0:%1"_s.arg(number);
+        });
+        addRow("Queen", {11, 9, 10, 8}, [](DeadLetter &letter, int number) {
+            letter.address.group = u"billing"_s;
+            letter.enqueuedAt = number;
+        });
+        addRow("FIFO", {10, 11, 8, 9},
+               [](DeadLetter &letter, int number) { letter.sequence = QString::number(number); });
+    }
+    void anImportHasTheOrderOfItsSource()
+    {
+        QFETCH(const std::vector<DeadLetter>, listed);
+        LetterTableModel model(QThreadPool::globalInstance());
+        model.append(LetterEntry::ofAll(listed));
+        const QTemporaryDir folder;
+        const QString file = folder.filePath(u"export.jsonl"_s);
+        QVERIFY(!exportLetters({.file = file, .letters = LetterList(model.store().entries(), {3, 0, 2, 1})}).error);
+        const RedrivePlan plan{.action = RedriveAction::Push,
+                               .letters = importLetters({.file = file}).value().plan.letters};
+        const QList expected{8, 9, 10, 11};
+        QCOMPARE(sent(plan, {}), expected);
+        QCOMPARE(sent(plan, {.removesByReceipt = true}), expected);
+        QCOMPARE(sent(plan, {.listsInQueueOrder = true}), expected);
+        QCOMPARE(sent(plan, {.numbersPartitions = true}), expected);
+    }
+
+    void orderIsTheDefaultWhereverThereIsOne()
+    {
+        const auto keepsOrder = [](const Capabilities &can, RedriveAction action = RedriveAction::Republish) {
+            return defaultPace(action, can, queued({1, 2})).keepOrder;
+        };
+        QVERIFY(keepsOrder({}));
+        QVERIFY(keepsOrder({.deadLetterQueues = true, .listsInQueueOrder = true}));
+        QVERIFY(keepsOrder({.deadLetterQueues = true, .numbersPartitions = true}));
+        QVERIFY(!keepsOrder({.deadLetterQueues = true}));
+        QVERIFY(!keepsOrder({.deadLetterQueues = true, .listsInQueueOrder = true}, RedriveAction::Remove));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestBrokerOrder)
+#include "tst_brokerorder.moc"
