@@ -138,6 +138,7 @@ void DepthSampler::sampleNow()
     m_timer.stop();
     m_sampling = true;
     ++m_asked;
+    m_askedAt = m_clock();
     QCoro::connect(sample(m_generation), this, [] { });
 }
 

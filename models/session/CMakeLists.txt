@@ -61,6 +61,8 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         reopening.h
         depthcheck.cpp
         depthcheck.h
+        depthestimate.cpp
+        depthestimate.h
         depthsurvey.cpp
         depthsurvey.h
         moverules.cpp

@@ -56,7 +56,9 @@ QCoro::Task<void> AutoRefresh::look()
     const qint64 listed = m_session.letters().total() + loader.unreadable();
     // A reopened letter returns to its old place, not to the head.
     const bool needsAll = !depth || *depth < listed || (*depth > listed && m_session.info().capabilities.readsRanges);
-    if ((failed || !hasHead || needsAll) && m_rest.hasExpired()) {
+    // Separate DLQs are checked for repeat failures only by a complete read.
+    const bool needsCheck = m_session.info().capabilities.deadLetterQueues && m_session.listUpdater().predatesAction();
+    if ((failed || !hasHead || needsAll || needsCheck) && m_rest.hasExpired()) {
         loader.refresh();
     } else if (hasHead) {
         const QPointer self(this);

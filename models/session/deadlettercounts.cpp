@@ -6,6 +6,8 @@
 #include "brokers/queueroles.h"
 #include "session/session.h"
 
+#include <algorithm>
+
 namespace dlo {
 
 DeadLetterCounts::DeadLetterCounts(Session &session)
@@ -13,24 +15,146 @@ DeadLetterCounts::DeadLetterCounts(Session &session)
 {
     connect(&m_census, &QueueCensus::counted, this, [this](const QString &queue) {
         if (const auto *letters = m_census.letters(queue)) {
-            m_counted.count(queue, *letters);
+            takeCensus(queue, *letters);
             Q_EMIT m_session.dataChanged();
         }
     });
+    m_announcement.setSingleShot(true);
+    m_announcement.setInterval(std::chrono::milliseconds(250));
+    connect(&m_announcement, &QTimer::timeout, &session, &Session::dataChanged);
+    connect(&session.loader(), &LetterLoader::changed, this, &DeadLetterCounts::takeList);
+    connect(&session.depth(), &DepthSampler::sampled, this, &DeadLetterCounts::takeSample);
     connect(&session, &Session::dataChanged, this, &DeadLetterCounts::record);
     connect(&session.depth(), &DepthSampler::sampled, this, &DeadLetterCounts::record);
 }
 
 std::optional<qint64> DeadLetterCounts::of(const QString &queue, const QString &group) const
 {
+    if (const auto estimate = m_estimates.constFind({queue, group});
+        estimate != m_estimates.cend() && !isKnownLiveQueue(m_session.info().capabilities, m_session.queues(), queue))
+        return std::max(estimate->count(), listed(queue, group));
+    if (const auto count = reported(queue, group); count || group.isEmpty())
+        return count;
+    const auto depth = of(queue);
+    return depth || !m_estimates.contains({queue, {}}) ? m_counted.of(queue, group, depth) : std::nullopt;
+}
+
+std::optional<qint64> DeadLetterCounts::reported(const QString &queue, const QString &group) const
+{
     // A queue that is no longer marked as a DLQ still has its samples.
     if (const DepthSeries *series = m_session.depth().series(queue, group); series && series->last())
         return isKnownLiveQueue(m_session.info().capabilities, m_session.queues(), queue) ? std::nullopt
                                                                                           : series->last();
-    const auto &listed = m_session.catalogue().depths();
-    if (const auto found = listed.constFind({queue, group}); found != listed.cend())
-        return *found;
-    return group.isEmpty() ? std::nullopt : m_counted.of(queue, group, of(queue));
+    const auto &depths = m_session.catalogue().depths();
+    const auto found = depths.constFind({queue, group});
+    return found != depths.cend() ? std::optional(*found) : std::nullopt;
+}
+
+std::optional<qint64> DeadLetterCounts::listed(const QString &queue, const QString &group) const
+{
+    const LetterQuery &query = m_session.loader().query();
+    if (!m_session.loader().tellsAll() || query.queue.value_or(queue) != queue || query.group.value_or(group) != group)
+        return std::nullopt;
+    qint64 sum = 0;
+    for (const auto &[key, count] : m_session.letters().store().counts().asKeyValueRange()) {
+        if (key.first == queue && (group.isEmpty() || key.second == group))
+            sum += count;
+    }
+    return sum;
+}
+
+bool DeadLetterCounts::isListEstimated() const
+{
+    const auto &queue = m_session.loader().query().queue;
+    return queue ? m_estimates.contains({*queue, {}}) : !m_estimates.isEmpty();
+}
+
+DepthEstimate::Moment DeadLetterCounts::now() const
+{
+    return {.poll = m_session.depth().asked(), .at = m_session.depth().now()};
+}
+
+void DeadLetterCounts::noteAction(const Verdict &verdict)
+{
+    const LetterKey &letter = verdict.letter;
+    const bool isUncertain = verdict.outcome == Outcome::Unknown || verdict.outcome == Outcome::SentNotRemoved;
+    if (verdict.action == RedriveAction::Purge && (isUncertain || verdict.outcome == Outcome::Done))
+        invalidate(letter.queue, letter.group);
+    if (isOfAll(verdict.action) || verdict.action == RedriveAction::Push)
+        return;
+    QStringList groups{letter.group};
+    if (verdict.takesOthers && (verdict.removed || isUncertain))
+        groups += verdict.otherGroups;
+    if (verdict.letterGone && !verdict.earlier)
+        change(letter.queue, groups, &DepthEstimate::remove);
+    else if (isUncertain)
+        change(letter.queue, groups, &DepthEstimate::mayHaveRemoved);
+}
+
+void DeadLetterCounts::invalidate(const QString &queue, const QString &group)
+{
+    QStringList groups{group};
+    for (const DepthKey &key : m_session.depth().keys() + m_estimates.keys()) {
+        if (group.isEmpty() && key.first == queue)
+            groups.append(key.second);
+    }
+    change(queue, groups, &DepthEstimate::invalidate);
+}
+
+//! Applies \a how to each of \a groups, and to the queue once for each of them.
+void DeadLetterCounts::change(const QString &queue, const QStringList &groups,
+                              void (DepthEstimate::*how)(DepthEstimate::Moment))
+{
+    // All estimates start before any changes, because a counted group is known only while the queue's total fits.
+    for (const QString &group : groups + QStringList{QString()}) {
+        if (!m_estimates.contains({queue, group}))
+            m_estimates.insert({queue, group}, DepthEstimate(of(queue, group)));
+    }
+    for (const QString &group : groups) {
+        (m_estimates[{queue, {}}].*how)(now());
+        if (!group.isEmpty())
+            (m_estimates[{queue, group}].*how)(now());
+    }
+    if (!m_announcement.isActive())
+        m_announcement.start();
+}
+
+void DeadLetterCounts::takeSample()
+{
+    const DepthSampler &sampler = m_session.depth();
+    const EpochMs lag = EpochMs(1000) * m_session.info().capabilities.depthLagSeconds;
+    for (const auto &[key, estimate] : m_estimates.asKeyValueRange()) {
+        const DepthSeries *series = sampler.series(key.first, key.second);
+        if (!sampler.isCarriedOver(key.first))
+            estimate.addSample({sampler.asked(), sampler.askedAt() - lag}, series ? series->last() : std::nullopt);
+    }
+    m_estimates.removeIf([](QHash<DepthKey, DepthEstimate>::iterator each) { return each->isSettled(); });
+}
+
+void DeadLetterCounts::takeList()
+{
+    bool isCovered = false;
+    for (const auto &[key, estimate] : m_estimates.asKeyValueRange()) {
+        if (const auto count = listed(key.first, key.second)) {
+            estimate.setCounted(now(), *count);
+            isCovered = true;
+        }
+    }
+    if (isCovered)
+        Q_EMIT m_session.dataChanged();
+}
+
+void DeadLetterCounts::takeCensus(const QString &queue, const QSet<LetterKey> &letters)
+{
+    m_counted.count(queue, letters);
+    for (const auto &[key, estimate] : m_estimates.asKeyValueRange()) {
+        if (key.first != queue)
+            continue;
+        const qint64 count
+            = key.second.isEmpty() ? letters.size() : m_counted.of(queue, key.second, std::nullopt).value_or(0);
+        // The census may have begun before the action, so it never raises an estimate.
+        estimate.setCounted(now(), std::min(count, estimate.count().value_or(count)));
+    }
 }
 
 std::optional<qint64> DeadLetterCounts::ofList() const
@@ -60,6 +184,7 @@ void DeadLetterCounts::setBroker(Broker *broker)
     m_census.setBroker(broker);
     m_countedDepths.clear();
     m_history.clear();
+    m_estimates.clear();
 }
 
 void DeadLetterCounts::countMissing(const QString &queue)

@@ -6,6 +6,8 @@
 #include "redrive/preconditions.h"
 #include "session/session.h"
 
+#include <QDateTime>
+
 #include <algorithm>
 #include <utility>
 
@@ -20,9 +22,10 @@ ListUpdater::ListUpdater(Session &session)
     connect(&session.depth(), &DepthSampler::sampled, this, &ListUpdater::lookForNews);
     connect(&session.siblings().census(), &QueueCensus::counted, this, &ListUpdater::lookForNews);
     connect(&session.moves(), &MoveWatch::ended, this, [this](const MoveTask &task) {
+        m_session.counts().invalidate(task.queue);
         m_session.depth().sampleNow();
         if (m_session.siblings().listCovers(task.queue))
-            m_session.loader().refresh();
+            m_session.loader().refreshAfterAction();
     });
 }
 
@@ -48,8 +51,9 @@ void ListUpdater::onList()
 
 void ListUpdater::apply(const Verdict &verdict)
 {
+    m_session.counts().noteAction(verdict);
     if (verdict.letterGone && listsHandled())
-        m_session.loader().refresh(); // the row stays, with the mark as the broker has it
+        m_session.loader().refreshAfterAction(); // the row stays, with the mark as the broker has it
     else if (verdict.letterGone)
         takeOut(verdict);
     if (verdict.outcome != Outcome::Refused && verdict.outcome != Outcome::Failed) {
@@ -59,7 +63,7 @@ void ListUpdater::apply(const Verdict &verdict)
         m_session.siblings().wantCensus(verdict.to.queue);
     }
     if (verdict.action == RedriveAction::Purge)
-        m_session.loader().refresh(); // what went, and what came meanwhile, only the list tells
+        m_session.loader().refreshAfterAction(); // what went, and what came meanwhile, only the list tells
 }
 
 //! Takes out what an action removed: those of other groups first, so that the one that is next in the list stays.
@@ -79,7 +83,7 @@ void ListUpdater::takeOut(const Verdict &verdict)
     const bool mayTakeOthers = verdict.takesOthers
         || preconditions::reach(m_session.info().capabilities, verdict.action, true) != RemovalReach::RowOnly;
     if (!others.isEmpty() || (mayTakeOthers && !listTells))
-        m_session.loader().refresh();
+        m_session.loader().refreshAfterAction();
 }
 
 void ListUpdater::removeSoon(const std::vector<LetterKey> &letters)
@@ -98,6 +102,8 @@ bool ListUpdater::listsHandled() const
 
 void ListUpdater::noteReopened()
 {
+    if (const auto &queue = m_session.loader().query().queue)
+        m_session.counts().invalidate(*queue);
     noteWrite();
     m_session.refreshAfterRun();
     m_session.depth().sampleNow();
@@ -109,8 +115,14 @@ void ListUpdater::uncount(const LetterKey &letter)
     m_session.siblings().census().remove(letter);
 }
 
+bool ListUpdater::predatesAction() const
+{
+    return m_session.loader().followsAction() || m_session.loader().startedAt() < m_writtenAt;
+}
+
 void ListUpdater::noteWrite()
 {
+    m_writtenAt = QDateTime::currentMSecsSinceEpoch();
     m_hasActed = true;
     m_newsAfter = m_session.depth().asked();
     setNewLetters(0);
@@ -125,8 +137,10 @@ void ListUpdater::lookForNews()
         return;
     if (const auto depth = m_session.counts().ofList()) {
         const qint64 surplus = std::max<qint64>(0, *depth - m_session.letters().total());
-        m_leastSurplus = std::min(m_leastSurplus.value_or(surplus), surplus);
-        setNewLetters(m_hasActed ? surplus - *m_leastSurplus : 0);
+        // An estimate may be too low, and the difference would later pass for new letters.
+        if (!m_leastSurplus || !m_session.counts().isListEstimated())
+            m_leastSurplus = std::min(m_leastSurplus.value_or(surplus), surplus);
+        setNewLetters(m_hasActed ? std::max<qint64>(0, surplus - *m_leastSurplus) : 0);
     }
 }
 

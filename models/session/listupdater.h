@@ -21,6 +21,8 @@ public:
     //! Dead letters that arrived since the list was read, going by its depth. 0 until something was sent or deleted in
     //! this session. Session::dataChanged() reports every change.
     [[nodiscard]] qint64 newLetters() const { return m_newLetters; }
+    //! No read since the last action has given consumers time to fail what was sent.
+    [[nodiscard]] bool predatesAction() const;
 
     void apply(const Verdict &verdict); //!< of a single action
     void removeSoon(const std::vector<LetterKey> &letters); //!< that a run has removed
@@ -40,6 +42,7 @@ private:
     std::optional<qint64> m_leastSurplus; //!< the least that a depth was above the list
     qint64 m_newLetters = 0;
     quint64 m_newsAfter = 0; //!< readings of depths that were begun before the list last changed tell nothing of it
+    EpochMs m_writtenAt = 0;
     bool m_hasActed = false;
     QTimer m_recount; //!< several actions in a row are followed by one reading of the counts
 };

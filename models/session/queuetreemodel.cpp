@@ -3,6 +3,7 @@
 
 #include "session/queuetreemodel.h"
 
+#include "brokers/queueroles.h"
 #include "session/profilestore.h"
 #include "session/queuenotes.h"
 #include "session/workspace.h"
@@ -24,6 +25,7 @@ struct QueueTreeModel::Wanted
     QString name = {};
     std::optional<qint64> depth = std::nullopt;
     std::optional<qint64> growth = std::nullopt;
+    bool stale = false; //!< of depth
     int environment = 0;
     int state = 0;
     bool offline = false; //!< of a connection
@@ -104,6 +106,7 @@ void QueueTreeModel::updateConnections()
             for (const auto &queue : node->children) {
                 if (queue->shown.depth)
                     row.depth = row.depth.value_or(0) + *queue->shown.depth;
+                row.stale = row.stale || queue->shown.stale;
                 if (queue->shown.growth)
                     row.growth = row.growth.value_or(0) + *queue->shown.growth;
             }
@@ -137,16 +140,7 @@ void QueueTreeModel::updateSession(const QString &profileId)
         if (session->catalogue().readAt() == 0) // no list of queues (yet, or for this credential): those heard of
             queues.insert(queue);
     }
-    const auto rowsOf = [&counts = session->counts()](const std::set<QString> &names, const Node &parent) {
-        std::vector<Wanted> rows;
-        for (const QString &name : names) {
-            const auto [queue, group] = parent.level == 1 ? DepthKey(name, {}) : DepthKey(parent.shown.key, name);
-            rows.push_back({name, name, counts.of(queue, group), counts.growth(queue, group)});
-        }
-        std::ranges::stable_sort(rows, std::greater(), [](const Wanted &row) { return row.depth.value_or(-1); });
-        return rows;
-    };
-    auto queueRows = rowsOf(queues, *connection);
+    auto queueRows = countedRows(*session, queues, *connection);
     for (Wanted &row : queueRows) {
         if (const Queue *queue = listed.value(row.key)) {
             row.mark = queue->marked ? std::optional(queue->defaultDestination) : std::nullopt;
@@ -157,9 +151,36 @@ void QueueTreeModel::updateSession(const QString &profileId)
     for (const auto &queue : connection->children) {
         auto &names = groups[queue->shown.key];
         names.erase(QString());
-        sync(queue.get(), rowsOf(names, *queue));
+        sync(queue.get(), countedRows(*session, names, *queue));
     }
     updateConnections();
+}
+
+//! The rows \a names below \a parent, with their counts and in order.
+std::vector<QueueTreeModel::Wanted> QueueTreeModel::countedRows(Session &session, const std::set<QString> &names,
+                                                                const Node &parent)
+{
+    QHash<QString, qint64> shown;
+    for (const auto &node : parent.children) {
+        if (node->shown.depth)
+            shown.insert(node->shown.key, *node->shown.depth);
+    }
+    const DeadLetterCounts &counts = session.counts();
+    std::vector<Wanted> rows;
+    for (const QString &name : names) {
+        const auto [queue, group] = parent.level == 1 ? DepthKey(name, {}) : DepthKey(parent.shown.key, name);
+        Wanted row{name, name, counts.of(queue, group), counts.growth(queue, group)};
+        // After a failed poll, the count comes from the queue list, which may be older than the row.
+        const bool hasPollFailed = session.depth().error() && session.depth().series(queue, group) != nullptr;
+        if ((!row.depth || hasPollFailed) && shown.contains(name)
+            && !isKnownLiveQueue(session.info().capabilities, session.queues(), queue)) {
+            row.depth = shown.value(name);
+            row.stale = true;
+        }
+        rows.push_back(std::move(row));
+    }
+    std::ranges::stable_sort(rows, std::greater(), [](const Wanted &row) { return row.depth.value_or(-1); });
+    return rows;
 }
 
 //! Makes the children of \a parent what is wanted, in that order, touching only what differs.
@@ -340,6 +361,8 @@ QVariant QueueTreeModel::data(const QModelIndex &index, int role) const
         return node.level == 1 ? QVariant(node.shown.state) : QVariant();
     case OfflineRole:
         return node.at(1).shown.offline;
+    case StaleRole:
+        return node.shown.stale || node.at(1).shown.offline;
     case MarkRole:
         if (const auto &mark = node.shown.mark)
             return mark->isEmpty() ? tr("Marked as DLQ") : tr("Marked as DLQ, default destination: %1").arg(*mark);

@@ -9,6 +9,7 @@
 #include <QSet>
 
 #include <memory>
+#include <set>
 #include <vector>
 
 namespace dlo {
@@ -17,7 +18,8 @@ class Session;
 class Workspace;
 
 /*! Connections → queues → consumer groups. Updates in place: expanded nodes, selection and scroll position survive a
-   refresh. Queues are sorted by dead letters (most first), then name; groups likewise. */
+   refresh. Queues are sorted by dead letters (most first), then name; groups likewise. A row whose count becomes
+   unknown keeps its last count, and thereby its place. */
 class QueueTreeModel : public QAbstractItemModel
 {
     Q_OBJECT
@@ -40,6 +42,7 @@ public:
         EnvironmentRole, //!< int(Environment), for connections
         StateRole, //!< int(Session::State), for connections; Closed when not open
         OfflineRole, //!< bool: the broker does not answer; figures and order are the last known ones
+        StaleRole, //!< bool: the depth is the last known one, and may have changed since
         MarkRole, //!< a sentence for a queue that the user marked as a DLQ, otherwise empty
         NotesRole, //!< QueueNotes::text()
         BadgeRole, //!< int(QueueNotes::Badge)
@@ -69,6 +72,8 @@ private:
     struct Wanted;
     void updateConnections();
     void updateSession(const QString &profileId);
+    [[nodiscard]] static std::vector<Wanted> countedRows(Session &session, const std::set<QString> &names,
+                                                         const Node &parent);
     void watch(Session *session);
     void sync(Node *parent, const std::vector<Wanted> &wanted);
     void removeVanished(Node *parent, const std::vector<Wanted> &wanted);

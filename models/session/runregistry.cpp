@@ -63,6 +63,7 @@ RedriveRunner *RunRegistry::make(RedrivePlan plan)
         run->redriver().setBroker(m_session.client());
     std::erase(m_runs, nullptr);
     m_runs.emplace_back(run);
+    connect(&run->redriver(), &Redriver::finished, &m_session.counts(), &DeadLetterCounts::noteAction);
     connect(&run->redriver(), &Redriver::finished, &m_session, &Session::acted);
     connect(run, &RedriveRunner::progressed, this,
             [this, run](const QList<qsizetype> &rows) { onProgress(*run, rows); });

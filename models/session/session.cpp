@@ -10,9 +10,29 @@
 #include "redrive/sendfacts.h"
 #include "session/brokerkey.h"
 
+#include <QTimer>
+
 #include <utility>
 
 namespace dlo {
+
+namespace {
+
+//! Closing alone would leave held SQS messages hidden, and put those of a quorum queue out of order.
+void closeAfterGivingBack(Broker *broker)
+{
+    const auto close = [broker] {
+        broker->close();
+        broker->deleteLater();
+    };
+    auto givingBack = broker->giveBack();
+    if (givingBack.isReady())
+        return close();
+    QCoro::connect(std::move(givingBack), broker, close);
+    QTimer::singleShot(std::chrono::seconds(10), broker, close);
+}
+
+} // namespace
 
 Result<std::unique_ptr<Broker>> makeBroker(const ConnectionProfile &profile, const Credential &credential,
                                            Journal &journal)
@@ -138,6 +158,13 @@ void Session::replaceBroker(Result<std::unique_ptr<Broker>> made)
 
 void Session::close()
 {
+    if (m_broker && !isBusy()) {
+        attach(nullptr);
+        m_broker->disconnect(this);
+        m_broker->disconnect(&m_activity);
+        m_broker->setParent(&m_journal); // it outlives this session, and may still save rescued messages there
+        closeAfterGivingBack(m_broker.release());
+    }
     releaseBroker();
     m_info = {};
     setState(State::Closed, std::nullopt);
@@ -220,7 +247,7 @@ void Session::refreshAfterRun()
 {
     if (!isReady())
         return;
-    m_loader.refresh();
+    m_loader.refreshAfterAction();
     m_catalogue.refreshChanged();
     m_policy.readUnresolved();
 }

@@ -15,7 +15,7 @@ SiblingIndex::SiblingIndex(Session &session)
     connect(&session.depth(), &DepthSampler::sampled, this, &SiblingIndex::onSampled);
     connect(&m_census, &QueueCensus::counted, this, [this](const QString &queue) {
         if (const auto *letters = m_census.letters(queue))
-            m_session.counts().counted().count(queue, *letters);
+            m_session.counts().takeCensus(queue, *letters);
         m_wereKnown = areKnownIn(queue);
         Q_EMIT m_session.dataChanged();
     });

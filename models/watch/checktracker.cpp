@@ -3,17 +3,21 @@
 
 #include "watch/checktracker.h"
 
+#include "journal/kinship.h"
+
 #include <algorithm>
 #include <utility>
 
 namespace dlo {
 
-void CheckTracker::add(RedriveId redrive, const QString &queue, EpochMs sentAt, bool hasId)
+void CheckTracker::add(RedriveId redrive, const QString &queue, EpochMs sentAt, bool hasId, const QString &origin)
 {
     Redrive &tracked = m_redrives[redrive];
     tracked.isTraceable = tracked.isTraceable && hasId;
     Queue &state = tracked.queues[queue];
     state.firstSentAt = state.messages == 0 ? sentAt : std::min(state.firstSentAt, sentAt);
+    state.lastSentAt = std::max(state.lastSentAt, sentAt);
+    state.origins.insert(origin);
     ++state.messages;
     state.lastAdded = ++m_added;
     state.checkedAt.reset();
@@ -44,14 +48,37 @@ std::optional<EpochMs> CheckTracker::Redrive::checkedAt() const
 
 std::vector<RepeatCheck> CheckTracker::finish(const DlqReading &reading, quint64 addedBefore)
 {
-    std::vector<RepeatCheck> checks;
     for (auto &[id, redrive] : m_redrives) {
         if (const auto queue = redrive.queues.find(reading.queue); queue != redrive.queues.end()) {
             const bool coversAll = reading.coversFrom && *reading.coversFrom <= queue->firstSentAt;
             queue->hasGap = !coversAll && (queue->hasGap || !reading.isComplete);
             if (!queue->hasGap && queue->lastAdded <= addedBefore)
-                queue->checkedAt = reading.beganAt;
+                queue->checkedAt = std::max(queue->checkedAt.value_or(0), reading.beganAt);
         }
+    }
+    return takeChanged();
+}
+
+std::vector<RepeatCheck> CheckTracker::finishList(EpochMs beganAt, const Coverage &covers,
+                                                  std::optional<EpochMs> unattributedAt)
+{
+    for (auto &[id, redrive] : m_redrives) {
+        for (auto queue = redrive.queues.begin(); queue != redrive.queues.end(); ++queue) {
+            const auto isCovered = [&](const QString &origin) { return covers(origin, queue.key()); };
+            if (beganAt < queue->lastSentAt || !std::ranges::all_of(std::as_const(queue->origins), isCovered))
+                continue;
+            queue->hasGap = unattributedAt && kinship::failedAfter(*unattributedAt, queue->firstSentAt);
+            if (!queue->hasGap)
+                queue->checkedAt = std::max(queue->checkedAt.value_or(0), beganAt);
+        }
+    }
+    return takeChanged();
+}
+
+std::vector<RepeatCheck> CheckTracker::takeChanged()
+{
+    std::vector<RepeatCheck> checks;
+    for (auto &[id, redrive] : m_redrives) {
         if (const auto at = redrive.checkedAt(); at && std::exchange(redrive.reportedAt, at) != at)
             checks.push_back({id, *at});
     }

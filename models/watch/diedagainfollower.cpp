@@ -3,11 +3,14 @@
 
 #include "watch/diedagainfollower.h"
 
+#include "brokers/queueroles.h"
 #include "journal/journal.h"
 #include "session/session.h"
 #include "watch/redrivesummary.h"
 
+#include <QCoroFuture>
 #include <QDateTime>
+#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <iterator>
@@ -34,6 +37,21 @@ SentLetters::Sent sentOf(const JournalEntry &entry)
             .messageId = entry.newMessageId,
             .from = entry.letter,
             .content = entry.contentHash};
+}
+
+/*! When the newest dead letter failed that names neither a redrive nor its origin. Whoever wrote it may have dropped
+    the ID of a copy. An unknown time counts as now. */
+std::optional<EpochMs> newestUnattributed(const EntryList &letters, bool needsPartition)
+{
+    const EpochMs now = QDateTime::currentMSecsSinceEpoch();
+    std::optional<EpochMs> newest;
+    for (const LetterEntry &letter : letters) {
+        const bool hasOrigin = !letter.sourceQueue().isEmpty() && letter.payload()
+            && (!needsPartition || !letter.partition().value_or(QString()).isEmpty());
+        if (!hasOrigin && letter.transactionId().isEmpty())
+            newest = std::max(newest.value_or(0), letter.failureTime().value_or(now));
+    }
+    return newest;
 }
 
 } // namespace
@@ -72,13 +90,17 @@ DiedAgainFollower::DiedAgainFollower(Session &session, Journal &journal, QThread
 
 bool DiedAgainFollower::isIdle() const
 {
-    return m_hasRead && !m_stale && !m_reading && !m_noting && !m_looks.isLooking() && !m_matcher.isBusy();
+    return m_hasRead && !m_stale && !m_reading && !m_noting && !m_looks.isLooking() && !m_matcher.isBusy()
+        && m_scans == 0;
 }
 
 CheckState DiedAgainFollower::checkState(RedriveId redrive) const
 {
     const CheckState ofBroker = m_looks.state();
-    return ofBroker == CheckState::Possible ? m_checks.stateOf(redrive) : ofBroker;
+    const CheckState ofRedrive = m_checks.stateOf(redrive);
+    if (ofBroker == CheckState::Unsupported && ofRedrive != CheckState::Possible)
+        return ofRedrive; // opening the DLQ would not help
+    return ofBroker == CheckState::Possible ? ofRedrive : ofBroker;
 }
 
 bool DiedAgainFollower::canCheckNow(RedriveId redrive) const
@@ -94,17 +116,32 @@ void DiedAgainFollower::checkNow(RedriveId redrive)
 //! A reading is a check only once its letters are matched and the repeat failures among them are in the journal.
 QCoro::Task<void> DiedAgainFollower::recordChecks()
 {
-    if (m_readings.empty() || m_reading || m_noting || m_matcher.isBusy() || !m_waiting.empty())
+    if ((m_readings.empty() && m_lists.empty()) || m_reading || m_noting || m_matcher.isBusy() || !m_waiting.empty())
         co_return;
     std::vector<RepeatCheck> checks;
     for (const auto &[reading, addedBefore] : std::exchange(m_readings, {}))
         std::ranges::move(m_checks.finish(reading, addedBefore), std::back_inserter(checks));
+    for (const ListRead &list : std::exchange(m_lists, {})) {
+        const auto ofList = m_checks.finishList(
+            list.beganAt, [&](const QString &origin, const QString &queue) { return covers(list, origin, queue); },
+            list.unattributedAt);
+        if (!ofList.empty())
+            m_looks.forgetFailure();
+        checks.insert(checks.end(), ofList.cbegin(), ofList.cend());
+    }
     if (checks.empty() || !m_journal)
         co_return;
     const QPointer self(this);
     const auto stored = co_await redrivesummary::storeChecks(*m_journal, std::move(checks));
     if (self && stored)
         Q_EMIT checked();
+}
+
+bool DiedAgainFollower::covers(const ListRead &list, const QString &origin, const QString &queue) const
+{
+    const Capabilities &can = m_session.info().capabilities;
+    const auto target = repeatFailureQueueOf(can, m_session.queues(), origin, queue);
+    return target && (list.queue ? list.queue == target : !isLiveQueue(can, m_session.queues(), *target));
 }
 
 void DiedAgainFollower::readSoon()
@@ -161,7 +198,8 @@ void DiedAgainFollower::follow(const std::vector<JournalEntry> &entries, const S
         const QString &queue = sent.back().queue;
         const RedriveId redrive{.run = entry.run, .entry = entry.run == 0 ? entry.id : 0};
         m_followed.insert(entry.id, {entry.at, queue, redrive, entry.changedAt});
-        m_checks.add(redrive, queue, entry.at, !entry.newTransactionId.isEmpty() || !entry.newMessageId.isEmpty());
+        m_checks.add(redrive, queue, entry.at, !entry.newTransactionId.isEmpty() || !entry.newMessageId.isEmpty(),
+                     entry.letter.queue);
         ++m_perQueue[queue];
         m_looks.noteSent(queue, entry.at, m_hasRead);
     }
@@ -214,12 +252,35 @@ void DiedAgainFollower::onList()
 {
     const LetterLoader &loader = m_session.loader();
     const bool loads = loader.state() == LetterLoader::State::Loading;
+    const bool wasListing = std::exchange(m_listing, loads);
+    if (loads && !wasListing)
+        readSoon(); // the list must also be compared with what other processes have sent
     if (loads && loader.read() == 0)
         m_refreshing = m_session.letters().total() > 0;
     else if (loads && !m_refreshing)
         takeList(m_taken);
     else if (!loads)
         takeList(std::exchange(m_refreshing, false) ? 0 : m_taken);
+    if (wasListing && loader.tellsAll() && !loader.query().group && !loader.followsAction())
+        addCompleteList({.queue = loader.query().queue, .beganAt = loader.startedAt()});
+}
+
+QCoro::Task<void> DiedAgainFollower::addCompleteList(ListRead list)
+{
+    if (const Capabilities &can = m_session.info().capabilities; can.deadLetterQueues) {
+        const QPointer self(this);
+        ++m_scans;
+        auto scan = QtConcurrent::run(newestUnattributed, m_session.letters().store().entries(), can.numbersPartitions);
+        list.unattributedAt = co_await scan;
+        if (!self)
+            co_return;
+        --m_scans;
+    }
+    m_lists.push_back(std::move(list));
+    if (m_stale)
+        read();
+    else
+        recordChecks();
 }
 
 void DiedAgainFollower::takeList(quint64 fromSerial)
@@ -251,7 +312,7 @@ void DiedAgainFollower::takeWaiting()
 {
     for (auto &letters : std::exchange(m_waiting, {})) {
         if (!m_followed.isEmpty())
-            m_matcher.take(std::move(letters));
+            m_matcher.take(std::move(letters), m_session.info().capabilities.deadLetterQueues);
     }
 }
 
@@ -315,6 +376,7 @@ void DiedAgainFollower::followAgain(const LetterMatcher::Match &match)
     if (!m_journal)
         return;
     m_readings.clear();
+    m_lists.clear();
     m_addedBeforeLook = 0; // the look in progress may be the one that found it
     m_matcher.follow({match.sent}, m_journal->idKey());
     m_looks.noteSent(match.sent.queue, match.sent.at, true);

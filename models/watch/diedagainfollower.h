@@ -28,7 +28,7 @@ class Session;
 
 /*! Follows what was sent to the broker of one session: reads from the journal what that is, and looks for it among the
    letters that the session lists and those that looks of its own see (QueueLooks). What is found is written down, and
-   told by whichever process writes it first.
+   told by whichever process writes it first. A look counts as a check, and so does a complete list.
 
    What it cannot know: of a copy whose id was not told, and that is encrypted or one of several of the same bytes; of
    one that died and left the list again before anything looked; of deaths deeper in a queue than a look goes. GUI
@@ -63,6 +63,15 @@ private:
         EpochMs changedAt = 0;
     };
 
+    struct ListRead
+    {
+        std::optional<QString> queue = std::nullopt; //!< empty: all queues
+        EpochMs beganAt = 0;
+        std::optional<EpochMs> unattributedAt = std::nullopt; //!< see CheckTracker::finishList()
+    };
+
+    [[nodiscard]] bool covers(const ListRead &list, const QString &origin, const QString &queue) const;
+    QCoro::Task<void> addCompleteList(ListRead list);
     void readSoon();
     QCoro::Task<void> read();
     void follow(const std::vector<JournalEntry> &entries, const Secret &key);
@@ -87,6 +96,7 @@ private:
     CheckTracker m_checks;
     quint64 m_addedBeforeLook = 0; //!< CheckTracker::added() when the current look began
     std::vector<std::pair<DlqReading, quint64>> m_readings; //!< whose letters are still being matched
+    std::vector<ListRead> m_lists; //!< complete ones, likewise
     QHash<qint64, Followed> m_followed; //!< by the entry's id
     QHash<QString, qsizetype> m_perQueue;
     FollowedPlace m_place; //!< up to which the journal was read
@@ -95,6 +105,8 @@ private:
     std::vector<LetterList> m_waiting; //!< to be looked at when the journal has been read
     std::deque<LetterMatcher::Match> m_found; //!< to be written down
     quint64 m_taken = 0; //!< letters of the list with smaller serials were looked at
+    int m_scans = 0; //!< complete lists that are on a worker
+    bool m_listing = false; //!< the session's list is loading
     bool m_refreshing = false;
     bool m_hasRead = false;
     bool m_stale = true; //!< the journal has changed since it was read

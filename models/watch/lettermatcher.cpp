@@ -55,17 +55,17 @@ void LetterMatcher::forgetBefore(EpochMs at)
     });
 }
 
-void LetterMatcher::take(LetterList letters)
+void LetterMatcher::take(LetterList letters, bool separateDlqs)
 {
     if (letters.empty())
         return;
-    add([letters = std::move(letters)](State &state) {
+    add([letters = std::move(letters), separateDlqs](State &state) {
         std::vector<Match> matches;
         for (const LetterStore::Entry &letter : letters) {
             if (state.sent.isEmpty())
                 break;
             const auto found = state.find(letter.letter());
-            if (!found)
+            if (!found || (separateDlqs && letter.queue() == state.sent.sent(found->id).queue))
                 continue;
             matches.push_back({.sent = state.sent.sent(found->id), .by = found->by, .letter = letter});
             state.sent.remove(found->id);

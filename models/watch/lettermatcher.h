@@ -41,8 +41,9 @@ public:
     void follow(std::vector<SentLetters::Sent> sent, Secret key);
     //! Leaves those alone that were sent earlier.
     void forgetBefore(EpochMs at);
-    //! What is found is told, and not looked for any more.
-    void take(LetterList letters);
+    //! What is found is told, and not looked for any more. With \a separateDlqs, a copy that is listed in its
+    //! destination has not failed.
+    void take(LetterList letters, bool separateDlqs);
     [[nodiscard]] bool isBusy() const { return m_working; }
 
 Q_SIGNALS:

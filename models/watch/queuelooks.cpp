@@ -50,8 +50,7 @@ void QueueLooks::onDepths()
 
 bool QueueLooks::mayLook() const
 {
-    return m_session.isReady() && !m_session.isUnreachable() && !m_session.depth().error() && m_session.canReadFreely()
-        && !m_refused && (!m_troubleUntil || *m_troubleUntil <= now());
+    return canLookNow() && (!m_troubleUntil || *m_troubleUntil <= now());
 }
 
 CheckState QueueLooks::state() const
@@ -141,8 +140,7 @@ QCoro::Task<void> QueueLooks::look(LookPlan::Look what)
             reading.coversFrom = what.since;
         else if (sawAllRows && oldest)
             reading.coversFrom = *oldest + kinship::clockTolerance + 1;
-        if (!m_session.info().capabilities.deadLetterQueues)
-            Q_EMIT read(reading);
+        Q_EMIT read(reading);
     } else {
         m_plan.failed(what.queue);
     }

@@ -24,8 +24,8 @@ struct Error;
 /*! Looks into the queues of one session that something was sent to, whatever list is shown: when LookPlan says so, one
    queue at a time, newest failure first, as far back as something was sent, at most FollowPace::mostPages. None while
    the broker cannot be reached, its depths cannot be read or it failed a look; none at all any more when it refused
-   one, until it is opened again, and none where a reading leaves a mark at the broker (Capabilities::reading).
-   GUI thread. */
+   one, until it is opened again, and none where a reading leaves a mark at the broker (Capabilities::reading) or
+   DLQs are separate queues. GUI thread. */
 class QueueLooks : public QObject
 {
     Q_OBJECT
@@ -35,6 +35,7 @@ public:
     //! See LookPlan::noteSent().
     void noteSent(const QString &queue, EpochMs at, bool isNews) { m_plan.noteSent(queue, at, isNews, now()); }
     void forget(const QString &queue) { m_plan.forget(queue); }
+    void forgetFailure() { m_hasFailed = false; } //!< another read has succeeded since
     //! Begins one that is due. To be called when all that is to be noted was noted.
     void lookNext();
     [[nodiscard]] bool isLooking() const { return m_looking; }

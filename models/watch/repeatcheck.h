@@ -28,7 +28,7 @@ enum class CheckState : std::uint8_t
     Unsupported, //!< reading the DLQ has side effects on this broker, so it is never read unasked
     Forbidden,
     Failed, //!< the last attempt
-    Incomplete, //!< the last check could not read all recent dead letters
+    Incomplete, //!< the last check could not read or attribute all recent dead letters
     Untraceable, //!< the broker reported no ID for a message that was sent
 };
 

@@ -45,6 +45,8 @@ QVariant ConnectionTreeProxy::data(const QModelIndex &index, int role) const
     }
     if (role == Qt::AccessibleDescriptionRole && index.data(QueueTreeModel::OfflineRole).toBool())
         return tr("Offline: last known value");
+    if (role == Qt::AccessibleDescriptionRole && index.data(QueueTreeModel::StaleRole).toBool())
+        return tr("Last known value");
     // Asked for by screen readers only, of the row that they are at.
     if (role == Qt::AccessibleTextRole && index.isValid() && index.column() == QueueTreeModel::Growth) {
         if (const QString words = m_depths.words(index); !words.isEmpty())

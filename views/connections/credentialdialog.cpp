@@ -80,8 +80,10 @@ CredentialDialog::CredentialDialog(const ConnectionProfile &profile, const std::
 
 QString CredentialDialog::why(const std::optional<Error> &reason) const
 {
+    // libsecret answers alike for a missing entry and for a dismissed unlock prompt.
     if (!reason || reason->kind == ErrorKind::NotFound)
-        return tr("No credentials are saved for “%1”. Enter them to connect.").arg(visible(m_profile.name));
+        return tr("The keychain has no credentials for “%1”, or it is locked. Enter them to connect.")
+            .arg(visible(m_profile.name));
     if (isNoKeychain(*reason)) {
         QString text = tr("No keychain is available, so “%1” asks for credentials each time you connect. They are kept "
                           "in memory only, never in a file.")

@@ -71,8 +71,8 @@ QIcon alertMark(const QStyleOptionViewItem &option)
 
 QColor figureColour(const QStyleOptionViewItem &option, const QModelIndex &index)
 {
-    return index.data(QueueTreeModel::OfflineRole).toBool() ? colours::muted(option.palette)
-                                                            : option.palette.color(groupOf(option), QPalette::Text);
+    return index.data(QueueTreeModel::StaleRole).toBool() ? colours::muted(option.palette)
+                                                          : option.palette.color(groupOf(option), QPalette::Text);
 }
 
 } // namespace
@@ -204,8 +204,8 @@ bool TreeRowDelegate::helpEvent(QHelpEvent *event, QAbstractItemView *view, cons
 {
     QString words;
     if (index.column() != QueueTreeModel::Name)
-        words = index.data(QueueTreeModel::OfflineRole).toBool() ? index.data(Qt::AccessibleDescriptionRole).toString()
-                                                                 : m_depths.words(index);
+        words = index.data(QueueTreeModel::StaleRole).toBool() ? index.data(Qt::AccessibleDescriptionRole).toString()
+                                                               : m_depths.words(index);
     else if (index.data(QueueTreeModel::MarkRole).isValid()
              || !index.data(QueueTreeModel::NotesRole).toString().isEmpty()
              || !index.data(ConnectionTreeProxy::AlertsRole).toString().isEmpty())

@@ -287,7 +287,7 @@ QString GroupsPane::emptyText() const
     if (!m_choice->groupBy())
         return tr("Enter a payload field to group by, such as /customer/country.");
     if (m_letters->total() == 0)
-        return tr("No dead letters in the list. Failure causes appear here, most frequent first.");
+        return tr("Failure causes of the listed messages appear here, most frequent first.");
     return m_rows->isBusy() ? tr("Grouping…") : tr("No messages match the filter.");
 }
 

@@ -415,10 +415,16 @@ void LettersPane::reflectSummary()
     const int shown = m_session->letters().rowCount();
     const LetterLoader &loader = m_session->loader();
     QStringList parts;
-    const qint64 known = qMax<qint64>(m_session->letters().total(), loader.total().value_or(0));
-    const bool isCounted = loader.total() || loader.state() == LetterLoader::State::Complete || !loader.canHaveMore();
-    parts << (isCounted && loader.unseen().value_or(0) == 0 ? tr("%1 of %2") : tr("%1 of at least %2"))
-                 .arg(number(shown), number(known));
+    // Once the read has ended, the table follows actions and the broker's total does not.
+    const bool isComplete = loader.state() == LetterLoader::State::Complete;
+    const qint64 listed = m_session->letters().total();
+    const qint64 unread = loader.total().value_or(0) - (isComplete ? loader.read() : listed);
+    const qint64 known = listed + qMax<qint64>(unread, 0);
+    const bool isCounted = loader.total() || isComplete || !loader.canHaveMore();
+    if (known > 0 || isComplete || loader.total()) {
+        parts << (isCounted && loader.unseen().value_or(0) == 0 ? tr("%1 of %2") : tr("%1 of at least %2"))
+                     .arg(number(shown), number(known));
+    }
     if (m_session->letters().isPartial())
         parts << tr("searching…");
     if (const auto &holes = loader.holes(); !holes.empty())

@@ -30,6 +30,8 @@ private Q_SLOTS:
     void connectionsComeAndGo();
     void mostDeadLettersFirst();
     void unknownIsNotZero();
+    void unknownCountsKeepTheirValueAndPlace();
+    void aFailedPollKeepsTheCounts();
     void rolesOfEachLevel();
     void refreshKeepsPersistentIndexes();
     void unchangedRefreshSaysNothing();
@@ -142,6 +144,50 @@ void QueueTreeModelTest::unknownIsNotZero()
     QVERIFY(!queue.data(QueueTreeModel::DepthRole).isValid());
     QVERIFY(!queue.data(QueueTreeModel::GrowthRole).isValid());
     QCOMPARE(queue.siblingAtColumn(QueueTreeModel::Growth).data().toString(), QString());
+}
+
+void QueueTreeModelTest::unknownCountsKeepTheirValueAndPlace()
+{
+    FakeBroker *broker
+        = open({{.name = u"orders"_s}},
+               {{.name = u"audit"_s, .queue = u"orders"_s}, {.name = u"billing"_s, .queue = u"orders"_s}},
+               {sampleLetter(1), sampleLetter(2), sampleLetter(3, u"orders"_s, u"audit"_s)});
+    Session *session = m_workspace->session(u"1"_s);
+    QTRY_VERIFY(session->loader().tellsAll());
+    QTRY_COMPARE(drawing(), u"connection 1 3\n orders 3\n  billing 2\n  audit 1\n"_s);
+    const auto isStale = [this](const QString &group) {
+        return m_model->find(u"1"_s, u"orders"_s, group).data(QueueTreeModel::StaleRole).toBool();
+    };
+    const QSignalSpy layout(m_model.get(), &QAbstractItemModel::layoutChanged);
+    // One more has failed, and the broker does not say in which group.
+    broker->depths.alwaysAnswer(std::vector<DepthReading>{{.queue = u"orders"_s, .depth = 4}});
+    session->depth().sampleNow();
+    QTRY_COMPARE(drawing(), u"connection 1 4\n orders 4\n  billing 2\n  audit 1\n"_s);
+    QVERIFY(isStale(u"billing"_s) && isStale(u"audit"_s) && !isStale({}));
+    broker->setLetters({sampleLetter(4), sampleLetter(1), sampleLetter(2), sampleLetter(3, u"orders"_s, u"audit"_s)});
+    session->refresh();
+    QTRY_COMPARE(drawing(), u"connection 1 4\n orders 4\n  billing 3\n  audit 1\n"_s);
+    QVERIFY(!isStale(u"billing"_s) && !isStale(u"audit"_s));
+    QCOMPARE(layout.count(), 0);
+}
+
+void QueueTreeModelTest::aFailedPollKeepsTheCounts()
+{
+    FakeBroker *broker = open({{.name = u"a"_s, .deadLetters = 9}, {.name = u"b"_s}}, {}, {});
+    DepthSampler &sampler = m_workspace->session(u"1"_s)->depth();
+    broker->depths.alwaysAnswer(
+        std::vector<DepthReading>{{.queue = u"a"_s, .depth = 1}, {.queue = u"b"_s, .depth = 2}});
+    sampler.sampleNow();
+    const QString counted = u"connection 1 3\n b 2\n a 1\n"_s;
+    QTRY_COMPARE(drawing(), counted);
+    broker->depths.failNext({.kind = ErrorKind::RateLimited});
+    sampler.sampleNow();
+    QTRY_VERIFY(sampler.error());
+    QCOMPARE(drawing(), counted);
+    for (const QString &queue : {QString(), u"a"_s, u"b"_s})
+        QVERIFY(m_model->find(u"1"_s, queue).data(QueueTreeModel::StaleRole).toBool());
+    sampler.sampleNow();
+    QTRY_VERIFY(!m_model->find(u"1"_s).data(QueueTreeModel::StaleRole).toBool());
 }
 
 void QueueTreeModelTest::rolesOfEachLevel()

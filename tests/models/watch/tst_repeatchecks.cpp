@@ -3,6 +3,7 @@
 
 #include "watchfixture.h"
 
+#include "brokers/queueroles.h"
 #include "change/derivedfix.h"
 #include "plan/savedplan.h"
 #include "watch/redrivesummary.h"
@@ -40,6 +41,29 @@ class RepeatChecksTest : public QObject, protected WatchFixture
         QTRY_VERIFY(follower().isIdle());
         m_id = {.entry = sent(1, {.transactionId = u"dlq:1"_s})};
         QTRY_COMPARE(follower().followed(), 1);
+        QTRY_VERIFY(follower().isIdle());
+    }
+    //! Like sendOne(), on a broker whose DLQ "orders" is read only on request.
+    void sendOneFromADlq(ReadEffect reading = ReadEffect::Received)
+    {
+        sendOne();
+        auto info = m_broker->info();
+        info.capabilities.deadLetterQueues = true;
+        info.capabilities.reading = reading;
+        m_broker->setInfo(info);
+        m_broker->setQueues({{.name = u"emails"_s, .marked = true}, {.name = u"orders"_s, .marked = true}});
+        m_session->catalogue().refresh();
+        QTRY_VERIFY(m_session->queues().front().marked);
+    }
+    void readList(const LetterQuery &query)
+    {
+        m_session->loader().load(query);
+        m_session->loader().readAllTheSame();
+        awaitList();
+    }
+    void awaitList()
+    {
+        QTRY_VERIFY(m_session->loader().state() != LetterLoader::State::Loading);
         QTRY_VERIFY(follower().isIdle());
     }
 
@@ -213,6 +237,142 @@ private Q_SLOTS:
         const auto requests = m_broker->pages.count();
         follower().checkNow(m_id);
         QCOMPARE(m_broker->pages.count(), requests);
+    }
+
+    void aCompleteListIsACheck_data()
+    {
+        QTest::addColumn<bool>("hasDlqs");
+        QTest::addColumn<LetterQuery>("query");
+        QTest::newRow("queue") << false << LetterQuery{.queue = u"orders"_s};
+        QTest::newRow("all queues") << false << LetterQuery();
+        QTest::newRow("DLQ") << true << LetterQuery{.queue = u"orders"_s};
+        QTest::newRow("all DLQs") << true << LetterQuery();
+    }
+    void aCompleteListIsACheck()
+    {
+        QFETCH(const bool, hasDlqs);
+        QFETCH(const LetterQuery, query);
+        hasDlqs ? sendOneFromADlq() : sendOne();
+        readList(query);
+        QTRY_COMPARE(latest().checkedAt, std::optional(m_session->loader().startedAt()));
+    }
+
+    void aListRightAfterARunChecksIt()
+    {
+        begin({.lookPace = onRequest.lookPace, .settling = onRequest.settling, .reading = std::chrono::hours(1)});
+        m_session->loader().load({.queue = u"emails"_s});
+        open();
+        awaitList();
+        const qint64 run = await(m_journal->beginRun({.broker = brokerName()})).value();
+        QVERIFY(sent(1, {.transactionId = u"dlq:1"_s}, RedriveAction::Replay, run) > 0);
+        QVERIFY(sent(2, {.transactionId = u"dlq:2"_s}, RedriveAction::Replay, run) > 0);
+        m_broker->setLetters({dead(5, u"dlq:1"_s)});
+        m_session->loader().load({.queue = u"orders"_s});
+        QTRY_VERIFY(await(redrivesummary::runs(m_journal.get()))->front().checkedAt);
+        QCOMPARE(latest().run.diedAgain, 1);
+    }
+
+    void anIncompleteListIsNoCheck_data()
+    {
+        const LetterQuery orders{.queue = u"orders"_s};
+        QTest::addColumn<LetterQuery>("query");
+        QTest::addColumn<LetterPage>("page");
+        QTest::addColumn<bool>("fails");
+        QTest::newRow("another DLQ") << LetterQuery{.queue = u"emails"_s} << LetterPage() << false;
+        QTest::newRow("one group") << LetterQuery{.queue = u"orders"_s, .group = u"audit"_s} << LetterPage() << false;
+        QTest::newRow("a range") << LetterQuery{.queue = u"orders"_s, .range = {.until = 1}} << LetterPage() << false;
+        QTest::newRow("unreadable") << orders << LetterPage{.unreadable = {sampleLetter(7).key()}} << false;
+        QTest::newRow("hidden") << orders << LetterPage{.unseen = 3} << false;
+        QTest::newRow("failed") << orders << LetterPage() << true;
+    }
+    void anIncompleteListIsNoCheck()
+    {
+        QFETCH(const LetterQuery, query);
+        QFETCH(const LetterPage, page);
+        QFETCH(const bool, fails);
+        sendOneFromADlq();
+        m_broker->pages.alwaysAnswer(page);
+        if (fails)
+            m_broker->pages.failNext({.kind = ErrorKind::Unavailable});
+        readList(query);
+        QVERIFY(!latest().checkedAt);
+    }
+
+    void aCopyInItsDestinationHasNotFailed()
+    {
+        sendOneFromADlq(ReadEffect::None);
+        DeadLetter copy = dead(5, u"dlq:1"_s);
+        copy.address.group.clear();
+        m_broker->setLetters({copy});
+        readList({.queue = u"orders"_s});
+        QCOMPARE(m_session->letters().total(), 1);
+        QCOMPARE(latest().run.diedAgain, 0);
+
+        copy.address.queue = u"emails"_s;
+        m_broker->setLetters({copy});
+        readList({.queue = u"emails"_s});
+        QTRY_COMPARE(latest().run.diedAgain, 1);
+    }
+
+    void aDeadLetterOfUnknownOriginLeavesTheCheckIncomplete_data()
+    {
+        QTest::addColumn<QString>("source");
+        QTest::addColumn<std::optional<EpochMs>>("failedAt");
+        QTest::addColumn<bool>("isChecked");
+        const std::optional now = QDateTime::currentMSecsSinceEpoch() + 3'600'000;
+        QTest::newRow("recent") << QString() << now << false;
+        QTest::newRow("no time") << QString() << std::optional<EpochMs>() << false;
+        QTest::newRow("old") << QString() << std::optional<EpochMs>(1'000) << true;
+        QTest::newRow("names its source") << u"work"_s << now << true;
+    }
+    void aDeadLetterOfUnknownOriginLeavesTheCheckIncomplete()
+    {
+        QFETCH(const QString, source);
+        QFETCH(const std::optional<EpochMs>, failedAt);
+        QFETCH(const bool, isChecked);
+        sendOneFromADlq();
+        DeadLetter letter = dead(5, {});
+        letter.sourceQueue = source;
+        letter.failedAt = failedAt;
+        m_broker->setLetters({letter});
+        readList({.queue = u"orders"_s});
+        QTRY_COMPARE(latest().checkedAt.has_value(), isChecked);
+        QCOMPARE(follower().checkState(m_id), isChecked ? CheckState::Unsupported : CheckState::Incomplete);
+    }
+
+    void theReloadAfterAnActionIsNoCheck()
+    {
+        sendOne();
+        m_broker->pages.hold();
+        m_session->loader().load({.queue = u"orders"_s});
+        m_session->refreshAfterRun();
+        m_broker->openAll();
+        awaitList();
+        QVERIFY(m_session->loader().tellsAll());
+        QVERIFY(!latest().checkedAt);
+    }
+
+    void aListThatBeganBeforeTheLastMessageIsNoCheck()
+    {
+        CheckTracker tracker;
+        const auto all = [](const QString &, const QString &) { return true; };
+        tracker.add(firstRun, u"orders"_s, 100, true);
+        tracker.add(firstRun, u"orders"_s, 120, true);
+        QVERIFY(tracker.finishList(110, all).empty());
+        QCOMPARE(tracker.finishList(130, all), (std::vector{RepeatCheck{firstRun, 130}}));
+    }
+
+    void aRepeatFailureIsExpectedInTheDestinationsDlq()
+    {
+        const Capabilities can{.deadLetterQueues = true};
+        const std::vector<Queue> queues{{.name = u"wait"_s, .sources = {u"b"_s}, .retriesTo = {u"b"_s}},
+                                        {.name = u"a.dlq"_s, .sources = {u"a"_s}},
+                                        {.name = u"b.dlq"_s, .sources = {u"b"_s}},
+                                        {.name = u"error"_s, .errorQueue = true}};
+        QCOMPARE(repeatFailureQueueOf(can, queues, u"a.dlq"_s, u"a"_s), u"a.dlq"_s);
+        QCOMPARE(repeatFailureQueueOf(can, queues, u"a.dlq"_s, u"b"_s), u"b.dlq"_s);
+        QCOMPARE(repeatFailureQueueOf(can, queues, u"a.dlq"_s, u"c"_s), std::nullopt);
+        QCOMPARE(repeatFailureQueueOf(can, queues, u"error"_s, u"c"_s), u"error"_s);
     }
 
     void aStoredCheckIsVoidedByALaterMessage()

@@ -86,6 +86,22 @@ private Q_SLOTS:
         QCOMPARE(m_session->letters().total(), 399);
     }
 
+    void aSeparateDlqIsReadInFullAfterAnAction()
+    {
+        auto info = broker().info();
+        info.capabilities.deadLetterQueues = true;
+        broker().setInfo(info);
+        broker().setQueues({{.name = u"orders"_s, .marked = true}});
+        m_session->catalogue().refresh();
+        QTRY_VERIFY(m_session->queues().front().marked);
+        m_session->refreshAfterRun();
+        QTRY_VERIFY(m_session->loader().tellsAll());
+        QVERIFY(m_session->loader().followsAction());
+        m_session->depth().setInterval(std::chrono::milliseconds(50));
+        action()->trigger();
+        QTRY_VERIFY(m_session->loader().tellsAll() && !m_session->loader().followsAction());
+    }
+
     void anErrorIsShownAndPasses()
     {
         broker().pages.failNext({.kind = ErrorKind::Network});

@@ -181,7 +181,7 @@ private Q_SLOTS:
     {
         open({});
         expectRows(0);
-        QVERIFY(m_window->find<PlainLabel>("groupsEmpty")->fullText().startsWith(u"No dead letters"_s));
+        QVERIFY(m_window->find<PlainLabel>("groupsEmpty")->fullText().startsWith(u"Failure causes of"_s));
     }
 
     void resultsDoNotSpeakOfDeleting()

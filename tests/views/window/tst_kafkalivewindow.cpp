@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "fullwindow.h"
+#include "refreshchecks.h"
 #include "support/kafkaserver.h"
 
 #include <QAbstractButton>
@@ -102,6 +103,7 @@ private Q_SLOTS:
         QCOMPARE(arrived[0].partition, 2);
         QVERIFY(std::ranges::contains(arrived[0].headers, dead[1].headers.back()));
         QVERIFY(m_server.records(m_dlq) == before);
+        expectRefreshToCheck(*m_session, 2);
 
         m_window->trigger("rangeAll");
         expectRows(3);

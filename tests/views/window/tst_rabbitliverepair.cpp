@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "refreshchecks.h"
 #include "support/rabbitserver.h"
 #include "views/letter/letterpane.h"
 #include "views/payload/payloadeditor.h"
@@ -112,6 +113,7 @@ private Q_SLOTS:
         expectLeft(4);
         QCOMPARE(m_server->bodies(m_source), QByteArrayList{chosen.replace("\"v\":7", "\"v\":3")});
         QCOMPARE(m_server->bodies(m_dlq), bodies);
+        expectRefreshToCheck(*m_session, 4);
     }
 
     void aFixAppliesToAllAndRepeatFailuresAreRecognised()

@@ -1,0 +1,62 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "session/depthestimate.h"
+
+#include <algorithm>
+
+namespace dlo {
+
+DepthEstimate::Change &DepthEstimate::changeAt(Moment now)
+{
+    if (m_changes.empty() || m_changes.back().moment.poll != now.poll)
+        m_changes.emplace_back();
+    m_changes.back().moment = now;
+    return m_changes.back();
+}
+
+void DepthEstimate::remove(Moment now)
+{
+    mayHaveRemoved(now);
+    // A removal from an empty queue shows that the count was wrong.
+    m_count = m_count > 0 ? std::optional(*m_count - 1) : std::nullopt;
+}
+
+void DepthEstimate::mayHaveRemoved(Moment now)
+{
+    ++changeAt(now).removed;
+}
+
+void DepthEstimate::invalidate(Moment now)
+{
+    changeAt(now).isUnbounded = true;
+    m_beforeInvalidation = m_count.value_or(m_beforeInvalidation);
+    m_count.reset();
+}
+
+void DepthEstimate::setCounted(Moment now, qint64 count)
+{
+    if (m_count > count) // more went than the actions reported
+        changeAt(now).isUnbounded = true;
+    m_count = count;
+}
+
+void DepthEstimate::addSample(Moment asOf, std::optional<qint64> depth)
+{
+    std::erase_if(m_changes, [asOf](const Change &change) {
+        return change.moment.poll < asOf.poll && change.moment.at <= asOf.at;
+    });
+    if (!depth)
+        return;
+    if (!m_count) {
+        if (*depth < m_beforeInvalidation) // the broker has noticed the change
+            m_count = depth;
+        return;
+    }
+    qint64 least = *depth;
+    for (const Change &change : m_changes)
+        least = change.isUnbounded ? 0 : least - change.removed;
+    m_count = std::min(std::max(*m_count, least), *depth);
+}
+
+} // namespace dlo

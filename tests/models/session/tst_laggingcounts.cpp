@@ -1,0 +1,211 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "sessionfixture.h"
+
+#include "redrive/redriverunner.h"
+
+#include <QDateTime>
+#include <QSignalSpy>
+
+using namespace Qt::StringLiterals;
+using namespace dlo;
+using namespace dlo::test::sessions;
+using test::await;
+using test::FakeBroker;
+using test::sampleLetter;
+
+//! Counts that the broker sampled before the program's own action.
+class LaggingCountsTest : public QObject, protected SessionFixture
+{
+    Q_OBJECT
+
+    static constexpr int lagSeconds = 15;
+
+    //! Lists two letters. The broker reports m_reported, whatever it holds.
+    void openLagging(int lag = lagSeconds, const LetterQuery &query = {.queue = u"orders"_s})
+    {
+        m_now = QDateTime::currentMSecsSinceEpoch();
+        m_reported = 2;
+        m_session->depth().setClock([this] { return m_now; });
+        auto broker = made();
+        auto info = broker->info();
+        info.capabilities.depthLagSeconds = lag;
+        broker->setInfo(info);
+        broker->depths.always([this] {
+            return std::vector<DepthReading>{{.queue = u"emails"_s, .depth = 0},
+                                             {.queue = u"orders"_s, .depth = m_reported},
+                                             {.queue = u"orders"_s, .group = u"billing"_s, .depth = m_reported}};
+        });
+        m_session->loader().load(query);
+        m_broker = open(std::move(broker));
+        QTRY_VERIFY(m_session->loader().tellsAll());
+        poll(2);
+    }
+    void poll(qint64 reported, int afterSeconds = 1)
+    {
+        m_reported = reported;
+        m_now += EpochMs(1000) * afterSeconds;
+        DepthSampler &sampler = m_session->depth();
+        const quint64 before = sampler.asked();
+        const QSignalSpy sampled(&sampler, &DepthSampler::sampled);
+        sampler.sampleNow();
+        const bool wasInFlight = sampler.asked() == before;
+        QTRY_VERIFY(!sampled.isEmpty());
+        if (wasInFlight)
+            poll(reported, 0);
+    }
+    void execute(const RedriveRequest &request)
+    {
+        QCOMPARE(await(m_session->redriver().execute(request)).outcome, Outcome::Done);
+    }
+    void replay(int number) { execute(RedriveRequest::replay(sampleLetter(number), std::nullopt)); }
+    [[nodiscard]] std::optional<qint64> count() const { return m_session->counts().of(u"orders"_s); }
+    [[nodiscard]] qint64 news() const { return m_session->listUpdater().newLetters(); }
+
+    FakeBroker *m_broker = nullptr;
+    EpochMs m_now = 0;
+    qint64 m_reported = 0;
+
+private Q_SLOTS:
+    void init() { setUp(); }
+    void cleanup() { tearDown(); }
+
+    void anOldSampleAgreesWithTheList_data()
+    {
+        QTest::addColumn<RedriveAction>("action");
+        QTest::addColumn<bool>("isRun");
+        QTest::addColumn<QString>("group");
+        QTest::addColumn<int>("left");
+        for (const QString &group : {QString(), u"billing"_s}) {
+            const char *list = group.isEmpty() ? "queue" : "group";
+            QTest::addRow("replay, %s", list) << RedriveAction::Replay << false << group << 1;
+            QTest::addRow("republish, %s", list) << RedriveAction::Republish << false << group << 1;
+            QTest::addRow("delete, %s", list) << RedriveAction::Remove << false << group << 1;
+            QTest::addRow("purge, %s", list) << RedriveAction::Purge << false << group << 0;
+            QTest::addRow("run, %s", list) << RedriveAction::Replay << true << group << 0;
+        }
+    }
+    void anOldSampleAgreesWithTheList()
+    {
+        QFETCH(const RedriveAction, action);
+        QFETCH(const bool, isRun);
+        QFETCH(const QString, group);
+        QFETCH(const int, left);
+        openLagging(lagSeconds, {.queue = u"orders"_s, .group = group.isEmpty() ? std::nullopt : std::optional(group)});
+        if (isRun) {
+            RedriveRunner *run = m_session->runs().make({.action = action, .letters = m_broker->lettersThere()});
+            run->start();
+            QTRY_COMPARE(run->state(), RedriveRunner::State::Finished);
+        } else if (action == RedriveAction::Purge) {
+            QCOMPARE(await(m_session->redriver().purge(u"orders"_s)).outcome, Outcome::Done);
+        } else if (action == RedriveAction::Republish) {
+            execute(RedriveRequest::republish(sampleLetter(1), "{}", {u"orders"_s, u"1"_s}, true));
+        } else if (action == RedriveAction::Remove) {
+            execute(RedriveRequest::remove(sampleLetter(1), u"obsolete"_s));
+        } else {
+            replay(1);
+        }
+        QTRY_VERIFY(m_session->loader().tellsAll() && m_session->letters().total() == left);
+        // Old, new and old again, as approximate counts can be.
+        for (const int reported : {2, left, 2}) {
+            poll(reported);
+            QCOMPARE(m_session->counts().ofList(), left);
+            QCOMPARE(news(), 0);
+        }
+        m_session->refresh();
+        QTRY_VERIFY(m_session->loader().tellsAll());
+        poll(2);
+        QCOMPARE(m_session->counts().ofList(), left);
+        QCOMPARE(news(), 0);
+        poll(left + 1, lagSeconds);
+        QCOMPARE(m_session->counts().ofList(), left + 1);
+        QCOMPARE(news(), 1);
+    }
+
+    void aPollInFlightIsOld()
+    {
+        openLagging(0);
+        m_broker->depths.hold();
+        m_session->depth().sampleNow();
+        QTRY_COMPARE(m_broker->depths.waiting(), 1);
+        replay(1);
+        const QSignalSpy sampled(&m_session->depth(), &DepthSampler::sampled);
+        m_broker->depths.release();
+        QTRY_COMPARE(sampled.count(), 1);
+        QCOMPARE(count(), 1);
+        QCOMPARE(news(), 0);
+    }
+
+    void whatTheActionCannotExplainIsAnnouncedAtOnce()
+    {
+        openLagging();
+        replay(1);
+        poll(5);
+        QCOMPARE(count(), 4);
+        QCOMPARE(news(), 3);
+        poll(4);
+        QCOMPARE(count(), 4);
+    }
+
+    void theEstimateOutlivesItsList()
+    {
+        openLagging();
+        replay(1);
+        m_session->loader().load({.queue = u"emails"_s});
+        poll(2);
+        QCOMPARE(count(), 1);
+        QCOMPARE(m_session->counts().of(u"orders"_s, u"billing"_s), 1);
+    }
+
+    void aPurgeAloneDoesNotShowZero()
+    {
+        openLagging();
+        m_session->loader().load({.queue = u"emails"_s});
+        QCOMPARE(await(m_session->redriver().purge(u"orders"_s)).outcome, Outcome::Done);
+        poll(2);
+        QCOMPARE(count(), std::nullopt);
+        QCOMPARE(m_session->counts().of(u"orders"_s, u"billing"_s), std::nullopt);
+        poll(0);
+        QCOMPARE(count(), 0);
+    }
+
+    void aConstantSurplusIsNeverNew()
+    {
+        openLagging();
+        m_reported = 5; // three that no list shows
+        m_session->loader().load({.queue = u"orders"_s, .group = u"billing"_s});
+        QTRY_VERIFY(m_session->loader().tellsAll());
+        poll(5);
+        replay(1);
+        m_session->refresh();
+        QTRY_VERIFY(m_session->loader().tellsAll());
+        poll(4);
+        poll(4, lagSeconds);
+        QCOMPARE(count(), 4);
+        QCOMPARE(news(), 0);
+    }
+
+    void laterRemovalsDoNotHideAnArrival()
+    {
+        DepthEstimate estimate(10);
+        estimate.remove({.poll = 1, .at = 100});
+        estimate.remove({.poll = 2, .at = 200});
+        estimate.addSample({.poll = 3, .at = 150}, 10); // reflects the first removal
+        QCOMPARE(estimate.count(), 9);
+        QVERIFY(!estimate.isSettled());
+        estimate.addSample({.poll = 4, .at = 200}, 9);
+        QVERIFY(estimate.isSettled());
+    }
+
+    void moreRemovalsThanCountedIsUnknown()
+    {
+        DepthEstimate estimate(1);
+        estimate.remove({});
+        estimate.remove({});
+        QCOMPARE(estimate.count(), std::nullopt);
+    }
+};
+
+QTEST_GUILESS_MAIN(LaggingCountsTest)
+#include "tst_laggingcounts.moc"
