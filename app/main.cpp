@@ -11,6 +11,7 @@
 #include "core/userfile.h"
 #include "practice/serve.h"
 #include "session/secretstore.h"
+#include "session/workspace.h"
 #include "startguard.h"
 #include "tour/tour.h"
 #include "views/window/windowstyle.h"
@@ -23,6 +24,7 @@
 #include <QIcon>
 #include <QSettings>
 #include <QStandardPaths>
+#include <QTimer>
 
 #include <cerrno>
 #include <cstdio>
@@ -81,9 +83,39 @@ void applyPreferences()
     dlo::Preferences(settings).applyAtStart();
 }
 
+QCoro::Task<> giveBack(dlo::Workspace *workspace)
+{
+    std::vector<QCoro::Task<dlo::Unreleased>> givingBack;
+    for (const dlo::Session *session : workspace->sessions()) {
+        if (session->client() && !session->isBusy())
+            givingBack.push_back(session->client()->giveBack());
+    }
+    for (auto &each : givingBack)
+        co_await each;
+}
+
+//! After the window has closed: runs the event loop until the brokers have back what reads and actions still hold.
+void releaseHeldMessages(dlo::Workspace &workspace)
+{
+    auto givingBack = giveBack(&workspace);
+    if (givingBack.isReady())
+        return;
+    QObject context;
+    const auto stop = [] { QCoreApplication::exit(); };
+    QCoro::connect(std::move(givingBack), &context, stop);
+    QTimer::singleShot(std::chrono::seconds(10), &context, stop);
+    QCoreApplication::exec();
+}
+
 int showWindow(QApplication &app, const CommandLine &wanted, const dlo::EnvironmentCredential &environment)
 {
     dlo::StartGuard guard(settingsFile());
+    // QSettings would wait for the writer of a pipe that the guard could not move.
+    if (const auto settings = dlo::userfile::open(settingsFile(), dlo::userfile::Source::Any);
+        !settings && settings.error().cause == dlo::FileFault::Cause::NotRegular) {
+        print(stderr, u"dead-letter-office: "_s + settings.error().sentence());
+        return int(dlo::ExitCode::File);
+    }
     applyPreferences();
     dlo::Application office(dlo::Application::userFolders(), std::make_unique<dlo::KeychainSecretStore>(),
                             wanted.practice);
@@ -104,7 +136,9 @@ int showWindow(QApplication &app, const CommandLine &wanted, const dlo::Environm
         office.window().show();
     if (wanted.mode == CommandLine::Mode::Practice)
         office.openPractice();
-    return app.exec();
+    const int code = app.exec();
+    releaseHeldMessages(office.workspace());
+    return code;
 }
 
 } // namespace
@@ -147,11 +181,5 @@ int main(int argc, char **argv)
     QApplication::setWindowIcon(QIcon(u":/icons/io.github.deadletteroffice.DeadLetterOffice.svg"_s));
     if (wanted->mode == CommandLine::Mode::Tour)
         return dlo::runTour(app, *wanted);
-    // QSettings would wait for a pipe's writer.
-    if (const auto settings = dlo::userfile::open(settingsFile(), dlo::userfile::Source::Any);
-        !settings && settings.error().cause == dlo::FileFault::Cause::NotRegular) {
-        print(stderr, u"dead-letter-office: "_s + settings.error().sentence());
-        return int(dlo::ExitCode::File);
-    }
     return showWindow(app, *wanted, environment);
 }

@@ -3,6 +3,7 @@
 
 #include "startguard.h"
 
+#include "core/userfile.h"
 #include "views/common/visibletext.h"
 
 #include <QDir>
@@ -69,6 +70,10 @@ StartGuard::StartGuard(QString settingsFile)
 
 StartGuard::Reset StartGuard::resetSettings() const
 {
+    using enum FileFault::Cause;
+    if (const auto opened = userfile::open(m_settingsFile, userfile::Source::Any);
+        !opened && (opened.error().cause == NotRegular || opened.error().cause == Folder))
+        return QDir().rename(m_settingsFile, m_keptFile) ? Reset::NotAFile : Reset::Nothing;
     // Nothing is reset unless the old file is safe.
     if (m_failedStarts.isEmpty() || !QFile::copy(m_settingsFile, m_keptFile))
         return Reset::Nothing;
@@ -94,6 +99,10 @@ std::optional<sentences::Message> StartGuard::warning() const
             tr("Several starts failed, so the window opened with the default layout and settings. Masking rules, saved "
                "filters and decryption keys are not loaded."),
             tr("To get them back, quit and rename %1 to window.ini.").arg(kept)};
+    case Reset::NotAFile:
+        return sentences::Message{
+            tr("window.ini was not a regular file, so the window opened with the default layout and settings."),
+            tr("It is kept as %1.").arg(kept)};
     }
     return std::nullopt;
 }

@@ -15,7 +15,7 @@ namespace dlo {
 
 /*! Keeps stored window settings from preventing a start. Until the window has been painted, a lock file beside the
     settings file marks the start as unfinished. A marker whose process is gone is a failed start: after one, the layout
-    is reset, and after two in a row, all settings are. The old file is kept. */
+    is reset, and after two in a row, all settings are. The old file is kept, as is a pipe or folder in its place. */
 class StartGuard final : public QObject
 {
     Q_OBJECT
@@ -36,7 +36,8 @@ private:
     {
         Nothing,
         Layout,
-        AllSettings
+        AllSettings,
+        NotAFile
     };
 
     [[nodiscard]] Reset resetSettings() const;

@@ -112,6 +112,8 @@ Result<void> Database::prepare(const QString &file) const
             return fail(m_format.error(u"cannot create the folder: "_s + folder));
         QFile::setPermissions(folder, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
     }
+    if (const QFileInfo there(file); there.exists() && !there.isFile()) // reading a pipe would never end
+        return fail(m_format.error(u"not a regular file"_s));
     QFile device(file);
     if (!device.open(QIODevice::ReadWrite))
         return fail(m_format.error(device.errorString()));

@@ -9,6 +9,8 @@
 #include <QTest>
 #include <QWidget>
 
+#include <sys/stat.h>
+
 using namespace Qt::StringLiterals;
 using namespace dlo;
 
@@ -103,6 +105,17 @@ private Q_SLOTS:
         QCOMPARE(keys(), QStringList());
         QCOMPARE(keys(u".failed-start"_s), m_all);
         QCOMPARE(keys(u".failed-start-2"_s), m_others);
+    }
+
+    void aPipeOrFolderIsMovedAside()
+    {
+        QVERIFY(QFile::remove(file()));
+        QCOMPARE(::mkfifo(qPrintable(file()), 0600), 0);
+        QVERIFY(start().contains(file(u".failed-start"_s)));
+        QVERIFY(QDir().mkdir(file()));
+        QVERIFY(start().contains(file(u".failed-start-2"_s)));
+        QVERIFY(QFileInfo(file(u".failed-start-2"_s)).isDir());
+        QCOMPARE(start(), QString());
     }
 
     void anotherInstanceThatIsStartingHasNotFailed()

@@ -92,6 +92,10 @@ def folder(file, _content):
     file.mkdir()
 
 
+def pipe(file, _content):
+    os.mkfifo(file)
+
+
 class DamagedFiles(StartCase):
     def test_no_stored_file_prevents_a_start(self):
         app = self.application()
@@ -101,7 +105,7 @@ class DamagedFiles(StartCase):
         files |= {*app.config.iterdir(), *app.data.iterdir()}
         unwritten = b'{"version": 1, "entries": []}'
         contents = {f: f.read_bytes() if f.is_file() else unwritten for f in files}
-        for damage in (garbage, truncated, unreadable, folder):
+        for damage in (garbage, truncated, unreadable, folder, pipe):
             with self.subTest(damage.__name__):
                 app.kill()
                 for place in (app.config, app.data):

@@ -12,8 +12,6 @@
 
 #include <QSettings>
 
-#include <sys/stat.h>
-
 using namespace Qt::StringLiterals;
 using namespace dlo;
 using namespace dlo::test;
@@ -150,14 +148,6 @@ private Q_SLOTS:
         const EzghPractice ezgh({.letters = 0});
         const Ended failed = m_program->run({u"queues"_s, u"--url"_s, ezgh.broker.url().authority()});
         QVERIFY2(failed.code > 0 && failed.error.contains("assumed to be Queen MQ"), failed.error.constData());
-    }
-
-    void theWindowRefusesAPipeAsItsSettings()
-    {
-        QVERIFY(QDir().mkpath(QFileInfo(windowSettings()).path()));
-        QCOMPARE(::mkfifo(qPrintable(windowSettings()), 0600), 0);
-        m_program->set(u"QT_QPA_PLATFORM"_s, u"offscreen"_s);
-        QVERIFY(finish({}, 8).error.contains("window.ini\": This is a pipe or a device"));
     }
 };
 
