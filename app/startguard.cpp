@@ -5,6 +5,7 @@
 
 #include "core/userfile.h"
 #include "views/common/visibletext.h"
+#include "views/window/dockstate.h"
 
 #include <QDir>
 #include <QEvent>
@@ -45,6 +46,12 @@ QStringList abandonedMarkers(const QDir &folder)
     return abandoned;
 }
 
+bool hasDamagedLayout(const QString &settingsFile)
+{
+    const QByteArray state = QSettings(settingsFile, QSettings::IniFormat).value("window/layout").toByteArray();
+    return !state.isEmpty() && !isValidDockState(state);
+}
+
 QString unusedName(const QString &name)
 {
     QString unused = name;
@@ -62,10 +69,10 @@ StartGuard::StartGuard(QString settingsFile)
                    .filePath(u"starting-%1.lock"_s.arg(QUuid::createUuid().toString(QUuid::Id128))))
     , m_failedStarts(abandonedMarkers(QFileInfo(m_settingsFile).dir()))
     , m_keptFile(unusedName(m_settingsFile + ".failed-start"_L1))
-    , m_reset(resetSettings())
 {
     QDir().mkpath(QFileInfo(m_settingsFile).path());
     m_marker.tryLock(); // a folder that cannot be written is no reason not to start
+    m_reset = resetSettings(); // reading the file can fail a start too
 }
 
 StartGuard::Reset StartGuard::resetSettings() const
@@ -75,14 +82,14 @@ StartGuard::Reset StartGuard::resetSettings() const
         !opened && (opened.error().cause == NotRegular || opened.error().cause == Folder))
         return QDir().rename(m_settingsFile, m_keptFile) ? Reset::NotAFile : Reset::Nothing;
     // Nothing is reset unless the old file is safe.
-    if (m_failedStarts.isEmpty() || !QFile::copy(m_settingsFile, m_keptFile))
+    if ((m_failedStarts.isEmpty() && !hasDamagedLayout(m_settingsFile)) || !QFile::copy(m_settingsFile, m_keptFile))
         return Reset::Nothing;
     if (m_failedStarts.size() > 1 && QFile::remove(m_settingsFile))
         return Reset::AllSettings;
     QSettings settings(m_settingsFile, QSettings::IniFormat);
     for (const QLatin1StringView key : layoutSettings)
         settings.remove(key);
-    return Reset::Layout;
+    return m_failedStarts.isEmpty() ? Reset::DamagedLayout : Reset::Layout;
 }
 
 std::optional<sentences::Message> StartGuard::warning() const
@@ -91,8 +98,11 @@ std::optional<sentences::Message> StartGuard::warning() const
     switch (m_reset) {
     case Reset::Nothing:
         break;
+    case Reset::DamagedLayout:
     case Reset::Layout:
-        return sentences::Message{tr("The last start failed, so the window opened with the default layout."),
+        return sentences::Message{m_reset == Reset::DamagedLayout
+                                      ? tr("The saved layout is damaged, so the window opened with the default layout.")
+                                      : tr("The last start failed, so the window opened with the default layout."),
                                   tr("Your other settings are unchanged. The previous file is kept as %1.").arg(kept)};
     case Reset::AllSettings:
         return sentences::Message{

@@ -35,6 +35,7 @@ private:
     enum class Reset : std::uint8_t
     {
         Nothing,
+        DamagedLayout,
         Layout,
         AllSettings,
         NotAFile

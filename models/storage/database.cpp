@@ -139,7 +139,7 @@ Result<void> Database::open(const QString &file, std::optional<FileSystem> fileS
     auto opened = inMemory ? Result<void>() : prepare(file);
     if (inMemory)
         fileSystem.reset();
-    else if (!fileSystem)
+    else if (opened && !fileSystem)
         fileSystem = fileSystemOfType(QStorageInfo(file).fileSystemType());
     const bool checksIntegrity = QFileInfo(file).size() <= m_format.alwaysCheckedBytes || !wasClosedCleanly(file);
     if (opened)

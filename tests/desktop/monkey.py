@@ -109,10 +109,13 @@ class Monkey:
         arguments = practice if self.chance.random() < 0.85 else []
         self.log(f"start {' '.join(arguments)}")
         self.app.start(*arguments)
+        for kept in self.app.config.glob("window.ini.failed-start*"):
+            raise AssertionError(f"the stored layout was rejected: {kept.read_text()}")
 
     def stop(self):
         if self.chance.random() < 0.3 and self.app.running():
             self.log("kill -9")
+            wait_for(lambda: not any(self.app.config.glob("starting-*")), "the start")
             self.app.kill()
             self.app.check_exit(-9)
         else:

@@ -65,6 +65,24 @@ bool isTime(int column)
         || column == LetterTableModel::ExpiresAt;
 }
 
+constexpr int minColumnWidth = 40;
+
+//! QHeaderView::restoreState() checks little. False: \a header is unchanged.
+bool restoreHeader(QHeaderView &header, const QByteArray &state)
+{
+    const QByteArray before = header.saveState();
+    if (!header.restoreState(state))
+        return false;
+    for (int place = 0; place < header.count(); ++place) {
+        if (const int column = header.logicalIndex(place); column < 0 || header.visualIndex(column) != place) {
+            header.restoreState(before);
+            return false;
+        }
+    }
+    header.setMinimumSectionSize(minColumnWidth);
+    return true;
+}
+
 } // namespace
 
 LetterColumns::LetterColumns(QTableView *view)
@@ -79,7 +97,7 @@ LetterColumns::LetterColumns(QTableView *view)
     head->setSectionsMovable(true);
     head->setHighlightSections(false);
     head->setDefaultAlignment(Qt::AlignLeading | Qt::AlignVCenter);
-    head->setMinimumSectionSize(40);
+    head->setMinimumSectionSize(minColumnWidth);
     head->setContextMenuPolicy(Qt::CustomContextMenu);
     head->setAccessibleName(tr("Message list columns"));
     head->setToolTip(tr("Click to sort, drag to reorder, right-click to choose columns"));
@@ -138,7 +156,7 @@ void LetterColumns::apply()
     m_arranging = true;
     // A state of another version is refused by Qt; one that hides every column would leave no header to bring them back
     // with.
-    if (m_header.isEmpty() || !header()->restoreState(m_header)
+    if (m_header.isEmpty() || !restoreHeader(*header(), m_header)
         || header()->hiddenSectionCount() >= header()->count()) {
         m_choices.clear();
         setDefaults();

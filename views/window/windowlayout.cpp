@@ -5,6 +5,7 @@
 
 #include "views/common/icons.h"
 #include "views/window/dockgrip.h"
+#include "views/window/dockstate.h"
 #include "views/window/windowactions.h"
 
 #include <QDockWidget>
@@ -268,6 +269,8 @@ void WindowLayout::arrangeDocks()
 void WindowLayout::restore()
 {
     m_deferred = m_settings.value(layoutKey).toByteArray();
+    if (!isValidDockState(*m_deferred))
+        m_deferred->clear();
     arrangeDocks();
     if (!m_deferred->isEmpty())
         hideWorkDocks(); // else the window would grow to the minimum size of panes that the user has closed

@@ -300,6 +300,18 @@ private Q_SLOTS:
         QVERIFY(header()->isSectionHidden(LetterTableModel::MessageId));
     }
 
+    void aDamagedHeaderStateHidesNoColumn()
+    {
+        const QByteArray good = m_view->columnState();
+        constexpr int firstVisualIndex = 33;
+        m_view->restoreColumns(QByteArray(good).replace(firstVisualIndex, 1, "\xff"));
+        QCOMPARE(header()->visualIndex(0), 0);
+        const QByteArray minimumSize = QByteArray::fromHex("0000002800000081"); // followed by the alignment
+        QVERIFY(good.contains(minimumSize));
+        m_view->restoreColumns(QByteArray(good).replace(good.indexOf(minimumSize), 1, "\x7f"));
+        QCOMPARE(header()->minimumSectionSize(), 40);
+    }
+
     void aSelectionReachesTheNewColumn()
     {
         m_view->selectRow(3);
