@@ -43,7 +43,8 @@ CommandPage runsPage()
             .summary = u"List runs, newest first."_s,
             .description
             = u"--unfinished lists only runs that have messages left and that no process is working on. Continue them "
-              "with `resume`. The exit code is then 6 if there are any. After a crash, a run's counts can be out of "
+              "with `resume`. The exit code is then 6 if there are any. After `resolve`, an ended run's counts can be "
+              "out of "
               "date; `journal` is authoritative.\n\n"
               "JSON: one object per run with run (its ID), atMs, changedAtMs, state (running, interrupted, ended, "
               "stopped), action, name, broker, connection, connectionId, who, planFile, counts and diedAgain (the "

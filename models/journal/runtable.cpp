@@ -78,6 +78,29 @@ QString currentPlanFile(const QString &stored, const QString &journalFile)
     return QFileInfo(journalFile).absoluteDir().filePath(u"plans/"_s + plan.fileName());
 }
 
+//! The stored counts of an interrupted run are older than its entries.
+Result<void> recount(JournalFile &file, RunRecord &run)
+{
+    auto rows = file.query(u"SELECT step, count(*) FROM (SELECT step, max(id) FROM entries "
+                           "WHERE run=? AND run<>0 AND NOT side_effect GROUP BY letter_key) GROUP BY step"_s,
+                           {run.id});
+    const RedriveCounts stored = run.counts;
+    for (std::size_t state = 0; state < countNames.size(); ++state)
+        run.counts.set(RowState(state), 0);
+    while (rows.next()) {
+        const RowState state = stateOf(run.action, journalrow::stepOf(rows.value(0).toString()));
+        if (state != RowState::NotStarted)
+            run.counts.set(state, run.counts.of(state) + rows.value(1).toLongLong());
+    }
+    const auto uncounted = [&] { return std::max<qsizetype>(0, stored.matched() - run.counts.matched()); };
+    // These outcomes need no entry.
+    for (const RowState state :
+         {RowState::Refused, RowState::Failed, RowState::Gone, RowState::Duplicate, RowState::Skipped})
+        run.counts.set(state, std::clamp(stored.of(state), run.counts.of(state), run.counts.of(state) + uncounted()));
+    run.counts.add(uncounted());
+    return rows.result();
+}
+
 Result<std::vector<RunRecord>> selectRuns(JournalFile &file, QLatin1StringView clauses, const QVariantList &values)
 {
     const auto runOf = [&file](const QSqlQuery &row) {
@@ -104,10 +127,43 @@ Result<std::vector<RunRecord>> selectRuns(JournalFile &file, QLatin1StringView c
                      "(SELECT count(*) FROM entries INDEXED BY died_of_run WHERE run=runs.id AND died_at IS NOT NULL), "
                      "(SELECT count(*) FROM entries WHERE run=runs.id AND side_effect), "
                      "(SELECT letter_key FROM entries WHERE run=runs.id AND run<>0 LIMIT 1) FROM runs "_s;
-    return file.query(sql + clauses, values).list(runOf);
+    auto runs = file.query(sql + clauses, values).list(runOf);
+    if (!runs)
+        return runs;
+    for (RunRecord &run : *runs) {
+        if (run.state != RunRecord::State::Open || run.isWorkedOn)
+            continue;
+        if (const auto counted = recount(file, run); !counted)
+            return fail(counted.error());
+    }
+    return runs;
 }
 
 } // namespace
+
+RowState stateOf(RedriveAction action, Step step)
+{
+    switch (step) {
+    case Step::Planned:
+    case Step::Failed:
+        return RowState::NotStarted;
+    case Step::Sending:
+    case Step::Unknown:
+        break;
+    case Step::Sent:
+    case Step::Removing:
+        return action == RedriveAction::Remove ? RowState::Unknown : RowState::SentNotRemoved;
+    case Step::Done:
+        return RowState::Done;
+    case Step::Refused:
+        return RowState::Refused;
+    case Step::Gone:
+        return RowState::Gone;
+    case Step::Duplicate:
+        return RowState::Duplicate;
+    }
+    return RowState::Unknown;
+}
 
 Result<qint64> begin(JournalFile &file, const RunRecord &run)
 {

@@ -17,5 +17,7 @@ namespace dlo::runtable {
 [[nodiscard]] Result<std::vector<RunRecord>> newest(JournalFile &file, int limit);
 [[nodiscard]] Result<std::vector<RunRecord>> interrupted(JournalFile &file);
 [[nodiscard]] Result<QHash<QString, Step>> steps(JournalFile &file, qint64 id);
+//! The state of a message whose entry is at \a step in an interrupted run. NotStarted: resuming tries it.
+[[nodiscard]] RowState stateOf(RedriveAction action, Step step);
 
 } // namespace dlo::runtable

@@ -4,6 +4,7 @@
 #include "plan/runkeeper.h"
 
 #include "exchange/letterswriter.h"
+#include "journal/runtable.h"
 #include "plan/keptplan.h"
 #include "plan/planreader.h"
 #include "plan/planwriter.h"
@@ -28,45 +29,6 @@ namespace dlo {
 
 namespace {
 
-//! What an action that was begun says of its letter; nothing: it is as if it had not been.
-std::optional<RowState> stateOf(Step step)
-{
-    switch (step) {
-    case Step::Planned:
-    case Step::Failed:
-        return std::nullopt;
-    case Step::Sending:
-    case Step::Unknown:
-        return RowState::Unknown;
-    case Step::Sent:
-    case Step::Removing:
-        return RowState::SentNotRemoved;
-    case Step::Done:
-        return RowState::Done;
-    case Step::Refused:
-        return RowState::Refused;
-    case Step::Gone:
-        return RowState::Gone;
-    case Step::Duplicate:
-        return RowState::Duplicate;
-    }
-    return RowState::Unknown;
-}
-
-//! Nothing: the letter waits still.
-std::optional<RowState> stateOf(RedriveAction action, Step step)
-{
-    const auto state = stateOf(step);
-    // A removal alone that was begun may have happened or not; no message was sent by it.
-    return state == RowState::SentNotRemoved && action == RedriveAction::Remove ? RowState::Unknown : state;
-}
-
-void count(RedriveCounts &counts, RedriveAction action, Step step)
-{
-    const auto state = stateOf(action, step).value_or(RowState::NotStarted);
-    counts.set(state, counts.of(state) + 1);
-}
-
 //! Leaves in \a rest what waits still, and counts the others. False: some of it would overtake a letter in doubt.
 bool takeOut(RunKeeper::Rest &rest, const QHash<QString, Step> &steps)
 {
@@ -76,12 +38,12 @@ bool takeOut(RunKeeper::Rest &rest, const QHash<QString, Step> &steps)
     for (DeadLetter letter : rest.plan.letters) {
         const QString key = letter.key().toString();
         const auto step = steps.constFind(key);
-        if (step == steps.cend() || !stateOf(rest.run.action, *step)) {
+        const auto state = step == steps.cend() ? RowState::NotStarted : runtable::stateOf(rest.run.action, *step);
+        if (state == RowState::NotStarted) {
             left.push_back(std::move(letter));
         } else if (!counted.contains(key)) {
             counted.insert(key);
-            count(rest.before, rest.run.action, *step);
-            const auto state = stateOf(rest.run.action, *step);
+            rest.before.set(state, rest.before.of(state) + 1);
             if (rest.plan.head.pace.stopPartition && (state == RowState::Unknown || state == RowState::Refused))
                 stopped.insert(RedriveLanes::partitionOf(letter), *step);
         }
@@ -319,15 +281,7 @@ QCoro::Task<Result<void>> RunKeeper::giveUp(QPointer<Journal> journal, qint64 id
         co_return fail(taken.error());
     if (!journal)
         co_return runStopped();
-    const auto steps = co_await journal->stepsOfRun(id);
-    if (!steps || !journal)
-        co_return steps ? runStopped() : fail(steps.error());
-    RedriveCounts counts;
-    for (const Step step : *steps)
-        count(counts, taken->action, step);
-    const auto others = taken->counts.matched() - counts.matched();
-    counts.set(RowState::NotStarted, counts.of(RowState::NotStarted) + std::max(qsizetype(0), others));
-    co_return co_await close(journal, *taken, RunRecord::State::Stopped, counts);
+    co_return co_await close(journal, *taken, RunRecord::State::Stopped, taken->counts);
 }
 
 // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references

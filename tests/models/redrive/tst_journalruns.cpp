@@ -78,6 +78,20 @@ private Q_SLOTS:
         QCOMPARE(await(third.runs())->front().state, RunRecord::State::Stopped);
     }
 
+    void anInterruptedRunIsCountedByItsEntries()
+    {
+        const qint64 id = begin(*m_journal);
+        for (const auto &[number, step] : {std::pair(1, Step::Failed), {1, Step::Done}, {2, Step::Unknown}}) {
+            const auto entry = await(m_journal->claim({.broker = origin.broker, .run = id}, sampleLetter(number)));
+            QVERIFY(await(m_journal->release(entry.value(), step)));
+        }
+        QVERIFY(await(m_journal->leaveRun(id)));
+        const RedriveCounts counts = await(m_journal->runs())->front().counts;
+        QCOMPARE(counts.matched(), 3);
+        for (const RowState state : {RowState::Done, RowState::Unknown, RowState::NotStarted})
+            QCOMPARE(counts.of(state), 1);
+    }
+
     void isLeftToWhoeverGoesOn()
     {
         const qint64 id = begin(*m_journal);
