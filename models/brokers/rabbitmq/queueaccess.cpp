@@ -242,7 +242,8 @@ QCoro::Task<Result<Snapshot>> QueueAccess::readInTurn(QueueFacts facts)
 }
 
 /*! The statistics may still show an earlier pass, so a surplus counts only once they have had time to catch up, or if
-    there are consumers to explain it. Their own consumer count may be that pass too. */
+    there are consumers to explain it. Their own consumer count may be that pass too. With consumers, it is a
+    count of zero that needs that time. */
 QCoro::Task<qint64> QueueAccess::countHeldByOthers(qint64 accounted, bool hasConsumers)
 {
     qint64 others = 0;
@@ -251,7 +252,7 @@ QCoro::Task<qint64> QueueAccess::countHeldByOthers(qint64 accounted, bool hasCon
         if (!facts)
             break;
         others = std::clamp<qint64>(facts->messages().value_or(0) - accounted, 0, facts->unacknowledged.value_or(0));
-        if (others == 0 || hasConsumers || polls == 0)
+        if ((hasConsumers && facts->unacknowledged ? others > 0 : others == 0) || polls == 0)
             break;
         co_await pauseForStatistics();
     }
@@ -309,6 +310,18 @@ void QueueAccess::noteListed(const QString &row, quint64 settlements)
         m_settled.erase(found);
 }
 
+//! How many identical messages stand before \a id and are still available.
+qsizetype QueueAccess::identicalAhead(RowId id) const
+{
+    constexpr int maxIdentical = 100; // a run over all of them counts in quadratic time
+    qsizetype ahead = 0;
+    while (id.count <= maxIdentical && --id.number > 0) {
+        const QString row = id.toString();
+        ahead += m_settled.contains(row) || m_reserved.contains(row) ? 0 : 1;
+    }
+    return ahead;
+}
+
 //! Empty: it takes a request.
 std::optional<Result<Reservation>> QueueAccess::reserveAtOnce(Claimant &claimant, const RowId &id)
 {
@@ -325,7 +338,7 @@ std::optional<Result<Reservation>> QueueAccess::reserveAtOnce(Claimant &claimant
         const bool isOurs = reserved->claimant == &claimant && !reserved->settling;
         return isOurs ? Result<Reservation>(Reservation::Held) : passConflict("held-by-another"_L1);
     }
-    const auto index = m_pass->isOverdue() ? std::nullopt : m_pass->reserve(id.fingerprint);
+    const auto index = m_pass->isOverdue() ? std::nullopt : m_pass->reserve(id.fingerprint, identicalAhead(id));
     if (!index)
         return std::nullopt;
     claimant.passes.insert(m_queue, m_pass);

@@ -71,6 +71,7 @@ private:
     QCoro::Task<> endIfIdle();
     QCoro::Task<Result<Snapshot>> readInTurn(QueueFacts facts);
     QCoro::Task<Result<Snapshot>> readOverHttp(QueueFacts facts);
+    [[nodiscard]] qsizetype identicalAhead(RowId id) const;
     [[nodiscard]] std::optional<Result<Reservation>> reserveAtOnce(Claimant &claimant, const RowId &id);
     QCoro::Task<Result<Reservation>> search(std::shared_ptr<Claimant> claimant, RowId id);
     QCoro::Task<Result<Reservation>> confirmGone(std::shared_ptr<QueuePass> pass);

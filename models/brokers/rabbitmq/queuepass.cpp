@@ -150,15 +150,20 @@ QCoro::Task<> QueuePass::rescue(std::vector<qsizetype> endangered)
     }
 }
 
-std::optional<qsizetype> QueuePass::reserve(const QByteArray &fingerprint)
+std::optional<qsizetype> QueuePass::reserve(const QByteArray &fingerprint, qsizetype ahead)
 {
-    return takeFirst(m_free, fingerprint);
+    const qsizetype held = m_free.value(fingerprint).size();
+    if (held <= ahead && hasMore(fingerprint))
+        return std::nullopt;
+    return held > 1 ? m_free[fingerprint].takeAt(std::min(ahead, held - 1)) : takeFirst(m_free, fingerprint);
 }
 
 void QueuePass::release(qsizetype index)
 {
-    if (m_holder)
-        m_free[m_entries[size_t(index)].message.fingerprint].prepend(index);
+    if (!m_holder)
+        return;
+    QList<qsizetype> &held = m_free[m_entries[size_t(index)].message.fingerprint];
+    held.insert(std::ranges::find_if(held, [index](qsizetype other) { return other > index; }), index);
 }
 
 QCoro::Task<Result<void>> QueuePass::acknowledge(qsizetype index)

@@ -44,8 +44,9 @@ public:
     void markLost() { m_lost = true; }
     QCoro::Task<> end();
 
-    //! The index of a held message, which is then not offered again until release().
-    [[nodiscard]] std::optional<qsizetype> reserve(const QByteArray &fingerprint);
+    //! The index of a held message, which is then not offered again until release(). Passes over \a ahead identical
+    //! ones, as far as the queue has them.
+    [[nodiscard]] std::optional<qsizetype> reserve(const QByteArray &fingerprint, qsizetype ahead);
     void release(qsizetype index);
     QCoro::Task<Result<void>> acknowledge(qsizetype index);
 

@@ -332,6 +332,24 @@ private Q_SLOTS:
         QCOMPARE(settled(*lease, all.at(0)), RemoveStatus::Removed);
     }
 
+    void removesTheChosenOneOfIdenticalMessages()
+    {
+        m_queue->ready = {{"x"}, {"a"}, {"x"}, {"b"}, {"x"}, {"c"}, {"x"}};
+        const auto all = letters();
+        for (const auto &[row, left] : {std::pair(2U, "xabxcx"), {4U, "xabcx"}, {6U, "xabc"}}) {
+            QCOMPARE(settled(*m_passes->lease(), all.at(row)), RemoveStatus::Removed);
+            giveBack();
+            QCOMPARE(m_queue->bodies().join(), left);
+        }
+    }
+
+    void lateStatisticsDoNotHideWhatAConsumerHolds()
+    {
+        m_queue->consumers = 1;
+        m_queue->onFacts = [this, polls = 0](QueueFacts &) mutable { m_queue->heldByOthers = ++polls > 5 ? 3 : 0; };
+        QCOMPARE(read().value().unseen, 3);
+    }
+
     void goneNeedsProof()
     {
         m_queue->fill(3);
