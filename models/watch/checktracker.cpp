@@ -67,7 +67,9 @@ std::vector<RepeatCheck> CheckTracker::finishList(EpochMs beganAt, const Coverag
             const auto isCovered = [&](const QString &origin) { return covers(origin, queue.key()); };
             if (beganAt < queue->lastSentAt || !std::ranges::all_of(std::as_const(queue->origins), isCovered))
                 continue;
-            queue->hasGap = unattributedAt && kinship::failedAfter(*unattributedAt, queue->firstSentAt);
+            queue->isInDoubt
+                = queue->isInDoubt || (unattributedAt && kinship::failedAfter(*unattributedAt, queue->firstSentAt));
+            queue->hasGap = queue->isInDoubt;
             if (!queue->hasGap)
                 queue->checkedAt = std::max(queue->checkedAt.value_or(0), beganAt);
         }

@@ -50,6 +50,7 @@ private:
         QSet<QString> origins = {};
         std::optional<EpochMs> checkedAt = std::nullopt;
         bool hasGap = false;
+        bool isInDoubt = false; //!< stays when the unattributed dead letter leaves the DLQ
     };
     struct Redrive
     {

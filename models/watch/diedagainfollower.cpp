@@ -5,6 +5,7 @@
 
 #include "brokers/queueroles.h"
 #include "journal/journal.h"
+#include "journal/journalrow.h"
 #include "session/session.h"
 #include "watch/redrivesummary.h"
 
@@ -37,21 +38,6 @@ SentLetters::Sent sentOf(const JournalEntry &entry)
             .messageId = entry.newMessageId,
             .from = entry.letter,
             .content = entry.contentHash};
-}
-
-/*! When the newest dead letter failed that names neither a redrive nor its origin. Whoever wrote it may have dropped
-    the ID of a copy. An unknown time counts as now. */
-std::optional<EpochMs> newestUnattributed(const EntryList &letters, bool needsPartition)
-{
-    const EpochMs now = QDateTime::currentMSecsSinceEpoch();
-    std::optional<EpochMs> newest;
-    for (const LetterEntry &letter : letters) {
-        const bool hasOrigin = !letter.sourceQueue().isEmpty() && letter.payload()
-            && (!needsPartition || !letter.partition().value_or(QString()).isEmpty());
-        if (!hasOrigin && letter.transactionId().isEmpty())
-            newest = std::max(newest.value_or(0), letter.failureTime().value_or(now));
-    }
-    return newest;
 }
 
 } // namespace
@@ -121,20 +107,62 @@ QCoro::Task<void> DiedAgainFollower::recordChecks()
     std::vector<RepeatCheck> checks;
     for (const auto &[reading, addedBefore] : std::exchange(m_readings, {}))
         std::ranges::move(m_checks.finish(reading, addedBefore), std::back_inserter(checks));
-    for (const ListRead &list : std::exchange(m_lists, {})) {
+    const QPointer self(this);
+    const auto lists = std::exchange(m_lists, {});
+    for (const ListRead &list : lists) {
+        std::optional<EpochMs> unattributedAt;
+        if (const Capabilities &can = m_session.info().capabilities; can.deadLetterQueues && m_journal) {
+            ++m_scans;
+            auto scan = QtConcurrent::run(newestUnattributed, list.letters, m_followed, m_journal->idKey(),
+                                          can.numbersPartitions);
+            unattributedAt = co_await scan;
+            if (!self)
+                co_return;
+            --m_scans;
+        }
         const auto ofList = m_checks.finishList(
             list.beganAt, [&](const QString &origin, const QString &queue) { return covers(list, origin, queue); },
-            list.unattributedAt);
+            unattributedAt);
         if (!ofList.empty())
             m_looks.forgetFailure();
         checks.insert(checks.end(), ofList.cbegin(), ofList.cend());
     }
     if (checks.empty() || !m_journal)
         co_return;
-    const QPointer self(this);
     const auto stored = co_await redrivesummary::storeChecks(*m_journal, std::move(checks));
     if (self && stored)
         Q_EMIT checked();
+}
+
+/*! When the newest dead letter failed that may be a copy without its ID: it does not name its origin, or has the
+   payload of a message that was sent. An unknown time counts as now. On a worker. */
+std::optional<EpochMs> DiedAgainFollower::newestUnattributed(const EntryList &letters,
+                                                             const QHash<qint64, Followed> &followed, const Secret &key,
+                                                             bool needsPartition)
+{
+    std::optional<EpochMs> newest;
+    if (followed.isEmpty())
+        return newest;
+    const EpochMs now = QDateTime::currentMSecsSinceEpoch();
+    EpochMs firstSentAt = now;
+    QSet<QByteArray> contents;
+    QSet<QString> originals;
+    for (const Followed &sent : followed) {
+        firstSentAt = std::min(firstSentAt, sent.at);
+        contents.insert(sent.content);
+        originals.insert(sent.originalId);
+    }
+    for (const LetterEntry &letter : letters) {
+        const EpochMs failedAt = letter.failureTime().value_or(now);
+        if (failedAt <= newest || !kinship::failedAfter(failedAt, firstSentAt) || !letter.transactionId().isEmpty())
+            continue;
+        const auto payload = letter.payload();
+        if (!payload || letter.sourceQueue().isEmpty()
+            || (needsPartition && letter.partition().value_or(QString()).isEmpty())
+            || (contents.contains(journalrow::hashOf(*payload, key)) && !originals.contains(letter.rowId())))
+            newest = failedAt;
+    }
+    return newest;
 }
 
 bool DiedAgainFollower::covers(const ListRead &list, const QString &origin, const QString &queue) const
@@ -197,7 +225,7 @@ void DiedAgainFollower::follow(const std::vector<JournalEntry> &entries, const S
         sent.push_back(sentOf(entry));
         const QString &queue = sent.back().queue;
         const RedriveId redrive{.run = entry.run, .entry = entry.run == 0 ? entry.id : 0};
-        m_followed.insert(entry.id, {entry.at, queue, redrive, entry.changedAt});
+        m_followed.insert(entry.id, {entry.at, queue, redrive, entry.changedAt, entry.contentHash, entry.letter.rowId});
         m_checks.add(redrive, queue, entry.at, !entry.newTransactionId.isEmpty() || !entry.newMessageId.isEmpty(),
                      entry.letter.queue);
         ++m_perQueue[queue];
@@ -261,22 +289,11 @@ void DiedAgainFollower::onList()
         takeList(m_taken);
     else if (!loads)
         takeList(std::exchange(m_refreshing, false) ? 0 : m_taken);
-    if (wasListing && loader.tellsAll() && !loader.query().group && !loader.followsAction())
-        addCompleteList({.queue = loader.query().queue, .beganAt = loader.startedAt()});
-}
-
-QCoro::Task<void> DiedAgainFollower::addCompleteList(ListRead list)
-{
-    if (const Capabilities &can = m_session.info().capabilities; can.deadLetterQueues) {
-        const QPointer self(this);
-        ++m_scans;
-        auto scan = QtConcurrent::run(newestUnattributed, m_session.letters().store().entries(), can.numbersPartitions);
-        list.unattributedAt = co_await scan;
-        if (!self)
-            co_return;
-        --m_scans;
-    }
-    m_lists.push_back(std::move(list));
+    if (!wasListing || !loader.tellsAll() || loader.query().group || loader.followsAction())
+        return;
+    m_lists.push_back({.queue = loader.query().queue,
+                       .beganAt = loader.startedAt(),
+                       .letters = m_session.letters().store().entries()});
     if (m_stale)
         read();
     else

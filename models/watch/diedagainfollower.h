@@ -61,17 +61,21 @@ private:
         QString queue = {};
         RedriveId redrive = {};
         EpochMs changedAt = 0;
+        QByteArray content = {}; //!< JournalEntry::contentHash
+        QString originalId = {};
     };
 
     struct ListRead
     {
         std::optional<QString> queue = std::nullopt; //!< empty: all queues
         EpochMs beganAt = 0;
-        std::optional<EpochMs> unattributedAt = std::nullopt; //!< see CheckTracker::finishList()
+        EntryList letters = {};
     };
 
     [[nodiscard]] bool covers(const ListRead &list, const QString &origin, const QString &queue) const;
-    QCoro::Task<void> addCompleteList(ListRead list);
+    [[nodiscard]] static std::optional<EpochMs> newestUnattributed(const EntryList &letters,
+                                                                   const QHash<qint64, Followed> &followed,
+                                                                   const Secret &key, bool needsPartition);
     void readSoon();
     QCoro::Task<void> read();
     void follow(const std::vector<JournalEntry> &entries, const Secret &key);

@@ -340,6 +340,19 @@ private Q_SLOTS:
         QCOMPARE(follower().checkState(m_id), isChecked ? CheckState::Unsupported : CheckState::Incomplete);
     }
 
+    void aSentPayloadWithoutItsIdLeavesTheCheckIncomplete()
+    {
+        sendOneFromADlq();
+        DeadLetter letter = dead(1, {});
+        letter.sourceQueue = u"work"_s;
+        for (const auto &listed : {std::vector{letter}, {}}) {
+            m_broker->setLetters(listed);
+            readList({.queue = u"orders"_s});
+            QCOMPARE(follower().checkState(m_id), CheckState::Incomplete);
+            QVERIFY(!latest().checkedAt);
+        }
+    }
+
     void theReloadAfterAnActionIsNoCheck()
     {
         sendOne();
