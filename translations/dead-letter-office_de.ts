@@ -4405,8 +4405,8 @@
         <translation>Die Payload ist kein gültiges JSON, das dieser Broker aber verlangt.</translation>
     </message>
     <message>
-        <source>The payload has invalid UTF-8 at byte %1, which can stop this broker.</source>
-        <translation>Die Payload enthält bei Byte %1 ungültiges UTF-8, das diesen Broker zum Stillstand bringen kann.</translation>
+        <source>The payload has invalid UTF-8 at byte %1, which this broker cannot store.</source>
+        <translation>Die Payload enthält bei Byte %1 ungültiges UTF-8, das dieser Broker nicht speichern kann.</translation>
     </message>
     <message>
         <source>This broker cannot store the unpaired surrogate (\ud800–\udfff) at byte %1.</source>
@@ -5941,11 +5941,11 @@
         <translation>%1, %2</translation>
     </message>
     <message numerus="yes">
-        <source>%1 and copies of %Ln message(s) not deleted from the DLQ, %2</source>
+        <source>%1 and copies of %Ln message(s) from other actions, %2</source>
         <comment>12 messages and copies of 3 ..., 4.0 MiB</comment>
         <translation>
-            <numerusform>%1 und die Kopie von %Ln nicht aus der DLQ gelöschten Nachricht, %2</numerusform>
-            <numerusform>%1 und Kopien von %Ln nicht aus der DLQ gelöschten Nachrichten, %2</numerusform>
+            <numerusform>%1 und die Kopie von %Ln Nachricht aus anderen Aktionen, %2</numerusform>
+            <numerusform>%1 und Kopien von %Ln Nachrichten aus anderen Aktionen, %2</numerusform>
         </translation>
     </message>
     <message>
@@ -7508,8 +7508,8 @@
         <translation>Die Reihenfolge bleibt nicht erhalten: Eine ältere Nachricht kann nach einer neueren ankommen.</translation>
     </message>
     <message>
-        <source>The payload has invalid UTF-8, which can stop this broker.</source>
-        <translation>Die Payload enthält ungültiges UTF-8, das diesen Broker zum Stillstand bringen kann.</translation>
+        <source>The payload has invalid UTF-8, which this broker cannot store.</source>
+        <translation>Die Payload enthält ungültiges UTF-8, das dieser Broker nicht speichern kann.</translation>
     </message>
     <message>
         <source>This broker cannot store an unpaired surrogate (\ud800–\udfff).</source>
@@ -16784,6 +16784,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>It is kept as %1.</source>
         <translation>Sie wurde als %1 gesichert.</translation>
+    </message>
+    <message>
+        <source>The saved layout is damaged, so the window opened with the default layout.</source>
+        <translation>Das gespeicherte Layout ist beschädigt. Das Fenster wurde daher mit dem Standardlayout geöffnet.</translation>
     </message>
 </context>
 <context>

@@ -559,11 +559,11 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 and copies of %Ln message(s) not deleted from the DLQ, %2</source>
+        <source>%1 and copies of %Ln message(s) from other actions, %2</source>
         <comment>12 messages and copies of 3 ..., 4.0 MiB</comment>
         <translation>
-            <numerusform>%1 and a copy of %Ln message not deleted from the DLQ, %2</numerusform>
-            <numerusform>%1 and copies of %Ln messages not deleted from the DLQ, %2</numerusform>
+            <numerusform>%1 and a copy of %Ln message from other actions, %2</numerusform>
+            <numerusform>%1 and copies of %Ln messages from other actions, %2</numerusform>
         </translation>
     </message>
     <message numerus="yes">

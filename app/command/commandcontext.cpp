@@ -311,7 +311,7 @@ QCoro::Task<std::expected<Credential, ExitCode>> CommandContext::credentialFor(C
     const Error &error = kept.error();
     const QString variable = QString::fromLatin1(broker.credentialType(profile.credentialKind).secretVariable);
     const QString why = error.kind == ErrorKind::NotFound
-        ? u"The keychain has no credentials for connection \"%1\"."_s.arg(profile.name)
+        ? u"The keychain has no credentials for connection \"%1\", or it is locked."_s.arg(profile.name)
         : u"Cannot read the credentials for connection \"%1\" from the keychain (%2)."_s.arg(profile.name,
                                                                                              error.serverText);
     co_return std::unexpected(

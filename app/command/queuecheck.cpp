@@ -39,7 +39,8 @@ ExitCode mayList(CommandContext &context, const CommandConnection &connection)
         return may;
     const Permission able = connection.broker->info().capabilities.can(Ability::ListLetters);
     if (able && connection.broker->info().capabilities.reading == ReadEffect::Received)
-        context.out().note(u"On this broker, reading a message hides it briefly and counts as a delivery."_s);
+        context.out().note(
+            u"On this broker, reading a message from a queue hides it briefly and counts as a delivery."_s);
     return able ? ExitCode::Done : refuse(context, able);
 }
 

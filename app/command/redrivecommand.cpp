@@ -50,7 +50,7 @@ CommandPage RedriveCommand::page()
               "from 0), outcome (done, refused, failed, gone, duplicate, sent-not-removed, unknown, skipped, "
               "repeated), code, attempts and letter. If an attempt was made, it also has action, to, "
               "newTransactionId, newMessageId, letterGone, alsoRemoved (consumer groups), earlier (a previous action "
-              "on the message: entry, action, atMs, run) and error.\n\n"
+              "on the message: entry, action, atMs, run), payloadOffset (of a refused byte, from 0) and error.\n\n"
               "The last object is {\"sum\":{run, matched, done, refused, failed, gone, duplicate, sent-not-removed, "
               "unknown, skipped, not-started, halt}}. matched is the sum of the other counts, and run is null in a "
               "dry run. The object also has sideEffects {alsoRemoved, groups, possibleDuplicates} and, in a dry run, "

@@ -25,6 +25,8 @@ void addVerdict(JsonRecord &record, const Verdict &verdict)
         .text("newMessageId", verdict.newMessageId)
         .flag("letterGone", verdict.letterGone)
         .texts("alsoRemoved", verdict.outcome == Outcome::Done ? verdict.alsoRemoved : QStringList());
+    if (verdict.offset >= 0)
+        record.number("payloadOffset", verdict.offset);
     if (const auto &earlier = verdict.earlier) {
         record.raw("earlier",
                    JsonRecord()

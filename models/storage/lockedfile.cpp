@@ -32,7 +32,12 @@ LockedFile::LockedFile(QString path, QLatin1StringView name)
 Result<void> LockedFile::lock(std::chrono::milliseconds timeout)
 {
     QDir().mkpath(QFileInfo(m_path).absolutePath());
-    return m_lock.tryLock(timeout) ? Result<void>() : failure("-not-saved"_L1, m_lock.fileName());
+    if (m_lock.tryLock(timeout))
+        return {};
+    const auto why = m_lock.error() == QLockFile::LockFailedError ? ": held by another process"_L1
+        : m_lock.error() == QLockFile::PermissionError            ? ": permission denied"_L1
+                                                                  : ": cannot be created"_L1;
+    return failure("-not-saved"_L1, m_lock.fileName() + why);
 }
 
 Result<std::optional<QByteArray>> LockedFile::read(qint64 largest) const

@@ -260,8 +260,8 @@ QString refusal(const Broker::Refusal &refusal)
         return refusal.offset < 0 ? without : withOffset.arg(refusal.offset);
     };
     if (refusal.code == "invalid-utf8"_L1)
-        return located(Tr::tr("The payload has invalid UTF-8 at byte %1, which can stop this broker."),
-                       Tr::tr("The payload has invalid UTF-8, which can stop this broker."));
+        return located(Tr::tr("The payload has invalid UTF-8 at byte %1, which this broker cannot store."),
+                       Tr::tr("The payload has invalid UTF-8, which this broker cannot store."));
     if (refusal.code == "lone-surrogate"_L1)
         return located(Tr::tr("This broker cannot store the unpaired surrogate (\\ud800–\\udfff) at byte %1."),
                        Tr::tr("This broker cannot store an unpaired surrogate (\\ud800–\\udfff)."));

@@ -52,6 +52,7 @@ void DepthStripFeed::follow()
         // Queued, so that the sample has been passed to the history before that is read.
         connect(&m_session->depth(), &DepthSampler::sampled, this, &DepthStripFeed::refresh, Qt::QueuedConnection);
         connect(m_session, &Session::stateChanged, this, &DepthStripFeed::publish);
+        connect(m_session, &Session::dataChanged, this, &DepthStripFeed::publish);
     }
     m_loader.setSource(m_pane->makeSource());
     refresh();

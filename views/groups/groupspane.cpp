@@ -215,6 +215,7 @@ void GroupsPane::reflect()
     if (empty)
         m_empty->setText(emptyText());
     m_empty->setVisible(empty);
+    m_table->setAccessibleDescription(empty ? m_empty->fullText() : QString());
     m_table->setEnabled(readable);
     const QString amount = empty ? QString() : grouptexts::amount(m_rows->groups());
     m_amount->setText(m_onlyFiltered->isChecked() && !empty ? tr("%1 (filtered)").arg(amount) : amount);

@@ -504,6 +504,7 @@ void LettersPane::reflectEmptiness()
     if (empty)
         m_empty->setText(emptyText());
     m_empty->setVisible(empty);
+    m_table->setAccessibleDescription(empty ? m_empty->fullText() : QString());
     m_clear->setVisible(empty && m_session && m_session->letters().total() > 0);
     // The text lies on top of the table and has no say in its size otherwise.
     const QLayout *overlay = m_table->viewport()->layout();

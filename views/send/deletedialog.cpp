@@ -52,9 +52,10 @@ DeleteDialog::DeleteDialog(const DeadLetter &letter, const DeadLetter &row, Sess
         ? tr("message %1").arg(id)
         : tr("message %1, consumer group %2").arg(id, sentences::groupName(address.group));
     const QString place = sentences::destination({address.queue, address.partition.value_or(QString())});
-    auto *which
-        = wrappedLabel("deleteText"_L1, this,
-                       marks ? marked.arg(visible(letter.messageId), visible(address.queue)) : kept.arg(name, place));
+    auto *which = wrappedLabel(
+        "deleteText"_L1, this,
+        marks ? marked.arg(letter.messageId.isEmpty() ? id : visible(letter.messageId), visible(address.queue))
+              : kept.arg(name, place));
     m_reason->setObjectName("deleteReason"_L1);
     m_reason->setPlaceholderText(tr("For example: test data, handled manually, ticket 4711"));
     fieldlimit::guard(m_reason, mostReason);

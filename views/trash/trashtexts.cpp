@@ -85,7 +85,7 @@ QString amount(const TrashSurvey &survey)
         return Tr::tr("no messages");
     const auto size = sentences::size(survey.bytes);
     return survey.others == 0 ? Tr::tr("%1, %2", "12 messages, 4.0 MiB").arg(letters(survey.letters), size)
-                              : Tr::tr("%1 and copies of %Ln message(s) not deleted from the DLQ, %2",
+                              : Tr::tr("%1 and copies of %Ln message(s) from other actions, %2",
                                        "12 messages and copies of 3 ..., 4.0 MiB", int(survey.others))
                                     .arg(letters(survey.letters), size);
 }

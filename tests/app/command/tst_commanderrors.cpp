@@ -49,6 +49,8 @@ private Q_SLOTS:
             const auto ended = run(program, {u"redrive"_s, plan, option});
             const QByteArray said = ended.out + ended.error;
             QVERIFY2(said.contains("character at byte 7.") && !said.contains("byte 0"), said.constData());
+            const QByteArray json = run(program, {u"redrive"_s, plan, option, u"--json"_s}).out;
+            QVERIFY2(json.contains(R"("payloadOffset":7)"), json.constData());
         }
     }
 

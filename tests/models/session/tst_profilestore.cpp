@@ -327,7 +327,9 @@ void ProfileStoreTest::lockedByAnother()
     const QByteArray before = content();
     QLockFile lock(m_file + ".lock"_L1);
     QVERIFY(lock.lock());
-    QCOMPARE(store.put(sample(u"2"_s)).error().code, u"profiles-not-saved"_s);
+    const Error error = store.put(sample(u"2"_s)).error();
+    QCOMPARE(error.code, u"profiles-not-saved"_s);
+    QVERIFY(error.serverText.contains("held by another process"_L1));
     QCOMPARE(store.profiles().size(), size_t(1));
     QCOMPARE(content(), before);
 }

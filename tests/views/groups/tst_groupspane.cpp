@@ -136,6 +136,7 @@ private Q_SLOTS:
         QVERIFY2(empty().contains(u"Connect to a broker"_s), qPrintable(empty()));
         m_pane->setLetters(m_letters.get());
         QTRY_VERIFY2(empty().contains(u"Failure causes of the listed"_s), qPrintable(empty()));
+        QTRY_COMPARE(m_pane->findChild<QTableView *>()->accessibleDescription(), empty());
         addLetters();
         QVERIFY(empty().isEmpty());
         find<QComboBox>("groupByKind")->setCurrentIndex(4);
