@@ -66,7 +66,13 @@ class Operator:
             *self.broker,
         ).wait()
         return self.start(
-            "redrive", "plan.jsonl", "--run", "--at-once", "16", *self.broker
+            "redrive",
+            "plan.jsonl",
+            "--run",
+            "--any-order",
+            "--at-once",
+            "16",
+            *self.broker,
         )
 
 

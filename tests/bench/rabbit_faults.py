@@ -82,6 +82,7 @@ class Operator:
             "redrive",
             "plan.jsonl",
             "--run",
+            "--any-order",
             "--at-once",
             "16",
             "--rate",

@@ -105,7 +105,14 @@ class RabbitCase(unittest.TestCase):
 
     def plan(self, *options, queue="orders.dlq", action="republish"):
         self.program.run(
-            "plan", queue, "plan.jsonl", "--overwrite", "--action", action, *options
+            "plan",
+            queue,
+            "plan.jsonl",
+            "--overwrite",
+            "--action",
+            action,
+            "--any-order",
+            *options,
         )
 
     def execute(self, *options, mode="--run", exit_codes=(0,)):

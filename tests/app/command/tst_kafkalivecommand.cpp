@@ -111,7 +111,7 @@ private Q_SLOTS:
         saveConnection(QUrl(u"kafka://127.0.0.1:%1"_s.arg(relay.port())));
         bury(count);
         run(u"plan ~pay-dlt @plan --action republish"_s);
-        const auto process = m_program->start(words(u"redrive @plan --run --at-once 1 --rate 0"_s));
+        const auto process = m_program->start(words(u"redrive @plan --run --any-order --at-once 1 --rate 0"_s));
         QTRY_VERIFY_WITH_TIMEOUT(relay.isHolding(), 60'000);
         process->kill();
         QVERIFY(process->waitForFinished());
