@@ -36,8 +36,10 @@ class Application(contextlib.ExitStack):
         self.home.mkdir()
         self.config = self.home / ".config" / FOLDER
         self.data = self.home / ".local/share" / FOLDER
-        self.output_file = folder / "output.log"
-        self.output_file.touch()
+        # Without a name, so that a random click in a file dialog cannot delete it.
+        descriptor = os.memfd_create("output")
+        self.callback(os.close, descriptor)
+        self.output_file = Path(f"/proc/self/fd/{descriptor}")
         self.env = desktop.env | SANITIZER_OPTIONS
         self.env |= {"HOME": str(self.home), "AWS_EC2_METADATA_DISABLED": "true"}
         self.process = None
