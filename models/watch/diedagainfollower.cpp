@@ -145,12 +145,12 @@ std::optional<EpochMs> DiedAgainFollower::newestUnattributed(const EntryList &le
         return newest;
     const EpochMs now = QDateTime::currentMSecsSinceEpoch();
     EpochMs firstSentAt = now;
-    QSet<QByteArray> contents;
+    QHash<QByteArray, QSet<QString>> queues; // by content: the DLQ that it left, and its destination
     QSet<QString> originals;
     for (const Followed &sent : followed) {
         firstSentAt = std::min(firstSentAt, sent.at);
-        contents.insert(sent.content);
-        originals.insert(sent.originalId);
+        queues[sent.content] << sent.original.queue << sent.queue;
+        originals.insert(sent.original.rowId);
     }
     for (const LetterEntry &letter : letters) {
         const EpochMs failedAt = letter.failureTime().value_or(now);
@@ -159,7 +159,8 @@ std::optional<EpochMs> DiedAgainFollower::newestUnattributed(const EntryList &le
         const auto payload = letter.payload();
         if (!payload || letter.sourceQueue().isEmpty()
             || (needsPartition && letter.partition().value_or(QString()).isEmpty())
-            || (contents.contains(journalrow::hashOf(*payload, key)) && !originals.contains(letter.rowId())))
+            || (queues.value(journalrow::hashOf(*payload, key)).intersects({letter.queue(), letter.sourceQueue()})
+                && !originals.contains(letter.rowId())))
             newest = failedAt;
     }
     return newest;
@@ -225,7 +226,7 @@ void DiedAgainFollower::follow(const std::vector<JournalEntry> &entries, const S
         sent.push_back(sentOf(entry));
         const QString &queue = sent.back().queue;
         const RedriveId redrive{.run = entry.run, .entry = entry.run == 0 ? entry.id : 0};
-        m_followed.insert(entry.id, {entry.at, queue, redrive, entry.changedAt, entry.contentHash, entry.letter.rowId});
+        m_followed.insert(entry.id, {entry.at, queue, redrive, entry.changedAt, entry.contentHash, entry.letter});
         m_checks.add(redrive, queue, entry.at, !entry.newTransactionId.isEmpty() || !entry.newMessageId.isEmpty(),
                      entry.letter.queue);
         ++m_perQueue[queue];

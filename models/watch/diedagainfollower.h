@@ -62,7 +62,7 @@ private:
         RedriveId redrive = {};
         EpochMs changedAt = 0;
         QByteArray content = {}; //!< JournalEntry::contentHash
-        QString originalId = {};
+        LetterKey original = {};
     };
 
     struct ListRead

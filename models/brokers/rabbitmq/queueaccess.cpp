@@ -218,7 +218,8 @@ QCoro::Task<Result<Snapshot>> QueueAccess::readInTurn(QueueFacts facts)
                       .deliveryLimit = knownLimit(current->terms().facts),
                       .unseen = current->untaken(),
                       .settlements = m_settlements};
-    const qint64 accounted = current->present() + current->removed() + current->untaken();
+    const qint64 accounted = current->present() + current->untaken();
+    const qint64 removed = current->removed();
     const bool hasConsumers = current->terms().counts.value_or(QueueCounts()).consumers > 0;
     UnseenReason &reason = snapshot.report.unseenReason;
     if (current->stoppedAtLimit())
@@ -235,7 +236,7 @@ QCoro::Task<Result<Snapshot>> QueueAccess::readInTurn(QueueFacts facts)
         co_await endPass();
     snapshot.report.renewals = current->renewals();
     if (snapshot.unseen == 0) {
-        snapshot.unseen = co_await countHeldByOthers(accounted, hasConsumers);
+        snapshot.unseen = co_await countHeldByOthers(accounted, removed, hasConsumers);
         reason = UnseenReason::HeldByOthers;
     }
     co_return snapshot;
@@ -244,14 +245,15 @@ QCoro::Task<Result<Snapshot>> QueueAccess::readInTurn(QueueFacts facts)
 /*! The statistics may still show an earlier pass, so a surplus counts only once they have had time to catch up, or if
     there are consumers to explain it. Their own consumer count may be that pass too. With consumers, it is a
     count of zero that needs that time. */
-QCoro::Task<qint64> QueueAccess::countHeldByOthers(qint64 accounted, bool hasConsumers)
+QCoro::Task<qint64> QueueAccess::countHeldByOthers(qint64 accounted, qint64 removed, bool hasConsumers)
 {
     qint64 others = 0;
     for (int polls = statisticsPolls; !isInterrupted(); --polls) {
         const auto facts = co_await m_context->services().facts(m_queue);
         if (!facts)
             break;
-        others = std::clamp<qint64>(facts->messages().value_or(0) - accounted, 0, facts->unacknowledged.value_or(0));
+        const qint64 ours = accounted + (polls > 0 ? removed : 0); // by the last poll, removals are in the statistics
+        others = std::clamp<qint64>(facts->messages().value_or(0) - ours, 0, facts->unacknowledged.value_or(0));
         if ((hasConsumers && facts->unacknowledged ? others > 0 : others == 0) || polls == 0)
             break;
         co_await pauseForStatistics();
@@ -298,7 +300,7 @@ QCoro::Task<Result<Snapshot>> QueueAccess::readOverHttp(QueueFacts facts)
         snapshot.unseen = std::max<qint64>(ready == count ? 0 : 1, ready - count);
         snapshot.report.unseenReason = UnseenReason::SizeLimit;
     } else {
-        snapshot.unseen = co_await countHeldByOthers(count, facts.consumers > 0);
+        snapshot.unseen = co_await countHeldByOthers(count, 0, facts.consumers > 0);
         snapshot.report.unseenReason = UnseenReason::HeldByOthers;
     }
     co_return snapshot;

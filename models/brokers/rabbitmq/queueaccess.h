@@ -75,7 +75,7 @@ private:
     [[nodiscard]] std::optional<Result<Reservation>> reserveAtOnce(Claimant &claimant, const RowId &id);
     QCoro::Task<Result<Reservation>> search(std::shared_ptr<Claimant> claimant, RowId id);
     QCoro::Task<Result<Reservation>> confirmGone(std::shared_ptr<QueuePass> pass);
-    QCoro::Task<qint64> countHeldByOthers(qint64 accounted, bool hasConsumers);
+    QCoro::Task<qint64> countHeldByOthers(qint64 accounted, qint64 removed, bool hasConsumers);
     QCoro::Task<bool> pauseForStatistics();
     [[nodiscard]] bool isInterrupted() const { return m_interruptions > 0 || m_context->isClosed(); }
     void startIdleTimer();

@@ -350,6 +350,15 @@ private Q_SLOTS:
         QCOMPARE(read().value().unseen, 3);
     }
 
+    void ownRemovalsDoNotHideWhatAConsumerHolds()
+    {
+        m_queue->settings.type = QueueType::Classic;
+        m_queue->fill(1);
+        QCOMPARE(settled(*m_passes->lease(), letters().at(0)), RemoveStatus::Removed);
+        m_queue->consumers = m_queue->heldByOthers = 1;
+        QCOMPARE(read().value().unseen, 1);
+    }
+
     void goneNeedsProof()
     {
         m_queue->fill(3);
