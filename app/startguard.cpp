@@ -5,7 +5,7 @@
 
 #include "core/userfile.h"
 #include "views/common/visibletext.h"
-#include "views/window/dockstate.h"
+#include "views/common/widgetstate.h"
 
 #include <QDir>
 #include <QEvent>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "startguard.h"
-#include "views/window/dockstate.h"
+#include "views/common/widgetstate.h"
 
 #include <QDir>
 #include <QMainWindow>

@@ -50,6 +50,8 @@ dlo_add_library(NAME views_common ROOT ${PROJECT_SOURCE_DIR}
         visiblelines.h
         visibletext.cpp
         visibletext.h
+        widgetstate.cpp
+        widgetstate.h
         theme.cpp
         theme.h
         masknotice.cpp

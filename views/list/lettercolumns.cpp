@@ -4,6 +4,7 @@
 #include "views/list/lettercolumns.h"
 
 #include "letters/lettertablemodel.h"
+#include "views/common/widgetstate.h"
 #include "views/common/visibletext.h"
 #include "views/list/payloadcolumndialog.h"
 
@@ -65,24 +66,6 @@ bool isTime(int column)
         || column == LetterTableModel::ExpiresAt;
 }
 
-constexpr int minColumnWidth = 40;
-
-//! QHeaderView::restoreState() checks little. False: \a header is unchanged.
-bool restoreHeader(QHeaderView &header, const QByteArray &state)
-{
-    const QByteArray before = header.saveState();
-    if (!header.restoreState(state))
-        return false;
-    for (int place = 0; place < header.count(); ++place) {
-        if (const int column = header.logicalIndex(place); column < 0 || header.visualIndex(column) != place) {
-            header.restoreState(before);
-            return false;
-        }
-    }
-    header.setMinimumSectionSize(minColumnWidth);
-    return true;
-}
-
 } // namespace
 
 LetterColumns::LetterColumns(QTableView *view)
@@ -97,7 +80,7 @@ LetterColumns::LetterColumns(QTableView *view)
     head->setSectionsMovable(true);
     head->setHighlightSections(false);
     head->setDefaultAlignment(Qt::AlignLeading | Qt::AlignVCenter);
-    head->setMinimumSectionSize(minColumnWidth);
+    head->setMinimumSectionSize(40);
     head->setContextMenuPolicy(Qt::CustomContextMenu);
     head->setAccessibleName(tr("Message list columns"));
     head->setToolTip(tr("Click to sort, drag to reorder, right-click to choose columns"));
@@ -156,7 +139,7 @@ void LetterColumns::apply()
     m_arranging = true;
     // A state of another version is refused by Qt; one that hides every column would leave no header to bring them back
     // with.
-    if (m_header.isEmpty() || !restoreHeader(*header(), m_header)
+    if (m_header.isEmpty() || !header()->restoreState(m_header)
         || header()->hiddenSectionCount() >= header()->count()) {
         m_choices.clear();
         setDefaults();
@@ -242,7 +225,7 @@ void LetterColumns::restore(const QByteArray &state)
             paths.push_back(*std::move(path));
     }
     usePaths(std::move(paths));
-    m_header = fine ? head : QByteArray();
+    m_header = fine && isValidHeaderState(head) ? head : QByteArray();
     m_expiryTaken = fine && expiryTaken;
     apply();
 }

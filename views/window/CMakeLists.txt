@@ -62,8 +62,6 @@ dlo_add_library(NAME views_window ROOT ${PROJECT_SOURCE_DIR}
         commandpalette.h
         dockgrip.cpp
         dockgrip.h
-        dockstate.cpp
-        dockstate.h
         editcommands.cpp
         editcommands.h
         panenavigator.cpp

@@ -5,7 +5,7 @@
 
 #include "views/common/icons.h"
 #include "views/window/dockgrip.h"
-#include "views/window/dockstate.h"
+#include "views/common/widgetstate.h"
 #include "views/window/windowactions.h"
 
 #include <QDockWidget>

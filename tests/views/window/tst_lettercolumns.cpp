@@ -310,6 +310,9 @@ private Q_SLOTS:
         QVERIFY(good.contains(minimumSize));
         m_view->restoreColumns(QByteArray(good).replace(good.indexOf(minimumSize), 1, "\x7f"));
         QCOMPARE(header()->minimumSectionSize(), 40);
+        const qsizetype firstRepeatCount = good.indexOf(minimumSize) + 20;
+        m_view->restoreColumns(QByteArray(good).replace(firstRepeatCount, 1, "\x7f"));
+        QCOMPARE(header()->count(), m_letters->columnCount());
     }
 
     void aSelectionReachesTheNewColumn()

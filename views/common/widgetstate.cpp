@@ -1,25 +1,25 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/window/dockstate.h"
+#include "views/common/widgetstate.h"
 
 #include <QDataStream>
+#include <QHeaderView>
 #include <QSet>
-#include <QWidget>
 
 namespace dlo {
 
 namespace {
 
-//! The format is that of Qt's qdockarealayout.cpp and qtoolbararealayout.cpp.
-class DockStateReader
+//! The formats are those of Qt's qdockarealayout.cpp, qtoolbararealayout.cpp and qheaderview.cpp.
+class WidgetStateReader
 {
 public:
-    explicit DockStateReader(const QByteArray &state)
+    explicit WidgetStateReader(const QByteArray &state)
         : m_in(state)
     { }
 
-    [[nodiscard]] bool readAll()
+    [[nodiscard]] bool readDocks()
     {
         number(stateMarker, stateMarker);
         number(0, maxCount); // the version
@@ -45,10 +45,42 @@ public:
         return isGood() && m_in.atEnd();
     }
 
+    [[nodiscard]] bool readHeader()
+    {
+        number(stateMarker, stateMarker);
+        number(0, 0); // the version
+        number(Qt::Horizontal, Qt::Horizontal);
+        number(Qt::AscendingOrder, Qt::DescendingOrder);
+        number(-1, maxCount); // the sorted column
+        byte();
+        const QList<int> visual = indexes();
+        const QList<int> logical = indexes();
+        require(visual.size() == logical.size());
+        for (int column = 0; column < visual.size(); ++column)
+            require(logical.value(visual[column], -1) == column);
+        m_in.skipRawData((number(0, maxCount) + 7) / 8); // a bit for each hidden column
+        sizes(2 * number(0, maxCount)); // their widths
+        sizes(1); // the total width
+        const int columns = number(0, maxCount);
+        require(visual.isEmpty() || visual.size() == columns);
+        m_in.skipRawData(5); // flags
+        sizes(2); // counts of resize modes
+        number(0, maxDefaultWidth);
+        number(-1, maxDefaultWidth); // the minimum width
+        sizes(1); // the alignment
+        number(0, QHeaderView::ResizeToContents);
+        for (int left = number(columns, columns); left > 0; --left) {
+            number(0, QWIDGETSIZE_MAX);
+            number(1, 1); // a repeat count
+            number(0, QHeaderView::ResizeToContents);
+        }
+        return isGood();
+    }
+
 private:
     static constexpr int stateMarker = 0xff, docksMarker = 0xfd, toolBarsMarker = 0xfc;
     static constexpr int splitMarker = 0xfc, widgetMarker = 0xfb, tabsMarker = 0xfa;
-    static constexpr int lastArea = 3, maxCount = 100;
+    static constexpr int lastArea = 3, maxCount = 100, maxDefaultWidth = 1000;
 
     [[nodiscard]] bool isGood() const { return m_in.status() == QDataStream::Ok; }
 
@@ -78,6 +110,14 @@ private:
     {
         for (int i = 0; i < count; ++i)
             number(-QWIDGETSIZE_MAX, QWIDGETSIZE_MAX);
+    }
+
+    QList<int> indexes()
+    {
+        QList<int> list(number(0, maxCount));
+        for (int &index : list)
+            index = number(0, maxCount);
+        return list;
     }
 
     void widget()
@@ -116,7 +156,12 @@ private:
 
 bool isValidDockState(const QByteArray &state)
 {
-    return DockStateReader(state).readAll();
+    return WidgetStateReader(state).readDocks();
+}
+
+bool isValidHeaderState(const QByteArray &state)
+{
+    return WidgetStateReader(state).readHeader();
 }
 
 } // namespace dlo
