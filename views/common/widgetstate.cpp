@@ -109,7 +109,7 @@ private:
     void sizes(int count)
     {
         for (int i = 0; i < count; ++i)
-            number(-QWIDGETSIZE_MAX, QWIDGETSIZE_MAX);
+            number(-QWIDGETSIZE_MAX, 2 * QWIDGETSIZE_MAX); // Qt adds the tab bar to the maximum size of a group
     }
 
     QList<int> indexes()

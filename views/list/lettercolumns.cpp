@@ -4,8 +4,8 @@
 #include "views/list/lettercolumns.h"
 
 #include "letters/lettertablemodel.h"
-#include "views/common/widgetstate.h"
 #include "views/common/visibletext.h"
+#include "views/common/widgetstate.h"
 #include "views/list/payloadcolumndialog.h"
 
 #include <QAction>

@@ -4,8 +4,8 @@
 #include "views/window/windowlayout.h"
 
 #include "views/common/icons.h"
-#include "views/window/dockgrip.h"
 #include "views/common/widgetstate.h"
+#include "views/window/dockgrip.h"
 #include "views/window/windowactions.h"
 
 #include <QDockWidget>
