@@ -331,6 +331,7 @@ void MainWindow::connectWindowActions()
         zoom->setPercent(100);
         m_layout->reset();
         m_letters->table()->restoreColumns({});
+        Q_EMIT m_letters->table()->columnsChanged();
     });
     connect(m_actions->about, &QAction::triggered, this, [this] { openAboutDialog(this); });
     connect(m_actions->manual, &QAction::triggered, this, [this] { ManualWindow::open(this); });

@@ -9,6 +9,7 @@
 #include "views/window/alertsflow.h"
 
 #include <QDockWidget>
+#include <QHeaderView>
 #include <QScreen>
 #include <QStatusBar>
 
@@ -128,6 +129,21 @@ private Q_SLOTS:
         QCOMPARE(window().font(), font);
         m_fixture->trigger("actionResetLayout");
         verifyDefaultLayout();
+    }
+
+    void movedAndResetColumnsAreStored()
+    {
+        const auto firstColumnAfterRestart = [this] {
+            m_fixture->restart();
+            m_fixture->showMessages();
+            return m_fixture->table()->horizontalHeader()->logicalIndex(0);
+        };
+        m_fixture->showMessages();
+        QHeaderView *header = m_fixture->table()->horizontalHeader();
+        header->moveSection(header->visualIndex(LetterTableModel::Error), 0);
+        QCOMPARE(firstColumnAfterRestart(), LetterTableModel::Error);
+        m_fixture->trigger("actionResetLayout");
+        QCOMPARE(firstColumnAfterRestart(), LetterTableModel::FailedAt);
     }
 
     void theLayoutOfTheFirstReleaseOpens()
