@@ -242,9 +242,13 @@ class Desktop(Session):
 class WaylandDesktop(Session):
     """Weston without a screen. It has no input devices, so use Widget.trigger()."""
 
+    def __init__(self, width=1366, height=768):
+        super().__init__()
+        self.width, self.height = width, height
+
     def start_display(self):
         backend = ("--backend=headless", "--renderer=pixman", "--no-config")
-        screen = ("--width=1366", "--height=768", "--idle-time=0")
+        screen = (f"--width={self.width}", f"--height={self.height}", "--idle-time=0")
         weston = self.spawn("weston", *backend, *screen, "--socket=wayland")
         socket = self.folder / "wayland"
         wait_for(lambda: socket.exists() or weston.poll() is not None, "Weston")

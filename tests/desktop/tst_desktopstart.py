@@ -168,6 +168,15 @@ class Wayland(StartCase):
         app.wait_equal(self.panes.docked, docks)
         self.quit()
 
+    def test_starts_on_a_screen_that_is_smaller_than_its_panes(self):
+        app = self.application(WaylandDesktop(1024, 640))
+        app.config.mkdir(parents=True)
+        (app.config / "window.ini").write_text("[window]\nzoom=150\n")
+        for _ in range(2):
+            self.start_practice()
+            self.assertLessEqual(app.find(role="menu bar").rect().width, 1024)
+            self.quit()
+
     def start_practice(self):
         self.app.launch("--practice")
         self.app.wait(lambda: "painted\n" in self.app.output(), "the first paint")

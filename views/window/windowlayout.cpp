@@ -10,6 +10,7 @@
 
 #include <QDockWidget>
 #include <QEvent>
+#include <QGuiApplication>
 #include <QMainWindow>
 #include <QScreen>
 #include <QSettings>
@@ -35,6 +36,7 @@ constexpr auto geometryKey = "window/geometry"_L1;
 constexpr auto layoutKey = "window/layout"_L1;
 
 constexpr QSize preferredWindowSize(1440, 900);
+constexpr QSize minimumWaylandSize(480, 320);
 constexpr QSize frameAllowance(16, 48); // the real frame is known only once the window is shown
 
 Qt::DockWidgetArea defaultArea(Pane pane)
@@ -62,6 +64,9 @@ WindowLayout::WindowLayout(QMainWindow &window, QSettings &settings)
     m_column->setSpacing(0);
     m_column->addWidget(m_centre, 1);
     window.setCentralWidget(m_column->parentWidget());
+    // A compositor may disconnect a program whose maximised window is larger than the screen, as its panes can make it.
+    if (QGuiApplication::platformName().startsWith("wayland"_L1))
+        window.setMinimumSize(minimumWaylandSize);
     window.setDockOptions(QMainWindow::AllowTabbedDocks | QMainWindow::AllowNestedDocks);
     window.setTabPosition(Qt::BottomDockWidgetArea, QTabWidget::North);
     window.setCorner(Qt::TopLeftCorner, Qt::LeftDockWidgetArea);
