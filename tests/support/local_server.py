@@ -1,9 +1,10 @@
 # SPDX-FileCopyrightText: The Dead Letter Office authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What rabbit_server.py and kafka_server.py share: a server process with a private folder and loopback ports."""
+"""What the test servers share: a server process with a private folder and loopback ports."""
 
 import argparse
 import contextlib
+import fcntl
 import json
 import os
 import secrets
@@ -12,6 +13,8 @@ import shutil
 import signal
 import socket
 import subprocess
+import sys
+import tempfile
 import time
 from pathlib import Path
 from typing import Any, Self
@@ -39,6 +42,42 @@ def run(*command: str | Path, cwd: Path | None = None) -> str:
             f"{Path(command[0]).name} failed: {(done.stderr or done.stdout).strip()}"
         )
     return done.stdout
+
+
+def unpack_packages(packages: list[str], target: Path) -> None:
+    """Unpacks Debian packages, once. Installing them would start system services."""
+    target.parent.mkdir(exist_ok=True)
+    with open(target.with_suffix(".lock"), "w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if target.is_dir():
+            return
+        if not shutil.which("apt-get"):
+            raise ServerError(
+                "the test server is made from Debian's packages and needs apt-get"
+            )
+        print(
+            f"unpacking {packages[0]} into {target}",
+            file=sys.stderr,
+        )
+        with tempfile.TemporaryDirectory(dir=target.parent) as scratch:
+            folder = Path(scratch)
+            # Private package lists: the system's may be missing or stale, and only root can update them.
+            (folder / "lists" / "partial").mkdir(parents=True)
+            apt = ["apt-get", "-qq", "-o", "Acquire::Retries=3"]
+            try:
+                run(*apt, "download", *packages, cwd=folder)
+            except ServerError:
+                apt += [
+                    "-o",
+                    f"Dir::State::Lists={folder / 'lists'}",
+                    "-o",
+                    f"Dir::Cache={folder}",
+                ]
+                run(*apt, "update")
+                run(*apt, "download", *packages, cwd=folder)
+            for package in folder.glob("*.deb"):
+                run("dpkg", "-x", package, folder / "root")
+            (folder / "root").rename(target)
 
 
 def free_ports(count: int) -> list[int]:
@@ -210,7 +249,7 @@ def command_line(description: str | None) -> tuple[argparse.ArgumentParser, Any]
     """The parser and its subparsers, with the verbs that every server has."""
     parser = argparse.ArgumentParser(description=description)
     verbs = parser.add_subparsers(dest="verb", required=True)
-    verbs.add_parser("install", help="download the server into build/")
+    verbs.add_parser("install", help="download or build the server")
     for verb, text in {
         "start": "start an empty server",
         "stop": "stop it and keep its data",

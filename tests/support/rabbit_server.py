@@ -7,14 +7,11 @@
 """
 
 import base64
-import fcntl
 import http.client
 import json
 import os
-import shutil
 import socket
 import sys
-import tempfile
 import time
 from pathlib import Path
 from typing import Any
@@ -27,7 +24,7 @@ from local_server import (
     ServerError,
     command_line,
     make_certificates,
-    run,
+    unpack_packages,
 )
 
 INSTALLED = Path(__file__).resolve().parents[2] / "build" / "rabbitmq"
@@ -55,39 +52,7 @@ CONTROL = """
 
 
 def install() -> None:
-    """Unpacks the packages into build/rabbitmq. Installing them would start system services that listen on every address."""
-    INSTALLED.parent.mkdir(exist_ok=True)
-    with open(INSTALLED.with_suffix(".lock"), "w") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)
-        if INSTALLED.is_dir():
-            return
-        if not shutil.which("apt-get"):
-            raise ServerError(
-                "the test server is made from Debian's packages and needs apt-get"
-            )
-        print(
-            f"rabbit_server: unpacking rabbitmq-server into {INSTALLED}",
-            file=sys.stderr,
-        )
-        with tempfile.TemporaryDirectory(dir=INSTALLED.parent) as scratch:
-            folder = Path(scratch)
-            # Private package lists: the system's may be missing or stale, and only root can update them.
-            (folder / "lists" / "partial").mkdir(parents=True)
-            apt = ["apt-get", "-qq", "-o", "Acquire::Retries=3"]
-            try:
-                run(*apt, "download", *PACKAGES, cwd=folder)
-            except ServerError:
-                apt += [
-                    "-o",
-                    f"Dir::State::Lists={folder / 'lists'}",
-                    "-o",
-                    f"Dir::Cache={folder}",
-                ]
-                run(*apt, "update")
-                run(*apt, "download", *PACKAGES, cwd=folder)
-            for package in folder.glob("*.deb"):
-                run("dpkg", "-x", package, folder / "root")
-            (folder / "root").rename(INSTALLED)
+    unpack_packages(PACKAGES, INSTALLED)
 
 
 class Server(LocalServer):

@@ -1,0 +1,233 @@
+#!/usr/bin/env python3
+# SPDX-FileCopyrightText: The Dead Letter Office authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Runs Queen's own broker with a private PostgreSQL, on loopback only, for the tests, the benchmarks and the demo.
+
+The broker is the crate queen-engine, built once into the user's cache folder. `start` writes its port and keys to
+FOLDER/server.json.
+"""
+
+import base64
+import contextlib
+import fcntl
+import hmac
+import http.client
+import json
+import os
+import secrets
+import select
+import shutil
+import subprocess
+import sys
+import tempfile
+import time
+from pathlib import Path
+from typing import Any
+
+import postgres_server
+from local_server import (
+    HOST,
+    START_TIMEOUT,
+    LocalServer,
+    ServerError,
+    command_line,
+    run,
+)
+
+VERSION = "1.3.0"
+CACHE = (
+    Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache")
+    / "dead-letter-office"
+)
+
+
+def install(full_speed: bool = False) -> Path:
+    """Returns the broker's executable."""
+    postgres_server.install()
+    profile = "release" if full_speed else "dev"
+    root = CACHE / f"queen-{VERSION}-{profile}"
+    root.mkdir(parents=True, exist_ok=True)
+    with open(root / "lock", "w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if not (root / "bin/queen").exists():
+            if not shutil.which("cargo"):
+                raise ServerError(
+                    "building Queen needs Rust 1.88 or newer (Debian 13: cargo-web)"
+                )
+            print(
+                f"queen_server: building Queen {VERSION} into {root}, once (several minutes)",
+                file=sys.stderr,
+            )
+            run(
+                *("cargo", "install", "--quiet", "--locked", f"queen-engine@{VERSION}"),
+                *("--profile", profile, "--root", str(root)),
+                *("--config", "profile.dev.debug=0"),
+            )
+    return root / "bin/queen"
+
+
+class Server(LocalServer):
+    @classmethod
+    def create(
+        cls,
+        folder: Path,
+        owner: int | None = None,
+        full_speed: bool = False,
+        environment: dict[str, str] | None = None,
+    ) -> "Server":
+        """Starts an empty broker, which is removed when the process `owner` has gone.
+
+        `environment` overrides the broker's settings. With JWT_ENABLED=true, it accepts the tokens of token().
+        """
+        executable = install(full_speed)
+        if (folder / "server.json").exists():
+            cls(folder).remove()
+        server = cls._prepare(
+            folder,
+            ["port", "databasePort"],
+            executable=str(executable),
+            databaseFolder=tempfile.mkdtemp(prefix="dlo-postgresql-"),
+            encryptionKey=secrets.token_hex(32),
+            tokenSecret=secrets.token_hex(32),
+            environment=environment or {},
+        )
+        if owner:
+            script = [sys.executable, "-B", str(Path(__file__).resolve())]
+            subprocess.run(
+                [
+                    "setsid",
+                    "--fork",
+                    *script,
+                    "remove",
+                    str(server.folder),
+                    f"--after={owner}",
+                ],
+                stdin=subprocess.DEVNULL,
+                stdout=subprocess.DEVNULL,
+                stderr=subprocess.DEVNULL,
+                check=True,
+            )
+        server.database.create(fsync=full_speed)
+        server.resume()
+        return server
+
+    @property
+    def database(self) -> postgres_server.Database:
+        s = self.settings
+        return postgres_server.Database(
+            Path(s["databaseFolder"]), s["databasePort"], s["password"]
+        )
+
+    @property
+    def url(self) -> str:
+        return f"http://{HOST}:{self.settings['port']}"
+
+    def resume(self) -> None:
+        self.database.start()
+        if self._pid() is not None:
+            return
+        s = self.settings
+        environment = {
+            "QUEEN_BIND_ADDR": HOST,
+            "PORT": str(s["port"]),
+            "QUEEN_SYNC_ENABLED": "false",
+            "PG_HOST": HOST,
+            "PG_PORT": str(s["databasePort"]),
+            "PG_USER": postgres_server.USER,
+            "PG_PASSWORD": s["password"],
+            "DB_POOL_SIZE": "30",
+            "FILE_BUFFER_DIR": str(self.folder / "spool"),
+            "QUEEN_ENCRYPTION_KEY": s["encryptionKey"],
+            "JWT_SECRET": s["tokenSecret"],
+            "LOG_LEVEL": "warn",
+        }
+        self._launch([s["executable"]], environment | s["environment"])
+
+    def stop(self, kill: bool = True) -> None:
+        super().stop(kill)
+        self.database.stop(kill)
+
+    def remove(self) -> None:
+        self.stop()
+        shutil.rmtree(self.database.folder, ignore_errors=True)
+
+    def _check_ready(self) -> None:
+        self.api("GET", "/health")
+
+    def token(self, *roles: str, seconds: int = 3600) -> str:
+        def encode(data: bytes) -> str:
+            return base64.urlsafe_b64encode(data).decode().rstrip("=")
+
+        claims = {"sub": "test", "roles": roles, "exp": int(time.time()) + seconds}
+        parts: tuple[object, ...] = ({"alg": "HS256", "typ": "JWT"}, claims)
+        text = ".".join(encode(json.dumps(part).encode()) for part in parts)
+        signature = hmac.digest(
+            self.settings["tokenSecret"].encode(), text.encode(), "sha256"
+        )
+        return f"{text}.{encode(signature)}"
+
+    def api(self, verb: str, path: str, body: object = None) -> Any:
+        """Sends a request as an administrator, and returns the parsed response."""
+        headers = {
+            "Content-Type": "application/json",
+            "Authorization": f"Bearer {self.token('admin')}",
+        }
+        with contextlib.closing(
+            http.client.HTTPConnection(HOST, self.settings["port"], START_TIMEOUT)
+        ) as connection:
+            connection.request(
+                verb, path, None if body is None else json.dumps(body), headers
+            )
+            response = connection.getresponse()
+            content = response.read()
+        if response.status >= 300:
+            raise ServerError(f"{verb} {path}: {response.status} {content[:300]!r}")
+        return json.loads(content or "null")
+
+
+def main() -> None:
+    parser, verbs = command_line(__doc__)
+    for verb in ("install", "start"):
+        verbs.choices[verb].add_argument(
+            "--full-speed",
+            action="store_true",
+            help="an optimised build and fsync, for benchmarks",
+        )
+    verbs.choices["start"].add_argument(
+        "--set",
+        action="append",
+        default=[],
+        metavar="NAME=VALUE",
+        help="a setting of the broker",
+    )
+    remove = verbs.add_parser("remove", help="stop it and delete its database")
+    remove.add_argument("folder", type=Path)
+    remove.add_argument(
+        "--after", type=int, metavar="PID", help="when this process has exited"
+    )
+    arguments = parser.parse_args()
+
+    if arguments.verb == "install":
+        install(arguments.full_speed)
+    elif arguments.verb == "start":
+        environment = dict(setting.split("=", 1) for setting in arguments.set)
+        Server.create(
+            arguments.folder, arguments.owner, arguments.full_speed, environment
+        )
+    elif arguments.verb == "remove":
+        server = Server(arguments.folder)
+        if arguments.after:
+            with contextlib.suppress(ProcessLookupError):
+                select.select([os.pidfd_open(arguments.after)], [], [])
+        # Otherwise it was removed already, and its folder may hold another server.
+        if server.database.folder.exists():
+            server.remove()
+    else:
+        Server(arguments.folder).perform(arguments)
+
+
+if __name__ == "__main__":
+    try:
+        main()
+    except (ServerError, OSError) as failure:
+        sys.exit(f"queen_server: {failure}")
