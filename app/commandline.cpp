@@ -34,7 +34,7 @@ struct Options
                              text("Run only the practice broker, on this loopback port (0 picks a free port)."),
                              u"PORT"_s};
     QCommandLineOption profile{u"profile"_s,
-                               text("The broker to simulate: a Queen version (cpp-0.15, pg-1.4, pg-1.6, "
+                               text("The broker to simulate: a Queen version (cpp-0.15, pg-1.3, pg-1.4, pg-1.6, "
                                     "raft-2 or raft-2.7) or, with --serve-practice, EZGH Cloud Queues (ezgh, "
                                     "ezgh-flat for the alternative error format, or ezgh-documented for the "
                                     "documented routes only)."),
@@ -92,7 +92,7 @@ std::expected<practice::Options, QString> practiceOptions(const QCommandLinePars
 {
     practice::Options result;
     if (!practice::chooseProfile(parser.value(options.profile), result))
-        return std::unexpected(text("Unknown profile \"%1\". Use cpp-0.15, pg-1.4, pg-1.6, raft-2, raft-2.7, "
+        return std::unexpected(text("Unknown profile \"%1\". Use cpp-0.15, pg-1.3, pg-1.4, pg-1.6, raft-2, raft-2.7, "
                                     "ezgh, ezgh-flat or ezgh-documented.")
                                    .arg(parser.value(options.profile)));
     if (result.service != practice::Service::Queen && !parser.isSet(options.serve))

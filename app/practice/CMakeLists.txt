@@ -68,6 +68,8 @@ dlo_add_library(NAME practice ROOT ${PROJECT_SOURCE_DIR}/app
         randomfaults.cpp
         randomfaults.h
         replayroutes.cpp
+        reprint.cpp
+        reprint.h
         resourceroutes.cpp
         routetable.cpp
         routetable.h

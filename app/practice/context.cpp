@@ -78,12 +78,19 @@ Reply jsonReply(Profile profile, int status, QByteArray json)
     return withHeaders(profile, status, std::move(json), "application/json", true);
 }
 
+Reply onlyGetAllowed()
+{
+    return {.status = 405, .reason = "Method Not Allowed", .headers = {{"allow", "GET,HEAD"}}};
+}
+
 Reply noSuchRoute(Profile profile, const Request &request)
 {
     if (!isRust(profile))
         return noSuchRouteOfCpp(request);
     if (request.verb == "OPTIONS")
         return Reply{.status = 204};
+    if (profile == Profile::Pg13 && request.verb == "DELETE" && request.path == "/api/v1/dlq")
+        return onlyGetAllowed();
     if (request.verb == "GET" && !request.path.startsWith("/api/"))
         return withHeaders(profile, 200, "<!doctype html><title>Queen</title><div id=\"app\"></div>\n", "text/html",
                            true);

@@ -36,6 +36,11 @@ struct Context
     [[nodiscard]] bool take(Fault fault) { return faults.take(fault, request).has_value(); }
     //! A time as this generation writes it in lists.
     [[nodiscard]] QByteArray time(qint64 at) const { return isRaft(options.profile) ? isoMicros(at) : isoMillis(at); }
+    //! As time(), for the members that 1.x leaves to PostgreSQL to format.
+    [[nodiscard]] QByteArray databaseTime(qint64 at) const
+    {
+        return isPg(options.profile) ? isoMicros(at).replace("Z", "+00:00") : time(at);
+    }
 
     //! An answer of the database: C++ says 200 whatever happened (observed, Facts).
     [[nodiscard]] Reply answer(int status, QByteArray json) const;
@@ -51,6 +56,8 @@ struct Context
 [[nodiscard]] Reply withHeaders(Profile profile, int status, QByteArray body, const QByteArray &contentType,
                                 bool direct);
 [[nodiscard]] Reply jsonReply(Profile profile, int status, QByteArray json);
+//! Status 405 without a body, for a path that has only a GET route.
+[[nodiscard]] Reply onlyGetAllowed();
 //! What the generation says to a route that it does not have (queen-http.md section 1; observed, sections A, E, I).
 [[nodiscard]] Reply noSuchRoute(Profile profile, const Request &request);
 //! {"error":…,"code":…}, the form of the Rust proxy and of 2.x.

@@ -74,6 +74,7 @@ struct DeadLetter
     QByteArray transactionId;
     QByteArray payload; //!< snapshot on Rust brokers (an envelope on 1.x when encrypted)
     MessageHeaders headers;
+    QByteArray listed; //!< \c payload as the list shows it; null if it makes its page unreadable (1.x)
     bool bodyDropped = false; //!< stored past the body budget: \c payload is empty
     QByteArray error;
     QByteArray producerSub;

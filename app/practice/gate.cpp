@@ -35,7 +35,7 @@ struct Login
     QByteArray password;
 };
 
-//! JSON or a form: the body's encoding of the Rust proxy is not established (queen-http.md section 5.4).
+//! The Node proxy takes JSON, and the Rust proxy a form. Here each takes both.
 Login loginOf(const Request &request)
 {
     if (const auto doc = JsonDoc::parse(request.body, JsonDoc::Rules::Verbatim)) {
@@ -67,6 +67,43 @@ QByteArray sessionFor(const Login &login)
         return Gate::session;
     return login.name == Gate::viewer || login.name.startsWith(QByteArray(Gate::viewer) + '@') ? Gate::viewerSession
                                                                                                : "";
+}
+
+//! A form is answered as in Queen's proxy/src/oauth.rs. Queen refuses JSON and "username"; they are accepted here for
+//! existing scripts.
+Reply rustProxyLogin(Profile profile, const Request &request)
+{
+    const Params fields(request.body, profile);
+    const bool form = !JsonDoc::parse(request.body, JsonDoc::Rules::Verbatim) && !fields.value("username");
+    if (form && (!fields.value("email") || !fields.value("password")))
+        return withHeaders(profile, 422, "The form needs an email and a password", "text/plain", true);
+    const QByteArray token = sessionFor(loginOf(request));
+    if (token.isEmpty()) {
+        return form ? withHeaders(profile, 401, "<!doctype html><title>Sign in</title>Invalid email or password\n",
+                                  "text/html", true)
+                    : codedError(profile, 401, "invalid credential", "unauthorized");
+    }
+    Reply reply = form ? Reply{.status = 303, .reason = "See Other", .headers = {{"location", "/"}}}
+                       : jsonReply(profile, 200, R"({"success":true})");
+    reply.headers.emplace_back("set-cookie", "queen_session=" + token + "; Path=/; HttpOnly; SameSite=Lax");
+    return reply;
+}
+
+//! A broker without a proxy has no login, and a fixed identity for its dashboard.
+std::optional<Reply> standaloneAuthRoute(Profile profile, bool auth, const Request &request)
+{
+    if (request.verb == "POST" && request.path == "/auth/login")
+        return onlyGetAllowed();
+    if (request.verb != "GET" || request.path != "/auth/me")
+        return std::nullopt;
+    if (auth)
+        return codedError(profile, 401, "auth_required", "auth_required");
+    return jsonReply(profile, 200,
+                     R"({"act_cluster_header":"x-queen-act-cluster","acting_cluster":{"id":"local","slug":"local"},)"
+                     R"("cluster":null,"clusters":[{"cell_slug":"practice","id":"local","role":"admin","slug":"local",)"
+                     R"("status":"active","tenant_id":"00000000-0000-0000-0000-000000000001","tenant_slug":"local"}],)"
+                     R"("email":null,"is_operator":true,"operator_enabled":true,"operator_live":true,"role":"admin",)"
+                     R"("standalone":true,"tenant_slug":"local","user_id":"standalone"})");
 }
 
 //! Level sets of queen-http.md section 5.1.
@@ -137,7 +174,7 @@ Reply Gate::error(int status, QByteArrayView text) const
 std::optional<Reply> Gate::own(const Request &request) const
 {
     if (!m_proxy)
-        return std::nullopt;
+        return isRust(m_profile) ? standaloneAuthRoute(m_profile, m_auth, request) : std::nullopt;
     return isRust(m_profile) ? ownOfRustProxy(request) : ownOfNodeProxy(request);
 }
 
@@ -257,14 +294,8 @@ std::optional<Reply> Gate::ownOfRustProxy(const Request &request) const
 {
     if (request.path == "/healthz")
         return jsonReply(m_profile, 200, R"({"status":"ok"})");
-    if (request.path == "/auth/login" && request.verb == "POST") {
-        const QByteArray token = sessionFor(loginOf(request));
-        if (token.isEmpty())
-            return codedError(m_profile, 401, "invalid credential", "unauthorized");
-        Reply reply = jsonReply(m_profile, 200, R"({"success":true})");
-        reply.headers.emplace_back("set-cookie", "queen_session=" + token + "; Path=/; HttpOnly; SameSite=Lax");
-        return reply;
-    }
+    if (request.path == "/auth/login" && request.verb == "POST")
+        return rustProxyLogin(m_profile, request);
     if (request.path == "/auth/logout") {
         Reply reply = jsonReply(m_profile, 200, R"({"success":true})");
         reply.headers.emplace_back("set-cookie", "queen_session=; Path=/; Max-Age=0");
@@ -277,7 +308,8 @@ std::optional<Reply> Gate::ownOfRustProxy(const Request &request) const
         return codedError(m_profile, 401, "missing bearer credential", "unauthorized");
     ObjectWriter body(false);
     if (request.path == "/auth/session-token")
-        return jsonReply(m_profile, 200, body.text("token", token).number("expiresIn", 900).take());
+        return jsonReply(m_profile, 200,
+                         body.text("token", token).number("expires_in", 900).number("expiresIn", 900).take());
     body.text("email", isViewerSession(token) ? viewer : user)
         .text("role", isViewerSession(token) ? "viewer" : "admin");
     return jsonReply(m_profile, 200, body.take());

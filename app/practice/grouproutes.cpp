@@ -64,8 +64,9 @@ QByteArray groupJson(const Context &context, const QByteArray &group, const Memb
     out.number("maxTimeLag", member.maxTimeLag).text("state", stateOf(context, member));
     const QByteArray mode = known && !subscription->second.mode.isEmpty() ? subscription->second.mode : QByteArray();
     out.textOrNull("subscriptionMode", mode);
-    out.textOrNull("subscriptionTimestamp", known ? context.time(subscription->second.fromUs) : QByteArray());
-    out.textOrNull("subscriptionCreatedAt", known ? context.time(subscription->second.createdUs) : QByteArray());
+    out.textOrNull("subscriptionTimestamp", known ? context.databaseTime(subscription->second.fromUs) : QByteArray());
+    out.textOrNull("subscriptionCreatedAt",
+                   known ? context.databaseTime(subscription->second.createdUs) : QByteArray());
     if (context.rust())
         out.number("partitionCursors", member.members).text("storage", "segments").flag("conflation", false);
     if (isRaft(context.profile()))

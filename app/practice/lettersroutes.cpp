@@ -4,6 +4,7 @@
 #include "practice/handlers.h"
 
 #include "practice/practicekey.h"
+#include "practice/reprint.h"
 #include "practice/signatures.h"
 
 #include "core/secret.h"
@@ -26,19 +27,18 @@ std::pair<QByteArray, bool> shownData(const Context &context, const DeadLetter &
     if (letter.bodyDropped)
         return {"null", false};
     if (!letter.encrypted)
-        return {letter.payload, false};
+        return {letter.listed, false};
     if (foreign) {
         const auto plain = State::opened(letter.payload);
         const auto sealed = envelope::seal(plain.value_or(letter.payload), Secret(foreignKey), letter.rowId.left(16));
         return {sealed.value_or(letter.payload), false};
     }
     if (!context.rust())
-        return {letter.payload, false};
+        return {letter.listed, false};
     const auto plain = State::opened(letter.payload);
     if (!plain)
-        return {letter.payload, false};
-    const bool isJson = JsonDoc::parse(*plain, JsonDoc::Rules::Verbatim).has_value();
-    return {isJson ? *plain : QByteArray("null"), true};
+        return {letter.listed, false};
+    return {displayedPayload(context.profile(), *plain), true};
 }
 
 ObjectWriter rowOf(const Context &context, const DeadLetter &letter, bool foreign)
@@ -114,6 +114,10 @@ Reply listLetters(Context &context)
     if (!context.rust())
         return listOfCpp(context);
     const bool raft = isRaft(context.profile());
+    const auto negative
+        = [&context](QByteArrayView name) { return context.query.value(name).value_or("0").toInt() < 0; };
+    if (!raft && (negative("limit") || negative("offset")))
+        return context.directError(500, "dlq failed: db error");
     const qint64 asked = context.query.number("limit", 100);
     const qint64 limit = raft ? std::clamp<qint64>(asked, 1, 1000) : asked;
     const qint64 offset = context.query.number("offset", 0);
@@ -124,6 +128,9 @@ Reply listLetters(Context &context)
     if (std::ranges::any_of(
             letters, [&](const DeadLetter *letter) { return context.state.spoilt.contains(letter->transactionId); }))
         return context.directError(500, "invalid byte sequence for encoding");
+    // 1.x parses the page as one document, and prints null if that fails.
+    if (!raft && std::ranges::any_of(letters, &QByteArray::isNull, &DeadLetter::listed))
+        return context.answer(200, "null");
     // 1.x: rows of this page; 2.x: all that match (queen-http.md section 2).
     const qint64 total = raft ? context.state.letters().count(filter) : std::ssize(letters);
     const QByteArray rows = rowsOf(context, letters, context.take(Fault::ForeignKey));

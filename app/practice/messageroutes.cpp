@@ -3,6 +3,8 @@
 
 #include "practice/handlers.h"
 
+#include "practice/reprint.h"
+
 #include <algorithm>
 #include <set>
 
@@ -79,7 +81,7 @@ QByteArray listItem(const Context &context, const Partition &partition, const Me
     out.textOrNull("traceId", message.traceId).textOrNull("producerSub", message.producerSub).null("leaseExpiresAt");
     out.text("createdAt", context.time(message.createdUs)).raw("busStatus", bus);
     if (context.rust()) {
-        const QByteArray data = context.state.readable(message);
+        const QByteArray data = displayedPayload(context.profile(), context.state.readable(message));
         out.raw("data", data)
             .raw("payload", data)
             .flag("payloadAvailable", true)
@@ -161,7 +163,10 @@ QByteArray groupsOf(const Context &context, const Partition &partition, const Me
             = cursor.lease.isActive(context.us) && message.offset >= cursor.next && message.offset < cursor.lease.end;
         ObjectWriter out = context.object();
         out.text("name", group).flag("consumed", hasConsumed(cursor, message));
-        groups.add(out.textOrNull("leaseExpiresAt", leased ? context.time(cursor.lease.expiresUs) : QByteArray()));
+        if (isPg(context.profile()))
+            out.text("group", group);
+        groups.add(
+            out.textOrNull("leaseExpiresAt", leased ? context.databaseTime(cursor.lease.expiresUs) : QByteArray()));
     }
     return groups.take();
 }
@@ -206,6 +211,9 @@ Reply listMessages(Context &context)
 
 Reply messageDetail(Context &context)
 {
+    const bool pg = isPg(context.profile());
+    if (pg && !isUuid(context.path[0]))
+        return context.directError(500, "resolve failed: db error");
     const Partition *partition = context.state.partition(context.path[0]);
     const Message *message = messageAt(context, partition, context.path[1]);
     if (message == nullptr)
@@ -219,8 +227,11 @@ Reply messageDetail(Context &context)
     config.number("retryDelay", queue.options.retryDelay).number("retryLimit", queue.options.retryLimit);
     ObjectWriter mode = context.object();
     mode.flag("hasQueueMode", readers.queueMode).number("busGroupsCount", readers.groups);
-    mode.number("consumedByGroups", readers.consumedBy).text("type", readers.type());
-    const QByteArray data = context.state.readable(*message);
+    if (pg)
+        mode.text("type", readers.groups > 0 ? "bus" : "queue");
+    else
+        mode.number("consumedByGroups", readers.consumedBy).text("type", readers.type());
+    const QByteArray data = displayedPayload(context.profile(), context.state.readable(*message));
     ObjectWriter body = context.object();
     body.text("id", message->id).text("transactionId", message->transactionId);
     if (context.rust())
@@ -229,11 +240,14 @@ Reply messageDetail(Context &context)
     body.text("createdAt", context.time(message->createdUs))
         .text("partitionId", partition->id)
         .text("partition", partition->name);
-    body.text("queue", queue.name).text("queuePath", pathOf(*partition)).text("namespace", queue.namespaceName);
-    body.text("task", queue.task).text("status", statusOf(context, *partition, *message));
+    body.text("queue", queue.name).text("queuePath", pathOf(*partition));
+    const QList<QByteArray> nameParts = queue.name.split('.');
+    body.text("namespace", pg && queue.namespaceName.isEmpty() ? nameParts.value(0) : queue.namespaceName);
+    body.text("task", pg && queue.task.isEmpty() ? nameParts.value(1) : queue.task);
+    body.text("status", statusOf(context, *partition, *message));
     body.textOrNull("errorMessage", dead == nullptr ? QByteArray() : dead->error);
     if (dead == nullptr)
-        body.null("retryCount");
+        body.raw("retryCount", pg ? "0" : "null");
     else
         body.number("retryCount", dead->retries);
     addHeaders(body, message->headers);

@@ -19,27 +19,6 @@ namespace {
 // thread's stack.
 constexpr int maxDepth = 6000;
 
-//! Significant digits and the place of the decimal point of the shortest text that reads back as the same double.
-struct Decimal
-{
-    QByteArray digits;
-    int point = 0; //!< value = 0.digits * 10^point
-};
-
-Decimal shortest(double value)
-{
-    std::array<char, 40> buffer{};
-    const auto [end, problem]
-        = std::to_chars(buffer.data(), buffer.data() + buffer.size(), value, std::chars_format::scientific);
-    const QByteArray text(buffer.data(), end - buffer.data());
-    const qsizetype e = text.indexOf('e');
-    QByteArray digits = text.left(e);
-    digits.replace(".", "");
-    while (digits.size() > 1 && digits.endsWith('0'))
-        digits.chop(1);
-    return {digits, text.mid(e + 1).toInt() + 1};
-}
-
 QByteArray exponent(int e)
 {
     QByteArray out = e < 0 ? "e-" : "e+";
@@ -141,6 +120,20 @@ bool append(QByteArray &out, JsonDoc::Value value, int depth)
 
 } // namespace
 
+Decimal shortestDecimal(double value)
+{
+    std::array<char, 40> buffer{};
+    const auto [end, problem]
+        = std::to_chars(buffer.data(), buffer.data() + buffer.size(), value, std::chars_format::scientific);
+    const QByteArray text(buffer.data(), end - buffer.data());
+    const qsizetype e = text.indexOf('e');
+    QByteArray digits = text.left(e);
+    digits.replace(".", "");
+    while (digits.size() > 1 && digits.endsWith('0'))
+        digits.chop(1);
+    return {digits, text.mid(e + 1).toInt() + 1};
+}
+
 QByteArray normalisedNumber(const QByteArray &token)
 {
     if (token == "-0")
@@ -153,7 +146,7 @@ QByteArray normalisedNumber(const QByteArray &token)
     if (value == 0)
         return "0.0"; // the database's numeric has no minus zero
     const bool negative = value < 0;
-    const Decimal decimal = shortest(negative ? -value : value);
+    const Decimal decimal = shortestDecimal(negative ? -value : value);
     QByteArray text = laidOut(decimal);
     if (text.contains("e+") && decimal.digits.size() <= decimal.point) {
         // The database writes it out without an exponent, and what then fits into 64 bits is read back as an integer.

@@ -148,7 +148,7 @@ std::vector<QByteArray> PracticeBroker::deadPayloads(const QString &queue) const
     const std::lock_guard lock(d->world.mutex);
     std::vector<QByteArray> payloads;
     for (const DeadLetter *letter : d->world.state.letters().list({.queue = queue.toUtf8()}))
-        payloads.push_back(letter->payload);
+        payloads.push_back(letter->listed.isNull() || letter->bodyDropped ? letter->payload : letter->listed);
     return payloads;
 }
 

@@ -53,7 +53,7 @@ public:
     using FailureTimes = std::map<std::pair<QString, QString>, std::vector<qint64>>;
     [[nodiscard]] FailureTimes failureTimes() const;
     [[nodiscard]] int requests() const; //!< served so far
-    //! Payloads of the dead letters of \a queue, one for each group's.
+    //! Payloads of the dead letters of \a queue, one for each group's, reprinted where the list reprints them.
     [[nodiscard]] std::vector<QByteArray> deadPayloads(const QString &queue) const;
     //! Payloads of those that somebody else removed (Fault::Gone).
     [[nodiscard]] std::vector<QByteArray> takenPayloads() const;

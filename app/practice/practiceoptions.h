@@ -10,10 +10,11 @@
 
 namespace dlo::practice {
 
-//! Which Queen generation is spoken (queen-http.md section 12).
+//! Which Queen generation is spoken (queen-http.md section 12). In order of release.
 enum class Profile : std::uint8_t
 {
     Cpp015,
+    Pg13,
     Pg14,
     Pg16,
     Raft2,

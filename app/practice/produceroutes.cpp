@@ -116,7 +116,7 @@ std::expected<State::Push, QByteArray> itemOf(const Context &context, JsonDoc::V
         return std::unexpected(*bad);
     if (const auto bad = text("transactionId", "TransactionId must be a string", &item.transactionId))
         return std::unexpected(*bad);
-    if (const auto bad = text("traceId", "TraceId must be a string", &item.traceId))
+    if (const auto bad = text("traceId", "TraceId must be a string", &item.traceId); bad && !isPg(context.profile()))
         return std::unexpected(*bad);
     if (storesHeaders(context.profile())) {
         auto headers = parseHeaders(value["headers"]);
@@ -239,6 +239,8 @@ Reply configureQueue(Context &context)
                 "ERROR:  invalid input syntax for type integer: \"" + options[*wrong].text()
                 + "\"\nCONTEXT:  PL/pgSQL function queen.configure_queue_v1(text,jsonb) line 28 at assignment\n");
         }
+        if (!movesAtomically(context.profile()))
+            return context.directError(500, "configure failed: db error");
         const QByteArray text = *wrong + " must be an integer";
         return isRaft(context.profile()) ? codedError(context.profile(), 400, text, "bad_request")
                                          : context.directError(400, text);

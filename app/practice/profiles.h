@@ -11,7 +11,7 @@
 
 namespace dlo::practice {
 
-//! The names used on the command line: cpp-0.15, pg-1.4, pg-1.6, raft-2, raft-2.7.
+//! The names used on the command line: cpp-0.15, pg-1.3, pg-1.4, pg-1.6, raft-2, raft-2.7.
 [[nodiscard]] std::optional<Profile> profileFromName(QStringView name);
 [[nodiscard]] QString nameOf(Profile profile);
 
@@ -24,7 +24,7 @@ namespace dlo::practice {
 [[nodiscard]] std::optional<Fault> faultFromName(QStringView name);
 [[nodiscard]] QString nameOf(Fault fault);
 
-//! The Rust brokers store payloads verbatim, have dead-letter rows of their own and use status codes.
+//! The Rust brokers deliver payloads verbatim, have dead-letter rows of their own and use status codes.
 [[nodiscard]] constexpr bool isRust(Profile profile)
 {
     return profile != Profile::Cpp015;
@@ -33,6 +33,12 @@ namespace dlo::practice {
 [[nodiscard]] constexpr bool isRaft(Profile profile)
 {
     return profile == Profile::Raft2 || profile == Profile::Raft27;
+}
+
+//! Queen 1.x, the Rust broker on PostgreSQL.
+[[nodiscard]] constexpr bool isPg(Profile profile)
+{
+    return isRust(profile) && !isRaft(profile);
 }
 
 //! Messages have headers. The other profiles ignore them on a push, as those brokers do.

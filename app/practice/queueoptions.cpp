@@ -16,7 +16,7 @@ struct Number
 {
     const char *name;
     int QueueOptions::*member;
-    bool rustOnly = false;
+    Profile since = Profile::Cpp015;
 };
 
 struct Flag
@@ -37,9 +37,9 @@ constexpr std::array numbers{
     Number{"priority", &QueueOptions::priority},
     Number{"ttl", &QueueOptions::ttl},
     Number{"maxSize", &QueueOptions::maxSize},
-    Number{"dedupWindowSeconds", &QueueOptions::dedupWindowSeconds, true},
-    Number{"minPopWaitTime", &QueueOptions::minPopWaitTime, true},
-    Number{"retentionSinkHoldMaxSeconds", &QueueOptions::retentionSinkHoldMaxSeconds, true},
+    Number{"dedupWindowSeconds", &QueueOptions::dedupWindowSeconds, Profile::Pg13},
+    Number{"minPopWaitTime", &QueueOptions::minPopWaitTime, Profile::Pg13},
+    Number{"retentionSinkHoldMaxSeconds", &QueueOptions::retentionSinkHoldMaxSeconds, Profile::Pg14},
 };
 
 constexpr std::array flags{
@@ -86,12 +86,12 @@ QByteArray QueueOptions::json(Profile profile) const
 {
     ObjectWriter out(true);
     for (const Number &option : numbers) {
-        if (!option.rustOnly || isRust(profile))
+        if (profile >= option.since)
             out.number(option.name, this->*option.member);
     }
     for (const Flag &option : flags)
         out.flag(option.name, this->*option.member);
-    if (isRust(profile))
+    if (profile >= Profile::Pg14)
         out.text("retentionSinkHold", retentionSinkHold);
     return out.take();
 }

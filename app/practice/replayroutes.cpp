@@ -177,7 +177,7 @@ Reply move(Context &context, DeadLetter *letter, const Destination &destination)
 }
 
 //! Push and delete, in two steps and under a new transaction id (queen-http.md section 3.1).
-Reply retryIn14(Context &context, const std::vector<DeadLetter *> &rows)
+Reply retryInTwoSteps(Context &context, const std::vector<DeadLetter *> &rows)
 {
     DeadLetter *newest = rows.back();
     ObjectWriter body = context.object();
@@ -197,10 +197,10 @@ Reply retryIn14(Context &context, const std::vector<DeadLetter *> &rows)
     }
     const QByteArray transactionId = context.state.ids().timed(context.us);
     if (context.state.maintenance || context.take(Fault::Buffered)) {
-        const QByteArray plain
-            = newest->encrypted ? State::opened(newest->payload).value_or(newest->payload) : newest->payload;
-        context.state.buffered.push_back(
-            {.queue = queue, .partition = partition, .transactionId = transactionId, .payload = plain});
+        context.state.buffered.push_back({.queue = queue,
+                                          .partition = partition,
+                                          .transactionId = transactionId,
+                                          .payload = context.state.replayedPayload(*newest)});
         body.flag("success", true).text("queue", queue).text("partition", partition);
         body.raw("replayedAs", outcome(transactionId, transactionId, "buffered"));
     } else {
@@ -250,6 +250,8 @@ Reply retryMessage(Context &context)
     }
     if (context.state.maintenance && context.profile() == Profile::Pg16)
         return maintenanceIsOn(context);
+    if (!movesAtomically(context.profile()) && !isUuid(context.path[0]))
+        return context.directError(500, "dlq lookup failed: db error");
     const Partition *partition = context.state.partition(context.path[0]);
     auto rows
         = partition == nullptr ? std::vector<DeadLetter *>() : context.state.letters().at(*partition, context.path[1]);
@@ -262,8 +264,8 @@ Reply retryMessage(Context &context)
             ? gone(context, {})
             : noRowAt(context, "No dead-letter row for this address. Only dead-lettered messages can be replayed");
     }
-    if (context.profile() == Profile::Pg14)
-        return retryIn14(context, rows);
+    if (!movesAtomically(context.profile()))
+        return retryInTwoSteps(context, rows);
     // 1.6 takes the newest row of the address, 2.x the first in store order (queen-http.md section 3.3).
     return move(context, raft ? rows.front() : rows.back(), destination);
 }
@@ -273,6 +275,8 @@ Reply deleteMessage(Context &context)
     const QByteArray &partitionId = context.path[0];
     const QByteArray &transactionId = context.path[1];
     const bool rust = context.rust();
+    if (isPg(context.profile()) && !isUuid(partitionId))
+        return context.directError(500, "delete failed: db error");
     if (!rust && !isUuid(partitionId)) {
         return context.sqlError("ERROR:  invalid input syntax for type uuid: \"" + partitionId
                                 + "\"\nCONTEXT:  unnamed portal parameter $1 = '...'\n");

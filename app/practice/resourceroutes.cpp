@@ -103,7 +103,7 @@ Reply resourceQueues(Context &context)
         queues.add(queueJson(context, *queue));
     ObjectWriter body = context.object();
     body.raw("queues", queues.take());
-    if (isRaft(context.profile()))
+    if (context.rust())
         body.number("kvRows", 0).number("kvBytes", 0).number("timerRows", 0).number("timerBytes", 0);
     return context.answer(200, body.take());
 }
@@ -132,6 +132,8 @@ Reply resourceQueue(Context &context)
         .text("task", queue->task);
     body.text("createdAt", context.time(queue->createdUs)).raw("partitions", partitions.take());
     body.raw("totals", statsJson(context, summary.counts, summary.deadLetter));
+    if (isPg(context.profile()))
+        body.number("retainedBytes", summary.retainedBytes).raw("segments", segmentsJson(context, summary.counts));
     if (movesAtomically(context.profile()))
         body.raw("options", queue->options.json(context.profile()));
     return context.answer(200, body.take());

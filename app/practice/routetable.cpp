@@ -13,12 +13,13 @@ namespace dlo::practice {
 namespace {
 
 constexpr unsigned onCpp = 1U << unsigned(Profile::Cpp015);
+constexpr unsigned onPg13 = 1U << unsigned(Profile::Pg13);
 constexpr unsigned onPg14 = 1U << unsigned(Profile::Pg14);
 constexpr unsigned onPg16 = 1U << unsigned(Profile::Pg16);
 constexpr unsigned onRaft = (1U << unsigned(Profile::Raft2)) | (1U << unsigned(Profile::Raft27));
-constexpr unsigned onRust = onPg14 | onPg16 | onRaft;
+constexpr unsigned onRust = onPg13 | onPg14 | onPg16 | onRaft;
 constexpr unsigned onAll = onCpp | onRust;
-constexpr unsigned notRaft = onCpp | onPg14 | onPg16;
+constexpr unsigned notRaft = onCpp | onPg13 | onPg14 | onPg16;
 
 // queen-http.md sections 1 (routes per version), 5.1 (levels) and 5.4 (classes). The first match counts.
 constexpr std::array routes{
@@ -27,7 +28,7 @@ constexpr std::array routes{
     RouteEntry{"GET", "/metrics", metrics, Level::Public, RouteClass::Blocked, onAll, false, true},
     RouteEntry{"GET", "/metrics/prometheus", prometheus, Level::Public, RouteClass::Operator, onAll, false, true},
     RouteEntry{"GET", "/api/v1/dlq", listLetters, Level::ReadOnly, RouteClass::Read, onAll},
-    RouteEntry{"DELETE", "/api/v1/dlq", purgeLetters, Level::Admin, RouteClass::QueueAdmin, onRust, true},
+    RouteEntry{"DELETE", "/api/v1/dlq", purgeLetters, Level::Admin, RouteClass::QueueAdmin, onRust & ~onPg13, true},
     RouteEntry{"POST", "/api/v1/dlq/*/replay", replayLetter, Level::ReadWrite, RouteClass::QueueAdmin, onPg16 | onRaft,
                true},
     RouteEntry{"GET", "/api/v1/analytics/dlq-signatures", letterSignatures, Level::ReadOnly, RouteClass::Read,
@@ -36,7 +37,8 @@ constexpr std::array routes{
     RouteEntry{"GET", "/api/v1/messages/*/*", messageDetail, Level::ReadOnly, RouteClass::Read, onAll},
     RouteEntry{"DELETE", "/api/v1/messages/*/*", deleteMessage, Level::ReadWrite, RouteClass::QueueAdmin, onAll, true},
     // Before 1.6 a viewer could replay through the proxy (queen-http.md section 5.4).
-    RouteEntry{"POST", "/api/v1/messages/*/*/retry", retryMessage, Level::ReadWrite, RouteClass::Read, onPg14, true},
+    RouteEntry{"POST", "/api/v1/messages/*/*/retry", retryMessage, Level::ReadWrite, RouteClass::Read, onPg13 | onPg14,
+               true},
     RouteEntry{"POST", "/api/v1/messages/*/*/retry", retryMessage, Level::ReadWrite, RouteClass::QueueAdmin,
                onPg16 | onRaft, true},
     RouteEntry{"POST", "/api/v1/push", pushMessages, Level::ReadWrite, RouteClass::Produce, onCpp, true},

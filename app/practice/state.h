@@ -150,6 +150,8 @@ public:
     //! Pushes the row's payload under \a transactionId to a destination (empty: where it came from). The row stays.
     Moved republish(const DeadLetter &letter, const QByteArray &queue, const QByteArray &partition,
                     const QByteArray &transactionId, qint64 us);
+    //! What a replay publishes. Before 1.6: the reprinted payload, or null. 1.6: the jsonb text. 2.x: the stored bytes.
+    [[nodiscard]] QByteArray replayedPayload(const DeadLetter &letter) const;
 
     //! Messages of a partition that a group has not consumed, and those under its lease.
     struct Counts

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "practice/profiles.h"
+#include "practice/reprint.h"
 #include "practice/state.h"
 
 #include <algorithm>
@@ -249,9 +250,14 @@ void State::fail(Acked &result, Partition &partition, Cursor &cursor, const Ack 
         return;
     }
     // C++ looks at neither option (observed, Dead-lettering).
-    if (rust && ack.status != "dlq" && !options.deadLetterQueue && !options.dlqAfterMaxRetries)
-        result.dropped = true;
-    else
+    result.dropped = rust && ack.status != "dlq" && !options.deadLetterQueue && !options.dlqAfterMaxRetries;
+    // 1.x keeps dead letters in a jsonb column. A payload that it refuses stays leased.
+    if (!result.dropped && isPg(m_profile) && !jsonbText(partition.log[std::size_t(offset)].stored)) {
+        result.success = false;
+        result.error = "db error";
+        return;
+    }
+    if (!result.dropped)
         bury(partition, offset, ack.group, ack.error, cursor.budgetUsed, us);
     const bool hadLease = !cursor.lease.id.isEmpty();
     consume(cursor, offset, partition, us);

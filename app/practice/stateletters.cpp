@@ -3,9 +3,32 @@
 
 #include "practice/normalise.h"
 #include "practice/profiles.h"
+#include "practice/reprint.h"
 #include "practice/state.h"
 
 namespace dlo::practice {
+
+namespace {
+
+QByteArray listedPayload(Profile profile, const QByteArray &payload)
+{
+    constexpr int pageLevels = 3; // {"messages":[{"data":…}]}
+    return isPg(profile) ? reprintedFromJsonb(payload, pageLevels).value_or(QByteArray())
+                         : displayedPayload(profile, payload);
+}
+
+} // namespace
+
+QByteArray State::replayedPayload(const DeadLetter &letter) const
+{
+    // A payload that cannot be opened travels as the envelope it is (queen-http.md section 9).
+    if (const auto plain = letter.encrypted ? opened(letter.payload) : std::nullopt)
+        return movesAtomically(m_profile) ? *plain : displayedPayload(m_profile, *plain);
+    if (!isPg(m_profile))
+        return letter.payload;
+    return (movesAtomically(m_profile) ? jsonbText(letter.payload) : reprintedFromJsonb(letter.payload))
+        .value_or("null");
+}
 
 DeadLetter &State::bury(Partition &partition, qint64 offset, const QByteArray &group, const QByteArray &error,
                         int retries, qint64 us)
@@ -31,6 +54,7 @@ DeadLetter &State::bury(Partition &partition, qint64 offset, const QByteArray &g
         letter.bodyDropped = true;
         letter.error += " (body not kept: the dead letters held QUEEN_DLQ_MAX_BYTES_TOTAL)";
     }
+    letter.listed = listedPayload(m_profile, letter.payload);
     letter.producerSub = message.producerSub;
     letter.retries = retries;
     letter.createdUs = message.createdUs;
@@ -73,11 +97,8 @@ State::Moved State::republish(const DeadLetter &letter, const QByteArray &queue,
     Push item{.queue = queue.isEmpty() ? letter.partition->queue->name : queue,
               .partition = partition.isEmpty() ? letter.partition->name : partition,
               .transactionId = transactionId,
-              .payload = letter.payload,
+              .payload = replayedPayload(letter),
               .headers = letter.headers};
-    // A payload that cannot be opened travels as the envelope it is (queen-http.md section 9).
-    if (letter.encrypted)
-        item.payload = opened(letter.payload).value_or(letter.payload);
     Moved moved{.queue = item.queue, .partition = item.partition};
     moved.pushed = push(item, us);
     moved.duplicate = moved.pushed.duplicate;

@@ -19,7 +19,7 @@ QByteArray configJson(const Context &context, const Queue &queue)
     out.number("leaseTime", options.leaseTime)
         .number("retryLimit", options.retryLimit)
         .number("retryDelay", options.retryDelay);
-    out.number("ttl", options.ttl).number("maxSize", options.maxSize);
+    out.number("ttl", options.ttl).number(isPg(context.profile()) ? "maxQueueSize" : "maxSize", options.maxSize);
     return out.flag("deadLetterQueue", options.deadLetterQueue).take();
 }
 
@@ -32,7 +32,7 @@ QByteArray partitionJson(const Context &context, const Partition &partition)
     qint64 active = partition.createdUs;
     for (const auto &[group, cursor] : partition.cursors) {
         consumed += cursor.totalConsumed;
-        batches += cursor.batches;
+        batches += isPg(context.profile()) ? 0 : cursor.batches;
         active = std::max(active, cursor.lastConsumedUs);
     }
     const auto time = [&context, &partition](bool first) {

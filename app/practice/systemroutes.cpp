@@ -21,6 +21,13 @@ constexpr auto metricsOfCpp
       R"j("memory":{"arrayBuffers":0,"external":0,"heapTotal":0,"heapUsed":0,"rss":0},)j"
       R"j("messages":{"rate":0,"total":0},"requests":{"rate":0,"total":0},"uptime":0})j";
 
+Reply healthOfPg(const Context &context, QByteArrayView version)
+{
+    ObjectWriter body = context.object();
+    body.text("status", "healthy").text("database", "connected").text("engine", "segments-rust");
+    return context.direct(200, body.text("version", version).take());
+}
+
 } // namespace
 
 Reply health(Context &context)
@@ -29,10 +36,12 @@ Reply health(Context &context)
     switch (context.profile()) {
     case Profile::Cpp015:
         return context.direct(200, healthOfCpp);
+    case Profile::Pg13:
+        return healthOfPg(context, "1.3.0");
     case Profile::Pg14:
+        return healthOfPg(context, "1.4.2");
     case Profile::Pg16:
-        body.text("status", "healthy").text("database", "connected").text("engine", "segments-rust");
-        return context.direct(200, body.text("version", context.profile() == Profile::Pg14 ? "1.4.2" : "1.6.0").take());
+        return healthOfPg(context, "1.6.0");
     case Profile::Raft2:
     case Profile::Raft27:
         break;

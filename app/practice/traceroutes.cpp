@@ -3,6 +3,8 @@
 
 #include "practice/handlers.h"
 
+#include "practice/reprint.h"
+
 namespace dlo::practice {
 
 namespace {
@@ -63,6 +65,14 @@ Reply recordTrace(Context &context)
     trace.group = root["consumerGroup"].isString() ? root["consumerGroup"].text() : QByteArray();
     trace.eventType = root["eventType"].isString() ? root["eventType"].text() : QByteArray("info");
     trace.data = root["data"].raw();
+    if (isPg(context.profile())) {
+        trace.data = reprinted(trace.data).and_then(jsonbText).value_or("null");
+        trace.workerId = "seg-rust";
+        if (trace.group.isNull())
+            trace.group = queueMode;
+    } else {
+        trace.data = displayedPayload(context.profile(), trace.data);
+    }
     trace.names = root["traceNames"].isArray() ? root["traceNames"].raw() : QByteArray("[]");
     trace.createdUs = context.us;
     context.state.traces.push_back(trace);

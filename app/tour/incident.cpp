@@ -250,7 +250,7 @@ bool Incident::checkBroker()
     const qsizetype count = m_expected.size();
     const auto checks
         = {m_driver.check(arrived == m_expected,
-                          u"%1 messages arrived once each, with version 3 and all other bytes unchanged"_s.arg(count)),
+                          u"%1 messages arrived once each, with version 3 and all other bytes as listed"_s.arg(count)),
            m_driver.check(after.billing == m_before.billing - count
                               && after.broken.size() == m_before.broken.size() - count - m_announced,
                           u"their dead letters are gone"_s),

@@ -121,7 +121,7 @@ void listsEveryLetterWithItsBytes(Harness &harness)
         expectNothingHeld(harness); // although the reader is still there
         QCOMPARE(qsizetype(letters.size()), added.size());
         QCOMPARE(payloadsOf(letters), onServer(harness));
-        if (!can(harness).normalisesJson)
+        if (harness.listsProducedBytes)
             QCOMPARE(payloadsOf(letters), added);
     }
 }

@@ -34,6 +34,7 @@ public:
             qFatal("the practice broker does not start");
         queue = u"contract"_s;
         destination = {queue, u"p1"_s};
+        listsProducedBytes = profile == practice::Profile::Raft27;
         hasPages = profile != practice::Profile::Cpp015;
         broker = std::make_unique<queen::QueenClient>(BrokerEndpoint{.url = m_server.url()},
                                                       queen::PageSize{.rows = 4, .overlap = 1});

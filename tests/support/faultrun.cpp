@@ -33,10 +33,7 @@ QByteArray payloadOf(int number)
 int numberIn(const QByteArray &payload)
 {
     const auto from = payload.indexOf(R"("number":)") + 9;
-    qsizetype end = from;
-    while (end < payload.size() && payload[end] >= '0' && payload[end] <= '9')
-        ++end;
-    return payload.sliced(from, end - from).toInt();
+    return payload.sliced(from).split(',').first().replace('}', ' ').trimmed().toInt();
 }
 
 QString transactionIdOf(int number)

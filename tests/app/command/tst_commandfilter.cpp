@@ -72,7 +72,7 @@ class CommandFilterTest : public QObject, CommandRedriveFixture
 private Q_SLOTS:
     void init()
     {
-        serve();
+        serve({.profile = practice::Profile::Raft27});
         const auto add = [this](const QString &id, const QByteArray &payload, const QString &error) {
             m_broker->addDeadLetter(u"refunds"_s, u"p"_s, u"g"_s, id, payload, error);
         };

@@ -48,7 +48,7 @@ private Q_SLOTS:
 
     void dryRunShowsDestinationAndDiff()
     {
-        serve();
+        serve({.profile = practice::Profile::Raft27});
         bury(2);
         QCOMPARE(plan(u"republish"_s, {u"--merge-patch"_s, patch()}).code, 0);
         const Ended text = dryRun();

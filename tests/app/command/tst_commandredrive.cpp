@@ -34,6 +34,7 @@ private Q_SLOTS:
 
     void republishes()
     {
+        serve({.profile = practice::Profile::Raft27});
         bury(20);
         const Ended planned
             = plan(u"republish"_s, {u"--json"_s, u"--merge-patch"_s, file(u"patch"_s, R"({"w":2.50})")});

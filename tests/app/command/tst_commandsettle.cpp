@@ -169,7 +169,7 @@ private Q_SLOTS:
         QCOMPARE(m_broker->deadLetters(u"refunds"_s), 3);
         QCOMPARE(command(u"resolve --all --run 2 --as sent"_s).code, 0);
         QCOMPARE(command(u"resolve 3 --as sent"_s).code, 0);
-        QCOMPARE(m_broker->deadPayloads(u"refunds"_s), std::vector{R"({"n":0,"v":1.10})"_ba});
+        QCOMPARE(m_broker->deadPayloads(u"refunds"_s), std::vector{R"({"n":0,"v":1.1})"_ba});
         QCOMPARE(messages().size(), size_t(3));
         QCOMPARE(unfinished(), 1);
     }

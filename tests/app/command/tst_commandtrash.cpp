@@ -22,7 +22,7 @@ class CommandTrashTest : public QObject, protected CommandRedriveFixture
 private Q_SLOTS:
     void init()
     {
-        serve();
+        serve({.profile = practice::Profile::Raft27});
         bury(3);
     }
 

@@ -183,6 +183,12 @@ void TestPracticeGate::rustProxySessions()
     const RawAnswer login
         = ask(port(), "POST", "/auth/login", R"({"email":"practice@example.org","password":"practice"})");
     QCOMPARE(login.status(), 200);
+    const RawAnswer form = ask(port(), "POST", "/auth/login", "email=practice%40example.org&password=practice");
+    QCOMPARE(form.status(), 303);
+    QCOMPARE(form.header("location"), "/");
+    QCOMPARE(form.header("set-cookie"), login.header("set-cookie"));
+    QCOMPARE(ask(port(), "POST", "/auth/login", "email=practice&password=wrong").status(), 401);
+    QCOMPARE(ask(port(), "POST", "/auth/login", "email=practice").status(), 422);
     const QByteArray cookie = "Cookie: " + login.header("set-cookie").split(';').first() + "\r\n";
     QCOMPARE(ask(port(), "GET", "/api/v1/dlq", {}, cookie).status(), 200);
     QVERIFY(ask(port(), "GET", "/auth/me", {}, cookie).body.contains(R"("role":"admin")"));
@@ -274,6 +280,7 @@ void TestPracticeGate::everyRouteIsAnswered_data()
 {
     QTest::addColumn<Profile>("profile");
     QTest::newRow("cpp") << Profile::Cpp015;
+    QTest::newRow("1.3") << Profile::Pg13;
     QTest::newRow("1.4") << Profile::Pg14;
     QTest::newRow("1.6") << Profile::Pg16;
     QTest::newRow("raft") << Profile::Raft2;
@@ -287,6 +294,7 @@ void TestPracticeGate::everyRouteIsAnswered()
         if ((route.profiles & (1U << unsigned(profile))) == 0)
             continue;
         QByteArray target = route.pattern;
+        target.replace("messages/*", "messages/00000000-0000-0000-0000-000000000000");
         target.replace("queue/*", "queue/orders").replace("queues/*", "queues/orders").replace("*", "none");
         const RawAnswer answer
             = ask(port(), route.verb, target, QByteArray(route.verb) == "GET" ? QByteArray() : QByteArray("{}"));

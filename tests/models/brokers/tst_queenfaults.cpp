@@ -147,8 +147,8 @@ void TestQueenFaults::faults()
     QFETCH(const Fault, fault);
     QFETCH(const Call, call);
     QFETCH(const QStringList, expected);
-    for (const auto profile : {Profile::Cpp015, Profile::Pg14, Profile::Pg16, Profile::Raft2}) {
-        const auto &word = expected.at(int(profile));
+    for (int column = 0; const auto profile : {Profile::Cpp015, Profile::Pg14, Profile::Pg16, Profile::Raft2}) {
+        const auto &word = expected.at(column++);
         if (word.isEmpty())
             continue;
         Practice practice(profile, Front::None, 0);

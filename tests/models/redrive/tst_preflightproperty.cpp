@@ -55,6 +55,7 @@ public:
     virtual std::vector<DeadLetter> dead() = 0;
     virtual std::vector<Arrival> arrivals() = 0; //!< oldest first within a queue
     virtual QStringList destinations() = 0; //!< other than home
+    bool replaysJsonb = false; //!< a replayed payload has a space after each colon and comma
 };
 
 class RandomQueen : public World
@@ -63,6 +64,7 @@ public:
     RandomQueen(Profile profile, QRandomGenerator &dice)
         : m_world(profile, dice.bounded(4) == 0)
     {
+        replaysJsonb = profile == Profile::Pg16;
         const QStringList groups{u"billing"_s, u"audit"_s, u"search"_s};
         for (int number = 0, count = dice.bounded(4, 14); number < count; ++number) {
             QStringList some = groups;
@@ -327,9 +329,14 @@ void PreflightPropertyTest::compareArrivals(World &world, const Preflight &prefl
     const RedrivePlan &plan = preflight.plan();
     QByteArrayList expected;
     for (std::size_t row = 0; row < plan.letters.size() && plan.action != RedriveAction::Remove; ++row) {
-        if (preflight.row(qsizetype(row)).state == RowState::Done)
-            expected.append(plan.destinationOf(plan.letters[row]).queue.toUtf8()
-                            + payloadOf(numberOf(plan.letters[row]), plan.payload ? 3 : 7));
+        if (preflight.row(qsizetype(row)).state != RowState::Done)
+            continue;
+        const DeadLetter &letter = plan.letters[row];
+        QByteArray payload = payloadOf(numberOf(letter), plan.payload ? 3 : 7);
+        if (world.replaysJsonb && plan.action == RedriveAction::Replay
+            && letter.protection != Protection::DecryptedByBroker)
+            payload.replace(":", ": ").replace(",", ", ");
+        expected.append(plan.destinationOf(letter).queue.toUtf8() + payload);
     }
     QByteArrayList arrived;
     QMap<std::pair<QString, QString>, qsizetype> destinations;

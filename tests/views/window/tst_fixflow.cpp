@@ -231,7 +231,7 @@ private Q_SLOTS:
     //! By keyboard, without waiting for the offer to follow the last keystroke.
     void beforeSendingTheEditedMessageIsIncluded()
     {
-        start({.letters = 0, .consumers = false});
+        start({.profile = practice::Profile::Raft27, .letters = 0, .consumers = false});
         addJobs({job(1, 7), job(2, 7), job(3, 8), job(4, 7)});
         show(u"job-1"_s);
         replaceText(u"\"version\": 7"_s, u"\"version\": 5"_s);
@@ -258,7 +258,7 @@ private Q_SLOTS:
 
     void anEditedPatchChoosesItsMessagesAgain()
     {
-        start({.letters = 0, .consumers = false});
+        start({.profile = practice::Profile::Raft27, .letters = 0, .consumers = false});
         addJobs({job(1, 7), job(2, 7), job(3, 8)});
         show(u"job-1"_s);
         editVersion();
@@ -289,7 +289,7 @@ private Q_SLOTS:
     void aDraftThatNoRunSentIsKept()
     {
         QFETCH(const bool, stopped);
-        start({.letters = 0, .consumers = false});
+        start({.profile = practice::Profile::Raft27, .letters = 0, .consumers = false});
         addJobs({job(1, 7), job(2, 7)});
         show(u"job-1"_s);
         editVersion();
@@ -357,7 +357,8 @@ private Q_SLOTS:
         click("fixOfferApply");
         click("planConfirm");
         QTRY_COMPARE(broker().deadLetters(u"jobs"_s), 1);
-        QCOMPARE(published(u"jobs"_s), (QList{job(1, 3), job(2, 3), job(3, 3), job(4, 3)}));
+        const auto reprinted = [](int id) { return job(id, 3).replace("1.10", "1.1"); };
+        QCOMPARE(published(u"jobs"_s), (QList{reprinted(1), reprinted(2), reprinted(3), reprinted(4)}));
     }
 
     void savedFixesAreRenamedAndRemoved()

@@ -81,7 +81,7 @@ class TestIncidentKeyboard : public QObject
     {
         QByteArrayList payloads;
         for (const QByteArray &payload : m_broker->deadPayloads(u"orders"_s)) {
-            if (payload.contains("\"version\":7,") == broken)
+            if (payload.contains("\"version\":7}") == broken)
                 payloads.append(payload);
         }
         std::ranges::sort(payloads);
@@ -127,7 +127,7 @@ private Q_SLOTS:
         QByteArrayList expected = deadPayloads(true);
         expected.erase(std::unique(expected.begin(), expected.end()), expected.end());
         for (QByteArray &payload : expected)
-            payload.replace("\"version\":7,", "\"version\":3,");
+            payload.replace("\"version\":7}", "\"version\":3}");
         const int broken = int(expected.size());
         const int listed = m_broker->deadLetters(u"orders"_s, u"billing"_s);
         QCOMPARE_GT(broken, RedrivePace().atOnce + 1);
@@ -151,7 +151,7 @@ private Q_SLOTS:
         QTRY_COMPARE(focusName(), u"payloadEditor"_s);
         for (int i = 0; i < editor->blockCount() && !editor->textCursor().block().text().contains("version"_L1); ++i)
             press(Qt::Key_Down);
-        for (const Qt::Key key : {Qt::Key_End, Qt::Key_Left, Qt::Key_Backspace, Qt::Key_3})
+        for (const Qt::Key key : {Qt::Key_End, Qt::Key_Backspace, Qt::Key_3})
             press(key);
         QTRY_COMPARE(offer(), offered);
 
