@@ -11,6 +11,7 @@
 #include "change/schemapayload.h"
 #include "change/specificationtext.h"
 #include "payload/decode/registrycodec.h"
+#include "payload/decode/recordenvelope.h"
 
 #include <algorithm>
 
@@ -49,6 +50,26 @@ ValueForm valueFormOf(const ChangeSpecification &specification)
     return readable ? ValueForm::Readable : ValueForm::Encoded;
 }
 
+enum class MemberName : std::uint8_t
+{
+    OfEnvelope,
+    Other
+};
+
+bool hasMember(const QByteArray &json, MemberName wanted)
+{
+    bool found = false;
+    if (const auto index = JsonIndex::of(json, 1); index && index->isObject(0)) {
+        index->forEach(0, [&](JsonIndex::Token name, JsonIndex::Token) {
+            const QByteArrayView quoted = index->token(name);
+            found = (quoted.size() == 3 && RecordEnvelope::names.contains(quoted[1]))
+                == (wanted == MemberName::OfEnvelope);
+            return !found;
+        });
+    }
+    return found;
+}
+
 } // namespace
 
 struct Change::Made
@@ -61,6 +82,7 @@ struct Change::Made
 
     [[nodiscard]] std::optional<ChangeError> discardsPayloads() const;
     [[nodiscard]] std::expected<Changed, Refusal> apply(const QByteArray &payload) const;
+    [[nodiscard]] bool isForRecordValue(const QByteArray &payload) const;
     [[nodiscard]] bool needsSchema(const QByteArray &payload, const SchemaContext &schemas) const;
     [[nodiscard]] std::expected<Changed, Refusal> applyBySchema(const QByteArray &payload,
                                                                 const SchemaContext &schemas) const;
@@ -96,6 +118,25 @@ std::expected<Changed, Refusal> Change::Made::edit(const Patch &patch, const Jso
     return Changed{.bytes = std::move(*bytes), .places = *places};
 }
 
+/*! A change without decoders is meant for the value inside a RecordEnvelope. The exception is a patch of the envelope's
+   own members, if the value has no member with one of their names. */
+bool Change::Made::isForRecordValue(const QByteArray &payload) const
+{
+    const auto record = specification.decoders.empty() ? RecordEnvelope::of(payload) : std::nullopt;
+    if (!record) {
+        return false;
+    }
+    if (replacement || hasMember(record->value.value_or(QByteArray()), MemberName::OfEnvelope)) {
+        return true;
+    }
+    const auto envelope = applyToJson(payload);
+    if (!envelope || hasMember(envelope->bytes, MemberName::Other)) {
+        return true;
+    }
+    // A merge patch that only removes other members leaves the envelope as it is.
+    return mergePatch && envelope->bytes == payload && applyToJson("{}").value_or(Changed()).bytes == "{}";
+}
+
 std::expected<Changed, Refusal> Change::Made::apply(const QByteArray &payload) const
 {
     if (specification.kind == ChangeSpecification::Kind::None) {
@@ -104,7 +145,9 @@ std::expected<Changed, Refusal> Change::Made::apply(const QByteArray &payload) c
     if (specification.kind == ChangeSpecification::Kind::Payload) {
         return Changed{.bytes = specification.text, .places = payload == specification.text ? 0 : 1};
     }
-    const auto decoded = DecodedPayload::of(payload, specification.decoders, values);
+    static const std::vector recordValue{DecoderId::WrappedBody, DecoderId::Base64};
+    const auto decoded
+        = DecodedPayload::of(payload, isForRecordValue(payload) ? recordValue : specification.decoders, values);
     if (!decoded) {
         return std::unexpected(Refusal{.code = decoded.error()});
     }

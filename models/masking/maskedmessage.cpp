@@ -6,6 +6,7 @@
 #include "change/exactstring.h"
 #include "masking/maskmarker.h"
 #include "payload/decode/decoderstack.h"
+#include "payload/decode/recordenvelope.h"
 
 #include <QRegularExpression>
 
@@ -75,8 +76,12 @@ MaskedPayload maskStack(const MaskRules &rules, DecoderStack &stack, const QSet<
 {
     if (!rules.masksPayloads() || stack.payload().isEmpty())
         return {.bytes = stack.payload(), .values = known};
-    const auto document = decodeToContainer(stack);
+    auto document = decodeToContainer(stack);
     auto selected = document ? rules.select(*document) : std::nullopt;
+    if (selected && selected->empty() && RecordEnvelope::of(stack.bytes()) && stack.push(DecoderId::WrappedBody)) {
+        document = stack.push(DecoderId::Base64) ? decodeToContainer(stack) : std::nullopt;
+        selected = document ? rules.select(*document) : std::nullopt;
+    }
     if (!document || !selected)
         return {.state = document ? PayloadState::NotEvaluated : PayloadState::NotJson,
                 .bytes = markerBytes(),
@@ -250,7 +255,7 @@ DeadLetter maskedCopy(const MaskRules &rules, DeadLetter letter)
 bool isQuickToMask(QByteArrayView payload)
 {
     constexpr qsizetype largest = qsizetype(16) * 1024;
-    return payload.isEmpty() || (payload.size() <= largest && opensContainer(payload));
+    return payload.isEmpty() || (payload.size() <= largest && opensContainer(payload) && !RecordEnvelope::of(payload));
 }
 
 QString quickMaskedError(const MaskRules &rules, const DeadLetter &letter)

@@ -30,6 +30,8 @@ dlo_add_library(NAME payload ROOT ${PROJECT_SOURCE_DIR}/models
         decode/jsonwriter.h
         decode/jwt.cpp
         decode/jwt.h
+        decode/recordenvelope.cpp
+        decode/recordenvelope.h
         decode/lz4codec.cpp
         decode/lz4codec.h
         decode/messagepack.cpp

@@ -6,6 +6,7 @@
 #include "letters/errorsignature.h"
 #include "letters/search/searchnode.h"
 #include "letters/search/searchparser.h"
+#include "payload/decode/recordenvelope.h"
 
 #include <algorithm>
 
@@ -17,7 +18,14 @@ namespace {
 
 bool hasPayload(const LetterEntry &letter, const TextPattern &pattern)
 {
-    return pattern.matches(letter.payload().value_or(QByteArrayView()));
+    const auto matches = [&pattern](QByteArrayView bytes) { return pattern.matches(bytes); };
+    const QByteArrayView payload = letter.payload().value_or(QByteArrayView());
+    if (matches(payload))
+        return true;
+    const auto record = RecordEnvelope::of(payload);
+    return record
+        && ((record->value && matches(*record->value)) || (record->key && matches(*record->key))
+            || std::ranges::any_of(record->headers, [&](const auto &header) { return matches(header.second); }));
 }
 
 bool hasId(const LetterEntry &letter, const TextPattern &pattern)
@@ -127,7 +135,10 @@ bool holds(const SearchNode &node, const LetterEntry &letter)
         break;
     }
     const auto payload = letter.payload();
-    return payload && node.json->holds(*payload);
+    if (!payload)
+        return false;
+    const auto record = RecordEnvelope::of(*payload);
+    return node.json->holds(*payload) || (record && record->value && node.json->holds(*record->value));
 }
 
 bool usesAny(const SearchNode &node, std::initializer_list<SearchField> fields)

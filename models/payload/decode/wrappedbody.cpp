@@ -6,6 +6,7 @@
 #include "json/jsonindex.h"
 #include "payload/decode/codec.h"
 #include "payload/decode/jsoninstring.h"
+#include "payload/decode/recordenvelope.h"
 
 #include <array>
 
@@ -25,6 +26,8 @@ constexpr std::array bodyEnvelopes{BodyEnvelope{"\"Message\"", "\"TopicArn\""}, 
 //! The string token, as a part of \a envelope. Nothing if its name occurs twice.
 std::optional<QByteArrayView> wrappedString(QByteArrayView envelope)
 {
+    if (const auto record = RecordEnvelope::of(envelope); record && record->value)
+        return record->valueToken;
     const auto mayFit = [envelope](const BodyEnvelope &form) { return envelope.contains(form.beside); };
     if (!envelope.trimmed().startsWith('{') || std::ranges::none_of(bodyEnvelopes, mayFit))
         return std::nullopt;
