@@ -1553,6 +1553,132 @@
         <source>The final /api/v1 is not needed; each request adds it.</source>
         <translation>Das abschließende /api/v1 ist nicht nötig; jede Anfrage fügt es an.</translation>
     </message>
+    <message>
+        <source>Enter the cluster&apos;s short name or ID.</source>
+        <translation>Geben Sie den Kurznamen oder die ID des Clusters ein.</translation>
+    </message>
+    <message>
+        <source>The tenant must be a UUID.</source>
+        <translation>Der Mandant muss eine UUID sein.</translation>
+    </message>
+    <message>
+        <source>Enter a number of seconds, or 0 for no limit.</source>
+        <translation>Geben Sie eine Anzahl Sekunden ein oder 0 für unbegrenzt.</translation>
+    </message>
+    <message>
+        <source>Cl&amp;uster:</source>
+        <translation>Cl&amp;uster:</translation>
+    </message>
+    <message>
+        <source>For a proxy that serves several clusters. Leave it empty with an API key.</source>
+        <translation>Für einen Proxy mit mehreren Clustern. Bei einem API-Schlüssel leer lassen.</translation>
+    </message>
+    <message>
+        <source>The address&apos;s own cluster</source>
+        <translation>Der Cluster dieser Adresse</translation>
+    </message>
+    <message>
+        <source>Te&amp;nant:</source>
+        <translation>Ma&amp;ndant:</translation>
+    </message>
+    <message>
+        <source>For a direct connection to a broker with QUEEN_TENANCY_HEADER enabled.</source>
+        <translation>Für eine direkte Verbindung zu einem Broker mit aktiviertem QUEEN_TENANCY_HEADER.</translation>
+    </message>
+    <message>
+        <source>The default tenant</source>
+        <translation>Der Standardmandant</translation>
+    </message>
+    <message>
+        <source>The broker&apos;s QUEEN_DLQ_MAX_AGE_S, for expiry warnings on Queen 2.7 and later. 0 means no limit.</source>
+        <translation>QUEEN_DLQ_MAX_AGE_S des Brokers, für Ablaufwarnungen ab Queen 2.7. 0 bedeutet unbegrenzt.</translation>
+    </message>
+    <message>
+        <source>failed timers</source>
+        <translation>fehlgeschlagene Timer</translation>
+    </message>
+    <message>
+        <source>This address has no password login. Only Queen&apos;s proxy has one.</source>
+        <translation>Diese Adresse bietet keine Anmeldung mit Passwort. Nur der Proxy von Queen hat eine.</translation>
+    </message>
+    <message>
+        <source>Use a token or no authentication, or enter the proxy&apos;s address.</source>
+        <translation>Verwenden Sie ein Token oder keine Authentifizierung, oder geben Sie die Adresse des Proxys ein.</translation>
+    </message>
+    <message>
+        <source>This server ignores the tenant, so it would show another tenant&apos;s queues.</source>
+        <translation>Dieser Server ignoriert den Mandanten und würde die Queues eines anderen Mandanten zeigen.</translation>
+    </message>
+    <message>
+        <source>Clear the connection&apos;s tenant, or connect directly to a broker with QUEEN_TENANCY_HEADER enabled.</source>
+        <translation>Entfernen Sie den Mandanten der Verbindung, oder verbinden Sie sich direkt mit einem Broker mit aktiviertem QUEEN_TENANCY_HEADER.</translation>
+    </message>
+    <message>
+        <source>This server ignores the cluster. Only Queen&apos;s proxy can select one.</source>
+        <translation>Dieser Server ignoriert den Cluster. Nur der Proxy von Queen kann einen auswählen.</translation>
+    </message>
+    <message>
+        <source>Clear the connection&apos;s cluster, or enter the proxy&apos;s address.</source>
+        <translation>Entfernen Sie den Cluster der Verbindung, oder geben Sie die Adresse des Proxys ein.</translation>
+    </message>
+    <message>
+        <source>The proxy could not select a cluster: %1</source>
+        <translation>Der Proxy konnte keinen Cluster auswählen: %1</translation>
+    </message>
+    <message>
+        <source>Check the cluster in the connection&apos;s advanced settings (--option cluster=NAME).</source>
+        <translation>Prüfen Sie den Cluster in den erweiterten Einstellungen der Verbindung (--option cluster=NAME).</translation>
+    </message>
+    <message>
+        <source>The destination reads from other queues and accepts no messages itself.</source>
+        <translation>Das Ziel liest aus anderen Queues und nimmt selbst keine Nachrichten an.</translation>
+    </message>
+    <message>
+        <source>Choose its source queue as the destination.</source>
+        <translation>Wählen Sie seine Quell-Queue als Ziel.</translation>
+    </message>
+    <message>
+        <source>The broker returned “null” instead of its list of dead letters.</source>
+        <translation>Der Broker hat „null“ statt der Liste der Dead Letters geliefert.</translation>
+    </message>
+    <message>
+        <source>Check the broker&apos;s log.</source>
+        <translation>Prüfen Sie das Log des Brokers.</translation>
+    </message>
+    <message>
+        <source>Assumed &amp;retention (seconds):</source>
+        <translation>Angenommene Aufbewah&amp;rung (s):</translation>
+    </message>
+    <message>
+        <source>This assumes the retention in the connection&apos;s advanced settings.</source>
+        <translation>Dies setzt die Aufbewahrung aus den erweiterten Einstellungen der Verbindung voraus.</translation>
+    </message>
+</context>
+<context>
+    <name>QueenPreview</name>
+    <message>
+        <source>“%1” reads from other queues and accepts no messages. Choose its source as the destination: %2. All consumers of the source then receive the copy.</source>
+        <translation>„%1“ liest aus anderen Queues und nimmt keine Nachrichten an. Wählen Sie die Quelle als Ziel: %2. Alle Consumer der Quelle erhalten dann die Kopie.</translation>
+    </message>
+    <message>
+        <source>Queue “%1” receives only messages where %2. A copy that no longer matches will not reach it.</source>
+        <translation>Die Queue „%1“ erhält nur Nachrichten mit %2. Eine Kopie, die das nicht mehr erfüllt, erreicht sie nicht.</translation>
+    </message>
+    <message>
+        <source>Consumer group “%1” receives only messages where %2. A copy that no longer matches will not reach it.</source>
+        <translation>Die Consumer-Gruppe „%1“ erhält nur Nachrichten mit %2. Eine Kopie, die das nicht mehr erfüllt, erreicht sie nicht.</translation>
+    </message>
+    <message>
+        <source>Not checked: whether the destination reads from other queues or has filtered consumer groups.</source>
+        <translation>Nicht geprüft: ob das Ziel aus anderen Queues liest oder gefilterte Consumer-Gruppen hat.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln payload(s) may be JSON that the broker could not parse and listed as a string. Republishing sends the string; a replay keeps the original.</source>
+        <translation>
+            <numerusform>%Ln Payload ist möglicherweise JSON, das der Broker nicht lesen konnte und als Zeichenkette auflistet. Neuveröffentlichen sendet die Zeichenkette; ein Replay behält das Original.</numerusform>
+            <numerusform>%Ln Payloads sind möglicherweise JSON, das der Broker nicht lesen konnte und als Zeichenkette auflistet. Neuveröffentlichen sendet die Zeichenkette; ein Replay behält das Original.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>RabbitDescriptor</name>
@@ -3826,10 +3952,6 @@
     <message>
         <source>Skipped: deleting it would also delete unselected dead letters.</source>
         <translation>Übersprungen: Das Löschen würde auch nicht ausgewählte Dead Letters löschen.</translation>
-    </message>
-    <message>
-        <source>The queue has unreadable entries, so it is unknown what else would be deleted with this message.</source>
-        <translation>Die Queue enthält unlesbare Einträge. Daher ist unbekannt, was mit dieser Nachricht noch gelöscht würde.</translation>
     </message>
     <message>
         <source>A different message has the same transaction ID, and the broker would delete both. Select both, then republish or delete them.</source>
@@ -7556,6 +7678,52 @@
         <source>This broker&apos;s DLQs are read only on request. Each complete read checks for repeat failures.</source>
         <translation>Die DLQs dieses Brokers werden nur auf Anforderung gelesen. Jedes vollständige Lesen prüft auf erneute Fehlschläge.</translation>
     </message>
+    <message>
+        <source>Messages are still failing (last failure: %1). Unless the cause is fixed, they will fail again.</source>
+        <translation>Es schlagen weiterhin Nachrichten fehl (zuletzt: %1). Ist die Ursache nicht behoben, schlagen sie erneut fehl.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The broker may have rounded long numbers in %Ln message(s).</source>
+        <translation>
+            <numerusform>Der Broker hat in %Ln Nachricht möglicherweise lange Zahlen gerundet.</numerusform>
+            <numerusform>Der Broker hat in %Ln Nachrichten möglicherweise lange Zahlen gerundet.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A replay keeps the exact numbers.</source>
+        <translation>Ein Replay behält die exakten Zahlen.</translation>
+    </message>
+    <message>
+        <source>If exact values matter, check them with the producer.</source>
+        <translation>Wenn exakte Werte wichtig sind, prüfen Sie sie beim Producer.</translation>
+    </message>
+    <message>
+        <source>The broker reprints JSON: keys are sorted, and decimals keep about 15 digits.</source>
+        <translation>Der Broker schreibt JSON neu: Schlüssel werden sortiert, Dezimalzahlen behalten etwa 15 Stellen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The cause is still occurring (last failure: %1). Unless it is fixed, %Ln unchanged message(s) will fail again.</source>
+        <translation>
+            <numerusform>Die Ursache tritt weiterhin auf (zuletzt: %1). Ist sie nicht behoben, schlägt %Ln unveränderte Nachricht erneut fehl.</numerusform>
+            <numerusform>Die Ursache tritt weiterhin auf (zuletzt: %1). Ist sie nicht behoben, schlagen %Ln unveränderte Nachrichten erneut fehl.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not checked: the order across consumer groups. This broker lists no offsets, so messages are sent in the order in which they failed.</source>
+        <translation>Nicht geprüft: die Reihenfolge über Consumer-Gruppen hinweg. Dieser Broker nennt keine Offsets, daher gilt die Reihenfolge der Fehlschläge.</translation>
+    </message>
+    <message>
+        <source>The broker removed the dead letter, but the copy is only in its spool and may never arrive.</source>
+        <translation>Der Broker hat den Dead Letter entfernt, aber die Kopie liegt nur in seinem Puffer und kommt möglicherweise nie an.</translation>
+    </message>
+    <message>
+        <source>Resolve the outcome when the broker has left maintenance mode or its database is back.</source>
+        <translation>Klären Sie das Ergebnis, sobald der Broker den Wartungsmodus verlassen hat oder seine Datenbank wieder erreichbar ist.</translation>
+    </message>
+    <message>
+        <source>The queue has unreadable entries, so it is unknown what else would be deleted with this message. A republish or delete can be forced.</source>
+        <translation>Die Queue enthält unlesbare Einträge. Daher ist unbekannt, was mit dieser Nachricht noch gelöscht würde. Neuveröffentlichen oder Löschen lässt sich erzwingen.</translation>
+    </message>
 </context>
 <context>
     <name>UrlTr</name>
@@ -9424,6 +9592,14 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <source>&amp;Sort by</source>
         <translation>&amp;Sortieren nach</translation>
     </message>
+    <message>
+        <source>%1 (filtered)</source>
+        <translation>%1 (gefiltert)</translation>
+    </message>
+    <message>
+        <source>This group receives only messages where %1.</source>
+        <translation>Diese Gruppe erhält nur Nachrichten mit %1.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::CredentialDialog</name>
@@ -10237,6 +10413,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Changes to masked values are not shown.</source>
         <translation>Änderungen an maskierten Werten werden nicht angezeigt.</translation>
+    </message>
+    <message>
+        <source>The changes are in masked data.</source>
+        <translation>Die Änderungen liegen in maskierten Daten.</translation>
     </message>
 </context>
 <context>
@@ -12518,6 +12698,18 @@ Nicht verfügbar: %2</translation>
         <source>Show in trash</source>
         <translation>Im Papierkorb anzeigen</translation>
     </message>
+    <message>
+        <source>Trace: %1</source>
+        <translation>Trace: %1</translation>
+    </message>
+    <message>
+        <source>Trace by %1: %2</source>
+        <translation>Trace von %1: %2</translation>
+    </message>
+    <message>
+        <source>Could not load the traces. %1</source>
+        <translation>Die Traces konnten nicht geladen werden. %1</translation>
+    </message>
 </context>
 <context>
     <name>dlo::ImportDialog</name>
@@ -13101,10 +13293,6 @@ Schlüssel liegen im Schlüsselbund des Systems und im Arbeitsspeicher, nie in e
         <translation>&amp;Replay…</translation>
     </message>
     <message>
-        <source>Return the message to its queue unchanged</source>
-        <translation>Nachricht unverändert in ihre Queue zurückgeben</translation>
-    </message>
-    <message>
         <source>Send the message unchanged to a different queue or partition</source>
         <translation>Nachricht unverändert an eine andere Queue oder Partition senden</translation>
     </message>
@@ -13147,10 +13335,6 @@ Schlüssel liegen im Schlüsselbund des Systems und im Arbeitsspeicher, nie in e
     <message>
         <source>Revert to the original payload</source>
         <translation>Ursprüngliche Payload wiederherstellen</translation>
-    </message>
-    <message>
-        <source>Copy the original payload byte for byte</source>
-        <translation>Ursprüngliche Payload bytegenau kopieren</translation>
     </message>
     <message>
         <source>Copy a request as a curl command, without the token</source>
@@ -13241,6 +13425,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Publish the editor&apos;s content as a new message, then mark the original as redriven</source>
         <translation>Inhalt des Editors als neue Nachricht veröffentlichen, dann das Original als zurückgeführt markieren</translation>
+    </message>
+    <message>
+        <source>Copy the payload exactly as the broker returned it</source>
+        <translation>Payload genau so kopieren, wie vom Broker geliefert</translation>
+    </message>
+    <message>
+        <source>Return the message to its queue without edits</source>
+        <translation>Nachricht ohne Bearbeitung in ihre Queue zurückgeben</translation>
     </message>
 </context>
 <context>
@@ -16177,14 +16369,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die Payload liegt in der Plandatei, die geändert wurde oder nicht lesbar ist.</translation>
     </message>
     <message>
-        <source>The change has no effect. The payload is sent byte for byte as received (%1).</source>
-        <translation>Die Änderung hat keine Wirkung. Die Payload wird bytegenau wie empfangen gesendet (%1).</translation>
-    </message>
-    <message>
-        <source>The payload is sent byte for byte as received (%1).</source>
-        <translation>Die Payload wird bytegenau wie empfangen gesendet (%1).</translation>
-    </message>
-    <message>
         <source>The broker returned no payload. This message will not be sent.</source>
         <translation>Der Broker hat keine Payload geliefert. Diese Nachricht wird nicht gesendet.</translation>
     </message>
@@ -16199,6 +16383,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The original message is unwrapped and sent byte for byte (%1).</source>
         <translation>Die ursprüngliche Nachricht wird entpackt und Byte für Byte gesendet (%1).</translation>
+    </message>
+    <message>
+        <source>The change has no effect. The payload is sent as received (%1).</source>
+        <translation>Die Änderung hat keine Wirkung. Die Payload wird wie empfangen gesendet (%1).</translation>
+    </message>
+    <message>
+        <source>The payload is sent as received (%1).</source>
+        <translation>Die Payload wird wie empfangen gesendet (%1).</translation>
     </message>
 </context>
 <context>
@@ -16705,6 +16897,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>&amp;Republish and leave open</source>
         <translation>Neu &amp;veröffentlichen und offen lassen</translation>
+    </message>
+    <message>
+        <source>The payload is not edited, but the broker has reformatted it.</source>
+        <translation>Die Payload ist nicht bearbeitet, aber der Broker hat sie neu formatiert.</translation>
     </message>
 </context>
 <context>
@@ -18368,6 +18564,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Redrive headers are added. The effects list any that are moved or removed.</source>
         <translation>Redrive-Header werden hinzugefügt. Verschobene oder entfernte Header stehen bei den Auswirkungen.</translation>
+    </message>
+    <message>
+        <source>This broker reprints JSON instead of returning the stored bytes. Long numbers may be rounded, only the last of duplicate keys is kept, and key order and whitespace change.</source>
+        <translation>Dieser Broker schreibt JSON neu, statt die gespeicherten Bytes zu liefern. Lange Zahlen können gerundet werden, von doppelten Schlüsseln bleibt nur der letzte, und Schlüsselreihenfolge und Leerraum ändern sich.</translation>
+    </message>
+    <message>
+        <source>Numbers keep their exact values. Key order and whitespace may change, and only the last of duplicate keys is kept.</source>
+        <translation>Zahlen behalten ihre exakten Werte. Schlüsselreihenfolge und Leerraum können sich ändern, und von doppelten Schlüsseln bleibt nur der letzte.</translation>
     </message>
 </context>
 <context>

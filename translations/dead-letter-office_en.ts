@@ -54,6 +54,16 @@
     </message>
 </context>
 <context>
+    <name>QueenPreview</name>
+    <message numerus="yes">
+        <source>%Ln payload(s) may be JSON that the broker could not parse and listed as a string. Republishing sends the string; a replay keeps the original.</source>
+        <translation>
+            <numerusform>%Ln payload may be JSON that the broker could not parse and listed as a string. Republishing sends the string; a replay keeps the original.</numerusform>
+            <numerusform>%Ln payloads may be JSON that the broker could not parse and listed as a string. Republishing sends the string; a replay keeps the original.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>RabbitPreview</name>
     <message numerus="yes">
         <source>%Ln message(s) already failed after three or more redrives.</source>
@@ -767,6 +777,20 @@
         <translation>
             <numerusform>Omitted %Ln message too large for this format (limit: %1): %2</numerusform>
             <numerusform>Omitted %Ln messages too large for this format (limit: %1): %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The broker may have rounded long numbers in %Ln message(s).</source>
+        <translation>
+            <numerusform>The broker may have rounded long numbers in %Ln message.</numerusform>
+            <numerusform>The broker may have rounded long numbers in %Ln messages.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The cause is still occurring (last failure: %1). Unless it is fixed, %Ln unchanged message(s) will fail again.</source>
+        <translation>
+            <numerusform>The cause is still occurring (last failure: %1). Unless it is fixed, %Ln unchanged message will fail again.</numerusform>
+            <numerusform>The cause is still occurring (last failure: %1). Unless it is fixed, %Ln unchanged messages will fail again.</numerusform>
         </translation>
     </message>
 </context>

@@ -45,6 +45,7 @@ void writeGroup(CommandOutput &out, const ConsumerGroup &group)
                        .number("lag", group.lag)
                        .number("lagMs", group.lagMs)
                        .number("deadLetters", group.deadLetters)
+                       .text("filter", group.filter.isEmpty() ? std::nullopt : std::optional(group.filter))
                        .take());
         return;
     }
@@ -53,7 +54,8 @@ void writeGroup(CommandOutput &out, const ConsumerGroup &group)
     for (const QString &cell : {countText(group.deadLetters), countText(group.lag), lagTime, countText(group.members),
                                 stateNameOf(group).value_or(u"-"_s)})
         line += cell.leftJustified(9) + u' ';
-    out.line(line + group.queue.leftJustified(23) + u' ' + group.name);
+    out.line(line + group.queue.leftJustified(23) + u' ' + group.name
+             + (group.filter.isEmpty() ? QString() : u" (where %1)"_s.arg(group.filter)));
 }
 
 } // namespace
@@ -69,8 +71,8 @@ CommandPage groupsPage()
               "queues. In QUEUE, * matches any text and ? one character.\n\n"
               "A value that the broker does not report is shown as \"-\" (null in JSON), never as 0. A broker without "
               "consumer groups refuses with exit code 5.\n\n"
-              "JSON: one object per group and queue with group, queue, state, members, lag (in messages), lagMs and "
-              "deadLetters."_s,
+              "JSON: one object per group and queue with group, queue, state, members, lag (in messages), lagMs, "
+              "deadLetters and filter (the condition of a filtered group)."_s,
             .options = connectionOptions()};
 }
 

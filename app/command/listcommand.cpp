@@ -96,9 +96,11 @@ QCoro::Task<ExitCode> runList(CommandContext *context)
     filter.report(stream);
     const bool unseen = warnOfRead(*context, stream.unseen(), stream.report());
     if (stream.unreadable() > 0) {
+        const QStringList ids = stream.report().unreadableIds;
         context->out().warn(u"unreadable"_s,
                             u"%1 in the broker's response could not be read or listed."_s.arg(
-                                counted(stream.unreadable(), u"row", u"rows")));
+                                counted(stream.unreadable(), u"row", u"rows"))
+                                + (ids.isEmpty() ? QString() : u" Transaction IDs: %1"_s.arg(ids.join(u", "_s))));
         co_return ExitCode::Incomplete;
     }
     if (unseen)

@@ -220,8 +220,11 @@ QCoro::Task<std::expected<std::vector<DeadLetter>, ExitCode>> PlanCommand::lette
             co_return std::unexpected(known);
     }
     if (!missing.isEmpty())
-        co_return std::unexpected(out().fail(ExitCode::NotFound, noSuchLetterText(queue, *missing.begin(), *filter),
-                                             {.code = u"no-letter"_s}));
+        co_return std::unexpected(out().fail(
+            ExitCode::NotFound,
+            noSuchLetterText(queue, *missing.begin(), *filter)
+                + (stream.unreadable() > 0 ? u" It may be among the rows that the broker cannot list."_s : QString()),
+            {.code = u"no-letter"_s}));
     if (stream.unreadable() > 0)
         out().warn(u"unreadable"_s,
                    u"%1 in the broker's response could not be read or included in the plan."_s.arg(

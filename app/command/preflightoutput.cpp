@@ -173,6 +173,8 @@ QByteArray json(const PreflightReport &report)
         .raw("samples", arrayOf(samples))
         .number("removed", report.removed)
         .number("irreversible", report.irreversible)
+        .number("mayBeRounded", report.mayBeRounded)
+        .number("stillOccurring", report.stillOccurring)
         .texts("unknownFields", report.unknownFields)
         .texts("effects", effects)
         .raw("notes", arrayOf(notes));

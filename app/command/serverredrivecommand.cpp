@@ -14,6 +14,7 @@
 #include "core/typedvalue.h"
 #include "session/moverules.h"
 #include "views/common/sentences.h"
+#include "views/common/preflightsentences.h"
 
 #include <algorithm>
 
@@ -144,6 +145,8 @@ std::vector<MoveNote> moveNotes(const CommandConnection &connection, const MoveP
         u"Could not list the redrives of this DLQ, so progress may not be available."_s);
     if (!loss)
         return notes;
+    if (const auto at = loss->recent.latest())
+        notes.push_back({codeName(Effect::StillOccurring), u"warning"_s, sentences::stillFailing(*at)});
     add(loss->count.expiring > 0, u"expires-on-arrival"_s, u"confirm"_s,
         u"%1 will be lost on arrival: older than the destination's retention period. Export first, or republish "
         "instead."_s.arg(counted(loss->count.expiring, u"message", u"messages")));

@@ -15,6 +15,7 @@
 #include "redrive/republishrules.h"
 #include "views/common/changesentences.h"
 #include "views/common/sentences.h"
+#include "payload/decode/recordenvelope.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>
@@ -110,6 +111,12 @@ QCoro::Task<std::expected<DeadLetter, ExitCode>> findLetter(CommandContext *cont
         co_return found.front();
     if (found.size() > 1)
         co_return std::unexpected(tellSeveral(context, found));
+    if (stream.unreadable() > 0)
+        co_return std::unexpected(context->out().fail(
+            ExitCode::NotFound,
+            u"No readable dead letter of queue \"%1\" has the ID \"%2\". It may be among the rows that the broker cannot list."_s
+                .arg(queue, id),
+            {.code = u"no-letter"_s}));
     if (stream.read() == 0) {
         if (const auto known = co_await checkQueue(context, broker, queue); known != ExitCode::Done)
             co_return std::unexpected(known);
@@ -159,6 +166,18 @@ void printDecoded(CommandOutput &out, const SchemaPayload &decoded)
         out.line(u"  "_s + line);
 }
 
+void printRecord(CommandOutput &out, const RecordEnvelope &record)
+{
+    out.line({});
+    out.line(u"Record key: "_s + QString::fromUtf8(record.key.value_or("(none)")));
+    for (const auto &[name, value] : record.headers)
+        out.line(u"Record header: "_s + QString::fromUtf8(name + '=' + value));
+    out.line(u"Record value:"_s);
+    const QByteArray value = record.value.value_or("(none)");
+    for (const QByteArray &line : jsontext::indent(value).value_or(value).split('\n'))
+        out.line(QString::fromUtf8(line));
+}
+
 ExitCode showLetter(CommandContext *context, const DeadLetter &letter, const FailureRules &rules,
                     const std::optional<SchemaPayload> &decoded)
 {
@@ -178,6 +197,8 @@ ExitCode showLetter(CommandContext *context, const DeadLetter &letter, const Fai
         lettertext::show(context->out(), letter, rules.read(letter.headers, letter.payload.view()));
         if (decoded)
             printDecoded(context->out(), *decoded);
+        if (const auto record = RecordEnvelope::of(letter.payload.view()))
+            printRecord(context->out(), *record);
     }
     return context->out().drain() ? ExitCode::Done : ExitCode::Output;
 }

@@ -118,6 +118,29 @@ public:
     virtual QCoro::Task<Result<std::chrono::milliseconds>> settleTime() = 0;
 };
 
+//! An event that a consumer recorded at the broker while it processed a message.
+struct TraceEvent
+{
+    std::optional<EpochMs> at = std::nullopt;
+    QString type = {};
+    QString group = {};
+    QStringList names = {};
+    QString data = {}; //!< JSON; a long value is cut
+};
+
+struct MessageTraces
+{
+    std::vector<TraceEvent> events = {}; //!< newest first
+    bool hasOlder = false;
+};
+
+class TraceSource
+{
+public:
+    virtual ~TraceSource() = default;
+    virtual QCoro::Task<Result<MessageTraces>> traces(DeadLetter letter) = 0;
+};
+
 enum class CurlOf : std::uint8_t
 {
     Read,

@@ -120,6 +120,7 @@ public:
     [[nodiscard]] virtual DepthArchive *depthArchive() { return nullptr; }
     [[nodiscard]] virtual Reopener *reopener() { return nullptr; }
     [[nodiscard]] virtual CopyFinder *copyFinder() { return nullptr; }
+    [[nodiscard]] virtual TraceSource *traceSource() { return nullptr; }
     [[nodiscard]] virtual std::shared_ptr<SchemaRegistry> schemaRegistry() { return nullptr; }
     [[nodiscard]] virtual const CurlExporter *curlExporter() const { return nullptr; }
 

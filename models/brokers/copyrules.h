@@ -53,6 +53,8 @@ enum class FateReason : std::uint8_t
     BytesKept,
     Edited, //!< by a person
     BrokerRewrites, //!< the broker writes the JSON anew when it stores it
+    BrokerReprints, //!< the broker parses and prints the stored JSON whenever it returns it, which can round numbers
+    BrokerReformats, //!< the dead letter has the values of the message, but not its key order and spacing
     Unwrapped, //!< the original message is sent without the failure record around it
     FailureHeaders, //!< those that describe the failure are left out
     ReservedNames, //!< some have names that the broker itself gives

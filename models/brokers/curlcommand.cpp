@@ -14,11 +14,14 @@ QString shellQuoted(const QString &text)
     return u'\'' + quoted + u'\'';
 }
 
-QString curlCommand(const QByteArray &verb, const QUrl &url, bool withToken, const QByteArray &body)
+QString curlCommand(const QByteArray &verb, const QUrl &url, bool withToken, const QByteArray &body,
+                    const HttpHeaders &headers)
 {
     QString command = u"curl -sS --globoff --path-as-is -X "_s + QString::fromLatin1(verb);
     if (withToken)
         command += uR"( -H "Authorization: Bearer $TOKEN")"_s;
+    for (const auto &[name, value] : headers)
+        command += u" -H "_s + shellQuoted(QString::fromUtf8(name + ": " + value));
     if (!body.isEmpty())
         command += u" -H 'Content-Type: application/json' --data-binary "_s + shellQuoted(QString::fromUtf8(body));
     return command + u' ' + shellQuoted(QString::fromLatin1(url.toEncoded(QUrl::FullyEncoded)));

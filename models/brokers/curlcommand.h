@@ -3,6 +3,8 @@
 
 #pragma once
 
+#include "core/httpmessage.h"
+
 #include <QByteArray>
 #include <QString>
 #include <QUrl>
@@ -14,6 +16,7 @@ namespace dlo {
 
 /*! A curl command line. The credential is the shell variable TOKEN. Globbing is off and the path goes out as it is,
    because ids may hold brackets and dots. \a body of null size: none. */
-[[nodiscard]] QString curlCommand(const QByteArray &verb, const QUrl &url, bool withToken, const QByteArray &body = {});
+[[nodiscard]] QString curlCommand(const QByteArray &verb, const QUrl &url, bool withToken, const QByteArray &body = {},
+                                  const HttpHeaders &headers = {});
 
 } // namespace dlo

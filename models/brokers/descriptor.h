@@ -91,6 +91,7 @@ struct Vocabulary
     QString partition = {}; //!< what the broker calls a partition
     QString partitionLabel = {};
     QString membersHelp = {}; //!< what it counts as the members of a consumer group
+    QString expiryNote = {}; //!< what expiry times assume, where the broker does not report them
 };
 
 /*! Everything that the program knows of a kind of broker before it connects. Code outside the broker's folder asks the
@@ -127,6 +128,8 @@ public:
     /*! The address in a broker key. Stored, so it must never change. By default: scheme, host in lower case without a
         final dot, port (the scheme's own if none is given) and path without final slashes. */
     [[nodiscard]] virtual QString addressKey(const QUrl &url) const;
+    //! What a broker key adds where \a options select one of several brokers at an address. Stored like addressKey().
+    [[nodiscard]] virtual QString scopeKey(const QMap<QString, QString> & /*options*/) const { return {}; }
     //! Whether two different addresses may lead to the same queues, so that the locks of one must apply to the other.
     [[nodiscard]] virtual bool mayBeAliases(const BrokerEndpoint & /*one*/, const BrokerEndpoint & /*other*/) const
     {

@@ -6,6 +6,7 @@
 #include "core/error.h"
 
 #include <algorithm>
+#include <QStringList>
 
 namespace dlo {
 
@@ -57,6 +58,8 @@ struct ReadReport
     Unreleased unreleased = {};
     RenewalReport renewals = {};
     qint64 expired = 0; //!< at most so many were removed by retention during the read; not LetterPage::unseen
+    //! The transaction IDs of the unreadable rows. Empty unless every one of them was identified.
+    QStringList unreadableIds = {};
 };
 
 //! A refusal to read that LetterQuery::whateverItDoes overrides.

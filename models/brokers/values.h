@@ -67,6 +67,8 @@ struct Queue
     bool isRetryStage = false; //!< with \c retriesTo: consumers retry from this queue, so nothing returns by itself
     QString deadLetterRoute = {}; //!< the exchange that its dead letters pass through, if any
     DeadLetterFault deadLetterFault = DeadLetterFault::None;
+    //! Not empty for a queue that reads others and accepts no messages itself: each source, and its filter if any.
+    QMap<QString, QString> readsFrom = {};
 
     [[nodiscard]] bool isDeadLetterQueue() const { return marked || errorQueue || !sources.isEmpty(); }
 };
@@ -98,6 +100,7 @@ struct ConsumerGroup
     GroupState state = GroupState::Unknown;
     std::optional<qint64> deadLetters = std::nullopt;
     QString stateName = {}; //!< the broker's own word, such as "PreparingRebalance"; empty if it has none
+    QString filter = {}; //!< the condition that a message must meet to reach it; empty: none
 };
 
 //! Where a dead letter lies. Names are as the broker spells them.
@@ -191,7 +194,7 @@ struct DeadLetter
     //! The queue it failed in, where its dead letters lie in a queue of their own (Address::queue); empty: not told.
     QString sourceQueue = {};
     LetterState state = LetterState::NotTold; //!< of that moment: kept in no file
-    //! Its number in the order of its FIFO group, as the broker writes it; empty: not told.
+    //! Its number in the order of its FIFO group or partition, as the broker writes it; empty: not told.
     QString sequence = {};
     QString error = {};
     QString exceptionType = {}; //!< as the message itself states it (FailureRules)

@@ -10,6 +10,8 @@ dlo_add_library(NAME json ROOT ${PROJECT_SOURCE_DIR}/models
         jsonpointer.cpp
         jsonpointer.h
         jsonscanner.h
+        jsonprecision.cpp
+        jsonprecision.h
         jsonstring.cpp
         jsonstring.h
         jsontext.cpp

@@ -57,6 +57,8 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         outcomes.h
         queueactions.cpp
         queueactions.h
+        recentfailures.cpp
+        recentfailures.h
         recovery.cpp
         recovery.h
         runscheduler.cpp

@@ -16,6 +16,11 @@ namespace {
 
 using Rule = CopyRules::Rule;
 
+bool wasListedEncrypted(const DeadLetter &letter)
+{
+    return letter.protection == Protection::DecryptedHere || letter.protection == Protection::Envelope;
+}
+
 Rule payloadRule(const FidelityQuestion &question, Rule rule)
 {
     if (question.action == RedriveAction::Replay)
@@ -23,6 +28,8 @@ Rule payloadRule(const FidelityQuestion &question, Rule rule)
     // That the broker makes something else of it is worse than that somebody wanted it to be something else.
     if (rule.why == FateReason::BrokerRewrites && question.storedOtherwise)
         rule = *question.storedOtherwise ? Rule{Fate::Changed, rule.why} : Rule{Fate::Kept, FateReason::BytesKept};
+    if (rule.why == FateReason::BrokerReprints && (question.unwraps || question.editsPayload))
+        return {Fate::Changed, rule.why};
     if (question.unwraps && rule.fate == Fate::Kept)
         return {Fate::Changed, FateReason::Unwrapped};
     return question.editsPayload && rule.fate == Fate::Kept ? Rule{Fate::Changed, FateReason::Edited} : rule;
@@ -64,6 +71,17 @@ int badness(Fate fate)
 
 } // namespace
 
+CopyRules::Rule payloadRuleOf(const DeadLetter &letter, RedriveAction action, const Capabilities &can)
+{
+    if (action == RedriveAction::Replay)
+        return can.replayed.of(Trait::Payload);
+    const Rule rule = can.pushed.of(Trait::Payload);
+    // The broker has not printed a payload that was imported from elsewhere, or that it could not decrypt.
+    const bool isImported = action == RedriveAction::Push && letter.address.group.isEmpty();
+    const bool isExact = isImported || wasListedEncrypted(letter);
+    return rule.why == FateReason::BrokerReprints && isExact ? Rule{Fate::Kept, FateReason::BytesKept} : rule;
+}
+
 Fidelity fidelityOf(const DeadLetter &letter, const FidelityQuestion &question, const Capabilities &capabilities)
 {
     Fidelity fidelity;
@@ -74,7 +92,7 @@ Fidelity fidelityOf(const DeadLetter &letter, const FidelityQuestion &question, 
         const auto trait = Trait(i);
         std::optional<Rule> rule = rules.of(trait);
         if (trait == Trait::Payload)
-            rule = payloadRule(question, *rule);
+            rule = payloadRule(question, payloadRuleOf(letter, question.action, capabilities));
         else if (trait == Trait::Headers)
             rule = headersRule(letter, question, capabilities.headers, *rule);
         else if (trait == Trait::TraceId && rule->fate == Fate::Kept && letter.traceId.isEmpty()
@@ -112,10 +130,11 @@ Fidelity fidelityOfMany(const std::vector<DeadLetter> &letters, const FidelityQu
 std::vector<DeadLetter> unlikeInFidelity(const FrozenLetters &letters, const HeaderRules &rules)
 {
     std::vector<DeadLetter> unlike;
-    std::set<std::array<bool, 4>> seen; // all that fidelityOf() asks of a letter
+    std::set<std::array<bool, 6>> seen; // all that fidelityOf() asks of a letter
     for (DeadLetter letter : letters) {
         const bool leavesOut = headerrules::toSend(rules, letter.headers).size() < letter.headers.size();
-        if (seen.insert({letter.traceId.isEmpty(), letter.producer.isEmpty(), letter.headers.empty(), leavesOut})
+        if (seen.insert({letter.traceId.isEmpty(), letter.producer.isEmpty(), letter.headers.empty(), leavesOut,
+                         letter.address.group.isEmpty(), wasListedEncrypted(letter)})
                 .second)
             unlike.push_back(std::move(letter));
     }

@@ -45,6 +45,9 @@ struct FidelityQuestion
     bool stripsHeaders = false; //!< Effect::StripsHeaders
 };
 
+//! What the broker does to the payload of \a letter, apart from any edit.
+[[nodiscard]] CopyRules::Rule payloadRuleOf(const DeadLetter &letter, RedriveAction action, const Capabilities &can);
+
 //! Empty for Remove, after which there is no message.
 [[nodiscard]] Fidelity fidelityOf(const DeadLetter &letter, const FidelityQuestion &question,
                                   const Capabilities &capabilities);

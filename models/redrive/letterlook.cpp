@@ -55,10 +55,15 @@ struct LetterLook::Pass
         return part.size() > before;
     }
 
-    //! Why a letter that was not met may be there all the same.
-    [[nodiscard]] std::optional<Error> gap() const
+    [[nodiscard]] bool isCompleteFor(const LetterKey &letter) const
     {
-        if (allRead)
+        return allRead || (!unreadableIds.isEmpty() && !unreadableIds.contains(letter.transactionId));
+    }
+
+    //! Why a letter that was not met may be there all the same.
+    [[nodiscard]] std::optional<Error> gap(const LetterKey &letter) const
+    {
+        if (isCompleteFor(letter))
             return std::nullopt;
         return someHidden ? Error{.kind = ErrorKind::Unavailable, .code = u"not-seen"_s}
                           : Error{.kind = ErrorKind::Malformed, .code = u"wrong-member"_s};
@@ -66,6 +71,7 @@ struct LetterLook::Pass
 
     void keep(const DeadLetter &row, const LetterKey &key)
     {
+        recent.add(row);
         if (!row.unknownFields.isEmpty() && selection->contains(key)) {
             withUnknownFields.insert(markOf(key));
             unknownFields.append(row.unknownFields);
@@ -83,7 +89,7 @@ struct LetterLook::Pass
     [[nodiscard]] LetterLookup lookup(const LetterKey &letter) const
     {
         const Mark mark = markOf(letter);
-        LetterLookup found{.isListed = hasMet(mark), .isComplete = allRead};
+        LetterLookup found{.isListed = hasMet(mark), .isComplete = isCompleteFor(letter)};
         if (withUnknownFields.contains(mark))
             found.unknownFields = unknownFields;
         const LetterKey address = addressOf(letter).value_or(letter);
@@ -112,6 +118,8 @@ struct LetterLook::Pass
         = {size_t(QRandomGenerator::global()->generate64()), size_t(QRandomGenerator::global()->generate64())};
     std::array<QSet<Mark>, 64> met = {}; //!< in parts, because rehashing a million at once stops the window
     bool allRead = true;
+    QStringList unreadableIds = {};
+    RecentFailures recent = {};
     bool someHidden = false;
     bool atEnd = false;
     std::optional<Error> error = std::nullopt;
@@ -220,7 +228,7 @@ QCoro::Task<Result<LetterLookup>> LetterLook::readToEnd(PassPtr pass, LetterKey 
     if (pass->error)
         co_return fail(*pass->error);
     LetterLookup found = pass->lookup(letter);
-    if (const auto gap = pass->gap(); gap && !found.isListed)
+    if (const auto gap = pass->gap(letter); gap && !found.isListed)
         co_return fail(*gap);
     co_return found;
 }
@@ -233,6 +241,15 @@ QCoro::Task<void> LetterLook::nextPage(PassPtr pass)
     if (!pass->isReading)
         readOn(pass);
     co_await *wakeup;
+}
+
+std::vector<RecentFailures> LetterLook::recentFailures() const
+{
+    std::vector<RecentFailures> byQueue;
+    byQueue.reserve(std::size_t(m_whole.size()));
+    for (const PassPtr &pass : m_whole)
+        byQueue.push_back(pass->recent);
+    return byQueue;
 }
 
 void LetterLook::noteRemoved(const LetterKey &letter)
@@ -253,7 +270,7 @@ QCoro::Task<Result<bool>> LetterLook::ask(PassPtr pass, DeadLetter letter)
     while (!pass->hasMet(mark)) {
         if (pass->error)
             co_return fail(*pass->error);
-        if (const auto gap = pass->gap(); pass->atEnd)
+        if (const auto gap = pass->gap(letter.key()); pass->atEnd)
             co_return gap ? Result<bool>(fail(*gap)) : false;
         co_await nextPage(pass);
     }
@@ -288,6 +305,7 @@ void LetterLook::take(Pass &pass, const Result<LetterPage> &page)
     }
     pass.ended = pass.clock();
     pass.allRead = pass.allRead && page->tellsAll();
+    pass.unreadableIds = page->report.unreadableIds;
     pass.someHidden = page->unseen.value_or(0) > 0;
     pass.atEnd = pass.reader->atEnd();
     if (!pass.atEnd && pass.limit.hasExpired())

@@ -5,6 +5,7 @@
 
 #include "brokers/broker.h"
 #include "redrive/selection.h"
+#include "redrive/recentfailures.h"
 
 #include <QCoroTask>
 #include <QHash>
@@ -26,7 +27,7 @@ struct LetterLookup
         bool isSelected = false;
     };
     bool isListed = false;
-    bool isComplete = true; //!< every row of the queue could be read
+    bool isComplete = true; //!< every row of the queue was read, or is known to have another address
     std::optional<DeadLetter> current = std::nullopt; //!< its own row, where the Selection needs it
     std::vector<Other> others = {}; //!< the other rows at its address
     QStringList unknownFields = {}; //!< if its row has any: those of all selected rows
@@ -68,6 +69,9 @@ public:
     //! What lookUp() would say at once; nothing when it would have to read.
     [[nodiscard]] std::optional<LetterLookup> lookedUp(const QPointer<Broker> &broker, const DeadLetter &letter,
                                                        std::chrono::milliseconds maxAge) const;
+    //! Among all rows that lookUp() has read for the selection.
+    [[nodiscard]] std::vector<RecentFailures> recentFailures() const;
+
     //! \a letter was removed by us, and with it the dead letters of all groups for the same message: a pass begun
     //! before would still tell of those.
     void noteRemoved(const LetterKey &letter);

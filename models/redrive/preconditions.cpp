@@ -69,6 +69,11 @@ VerdictCode refusal(const RedriveRequest &request, const Broker &broker)
         return code;
     if (request.action == RedriveAction::Replay && request.letter.bodyNotKept)
         return VerdictCode::BodyNotKept;
+    // Such a replay sends what the list shows, so it would replace the message with null.
+    if (request.action == RedriveAction::Replay && !request.letter.payload.isPresent()
+        && request.letter.protection == Protection::Plain
+        && info.capabilities.replayed.of(Trait::Payload).why == FateReason::BrokerReprints)
+        return VerdictCode::NoPayload;
     const Permission addressable = request.removes() ? broker.addressable(request.letter) : Permission{Reason::None};
     if (addressable)
         return VerdictCode::None;

@@ -10,6 +10,7 @@
 #include "redrive/outcomes.h"
 #include "redrive/plantotals.h"
 #include "redrive/preconditions.h"
+#include "json/jsonprecision.h"
 
 #include <QCoroFuture>
 #include <QCoroTimer>
@@ -212,8 +213,36 @@ QCoro::Task<void> Preflight::run()
         if (!self || !isRunning())
             co_return;
     } while (m_lanes.hasNext() || !ahead.empty());
-    if (co_await collectNotes())
+    if (co_await findRecurringCauses() && co_await collectNotes())
         end(State::Finished);
+}
+
+QCoro::Task<bool> Preflight::findRecurringCauses()
+{
+    const QPointer<Preflight> self(this);
+    if (m_sentBackUnchanged.empty())
+        co_return true;
+    auto counting = QtConcurrent::run([plan = m_plan, rows = std::move(m_sentBackUnchanged),
+                                       recent = std::move(m_recent), read = m_readings->look->recentFailures(),
+                                       listed = std::move(m_listed), stop = m_stop.get_token()] mutable {
+        for (const RecentFailures &ofQueue : read)
+            recent.add(ofQueue);
+        if (listed)
+            recent.add(*listed);
+        std::pair<qsizetype, EpochMs> found;
+        for (auto row = rows.cbegin(); row != rows.cend() && recent.latest() && !stop.stop_requested(); ++row) {
+            if (const auto at = recent.latestLike(plan->letters[*row]))
+                found = {found.first + 1, std::max(found.second, *at)};
+        }
+        return found;
+    });
+    const auto found = co_await qCoro(counting).takeResult();
+    if (!self || !isRunning())
+        co_return false;
+    std::tie(m_report.stillOccurring, m_report.lastOccurredAt) = found;
+    if (m_report.stillOccurring > 0)
+        m_report.effects.insert(Effect::StillOccurring);
+    co_return true;
 }
 
 QCoro::Task<bool> Preflight::collectNotes()
@@ -239,6 +268,8 @@ QCoro::Task<bool> Preflight::prepare()
         m_can = m_broker->info().capabilities;
         m_preview = m_broker->preview();
         m_report.settlement = m_can.settlementOf(letters.anyKey());
+        m_report.replayKeepsNumbers
+            = m_can.can(Ability::Replay) && m_can.replayed.of(Trait::Payload).why != FateReason::BrokerReprints;
     }
     auto ordering = QtConcurrent::run(
         [plan = m_plan, order = RedriveLanes::orderOf(m_can)] { return RedriveLanes(*plan, order); });
@@ -303,7 +334,7 @@ QCoro::Task<bool> Preflight::checkBatch(Cases cases, Rules rules)
             co_return false;
         if (each.isOpen && lacksQueueType(each) && !co_await askQueueType(each.verdict.letter.queue))
             co_return false;
-        if (each.isOpen && m_preview && each.request.pushes() && !co_await askPreview(&each))
+        if (each.isOpen && m_preview && m_plan->action != RedriveAction::Remove && !co_await askPreview(&each))
             co_return false;
         // The letters of several groups are pushed under one id there.
         if (each.isOpen && m_plan->pushes() && m_can.deduplication == Deduplication::Forever) {
@@ -465,6 +496,11 @@ QCoro::Task<bool> Preflight::lookUp(Case *letter)
 void Preflight::checkRemoval(Case &letter, const LetterLookup &found)
 {
     letter.unknownFields = found.unknownFields;
+    // The plan of a replay lacks decrypted payloads, which therefore count as rounded until the list shows them.
+    constexpr qsizetype quickToScan = qsizetype(16) * 1024;
+    if (letter.effects.contains(Effect::RoundsNumbers) && found.current && found.current->payload.isPresent()
+        && found.current->payload.size() <= quickToScan && !mayHaveRoundedNumbers(found.current->payload.view()))
+        letter.effects.erase(Effect::RoundsNumbers);
     if (!reachesOthers())
         return;
     letter.removal = m_guard.decide(letter.request, found);
@@ -512,7 +548,9 @@ QCoro::Task<bool> Preflight::askPreview(Case *letter)
                   .payload = letter->facts.message.payload,
                   .headers = headerrules::toSend(m_can.headers, letter->facts.message.headers),
                   .isRestore = request.action == RedriveAction::Push && to.queue == request.letter.address.queue};
-    const auto added = co_await preview->addPush(std::move(item), letter->facts.message.ownHeaders);
+    auto adding = request.pushes() ? preview->addPush(std::move(item), letter->facts.message.ownHeaders)
+                                   : preview->addReplay(to.queue);
+    const auto added = co_await adding;
     if (!self || !isRunning())
         co_return false;
     if (!added)
@@ -604,13 +642,15 @@ void Preflight::countSending(const Case &letter)
         }
     }
     m_report.count(letter.facts.message, queue);
-    if (!m_plan->pace.keepOrder && !m_report.effects.contains(Effect::Unordered)
-        && (m_can.listsInQueueOrder || !m_readings->isStandard.value(request.letter.address.queue))) {
-        const auto partition = RedriveLanes::partitionOf(request.letter);
-        if ((m_can.listsInQueueOrder || !partition.second.isEmpty()) && m_partitions.contains(partition))
-            m_report.effects.insert(Effect::Unordered);
-        m_partitions.insert(partition);
-    }
+    checkOrder(request.letter);
+    m_report.mayBeRounded += letter.effects.contains(Effect::RoundsNumbers) ? 1 : 0;
+    m_recent.add(request.letter);
+    const bool isEdited = letter.isChanged || request.headers.has_value();
+    if (m_preview && (isEdited || letter.verdict.to != request.letter.home()))
+        m_preview->addEdit(queue);
+    const bool isRestore = m_can.deadLetterQueues && queue == request.letter.address.queue;
+    if (!isEdited && !isRestore && (!m_plan->to || queue == request.letter.home().queue))
+        m_sentBackUnchanged.push_back(letter.row);
     if (request.pushes() && !letter.unknownFields.isEmpty()) {
         ++m_report.withUnknownFields;
         m_report.unknownFields.append(letter.unknownFields);
@@ -627,6 +667,24 @@ void Preflight::countSending(const Case &letter)
             {letter.verdict.letter, false, letter.facts.message.unedited, letter.facts.message.payload});
     else
         m_report.samples.push_back({letter.verdict.letter, true});
+}
+
+void Preflight::checkOrder(const DeadLetter &letter)
+{
+    const bool keepsOrder = m_plan->pace.keepOrder;
+    const Effect effect = keepsOrder ? Effect::OrderUnchecked : Effect::Unordered;
+    const auto partition = RedriveLanes::partitionOf(letter);
+    const bool isAtRisk = keepsOrder
+        ? !letter.address.group.isEmpty() && letter.sequence.isEmpty() && !letter.enqueuedAt
+        : m_can.listsInQueueOrder
+            || (!partition.second.isEmpty() && !m_readings->isStandard.value(letter.address.queue));
+    if (!isAtRisk || m_report.effects.contains(effect))
+        return;
+    const auto earlier = m_partitions.constFind(partition);
+    if (earlier == m_partitions.cend())
+        m_partitions.insert(partition, letter.address.group);
+    else if (!keepsOrder || *earlier != letter.address.group)
+        m_report.effects.insert(effect);
 }
 
 void Preflight::countRemoval(const Case &letter)

@@ -65,6 +65,8 @@ public:
     // Before start():
     void setBroker(Broker *broker) { m_broker = broker; }
     void setMode(Mode mode) { m_mode = mode; }
+    //! Dead letters that are loaded already. They show recent failures where the queue may not be read.
+    void setListed(std::shared_ptr<const EntryList> listed) { m_listed = std::move(listed); }
     void setReadings(std::shared_ptr<Readings> readings) { m_readings = std::move(readings); }
 
     void start(); //!< when Ready
@@ -98,6 +100,7 @@ private:
     QCoro::Task<bool> askDestination(Case *letter);
     QCoro::Task<bool> askPreview(Case *letter);
     QCoro::Task<bool> collectNotes();
+    QCoro::Task<bool> findRecurringCauses();
     QCoro::Task<bool> askQueueType(QString queue);
 
     QCoro::Task<void> run();
@@ -113,6 +116,7 @@ private:
     [[nodiscard]] bool haltsAt(const Case &letter);
     void settle(Case &letter);
     void countSending(const Case &letter);
+    void checkOrder(const DeadLetter &letter);
     void countRemoval(const Case &letter);
     void put(Row row, RowState state, const LetterRefusal &why);
     void halt(HaltReason reason, const std::optional<Error> &error = std::nullopt);
@@ -139,7 +143,11 @@ private:
     PreflightReport m_report;
     QSet<QStringList> m_pushed; //!< destination and transaction id, where a broker never forgets one
     QSet<LetterKey> m_removed; //!< addresses at which nothing would be left
-    QSet<RedriveLanes::Partition> m_partitions; //!< that something would be sent from, when their order is not kept
+    QHash<RedriveLanes::Partition, QString>
+        m_partitions; //!< that something would be sent from, with its consumer group
+    std::shared_ptr<const EntryList> m_listed;
+    RecentFailures m_recent;
+    std::vector<Row> m_sentBackUnchanged;
     QList<qsizetype> m_changed;
 };
 

@@ -5,6 +5,8 @@
 
 #include "payload/envelope.h"
 #include "redrive/preconditions.h"
+#include "json/jsonprecision.h"
+#include "redrive/fidelity.h"
 
 using namespace Qt::StringLiterals;
 
@@ -29,6 +31,10 @@ void addCopyEffects(std::set<Effect> &effects, const RedriveRequest &request, co
                 && !envelope::looksLikeOne(request.payload));
     add(Effect::MovesEnvelope,
         replay && (letter.protection == Protection::Envelope || letter.protection == Protection::DecryptedHere));
+    const bool reprints = payloadRuleOf(letter, request.action, can).why == FateReason::BrokerReprints;
+    add(Effect::ReprintsJson, reprints);
+    add(Effect::RoundsNumbers,
+        reprints && (!letter.payload.isPresent() || mayHaveRoundedNumbers(letter.payload.view())));
     add(Effect::NotAtomic, replay ? can.replay == ReplayKind::PushThenDelete : request.removes());
     // Our own pushes carry an id that the broker knows again; its own old replay does not (3.1).
     add(Effect::MayDuplicateOnRetry, replay && can.replay == ReplayKind::PushThenDelete);
@@ -76,8 +82,9 @@ QStringList PreflightReport::toConfirm() const
 
 qsizetype PreflightReport::forceable(RedriveAction action) const
 {
-    return refusals.value({VerdictCode::SideEffectsUnknown})
-        + (action == RedriveAction::Replay ? 0 : refusals.value({VerdictCode::SharedId}));
+    if (action == RedriveAction::Replay)
+        return 0;
+    return refusals.value({VerdictCode::SideEffectsUnknown}) + refusals.value({VerdictCode::SharedId});
 }
 
 QString codeName(Effect effect)
@@ -97,6 +104,14 @@ QString codeName(Effect effect)
         return u"new-queue"_s;
     case Effect::DropsFields:
         return u"unknown-fields"_s;
+    case Effect::RoundsNumbers:
+        return u"numbers-may-be-rounded"_s;
+    case Effect::ReprintsJson:
+        return u"json-reprinted"_s;
+    case Effect::StillOccurring:
+        return u"still-occurring"_s;
+    case Effect::OrderUnchecked:
+        return u"order-unchecked"_s;
     case Effect::Unordered:
         return u"unordered"_s;
     case Effect::TravelsInPlainText:

@@ -26,14 +26,18 @@ enum class Effect : std::uint8_t
     LiveMessageGoes, //!< the stored message itself is removed, also for groups that have not read it
     CreatesQueue, //!< PreflightReport::newQueues
     DropsFields, //!< PreflightReport::unknownFields
+    RoundsNumbers, //!< PreflightReport::mayBeRounded
+    StillOccurring, //!< PreflightReport::stillOccurring
     Unordered, //!< messages of one partition may arrive in another order
     TravelsInPlainText, //!< was encrypted at rest; the destination queue decides whether it is again
     MovesEnvelope, //!< the broker has not decrypted it, so a replay moves the envelope itself (queen-http.md section 9)
     SideEffectsUnchecked, //!< the queue has unreadable rows, and the action is forced
+    OrderUnchecked, //!< several groups failed in one partition, and only their failure times are known
     DestinationUnchecked, //!< the list of queues could not be read
     DestinationUnreadable, //!< the credentials may send to it, but not read its attributes
     AccountUnchecked, //!< the plan does not say which account it was made for
     AllGroupsSeeCopy, //!< every consumer group of the destination receives it, also those that had succeeded
+    ReprintsJson, //!< FateReason::BrokerReprints
     Unwrapped, //!< PreflightReport::unwrapped
     StripsHeaders, //!< PreflightReport::strippedHeaders
     DefaultDestination, //!< PreflightReport::defaultDestinations
@@ -84,6 +88,10 @@ struct PreflightReport
     qsizetype irreversible = 0; //!< removed payloads that would be neither sent nor in the trash
     qsizetype withUnknownFields = 0; //!< letters whose rows have fields that a republish cannot carry
     QStringList unknownFields = {};
+    qsizetype mayBeRounded = 0; //!< messages with numbers that the broker may have rounded when it printed them
+    bool replayKeepsNumbers = false;
+    qsizetype stillOccurring = 0; //!< messages that would be sent back unchanged, although their cause is recent
+    EpochMs lastOccurredAt = 0; //!< the latest failure with one of those causes
     qsizetype unwrapped = 0; //!< failure records of which only the original message would be sent
     QMap<QString, qsizetype> strippedHeaders = {}; //!< messages that would be sent without it, by header name
     QMap<QString, qsizetype> defaultDestinations = {}; //!< messages without a source, by the queue that they go to

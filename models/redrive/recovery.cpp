@@ -177,8 +177,11 @@ QCoro::Task<> Recovery::finishRemoval()
 QCoro::Task<> Recovery::resolveReplay()
 {
     // The row tells nothing: what was taken into a buffer need not ever be stored.
-    if (verdictCodeOf(m_entry.note) == VerdictCode::Buffered)
+    if (verdictCodeOf(m_entry.note) == VerdictCode::Buffered) {
+        if (co_await isMessageThere(m_entry.newTransactionId))
+            co_return co_await m_action.conclude(Outcome::Done, VerdictCode::ReplayFound);
         co_return co_await m_action.conclude(Outcome::Unknown, VerdictCode::Buffered);
+    }
     const auto listed = co_await isLetterThere();
     if (!listed)
         co_return co_await m_action.conclude(Outcome::Unknown, {}, listed.error());

@@ -69,7 +69,8 @@ void putOldestFirst(std::vector<RedriveLanes::Row> &rows, const FrozenLetters &l
 RedriveLanes::Partition RedriveLanes::partitionOf(const DeadLetter &letter)
 {
     const Address &at = letter.address;
-    const bool byName = at.partitionId.isEmpty() || !letter.sequence.isEmpty(); // a FIFO group has no id
+    const bool byName
+        = at.partitionId.isEmpty() || (!letter.sequence.isEmpty() && at.group.isEmpty()); // a FIFO group has no id
     return {at.queue, byName ? at.partition.value_or(QString()) : at.partitionId};
 }
 

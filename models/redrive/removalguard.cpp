@@ -58,7 +58,8 @@ RemovalDecision RemovalGuard::decide(const RedriveRequest &request, const Letter
     const auto isUnselected = [](const LetterLookup::Other &other) { return !other.isSelected; };
     if (request.sideEffects == SideEffectPolicy::Skip && std::ranges::any_of(lookup.others, isUnselected))
         return refuse(VerdictCode::SideEffects);
-    if (!lookup.isComplete && !forced)
+    // A replay by address could send an unreadable row in place of this one.
+    if (!lookup.isComplete && (!forced || request.action == RedriveAction::Replay))
         return refuse(VerdictCode::SideEffectsUnknown);
     if (wasSent(letter))
         return {.kind = Kind::AlreadySent, .code = VerdictCode::SentWithOther};

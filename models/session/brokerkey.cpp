@@ -18,6 +18,8 @@ QString brokerKey(const ConnectionProfile &profile)
     QString key = brokerKey(profile.kind, profile.url);
     if (descriptorFor(profile.kind).sharesAddress())
         key += u' ' + profile.id;
+    if (const QString scope = descriptorFor(profile.kind).scopeKey(profile.options); !scope.isEmpty())
+        key += u' ' + scope;
     return profile.instance.isEmpty() ? key : key + u' ' + profile.instance;
 }
 

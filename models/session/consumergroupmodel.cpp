@@ -325,6 +325,8 @@ QVariant ConsumerGroupModel::data(const QModelIndex &index, int role) const
         return row.group.queue;
     case GroupRole:
         return row.group.name;
+    case FilterRole:
+        return row.group.filter;
     case ReportedRole:
         return !text(row, index.column()).isEmpty();
     case StaleRole:

@@ -42,6 +42,7 @@ public:
         GroupRole,
         ReportedRole, //!< bool: the cell's value is known
         StaleRole, //!< bool: it is the last known value, and may have changed since
+        FilterRole, //!< ConsumerGroup::filter
     };
 
     using QAbstractTableModel::QAbstractTableModel;

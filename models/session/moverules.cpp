@@ -112,6 +112,8 @@ QCoro::Task<MoveLoss> countLoss(Broker *broker, MoveRequest request)
             co_return loss;
         const auto more
             = countExpiring(page->letters, queues, request.destination, QDateTime::currentMSecsSinceEpoch());
+        for (const DeadLetter &letter : page->letters)
+            loss.recent.add(letter);
         loss.count.letters += more.letters;
         loss.count.expiring += more.expiring;
         loss.count.unknown += more.unknown;

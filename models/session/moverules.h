@@ -5,6 +5,7 @@
 
 #include "brokers/broker.h"
 #include "brokers/expiry.h"
+#include "redrive/recentfailures.h"
 
 namespace dlo {
 
@@ -35,6 +36,7 @@ struct MoveLoss
 {
     ArrivalCount count = {};
     bool isWhole = false; //!< every message was counted
+    RecentFailures recent = {};
 };
 
 //! The rules of a server-side redrive that the dialog and the command share. Redriver::moveAll() adds its own.

@@ -78,6 +78,7 @@ Preflight *RunRegistry::makePreflight(RedrivePlan plan, QObject *parent) const
     auto *preflight = new Preflight(std::move(plan), m_session.origin(), m_session.journal(), parent);
     if (m_session.isReady())
         preflight->setBroker(m_session.client());
+    preflight->setListed(m_session.letters().store().snapshot());
     return preflight;
 }
 

@@ -293,6 +293,13 @@ std::shared_ptr<LetterReader> Session::read(LetterQuery query)
     return m_broker ? m_broker->read(std::move(query), ReadAhead::None) : makeCursorReader(nullptr, {});
 }
 
+QCoro::Task<Result<MessageTraces>> Session::traces(DeadLetter letter)
+{
+    if (!m_broker || !m_broker->traceSource())
+        co_return MessageTraces();
+    co_return co_await m_broker->traceSource()->traces(std::move(letter));
+}
+
 QCoro::Task<Result<DeadLetter>> Session::details(DeadLetter letter)
 {
     const QPointer<Session> self(this);

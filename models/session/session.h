@@ -109,6 +109,8 @@ public:
     [[nodiscard]] const CurlExporter *curlExporter() const { return m_broker ? m_broker->curlExporter() : nullptr; }
     //! The letter with all that can be known of it (Broker::details).
     QCoro::Task<Result<DeadLetter>> details(DeadLetter letter);
+    //! Empty where the broker records none. Its errors do not affect health().
+    QCoro::Task<Result<MessageTraces>> traces(DeadLetter letter);
     //! Letters beside the shown list. Its errors do not affect health(). Without a broker, every page is Cancelled.
     [[nodiscard]] std::shared_ptr<LetterReader> read(LetterQuery query);
     //! Payloads that were republished to \a queue of this broker and accepted, newest first, from the journal; at most

@@ -121,7 +121,7 @@ void listsEveryLetterWithItsBytes(Harness &harness)
         expectNothingHeld(harness); // although the reader is still there
         QCOMPARE(qsizetype(letters.size()), added.size());
         QCOMPARE(payloadsOf(letters), onServer(harness));
-        if (harness.listsProducedBytes)
+        if (can(harness).pushed.of(Trait::Payload).why != FateReason::BrokerReprints && !can(harness).normalisesJson)
             QCOMPARE(payloadsOf(letters), added);
     }
 }

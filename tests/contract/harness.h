@@ -69,7 +69,6 @@ public:
     QString headerType; //!< Header::type of a text
     int manyLetters = 10; //!< more than a page
     bool hasPages = true;
-    bool listsProducedBytes = true; //!< false if the server reprints JSON
     bool readsSnapshot = false; //!< a reader gives everything back before its first page
     bool releasesLater = false; //!< the server acknowledges a release before the queue has handled it
 };

@@ -34,7 +34,6 @@ public:
             qFatal("the practice broker does not start");
         queue = u"contract"_s;
         destination = {queue, u"p1"_s};
-        listsProducedBytes = profile == practice::Profile::Raft27;
         hasPages = profile != practice::Profile::Cpp015;
         broker = std::make_unique<queen::QueenClient>(BrokerEndpoint{.url = m_server.url()},
                                                       queen::PageSize{.rows = 4, .overlap = 1});
@@ -290,6 +289,7 @@ private Q_SLOTS:
     void contract_data()
     {
         addRows({{"queen-0.15", harnessOf<QueenHarness>(practice::Profile::Cpp015)},
+                 {"queen-1.3", harnessOf<QueenHarness>(practice::Profile::Pg13)},
                  {"queen-1.4", harnessOf<QueenHarness>(practice::Profile::Pg14)},
                  {"queen-1.6", harnessOf<QueenHarness>(practice::Profile::Pg16)},
                  {"queen-2", harnessOf<QueenHarness>(practice::Profile::Raft2)},

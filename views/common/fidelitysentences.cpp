@@ -148,6 +148,12 @@ QString fateReason(FateReason why)
         return FidelityTr::tr("This broker rewrites JSON when storing it, which can change values: numbers beyond 64 "
                               "bits or 17 digits are rounded, and only the last of duplicate keys is kept. Key order, "
                               "whitespace and number formatting also change.");
+    case FateReason::BrokerReprints:
+        return FidelityTr::tr("This broker reprints JSON instead of returning the stored bytes. Long numbers may be "
+                              "rounded, only the last of duplicate keys is kept, and key order and whitespace change.");
+    case FateReason::BrokerReformats:
+        return FidelityTr::tr("Numbers keep their exact values. Key order and whitespace may change, and only the last "
+                              "of duplicate keys is kept.");
     case FateReason::Unwrapped:
         return FidelityTr::tr("The original message is sent without the failure record around it.");
     case FateReason::FailureHeaders:

@@ -11,6 +11,7 @@
 #include "plan/savedplan.h"
 
 #include <QLocale>
+#include <QDateTime>
 
 using namespace Qt::StringLiterals;
 
@@ -84,6 +85,12 @@ QString sideEffects(const RedriveCounts &counts, const QMap<QString, qsizetype> 
     return parts.join(u' ');
 }
 
+QString stillFailing(EpochMs latest)
+{
+    return Tr::tr("Messages are still failing (last failure: %1). Unless the cause is fixed, they will fail again.")
+        .arg(ago(latest, QDateTime::currentMSecsSinceEpoch()));
+}
+
 QString effect(Effect effect, const PreflightReport &report)
 {
     const auto number = [](qsizetype count) { return QLocale().toString(count); };
@@ -107,6 +114,21 @@ QString effect(Effect effect, const PreflightReport &report)
         return Tr::tr("Republishing drops fields that this version does not recognise: %1. Messages affected: %2. A "
                       "replay keeps these fields.")
             .arg(quotedNames(report.unknownFields), number(report.withUnknownFields));
+    case Effect::RoundsNumbers:
+        return Tr::tr("The broker may have rounded long numbers in %Ln message(s).", nullptr, int(report.mayBeRounded))
+            + u' '
+            + (report.replayKeepsNumbers ? Tr::tr("A replay keeps the exact numbers.")
+                                         : Tr::tr("If exact values matter, check them with the producer."));
+    case Effect::ReprintsJson:
+        return Tr::tr("The broker reprints JSON: keys are sorted, and decimals keep about 15 digits.");
+    case Effect::StillOccurring:
+        return Tr::tr("The cause is still occurring (last failure: %1). Unless it is fixed, %Ln unchanged message(s) "
+                      "will fail again.",
+                      nullptr, int(report.stillOccurring))
+            .arg(ago(report.lastOccurredAt, QDateTime::currentMSecsSinceEpoch()));
+    case Effect::OrderUnchecked:
+        return Tr::tr("Not checked: the order across consumer groups. This broker lists no offsets, so messages are "
+                      "sent in the order in which they failed.");
     case Effect::Unordered:
         return Tr::tr("Order is not preserved: an older message may arrive after a newer one.");
     case Effect::SideEffectsUnchecked:
@@ -184,8 +206,8 @@ QString ofRefusal(const LetterRefusal &refusal)
     case VerdictCode::SideEffects:
         return Tr::tr("Skipped: deleting it would also delete unselected dead letters.");
     case VerdictCode::SideEffectsUnknown:
-        return Tr::tr(
-            "The queue has unreadable entries, so it is unknown what else would be deleted with this message.");
+        return Tr::tr("The queue has unreadable entries, so it is unknown what else would be deleted with this "
+                      "message. A republish or delete can be forced.");
     case VerdictCode::SharedId:
         return Tr::tr("A different message has the same transaction ID, and the broker would delete both. Select both, "
                       "then republish or delete them.");

@@ -20,4 +20,7 @@ namespace dlo::sentences {
 //! What a run did besides its letters; empty: nothing.
 [[nodiscard]] QString sideEffects(const RedriveCounts &counts, const QMap<QString, qsizetype> &alsoRemoved);
 
+//! For a redrive of a whole DLQ whose newest message failed at \a latest.
+[[nodiscard]] QString stillFailing(EpochMs latest);
+
 } // namespace dlo::sentences

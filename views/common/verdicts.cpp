@@ -257,6 +257,10 @@ std::optional<Message> stillUnknown(const Verdict &verdict)
                        look};
     if (code == VerdictCode::ScanFailed)
         return Message{Tr::tr("The destination could not be scanned for the copy.%1").arg(because(verdict)), look};
+    if (code == VerdictCode::Buffered && verdict.action == RedriveAction::Replay)
+        return Message{
+            Tr::tr("The broker removed the dead letter, but the copy is only in its spool and may never arrive."),
+            Tr::tr("Resolve the outcome when the broker has left maintenance mode or its database is back.")};
     if (code == VerdictCode::Buffered)
         return Message{Tr::tr("The broker buffered the message but has not stored it yet, so it may never arrive. The "
                               "dead letter was kept."),

@@ -13,6 +13,7 @@
 #include <QHelpEvent>
 #include <QPainter>
 #include <QToolTip>
+#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -32,8 +33,11 @@ ConsumerGroupDelegate::ConsumerGroupDelegate(const ConsumerGroupModel &model, QO
 void ConsumerGroupDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const
 {
     PlainTextDelegate::initStyleOption(option, index);
-    if (index.column() == ConsumerGroupModel::Group)
+    if (index.column() == ConsumerGroupModel::Group) {
         option->text = sentences::groupName(index.data().toString().left(longestGroupName));
+        if (!index.data(ConsumerGroupModel::FilterRole).toString().isEmpty())
+            option->text = QCoreApplication::translate("dlo::ConsumerGroupsPane", "%1 (filtered)").arg(option->text);
+    }
     if (index.data(ConsumerGroupModel::StaleRole).toBool() || !index.data(ConsumerGroupModel::ReportedRole).toBool())
         option->palette.setColor(QPalette::Text, colours::muted(option->palette));
 }

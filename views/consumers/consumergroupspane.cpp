@@ -7,6 +7,7 @@
 #include "views/common/plainlabel.h"
 #include "views/common/sentences.h"
 #include "views/consumers/consumergroupdelegate.h"
+#include "views/common/visibletext.h"
 
 #include <QAction>
 #include <QHeaderView>
@@ -69,6 +70,7 @@ ConsumerGroupsPane::ConsumerGroupsPane(QWidget *parent)
     m_sizing.setSingleShot(true);
     connect(&m_sizing, &QTimer::timeout, this, &ConsumerGroupsPane::sizeColumns);
     connect(&m_model, &ConsumerGroupModel::updated, this, &ConsumerGroupsPane::reflect);
+    connect(this, &ConsumerGroupsPane::selectionChanged, this, &ConsumerGroupsPane::reflectNote);
     connect(&m_actions, &DeadLetterActions::permissionsChanged, this, &ConsumerGroupsPane::reflectNote);
     reflect();
 }
@@ -182,9 +184,11 @@ void ConsumerGroupsPane::showDeadLetterParts(bool shown)
 //! The reasons are in the tooltips too, but those are out of reach of the keyboard.
 void ConsumerGroupsPane::reflectNote()
 {
-    const QString reasons
-        = m_model.rowCount() > 0 && m_model.countsDeadLetters() ? m_actions.reasons().join(u' ') : QString();
-    m_note->setText(m_progress.isEmpty() ? reasons : m_progress);
+    constexpr qsizetype longestFilter = 1000;
+    QStringList notes = m_model.rowCount() > 0 && m_model.countsDeadLetters() ? m_actions.reasons() : QStringList();
+    if (const QString filter = selectedRow().data(ConsumerGroupModel::FilterRole).toString(); !filter.isEmpty())
+        notes.prepend(tr("This group receives only messages where %1.").arg(visible(filter.left(longestFilter))));
+    m_note->setText(m_progress.isEmpty() ? notes.join(u' ') : m_progress);
     m_note->setVisible(!m_note->fullText().isEmpty());
     m_cancel->setVisible(!m_progress.isEmpty());
 }

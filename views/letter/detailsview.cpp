@@ -116,10 +116,10 @@ void DetailsView::showPlace(const DeadLetter &letter)
     set(u"group"_s, isolated(sentences::groupName(address.group)), address.group);
     setOrNotTold(u"fifoGroup"_s, address.partition.value_or(QString()));
     setOrNotTold(u"sequence"_s, letter.sequence);
-    const bool isFifo = !letter.sequence.isEmpty();
+    const bool isFifo = !letter.sequence.isEmpty() && address.group.isEmpty();
     const bool hasPartition = !isFifo && (address.partition != QString() || !address.group.isEmpty());
     setRowVisible(u"fifoGroup"_s, isFifo);
-    setRowVisible(u"sequence"_s, isFifo);
+    setRowVisible(u"sequence"_s, !letter.sequence.isEmpty());
     setRowVisible(u"partition"_s, hasPartition);
     setRowVisible(u"partitionId"_s, hasPartition);
     setRowVisible(u"group"_s, !address.group.isEmpty());

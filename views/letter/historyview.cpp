@@ -11,6 +11,10 @@
 #include "views/common/sentences.h"
 #include "views/send/entrytexts.h"
 #include "views/letter/historytexts.h"
+#include "masking/displaymask.h"
+#include "masking/maskmarker.h"
+#include "session/session.h"
+#include "views/common/visibletext.h"
 
 #include <QCoroFuture>
 #include <QDateTime>
@@ -40,6 +44,10 @@ HistoryView::HistoryView(QWidget *parent)
     m_later.setInterval(150ms); // moving through a list with the keyboard reads the last one only
     connect(&m_later, &QTimer::timeout, this, &HistoryView::read);
     connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &HistoryView::readSoon);
+    connect(&DisplayMask::instance(), &DisplayMask::changed, this, [this] {
+        if (m_history)
+            fill();
+    });
     say({});
 }
 
@@ -60,6 +68,11 @@ void HistoryView::setListed(LetterTableModel *letters)
     m_listed = letters;
 }
 
+void HistoryView::setSession(Session *session)
+{
+    m_session = session;
+}
+
 void HistoryView::showLetter(const QString &broker, const DeadLetter &letter)
 {
     const bool same = m_letter && m_letter->key() == letter.key() && m_broker == broker;
@@ -69,6 +82,7 @@ void HistoryView::showLetter(const QString &broker, const DeadLetter &letter)
         ++m_generation;
         m_history.reset();
         m_diedAgain.clear();
+        m_traces = {};
         m_typedAt.reset();
         say(tr("Loading history…"));
     }
@@ -81,6 +95,7 @@ void HistoryView::clear()
     m_letter.reset();
     m_history.reset();
     m_diedAgain.clear();
+    m_traces = {};
     m_typedAt.reset();
     say({});
 }
@@ -134,6 +149,36 @@ QCoro::Task<void> HistoryView::read()
     m_history = *found;
     fill();
     lookForListed(generation);
+    readTraces(generation);
+}
+
+QCoro::Task<void> HistoryView::readTraces(quint64 generation)
+{
+    const QPointer self(this);
+    if (!m_session || (std::exchange(m_tracesGeneration, generation) == generation && m_traces))
+        co_return;
+    auto traces = co_await m_session->traces(*m_letter);
+    if (!self || generation != m_generation || (m_traces && traces && traces->events.empty()))
+        co_return;
+    m_traces = std::move(traces);
+    fill();
+}
+
+HistoryView::Fact HistoryView::factOf(const TraceEvent &event) const
+{
+    constexpr qsizetype longestName = 200;
+    // Consumers may copy payload values into a trace, where no masking rule finds them.
+    const bool isMasked = !m_session || !DisplayMask::activeFor(m_session->profile().id).isEmpty();
+    const QString type = isMasked ? QString(maskmarker::text) : visible(event.type.left(longestName));
+    QStringList lines{event.group.isEmpty()
+                          ? tr("Trace: %1").arg(type)
+                          : tr("Trace by %1: %2").arg(sentences::groupName(event.group.left(longestName)), type)};
+    if (!isMasked)
+        lines << visible(event.names.join(u", "_s).left(longestName)) << visible(event.data);
+    lines.removeAll(QString());
+    return {.at = event.at.value_or(0),
+            .heading = event.at ? historytexts::when(*event.at) : tr("Time not reported"),
+            .text = lines.join(u'\n')};
 }
 
 //! Those that nothing was done to yet are only in the list. On a worker: there may be a million.
@@ -174,6 +219,9 @@ std::vector<HistoryView::Fact> HistoryView::facts() const
     add(m_letter->failureTime(), tr("Failed and moved to the DLQ."));
     add(m_history->seenAt, tr("First viewed here."));
     add(m_typedAt, tr("Draft edited, not sent yet."));
+    const MessageTraces traces = m_traces.value_or(MessageTraces());
+    for (const TraceEvent &event : traces.events)
+        facts.push_back(factOf(event));
     QSet<LetterKey> told;
     for (const auto &each : m_history->entries) {
         const JournalEntry &entry = each.entry;
@@ -226,7 +274,11 @@ void HistoryView::fill()
     int number = 0;
     for (const Fact &fact : shown)
         addFact(column, number++, fact);
-    if (!m_history->isWhole)
+    if (!m_traces)
+        column->addWidget(
+            new PlainLabel(tr("Could not load the traces. %1").arg(sentences::ofError(m_traces.error()).what),
+                           PlainLabel::Fit::Wrap, content));
+    if (!m_history->isWhole || (m_traces && m_traces->hasOlder))
         column->addWidget(
             new PlainLabel(tr("The history is too long to show in full."), PlainLabel::Fit::Wrap, content));
     column->addStretch(1);

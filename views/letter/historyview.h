@@ -5,6 +5,7 @@
 
 #include "journal/letterhistory.h"
 #include "letters/letterstore.h"
+#include "brokers/abilities.h"
 
 #include <QCoroTask>
 #include <QPointer>
@@ -21,6 +22,7 @@ namespace dlo {
 class JournalArchive;
 class LetterTableModel;
 class PlainLabel;
+class Session;
 
 /*! The history of one letter, newest first: when it was seen, what was done to it, by whom, as what it was sent,
    whether it died again, and which letters it came from. Reads only while it is visible. objectName "historyView". */
@@ -34,6 +36,8 @@ public:
     void setArchive(JournalArchive *archive);
     //! Where letters are that have died again; null: none are known. Not owned.
     void setListed(LetterTableModel *letters);
+    //! Where the letter's traces come from; null: none are shown. Not owned.
+    void setSession(Session *session);
     //! Of the broker of that key (Session::broker()). The same letter again: more is known of it.
     void showLetter(const QString &broker, const DeadLetter &letter);
     void clear();
@@ -61,6 +65,8 @@ private:
     void readSoon();
     QCoro::Task<void> read();
     QCoro::Task<void> lookForListed(quint64 generation);
+    QCoro::Task<void> readTraces(quint64 generation);
+    [[nodiscard]] Fact factOf(const TraceEvent &event) const;
     void fill();
     [[nodiscard]] std::vector<Fact> facts() const;
     void addFact(QVBoxLayout *column, int number, const Fact &fact);
@@ -68,6 +74,9 @@ private:
 
     QPointer<JournalArchive> m_archive;
     QPointer<LetterTableModel> m_listed;
+    QPointer<Session> m_session;
+    Result<MessageTraces> m_traces;
+    quint64 m_tracesGeneration = 0; //!< they are requested once for each letter
     QString m_broker;
     std::optional<DeadLetter> m_letter;
     std::optional<EpochMs> m_typedAt;

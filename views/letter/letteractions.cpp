@@ -35,7 +35,7 @@ QString firstOf(const QString &a, const QString &b)
 
 LetterActions::LetterActions(QObject *parent)
     : QObject(parent)
-    , m_replay(add("actionReplay", "replay", tr("&Replay…"), tr("Return the message to its queue unchanged"),
+    , m_replay(add("actionReplay", "replay", tr("&Replay…"), tr("Return the message to its queue without edits"),
                    u"Ctrl+Shift+R"_s))
     , m_replayElsewhere(add("actionReplayElsewhere", "replay", tr("Replay &to…"),
                             tr("Send the message unchanged to a different queue or partition"), u"Ctrl+Shift+T"_s))
@@ -50,8 +50,8 @@ LetterActions::LetterActions(QObject *parent)
     , m_unfinished(add("actionUnfinished", "warning", tr("Unfinished a&ctions…"),
                        tr("List and resolve actions with an unknown outcome"), u"Ctrl+Shift+O"_s))
     , m_revert(add("actionRevert", "revert", tr("Re&vert"), tr("Revert to the original payload"), u"Ctrl+Alt+Z"_s))
-    , m_copyPayload(add("actionCopyPayload", "copy", tr("&Copy payload"), tr("Copy the original payload byte for byte"),
-                        u"Ctrl+Shift+C"_s))
+    , m_copyPayload(add("actionCopyPayload", "copy", tr("&Copy payload"),
+                        tr("Copy the payload exactly as the broker returned it"), u"Ctrl+Shift+C"_s))
     , m_copyCurl(add("actionCopyCurl", "curl", tr("Copy as c&url"),
                      tr("Copy a request as a curl command, without the token"), u"Ctrl+Shift+U"_s))
     , m_copyAddress(add("actionCopyAddress", "address", tr("Copy &address"),

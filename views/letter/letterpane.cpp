@@ -293,6 +293,7 @@ void LetterPane::showLetter(const std::optional<LetterKey> &key)
     const auto &letter = m_current->listed();
     if (letter) {
         m_history->setListed(&session->letters());
+        m_history->setSession(session);
         updateFacts();
         updateSiblings();
     } else {

@@ -56,7 +56,9 @@ void ExpiryNotice::reflect()
     show(Kind::Warning,
          {sentence(figures, m_watch->now()),
           tr("Time left: about %1. The broker deletes expired messages, so export or republish them first.")
-              .arg(forecasttexts::duration({left, left, left}))});
+              .arg(forecasttexts::duration({left, left, left}))
+              .append(u' ' + m_note)
+              .trimmed()});
 }
 
 } // namespace dlo

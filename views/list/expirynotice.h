@@ -17,6 +17,7 @@ public:
     explicit ExpiryNotice(QWidget *parent = nullptr);
 
     void setLetters(LetterTableModel *letters); //!< null: none
+    void setNote(const QString &note) { m_note = note; } //!< ends the next warning
     [[nodiscard]] ExpiryWatch &watch() { return *m_watch; }
     //! "12 letters expire within 24 hours, the first at 14:05."
     [[nodiscard]] static QString sentence(const ExpiryWatch::Figures &figures, EpochMs now);
@@ -26,6 +27,7 @@ private:
 
     ExpiryWatch *m_watch;
     qint64 m_told = 0;
+    QString m_note;
 };
 
 } // namespace dlo

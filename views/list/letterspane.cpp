@@ -20,6 +20,7 @@
 #include "views/common/icons.h"
 #include "views/list/lettertableview.h"
 #include "views/list/lettercolumns.h"
+#include "brokers/descriptor.h"
 
 #include <QAction>
 #include <QDateTime>
@@ -236,6 +237,7 @@ void LettersPane::setSession(Session *session)
     m_table->setLetters(session ? &session->letters() : nullptr);
     m_filter->setLetters(session ? &session->letters() : nullptr);
     m_tally->setLetters(session ? &session->letters() : nullptr);
+    m_expiry->setNote(session ? descriptorFor(session->profile().kind).vocabulary().expiryNote : QString());
     m_expiry->setLetters(session ? &session->letters() : nullptr);
     m_reading->setSession(session);
     m_range->setSession(session);
@@ -427,10 +429,13 @@ void LettersPane::reflectSummary()
     }
     if (m_session->letters().isPartial())
         parts << tr("searching…");
-    if (const auto &holes = loader.holes(); !holes.empty())
-        parts << tr("broker error at row(s) %1", nullptr, int(holes.size())).arg(placesOf(holes));
-    if (const qint64 unreadable = loader.unreadable() - qint64(loader.holes().size()); unreadable > 0)
+    if (const qint64 unreadable = loader.unreadable(); unreadable > 0)
         parts << tr("%Ln unreadable row(s) not shown", nullptr, int(unreadable));
+    constexpr qsizetype longestIds = 200;
+    if (const QStringList &ids = loader.report().unreadableIds; !ids.isEmpty())
+        parts << visible(ids.join(u", "_s).left(longestIds));
+    else if (const auto &holes = loader.holes(); !holes.empty())
+        parts << tr("broker error at row(s) %1", nullptr, int(holes.size())).arg(placesOf(holes));
     if (const int selected = m_table->selectedCount(); selected > 0)
         parts << selectionSummary(selected, *m_tally, QDateTime::currentMSecsSinceEpoch());
     if (loader.state() == LetterLoader::State::Loading && m_loadingSince.isValid()) {

@@ -59,7 +59,8 @@ TextDiff maskedDiff(const DiffView::Input &input, const std::optional<QByteArray
     if (sent.isHidden()) // also if the editor had a decoder for it
         return textDiff(sent.bytes, sent.bytes, {.language = DiffLanguage::Words});
     // A rule that selects something in a wrapper has no path in the message inside it.
-    const bool isWrapped = !input.wrapper.isEmpty() || decoder::decode(DecoderId::WrappedBody, input.sent);
+    const bool isWrapped
+        = !input.wrapper.isEmpty() || (sent.decoders.empty() && decoder::decode(DecoderId::WrappedBody, input.sent));
     if (const auto &outer = input.wrapper.isEmpty() ? input.sent : input.wrapper;
         isWrapped && maskPayload(masks, outer).bytes != outer) {
         const QByteArray hidden = QByteArrayView(maskmarker::text).toByteArray();
@@ -331,6 +332,8 @@ QString DiffView::summary(const std::vector<int> &stops, int current) const
     if (m_isComparing)
         return tr("Comparing…");
     const auto places = m_diff.changes + m_diff.spacingChanges;
+    if (places == 0 && !m_masked->isHidden() && m_input.before != m_input.after)
+        return tr("The changes are in masked data.");
     if (places == 0)
         return m_diff.hasStored ? tr("No edits. The broker will store the payload in a different form.")
                                 : tr("No changes. The payload is sent as received.");

@@ -15,6 +15,7 @@
 #include "views/common/checkbox.h"
 #include "views/redrive/purgedialog.h"
 #include "views/send/dialogparts.h"
+#include "views/common/preflightsentences.h"
 
 #include <QComboBox>
 #include <QDateTime>
@@ -36,6 +37,7 @@ MoveDialog::MoveDialog(const QString &queue, Session *session, QWidget *parent)
     , m_destination(new QComboBox(this))
     , m_count(wrappedLabel("moveCount"_L1, this))
     , m_expiry(wrappedLabel("moveExpiry"_L1, this))
+    , m_stillFailing(wrappedLabel("moveStillFailing"_L1, this))
     , m_irreversible(
           new PlainLabel(tr("This cannot be undone. Messages that expire on arrival are not kept in the trash."),
                          PlainLabel::Fit::Wrap, this))
@@ -55,6 +57,7 @@ MoveDialog::MoveDialog(const QString &queue, Session *session, QWidget *parent)
     });
     connect(&session->loader(), &LetterLoader::changed, this, [this, before = session->loader().state()]() mutable {
         if (std::exchange(before, m_session->loader().state()) != m_session->loader().state()) {
+            warnOfRecentFailures();
             countExpiring();
             update();
         }
@@ -64,6 +67,7 @@ MoveDialog::MoveDialog(const QString &queue, Session *session, QWidget *parent)
     connect(session, &Session::permissionsChanged, this, &MoveDialog::update);
     connect(session, &Session::dataChanged, this, &MoveDialog::update);
     connect(session, &QObject::destroyed, this, &QDialog::reject);
+    warnOfRecentFailures();
     countExpiring();
     update();
     resize(560, sizeHint().height());
@@ -145,6 +149,8 @@ void MoveDialog::buildLayout()
     auto own = m_expiry->palette();
     own.setColor(QPalette::WindowText, colours::accent(colours::State::Warning, palette()));
     m_expiry->setPalette(own);
+    m_stillFailing->setPalette(own);
+    m_stillFailing->hide();
     m_irreversible->setObjectName("moveIrreversible"_L1);
     m_irreversible->setPalette(own);
     auto *form = new QFormLayout;
@@ -155,6 +161,7 @@ void MoveDialog::buildLayout()
     column->addWidget(what);
     column->addLayout(form);
     column->addWidget(m_expiry);
+    column->addWidget(m_stillFailing);
     column->addWidget(m_irreversible);
     auto *exportRow = new QHBoxLayout;
     exportRow->addWidget(m_export);
@@ -201,6 +208,21 @@ void MoveDialog::countExpiring()
     onWorker(count).then(this, [this, number, isWhole](const ArrivalCount &result) {
         if (number == m_counting)
             tellExpiring(result, isWhole);
+    });
+}
+
+void MoveDialog::warnOfRecentFailures()
+{
+    if (m_session->loader().query().queue != m_queue)
+        return;
+    onWorker([letters = m_session->letters().store().snapshot()] {
+        RecentFailures recent;
+        recent.add(*letters);
+        return recent.latest();
+    }).then(this, [this](std::optional<EpochMs> at) {
+        showLine(m_stillFailing, at ? QString(u"⚠ "_s + sentences::stillFailing(*at)) : QString());
+        if (at)
+            growToFit(*this);
     });
 }
 

@@ -36,6 +36,7 @@ private:
     void addDestinations();
     void update();
     void countExpiring();
+    void warnOfRecentFailures();
     void tellExpiring(const ArrivalCount &count, bool isWhole);
     [[nodiscard]] static QString whyNotBack(const Session &session, const QString &queue);
     [[nodiscard]] QString limits() const;
@@ -45,6 +46,7 @@ private:
     QComboBox *m_destination;
     PlainLabel *m_count;
     PlainLabel *m_expiry;
+    PlainLabel *m_stillFailing;
     PlainLabel *m_irreversible;
     QPushButton *m_export;
     PlainLabel *m_whyNoExport;

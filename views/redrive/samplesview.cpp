@@ -256,9 +256,9 @@ QString SamplesView::words(const SamplePreview &preview) const
     if (!preview.wrapper.isEmpty() && !preview.isChanged)
         return tr("The original message is unwrapped and sent byte for byte (%1).").arg(size);
     if (m_change && !preview.isChanged)
-        return tr("The change has no effect. The payload is sent byte for byte as received (%1).").arg(size);
+        return tr("The change has no effect. The payload is sent as received (%1).").arg(size);
     if (!m_change)
-        return tr("The payload is sent byte for byte as received (%1).").arg(size);
+        return tr("The payload is sent as received (%1).").arg(size);
     return {};
 }
 

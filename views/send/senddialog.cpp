@@ -264,15 +264,22 @@ void SendDialog::addWhatIsSent(QVBoxLayout *column, QSettings *settings)
     if (!replay && m_plan.edited)
         return;
     const auto size = int(m_plan.payload.size());
-    const auto unchanged = m_plan.wrapper.isEmpty()
-        ? tr("Payload unchanged: sent byte for byte (%Ln byte(s))", nullptr, size)
-        : tr("The original message is unwrapped and sent byte for byte (%1).").arg(sentences::size(size));
-    const auto kept = m_plan.edited || m_plan.headers
-        ? tr("Replay sends the payload stored on the broker, without your edits. To send them, use “Republish…”.")
-        : tr("The payload stored on the broker, unchanged.");
-    auto *same = wrappedLabel("sendUnchanged"_L1, this, replay ? kept : unchanged);
+    const auto action = replay ? RedriveAction::Replay : RedriveAction::Republish;
+    const FateReason why = payloadRuleOf(m_plan.letter, action, m_session->info().capabilities).why;
+    QString text;
+    if (replay && (m_plan.edited || m_plan.headers))
+        text = tr("Replay sends the payload stored on the broker, without your edits. To send them, use “Republish…”.");
+    else if (why == FateReason::BrokerReprints || why == FateReason::BrokerReformats)
+        text = tr("The payload is not edited, but the broker has reformatted it.");
+    else if (replay)
+        text = tr("The payload stored on the broker, unchanged.");
+    else if (m_plan.wrapper.isEmpty())
+        text = tr("Payload unchanged: sent byte for byte (%Ln byte(s))", nullptr, size);
+    else
+        text = tr("The original message is unwrapped and sent byte for byte (%1).").arg(sentences::size(size));
+    auto *same = wrappedLabel("sendUnchanged"_L1, this, text);
     column->addWidget(same);
-    if (replay && !m_plan.choosesDestination)
+    if (replay && !m_plan.choosesDestination && m_session->can(Ability::ReplayElsewhere))
         column->addWidget(
             new PlainLabel(tr("The message returns to its source. For a different destination, use “Replay to…”."),
                            PlainLabel::Fit::Wrap, this));

@@ -17,17 +17,19 @@ namespace dlo::queen {
 
 namespace {
 
-QByteArray cookieNamed(const HttpResponse &response, QByteArrayView name)
+//! The cookie \a name or, because the proxy's can be renamed, the first that has the form of a JWT.
+QNetworkCookie sessionCookie(const HttpResponse &response, QByteArrayView name)
 {
+    QList<QNetworkCookie> cookies;
     for (const auto &[field, value] : response.headers) {
-        if (field.compare("set-cookie", Qt::CaseInsensitive) != 0)
-            continue;
-        for (const auto &cookie : QNetworkCookie::parseCookies(value)) {
-            if (cookie.name() == name)
-                return cookie.value();
-        }
+        if (field.compare("set-cookie", Qt::CaseInsensitive) == 0)
+            cookies += QNetworkCookie::parseCookies(value);
     }
-    return {};
+    auto found = std::ranges::find(cookies, name.toByteArray(), &QNetworkCookie::name);
+    if (found == cookies.end())
+        found = std::ranges::find_if(cookies,
+                                     [](const QNetworkCookie &cookie) { return cookie.value().startsWith("eyJ"); });
+    return found == cookies.end() ? QNetworkCookie() : *found;
 }
 
 //! The token in the answer of /auth/session-token; the name of the member is not established.
@@ -97,18 +99,28 @@ void QueenAuth::apply(HttpRequest &request) const
 {
     if (!m_header.isEmpty())
         request.secretHeaders.emplace_back(m_header, m_value);
+    // The CSRF check of the 2.x proxy refuses a write that has a cookie and no origin.
+    if (m_header == "Cookie" && m_door == Door::RustProxy && request.verb != "GET")
+        request.headers.emplace_back("Origin", m_login.toEncoded(QUrl::RemoveUserInfo | QUrl::RemovePath));
 }
 
 HttpRequest QueenAuth::loginRequest() const
 {
-    QByteArray body = "{";
-    jsonwrite::appendMember(body, m_door == Door::NodeProxy ? "username" : "email", m_credential.user);
-    body += R"(,"password":)";
-    jsonwrite::appendString(body, m_credential.secret.reveal());
-    body += '}';
+    const bool isForm = m_door == Door::RustProxy;
+    QByteArray body;
+    if (isForm) {
+        body = "email=" + QUrl::toPercentEncoding(m_credential.user)
+            + "&password=" + QByteArrayView(m_credential.secret.reveal()).toByteArray().toPercentEncoding();
+    } else {
+        body = "{";
+        jsonwrite::appendMember(body, "username", m_credential.user);
+        body += R"(,"password":)";
+        jsonwrite::appendString(body, m_credential.secret.reveal());
+        body += '}';
+    }
     return {.verb = "POST",
             .url = m_login,
-            .headers = {{"Content-Type", "application/json"}},
+            .headers = {{"Content-Type", isForm ? "application/x-www-form-urlencoded" : "application/json"}},
             .secretBody = Secret(std::move(body)),
             .idempotent = false,
             .secretAnswer = true};
@@ -179,18 +191,17 @@ QCoro::Task<Result<void>> QueenAuth::logInAlone()
         co_return fail(response.error());
     if (response->status == 401 || response->status == 400 || response->status == 403)
         co_return fail(authError(u"login-refused"_s, *response));
-    if (response->status != 200 && response->status != 204) {
+    if (response->status != 200 && response->status != 204 && response->status != 303) {
         auto error = errorOf(*response, Intent::Read);
         // A broker without users has no such route: the credential is of the wrong kind.
         if (error.kind == ErrorKind::RouteMissing)
             error = authError(u"no-login-here"_s, *response);
         co_return fail(error);
     }
-    const QByteArray name = m_door == Door::NodeProxy ? "token" : "queen_session";
-    const QByteArray cookie = cookieNamed(*response, name);
-    if (cookie.isEmpty())
+    const auto cookie = sessionCookie(*response, m_door == Door::NodeProxy ? "token" : "queen_session");
+    if (cookie.value().isEmpty())
         co_return fail(authError(u"no-session"_s, *response));
-    setCookie(name, cookie);
+    setCookie(cookie.name(), cookie.value());
     if (m_door == Door::NodeProxy)
         co_return Result<void>();
     // A bearer is what the other routes are documented with; the cookie alone works too (queen-http.md 5.4).

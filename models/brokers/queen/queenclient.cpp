@@ -14,6 +14,9 @@
 #include "brokers/queen/queenreader.h"
 #include "brokers/queen/queenstored.h"
 #include "core/offload.h"
+#include "brokers/queen/queenoptions.h"
+#include "brokers/queen/queenpreview.h"
+#include "brokers/queen/queentraces.h"
 
 #include <QPointer>
 
@@ -194,6 +197,19 @@ QCoro::Task<Result<DeadLetter>> QueenClient::details(DeadLetter letter)
     co_return whole;
 }
 
+QCoro::Task<Result<MessageTraces>> QueenClient::traces(DeadLetter letter)
+{
+    const HttpRequest request{.url = m_link.paths().traces(letter).value_or(QUrl())};
+    if (request.url.isEmpty())
+        co_return fail(notAddressable(addressable(letter)));
+    co_return co_await m_link.get(std::nullopt, request, &readTraces);
+}
+
+std::shared_ptr<ActionPreview> QueenClient::preview()
+{
+    return m_link.generation() == Generation::Raft ? std::make_shared<QueenPreview>(this) : nullptr;
+}
+
 QCoro::Task<Result<void>> QueenClient::accepts(Destination to, [[maybe_unused]] qsizetype bytes)
 {
     if (const auto code = destinationRefusal(to, m_link.generation()); !code.isEmpty())
@@ -337,28 +353,30 @@ Broker::Normaliser QueenClient::normaliser() const
 QString QueenClient::curl(CurlOf what, const DeadLetter &letter) const
 {
     const bool token = m_link.auth().credential().kind != CredentialKind::None;
+    const auto command = [&](const QByteArray &verb, const QUrl &url, const QByteArray &body = {}) {
+        return curlCommand(verb, url, token, body, scopeHeaders(m_link.options()));
+    };
     const auto message = m_link.paths().message(letter);
     switch (what) {
     case CurlOf::Read:
         if (message)
-            return curlCommand("GET", *message, token);
-        return curlCommand(
+            return command("GET", *message);
+        return command(
             "GET",
-            m_link.paths().letters({.queue = letter.address.queue, .group = letter.address.group}, m_pageSize.rows),
-            token);
+            m_link.paths().letters({.queue = letter.address.queue, .group = letter.address.group}, m_pageSize.rows));
     case CurlOf::Replay:
         if (const auto request = replayRequest(letter, std::nullopt))
-            return curlCommand("POST", request->url, token, request->body);
+            return command("POST", request->url, request->body);
         return {};
     case CurlOf::Remove:
-        return addressable(letter) && message ? curlCommand("DELETE", *message, token) : QString();
+        return addressable(letter) && message ? command("DELETE", *message) : QString();
     case CurlOf::Push: {
         const auto headers = headerrules::toSend(info().capabilities.headers, letter.headers);
         if (!letter.payload.isPresent() || !headerRefusal(info().capabilities.headers, headers).isEmpty())
             return {};
         // Without a transaction id: its own is taken, and the answer would be "duplicate".
-        return curlCommand(
-            "POST", m_link.paths().route("/api/v1/push"), token,
+        return command(
+            "POST", m_link.paths().route("/api/v1/push"),
             writePush({.to = {.queue = letter.address.queue, .partition = letter.address.partition.value_or(QString())},
                        .payload = letter.payload.bytes(),
                        .headers = headers}));

@@ -12,7 +12,7 @@ namespace dlo::queen {
 
 /*! Queen MQ over HTTP, every generation (queen-http.md, queen-cpp-0.15-observed.md). What differs between them is in
    the wire files beside this one; here is the order of calls. */
-class QueenClient final : public Broker, public Replayer, public Purger, public CurlExporter
+class QueenClient final : public Broker, public Replayer, public Purger, public TraceSource, public CurlExporter
 {
     Q_OBJECT
 public:
@@ -39,6 +39,9 @@ public:
     QCoro::Task<Result<RemoveReceipt>> remove(DeadLetter letter);
     [[nodiscard]] Replayer *replayer() override { return this; }
     [[nodiscard]] Purger *purger() override { return this; }
+    [[nodiscard]] TraceSource *traceSource() override { return this; }
+    [[nodiscard]] std::shared_ptr<ActionPreview> preview() override;
+    QCoro::Task<Result<MessageTraces>> traces(DeadLetter letter) override;
     [[nodiscard]] const CurlExporter *curlExporter() const override { return this; }
     [[nodiscard]] QString replayTransactionId(const LetterKey &letter) const override;
     QCoro::Task<Result<ReplayReceipt>> replay(DeadLetter letter, std::optional<Destination> to) override;

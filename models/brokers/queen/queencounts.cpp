@@ -34,11 +34,10 @@ QCoro::Task<Result<QueueRows>> listedQueues(QueenLink *link)
     return link->get(Ability::ListQueues, listRequest(link, "/api/v1/resources/queues"), &readQueues);
 }
 
-//! GET /metrics/prometheus of the C++ broker.
-QCoro::Task<Result<DepthExposition>> metrics(QueenLink *link)
+QCoro::Task<Result<DepthExposition>> metrics(QueenLink *link, std::optional<Ability> ability = Ability::Depth)
 {
     return link->get(
-        Ability::Depth, listRequest(link, "/metrics/prometheus"),
+        ability, listRequest(link, "/metrics/prometheus"),
         [](const QByteArray &body, Generation) -> Result<DepthExposition> { return readExposition(body); });
 }
 
@@ -48,7 +47,7 @@ std::optional<qint64> depthIn(const DepthExposition &counts, const QString &queu
 }
 
 //! GET /status/queues of the Rust brokers, all pages of it (queen-http.md 6.1; 2.x ignores the paging).
-QCoro::Task<Result<std::vector<DepthReading>>> queueDepths(QueenLink *link)
+QCoro::Task<Result<std::vector<DepthReading>>> listedDepths(QueenLink *link)
 {
     std::vector<DepthReading> all;
     QSet<QString> seen;
@@ -68,6 +67,37 @@ QCoro::Task<Result<std::vector<DepthReading>>> queueDepths(QueenLink *link)
         if (page->rows != statusPage || seen.size() == before)
             co_return all;
     }
+}
+
+/*! The list of 1.x has the counts of its last statistics run, so the queues that may have changed are counted again.
+    The metrics show which those are. They cannot replace the count, because they add up the queues of all tenants. */
+QCoro::Task<Result<std::vector<DepthReading>>> queueDepths(QueenLink *link)
+{
+    auto readings = co_await listedDepths(link);
+    if (!readings || link->generation() == Generation::Raft)
+        co_return readings;
+    Result<DepthExposition> current;
+    if (!link->info().throughProxy)
+        current = co_await metrics(link, std::nullopt);
+    if (isCancelled(current))
+        co_return fail(current.error());
+    const int mostRecounted = current && current->complete ? 200 : 20; // the proxy limits the rate of requests
+    int recounted = 0;
+    for (DepthReading &reading : *readings) {
+        if (current && reading.depth && depthIn(*current, reading.queue) == reading.depth)
+            continue;
+        const HttpRequest request{.url = link->paths().queueStatus(reading.queue).value_or(QUrl())};
+        if (request.url.isEmpty())
+            continue;
+        const auto depth = co_await link->get(std::nullopt, request, &readLiveDepth);
+        if (isCancelled(depth))
+            co_return fail(depth.error());
+        if (depth)
+            reading.depth = *depth;
+        if (++recounted == mostRecounted || (!depth && depth.error().kind != ErrorKind::NotFound))
+            break;
+    }
+    co_return readings;
 }
 
 DepthExposition countsOf(const std::vector<DepthReading> &readings)

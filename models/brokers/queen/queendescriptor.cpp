@@ -5,6 +5,7 @@
 
 #include "brokers/queen/queenclient.h"
 #include "core/accessmanager.h"
+#include "brokers/queen/queenoptions.h"
 
 #include <QRegularExpression>
 
@@ -23,6 +24,12 @@ bool endsWithApiPath(const QUrl &url)
     return url.adjusted(QUrl::StripTrailingSlash).path(QUrl::FullyEncoded).endsWith(queenApiPath, Qt::CaseInsensitive);
 }
 
+QString problemUnless(QStringView pattern, const QString &value, const QString &problem)
+{
+    return QRegularExpression(QRegularExpression::anchoredPattern(pattern)).match(value).hasMatch() ? QString()
+                                                                                                    : problem;
+}
+
 class QueenDescriptor final : public BrokerDescriptor
 {
     Q_DECLARE_TR_FUNCTIONS(QueenDescriptor)
@@ -32,6 +39,14 @@ public:
 
     Result<std::unique_ptr<Broker>> create(const BrokerEndpoint &endpoint) const override
     {
+        for (const BrokerOption &option : options()) {
+            if (const QString value = endpoint.options.value(option.key);
+                !value.isEmpty() && !option.validate(value).isEmpty())
+                return fail({.kind = ErrorKind::Rejected,
+                             .code = u"bad-option"_s,
+                             .serverText = option.key,
+                             .component = Component::Program});
+        }
         return withTls(std::make_unique<QueenClient>(endpoint), endpoint.tls);
     }
 
@@ -68,6 +83,47 @@ public:
         });
     }
 
+    QString scopeKey(const QMap<QString, QString> &options) const override
+    {
+        QStringList parts;
+        for (const auto &[name, value] : scopeHeaders(options))
+            parts.append((name == tenantHeader ? tenantOption : clusterOption) + u'=' + QString::fromUtf8(value));
+        return parts.join(u' ');
+    }
+
+    std::vector<BrokerOption> options() const override
+    {
+        const auto checkCluster = [](const QString &value) {
+            return problemUnless(u"[A-Za-z0-9._-]+", value, tr("Enter the cluster's short name or ID."));
+        };
+        const auto checkTenant = [](const QString &value) {
+            return problemUnless(u"[[:xdigit:]]{8}(-[[:xdigit:]]{4}){3}-[[:xdigit:]]{12}", value,
+                                 tr("The tenant must be a UUID."));
+        };
+        const auto checkAge = [](const QString &value) {
+            return problemUnless(u"[0-9]{1,10}", value, tr("Enter a number of seconds, or 0 for no limit."));
+        };
+        return {{.key = clusterOption,
+                 .label = tr("Cl&uster:"),
+                 .help = tr("For a proxy that serves several clusters. Leave it empty with an API key."),
+                 .placeholder = tr("The address's own cluster"),
+                 .validate = checkCluster,
+                 .advanced = true},
+                {.key = tenantOption,
+                 .label = tr("Te&nant:"),
+                 .help = tr("For a direct connection to a broker with QUEEN_TENANCY_HEADER enabled."),
+                 .placeholder = tr("The default tenant"),
+                 .validate = checkTenant,
+                 .advanced = true},
+                {.key = maxAgeOption,
+                 .label = tr("Assumed &retention (seconds):"),
+                 .help = tr(
+                     "The broker's QUEEN_DLQ_MAX_AGE_S, for expiry warnings on Queen 2.7 and later. 0 means no limit."),
+                 .defaultValue = QString::number(defaultMaxAge.count()),
+                 .validate = checkAge,
+                 .advanced = true}};
+    }
+
     QList<CredentialKind> credentialKinds() const override
     {
         return {CredentialKind::None, CredentialKind::Token, CredentialKind::ApiKey, CredentialKind::UserLogin};
@@ -81,18 +137,40 @@ public:
 
     Vocabulary vocabulary() const override
     {
-        return {tr("Partition"), tr("&Partition:"), tr("Queen counts partition cursors, not processes")};
+        return {tr("Partition"), tr("&Partition:"), tr("Queen counts partition cursors, not processes"),
+                tr("This assumes the retention in the connection's advanced settings.")};
     }
 
-    //! Consumption without a group: queen-http.md section 6.
+    //! queen-http.md section 6.
     QString reservedGroupName(const QString &group) const override
     {
+        if (group == "__timer__"_L1)
+            return tr("failed timers");
         return group == "__QUEUE_MODE__"_L1 ? tr("no consumer group (queue mode)") : QString();
     }
 
-    std::optional<Explanation> explain(const Error &error, Escape /*escape*/) const override
+    std::optional<Explanation> explain(const Error &error, Escape escape) const override
     {
         const auto checkName = tr("Check the destination.");
+        if (error.code == "no-login-here"_L1)
+            return Explanation{tr("This address has no password login. Only Queen's proxy has one."),
+                               tr("Use a token or no authentication, or enter the proxy's address.")};
+        if (error.code == "tenant-ignored"_L1)
+            return Explanation{tr("This server ignores the tenant, so it would show another tenant's queues."),
+                               tr("Clear the connection's tenant, or connect directly to a broker with "
+                                  "QUEEN_TENANCY_HEADER enabled.")};
+        if (error.code == "cluster-ignored"_L1)
+            return Explanation{tr("This server ignores the cluster. Only Queen's proxy can select one."),
+                               tr("Clear the connection's cluster, or enter the proxy's address.")};
+        if (error.code == "cluster-refused"_L1)
+            return Explanation{tr("The proxy could not select a cluster: %1").arg(escape(error.serverText)),
+                               tr("Check the cluster in the connection's advanced settings (--option cluster=NAME).")};
+        if (error.code == "reading_queue"_L1)
+            return Explanation{tr("The destination reads from other queues and accepts no messages itself."),
+                               tr("Choose its source queue as the destination.")};
+        if (error.code == "page-unreadable"_L1)
+            return Explanation{tr("The broker returned “null” instead of its list of dead letters."),
+                               tr("Check the broker's log.")};
         if (error.code == "body-not-kept"_L1)
             return Explanation{tr("The broker did not store this dead letter's payload and cannot replay it."),
                                tr("Republish it while the original message still exists.")};

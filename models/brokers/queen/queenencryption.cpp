@@ -28,6 +28,8 @@ QCoro::Task<QHash<QString, bool>> fetchEncryption(QPointer<QueenLink> link, QStr
     for (const auto &queue : std::move(list).value_or(QueueRows()).queues) {
         if (queue.encrypted)
             settings.insert(queue.name, *queue.encrypted);
+        else if (!queue.readsFrom.isEmpty()) // its own option says nothing
+            queues.removeAll(queue.name);
     }
     for (const auto &queue : std::as_const(queues)) {
         if (!QueenLink::isOpen(link))

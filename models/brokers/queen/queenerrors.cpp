@@ -77,10 +77,29 @@ bool failedBeforeTheWork(const Complaint &complaint)
 //! The reasons of a 503 that say that nothing was done (queen-http.md 1, 3.2, 3.3, 5.4, 5.5).
 bool refusedForNow(const Complaint &complaint)
 {
-    static constexpr std::array codes{u"maintenance", u"standby",        u"no_leader",
-                                      u"retry",       u"not_configured", u"raft_phase1_unsupported"};
+    static constexpr std::array codes{u"maintenance",
+                                      u"standby",
+                                      u"busy",
+                                      u"memory_pressure",
+                                      u"not_configured",
+                                      u"scope_unsupported",
+                                      u"raft_phase1_unsupported"};
     return complaint.result == u"maintenance" || complaint.error.startsWith(u"Maintenance mode")
         || std::ranges::any_of(codes, [&](const char16_t *code) { return complaint.code == QStringView(code); });
+}
+
+//! A node of 2.x may have forwarded the write before it lost the leader (queen-http.md 5.5).
+bool mayHaveReachedLeader(const Complaint &complaint)
+{
+    static constexpr auto codes = std::to_array<QStringView>({u"retry", u"no_leader", u"timeout", u"outcome_unknown"});
+    return std::ranges::contains(codes, QStringView(complaint.code));
+}
+
+//! The proxy answers a missing or wrong cluster as it does a missing permission, apart from the text.
+bool refusesCluster(const Complaint &complaint)
+{
+    return complaint.error.contains(u"x-queen-act-cluster") || complaint.error.startsWith(u"no such cluster")
+        || complaint.error == u"token not valid for this cluster";
 }
 
 /*! May a change have been made although the answer is an error? 4xx, 429 and 507 are refusals, and so is a 503 with a
@@ -93,6 +112,8 @@ bool mayHaveBeenDone(int status, const Complaint &complaint)
         return true;
     if (status < 500 || status == 507)
         return false;
+    if (mayHaveReachedLeader(complaint))
+        return true;
     if (complaint.rowRemoved == Complaint::RowRemoved::No)
         return complaint.replayed;
     if (complaint.rowRemoved == Complaint::RowRemoved::Unknown)
@@ -162,6 +183,10 @@ Error errorOf(const HttpResponse &response, Intent intent)
         error.code = u"too-large"_s;
     if (response.status == 409)
         error.code = complaint.reason.isEmpty() ? u"conflict"_s : complaint.reason;
+    if (complaint.code == u"no_body")
+        error.code = u"body-not-kept"_s;
+    if (response.status == 403 && refusesCluster(complaint))
+        error.code = u"cluster-refused"_s;
     // 2.0 betas have no result member for it (queen-http.md 3.3).
     if (complaint.result == u"maintenance" || complaint.error.startsWith(u"Maintenance mode"))
         error.code = u"maintenance"_s;
@@ -215,6 +240,12 @@ Result<HttpResponse> accepted(Result<HttpResponse> response, Intent intent)
         return fail(*error);
     }
     return response;
+}
+
+bool isBusy(const HttpResponse &response)
+{
+    const QString code = response.status == 503 ? readComplaint(response.body).code : QString();
+    return code == u"busy" || code == u"memory_pressure";
 }
 
 std::optional<Reason> refusalReason(const Error &error)

@@ -57,6 +57,9 @@ struct Complaint
 //! The answer when its status is 2xx and nothing inside says otherwise.
 [[nodiscard]] Result<HttpResponse> accepted(Result<HttpResponse> response, Intent intent);
 
+//! The broker has no capacity for this read now, and asks for a retry.
+[[nodiscard]] bool isBusy(const HttpResponse &response);
+
 //! Why the request can never succeed here, if \a error says so.
 [[nodiscard]] std::optional<Reason> refusalReason(const Error &error);
 

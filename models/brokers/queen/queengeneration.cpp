@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "brokers/queen/queengeneration.h"
+#include <QVersionNumber>
 
 using namespace Qt::StringLiterals;
 
@@ -28,27 +29,28 @@ CopyRules rulesOfCopies(bool cpp)
 }
 
 //! The broker's own move, or push and delete of before 1.6 (queen-http.md 3.1, 3.2, 11 "replay loses …").
-CopyRules rulesOfReplays(ReplayKind kind)
+CopyRules rulesOfReplays(Generation generation)
 {
     CopyRules rules = rulesOfCopies(false);
-    if (kind == ReplayKind::AtomicMove)
+    if (generation != Generation::Rust14)
         rules.set(Trait::TransactionId, Fate::New, FateReason::FromRow);
     else
         rules.set(Trait::TransactionId, Fate::New, FateReason::BrokerMakesIt);
-    rules.set(Trait::Payload, Fate::Kept, FateReason::BytesKept);
+    if (generation == Generation::Raft)
+        rules.set(Trait::Payload, Fate::Kept, FateReason::BytesKept);
+    else
+        rules.set(Trait::Payload, Fate::Unknown,
+                  generation == Generation::Rust16 ? FateReason::BrokerReformats : FateReason::BrokerReprints);
     rules.set(Trait::Producer, Fate::Lost, FateReason::NotCarried);
     return rules;
 }
 
-//! A push: the payload as it was sent (queen-http.md 4), but for C++ 0.15 (observed, F); the sender is the token's.
+//! A push of the listed payload, which has the stored bytes only from 2.7 (queen-http.md 2). The sender is the token's.
 CopyRules rulesOfPushes(bool cpp)
 {
     CopyRules rules = rulesOfCopies(cpp);
     rules.set(Trait::TransactionId, Fate::New, FateReason::FromContent);
-    if (cpp)
-        rules.set(Trait::Payload, Fate::Unknown, FateReason::BrokerRewrites);
-    else
-        rules.set(Trait::Payload, Fate::Kept, FateReason::BytesKept);
+    rules.set(Trait::Payload, Fate::Unknown, cpp ? FateReason::BrokerRewrites : FateReason::BrokerReprints);
     rules.set(Trait::Producer, Fate::New, FateReason::OwnSender);
     return rules;
 }
@@ -68,6 +70,11 @@ QString generationName(Generation generation)
         return u"2.x"_s;
     }
     return {};
+}
+
+bool isAtLeast27(const BrokerInfo &info)
+{
+    return info.capabilities.headers.carried || QVersionNumber::fromString(info.version) >= QVersionNumber(2, 7);
 }
 
 Capabilities capabilitiesOf(Generation generation)
@@ -108,7 +115,7 @@ Capabilities capabilitiesOf(Generation generation)
     can.lettersExpire = cpp;
     can.headers.neverDropped = true;
     if (!cpp)
-        can.replayed = rulesOfReplays(can.replay);
+        can.replayed = rulesOfReplays(generation);
     can.pushed = rulesOfPushes(cpp);
     return can;
 }

@@ -26,6 +26,9 @@ enum class Generation : std::uint8_t
 //! What the generation can do when the credential may do everything.
 [[nodiscard]] Capabilities capabilitiesOf(Generation generation);
 
+//! From 2.7, lists have the stored bytes, dead letters expire, and queues and groups may have filters.
+[[nodiscard]] bool isAtLeast27(const BrokerInfo &info);
+
 //! True where path segments are percent-decoded by the broker.
 [[nodiscard]] constexpr bool decodesPaths(Generation generation)
 {

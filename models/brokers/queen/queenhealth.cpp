@@ -53,8 +53,8 @@ Result<Health> readHealth(const HttpResponse &response)
     const auto status = members.text("status");
     if (response.status == 503 && status && !members.has("error"))
         return fail(notReady(response, members));
-    if (response.status == 401 || response.status == 403 || response.status == 429 || response.status >= 500
-        || (response.status == 404 && members.has("code")))
+    if (response.status == 401 || response.status == 403 || response.status == 421 || response.status == 429
+        || response.status >= 500 || (response.status == 404 && members.has("code")))
         return fail(errorOf(response, Intent::Read));
     if (response.status != 200 || !answer || !status)
         return fail(notQueen(response));

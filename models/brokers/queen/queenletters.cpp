@@ -110,6 +110,8 @@ std::optional<DeadLetter> readRow(const JsonAnswer &answer, const JsonValue &row
     // The Rust brokers have no enqueue time in the list and repeat the time of failure.
     if (generation != Generation::Cpp015 && letter.enqueuedAt == letter.failedAt)
         letter.enqueuedAt.reset();
+    if (const auto offset = members.integer("offset"); offset && *offset >= 0) // a failed timer has -1
+        letter.sequence = QString::number(*offset);
     letter.retries = retriesOf(members.integer("retryCount"));
     letter.error = shared(members, "errorMessage").value_or(QString());
     letter.producer = shared(members, "producerSub").value_or(QString());
@@ -155,6 +157,8 @@ private:
 
 Result<LetterRows> readLetters(QByteArray body, Generation generation)
 {
+    if (isUnreadablePage(body))
+        return fail(malformed(u"page-unreadable"_s));
     LetterRows rows{.bytes = body.size()};
     const auto answer = JsonAnswer::read(std::move(body));
     if (!answer)

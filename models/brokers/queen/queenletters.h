@@ -35,6 +35,16 @@ struct LetterRows
     qint64 bytes = 0; //!< of the response
 };
 
+//! No list is this long, and 1.x reads the offset as a 32-bit number.
+inline constexpr qint64 offsetBeyondEnd = 2'000'000'000;
+
+//! 1.x answers 200 "null" for a page that has a payload which its JSON parser rejects. readLetters() then fails with
+//! "page-unreadable".
+[[nodiscard]] inline bool isUnreadablePage(QByteArrayView body)
+{
+    return body.trimmed() == "null";
+}
+
 /*! Reads the list (queen-http.md section 2). The payloads are slices of \a body. Error Malformed ("wrong-member", which
    names the member) when the list as such is not one. Within a row a member that is not of the type expected is
    unknown; a row that does not tell queue, partition id and a row id or transaction id, or whose partition is neither a

@@ -4,6 +4,7 @@
 #include "brokers/queen/queenlink.h"
 
 #include "brokers/queen/queenerrors.h"
+#include "brokers/queen/queenoptions.h"
 
 #include <algorithm>
 #include <utility>
@@ -13,6 +14,7 @@ namespace dlo::queen {
 QueenLink::QueenLink(const BrokerEndpoint &endpoint)
     : m_auth(&m_http, endpoint.credential)
     , m_paths(endpoint.url)
+    , m_options(endpoint.options)
 {
     m_auth.hide(Secret(endpoint.url.password(QUrl::FullyDecoded).toUtf8()));
 }
@@ -35,8 +37,30 @@ void QueenLink::chooseDoor(Door door)
     m_auth.setDoor(door, m_paths.route(node ? "/api/login" : "/auth/login"), m_paths.route("/auth/session-token"));
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<HttpResponse>> QueenLink::send(HttpRequest request)
+{
+    using namespace std::chrono_literals;
+    constexpr int mostTries = 5;
+    constexpr auto longestPause = 10s;
+    for (auto &header : scopeHeaders(m_options)) {
+        if (!std::ranges::contains(request.headers, header.first, &HttpHeaders::value_type::first))
+            request.headers.push_back(std::move(header));
+    }
+    const QPointer<QueenLink> self(this);
+    for (int tries = 1;; ++tries) {
+        auto response = co_await sendAuthenticated(request);
+        if (!response || request.verb != "GET" || tries == mostTries || !isBusy(*response))
+            co_return response;
+        const auto pause = response->retryAfter().value_or(1s);
+        if (pause > longestPause)
+            co_return response;
+        if (!isOpen(self) || !co_await m_http.wait(pause))
+            co_return fail(closedError());
+    }
+}
+
+// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<Result<HttpResponse>> QueenLink::sendAuthenticated(HttpRequest request)
 {
     if (auto in = co_await m_auth.loginUnderWay(); !in) {
         in.error().mayHaveHappened = false; // nothing of this request was sent

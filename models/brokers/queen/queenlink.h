@@ -45,7 +45,10 @@ public:
     void setPatience(std::chrono::milliseconds patience) { m_patience = patience; }
     //! Points the login at one of the two proxies.
     void chooseDoor(Door door);
-    //! With the credential. Errors may repeat a secret.
+    [[nodiscard]] const QMap<QString, QString> &options() const { return m_options; }
+
+    /*! With the credential, and with each of scopeHeaders() that \a request lacks. A read is repeated a few times while
+        the broker is busy. Errors may repeat a secret. */
     QCoro::Task<Result<HttpResponse>> send(HttpRequest request);
 
     /*! Sends a read and returns the Result of \a parse(body, generation), which runs on a worker unless the body is
@@ -89,6 +92,7 @@ Q_SIGNALS:
     void infoChanged();
 
 private:
+    QCoro::Task<Result<HttpResponse>> sendAuthenticated(HttpRequest request);
     //! The body of a response that says that all is well.
     QCoro::Task<Result<QByteArray>> fetch(std::optional<Ability> ability, HttpRequest request);
     void learn(Ability ability, const Error *error);
@@ -96,6 +100,7 @@ private:
     HttpClient m_http;
     QueenAuth m_auth;
     Paths m_paths;
+    QMap<QString, QString> m_options;
     Generation m_generation = Generation::Rust16;
     BrokerInfo m_info;
     std::optional<std::chrono::milliseconds> m_patience;

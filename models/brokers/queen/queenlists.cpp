@@ -23,6 +23,50 @@ std::optional<qint64> countOf(JsonMembers &members, QByteArrayView key)
     return count && *count >= 0 ? count : std::nullopt;
 }
 
+//! The queues in route.\a key, with their filters. An entry that names none gives an empty name.
+QMap<QString, QString> routeEntries(JsonMembers &queue, QByteArrayView key)
+{
+    const auto route = queue.object("route");
+    const auto *list = route.find(key);
+    QMap<QString, QString> entries;
+    if (!list || list->isNull())
+        return entries;
+    for (const JsonValue &entry : list->isArray() ? list->elements() : std::vector{*list}) {
+        JsonMembers members(entry);
+        const auto name = entry.isString() ? entry.toText() : members.text("queue");
+        entries.insert(name.value_or(QString()), members.text("where").value_or(QString()));
+    }
+    return entries;
+}
+
+//! A queue that reads or links to the messages of another reports no encryption, but lists them decrypted.
+void inheritEncryption(std::vector<Queue> &queues, const std::vector<JsonValue> &rows)
+{
+    std::vector<std::pair<QString, QString>> links; // from a source to a queue with its messages
+    QHash<QString, std::optional<bool>> encrypted;
+    for (const Queue &queue : queues) {
+        encrypted.insert(queue.name, queue.encrypted);
+        for (const QString &source : queue.readsFrom.keys())
+            links.emplace_back(source, queue.name);
+    }
+    for (const JsonValue &row : rows) {
+        JsonMembers members(row);
+        for (const QString &holder : routeEntries(members, "holders").keys())
+            links.emplace_back(members.text("name").value_or(QString()), holder);
+    }
+    // A setting only moves from "off" to unknown to "on", so this ends.
+    for (bool changed = true; std::exchange(changed, false);) {
+        for (const auto &[source, queue] : links) {
+            const auto inherited = encrypted.value(source);
+            auto &own = encrypted[queue];
+            if (own != true && inherited != false)
+                changed = std::exchange(own, inherited) != inherited || changed;
+        }
+    }
+    for (Queue &queue : queues)
+        queue.encrypted = encrypted.value(queue.name);
+}
+
 std::optional<Queue> readQueue(const JsonValue &value, Generation generation)
 {
     JsonMembers members(value);
@@ -40,6 +84,7 @@ std::optional<Queue> readQueue(const JsonValue &value, Generation generation)
         queue.deadLetters = countOf(messages, "deadLetter");
     if (const auto *options = members.find("options"); options && options->isObject())
         queue.encrypted = JsonMembers(*options).flag("encryptionEnabled");
+    queue.readsFrom = routeEntries(members, "from");
     return queue;
 }
 
@@ -49,7 +94,7 @@ GroupState stateOf(const QString &text)
         return GroupState::Stable;
     if (text == u"Lagging")
         return GroupState::Lagging;
-    return text == u"Dead" ? GroupState::Dead : GroupState::Unknown;
+    return text == u"Dead" || text == u"Empty" ? GroupState::Dead : GroupState::Unknown;
 }
 
 //! A number that may be written with a fraction (PostgreSQL's numeric); anything else, and a negative one, is unknown.
@@ -83,7 +128,11 @@ std::optional<ConsumerGroup> readGroup(const JsonValue &value)
     // Seconds on the wire.
     if (const auto seconds = numberOf(members, "maxTimeLag"))
         group.lagMs = qint64(*seconds * 1000);
-    group.state = stateOf(members.text("state").value_or(QString()));
+    const QString state = members.text("state").value_or(QString());
+    group.state = stateOf(state);
+    if (state == u"Empty") // a Kafka group without members
+        group.stateName = state;
+    group.filter = members.text("where").value_or(QString());
     return group;
 }
 
@@ -142,7 +191,9 @@ Result<QueueRows> readQueues(const QByteArray &body, Generation generation)
         return fail(wrongMember(u"queues"_s));
     const auto elements = queues->elements();
     auto read = [generation](const JsonValue &value) { return readQueue(value, generation); };
-    return QueueRows{.queues = readEach<Queue>(elements, read), .rows = qint64(elements.size())};
+    QueueRows rows{.queues = readEach<Queue>(elements, read), .rows = qint64(elements.size())};
+    inheritEncryption(rows.queues, elements);
+    return rows;
 }
 
 Result<std::vector<ConsumerGroup>> readGroups(const QByteArray &body, Generation generation)
@@ -177,7 +228,20 @@ std::optional<bool> readEncryption(const QByteArray &body, const QString &queue)
     if (!answer)
         return std::nullopt;
     JsonMembers members(answer->root());
-    return members.text("name") == queue ? members.object("options").flag("encryptionEnabled") : std::nullopt;
+    if (members.text("name") != queue || !routeEntries(members, "from").isEmpty())
+        return std::nullopt;
+    return members.object("options").flag("encryptionEnabled");
+}
+
+Result<qint64> readLiveDepth(const QByteArray &body, Generation /*generation*/)
+{
+    const auto answer = JsonAnswer::read(body);
+    if (!answer)
+        return fail(answer.error());
+    auto messages = JsonMembers(answer->root()).object("totals").object("messages");
+    if (const auto depth = countOf(messages, "deadLetter"))
+        return *depth;
+    return fail(wrongMember(u"deadLetter"_s));
 }
 
 DepthExposition readExposition(QByteArrayView text)

@@ -35,8 +35,12 @@ struct QueueRows
    option keys; 7.1: default 3600, 0 is off). Empty when it is not told, not a count, or of another queue. */
 [[nodiscard]] std::optional<std::chrono::seconds> readDedupWindow(const QByteArray &body, const QString &queue);
 
-//! Reads "options.encryptionEnabled" of the same response. Empty when it is missing or of another queue.
+//! Reads "options.encryptionEnabled" of the same response. Empty when it is missing, of another queue, or
+//! of a queue that reads others.
 [[nodiscard]] std::optional<bool> readEncryption(const QByteArray &body, const QString &queue);
+
+//! Reads GET /api/v1/status/queues/:queue of 1.x, which counts the dead letters at each request.
+[[nodiscard]] Result<qint64> readLiveDepth(const QByteArray &body, Generation generation);
 
 //! What an exposition of Prometheus says of dead letters.
 struct DepthExposition
@@ -45,7 +49,7 @@ struct DepthExposition
     //! The series adds up, so that a queue that is not in it has none.
     bool complete = false;
 };
-//! Reads GET /metrics/prometheus of the C++ broker (queen-http.md 6.4); tolerant of lines it does not know.
+//! Reads GET /metrics/prometheus (queen-http.md 6.4); tolerant of lines it does not know.
 [[nodiscard]] DepthExposition readExposition(QByteArrayView text);
 
 } // namespace dlo::queen

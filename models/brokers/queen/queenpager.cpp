@@ -94,7 +94,9 @@ void Pager::stepBack()
 LetterCursor Pager::cursorAfter(const Keys &keys) const
 {
     const auto count = qint64(keys.size());
-    const auto overlap = std::min(m_size.overlap, count - 1);
+    // The broker may cut a page short, because of its size.
+    const auto scaled = std::max<qint64>(1, m_size.overlap * count / m_size.rows);
+    const auto overlap = std::min({m_size.overlap, scaled, count - 1});
     LetterCursor next{.offset = m_offset + count - overlap};
     // So much has arrived on top that this page does not reach the old end yet: that end is still the one to join.
     if (endsBeforeTail(keys)) {

@@ -103,4 +103,19 @@ std::optional<QUrl> Paths::queue(const QString &name) const
     return checked("/api/v1/resources/queues/" + *queue);
 }
 
+std::optional<QUrl> Paths::queueStatus(const QString &name) const
+{
+    return segment(name).and_then(
+        [this](const QByteArray &queue) { return checked("/api/v1/status/queues/" + queue); });
+}
+
+std::optional<QUrl> Paths::traces(const DeadLetter &letter) const
+{
+    const auto partition = segment(letter.address.partitionId);
+    const auto transaction = segment(letter.transactionId);
+    if (!partition || !transaction)
+        return std::nullopt;
+    return checked("/api/v1/traces/" + *partition + '/' + *transaction);
+}
+
 } // namespace dlo::queen

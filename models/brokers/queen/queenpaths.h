@@ -38,6 +38,8 @@ public:
     [[nodiscard]] std::optional<QUrl> replay(const QString &rowId) const;
     //! One queue, with its options.
     [[nodiscard]] std::optional<QUrl> queue(const QString &name) const;
+    [[nodiscard]] std::optional<QUrl> queueStatus(const QString &name) const;
+    [[nodiscard]] std::optional<QUrl> traces(const DeadLetter &letter) const;
 
 private:
     [[nodiscard]] std::optional<QByteArray> segment(const QString &text) const;

@@ -10,6 +10,7 @@
 #include "brokers/queen/queenletters.h"
 #include "brokers/queen/queenlists.h"
 #include "core/offload.h"
+#include "brokers/queen/queenoptions.h"
 
 #include <QVersionNumber>
 
@@ -64,6 +65,37 @@ QCoro::Task<Result<Front>> knock(QueenLink *link)
     co_return front;
 }
 
+//! A server that does not know a scope header ignores it. One that does rejects an invalid value.
+QCoro::Task<Result<void>> checkScope(QueenLink *link)
+{
+    const HttpHeaders headers = scopeHeaders(link->options());
+    for (const auto &header : headers) {
+        const bool isTenant = header.first == tenantHeader;
+        auto request = get(link->paths().route(isTenant ? "/health" : "/api/v1/resources/queues"));
+        request.headers.emplace_back(header.first, "-");
+        const auto response = accepted(co_await link->send(std::move(request)), Intent::Read);
+        if (response)
+            co_return fail(
+                {.kind = ErrorKind::Rejected, .code = isTenant ? u"tenant-ignored"_s : u"cluster-ignored"_s});
+        const Error &error = response.error();
+        if (error.kind != ErrorKind::Rejected && (isTenant || error.kind != ErrorKind::Forbidden))
+            co_return fail(error);
+    }
+    co_return Result<void>();
+}
+
+//! Roles add up, so a token may read and push without being allowed to replay. A push of no items stores nothing.
+QCoro::Task<Result<bool>> mayPush(QueenLink *link)
+{
+    auto request = get(link->paths().route("/api/v1/push"));
+    request.verb = "POST";
+    request.headers.emplace_back("Content-Type", "application/json");
+    request.body = R"({"items":[]})";
+    co_return (co_await link->send(std::move(request))).transform([](const HttpResponse &response) {
+        return response.status != 403;
+    });
+}
+
 //! One cheap read. The C++ broker would send its whole list of dead letters, so there it is the list of queues. Neither
 //! need be short: the one letter may be of many megabytes, and queues are not paged. After it \a link may be gone.
 QCoro::Task<Result<void>> tryReading(QueenLink *link, Generation generation, BrokerInfo *info)
@@ -71,6 +103,9 @@ QCoro::Task<Result<void>> tryReading(QueenLink *link, Generation generation, Bro
     const bool cpp = generation == Generation::Cpp015;
     const auto url = cpp ? link->paths().route("/api/v1/resources/queues") : link->paths().letters({}, 1);
     auto response = accepted(co_await link->send(get(url)), Intent::Read);
+    // The newest dead letter may be one that the broker cannot list. A page beyond the end depends on none.
+    if (!cpp && (response ? isUnreadablePage(response->body) : response.error().httpStatus == 500))
+        response = accepted(co_await link->send(get(link->paths().letters({}, 1, offsetBeyondEnd))), Intent::Read);
     if (response) {
         co_return co_await offload(std::move(response->body), [cpp, generation](QByteArray body) -> Result<void> {
             if (cpp) {
@@ -151,11 +186,15 @@ QCoro::Task<Result<Generation>> tryReplay(QueenLink *link, Generation generation
         if (generation != Generation::Rust14)
             forbidReplay(*info, Reason::BlockedByProxy);
         break;
-    case ReplayRoute::Forbidden:
-        // At the broker who may not replay may not push either, unless it may only push, and then it could not have
-        // read. Through the proxy an API key can hold "produce" without "admin".
-        forbidChanges(*info, !info->throughProxy);
+    case ReplayRoute::Forbidden: {
+        Result<bool> pushes = true; // the proxy meters pushes, so there the first real one finds out
+        if (!info->throughProxy)
+            pushes = co_await mayPush(link);
+        if (!pushes)
+            co_return fail(pushes.error());
+        forbidChanges(*info, !*pushes);
         break;
+    }
     case ReplayRoute::Unclear:
         break;
     }
@@ -169,6 +208,8 @@ QCoro::Task<Result<Probed>> probeQueen(QueenLink *link)
     const auto front = co_await knock(link);
     if (!front)
         co_return fail(front.error());
+    if (const auto scope = co_await checkScope(link); !scope)
+        co_return fail(scope.error());
     Probed probed;
     probed.generation = front->health.generation.value_or(Generation::Cpp015);
     probed.info.product = u"Queen"_s;
@@ -188,11 +229,18 @@ QCoro::Task<Result<Probed>> probeQueen(QueenLink *link)
     forbidEarlyPurge(probed.info, probed.generation);
     if (front->health.clusterVersion >= headersClusterVersion)
         enableHeaders(probed.info.capabilities);
+    if (isAtLeast27(probed.info)) {
+        probed.info.capabilities.pushed.set(Trait::Payload, Fate::Kept, FateReason::BytesKept);
+        probed.info.capabilities.lettersExpire = true;
+    }
     if (const auto read = co_await tryReading(link, probed.generation, &probed.info); !read)
         co_return fail(read.error());
     if (readOnly)
         forbidChanges(probed.info, true);
     probed.info.generation = generationName(probed.generation);
+    if (const auto version = QVersionNumber::fromString(probed.info.version);
+        probed.generation == Generation::Rust14 && version.majorVersion() == 1 && version.minorVersion() < 4)
+        probed.info.generation = u"1.%1"_s.arg(version.minorVersion());
     co_return probed;
 }
 

@@ -19,8 +19,8 @@ struct Probed
 
     Sends only what cannot change anything: GET /health (first without the credential, which tells a proxy and does not
     show the credential to a stranger), one read, and on the Rust brokers a replay of the row with the nil uuid, which
-   no row has (queen-http.md section 1, "Probe suggestion"). \a link outlives the call; it is closed before it is
-   destroyed. */
+   no row has (queen-http.md section 1, "Probe suggestion"), and if that is forbidden, a push of no items. \a link
+   outlives the call; it is closed before it is destroyed. */
 QCoro::Task<Result<Probed>> probeQueen(QueenLink *link);
 
 } // namespace dlo::queen

@@ -38,7 +38,7 @@ Error itemFailed(const HttpResponse &response, const QString &words)
 {
     return {.kind = ErrorKind::Rejected,
             .httpStatus = response.status,
-            .code = u"push-failed"_s,
+            .code = words.startsWith(u"reading_queue") ? u"reading_queue"_s : u"push-failed"_s,
             .serverText = words,
             .retryAfter = response.retryAfter()};
 }
@@ -54,6 +54,9 @@ Result<PushReceipt> readItem(const HttpResponse &response, const JsonValue &valu
     const auto messageId = members.text("message_id");
     if (!members.wrong().isEmpty())
         return fail(unknownOutcome(wrongMember(u"[0]."_s + members.wrong()), response.status));
+    // The database connection failed, perhaps after its commit, and then the spool did too (queen-http.md section 4).
+    if (status == u"failed" && response.status < 300)
+        return fail(unknownOutcome(itemFailed(response, errorText(members)), response.status));
     if (status == u"failed" || status == u"error")
         return fail(itemFailed(response, errorText(members)));
     PushReceipt receipt;

@@ -3,6 +3,9 @@
 
 #include "brokers/queen/queenreader.h"
 
+#include "brokers/queen/queenoptions.h"
+#include "brokers/queen/queenunlisted.h"
+
 #include <utility>
 
 using namespace Qt::StringLiterals;
@@ -13,6 +16,16 @@ namespace {
 
 constexpr int serverError = 500; //!< HTTP
 constexpr qint64 smallPage = qint64(64) * 1024; //!< bytes; the rows of a larger one are compared on a worker
+
+bool isUnparsed(const Error &error)
+{
+    return error.code == u"page-unreadable";
+}
+
+bool mayBeCausedByRow(const Error &error)
+{
+    return error.httpStatus == serverError || isUnparsed(error);
+}
 
 } // namespace
 
@@ -31,7 +44,7 @@ QCoro::Task<Result<LetterPage>> QueenReader::fetch()
     PageSize size = m_cursor.rows > 0 ? m_size.narrowedTo(m_cursor.rows) : m_size;
     auto page = co_await readPage(m_cursor, size);
     // The C++ broker always sends all.
-    while (!page && page.error().httpStatus == serverError && m_link && m_link->generation() != Generation::Cpp015) {
+    while (!page && mayBeCausedByRow(page.error()) && m_link && m_link->generation() != Generation::Cpp015) {
         if (size.rows == 1) {
             page = co_await pastHole(page.error());
             break;
@@ -39,8 +52,16 @@ QCoro::Task<Result<LetterPage>> QueenReader::fetch()
         size = m_size.narrowedTo(size.rows / 2);
         page = co_await readPage(m_cursor, size);
     }
+    if (page)
+        noteUnreadable(*page);
     if (!page || !page->next) {
         m_prefetcher.finish();
+        if (page && m_hasUnparsedRows && m_query.queue && !m_query.group) {
+            page->report.unreadableIds
+                = co_await identifyUnlisted(m_link, *m_query.queue, m_unreadable.size(), m_listedAsNull);
+            if (!QueenLink::isOpen(m_link))
+                co_return fail(closedError());
+        }
         co_return page;
     }
     if (page->holes.empty() && size.rows * 2 < m_size.rows)
@@ -56,6 +77,25 @@ QCoro::Task<Result<LetterPage>> QueenReader::fetch()
     co_return page;
 }
 
+void QueenReader::addExpiry(LetterPage &page) const
+{
+    const std::chrono::milliseconds age = maxAgeOf(m_link->options());
+    if (age.count() == 0 || !isAtLeast27(m_link->info()))
+        return;
+    for (DeadLetter &letter : page.letters)
+        letter.expiresAt = letter.failedAt.transform([age](EpochMs at) { return at + age.count(); });
+}
+
+void QueenReader::noteUnreadable(const LetterPage &page)
+{
+    for (const LetterKey &key : page.unreadable)
+        m_unreadable.insert(key);
+    for (const DeadLetter &letter : page.letters) {
+        if (letter.payload.view() == "null")
+            m_listedAsNull.insert(letter.transactionId);
+    }
+}
+
 //! It is a hole only if there is something to be read behind it: otherwise the broker as such is in trouble.
 // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<LetterPage>> QueenReader::pastHole(Error error)
@@ -67,10 +107,16 @@ QCoro::Task<Result<LetterPage>> QueenReader::pastHole(Error error)
         page.holes.push_back(at + 1);
         page.unreadable.push_back({.rowId = u"unanswered-%1"_s.arg(at)});
         page.next = LetterCursor{.offset = at + 1, .rows = 1};
-        const auto behind = co_await readPage(*page.next, m_size.narrowedTo(1));
-        if (behind)
+        // Any number of such rows may follow, so only the end of the list shows that the broker works.
+        const LetterCursor further = isUnparsed(error) ? LetterCursor{.offset = offsetBeyondEnd} : *page.next;
+        Result<LetterPage> behind;
+        if (!isUnparsed(error) || !m_hasUnparsedRows)
+            behind = co_await readPage(further, m_size.narrowedTo(1));
+        if (behind) {
+            m_hasUnparsedRows = m_hasUnparsedRows || isUnparsed(error);
             co_return page;
-        if (behind.error().httpStatus != serverError)
+        }
+        if (!mayBeCausedByRow(behind.error()))
             co_return fail(behind.error());
     }
     co_return fail(error);
@@ -96,6 +142,7 @@ QCoro::Task<Result<LetterPage>> QueenReader::readPage(LetterCursor cursor, PageS
         if (!QueenLink::isOpen(m_link))
             co_return fail(closedError());
         if (page) {
+            addExpiry(*page);
             if (const auto marked = co_await m_encryption->mark(page->letters); !marked)
                 co_return fail(marked.error());
             co_return std::move(*page);

@@ -7,6 +7,7 @@
 #include "brokers/queen/queenencryption.h"
 #include "brokers/queen/queenpager.h"
 #include "brokers/queen/queenprefetcher.h"
+#include <QSet>
 
 namespace dlo::queen {
 
@@ -24,6 +25,8 @@ private:
     //! Sets m_offset to the offset of its last request.
     QCoro::Task<Result<LetterPage>> readPage(LetterCursor cursor, PageSize size);
     QCoro::Task<Result<LetterPage>> pastHole(Error error);
+    void addExpiry(LetterPage &page) const;
+    void noteUnreadable(const LetterPage &page);
 
     QPointer<QueenLink> m_link;
     QueueEncryption *m_encryption;
@@ -31,6 +34,9 @@ private:
     PageSize m_size;
     LetterCursor m_cursor;
     qint64 m_offset = 0;
+    QSet<LetterKey> m_unreadable;
+    QSet<QString> m_listedAsNull; //!< transaction IDs
+    bool m_hasUnparsedRows = false;
     Prefetcher m_prefetcher;
 };
 

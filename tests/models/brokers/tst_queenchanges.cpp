@@ -79,7 +79,7 @@ void TestQueenChanges::pushAnswers_data()
         row(g + u"push-queued"_s, u"fix-1"_s, u"queued"_s);
         row(g + u"push-duplicate"_s, u"fix-1"_s, u"duplicate"_s);
         row(g + u"push-buffered"_s, u"fix-1"_s, u"buffered"_s);
-        row(g + u"push-failed"_s, u"fix-1"_s, u"push-failed"_s);
+        row(g + u"push-failed"_s, u"fix-1"_s, u"unknown push-failed"_s);
         row(g + u"push-spool-failed"_s, u"fix-1"_s, u"push-failed"_s);
         row(g + u"push-bad-body"_s, u"fix-1"_s, u"refused"_s);
         row(g + u"push-too-large"_s, u"fix-1"_s, u"too-large"_s);
@@ -92,7 +92,7 @@ void TestQueenChanges::pushAnswers_data()
     row(u"raft-2/push-error"_s, u"fix-1"_s, u"push-failed"_s);
     row(u"raft-2/overloaded"_s, u"fix-1"_s, u"overloaded"_s);
     row(u"raft-2/storage-full"_s, u"fix-1"_s, u"storage_full"_s);
-    row(u"raft-2/unavailable-retry"_s, u"fix-1"_s, u"retry"_s);
+    row(u"raft-2/unavailable-retry"_s, u"fix-1"_s, u"unknown retry"_s);
     row(u"raft-2/unavailable-standby"_s, u"fix-1"_s, u"standby"_s);
     row(u"raft-2/unavailable-outcome-unknown"_s, u"fix-1"_s, u"unknown outcome_unknown"_s);
     row(u"raft-2/unavailable-timeout"_s, u"fix-1"_s, u"unknown timeout"_s);
@@ -267,10 +267,10 @@ void TestQueenChanges::replayAnswers_data()
     row(u"raft-2/name-too-long"_s, u"name_too_long"_s);
     row(u"raft-2/storage-full"_s, u"storage_full"_s);
     row(u"raft-2/overloaded"_s, u"overloaded"_s);
-    row(u"raft-2/unavailable-no-leader"_s, u"no_leader"_s);
+    row(u"raft-2/unavailable-no-leader"_s, u"unknown no_leader"_s);
     row(u"raft-2/unavailable-outcome-unknown"_s, u"unknown outcome_unknown"_s);
     row(u"raft-2/unavailable-standby"_s, u"standby"_s);
-    row(u"raft-2/unavailable-retry"_s, u"retry"_s);
+    row(u"raft-2/unavailable-retry"_s, u"unknown retry"_s);
     row(u"proxy/no-upstream"_s, u"unknown unavailable"_s);
     row(u"proxy/half-a-destination"_s, u"invalid_request"_s);
     row(u"proxy/forbidden"_s, u"forbidden"_s);

@@ -110,7 +110,7 @@ void TestQueenFaults::faults_data()
     row("conflict, replay", Fault::Conflict, Call::Replay, {none, u"moved"_s, u"moved"_s, u"Conflict"_s});
     row("buffered, push", Fault::Buffered, Call::Push, {u"buffered"_s, u"buffered"_s, u"buffered"_s, u"queued"_s});
     row("buffered, replay", Fault::Buffered, Call::Replay, {none, u"buffered"_s, u"moved"_s, u"moved"_s});
-    row("push failed", Fault::PushFailed, Call::Push, {u"Rejected"_s});
+    row("push failed", Fault::PushFailed, Call::Push, {u"Rejected?"_s, u"Rejected?"_s, u"Rejected?"_s, u"Rejected"_s});
     row("delete fails", Fault::DeleteFails, Call::Remove,
         {u"Rejected"_s, u"Unavailable?"_s, u"Unavailable?"_s, u"Unavailable?"_s});
     row("foreign key, letters", Fault::ForeignKey, Call::Letters, {u"letters"_s});
@@ -123,7 +123,7 @@ void TestQueenFaults::faults_data()
         = {{"letters", Call::Letters}, {"push", Call::Push}, {"remove", Call::Remove}, {"replay", Call::Replay}};
     static constexpr std::tuple<const char *, Fault, const char *, const char *> everywhere[] = {
         {"rate limited", Fault::RateLimited, "RateLimited", "RateLimited"},
-        {"unavailable", Fault::Unavailable, "Unavailable", "Unavailable"},
+        {"unavailable", Fault::Unavailable, "Unavailable", "Unavailable?"},
         {"unauthorized", Fault::Unauthorized, "Auth", "Auth"},
         {"forbidden", Fault::Forbidden, "Forbidden", "Forbidden"},
         {"no such route", Fault::NoSuchRoute, "RouteMissing", "RouteMissing"},

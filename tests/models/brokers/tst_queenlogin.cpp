@@ -39,7 +39,7 @@ void TestQueenLogin::rustLogin()
     QVERIFY(info->throughProxy);
     const auto &requests = queen.server().requests();
     QCOMPARE(queen.requests().at(1), u"POST /auth/login"_s);
-    QCOMPARE(requests.at(1).body, R"({"email":"eve\"@example.org","password":"pä\"ss"})");
+    QCOMPARE(requests.at(1).body, "email=eve%22%40example.org&password=p%C3%A4%22ss");
     QCOMPARE(queen.requests().at(2), u"GET /auth/session-token"_s);
     QCOMPARE(requests.at(2).header("cookie"), "queen_session=abc");
     QCOMPARE(requests.at(3).header("authorization"), "Bearer short-lived");

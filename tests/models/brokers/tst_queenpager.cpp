@@ -182,7 +182,7 @@ void TestQueenPager::lowerLimit()
     rows.limit = 10; // the broker keeps to fewer rows than were asked for
     const auto page = Pager({}, {}, Generation::Rust16, size).take(std::move(rows));
     QVERIFY(page->next.has_value());
-    QCOMPARE(page->next->offset, 5);
+    QCOMPARE(page->next->offset, 8); // half the rows, half the overlap
 }
 
 QTEST_GUILESS_MAIN(TestQueenPager)

@@ -78,7 +78,8 @@ void TestQueenProbe::finds_data()
         u"1.4 1.6.0 direct"_s, rust14);
     row("unclear: the version is believed", {u"rust-1.6/health"_s, u"rust-1.6/pool"_s, u"rust-1.6/dlq"_s},
         u"1.6 1.6.0 direct"_s, rust16);
-    row("read-only", {u"rust-1.6/health"_s, u"rust-1.6/forbidden"_s, u"rust-1.6/dlq"_s}, u"1.6 1.6.0 direct"_s,
+    row("read-only", {u"rust-1.6/health"_s, u"rust-1.6/forbidden"_s, u"rust-1.6/forbidden"_s, u"rust-1.6/dlq"_s},
+        u"1.6 1.6.0 direct"_s,
         u"replay:credential elsewhere:credential push:credential remove:credential "_s + rust16
             + u" purge:credential"_s);
     row("write-only", {u"rust-1.6/health"_s, u"rust-1.6/replay-gone"_s, u"rust-1.6/forbidden"_s}, u"1.6 1.6.0 direct"_s,
@@ -117,9 +118,11 @@ void TestQueenProbe::finds()
     QCOMPARE(refusals(info->capabilities), refused);
     QCOMPARE(refusals(queen.client().info().capabilities), refused);
     QCOMPARE(queen.requests().size(), answers.size());
-    // Nothing but reads, and the one replay that no row answers to.
+    // Nothing but reads, an empty push, and the one replay that no row answers to.
     for (const auto &request : queen.server().requests()) {
-        if (request.verb != "GET") {
+        if (request.target == "/api/v1/push") {
+            QCOMPARE(request.body, R"({"items":[]})");
+        } else if (request.verb != "GET") {
             QCOMPARE(request.verb + ' ' + request.target,
                      "POST /api/v1/dlq/00000000-0000-0000-0000-000000000000/replay");
             QVERIFY(request.body.isEmpty());
@@ -150,8 +153,8 @@ void TestQueenProbe::fails_data()
         u"unauthorized"_s);
     row("suspended", {u"proxy/missing-credential"_s, u"proxy/suspended"_s}, ErrorKind::Forbidden,
         u"cluster_suspended"_s);
-    row("no such cluster", {u"proxy/cluster-unknown"_s, u"proxy/cluster-unknown"_s}, ErrorKind::Malformed,
-        u"not-queen"_s);
+    row("no such cluster", {u"proxy/cluster-unknown"_s, u"proxy/cluster-unknown"_s}, ErrorKind::Rejected,
+        u"cluster_unknown"_s);
     row("limit", {u"proxy/rate-limited"_s}, ErrorKind::RateLimited, u"rate_limited"_s);
     row("upstream down", {u"cpp-0.15/node-health"_s, u"cpp-0.15/node-bad-gateway"_s}, ErrorKind::Unavailable,
         u"unavailable"_s);

@@ -81,13 +81,22 @@ void TestQueenQueues::countsOfCpp()
 void TestQueenQueues::countsOf14()
 {
     Queen queen(probe14);
-    queen.then({u"rust-1.4/queues"_s, u"rust-1.4/status-queues"_s, u"rust-1.4/status-queues"_s, u"rust-1.4/groups"_s});
+    const auto metrics = [](const QByteArray &depth) -> QByteArray {
+        return R"(queen_dlq_depth{scope="cluster"} )" + depth + '\n' + R"(queen_dlq_depth_by_queue{queue="orders"} )"
+            + depth;
+    };
+    queen.then({u"rust-1.4/queues"_s, u"rust-1.4/status-queues"_s}).thenBytes(metrics("2"));
+    // The statistics are out of date, and the metrics include another tenant.
+    queen.then(u"rust-1.4/status-queues"_s)
+        .thenBytes(metrics("9"))
+        .thenBytes(R"({"totals":{"messages":{"deadLetter":5}}})");
+    queen.then(u"rust-1.4/groups"_s);
     const auto queues = await(queen.client().queues());
     QCOMPARE(queues->front().nameSpace, u"shop"_s);
     QCOMPARE(queues->front().deadLetters, 2);
     const auto readings = await(queen.client().depth());
     QCOMPARE(readings->size(), 2U);
-    QCOMPARE(readings->front().depth, 2);
+    QCOMPARE(readings->front().depth, 5);
     QCOMPARE(await(queen.client().groups())->front().name, u"invoicer"_s);
     QCOMPARE(queen.asked().at(1), u"GET /api/v1/status/queues?limit=500&offset=0"_s);
 }
@@ -120,7 +129,7 @@ void TestQueenQueues::aNamelessQueueEndsNoPaging()
     QVERIFY(readings.has_value());
     QCOMPARE(readings->size(), 500U);
     QCOMPARE(readings->back().queue, u"last"_s);
-    QCOMPARE(queen.asked().constLast(), u"GET /api/v1/status/queues?limit=500&offset=500"_s);
+    QCOMPARE(queen.asked().at(1), u"GET /api/v1/status/queues?limit=500&offset=500"_s);
 }
 
 void TestQueenQueues::dedupWindow_data()

@@ -212,7 +212,7 @@ private Q_SLOTS:
         QVERIFY(!list.readPages(*list.read()));
         QCOMPARE(list.got.size(), 200);
         QCOMPARE(list.mostAtOnce, Prefetcher::mostRequests);
-        QVERIFY(std::ranges::all_of(list.offsets, [](int offset) { return offset % 7 == 0; }));
+        QVERIFY(std::ranges::all_of(list.offsets, [](int offset) { return offset % 9 == 0; }));
     }
 
     void noRowThatStaysIsMissed_data()

@@ -87,20 +87,25 @@ void FidelityTest::ofQueen_data()
     QTest::addColumn<Fidelity>("expected");
     const Difference perhapsRewritten{Payload, Unknown, Why::BrokerRewrites};
     const Difference rewritten{Payload, Changed, Why::BrokerRewrites};
+    const Difference reprinted{Payload, Unknown, Why::BrokerReprints};
+    const Difference reformatted{Payload, Unknown, Why::BrokerReformats};
     const auto cpp = Generation::Cpp015;
 
-    QTest::newRow("1.4 replay") << Generation::Rust14 << replay << false << -1 << report(minted, kept, anew, nobody);
-    QTest::newRow("1.6 replay") << Generation::Rust16 << replay << false << -1 << report(ofRow, kept, anew, nobody);
+    QTest::newRow("1.4 replay") << Generation::Rust14 << replay << false << -1
+                                << report(minted, reprinted, anew, nobody);
+    QTest::newRow("1.6 replay") << Generation::Rust16 << replay << false << -1
+                                << report(ofRow, reformatted, anew, nobody);
     QTest::newRow("2.x replay") << Generation::Raft << replay << false << -1 << report(ofRow, kept, anew, nobody);
     // What was typed is not what a replay sends.
     QTest::newRow("1.6 replay, edited") << Generation::Rust16 << replay << true << -1
-                                        << report(ofRow, kept, anew, nobody);
+                                        << report(ofRow, reformatted, anew, nobody);
     for (const auto generation : {Generation::Rust14, Generation::Rust16, Generation::Raft}) {
         const auto name = queen::generationName(generation).toUtf8();
         QTest::addRow("%s push", name.constData())
-            << generation << republish << false << -1 << report(ofContent, kept, anew, ourselves);
+            << generation << republish << false << -1 << report(ofContent, reprinted, anew, ourselves);
         QTest::addRow("%s push, edited", name.constData())
-            << generation << republish << true << -1 << report(ofContent, edited, anew, ourselves);
+            << generation << republish << true << -1
+            << report(ofContent, {Payload, Changed, Why::BrokerReprints}, anew, ourselves);
     }
     QTest::newRow("0.15 push") << cpp << republish << false << -1
                                << report(ofContent, perhapsRewritten, byPartition, ourselves);

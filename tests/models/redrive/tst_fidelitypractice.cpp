@@ -261,7 +261,8 @@ void FidelityPracticeTest::holdAgainst(const Fidelity &said, const Arrived &copy
     }
     // An atomic replay moves what the producer sent, which the list shows reprinted.
     const bool moved = copy.transactionId.startsWith(u"dlq:"_s);
-    const QByteArray original = moved ? R"({"total":1.10,"id":7})"_ba : letter.payload.bytes();
+    const QByteArray produced = R"({"total":1.10,"id":7})";
+    const QByteArray original = moved ? produced : letter.payload.bytes();
     const auto is = [](Fate fate, const QString &before, const QString &after) {
         switch (fate) {
         case Fate::Kept:
@@ -290,9 +291,13 @@ void FidelityPracticeTest::holdAgainst(const Fidelity &said, const Arrived &copy
             right = is(fate, m_original.id, copy.id);
             break;
         case Trait::Payload:
-            QEXPECT_FAIL("1.6 replay", "The payload is rated as kept, but Queen 1.6 moves its jsonb text", Continue);
-            right = fate != Fate::Unknown && is(fate, QString::fromUtf8(original), QString::fromUtf8(stored))
-                && (why == FateReason::BrokerRewrites) == (stored != (moved ? original : sent));
+            if (why == FateReason::BrokerReprints)
+                right = fate != Fate::Kept && stored == sent && letter.payload.bytes() != produced;
+            else if (why == FateReason::BrokerReformats)
+                right = fate == Fate::Unknown && stored == R"({"id": 7, "total": 1.10})";
+            else
+                right = fate != Fate::Unknown && is(fate, QString::fromUtf8(original), QString::fromUtf8(stored))
+                    && (why == FateReason::BrokerRewrites) == (stored != (moved ? original : sent));
             break;
         case Trait::EnqueuedAt:
             right = is(fate, m_original.createdAt, copy.createdAt);

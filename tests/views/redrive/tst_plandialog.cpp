@@ -401,7 +401,7 @@ private Q_SLOTS:
         auto *diff = find<DiffView>("planSampleDiff");
         list->setCurrentItem(itemOf(u"currency not known"_s));
         QVERIFY(diff->isHidden());
-        QVERIFY2(text("planSampleWords").startsWith(u"The payload is sent byte for byte"_s),
+        QVERIFY2(text("planSampleWords").startsWith(u"The payload is sent as received"_s),
                  qPrintable(text("planSampleWords")));
 
         find<QComboBox>("changeKind")->setCurrentIndex(1); // one value

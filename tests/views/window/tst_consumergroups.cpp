@@ -113,6 +113,14 @@ private Q_SLOTS:
         QTRY_COMPARE(m_session->letters().rowCount(), 3);
     }
 
+    void aFilteredGroupShowsItsCondition()
+    {
+        open();
+        m_fixture->broker->setGroups({{.name = u"audit"_s, .queue = u"orders"_s, .filter = u"data.total < 100"_s}});
+        m_session->refresh();
+        QTRY_VERIFY(label("consumerGroupsNote").contains(u"only messages where data.total < 100"_s));
+    }
+
     void redriveWaitsForTheWholeGroup_data()
     {
         QTest::addColumn<QByteArray>("name");

@@ -182,6 +182,7 @@ private Q_SLOTS:
             letter.sourceQueue = u"orders"_s;
         letters[0].enqueuedAt = 1;
         letters[1].enqueuedAt = QDateTime::currentMSecsSinceEpoch();
+        letters[0].failedAt = letters[1].enqueuedAt;
         letters[2].enqueuedAt = std::nullopt;
         broker().setLetters(letters);
         broker().setQueues({{.name = u"orders"_s, .fifo = false, .retentionSeconds = 3600},
@@ -194,6 +195,7 @@ private Q_SLOTS:
         action()->trigger();
         QTRY_VERIFY(text("moveExpiry").contains(u"1 message of 3 listed"_s));
         QVERIFY(text("moveExpiry").contains(u"could not be checked for 1 message"_s));
+        QTRY_VERIFY(text("moveStillFailing").contains(u"still failing"_s));
         const auto *move = m_fixture->find<QPushButton>("moveConfirm");
         QVERIFY(!move->isEnabled());
         m_fixture->find<QCheckBox>("moveAcceptLoss")->click();

@@ -1,0 +1,46 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "brokers/actionpreview.h"
+#include "brokers/broker.h"
+
+#include <QCoreApplication>
+#include <QPointer>
+
+#include <set>
+
+namespace dlo::queen {
+
+//! What only 2.x adds to a preview: reading queues, filters, and payloads that it lists as strings.
+class QueenPreview final : public ActionPreview
+{
+    Q_DECLARE_TR_FUNCTIONS(QueenPreview)
+
+public:
+    explicit QueenPreview(Broker *broker);
+
+    QCoro::Task<Result<void>> addPush(PushItem item, std::vector<Header> original) override;
+    QCoro::Task<Result<void>> addReplay(QString queue) override;
+    void addEdit(const QString &queue) override { m_edited.insert(queue); }
+    void addRemoval(const QString & /*queue*/) override { }
+    QCoro::Task<std::vector<ActionNote>> notes(Pace pace) override;
+
+private:
+    //! The queues that accept messages for \a reader.
+    [[nodiscard]] QStringList sourcesOf(const QString &reader) const;
+    //! Whether a message that met \a filter of \a queue may not meet it as a copy.
+    [[nodiscard]] bool mayMiss(const QString &queue, const QString &filter) const;
+
+    QPointer<Broker> m_broker;
+    bool m_hasRouting;
+    bool m_queuesRequested = false;
+    bool m_lookupFailed = false;
+    QMap<QString, QMap<QString, QString>> m_readers; //!< Queue::readsFrom
+    std::set<QString> m_destinations;
+    std::set<QString> m_edited;
+    int m_quotedPayloads = 0;
+};
+
+} // namespace dlo::queen

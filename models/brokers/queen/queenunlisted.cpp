@@ -1,0 +1,79 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "brokers/queen/queenunlisted.h"
+
+#include "brokers/queen/queenjson.h"
+#include "brokers/queen/queenstored.h"
+#include "json/jsoncheck.h"
+
+using namespace Qt::StringLiterals;
+
+namespace dlo::queen {
+
+namespace {
+
+struct UnlistedPage
+{
+    qsizetype rows = 0;
+    QMap<QString, QString> transactionIds = {}; //!< by message ID
+};
+
+Result<UnlistedPage> readUnlisted(const QByteArray &body, Generation /*generation*/)
+{
+    constexpr int levelsInDlqList = 3;
+    const auto answer = JsonAnswer::read(body);
+    if (!answer)
+        return fail(answer.error());
+    const JsonMembers root(answer->root());
+    const auto *messages = root.find("messages");
+    UnlistedPage page;
+    for (const JsonValue &message : messages ? messages->elements() : std::vector<JsonValue>()) {
+        ++page.rows;
+        JsonMembers members(message);
+        const auto *data = members.find("data");
+        const auto id = members.text("transactionId");
+        // An encrypted payload is decrypted after the page has been parsed.
+        if (id && data && members.text("status") == u"dead_letter" && members.flag("isEncrypted") == false
+            && (data->isNull() || exceedsParser(data->raw(), levelsInDlqList)))
+            page.transactionIds.insert(members.text("id").value_or(*id), *id);
+    }
+    return page;
+}
+
+} // namespace
+
+bool exceedsParser(QByteArrayView json, int enclosingLevels)
+{
+    constexpr int mostLevels = 127;
+    const auto report = jsoncheck::check(json, mostLevels - enclosingLevels);
+    return report.fault == jsoncheck::Fault::TooDeep
+        || (report.fault == jsoncheck::Fault::None && (report.loneSurrogate >= 0 || firstOverflow(json) >= 0));
+}
+
+// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<QStringList> identifyUnlisted(QPointer<QueenLink> link, QString queue, qsizetype count,
+                                          QSet<QString> listedAsNull)
+{
+    constexpr qsizetype pageRows = 1000;
+    constexpr qsizetype mostRows = 20'000;
+    QMap<QString, QString> found;
+    for (qsizetype offset = 0; offset < mostRows && found.size() < count && QueenLink::isOpen(link);
+         offset += pageRows) {
+        const Query query{{"queue", queue},
+                          {"status", u"dead_letter"_s},
+                          {"from", u"1970-01-01T00:00:00Z"_s},
+                          {"limit", QString::number(pageRows)},
+                          {"offset", QString::number(offset)}};
+        const HttpRequest request{.url = link->paths().route("/api/v1/messages", query)};
+        const auto page = (co_await link->get(std::nullopt, request, &readUnlisted)).value_or(UnlistedPage());
+        found.insert(page.transactionIds);
+        found.removeIf([&](QMap<QString, QString>::iterator each) { return listedAsNull.contains(each.value()); });
+        if (page.rows < pageRows)
+            break;
+    }
+    co_return found.size() == count ? found.values() : QStringList();
+}
+// NOLINTEND(performance-unnecessary-value-param)
+
+} // namespace dlo::queen
