@@ -31,7 +31,8 @@ dlo_add_suite(models/brokers/rabbitmq LINK dlo_plan dlo_watch dlo_fakebroker dlo
 dlo_add_suite(models/brokers/kafka DEFINE DLO_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
     LINK dlo_plan dlo_watch dlo_journalpeek dlo_kafkafixtures)
 dlo_add_suite(contract SOURCES cases.cpp fakes.cpp
-    LINK dlo_redrive dlo_practice dlo_fakebroker dlo_sqsstub dlo_motoserver dlo_rabbitserver dlo_kafkafixtures LIVE tst_contractmoto)
+    LINK dlo_redrive dlo_practice dlo_fakebroker dlo_sqsstub dlo_motoserver dlo_rabbitserver dlo_kafkafixtures dlo_queentenant
+    LIVE tst_contractmoto)
 dlo_add_suite(models/exchange LINK dlo_lettersamples Qt6::Concurrent)
 dlo_add_suite(models/payload LINK dlo_jsongenerator Qt6::Widgets)
 dlo_add_suite(models/payload/decode LINK dlo_payload PkgConfig::AvroC jsoncons)
@@ -39,8 +40,12 @@ dlo_add_suite(models/change SOURCES patchgenerator.cpp LINK dlo_change dlo_jsong
 dlo_add_suite(models/masking LINK dlo_masking Qt6::Widgets)
 dlo_add_suite(models/letters WITH search groups LINK dlo_letters dlo_fakebroker)
 dlo_add_suite(models/redrive
-    LINK dlo_plan dlo_faultrun dlo_fakebroker dlo_sqsstub dlo_journalpeek
+    LINK dlo_plan dlo_faultrun dlo_fakebroker dlo_sqsstub dlo_journalpeek dlo_queentenant
     DEFINE REDRIVE_HELPER="$<TARGET_FILE:redrivehelper>" START redrivehelper)
+if(NOT DLO_SCALE_TESTS)
+    add_test(NAME tst_queenlivepreflight COMMAND test_models_redrive tst_preflightproperty) # DLO_TEST_QUEEN selects its rows
+    dlo_set_up_test(tst_queenlivepreflight)
+endif()
 dlo_add_suite(models/journal LINK dlo_redrive dlo_fakebroker dlo_journalpeek)
 dlo_add_suite(models/plan SOURCES plansamples.cpp LINK dlo_plan dlo_fakebroker dlo_lettersamples dlo_journalpeek)
 dlo_add_suite(models/drafts LINK dlo_drafts DEFINE DRAFT_HELPER="$<TARGET_FILE:drafthelper>" START drafthelper)

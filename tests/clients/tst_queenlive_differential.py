@@ -208,7 +208,9 @@ class DifferentialTest(unittest.TestCase):
     def setUpClass(cls):
         # Maintenance mode and unfiltered lists need a broker that no other test uses.
         folder = Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
-        cls.server = queen_server.Server.create(folder / "queen", os.getpid())
+        cls.server = queen_server.Server.create(
+            folder / "queen", os.getpid(), environment={"QUEEN_TENANCY_HEADER": "false"}
+        )
         cls.addClassCleanup(cls.server.remove)
 
     @compared

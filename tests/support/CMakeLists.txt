@@ -27,6 +27,12 @@ target_include_directories(dlo_rabbitserver PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 target_compile_definitions(dlo_rabbitserver PRIVATE DLO_TEST_SUPPORT="${CMAKE_CURRENT_SOURCE_DIR}")
 target_link_libraries(dlo_rabbitserver PUBLIC dlo_brokers dlo_testsupport PRIVATE dlo_options)
 
+# A tenant on the real Queen.
+add_library(dlo_queentenant STATIC queentenant.h queentenant.cpp)
+target_include_directories(dlo_queentenant PUBLIC ${PROJECT_SOURCE_DIR}/tests)
+target_compile_definitions(dlo_queentenant PRIVATE DLO_TEST_SUPPORT="${CMAKE_CURRENT_SOURCE_DIR}")
+target_link_libraries(dlo_queentenant PUBLIC dlo_brokers dlo_testsupport PRIVATE dlo_options)
+
 # A broker without a network, for tests of what stands on brokers.
 add_library(dlo_fakebroker STATIC fakebroker.h fakebroker.cpp gate.h gate.cpp script.h)
 set_target_properties(dlo_fakebroker PROPERTIES AUTOMOC ON)

@@ -139,6 +139,8 @@ class Server(LocalServer):
             "FILE_BUFFER_DIR": str(self.folder / "spool"),
             "QUEEN_ENCRYPTION_KEY": s["encryptionKey"],
             "JWT_SECRET": s["tokenSecret"],
+            "QUEEN_TENANCY_HEADER": "true",
+            "QUEEN_KV_TRUSTED_PROXY": "true",  # required with that header
             "LOG_LEVEL": "warn",
         }
         self._launch([s["executable"]], environment | s["environment"])
@@ -166,11 +168,18 @@ class Server(LocalServer):
         )
         return f"{text}.{encode(signature)}"
 
-    def api(self, verb: str, path: str, body: object = None) -> Any:
+    def api(
+        self,
+        verb: str,
+        path: str,
+        body: object = None,
+        more_headers: dict[str, str] | None = None,
+    ) -> Any:
         """Sends a request as an administrator, and returns the parsed response."""
         headers = {
             "Content-Type": "application/json",
             "Authorization": f"Bearer {self.token('admin')}",
+            **(more_headers or {}),
         }
         with contextlib.closing(
             http.client.HTTPConnection(HOST, self.settings["port"], START_TIMEOUT)

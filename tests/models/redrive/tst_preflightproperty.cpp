@@ -8,6 +8,7 @@
 #include "models/brokers/sqs/stubbedsqs.h"
 #include "models/redrive/queenworld.h"
 #include "plan/savedplan.h"
+#include "support/queentenant.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -58,6 +59,61 @@ public:
     bool replaysJsonb = false; //!< a replayed payload has a space after each colon and comma
 };
 
+//! Calls \a add(transaction id, payload, groups, partition, error) for each message.
+template <typename Add>
+void addRandomLetters(QRandomGenerator &dice, bool reusesIds, Add add)
+{
+    const QStringList groups{u"billing"_s, u"audit"_s, u"search"_s};
+    for (int number = 0, count = dice.bounded(4, 14); number < count; ++number) {
+        QStringList some = groups;
+        std::shuffle(some.begin(), some.end(), dice);
+        const int id = reusesIds && number > 0 && dice.bounded(4) == 0 ? dice.bounded(number) : number;
+        const auto dead = some.first(dice.bounded(1, 4));
+        // 1.x lists no message ids, so that a reused id is told by the payload.
+        add(u"t%1"_s.arg(id), payloadOf(number), dead, u"p%1"_s.arg(id % 3), QString::number(number));
+    }
+}
+
+class RandomLiveQueen : public World
+{
+public:
+    explicit RandomLiveQueen(QRandomGenerator &dice)
+        : m_client(std::move(*makeBroker(m_tenant.endpoint())))
+    {
+        m_tenant.configure(u"refunds"_s,
+                           {{u"encryptionEnabled"_s, dice.bounded(4) == 0}, {u"dedupWindowSeconds"_s, 0}});
+        addRandomLetters(
+            dice, true,
+            [this](const auto &id, const auto &payload, const auto &groups, const auto &partition, const auto &error) {
+                m_tenant.addDeadLetter(u"refunds"_s, partition, id, payload, groups, error);
+            });
+        m_tenant.addDeadLetter(u"other"_s, u"p0"_s, u"t0"_s, payloadOf(100), {u"billing"_s}, u"100"_s);
+        if (!await(m_client->probe()))
+            qFatal("the broker is not recognised");
+    }
+    Broker &broker() override { return *m_client; }
+    std::vector<DeadLetter> dead() override
+    {
+        auto all = listAll(broker(), u"refunds"_s);
+        std::ranges::copy(listAll(broker(), u"other"_s), std::back_inserter(all));
+        return all;
+    }
+    std::vector<Arrival> arrivals() override
+    {
+        std::vector<Arrival> all;
+        for (const QString &queue : {u"refunds"_s, u"other"_s, u"new"_s}) {
+            for (const auto &message : m_tenant.arrived(queue))
+                all.push_back({queue, message.partition, message.payload});
+        }
+        return all;
+    }
+    QStringList destinations() override { return {u"other"_s, u"new"_s, u"other "_s}; }
+
+private:
+    QueenTenant m_tenant;
+    std::unique_ptr<Broker> m_client;
+};
+
 class RandomQueen : public World
 {
 public:
@@ -65,17 +121,8 @@ public:
         : m_world(profile, dice.bounded(4) == 0)
     {
         replaysJsonb = profile == Profile::Pg16;
-        const QStringList groups{u"billing"_s, u"audit"_s, u"search"_s};
-        for (int number = 0, count = dice.bounded(4, 14); number < count; ++number) {
-            QStringList some = groups;
-            std::shuffle(some.begin(), some.end(), dice);
-            // C++ 0.15 never takes an id a second time.
-            const int id
-                = profile != Profile::Cpp015 && number > 0 && dice.bounded(4) == 0 ? dice.bounded(number) : number;
-            const auto dead = some.first(dice.bounded(1, 4));
-            // 1.x lists no message ids, so that a reused id is told by the payload.
-            m_world.bury(u"t%1"_s.arg(id), payloadOf(number), dead, u"p%1"_s.arg(id % 3), QString::number(number));
-        }
+        // C++ 0.15 never takes an id a second time.
+        addRandomLetters(dice, profile != Profile::Cpp015, [this](const auto &...letter) { m_world.bury(letter...); });
         m_world.server.addDeadLetter(u"other"_s, u"p0"_s, u"billing"_s, u"t0"_s, payloadOf(100), u"100"_s);
     }
     Broker &broker() override { return *m_world.client; }
@@ -231,7 +278,7 @@ void PreflightPropertyTest::brokerChangesAsPredicted_data()
     const auto ezgh = [](practice::Service service) -> MakeWorld {
         return [service](QRandomGenerator &dice) { return std::make_unique<RandomEzgh>(service, dice); };
     };
-    const std::vector<std::pair<const char *, MakeWorld>> worlds{
+    std::vector<std::pair<const char *, MakeWorld>> worlds{
         {"cpp-0.15", queen(Profile::Cpp015)},
         {"pg-1.4", queen(Profile::Pg14)},
         {"pg-1.6", queen(Profile::Pg16)},
@@ -240,6 +287,9 @@ void PreflightPropertyTest::brokerChangesAsPredicted_data()
         {"ezgh", ezgh(practice::Service::EzghNested)},
         {"ezgh-flat", ezgh(practice::Service::EzghFlat)},
         {"sqs", [](QRandomGenerator &dice) { return std::make_unique<RandomSqs>(dice); }}};
+    if (qEnvironmentVariableIsSet("DLO_TEST_QUEEN")) // the seeds of the five Queen profiles
+        worlds.assign(5,
+                      {"real Queen", [](QRandomGenerator &dice) { return std::make_unique<RandomLiveQueen>(dice); }});
     const int first = qEnvironmentVariableIntValue("DLO_PROPERTY_SEED");
     for (const auto &[name, make] : worlds) {
         for (int round = 0; round < seeds; ++round, ++m_rows)

@@ -1,0 +1,434 @@
+# SPDX-FileCopyrightText: The Dead Letter Office authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Queen after 1.3, which cannot be run here: the practice broker, with responses changed as in Queen's source."""
+
+import base64
+import datetime
+import http.client
+import http.server
+import json
+import threading
+import unittest
+import urllib.parse
+
+from program import Program
+
+DAY_MS = 86_400_000
+
+
+def b64(text):
+    return base64.b64encode(text.encode()).decode()
+
+
+class Relay(http.server.BaseHTTPRequestHandler):
+    """Asks the test's `answer(request)` first. That gives None, or status, body and optionally headers."""
+
+    def forward(self):
+        return self.server.test.call(self.command, self.path, self.body)
+
+    def do_GET(self):
+        self.body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        self.route = self.path.partition("?")[0].removeprefix("/api/v1/")
+        status, body, *headers = self.server.test.answer(self) or self.forward()
+        content = json.dumps(body, separators=(",", ":")).encode()
+        self.send_response(status)
+        for name, value in dict(*headers, **{"Content-Length": len(content)}).items():
+            self.send_header(name, value)
+        self.send_header("Connection", "close")
+        self.end_headers()
+        self.wfile.write(content)
+
+    do_POST = do_DELETE = do_GET
+
+    def log_message(self, *_):
+        pass
+
+
+class NewerQueenTest(unittest.TestCase):
+    def start(self, profile="raft-2.7"):
+        self.program = Program(self)
+        options = ("--profile", profile, "--letters", "0", "--no-consumers")
+        self.backend = self.program.serve(
+            self.program.path, "--serve-practice", "0", *options
+        )
+        self.answer = lambda request: None
+        relay = self.enterContext(
+            http.server.ThreadingHTTPServer(("127.0.0.1", 0), Relay)
+        )
+        relay.test = self
+        threading.Thread(target=relay.serve_forever, args=(0.05,)).start()
+        self.addCleanup(relay.shutdown)
+        self.broker = ("--url", f"http://127.0.0.1:{relay.server_port}")
+
+    def call(self, verb, path, body=None):
+        connection = http.client.HTTPConnection(
+            self.backend.removeprefix("http://"), timeout=120
+        )
+        connection.request(
+            verb, path, json.dumps(body) if isinstance(body, dict) else body
+        )
+        response = connection.getresponse()
+        content = response.read()
+        connection.close()
+        return response.status, json.loads(content) if content.startswith(
+            (b"{", b"[")
+        ) else {}
+
+    def pop(self, queue="orders", group="billing", batch=1):
+        path = f"/api/v1/pop/queue/{queue}?consumerGroup={group}&subscriptionMode=all&batch={batch}"
+        return self.call("GET", path)[1].get("messages", [])
+
+    def settle(self, status, queue="orders", group="billing", error="boom"):
+        [message] = self.pop(queue, group)
+        outcome = {"status": status, "consumerGroup": group, "error": error}
+        self.call(
+            "POST",
+            "/api/v1/ack",
+            {k: message[k] for k in ("transactionId", "partitionId", "leaseId")}
+            | outcome,
+        )
+
+    def push(self, payload, queue="orders"):
+        self.call(
+            "POST", "/api/v1/push", {"items": [{"queue": queue, "payload": payload}]}
+        )
+
+    def dead_letter(self, payload, queue="orders", error="boom"):
+        self.push(payload, queue)
+        self.settle("dlq", queue, error=error)
+
+    def arrived(self):
+        return [message["data"] for message in self.pop(batch=100)]
+
+    def edit(self, route, change):
+        """Calls `change` with the body of each response to GET `route`."""
+
+        def answer(request):
+            status, body = request.forward()
+            if (request.command, request.route) == ("GET", route):
+                change(body)
+            return status, body
+
+        self.answer = answer
+
+    def dlo(self, *words, code=0):
+        return self.program.run(*words, *self.broker, exit_codes=(code,))
+
+    def rows(self, *words):
+        return [
+            json.loads(line) for line in self.dlo(*words, "--json").stdout.splitlines()
+        ]
+
+    def redrive(self, action, *options, queue="orders", mode="--run", code=0):
+        (self.program.home / "fix.json").write_text('{"version":3}')
+        self.dlo(
+            "plan", queue, "plan.jsonl", "--overwrite", "--action", action, *options
+        )
+        return self.dlo("redrive", "plan.jsonl", mode, code=code).stderr
+
+    def dry_run(self, *arguments, **options):
+        return self.redrive(*arguments, mode="--dry-run", **options)
+
+    def test_replay_is_recommended_where_it_keeps_numbers(self):
+        for profile, rounds in (
+            ("pg-1.6", True),
+            ("raft-2", True),
+            ("raft-2.7", False),
+        ):
+            self.start(profile)
+            self.dead_letter(12345678901234567890123)
+            self.assertEqual(
+                "A replay keeps the exact numbers" in self.dry_run("republish"),
+                rounds,
+                profile,
+            )
+            self.assertNotIn("rounded", self.redrive("replay"))
+            self.assertEqual(self.arrived(), [12345678901234567890123])
+
+    def test_payload_that_the_broker_quoted(self):
+        self.start()
+        self.dead_letter('{"n":1}')
+        self.dead_letter('{"n":1e400}')
+        self.assertIn(
+            "1 payload may be JSON that the broker could not parse",
+            self.dry_run("republish"),
+        )
+
+    def test_login_and_cluster(self):
+        self.start()
+        self.dead_letter(1)
+        login = {"email": "a+b@example.org", "password": "p&ss w+rd=ü"}
+
+        def proxy(request):
+            headers = request.headers
+            if request.route == "/auth/login":
+                is_form = headers["Content-Type"] == "application/x-www-form-urlencoded"
+                if (
+                    not is_form
+                    or dict(urllib.parse.parse_qsl(request.body.decode())) != login
+                ):
+                    return 401, {}
+                return (
+                    303,
+                    {},
+                    {"Location": "/", "Set-Cookie": "renamed=eyJ.a.b; HttpOnly"},
+                )
+            if headers["Cookie"] != "renamed=eyJ.a.b":
+                return 401, {"code": "unauthorized"}
+            if request.command != "GET" and headers["Origin"] != self.broker[1]:
+                return 403, {"code": "csrf_rejected"}
+            if headers["x-queen-act-cluster"] != "eu":
+                return 403, {
+                    "code": "forbidden",
+                    "error": "no such cluster, or no role on it",
+                }
+            return None
+
+        self.answer = proxy
+        self.program.env |= {
+            "DLO_USER": login["email"],
+            "DLO_PASSWORD": login["password"],
+        }
+        self.assertIn("--option cluster=", self.dlo("queues", code=4).stderr)
+        self.broker += ("--option", "cluster=eu")
+        self.redrive("republish")
+        self.assertEqual(self.arrived(), [1])
+
+    def test_write_that_reached_the_leader_is_sent_once(self):
+        for code in ("retry", "no_leader"):
+            self.start()
+            self.call(
+                "POST",
+                "/api/v1/configure",
+                {"queue": "orders", "options": {"dedupWindowSeconds": 0}},
+            )
+            self.dead_letter(1)
+            self.answer = lambda request, code=code: (
+                request.route == "push" and request.forward() and (503, {"code": code})
+            )
+            self.dlo("plan", "orders", "plan.jsonl", "--action", "republish")
+            self.program.run(
+                "redrive", "plan.jsonl", "--run", *self.broker, exit_codes=(0, 7)
+            )
+            self.assertEqual(self.arrived(), [1])
+
+    def test_busy_reads_are_repeated(self):
+        self.start()
+        self.dead_letter(1)
+        codes = ["busy", "memory_pressure"]
+        self.answer = lambda request: (
+            "queue=" in request.path
+            and codes
+            and (503, {"code": codes.pop()}, {"Retry-After": 0})
+        )
+        self.assertEqual((len(self.rows("list", "orders")), codes), (1, []))
+
+    def test_pages_cut_by_size_overlap_little(self):
+        self.start()
+        for n in range(100):
+            self.dead_letter(n)
+        sent = []
+
+        def cut(page):
+            del page["messages"][21:]
+            sent.extend(page["messages"])
+
+        self.edit("dlq", cut)
+        self.assertEqual(len(self.rows("list", "orders")), 100)
+        self.assertLess(len(sent), 110)
+
+    def test_order_follows_offsets(self):
+        self.start()
+        for n in range(11):
+            self.push(n)
+            self.settle("dlq" if n == 10 else "completed")
+        for n in range(3):
+            self.settle("dlq" if n == 2 else "completed", group="slow")
+        self.edit(
+            "dlq", lambda page: [row.pop("messageId") for row in page["messages"]]
+        )
+        self.redrive("replay")
+        self.assertEqual(self.arrived(), [2, 10])
+
+    def route_queues(self, routes):
+        self.edit(
+            "resources/queues",
+            lambda body: [
+                row.update(route=routes.get(row["name"])) for row in body["queues"]
+            ],
+        )
+
+    def test_encryption_follows_sources(self):
+        self.start()
+        self.call(
+            "POST",
+            "/api/v1/configure",
+            {"queue": "vault", "options": {"encryptionEnabled": True}},
+        )
+        hidden = {
+            "a": True,
+            "b": True,
+            "lost": True,
+            "linked": True,
+            "open": False,
+            "orders": False,
+        }
+        for queue in hidden:
+            self.dead_letter("top-secret", queue)
+        sources = {
+            "a": ["orders", "b"],
+            "b": ["vault"],
+            "lost": ["missing"],
+            "open": ["orders"],
+        }
+        routes = {
+            queue: {"from": [{"queue": name} for name in names]}
+            for queue, names in sources.items()
+        }
+        self.route_queues(routes | {"vault": {"holders": [{"queue": "linked"}]}})
+        self.assertEqual(
+            {
+                queue: "top-secret" not in self.dlo("export", queue, "-").stdout
+                for queue in hidden
+            },
+            hidden,
+        )
+
+    def test_reading_queue_is_repaired_through_its_source(self):
+        self.start()
+        for queue in ("orders", "europe", "italy"):
+            self.dead_letter({"version": 7}, queue)
+        self.route_queues(
+            {
+                "europe": {"from": [{"queue": "orders"}]},
+                "italy": {"from": [{"queue": "europe", "where": "data.version = 7"}]},
+            }
+        )
+        for action in ("republish", "replay"):
+            self.assertIn(
+                "source as the destination: orders.",
+                self.dry_run(action, queue="italy", code=6),
+            )
+        warnings = self.redrive(
+            "republish",
+            "--to-queue",
+            "orders",
+            "--merge-patch",
+            "fix.json",
+            queue="italy",
+        )
+        self.assertIn("“italy” receives only messages where data.version = 7", warnings)
+        self.assertEqual(self.arrived(), [{"version": 3}])
+
+    def test_filtered_group(self):
+        self.start()
+        self.dead_letter({"version": 7})
+        self.edit(
+            "consumer-groups",
+            lambda rows: rows[0].update(where="data.version > 5", state="Empty"),
+        )
+        self.assertEqual(
+            [(row["filter"], row["state"]) for row in self.rows("groups")],
+            [("data.version > 5", "Empty")],
+        )
+        self.assertNotIn("data.version", self.dry_run("republish"))
+        self.assertIn(
+            "data.version",
+            self.dry_run("replay", "--to-queue", "orders", "--to-partition", "z"),
+        )
+        self.assertIn(
+            "where data.version > 5",
+            self.dry_run("republish", "--merge-patch", "fix.json"),
+        )
+        self.answer = lambda request: request.route == "consumer-groups" and (403, {})
+        self.assertIn(
+            "Not checked", self.dry_run("republish", "--merge-patch", "fix.json")
+        )
+
+    def test_expiry(self):
+        def lifetime(*options):
+            [row] = self.rows("list", "orders", *options)
+            return row.get("expiresAtMs") and row["expiresAtMs"] - row["failedAtMs"]
+
+        for profile, expected in (("raft-2", None), ("raft-2.7", 14 * DAY_MS)):
+            self.start(profile)
+            self.dead_letter(1)
+            self.assertEqual(lifetime(), expected)
+        self.assertEqual(lifetime("--option", "dlqMaxAgeSeconds=86400"), DAY_MS)
+        self.assertIsNone(lifetime("--option", "dlqMaxAgeSeconds=0"))
+
+    def test_cause_that_is_still_occurring(self):
+        self.start()
+        for age, error in (
+            ("old", "order 17 timed out"),
+            ("old", "no stock"),
+            ("new", "order 99 timed out"),
+        ):
+            self.dead_letter({"age": age}, error=error)
+        earlier = (
+            datetime.datetime.now(datetime.UTC) - datetime.timedelta(minutes=11)
+        ).isoformat()
+        self.edit(
+            "dlq",
+            lambda page: [
+                row.update(failedAt=earlier)
+                for row in page["messages"]
+                if row["data"]["age"] == "old"
+            ],
+        )
+        self.assertRegex(
+            self.dry_run("replay", "--filter", "old"),
+            "still occurring.* 1 unchanged message ",
+        )
+        self.assertNotIn("still occurring", self.dry_run("replay", "--filter", "stock"))
+        self.assertNotIn(
+            "still occurring", self.dry_run("republish", "--merge-patch", "fix.json")
+        )
+
+    def test_kafka_record_is_searched_shown_and_repaired(self):
+        self.start()
+        value = '{"customer":"acme", "price":1.10,"version":7}'
+        record = {
+            "k": b64("key-9137"),
+            "v": b64(value),
+            "h": [{"k": "type", "v": b64("paid")}],
+            "t": 1,
+        }
+        self.dead_letter(record)
+        self.dead_letter(record | {"other": 1})
+        for search in ("acme", "key-9137", "paid", "/version=7"):
+            [row] = self.rows("list", "orders", "--filter", search)
+        self.assertIn(
+            '"customer": "acme"',
+            self.dlo("show", "orders", row["transactionId"]).stdout,
+        )
+        self.redrive("republish", "--merge-patch", "fix.json")
+        self.assertEqual(
+            self.arrived(),
+            [
+                record | {"v": b64(value.replace("7", "3"))},
+                record | {"other": 1, "version": 3},
+            ],
+        )
+
+    def test_patch_prefers_the_members_of_a_kafka_value(self):
+        self.start()
+        self.dead_letter({"k": None, "v": b64('{"v":"alpha"}')})
+        self.dead_letter({"k": "user", "v": "true"})
+        self.program.repair("orders", {"v": "beta"}, self.broker)
+        self.assertEqual(
+            self.arrived(),
+            [{"k": None, "v": b64('{"v":"beta"}')}, {"k": "user", "v": "beta"}],
+        )
+
+    def test_patch_of_a_kafka_record_may_name_its_key(self):
+        self.start()
+        record = {"k": b64("new"), "v": b64("{}")}
+        self.dead_letter(record)
+        self.dead_letter(record | {"k": None})
+        self.program.repair("orders", {"k": b64("new")}, self.broker)
+        self.assertEqual(self.arrived(), [record, record])
+
+
+if __name__ == "__main__":
+    unittest.main()

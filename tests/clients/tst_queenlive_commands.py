@@ -1,0 +1,236 @@
+# SPDX-FileCopyrightText: The Dead Letter Office authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The commands on the real Queen. Queen's client makes the dead letters and receives the copies."""
+
+import json
+import os
+import random
+import time
+import unittest
+
+from program import Program
+from queen_server import Server
+from queen_tenant import Tenant
+
+UNLISTABLE = ('{"big":1e400}', "[" * 200 + "]" * 200, "[" * 125 + "]" * 125)
+
+
+def numbered(count, first=0):
+    return [(f"t{n}", f'{{"n":{n},"version":7}}') for n in range(first, first + count)]
+
+
+class QueenCase(unittest.TestCase):
+    def setUp(self):
+        self.program = Program(self)
+
+    def use_shared_server(self):
+        self.queen = self.enterContext(Tenant())
+        self.broker = (
+            "--url",
+            self.queen.server.url,
+            "--option",
+            f"tenant={self.queen.id}",
+        )
+
+    def use_own_server(self, **environment):
+        server = Server.create(
+            self.program.home / "queen", os.getpid(), environment=environment
+        )
+        self.addCleanup(server.remove)
+        self.queen = self.enterContext(Tenant(server))
+        self.broker = ("--url", server.url)
+
+    def dlo(self, *words, code=0):
+        return self.program.run(*words, *self.broker, exit_codes=(code,))
+
+    def rows(self, *words, code=0):
+        return [
+            json.loads(line)
+            for line in self.dlo(*words, "--json", code=code).stdout.splitlines()
+        ]
+
+    def plan(self, action, *options):
+        self.dlo(
+            "plan", "orders", "plan.jsonl", "--overwrite", "--action", action, *options
+        )
+
+    def preflight(self):
+        return self.rows("redrive", "plan.jsonl", "--dry-run")[-1]["preflight"]
+
+    def redrive(self, *options, code=0):
+        return self.dlo("redrive", "plan.jsonl", "--run", *options, code=code)
+
+    def arrived(self):
+        return [message["data"] for message in self.queen.arrived("orders")]
+
+
+class SharedServerTest(QueenCase):
+    def setUp(self):
+        super().setUp()
+        self.use_shared_server()
+
+    def test_preview_counts_the_numbers_that_change(self):
+        rng = random.Random(1)
+        long = [
+            "12345678901234567890123",
+            "1234567890.123456789012",
+            "94.95886283158103",
+        ]
+        long += [repr(rng.uniform(1, 100)) for _ in range(20)]
+        short = [
+            "19.99",
+            "18446744073709551615",
+            "-9223372036854775808",
+            '"0.12345678901234567890"',
+        ]
+        for action in ("republish", "replay"):
+            sent = [(f"{action}{n}", text) for n, text in enumerate(long + short)]
+            self.queen.dead_letter("orders", "p", sent)
+            self.plan(action)
+            self.assertEqual(self.preflight()["mayBeRounded"], len(long))
+            warnings = self.redrive().stderr
+            self.assertIn("may have rounded long numbers in 23 messages", warnings)
+            self.assertNotIn("replay keeps", warnings)
+            copies = self.arrived()[-len(sent) :]
+            self.assertEqual(copies[len(long) :], short)
+            self.assertFalse(set(copies) & set(long[:3]))
+
+    def test_unlistable_letters_cost_only_themselves(self):
+        bad = [(f"bad{n}", text) for n, text in enumerate(UNLISTABLE * 2)]
+        good = [*numbered(6), ("null", "null"), ("deep", "[" * 124 + "]" * 124)]
+        self.queen.dead_letter("other", "p", numbered(1))
+        self.queen.dead_letter("orders", "p", good[:3] + bad[:1] + good[3:] + bad[1:])
+        self.assertEqual(len(self.rows("list", "other")), 1)
+        self.assertEqual(
+            {row["queue"]: row["deadLetters"] for row in self.rows("queues")},
+            {"orders": 14, "other": 1},
+        )
+        self.assertRegex(
+            self.dlo("list", "orders", code=6).stderr, "6 rows .* bad0, bad1"
+        )
+
+        self.plan("republish")
+        self.redrive()
+        self.assertEqual(self.arrived(), [text for _, text in good])
+        self.assertEqual(self.queen.dead_ids("orders"), [name for name, _ in bad])
+
+    def test_unlistable_letter_is_not_deleted_with_another_of_its_id(self):
+        self.queen.configure("orders", {"dedupWindowSeconds": 0})
+        self.queen.dead_letter("orders", "p", [("t0", UNLISTABLE[0])])
+        self.queen.dead_letter("orders", "p", numbered(1))
+        self.plan("republish")
+        self.redrive(code=6)
+        self.plan("replay")
+        self.redrive("--side-effects", "force", code=6)
+        self.assertEqual(self.queen.dead_ids("orders"), ["t0", "t0"])
+
+    def test_encrypted_queue_is_repaired_without_plain_text_on_disk(self):
+        self.queen.configure("orders", {"encryptionEnabled": True})
+        self.queen.dead_letter(
+            "orders", "p", [("t", '{"card":"top-secret","version":7}')]
+        )
+        self.assertIn("top-secret", self.dlo("show", "orders", "t").stdout)
+        self.dlo("export", "orders", "export.jsonl")
+        self.plan("replay")
+        self.assertEqual(self.preflight()["mayBeRounded"], 0)
+        self.program.repair("orders", {"version": 3}, self.broker)
+        self.assertEqual(self.arrived(), ['{"card":"top-secret","version":3}'])
+        self.assertEqual(self.queen.dead_ids("orders"), [])
+        for file in self.program.home.rglob("*"):
+            self.assertFalse(
+                file.is_file() and b"top-secret" in file.read_bytes(), file
+            )
+
+    def test_encrypted_payload_that_lists_as_null_is_not_sent_as_null(self):
+        self.queen.configure("orders", {"encryptionEnabled": True})
+        self.queen.dead_letter("orders", "p", [("t", UNLISTABLE[0])])
+        for action in ("replay", "republish"):
+            self.plan(action)
+            self.redrive(code=6)
+        self.assertEqual((self.arrived(), self.queen.dead_ids("orders")), ([], ["t"]))
+
+    def test_order_across_groups_is_reported_as_unchecked(self):
+        self.queen.dead_letter("orders", "p", numbered(2))
+        self.plan("replay")
+        self.assertNotIn("order-unchecked", self.preflight()["effects"])
+        self.queen.dead_letter("orders", "p", numbered(1, 2), ["audit"])
+        self.plan("replay")
+        self.assertIn("order-unchecked", self.preflight()["effects"])
+
+    def test_tenants_are_separate_brokers(self):
+        first = self.queen
+        first.dead_letter("orders", "p", numbered(2))
+        self.plan("push")
+        self.use_shared_server()
+        self.queen.dead_letter("orders", "p", numbered(1))
+        self.assertEqual([row["deadLetters"] for row in self.rows("queues")], [1])
+        self.assertIn(first.id, self.redrive(code=5).stderr)
+        self.assertEqual((self.arrived(), first.arrived("orders")), ([], []))
+
+    def test_proxy_features_are_explained(self):
+        self.assertIn(
+            "ignores the cluster",
+            self.dlo("queues", "--option", "cluster=eu", code=5).stderr,
+        )
+        self.program.env |= {"DLO_USER": "a@example.org", "DLO_PASSWORD": "secret"}
+        self.assertIn("no password login", self.dlo("queues", code=4).stderr)
+
+
+class OwnServerTest(QueenCase):
+    def test_depth_does_not_wait_for_statistics(self):
+        self.use_own_server(STATS_INTERVAL_MS="3600000")
+        self.queen.dead_letter("orders", "p", numbered(4))
+        for command in ("queues", "groups"):
+            self.assertEqual([row["deadLetters"] for row in self.rows(command)], [4])
+        self.queen.api("POST", "stats/refresh")
+        self.plan("replay")
+        self.redrive()
+        self.assertEqual([row["deadLetters"] for row in self.rows("queues")], [0])
+
+    def test_buffered_replay_is_resolved_when_the_copy_arrives(self):
+        self.use_own_server()
+        self.queen.dead_letter("orders", "p", [("t", "1")])
+        self.plan("replay")
+        self.queen.api("POST", "system/maintenance", {"enabled": True})
+        for result in (self.redrive(code=7), self.dlo("resolve", "--all", code=7)):
+            self.assertIn("only in its spool", result.stdout + result.stderr)
+        self.assertEqual((self.arrived(), self.queen.dead_ids("orders")), ([], []))
+        self.queen.api("POST", "system/maintenance", {"enabled": False})
+        deadline = time.monotonic() + 120
+        while not self.arrived():
+            self.assertLess(time.monotonic(), deadline)
+        self.assertIn("replay succeeded", self.dlo("resolve", "--all").stdout)
+        self.assertEqual(self.arrived(), ["1"])
+
+    def test_token_roles(self):
+        self.use_own_server(JWT_ENABLED="true", QUEEN_TENANCY_HEADER="false")
+        self.queen.dead_letter("orders", "p", [("t", "1")])
+        token, env = self.queen.server.token, self.program.env
+        self.dlo("list", "orders", code=4)
+        for refused in (token("admin", seconds=-3600), token("write-only")):
+            env["DLO_TOKEN"] = refused
+            self.dlo("list", "orders", code=4)
+        for roles, action, allowed in (
+            (["read-only"], "push", False),
+            (["read-only", "unrelated"], "push", False),
+            (["read-only", "write-only"], "republish", False),
+            (["read-only", "write-only"], "push", True),
+        ):
+            env["DLO_TOKEN"] = token("admin")
+            self.plan(action)
+            env["DLO_TOKEN"] = token(*roles)
+            self.assertEqual(len(self.rows("list", "orders")), 1)
+            self.redrive(code=0 if allowed else 4)
+            self.assertEqual(
+                (len(self.arrived()), self.queen.dead_ids("orders")), (allowed, ["t"])
+            )
+        env["DLO_TOKEN"] = token("read-write")
+        self.plan("delete", "--reason", "sent")
+        self.redrive()
+        self.assertEqual(self.queen.dead_ids("orders"), [])
+        tenant = ("--option", "tenant=00000000-0000-0000-0000-000000000002")
+        self.assertIn("ignores the tenant", self.dlo("queues", *tenant, code=5).stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,82 @@
+# SPDX-FileCopyrightText: The Dead Letter Office authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A repair in the window, on messages that Queen's client fails and receives on the real Queen."""
+
+import re
+import unittest
+
+from main_job import RARE_POLLS, MainJob
+from queen_tenant import Tenant
+
+
+def order(number, version):
+    return f'{{"api":{version},"n":{number},"rate":0.3333333333333333}}'
+
+
+class QueenTest(MainJob):
+    dlq = "orders"
+
+    def fill_in_broker(self, form):
+        self.enter("URL", self.queen.server.url, form)
+        self.app.click("Advanced", "page tab", form)
+        self.enter("Tenant", self.queen.id, form)
+        self.app.click("General", "page tab", form)
+
+    def test_repair(self):
+        self.queen = queen = self.enterContext(Tenant())
+        queen.dead_letter("orders", "eu", [(f"t{n}", order(n, 7)) for n in range(5)])
+        newest = queen.api("GET", "dlq?limit=1")["messages"][0]
+        queen.api(
+            "POST",
+            "traces",
+            newest | {"eventType": "error", "data": {"step": "<b>tax</b>"}},
+        )
+        app = self.application()
+        app.start()
+        self.connect(RARE_POLLS)
+        app.find(re.compile(" · Queen 1.3"), "label")
+        self.tree = app.find("Connections, queues and consumer groups", "tree")
+        app.click(self.tree.cell(app.wait(self.tree_row, "the queue in the tree")))
+        table = app.find("Dead letters", "table")
+        app.find("orders", "label")
+        app.wait_equal(table.row_count, 5)
+        self.desktop.click(
+            *app.wait(lambda: table.cell(0).rect(), "the first row").centre
+        )
+
+        app.click("History", "page tab")
+        app.find_text(
+            r"(?s)Trace by billing: error.*<b>tax</b>", app.find("Message history")
+        )
+        app.click("Payload", "page tab")
+        editor = app.find("Payload", "text")
+        app.wait(
+            lambda: editor.has("editable") and '"n": 4' in editor.text(), "the payload"
+        )
+        self.focus(editor)
+        app.key("ctrl+Home", "Down", "End", "Left", "BackSpace", "3")
+        self.offer(4)
+        app.click("Republish…", "push button", app.find("Message", "frame"))
+        dialog = app.dialog("Republish message")
+        app.find_text("may have rounded long numbers in 1 message", dialog)
+        self.assertNotRegex(app.texts(dialog), "byte for byte|still occurring")
+        self.confirm(dialog, re.compile("^Republish and "))
+        self.card("1 republished")
+
+        app.click(self.offer(4))
+        review = app.dialog("Republish 4 messages")
+        app.find("Dry run passed: 4 ready to republish.", within=review)
+        app.find_text("may have rounded long numbers in 4 messages", review)
+        self.confirm(review, "Republish 4 messages")
+        self.card("4 republished · ")
+        self.assertEqual(
+            [each["data"] for each in queen.arrived("orders")],
+            [order(n, 3) for n in (4, 0, 1, 2, 3)],
+        )
+        self.assertEqual(queen.dead_ids("orders"), [])
+        app.wait_equal(lambda: self.tree.cell(self.tree_row(), 1).name, "0")
+        app.quit()
+
+
+if __name__ == "__main__":
+    unittest.main()
