@@ -47,5 +47,9 @@ qt_add_executable(bench_kafka bench_kafka.cpp)
 target_link_libraries(bench_kafka PRIVATE dlo_redrive dlo_letters dlo_kafkafixtures dlo_options)
 set_target_properties(bench_kafka PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests/bench)
 
+qt_add_executable(bench_queen bench_queen.cpp)
+target_link_libraries(bench_queen PRIVATE dlo_letters dlo_options)
+set_target_properties(bench_queen PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests/bench)
+
 get_directory_property(targets BUILDSYSTEM_TARGETS)
 add_custom_target(benchmarks DEPENDS ${targets} dead-letter-office)

@@ -1,0 +1,142 @@
+# SPDX-FileCopyrightText: The Dead Letter Office authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""queen_faults.py PROGRAM SERVER_FOLDER [MESSAGES KILLS RESTARTS]
+
+Republishes a DLQ through the command line while the program is killed, and Queen crashes together with its database.
+Every unknown outcome is sent again, and the queue does not deduplicate. Then Queen's client counts what arrived.
+"""
+
+import json
+import os
+import random
+import subprocess
+import sys
+import tempfile
+import time
+from collections import Counter
+from pathlib import Path
+from typing import Any
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "support"))
+from queen_server import Server
+from queen_tenant import Tenant
+
+QUEUE, PARTITIONS = "orders", 16
+
+
+class Operator:
+    def __init__(self, program: str, url: str, home: str) -> None:
+        self.program, self.home = program, home
+        self.broker = ("--url", url)
+        self.reported: set[str] = set()
+
+    def start(
+        self, *words: str, output: int = subprocess.DEVNULL
+    ) -> subprocess.Popen[bytes]:
+        errors = None if os.environ.get("VERBOSE") else subprocess.DEVNULL
+        env = {"HOME": self.home, "LC_ALL": "C.UTF-8"}
+        return subprocess.Popen(
+            [self.program, *words, "--json"],
+            env=env,
+            cwd=self.home,
+            stdout=output,
+            stderr=errors,
+        )
+
+    def rows(self, key: str, *words: str) -> list[Any]:
+        output, _ = self.start(*words, output=subprocess.PIPE).communicate(timeout=600)
+        return [row for row in map(json.loads, output.splitlines()) if key in row]
+
+    def start_redrive(self) -> subprocess.Popen[bytes]:
+        """Resolves what the last fault left open, then resumes the run or plans a new one."""
+        self.start("resolve", "--all", *self.broker).wait()
+        if left := self.rows("entry", "journal", "--unfinished", "--limit", "100000"):
+            self.reported |= {row["letter"]["transactionId"] for row in left}
+            self.start("resolve", "--all", "--as", "not-sent", *self.broker).wait()
+        if runs := self.rows("run", "runs", "--unfinished"):
+            return self.start("resume", str(runs[0]["run"]), *self.broker)
+        self.start(
+            "plan",
+            QUEUE,
+            "plan.jsonl",
+            "--overwrite",
+            "--action",
+            "republish",
+            *self.broker,
+        ).wait()
+        return self.start(
+            "redrive", "plan.jsonl", "--run", "--at-once", "16", *self.broker
+        )
+
+
+def depth(queen: Tenant) -> int:
+    return int(
+        queen.api("GET", f"status/queues/{QUEUE}")["totals"]["messages"]["deadLetter"]
+    )
+
+
+def run_until(process: subprocess.Popen[bytes], queen: Tenant, goal: int) -> bool:
+    """Returns whether the process is still running."""
+    deadline = time.monotonic() + 60
+    while (
+        process.poll() is None and depth(queen) > goal and time.monotonic() < deadline
+    ):
+        time.sleep(0.005)
+    return process.poll() is None
+
+
+def inject_faults(
+    operator: Operator, queen: Tenant, faults: list[str], rng: random.Random
+) -> Counter[str]:
+    injected: Counter[str] = Counter()
+    for done, fault in enumerate(faults):
+        process = operator.start_redrive()
+        left = depth(queen)
+        share = max(1, left // (len(faults) - done + 5))
+        if run_until(process, queen, left - rng.randint(1, share)):
+            injected[fault] += 1
+            if fault == "restarts":
+                queen.server.stop(kill=True)
+                queen.server.resume()
+                run_until(process, queen, depth(queen) - 1)
+        process.kill()
+        process.wait()
+    return injected
+
+
+def main() -> None:
+    server = Server(Path(sys.argv[2]))
+    messages, kills, restarts = map(int, sys.argv[3:] or ("5000", "50", "3"))
+    seed = int(os.environ.get("DLO_FAULT_SEED") or random.getrandbits(32))
+    rng = random.Random(seed)
+    faults = ["kills"] * kills + ["restarts"] * restarts
+    rng.shuffle(faults)
+    with Tenant(server) as queen, tempfile.TemporaryDirectory() as home:
+        queen.configure(QUEUE, {"dedupWindowSeconds": 0})
+        for first in range(PARTITIONS):
+            numbers = range(first, messages, PARTITIONS)
+            queen.dead_letter(QUEUE, f"p{first}", [(str(n), str(n)) for n in numbers])
+        operator = Operator(os.path.abspath(sys.argv[1]), server.url, home)
+
+        injected = inject_faults(operator, queen, faults, rng)
+        for _ in range(4):
+            if depth(queen):
+                operator.start_redrive().wait(timeout=600)
+
+        left = queen.dead_ids(QUEUE)
+        copies = Counter([each["data"] for each in queen.arrived(QUEUE)] + left)
+        doubled = {each for each, count in copies.items() if count > 1}
+        figures = {
+            "seed": seed,
+            **injected,
+            "left_in_dlq": len(left),
+            "lost": messages - len(copies),
+            "doubled": len(doubled),
+            "doubled_unreported": len(doubled - operator.reported),
+        }
+        for name, value in figures.items():
+            print(f"queen_fault_{name}: {value}")
+
+
+if __name__ == "__main__":
+    main()
