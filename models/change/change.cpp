@@ -119,7 +119,8 @@ std::expected<Changed, Refusal> Change::Made::edit(const Patch &patch, const Jso
 }
 
 /*! A change without decoders is meant for the value inside a RecordEnvelope. The exception is a patch of the envelope's
-   own members, if the value has no member with one of their names. */
+   own members, if the value has no member with one of their names and the result is a record with a value of the same
+   kind. */
 bool Change::Made::isForRecordValue(const QByteArray &payload) const
 {
     const auto record = specification.decoders.empty() ? RecordEnvelope::of(payload) : std::nullopt;
@@ -131,6 +132,12 @@ bool Change::Made::isForRecordValue(const QByteArray &payload) const
     }
     const auto envelope = applyToJson(payload);
     if (!envelope || hasMember(envelope->bytes, MemberName::Other)) {
+        return true;
+    }
+    const auto isJson = [](const std::optional<RecordEnvelope> &each) {
+        return each && each->value && jsontext::validate(*each->value);
+    };
+    if (isJson(record) && !isJson(RecordEnvelope::of(envelope->bytes))) {
         return true;
     }
     // A merge patch that only removes other members leaves the envelope as it is.

@@ -71,7 +71,7 @@ class NewerQueenTest(unittest.TestCase):
         content = response.read()
         connection.close()
         return response.status, json.loads(content) if content.startswith(
-            (b"{", b"[")
+            (b"{", b"[", b"null")
         ) else {}
 
     def pop(self, queue="orders", group="billing", batch=1):
@@ -420,6 +420,52 @@ class NewerQueenTest(unittest.TestCase):
             self.arrived(),
             [{"k": None, "v": b64('{"v":"beta"}')}, {"k": "user", "v": "beta"}],
         )
+
+    def test_patch_adds_a_member_to_a_kafka_value(self):
+        self.start()
+        self.dead_letter({"k": None, "v": b64("{}"), "t": 1})
+        self.program.repair("orders", {"v": "beta"}, self.broker)
+        self.assertEqual(
+            self.arrived(), [{"k": None, "v": b64('{"v":"beta"}'), "t": 1}]
+        )
+
+    def test_depth_is_unknown_when_the_recount_fails(self):
+        self.start("pg-1.6")
+        self.dead_letter(1)
+        stale = {"queues": [{"name": "orders", "messages": {"deadLetter": 0}}]}
+        answers = {"status/queues": (200, stale), "status/queues/orders": (500, {})}
+        self.answer = lambda request: answers.get(request.route)
+        self.assertIn("UNKNOWN", self.dlo("check", "orders", code=3).stdout)
+
+    def test_row_hidden_by_a_concurrent_delete_is_not_called_gone(self):
+        self.start("pg-1.3")
+        for payload in ("hidden", json.loads("[" * 126 + "]" * 126), "deleted"):
+            self.dead_letter(payload)
+        self.dlo(
+            "plan",
+            "orders",
+            "plan.jsonl",
+            "--action",
+            "republish",
+            "--filter",
+            "hidden",
+        )
+        newest = self.call("GET", "/api/v1/dlq?queue=orders&limit=1")[1]["messages"]
+
+        def delete_while_reading(request):
+            query = dict(urllib.parse.parse_qsl(request.path.partition("?")[2]))
+            if request.route == "dlq" and query.get("offset") == "2" and newest:
+                self.call(
+                    "DELETE",
+                    "/api/v1/messages/{partitionId}/{transactionId}".format(
+                        **newest.pop()
+                    ),
+                )
+
+        self.answer = delete_while_reading
+        result = self.dlo("redrive", "plan.jsonl", "--dry-run", "--json", code=6)
+        self.assertEqual(newest, [])
+        self.assertNotIn("gone", result.stdout.splitlines()[0])
 
     def test_patch_of_a_kafka_record_may_name_its_key(self):
         self.start()

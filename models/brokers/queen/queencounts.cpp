@@ -83,19 +83,26 @@ QCoro::Task<Result<std::vector<DepthReading>>> queueDepths(QueenLink *link)
         co_return fail(current.error());
     const int mostRecounted = current && current->complete ? 200 : 20; // the proxy limits the rate of requests
     int recounted = 0;
+    bool hasFailed = false;
     for (DepthReading &reading : *readings) {
         if (current && reading.depth && depthIn(*current, reading.queue) == reading.depth)
             continue;
         const HttpRequest request{.url = link->paths().queueStatus(reading.queue).value_or(QUrl())};
         if (request.url.isEmpty())
             continue;
+        if (hasFailed || recounted++ >= mostRecounted) {
+            if (hasFailed || (current && current->complete))
+                reading.depth.reset();
+            continue;
+        }
         const auto depth = co_await link->get(std::nullopt, request, &readLiveDepth);
         if (isCancelled(depth))
             co_return fail(depth.error());
+        hasFailed = !depth && depth.error().kind != ErrorKind::NotFound;
         if (depth)
             reading.depth = *depth;
-        if (++recounted == mostRecounted || (!depth && depth.error().kind != ErrorKind::NotFound))
-            break;
+        else if (hasFailed)
+            reading.depth.reset();
     }
     co_return readings;
 }

@@ -45,6 +45,7 @@ QCoro::Task<Result<LetterPage>> QueenReader::fetch()
     auto page = co_await readPage(m_cursor, size);
     // The C++ broker always sends all.
     while (!page && mayBeCausedByRow(page.error()) && m_link && m_link->generation() != Generation::Cpp015) {
+        m_checksPosition = m_checksPosition || isUnparsed(page.error());
         if (size.rows == 1) {
             page = co_await pastHole(page.error());
             break;
@@ -56,7 +57,7 @@ QCoro::Task<Result<LetterPage>> QueenReader::fetch()
         noteUnreadable(*page);
     if (!page || !page->next) {
         m_prefetcher.finish();
-        if (page && m_hasUnparsedRows && m_query.queue && !m_query.group) {
+        if (page && m_hasUnparsedRows && !m_mayHaveGap && m_query.queue && !m_query.group) {
             page->report.unreadableIds
                 = co_await identifyUnlisted(m_link, *m_query.queue, m_unreadable.size(), m_listedAsNull);
             if (!QueenLink::isOpen(m_link))
@@ -122,16 +123,31 @@ QCoro::Task<Result<LetterPage>> QueenReader::pastHole(Error error)
     co_return fail(error);
 }
 
+//! Pages beside an unreadable row cannot overlap. They leave nothing out as long as the rows before them have not
+//! moved.
+QCoro::Task<bool> QueenReader::isLastRowInPlace()
+{
+    if (!m_lastRow)
+        co_return true;
+    const auto rows = co_await m_prefetcher.rows(m_lastRow->first, 1);
+    co_return rows &&m_lastRow && !rows->letters.empty() && rows->letters.front().key() == m_lastRow->second;
+}
+
 QCoro::Task<Result<LetterPage>> QueenReader::readPage(LetterCursor cursor, PageSize size)
 {
     if (!m_link)
         co_return fail(closedError());
+    const bool overlaps = !cursor.tail.empty();
     Pager pager(m_query, std::move(cursor), m_link->generation(), size);
     for (;;) {
         m_offset = pager.offset();
         auto rows = co_await m_prefetcher.rows(m_offset, pager.limit());
         if (!rows)
             co_return fail(rows.error());
+        if (m_checksPosition && !overlaps && !m_mayHaveGap)
+            m_mayHaveGap = !co_await isLastRowInPlace();
+        if (!rows->letters.empty())
+            m_lastRow = {m_offset + std::ssize(rows->letters) - 1, rows->letters.back().key()};
         std::optional<LetterPage> page;
         if (rows->bytes <= smallPage) {
             page = pager.take(std::move(*rows));

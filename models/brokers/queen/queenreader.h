@@ -25,6 +25,7 @@ private:
     //! Sets m_offset to the offset of its last request.
     QCoro::Task<Result<LetterPage>> readPage(LetterCursor cursor, PageSize size);
     QCoro::Task<Result<LetterPage>> pastHole(Error error);
+    QCoro::Task<bool> isLastRowInPlace();
     void addExpiry(LetterPage &page) const;
     void noteUnreadable(const LetterPage &page);
 
@@ -37,6 +38,9 @@ private:
     QSet<LetterKey> m_unreadable;
     QSet<QString> m_listedAsNull; //!< transaction IDs
     bool m_hasUnparsedRows = false;
+    bool m_checksPosition = false;
+    bool m_mayHaveGap = false;
+    std::optional<std::pair<qint64, LetterKey>> m_lastRow; //!< with its offset
     Prefetcher m_prefetcher;
 };
 
