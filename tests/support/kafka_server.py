@@ -8,21 +8,15 @@ from the repository at $DLO_MAVEN_MIRROR.
 """
 
 import base64
-import fcntl
-import hashlib
-import http.client
 import json
 import os
 import secrets
-import shutil
 import socket
 import sys
-import time
-import urllib.request
-from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
+from java_program import LEAST_CPU, JavaProgram
 from local_server import (
     HOST,
     START_TIMEOUT,
@@ -33,111 +27,33 @@ from local_server import (
     run,
 )
 
-SOURCES = Path(__file__).resolve().parent / "kafka"
-INSTALLED = Path(__file__).resolve().parents[2] / "build" / "kafka"
-MAVEN_CENTRAL = "https://repo.maven.apache.org/maven2"
-# Most of a short run goes into loading and compiling classes.
-LEAST_CPU = [
-    "-XX:TieredStopAtLevel=1",
-    "-XX:+UseSerialGC",
-    "-XX:+UnlockDiagnosticVMOptions",
-    "-XX:-BytecodeVerificationRemote",
-    "-Xms256m",
-    "-Xmx768m",
-]
+KAFKA = JavaProgram("kafka")
 FULL_SPEED = ["-XX:+UseParallelGC", "-Xms1g", "-Xmx2g"]
-
-
-def pinned_jars() -> dict[str, str]:
-    """The SHA-256 of each path in the Maven repository."""
-    lines = (SOURCES / "jars.txt").read_text().splitlines()
-    return {
-        line.split()[1]: line.split()[0] for line in lines if not line.startswith("#")
-    }
-
-
-def download(path: str, checksum: str) -> None:
-    url = f"{(os.environ.get('DLO_MAVEN_MIRROR') or MAVEN_CENTRAL).rstrip('/')}/{path}"
-    for retries_left in (2, 1, 0):
-        try:
-            with urllib.request.urlopen(url, timeout=120) as response:
-                content = response.read()
-            break
-        except (OSError, http.client.HTTPException) as error:
-            if not retries_left:
-                raise ServerError(
-                    f"cannot download {path}: {error}. Check the network or set DLO_MAVEN_MIRROR, then run "
-                    "tests/support/kafka_server.py install outside ./dev shell."
-                ) from error
-            time.sleep(2)
-    if hashlib.sha256(content).hexdigest() != checksum:
-        raise ServerError(
-            f"{path} does not match its checksum in {SOURCES / 'jars.txt'}"
-        )
-    partial = INSTALLED / f"{Path(path).name}.part"
-    partial.write_bytes(content)
-    partial.rename(partial.with_suffix(""))
-
-
-def install() -> None:
-    """Needs no Java, so it can run outside the Debian 13 tree, with the host's CA certificates and proxy."""
-    INSTALLED.mkdir(parents=True, exist_ok=True)
-    with open(INSTALLED / "lock", "w") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)
-        missing = {
-            path: checksum
-            for path, checksum in pinned_jars().items()
-            if not (INSTALLED / Path(path).name).exists()
-        }
-        if missing:
-            print(
-                f"kafka_server: downloading {len(missing)} jars into {INSTALLED}",
-                file=sys.stderr,
-            )
-            with ThreadPoolExecutor(4) as pool:
-                list(pool.map(download, missing, missing.values()))
-
-
-def class_path() -> str:
-    """The jars and the fixture, which is compiled once for each version of its sources."""
-    install()
-    if not shutil.which("java"):
-        raise ServerError("Kafka needs Java 17 or newer (Debian: default-jre-headless)")
-    jars = ":".join(str(INSTALLED / Path(path).name) for path in pinned_jars())
-    sources = sorted(SOURCES.glob("*.java"))
-    version = hashlib.sha256(
-        b"".join(file.read_bytes() for file in [*sources, SOURCES / "jars.txt"])
-    )
-    classes = INSTALLED / f"classes-{version.hexdigest()[:12]}"
-    with open(INSTALLED / "lock", "w") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)
-        if not classes.is_dir():
-            partial = classes.with_suffix(".part")
-            # Debian's runtime has the compiler's module, though no javac.
-            javac = ["java", *LEAST_CPU, "-m", "jdk.compiler/com.sun.tools.javac.Main"]
-            run(*javac, "-proc:none", "-cp", jars, "-d", partial, *sources)
-            (partial / "META-INF/services").mkdir(parents=True)
-            (
-                partial
-                / "META-INF/services/org.apache.kafka.connect.sink.SinkConnector"
-            ).write_text("ConnectSink\n")
-            partial.rename(classes)
-    return f"{classes}:{jars}"
 
 
 class Server(LocalServer):
     @classmethod
     def create(
-        cls, folder: Path, owner: int | None = None, full_speed: bool = False
+        cls,
+        folder: Path,
+        owner: int | None = None,
+        full_speed: bool = False,
+        cluster: list["Server"] | None = None,
     ) -> "Server":
-        """Starts an empty broker, which exits by itself when the process `owner` has gone."""
-        class_path()
+        """Starts an empty broker, which exits by itself when the process `owner` has gone.
+
+        For a node of a cluster, `cluster` has the nodes so far. The first is the only controller.
+        """
+        KAFKA.class_path()
         ports = "plaintextPort saslPort mutualTlsPort misadvertisedPort closedPort controllerPort fixturePort"
         server = cls._prepare(
             folder,
             ports.split(),
+            inCluster=cluster is not None,
             # Kafka's tools take a leading dash for an option.
-            clusterId=base64.urlsafe_b64encode(b"\x10" + secrets.token_bytes(15))
+            clusterId=cluster[0].settings["clusterId"]
+            if cluster
+            else base64.urlsafe_b64encode(b"\x10" + secrets.token_bytes(15))
             .decode()
             .rstrip("="),
             encryptedClientKey=str(folder.resolve() / "client-encrypted.key"),
@@ -145,11 +61,11 @@ class Server(LocalServer):
             owner=owner,
             fullSpeed=full_speed,
         )
-        server._configure()
+        server._configure(cluster or [])
         server.resume()
         return server
 
-    def _configure(self) -> None:
+    def _configure(self, others: list["Server"]) -> None:
         s, folder = self.settings, self.folder
         make_certificates(
             folder, f"IP:{HOST}"
@@ -169,17 +85,18 @@ class Server(LocalServer):
             (folder / "server.key").read_text() + (folder / "server.pem").read_text()
         )
         working = f"PLAINTEXT://{HOST}:{s['plaintextPort']},SASL://{HOST}:{s['saslPort']},MTLS://{HOST}:{s['mutualTlsPort']}"
+        controller = f"{HOST}:{(others[0].settings if others else s)['controllerPort']}"
         modules = "org.apache.kafka.common.security"
         (folder / "server.properties").write_text(f"""\
-node.id=1
-process.roles=broker,controller
+node.id={len(others) + 1}
+process.roles={"broker" if others else "broker,controller"}
 log.dirs=data
-listeners={working},MISADVERTISED://{HOST}:{s["misadvertisedPort"]},CONTROLLER://{HOST}:{s["controllerPort"]}
+listeners={working},MISADVERTISED://{HOST}:{s["misadvertisedPort"]}{"" if others else ",CONTROLLER://" + controller}
 advertised.listeners={working},MISADVERTISED://{HOST}:{s["closedPort"]}
 listener.security.protocol.map=PLAINTEXT:PLAINTEXT,SASL:SASL_SSL,MTLS:SSL,MISADVERTISED:PLAINTEXT,CONTROLLER:PLAINTEXT
 inter.broker.listener.name=PLAINTEXT
 controller.listener.names=CONTROLLER
-controller.quorum.voters=1@{HOST}:{s["controllerPort"]}
+controller.quorum.voters=1@{controller}
 
 ssl.keystore.type=PEM
 ssl.keystore.location=keystore.pem
@@ -201,6 +118,9 @@ log.initial.task.delay.ms=0
 log.retention.check.interval.ms=86400000
 log.cleaner.dedupe.buffer.size=4194304
 log.segment.delete.delay.ms=1000
+
+# Leaders change only when a test stops a node.
+auto.leader.rebalance.enable=false
 
 group.initial.rebalance.delay.ms=0
 offsets.topic.num.partitions=1
@@ -236,7 +156,11 @@ metadata.max.idle.interval.ms=0
         ]
         self._launch(
             command,
-            {"PATH": os.environ["PATH"], "LANG": "C.UTF-8", "CLASSPATH": class_path()},
+            {
+                "PATH": os.environ["PATH"],
+                "LANG": "C.UTF-8",
+                "CLASSPATH": KAFKA.class_path(),
+            },
         )
 
     def _check_ready(self) -> None:
@@ -277,7 +201,7 @@ def main() -> None:
     arguments = parser.parse_args()
 
     if arguments.verb == "install":
-        install()
+        KAFKA.install()
     elif arguments.verb == "start":
         Server.create(arguments.folder, arguments.owner, arguments.full_speed)
     else:

@@ -56,12 +56,21 @@ def install() -> None:
 
 
 class Server(LocalServer):
+    PLUGINS = "rabbitmq_management,rabbitmq_auth_mechanism_ssl"
+
+    @staticmethod
+    def _installation() -> tuple[Path, Path]:
+        """The folders of Erlang and of RabbitMQ's plugins, which are installed if they are missing."""
+        install()
+        plugins = next(INSTALLED.glob("usr/lib/rabbitmq/lib/rabbitmq_server-*/plugins"))
+        return INSTALLED / "usr/lib/erlang", plugins
+
     @classmethod
     def create(
         cls, folder: Path, owner: int | None = None, fsync: bool = False
     ) -> "Server":
         """Starts an empty server, which exits by itself when the process `owner` has gone."""
-        install()
+        cls._installation()
         ports = "amqpPort amqpsPort httpPort httpsPort distributionPort epmdPort"
         server = cls._prepare(
             folder, ports.split(), script=str(Path(__file__).resolve()), owner=owner
@@ -76,9 +85,7 @@ class Server(LocalServer):
 
     def _configure(self, fsync: bool) -> None:
         s, folder = self.settings, self.folder
-        (folder / "enabled_plugins").write_text(
-            "[rabbitmq_management,rabbitmq_auth_mechanism_ssl].\n"
-        )
+        (folder / "enabled_plugins").write_text(f"[{self.PLUGINS}].\n")
         (folder / "rabbitmq.conf").write_text(f"""\
 listeners.tcp.1 = {HOST}:{s["amqpPort"]}
 listeners.ssl.1 = {HOST}:{s["amqpsPort"]}
@@ -123,9 +130,8 @@ log.file = false
         )
 
     def _environment(self) -> dict[str, str]:
-        erlang = INSTALLED / "usr/lib/erlang"
+        erlang, plugins = self._installation()
         programs = next(erlang.glob("erts-*/bin"))
-        plugins = next(INSTALLED.glob("usr/lib/rabbitmq/lib/rabbitmq_server-*/plugins"))
         return {
             "PATH": f"{programs}:/usr/sbin:/usr/bin:/sbin:/bin",
             "HOME": str(self.folder),

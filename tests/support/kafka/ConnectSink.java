@@ -45,11 +45,22 @@ public class ConnectSink extends SinkConnector {
     @Override public List<Map<String, String>> taskConfigs(int count) { return List.of(settings); }
 
     public static class Task extends SinkTask {
-        private List<String> accepted;
+        private KafkaFixture fixture;
 
         @Override public String version() { return "1"; }
-        @Override public void start(Map<String, String> given) { accepted = KafkaMain.FIXTURES.get(given.get("prefix")).accepted; }
+        @Override public void start(Map<String, String> given) { fixture = KafkaMain.FIXTURES.get(given.get("prefix")); }
         @Override public void stop() {}
-        @Override public void put(Collection<SinkRecord> records) { records.forEach(record -> accepted.add(String.valueOf(record.value()))); }
+        @Override public void put(Collection<SinkRecord> records) { records.forEach(this::process); }
+
+        private void process(SinkRecord record) {
+            try {
+                if (record.value() instanceof Map<?, ?> value && value.containsKey("version"))
+                    fixture.process(KafkaMain.JSON.valueToTree(value).toString());
+                else
+                    fixture.accepted.add(String.valueOf(record.value()));
+            } catch (IllegalArgumentException error) {
+                context.errantRecordReporter().report(record, error);
+            }
+        }
     }
 }

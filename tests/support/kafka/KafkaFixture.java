@@ -23,8 +23,9 @@ public class KafkaFixture {
     final String bootstrap;
     final String prefix;
     final List<AutoCloseable> consumers = new CopyOnWriteArrayList<>();
-    /** What the consumers of Spring and Connect have processed. */
+    /** What the consumers of Spring, Streams and Connect have processed. */
     final List<String> accepted = new CopyOnWriteArrayList<>();
+    private final List<String> attempts = new CopyOnWriteArrayList<>();
     private KafkaProducer<byte[], byte[]> transactional;
     private final Set<TopicPartition> inTransaction = new HashSet<>();
     private boolean hasUser;
@@ -61,6 +62,23 @@ public class KafkaFixture {
     public void createTopic(String topic, int partitions, Map<String, String> config) throws Exception {
         admin.createTopics(List.of(new NewTopic(topic, partitions, (short) 1).configs(config))).all().get();
         await(topic, () -> offsets(partitionsOf(topic), OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED).size() == partitions);
+    }
+
+    /** Every partition is on these nodes, and the first is its leader. */
+    public void createReplicatedTopic(String topic, int partitions, List<Integer> nodes) throws Exception {
+        var replicas = new HashMap<Integer, List<Integer>>();
+        for (int partition = 0; partition < partitions; partition++)
+            replicas.put(partition, nodes);
+        admin.createTopics(List.of(new NewTopic(topic, replicas))).all().get();
+        awaitRecords(topic, 0);
+    }
+
+    public void awaitReplicas(String topic) throws Exception {
+        await("the replicas of " + topic, () -> describe(topic).partitions().stream().allMatch(info -> info.isr().containsAll(info.replicas())));
+    }
+
+    public List<Integer> leaders(String topic) throws Exception {
+        return describe(topic).partitions().stream().map(info -> info.leader().id()).toList();
     }
 
     public void deleteTopic(String topic) throws Exception {
@@ -224,9 +242,14 @@ public class KafkaFixture {
         consumers.add(SpringShop.start(this));
     }
 
-    /** A Connect sink that reads JSON from the topic, and writes what it cannot convert to the DLQ. */
+    /** A Connect sink that reads JSON from the topic, and writes what it cannot convert or process to the DLQ. */
     public void startConnect(String topic, String dlq) throws Exception {
         consumers.add(ConnectSink.start(this, topic, dlq));
+    }
+
+    /** A Kafka Streams application that writes what it cannot process to the DLQ. */
+    public void startStreams(String topic, String dlq) {
+        consumers.add(StreamsShop.start(this, topic, dlq));
     }
 
     /** Has a share group reject that many records of the topic. Kafka then writes their headers to the DLQ. */
@@ -253,6 +276,19 @@ public class KafkaFixture {
     public void awaitRecords(String topic, int count) throws Exception {
         await(count + " records in " + topic, () -> offsets(partitionsOf(topic), OffsetSpec.latest(), IsolationLevel.READ_COMMITTED)
             .values().stream().mapToLong(Long::longValue).sum() >= count);
+    }
+
+    /** The work of a consumer, which accepts only payloads of version 3. */
+    void process(String payload) {
+        attempts.add(payload);
+        if (!payload.matches(".*\"version\": ?3\\b.*"))
+            throw new IllegalArgumentException("Unknown payload version");
+        accepted.add(payload);
+    }
+
+    /** The payload of each call of process(). */
+    public List<String> attempts() {
+        return attempts;
     }
 
     public List<String> accepted() {

@@ -34,7 +34,7 @@ public class KafkaMain {
                 "--add-scram", "SCRAM-SHA-256" + login, "--add-scram", "SCRAM-SHA-512" + login}, System.out);
         }
         // The controller fences a broker that stalls for this long. A restart has to wait as long for the old session to end.
-        String session = "broker.session.timeout.ms=" + (isFirstStart ? 600_000 : 9_000);
+        String session = "broker.session.timeout.ms=" + (isFirstStart && !settings.get("inCluster").asBoolean() ? 600_000 : 9_000);
         new Thread(() -> kafka.Kafka.main(new String[] {"server.properties", "--override", session})).start();
 
         String bootstrap = "127.0.0.1:" + settings.get("plaintextPort").asInt();

@@ -32,20 +32,14 @@ public class SpringShop {
 
     @KafkaListener(topics = "${prefix}orders", groupId = "${prefix}billing")
     public void order(String payload) {
-        accept(payload);
+        fixture.process(payload);
     }
 
     /** Two retries through payments-retry, then payments-dlt. */
     @RetryableTopic(attempts = "3", backOff = @BackOff(delay = 50), autoCreateTopics = "false", autoStartDltHandler = "false")
     @KafkaListener(topics = "${prefix}payments", groupId = "${prefix}ledger")
     public void payment(String payload) {
-        accept(payload);
-    }
-
-    private void accept(String payload) {
-        if (!payload.matches(".*\"version\": ?3\\b.*"))
-            throw new IllegalArgumentException("Unknown payload version");
-        fixture.accepted.add(payload);
+        fixture.process(payload);
     }
 
     @Bean
