@@ -78,6 +78,7 @@ dlo_add_suite(app/command LINK dlo_program dlo_command dlo_watch dlo_sqsstub dlo
 add_subdirectory(fuzz)
 if(NOT DLO_SCALE_TESTS)
     add_subdirectory(clients)
+    add_subdirectory(consumers)
     add_subdirectory(desktop)
 
     find_program(DLO_DESKTOP_FILE_VALIDATE desktop-file-validate REQUIRED)

@@ -1,0 +1,16 @@
+# SPDX-FileCopyrightText: The Dead Letter Office authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+#
+# Real consumers fail messages and receive the redriven copies. The slow tests start their own servers.
+set(live tst_rabbitlive_consumers tst_kafkalive_consumers tst_elasticmq)
+set(slow tst_rabbit3 tst_kafkacluster)
+set(modules ${PROJECT_SOURCE_DIR}/tests/clients:${PROJECT_SOURCE_DIR}/tests/support:${PROJECT_SOURCE_DIR}/build/test-clients)
+foreach(label live slow)
+    foreach(name IN LISTS ${label})
+        add_test(NAME ${name} COMMAND ${DLO_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}.py -v)
+        set_tests_properties(${name} PROPERTIES LABELS ${label}
+            ENVIRONMENT "DLO_PROGRAM=$<TARGET_FILE:dead-letter-office>;PYTHONPATH=${modules}")
+        dlo_set_up_test(${name})
+    endforeach()
+endforeach()
+set_tests_properties(${slow} PROPERTIES RUN_SERIAL ON TIMEOUT 1200)

@@ -1,0 +1,109 @@
+# SPDX-FileCopyrightText: The Dead Letter Office authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a redrive must achieve for every consumer. The consumers take orders, and accept only those of version 3."""
+
+import json
+import os
+import time
+import unittest
+
+from program import Program
+
+TIMEOUT = int(os.environ.get("DLO_TEST_TIMEOUT_MS", "120000")) / 1000
+ACCEPTED, BROKEN, STILL_BROKEN = 3, 7, 8
+
+
+def order(number, version=BROKEN):
+    return {"n": number, "version": version}
+
+
+def records(output):
+    return [json.loads(line) for line in output.splitlines()]
+
+
+class ProgramCase(unittest.TestCase):
+    """Runs the program on the queue `dlq`, with the arguments in `connection`."""
+
+    maxDiff = None
+
+    def setUp(self):
+        self.program = Program(self)
+
+    def wait_for(self, condition, what, interval=0.05):
+        deadline = time.monotonic() + TIMEOUT
+        while not condition():
+            if time.monotonic() > deadline:
+                self.fail(f"timed out waiting for {what}")
+            time.sleep(interval)
+
+    def command(self, *arguments, **options):
+        return self.program.run(*arguments, *self.connection, **options)
+
+    def letters(self, *options):
+        return records(self.command("list", self.dlq, "--json", *options).stdout)
+
+    def plan(self, *options, action="republish"):
+        file = ("plan.jsonl", "--overwrite")
+        self.command("plan", self.dlq, *file, "--action", action, *options)
+
+    def redrive(self, *options, action="republish"):
+        self.plan(*options, action=action)
+        self.command("redrive", "plan.jsonl", "--run")
+
+
+class ConsumerChecks:
+    """The tests of one consumer, for a ProgramCase that starts it and has these methods:
+
+    send(order)         publishes an order as the application does
+    attempts()          the order of each call of the consumer's handler so far
+    await_dead(count)   waits until the broker has that many further dead letters
+    await_idle()        waits until the consumer has received all that was sent
+    """
+
+    error = "Unknown payload version"
+    tries = 3
+    version_path = "/version"
+    lanes = 1  # partitions or FIFO groups; order n is in lane n % lanes
+
+    def fail_orders(self, count):
+        for number in range(count):
+            self.send(order(number))
+        self.await_dead(count)
+
+    def repair(self, version):
+        patch = [{"op": "replace", "path": self.version_path, "value": version}]
+        (self.program.home / "fix.json").write_text(json.dumps(patch))
+        self.redrive("--json-patch", "fix.json")
+
+    def seen(self, version):
+        return [each["n"] for each in self.attempts() if each["version"] == version]
+
+    def assert_processed(self, count):
+        self.await_idle()
+        self.assertEqual(
+            sorted(self.seen(ACCEPTED), key=lambda n: n % self.lanes),
+            sorted(range(count), key=lambda n: n % self.lanes),
+        )
+        self.assertEqual(self.letters(), [])
+
+    def test_error_and_source_are_listed(self):
+        self.fail_orders(1)
+        [letter] = self.letters()
+        self.assertIn(self.error, letter["error"])
+        self.assertEqual(letter["sourceQueue"], self.source)
+
+    def test_repaired_orders_are_processed_once_and_in_order(self, count=24):
+        self.fail_orders(count)
+        self.repair(ACCEPTED)
+        self.assert_processed(count)
+
+    def test_copy_fails_as_the_original_did(self):
+        self.fail_orders(1)
+        self.assertEqual(self.seen(BROKEN), [0] * self.tries)
+        self.repair(STILL_BROKEN)
+        self.await_dead(1)
+        self.assertEqual(self.seen(STILL_BROKEN), [0] * self.tries)
+        [letter] = self.letters()
+        self.assertIn(self.error, letter["error"])
+        self.repair(ACCEPTED)
+        self.assert_processed(1)

@@ -1,0 +1,165 @@
+# SPDX-FileCopyrightText: The Dead Letter Office authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""FIFO queues and move tasks on ElasticMQ, an SQS server, with boto3 as the consumer."""
+
+import json
+import os
+import secrets
+import tempfile
+import unittest
+from unittest import mock
+
+import boto3
+from consumer_case import ACCEPTED, BROKEN, ConsumerChecks, ProgramCase, order
+from java_program import JavaProgram
+from local_server import HOST, free_ports
+from program import Program
+
+
+def setUpModule():
+    owner = unittest.TestCase()
+    unittest.addModuleCleanup(owner.doCleanups)
+    [port] = free_ports(1)
+    command = JavaProgram("elasticmq").command(
+        f"-Dnode-address.host={HOST}",
+        f"-Dnode-address.port={port}",
+        f"-Drest-sqs.bind-hostname={HOST}",
+        f"-Drest-sqs.bind-port={port}",
+        "-Drest-stats.enabled=false",
+        "-Daws.region=us-east-1",
+        "org.elasticmq.server.Main",
+    )
+    SqsCase.url = Program(owner).serve(*command)
+
+
+class SqsCase(ProgramCase):
+    suffix = ""
+    tries = 3
+
+    def setUp(self):
+        super().setUp()
+        self.program.env |= {
+            "AWS_ACCESS_KEY_ID": "testing",
+            "AWS_SECRET_ACCESS_KEY": "testing",
+            "AWS_DEFAULT_REGION": "us-east-1",
+        }
+        self.connection = ("--kind", "sqs", "--url", self.url)
+        self.enterContext(mock.patch.dict(os.environ, self.program.env, clear=True))
+        self.sqs = boto3.Session().resource("sqs", endpoint_url=self.url)
+        self.addCleanup(self.sqs.meta.client.close)
+        name = f"orders-{secrets.token_hex(4)}"
+        self.source, self.dlq = name + self.suffix, f"{name}-dlq{self.suffix}"
+        self.dead = self.create(self.dlq)
+        policy = {
+            "deadLetterTargetArn": self.dead.attributes["QueueArn"],
+            "maxReceiveCount": self.tries,
+        }
+        self.queue = self.create(self.source, RedrivePolicy=json.dumps(policy))
+        self.received = []
+
+    def create(self, name, **attributes):
+        if self.suffix:
+            attributes |= {"FifoQueue": "true", "ContentBasedDeduplication": "true"}
+        return self.sqs.create_queue(QueueName=name, Attributes=attributes)
+
+    def depth(self, queue):
+        queue.reload()
+        names = ("ApproximateNumberOfMessages", "ApproximateNumberOfMessagesNotVisible")
+        return sum(int(queue.attributes[name]) for name in names)
+
+    def attempts(self):
+        return self.received
+
+    def await_idle(self, accepted=ACCEPTED):
+        def consume():
+            while batch := self.queue.receive_messages(AttributeNames=["All"]):
+                [message] = batch
+                group = message.attributes.get("MessageGroupId")
+                self.received.append(json.loads(message.body) | {"group": group})
+                if self.received[-1]["version"] == accepted:
+                    message.delete()
+                else:
+                    message.change_visibility(VisibilityTimeout=0)
+            return not self.depth(self.queue)
+
+        self.wait_for(consume, "an empty queue")
+
+    def await_dead(self, count):
+        self.await_idle()
+        self.wait_for(lambda: self.depth(self.dead) == count, f"{count} in the DLQ")
+
+
+class Fifo(ConsumerChecks, SqsCase):
+    suffix = ".fifo"
+    error = ""  # SQS records none
+    lanes = 2
+
+    def send(self, order):
+        group = "AB"[order["n"] % 2]
+        self.queue.send_message(MessageBody=json.dumps(order), MessageGroupId=group)
+
+    def assert_processed(self, count):
+        super().assert_processed(count)
+        for each in self.received:
+            self.assertEqual(each["group"], "AB"[each["n"] % 2])
+
+    def test_repaired_orders_are_processed_once_and_in_order(self):
+        # Only one batch of a FIFO group can be read at a time.
+        super().test_repaired_orders_are_processed_once_and_in_order(count=10)
+
+    def test_copy_to_another_group_does_not_suppress_the_redrive(self):
+        self.fail_orders(1)
+        self.received.clear()
+        self.redrive("--to-queue", self.source, "--to-partition", "test", action="push")
+        self.plan()
+        self.command("redrive", "plan.jsonl", "--run", "--yes-sent-before")
+        self.await_idle(accepted=BROKEN)
+        self.assertCountEqual([each["group"] for each in self.received], ["test", "A"])
+
+    def import_orders(self, group, count):
+        lines = "".join(f"{json.dumps(order(n, ACCEPTED))}\n" for n in range(count))
+        (self.program.home / "orders.jsonl").write_text(lines)
+        destination = ("--to-queue", self.source, "--to-partition", group)
+        self.command(
+            "import", "orders.jsonl", "plan.jsonl", "--overwrite", *destination
+        )
+        self.command("redrive", "plan.jsonl", "--run")
+
+    def test_import_keeps_its_order(self):
+        self.import_orders("A", 60)
+        self.await_idle()
+        self.assertEqual(self.seen(ACCEPTED), list(range(60)))
+
+    def test_import_with_another_journal_reaches_another_group(self):
+        self.import_orders("A", 2)
+        self.program.env["HOME"] = self.enterContext(tempfile.TemporaryDirectory())
+        self.import_orders("B", 2)
+        self.await_idle()
+        self.assertCountEqual([each["group"] for each in self.received], "AABB")
+
+
+class MoveTask(SqsCase):
+    """On a standard queue: ElasticMQ moves nothing out of a FIFO queue."""
+
+    def move(self):
+        self.received.clear()
+        self.command("server-redrive", self.dlq, "--yes", "--wait")
+
+    def test_moved_orders_fail_again_or_are_processed_once(self):
+        numbers = list(range(5))
+        for number in numbers:
+            self.queue.send_message(MessageBody=json.dumps(order(number)))
+        self.await_dead(5)
+        self.move()
+        self.await_dead(5)
+        self.assertCountEqual(
+            [each["n"] for each in self.received], numbers * self.tries
+        )
+        self.move()
+        self.await_idle(accepted=BROKEN)
+        self.assertCountEqual([each["n"] for each in self.received], numbers)
+        self.assertEqual(self.depth(self.dead), 0)
+
+
+if __name__ == "__main__":
+    unittest.main()
