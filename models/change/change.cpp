@@ -134,10 +134,11 @@ bool Change::Made::isForRecordValue(const QByteArray &payload) const
     if (!envelope || hasMember(envelope->bytes, MemberName::Other)) {
         return true;
     }
-    const auto isJson = [](const std::optional<RecordEnvelope> &each) {
-        return each && each->value && jsontext::validate(*each->value);
-    };
-    if (isJson(record) && !isJson(RecordEnvelope::of(envelope->bytes))) {
+    const auto patched = RecordEnvelope::of(envelope->bytes);
+    const QByteArray before = record->value.value_or(QByteArray());
+    const QByteArray after = patched.value_or(RecordEnvelope()).value.value_or(QByteArray());
+    if (!patched || (before.isValidUtf8() && !after.isValidUtf8())
+        || (jsontext::validate(before) && !jsontext::validate(after))) {
         return true;
     }
     // A merge patch that only removes other members leaves the envelope as it is.

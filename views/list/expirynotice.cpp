@@ -51,7 +51,9 @@ void ExpiryNotice::reflect()
         return show(Kind::Warning,
                     {tr("%Ln open message(s) are past their retention or reach it within 24 hours.", nullptr,
                         int(figures.letters)),
-                     tr("The broker may delete them at any moment, so export or republish them now.")});
+                     tr("The broker may delete them at any moment, so export or republish them now.")
+                         .append(u' ' + m_note)
+                         .trimmed()});
     }
     show(Kind::Warning,
          {sentence(figures, m_watch->now()),

@@ -337,7 +337,9 @@ void LettersPane::reflectScope()
     m_table->columns().setScope({.oneQueue = query.queue && !ofQueues,
                                  .oneGroup = query.group || (query.queue && groups == 1),
                                  .withHandled = query.range.states != StateFilter::Open});
-    m_expiry->watch().setCountsOverdue(m_session->info().capabilities.settlement == Settlement::MarkHandled);
+    // These brokers remove expired messages only from time to time.
+    const Capabilities &can = m_session->info().capabilities;
+    m_expiry->watch().setCountsOverdue(can.settlement == Settlement::MarkHandled || !can.deadLetterQueues);
 }
 
 void LettersPane::reflectLoading()
@@ -433,7 +435,7 @@ void LettersPane::reflectSummary()
         parts << tr("%Ln unreadable row(s) not shown", nullptr, int(unreadable));
     constexpr qsizetype longestIds = 200;
     if (const QStringList &ids = loader.report().unreadableIds; !ids.isEmpty())
-        parts << visible(ids.join(u", "_s).left(longestIds));
+        parts << tr("transaction ID: %1").arg(visible(ids.join(u", "_s).left(longestIds)));
     else if (const auto &holes = loader.holes(); !holes.empty())
         parts << tr("broker error at row(s) %1", nullptr, int(holes.size())).arg(placesOf(holes));
     if (const int selected = m_table->selectedCount(); selected > 0)
