@@ -738,6 +738,14 @@
         <source>SASL extensions are name=value pairs, separated by commas.</source>
         <translation>SASL-Erweiterungen sind Paare Name=Wert, durch Kommas getrennt.</translation>
     </message>
+    <message>
+        <source>Partitio&amp;ner:</source>
+        <translation>Partitio&amp;nierer:</translation>
+    </message>
+    <message>
+        <source>For records whose original partition is unknown. Java producers use murmur2, librdkafka crc32, and Sarama fnv1a.</source>
+        <translation>Für Records, deren ursprüngliche Partition unbekannt ist. Java-Producer verwenden murmur2, librdkafka crc32 und Sarama fnv1a.</translation>
+    </message>
 </context>
 <context>
     <name>KafkaErrorText</name>
@@ -1172,13 +1180,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Partitions %Ln record(s) in “%1” by key, as the Java client does (murmur2).</source>
-        <translation>
-            <numerusform>Partitioniert %Ln Record in „%1“ nach Schlüssel, wie der Java-Client (murmur2).</numerusform>
-            <numerusform>Partitioniert %Ln Records in „%1“ nach Schlüssel, wie der Java-Client (murmur2).</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Sends %Ln record(s) without a key to any partition of “%1”.</source>
         <translation>
             <numerusform>Sendet %Ln Record ohne Schlüssel an eine beliebige Partition von „%1“.</numerusform>
@@ -1196,6 +1197,20 @@
     <message>
         <source>No consumer group that this user can see reads “%1”.</source>
         <translation>Keine für diesen Benutzer sichtbare Consumer-Gruppe liest „%1“.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Compresses %Ln record(s) to fit the size limit of “%1”.</source>
+        <translation>
+            <numerusform>Komprimiert %Ln Record, damit er das Größenlimit von „%1“ einhält.</numerusform>
+            <numerusform>Komprimiert %Ln Records, damit sie das Größenlimit von „%1“ einhalten.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Partitions %Ln record(s) in “%1” by key, with %2. If its producers use another partitioner, set it in the connection&apos;s options.</source>
+        <translation>
+            <numerusform>Partitioniert %Ln Record in „%1“ nach Schlüssel, mit %2. Verwenden die Producer einen anderen Partitionierer, stellen Sie ihn in den Optionen der Verbindung ein.</numerusform>
+            <numerusform>Partitioniert %Ln Records in „%1“ nach Schlüssel, mit %2. Verwenden die Producer einen anderen Partitionierer, stellen Sie ihn in den Optionen der Verbindung ein.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -1295,16 +1310,24 @@
         <translation>„%1“ ist kein JSON Pointer wie /error/message.</translation>
     </message>
     <message>
-        <source>&quot;original&quot; takes one JSON Pointer into the payload.</source>
-        <translation>„original“ erwartet genau einen JSON Pointer in die Payload.</translation>
-    </message>
-    <message>
         <source>Unknown field &quot;%1&quot;. Use one of: %2.</source>
         <translation>Unbekanntes Feld „%1“. Möglich sind: %2.</translation>
     </message>
     <message>
         <source>Line %1: %2</source>
         <translation>Zeile %1: %2</translation>
+    </message>
+    <message>
+        <source>An encoding is json, text or base64.</source>
+        <translation>Eine Kodierung ist json, text oder base64.</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; takes one JSON Pointer into the payload.</source>
+        <translation>„%1“ erwartet genau einen JSON Pointer in die Payload.</translation>
+    </message>
+    <message>
+        <source>The key, headers and encoding of a wrapped message need the field &quot;original&quot;.</source>
+        <translation>Schlüssel, Header und Kodierung einer eingebetteten Nachricht erfordern das Feld „original“.</translation>
     </message>
 </context>
 <context>
@@ -1373,10 +1396,6 @@
         <translation>Der letzte Versuch, eine solche Nachricht durch eine neue Kopie zu ersetzen, ist fehlgeschlagen.</translation>
     </message>
     <message>
-        <source>To accept the risk, read the queue in the window or with --read-anyway.</source>
-        <translation>Um das Risiko zu akzeptieren, lesen Sie die Queue im Fenster oder mit --read-anyway.</translation>
-    </message>
-    <message>
         <source>The limit is a queue argument, which no policy can raise.</source>
         <translation>Das Limit ist ein Queue-Argument, das keine Policy erhöhen kann.</translation>
     </message>
@@ -1435,6 +1454,14 @@
     <message>
         <source>Raise the queue&apos;s delivery limit, or check the permission to publish to it.</source>
         <translation>Erhöhen Sie das Zustelllimit der Queue, oder prüfen Sie die Berechtigung, in sie zu veröffentlichen.</translation>
+    </message>
+    <message>
+        <source>A fresh copy of a message that was published over AMQP 1.0 lacks some of its fields, such as the subject.</source>
+        <translation>Der neuen Kopie einer über AMQP 1.0 veröffentlichten Nachricht fehlen einige Felder, etwa subject.</translation>
+    </message>
+    <message>
+        <source>To accept the risk, read the queue in the window, or add --read-anyway to this command.</source>
+        <translation>Um das Risiko zu akzeptieren, lesen Sie die Queue im Fenster oder ergänzen Sie diesen Befehl um --read-anyway.</translation>
     </message>
 </context>
 <context>
@@ -2199,13 +2226,6 @@
         <source>Adds the original routing key as BCC and x-dlo-routing-key, so that a message that fails again returns to the DLQ.</source>
         <translation>Fügt den ursprünglichen Routing-Key als BCC und x-dlo-routing-key hinzu, damit eine erneut fehlschlagende Nachricht wieder in die DLQ gelangt.</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln message(s) will be lost if “%1” dead-letters them: its dead-letter exchange would route them nowhere.</source>
-        <translation>
-            <numerusform>%Ln Nachricht geht bei erneutem Fehlschlag in „%1“ verloren: Der Dead-Letter-Exchange routet sie nirgendwohin.</numerusform>
-            <numerusform>%Ln Nachrichten gehen bei erneutem Fehlschlag in „%1“ verloren: Der Dead-Letter-Exchange routet sie nirgendwohin.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>“%1” has no dead-letter exchange. A message that is rejected there is lost.</source>
         <translation>„%1“ hat keinen Dead-Letter-Exchange. Eine dort abgelehnte Nachricht geht verloren.</translation>
@@ -2221,14 +2241,6 @@
     <message>
         <source>Publishes through the default exchange: only the destination gets a copy, with its name as the routing key.</source>
         <translation>Sendet über den Default-Exchange: Nur das Ziel erhält eine Kopie, mit seinem Namen als Routing-Key.</translation>
-    </message>
-    <message>
-        <source>Not checked: write permission on amq.default. Without it, an exchange that routes only to the destination is used, if there is one.</source>
-        <translation>Nicht geprüft: Schreibrecht auf amq.default. Fehlt es, wird nach Möglichkeit ein Exchange verwendet, der nur zum Ziel routet.</translation>
-    </message>
-    <message>
-        <source>Not checked: write permission on amq.default.</source>
-        <translation>Nicht geprüft: Schreibrecht auf amq.default.</translation>
     </message>
     <message>
         <source>Other messages in “%1” are held meanwhile, then requeued and marked as redelivered.</source>
@@ -2248,6 +2260,79 @@
             <numerusform>Ratenlimit oder Canary erfordern etwa %Ln Durchlauf durch „%1“. Jede Pause kostet einen weiteren.</numerusform>
             <numerusform>Ratenlimit oder Canary erfordern etwa %Ln Durchläufe durch „%1“. Jede Pause kostet einen weiteren.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Not checked: write permission on “%1”.</source>
+        <translation>Nicht geprüft: die Schreibberechtigung für „%1“.</translation>
+    </message>
+    <message>
+        <source>Publishes with the original exchange and routing key.</source>
+        <translation>Veröffentlicht mit dem ursprünglichen Exchange und Routing-Key.</translation>
+    </message>
+    <message>
+        <source>AMQP 1.0 is in use. The copy of a message that was published with it loses fields such as subject, to and group-sequence, and other fields change their type.</source>
+        <translation>AMQP 1.0 wird verwendet. Die Kopie einer damit veröffentlichten Nachricht verliert Felder wie subject, to und group-sequence, und andere Felder ändern ihren Typ.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The original order is unknown: a renewal or restore moved %Ln message(s) to the end of the DLQ.</source>
+        <translation>
+            <numerusform>Die ursprüngliche Reihenfolge ist unbekannt: Eine Erneuerung oder Wiederherstellung hat %Ln Nachricht ans Ende der DLQ verschoben.</numerusform>
+            <numerusform>Die ursprüngliche Reihenfolge ist unbekannt: Eine Erneuerung oder Wiederherstellung hat %Ln Nachrichten ans Ende der DLQ verschoben.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A message that fails again in “%1” reaches more queues than the first time.</source>
+        <translation>Eine Nachricht, die in „%1“ erneut fehlschlägt, erreicht mehr Queues als beim ersten Mal.</translation>
+    </message>
+    <message>
+        <source>A message that fails again in “%1” takes another path than the first time, and may be lost.</source>
+        <translation>Eine Nachricht, die in „%1“ erneut fehlschlägt, nimmt einen anderen Weg als beim ersten Mal und kann verloren gehen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) will be lost after another failure in “%1”, which would be routed nowhere.</source>
+        <translation>
+            <numerusform>%Ln Nachricht geht bei einem weiteren Fehler in „%1“ verloren, weil sie nirgendwohin geroutet würde.</numerusform>
+            <numerusform>%Ln Nachrichten gehen bei einem weiteren Fehler in „%1“ verloren, weil sie nirgendwohin geroutet würden.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>These queues also get a copy: %1.</source>
+        <translation>Auch diese Queues erhalten eine Kopie: %1.</translation>
+    </message>
+    <message>
+        <source>Not checked: which queues the chosen exchange and routing key reach.</source>
+        <translation>Nicht geprüft: welche Queues der gewählte Exchange und Routing-Key erreichen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Publishes %Ln message(s) through “%1” with routing keys such as “%2”.</source>
+        <translation>
+            <numerusform>Veröffentlicht %Ln Nachricht über „%1“ mit dem Routing-Key „%2“.</numerusform>
+            <numerusform>Veröffentlicht %Ln Nachrichten über „%1“ mit Routing-Keys wie „%2“.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The bindings of the original exchange “%1” could not be read.</source>
+        <translation>Die Bindings des ursprünglichen Exchange „%1“ konnten nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>This user may not write to the original exchange “%1”.</source>
+        <translation>Dieser Benutzer darf nicht in den ursprünglichen Exchange „%1“ schreiben.</translation>
+    </message>
+    <message>
+        <source>The original exchange “%1” may not deliver to “%2” alone.</source>
+        <translation>Der ursprüngliche Exchange „%1“ liefert möglicherweise nicht allein an „%2“.</translation>
+    </message>
+    <message>
+        <source>Sets the headers x-dlo-original-exchange and x-dlo-original-routing-key.</source>
+        <translation>Setzt die Header x-dlo-original-exchange und x-dlo-original-routing-key.</translation>
+    </message>
+    <message>
+        <source>Replaces the routing key “%1” with “%2”.</source>
+        <translation>Ersetzt den Routing-Key „%1“ durch „%2“.</translation>
+    </message>
+    <message>
+        <source>If the consumer needs the original key, set the exchange to amq.default.</source>
+        <translation>Wenn der Consumer den ursprünglichen Routing-Key braucht, geben Sie amq.default als Exchange an.</translation>
     </message>
 </context>
 <context>
@@ -2283,6 +2368,18 @@
     <message>
         <source>Correct or remove the property.</source>
         <translation>Korrigieren oder entfernen Sie die Eigenschaft.</translation>
+    </message>
+    <message>
+        <source>The chosen exchange and routing key do not lead to “%1”.</source>
+        <translation>Der gewählte Exchange und Routing-Key führen nicht zu „%1“.</translation>
+    </message>
+    <message>
+        <source>Choose another exchange, routing key or queue.</source>
+        <translation>Wählen Sie einen anderen Exchange oder Routing-Key oder eine andere Queue.</translation>
+    </message>
+    <message>
+        <source>This user may not publish to “%1” with this routing key.</source>
+        <translation>Dieser Benutzer darf mit diesem Routing-Key nicht in „%1“ veröffentlichen.</translation>
     </message>
 </context>
 <context>
@@ -7709,10 +7806,6 @@
         </translation>
     </message>
     <message>
-        <source>Not checked: the order across consumer groups. This broker lists no offsets, so messages are sent in the order in which they failed.</source>
-        <translation>Nicht geprüft: die Reihenfolge über Consumer-Gruppen hinweg. Dieser Broker nennt keine Offsets, daher gilt die Reihenfolge der Fehlschläge.</translation>
-    </message>
-    <message>
         <source>The broker removed the dead letter, but the copy is only in its spool and may never arrive.</source>
         <translation>Der Broker hat den Dead Letter entfernt, aber die Kopie liegt nur in seinem Puffer und kommt möglicherweise nie an.</translation>
     </message>
@@ -7723,6 +7816,30 @@
     <message>
         <source>The queue has unreadable entries, so it is unknown what else would be deleted with this message. A republish or delete can be forced.</source>
         <translation>Die Queue enthält unlesbare Einträge. Daher ist unbekannt, was mit dieser Nachricht noch gelöscht würde. Neuveröffentlichen oder Löschen lässt sich erzwingen.</translation>
+    </message>
+    <message>
+        <source>Not checked: the original order. These messages have no offsets, and are in several consumer groups or DLQ partitions.</source>
+        <translation>Nicht geprüft: die ursprüngliche Reihenfolge. Diese Nachrichten haben keine Offsets und gehören zu mehreren Consumer-Gruppen oder DLQ-Partitionen.</translation>
+    </message>
+    <message>
+        <source>Out of order: this overtakes an older message from the same source, which stays in the DLQ.</source>
+        <translation>Geänderte Reihenfolge: Eine ältere Nachricht derselben Quelle bleibt in der DLQ und wird überholt.</translation>
+    </message>
+    <message>
+        <source>Keeps this retry state, so a consumer may give up at the first failure: %1.</source>
+        <translation>Behält diesen Wiederholungsstatus, sodass ein Consumer schon beim ersten Fehler aufgeben kann: %1.</translation>
+    </message>
+    <message>
+        <source>Resets this retry state: %1.</source>
+        <translation>Setzt diesen Wiederholungsstatus zurück: %1.</translation>
+    </message>
+    <message>
+        <source>The destination is the DLQ itself. Choose the queue that the consumer reads.</source>
+        <translation>Das Ziel ist die DLQ selbst. Wählen Sie die Queue, die der Consumer liest.</translation>
+    </message>
+    <message>
+        <source>This is a failure record, and its original message is missing or cannot be decoded. Check the connection&apos;s failure mapping, or set it to keep failure data.</source>
+        <translation>Dies ist ein Fehlerdatensatz, dessen ursprüngliche Nachricht fehlt oder nicht dekodiert werden kann. Prüfen Sie die Fehlerzuordnung der Verbindung oder lassen Sie die Fehlerdaten beibehalten.</translation>
     </message>
 </context>
 <context>
@@ -8164,8 +8281,16 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
         <translation>Geben Sie einen Queue-Namen ein.</translation>
     </message>
     <message>
-        <source>Chosen by the message key</source>
-        <translation>Anhand des Nachrichtenschlüssels</translation>
+        <source>Original in the source topic, otherwise by key</source>
+        <translation>Im Quell-Topic wie das Original, sonst nach Schlüssel</translation>
+    </message>
+    <message>
+        <source>exchange %1</source>
+        <translation>Exchange %1</translation>
+    </message>
+    <message>
+        <source>routing key %1</source>
+        <translation>Routing-Key %1</translation>
     </message>
 </context>
 <context>
@@ -13942,6 +14067,10 @@ Nicht verfügbar: %2</translation>
         <source>No open dead letters.</source>
         <translation>Keine offenen Dead Letters.</translation>
     </message>
+    <message>
+        <source>transaction ID: %1</source>
+        <translation>Transaktions-ID: %1</translation>
+    </message>
 </context>
 <context>
     <name>dlo::LimitationNotice</name>
@@ -15268,6 +15397,10 @@ Nicht verfügbar: %2</translation>
         <source>Fix the cause first, or confirm that you want to redrive again.</source>
         <translation>Beheben Sie zuerst die Ursache, oder bestätigen Sie das erneute Senden.</translation>
     </message>
+    <message>
+        <source>Reset the retry count in the payload</source>
+        <translation>Wiederholungszähler in der Payload zurücksetzen</translation>
+    </message>
 </context>
 <context>
     <name>dlo::ProfileStore</name>
@@ -15995,6 +16128,29 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Payloads, headers and errors beyond these limits are permanently deleted when you save, at startup and every hour. The journal still records who sent each message and when, to prevent duplicates. Messages with unfinished actions are kept.</source>
         <translation>Payloads, Header und Fehlertexte jenseits dieser Grenzen werden beim Speichern, beim Start und stündlich endgültig gelöscht. Um Duplikate zu verhindern, bleibt im Journal erfasst, wer eine Nachricht wann gesendet hat. Nachrichten mit offenen Aktionen bleiben erhalten.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::RouteForm</name>
+    <message>
+        <source>Exchange:</source>
+        <translation>Exchange:</translation>
+    </message>
+    <message>
+        <source>With amq.default, the destination gets the copy whatever its routing key</source>
+        <translation>Mit amq.default erhält das Ziel die Kopie unabhängig vom Routing-Key</translation>
+    </message>
+    <message>
+        <source>Routing key:</source>
+        <translation>Routing-Key:</translation>
+    </message>
+    <message>
+        <source>Automatic</source>
+        <translation>Automatisch</translation>
+    </message>
+    <message>
+        <source>Same as the original</source>
+        <translation>Wie das Original</translation>
     </message>
 </context>
 <context>
@@ -18572,6 +18728,50 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Numbers keep their exact values. Key order and whitespace may change, and only the last of duplicate keys is kept.</source>
         <translation>Zahlen behalten ihre exakten Werte. Schlüsselreihenfolge und Leerraum können sich ändern, und von doppelten Schlüsseln bleibt nur der letzte.</translation>
+    </message>
+    <message>
+        <source>exchange</source>
+        <translation>Exchange</translation>
+    </message>
+    <message>
+        <source>routing key</source>
+        <translation>Routing-Key</translation>
+    </message>
+    <message>
+        <source>partition</source>
+        <translation>Partition</translation>
+    </message>
+    <message>
+        <source>Exchange</source>
+        <translation>Exchange</translation>
+    </message>
+    <message>
+        <source>Routing key</source>
+        <translation>Routing-Key</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>Partition</translation>
+    </message>
+    <message>
+        <source>The copy takes another route, and records the original one in its headers.</source>
+        <translation>Die Kopie nimmt einen anderen Weg und vermerkt den ursprünglichen in ihren Headern.</translation>
+    </message>
+    <message>
+        <source>The dead letter does not record the original.</source>
+        <translation>Der Dead Letter enthält den ursprünglichen Wert nicht.</translation>
+    </message>
+    <message>
+        <source>Chosen by you or by the message key.</source>
+        <translation>Von Ihnen oder durch den Nachrichtenschlüssel gewählt.</translation>
+    </message>
+    <message>
+        <source>The retry count in the payload is reset.</source>
+        <translation>Der Wiederholungszähler in der Payload wird zurückgesetzt.</translation>
+    </message>
+    <message>
+        <source>The framework&apos;s own count stays in the message.</source>
+        <translation>Der Zähler des Frameworks bleibt in der Nachricht.</translation>
     </message>
 </context>
 <context>

@@ -39,17 +39,24 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Partitions %Ln record(s) in “%1” by key, as the Java client does (murmur2).</source>
-        <translation>
-            <numerusform>Partitions %Ln record in “%1” by key, as the Java client does (murmur2).</numerusform>
-            <numerusform>Partitions %Ln records in “%1” by key, as the Java client does (murmur2).</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Sends %Ln record(s) without a key to any partition of “%1”.</source>
         <translation>
             <numerusform>Sends %Ln record without a key to any partition of “%1”.</numerusform>
             <numerusform>Sends %Ln records without a key to any partition of “%1”.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Compresses %Ln record(s) to fit the size limit of “%1”.</source>
+        <translation>
+            <numerusform>Compresses %Ln record to fit the size limit of “%1”.</numerusform>
+            <numerusform>Compresses %Ln records to fit the size limit of “%1”.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Partitions %Ln record(s) in “%1” by key, with %2. If its producers use another partitioner, set it in the connection&apos;s options.</source>
+        <translation>
+            <numerusform>Partitions %Ln record in “%1” by key, with %2. If its producers use another partitioner, set it in the connection&apos;s options.</numerusform>
+            <numerusform>Partitions %Ln records in “%1” by key, with %2. If its producers use another partitioner, set it in the connection&apos;s options.</numerusform>
         </translation>
     </message>
 </context>
@@ -122,17 +129,31 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln message(s) will be lost if “%1” dead-letters them: its dead-letter exchange would route them nowhere.</source>
-        <translation>
-            <numerusform>%Ln message will be lost if “%1” dead-letters it: its dead-letter exchange would route it nowhere.</numerusform>
-            <numerusform>%Ln messages will be lost if “%1” dead-letters them: its dead-letter exchange would route them nowhere.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>The rate limit or canary makes this about %Ln pass(es) over “%1”. Each pause adds one.</source>
         <translation>
             <numerusform>The rate limit or canary makes this about %Ln pass over “%1”. Each pause adds one.</numerusform>
             <numerusform>The rate limit or canary makes this about %Ln passes over “%1”. Each pause adds one.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The original order is unknown: a renewal or restore moved %Ln message(s) to the end of the DLQ.</source>
+        <translation>
+            <numerusform>The original order is unknown: a renewal or restore moved %Ln message to the end of the DLQ.</numerusform>
+            <numerusform>The original order is unknown: a renewal or restore moved %Ln messages to the end of the DLQ.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) will be lost after another failure in “%1”, which would be routed nowhere.</source>
+        <translation>
+            <numerusform>%Ln message will be lost after another failure in “%1”, which would be routed nowhere.</numerusform>
+            <numerusform>%Ln messages will be lost after another failure in “%1”, which would be routed nowhere.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Publishes %Ln message(s) through “%1” with routing keys such as “%2”.</source>
+        <translation>
+            <numerusform>Publishes %Ln message through “%1” with the routing key “%2”.</numerusform>
+            <numerusform>Publishes %Ln messages through “%1” with routing keys such as “%2”.</numerusform>
         </translation>
     </message>
 </context>

@@ -101,4 +101,6 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         serverredrivecommand.cpp
         stoponinterrupt.h
         texttable.h
+        copyoptions.cpp
+        copyoptions.h
     LINK dlo_plan dlo_exchange dlo_session dlo_views_common)

@@ -400,6 +400,7 @@ QCoro::Task<CommandContext::Opened> CommandContext::open(ConnectionProfile profi
                            .emplace_back(std::make_unique<CommandConnection>(CommandConnection{
                                .profile = profile, .broker = std::move(*made), .lock = lockOf(profile)}))
                            .get();
+    connection->broker->setAcceptsReadRisks(m_arguments.has(u"read-anyway"_s));
     if (descriptorFor(profile.kind).needsRescueLog() && !m_leavesFilesAlone) {
         connection->broker->setRescueLog(journalRescues(
             journal(), [origin = originOf(profile)] { return origin.stamp({}); },

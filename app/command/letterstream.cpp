@@ -65,6 +65,8 @@ QCoro::Task<Result<std::vector<DeadLetter>>> LetterStream::next()
             co_return fail({.kind = ErrorKind::Malformed, .code = u"endless-pages"_s});
         m_unseen = page->unseen.value_or(0);
         m_report = page->report;
+        if (m_observer)
+            std::ranges::for_each(page->letters, m_observer);
         std::erase_if(page->letters, [this](const DeadLetter &letter) {
             const bool isOutside = !m_query.matches(letter);
             m_undated += isOutside && !letter.failureTime() ? 1 : 0;

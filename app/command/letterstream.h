@@ -26,6 +26,8 @@ public:
     //! The next letters; none: the end was reached. Errors are the broker's, Malformed "endless-pages", and Rejected
     //! "live-queue" or "queue-role-unknown" unless LetterQuery::whateverItDoes.
     QCoro::Task<Result<std::vector<DeadLetter>>> next();
+    //! It sees every letter that is read, also outside the time range.
+    void setObserver(std::function<void(const DeadLetter &)> observer) { m_observer = std::move(observer); }
     [[nodiscard]] qint64 read() const { return m_pages.read(); }
     //! Letters that --since or --until left out because their failure time is unknown.
     [[nodiscard]] qint64 undated() const { return m_undated; }
@@ -38,6 +40,7 @@ private:
     Broker &m_broker;
     LetterQuery m_query;
     LetterPages m_pages;
+    std::function<void(const DeadLetter &)> m_observer;
     std::shared_ptr<LetterReader> m_reader;
     qint64 m_undated = 0;
     qint64 m_unseen = 0;

@@ -92,7 +92,7 @@ QString row(const DeadLetter &letter, bool withState)
 {
     const QString size = letter.payload.isPresent() ? QString::number(letter.payload.size()) : u"-"_s;
     return column(time(letter.failureTime()), 24) + column(number(letter.retries), 7) + column(size, 7)
-        + column(letter.address.group, 16) + column(letter.address.partition.value_or(u"-"_s), 14)
+        + column(letter.failedGroup(), 16) + column(letter.address.partition.value_or(u"-"_s), 14)
         + column(letter.rowId, 36) + (withState ? column(stateName(letter.handling.state), 9) : QString())
         + letter.error;
 }
@@ -103,7 +103,7 @@ void show(CommandOutput &out, const DeadLetter &letter, const Failure &failure)
     field(out, u"Source queue"_s, letter.sourceQueue);
     field(out, u"Partition"_s, letter.address.partition.value_or(u"(no longer known)"_s));
     field(out, u"Sequence"_s, letter.sequence);
-    field(out, u"Consumer group"_s, letter.address.group);
+    field(out, u"Consumer group"_s, letter.failedGroup());
     field(out, u"Failed"_s, time(letter.failureTime()));
     field(out, u"Enqueued"_s, time(letter.enqueuedAt));
     if (letter.expiresAt)
@@ -169,7 +169,8 @@ QByteArray json(const DeadLetter &letter, const FailureRules &rules, letterline:
     if (letter.failedAt && !letter.error.isEmpty() && letter.headers.empty())
         return line; // the broker reported the failure itself, so a long list need not search each payload
     const bool withPayload = use == letterline::PayloadUse::Written;
-    const Failure failure = rules.read(letter.headers, withPayload ? letter.payload.view() : QByteArrayView());
+    const Failure failure
+        = rules.read(letter.headers, withPayload ? letter.payload.view() : QByteArrayView(), letter.address.queue);
     if (failure.format.isEmpty())
         return line;
     const auto orNull = [](const QString &value) { return value.isEmpty() ? std::nullopt : std::optional(value); };

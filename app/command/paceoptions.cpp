@@ -40,7 +40,7 @@ std::vector<CommandOption> options()
         {u"keep-order"_s,
          {},
          u"Send each partition's messages one at a time, oldest first. The default "
-         "in new plans for Queen and for FIFO groups."_s},
+         "wherever the destination keeps an order."_s},
         {u"any-order"_s, {}, u"Send a partition's messages concurrently. FIFO groups stay in order."_s},
         {u"side-effects"_s, u"MODE"_s,
          u"What to do when a delete would also remove dead letters outside the "

@@ -23,6 +23,9 @@
 #include "views/common/preflightsentences.h"
 #include "redrive/plantotals.h"
 #include "redrive/preconditions.h"
+#include "command/copyoptions.h"
+#include "redrive/sourceorder.h"
+#include "redrive/selection.h"
 
 #include <QCoreApplication>
 #include <QCoroFuture>
@@ -58,6 +61,17 @@ PreflightReport countRepublished(const RedrivePlan &plan, const RepublishRules &
             report.count(rules.messageOf(*request), request->destination().queue);
     }
     return report;
+}
+
+bool overtakes(const FrozenLetters &planned, const std::vector<DeadLetter> &listed, const Capabilities &can)
+{
+    if (listed.size() <= planned.size())
+        return false;
+    const Selection selection(planned);
+    OvertakeCheck check(RedriveLanes::orderOf(can));
+    for (const DeadLetter &letter : listed)
+        check.add(letter, selection.contains(letter.key()));
+    return check.isOvertaken();
 }
 
 } // namespace
@@ -102,14 +116,16 @@ CommandPage PlanCommand::page()
                              {u"merge-patch"_s, u"FILE"_s, u"Apply a JSON Merge Patch to each payload."_s},
                              {u"fix"_s, u"NAME"_s, u"Apply the saved fix with this name."_s},
                              {u"to-queue"_s, u"QUEUE"_s, u"Send to this queue."_s},
-                             {u"to-partition"_s, u"NAME"_s, u"With --to-queue, send to this partition."_s},
+                             {u"to-partition"_s, u"NAME"_s,
+                              u"With --to-queue, send to this partition. Where partitions are numbered, \"key\" lets each key choose."_s},
                              {u"keep-original"_s, {}, u"With republish, keep the dead letter."_s},
                              {u"reason"_s, u"TEXT"_s, u"Reason for the journal. Required for delete."_s},
                              {u"name"_s, u"TEXT"_s, u"Name of the plan."_s},
                              {u"decrypted"_s, {}, u"Include decrypted payloads."_s},
                              {u"overwrite"_s, {}, u"Replace an existing file."_s},
                              samemessage::option()}
-            + LetterFilter::options() + paceoptions::options() + queryOptions() + connectionOptions()};
+            + copyoptions::options() + LetterFilter::options() + paceoptions::options() + queryOptions()
+            + connectionOptions()};
 }
 
 std::expected<Change, ExitCode> PlanCommand::change()
@@ -187,6 +203,14 @@ QCoro::Task<std::expected<std::vector<DeadLetter>, ExitCode>> PlanCommand::lette
             ExitCode::Usage,
             u"The fix \"%1\" was saved for queue \"%2\", not \"%3\"."_s.arg(m_fix->name, m_fix->queue, queue),
             {.code = u"fix-other-queue"_s}));
+    // Elsewhere a run reads the queue, and finds out by itself what it overtakes.
+    if (broker->info().capabilities.reading != ReadEffect::None) {
+        stream.setObserver([this](DeadLetter letter) {
+            letter.payload = {};
+            letter.headers = std::vector<Header>();
+            m_listed.push_back(std::move(letter));
+        });
+    }
     std::vector<DeadLetter> taken;
     const bool takesMessageId = broker->info().capabilities.deadLetterQueues;
     const auto isNamed = [&ids](const DeadLetter &letter) {
@@ -245,8 +269,8 @@ QCoro::Task<std::vector<DeadLetter>> PlanCommand::lettersOfFix(Broker *broker, S
         QString::number(matched), counted(scope.ofCause, u"message", u"messages"));
     QStringList groups;
     for (const DeadLetter &letter : scope.letters) {
-        if (!groups.contains(letter.address.group))
-            groups += letter.address.group;
+        if (!groups.contains(letter.failedGroup()))
+            groups += letter.failedGroup();
     }
     if (groups.size() > 1)
         text += u" They are in the consumer groups %1; use --group for only one."_s.arg(groups.join(", "_L1));
@@ -286,6 +310,9 @@ QCoro::Task<ExitCode> PlanCommand::run()
     const auto opened = co_await context().open();
     if (!opened)
         co_return opened.error();
+    if (const auto applied = copyoptions::apply(context(), (*opened)->broker->info().capabilities, *head);
+        applied != ExitCode::Done)
+        co_return applied;
     if (const auto may = mayList(context(), **opened); may != ExitCode::Done)
         co_return may;
     auto letters = co_await this->letters((*opened)->broker.get(), &filter);
@@ -303,12 +330,7 @@ QCoro::Task<ExitCode> PlanCommand::run()
     stampPlan(*head, brokerKey(profile), broker.info(), profile.name, profile.url);
     head->who = journalrow::userName();
     SavedPlan plan{.head = *std::move(head), .letters = *std::move(letters)};
-    std::vector<Queue> dlq; // if its type cannot be looked up, groups keep their order
-    if (needOrder(broker.info().capabilities, plan.letters)) {
-        const QStringList names{plan.letters.front().address.queue};
-        dlq = (co_await broker.queuesNamed(names)).value_or(std::vector<Queue>());
-    }
-    const auto defaults = defaultPace(plan.head.action, broker.info().capabilities, plan.letters, dlq);
+    const auto defaults = co_await lookUpDefaultPace(&broker, &plan);
     plan.head.pace = paceoptions::apply(arguments(), defaults).value_or(defaults); // head() has checked them
     const auto isMistyped = [&to = plan.head.to](const DeadLetter &letter) {
         const Destination home = letter.home();
@@ -324,6 +346,9 @@ QCoro::Task<ExitCode> PlanCommand::run()
             out().warn(codeName(Effect::CreatesQueue),
                        sentences::effect(Effect::CreatesQueue, {.newQueues = {plan.head.to->queue}}));
     }
+    if (plan.head.action != RedriveAction::Remove
+        && overtakes(plan.letters, std::exchange(m_listed, {}), broker.info().capabilities))
+        out().warn(codeName(Effect::Overtakes), sentences::effect(Effect::Overtakes, {}));
     const auto same = samemessage::choose(context(), **opened, plan);
     PreflightReport republished;
     if (broker.info().capabilities.deadLetterQueues) {

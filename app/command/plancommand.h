@@ -29,6 +29,7 @@ private:
                                        const PreflightReport &republished);
 
     std::optional<SavedFix> m_fix;
+    std::vector<DeadLetter> m_listed; //!< without their content
     bool m_lacksSome = false; //!< the broker did not hand out all that were asked for
 };
 

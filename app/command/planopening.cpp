@@ -109,6 +109,14 @@ QCoro::Task<CommandContext::Opened> openBrokerOf(CommandContext *context, PlanHe
     co_return co_await context->open(*profile);
 }
 
+CommandOption readAnywayOption()
+{
+    return {
+        u"read-anyway"_s,
+        {},
+        u"Receive from the DLQ even if it has other consumers, or if that may move, drop or rewrite its messages."_s};
+}
+
 ExitCode mayCarryOut(CommandContext &context, const CommandConnection &connection, const PlanHead &plan)
 {
     const BrokerInfo &info = connection.broker->info();

@@ -5,6 +5,7 @@
 
 #include "command/commandcontext.h"
 #include "plan/planreader.h"
+#include "command/commandpage.h"
 
 namespace dlo {
 
@@ -20,5 +21,8 @@ QCoro::Task<CommandContext::Opened> openBrokerOf(CommandContext *context, PlanHe
 
 //! Done when the broker can do what \a plan says; otherwise it has been said why not.
 [[nodiscard]] ExitCode mayCarryOut(CommandContext &context, const CommandConnection &connection, const PlanHead &plan);
+
+//! --read-anyway for the commands that act on messages.
+[[nodiscard]] CommandOption readAnywayOption();
 
 } // namespace dlo

@@ -11,6 +11,7 @@
 #include "exchange/letterswriter.h"
 #include "plan/runlauncher.h"
 #include "session/brokerkey.h"
+#include "redrive/plantotals.h"
 
 #include <QCoroFuture>
 #include <QFile>
@@ -118,6 +119,19 @@ void tellPlanWritten(CommandOutput &out, const QString &file, const QString &mes
         out.note(u"Wrote %1 to plan \"%2\". Use `redrive` to check and run it."_s.arg(messages, file));
 }
 
+QCoro::Task<RedrivePace> lookUpDefaultPace(Broker *broker, const SavedPlan *plan)
+{
+    const Capabilities can = broker->info().capabilities;
+    const PlanHead &head = plan->head;
+    std::vector<Queue> queues; // if a type cannot be looked up, groups keep their order
+    if (needOrder(can, plan->letters, {}, head.to)) {
+        QStringList names{plan->letters.front().address.queue, head.to.value_or(Destination()).queue};
+        names.removeAll(QString());
+        queues = (co_await broker->queuesNamed(names)).value_or(std::vector<Queue>());
+    }
+    co_return defaultPace(head.action, can, plan->letters, queues, head.to);
+}
+
 std::vector<CommandOption> pushPlanOptions()
 {
     return {{u"to-queue"_s, u"QUEUE"_s, u"Send to this queue instead of each message's source queue."_s},
@@ -137,8 +151,8 @@ QCoro::Task<ExitCode> writePushPlan(CommandContext *context, const CommandConnec
         co_return out.failUsage(u"--to-partition requires --to-queue."_s);
     plan.head = {.action = RedriveAction::Push,
                  .to = to.queue.isEmpty() ? std::nullopt : std::optional(to),
-                 .removeOriginal = false,
-                 .pace = defaultPace(RedriveAction::Push, info.capabilities, plan.letters)};
+                 .removeOriginal = false};
+    plan.head.pace = co_await lookUpDefaultPace(connection->broker.get(), &plan);
     stampPlan(plan.head, brokerKey(connection->profile), info, connection->profile.name, connection->profile.url);
     if (const auto may = mayCarryOut(*context, *connection, plan.head); may != ExitCode::Done)
         co_return may;

@@ -25,4 +25,7 @@ void tellPlanWritten(CommandOutput &out, const QString &file, const QString &mes
 QCoro::Task<ExitCode> writePushPlan(CommandContext *context, const CommandConnection *connection, SavedPlan plan,
                                     QString file);
 
+//! defaultPace(), after looking up which of the queues are FIFO queues.
+QCoro::Task<RedrivePace> lookUpDefaultPace(Broker *broker, const SavedPlan *plan);
+
 } // namespace dlo

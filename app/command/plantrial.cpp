@@ -8,6 +8,8 @@
 #include "command/preflightoutput.h"
 #include "command/progressline.h"
 #include "command/rewritewarning.h"
+#include "change/decodedpayload.h"
+#include "payload/decode/recordenvelope.h"
 
 #include <utility>
 
@@ -18,7 +20,7 @@ namespace dlo {
 PlanTrial::PlanTrial(CommandContext &context, CommandConnection &connection, const SavedPlan &plan)
     : m_context(context)
     , m_broker(connection.broker.get())
-    , m_changesPayloads(plan.head.change != Change())
+    , m_change(plan.head.change)
     , m_report(context.out(), qsizetype(plan.letters.size()))
     , m_trial(context.withKeys(plan.redrivePlan()), originOf(connection.profile), context.journalForReading())
 {
@@ -39,7 +41,7 @@ QCoro::Task<void> PlanTrial::check()
     m_trial.start();
     co_await m_over;
     preflightoutput::warn(m_context.out(), m_trial.report(), m_trial.plan().action);
-    if (m_changesPayloads && m_trial.report().changed > 0)
+    if (m_change != Change() && m_trial.report().changed > 0)
         co_await warnOfRewriting(&m_context, m_broker, m_trial.plan());
 }
 
@@ -47,7 +49,20 @@ QCoro::Task<ExitCode> PlanTrial::run()
 {
     connect(&m_trial, &Preflight::progressed, this, &PlanTrial::onProgress);
     co_await check();
-    const PreflightReport &report = m_trial.report();
+    PreflightReport report = m_trial.report();
+    for (PreflightReport::Sample &sample : report.samples) {
+        for (QByteArray *payload : {&sample.before, &sample.after}) {
+            if (const auto decoded = DecodedPayload::of(*payload, m_change.specification().decoders))
+                *payload = decoded->text();
+        }
+        const auto before = RecordEnvelope::of(sample.before);
+        const auto after = RecordEnvelope::of(sample.after);
+        if (before && after && before->value != after->value && before->key == after->key
+            && before->headers == after->headers) {
+            sample.before = before->value.value_or(QByteArray());
+            sample.after = after->value.value_or(QByteArray());
+        }
+    }
     m_report.sum(std::nullopt, report.counts, m_trial.haltReason(), report.alsoRemoved, &report);
     co_return m_report.result(report.counts, m_trial.haltReason(), m_trial.haltError());
 }

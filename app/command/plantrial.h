@@ -34,7 +34,7 @@ private:
 
     CommandContext &m_context;
     Broker *m_broker;
-    bool m_changesPayloads;
+    Change m_change;
     PlanReport m_report;
     Preflight m_trial;
     Wakeup m_over;

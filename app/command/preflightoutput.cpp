@@ -91,6 +91,7 @@ void addRepublishCounts(JsonRecord &record, const PreflightReport &report)
 {
     record.number("unwrapped", report.unwrapped)
         .raw("strippedHeaders", countsByName("name", report.strippedHeaders))
+        .raw("resetRetryState", countsByName("name", report.resetRetryState))
         .raw("defaultDestinations", countsByName("queue", report.defaultDestinations));
 }
 
@@ -104,7 +105,10 @@ void warn(CommandOutput &out, const PreflightReport &report, RedriveAction actio
         if (note.level == ActionNote::Level::Confirm)
             out.warn(note.code, note.text + u" A run needs --yes-redrive-again."_s);
         else if (note.level == ActionNote::Level::Warning)
-            out.warn(note.code, note.text);
+            out.warn(
+                note.code,
+                note.text
+                    + (note.code == "routing-key-changed"_L1 ? u" See --to-exchange and --routing-key."_s : QString()));
     }
     if (const auto count = report.forceable(action); count > 0)
         out.warn(u"needs-force"_s,
@@ -127,6 +131,8 @@ void print(CommandOutput &out, const PreflightReport &report)
         if (!isWarning(effect))
             out.line(sentences::effect(effect, report));
     }
+    if (report.resetsPayloads)
+        out.line(u"To leave the retry count in the payload as it is, use --keep-retry-state."_s);
     for (const ActionNote &note : report.notes) {
         if (note.level == ActionNote::Level::Info)
             out.line(note.text);

@@ -63,8 +63,8 @@ QCoro::Task<> warnOfUnknownGroup(CommandContext *context, Broker *broker, QStrin
         context->out().warn(
             code,
             can.hasConsumerGroups()
-                ? u"Dead letters on this broker belong to no consumer group, so --group \"%1\" selects nothing."_s.arg(
-                      group)
+                ? u"No dead letter names the consumer group \"%1\" in its failure data, so --group selects nothing."_s
+                      .arg(group)
                 : u"There is no consumer group \"%1\": this broker has none."_s.arg(group));
         co_return;
     }

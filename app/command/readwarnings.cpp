@@ -56,7 +56,7 @@ void warnOfRenewals(CommandContext &context, const RenewalReport &renewals)
     if (renewals.renewed > 0)
         context.out().warn(u"renewed"_s,
                            u"Replaced %1 near the delivery limit with a fresh copy at the end of the "
-                           "queue."_s.arg(messages(renewals.renewed)));
+                           "queue. Fields that only AMQP 1.0 has are not copied."_s.arg(messages(renewals.renewed)));
     if (renewals.error)
         context.out().warn(
             u"not-renewed"_s,

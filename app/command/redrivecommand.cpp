@@ -8,6 +8,7 @@
 #include "command/samemessage.h"
 #include "plan/runkeeper.h"
 #include "journal/journal.h"
+#include "command/copyoptions.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>
@@ -68,8 +69,9 @@ CommandPage RedriveCommand::page()
                                                    u"Also run a plan with messages that have failed after three or "
                                                    "more redrives."_s},
                                                   samemessage::option(),
+                                                  readAnywayOption(),
                                                   unlockOption()}
-                + paceoptions::options() + connectionOptions()};
+                + copyoptions::options() + paceoptions::options() + connectionOptions()};
 }
 
 QCoro::Task<ExitCode> RedriveCommand::run()
@@ -88,6 +90,9 @@ QCoro::Task<ExitCode> RedriveCommand::run()
     if (!opened)
         co_return opened.error();
     CommandConnection &connection = **opened;
+    if (const auto applied = copyoptions::apply(context(), connection.broker->info().capabilities, plan->head);
+        applied != ExitCode::Done)
+        co_return applied;
     if (connection.lock && !isTrial)
         co_return out().fail(ExitCode::Refused, *connection.lock, {.code = u"read-only"_s});
     if (const auto may = mayCarryOut(context(), connection, plan->head); may != ExitCode::Done)

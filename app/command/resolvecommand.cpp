@@ -11,6 +11,7 @@
 #include "redrive/redriver.h"
 #include "session/brokerkey.h"
 #include "views/common/sentences.h"
+#include "command/planopening.h"
 
 #include <algorithm>
 #include <limits>
@@ -114,6 +115,7 @@ CommandPage ResolveCommand::page()
             = std::vector<CommandOption>{{u"all"_s, {}, u"Resolve all unfinished entries."_s},
                                          {u"run"_s, u"N"_s, u"Only entries of this run, as numbered by `runs`."_s},
                                          {u"as"_s, u"ANSWER"_s, u"Record the outcome yourself: sent or not-sent."_s},
+                                         readAnywayOption(),
                                          unlockOption()}
                 + connectionOptions()};
 }

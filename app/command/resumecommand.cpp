@@ -26,7 +26,8 @@ CommandPage ResumeCommand::page()
               "messages are not processed.\n\n"
               "Output and exit codes are the same as for `redrive`. The summary covers the whole run; row numbers "
               "count only the remaining messages."_s,
-            .options = std::vector<CommandOption>{{u"stop"_s, {}, u"Abandon the run."_s}, unlockOption()}
+            .options
+            = std::vector<CommandOption>{{u"stop"_s, {}, u"Abandon the run."_s}, readAnywayOption(), unlockOption()}
                 + paceoptions::options() + connectionOptions()};
 }
 

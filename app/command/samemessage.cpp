@@ -21,7 +21,7 @@ QString sentenceOf(const Found &found, bool copies)
             + u"Deleting one consumer group's dead letter also deletes the others, which are reported as gone."_s;
     const QString each = u"Each dead letter produces its own copy, and every consumer group receives every copy"_s;
     return found.leftOut > 0 ? are + each
-            + u", so only the first dead letter of each message is included. Use "
+            + u", so only the first dead letter of each message is included. The others stay in the DLQ. Use "
               "--all-copies to include them all."_s
                              : are + each + u'.';
 }
@@ -38,13 +38,17 @@ CommandOption option()
 
 Found choose(CommandContext &context, const CommandConnection &connection, SavedPlan &plan)
 {
-    Found found{.letters = totalsOf(plan.letters).ofSameMessage};
+    if (plan.head.action == RedriveAction::Remove
+        && connection.broker->info().capabilities.removal == RemovalReach::RowOnly)
+        return {};
+    const auto rules = RepublishRules::of(connection.broker.get(), plan.head.ids);
+    Found found{.letters = totalsOf(plan.letters, rules).ofSameMessage};
     if (found.letters == 0)
         return found;
     const bool copies
         = copiesEachLetter(plan.head.action, plan.head.removeOriginal, connection.broker->info().capabilities);
     if (copies && !context.arguments().has(u"all-copies"_s)) {
-        plan.letters = onePerMessage(plan.letters);
+        plan.letters = onePerMessage(plan.letters, rules);
         found.leftOut = found.letters;
     }
     context.out().warn(u"same-message"_s, sentenceOf(found, copies));

@@ -194,7 +194,8 @@ ExitCode showLetter(CommandContext *context, const DeadLetter &letter, const Fai
             line.insert(line.size() - 1, QByteArray(R"(,"decoded":)" + decodedJson(*decoded)));
         context->out().record(line);
     } else {
-        lettertext::show(context->out(), letter, rules.read(letter.headers, letter.payload.view()));
+        lettertext::show(context->out(), letter,
+                         rules.read(letter.headers, letter.payload.view(), letter.address.queue));
         if (decoded)
             printDecoded(context->out(), *decoded);
         if (const auto record = RecordEnvelope::of(letter.payload.view()))

@@ -340,4 +340,13 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         sqs/sqsdump.h
         typedcredential.cpp
         typedcredential.h
-    LINK dlo_json dlo_core Qt6::Concurrent OpenSSL::Crypto OpenSSL::SSL PkgConfig::RabbitMQ PkgConfig::RdKafka)
+        sourceresolver.cpp
+        sourceresolver.h
+        failures/retrystate.cpp
+        failures/retrystate.h
+        rabbitmq/routeplanner.cpp
+        rabbitmq/routeplanner.h
+        kafka/kafkapartitioner.cpp
+        kafka/kafkapartitioner.h
+    LINK dlo_json dlo_core Qt6::Concurrent OpenSSL::Crypto OpenSSL::SSL PkgConfig::RabbitMQ PkgConfig::RdKafka
+        zstd::libzstd_shared)

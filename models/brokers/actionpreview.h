@@ -5,10 +5,12 @@
 
 #include "brokers/values.h"
 #include "core/result.h"
+#include "brokers/copyrules.h"
 
 #include <QCoroTask>
 
 #include <chrono>
+#include <map>
 
 namespace dlo {
 
@@ -51,9 +53,27 @@ public:
     virtual QCoro::Task<Result<void>> addReplay(QString /*queue*/) { co_return Result<void>(); }
     //! Notes that a message with a changed payload, headers or address goes to \a queue.
     virtual void addEdit(const QString & /*queue*/) { }
+    //! The error with which the action would be refused access to the dead letters of \a queue.
+    // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
+    virtual QCoro::Task<Result<void>> checkAccess(QString /*queue*/) { co_return Result<void>(); }
     //! Counts a dead letter that the action takes from \a queue, even if it puts it back.
     virtual void addRemoval(const QString &queue) = 0;
     virtual QCoro::Task<std::vector<ActionNote>> notes(Pace pace) = 0;
+    //! What the messages of addPush() showed. These replace the general rules of Capabilities::pushed.
+    [[nodiscard]] const std::map<Trait, CopyRules::Rule> &differences() const { return m_differences; }
+
+protected:
+    //! A trait counts as kept only if every message keeps it.
+    void noteDifference(Trait trait, Fate fate, FateReason whyNotKept)
+    {
+        if (fate == Fate::Kept)
+            m_differences.try_emplace(trait, CopyRules::Rule{fate, FateReason::BytesKept});
+        else
+            m_differences[trait] = {fate, whyNotKept};
+    }
+
+private:
+    std::map<Trait, CopyRules::Rule> m_differences;
 };
 
 } // namespace dlo

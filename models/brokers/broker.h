@@ -62,6 +62,10 @@ public:
     [[nodiscard]] const std::shared_ptr<RescueLog> &rescueLog() const { return m_rescueLog; }
     void setRescueLog(std::shared_ptr<RescueLog> log) { m_rescueLog = std::move(log); }
 
+    //! LetterQuery::whateverItDoes for every read and action of this connection.
+    [[nodiscard]] bool acceptsReadRisks() const { return m_acceptsReadRisks; }
+    void setAcceptsReadRisks(bool accepts) { m_acceptsReadRisks = accepts; }
+
     virtual QCoro::Task<Result<std::vector<Queue>>> queues() = 0;
     //! Those of \a names that exist, under their canonical names. Prefer it to queues(), which may cost a request for
     //! every queue of the account.
@@ -174,6 +178,7 @@ private:
     FailureRules m_failureRules;
     DeadLetterMarks m_deadLetterMarks;
     QStringList m_addedQueues;
+    bool m_acceptsReadRisks = false;
     std::shared_ptr<RescueLog> m_rescueLog;
 };
 

@@ -166,6 +166,8 @@ struct Capabilities
     bool purgeSkipsUnacknowledged = false;
     //! What the broker decrypted it marks so. False: a payload that looks plain may have been encrypted at rest.
     bool marksDecrypted = false;
+    //! Broker::push() honours PushItem::route.
+    bool hasExchanges = false;
 
     [[nodiscard]] Permission can(Ability ability) const { return abilities[size_t(ability)]; }
     [[nodiscard]] Settlement settlementOf(const LetterKey &letter) const

@@ -22,6 +22,9 @@ enum class Trait : std::uint8_t
     Attempts, //!< how often its delivery has failed, as the broker counts
     TraceId,
     Producer, //!< whom the broker names as its sender
+    Exchange, //!< this and the next two are known only from ActionPreview::differences()
+    RoutingKey,
+    Partition,
     TraitCount
 };
 
@@ -60,6 +63,11 @@ enum class FateReason : std::uint8_t
     ReservedNames, //!< some have names that the broker itself gives
     RedriveId, //!< this program's own, in a header
     RedriveHeaders, //!< this program adds its own, and moves those that the broker would act on
+    OtherRoute, //!< the original exchange and routing key are not used
+    OriginUnknown,
+    OtherPartition,
+    RetryCountReset,
+    RetryCountKept,
 };
 
 //! What becomes of a message when it is put back, one fate for each trait. As data, so that nobody asks a broker for

@@ -98,6 +98,8 @@ struct HeaderProblem
 
 //! A null row of this name and the type "record" says that an empty payload stands for null.
 inline constexpr QLatin1StringView nullPayloadRow("record.value");
+//! The row of the type "record" that holds the key.
+inline constexpr QLatin1StringView recordKeyRow("record.key");
 [[nodiscard]] bool hasNullPayload(const DeadLetter &letter);
 
 //! Pure functions, any thread.

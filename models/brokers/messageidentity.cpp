@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "brokers/messageidentity.h"
+#include <QCryptographicHash>
 
 namespace dlo {
 
@@ -31,6 +32,17 @@ bool isSameMessage(const DeadLetter &one, const DeadLetter &other)
     // A group gives up on a message once.
     return one.address.group != other.address.group && one.headers == other.headers
         && one.payload.isPresent() == other.payload.isPresent() && one.payload.view() == other.payload.view();
+}
+
+QByteArray recordIdentity(const DeadLetter &letter, QByteArrayView payload)
+{
+    const MessageOrigin origin = letter.origin();
+    if (!letter.isLogRecord() || origin.partition.isEmpty() || origin.position.isEmpty())
+        return {};
+    QCryptographicHash hash(QCryptographicHash::Sha256);
+    hash.addData(QStringList{origin.queue, origin.partition, origin.position, QString()}.join(u' ').toUtf8());
+    hash.addData(payload);
+    return hash.result().first(16);
 }
 
 } // namespace dlo

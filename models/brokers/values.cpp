@@ -45,9 +45,21 @@ Destination DeadLetter::home() const
     return {sourceQueue.isEmpty() ? address.queue : sourceQueue, address.partition.value_or(QString())};
 }
 
+MessageOrigin DeadLetter::origin() const
+{
+    Destination from = home();
+    return {std::move(from.queue), std::move(from.partition), sequence, failedGroup()};
+}
+
+bool DeadLetter::isLogRecord() const
+{
+    const qsizetype size = address.partitionId.size();
+    return size > 0 && messageId.size() > size && messageId[size] == u':' && messageId.startsWith(address.partitionId);
+}
+
 bool LetterQuery::matches(const DeadLetter &letter) const
 {
-    return (!queue || *queue == letter.address.queue) && (!group || *group == letter.address.group)
+    return (!queue || *queue == letter.address.queue) && (!group || *group == letter.failedGroup())
         && range.contains(letter.handling.state, letter.failureTime());
 }
 

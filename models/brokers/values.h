@@ -170,6 +170,32 @@ enum class LetterState : std::uint8_t
     Delayed, //!< nobody gets it yet
 };
 
+//! The exchange and routing key that a message was published with.
+struct OriginRoute
+{
+    QString exchange = {};
+    QString routingKey = {};
+    bool operator==(const OriginRoute &) const = default;
+};
+
+//! Where a message was addressed before it failed, and who failed it last. Empty members are unknown.
+struct MessageOrigin
+{
+    QString queue = {};
+    QString partition = {}; //!< or FIFO group
+    QString position = {}; //!< in the partition; a decimal number
+    QString group = {};
+    std::optional<OriginRoute> route = std::nullopt; //!< only from FailureRules::originOf()
+};
+
+//! The user's choice of exchange and routing key. With neither, the broker's client chooses both.
+struct RouteChoice
+{
+    std::optional<QString> exchange = std::nullopt; //!< empty: the default exchange
+    std::optional<QString> routingKey = std::nullopt; //!< empty: the original key
+    bool operator==(const RouteChoice &) const = default;
+};
+
 //! One dead letter: what brokers mix up is kept apart here.
 struct DeadLetter
 {
@@ -216,12 +242,18 @@ struct DeadLetter
     QString keyName = {}; //!< of DecryptedHere: the person's name of the key. Kept nowhere but in exported files
 
     Handling handling = {}; //!< as of the read; not part of key(), and kept in no plan
+    //! The consumer group that the message itself names. Unlike Address::group, it is not part of key().
+    QString statedGroup = {};
 
     [[nodiscard]] LetterKey key() const;
     //! For display, search and alerts.
     [[nodiscard]] std::optional<EpochMs> failureTime() const { return failedAt ? failedAt : statedFailedAt; }
     //! Where it is sent when nobody names another place: where it came from.
     [[nodiscard]] Destination home() const;
+    [[nodiscard]] MessageOrigin origin() const;
+    [[nodiscard]] const QString &failedGroup() const { return address.group.isEmpty() ? statedGroup : address.group; }
+    //! It is from a partitioned log, also if it was imported. Its messageId is then "<partition>:<offset>".
+    [[nodiscard]] bool isLogRecord() const;
 };
 
 //! Which dead letters are wanted. Empty optional: all.
@@ -282,7 +314,9 @@ struct PushItem
     std::vector<Header> headers = {}; //!< in this order; none where HeaderRules::carried is false
     QString traceId = {}; //!< of the original; sent where the copy rules keep Trait::TraceId
     bool isRestore = false; //!< it goes back into the DLQ that it came from, so its failure history stays
-    QString origin = {}; //!< of the dead letter: "<queue>@<message ID>"
+    QString redrivenFrom = {}; //!< the dead letter: "<queue>@<message ID>"
+    MessageOrigin origin = {};
+    RouteChoice route = {};
 };
 
 enum class PushStatus : std::uint8_t

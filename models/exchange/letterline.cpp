@@ -95,6 +95,8 @@ void letterline::append(QByteArray &out, const DeadLetter &letter, PayloadUse us
     appendText(out, "error", letter.error);
     if (!letter.exceptionType.isEmpty())
         appendText(out, "exceptionType", letter.exceptionType);
+    if (!letter.statedGroup.isEmpty())
+        appendText(out, "statedGroup", letter.statedGroup);
     if (!letter.sourceQueue.isEmpty())
         appendText(out, "sourceQueue", letter.sourceQueue);
     if (!letter.sequence.isEmpty())

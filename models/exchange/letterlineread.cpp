@@ -121,6 +121,7 @@ std::expected<ReadLetter, LineProblem> letterline::read(QByteArrayView line, Che
     letter.redrives = int(members.integer("redrives", 0, mostCounted).value_or(0));
     letter.error = members.text("error");
     letter.exceptionType = members.text("exceptionType");
+    letter.statedGroup = members.text("statedGroup");
     letter.sourceQueue = members.text("sourceQueue");
     letter.sequence = members.text("sequence");
     letter.producer = members.text("producer");

@@ -93,6 +93,19 @@ bool repeats(JournalQuery &row, const JournalEntry &entry, QStringView key, QStr
     return !sentAs.isEmpty() && (sentAs == entry.newTransactionId || entry.otherTransactionIds.contains(sentAs));
 }
 
+//! Within one run, the plan has already dealt with the dead letters of one message.
+Result<bool> wasOriginSent(JournalFile &file, const JournalEntry &entry, const QString &key)
+{
+    static const QString sql
+        = u"SELECT 1 FROM entries WHERE broker=? AND new_transaction_id<>'' AND new_transaction_id BETWEEN ? AND ? "
+          "AND may_have_been_sent AND letter_key<>? AND to_queue=? AND (run=0 OR run<>?)"_s;
+    return file
+        .query(
+            sql,
+            {entry.broker, entry.originPrefix, QString(entry.originPrefix + u'\x7f'), key, entry.to.queue, entry.run})
+        .hasRow();
+}
+
 //! Identical messages are renumbered when one leaves, so \a key may now name a message that was sent under another key.
 Result<bool> hasUnresolvedTwin(JournalFile &file, const JournalEntry &entry, QStringView key)
 {
@@ -135,6 +148,12 @@ Result<Findings> check(JournalFile &file, const JournalEntry &entry, const QStri
     }
     if (const auto read = rows.result(); !read)
         return fail(read.error());
+    if (sends && !found.wasSent && !entry.originPrefix.isEmpty()) {
+        const auto wasSent = wasOriginSent(file, entry, key);
+        if (!wasSent)
+            return fail(wasSent.error());
+        found.wasSent = *wasSent;
+    }
     if (found.openEntry != VerdictCode::None || entry.twinPrefix.isEmpty() || entry.action == RedriveAction::Push)
         return found;
     return hasUnresolvedTwin(file, entry, key).transform([&found](bool unresolved) {
@@ -147,7 +166,14 @@ Result<QStringList> refusals(JournalFile &file, const std::vector<JournalEntry> 
 {
     QStringList codes;
     codes.reserve(qsizetype(entries.size()));
-    for (const JournalEntry &entry : entries) {
+    // A journal of an earlier release gets the index with its next claim. Until then, each lookup reads the whole
+    // table.
+    constexpr std::size_t mostScans = 20;
+    const bool mayScan = entries.size() <= mostScans
+        || file.query(u"SELECT 1 FROM sqlite_master WHERE name='archive_sent_as'"_s).hasRow().value_or(false);
+    for (JournalEntry entry : entries) {
+        if (!mayScan)
+            entry.originPrefix.clear();
         const auto found = check(file, entry, entry.letter.toString());
         if (!found)
             return fail(found.error());

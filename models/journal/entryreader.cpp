@@ -57,6 +57,16 @@ Result<bool> sentBefore(JournalFile &file, qint64 id)
     return file.query(sql, {id}).hasRow();
 }
 
+Result<bool> storedBefore(JournalFile &file, qint64 id, const QString &messageId)
+{
+    static const QString sql
+        = u"SELECT 1 FROM (SELECT id, broker, %1 AS message FROM entries WHERE id=?) mine "
+          "CROSS JOIN entries earlier INDEXED BY by_message USING (broker) "
+          "WHERE %1=mine.message AND earlier.id<mine.id AND new_message_id=? AND new_message_id<>''"_s.arg(
+              journalrow::messageKey);
+    return file.query(sql, {id, messageId}).hasRow();
+}
+
 Result<std::optional<QByteArray>> sentPayload(JournalFile &file, qint64 id)
 {
     auto row = file.query(u"SELECT sent_payload FROM entries WHERE id=? AND sent_payload_kept=?"_s,

@@ -7,6 +7,7 @@
 #include "journal/entryreader.h"
 #include "journal/journalrow.h"
 #include "journal/pendingremovals.h"
+#include "journal/journalschema.h"
 
 #include <QDateTime>
 
@@ -61,6 +62,11 @@ Result<void> settleAbandoned(JournalFile &file)
 Result<qint64> claim(JournalFile &file, const JournalEntry &entry, const DeadLetter &letter)
 {
     const QString key = letter.key().toString();
+    if (!entry.originPrefix.isEmpty()) {
+        static const QString sql = u"CREATE INDEX IF NOT EXISTS "_s + journalschema::sentAsIndex;
+        if (const auto created = file.query(sql).result(); !created)
+            return fail(created.error());
+    }
     const auto found = claimcheck::check(file, entry, key);
     if (!found)
         return fail(found.error());

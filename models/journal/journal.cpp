@@ -180,6 +180,11 @@ QCoro::Task<Result<bool>> Journal::sentBefore(qint64 id)
     return callJournal(this, entryreader::sentBefore, id);
 }
 
+QCoro::Task<Result<bool>> Journal::storedBefore(qint64 id, const QString &messageId)
+{
+    return callJournal(this, entryreader::storedBefore, id, messageId);
+}
+
 QCoro::Task<Result<std::optional<QByteArray>>> Journal::sentPayload(qint64 id)
 {
     return callJournal(this, entryreader::sentPayload, id);

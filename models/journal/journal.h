@@ -78,11 +78,14 @@ struct JournalEntry
     bool removesSiblings = false;
     //! For claim(), not kept: the person was told that this letter may have been sent before and wants it all the same.
     bool knowsSentBefore = false;
-    //! For claim(), not kept: SendFacts::otherTransactionIds, which count as sent before too.
+    //! For claim(), not kept: PreparedMessage::otherTransactionIds, which count as sent before too.
     QStringList otherTransactionIds = {};
     //! For claim(), not kept: Broker::Twins::content. An unresolved action on an identical message blocks the claim,
     //! unless both belong to one run.
     QString twinPrefix = {};
+    //! For claim() only: how the new transaction IDs of all dead letters with the same origin begin. If another run has
+    //! sent one of them to the same queue, this one counts as sent.
+    QString originPrefix = {};
     QByteArray sentHash = {}; //!< journalrow::hashOf() of what was pushed; empty: not known
     //! For claim() of a Republish or Push: the bytes that will be pushed. Written only when the letter's own bytes may
     //! be written (see Journal); not filled in by entries() and unfinished(), see Journal::sentPayload().
@@ -199,6 +202,8 @@ public:
     //! True when an earlier entry for the same letter, destination, transaction id and payload was sent, or may have
     //! been.
     QCoro::Task<Result<bool>> sentBefore(qint64 id);
+    //! An earlier entry for the same dead letter has \a messageId as the ID of its copy.
+    QCoro::Task<Result<bool>> storedBefore(qint64 id, const QString &messageId);
     //! The bytes pushed by a Republish or Push; nothing when they were not to be written.
     QCoro::Task<Result<std::optional<QByteArray>>> sentPayload(qint64 id);
     //! The headers pushed along; nothing when they were not to be written. An empty list: the push had none.

@@ -145,7 +145,7 @@ Result<void> createBrowsingIndexes(Database &database)
     // Eight bytes of a hash are enough for a lookup and keep the index small.
     const std::array indexes{
         u"archive_kept ON entries(at) WHERE %1"_s.arg(journalrow::isKept),
-        u"archive_sent_as ON entries(broker, new_transaction_id) WHERE new_transaction_id<>''"_s,
+        QString(sentAsIndex),
         u"archive_sent_message ON entries(broker, new_message_id) WHERE new_message_id<>''"_s,
         u"archive_transaction ON entries(broker, %1)"_s.arg(journalrow::letterTransaction),
         u"archive_content ON entries(substr(letter_hash,1,8)) WHERE letter_hash IS NOT NULL"_s,

@@ -14,4 +14,8 @@ namespace dlo::journalschema {
 //! They belong to no version, so that a journal in which nobody browses does not maintain them.
 [[nodiscard]] Result<void> createBrowsingIndexes(Database &database);
 
+//! One of the browsing indexes, which a claim with JournalEntry::originPrefix needs too.
+inline constexpr QLatin1StringView sentAsIndex(
+    "archive_sent_as ON entries(broker, new_transaction_id) WHERE new_transaction_id<>''");
+
 } // namespace dlo::journalschema

@@ -25,6 +25,8 @@ constexpr std::array verdictNames{
     NamedCode{VerdictCode::NoDestination, "no-destination"_L1},
     NamedCode{VerdictCode::InvalidDestination, "invalid-destination"_L1},
     NamedCode{VerdictCode::NoSource, "no-source"_L1},
+    NamedCode{VerdictCode::IntoOwnDlq, "destination-is-dlq"_L1},
+    NamedCode{VerdictCode::NoOriginal, "no-original"_L1},
     NamedCode{VerdictCode::NotAddressable, "not-addressable"_L1},
     NamedCode{VerdictCode::ReceivingMovesLetters, "receiving-moves-letters"_L1},
     NamedCode{VerdictCode::SentBefore, "sent-before"_L1},

@@ -26,6 +26,8 @@ enum class VerdictCode : std::uint8_t
     NoDestination,
     InvalidDestination, //!< no queue or partition can have that name
     NoSource,
+    IntoOwnDlq,
+    NoOriginal, //!< Failure::lacksOriginal
     NotAddressable,
     ReceivingMovesLetters,
     SentBefore,

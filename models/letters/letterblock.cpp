@@ -134,6 +134,7 @@ public:
         row.sourceQueue = name(letter.sourceQueue);
         row.partitionId = name(letter.address.partitionId);
         row.group = name(letter.address.group);
+        row.statedGroup = name(letter.statedGroup);
         m_mayTouchADisk = m_mayTouchADisk && mayTouchADisk(letter);
         if (letter.handling != Handling())
             keepHandling(letter.handling);
@@ -170,7 +171,7 @@ public:
     }
 
 private:
-    //! At most 9 for each of at most LetterBlock::most letters: always fits.
+    //! At most 10 for each of at most LetterBlock::most letters: always fits.
     quint16 name(const QString &text)
     {
         if (const auto known = m_places.constFind(text); known != m_places.cend())
@@ -322,6 +323,7 @@ DeadLetter LetterBlock::letter(quint32 at) const
     letter.failedAt = failedAt(at);
     letter.statedFailedAt = letter.failedAt ? std::nullopt : failureTime(at);
     letter.exceptionType = exceptionType(at);
+    letter.statedGroup = m_names[row.statedGroup];
     letter.enqueuedAt = told(row.enqueuedAt);
     letter.retries = retries(at);
     letter.expiresAt = told(row.expiresAt);

@@ -47,6 +47,10 @@ public:
     [[nodiscard]] const QString &sourceQueue(quint32 at) const { return m_names[m_rows[at].sourceQueue]; }
     [[nodiscard]] const QString &queue(quint32 at) const { return m_names[m_rows[at].queue]; }
     [[nodiscard]] const QString &group(quint32 at) const { return m_names[m_rows[at].group]; }
+    [[nodiscard]] const QString &failedGroup(quint32 at) const
+    {
+        return group(at).isEmpty() ? m_names[m_rows[at].statedGroup] : group(at);
+    }
     [[nodiscard]] const QString &partitionId(quint32 at) const { return m_names[m_rows[at].partitionId]; }
     [[nodiscard]] std::optional<QString> partition(quint32 at) const;
     [[nodiscard]] QString rowId(quint32 at) const { return id(at, 0); }
@@ -96,6 +100,7 @@ private:
         quint16 partition = 0;
         quint16 partitionId = 0;
         quint16 group = 0;
+        quint16 statedGroup = 0;
         quint16 error = 0;
         quint16 exceptionType = 0;
         quint16 producer = 0;

@@ -105,7 +105,7 @@ QVariant value(const DeadLetter &letter, int column)
         return textOrNothing(letter.sourceQueue.isEmpty() ? letter.address.queue
                                                           : letter.sourceQueue + u" → "_s + letter.address.queue);
     case LetterTableModel::Group:
-        return textOrNothing(letter.address.group);
+        return textOrNothing(letter.failedGroup());
     case LetterTableModel::Partition:
         return valueOf(letter.address.partition);
     case LetterTableModel::Retries:

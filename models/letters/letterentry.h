@@ -59,6 +59,7 @@ public:
     [[nodiscard]] const QString &sourceQueue() const { return m_block->sourceQueue(m_at); }
     [[nodiscard]] const QString &queue() const { return m_block->queue(m_at); }
     [[nodiscard]] const QString &group() const { return m_block->group(m_at); }
+    [[nodiscard]] const QString &failedGroup() const { return m_block->failedGroup(m_at); }
     [[nodiscard]] const QString &partitionId() const { return m_block->partitionId(m_at); }
     [[nodiscard]] std::optional<QString> partition() const { return m_block->partition(m_at); }
     [[nodiscard]] QString rowId() const { return m_block->rowId(m_at); }

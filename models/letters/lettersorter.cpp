@@ -67,7 +67,7 @@ QString textOf(const LetterEntry &letter, int column)
     case LetterTableModel::Queue:
         return letter.sourceQueue().isEmpty() ? letter.queue() : letter.sourceQueue(); // what the cell begins with
     case LetterTableModel::Group:
-        return letter.group();
+        return letter.failedGroup();
     case LetterTableModel::Partition:
         return letter.partition().value_or(QString());
     case LetterTableModel::TransactionId:

@@ -25,12 +25,13 @@ constexpr double fastest = 1'000'000; //!< a second
 constexpr qint64 mostOfCanary = planfile::mostLetters;
 constexpr std::chrono::milliseconds longestWait = std::chrono::days(30);
 
-constexpr std::array<QByteArrayView, 19> headNames{
-    "format",         "version", "program",     "name",   "madeAtMs",        "who",  "brokerKey",
-    "broker",         "action",  "to",          "change", "reason",          "pace", "knowsSentBefore",
-    "removeOriginal", "account", "sideEffects", "ids",    "payloadsAtBroker"};
+constexpr std::array<QByteArrayView, 22> headNames{
+    "format",         "version", "program",     "name",   "madeAtMs",         "who",      "brokerKey",
+    "broker",         "action",  "to",          "change", "reason",           "pace",     "knowsSentBefore",
+    "removeOriginal", "account", "sideEffects", "ids",    "payloadsAtBroker", "exchange", "routingKey",
+    "keepRetryState"};
 //! How many of headNames each version knows.
-constexpr std::array<std::size_t, planfile::newestVersion> namesOfVersion{15, 18, 19};
+constexpr std::array<std::size_t, planfile::newestVersion> namesOfVersion{15, 18, 19, 22};
 //! In the order of RedriveAction, SideEffectPolicy and IdScheme.
 constexpr std::array<QByteArrayView, 4> actionWords{"replay", "republish", "remove", "push"};
 constexpr std::array<QByteArrayView, 3> sideEffectWords{"skip", "allow", "force"};
@@ -227,6 +228,11 @@ void readHead(Reading &reading, JsonMembers &of, qint64 version, PlanHead &head)
     head.payloadsAtBroker = of.flag("payloadsAtBroker").value_or(false);
     if (head.payloadsAtBroker && head.action != RedriveAction::Replay && head.action != RedriveAction::Remove)
         of.note(Code::WrongMember, "payloadsAtBroker");
+    if (of.given("exchange"))
+        head.copy.route.exchange = of.text("exchange");
+    if (of.given("routingKey"))
+        head.copy.route.routingKey = of.text("routingKey");
+    head.copy.keepsRetryState = of.flag("keepRetryState").value_or(false);
     if (version == 1) {
         head.ids = IdScheme::PerJournal;
     } else {
@@ -255,6 +261,13 @@ void readHead(Reading &reading, JsonMembers &of, qint64 version, PlanHead &head)
     reading.note(std::move(fault));
 }
 
+int versionOf(const PlanHead &head)
+{
+    if (head.copy != CopyOptions())
+        return 4;
+    return head.payloadsAtBroker ? 3 : planfile::version;
+}
+
 bool isLettersFile(QByteArrayView line)
 {
     const auto head = letterline::readHead(line);
@@ -268,7 +281,7 @@ QByteArray write(const PlanHead &head)
     QByteArray out("{");
     appendName(out, "format");
     appendString(out, planfile::format);
-    appendNumber(out, "version", head.payloadsAtBroker ? planfile::newestVersion : planfile::version);
+    appendNumber(out, "version", versionOf(head));
     appendText(out, "program", head.program);
     appendText(out, "name", head.name);
     appendNumber(out, "madeAtMs", head.madeAt);
@@ -290,6 +303,12 @@ QByteArray write(const PlanHead &head)
     appendString(out, idWords[std::size_t(head.ids)]);
     if (head.payloadsAtBroker)
         appendFlag(out, "payloadsAtBroker", true);
+    if (const auto &exchange = head.copy.route.exchange)
+        appendText(out, "exchange", *exchange);
+    if (const auto &key = head.copy.route.routingKey)
+        appendText(out, "routingKey", *key);
+    if (head.copy.keepsRetryState)
+        appendFlag(out, "keepRetryState", true);
     appendName(out, "pace");
     out += paceText(head.pace);
     out += '}';
@@ -308,7 +327,7 @@ std::expected<PlanHead, PlanFault> read(QByteArrayView line)
         return std::unexpected(malformed(isLettersFile(line) ? u"plan-letters-file"_s : u"plan-foreign"_s));
     if (*version > planfile::newestVersion)
         return std::unexpected(malformed(u"plan-newer"_s));
-    PlanHead head;
+    PlanHead head{.statesPace = true};
     Reading reading;
     const auto names = std::span<const QByteArrayView>(headNames).first(namesOfVersion[std::size_t(*version) - 1]);
     reading.members(*object, names, [&](JsonMembers &of) { readHead(reading, of, *version, head); });

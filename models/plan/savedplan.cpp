@@ -69,7 +69,8 @@ RedrivePlan SavedPlan::redrivePlan() const
                      .ids = head.ids,
                      .account = head.account,
                      .madeAt = head.madeAt,
-                     .payloadsAtBroker = head.payloadsAtBroker};
+                     .payloadsAtBroker = head.payloadsAtBroker,
+                     .copy = head.copy};
     if (plan.payload)
         plan.payloadBySchema = std::bind_front(changedPayload, head.change);
     return plan;

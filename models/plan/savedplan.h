@@ -20,8 +20,8 @@ namespace planfile {
 
 inline constexpr QByteArrayView format("dead-letter-office/plan");
 inline constexpr int version = 2;
-//! Written only with PlanHead::payloadsAtBroker, so that other plans stay readable by programs that know version 2.
-inline constexpr int newestVersion = 3;
+//! A plan is written in the oldest version that has all of its members, so that older programs can read it.
+inline constexpr int newestVersion = 4;
 //! Bytes: a change may hold an edited payload (Change::maxEditedPayload).
 inline constexpr qsizetype longestHead = qsizetype(64) * 1024 * 1024;
 inline constexpr qint64 mostLetters = 1'000'000;
@@ -53,6 +53,8 @@ struct PlanHead
     IdScheme ids = IdScheme::Shared;
     RedrivePace pace = {}; //!< Canary::look is not kept
     bool payloadsAtBroker = false; //!< as in RedrivePlan; writePlan() then leaves the plain payloads out
+    CopyOptions copy = {};
+    bool statesPace = false; //!< it was read from a plan file
 };
 
 /*! A plan as a file holds it: what is to be done, to which letters. Letters may be without their payloads; then \c

@@ -35,8 +35,8 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         redriverows.h
         redriverunner.cpp
         redriverunner.h
-        sendfacts.cpp
-        sendfacts.h
+        preparedmessage.cpp
+        preparedmessage.h
         sendpacer.cpp
         sendpacer.h
         siblingline.cpp
@@ -75,4 +75,6 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         recoverypass.h
         copysearch.cpp
         copysearch.h
+        sourceorder.cpp
+        sourceorder.h
     LINK dlo_journal dlo_brokers dlo_letters dlo_payload Qt6::Concurrent)

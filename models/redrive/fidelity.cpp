@@ -4,6 +4,7 @@
 #include "redrive/fidelity.h"
 
 #include "brokers/headerrules.h"
+#include "redrive/preflightreport.h"
 
 #include <algorithm>
 #include <array>
@@ -71,6 +72,21 @@ int badness(Fate fate)
 
 } // namespace
 
+FidelityQuestion FidelityQuestion::with(const PreflightReport *report) const
+{
+    FidelityQuestion question = *this;
+    if (!report)
+        return question;
+    question.unwraps = report->unwrapped > 0;
+    question.stripsHeaders = !report->strippedHeaders.isEmpty();
+    question.observed = report->differences;
+    if (report->resetsPayloads && !editsPayload)
+        question.observed[Trait::Payload] = {Fate::Changed, FateReason::RetryCountReset};
+    if (!report->keptRetryState.isEmpty())
+        question.observed[Trait::Attempts] = {Fate::Kept, FateReason::RetryCountKept};
+    return question;
+}
+
 CopyRules::Rule payloadRuleOf(const DeadLetter &letter, RedriveAction action, const Capabilities &can)
 {
     if (action == RedriveAction::Replay)
@@ -91,7 +107,11 @@ Fidelity fidelityOf(const DeadLetter &letter, const FidelityQuestion &question, 
     for (std::size_t i = 0; i < std::size_t(Trait::TraitCount); ++i) {
         const auto trait = Trait(i);
         std::optional<Rule> rule = rules.of(trait);
-        if (trait == Trait::Payload)
+        if (const auto observed = question.observed.find(trait); observed != question.observed.end())
+            rule = observed->second;
+        else if (trait >= Trait::Exchange || rule->why == FateReason::RedriveId) // the broker has no such field
+            rule.reset();
+        else if (trait == Trait::Payload)
             rule = payloadRule(question, payloadRuleOf(letter, question.action, capabilities));
         else if (trait == Trait::Headers)
             rule = headersRule(letter, question, capabilities.headers, *rule);

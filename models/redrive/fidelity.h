@@ -10,6 +10,7 @@
 
 #include <optional>
 #include <vector>
+#include <map>
 
 namespace dlo {
 
@@ -32,6 +33,8 @@ struct Difference
 //! out.
 using Fidelity = std::vector<Difference>;
 
+struct PreflightReport;
+
 //! What is known of an action before it is carried out.
 struct FidelityQuestion
 {
@@ -43,6 +46,10 @@ struct FidelityQuestion
     std::optional<bool> storedOtherwise = std::nullopt;
     bool unwraps = false; //!< Effect::Unwrapped
     bool stripsHeaders = false; //!< Effect::StripsHeaders
+    std::map<Trait, CopyRules::Rule> observed = {}; //!< in the prepared messages; these replace the broker's rules
+
+    //! With what \a report, which may be null, says of the prepared messages.
+    [[nodiscard]] FidelityQuestion with(const PreflightReport *report) const;
 };
 
 //! What the broker does to the payload of \a letter, apart from any edit.

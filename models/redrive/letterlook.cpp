@@ -6,6 +6,7 @@
 #include "core/wakeup.h"
 #include "letters/manyletters.h"
 #include "brokers/messageidentity.h"
+#include "redrive/sourceorder.h"
 
 #include <QDateTime>
 #include <QDeadlineTimer>
@@ -31,7 +32,7 @@ struct LetterLook::Pass
     {
         auto *pool = QThreadPool::globalInstance();
         if (pool && std::size_t(met.front().size()) * met.size() > fewLetters) // freeing them takes its time
-            pool->start([rows = std::move(kept), marks = std::move(met)] { });
+            pool->start([rows = std::move(kept), marks = std::move(met), lanes = std::move(order)] { });
     }
 
     //! Of a key, under seeds nobody can know: that two rows have the same is as good as impossible.
@@ -72,6 +73,7 @@ struct LetterLook::Pass
     void keep(const DeadLetter &row, const LetterKey &key)
     {
         recent.add(row);
+        order.add(row, selection->contains(key));
         if (!row.unknownFields.isEmpty() && selection->contains(key)) {
             withUnknownFields.insert(markOf(key));
             unknownFields.append(row.unknownFields);
@@ -120,6 +122,7 @@ struct LetterLook::Pass
     bool allRead = true;
     QStringList unreadableIds = {};
     RecentFailures recent = {};
+    OvertakeCheck order;
     bool someHidden = false;
     bool atEnd = false;
     std::optional<Error> error = std::nullopt;
@@ -179,6 +182,8 @@ LetterLook::PassPtr LetterLook::begin(const QPointer<Broker> &broker, LetterQuer
 {
     auto pass = std::make_shared<Pass>();
     pass->broker = broker;
+    if (broker)
+        pass->order = OvertakeCheck(RedriveLanes::orderOf(broker->info().capabilities));
     pass->alive = m_alive;
     pass->clock = m_clock;
     pass->begun = m_clock();
@@ -250,6 +255,13 @@ std::vector<RecentFailures> LetterLook::recentFailures() const
     for (const PassPtr &pass : m_whole)
         byQueue.push_back(pass->recent);
     return byQueue;
+}
+
+std::optional<bool> LetterLook::overtakes() const
+{
+    if (m_whole.isEmpty())
+        return std::nullopt;
+    return std::ranges::any_of(m_whole, [](const PassPtr &pass) { return pass->order.isOvertaken(); });
 }
 
 void LetterLook::noteRemoved(const LetterKey &letter)

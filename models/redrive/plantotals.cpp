@@ -15,6 +15,8 @@
 #include <iterator>
 #include <map>
 #include <utility>
+#include <set>
+#include <unordered_map>
 
 namespace dlo {
 
@@ -24,13 +26,16 @@ namespace {
 class Messages
 {
 public:
-    explicit Messages(FrozenLetters letters)
+    Messages(FrozenLetters letters, const RepublishRules &rules)
         : m_letters(std::move(letters))
+        , m_rules(rules)
     { }
 
     //! \a letter is that of \a row.
     [[nodiscard]] bool isFirst(const DeadLetter &letter, size_t row)
     {
+        if (letter.isLogRecord())
+            return isFirstRecord(letter, row);
         const auto address = addressOf(letter.key());
         if (!address)
             return true;
@@ -45,7 +50,27 @@ public:
     }
 
 private:
+    //! Payloads are compared only where a position repeats.
+    [[nodiscard]] bool isFirstRecord(const DeadLetter &letter, size_t row)
+    {
+        if (letter.sequence.isEmpty() || !letter.payload.isPresent())
+            return true;
+        const auto identityOf
+            = [this](const DeadLetter &each) { return recordIdentity(each, m_rules.unwrapped(each).payload.view()); };
+        const MessageOrigin origin = letter.origin();
+        const auto [first, isNew]
+            = m_firstAt.try_emplace(qHashMulti(0, origin.queue, origin.partition, origin.position), row);
+        if (isNew)
+            return true;
+        m_records.insert(identityOf(m_letters[first->second]));
+        const QByteArray identity = identityOf(letter);
+        return m_records.insert(identity).second || identity.isEmpty();
+    }
+
     FrozenLetters m_letters;
+    const RepublishRules &m_rules;
+    std::unordered_map<size_t, size_t> m_firstAt; //!< rows, by the hash of a position
+    std::set<QByteArray> m_records;
     SerialIndex m_seen; //!< rows
 };
 
@@ -104,12 +129,12 @@ std::vector<Kind> kindsOf(const FrozenLetters &letters, qsizetype most)
 
 } // namespace
 
-PlanTotals totalsOf(const FrozenLetters &letters)
+PlanTotals totalsOf(const FrozenLetters &letters, const RepublishRules &rules)
 {
     PlanTotals totals{.letters = std::ssize(letters)};
     QSet<std::pair<QString, QString>> partitions;
     QSet<QString> groups;
-    Messages messages(letters);
+    Messages messages(letters, rules);
     for (size_t row = 0; row < letters.size(); ++row) {
         const DeadLetter letter = letters[row];
         totals.bytes += letter.payload.size();
@@ -129,10 +154,10 @@ PlanTotals totalsOf(const FrozenLetters &letters)
     return totals;
 }
 
-FrozenLetters onePerMessage(const FrozenLetters &letters)
+FrozenLetters onePerMessage(const FrozenLetters &letters, const RepublishRules &rules)
 {
     std::vector<quint32> first;
-    Messages messages(letters);
+    Messages messages(letters, rules);
     for (quint32 row = 0; row < letters.size(); ++row) {
         if (messages.isFirst(letters[row], row))
             first.push_back(row);
@@ -187,7 +212,8 @@ bool isStandardQueue(const std::vector<Queue> &queues, const QString &name)
     return queue != queues.end() && queue->fifo == false;
 }
 
-bool needOrder(const Capabilities &can, const FrozenLetters &letters, const std::vector<Queue> &queues)
+bool needOrder(const Capabilities &can, const FrozenLetters &letters, const std::vector<Queue> &queues,
+               const std::optional<Destination> &to)
 {
     QSet<QString> standard;
     for (const Queue &queue : queues) {
@@ -195,8 +221,10 @@ bool needOrder(const Capabilities &can, const FrozenLetters &letters, const std:
             standard.insert(queue.name);
     }
     return can.deadLetterQueues && !can.numbersPartitions
-        && std::ranges::any_of(letters, [&standard](const DeadLetter &letter) {
-               return !letter.home().partition.isEmpty() && !standard.contains(letter.address.queue);
+        && std::ranges::any_of(letters, [&](const DeadLetter &letter) {
+               const bool hasGroup = !letter.home().partition.isEmpty();
+               return (hasGroup && !standard.contains(letter.address.queue))
+                   || (to && (hasGroup || !to->partition.isEmpty()) && !standard.contains(to->queue));
            });
 }
 

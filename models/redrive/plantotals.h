@@ -7,6 +7,7 @@
 #include "brokers/values.h"
 #include "journal/verdict.h"
 #include "redrive/frozenletters.h"
+#include "redrive/republishrules.h"
 
 #include <QHash>
 
@@ -30,10 +31,10 @@ struct PlanTotals
     qsizetype ofSameMessage = 0;
 };
 
-[[nodiscard]] PlanTotals totalsOf(const FrozenLetters &letters);
+[[nodiscard]] PlanTotals totalsOf(const FrozenLetters &letters, const RepublishRules &rules = {});
 
-//! The first of each message, in order. A letter without a transaction id is of a message of its own.
-[[nodiscard]] FrozenLetters onePerMessage(const FrozenLetters &letters);
+//! The first of each message, in order. \a rules unwrap records, so that their originals are compared.
+[[nodiscard]] FrozenLetters onePerMessage(const FrozenLetters &letters, const RepublishRules &rules = {});
 
 /*! True when each letter makes a copy of its own, which every consumer group gets, also where letters are of one
    message. False when the first takes the others' dead letters along, so that they are gone (queen-http.md 3.1, 3.2
@@ -45,10 +46,11 @@ struct PlanTotals
    spread. */
 [[nodiscard]] std::vector<qsizetype> spreadSamples(const FrozenLetters &letters, qsizetype most);
 
-//! Some of \a letters are of FIFO groups, whose consumers rely on their order. On a standard queue a group only names a
-//! tenant. A queue whose type is not among \a queues counts as FIFO.
+//! Some of \a letters come from or go \a to FIFO groups, whose consumers rely on their order. On a standard queue a
+//! group only names a tenant. A queue whose type is not among \a queues counts as FIFO.
 [[nodiscard]] bool needOrder(const Capabilities &can, const FrozenLetters &letters,
-                             const std::vector<Queue> &queues = {});
+                             const std::vector<Queue> &queues = {},
+                             const std::optional<Destination> &to = std::nullopt);
 [[nodiscard]] bool isStandardQueue(const std::vector<Queue> &queues, const QString &name);
 
 } // namespace dlo

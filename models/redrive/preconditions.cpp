@@ -23,9 +23,8 @@ VerdictCode destinationRefusal(const RedriveRequest &request, const Broker &brok
         return VerdictCode::InvalidDestination;
     // Without a source its home is the dead-letter queue itself, which would be no redrive.
     if (request.action == RedriveAction::Republish && broker.info().capabilities.deadLetterQueues
-        && request.letter.sourceQueue.isEmpty()
         && broker.canonicalName(to.queue).value_or(to.queue) == request.letter.address.queue)
-        return VerdictCode::NoSource;
+        return request.letter.sourceQueue.isEmpty() ? VerdictCode::NoSource : VerdictCode::IntoOwnDlq;
     return VerdictCode::None;
 }
 } // namespace

@@ -11,6 +11,7 @@
 #include "redrive/plantotals.h"
 #include "redrive/preconditions.h"
 #include "json/jsonprecision.h"
+#include "letters/entrylist.h"
 
 #include <QCoroFuture>
 #include <QCoroTimer>
@@ -48,7 +49,7 @@ struct Preflight::Case
 {
     Row row = 0;
     RedriveRequest request = {};
-    SendFacts facts = {};
+    PreparedMessage message = {};
     std::set<Effect> effects = {};
     Verdict verdict = {};
     bool isOpen = true; //!< nothing is in its way so far
@@ -68,9 +69,10 @@ struct Preflight::Case
         isKnown = rules.known.mayContain(verdict.letter);
         if (!request.pushes())
             return;
-        facts = sendFacts(request, rules.can, rules.check, rules.key, rules.republish);
-        verdict.newTransactionId = facts.transactionId;
-        isChanged = facts.message.payload != facts.message.unedited;
+        message = prepareMessage(request, rules.can, rules.check, rules.key, rules.republish);
+        verdict.newTransactionId = message.item.transactionId;
+        isKnown = isKnown || (!message.originPrefix.isEmpty() && !rules.known.isEmpty());
+        isChanged = message.content.payload != message.content.unedited;
     }
 
     //! For a worker.
@@ -213,8 +215,33 @@ QCoro::Task<void> Preflight::run()
         if (!self || !isRunning())
             co_return;
     } while (m_lanes.hasNext() || !ahead.empty());
-    if (co_await findRecurringCauses() && co_await collectNotes())
+    if (co_await findOvertaken() && co_await findRecurringCauses() && co_await collectNotes())
         end(State::Finished);
+}
+
+QCoro::Task<bool> Preflight::findOvertaken()
+{
+    const QPointer<Preflight> self(this);
+    if (m_plan->action == RedriveAction::Remove || m_report.destinations.isEmpty())
+        co_return true;
+    const auto read = m_readings->look->overtakes();
+    if (!read && m_listed && !m_readings->overtakesListed) {
+        auto checking
+            = QtConcurrent::run([letters = m_plan->letters, listed = m_listed, order = RedriveLanes::orderOf(m_can)] {
+                  const Selection selection(letters);
+                  OvertakeCheck check(order);
+                  for (const auto &entry : *listed)
+                      check.add(entry.letter(), selection.contains(entry.key()), entry.listPosition());
+                  return check.isOvertaken();
+              });
+        const bool found = co_await qCoro(checking).takeResult();
+        if (!self || !isRunning())
+            co_return false;
+        m_readings->overtakesListed = found;
+    }
+    if (read.value_or(m_readings->overtakesListed.value_or(false)) || m_refusedOrder.isOvertaken())
+        m_report.effects.insert(Effect::Overtakes);
+    co_return true;
 }
 
 QCoro::Task<bool> Preflight::findRecurringCauses()
@@ -256,6 +283,7 @@ QCoro::Task<bool> Preflight::collectNotes()
     if (!self || !isRunning())
         co_return false;
     m_report.notes = std::move(notes);
+    m_report.differences = preview->differences();
     co_return true;
 }
 
@@ -267,6 +295,7 @@ QCoro::Task<bool> Preflight::prepare()
     if (m_broker) {
         m_can = m_broker->info().capabilities;
         m_preview = m_broker->preview();
+        m_refusedOrder = OvertakeCheck(RedriveLanes::orderOf(m_can));
         m_report.settlement = m_can.settlementOf(letters.anyKey());
         m_report.replayKeepsNumbers
             = m_can.can(Ability::Replay) && m_can.replayed.of(Trait::Payload).why != FateReason::BrokerReprints;
@@ -330,15 +359,18 @@ QCoro::Task<bool> Preflight::checkBatch(Cases cases, Rules rules)
             each.close(Outcome::Gone, {VerdictCode::TakenAlong});
         if (each.isOpen && !lookUpAtOnce(each) && !co_await lookUp(&each))
             co_return false;
+        if (each.isOpen && m_preview && m_can.removesByReceipt && m_plan->action != RedriveAction::Push
+            && !co_await askAccess(&each))
+            co_return false;
         if (each.isOpen && !isAccepted(each) && !co_await askDestination(&each))
             co_return false;
-        if (each.isOpen && lacksQueueType(each) && !co_await askQueueType(each.verdict.letter.queue))
+        if (each.isOpen && lacksQueueType(each) && !co_await askQueueType(each.verdict.to.queue))
             co_return false;
         if (each.isOpen && m_preview && m_plan->action != RedriveAction::Remove && !co_await askPreview(&each))
             co_return false;
         // The letters of several groups are pushed under one id there.
         if (each.isOpen && m_plan->pushes() && m_can.deduplication == Deduplication::Forever) {
-            const QStringList push{each.verdict.to.queue, each.verdict.to.partition, each.facts.transactionId};
+            const QStringList push{each.verdict.to.queue, each.verdict.to.partition, each.message.item.transactionId};
             if (m_pushed.contains(push))
                 each.close(Outcome::Duplicate, {});
             m_pushed.insert(push);
@@ -363,7 +395,7 @@ QCoro::Task<bool> Preflight::recoverPayloads(Cases cases, Rules rules)
             if (auto request
                 = unread.requestFor(m_plan->letters[each.row], rules.republish, m_plan->letters[each.row])) {
                 each.take(*std::move(request), rules);
-                each.facts.refusal.clear();
+                each.message.refusal = {};
             }
             continue;
         }
@@ -396,14 +428,15 @@ QCoro::Task<bool> Preflight::askJournal(Cases cases)
         const auto code = m_broker ? preconditions::refusal(each.request, *m_broker) : VerdictCode::NotConnected;
         if (code != VerdictCode::None) {
             each.close(Outcome::Refused, {code});
-        } else if (!each.facts.refusal.isEmpty()) {
-            each.close(Outcome::Refused, {VerdictCode::BrokerRule, each.facts.refusal});
-            each.verdict.offset = each.facts.refusalOffset;
+        } else if (each.message.isRefused()) {
+            each.close(Outcome::Refused, each.message.refusal);
+            each.verdict.offset = each.message.refusalOffset;
         } else if (each.isKnown) {
             claims.push_back(m_origin.stamp(preconditions::claim(each.request, m_broker->info())));
-            claims.back().newTransactionId = each.facts.transactionId;
+            claims.back().newTransactionId = each.message.item.transactionId;
             claims.back().twinPrefix = m_broker->twinsOf(each.verdict.letter).value_or(Broker::Twins()).content;
-            claims.back().otherTransactionIds = each.facts.otherTransactionIds;
+            claims.back().otherTransactionIds = each.message.otherTransactionIds;
+            claims.back().originPrefix = each.message.originPrefix;
         }
     }
     if (claims.empty())
@@ -518,22 +551,37 @@ bool Preflight::isAccepted(const Case &letter) const
     if (!m_can.deadLetterQueues && letter.request.action == RedriveAction::Republish
         && to == letter.request.letter.home())
         return true;
-    return letter.facts.bytes <= m_accepted.value({to.queue, to.partition}, -1);
+    return letter.message.bytes <= m_accepted.value({to.queue, to.partition}, -1);
 }
 
 QCoro::Task<bool> Preflight::askDestination(Case *letter)
 {
     const QPointer<Preflight> self(this);
     const Destination to = letter->verdict.to;
-    const auto accepted = co_await m_broker->accepts(to, letter->facts.bytes);
+    const auto accepted = co_await m_broker->accepts(to, letter->message.bytes);
     if (!self || !isRunning())
         co_return false;
     if (accepted && m_broker && m_broker->lookupErrors().contains(m_broker->canonicalName(to.queue).value_or(to.queue)))
         m_report.effects.insert(Effect::DestinationUnreadable);
     if (accepted)
-        m_accepted.insert({to.queue, to.partition}, letter->facts.bytes);
+        m_accepted.insert({to.queue, to.partition}, letter->message.bytes);
     else
         letter->close(Outcome::Refused, {}, accepted.error());
+    co_return true;
+}
+
+QCoro::Task<bool> Preflight::askAccess(Case *letter)
+{
+    const QPointer<Preflight> self(this);
+    const QString queue = letter->verdict.letter.queue;
+    if (const auto preview = m_preview; !m_access.contains(queue)) {
+        const auto access = co_await preview->checkAccess(queue);
+        if (!self || !isRunning())
+            co_return false;
+        m_access.insert(queue, access);
+    }
+    if (const auto &access = m_access[queue]; !access)
+        letter->fail(access.error());
     co_return true;
 }
 
@@ -543,12 +591,7 @@ QCoro::Task<bool> Preflight::askPreview(Case *letter)
     const auto preview = m_preview;
     const RedriveRequest &request = letter->request;
     const Destination &to = letter->verdict.to;
-    PushItem item{.to = to,
-                  .transactionId = letter->facts.transactionId,
-                  .payload = letter->facts.message.payload,
-                  .headers = headerrules::toSend(m_can.headers, letter->facts.message.headers),
-                  .isRestore = request.action == RedriveAction::Push && to.queue == request.letter.address.queue};
-    auto adding = request.pushes() ? preview->addPush(std::move(item), letter->facts.message.ownHeaders)
+    auto adding = request.pushes() ? preview->addPush(letter->message.item, letter->message.content.ownHeaders)
                                    : preview->addReplay(to.queue);
     const auto added = co_await adding;
     if (!self || !isRunning())
@@ -562,8 +605,8 @@ QCoro::Task<bool> Preflight::askPreview(Case *letter)
 bool Preflight::lacksQueueType(const Case &letter) const
 {
     return m_can.deadLetterQueues && m_broker && !m_plan->pace.keepOrder && m_plan->action != RedriveAction::Remove
-        && !letter.request.letter.home().partition.isEmpty()
-        && !m_readings->isStandard.contains(letter.verdict.letter.queue);
+        && !m_can.numbersPartitions && !letter.verdict.to.partition.isEmpty()
+        && !m_readings->isStandard.contains(letter.verdict.to.queue);
 }
 
 // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
@@ -590,6 +633,8 @@ bool Preflight::haltsAt(const Case &letter)
 void Preflight::settle(Case &letter)
 {
     letter.verdict.settlement = m_can.settlementOf(letter.verdict.letter);
+    if (m_rows.size() == 1 && letter.hasRequest && letter.request.pushes())
+        m_report.prepared = letter.message;
     if (letter.isOpen) {
         letter.verdict.outcome = Outcome::Done;
         m_report.effects.insert(letter.effects.cbegin(), letter.effects.cend());
@@ -615,6 +660,9 @@ void Preflight::settle(Case &letter)
 
     const bool notSent
         = ruling.state == RowState::Skipped || ruling.state == RowState::Refused || ruling.state == RowState::Failed;
+    if (m_plan->pushes() && (letter.isOpen || (notSent && ruling.why.code != VerdictCode::SentBefore)))
+        m_refusedOrder.add(letter.isOpen ? letter.request.letter : m_plan->letters[letter.row], letter.isOpen,
+                           letter.row);
     if (m_plan->pace.stopPartition && notSent) {
         for (const Row other : m_lanes.stop(letter.row))
             put(other, RowState::Skipped, {VerdictCode::PartitionStopped});
@@ -641,11 +689,12 @@ void Preflight::countSending(const Case &letter)
                 m_report.newQueues.append(queue);
         }
     }
-    m_report.count(letter.facts.message, queue);
-    checkOrder(request.letter);
+    m_report.count(letter.message.content, queue);
+    checkOrder(request.letter, letter.verdict.to);
     m_report.mayBeRounded += letter.effects.contains(Effect::RoundsNumbers) ? 1 : 0;
     m_recent.add(request.letter);
-    const bool isEdited = letter.isChanged || request.headers.has_value();
+    const bool isEdited
+        = (letter.isChanged && request.payload != letter.message.content.unedited) || request.headers.has_value();
     if (m_preview && (isEdited || letter.verdict.to != request.letter.home()))
         m_preview->addEdit(queue);
     const bool isRestore = m_can.deadLetterQueues && queue == request.letter.address.queue;
@@ -664,26 +713,30 @@ void Preflight::countSending(const Case &letter)
         return;
     if (request.letter.protection == Protection::Plain)
         m_report.samples.push_back(
-            {letter.verdict.letter, false, letter.facts.message.unedited, letter.facts.message.payload});
+            {letter.verdict.letter, false, letter.message.content.unedited, letter.message.content.payload});
     else
         m_report.samples.push_back({letter.verdict.letter, true});
 }
 
-void Preflight::checkOrder(const DeadLetter &letter)
+void Preflight::checkOrder(const DeadLetter &letter, const Destination &to)
 {
     const bool keepsOrder = m_plan->pace.keepOrder;
     const Effect effect = keepsOrder ? Effect::OrderUnchecked : Effect::Unordered;
-    const auto partition = RedriveLanes::partitionOf(letter);
+    const bool isRecord = letter.isLogRecord();
     const bool isAtRisk = keepsOrder
-        ? !letter.address.group.isEmpty() && letter.sequence.isEmpty() && !letter.enqueuedAt
-        : m_can.listsInQueueOrder
-            || (!partition.second.isEmpty() && !m_readings->isStandard.value(letter.address.queue));
+        ? letter.sequence.isEmpty() && (isRecord || (!letter.address.group.isEmpty() && !letter.enqueuedAt))
+        : m_can.listsInQueueOrder || m_can.numbersPartitions
+            || (!to.partition.isEmpty() && !m_readings->isStandard.value(to.queue));
     if (!isAtRisk || m_report.effects.contains(effect))
         return;
+    // Without positions, the order is known only within one consumer group, or one partition of the DLQ.
+    const auto partition
+        = keepsOrder && isRecord ? std::pair(to.queue, to.partition) : RedriveLanes::partitionOf(letter);
+    const QString &list = isRecord ? letter.address.partitionId : letter.address.group;
     const auto earlier = m_partitions.constFind(partition);
     if (earlier == m_partitions.cend())
-        m_partitions.insert(partition, letter.address.group);
-    else if (!keepsOrder || *earlier != letter.address.group)
+        m_partitions.insert(partition, list);
+    else if (!keepsOrder || *earlier != list)
         m_report.effects.insert(effect);
 }
 
@@ -694,7 +747,7 @@ void Preflight::countRemoval(const Case &letter)
     const auto isLost = [](const DeadLetter &row) { return journalrow::payloadKept(row) != journalrow::Kept; };
     ++m_report.removed;
     const bool isReadLater = m_plan->payloadsAtBroker && own.protection == Protection::Plain && !own.bodyNotKept;
-    m_report.irreversible += (deletes || letter.isChanged || letter.facts.message.isUnwrapped) && !isReadLater
+    m_report.irreversible += (deletes || letter.isChanged || letter.message.content.isUnwrapped) && !isReadLater
             && isLost(own) && (deletes || own.payload.isPresent())
         ? 1
         : 0;

@@ -10,7 +10,7 @@
 #include "redrive/redriver.h"
 #include "redrive/redriverows.h"
 #include "redrive/removalguard.h"
-#include "redrive/sendfacts.h"
+#include "redrive/sourceorder.h"
 
 #include <QObject>
 #include <QSet>
@@ -22,7 +22,7 @@ namespace dlo {
 
 /*! Works out what carrying out a plan would do, for every letter of it, and sends nothing. The previews of single
     actions and runs, the dry run and the commands all use it. It makes the run's requests and applies the run's rules
-    (preconditions, sendFacts(), the journal's claim, RemovalGuard) in the run's order.
+    (preconditions, prepareMessage(), the journal's claim, RemovalGuard) in the run's order.
 
     Rows have the states and codes of RedriveRunner; Done means *would be done*. Not predicted: what the broker refuses
     by rules of its own, a duplicate that somebody else sent, the canary and the failure limit. Whether the connection
@@ -55,7 +55,8 @@ public:
         std::shared_ptr<PayloadRecovery::Recovered> payloads = nullptr; //!< null: not kept
         std::optional<std::vector<Queue>> queues = std::nullopt;
         QHash<QString, QueueRole> roles = {};
-        QHash<QString, bool> isStandard = {}; //!< by DLQ; false also if the lookup failed
+        QHash<QString, bool> isStandard = {}; //!< by queue; false also if the lookup failed
+        std::optional<bool> overtakesListed = std::nullopt; //!< see setListed()
     };
 
     //! \a origin: of whoever would run it; the journal is asked for its broker.
@@ -101,6 +102,8 @@ private:
     QCoro::Task<bool> askPreview(Case *letter);
     QCoro::Task<bool> collectNotes();
     QCoro::Task<bool> findRecurringCauses();
+    QCoro::Task<bool> findOvertaken();
+    QCoro::Task<bool> askAccess(Case *letter);
     QCoro::Task<bool> askQueueType(QString queue);
 
     QCoro::Task<void> run();
@@ -116,7 +119,7 @@ private:
     [[nodiscard]] bool haltsAt(const Case &letter);
     void settle(Case &letter);
     void countSending(const Case &letter);
-    void checkOrder(const DeadLetter &letter);
+    void checkOrder(const DeadLetter &letter, const Destination &to);
     void countRemoval(const Case &letter);
     void put(Row row, RowState state, const LetterRefusal &why);
     void halt(HaltReason reason, const std::optional<Error> &error = std::nullopt);
@@ -144,9 +147,11 @@ private:
     QSet<QStringList> m_pushed; //!< destination and transaction id, where a broker never forgets one
     QSet<LetterKey> m_removed; //!< addresses at which nothing would be left
     QHash<RedriveLanes::Partition, QString>
-        m_partitions; //!< that something would be sent from, with its consumer group
+        m_partitions; //!< that something would be sent from, with its consumer group or DLQ partition
     std::shared_ptr<const EntryList> m_listed;
     RecentFailures m_recent;
+    OvertakeCheck m_refusedOrder;
+    QHash<QString, Result<void>> m_access; //!< by DLQ
     std::vector<Row> m_sentBackUnchanged;
     QList<qsizetype> m_changed;
 };

@@ -64,6 +64,15 @@ void PreflightReport::count(const OutgoingMessage &message, const QString &queue
         ++strippedHeaders[name];
         effects.insert(Effect::StripsHeaders);
     }
+    for (const QString &name : message.resetInHeaders + message.resetInPayload) {
+        ++resetRetryState[name];
+        effects.insert(Effect::ResetsRetryState);
+    }
+    for (const QString &name : message.notReset) {
+        ++keptRetryState[name];
+        effects.insert(Effect::KeepsRetryState);
+    }
+    resetsPayloads = resetsPayloads || !message.resetInPayload.isEmpty();
     if (message.usesDefaultDestination) {
         ++defaultDestinations[queue];
         effects.insert(Effect::DefaultDestination);
@@ -114,6 +123,12 @@ QString codeName(Effect effect)
         return u"order-unchecked"_s;
     case Effect::Unordered:
         return u"unordered"_s;
+    case Effect::Overtakes:
+        return u"overtakes"_s;
+    case Effect::KeepsRetryState:
+        return u"keeps-retry-state"_s;
+    case Effect::ResetsRetryState:
+        return u"resets-retry-state"_s;
     case Effect::TravelsInPlainText:
         return u"plain-text"_s;
     case Effect::MovesEnvelope:

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/actionpreview.h"
-#include "redrive/republishrules.h"
+#include "redrive/preparedmessage.h"
 #include "journal/redriveresult.h"
 
 #include <QMap>
@@ -29,10 +29,12 @@ enum class Effect : std::uint8_t
     RoundsNumbers, //!< PreflightReport::mayBeRounded
     StillOccurring, //!< PreflightReport::stillOccurring
     Unordered, //!< messages of one partition may arrive in another order
+    Overtakes, //!< see OvertakeCheck
+    KeepsRetryState, //!< PreflightReport::keptRetryState
     TravelsInPlainText, //!< was encrypted at rest; the destination queue decides whether it is again
     MovesEnvelope, //!< the broker has not decrypted it, so a replay moves the envelope itself (queen-http.md section 9)
     SideEffectsUnchecked, //!< the queue has unreadable rows, and the action is forced
-    OrderUnchecked, //!< several groups failed in one partition, and only their failure times are known
+    OrderUnchecked, //!< messages of one source have no positions that could be compared
     DestinationUnchecked, //!< the list of queues could not be read
     DestinationUnreadable, //!< the credentials may send to it, but not read its attributes
     AccountUnchecked, //!< the plan does not say which account it was made for
@@ -40,6 +42,7 @@ enum class Effect : std::uint8_t
     ReprintsJson, //!< FateReason::BrokerReprints
     Unwrapped, //!< PreflightReport::unwrapped
     StripsHeaders, //!< PreflightReport::strippedHeaders
+    ResetsRetryState, //!< PreflightReport::resetRetryState
     DefaultDestination, //!< PreflightReport::defaultDestinations
     MayDuplicateOnRetry, //!< repeating after a lost response may make a second copy
     PresenceUnchecked, //!< the queue was not read, so some letters may be gone
@@ -98,6 +101,11 @@ struct PreflightReport
     std::set<Effect> effects = {};
     std::vector<ActionNote> notes = {}; //!< the broker's own, the most serious first
     Settlement settlement = Settlement::Delete; //!< of the letters
+    QMap<QString, qsizetype> resetRetryState = {}; //!< messages, by header name or JSON Pointer
+    QMap<QString, qsizetype> keptRetryState = {};
+    bool resetsPayloads = false;
+    std::map<Trait, CopyRules::Rule> differences = {}; //!< ActionPreview::differences()
+    std::optional<PreparedMessage> prepared = std::nullopt; //!< of a plan with one letter
 
     //! Counts what RepublishRules did to a message for \a queue.
     void count(const OutgoingMessage &message, const QString &queue);

@@ -11,6 +11,7 @@
 #include "redrive/preconditions.h"
 #include "redrive/sendsteps.h"
 #include "redrive/transactionid.h"
+#include "redrive/preparedmessage.h"
 
 #include <QDateTime>
 
@@ -230,7 +231,7 @@ QCoro::Task<bool> Recovery::isRemembered()
 }
 
 //! What the push of unknown outcome was of, from wherever it can still be had.
-QCoro::Task<std::optional<PushedMessage>> Recovery::pushedMessage()
+QCoro::Task<std::optional<PushItem>> Recovery::pushedMessage()
 {
     const QPointer<Journal> &journal = m_action.resources().journal;
     if (!journal)
@@ -240,7 +241,7 @@ QCoro::Task<std::optional<PushedMessage>> Recovery::pushedMessage()
         co_return std::nullopt;
     const auto headers = (co_await journal->sentHeaders(m_entry.id)).value_or(std::nullopt);
     if (payload && headers)
-        co_return PushedMessage{*payload, *headers};
+        co_return pushItemOf(m_verdict, m_letter, *payload, *headers);
     if (const UnwrittenMessages &unwritten = *m_action.resources().unwritten; unwritten.contains(m_entry.id))
         co_return unwritten.value(m_entry.id);
     if (!headers || !m_action.broker())
@@ -259,7 +260,7 @@ QCoro::Task<std::optional<PushedMessage>> Recovery::pushedMessage()
             || legacyTransactionId(letter, bytes) == entry.newTransactionId;
     };
     const bool same = co_await offload(again->payload.bytes(), isSame);
-    co_return same ? std::optional(PushedMessage{again->payload.bytes(), *headers}) : std::nullopt;
+    co_return same ? std::optional(pushItemOf(m_verdict, m_letter, again->payload.bytes(), *headers)) : std::nullopt;
 }
 
 QCoro::Task<> Recovery::resolvePush()
@@ -333,7 +334,7 @@ QCoro::Task<> Recovery::resolveByScan()
     co_await pushAgain(*message, removes);
 }
 
-QCoro::Task<> Recovery::pushAgain(const PushedMessage &message, bool removes)
+QCoro::Task<> Recovery::pushAgain(const PushItem &message, bool removes)
 {
     if (const auto code = m_action.notNow(); code != VerdictCode::None)
         co_return co_await m_action.conclude(Outcome::Unknown, code);

@@ -31,11 +31,11 @@ private:
     QCoro::Task<> resolveReplay();
     QCoro::Task<> resolvePush();
     QCoro::Task<> resolveByScan();
-    QCoro::Task<> pushAgain(const PushedMessage &message, bool removes);
+    QCoro::Task<> pushAgain(const PushItem &message, bool removes);
     QCoro::Task<Result<bool>> isLetterThere();
     QCoro::Task<bool> isMessageThere(const QString &transactionId);
     QCoro::Task<bool> isRemembered();
-    QCoro::Task<std::optional<PushedMessage>> pushedMessage();
+    QCoro::Task<std::optional<PushItem>> pushedMessage();
 
     ActionContext &m_action;
     Verdict &m_verdict;

@@ -4,6 +4,7 @@
 #include "redrive/redrivelanes.h"
 
 #include "letters/serialindex.h"
+#include "redrive/sourceorder.h"
 
 #include <QHash>
 
@@ -15,51 +16,24 @@ namespace dlo {
 
 namespace {
 
-//! Queen's ids are UUIDs of version 7, which sort by time. Empty for any other id.
-QString timeOrdered(const QString &id)
-{
-    constexpr qsizetype length = 36;
-    constexpr qsizetype versionAt = 14;
-    return id.size() == length && id[versionAt] == u'7' && id[versionAt - 1] == u'-' ? id : QString();
-}
-
-//! A sequence is a decimal number of any length. Messages that were sent or failed in one batch have equal times: then
-//! their ids tell, and at last their place in a list that begins with the newest.
-auto placeInQueue(const DeadLetter &letter, RedriveLanes::Row row, bool byReceipt)
-{
-    constexpr qsizetype millisecondDigits = 13;
-    const QString message = timeOrdered(letter.messageId);
-    const bool newestFirst = !byReceipt && letter.failedAt; // brokers-http.md 1.4
-    return std::tuple(letter.sequence.size(), letter.sequence, letter.enqueuedAt, message.left(millisecondDigits),
-                      byReceipt ? std::nullopt : letter.failedAt, message, timeOrdered(letter.rowId),
-                      newestFirst ? -qint64(row) : qint64(row));
-}
-
-//! The message IDs of one partition differ only in a decimal offset.
-auto placeInLog(const DeadLetter &letter, RedriveLanes::Row /*row*/)
-{
-    return std::pair(letter.messageId.size(), letter.messageId);
-}
-
 //! An imported message may be from any broker, so its own fields say what its order depends on.
 RedriveLanes::Order orderOfImported(const DeadLetter &letter)
 {
     using enum RedriveLanes::Order;
     const Address &at = letter.address;
-    if (!at.partitionId.isEmpty() && letter.messageId.startsWith(at.partitionId + u':'))
+    if (letter.isLogRecord())
         return OfLog;
     if (!at.partitionId.isEmpty() || !at.group.isEmpty())
         return OfPlan;
     return !letter.sequence.isEmpty() || letter.messageId == letter.rowId ? ByReceipt : OfQueue;
 }
 
-template <typename Place>
-void putOldestFirst(std::vector<RedriveLanes::Row> &rows, const FrozenLetters &letters, Place placeOf)
+void putOldestFirst(std::vector<RedriveLanes::Row> &rows, const FrozenLetters &letters, RedriveLanes::Order order)
 {
-    std::vector<std::pair<decltype(placeOf(DeadLetter(), 0)), RedriveLanes::Row>> placed;
+    std::vector<std::pair<SourcePosition, RedriveLanes::Row>> placed;
     placed.reserve(rows.size());
     for (const auto row : rows)
-        placed.emplace_back(placeOf(letters[row], row), row);
+        placed.emplace_back(sourcePositionOf(letters[row], row, order), row);
     std::ranges::sort(placed);
     std::ranges::transform(placed, rows.begin(), [](const auto &each) { return each.second; });
 }
@@ -69,6 +43,8 @@ void putOldestFirst(std::vector<RedriveLanes::Row> &rows, const FrozenLetters &l
 RedriveLanes::Partition RedriveLanes::partitionOf(const DeadLetter &letter)
 {
     const Address &at = letter.address;
+    if (letter.isLogRecord() && !letter.origin().partition.isEmpty())
+        return {letter.origin().queue, letter.origin().partition};
     const bool byName
         = at.partitionId.isEmpty() || (!letter.sequence.isEmpty() && at.group.isEmpty()); // a FIFO group has no id
     return {at.queue, byName ? at.partition.value_or(QString()) : at.partitionId};
@@ -99,7 +75,6 @@ RedriveLanes::RedriveLanes(const RedrivePlan &plan, Order order)
 
 void RedriveLanes::fill(const FrozenLetters &letters, bool apart, Order order)
 {
-    const bool byReceipt = order == Order::ByReceipt;
     m_laneOf.resize(letters.size());
     QHash<Partition, std::uint32_t> lanes;
     SerialIndex met;
@@ -122,12 +97,8 @@ void RedriveLanes::fill(const FrozenLetters &letters, bool apart, Order order)
         ++m_left;
     }
     for (std::uint32_t lane = 0; lane < m_lanes.size(); ++lane) {
-        if (order == Order::OfLog)
-            putOldestFirst(m_lanes[lane].rows, letters, placeInLog);
-        else if (order != Order::OfQueue && (m_keepOrder || byReceipt))
-            putOldestFirst(m_lanes[lane].rows, letters, [byReceipt](const DeadLetter &letter, Row row) {
-                return placeInQueue(letter, row, byReceipt);
-            });
+        if (order != Order::OfQueue && (m_keepOrder || order != Order::OfPlan))
+            putOldestFirst(m_lanes[lane].rows, letters, order);
         offer(lane);
     }
 }

@@ -19,7 +19,7 @@ class RedriveLanes
 public:
     using Row = std::uint32_t;
     using Partition = std::pair<QString, QString>;
-    //! Where the letter lies: what came from one partition or FIFO group is in one lane wherever it goes.
+    //! What came from one partition or FIFO group is in one lane wherever it goes.
     [[nodiscard]] static Partition partitionOf(const DeadLetter &letter);
 
     enum class Order : std::uint8_t

@@ -7,11 +7,25 @@
 
 namespace dlo {
 
+namespace {
+
+//! A partition's number means nothing in another queue, and a message of another broker has none.
+QString partitionNumber(const DeadLetter &letter, const Destination &to)
+{
+    if (!to.partition.isEmpty())
+        return to.partition == RedrivePlan::partitionByKey ? QString() : to.partition;
+    const bool isSource
+        = letter.sourceQueue.isEmpty() ? to.queue != letter.address.queue : to.queue == letter.sourceQueue;
+    return letter.isLogRecord() && isSource ? letter.origin().partition : QString();
+}
+
+} // namespace
+
 RedrivePace defaultPace(RedriveAction action, const Capabilities &can, const FrozenLetters &letters,
-                        const std::vector<Queue> &queues)
+                        const std::vector<Queue> &queues, const std::optional<Destination> &to)
 {
     RedrivePace pace;
-    pace.stopPartition = needOrder(can, letters, queues);
+    pace.stopPartition = needOrder(can, letters, queues, to);
     const bool hasOrder = !can.deadLetterQueues || can.numbersPartitions || can.listsInQueueOrder;
     pace.keepOrder = pace.stopPartition || (action != RedriveAction::Remove && hasOrder);
     if (!preconditions::isDoubtResolvable(can, action))
@@ -32,7 +46,9 @@ RedrivePlan RedrivePlan::of(const RedriveRequest &request)
             .sideEffects = request.sideEffects,
             .ids = request.ids,
             .account = request.account,
-            .changesOriginal = request.isUnwrapped};
+            .changesOriginal = request.isUnwrapped,
+            .copy = request.copy,
+            .isAddressed = true};
 }
 
 std::expected<RedriveRequest, LetterRefusal> RedrivePlan::requestFor(const DeadLetter &letter,
@@ -73,10 +89,12 @@ std::expected<RedriveRequest, LetterRefusal> RedrivePlan::requestFor(const DeadL
                            .ids = ids,
                            .account = account,
                            .isUnwrapped = original.has_value(),
-                           .wrappedPayload = std::move(wrapped)};
-    // A partition's number means nothing in another queue, and a message of another broker has none.
-    if (rules.numbersPartitions() && to)
+                           .wrappedPayload = std::move(wrapped),
+                           .copy = copy};
+    if (to && isAddressed)
         request.to = to;
+    else if (to && rules.numbersPartitions())
+        request.to = Destination{to->queue, partitionNumber(letter, *to)};
     rules.address(request);
     return request;
 }

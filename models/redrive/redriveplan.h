@@ -63,7 +63,8 @@ struct RedrivePace
 //! requests in flight where a crash would leave them for a person to settle. Goes through all \a letters. \a queues:
 //! see needOrder().
 [[nodiscard]] RedrivePace defaultPace(RedriveAction action, const Capabilities &can, const FrozenLetters &letters,
-                                      const std::vector<Queue> &queues = {});
+                                      const std::vector<Queue> &queues = {},
+                                      const std::optional<Destination> &to = std::nullopt);
 
 /*! What is to be done to many letters: a value, and frozen. Nothing that arrives later is taken in. The letters share
    the bytes of the pages they came in. */
@@ -85,8 +86,8 @@ struct RedrivePlan
     //! For letters that are held without their payloads, as those of a large plan file are. Empty: they are as they
     //! are.
     LetterFor whole = {};
-    //! Where they go; nothing: each to where it came from. Without a partition each keeps its own there, except
-    //! with Capabilities::numbersPartitions.
+    //! Where they go; nothing: each to where it came from. Without a partition each keeps its own there; with
+    //! Capabilities::numbersPartitions only in its source queue, and not with partitionByKey.
     std::optional<Destination> to = std::nullopt;
     bool removeOriginal = true; //!< for Republish
     PayloadFor payload = {}; //!< for Republish and Push; empty: each letter's own bytes
@@ -108,6 +109,10 @@ struct RedrivePlan
     //! Used instead of \c payload where the connection has a Schema Registry.
     std::function<std::expected<QByteArray, LetterRefusal>(const DeadLetter &, const SchemaContext &)> payloadBySchema
         = {};
+
+    CopyOptions copy = {};
+    bool isAddressed = false; //!< \c to is final, also without a partition
+    static constexpr QLatin1StringView partitionByKey{"key"};
 
     //! The plan whose only request is \a request.
     [[nodiscard]] static RedrivePlan of(const RedriveRequest &request);

@@ -11,7 +11,7 @@
 #include "redrive/queueactions.h"
 #include "redrive/recovery.h"
 #include "redrive/sendsteps.h"
-#include "redrive/sendfacts.h"
+#include "redrive/preparedmessage.h"
 #include "redrive/preconditions.h"
 #include "redrive/removalguard.h"
 
@@ -166,7 +166,7 @@ QCoro::Task<Verdict> Redriver::execute(RedriveRequest request, RedriveCourse cou
     if (const auto code = refusal(request); code != VerdictCode::None)
         co_return refused(verdict, code);
     enter(verdict.letter);
-    SendFacts facts;
+    PreparedMessage message;
     if (self && m_broker && request.pushes()) {
         const Capabilities can = m_broker->info().capabilities;
         const auto check = m_broker->payloadCheck();
@@ -178,41 +178,39 @@ QCoro::Task<Verdict> Redriver::execute(RedriveRequest request, RedriveCourse cou
         }
         if (self) {
             const auto work = [request, can, check, republish, key = m_journal.idKey()](const QByteArray &) {
-                return sendFacts(request, can, check, key, republish);
+                return prepareMessage(request, can, check, key, republish);
             };
-            const bool isLongBody = republish.mayUnwrap() && request.letter.payload.size() > largestOnThisThread;
-            facts = co_await offload(request.payload, work, isLongBody ? -1 : largestOnThisThread);
+            const bool isLongBody = can.deadLetterQueues && request.letter.payload.size() > largestOnThisThread;
+            message = co_await offload(request.payload, work, isLongBody ? -1 : largestOnThisThread);
         }
-        verdict.newTransactionId = facts.transactionId;
+        verdict.newTransactionId = message.item.transactionId;
     }
     if (!self)
         co_return refused(verdict, VerdictCode::NotConnected);
     m_busy.remove(verdict.letter); // meanwhile the connection may have gone or been locked
-    if (const auto code = refusal(request); code != VerdictCode::None || !facts.refusal.isEmpty()) {
-        verdict.detail = code == VerdictCode::None ? facts.refusal : QString();
-        verdict.offset = code == VerdictCode::None ? facts.refusalOffset : -1;
+    if (const auto code = refusal(request); code != VerdictCode::None || message.isRefused()) {
+        verdict.detail = code == VerdictCode::None ? message.refusal.detail : QString();
+        verdict.offset = code == VerdictCode::None ? message.refusalOffset : -1;
         Q_EMIT busyChanged();
-        co_return refused(verdict, code == VerdictCode::None ? VerdictCode::BrokerRule : code);
+        co_return refused(verdict, code == VerdictCode::None ? message.refusal.code : code);
     }
     m_busy.insert(verdict.letter);
 
     JournalEntry entry = m_origin.stamp(preconditions::claim(request, m_broker->info()));
     entry.run = course.run;
     entry.twinPrefix = m_broker->twinsOf(entry.letter).value_or(Broker::Twins()).content;
-    entry.newTransactionId = facts.transactionId;
-    entry.otherTransactionIds = facts.otherTransactionIds;
-    PushedMessage message;
+    entry.newTransactionId = message.item.transactionId;
+    entry.otherTransactionIds = message.otherTransactionIds;
+    entry.originPrefix = message.originPrefix;
     if (request.pushes()) {
-        const HeaderRules &rules = m_broker->info().capabilities.headers;
-        message = {facts.message.payload, headerrules::toSend(rules, facts.message.headers)};
-        entry.payload = message.payload;
-        if (rules.carried)
-            entry.headers = message.headers;
+        entry.payload = message.item.payload;
+        if (m_broker->info().capabilities.headers.carried)
+            entry.headers = message.item.headers;
     }
     { // the lease ends before anybody hears of the verdict
         ActionContext action = context(verdict, std::move(course));
         SendSteps steps(action, request.letter, request.reason);
-        co_await steps.execute(std::move(entry), request, message);
+        co_await steps.execute(std::move(entry), request, message.item);
     }
     if (self)
         leave(verdict);

@@ -27,13 +27,8 @@ class RecoveryPass;
 class RemovalGuard;
 class SendGate;
 
-struct PushedMessage
-{
-    QByteArray payload = {};
-    std::vector<Header> headers = {};
-};
 //! Pushed messages of unknown outcome, by journal entry: some must not be written to the file (Protection).
-using UnwrittenMessages = QHash<qint64, PushedMessage>;
+using UnwrittenMessages = QHash<qint64, PushItem>;
 
 //! How one of many actions goes (RedriveRunner).
 struct RedriveCourse

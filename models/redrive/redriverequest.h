@@ -25,6 +25,14 @@ enum class IdScheme : std::uint8_t
     PerJournal, //!< of plans written by 0.1.0, which may have sent some of their letters under such ids
 };
 
+//! The user's choices about the message that is published.
+struct CopyOptions
+{
+    RouteChoice route = {};
+    bool keepsRetryState = false; //!< a framework's retry count in the payload is not reset
+    bool operator==(const CopyOptions &) const = default;
+};
+
 //! One action on one letter, complete. Single actions, runs, the preflight and the commands all make this value.
 struct RedriveRequest
 {
@@ -44,6 +52,7 @@ struct RedriveRequest
     bool isUnwrapped = false;
     //! With isUnwrapped: what versions that did not unwrap sent for the same plan. Only its transaction id is used.
     std::optional<QByteArray> wrappedPayload = std::nullopt;
+    CopyOptions copy = {};
 
     [[nodiscard]] static RedriveRequest replay(DeadLetter letter, std::optional<Destination> to,
                                                bool knowsSentBefore = false);

@@ -6,6 +6,7 @@
 #include "brokers/broker.h"
 #include "brokers/schemaregistry.h"
 #include "payload/decode/registrycodec.h"
+#include "brokers/failures/retrystate.h"
 
 #include <algorithm>
 
@@ -32,6 +33,8 @@ RepublishRules RepublishRules::of(const Broker *broker, IdScheme ids)
         return rules;
     if (!broker->failureRules().keepsFailureData())
         rules.m_failures = broker->failureRules();
+    rules.m_reading = broker->failureRules();
+    rules.m_headerTypes = broker->info().capabilities.headers.types;
     rules.m_marks = broker->deadLetterMarks();
     return rules;
 }
@@ -48,14 +51,48 @@ SchemaContext RepublishRules::schemasOf(const DeadLetter &letter) const
     return context;
 }
 
+//! \a own: the rows of the wrapper, whose key and properties apply unless the mapping names others.
+std::vector<Header> RepublishRules::mappedHeaders(const WrappedMessage &original, const std::vector<Header> &own) const
+{
+    std::vector<Header> rows = original.headers.value_or(own);
+    if (original.headers && !m_headerTypes.empty()) {
+        for (Header &row : rows)
+            row.type = m_headerTypes.front().name;
+        std::ranges::copy_if(own, std::back_inserter(rows), [this](const Header &row) {
+            const auto type = std::ranges::find(m_headerTypes, row.type, &HeaderType::name);
+            return type != m_headerTypes.end() && !type->names.isEmpty();
+        });
+    }
+    const QString recordType = QStringLiteral("record");
+    if (original.hasKey && m_numbersPartitions) {
+        std::erase_if(rows, [&](const Header &row) { return row.name == recordKeyRow && row.type == recordType; });
+        rows.push_back({recordKeyRow, recordType, original.key});
+    }
+    if (original.isNull)
+        rows.push_back({nullPayloadRow, recordType});
+    return rows;
+}
+
+//! Failure::wrapped is set only if it is sent in place of \a letter.
+Failure RepublishRules::wrapperOf(const DeadLetter &letter) const
+{
+    if (!m_failures || !letter.payload.isPresent() || letter.protection == Protection::Envelope
+        || !m_failures->mayBeWrapped(letter))
+        return {};
+    Failure failure = m_failures->read(letter.headers, letter.payload.view());
+    auto &original = failure.wrapped;
+    if (original && original->redrive != WrappedMessage::Redrive::Original)
+        return {};
+    if (original && original->isNull && !m_numbersPartitions)
+        return {.lacksOriginal = true};
+    if (original && original->isMapped && (original->headers || original->hasKey || original->isNull))
+        original->headers = mappedHeaders(*original, letter.headers);
+    return failure;
+}
+
 std::optional<WrappedMessage> RepublishRules::originalOf(const DeadLetter &letter) const
 {
-    if (!m_failures || !letter.payload.isPresent() || letter.protection == Protection::Envelope)
-        return std::nullopt;
-    auto wrapped = m_failures->read(letter.headers, letter.payload.view()).wrapped;
-    if (wrapped && wrapped->redrive != WrappedMessage::Redrive::Original)
-        return std::nullopt;
-    return wrapped;
+    return wrapperOf(letter).wrapped;
 }
 
 DeadLetter RepublishRules::unwrapped(const DeadLetter &letter) const
@@ -72,7 +109,7 @@ std::vector<Header> RepublishRules::withoutFailureHeaders(std::vector<Header> he
     std::erase_if(headers, [&](const Header &header) {
         return names.contains(header.name) && std::ranges::contains(own, header);
     });
-    return headers;
+    return failures::withRetryStateReset(std::move(headers), own);
 }
 
 QString RepublishRules::defaultDestination(const DeadLetter &letter) const
@@ -85,7 +122,8 @@ void RepublishRules::address(RedriveRequest &request) const
     if (request.to || !request.pushes())
         return;
     if (const QString queue = defaultDestination(request.letter); !queue.isEmpty())
-        request.to = Destination{queue, m_numbersPartitions ? QString() : request.letter.home().partition};
+        request.to = Destination{
+            queue, m_numbersPartitions && !request.letter.isLogRecord() ? QString() : request.letter.home().partition};
 }
 
 OutgoingMessage RepublishRules::messageOf(const RedriveRequest &request) const
@@ -102,13 +140,15 @@ OutgoingMessage RepublishRules::messageOf(const RedriveRequest &request) const
     if (!m_failures || (restoresToDlq && !request.isUnwrapped))
         return message;
 
-    const auto original = originalOf(letter);
-    auto sent = original;
-    if (isEdited && !request.isUnwrapped && (original || !letter.payload.isPresent())) {
-        DeadLetter edited = letter; // the whole record was edited, as in a draft of an earlier version
+    Failure wrapper = wrapperOf(letter);
+    const auto original = wrapper.wrapped;
+    if (isEdited && !request.isUnwrapped && (original || wrapper.lacksOriginal || !letter.payload.isPresent())) {
+        DeadLetter edited = letter; // the whole record was edited
         edited.payload = Slice::of(request.payload);
-        sent = originalOf(edited);
+        wrapper = wrapperOf(edited);
     }
+    message.lacksOriginal = wrapper.lacksOriginal;
+    const auto &sent = wrapper.wrapped;
     if (sent) {
         message.isUnwrapped = true;
         message.unedited = original ? original->payload : sent->payload;
@@ -118,9 +158,19 @@ OutgoingMessage RepublishRules::messageOf(const RedriveRequest &request) const
     const auto headers = request.headers.value_or(message.ownHeaders);
     message.headers = withoutFailureHeaders(headers, message.ownHeaders);
     for (const Header &header : headers) {
-        if (!std::ranges::contains(message.headers, header) && !message.stripped.contains(header.name))
-            message.stripped.append(header.name);
+        if (std::ranges::contains(message.headers, header))
+            continue;
+        QStringList &names = std::ranges::contains(message.headers, header.name, &Header::name) ? message.resetInHeaders
+                                                                                                : message.stripped;
+        if (!names.contains(header.name))
+            names.append(header.name);
     }
+    message.notReset = failures::remainingRetryState(message.headers, message.payload);
+    QByteArray reset = message.payload;
+    (request.copy.keepsRetryState ? message.notReset : message.resetInPayload)
+        += failures::resetRetryState(reset, message.unedited);
+    if (!request.copy.keepsRetryState)
+        message.payload = reset;
     return message;
 }
 

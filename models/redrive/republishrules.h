@@ -7,6 +7,7 @@
 #include "brokers/failures/failurerules.h"
 #include "core/registeredschema.h"
 #include "redrive/redriverequest.h"
+#include "brokers/headerrules.h"
 
 namespace dlo {
 
@@ -22,6 +23,11 @@ struct OutgoingMessage
     QStringList stripped = {}; //!< names of the failure headers that are left out
     bool isUnwrapped = false;
     bool usesDefaultDestination = false;
+    bool lacksOriginal = false; //!< \c payload is a wrapper, and must not be sent
+    // A framework's retry state, by header name or JSON Pointer:
+    QStringList resetInHeaders = {};
+    QStringList resetInPayload = {};
+    QStringList notReset = {};
 };
 
 /*! How a connection's failure rules and DLQ marks shape a republish: the original replaces a failure record, failure
@@ -41,7 +47,8 @@ public:
     [[nodiscard]] std::optional<WrappedMessage> originalOf(const DeadLetter &letter) const;
     //! What edits and changes apply to: \a letter with the payload and headers of its original, if it has one.
     [[nodiscard]] DeadLetter unwrapped(const DeadLetter &letter) const;
-    //! \a headers without the failure headers of \a own. One that the user edited or added stays.
+    //! \a headers without the failure headers of \a own, and with its retry counts reset. One that the user edited or
+    //! added stays.
     [[nodiscard]] std::vector<Header> withoutFailureHeaders(std::vector<Header> headers,
                                                             const std::vector<Header> &own) const;
     //! Empty if \a letter names its source or its DLQ has none.
@@ -49,10 +56,17 @@ public:
     //! Gives a request that publishes and names no destination the default one.
     void address(RedriveRequest &request) const;
     [[nodiscard]] OutgoingMessage messageOf(const RedriveRequest &request) const;
+    [[nodiscard]] MessageOrigin originOf(const DeadLetter &letter) const { return m_reading.originOf(letter); }
     //! For Change::apply() on the payload of \a letter.
     [[nodiscard]] SchemaContext schemasOf(const DeadLetter &letter) const;
 
 private:
+    [[nodiscard]] Failure wrapperOf(const DeadLetter &letter) const;
+    [[nodiscard]] std::vector<Header> mappedHeaders(const WrappedMessage &original,
+                                                    const std::vector<Header> &own) const;
+
+    FailureRules m_reading; //!< also where failure data is kept
+    std::vector<HeaderType> m_headerTypes;
     SchemaSource m_schemas;
     std::optional<FailureRules> m_failures;
     DeadLetterMarks m_marks;

@@ -22,7 +22,7 @@ Step firstStepOf(const RedriveRequest &request)
 
 } // namespace
 
-QCoro::Task<> SendSteps::execute(JournalEntry entry, const RedriveRequest &request, const PushedMessage &message)
+QCoro::Task<> SendSteps::execute(JournalEntry entry, const RedriveRequest &request, const PushItem &message)
 {
     const bool reachesOthers = entry.removesSiblings;
     // The journal has it since that removal, and by its address a broker may find what came later.
@@ -98,8 +98,7 @@ bool SendSteps::isChecked(const RedriveRequest &request, bool reachesOthers) con
 }
 
 //! A list that has been on screen for long may show letters that somebody has replayed since.
-QCoro::Task<> SendSteps::checkAndPerform(const RedriveRequest &request, const PushedMessage &message,
-                                         bool reachesOthers)
+QCoro::Task<> SendSteps::checkAndPerform(const RedriveRequest &request, const PushItem &message, bool reachesOthers)
 {
     using Kind = RemovalDecision::Kind;
     Result<std::optional<RemovalDecision>> decided;
@@ -141,7 +140,7 @@ QCoro::Task<> SendSteps::checkAndPerform(const RedriveRequest &request, const Pu
 }
 
 //! With Capabilities::removesByReceipt nothing is pushed unless the letter is held for its removal.
-QCoro::Task<> SendSteps::pushReserved(const PushedMessage &message, bool removeOriginal)
+QCoro::Task<> SendSteps::pushReserved(const PushItem &message, bool removeOriginal)
 {
     // Before the journal says "sending": a search takes long, and a crash in it must leave nothing in doubt.
     auto held = co_await m_action.reserve(m_letter);
@@ -175,21 +174,18 @@ QCoro::Task<> SendSteps::concludeUnreserved(Error error)
 }
 
 //! The request's first step is on disk.
-QCoro::Task<> SendSteps::perform(const RedriveRequest &request, const PushedMessage &message)
+QCoro::Task<> SendSteps::perform(const RedriveRequest &request, const PushItem &message)
 {
     if (request.action == RedriveAction::Replay)
         return replay(request.to);
     return request.action == RedriveAction::Remove ? removeOnly() : push(message, request.removes(), false);
 }
 
-QCoro::Task<> SendSteps::push(const PushedMessage &message, bool removeOriginal, bool repeated)
+QCoro::Task<> SendSteps::push(const PushItem &message, bool removeOriginal, bool repeated)
 {
-    PushItem item{m_verdict.to, m_verdict.newTransactionId, message.payload, message.headers, m_letter.traceId};
-    item.isRestore = m_verdict.action == RedriveAction::Push && m_verdict.to.queue == m_letter.address.queue;
-    item.origin = m_letter.address.queue + u'@' + m_letter.messageId;
     const bool isFindable = m_action.broker()->copyFinder() != nullptr;
     const EpochMs sentAt = QDateTime::currentMSecsSinceEpoch();
-    const auto pushed = co_await m_action.broker()->push(std::move(item));
+    const auto pushed = co_await m_action.broker()->push(message);
     noteResponse();
     if (!pushed && isFindable && pushed.error().mayHaveHappened)
         co_return co_await resolveLostPush(message, removeOriginal, sentAt, pushed.error());
@@ -210,6 +206,8 @@ QCoro::Task<> SendSteps::push(const PushedMessage &message, bool removeOriginal,
         m_verdict.code = VerdictCode::AlreadyThere;
     } else if (const Capabilities &can = m_action.capabilities();
                can.deduplication != Deduplication::None && !can.tellsDuplicates && !pushed->transactionId.isEmpty()) {
+        if (!repeated && co_await wasStoredBefore())
+            co_return co_await m_action.conclude(Outcome::Duplicate);
         if (repeated || co_await wasSentBefore())
             m_verdict.code = VerdictCode::SameId;
     } else if (repeated) {
@@ -222,7 +220,7 @@ QCoro::Task<> SendSteps::push(const PushedMessage &message, bool removeOriginal,
 }
 
 //! \a error left the outcome of the push unknown.
-QCoro::Task<> SendSteps::resolveLostPush(const PushedMessage &message, bool removeOriginal, EpochMs sentAt, Error error)
+QCoro::Task<> SendSteps::resolveLostPush(const PushItem &message, bool removeOriginal, EpochMs sentAt, Error error)
 {
     CopySearch::Push push{.to = m_verdict.to,
                           .transactionId = m_verdict.newTransactionId,
@@ -250,6 +248,13 @@ QCoro::Task<bool> SendSteps::wasSentBefore()
 {
     Journal *journal = m_action.resources().journal;
     co_return journal && (co_await journal->sentBefore(m_action.entry())).value_or(false);
+}
+
+//! A broker that drops a duplicate silently returns the message ID of the earlier copy.
+QCoro::Task<bool> SendSteps::wasStoredBefore()
+{
+    Journal *journal = m_action.resources().journal;
+    co_return journal && (co_await journal->storedBefore(m_action.entry(), m_verdict.newMessageId)).value_or(false);
 }
 
 QCoro::Task<> SendSteps::removeSent(bool resolving)
@@ -326,7 +331,9 @@ QCoro::Task<> SendSteps::replay(const std::optional<Destination> &to)
     switch (moved->status) {
     case ReplayStatus::Moved:
         m_verdict.letterGone = true;
-        co_return co_await m_action.conclude(Outcome::Done);
+        // Whoever removed the row between the broker's push and its delete may have replayed it too.
+        co_return co_await m_action.conclude(Outcome::Done,
+                                             moved->rowRemoved ? VerdictCode::None : VerdictCode::GoneMeanwhile);
     case ReplayStatus::CopiedNotRemoved:
         co_return co_await m_action.conclude(Outcome::SentNotRemoved);
     case ReplayStatus::Duplicate:

@@ -20,9 +20,9 @@ public:
     { }
 
     //! From the claim to the verdict.
-    QCoro::Task<> execute(JournalEntry entry, const RedriveRequest &request, const PushedMessage &message);
+    QCoro::Task<> execute(JournalEntry entry, const RedriveRequest &request, const PushItem &message);
     //! Step Sending is on disk. \a repeated: an earlier push has an unknown outcome, so a duplicate is that one.
-    QCoro::Task<> push(const PushedMessage &message, bool removeOriginal, bool repeated);
+    QCoro::Task<> push(const PushItem &message, bool removeOriginal, bool repeated);
     //! The push was accepted. \a resolving: an earlier attempt may have removed the letter.
     QCoro::Task<> removeSent(bool resolving);
     //! For RedriveAction::Remove. Step Removing is on disk.
@@ -30,16 +30,17 @@ public:
 
 private:
     [[nodiscard]] bool isChecked(const RedriveRequest &request, bool reachesOthers) const;
-    QCoro::Task<> checkAndPerform(const RedriveRequest &request, const PushedMessage &message, bool reachesOthers);
-    QCoro::Task<> pushReserved(const PushedMessage &message, bool removeOriginal);
+    QCoro::Task<> checkAndPerform(const RedriveRequest &request, const PushItem &message, bool reachesOthers);
+    QCoro::Task<> pushReserved(const PushItem &message, bool removeOriginal);
     QCoro::Task<bool> isUnhandled();
     QCoro::Task<> concludeUnreserved(Error error);
-    QCoro::Task<> resolveLostPush(const PushedMessage &message, bool removeOriginal, EpochMs sentAt, Error error);
+    QCoro::Task<> resolveLostPush(const PushItem &message, bool removeOriginal, EpochMs sentAt, Error error);
     QCoro::Task<bool> wasRemovedSincePlanned();
-    QCoro::Task<> perform(const RedriveRequest &request, const PushedMessage &message);
+    QCoro::Task<> perform(const RedriveRequest &request, const PushItem &message);
     QCoro::Task<> replay(const std::optional<Destination> &to);
     QCoro::Task<Result<RemoveReceipt>> settle();
     QCoro::Task<bool> wasSentBefore();
+    QCoro::Task<bool> wasStoredBefore();
     QCoro::Task<> concludeGone();
     void noteResponse() const;
     void noteRemoved() const;

@@ -29,7 +29,9 @@ QString hexDigest(QByteArrayView bytes, qsizetype digits)
     return QString::fromLatin1(QCryptographicHash::hash(bytes, QCryptographicHash::Sha256).toHex().first(digits));
 }
 
-QString headOf(const DeadLetter &letter)
+} // namespace
+
+QString transactionIdPrefix(const DeadLetter &letter)
 {
     constexpr qsizetype maxLength = 255;
     const QString head = u"fix-"_s;
@@ -40,14 +42,12 @@ QString headOf(const DeadLetter &letter)
     return head + row + u'-';
 }
 
-} // namespace
-
 QString derivedTransactionId(const DeadLetter &letter, QByteArrayView payload, const Secret &key,
                              const std::optional<std::vector<Header>> &headers)
 {
     if (key.isEmpty())
         return {};
-    const QString head = headOf(letter);
+    const QString head = transactionIdPrefix(letter);
     QMessageAuthenticationCode code(QCryptographicHash::Sha256, key.reveal());
     code.addData(head.toLatin1());
     // No head has one of these, and a record tells where it ends: no other message makes the same bytes.
@@ -58,13 +58,13 @@ QString derivedTransactionId(const DeadLetter &letter, QByteArrayView payload, c
 
 QString legacyTransactionId(const DeadLetter &letter, QByteArrayView payload)
 {
-    return headOf(letter) + hexDigest(payload, digestDigits);
+    return transactionIdPrefix(letter) + hexDigest(payload, digestDigits);
 }
 
 QString sharedTransactionId(const DeadLetter &letter, QByteArrayView payload,
                             const std::optional<std::vector<Header>> &headers)
 {
-    const QString head = headOf(letter);
+    const QString head = transactionIdPrefix(letter);
     if (letter.protection != Protection::Plain)
         return head + hexDigest("\2" + head.toLatin1(), digestDigits);
     if (!headers)

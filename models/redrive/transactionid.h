@@ -37,4 +37,7 @@ namespace dlo {
 //! What journals before version 4 hold, also of decrypted payloads. Only to compare: it would let a payload be guessed.
 [[nodiscard]] QString legacyTransactionId(const DeadLetter &letter, QByteArrayView payload);
 
+//! "fix-<row id>-", with which all of these begin.
+[[nodiscard]] QString transactionIdPrefix(const DeadLetter &letter);
+
 } // namespace dlo

@@ -7,7 +7,6 @@
 #include "journal/journalmarks.h"
 #include "journal/journalrescues.h"
 #include "redrive/redriverunner.h"
-#include "redrive/sendfacts.h"
 #include "session/brokerkey.h"
 
 #include <QTimer>
@@ -277,15 +276,6 @@ Broker::PayloadCheck Session::payloadCheck() const
     if (m_broker)
         return m_broker->payloadCheck();
     return [](QByteArrayView) { return std::nullopt; };
-}
-
-Session::TransactionIds Session::transactionIds() const
-{
-    return [key = m_journal.idKey(), can = m_info.capabilities](const DeadLetter &letter, QByteArrayView payload,
-                                                                const std::optional<std::vector<Header>> &headers) {
-        const auto request = RedriveRequest::republish(letter, payload.toByteArray(), {}, true, false, headers);
-        return sendFacts(request, can, [](QByteArrayView) { return std::nullopt; }, key).transactionId;
-    };
 }
 
 std::shared_ptr<LetterReader> Session::read(LetterQuery query)

@@ -101,10 +101,6 @@ public:
 
     //! Broker::payloadCheck(); without a broker it refuses nothing.
     [[nodiscard]] Broker::PayloadCheck payloadCheck() const;
-    //! The id under which a single republish pushes a payload for a letter, see sendFacts(). Any thread.
-    using TransactionIds
-        = std::function<QString(const DeadLetter &, QByteArrayView, const std::optional<std::vector<Header>> &)>;
-    [[nodiscard]] TransactionIds transactionIds() const;
     [[nodiscard]] Broker::Normaliser normaliser() const { return m_broker ? m_broker->normaliser() : nullptr; }
     [[nodiscard]] const CurlExporter *curlExporter() const { return m_broker ? m_broker->curlExporter() : nullptr; }
     //! The letter with all that can be known of it (Broker::details).

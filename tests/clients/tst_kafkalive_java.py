@@ -2,87 +2,20 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Spring Kafka, Kafka Connect and a share group fail records on the real Kafka, and receive the redriven ones."""
 
-import base64
 import json
-import os
-import secrets
 import time
 import unittest
-from pathlib import Path
 
-from kafka_server import Server
-from program import Program
+from java_case import JavaClientCase
 
 TRACE = [{"name": "t", "value": b"1"}, {"name": "t", "value": None}]
-
-
-def decoded(text):
-    return None if text is None else base64.b64decode(text)
 
 
 def order(number, version):
     return b'{ "n":%d, "version":%d, "price":1.10}' % (number, version)
 
 
-class JavaClientsTest(unittest.TestCase):
-    def setUp(self):
-        self.kafka = Server(Path(os.environ["DLO_TEST_KAFKA"]).parent)
-        # Sorts before the topics of other tests: a listing samples headers in that order, for a limited time.
-        self.prefix = f"a{secrets.token_hex(4)}-"
-        self.addCleanup(self.call, "cleanUp")
-        self.program = Program(self)
-        self.program.save_connection(
-            id="kafka",
-            name="kafka",
-            kind="kafka",
-            url=f"kafka://{self.kafka.bootstrap}",
-            environment="development",
-        )
-
-    def call(self, method, *arguments):
-        return self.kafka.call(method, *arguments, prefix=self.prefix)
-
-    def create(self, *names, partitions=3):
-        topics = [self.prefix + name for name in names]
-        for topic in topics:
-            self.call("createTopic", topic, partitions, {})
-        return topics
-
-    def lines(self, *arguments):
-        output = self.program.run(*arguments, "--json").stdout
-        return [json.loads(line) for line in output.splitlines()]
-
-    def queues(self):
-        return {
-            queue["queue"]: queue for queue in self.lines("queues") if "queue" in queue
-        }
-
-    def redrive(self, dlq, *options):
-        self.program.run(
-            "plan", dlq, "plan.jsonl", "--overwrite", "--action", "republish", *options
-        )
-        self.program.run("redrive", "plan.jsonl", "--run")
-
-    def copies(self, topic):
-        """The redriven records: partition, key, value, and the headers that are not the program's."""
-        found = []
-        for record in self.call("records", topic):
-            headers = [
-                {"name": each["name"], "value": decoded(each["value"])}
-                for each in record["headers"]
-            ]
-            others = [each for each in headers if not each["name"].startswith("x-dlo-")]
-            if others != headers:
-                found.append(
-                    (
-                        record["partition"],
-                        decoded(record["key"]),
-                        decoded(record["value"]),
-                        others,
-                    )
-                )
-        return found
-
+class JavaClientsTest(JavaClientCase):
     def await_accepted(self, expected):
         deadline = time.monotonic() + 120
         while (

@@ -250,6 +250,13 @@ class NewerQueenTest(unittest.TestCase):
         self.redrive("replay")
         self.assertEqual(self.arrived(), [2, 10])
 
+    def test_selection_that_overtakes(self):
+        self.start()
+        for age in ("older", "newer"):
+            self.dead_letter(age)
+        self.assertIn("overtakes", self.dry_run("replay", "--filter", "newer"))
+        self.assertNotIn("overtakes", self.dry_run("replay", "--filter", "older"))
+
     def route_queues(self, routes):
         self.edit(
             "resources/queues",
@@ -429,13 +436,46 @@ class NewerQueenTest(unittest.TestCase):
             self.arrived(), [{"k": None, "v": b64('{"v":"beta"}'), "t": 1}]
         )
 
+    def test_patch_never_damages_a_kafka_record(self):
+        self.start()
+        for value in (None, b64("text")):
+            self.dead_letter({"k": None, "v": value, "t": 1})
+        for patch in ({"v": 3}, {"v": "beta"}, {"t": "order"}):
+            (self.program.home / "patch").write_text(json.dumps(patch))
+            self.redrive("republish", "--merge-patch", "patch", code=6)
+        self.assertEqual(self.arrived(), [])
+
+    def test_diff_shows_the_value_of_a_kafka_record(self):
+        self.start()
+        self.dead_letter({"k": None, "v": b64('{"version":7}')})
+        self.dry_run("republish", "--merge-patch", "fix.json")
+        self.assertIn(
+            '+   "version": 3', self.dlo("redrive", "plan.jsonl", "--dry-run").stdout
+        )
+
+    def test_replay_pauses_for_a_second_operator(self):
+        self.start("pg-1.3")
+        for n in range(3):
+            self.dead_letter(n)
+        self.dlo("plan", "orders", "plan.jsonl", "--action", "replay")
+        self.answer = lambda request: (
+            request.route.endswith("/retry")
+            and (200, request.forward()[1] | {"dlqRowRemoved": False})
+        )
+        self.assertIn(
+            '"possibleDuplicates":1',
+            self.dlo("redrive", "plan.jsonl", "--run", "--json", code=6).stdout,
+        )
+        self.assertEqual(self.arrived(), [0])
+
     def test_depth_is_unknown_when_the_recount_fails(self):
         self.start("pg-1.6")
         self.dead_letter(1)
         stale = {"queues": [{"name": "orders", "messages": {"deadLetter": 0}}]}
         answers = {"status/queues": (200, stale), "status/queues/orders": (500, {})}
         self.answer = lambda request: answers.get(request.route)
-        self.assertIn("UNKNOWN", self.dlo("check", "orders", code=3).stdout)
+        result = self.dlo("check", "orders", "--warning", "0", code=3)
+        self.assertRegex(result.stdout, "UNKNOWN.*orders")
 
     def test_row_hidden_by_a_concurrent_delete_is_not_called_gone(self):
         self.start("pg-1.3")

@@ -47,7 +47,11 @@ private Q_SLOTS:
         QCOMPARE(harness.deadPayloads(), (QByteArrayList{"b", "c"}));
         QTRY_VERIFY(await(harness.broker->probe()));
         QCOMPARE(await(pass->next()).value_or(LetterPage()).letters.size(), 2U);
-        QCOMPARE(redrive(letters[1]).outcome, Outcome::Done);
+        // A record that the producer gave up on may have reached the broker, so it is looked up first.
+        const auto open = await(harness.journal().unfinished()).value();
+        QCOMPARE(open.size(), during.outcome == Outcome::Unknown ? 1U : 0U);
+        const auto after = open.empty() ? redrive(letters[1]) : await(redriver.resolve(open.front()), 120'000);
+        QCOMPARE(after.outcome, Outcome::Done);
         QCOMPARE_NE(redrive(letters[0]).outcome, Outcome::Done);
         QCOMPARE(harness.server.values(harness.destination.queue), (QByteArrayList{"a", "b"}));
         QCOMPARE(harness.deadPayloads(), QByteArrayList{"c"});

@@ -50,6 +50,59 @@ class RabbitTest(MainJob):
         self.seed("classic")
         self.perform(FREQUENT_POLLS)
 
+    def test_route_and_retry_count_are_the_users_choice(self):
+        task = b'{"queue_name":"orders","actor_name":"pay","args":[%d],"options":{"retries":%d},"message_timestamp":1}'
+        self.rabbit = rabbit = self.enterContext(Vhost())
+        rabbit.declare_dlq(self.source, self.dlq)
+        rabbit.declare_queue("audit")
+        for queue in (self.source, "audit"):
+            rabbit.bind(queue, "amq.topic", "order.*")
+        tasks = [message(task % (n, 5), message_id=f"task-{n}") for n in range(3)]
+        rabbit.publish("order.paid", tasks, "amq.topic")
+        rabbit.reject_all(self.source, self.dlq)
+        self.open = self.seeded = self.dead_letters()
+        self.await_statistics()
+        self.application().start()
+        app = self.app
+        self.connect(RARE_POLLS)
+        self.open_dlq()
+
+        app.click(self.list.cell(self.listed().index("task-1")))
+        app.click("Republish…", "push button", app.find("Message", "frame"))
+        dialog = app.dialog("Republish message")
+        for text in (
+            "Changed: payload, headers, exchange, routing key",
+            "overtakes",
+            "routing key “order.paid”",
+        ):
+            app.find_text(text, dialog)
+        self.enter(re.compile("^Exchange"), "amq.default", dialog)
+        app.find_text(r"Changed: payload, headers, exchange\.", dialog)
+        self.confirm(dialog, re.compile("^Republish and "))
+        app.wait_equal(self.list.row_count, 2)
+
+        app.click(self.list.cell(0))
+        app.key("ctrl+a")
+        app.click(re.compile("^Republish"), "push button", app.find("Message", "frame"))
+        dialog = app.dialog("Republish 2 messages")
+        self.focus(
+            app.find("Reset the retry count in the payload", "check box", dialog)
+        )
+        app.key("space")
+        app.find_text("Keeps this retry state", dialog)
+        self.confirm(dialog, "Republish 2 messages")
+        self.card("2 republished")
+        self.assertEqual(
+            [(each.routing_key, each.body) for each in rabbit.take(self.source)],
+            [
+                ("order.paid", task % (1, 0)),
+                ("orders", task % (0, 5)),
+                ("orders", task % (2, 5)),
+            ],
+        )
+        self.assertEqual(rabbit.total("audit"), 3)
+        app.quit()
+
     def seed(self, kind):
         """Three rounds of seven rejected and two expired messages."""
         self.rabbit = rabbit = self.enterContext(Vhost())

@@ -40,6 +40,12 @@ QString traitInside(Trait trait)
         return FidelityTr::tr("trace ID");
     case Trait::Producer:
         return FidelityTr::tr("producer");
+    case Trait::Exchange:
+        return FidelityTr::tr("exchange");
+    case Trait::RoutingKey:
+        return FidelityTr::tr("routing key");
+    case Trait::Partition:
+        return FidelityTr::tr("partition");
     case Trait::TraitCount:
         break;
     }
@@ -85,6 +91,12 @@ QString trait(Trait trait)
         return FidelityTr::tr("Trace ID");
     case Trait::Producer:
         return FidelityTr::tr("Producer");
+    case Trait::Exchange:
+        return FidelityTr::tr("Exchange");
+    case Trait::RoutingKey:
+        return FidelityTr::tr("Routing key");
+    case Trait::Partition:
+        return FidelityTr::tr("Partition");
     case Trait::TraitCount:
         break;
     }
@@ -160,6 +172,16 @@ QString fateReason(FateReason why)
         return FidelityTr::tr("Error and retry headers are omitted.");
     case FateReason::ReservedNames:
         return FidelityTr::tr("Headers with names reserved by the broker are omitted.");
+    case FateReason::OtherRoute:
+        return FidelityTr::tr("The copy takes another route, and records the original one in its headers.");
+    case FateReason::OriginUnknown:
+        return FidelityTr::tr("The dead letter does not record the original.");
+    case FateReason::OtherPartition:
+        return FidelityTr::tr("Chosen by you or by the message key.");
+    case FateReason::RetryCountReset:
+        return FidelityTr::tr("The retry count in the payload is reset.");
+    case FateReason::RetryCountKept:
+        return FidelityTr::tr("The framework's own count stays in the message.");
     case FateReason::RedriveId:
         return FidelityTr::tr("A redrive ID is sent in a header, to recognise the message if it fails again.");
     case FateReason::RedriveHeaders:

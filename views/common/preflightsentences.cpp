@@ -127,8 +127,15 @@ QString effect(Effect effect, const PreflightReport &report)
                       nullptr, int(report.stillOccurring))
             .arg(ago(report.lastOccurredAt, QDateTime::currentMSecsSinceEpoch()));
     case Effect::OrderUnchecked:
-        return Tr::tr("Not checked: the order across consumer groups. This broker lists no offsets, so messages are "
-                      "sent in the order in which they failed.");
+        return Tr::tr("Not checked: the original order. These messages have no offsets, and are in several consumer "
+                      "groups or DLQ partitions.");
+    case Effect::Overtakes:
+        return Tr::tr("Out of order: this overtakes an older message from the same source, which stays in the DLQ.");
+    case Effect::KeepsRetryState:
+        return Tr::tr("Keeps this retry state, so a consumer may give up at the first failure: %1.")
+            .arg(namesWithCounts(report.keptRetryState));
+    case Effect::ResetsRetryState:
+        return Tr::tr("Resets this retry state: %1.").arg(namesWithCounts(report.resetRetryState));
     case Effect::Unordered:
         return Tr::tr("Order is not preserved: an older message may arrive after a newer one.");
     case Effect::SideEffectsUnchecked:
@@ -203,6 +210,11 @@ QString ofRefusal(const LetterRefusal &refusal)
         return Tr::tr("The message belongs to a different account from the one this connection is signed in to.");
     case VerdictCode::InvalidDestination:
         return Tr::tr("The destination name has leading or trailing whitespace or contains a control character.");
+    case VerdictCode::IntoOwnDlq:
+        return Tr::tr("The destination is the DLQ itself. Choose the queue that the consumer reads.");
+    case VerdictCode::NoOriginal:
+        return Tr::tr("This is a failure record, and its original message is missing or cannot be decoded. Check the "
+                      "connection's failure mapping, or set it to keep failure data.");
     case VerdictCode::SideEffects:
         return Tr::tr("Skipped: deleting it would also delete unselected dead letters.");
     case VerdictCode::SideEffectsUnknown:

@@ -113,16 +113,16 @@ void DetailsView::showPlace(const DeadLetter &letter)
     else
         set(u"partition"_s, tr("Removed by the broker"), {});
     setOrNotTold(u"partitionId"_s, address.partitionId);
-    set(u"group"_s, isolated(sentences::groupName(address.group)), address.group);
+    set(u"group"_s, isolated(sentences::groupName(letter.failedGroup())), letter.failedGroup());
     setOrNotTold(u"fifoGroup"_s, address.partition.value_or(QString()));
     setOrNotTold(u"sequence"_s, letter.sequence);
-    const bool isFifo = !letter.sequence.isEmpty() && address.group.isEmpty();
+    const bool isFifo = !letter.sequence.isEmpty() && address.group.isEmpty() && !letter.isLogRecord();
     const bool hasPartition = !isFifo && (address.partition != QString() || !address.group.isEmpty());
     setRowVisible(u"fifoGroup"_s, isFifo);
     setRowVisible(u"sequence"_s, !letter.sequence.isEmpty());
     setRowVisible(u"partition"_s, hasPartition);
     setRowVisible(u"partitionId"_s, hasPartition);
-    setRowVisible(u"group"_s, !address.group.isEmpty());
+    setRowVisible(u"group"_s, !letter.failedGroup().isEmpty());
     setRowVisible(u"siblings"_s, !address.group.isEmpty());
 }
 

@@ -125,7 +125,7 @@ FailureView::Texts FailureView::textsOf(const DeadLetter &letter, const FailureR
     constexpr qsizetype longestLine = 2'000;
     constexpr qsizetype mostLines = 1'000;
     constexpr qsizetype mostKeys = 10;
-    Texts texts{.failure = rules.read(letter.headers, letter.payload.view()),
+    Texts texts{.failure = rules.read(letter.headers, letter.payload.view(), letter.address.queue),
                 .deliveriesLeft = letter.deliveriesLeft,
                 .copyNumber = letter.copyNumber,
                 .copyCount = letter.copyCount,

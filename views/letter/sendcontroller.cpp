@@ -105,15 +105,11 @@ void SendController::prepare()
         m_payload.goToError();
         return;
     }
-    const auto &letter = *m_current.shown();
     const auto payload = m_payload.lastComposed().bytes;
     const auto before = m_payload.shownBefore();
     const auto after = m_payload.shownAfter();
-    const auto headers = Redriver::changedHeaders(session->info().capabilities.headers, letter, m_headers.edited());
-    const auto work = [letter, headers, payload, before, after, ready = m_payload.comparison(),
-                       check = session->payloadCheck(), idOf = session->transactionIds()] {
-        return Prepared{.transactionId = idOf(letter, payload, headers),
-                        .comparison = ready ? *ready : payloadtext::compare(before, after),
+    const auto work = [payload, before, after, ready = m_payload.comparison(), check = session->payloadCheck()] {
+        return Prepared{.comparison = ready ? *ready : payloadtext::compare(before, after),
                         .refusal = check(payload),
                         .isEnvelope = envelope::looksLikeOne(payload)};
     };
@@ -139,7 +135,6 @@ void SendController::confirm(const Prepared &prepared)
                       .choosesDestination = true,
                       .letter = *m_current.shown(),
                       .payload = m_payload.lastComposed().bytes,
-                      .transactionId = prepared.transactionId,
                       .base = prepared.comparison.base,
                       .typed = prepared.comparison.after,
                       .edited = m_payload.isEdited(),

@@ -42,7 +42,6 @@ Q_SIGNALS:
 private:
     struct Prepared
     {
-        QString transactionId = {};
         payloadtext::Comparison comparison = {};
         std::optional<Broker::Refusal> refusal = std::nullopt;
         bool isEnvelope = false;

@@ -12,6 +12,8 @@
 #include "views/redrive/startform.h"
 #include "views/send/dialogparts.h"
 #include "views/send/fidelityview.h"
+#include "views/send/routeform.h"
+#include "views/common/visibletext.h"
 
 #include <QHBoxLayout>
 #include <QLineEdit>
@@ -42,8 +44,8 @@ AdvancedForm::AdvancedForm(RedriveAction action, const Capabilities &can, QWidge
 
     auto *destination = buildDestination(can.deadLetterQueues && !can.numbersPartitions);
     if (can.numbersPartitions) {
-        m_partition->setPlaceholderText(tr("Chosen by the message key"));
-        m_partition->setValidator(new QRegularExpressionValidator(QRegularExpression(u"[0-9]{0,9}"_s), this));
+        m_partition->setPlaceholderText(tr("Original in the source topic, otherwise by key"));
+        m_partition->setValidator(new QRegularExpressionValidator(QRegularExpression(u"[0-9]{0,9}|key"_s), this));
     } else if (can.pushed.of(Trait::TransactionId).why == FateReason::RedriveId) { // such a broker has no FIFO groups
         m_partition->hide();
         for (auto *label : destination->findChildren<QLabel *>()) {
@@ -53,6 +55,8 @@ AdvancedForm::AdvancedForm(RedriveAction action, const Capabilities &can, QWidge
     }
     destination->setVisible(action == RedriveAction::Replay ? bool(can.can(Ability::ReplayElsewhere))
                                                             : action != RedriveAction::Remove);
+    m_route = new RouteForm(m_fields);
+    m_route->setVisible(can.hasExchanges && action != RedriveAction::Remove);
     m_pace = new PaceForm(action != RedriveAction::Remove, m_fields);
     m_start = new StartForm(m_fields);
     m_fidelity = new FidelityView(m_fields);
@@ -62,7 +66,7 @@ AdvancedForm::AdvancedForm(RedriveAction action, const Capabilities &can, QWidge
     auto *fields = new QVBoxLayout(m_fields);
     fields->setContentsMargins(20, 0, 0, 0);
     fields->setSpacing(6);
-    for (auto *widget : std::initializer_list<QWidget *>{destination, m_pace, m_start, m_fidelity, m_details})
+    for (auto *widget : std::initializer_list<QWidget *>{destination, m_route, m_pace, m_start, m_fidelity, m_details})
         fields->addWidget(widget);
     auto *heading = new QHBoxLayout;
     heading->addWidget(m_toggle);
@@ -76,6 +80,7 @@ AdvancedForm::AdvancedForm(RedriveAction action, const Capabilities &can, QWidge
     connect(m_elsewhere, &QCheckBox::toggled, this, &AdvancedForm::effectsChanged);
     for (auto *edit : {m_queue, m_partition})
         connect(edit, &QLineEdit::textChanged, this, &AdvancedForm::effectsChanged);
+    connect(m_route, &RouteForm::changed, this, &AdvancedForm::effectsChanged);
     connect(m_pace, &PaceForm::orderChanged, this, &AdvancedForm::effectsChanged);
     connect(m_pace, &PaceForm::changed, this, &AdvancedForm::summarise);
     connect(m_start, &StartForm::changed, this, &AdvancedForm::changed);
@@ -133,6 +138,10 @@ void AdvancedForm::summarise()
     QStringList parts;
     if (const auto to = destination(); to && !to->queue.isEmpty())
         parts.append(tr("to %1", "a destination queue").arg(sentences::destination(*to)));
+    if (const auto &exchange = m_route->choice().exchange)
+        parts.append(tr("exchange %1").arg(visible(*exchange)));
+    if (const auto &key = m_route->choice().routingKey)
+        parts.append(tr("routing key %1").arg(visible(*key)));
     parts.append(plantexts::differences(pace(), m_defaults));
     if (const auto at = startsAt())
         parts.append(tr("starts %1 %2", "time and zone").arg(DisplayTime::dateAndMinute(*at), DisplayTime::zoneName()));

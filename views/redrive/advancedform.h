@@ -19,6 +19,7 @@ namespace dlo {
 class FidelityView;
 class PaceForm;
 class PlainLabel;
+class RouteForm;
 class StartForm;
 
 /*! The collapsed part of the review sheet: destination, pacing, start time and background details. Its heading lists
@@ -41,6 +42,7 @@ public:
 
     void setDetails(const QString &text);
     [[nodiscard]] FidelityView &fidelity() { return *m_fidelity; }
+    [[nodiscard]] RouteForm &route() const { return *m_route; }
     void expand();
     [[nodiscard]] bool isExpanded() const { return !m_fields->isHidden(); }
 
@@ -60,6 +62,7 @@ private:
     QCheckBox *m_elsewhere = nullptr;
     QLineEdit *m_queue = nullptr;
     QLineEdit *m_partition = nullptr;
+    RouteForm *m_route = nullptr;
     PaceForm *m_pace = nullptr;
     StartForm *m_start = nullptr;
     FidelityView *m_fidelity = nullptr;

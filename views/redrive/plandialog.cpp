@@ -28,6 +28,7 @@
 #include "views/send/dialogparts.h"
 #include "views/send/fidelityview.h"
 #include "views/send/preflightpanel.h"
+#include "views/send/routeform.h"
 
 #include <QDialogButtonBox>
 #include <QHBoxLayout>
@@ -102,6 +103,8 @@ PlanDialog::PlanDialog(const SavedPlan &plan, Session *session, QWidget *parent)
         m_given.head.account = session->info().account;
     buildLayout(nullptr);
     m_preflight->setPolicy(head.sideEffects);
+    m_preflight->setKeepsRetryState(head.copy.keepsRetryState);
+    m_advanced->route().setChoice(head.copy.route);
     m_sentBefore->setWanted(head.knowsSentBefore);
     m_samples->setWhole(plan.whole);
     m_samples->setIdScheme(head.ids);
@@ -289,6 +292,10 @@ void PlanDialog::connectFields()
     connect(m_sentBefore, &SentBeforeForm::wantedChanged, this, &PlanDialog::recheck);
     for (auto *box : {m_onlyFirst, m_keep})
         connect(box, &QCheckBox::toggled, this, [this] { chooseLetters(false); });
+    connect(m_advanced, &AdvancedForm::effectsChanged, this, [this, last = m_advanced->destination()] mutable {
+        if (const auto to = m_advanced->destination(); std::exchange(last, to) != to && to)
+            keepOrderFor(to->queue);
+    });
     connect(m_advanced, &AdvancedForm::effectsChanged, this, &PlanDialog::recheck);
     connect(m_advanced, &AdvancedForm::changed, this, &PlanDialog::updateButtons);
     connect(
@@ -388,10 +395,10 @@ void PlanDialog::findScope()
         return;
     m_isScopeStale = true;
     const auto request = ++m_scopeRequest;
-    const auto find
-        = [all = m_given.letters, fix = m_fix ? m_change : std::nullopt, action = m_given.head.action,
-           can = m_session->info().capabilities, rules = RepublishRules::of(m_session->client(), m_given.head.ids),
-           queues = m_session->queues()] { return scopeOf(all, fix, action, can, rules, queues); };
+    const auto find = [all = m_given.letters, fix = m_fix ? m_change : std::nullopt, action = m_given.head.action,
+                       can = m_session->info().capabilities,
+                       rules = RepublishRules::of(m_session->client(), m_given.head.ids), queues = m_session->queues(),
+                       to = m_given.head.to] { return scopeOf(all, fix, action, can, rules, queues, to); };
     if (!m_fix && m_given.letters.size() <= fewLetters)
         return takeScope(find());
     onWorker(find).then(this, [this, request](const PlanScope &scope) {
@@ -407,7 +414,8 @@ void PlanDialog::takeScope(const PlanScope &scope)
     m_scope = scope;
     if (isFirst) {
         m_advanced->setDefaults(scope.pace);
-        if (!m_isFromFile)
+        if (!m_isFromFile
+            || (m_given.head.action == RedriveAction::Push && !m_given.head.statesPace)) // an import states no order
             takeDefaults();
     }
     m_isScopeStale = false;
@@ -437,6 +445,17 @@ void PlanDialog::takeDefaults()
             m_advanced->setDestination(Destination());
         }
     }
+}
+
+//! Turns order on if \a destination is a FIFO queue.
+void PlanDialog::keepOrderFor(const QString &destination)
+{
+    const auto isFifo = [&destination](const Queue &queue) { return queue.name == destination && queue.fifo == true; };
+    if (!m_session || std::ranges::none_of(m_session->queues(), isFifo))
+        return;
+    auto pace = m_advanced->pace();
+    pace.keepOrder = pace.stopPartition = true;
+    m_advanced->setPace(pace);
 }
 
 void PlanDialog::showScope()
@@ -497,13 +516,9 @@ void PlanDialog::showFidelity()
 {
     if (!m_scope || !m_session)
         return;
-    const PreflightReport *report = m_preflight->report();
-    auto fidelity = fidelityOfMany(m_scope->unlike,
-                                   {.action = m_given.head.action,
-                                    .editsPayload = !m_form->isNone(),
-                                    .unwraps = report && report->unwrapped > 0,
-                                    .stripsHeaders = report && !report->strippedHeaders.isEmpty()},
-                                   m_session->info().capabilities);
+    const FidelityQuestion question{.action = m_given.head.action, .editsPayload = !m_form->isNone()};
+    auto fidelity
+        = fidelityOfMany(m_scope->unlike, question.with(m_preflight->report()), m_session->info().capabilities);
     m_advanced->fidelity().showFidelity(fidelity);
     std::erase_if(fidelity, [](const Difference &difference) { return difference.fate != Fate::Lost; });
     showLine(m_lost, sentences::fidelityLine(fidelity));
@@ -514,6 +529,8 @@ void PlanDialog::showDryRun()
     m_dryRun->showDryRun(m_preflight->preflight(), m_scope ? m_scope->leftAlone : FrozenLetters());
     if (m_preflight->report()) {
         m_samples->setRecovered(m_preflight->recovered());
+        m_samples->setKeepsRetryState(m_preflight->keepsRetryState());
+        m_sentBefore->setRefused(m_preflight->report()->refusals.value({VerdictCode::SentBefore}));
         showFidelity();
     }
     updateButtons();
@@ -613,6 +630,7 @@ SavedPlan PlanDialog::plan() const
     head.reason = m_reason->text().trimmed();
     head.knowsSentBefore = m_sentBefore->isWanted();
     head.pace = m_advanced->pace();
+    head.copy = {m_advanced->route().choice(), m_preflight->keepsRetryState()};
     return plan;
 }
 

@@ -73,6 +73,7 @@ private:
     void findScope();
     void takeScope(const PlanScope &scope);
     void takeDefaults();
+    void keepOrderFor(const QString &destination);
     void chooseLetters(bool scopeChanged);
     void showScope();
     void recheck();

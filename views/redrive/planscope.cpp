@@ -9,9 +9,10 @@
 namespace dlo {
 
 PlanScope scopeOf(const FrozenLetters &candidates, const std::optional<Change> &fix, RedriveAction action,
-                  const Capabilities &can, const RepublishRules &rules, const std::vector<Queue> &queues)
+                  const Capabilities &can, const RepublishRules &rules, const std::vector<Queue> &queues,
+                  const std::optional<Destination> &to)
 {
-    PlanScope scope{.letters = candidates, .pace = defaultPace(action, can, candidates, queues)};
+    PlanScope scope{.letters = candidates, .pace = defaultPace(action, can, candidates, queues, to)};
     if (fix) {
         std::vector<quint32> matching;
         for (quint32 row = 0; row < candidates.size(); ++row)
@@ -19,10 +20,10 @@ PlanScope scopeOf(const FrozenLetters &candidates, const std::optional<Change> &
         scope.letters = candidates.only(std::move(matching));
         scope.leftAlone = candidates.only(scope.leftAloneRows);
     }
-    scope.totals = totalsOf(scope.letters);
+    scope.totals = totalsOf(scope.letters, rules);
     scope.unlike = unlikeInFidelity(scope.letters, can.headers);
     if (scope.totals.ofSameMessage > 0)
-        scope.onePerMessage = onePerMessage(scope.letters);
+        scope.onePerMessage = onePerMessage(scope.letters, rules);
     return scope;
 }
 

@@ -29,7 +29,7 @@ std::optional<QByteArray> decodedForPreview(QByteArray bytes, const std::vector<
 } // namespace
 
 SamplePreview previewOf(const DeadLetter &letter, const std::optional<Change> &change,
-                        const Broker::PayloadCheck &check, const RepublishRules &rules)
+                        const Broker::PayloadCheck &check, const RepublishRules &rules, bool keepsRetryState)
 {
     using Trouble = SamplePreview::Trouble;
     if (!letter.payload.isPresent())
@@ -48,6 +48,11 @@ SamplePreview previewOf(const DeadLetter &letter, const std::optional<Change> &c
         preview.places = changed->places;
         preview.sent = std::move(changed->bytes);
     }
+    auto request = RedriveRequest::republish(letter, preview.sent, letter.home(), true);
+    request.isUnwrapped = original.has_value();
+    request.copy.keepsRetryState = keepsRetryState;
+    preview.sent = rules.messageOf(request).payload;
+    preview.isChanged = preview.isChanged || preview.sent != before;
     preview.brokerRefusal = check ? check(preview.sent) : std::nullopt;
     preview.trouble = preview.brokerRefusal ? Trouble::BrokerRefuses : Trouble::None;
     if (change && (!change->specification().decoders.empty() || registry::idOf(before, schemas))) {

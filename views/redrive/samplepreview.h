@@ -36,6 +36,7 @@ struct SamplePreview
 
 //! \a change null: none. Any thread; a long payload takes its time.
 [[nodiscard]] SamplePreview previewOf(const DeadLetter &letter, const std::optional<Change> &change,
-                                      const Broker::PayloadCheck &check, const RepublishRules &rules);
+                                      const Broker::PayloadCheck &check, const RepublishRules &rules,
+                                      bool keepsRetryState = false);
 
 } // namespace dlo

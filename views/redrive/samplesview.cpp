@@ -47,7 +47,7 @@ QTreeWidgetItem *itemOf(const DeadLetter &letter, qsizetype index)
     const auto &id = letter.transactionId.isEmpty() ? letter.rowId : letter.transactionId;
     auto *item
         = new QTreeWidgetItem({visible(id), visible(letter.address.partition.value_or(QString())),
-                               sentences::groupName(letter.address.group), sentences::size(letter.payload.size())});
+                               sentences::groupName(letter.failedGroup()), sentences::size(letter.payload.size())});
     showSampleError(*item, letter);
     item->setData(0, indexRole, index);
     return item;
@@ -98,11 +98,12 @@ SamplesView::SamplesView(bool showsPayload, WhyNot whyNot, Session *session, QWi
 void SamplesView::arrange()
 {
     const bool hasDiff = m_change.has_value();
+    const Capabilities &can = m_session->info().capabilities;
     m_layout->setDirection(hasDiff ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
     m_layout->setStretch(1, hasDiff ? 3 : 0);
     for (int column = 1; column < m_list->columnCount(); ++column)
-        m_list->setColumnHidden(column,
-                                hasDiff || (column == 2 && !m_session->info().capabilities.lettersHaveGroups()));
+        m_list->setColumnHidden(
+            column, hasDiff || (column == 1 && can.hasExchanges) || (column == 2 && !can.hasConsumerGroups()));
     for (int column = 0; column < 4; ++column)
         m_list->resizeColumnToContents(column);
     m_list->setColumnWidth(0, std::min(m_list->columnWidth(0), hasDiff ? 120 : 200));
@@ -153,6 +154,12 @@ void SamplesView::setWhole(RedrivePlan::LetterFor whole)
     showChosen();
 }
 
+void SamplesView::setKeepsRetryState(bool keeps)
+{
+    if (std::exchange(m_keepsRetryState, keeps) != keeps)
+        showChosen();
+}
+
 void SamplesView::setStale()
 {
     ++m_preview; // what is under way is of the change before
@@ -196,14 +203,15 @@ void SamplesView::showChosen()
     const bool isInFile = m_whole && !letter->payload.isPresent();
     const bool decodes = m_change && (!m_change->specification().decoders.empty() || rules.schemasOf(*letter).source);
     if (!isInFile && !decodes && letter->payload.size() <= mostBytesAtOnce) {
-        showPreview(previewOf(*letter, m_change, check, rules), whyNot);
+        showPreview(previewOf(*letter, m_change, check, rules, m_keepsRetryState), whyNot);
         return;
     }
-    onWorker([letter = *letter, change = m_change, check, rules, whole = isInFile ? m_whole : nullptr] {
+    onWorker([letter = *letter, change = m_change, check, rules, keeps = m_keepsRetryState,
+              whole = isInFile ? m_whole : nullptr] {
         if (!whole)
-            return previewOf(letter, change, check, rules);
+            return previewOf(letter, change, check, rules, keeps);
         const auto read = whole(letter);
-        return read ? previewOf(*read, change, check, rules)
+        return read ? previewOf(*read, change, check, rules, keeps)
                     : SamplePreview{.trouble = SamplePreview::Trouble::NotRead};
     }).then(this, [this, preview, whyNot](const SamplePreview &made) {
         if (preview == m_preview)
@@ -257,7 +265,7 @@ QString SamplesView::words(const SamplePreview &preview) const
         return tr("The original message is unwrapped and sent byte for byte (%1).").arg(size);
     if (m_change && !preview.isChanged)
         return tr("The change has no effect. The payload is sent as received (%1).").arg(size);
-    if (!m_change)
+    if (!preview.isChanged)
         return tr("The payload is sent as received (%1).").arg(size);
     return {};
 }

@@ -41,6 +41,7 @@ public:
     //! By which the payloads are had of letters that are held without, from their file.
     void setWhole(RedrivePlan::LetterFor whole);
     void setIdScheme(IdScheme ids) { m_ids = ids; } //!< see RepublishRules::of()
+    void setKeepsRetryState(bool keeps);
     //! Letters to show in place of those whose payloads are encrypted or missing.
     void setRecovered(const QHash<LetterKey, DeadLetter> &letters);
     //! None: the payloads are sent as they are.
@@ -67,6 +68,7 @@ private:
     std::optional<Change> m_change;
     RedrivePlan::LetterFor m_whole;
     IdScheme m_ids = IdScheme::Shared;
+    bool m_keepsRetryState = false;
     QHash<LetterKey, DeadLetter> m_recovered;
     QBoxLayout *m_layout;
     QTreeWidget *m_list;

@@ -37,10 +37,11 @@ QCoro::Task<void> SentBeforeForm::count(QString broker, FrozenLetters letters)
 {
     const QPointer<SentBeforeForm> self(this);
     const auto number = ++m_count;
+    m_sent = 0;
     const auto counted = co_await planasks::sentBefore(m_journal, broker, letters);
     if (!self || number != m_count || !counted)
         co_return; // a run asks the journal once more of each
-    m_sent = *counted;
+    m_sent = std::max(m_sent, *counted);
     reflect();
     Q_EMIT shown();
 }
@@ -53,6 +54,12 @@ bool SentBeforeForm::isWanted() const
 void SentBeforeForm::setWanted(bool wanted)
 {
     m_anyway->setChecked(wanted);
+}
+
+void SentBeforeForm::setRefused(qsizetype count)
+{
+    m_sent = std::max(m_sent, count);
+    reflect();
 }
 
 void SentBeforeForm::reflect()

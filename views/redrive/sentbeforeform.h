@@ -26,6 +26,8 @@ public:
     //! They are sent all the same.
     [[nodiscard]] bool isWanted() const;
     void setWanted(bool wanted);
+    //! By the dry run, which also finds messages that were sent for another dead letter with the same origin.
+    void setRefused(qsizetype count);
 
 Q_SIGNALS:
     void wantedChanged();

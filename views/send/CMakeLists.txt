@@ -32,4 +32,6 @@ dlo_add_library(NAME views_send ROOT ${PROJECT_SOURCE_DIR}
         dialogbody.h
         dialogparts.cpp
         dialogparts.h
+        routeform.cpp
+        routeform.h
     LINK dlo_views_payload)

@@ -42,6 +42,7 @@ PreflightPanel::PreflightPanel(Session *session, const QString &effectsName, QWi
     , m_create(new CheckBox(QString(), this))
     , m_accept(new CheckBox(tr("Delete payloads that cannot be restored"), this))
     , m_confirm(new CheckBox(tr("Redrive again anyway"), this))
+    , m_reset(new CheckBox(tr("Reset the retry count in the payload"), this))
     , m_export(new QPushButton(tr("E&xport first…"), this))
     , m_retry(new QPushButton(tr("Check &again"), this))
 {
@@ -60,6 +61,9 @@ PreflightPanel::PreflightPanel(Session *session, const QString &effectsName, QWi
     add(m_create, "preflightCreate"_L1);
     add(m_accept, "preflightAccept"_L1);
     add(m_confirm, "preflightConfirm"_L1);
+    add(m_reset, "preflightReset"_L1);
+    m_reset->setChecked(true);
+    connect(m_reset, &QCheckBox::clicked, this, &PreflightPanel::restart);
     add(m_export, "preflightExport"_L1, Qt::AlignLeading);
     add(m_retry, "preflightRetry"_L1, Qt::AlignLeading);
     for (auto *button : {m_export, m_retry})
@@ -90,6 +94,16 @@ void PreflightPanel::setPolicy(SideEffectPolicy policy)
 {
     m_skip->setChecked(policy == SideEffectPolicy::Skip);
     m_force->setChecked(policy == SideEffectPolicy::Force);
+}
+
+void PreflightPanel::setKeepsRetryState(bool keeps)
+{
+    m_reset->setChecked(!keeps);
+}
+
+bool PreflightPanel::keepsRetryState() const
+{
+    return !m_reset->isChecked();
 }
 
 SideEffectPolicy PreflightPanel::policy() const
@@ -140,6 +154,7 @@ void PreflightPanel::restart()
         if (m_session->catalogue().readAt() > 0)
             m_readings->queues = m_session->queues();
         m_plan->sideEffects = policy();
+        m_plan->copy.keepsRetryState = keepsRetryState();
         m_preflight = m_session->runs().makePreflight(*m_plan, this);
         m_preflight->setMode(m_mode);
         m_preflight->setReadings(m_readings);
@@ -182,6 +197,7 @@ void PreflightPanel::showReport()
     if (std::exchange(m_toConfirm, found->toConfirm()) != found->toConfirm())
         m_confirm->setChecked(false);
     m_confirm->setVisible(!m_toConfirm.isEmpty());
+    m_reset->setVisible(keepsRetryState() || found->resetsPayloads);
     m_export->setVisible(found->irreversible > 0);
     layout()->activate();
     Q_EMIT changed();
@@ -206,7 +222,8 @@ QString PreflightPanel::whyNot() const
     const auto isGuarded = [found](VerdictCode code) { return found->refusals.contains({code}); };
     if (found->counts.of(RowState::Done) == 0
         && (isGuarded(VerdictCode::SharedId) || isGuarded(VerdictCode::SideEffectsUnknown)
-            || isGuarded(VerdictCode::InvalidDestination)))
+            || isGuarded(VerdictCode::InvalidDestination) || isGuarded(VerdictCode::IntoOwnDlq)
+            || isGuarded(VerdictCode::NoOriginal)))
         return tr("No message can be processed.");
     if (!m_newQueues.isEmpty() && !m_create->isChecked())
         return tr("Correct the queue name, or confirm that you want to create the queue.");

@@ -19,6 +19,9 @@
 #include "views/common/headersentences.h"
 #include "views/send/dialogbody.h"
 #include "views/send/headerchangesview.h"
+#include "views/send/routeform.h"
+#include "views/payload/payloadtext.h"
+#include "core/workerresult.h"
 
 #include <QAbstractItemView>
 #include <QCheckBox>
@@ -90,6 +93,7 @@ SendDialog::SendDialog(const SendPlan &plan, Session *session, QSettings *settin
     , m_body(new DialogBody(this))
     , m_queue(editableCombo(u"sendQueue"_s, tr("Queue"), this))
     , m_partition(editableCombo(u"sendPartition"_s, tr("Partition"), this))
+    , m_route(new RouteForm(this))
     , m_hidden(wrappedLabel("sendHidden"_L1, this))
     , m_preflight(new PreflightPanel(session, u"sendEffects"_s, this))
     , m_fidelity(new FidelityView(this))
@@ -110,6 +114,10 @@ SendDialog::SendDialog(const SendPlan &plan, Session *session, QSettings *settin
     form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
     form->addRow(tr("Connection:"), connectionLabel("sendConnection"_L1, session->profile(), this));
     addDestination(form);
+    if (session->info().capabilities.hasExchanges)
+        m_route->addTo(*form);
+    else
+        m_route->hide();
     addFacts(form);
 
     auto *column = dialogColumn(this);
@@ -124,26 +132,57 @@ SendDialog::SendDialog(const SendPlan &plan, Session *session, QSettings *settin
     connect(m_queue, &QComboBox::currentTextChanged, this, &SendDialog::recheck);
     connect(m_partition, &QComboBox::currentTextChanged, this, &SendDialog::recheck);
     connect(m_keep, &QCheckBox::toggled, this, &SendDialog::recheck);
+    connect(m_route, &RouteForm::changed, this, &SendDialog::recheck);
+    connect(m_preflight, &PreflightPanel::changed, this, &SendDialog::showPrepared);
     connect(m_envelope, &QCheckBox::toggled, this, &SendDialog::update);
     connect(m_preflight, &PreflightPanel::changed, this, &SendDialog::update);
     connect(m_preflight, &PreflightPanel::exportRequested, this, &SendDialog::leaveForExport);
     connect(session, &Session::permissionsChanged, this, &SendDialog::update);
     connect(session, &QObject::destroyed, this, &QDialog::reject);
-    showFidelity();
     recheck();
     resize(plan.edited && plan.action != RedriveAction::Replay ? 860 : 640, height());
     m_body->fitDialog();
 }
 
-void SendDialog::showFidelity()
+void SendDialog::showPrepared()
 {
+    const PreflightReport *report = m_preflight->report();
+    if (!m_session || (!report && !m_fidelity->isHidden()))
+        return;
     const FidelityQuestion question{.action = m_plan.action,
                                     .editsPayload = m_plan.edited,
                                     .headers = m_plan.headers,
-                                    .storedOtherwise = isStoredOtherwise(),
-                                    .unwraps = !m_plan.wrapper.isEmpty(),
-                                    .stripsHeaders = sentHeaders() != m_plan.headers.value_or(m_plan.letter.headers)};
-    m_fidelity->showFidelity(fidelityOf(m_plan.letter, question, m_session->info().capabilities));
+                                    .storedOtherwise = isStoredOtherwise()};
+    m_fidelity->showFidelity(fidelityOf(m_plan.letter, question.with(report), m_session->info().capabilities));
+    if (!report || !report->prepared)
+        return;
+    const PreparedMessage &message = *report->prepared;
+    m_id->setText(visible(message.item.transactionId));
+    m_size->setText(sentences::size(message.item.payload.size()));
+    const bool isReset = !message.content.resetInPayload.isEmpty();
+    if (isReset && !m_resetDiff)
+        showReset(message.content.unedited, message.item.payload);
+    if (m_resetDiff) {
+        m_resetDiff->setVisible(isReset);
+        m_content->setVisible(!isReset);
+    }
+}
+
+void SendDialog::showReset(const QByteArray &before, const QByteArray &after)
+{
+    m_resetDiff = new DiffView(nullptr, this);
+    m_resetDiff->setObjectName("sendResetDiff"_L1);
+    m_resetDiff->setMinimumHeight(170);
+    m_body->column()->insertWidget(m_body->column()->indexOf(m_content), m_resetDiff, 4);
+    onWorker([before, after] {
+        return payloadtext::compare(before, after);
+    }).then(this, [this, after](const payloadtext::Comparison &texts) {
+        m_resetDiff->compare({.before = texts.base.shown(),
+                              .after = texts.after,
+                              .isJson = texts.base.isJson(),
+                              .sent = after,
+                              .wrapper = m_plan.wrapper});
+    });
 }
 
 std::vector<Header> SendDialog::sentHeaders() const
@@ -173,7 +212,8 @@ void SendDialog::addDestination(QFormLayout *form)
             m_partition->lineEdit()->setPlaceholderText(tr("Chosen by the message key"));
             // The original's number means nothing in another queue.
             connect(m_queue, &QComboBox::editTextChanged, this, [this](const QString &queue) {
-                m_partition->setEditText(queue == origin().queue ? origin().partition : QString());
+                m_partition->setEditText(
+                    queue == origin().queue || m_plan.letter.sourceQueue.isEmpty() ? origin().partition : QString());
             });
         } else if (can.deadLetterQueues) {
             m_partition->setAccessibleName(tr("FIFO group"));
@@ -226,16 +266,17 @@ void SendDialog::offerPlaces()
 void SendDialog::addFacts(QFormLayout *form)
 {
     const bool replay = m_plan.action == RedriveAction::Replay;
-    const auto id = replay ? tr("Assigned by the broker") : m_plan.transactionId;
+    m_id = monospace(replay ? tr("Assigned by the broker") : u"…"_s, u"sendTransactionId"_s, this);
     const Capabilities &can = m_session->info().capabilities;
     form->addRow(usesRedriveId(can)         ? tr("Redrive ID:")
                      : can.deadLetterQueues ? tr("New deduplication ID (FIFO):")
                                             : tr("New transaction ID:"),
-                 monospace(visible(id), u"sendTransactionId"_s, this));
+                 m_id);
     const auto &payload = m_plan.letter.payload;
     const auto bytes = replay ? payload.size() : m_plan.payload.size();
     const auto size = replay && !payload.isPresent() ? tr("Not reported") : sentences::size(bytes);
-    form->addRow(tr("Size:"), monospace(size, u"sendSize"_s, this));
+    m_size = monospace(size, u"sendSize"_s, this);
+    form->addRow(tr("Size:"), m_size);
 }
 
 void SendDialog::addWhatIsSent(QVBoxLayout *column, QSettings *settings)
@@ -259,6 +300,7 @@ void SendDialog::addWhatIsSent(QVBoxLayout *column, QSettings *settings)
                        .broker = sentences::generation(m_session->info()),
                        .wrapper = m_plan.wrapper});
         column->addWidget(diff, 1);
+        m_content = diff;
     }
     addHeaders(column);
     if (!replay && m_plan.edited)
@@ -277,8 +319,8 @@ void SendDialog::addWhatIsSent(QVBoxLayout *column, QSettings *settings)
         text = tr("Payload unchanged: sent byte for byte (%Ln byte(s))", nullptr, size);
     else
         text = tr("The original message is unwrapped and sent byte for byte (%1).").arg(sentences::size(size));
-    auto *same = wrappedLabel("sendUnchanged"_L1, this, text);
-    column->addWidget(same);
+    m_content = wrappedLabel("sendUnchanged"_L1, this, text);
+    column->addWidget(m_content);
     if (replay && !m_plan.choosesDestination && m_session->can(Ability::ReplayElsewhere))
         column->addWidget(
             new PlainLabel(tr("The message returns to its source. For a different destination, use “Replay to…”."),
@@ -360,6 +402,7 @@ RedriveRequest SendDialog::request() const
         : RedriveRequest::republish(row, m_plan.payload, destination(), removesOriginal(), false, m_plan.headers);
     request.isUnwrapped = !m_plan.wrapper.isEmpty();
     request.sideEffects = m_preflight->confirmedPolicy();
+    request.copy = {m_route->choice(), m_preflight->keepsRetryState()};
     return request;
 }
 

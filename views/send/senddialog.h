@@ -19,9 +19,11 @@ class QVBoxLayout;
 namespace dlo {
 
 class DialogBody;
+class DiffView;
 class FidelityView;
 class PlainLabel;
 class PreflightPanel;
+class RouteForm;
 class Session;
 
 //! What is about to be sent. A value.
@@ -31,7 +33,6 @@ struct SendPlan
     bool choosesDestination = false;
     DeadLetter letter = {}; //!< as shown
     QByteArray payload = {}; //!< for Republish
-    QString transactionId = {}; //!< of that, Session::transactionIds()
     EditableText base = {}; //!< for the comparison
     QString typed = {};
     bool edited = false; //!< the payload
@@ -65,7 +66,8 @@ private:
     void addChoices(QVBoxLayout *column, QSettings *settings);
     void addWhatIsSent(QVBoxLayout *column, QSettings *settings);
     void addHeaders(QVBoxLayout *column);
-    void showFidelity();
+    void showPrepared();
+    void showReset(const QByteArray &before, const QByteArray &after);
     [[nodiscard]] std::vector<Header> sentHeaders() const;
     [[nodiscard]] Destination origin() const;
     [[nodiscard]] std::optional<bool> isStoredOtherwise() const;
@@ -81,6 +83,7 @@ private:
     DialogBody *m_body;
     QComboBox *m_queue;
     QComboBox *m_partition;
+    RouteForm *m_route;
     PlainLabel *m_hidden; //!< what cannot be seen of the names
     PreflightPanel *m_preflight;
     FidelityView *m_fidelity;
@@ -88,6 +91,10 @@ private:
     QCheckBox *m_envelope;
     PlainLabel *m_reason;
     QPushButton *m_confirm;
+    PlainLabel *m_id = nullptr;
+    PlainLabel *m_size = nullptr;
+    QWidget *m_content = nullptr; //!< the diff of the edit, or the line that says that there is none
+    DiffView *m_resetDiff = nullptr; //!< replaces it while a retry count in the payload is reset
 };
 
 } // namespace dlo

@@ -46,11 +46,8 @@ TrashRepublishDialog::TrashRepublishDialog(const DeadLetter &letter, Session *se
     what->setObjectName("trashRepublishText"_L1);
     auto *fidelity = new FidelityView(this);
     const auto describe = [this, what, fidelity, letter, to, can] {
-        const PreflightReport *report = m_preflight->report();
-        const FidelityQuestion question{.action = RedriveAction::Push,
-                                        .unwraps = report && report->unwrapped > 0,
-                                        .stripsHeaders = report && !report->strippedHeaders.isEmpty()};
-        QString text = question.unwraps || question.stripsHeaders
+        const auto question = FidelityQuestion{.action = RedriveAction::Push}.with(m_preflight->report());
+        QString text = question.unwraps || question.stripsHeaders || question.observed.contains(Trait::Payload)
             ? tr("Publishes %1 to %2 without its failure data. It does not return to the DLQ.")
             : tr("Publishes %1 unchanged to %2. It does not return to the DLQ.");
         if (can.settlement == Settlement::MarkHandled)
@@ -111,6 +108,7 @@ SavedPlan TrashRepublishDialog::plan() const
 {
     SavedPlan plan = m_plan;
     plan.head.knowsSentBefore = m_sentBefore->isWanted();
+    plan.head.copy.keepsRetryState = m_preflight->keepsRetryState();
     return plan;
 }
 

@@ -10,6 +10,7 @@
 #include "brokers/ezgh/ezghmover.h"
 #include "brokers/ezgh/ezghsender.h"
 #include "brokers/failures/failurereader.h"
+#include "brokers/sourceresolver.h"
 
 #include <utility>
 
@@ -58,10 +59,9 @@ Result<QString> EzghClient::canonicalName(const QString &queue) const
 
 std::shared_ptr<LetterReader> EzghClient::read(LetterQuery query, [[maybe_unused]] ReadAhead ahead)
 {
-    return withFailureReasons(
-        makeCursorReader(
-            this, [this, query = std::move(query)](LetterCursor cursor) { return letters(query, std::move(cursor)); }),
-        this);
+    auto reader = makeCursorReader(
+        this, [this, query = std::move(query)](LetterCursor cursor) { return letters(query, std::move(cursor)); });
+    return withLiveSources(withFailureReasons(std::move(reader), this), queueLookupOf(this));
 }
 
 QCoro::Task<Result<LetterPage>> EzghClient::letters(LetterQuery query, LetterCursor cursor)

@@ -115,12 +115,40 @@ const DeadLettering *failedIn(const std::vector<DeadLettering> &history)
     return found == history.end() ? &history.front() : &*found;
 }
 
+std::optional<OriginRoute> originalRoute(const DeadLetter &letter, const Failure &failure)
+{
+    const DeadLettering *death = letter.sourceQueue.isEmpty() ? failedIn(failure.history) : nullptr;
+    for (const DeadLettering &each : failure.history) {
+        if (each.queue == letter.sourceQueue)
+            death = &each; // the earliest
+    }
+    std::optional<OriginRoute> route = failure.route;
+    const bool isOlderFailure = letter.error != failure.error;
+    if (death && death->exchange && !death->routingKeys.isEmpty() && (!route || isOlderFailure))
+        route = OriginRoute{*death->exchange, death->routingKeys.constFirst()};
+
+    const auto &headers = failure.wrapped && failure.wrapped->headers ? *failure.wrapped->headers : letter.headers;
+    const auto exchange = std::ranges::find(headers, originalExchangeHeader, &Header::name);
+    const auto key = std::ranges::find(headers, originalKeyHeader, &Header::name);
+    // A consumer may pass these headers on to a message of its own, which has another route.
+    if (exchange == headers.end() || key == headers.end() || (route && !route->exchange.isEmpty()))
+        return route;
+    return OriginRoute{QString::fromUtf8(exchange->value.value_or(QByteArray())),
+                       QString::fromUtf8(key->value.value_or(QByteArray()))};
+}
+
 void addDeathHistory(Failure &failure, const std::vector<Header> &headers)
 {
     failure.history = deathHistory(headers);
     const DeadLettering *death = failedIn(failure.history);
     if (!death)
         return;
+    constexpr EpochMs clockSkew = 5000;
+    if (failedInConsumer(*death) && failure.failedAt && death->time > *failure.failedAt + clockSkew && !failure.wrapped
+        && !failure.lacksOriginal) {
+        failure = Failure{.history = deathHistory(headers)};
+        death = failedIn(failure.history);
+    }
     // Next to a framework's own error, an expiry can only be that of its delay queue.
     const bool hasReason = !failure.error.isEmpty() || !failure.exceptionType.isEmpty();
     if (failure.sourceQueue.isEmpty() && (!hasReason || failedInConsumer(*death)))

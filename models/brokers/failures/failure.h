@@ -32,6 +32,10 @@ struct WrappedMessage
     Redrive redrive = Redrive::Wrapper;
     QByteArray payload = {};
     std::optional<std::vector<Header>> headers = std::nullopt; //!< the original's own, if the wrapper has them
+    bool isNull = false; //!< the original has no value at all
+    bool isMapped = false; //!< by the user's mapping: \c headers have no types, and lack the key and properties
+    bool hasKey = false;
+    std::optional<QByteArray> key = std::nullopt; //!< with \c hasKey; empty: null
 
     bool operator==(const WrappedMessage &) const = default;
 };
@@ -57,15 +61,6 @@ struct DeadLettering
     QStringList routingKeys = {};
 
     bool operator==(const DeadLettering &) const = default;
-};
-
-//! Where a message was published, for frameworks that record this instead of the queue.
-struct OriginRoute
-{
-    QString exchange = {};
-    QString routingKey = {};
-
-    bool operator==(const OriginRoute &) const = default;
 };
 
 //! Where the original record is in a partitioned log.
@@ -99,6 +94,7 @@ struct Failure
     std::optional<EpochMs> notBefore = std::nullopt; //!< consumers hold the task back until then
     std::optional<EpochMs> discardedAfter = std::nullopt; //!< consumers discard the task from then on
     std::optional<OriginPosition> position = std::nullopt;
+    bool lacksOriginal = false; //!< the body only reports a failure, and the message cannot be taken out of it
 
     bool operator==(const Failure &) const = default;
 };

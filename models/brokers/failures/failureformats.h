@@ -30,6 +30,8 @@ struct Source
         DumpMessage,
         ListenerCause, //!< a message without the text of Spring Kafka's wrapper exceptions
         TracedListenerCause, //!< the same message, from the wrapper's stack trace
+        TracebackType, //!< of the last exception in a Python traceback
+        TracebackMessage,
     };
     enum class Pick : std::uint8_t
     {
@@ -53,6 +55,17 @@ struct Wrapping
     WrappedMessage::Redrive redrive = WrappedMessage::Redrive::Wrapper;
     QString headers = {}; //!< pointer to an object with the original's own headers
     std::vector<Header> (*unpackHeaders)(const jsonread::JsonValue &body) = nullptr; //!< instead of \c headers
+    QString key = {}; //!< pointer to the original's key
+    std::optional<WrappedMessage::Encoding> keyEncoding = std::nullopt;
+    std::optional<WrappedMessage::Encoding> headerEncoding = std::nullopt;
+    bool isMapped = false;
+};
+
+//! Retry state that a framework needs to find, so a redrive replaces it instead of removing it.
+struct Reset
+{
+    Source source = {};
+    QByteArray value = "0";
 };
 
 //! How one service or framework states a failure.
@@ -82,6 +95,9 @@ struct Format
     Sources discardedAfter = {};
     QStringList strip = {}; //!< header names; a trailing '*' matches any rest
     std::optional<Wrapping> wrapping = std::nullopt;
+    std::vector<Reset> resets = {};
+    bool prependsHeaders = false; //!< so their position does not show which failure is the latest
+    bool rejects = false; //!< the broker dead-letters for it, so x-death has the time
 };
 
 //! Headers that a transport packs into one header or into the body. Formats find them like any other header.

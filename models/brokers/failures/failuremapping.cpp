@@ -30,8 +30,24 @@ constexpr std::array mappedFields{
     MappedField{"attempts"_L1, &Format::attempts},
     MappedField{"origin"_L1, &Format::origin},
     MappedField{"source-queue"_L1, &Format::sourceQueue},
+    MappedField{"partition"_L1, &Format::partition},
+    MappedField{"offset"_L1, &Format::offset},
+    MappedField{"group"_L1, &Format::group},
+    MappedField{"exchange"_L1, &Format::exchange},
+    MappedField{"routing-key"_L1, &Format::routingKey},
 };
-constexpr auto originalField = "original"_L1;
+using WrappedField = std::pair<QLatin1StringView, QString Wrapping::*>;
+constexpr std::array wrappedFields{
+    WrappedField{"original"_L1, &Wrapping::pointer},
+    WrappedField{"key"_L1, &Wrapping::key},
+    WrappedField{"headers"_L1, &Wrapping::headers},
+};
+using EncodingField = std::pair<QLatin1StringView, std::optional<WrappedMessage::Encoding> Wrapping::*>;
+constexpr std::array encodingFields{
+    EncodingField{"encoding"_L1, &Wrapping::encoding},
+    EncodingField{"key-encoding"_L1, &Wrapping::keyEncoding},
+    EncodingField{"header-encoding"_L1, &Wrapping::headerEncoding},
+};
 constexpr auto stripField = "strip"_L1;
 
 QString addStripped(Format &format, const QString &value)
@@ -46,8 +62,17 @@ QString addStripped(Format &format, const QString &value)
     return {};
 }
 
+QString setEncoding(std::optional<WrappedMessage::Encoding> &encoding, const QString &name)
+{
+    const qsizetype index = QStringList{u"json"_s, u"text"_s, u"base64"_s}.indexOf(name.toLower());
+    if (index < 0)
+        return MappingTr::tr("An encoding is json, text or base64.");
+    encoding = WrappedMessage::Encoding(index);
+    return {};
+}
+
 //! Returns what is wrong with \a line, and then leaves \a format as it is.
-QString addMappingLine(Format &format, const QString &line)
+QString addMappingLine(Format &format, Wrapping &wrapping, const QString &line)
 {
     const QString field = line.section(u'=', 0, 0).trimmed().toLower();
     const QString value = line.section(u'=', 1).trimmed();
@@ -55,6 +80,9 @@ QString addMappingLine(Format &format, const QString &line)
         return MappingTr::tr("Expected \"field = source\", such as \"error = x-error\".");
     if (field == stripField)
         return addStripped(format, value);
+    if (const auto found = std::ranges::find(encodingFields, field, &EncodingField::first);
+        found != encodingFields.end())
+        return setEncoding(wrapping.*found->second, value);
 
     Source source{.header = value};
     if (value.startsWith(u'/'))
@@ -64,10 +92,11 @@ QString addMappingLine(Format &format, const QString &line)
     if (value.startsWith(u"$.") || !jsonpointer::parse(source.pointer))
         return MappingTr::tr("\"%1\" is not a JSON Pointer, such as /error/message.").arg(value);
 
-    if (field == originalField) {
-        if (!source.header.isEmpty() || format.wrapping)
-            return MappingTr::tr("\"original\" takes one JSON Pointer into the payload.");
-        format.wrapping = Wrapping{.pointer = source.pointer, .redrive = WrappedMessage::Redrive::Original};
+    if (const auto found = std::ranges::find(wrappedFields, field, &WrappedField::first);
+        found != wrappedFields.end()) {
+        if (!source.header.isEmpty() || !(wrapping.*found->second).isEmpty())
+            return MappingTr::tr("\"%1\" takes one JSON Pointer into the payload.").arg(field);
+        wrapping.*found->second = source.pointer;
         return {};
     }
     const auto known = std::ranges::find(mappedFields, field, &MappedField::first);
@@ -75,7 +104,11 @@ QString addMappingLine(Format &format, const QString &line)
         QStringList names;
         for (const MappedField &each : mappedFields)
             names << each.first;
-        names << originalField << stripField;
+        for (const WrappedField &each : wrappedFields)
+            names << each.first;
+        for (const EncodingField &each : encodingFields)
+            names << each.first;
+        names << stripField;
         return MappingTr::tr("Unknown field \"%1\". Use one of: %2.").arg(field, names.join(u", "));
     }
     (format.*known->second).push_back(source);
@@ -87,16 +120,22 @@ QString addMappingLine(Format &format, const QString &line)
 ParsedMapping parseMapping(const QString &mapping)
 {
     ParsedMapping parsed{.format = {.name = u"Custom mapping"_s}};
+    Wrapping wrapping{.redrive = WrappedMessage::Redrive::Original, .isMapped = true};
     int number = 0;
     for (const QString &untrimmed : mapping.split(u'\n')) {
         ++number;
         const QString line = untrimmed.trimmed();
         if (line.isEmpty() || line.startsWith(u'#'))
             continue;
-        const QString problem = addMappingLine(parsed.format, line);
+        const QString problem = addMappingLine(parsed.format, wrapping, line);
         if (!problem.isEmpty() && parsed.problem.isEmpty())
             parsed.problem = MappingTr::tr("Line %1: %2").arg(QString::number(number), problem);
     }
+    if (!wrapping.pointer.isEmpty())
+        parsed.format.wrapping = wrapping;
+    else if (parsed.problem.isEmpty() && (wrapping.encoding || !wrapping.key.isEmpty() || !wrapping.headers.isEmpty()))
+        parsed.problem
+            = MappingTr::tr("The key, headers and encoding of a wrapped message need the field \"original\".");
     return parsed;
 }
 

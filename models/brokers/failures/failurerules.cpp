@@ -43,17 +43,20 @@ void readRoute(Failure &failure, const Format &format, MessageFields &fields)
     failure.route = std::move(route);
 }
 
-//! Without the group.
 std::optional<OriginPosition> readPosition(const Format &format, MessageFields &fields)
 {
-    OriginPosition position{.topic = fields.text(format.topic, longestStatedName)};
-    if (position.topic.isEmpty())
+    if (format.topic.empty() && format.partition.empty() && format.group.empty())
         return std::nullopt;
+    OriginPosition position{.topic
+                            = fields.text(format.topic.empty() ? format.sourceQueue : format.topic, longestStatedName),
+                            .group = fields.text(format.group, longestStatedName)};
     if (const auto number = fields.number(format.partition); number && *number <= std::numeric_limits<int>::max())
         position.partition = int(*number);
     position.offset = fields.number(format.offset);
     position.timestamp = fields.number(format.timestamp);
-    return position;
+    const bool isStated
+        = format.topic.empty() ? position.partition || !position.group.isEmpty() : !position.topic.isEmpty();
+    return isStated ? std::optional(std::move(position)) : std::nullopt;
 }
 
 //! "orders [2] @ 17 (billing)"
@@ -67,6 +70,20 @@ QString positionText(const OriginPosition &position)
     if (!position.group.isEmpty())
         text += u" (%1)"_s.arg(position.group);
     return text;
+}
+
+//! An ordinary payload may have a member with the name of the wrapped message, and must not be cut down to it.
+void readWrapper(Failure &failure, const Format &format, const failures::Wrapping &wrapping, MessageFields &fields)
+{
+    if (!format.error.empty() && !statesReason(failure) && failure.sourceQueue.isEmpty())
+        return;
+    failure.wrapped = fields.wrapped(wrapping);
+    const auto isInBody = [&fields](const failures::Source &source) {
+        return source.header.isEmpty() && !fields.bytes(source).isNull();
+    };
+    failure.lacksOriginal = !failure.wrapped && wrapping.redrive == WrappedMessage::Redrive::Original
+        && (isInBody({.pointer = wrapping.pointer}) || std::ranges::any_of(format.error, isInBody)
+            || std::ranges::any_of(format.sourceQueue, isInBody));
 }
 
 Failure readFormat(const Format &format, MessageFields &fields)
@@ -85,13 +102,11 @@ Failure readFormat(const Format &format, MessageFields &fields)
         failure.task += u'[' + id + u']';
     readRoute(failure, format, fields);
     if (auto position = readPosition(format, fields)) {
-        position->group = fields.text(format.group, longestStatedName);
         failure.origin = positionText(*position);
         failure.position = std::move(position);
     }
-    // An ordinary payload may have a member of the same name, and must not be cut down to it.
-    if (format.wrapping && (format.error.empty() || statesReason(failure)))
-        failure.wrapped = fields.wrapped(*format.wrapping);
+    if (format.wrapping)
+        readWrapper(failure, format, *format.wrapping, fields);
     if (failure != Failure())
         failure.format = format.name;
     return failure;
@@ -118,20 +133,59 @@ void fillGaps(Failure &failure, Failure other)
         failure.attempts = other.attempts;
     if (!failure.wrapped)
         failure.wrapped = std::move(other.wrapped);
+    failure.lacksOriginal = !failure.wrapped && (failure.lacksOriginal || other.lacksOriginal);
+}
+
+//! Only the headers of a log record have an order. Other formats are compared by the times that they state.
+bool isLaterFailure(const Format &one, const Format &other, MessageFields &fields, const QString &dlq)
+{
+    if (one.error.empty() || other.error.empty() || one.strip.isEmpty() || other.strip.isEmpty())
+        return false;
+    if (const auto time = fields.time(other.time); time && fields.time(one.time))
+        return fields.time(one.time) > time;
+    const auto matchWithDlq = [&](const Format &format) {
+        const QString source = fields.text(format.topic.empty() ? format.sourceQueue : format.topic, longestStatedName);
+        return dlq.contains(source) ? source.size() : 0;
+    };
+    const bool hasOrder = !one.partition.empty() && !other.partition.empty();
+    if ((!hasOrder || one.prependsHeaders || other.prependsHeaders) && matchWithDlq(one) != matchWithDlq(other))
+        return matchWithDlq(one) > matchWithDlq(other);
+    return (!one.topic.empty() || !other.topic.empty()) && fields.lastIndexOf(one) > fields.lastIndexOf(other);
+}
+
+//! That of the latest failure comes first.
+std::vector<const Format *> matchingFormats(MessageFields &fields, const QString &dlq)
+{
+    std::vector<const Format *> formats;
+    for (const Format &format : failures::builtInFormats()) {
+        if (!fields.matches(format))
+            continue;
+        const auto isEarlier = [&](const Format *other) { return isLaterFailure(format, *other, fields, dlq); };
+        formats.insert(std::ranges::find_if(formats, isEarlier), &format);
+    }
+    return formats;
 }
 
 //! Only one built-in format supplies the reason, so that two failures are never mixed.
-Failure readLayer(const std::optional<Format> &custom, const std::vector<Header> &headers, QByteArrayView payload)
+Failure readLayer(const std::optional<Format> &custom, const std::vector<Header> &headers, QByteArrayView payload,
+                  const QString &dlq)
 {
     MessageFields fields(headers, payload);
     for (const auto &packing : failures::builtInPackings())
         fields.unpack(packing);
     Failure failure = custom ? readFormat(*custom, fields) : Failure();
     bool hasReason = false;
-    for (const Format &format : failures::builtInFormats()) {
-        if ((hasReason && !format.error.empty()) || !fields.matches(format))
+    for (const Format *format : matchingFormats(fields, dlq)) {
+        if (hasReason && !format->error.empty())
             continue;
-        Failure found = readFormat(format, fields);
+        Failure found = readFormat(*format, fields);
+        if (format->rejects && statesReason(found)) {
+            const auto history = failures::deathHistory(headers);
+            if (const DeadLettering *death = failures::failedIn(history)) {
+                found.failedAt = death->time;
+                found.sourceQueue = found.origin = death->queue;
+            }
+        }
         hasReason = hasReason || statesReason(found);
         fillGaps(failure, std::move(found));
     }
@@ -172,14 +226,14 @@ QString FailureRules::mappingProblem(const QString &mapping)
     return failures::parseMapping(mapping).problem;
 }
 
-Failure FailureRules::read(const std::vector<Header> &headers, QByteArrayView payload) const
+Failure FailureRules::read(const std::vector<Header> &headers, QByteArrayView payload, const QString &dlq) const
 {
     static const Mapping none;
     const auto &custom = (m_mapping ? *m_mapping : none).custom;
-    Failure failure = readLayer(custom, headers, payload);
+    Failure failure = readLayer(custom, headers, payload, dlq);
     if (!statesReason(failure) && failure.wrapped && failure.wrapped->redrive == WrappedMessage::Redrive::Wrapper) {
         // A failure record that was delivered through a topic.
-        if (Failure inner = readLayer(custom, {}, failure.wrapped->payload); statesReason(inner)) {
+        if (Failure inner = readLayer(custom, {}, failure.wrapped->payload, dlq); statesReason(inner)) {
             inner.wrapped = std::move(failure.wrapped);
             failure = std::move(inner);
         }
@@ -197,22 +251,34 @@ Failure FailureRules::summary(const DeadLetter &letter) const
 {
     const bool isMapped = m_mapping && m_mapping->custom;
     MessageFields fields(letter.headers, {});
-    for (const Format &format : failures::builtInFormats()) {
-        if (isMapped || format.topic.empty())
-            break;
-        if (!fields.mayMatch(format))
-            continue;
+    const auto formats = matchingFormats(fields, letter.address.queue);
+    if (!isMapped && !formats.empty() && !formats.front()->topic.empty()) {
+        const Format &format = *formats.front();
         Failure failure{.error = fields.text(format.error, longestStatedError),
                         .exceptionType = fields.text(format.type, longestStatedName),
                         .attempts = fields.count(format.attempts),
                         .position = readPosition(format, fields)};
-        if (!statesReason(failure))
-            break; // another format may have it
         if (failure.error.isEmpty())
             failure.error = failure.exceptionType;
-        return failure;
+        if (statesReason(failure)) // otherwise another format may have it
+            return failure;
     }
-    return mayAnnotate(letter) ? read(letter.headers, annotatablePayload(letter)) : Failure();
+    return mayAnnotate(letter) ? read(letter.headers, annotatablePayload(letter), letter.address.queue) : Failure();
+}
+
+MessageOrigin FailureRules::originOf(const DeadLetter &letter) const
+{
+    MessageOrigin origin = letter.origin();
+    origin.route = failures::originalRoute(letter, read(letter.headers, letter.payload.view(), letter.address.queue));
+    return origin;
+}
+
+bool FailureRules::mayBeWrapped(const DeadLetter &letter) const
+{
+    const MessageFields fields(letter.headers, letter.payload.view());
+    return (m_mapping && m_mapping->custom && m_mapping->custom->wrapping)
+        || std::ranges::any_of(failures::builtInFormats(),
+                               [&fields](const Format &format) { return format.wrapping && fields.mayMatch(format); });
 }
 
 QStringList FailureRules::strippedHeaders(const std::vector<Header> &headers) const
@@ -255,7 +321,7 @@ QString FailureRules::annotate(DeadLetter &letter) const
 {
     if (!mayAnnotate(letter))
         return {};
-    const Failure failure = read(letter.headers, annotatablePayload(letter));
+    const Failure failure = read(letter.headers, annotatablePayload(letter), letter.address.queue);
     fillIn(letter, failure);
     return failure.sourceQueue;
 }
@@ -266,6 +332,8 @@ void FailureRules::fillIn(DeadLetter &letter, const Failure &failure)
         letter.error = failure.error;
         letter.exceptionType = failure.exceptionType;
     }
+    if (failure.position)
+        letter.statedGroup = failure.position->group;
     if (!letter.failureTime())
         letter.statedFailedAt = failure.failedAt;
     if (!letter.retries && failure.attempts)

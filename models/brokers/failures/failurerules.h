@@ -11,9 +11,9 @@
 
 namespace dlo {
 
-/*! Entry of BrokerEndpoint::options: the user's mapping, as "field = source" lines. Fields: error, type, stack-trace,
-    time, attempts, origin, source-queue, original, strip. A source is a header name, a JSON Pointer into the body, or
-    "header#/pointer" for a header that holds JSON. */
+/*! Entry of BrokerEndpoint::options: the user's mapping, as "field = source" lines. docs/failure-reasons.md lists the
+   fields. A source is a header name, a JSON Pointer into the body, or "header#/pointer" for a header that holds JSON.
+ */
 inline constexpr QLatin1StringView failureMappingOption("failureMapping");
 //! Entry of BrokerEndpoint::options. "yes": a redrive neither strips failure headers nor unwraps the original.
 inline constexpr QLatin1StringView keepFailureDataOption("keepFailureData");
@@ -27,9 +27,15 @@ public:
     //! What is wrong with a value of failureMappingOption, with its line. Empty: nothing.
     [[nodiscard]] static QString mappingProblem(const QString &mapping);
 
-    //! May parse the whole payload, so call it on a worker.
-    [[nodiscard]] Failure read(const std::vector<Header> &headers, QByteArrayView payload) const;
-    /*! For lists. Error, exception type, attempts, source queue and the position without its group are as in read();
+    //! May parse the whole payload, so call it on a worker. The name of the \a dlq can tell which failure is the
+    //! latest.
+    [[nodiscard]] Failure read(const std::vector<Header> &headers, QByteArrayView payload,
+                               const QString &dlq = {}) const;
+    //! DeadLetter::origin() with its route. On a worker, like read().
+    [[nodiscard]] MessageOrigin originOf(const DeadLetter &letter) const;
+    //! False if read() certainly finds no wrapper. Does not parse the payload.
+    [[nodiscard]] bool mayBeWrapped(const DeadLetter &letter) const;
+    /*! For lists. Error, exception type, attempts, source queue and the position are as in read();
         the rest may be missing. Several times faster for the formats of partitioned logs. */
     [[nodiscard]] Failure summary(const DeadLetter &letter) const;
     //! Failure::strippedHeaders without reading a payload. Empty with keepFailureDataOption. Fast.

@@ -7,6 +7,7 @@
 #include "json/jsonpointer.h"
 
 #include <QRegularExpression>
+#include <QtEndian>
 
 #include <algorithm>
 #include <ranges>
@@ -97,6 +98,62 @@ QString tracedListenerCause(const QString &trace)
     return isWrapper ? cause.match(trace).captured(1) : QString();
 }
 
+//! Type and message: the first line that is not indented after the last stack frame, and all that follows it.
+std::pair<QString, QString> parseTraceback(const QString &traceback)
+{
+    static const QRegularExpression raised(uR"(^([\w.<>]+)(?:: |$))"_s, QRegularExpression::MultilineOption);
+    const auto match = raised.match(traceback, std::max<qsizetype>(traceback.lastIndexOf(u"\n  File "), 0));
+    if (!match.hasMatch())
+        return {{}, traceback.section(u'\n', -1)};
+    return {match.captured(1), traceback.sliced(match.capturedEnd())};
+}
+
+WrappedMessage::Encoding encodingOf(const JsonValue &value, std::optional<WrappedMessage::Encoding> stated)
+{
+    return stated.value_or(value.isString() ? WrappedMessage::Encoding::String : WrappedMessage::Encoding::Json);
+}
+
+//! False if \a value does not have that encoding. \a bytes stays empty for null, unless the encoding is Json.
+bool unwrapValue(const JsonValue &value, std::optional<WrappedMessage::Encoding> stated,
+                 std::optional<QByteArray> &bytes)
+{
+    using enum WrappedMessage::Encoding;
+    if (value.isNull() && stated != Json)
+        return true;
+    bytes = encodingOf(value, stated) == Json ? std::optional(value.raw().toByteArray()) : value.toBytes();
+    if (!bytes || !bytes->isValidUtf8())
+        return false;
+    if (stated != Base64)
+        return true;
+    auto decoded = QByteArray::fromBase64Encoding(*bytes, QByteArray::AbortOnBase64DecodingErrors);
+    bytes = *decoded;
+    return bool(decoded);
+}
+
+//! From an object, or an array of [name, value] or of {"key" or "name", "value"}. Empty: it has another form.
+std::optional<std::vector<Header>> unwrapHeaders(const JsonValue &list,
+                                                 std::optional<WrappedMessage::Encoding> encoding)
+{
+    if (!list.isObject() && !list.isArray() && !list.isNull())
+        return std::nullopt;
+    auto pairs = JsonMembers(list).inOrder();
+    for (const JsonValue &element : list.elements()) {
+        JsonMembers members(element);
+        const auto pair = element.elements();
+        const auto name = pair.size() == 2 ? pair[0].toText() : members.text(members.has("key") ? "key" : "name");
+        const JsonValue *value = pair.size() == 2 ? &pair[1] : members.find("value");
+        if (!name)
+            return std::nullopt;
+        pairs.emplace_back(*name, value ? *value : JsonValue("null"));
+    }
+    std::vector<Header> headers;
+    for (const auto &[name, value] : pairs) {
+        if (!unwrapValue(value, encoding, headers.emplace_back(Header{.name = name}).value))
+            return std::nullopt;
+    }
+    return headers;
+}
+
 QString decodedText(const QString &text, Source::Decode decode)
 {
     bool isNumber = false;
@@ -120,6 +177,10 @@ QString decodedText(const QString &text, Source::Decode decode)
         return listenerCause(text);
     case Source::Decode::TracedListenerCause:
         return tracedListenerCause(text);
+    case Source::Decode::TracebackType:
+        return parseTraceback(text).first;
+    case Source::Decode::TracebackMessage:
+        return parseTraceback(text).second;
     case Source::Decode::BeforeColon:
         return text.left(text.indexOf(u':'));
     case Source::Decode::Text:
@@ -210,13 +271,17 @@ std::optional<int> MessageFields::count(const Sources &sources)
     return std::nullopt;
 }
 
-std::optional<qint64> MessageFields::number(const Sources &sources) const
+std::optional<qint64> MessageFields::number(const Sources &sources)
 {
     for (const Source &source : sources) {
-        const Header *found = header(source.header, source.pick);
+        const QByteArrayView text = bytes(source);
         bool isNumber = false;
-        if (const qint64 parsed = found && found->value ? found->value->toLongLong(&isNumber) : 0;
-            isNumber && parsed >= 0)
+        qint64 parsed = text.startsWith('"') ? value(source).toLongLong(&isNumber) : text.toLongLong(&isNumber);
+        if (text.startsWith('\0') && (text.size() == 4 || text.size() == 8)) {
+            parsed = text.size() == 4 ? qFromBigEndian<qint32>(text.data()) : qFromBigEndian<qint64>(text.data());
+            isNumber = true;
+        }
+        if (isNumber && parsed >= 0)
             return parsed;
     }
     return std::nullopt;
@@ -224,28 +289,62 @@ std::optional<qint64> MessageFields::number(const Sources &sources) const
 
 std::optional<WrappedMessage> MessageFields::wrapped(const Wrapping &wrapping)
 {
-    using enum WrappedMessage::Encoding;
     const auto inner = json({.pointer = wrapping.pointer});
-    if (!inner || inner->isNull())
+    std::optional<QByteArray> payload;
+    if (!inner || !unwrapValue(*inner, wrapping.encoding, payload) || (!payload && !wrapping.isMapped))
         return std::nullopt;
     WrappedMessage message{.pointer = wrapping.pointer,
-                           .encoding = wrapping.encoding.value_or(inner->isString() ? String : Json),
-                           .redrive = wrapping.redrive};
-    auto bytes = message.encoding == Json ? std::optional(inner->raw().toByteArray()) : inner->toBytes();
-    if (!bytes || !bytes->isValidUtf8())
+                           .encoding = encodingOf(*inner, wrapping.encoding),
+                           .redrive = wrapping.redrive,
+                           .payload = payload.value_or(QByteArray("")),
+                           .isNull = !payload,
+                           .isMapped = wrapping.isMapped,
+                           .hasKey = !wrapping.key.isEmpty()};
+    // Many writers leave out a member that is null.
+    const auto member
+        = [this](const QString &pointer) { return json({.pointer = pointer}).value_or(JsonValue("null")); };
+    if (message.hasKey && !unwrapValue(member(wrapping.key), wrapping.keyEncoding, message.key))
         return std::nullopt;
-    if (message.encoding == Base64) {
-        auto decoded = QByteArray::fromBase64Encoding(*bytes, QByteArray::AbortOnBase64DecodingErrors);
-        if (!decoded)
-            return std::nullopt;
-        bytes = *decoded;
-    }
-    message.payload = *std::move(bytes);
-    if (const auto body = wrapping.unpackHeaders ? json({}) : std::nullopt)
+    if (const auto body = wrapping.unpackHeaders ? json({}) : std::nullopt) {
         message.headers = wrapping.unpackHeaders(*body);
-    else if (!wrapping.headers.isEmpty())
-        message.headers = members({.pointer = wrapping.headers}, {});
+    } else if (!wrapping.headers.isEmpty()) {
+        message.headers = wrapping.isMapped ? unwrapHeaders(member(wrapping.headers), wrapping.headerEncoding)
+                                            : members({.pointer = wrapping.headers}, {});
+        if (!message.headers)
+            return std::nullopt;
+    }
     return message;
+}
+
+QByteArrayView MessageFields::container(const Source &source) const
+{
+    if (source.header.isEmpty())
+        return m_body;
+    const Header *found = header(source.header, source.pick);
+    return found && found->value ? QByteArrayView(*found->value) : QByteArrayView();
+}
+
+QByteArrayView MessageFields::bytes(const Source &source)
+{
+    const QByteArrayView whole = container(source);
+    if (source.pointer.isEmpty())
+        return whole;
+    const auto found = json(source);
+    const auto root = json({.header = source.header, .pick = source.pick});
+    if (!found || !root)
+        return {};
+    // The values refer to a copy of the text.
+    return whole.sliced(whole.indexOf(root->raw().front()) + (found->raw().data() - root->raw().data()),
+                        found->raw().size());
+}
+
+qsizetype MessageFields::lastIndexOf(const Format &format) const
+{
+    const auto last = std::find_if(m_headers.rbegin(), m_headers.rend(), [&format](const Header &each) {
+        return std::ranges::contains(format.required, each.name, &Source::header)
+            || std::ranges::contains(format.oneOf, each.name, &Source::header);
+    });
+    return m_headers.rend() - last - 1;
 }
 
 const Header *MessageFields::header(const QString &name, Source::Pick pick) const
@@ -264,11 +363,7 @@ const Header *MessageFields::header(const QString &name, Source::Pick pick) cons
 
 std::optional<JsonValue> MessageFields::json(const Source &source)
 {
-    QByteArrayView text = m_body;
-    if (!source.header.isEmpty()) {
-        const Header *found = header(source.header, source.pick);
-        text = found && found->value ? QByteArrayView(*found->value) : QByteArrayView();
-    }
+    const QByteArrayView text = container(source);
     if (text.isEmpty() || text.size() > JsonIndex::maxText)
         return std::nullopt;
     const std::pair key(text.data(), text.size());

@@ -32,11 +32,17 @@ public:
     [[nodiscard]] QString text(const Sources &sources, qsizetype longest);
     [[nodiscard]] std::optional<EpochMs> time(const Sources &sources);
     [[nodiscard]] std::optional<int> count(const Sources &sources);
-    [[nodiscard]] std::optional<qint64> number(const Sources &sources) const; //!< of plain headers; not negative
+    [[nodiscard]] std::optional<qint64> number(const Sources &sources); //!< not negative
     [[nodiscard]] std::optional<WrappedMessage> wrapped(const Wrapping &wrapping);
+    //! The bytes of \a source within its header's value or the body. Null: absent.
+    [[nodiscard]] QByteArrayView bytes(const Source &source);
+    //! The index of the last header by which \a format is recognised, or -1.
+    [[nodiscard]] qsizetype lastIndexOf(const Format &format) const;
+    [[nodiscard]] const std::vector<Header> &unpacked() const { return m_unpacked; }
 
 private:
     [[nodiscard]] const Header *header(const QString &name, Source::Pick pick = Source::Pick::Last) const;
+    [[nodiscard]] QByteArrayView container(const Source &source) const;
     [[nodiscard]] std::optional<jsonread::JsonValue> json(const Source &source);
     [[nodiscard]] QString value(const Source &source); //!< empty: absent
     [[nodiscard]] std::vector<Header> members(const Source &object, const QString &valuePointer);

@@ -227,6 +227,23 @@ QCoro::Task<Result<std::vector<Queue>>> KafkaCatalogue::queuesNamed(QStringList 
     co_return co_await withFigures(std::move(*queues));
 }
 
+QCoro::Task<std::optional<Queue>> KafkaCatalogue::roleByName(DeadLetterMarks marks, QString topic)
+{
+    const auto self = shared_from_this();
+    const QStringList sources = m_roles.possibleSources(topic);
+    if (sources.isEmpty() && !marks.contains(topic))
+        co_return std::nullopt;
+    std::vector<TopicInfo> topics{{.topic = {.name = topic}}};
+    for (const QString &source : sources) {
+        if (const auto found = co_await m_kafka->topic(source))
+            topics.push_back(*found);
+    }
+    auto queues = m_roles.classify(topics, {});
+    applyDeadLetterMarks(queues, marks);
+    const auto found = std::ranges::find(queues, topic, &Queue::name);
+    co_return found == queues.end() ? std::nullopt : std::optional(*found);
+}
+
 QCoro::Task<Result<QueueRole>> KafkaCatalogue::role(QString topic, DeadLetterMarks marks)
 {
     const auto self = shared_from_this();

@@ -26,6 +26,9 @@ public:
     QCoro::Task<Result<std::vector<Queue>>> queues(DeadLetterMarks marks);
     //! Samples those of \a names that are not known yet, however many other topics are waiting for that.
     QCoro::Task<Result<std::vector<Queue>>> queuesNamed(QStringList names, DeadLetterMarks marks);
+    //! Without figures, and without the evidence of headers. Nothing, and no request, if the name suggests a live
+    //! topic.
+    QCoro::Task<std::optional<Queue>> roleByName(DeadLetterMarks marks, QString topic);
     QCoro::Task<Result<QueueRole>> role(QString topic, DeadLetterMarks marks);
     QCoro::Task<Result<QStringList>> deadLetterTopics(DeadLetterMarks marks);
     QCoro::Task<Result<std::vector<DepthReading>>> depth(DeadLetterMarks marks);

@@ -12,6 +12,7 @@
 #include "brokers/kafka/kafkaoptions.h"
 #include "brokers/kafka/kafkareader.h"
 #include "brokers/kafka/kafkasender.h"
+#include "brokers/sourceresolver.h"
 
 using namespace Qt::StringLiterals;
 
@@ -50,6 +51,8 @@ KafkaClient::KafkaClient(const BrokerEndpoint &endpoint, std::shared_ptr<Transpo
     , m_hasProxy(ProxySettings::parse(endpoint.tls.proxy.setting).value_or(ProxySettings()).isManual())
     , m_keepsTimestamps(endpoint.options.value(keepTimestampsOption) == "yes"_L1)
 {
+    m_kafka->partitioner
+        = Partitioner(std::max<qsizetype>(partitionerNames().indexOf(endpoint.options.value(partitionerOption)), 0));
     m_kafka->ledger = makeLedger(m_kafka->transport, endpoint.marks, endpoint.options.value(ledgerTopicOption));
     if (const auto registry = registryOptionsOf(endpoint)) {
         m_kafka->registry = std::make_shared<SchemaRegistry>(*registry);
@@ -124,9 +127,11 @@ Result<QString> KafkaClient::canonicalName(const QString &queue) const
 
 std::shared_ptr<LetterReader> KafkaClient::read(LetterQuery query, ReadAhead ahead)
 {
-    return makeReader(m_kafka, std::move(query), ahead, [catalogue = m_catalogue, marks = deadLetterMarks()] {
+    auto reader = makeReader(m_kafka, std::move(query), ahead, [catalogue = m_catalogue, marks = deadLetterMarks()] {
         return catalogue->deadLetterTopics(marks);
     });
+    return withLiveSources(std::move(reader),
+                           std::bind_front(&KafkaCatalogue::roleByName, m_catalogue, deadLetterMarks()));
 }
 
 QCoro::Task<Result<DeadLetter>> KafkaClient::details(DeadLetter letter)

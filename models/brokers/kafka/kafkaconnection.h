@@ -6,6 +6,7 @@
 #include "brokers/kafka/kafkatransport.h"
 #include "brokers/kafka/topiccensus.h"
 #include "brokers/probedinfo.h"
+#include "brokers/kafka/kafkapartitioner.h"
 
 #include <QHash>
 
@@ -33,6 +34,7 @@ public:
     std::shared_ptr<Ledger> ledger; //!< set by the client; it must not own this connection
     std::shared_ptr<SchemaRegistry> registry; //!< may be null
     ProbedInfo info;
+    Partitioner partitioner = Partitioner::Murmur2;
     QHash<QString, TopicCensus> census; //!< by topic name; reads and depth polls feed it
     std::chrono::seconds longestDepthScan{10}; //!< for all topics of one poll
 

@@ -5,12 +5,15 @@
 
 #include "brokers/adaptererrors.h"
 #include "brokers/kafka/kafkaletter.h"
+#include <zstd.h>
 
 using namespace Qt::StringLiterals;
 
 namespace dlo::kafka {
 
 namespace {
+
+constexpr qint64 batchHeader = 61;
 
 void replaceHeader(Record &record, QLatin1StringView name, const QByteArray &value)
 {
@@ -32,7 +35,6 @@ qint64 fieldSize(qint64 length)
 //! Of an uncompressed batch with this one record, which is what max.message.bytes limits.
 qint64 batchSizeOf(const Record &record)
 {
-    constexpr qint64 batchHeader = 61;
     constexpr qint64 attributesAndDeltas = 3;
     const auto field = [](const std::optional<QByteArray> &bytes) { return fieldSize(bytes ? bytes->size() : 0); };
     const qint64 headers = std::ssize(record.headers);
@@ -40,6 +42,24 @@ qint64 batchSizeOf(const Record &record)
     for (const RecordHeader &header : record.headers)
         size += fieldSize(header.name.size()) + field(header.value);
     return batchHeader + fieldSize(size);
+}
+
+//! With the better of the codecs that the sender tries. Exact within a few bytes.
+qint64 compressedSizeOf(const Record &record)
+{
+    QByteArray bytes = record.key.value_or(QByteArray()) + record.value.value_or(QByteArray());
+    for (const RecordHeader &header : record.headers)
+        bytes += header.name + header.value.value_or(QByteArray());
+    const qint64 framing = batchSizeOf(record) - bytes.size();
+    QByteArray out(qsizetype(ZSTD_compressBound(std::size_t(bytes.size()))), Qt::Uninitialized);
+    const std::size_t zstd = ZSTD_compress(out.data(), std::size_t(out.size()), bytes.constData(),
+                                           std::size_t(bytes.size()), compressionLevel);
+    return framing + qint64(std::min(zstd, std::size_t(qCompress(bytes, compressionLevel).size())));
+}
+
+qint64 sizeLimitOf(const TopicConfig &config)
+{
+    return config.value(u"max.message.bytes"_s).toLongLong();
 }
 
 } // namespace
@@ -80,17 +100,22 @@ Result<Record> redriveCopy(const PushItem &item, EpochMs now)
     if (!item.isRestore)
         replaceHeader(*record, redriveCountHeader, QByteArray::number(redriveCount(item.headers) + 1));
     replaceHeader(*record, redriveIdHeader, item.transactionId.toUtf8());
-    replaceHeader(*record, redrivenFromHeader, item.origin.toUtf8());
+    replaceHeader(*record, redrivenFromHeader, item.redrivenFrom.toUtf8());
     replaceHeader(*record, redrivenAtHeader, item.transactionId.isEmpty() ? QByteArray() : QByteArray::number(now));
     return record;
+}
+
+bool needsCompression(const Record &record, const TopicConfig &config)
+{
+    return sizeLimitOf(config) > 0 && batchSizeOf(record) > sizeLimitOf(config);
 }
 
 Result<void> checkCopy(const Record &record, const QString &topic, const TopicConfig &config)
 {
     if (!record.key && isCompacted(config))
         return fail(adapter::rejected(senderror::needsKey, topic));
-    if (const qint64 limit = config.value(u"max.message.bytes"_s).toLongLong();
-        limit > 0 && batchSizeOf(record) > limit)
+    if (needsCompression(record, config)
+        && (config.value(u"compression.type"_s) == "uncompressed"_L1 || compressedSizeOf(record) > sizeLimitOf(config)))
         return fail(adapter::rejected(senderror::tooLarge, topic));
     return {};
 }

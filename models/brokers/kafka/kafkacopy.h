@@ -9,7 +9,7 @@
 // this.
 namespace dlo::kafka {
 
-inline constexpr QLatin1StringView redrivenFromHeader("x-dlo-redriven-from"); //!< PushItem::origin
+inline constexpr QLatin1StringView redrivenFromHeader("x-dlo-redriven-from"); //!< PushItem::redrivenFrom
 inline constexpr QLatin1StringView redrivenAtHeader("x-dlo-redriven-at"); //!< milliseconds, as decimal text
 
 //! Error::code of the sender's own refusals. Nothing was produced. serverText is the topic.
@@ -29,7 +29,9 @@ inline constexpr QLatin1StringView tooLarge("kafka-over-size-limit"); //!< Rejec
 QCoro::Task<Result<TopicInfo>> findDestination(std::shared_ptr<KafkaConnection> kafka, Destination to);
 //! The record to produce for \a item, whose destination findDestination() has accepted.
 [[nodiscard]] Result<Record> redriveCopy(const PushItem &item, EpochMs now);
-//! Why a topic with \a config would refuse \a record.
+//! Whether \a record is over the limit in \a config unless it is compressed.
+[[nodiscard]] bool needsCompression(const Record &record, const TopicConfig &config);
+//! Why a topic with \a config would refuse \a record. For a worker if needsCompression().
 [[nodiscard]] Result<void> checkCopy(const Record &record, const QString &topic, const TopicConfig &config);
 
 } // namespace dlo::kafka

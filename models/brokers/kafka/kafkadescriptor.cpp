@@ -14,6 +14,7 @@
 #include "brokers/kafka/rdtransport.h"
 #include "brokers/kafka/topicroles.h"
 #include "core/accessmanager.h"
+#include "brokers/kafka/kafkapartitioner.h"
 
 using namespace Qt::StringLiterals;
 
@@ -36,6 +37,9 @@ public:
             if (each.validate && !value.isEmpty() && !each.validate(value).isEmpty())
                 return fail(adapter::rejected(u"bad-option"_s, each.key));
         }
+        if (const QString name = endpoint.options.value(partitionerOption);
+            !name.isEmpty() && !partitionerNames().contains(name))
+            return fail(adapter::rejected(u"bad-option"_s, partitionerOption));
         auto settings = settingsOf(endpoint);
         if (!settings)
             return fail(settings.error());
@@ -190,6 +194,13 @@ private:
              .help = tr("Reads the last records of other topics"),
              .defaultValue = u"yes"_s},
             {.key = keepTimestampsOption, .type = Type::Flag, .label = tr("&Keep the original timestamp on redrive")},
+            {.key = partitionerOption,
+             .type = Type::Choice,
+             .label = tr("Partitio&ner:"),
+             .help = tr("For records whose original partition is unknown. Java producers use murmur2, librdkafka "
+                        "crc32, and Sarama fnv1a."),
+             .defaultValue = partitionerNames().constFirst(),
+             .choices = partitionerNames()},
             {.key = ledgerTopicOption,
              .label = tr("Shared &ledger topic:"),
              .help = tr("A compacted topic in which your team records what was redriven or discarded"),

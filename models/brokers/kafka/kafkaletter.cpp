@@ -210,6 +210,8 @@ private:
             letter.enqueuedAt = position->timestamp;
             if (position->partition)
                 letter.address.partition = partitionText(*position->partition);
+            if (position->partition && position->offset)
+                letter.sequence = QString::number(*position->offset);
         }
     }
 

@@ -22,7 +22,7 @@ inline constexpr QLatin1StringView record("record"); //!< not a header: keyRow, 
 inline constexpr QLatin1StringView origin("origin"); //!< not a header, and read-only: timestampRow
 } // namespace rowtype
 
-inline constexpr QLatin1StringView keyRow("record.key"); //!< absent or null: the key is null
+inline constexpr QLatin1StringView keyRow = recordKeyRow; //!< absent or null: the key is null
 //! Always null. With an empty payload, the record's value is null; a payload that is not empty overrides it.
 inline constexpr QLatin1StringView nullValueRow = nullPayloadRow;
 //! Milliseconds: the original record's timestamp if a header has it, otherwise this record's.

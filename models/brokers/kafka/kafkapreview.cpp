@@ -4,6 +4,8 @@
 #include "brokers/kafka/kafkacopy.h"
 #include "brokers/kafka/kafkaletter.h"
 #include "brokers/kafka/kafkasender.h"
+#include "brokers/kafka/transporterrors.h"
+#include "core/offload.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -44,6 +46,8 @@ private:
         int byKey = 0;
         int keyless = 0;
         int keptTimes = 0;
+        int compressed = 0;
+        bool hasOnePartition = false;
         int expired = 0; //!< by their kept timestamp
     };
     void add(Level level, const char *code, const QString &text)
@@ -59,6 +63,7 @@ private:
     QStringList m_sources;
     int m_looping = 0;
     int m_foreign = 0;
+    bool m_aclsChecked = true;
     std::vector<ActionNote> m_notes;
 };
 
@@ -67,8 +72,12 @@ QCoro::Task<Result<void>> KafkaPreview::addPush(PushItem item, std::vector<Heade
 {
     constexpr int loopingRedrives = 3;
     const QString &topic = item.to.queue;
-    if (const auto found = co_await findDestination(m_kafka, item.to); !found)
+    const auto found = co_await findDestination(m_kafka, item.to);
+    if (!found)
         co_return fail(found.error());
+    if (found->mayWrite == false)
+        co_return fail({.kind = ErrorKind::Forbidden, .code = errors::topicDenied, .serverText = topic});
+    m_aclsChecked = m_aclsChecked && found->mayWrite.has_value();
     if (!m_sends.contains(topic)) {
         const auto config = co_await m_kafka->config(topic, Freshness::Fresh);
         m_sends[topic].config = config ? std::optional(*config) : std::nullopt;
@@ -79,8 +88,19 @@ QCoro::Task<Result<void>> KafkaPreview::addPush(PushItem item, std::vector<Heade
     const auto record = redriveCopy(item, now);
     if (!record)
         co_return fail(record.error());
-    if (auto accepted = checkCopy(*record, topic, config); !accepted)
+    const bool isCompressed = needsCompression(*record, config);
+    const auto check = [&](const QByteArray &) { return checkCopy(*record, topic, config); };
+    if (auto accepted = co_await offload(QByteArray(), check, isCompressed ? -1 : 0); !accepted)
         co_return accepted;
+    sends.compressed += isCompressed ? 1 : 0;
+    sends.hasOnePartition = found->partitions == 1;
+    if (item.origin.partition.isEmpty())
+        noteDifference(Trait::Partition, sends.hasOnePartition ? Fate::Kept : Fate::Unknown, FateReason::OriginUnknown);
+    else
+        noteDifference(Trait::Partition, item.to.partition == item.origin.partition ? Fate::Kept : Fate::Changed,
+                       FateReason::OtherPartition);
+    const bool keepsTime = record->timestamp && config.value(u"message.timestamp.type"_s) != "LogAppendTime"_L1;
+    noteDifference(Trait::EnqueuedAt, keepsTime ? Fate::Kept : Fate::New, FateReason::TimeOfArrival);
     ++sends.records;
     sends.restored += item.isRestore ? 1 : 0;
     sends.tombstones += record->value ? 0 : 1;
@@ -116,9 +136,11 @@ QCoro::Task<std::vector<ActionNote>> KafkaPreview::notes(Pace /*pace*/)
         }
         add(Level::Info, "adds-headers",
             tr("Sets the headers x-dlo-redrive-id, x-dlo-redrives, x-dlo-redriven-from and x-dlo-redriven-at."));
-        add(Level::Info, "permission-unchecked",
-            tr("Not checked: the ACLs of the destination. Sending needs Write, and resolving an unknown outcome needs "
-               "Read."));
+        if (!m_aclsChecked)
+            add(Level::Info, "permission-unchecked",
+                tr("Not checked: the ACLs of the destination. Sending needs Write, and resolving an unknown outcome "
+                   "needs "
+                   "Read."));
     }
     for (const QString &topic : std::as_const(m_sources))
         add(Level::Info, "record-stays",
@@ -153,10 +175,15 @@ void KafkaPreview::describeTopic(const QString &topic, const Sends &sends)
     if (sends.restored > 0)
         add(Level::Info, "restores",
             tr("Adds %Ln new open record(s) to the dead-letter topic “%1”.", nullptr, sends.restored).arg(topic));
+    if (sends.compressed > 0)
+        add(Level::Info, "compresses",
+            tr("Compresses %Ln record(s) to fit the size limit of “%1”.", nullptr, sends.compressed).arg(topic));
     if (sends.byKey > 0)
-        add(Level::Info, "partition-by-key",
-            tr("Partitions %Ln record(s) in “%1” by key, as the Java client does (murmur2).", nullptr, sends.byKey)
-                .arg(topic));
+        add(sends.hasOnePartition ? Level::Info : Level::Warning, "partition-by-key",
+            tr("Partitions %Ln record(s) in “%1” by key, with %2. If its producers use another partitioner, set it in "
+               "the connection's options.",
+               nullptr, sends.byKey)
+                .arg(topic, partitionerNames().at(qsizetype(m_kafka->partitioner))));
     if (sends.keyless > 0)
         add(Level::Info, "partition-any",
             tr("Sends %Ln record(s) without a key to any partition of “%1”.", nullptr, sends.keyless).arg(topic));

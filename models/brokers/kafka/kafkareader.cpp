@@ -93,6 +93,14 @@ private:
 
     QCoro::Task<Result<LetterPage>> fetch() override
     {
+        auto page = co_await nextPage();
+        while (page && page->next && page->letters.empty() && m_query.group) // all were of other groups
+            page = co_await nextPage();
+        co_return page;
+    }
+
+    QCoro::Task<Result<LetterPage>> nextPage()
+    {
         if (m_connection->isClosed())
             co_return fail(closedError());
         if (!m_isOpen) {
@@ -106,6 +114,9 @@ private:
         if (m_connection->isClosed())
             co_return fail(closedError());
         LetterPage page{.letters = merge()};
+        if (m_query.group && !m_query.group->isEmpty())
+            std::erase_if(page.letters,
+                          [this](const DeadLetter &letter) { return letter.statedGroup != m_query.group; });
         m_delivered += std::ssize(page.letters);
         if (anyTopic(&PartitionCursor::hasLetter) || anyTopic(&PartitionCursor::isStarved)) {
             page.next = LetterCursor();
@@ -123,8 +134,6 @@ private:
 
     QCoro::Task<Result<QStringList>> topicNames()
     {
-        if (!m_query.group.value_or(QString()).isEmpty())
-            co_return QStringList(); // no record belongs to a group
         if (m_query.queue)
             co_return QStringList{*m_query.queue};
         co_return co_await m_lister();

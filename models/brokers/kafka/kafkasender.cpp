@@ -5,6 +5,7 @@
 
 #include "brokers/kafka/kafkacopy.h"
 #include "brokers/kafka/kafkaletter.h"
+#include "brokers/kafka/transporterrors.h"
 
 #include <QDateTime>
 
@@ -19,12 +20,22 @@ QCoro::Task<Result<PushReceipt>> sendRecord(std::shared_ptr<KafkaConnection> kaf
     if (!record)
         co_return fail(record.error());
     const QString &topic = item.to.queue;
-    if (const auto found = co_await findDestination(kafka, item.to); !found) {
+    const auto found = co_await findDestination(kafka, item.to);
+    if (!found) {
         if (found.error().kind == ErrorKind::Rejected) // the user may add partitions and retry at once
             kafka->forget(topic);
         co_return fail(found.error());
     }
-    const auto produced = co_await kafka->transport->produce(topic, *std::move(record));
+    if (const auto &key = record->key; key && record->partition < 0)
+        record->partition = partitionOfKey(kafka->partitioner, *key, found->partitions);
+    // Every client can read gzip, so zstd comes last.
+    Result<Produced> produced;
+    for (const Compression compression : {Compression::None, Compression::Gzip, Compression::Zstd}) {
+        record->compression = compression;
+        produced = co_await kafka->transport->produce(topic, *record);
+        if (produced || produced.error().code != errors::recordTooLarge || produced.error().mayHaveHappened)
+            break;
+    }
     if (!produced) {
         kafka->forget(topic);
         co_return fail(produced.error());

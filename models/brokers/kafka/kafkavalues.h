@@ -19,6 +19,14 @@ struct RecordHeader
     bool operator==(const RecordHeader &) const = default;
 };
 
+enum class Compression : std::uint8_t
+{
+    None,
+    Gzip,
+    Zstd,
+};
+inline constexpr int compressionLevel = 9;
+
 //! Null and empty are different, for keys, values and header values.
 struct Record
 {
@@ -28,6 +36,7 @@ struct Record
     std::optional<QByteArray> key = std::nullopt;
     std::optional<QByteArray> value = std::nullopt;
     std::vector<RecordHeader> headers = {};
+    Compression compression = Compression::None; //!< to produce
 
     bool operator==(const Record &) const = default;
 };
@@ -57,6 +66,7 @@ struct TopicInfo
     int partitions = 0;
     bool isInternal = false;
     std::optional<Error> error = std::nullopt; //!< then only the name is known
+    std::optional<bool> mayWrite = std::nullopt; //!< by the ACLs; empty: not reported
 };
 
 using TopicConfig = QMap<QString, QString>;

@@ -62,6 +62,11 @@ TopicInfo rdTopicInfo(const rd_kafka_TopicDescription_t *description)
     info.topic.id = rdTopicId(rd_kafka_TopicDescription_topic_id(description));
     info.partitions = int(rdArray(rd_kafka_TopicDescription_partitions, description).size());
     info.isInternal = rd_kafka_TopicDescription_is_internal(description) != 0;
+    std::size_t count = 0;
+    const auto *first = rd_kafka_TopicDescription_authorized_operations(description, &count);
+    // A list without the operation that has just succeeded says nothing.
+    if (const std::span allowed(first, count); std::ranges::contains(allowed, RD_KAFKA_ACL_OPERATION_DESCRIBE))
+        info.mayWrite = std::ranges::contains(allowed, RD_KAFKA_ACL_OPERATION_WRITE);
     return info;
 }
 
@@ -198,6 +203,8 @@ Result<std::vector<TopicInfo>> RdAdmin::describe(const QStringList &names)
         const RdOwned<rd_kafka_TopicCollection_t, rd_kafka_TopicCollection_destroy> collection(
             rd_kafka_TopicCollection_of_topic_names(pointers.data(), pointers.size()));
         const auto event = askAnyBroker([&](auto *handle, auto *options, auto *queue) {
+            if (pointers.size() == 1)
+                rd_kafka_error_destroy(rd_kafka_AdminOptions_set_include_authorized_operations(options, 1));
             rd_kafka_DescribeTopics(handle, collection.get(), options, queue);
         });
         if (!event)

@@ -7,6 +7,30 @@
 
 namespace dlo::kafka {
 
+namespace {
+
+//! For rd_kafka_topic_new(), which takes ownership.
+rd_kafka_topic_conf_t *topicSettings(rd_kafka_t *client, Compression compression)
+{
+    if (compression == Compression::None)
+        return nullptr;
+    rd_kafka_topic_conf_t *settings = rd_kafka_default_topic_conf_dup(client);
+    rd_kafka_topic_conf_set(settings, "compression.codec", compression == Compression::Gzip ? "gzip" : "zstd", nullptr,
+                            0);
+    rd_kafka_topic_conf_set(settings, "compression.level", QByteArray::number(compressionLevel).constData(), nullptr,
+                            0);
+    return settings;
+}
+
+//! librdkafka has given up, and does not say what the brokers answered before.
+bool isAbandoned(rd_kafka_resp_err_t code)
+{
+    return code == RD_KAFKA_RESP_ERR__MSG_TIMED_OUT || code == RD_KAFKA_RESP_ERR__PURGE_QUEUE
+        || code == RD_KAFKA_RESP_ERR__PURGE_INFLIGHT || code == RD_KAFKA_RESP_ERR_NOT_LEADER_FOR_PARTITION;
+}
+
+} // namespace
+
 void RdProducer::produce(Call call, const QString &topic, Record record)
 {
     Item item{std::move(call), topic.toUtf8(), std::move(record), QDeadlineTimer(m_context->settings.produceTimeout)};
@@ -71,8 +95,13 @@ void RdProducer::sendWaiting()
             disconnect();
             continue;
         }
+        Items &source = m_alone.empty() ? m_waiting : m_alone;
+        const Compression wanted = source.begin()->second.record.compression;
+        if (std::exchange(m_compression, wanted) != wanted) {
+            m_isRetiring = true;
+            continue;
+        }
         m_isAloneInFlight = !m_alone.empty();
-        Items &source = m_isAloneInFlight ? m_alone : m_waiting;
         send(source.extract(source.begin()));
     }
 }
@@ -99,7 +128,8 @@ Result<void> RdProducer::enqueue(quintptr sequence, const Item &item)
     // Unlike a topic name, a topic object asks for its metadata at once.
     RdTopic &topic = m_topics[item.topic];
     if (!topic)
-        topic.reset(rd_kafka_topic_new(m_client->handle(), item.topic.constData(), nullptr));
+        topic.reset(rd_kafka_topic_new(m_client->handle(), item.topic.constData(),
+                                       topicSettings(m_client->handle(), m_compression)));
     if (!topic)
         return fail(errorOf(rd_kafka_last_error()));
     if (!m_context->calls->beginWrite(*item.call))
@@ -212,6 +242,9 @@ void RdProducer::handleReport(const rd_kafka_message_t &report)
     // librdkafka counts an internal error of the broker as not persisted, which nobody can know.
     error.mayHaveHappened = rd_kafka_message_status(&report) != RD_KAFKA_MSG_STATUS_NOT_PERSISTED
         || report.err == RD_KAFKA_RESP_ERR_UNKNOWN;
+    // The same goes for NOT_LEADER, which a broker also returns when it loses its leadership after the append.
+    if (isAbandoned(report.err) && error.kind != ErrorKind::Forbidden && m_client->health().wasConnected())
+        error.mayHaveHappened = true;
     // The broker accepts or refuses a batch as a whole.
     const bool isOfBatch = error.code == errors::recordTooLarge || error.code == errors::invalidRecord;
     if (isOfBatch && m_mayShareBatch && !error.mayHaveHappened)

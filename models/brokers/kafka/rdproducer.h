@@ -65,6 +65,7 @@ private:
     Items m_alone; //!< refused as part of a batch, perhaps because of another record
     bool m_mayShareBatch = false; //!< the records in flight
     bool m_isAloneInFlight = false;
+    Compression m_compression = Compression::None; //!< of m_client, whose topics cannot change it
     bool m_isRetiring = false; //!< the client is replaced once nothing is in flight
     std::optional<Error> m_purgeCause;
     std::shared_ptr<RdClient> m_client;

@@ -70,7 +70,7 @@ QString TopicRoles::defaultDeadLetterPatterns()
 
 QString TopicRoles::defaultRetryPatterns()
 {
-    return u"{topic}-retry {topic}-retry-* {topic}.retry {topic}.retry.*"_s;
+    return u"{topic}-retry {topic}-retry-* {topic}.retry {topic}.retry.* {topic}_retry_*"_s;
 }
 
 std::vector<TopicRoles::Pattern> TopicRoles::compile(const QString &text, bool needSources)
@@ -100,6 +100,19 @@ std::optional<QString> TopicRoles::sourceByName(const std::vector<Pattern> &patt
             found = QString();
     }
     return found;
+}
+
+QStringList TopicRoles::possibleSources(const QString &name) const
+{
+    QStringList sources;
+    for (const auto *patterns : {&m_deadLetter, &m_retry}) {
+        for (const Pattern &pattern : *patterns) {
+            if (const auto match = pattern.expression.match(name); match.hasMatch())
+                sources.append(match.captured(1));
+        }
+    }
+    sources.removeDuplicates();
+    return sources;
 }
 
 bool TopicRoles::isHidden(const TopicInfo &topic) const

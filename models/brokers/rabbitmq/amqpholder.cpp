@@ -56,6 +56,13 @@ QCoro::Task<Result<QueueCounts>> AmqpHolder::counts(QString queue)
         [queue = std::move(queue)](AmqpHoldSession &session) { return session.counts(queue); });
 }
 
+QCoro::Task<Result<void>> AmqpHolder::checkWrite(QString exchange, QString routingKey)
+{
+    return m_state->call<void>([exchange = std::move(exchange), key = std::move(routingKey)](AmqpHoldSession &session) {
+        return session.checkWrite(exchange, key);
+    });
+}
+
 QCoro::Task<Result<std::vector<Delivery>>> AmqpHolder::take(TakeRequest request)
 {
     return m_state->call<std::vector<Delivery>>(

@@ -54,6 +54,27 @@ Result<QueueCounts> AmqpHoldSession::counts(const QString &queue)
     return connect().and_then([&] { return declare(queue); });
 }
 
+Result<void> AmqpHoldSession::checkWrite(const QString &exchange, const QString &routingKey)
+{
+    const auto channel = connect().and_then([this] { return m_connection.openChannel(); });
+    if (!channel)
+        return fail(channel.error());
+    amqp_tx_select_t select{};
+    amqp_tx_rollback_t rollback{};
+    auto result
+        = m_connection.call(*channel, AMQP_TX_SELECT_METHOD, &select, AMQP_TX_SELECT_OK_METHOD)
+              .and_then([&](const AmqpEvent &) {
+                  return m_connection.publish(*channel, exchange.toUtf8(), routingKey.toUtf8(), nullptr, {});
+              })
+              .and_then([&] {
+                  return m_connection.call(*channel, AMQP_TX_ROLLBACK_METHOD, &rollback, AMQP_TX_ROLLBACK_OK_METHOD);
+              })
+              .transform([](const AmqpEvent &) {});
+    // During an alarm, the broker blocks every connection that has ever published.
+    m_connection.close();
+    return result;
+}
+
 Result<QueueCounts> AmqpHoldSession::declare(const QString &queue)
 {
     const QByteArray name = queue.toUtf8();

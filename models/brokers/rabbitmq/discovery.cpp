@@ -65,6 +65,16 @@ DeadLetterPath deadLetterPathOf(const QueueFacts &queue, const Topology &topolog
     return path;
 }
 
+//! It gets only what other exchanges could not route. One that dead-letters is a work queue for such messages.
+bool collectsUnroutable(const QueueFacts &queue, const Topology &topology)
+{
+    auto bindings = topology.bindingsTo(queue.name);
+    bindings.removeIf([](const Binding &binding) { return binding.source.isEmpty(); });
+    return !bindings.isEmpty() && !queue.deadLetterExchange
+        && std::ranges::all_of(bindings,
+                               [&topology](const Binding &binding) { return topology.isAlternate(binding.source); });
+}
+
 enum class NameHint : std::uint8_t
 {
     None,
@@ -97,6 +107,7 @@ private:
         NameHint hint = NameHint::None;
         DeadLetterFault fault = DeadLetterFault::None;
         bool feedsItself = false;
+        bool holdsErrors = false;
         std::vector<size_t> targets = {}; //!< the certain ones first
         size_t certainTargets = 0;
         bool isTarget = false;
@@ -128,6 +139,7 @@ DeadLetterGraph::DeadLetterGraph(const std::vector<QueueFacts> &facts, const Top
     for (Node &node : m_nodes) {
         const DeadLetterPath path = deadLetterPathOf(*node.facts, topology);
         node.fault = path.fault;
+        node.holdsErrors = isErrorQueueName(node.facts->name) || collectsUnroutable(*node.facts, topology);
         node.feedsItself = path.possible.contains(node.facts->name);
         const auto link = [&](const QStringList &names) {
             for (const QString &name : names) {
@@ -257,8 +269,7 @@ std::vector<Queue> DeadLetterGraph::queues() const
             queue.retriesTo += queues[target].name;
         if (facts.messageTtl && !node.retriesTo.empty())
             queue.retryDelayMs = facts.messageTtl->count();
-        queue.errorQueue
-            = isErrorQueueName(facts.name) && facts.consumers == 0 && node.retriesTo.empty() && !node.receivesRetries;
+        queue.errorQueue = node.holdsErrors && facts.consumers == 0 && node.retriesTo.empty() && !node.receivesRetries;
     }
     for (size_t i = 0; i < m_nodes.size(); ++i) {
         const QueueFacts &facts = *m_nodes[i].facts;
@@ -274,7 +285,7 @@ std::vector<Queue> DeadLetterGraph::queues() const
 bool isErrorQueueName(const QString &name)
 {
     return name == "error"_L1 || name == "EasyNetQ_Default_Error_Queue"_L1 || name.endsWith("_error"_L1)
-        || name.endsWith("_skipped"_L1) || name.endsWith(".dlq"_L1);
+        || name.endsWith("-error"_L1) || name.endsWith("_skipped"_L1) || name.endsWith(".dlq"_L1);
 }
 
 std::vector<Queue> discoverQueues(const std::vector<QueueFacts> &facts, const Topology &topology)

@@ -12,7 +12,7 @@ namespace dlo::rabbitmq {
     Pure, any thread. */
 [[nodiscard]] std::vector<Queue> discoverQueues(const std::vector<QueueFacts> &facts, const Topology &topology);
 
-//! A name that MassTransit, NServiceBus, Rebus, EasyNetQ or Spring Cloud Stream gives its error queue.
+//! A name that MassTransit, NServiceBus, Rebus, EasyNetQ, Sneakers or Spring Cloud Stream gives its error queue.
 [[nodiscard]] bool isErrorQueueName(const QString &name);
 
 } // namespace dlo::rabbitmq

@@ -72,6 +72,7 @@ struct QueueFacts
     //! A number or \c unlimited, which classic queues and streams always are.
     std::optional<qint64> deliveryLimit = std::nullopt;
     std::optional<qint64> deliveryLimitArgument = std::nullopt; //!< x-delivery-limit: no policy can raise it
+    std::optional<qint64> deliveryLimitPolicy = std::nullopt;
     bool singleActiveConsumer = false;
 
     // From the arguments and the effective policy. Empty: not set, provided that policyKnown is true.

@@ -150,6 +150,7 @@ QueueFacts readQueue(JsonMembers &queue)
             .consumers = looseCount(queue, "consumers"),
             .deliveryLimit = deliveryLimitOf(queue, type),
             .deliveryLimitArgument = loose(settings.arguments, "x-delivery-limit").toInteger(),
+            .deliveryLimitPolicy = loose(settings.policy, "delivery-limit").toInteger(),
             .singleActiveConsumer = loose(settings.arguments, "x-single-active-consumer").toBool().value_or(false),
             .policyKnown = policy.isObject() || policy.isArray(),
             .policy = loose(queue, "policy").toText().value_or(QString()),
@@ -176,6 +177,13 @@ BindingArgument bindingArgumentOf(const JsonValue &value)
 QString textOf(JsonMembers &members, QByteArrayView key)
 {
     return members.text(key).value_or(QString());
+}
+
+Result<QStringList> columnIn(const QByteArray &body, QByteArrayView key)
+{
+    return listIn(body, "name", [key](JsonMembers &m) { return textOf(m, key); }).transform([](const auto &values) {
+        return QStringList(values.cbegin(), values.cend());
+    });
 }
 
 } // namespace
@@ -207,9 +215,12 @@ Result<VhostPermissions> parsePermissions(const QByteArray &body)
 
 Result<QStringList> parseNames(const QByteArray &body)
 {
-    return listIn(body, "name", [](JsonMembers &m) { return textOf(m, "name"); }).transform([](const auto &names) {
-        return QStringList(names.cbegin(), names.cend());
-    });
+    return columnIn(body, "name");
+}
+
+Result<QStringList> parseProtocols(const QByteArray &body)
+{
+    return columnIn(body, "protocol");
 }
 
 Result<std::optional<QString>> parseAlarm(const QByteArray &body)

@@ -38,6 +38,7 @@ struct QueuePage
 [[nodiscard]] Result<QHash<QString, std::optional<QString>>> parseAlternates(const QByteArray &body);
 [[nodiscard]] Result<std::vector<Binding>> parseBindings(const QByteArray &body);
 [[nodiscard]] Result<std::vector<ConsumerFacts>> parseConsumers(const QByteArray &body);
+[[nodiscard]] Result<QStringList> parseProtocols(const QByteArray &body);
 [[nodiscard]] Result<std::vector<PastDepth>> parseSamples(const QByteArray &body);
 [[nodiscard]] Result<bool> parseRouted(const QByteArray &body);
 

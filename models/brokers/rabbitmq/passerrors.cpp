@@ -25,6 +25,9 @@ public:
                       "be replaced with a fresh copy.");
         if (code == passerror::httpOnly)
             return tr("The AMQP port is not reachable, so such a message cannot be replaced with a fresh copy.");
+        if (code == passerror::amqp10)
+            return tr("A fresh copy of a message that was published over AMQP 1.0 lacks some of its fields, such as "
+                      "the subject.");
         if (code == passerror::renewalFailed)
             return tr("The last attempt to replace such a message with a fresh copy failed.");
         return {};
@@ -33,7 +36,8 @@ public:
     static std::optional<BrokerDescriptor::Explanation> explain(const Error &error, BrokerDescriptor::Escape escape)
     {
         using Explanation = BrokerDescriptor::Explanation;
-        const QString anyway = tr("To accept the risk, read the queue in the window or with --read-anyway.");
+        const QString anyway
+            = tr("To accept the risk, read the queue in the window, or add --read-anyway to this command.");
         if (const QString why = whyNoRenewal(error.code); !why.isEmpty()) {
             const QString remedy = error.serverText.isEmpty()
                 ? tr("The limit is a queue argument, which no policy can raise.")

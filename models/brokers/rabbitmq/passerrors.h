@@ -14,6 +14,7 @@ inline constexpr QLatin1StringView noJournal("reading-without-renewal-no-journal
 inline constexpr QLatin1StringView alarm("reading-without-renewal-alarm");
 inline constexpr QLatin1StringView httpOnly("reading-without-renewal-http-only");
 inline constexpr QLatin1StringView renewalFailed("reading-without-renewal-failed");
+inline constexpr QLatin1StringView amqp10("reading-rewrites-amqp-1-0");
 inline constexpr QLatin1StringView unknownLimit("reading-unknown-delivery-limit");
 inline constexpr QLatin1StringView hasConsumers("reading-competes-with-consumers");
 

@@ -17,6 +17,16 @@ namespace dlo::rabbitmq {
 
 namespace {
 
+constexpr qint64 defaultDeliveryLimit = 20; //!< from 4.0
+
+//! The lower of argument and policy. A negative one sets no limit.
+std::optional<qint64> configuredLimit(const QueueFacts &facts)
+{
+    const auto &argument = facts.deliveryLimitArgument;
+    const auto &policy = facts.deliveryLimitPolicy;
+    return argument >= 0 && policy >= 0 ? std::min(argument, policy) : std::max(argument, policy);
+}
+
 bool isKnownSafe(const QueueFacts &facts, int limit, const QVersionNumber &version)
 {
     constexpr int outOfReach = 10'000;
@@ -40,6 +50,8 @@ QLatin1StringView riskCodeOf(Renewal renewal)
         return passerror::alarm;
     case Renewal::HttpOnly:
         return passerror::httpOnly;
+    case Renewal::Lossy:
+        return passerror::amqp10;
     case Renewal::Possible:
     case Renewal::Failed:
         break;
@@ -49,10 +61,19 @@ QLatin1StringView riskCodeOf(Renewal renewal)
 
 } // namespace
 
+std::optional<qint64> effectiveDeliveryLimit(const QueueFacts &facts, const QVersionNumber &version)
+{
+    if (facts.deliveryLimit || facts.type != QueueType::Quorum || !facts.policyKnown || version.isNull())
+        return facts.deliveryLimit;
+    const qint64 byDefault = version.majorVersion() < 4 ? QueueFacts::unlimited : defaultDeliveryLimit;
+    return std::max(configuredLimit(facts).value_or(byDefault), QueueFacts::unlimited);
+}
+
 std::optional<int> assumedLimit(const QueueFacts &facts)
 {
-    constexpr qint64 serverDefault = 20;
-    const qint64 limit = facts.deliveryLimit.value_or(serverDefault);
+    const qint64 configured = configuredLimit(facts).value_or(QueueFacts::unlimited);
+    const qint64 limit = facts.deliveryLimit.value_or(configured < 0 ? defaultDeliveryLimit
+                                                                     : std::min(configured, defaultDeliveryLimit));
     if (facts.type == QueueType::Classic || facts.type == QueueType::Stream || limit < 0)
         return std::nullopt;
     return int(std::min<qint64>(limit, std::numeric_limits<int>::max()));

@@ -21,6 +21,7 @@ enum class Renewal : std::uint8_t
     Alarm,
     HttpOnly,
     Failed,
+    Lossy, //!< the copy of a message that was published over AMQP 1.0 lacks some of its fields
 };
 
 enum class Danger : std::uint8_t
@@ -30,7 +31,9 @@ enum class Danger : std::uint8_t
     Last, //!< it does not survive being given back
 };
 
-//! Empty: unlimited. An unknown limit is taken to be RabbitMQ's default.
+//! QueueFacts::deliveryLimit, also where the server does not report it, as before 4.0.
+[[nodiscard]] std::optional<qint64> effectiveDeliveryLimit(const QueueFacts &facts, const QVersionNumber &version);
+//! Empty: unlimited. An unknown limit is taken to be RabbitMQ's default, or a lower one that is configured.
 [[nodiscard]] std::optional<int> assumedLimit(const QueueFacts &facts);
 [[nodiscard]] Danger dangerOf(const Delivery &delivery, std::optional<int> limit);
 

@@ -62,6 +62,12 @@ public:
     {
         return publishRenewal(m_rabbit, std::move(queue), std::move(message));
     }
+    QCoro::Task<QStringList> sourcesOf(QString queue) override
+    {
+        co_return (co_await m_rabbit->catalogue()->cachedQueue(std::move(queue))).value_or(Queue()).sources;
+    }
+    QCoro::Task<bool> hasAmqp10Clients() override { return m_rabbit->hasAmqp10Clients(); }
+    [[nodiscard]] bool acceptsRisks() const override { return m_rabbit->acceptsReadRisks(); }
     QCoro::Task<Topology> topology() override
     {
         if (m_topologyExpiry.hasExpired() && m_rabbit->hasManagement()) {
@@ -83,12 +89,13 @@ private:
 QCoro::Task<LetterContext> PassServices::letterContext(QString queue, std::optional<int> deliveryLimit)
 {
     const Topology routes = co_await topology();
+    const QStringList sources = co_await sourcesOf(queue);
     co_return LetterContext{.queue = std::move(queue),
                             .deliveryLimit = deliveryLimit,
                             .rules = failureRules(),
-                            .routedQueue = [routes](const QString &exchange, const QString &key) {
-                                return routes.soleQueue(exchange, key);
-                            }};
+                            .routedQueue = [routes](const QString &exchange,
+                                                    const QString &key) { return routes.soleQueue(exchange, key); },
+                            .sources = sources};
 }
 
 std::shared_ptr<PassServices> passServicesOf(std::shared_ptr<RabbitConnection> connection)

@@ -64,6 +64,11 @@ public:
     virtual QCoro::Task<Result<void>> publishCopy(QString queue, AmqpMessage message) = 0;
     //! Empty if it cannot be read.
     virtual QCoro::Task<Topology> topology() = 0;
+    //! The queues that dead-letter into \a queue.
+    // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
+    virtual QCoro::Task<QStringList> sourcesOf(QString /*queue*/) { co_return QStringList(); }
+    virtual QCoro::Task<bool> hasAmqp10Clients() { co_return false; }
+    [[nodiscard]] virtual bool acceptsRisks() const { return false; } //!< Broker::acceptsReadRisks()
 
     //! With the bindings, for messages that name their origin only by exchange and routing key.
     QCoro::Task<LetterContext> letterContext(QString queue, std::optional<int> deliveryLimit);

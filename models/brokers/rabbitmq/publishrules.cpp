@@ -3,9 +3,6 @@
 
 #include "brokers/rabbitmq/publishrules.h"
 
-#include "brokers/rabbitmq/amqperrors.h"
-#include "brokers/rabbitmq/rabbitcopy.h"
-
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
@@ -36,31 +33,6 @@ std::vector<PublishRoute> exclusiveRoutes(const Topology &topology, const QStrin
     for (const Binding &binding : bindings)
         consider(binding.source, binding.routingKey);
     return routes;
-}
-
-SecondDeath secondDeath(const QueueFacts &queue, const Topology *topology, const PublishRoute &route,
-                        const std::vector<Header> &headers)
-{
-    if (queue.type == QueueType::Stream)
-        return SecondDeath::Kept;
-    if (!queue.deadLetterExchange)
-        return queue.policyKnown ? SecondDeath::NoExchange : SecondDeath::Unchecked;
-    if (!topology)
-        return SecondDeath::Unchecked;
-    std::vector<Header> matched; // the copy carries neither CC nor BCC
-    std::ranges::copy_if(headers, std::back_inserter(matched),
-                         [](const Header &row) { return row.name != "CC"_L1 && row.name != "BCC"_L1; });
-    const auto routeOf = [&](const QString &key) { return topology->route(*queue.deadLetterExchange, key, matched); };
-    const Route plain = routeOf(queue.deadLetterRoutingKey.value_or(route.routingKey));
-    if (!plain.queues.isEmpty())
-        return SecondDeath::Kept;
-    const auto key = firstRoutingKey(headers);
-    // BCC also routes the redrive itself: on the default exchange to a queue of that name, or to a direct reply-to.
-    const bool isHarmless = key && route.exchange.isEmpty() && !topology->hasQueue(*key) && !key->startsWith("amq."_L1)
-        && key->toUtf8().size() <= maxNameBytes;
-    if (isHarmless && !queue.deadLetterRoutingKey && !routeOf(*key).queues.isEmpty())
-        return SecondDeath::KeptByBcc;
-    return plain.unknown ? SecondDeath::Unchecked : SecondDeath::Unroutable;
 }
 
 bool hasLengthLimit(const QueueFacts &queue)

@@ -15,6 +15,7 @@ struct PublishRoute
 {
     QString exchange = {};
     QString routingKey = {};
+    std::optional<QString> bcc = std::nullopt; //!< a second routing key, which consumers do not see
 
     bool operator==(const PublishRoute &) const = default;
 };
@@ -22,20 +23,6 @@ struct PublishRoute
 //! Routes other than the default exchange that reach \a queue and no other. Those with \a firstKey come first.
 [[nodiscard]] std::vector<PublishRoute> exclusiveRoutes(const Topology &topology, const QString &queue,
                                                         const std::optional<QString> &firstKey);
-
-//! What becomes of a redriven message that its queue dead-letters again.
-enum class SecondDeath : std::uint8_t
-{
-    Kept,
-    KeptByBcc, //!< only with its first routing key as BCC
-    Unroutable,
-    NoExchange,
-    Unchecked,
-};
-
-//! \a topology may be null.
-[[nodiscard]] SecondDeath secondDeath(const QueueFacts &queue, const Topology *topology, const PublishRoute &route,
-                                      const std::vector<Header> &headers);
 
 //! Ready messages and their body bytes, which is what length limits count.
 struct QueueFill

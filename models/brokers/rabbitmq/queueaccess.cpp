@@ -48,7 +48,7 @@ QCoro::Task<bool> QueueAccess::pauseForStatistics()
     return m_context->pause(m_context->services().limits().statisticsLag / statisticsPolls);
 }
 
-QCoro::Task<Result<PassTerms>> QueueAccess::examine(QueueFacts facts)
+QCoro::Task<Result<PassTerms>> QueueAccess::examine(QueueFacts facts, bool assumesUnlocked)
 {
     PassServices &services = m_context->services();
     // A new queue shows its delivery limit only with its first statistics.
@@ -61,15 +61,19 @@ QCoro::Task<Result<PassTerms>> QueueAccess::examine(QueueFacts facts)
         facts = *std::move(later);
     }
     PassTerms terms{.facts = std::move(facts)};
+    m_acceptsRisks = m_acceptsRisks || services.acceptsRisks();
+    terms.mayRewrite = m_acceptsRisks;
     const auto log = services.rescues();
     Renewal renewal = Renewal::Possible;
     if (services.amqpError()) {
         renewal = Renewal::HttpOnly;
-    } else if (!log || !log->mayRenew()) {
+    } else if (!assumesUnlocked && (!log || !log->mayRenew())) {
         renewal = log ? Renewal::ReadOnly : Renewal::NoJournal;
     } else if (terms.facts.type == QueueType::Quorum && assumedLimit(terms.facts)) {
         const auto alarm = co_await services.alarm();
         renewal = !alarm || *alarm ? Renewal::Alarm : Renewal::Possible;
+        if (renewal == Renewal::Possible && !terms.mayRewrite && co_await services.hasAmqp10Clients())
+            renewal = Renewal::Lossy;
     }
     if (!services.amqpError()) {
         const auto counts = co_await services.counts(m_queue);
@@ -88,6 +92,20 @@ QCoro::Task<Result<PassTerms>> QueueAccess::examine(QueueFacts facts)
     if (!loss && (terms.counts ? terms.counts->consumers : terms.facts.consumers.value_or(0)) > 0)
         terms.refusal = Error{.kind = ErrorKind::Rejected, .code = passerror::hasConsumers};
     co_return terms;
+}
+
+QCoro::Task<Result<void>> QueueAccess::check()
+{
+    const auto self = shared_from_this();
+    if (m_pass || m_acceptsRisks)
+        co_return {};
+    auto facts = co_await m_context->services().facts(m_queue);
+    if (!facts || facts->type == QueueType::Stream)
+        co_return {};
+    const auto refusal = (co_await examine(*std::move(facts), true)).value_or(PassTerms()).refusal;
+    if (refusal && !m_pass) // a pass of our own counts as a consumer
+        co_return fail(*refusal);
+    co_return {};
 }
 
 QCoro::Task<Result<void>> QueueAccess::beginPass(std::optional<QueueFacts> facts)

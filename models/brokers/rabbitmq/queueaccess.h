@@ -40,6 +40,8 @@ public:
     void acceptRisks() { m_acceptsRisks = true; }
     //! Afterwards nothing is held, unless a lease uses the pass.
     QCoro::Task<Result<Snapshot>> read(QueueFacts facts);
+    //! For a preview: the refusal that an action would meet on a connection that may write.
+    QCoro::Task<Result<void>> check();
     //! \a row is in a snapshot, so an earlier settlement under that id was of another message.
     void noteListed(const QString &row, quint64 settlements);
 
@@ -64,7 +66,7 @@ private:
         bool isCertain = true;
     };
 
-    QCoro::Task<Result<PassTerms>> examine(QueueFacts facts);
+    QCoro::Task<Result<PassTerms>> examine(QueueFacts facts, bool assumesUnlocked = false);
     QCoro::Task<Result<void>> beginPass(std::optional<QueueFacts> facts);
     QCoro::Task<> endPass();
     QCoro::Task<> keepOrder();

@@ -5,6 +5,8 @@
 
 #include "brokers/lease.h"
 #include "brokers/rabbitmq/amqperrors.h"
+#include "brokers/rabbitmq/passerrors.h"
+#include "brokers/rabbitmq/rabbitcopy.h"
 
 #include <algorithm>
 
@@ -126,8 +128,13 @@ QCoro::Task<> QueuePass::rescue(std::vector<qsizetype> endangered)
     Rescues rescues;
     for (const qsizetype index : endangered) {
         const auto &each = m_entries[size_t(index)].rescue;
-        if (m_terms.mayRenew || dangerOf(*each->delivery, m_limit) == Danger::Last)
+        const bool isLossy = !m_terms.mayRewrite && isFromAmqp10(each->delivery->message.headers);
+        if ((m_terms.mayRenew && !isLossy) || dangerOf(*each->delivery, m_limit) == Danger::Last)
             rescues.push_back(each);
+        else if (isLossy)
+            m_rescuer.noteError({.kind = ErrorKind::Rejected,
+                                 .code = passerror::amqp10,
+                                 .serverText = raiseLimitCommand(m_terms.facts)});
     }
     co_await m_rescuer.save(rescues);
     // With a limit of 0 the copy's first delivery is its last too, so the original is held until the end.

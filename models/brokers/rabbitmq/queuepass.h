@@ -17,6 +17,7 @@ struct PassTerms
     std::optional<QueueCounts> counts = std::nullopt; //!< empty: the user may not declare the queue
     bool mayRenew = false;
     bool acceptsLoss = false; //!< go on past messages that cannot be renewed
+    bool mayRewrite = false; //!< the user accepts that a renewal loses the fields of AMQP 1.0
     std::optional<Error> refusal = std::nullopt; //!< of the first step, so that an empty queue is never refused
 };
 

@@ -91,6 +91,17 @@ QCoro::Task<Result<QueueRole>> RabbitCatalogue::role(QString queue)
     co_return found->isDeadLetterQueue() ? QueueRole::DeadLetter : QueueRole::Live;
 }
 
+// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<std::optional<Queue>> RabbitCatalogue::cachedQueue(QString name)
+{
+    const auto self = shared_from_this();
+    if (m_management && m_cacheExpiry.hasExpired() && !co_await read(Refresh::Counts))
+        m_cacheExpiry.setRemainingTime(statisticsLag);
+    if (const auto found = std::ranges::find(m_cached, name, &Queue::name); found != m_cached.end())
+        co_return *found;
+    co_return m_marks.contains(name) ? std::optional(Queue{.name = name, .marked = true}) : std::nullopt;
+}
+
 QCoro::Task<Result<std::vector<DepthReading>>> RabbitCatalogue::depth()
 {
     const auto all = co_await read(Refresh::Counts);
@@ -159,6 +170,8 @@ QCoro::Task<Result<std::vector<Queue>>> RabbitCatalogue::read(Refresh refresh)
         described = co_await classify(std::move(*facts));
     if (api->http().isClosed())
         co_return fail(closedError());
+    m_cached = described;
+    m_cacheExpiry.setRemainingTime(statisticsLag);
     co_return described;
 }
 

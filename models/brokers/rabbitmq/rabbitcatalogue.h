@@ -36,6 +36,8 @@ public:
 
     QCoro::Task<Result<std::vector<Queue>>> queues();
     QCoro::Task<Result<QueueRole>> role(QString queue);
+    //! For its role, which may be some seconds old. Nothing if it cannot be read.
+    QCoro::Task<std::optional<Queue>> cachedQueue(QString name);
     //! Of the DLQs. Bindings are read again only when the queues' settings change, or after five minutes.
     QCoro::Task<Result<std::vector<DepthReading>>> depth();
     QCoro::Task<Result<std::vector<PastDepth>>> pastDepth(QString queue) override;
@@ -72,6 +74,8 @@ private:
     Topology m_topology;
     size_t m_settingsHash = 0; //!< of the queues when m_topology was read
     QDeadlineTimer m_topologyExpiry;
+    std::vector<Queue> m_cached;
+    QDeadlineTimer m_cacheExpiry;
 };
 
 } // namespace dlo::rabbitmq

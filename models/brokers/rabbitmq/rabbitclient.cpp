@@ -12,6 +12,8 @@
 #include "brokers/rabbitmq/rabbitletter.h"
 #include "brokers/rabbitmq/rabbitprobe.h"
 #include "brokers/rabbitmq/rabbitsender.h"
+#include "brokers/rabbitmq/rabbitpreview.h"
+#include "brokers/sourceresolver.h"
 
 #include <algorithm>
 #include <utility>
@@ -131,7 +133,8 @@ Result<QString> RabbitClient::canonicalName(const QString &queue) const
 
 std::shared_ptr<LetterReader> RabbitClient::read(LetterQuery query, [[maybe_unused]] ReadAhead ahead)
 {
-    return m_passes->read(std::move(query));
+    return withLiveSources(m_passes->read(std::move(query)),
+                           std::bind_front(&RabbitCatalogue::cachedQueue, m_rabbit->catalogue()));
 }
 
 //! A delivery has everything, and another one would count against the delivery limit.
@@ -154,7 +157,7 @@ QCoro::Task<Result<void>> RabbitClient::accepts(Destination to, qsizetype bytes)
 
 std::shared_ptr<ActionPreview> RabbitClient::preview()
 {
-    return makePreview(m_rabbit);
+    return std::make_shared<RabbitPreview>(m_rabbit, m_passes->queues());
 }
 
 Identity RabbitClient::identityOf(const LetterKey &key) const

@@ -5,6 +5,8 @@
 
 #include "brokers/rabbitmq/rabbitaddress.h"
 #include "brokers/rabbitmq/rabbitcatalogue.h"
+#include "brokers/rabbitmq/amqperrors.h"
+#include "brokers/rabbitmq/passrules.h"
 
 #include <utility>
 
@@ -98,6 +100,8 @@ QCoro::Task<Result<QueueFacts>> RabbitConnection::facts(QString queue)
     const auto self = shared_from_this();
     if (hasManagement()) {
         auto found = co_await management->queue(queue);
+        if (found)
+            found->deliveryLimit = effectiveDeliveryLimit(*found, version);
         if (found || found.error().kind == ErrorKind::NotFound || !hasAmqp())
             co_return found;
     }
@@ -105,6 +109,24 @@ QCoro::Task<Result<QueueFacts>> RabbitConnection::facts(QString queue)
     if (!counted)
         co_return fail(counted.error());
     co_return QueueFacts{.name = queue, .ready = counted->ready, .consumers = counted->consumers};
+}
+
+QCoro::Task<bool> RabbitConnection::hasAmqp10Clients()
+{
+    if (!hasManagement() || version.majorVersion() == 3) // 3.x keeps their fields in headers, which are copied
+        co_return false;
+    const auto protocols = co_await management->clientProtocols();
+    co_return protocols && !protocols->filter(u"AMQP 1").isEmpty();
+}
+
+QCoro::Task<std::optional<bool>> RabbitConnection::mayWrite(QString exchange, QString routingKey)
+{
+    if (!hasAmqp())
+        co_return std::nullopt;
+    const auto holder = newHolder(std::min<std::chrono::milliseconds>(settings.timeout, std::chrono::seconds(5)));
+    const auto checked = co_await holder->checkWrite(exchange, routingKey);
+    co_return checked || checked.error().code == amqperror::accessRefused ? std::optional(checked.has_value())
+                                                                          : std::nullopt;
 }
 
 // NOLINTEND(performance-unnecessary-value-param)

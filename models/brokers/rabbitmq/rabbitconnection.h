@@ -47,6 +47,7 @@ public:
     //! The client's current one. May be null.
     [[nodiscard]] std::shared_ptr<RescueLog> rescues() const;
     [[nodiscard]] FailureRules failureRules() const;
+    [[nodiscard]] bool acceptsReadRisks() const { return m_client && m_client->acceptsReadRisks(); }
     //! With the client's current marks and added queues.
     [[nodiscard]] const std::shared_ptr<RabbitCatalogue> &catalogue() const;
     //! A holder with a connection of its own, which close() closes too.
@@ -57,6 +58,10 @@ public:
     /*! Fresh from the management API. If that fails other than with NotFound, from a passive declare: then only the
        name, the ready count and the consumer count are known. */
     QCoro::Task<Result<QueueFacts>> facts(QString queue);
+    //! Among the connections to the vhost that this user can see.
+    QCoro::Task<bool> hasAmqp10Clients();
+    //! AmqpHolder::checkWrite(). Empty: it could not be checked.
+    QCoro::Task<std::optional<bool>> mayWrite(QString exchange, QString routingKey);
 
     //! Pending and later calls of the publisher, the management API and every holder are Cancelled.
     void close();

@@ -10,6 +10,7 @@
 #include "brokers/rabbitmq/rabbitletter.h"
 #include "brokers/rabbitmq/rabbitsenderrors.h"
 #include "json/jsonwrite.h"
+#include "brokers/failures/deathhistory.h"
 
 #include <algorithm>
 
@@ -106,6 +107,25 @@ bool isOriginRecord(const Header &row)
     return row.name == "x-original-exchange"_L1 || row.name == "x-original-routingKey"_L1;
 }
 
+void recordRoute(CopyRows &rows, const QString &queue, const PublishRoute &route,
+                 const std::optional<OriginRoute> &original)
+{
+    for (const auto name : {failures::originalExchangeHeader, failures::originalKeyHeader, destinationHeader})
+        eraseEntry(rows, name);
+    if (original && original != OriginRoute{route.exchange, route.routingKey}) {
+        setEntry(rows, failures::originalExchangeHeader, headertype::string, original->exchange.toUtf8());
+        setEntry(rows, failures::originalKeyHeader, headertype::string, original->routingKey.toUtf8());
+    }
+    if (!route.bcc)
+        return;
+    QByteArray key;
+    jsonwrite::appendString(key, *route.bcc);
+    setEntry(rows, "BCC"_L1, headertype::array, '[' + key + ']');
+    // The broker removes BCC before delivery, and the next redrive needs it again.
+    setEntry(rows, route.bcc == queue ? destinationHeader : movedRoutingKeyHeader, headertype::string,
+             route.bcc->toUtf8());
+}
+
 //! The broker confirms a message with expiration 0 and then drops it, unless a consumer is waiting.
 bool isValidExpiration(const QByteArray &text)
 {
@@ -117,7 +137,8 @@ bool isValidExpiration(const QByteArray &text)
 
 } // namespace
 
-Result<MessageCopy> redriveCopy(const PushItem &item, const PublishingUser &user, const std::optional<QString> &bcc)
+Result<MessageCopy> redriveCopy(const PushItem &item, const PublishingUser &user, const PublishRoute &route,
+                                const std::optional<OriginRoute> &original)
 {
     MessageCopy copy{.message = {item.payload, item.headers}};
     CopyRows &rows = copy.message.headers;
@@ -142,13 +163,8 @@ Result<MessageCopy> redriveCopy(const PushItem &item, const PublishingUser &user
         eraseEntry(rows, redriveIdHeader);
     else
         setEntry(rows, redriveIdHeader, headertype::string, item.transactionId.toUtf8());
-    if (bcc) {
-        QByteArray key;
-        jsonwrite::appendString(key, *bcc);
-        setEntry(rows, "BCC"_L1, headertype::array, '[' + key + ']');
-        // The broker removes BCC before delivery, and the next redrive needs the key again.
-        setEntry(rows, movedRoutingKeyHeader, headertype::string, bcc->toUtf8());
-    }
+    if (!item.isRestore || route.bcc)
+        recordRoute(rows, item.to.queue, route, original);
     const auto frame = headerFrameSize(rows);
     if (!frame)
         return fail(frame.error());
@@ -197,6 +213,12 @@ std::optional<QString> firstRoutingKey(const std::vector<Header> &headers)
     if (!row)
         row = findEnvelope(headers, "routing_key"_L1);
     return row && row->value ? std::optional(QString::fromUtf8(*row->value)) : std::nullopt;
+}
+
+bool isFromAmqp10(const std::vector<Header> &headers)
+{
+    const Header *type = findProperty(headers, "type"_L1);
+    return type && type->value == "amqp-1.0"_ba && !findHeader(headers, "x-amqp-1.0-properties"_L1);
 }
 
 } // namespace dlo::rabbitmq

@@ -5,6 +5,7 @@
 
 #include "brokers/rabbitmq/amqpmessage.h"
 #include "core/result.h"
+#include "brokers/rabbitmq/publishrules.h"
 
 #include <set>
 
@@ -17,6 +18,8 @@ inline constexpr QLatin1StringView movedCcHeader("x-dlo-cc");
 inline constexpr QLatin1StringView movedBccHeader("x-dlo-bcc");
 inline constexpr QLatin1StringView movedExchangeHeader("x-dlo-exchange");
 inline constexpr QLatin1StringView movedRoutingKeyHeader("x-dlo-routing-key");
+//! The destination of a copy that reaches it by BCC. A consumer cannot tell it from the exchange and key.
+inline constexpr QLatin1StringView destinationHeader("x-dlo-queue");
 
 //! RabbitMQ refuses a user_id other than the user's own, unless the user has the impersonator tag.
 struct PublishingUser
@@ -40,9 +43,10 @@ struct MessageCopy
     std::set<CopyChange> changes = {};
 };
 
-//! \a bcc: a second routing key, which takes the message back to the DLQ if it fails again.
+//! The copy records the \a original route if it takes another.
 [[nodiscard]] Result<MessageCopy> redriveCopy(const PushItem &item, const PublishingUser &user,
-                                              const std::optional<QString> &bcc = std::nullopt);
+                                              const PublishRoute &route = {},
+                                              const std::optional<OriginRoute> &original = std::nullopt);
 //! Has the same identityRows() as \a message once it is delivered.
 [[nodiscard]] AmqpMessage renewalCopy(AmqpMessage message, const PublishingUser &user);
 
@@ -53,5 +57,8 @@ struct MessageCopy
 
 //! The routing key with which the message was first published, as far as \a headers tell.
 [[nodiscard]] std::optional<QString> firstRoutingKey(const std::vector<Header> &headers);
+
+//! The broker has converted it from AMQP 1.0. It marks only some such messages.
+[[nodiscard]] bool isFromAmqp10(const std::vector<Header> &headers);
 
 } // namespace dlo::rabbitmq

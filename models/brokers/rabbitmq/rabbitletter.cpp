@@ -4,6 +4,8 @@
 #include "brokers/rabbitmq/rabbitletter.h"
 
 #include "brokers/rabbitmq/rabbitheaders.h"
+#include "brokers/failures/deathhistory.h"
+#include "brokers/rabbitmq/rabbitcopy.h"
 
 #include <QHash>
 #include <QRegularExpression>
@@ -38,12 +40,34 @@ std::optional<EpochMs> publishTime(const std::vector<Header> &rows)
     return std::nullopt;
 }
 
-QString sourceQueueOf(const Failure &failure, const LetterContext &context)
+//! The latest failure, with the source queue that follows from the bindings.
+Failure failureOf(const DeadLetter &letter, const LetterContext &context)
 {
-    QString queue = failure.sourceQueue;
-    if (queue.isEmpty() && failure.route && context.routedQueue)
-        queue = context.routedQueue(failure.route->exchange, failure.route->routingKey);
-    return queue == context.queue ? QString() : queue;
+    const auto &rows = letter.headers;
+    Failure failure = context.rules.read(rows, letter.payload.view(), context.queue);
+    const DeadLettering *death = failures::failedIn(failure.history);
+    QString &source = failure.sourceQueue;
+    const auto routed = [&context](const QString &exchange, const QString &key) {
+        return context.routedQueue ? context.routedQueue(exchange, key) : QString();
+    };
+    if (const auto &route = failure.route) {
+        if (const Header *destination = findHeader(rows, destinationHeader); destination && route->exchange.isEmpty())
+            source = rowText(destination);
+        else if (const QString sole = routed(route->exchange, route->routingKey);
+                 !sole.isEmpty() && (source.isEmpty() || (death && source == death->queue)))
+            source = sole;
+    } else if (failure.format.isEmpty()) { // it was unroutable, and may have a binding by now
+        source = routed(rowText(findEnvelope(rows, "exchange"_L1)), rowText(findEnvelope(rows, "routing_key"_L1)));
+    }
+    // The framework's headers are from an earlier failure if only the broker can have put the message here.
+    if (death && !source.isEmpty() && !failure.wrapped && context.sources.contains(death->queue)
+        && !context.sources.contains(source)) {
+        failure = {};
+        failures::addDeathHistory(failure, rows);
+    }
+    if (source == context.queue)
+        source.clear();
+    return failure;
 }
 
 } // namespace
@@ -108,14 +132,14 @@ DeadLetter toLetter(Delivery delivery, const RowId &id, const LetterContext &con
     if (context.deliveryLimit && *context.deliveryLimit >= 0)
         letter.deliveriesLeft = std::max(*context.deliveryLimit - delivery.deliveryCount, 0);
     // failedAt stays empty: it is part of the key, and the failure time depends on the user's mapping.
-    const Failure failure = context.rules.read(rows, letter.payload.view());
+    const Failure failure = failureOf(letter, context);
     FailureRules::fillIn(letter, failure);
     // A redriven message that failed again may have been wrapped, together with the headers that the redrive added.
     const bool isWrapped = failure.wrapped && failure.wrapped->headers && !findHeader(rows, redriveIdHeader);
     const auto &redriven = isWrapped ? *failure.wrapped->headers : rows;
     letter.transactionId = rowText(findHeader(redriven, redriveIdHeader));
     letter.redrives = redriveCount(redriven);
-    letter.sourceQueue = sourceQueueOf(failure, context);
+    letter.sourceQueue = failure.sourceQueue;
     return letter;
 }
 

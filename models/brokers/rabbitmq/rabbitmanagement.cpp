@@ -304,6 +304,13 @@ QCoro::Task<Result<std::vector<ConsumerFacts>>> RabbitManagement::consumers()
     return State::fetch(m_state, {.path = {u"consumers"_s, m_state->settings.vhost}}, management::parseConsumers);
 }
 
+QCoro::Task<Result<QStringList>> RabbitManagement::clientProtocols()
+{
+    return State::fetch(
+        m_state, {.path = {u"vhosts"_s, m_state->settings.vhost, u"connections"_s}, .query = "columns=name,protocol"},
+        management::parseProtocols);
+}
+
 QCoro::Task<Result<std::vector<PastDepth>>> RabbitManagement::depthSamples(QString queue)
 {
     const ManagementCall call{.path = {u"queues"_s, m_state->settings.vhost, std::move(queue)},

@@ -66,6 +66,8 @@ public:
     QCoro::Task<Result<std::vector<Binding>>> bindings(); //!< without those of the default exchange
     QCoro::Task<Result<Topology>> topology(); //!< queue names, exchanges and bindings as they are now
     QCoro::Task<Result<std::vector<ConsumerFacts>>> consumers();
+    //! Of each connection to the vhost. Without the monitoring tag, a user sees only their own.
+    QCoro::Task<Result<QStringList>> clientProtocols();
     //! The last hour, oldest first, without the leading zeros with which the server fills what it does not know.
     QCoro::Task<Result<std::vector<PastDepth>>> depthSamples(QString queue);
 

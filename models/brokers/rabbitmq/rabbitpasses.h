@@ -25,6 +25,7 @@ public:
 
     [[nodiscard]] std::shared_ptr<LetterReader> read(LetterQuery query);
     [[nodiscard]] std::shared_ptr<Lease> lease();
+    [[nodiscard]] const std::shared_ptr<QueueAccesses> &queues() const { return m_queues; }
     //! Ends every pass, after renewing the messages that would not survive it.
     QCoro::Task<Unreleased> giveBack();
     //! Ends the pass over \a queue. A purge needs this first, because it skips held messages.

@@ -7,6 +7,7 @@
 #include "brokers/rabbitmq/rabbitconnection.h"
 #include "brokers/rabbitmq/rabbitheaders.h"
 #include "brokers/rabbitmq/rabbitletter.h"
+#include "brokers/rabbitmq/queueaccess.h"
 
 #include <QDateTime>
 #include <QLocale>
@@ -22,21 +23,29 @@ namespace {
 using NoteLevel = ActionNote::Level;
 constexpr int loopRedrives = 3;
 constexpr std::chrono::minutes serverConsumerTimeout{30};
+
+QString exchangeName(const QString &exchange)
+{
+    return exchange.isEmpty() ? u"amq.default"_s : exchange;
+}
 } // namespace
 
-RabbitPreview::RabbitPreview(std::shared_ptr<RabbitConnection> rabbit)
+RabbitPreview::RabbitPreview(std::shared_ptr<RabbitConnection> rabbit, std::shared_ptr<QueueAccesses> queues)
     : m_rabbit(std::move(rabbit))
     , m_targets(RabbitTargets::of(m_rabbit))
+    , m_queues(std::move(queues))
 { }
 
 // NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 
 QCoro::Task<Result<void>> RabbitPreview::lookUp(QString queue, qint64 bodyBytes)
 {
-    auto target = co_await m_targets->lookUpRoutes(m_rabbit, queue);
+    auto target = co_await m_targets->lookUp(m_rabbit, queue);
     if (!target)
         co_return fail(target.error());
     Sends sends{.target = *std::move(target)};
+    if (m_rabbit->hasAmqp()) // planWithPermission() asks again
+        sends.target.refusedExchanges.clear();
     if (hasLengthLimit(sends.target.queue)) {
         const auto fill = co_await m_targets->fill(m_rabbit, sends.target.queue, bodyBytes);
         if (fill)
@@ -48,6 +57,39 @@ QCoro::Task<Result<void>> RabbitPreview::lookUp(QString queue, qint64 bodyBytes)
     co_return Result<void>();
 }
 
+QCoro::Task<Result<void>> RabbitPreview::checkAccess(QString queue)
+{
+    return m_queues->of(queue)->check();
+}
+
+//! Like the run, this falls back on the next route when the broker refuses one.
+QCoro::Task<Result<PlannedPush>> RabbitPreview::planWithPermission(const PushItem *item, Target *target)
+{
+    constexpr qsizetype mostChecks = 20;
+    for (;;) {
+        auto plan = planPush(*item, *target);
+        if (!plan)
+            co_return plan;
+        const QString &exchange = plan->route.exchange;
+        const ExchangeFacts *facts = target->topology ? target->topology->exchange(exchange) : nullptr;
+        const std::pair key(exchange, facts && facts->type != "topic"_L1 ? QString() : plan->route.routingKey);
+        if (!m_mayWrite.contains(key)) {
+            std::optional<bool> mayWrite;
+            if (!target->alarm && m_mayWrite.size() < mostChecks)
+                mayWrite = co_await m_rabbit->mayWrite(exchange, key.second);
+            if (mayWrite)
+                m_targets->notePermission(exchange, *mayWrite);
+            else
+                add(NoteLevel::Info, "permission-unchecked",
+                    tr("Not checked: write permission on “%1”.").arg(exchangeName(exchange)));
+            m_mayWrite.insert(key, mayWrite.value_or(true));
+        }
+        if (m_mayWrite.value(key))
+            co_return plan;
+        target->refusedExchanges.insert(exchange);
+    }
+}
+
 QCoro::Task<Result<void>> RabbitPreview::addPush(PushItem item, std::vector<Header> original)
 {
     if (!m_sends.contains(item.to.queue)) {
@@ -55,7 +97,7 @@ QCoro::Task<Result<void>> RabbitPreview::addPush(PushItem item, std::vector<Head
             co_return found;
     }
     Sends &sends = m_sends[item.to.queue];
-    const auto plan = planPush(item, sends.target);
+    const auto plan = co_await planWithPermission(&item, &sends.target);
     if (!plan)
         co_return fail(plan.error());
     if (sends.fill && sends.fitting == sends.messages
@@ -66,10 +108,17 @@ QCoro::Task<Result<void>> RabbitPreview::addPush(PushItem item, std::vector<Head
     }
     ++sends.messages;
     // Frameworks that republish their failures need no dead-letter exchange.
-    if (plan->secondDeath != SecondDeath::NoExchange || findHeader(original, "x-death"_L1))
-        ++sends.deaths[plan->secondDeath];
-    if (const QString &exchange = plan->route.exchange; !exchange.isEmpty() && !sends.exchanges.contains(exchange))
-        sends.exchanges.append(exchange);
+    if (plan->repeatFailure != RepeatFailure::NoExchange || findHeader(original, "x-death"_L1))
+        ++sends.repeatFailures[plan->repeatFailure];
+    countRoute(sends, item, *plan);
+    for (const auto &[trait, name] :
+         {std::pair(Trait::MessageId, "message_id"_L1), std::pair(Trait::EnqueuedAt, "timestamp"_L1),
+          std::pair(Trait::Producer, "app_id"_L1)}) {
+        const Header *before = findProperty(original, name);
+        const Header *after = findProperty(plan->copy.message.headers, name);
+        noteDifference(trait, (before && after ? *before == *after : before == after) ? Fate::Kept : Fate::Changed,
+                       FateReason::Edited);
+    }
     for (const CopyChange change : plan->copy.changes)
         ++m_changes[change];
     countMessage(item, original);
@@ -78,13 +127,14 @@ QCoro::Task<Result<void>> RabbitPreview::addPush(PushItem item, std::vector<Head
 
 QCoro::Task<std::vector<ActionNote>> RabbitPreview::notes(Pace pace)
 {
-    m_notes.clear();
+    if (!m_sends.empty() && !m_hasAmqp10)
+        m_hasAmqp10 = co_await m_rabbit->hasAmqp10Clients();
     describeMessages();
     for (const auto &[queue, sends] : m_sends) {
         if (sends.messages == 0)
             continue;
         describeRoom(sends);
-        describeSecondDeath(sends);
+        describeRepeatFailure(sends);
         describeRoute(sends);
     }
     for (const auto &[queue, removals] : m_removals) {
@@ -97,12 +147,53 @@ QCoro::Task<std::vector<ActionNote>> RabbitPreview::notes(Pace pace)
 
 // NOLINTEND(performance-unnecessary-value-param)
 
+void RabbitPreview::countRoute(Sends &sends, const PushItem &item, const PlannedPush &plan)
+{
+    const PublishRoute &route = plan.route;
+    sends.others.queues += plan.others.queues;
+    sends.others.queues.removeDuplicates();
+    sends.others.unknown = sends.others.unknown || plan.others.unknown;
+    const OriginRoute original = plan.original.value_or(OriginRoute());
+    const auto compare = [&](Trait trait, bool isSame) {
+        if (plan.original)
+            noteDifference(trait, isSame ? Fate::Kept : Fate::Changed, FateReason::OtherRoute);
+        else
+            noteDifference(trait, Fate::Unknown, FateReason::OriginUnknown);
+    };
+    compare(Trait::Exchange, original.exchange == route.exchange);
+    compare(Trait::RoutingKey, original.routingKey == route.routingKey);
+
+    const bool isChosen = item.route != RouteChoice();
+    const bool isOriginal = plan.original == OriginRoute{route.exchange, route.routingKey};
+    if (route.bcc && route.bcc != item.to.queue)
+        add(NoteLevel::Info, "adds-bcc",
+            tr("Adds the original routing key as BCC and x-dlo-routing-key, so that a message that fails again "
+               "returns to the DLQ."));
+    if (!route.exchange.isEmpty() && !isOriginal && !isChosen)
+        add(NoteLevel::Warning, "other-exchange",
+            tr("This user may not write to amq.default. Publishes through “%1”, with a key that routes only to “%2”.")
+                .arg(route.exchange, item.to.queue));
+    if (isOriginal && !route.exchange.isEmpty())
+        add(NoteLevel::Info, "original-route", tr("Publishes with the original exchange and routing key."));
+    else if (route.exchange.isEmpty() && route.routingKey == item.to.queue)
+        add(NoteLevel::Info, "default-exchange",
+            tr("Publishes through the default exchange: only the destination gets a copy, with its name as the routing "
+               "key."));
+    // The example is one whose key changes, if there is any.
+    if (!isOriginal && (isChosen || !original.exchange.isEmpty())
+        && (sends.rerouted++ == 0 || original.routingKey != route.routingKey))
+        sends.example = {route, plan.original};
+    sends.isChosen = isChosen;
+}
+
 void RabbitPreview::countMessage(const PushItem &item, const std::vector<Header> &original)
 {
     m_large += item.payload.size() > defaultMaxBodyBytes ? 1 : 0;
     ++(item.isRestore ? m_restored : m_redriven);
+    m_hasAmqp10 = m_hasAmqp10 || isFromAmqp10(original);
     if (item.isRestore)
         return;
+    m_renewed += findHeader(original, movedExchangeHeader) ? 1 : 0;
     m_looping += redriveCount(original) >= loopRedrives ? 1 : 0;
     const Header *deaths = findHeader(original, "x-death"_L1);
     if (deaths && deaths->value && deaths->value->contains("\"original-expiration\"")
@@ -138,6 +229,14 @@ void RabbitPreview::describeMessages()
     if (const int count = m_changes[CopyChange::Expires]; count > 0)
         add(NoteLevel::Warning, "expires",
             tr("%Ln message(s) will expire if not consumed in time: the expiration property is set.", nullptr, count));
+    if (m_hasAmqp10)
+        add(NoteLevel::Warning, "amqp-1-0",
+            tr("AMQP 1.0 is in use. The copy of a message that was published with it loses fields such as subject, to "
+               "and group-sequence, and other fields change their type."));
+    if (m_renewed > 0 && m_renewed < m_redriven)
+        add(NoteLevel::Warning, "order-unchecked",
+            tr("The original order is unknown: a renewal or restore moved %Ln message(s) to the end of the DLQ.",
+               nullptr, m_renewed));
     if (m_expiredTasks > 0)
         add(NoteLevel::Warning, "task-expired",
             tr("Workers will discard %Ln task(s): the time in the expires header has passed.", nullptr,
@@ -183,30 +282,33 @@ void RabbitPreview::describeRoom(const Sends &sends)
             tr("“%1” has a length limit. Publishing stops if it becomes full.").arg(name));
 }
 
-void RabbitPreview::describeSecondDeath(const Sends &sends)
+void RabbitPreview::describeRepeatFailure(const Sends &sends)
 {
     const QString &name = sends.target.queue.name;
-    for (const auto &[death, count] : sends.deaths) {
-        switch (death) {
-        case SecondDeath::Kept:
+    for (const auto &[outcome, count] : sends.repeatFailures) {
+        switch (outcome) {
+        case RepeatFailure::SamePath:
             break;
-        case SecondDeath::KeptByBcc:
-            add(NoteLevel::Info, "adds-bcc",
-                tr("Adds the original routing key as BCC and x-dlo-routing-key, so that a message that fails again "
-                   "returns to the DLQ."));
+        case RepeatFailure::MoreQueues:
+            add(NoteLevel::Warning, "second-death-differs",
+                tr("A message that fails again in “%1” reaches more queues than the first time.").arg(name));
             break;
-        case SecondDeath::Unroutable:
-            add(NoteLevel::Warning, "second-death-lost",
-                tr("%Ln message(s) will be lost if “%1” dead-letters them: its dead-letter exchange would route them "
-                   "nowhere.",
-                   nullptr, count)
+        case RepeatFailure::OtherPath:
+            add(NoteLevel::Warning, "second-death-differs",
+                tr("A message that fails again in “%1” takes another path than the first time, and may be lost.")
                     .arg(name));
             break;
-        case SecondDeath::NoExchange:
+        case RepeatFailure::Unroutable:
+            add(NoteLevel::Warning, "second-death-lost",
+                tr("%Ln message(s) will be lost after another failure in “%1”, which would be routed nowhere.", nullptr,
+                   count)
+                    .arg(name));
+            break;
+        case RepeatFailure::NoExchange:
             add(NoteLevel::Warning, "second-death-lost",
                 tr("“%1” has no dead-letter exchange. A message that is rejected there is lost.").arg(name));
             break;
-        case SecondDeath::Unchecked:
+        case RepeatFailure::Unchecked:
             add(NoteLevel::Warning, "second-death-unchecked",
                 tr("Not checked: whether a message that fails again in “%1” returns to a DLQ.").arg(name));
             break;
@@ -216,23 +318,36 @@ void RabbitPreview::describeSecondDeath(const Sends &sends)
 
 void RabbitPreview::describeRoute(const Sends &sends)
 {
-    const Target &target = sends.target;
-    if (!sends.exchanges.isEmpty()) {
-        add(NoteLevel::Warning, "other-exchange",
-            tr("This user may not write to amq.default. Publishes through “%1”, with a key that routes only to “%2”.")
-                .arg(sends.exchanges.join(u", "_s), target.queue.name));
+    if (!sends.others.queues.isEmpty())
+        add(NoteLevel::Warning, "other-queues",
+            tr("These queues also get a copy: %1.").arg(sends.others.queues.join(u", "_s)));
+    if (sends.others.unknown)
+        add(NoteLevel::Warning, "route-unchecked",
+            tr("Not checked: which queues the chosen exchange and routing key reach."));
+    if (sends.rerouted == 0)
         return;
+    const PublishRoute &route = sends.example.route;
+    const OriginRoute original = sends.example.original.value_or(OriginRoute());
+    const bool keepsKey = original.routingKey == route.routingKey;
+    QStringList text{
+        tr("Publishes %Ln message(s) through “%1” with routing keys such as “%2”.", nullptr, sends.rerouted)
+            .arg(exchangeName(route.exchange), route.routingKey)};
+    if (!sends.isChosen) {
+        const QString &queue = sends.target.queue.name;
+        text << (!sends.target.topology
+                     ? tr("The bindings of the original exchange “%1” could not be read.").arg(original.exchange)
+                     : !sends.target.mayWrite(original.exchange)
+                     ? tr("This user may not write to the original exchange “%1”.").arg(original.exchange)
+                     : tr("The original exchange “%1” may not deliver to “%2” alone.").arg(original.exchange, queue));
+        if (!keepsKey)
+            text.first() = tr("Replaces the routing key “%1” with “%2”.").arg(original.routingKey, route.routingKey);
+        if (!keepsKey && route.exchange.isEmpty())
+            text << tr("If the consumer needs the original key, set the exchange to amq.default.");
     }
-    add(NoteLevel::Info, "default-exchange",
-        tr("Publishes through the default exchange: only the destination gets a copy, with its name as the routing "
-           "key."));
-    if (target.writePattern || m_targets->isProven({}))
-        return;
-    const bool mayFindOne = target.topology && !target.topology->bindingsTo(target.queue.name).isEmpty();
-    add(NoteLevel::Info, "permission-unchecked",
-        mayFindOne ? tr("Not checked: write permission on amq.default. Without it, an exchange that routes only to "
-                        "the destination is used, if there is one.")
-                   : tr("Not checked: write permission on amq.default."));
+    add(NoteLevel::Warning, keepsKey ? "exchange-changed" : "routing-key-changed", text.join(u' '));
+    if (sends.example.original)
+        add(NoteLevel::Info, "records-route",
+            tr("Sets the headers x-dlo-original-exchange and x-dlo-original-routing-key."));
 }
 
 void RabbitPreview::describePass(const QueueFacts &queue, int removals, Pace pace)

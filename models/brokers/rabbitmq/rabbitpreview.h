@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/actionpreview.h"
-#include "brokers/rabbitmq/rabbittargets.h"
+#include "brokers/rabbitmq/routeplanner.h"
 
 #include <QCoreApplication>
 
@@ -12,14 +12,17 @@
 
 namespace dlo::rabbitmq {
 
+class QueueAccesses;
+
 //! Counts what planPush() does to the messages of an action, and puts it into words.
 class RabbitPreview : public ActionPreview
 {
     Q_DECLARE_TR_FUNCTIONS(RabbitPreview)
 public:
-    explicit RabbitPreview(std::shared_ptr<RabbitConnection> rabbit);
+    RabbitPreview(std::shared_ptr<RabbitConnection> rabbit, std::shared_ptr<QueueAccesses> queues);
 
     QCoro::Task<Result<void>> addPush(PushItem item, std::vector<Header> original) override;
+    QCoro::Task<Result<void>> checkAccess(QString queue) override;
     void addRemoval(const QString &queue) override { ++m_removals[queue]; }
     QCoro::Task<std::vector<ActionNote>> notes(Pace pace) override;
 
@@ -30,20 +33,27 @@ private:
         std::optional<QueueFill> fill = std::nullopt; //!< with the messages that fit
         int messages = 0;
         int fitting = 0;
-        std::map<SecondDeath, int> deaths = {};
-        QStringList exchanges = {}; //!< other than the default one
+        std::map<RepeatFailure, int> repeatFailures = {};
+        int rerouted = 0; //!< messages whose original exchange or key is not used
+        PlannedPush example = {};
+        bool isChosen = false; //!< by the user
+        Route others = {};
     };
     QCoro::Task<Result<void>> lookUp(QString queue, qint64 bodyBytes);
+    QCoro::Task<Result<PlannedPush>> planWithPermission(const PushItem *item, Target *target);
+    void countRoute(Sends &sends, const PushItem &item, const PlannedPush &plan);
     void countMessage(const PushItem &item, const std::vector<Header> &original);
     void add(ActionNote::Level level, const char *code, const QString &text);
     void describeMessages();
     void describeRoute(const Sends &sends);
     void describeRoom(const Sends &sends);
-    void describeSecondDeath(const Sends &sends);
+    void describeRepeatFailure(const Sends &sends);
     void describePass(const QueueFacts &queue, int removals, Pace pace);
 
     std::shared_ptr<RabbitConnection> m_rabbit;
     std::shared_ptr<RabbitTargets> m_targets;
+    std::shared_ptr<QueueAccesses> m_queues;
+    QHash<std::pair<QString, QString>, bool> m_mayWrite; //!< by exchange and routing key
     std::map<QString, Sends> m_sends;
     std::map<QString, int> m_removals;
     std::map<CopyChange, int> m_changes;
@@ -53,6 +63,8 @@ private:
     int m_large = 0;
     int m_lostTtl = 0;
     int m_expiredTasks = 0;
+    int m_renewed = 0;
+    bool m_hasAmqp10 = false;
     std::vector<ActionNote> m_notes;
 };
 

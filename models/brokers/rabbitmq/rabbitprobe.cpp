@@ -32,6 +32,7 @@ Capabilities capabilitiesWith(bool amqp, bool management)
                      .purgeSkipsUnacknowledged = true,
                      .marksDecrypted = true};
     can.listsInQueueOrder = true;
+    can.hasExchanges = true;
     can.abilities.fill({Reason::NotOfThisBroker});
     for (const auto ability : {Ability::ListLetters, Ability::Depth})
         can.set(ability, Reason::None);

@@ -6,9 +6,8 @@
 #include "brokers/rabbitmq/amqperrors.h"
 #include "brokers/rabbitmq/rabbitcatalogue.h"
 #include "brokers/rabbitmq/rabbitconnection.h"
-#include "brokers/rabbitmq/rabbitpreview.h"
 #include "brokers/rabbitmq/rabbitsenderrors.h"
-#include "brokers/rabbitmq/rabbittargets.h"
+#include "brokers/rabbitmq/routeplanner.h"
 
 #include <variant>
 
@@ -118,7 +117,7 @@ QCoro::Task<Result<void>> publishInTurn(std::shared_ptr<RabbitConnection> rabbit
     }
     if (!result) { // the user may remove the cause and retry at once
         targets->forget(queue);
-        if (result.error().code == senderror::noWritableExchange)
+        if (result.error().code == senderror::noWritableExchange || result.error().code == senderror::exchangeDenied)
             targets->forgetRefusals();
     }
     if (hasTurn)
@@ -152,11 +151,6 @@ QCoro::Task<Result<void>> publishRenewal(std::shared_ptr<RabbitConnection> rabbi
     return publishInTurn(std::move(rabbit), std::move(queue), std::move(message));
 }
 
-std::shared_ptr<ActionPreview> makePreview(std::shared_ptr<RabbitConnection> rabbit)
-{
-    return std::make_shared<RabbitPreview>(std::move(rabbit));
-}
-
 CopyRules pushedCopyRules()
 {
     CopyRules rules;
@@ -164,7 +158,7 @@ CopyRules pushedCopyRules()
     rules.set(Trait::MessageId, Fate::Kept, FateReason::BytesKept);
     rules.set(Trait::Payload, Fate::Kept, FateReason::BytesKept);
     rules.set(Trait::Headers, Fate::Changed, FateReason::RedriveHeaders);
-    rules.set(Trait::EnqueuedAt, Fate::New, FateReason::TimeOfArrival);
+    rules.set(Trait::EnqueuedAt, Fate::Kept, FateReason::BytesKept);
     rules.set(Trait::Position, Fate::New, FateReason::EndOfPartition);
     rules.set(Trait::Attempts, Fate::New, FateReason::CountedAnew);
     rules.set(Trait::TraceId, Fate::Kept, FateReason::BytesKept);

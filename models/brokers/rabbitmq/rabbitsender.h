@@ -3,11 +3,13 @@
 
 #pragma once
 
-#include "brokers/actionpreview.h"
 #include "brokers/copyrules.h"
 #include "brokers/rabbitmq/amqpmessage.h"
+#include "core/result.h"
 
 #include <memory>
+
+#include <QCoroTask>
 
 // Publishing to RabbitMQ. GUI thread.
 namespace dlo::rabbitmq {
@@ -21,8 +23,6 @@ QCoro::Task<Result<void>> acceptsMessage(std::shared_ptr<RabbitConnection> rabbi
 /*! Publishes an equal message to the tail of \a queue, which holds the original. Refused if a length limit would drop
     another message for it. The caller acknowledges the original after a success. */
 QCoro::Task<Result<void>> publishRenewal(std::shared_ptr<RabbitConnection> rabbit, QString queue, AmqpMessage message);
-//! Broker::preview().
-[[nodiscard]] std::shared_ptr<ActionPreview> makePreview(std::shared_ptr<RabbitConnection> rabbit);
 //! Capabilities::pushed.
 [[nodiscard]] CopyRules pushedCopyRules();
 

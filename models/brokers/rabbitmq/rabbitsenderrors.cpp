@@ -29,6 +29,14 @@ std::optional<BrokerDescriptor::Explanation> explainSendError(const Error &error
                      .arg(escape(error.serverText)),
                  SendErrorTr::tr("Grant write permission on amq.default, or bind the queue to a writable exchange with "
                                  "a routing key of its own.")}};
+    if (error.code == senderror::missesDestination)
+        return {
+            {SendErrorTr::tr("The chosen exchange and routing key do not lead to “%1”.").arg(escape(error.serverText)),
+             SendErrorTr::tr("Choose another exchange, routing key or queue.")}};
+    if (error.code == senderror::exchangeDenied)
+        return {
+            {SendErrorTr::tr("This user may not publish to “%1” with this routing key.").arg(escape(error.serverText)),
+             SendErrorTr::tr("Choose another exchange, routing key or queue.")}};
     if (error.code == senderror::invalidExpiration)
         return {
             {SendErrorTr::tr("The expiration property must be a whole number of milliseconds, from 1 to ten years."),

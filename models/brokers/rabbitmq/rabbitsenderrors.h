@@ -12,6 +12,8 @@ namespace senderror {
 inline constexpr QLatin1StringView destinationFull("destination-full"); //!< pauses a run
 inline constexpr QLatin1StringView destinationMissing("rabbitmq-destination-missing");
 inline constexpr QLatin1StringView noWritableExchange("rabbitmq-no-writable-exchange");
+inline constexpr QLatin1StringView missesDestination("rabbitmq-route-misses-destination");
+inline constexpr QLatin1StringView exchangeDenied("rabbitmq-exchange-denied"); //!< serverText is the exchange
 inline constexpr QLatin1StringView invalidExpiration("rabbitmq-invalid-expiration"); //!< no serverText
 } // namespace senderror
 

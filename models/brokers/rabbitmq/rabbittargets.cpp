@@ -63,21 +63,6 @@ Result<PublishRoute> Target::routeFor(const std::vector<Header> &headers) const
     return fail({.kind = ErrorKind::Forbidden, .code = senderror::noWritableExchange, .serverText = queue.name});
 }
 
-Result<PlannedPush> planPush(const PushItem &item, const Target &target)
-{
-    auto route = target.routeFor(item.headers);
-    if (!route)
-        return fail(route.error());
-    const SecondDeath death = item.isRestore
-        ? SecondDeath::Kept
-        : secondDeath(target.queue, target.topology ? &*target.topology : nullptr, *route, item.headers);
-    auto copy = redriveCopy(item, target.user,
-                            death == SecondDeath::KeptByBcc ? firstRoutingKey(item.headers) : std::nullopt);
-    if (!copy)
-        return fail(copy.error());
-    return PlannedPush{*std::move(route), death, *std::move(copy)};
-}
-
 std::shared_ptr<RabbitTargets> RabbitTargets::of(const Connection &rabbit)
 {
     if (!rabbit->targets)
@@ -89,6 +74,14 @@ void RabbitTargets::forget(const QString &queue)
 {
     Known &known = m_queues[queue];
     known.expiry = known.fillExpiry = {};
+}
+
+void RabbitTargets::notePermission(const QString &exchange, bool mayWrite)
+{
+    if (mayWrite)
+        m_refused.remove(exchange);
+    else
+        m_refused.insert(exchange);
 }
 
 void RabbitTargets::notePublished(const QString &exchange, const Result<void> &result)
@@ -149,23 +142,16 @@ QCoro::Task<Result<Target>> RabbitTargets::lookUp(Connection rabbit, QString que
                   .refusedExchanges = m_refused,
                   .alarmChecked = m_alarm.has_value(),
                   .alarm = m_alarm.value_or(std::nullopt)};
-    if (target.queue.deadLetterExchange || !target.mayWrite({})) {
-        if (m_topologyExpiry.hasExpired())
-            co_await readTopology(rabbit);
-        target.topology = m_topology;
+    if (m_topologyExpiry.hasExpired())
+        co_await readTopology(rabbit);
+    target.topology = m_topology;
+    if (target.queue.deadLetterExchange && !target.queue.deadLetterRoutingKey) {
+        if (m_allQueuesExpiry.hasExpired())
+            co_await readAllQueues(rabbit);
+        target.allQueues = m_allQueues;
     }
     if (rabbit->isClosed())
         co_return fail(closedError());
-    co_return target;
-}
-
-QCoro::Task<Result<Target>> RabbitTargets::lookUpRoutes(Connection rabbit, QString queue)
-{
-    auto target = co_await lookUp(rabbit, queue);
-    if (target && m_topologyExpiry.hasExpired())
-        co_await readTopology(rabbit);
-    if (target)
-        target->topology = m_topology;
     co_return target;
 }
 
@@ -223,11 +209,26 @@ QCoro::Task<> RabbitTargets::readAlarm(Connection rabbit)
 
 QCoro::Task<> RabbitTargets::readTopology(Connection rabbit)
 {
+    const auto start = std::chrono::steady_clock::now();
     if (rabbit->hasManagement()) {
         auto read = co_await rabbit->management->topology();
-        m_topology = read ? std::optional(*std::move(read)) : std::nullopt;
+        // A passing failure must not change the route in the middle of a run.
+        if (read || isLastingRefusal(read.error()))
+            m_topology = read ? std::optional(*std::move(read)) : std::nullopt;
     }
-    m_topologyExpiry.setRemainingTime(m_topology ? targetRoutesAge : targetFactsAge);
+    // A large vhost takes long to read.
+    const std::chrono::nanoseconds age = 20 * (std::chrono::steady_clock::now() - start);
+    m_topologyExpiry.setRemainingTime(std::clamp<std::chrono::nanoseconds>(age, targetFactsAge, targetRoutesAge));
+}
+
+QCoro::Task<> RabbitTargets::readAllQueues(Connection rabbit)
+{
+    if (const auto read = co_await rabbit->management->queues()) {
+        auto &all = m_allQueues.emplace();
+        for (const QueueFacts &queue : *read)
+            all.insert(queue.name, queue);
+    }
+    m_allQueuesExpiry.setRemainingTime(targetRoutesAge);
 }
 
 QCoro::Task<Result<QueueFill>> RabbitTargets::fill(Connection rabbit, QueueFacts queue, qint64 bodyBytes)

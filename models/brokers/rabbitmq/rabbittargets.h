@@ -20,7 +20,9 @@ struct Target
 {
     QueueFacts queue = {}; //!< without the management API only its name
     bool existenceChecked = false;
-    std::optional<Topology> topology = std::nullopt; //!< only read where it matters
+    std::optional<Topology> topology = std::nullopt;
+    //! By name. Read only if the queue dead-letters a message with its own routing key.
+    std::optional<QHash<QString, QueueFacts>> allQueues = std::nullopt;
     PublishingUser user = {};
     std::optional<QString> writePattern = std::nullopt;
     QSet<QString> refusedExchanges = {};
@@ -32,18 +34,8 @@ struct Target
     [[nodiscard]] Result<PublishRoute> routeFor(const std::vector<Header> &headers) const;
 };
 
-struct PlannedPush
-{
-    PublishRoute route = {};
-    SecondDeath secondDeath = SecondDeath::Unchecked;
-    MessageCopy copy = {};
-};
-
 //! Of a publish: the user may not write to the exchange, and the message was not accepted.
 [[nodiscard]] bool isWriteRefused(const Error &error);
-
-//! Exactly what is published for \a item. Pure.
-[[nodiscard]] Result<PlannedPush> planPush(const PushItem &item, const Target &target);
 
 /*! Looks up the destinations of a connection, and caches the answers for some seconds so that a run makes no request
     per message. It also counts the messages in flight to them. GUI thread; callers keep it alive while they wait. */
@@ -55,8 +47,6 @@ public:
 
     //! Fails if the queue does not exist, or if its limits cannot be read for a reason that may pass.
     QCoro::Task<Result<Target>> lookUp(Connection rabbit, QString queue);
-    //! The same with Target::topology in any case, if it can be read.
-    QCoro::Task<Result<Target>> lookUpRoutes(Connection rabbit, QString queue);
     QCoro::Task<Result<QueueFill>> fill(Connection rabbit, QueueFacts queue, qint64 bodyBytes);
     void forget(const QString &queue);
 
@@ -70,6 +60,7 @@ public:
     void notePublishing() { ++m_inFlight; }
     void notePublished(const QString &exchange, const Result<void> &result);
     void forgetRefusals() { m_refused.clear(); }
+    void notePermission(const QString &exchange, bool mayWrite);
 
 private:
     struct Send
@@ -90,6 +81,7 @@ private:
     QCoro::Task<> readUser(Connection rabbit);
     QCoro::Task<> readAlarm(Connection rabbit);
     QCoro::Task<> readTopology(Connection rabbit);
+    QCoro::Task<> readAllQueues(Connection rabbit);
     [[nodiscard]] RecentSends recentSends(const QString &queue);
 
     QHash<QString, Known> m_queues;
@@ -100,6 +92,8 @@ private:
     QDeadlineTimer m_alarmExpiry;
     std::optional<Topology> m_topology;
     QDeadlineTimer m_topologyExpiry;
+    std::optional<QHash<QString, QueueFacts>> m_allQueues;
+    QDeadlineTimer m_allQueuesExpiry;
     QSet<QString> m_proven; //!< exchanges that have accepted a message
     QSet<QString> m_refused;
     int m_inFlight = 0;

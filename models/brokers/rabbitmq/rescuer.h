@@ -31,13 +31,13 @@ public:
     //! At the end of the pass. Only messages that may not survive it stay in the log.
     QCoro::Task<> conclude(Rescues rescues);
 
+    void noteError(const Error &error); //!< why a message was not renewed
     [[nodiscard]] const RenewalReport &report() const { return m_report; }
 
 private:
     QCoro::Task<> renewOne(std::shared_ptr<Rescue> rescue, std::shared_ptr<Holder> holder);
     QCoro::Task<> finish(std::shared_ptr<Rescue> rescue, RescueLog::Outcome outcome);
     [[nodiscard]] bool isLast(const Rescue &rescue) const;
-    void noteError(const Error &error);
 
     std::shared_ptr<PassContext> m_context;
     std::shared_ptr<RescueLog> m_log;

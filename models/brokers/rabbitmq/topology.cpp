@@ -140,8 +140,11 @@ Topology::Topology(const QStringList &queues, const std::vector<ExchangeFacts> &
                    const std::vector<Binding> &bindings)
     : m_queues(queues.cbegin(), queues.cend())
 {
-    for (const ExchangeFacts &each : exchanges)
+    for (const ExchangeFacts &each : exchanges) {
         m_exchanges.insert(each.name, each);
+        if (each.alternate)
+            m_alternates.insert(*each.alternate);
+    }
     m_exchanges.insert({}, {.type = u"direct"_s});
     for (const Binding &binding : bindings) {
         m_bySource[binding.source] += binding;
@@ -159,7 +162,12 @@ const ExchangeFacts *Topology::exchange(const QString &name) const
 
 Route Topology::route(const QString &exchange, const QString &key, const std::vector<Header> &headers) const
 {
-    return follow(exchange, {.keys = QStringList(key) + copyKeysOf(headers), .headers = &headers});
+    return routeAll(exchange, QStringList(key) + copyKeysOf(headers), headers);
+}
+
+Route Topology::routeAll(const QString &exchange, const QStringList &keys, const std::vector<Header> &headers) const
+{
+    return follow(exchange, {.keys = keys, .headers = &headers});
 }
 
 Route Topology::possibleRoute(const QString &exchange, const QString &keys) const

@@ -32,6 +32,8 @@ public:
     //! "" is the default exchange. \a headers are matched by headers exchanges; CC and BCC among them add routing keys.
     [[nodiscard]] Route route(const QString &exchange, const QString &key,
                               const std::vector<Header> &headers = {}) const;
+    [[nodiscard]] Route routeAll(const QString &exchange, const QStringList &keys,
+                                 const std::vector<Header> &headers) const;
     //! Where a message may go whose headers are unknown and whose key matches the topic pattern \a keys.
     [[nodiscard]] Route possibleRoute(const QString &exchange, const QString &keys) const;
     //! The queue that route() reaches if it is certainly the only one; otherwise empty.
@@ -39,6 +41,7 @@ public:
 
     [[nodiscard]] bool hasQueue(const QString &name) const { return m_queues.contains(name); }
     [[nodiscard]] const ExchangeFacts *exchange(const QString &name) const; //!< null: there is none
+    [[nodiscard]] bool isAlternate(const QString &exchange) const { return m_alternates.contains(exchange); }
     [[nodiscard]] QList<Binding> bindingsTo(const QString &queue) const { return m_byQueue.value(queue); }
 
 private:
@@ -47,6 +50,7 @@ private:
     [[nodiscard]] QList<Binding> candidates(const ExchangeFacts &from, const Probe &probe) const;
 
     QSet<QString> m_queues;
+    QSet<QString> m_alternates;
     QHash<QString, ExchangeFacts> m_exchanges;
     QHash<QString, QList<Binding>> m_bySource;
     QHash<std::pair<QString, QString>, QList<Binding>> m_byKey; //!< by source and routing key

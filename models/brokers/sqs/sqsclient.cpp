@@ -10,6 +10,7 @@
 #include "brokers/sqs/sqsmover.h"
 #include "brokers/sqs/sqsreader.h"
 #include "brokers/sqs/sqssender.h"
+#include "brokers/sourceresolver.h"
 
 #include <algorithm>
 #include <utility>
@@ -60,11 +61,14 @@ Result<QString> SqsClient::canonicalName(const QString &queue) const
 std::shared_ptr<LetterReader> SqsClient::read(LetterQuery query, [[maybe_unused]] ReadAhead ahead)
 {
     m_sqs->catalogue->setUserQueues(addedQueues(), deadLetterMarks());
-    return withFailureReasons(std::make_shared<SqsReader>(m_sqs, std::move(query), m_pageRows), this);
+    query.whateverItDoes = query.whateverItDoes || acceptsReadRisks();
+    return withLiveSources(withFailureReasons(std::make_shared<SqsReader>(m_sqs, std::move(query), m_pageRows), this),
+                           queueLookupOf(this));
 }
 
 std::shared_ptr<Lease> SqsClient::lease()
 {
+    m_sqs->acceptsReadRisks = acceptsReadRisks();
     return std::make_shared<SqsLease>(m_sqs);
 }
 

@@ -24,6 +24,7 @@ public:
     ProbedInfo info;
     //! Queues for which the user has accepted that a receive may move letters (LetterQuery::whateverItDoes).
     QSet<QString> readAnyway;
+    bool acceptsReadRisks = false; //!< the same for all queues
 
     [[nodiscard]] std::shared_ptr<SqsSearch> searchOf(const QString &queue);
     [[nodiscard]] std::shared_ptr<SqsHold> holdOf(const QString &queue) { return searchOf(queue)->hold(); }

@@ -60,7 +60,7 @@ QCoro::Task<SqsSearch::Found> SqsLease::receive(DeadLetter letter)
     const auto facts = co_await m_sqs->catalogue->knownFacts(queue);
     if (!facts)
         co_return fail(facts.error());
-    if (!facts->deadLetterArn.isEmpty() && !m_sqs->readAnyway.contains(queue))
+    if (!facts->deadLetterArn.isEmpty() && !m_sqs->acceptsReadRisks && !m_sqs->readAnyway.contains(queue))
         co_return fail(rejected(u"reading-moves-letters"_s));
     auto found = co_await m_sqs->searchOf(queue)->find(letter.rowId);
     if (found && *found)

@@ -27,7 +27,7 @@ QString textOf(const GroupBy &by, const LetterEntry &letter)
     case GroupBy::Kind::Queue:
         return letter.queue();
     case GroupBy::Kind::Group:
-        return letter.group();
+        return letter.failedGroup();
     case GroupBy::Kind::Partition: // as the search language has it
         return letter.partition().value_or(letter.partitionId());
     default:

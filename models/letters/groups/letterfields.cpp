@@ -122,7 +122,7 @@ std::vector<LetterFact> factsOf(const DeadLetter &letter)
     };
     add(Kind::Signature, letter.error.trimmed().isEmpty() ? QString() : errorSignature(letter.error));
     add(Kind::Queue, letter.address.queue);
-    add(Kind::Group, letter.address.group);
+    add(Kind::Group, letter.failedGroup());
     add(Kind::Partition, letter.address.partition ? *letter.address.partition : letter.address.partitionId);
     add(Kind::Producer, letter.producer);
     addHeaders(letter.headers, facts);

@@ -65,7 +65,7 @@ bool hasSignature(const LetterEntry &letter, const TextPattern &pattern)
 bool hasAnywhere(const LetterEntry &letter, const TextPattern &pattern)
 {
     return hasPayload(letter, pattern) || hasError(letter, pattern) || hasId(letter, pattern)
-        || pattern.matches(letter.traceId()) || pattern.matches(letter.queue()) || pattern.matches(letter.group())
+        || pattern.matches(letter.traceId()) || pattern.matches(letter.queue()) || pattern.matches(letter.failedGroup())
         || pattern.matches(letter.partition().value_or(QString())) || pattern.matches(letter.partitionId())
         || hasHeader(letter, pattern);
 }
@@ -77,7 +77,7 @@ bool hasText(const LetterEntry &letter, SearchField field, const TextPattern &pa
         return pattern.matches(letter.queue())
             || (!letter.sourceQueue().isEmpty() && pattern.matches(letter.sourceQueue()));
     case SearchField::Group:
-        return pattern.matches(letter.group());
+        return pattern.matches(letter.failedGroup());
     case SearchField::Partition:
         return pattern.matches(letter.partition().value_or(letter.partitionId()));
     case SearchField::Error:

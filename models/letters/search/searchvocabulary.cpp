@@ -143,7 +143,7 @@ SearchVocabulary SearchVocabulary::of(const std::vector<LetterStore::Entry> &let
     for (size_t i = 0; i < letters.size(); ++i) {
         const LetterEntry &letter = letters[i];
         queues.add(letter.queue());
-        groups.add(letter.group());
+        groups.add(letter.failedGroup());
         partitions.add(letter.partition().value_or(letter.partitionId()));
         const QString error = letter.error();
         auto known = folded.constFind(error);

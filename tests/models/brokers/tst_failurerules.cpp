@@ -223,7 +223,8 @@ private Q_SLOTS:
         const auto payload = json("{'trace':['a','b'],'at':1767323045.5,'tries':[1,4],'from':'q','event':'hi'}");
         const Failure failure = rules.read(headers, payload);
         QCOMPARE(describe(failure), u"Custom mapping|no|E|a\nb|500|4||q|x-error,x-retry-n");
-        QCOMPARE(failure.wrapped, (WrappedMessage{u"/event"_s, Encoding::String, Redrive::Original, "hi"}));
+        QCOMPARE(failure.wrapped,
+                 (WrappedMessage{u"/event"_s, Encoding::String, Redrive::Original, "hi", std::nullopt, false, true}));
         QVERIFY(!rules.read({}, payload).wrapped);
         QCOMPARE(rules.read({}, lambdaRecord()).format, u"Lambda destination");
     }

@@ -62,8 +62,8 @@ private Q_SLOTS:
             = [](const char *name, const char *from, const char *to, const QString &code, const QString &member = {}) {
                   QTest::newRow(name) << QByteArray(from) << QByteArray(to) << code << member;
               };
-        row("newer", "\"version\":2,\"program\"", "\"version\":4,\"program\"", u"plan-newer"_s);
-        row("much newer", "\"version\":2,\"program\"", "\"version\":4,\"x\":[],\"program\"", u"plan-newer"_s);
+        row("newer", "\"version\":2,\"program\"", "\"version\":5,\"program\"", u"plan-newer"_s);
+        row("much newer", "\"version\":2,\"program\"", "\"version\":5,\"x\":[],\"program\"", u"plan-newer"_s);
         row("version 1 with members of 2", "\"version\":2,\"program\"", "\"version\":1,\"program\"",
             u"plan-unknown-member"_s, u"account"_s);
         row("other side effects", "\"sideEffects\":\"allow\"", "\"sideEffects\":\"all\"", u"plan-wrong-member"_s,

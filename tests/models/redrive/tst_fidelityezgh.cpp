@@ -154,7 +154,7 @@ void FidelityEzghTest::holdAgainst(const Fidelity &said, const DeadLetter &lette
                                    const EzghMessage &after, const QByteArray &sent)
 {
     const auto is = [](Fate fate, bool same) { return fate == Fate::Unknown || (fate == Fate::Kept) == same; };
-    QCOMPARE(said.size(), size_t(Trait::TraitCount));
+    QCOMPARE(said.size(), size_t(Trait::Exchange));
     for (const auto &[what, fate, why] : said) {
         bool right = true;
         switch (what) {
@@ -181,6 +181,9 @@ void FidelityEzghTest::holdAgainst(const Fidelity &said, const DeadLetter &lette
         case Trait::Position:
         case Trait::TraceId:
         case Trait::Producer:
+        case Trait::Exchange:
+        case Trait::RoutingKey:
+        case Trait::Partition:
         case Trait::TraitCount:
             break;
         }

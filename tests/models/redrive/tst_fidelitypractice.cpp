@@ -278,7 +278,7 @@ void FidelityPracticeTest::holdAgainst(const Fidelity &said, const Arrived &copy
         }
         return true;
     };
-    QCOMPARE(said.size(), size_t(Trait::TraitCount) - 1); // Queen has no headers
+    QCOMPARE(said.size(), size_t(Trait::Exchange) - 1); // Queen has no headers
     for (const auto &[what, fate, why] : said) {
         bool right = true;
         switch (what) {
@@ -317,6 +317,9 @@ void FidelityPracticeTest::holdAgainst(const Fidelity &said, const Arrived &copy
             break;
         case Trait::Position: // of all that lie in the partition: see below
         case Trait::Headers:
+        case Trait::Exchange:
+        case Trait::RoutingKey:
+        case Trait::Partition:
         case Trait::TraitCount:
             break;
         }

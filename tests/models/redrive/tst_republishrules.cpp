@@ -187,11 +187,11 @@ private Q_SLOTS:
         put(lambdaRecord("{\"v\":7}"));
         const auto factsOf = [this](const SavedPlan &made, std::size_t row) {
             const auto rules = RepublishRules::of(&broker());
-            return sendFacts(made.redrivePlan().requestFor(made.letters[row], rules).value(),
-                             broker().info().capabilities, broker().payloadCheck(), Secret("key"), rules);
+            return prepareMessage(made.redrivePlan().requestFor(made.letters[row], rules).value(),
+                                  broker().info().capabilities, broker().payloadCheck(), Secret("key"), rules);
         };
         const SavedPlan unchanged = plan();
-        QCOMPARE(factsOf(unchanged, 0).transactionId, sharedTransactionId(unchanged.letters[0], "{}"));
+        QCOMPARE(factsOf(unchanged, 0).item.transactionId, sharedTransactionId(unchanged.letters[0], "{}"));
         const DeadLetter record = unchanged.letters[1];
         QVERIFY(factsOf(unchanged, 1).otherTransactionIds.contains(sharedTransactionId(record, record.payload.view())));
         const SavedPlan patched = plan("{\"v\":3}");

@@ -181,7 +181,7 @@ private Q_SLOTS:
 
     void aRepeatedPushToAFifoQueueIsNotCalledNew()
     {
-        for (const auto &code : {QString(), u"same-id"_s}) {
+        for (const Outcome outcome : {Outcome::Done, Outcome::Duplicate}) {
             StubbedSqs sqs(1); // each time another client, as after a restart
             sqs.stub.add(u"to.fifo"_s).attributes["FifoQueue"_L1] = u"true"_s;
             const auto letter = sqs.all()->letters.front();
@@ -189,8 +189,7 @@ private Q_SLOTS:
             connectTo(std::move(sqs.client));
             const auto verdict = await(m_session->redriver().execute(
                 RedriveRequest::republish(letter, "{}", {u"to.fifo"_s, u"g"_s}, false, true)));
-            QCOMPARE(verdict.outcome, Outcome::Done);
-            QCOMPARE(codeName(verdict), code);
+            QCOMPARE(verdict.outcome, outcome);
         }
     }
 

@@ -177,7 +177,7 @@ void TestLetterEditing::sendingALargePayloadDoesNotStopTheLoop()
     QVERIFY(!m_pane->actions()->republish()->isEnabled());
     QTRY_VERIFY(dialog(u"sendDialog"_s));
     watch.report("dialog");
-    QVERIFY(find<QLabel>(u"sendTransactionId"_s)->text().startsWith(u"fix-row-1-"_s));
+    QTRY_VERIFY(find<QLabel>(u"sendTransactionId"_s)->text().startsWith(u"fix-row-1-"_s));
     m_broker->pushes.hold();
     find<QPushButton>(u"sendConfirm"_s)->click();
     QTRY_COMPARE(m_broker->pushes.count(), 1);

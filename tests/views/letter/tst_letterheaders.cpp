@@ -104,8 +104,9 @@ void TestLetterHeaders::editedOnesAreSent()
         u"Changed: “trace”, value “4bf9” → null\nChanged: “retry”, value “1” → “5”\nRemoved: “retry”, value “2”"_s);
     QVERIFY(find<QLabel>(u"sendHeadersBehind"_s)->text().contains(u"x-death"_s));
     QVERIFY(find<QLabel>(u"sendUnchanged"_s)->isVisible()); // the payload
+    QTRY_VERIFY(find<QLabel>(u"sendTransactionId"_s)->text().startsWith(u"fix-"));
     const auto id = find<QLabel>(u"sendTransactionId"_s)->text();
-    QVERIFY(id != m_session->transactionIds()(m_letters[0], m_letters[0].payload.bytes(), std::nullopt));
+    QVERIFY(id != sharedTransactionId(m_letters[0], m_letters[0].payload.bytes(), std::nullopt));
     confirm();
     const std::vector<Header> expected{{.name = u"trace"_s}, {.name = u"retry"_s, .value = "5"}};
     QCOMPARE(sent(), expected);
@@ -380,3 +381,4 @@ void TestLetterHeaders::headersThatWouldBeDroppedBlockTheSend()
 
 QTEST_MAIN(TestLetterHeaders)
 #include "tst_letterheaders.moc"
+#include "redrive/transactionid.h"

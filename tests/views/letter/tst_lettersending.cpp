@@ -58,7 +58,7 @@ void TestLetterSending::republishingSendsWhatTheEditorShows()
     QVERIFY(find<QPushButton>(u"sendCancel"_s)->isDefault());
     QVERIFY(!find<QPushButton>(u"sendConfirm"_s)->isDefault());
     QCOMPARE(find<QComboBox>(u"sendQueue"_s)->currentText(), u"orders"_s);
-    QVERIFY(find<QLabel>(u"sendTransactionId"_s)->text().startsWith(u"fix-row-1-"_s));
+    QTRY_VERIFY(find<QLabel>(u"sendTransactionId"_s)->text().startsWith(u"fix-row-1-"_s));
     const auto before = find<QPlainTextEdit>(u"diffBefore"_s)->toPlainText();
     const auto after = find<QPlainTextEdit>(u"diffAfter"_s)->toPlainText();
     QVERIFY2(before.contains(u"−   \"version\": 7"_s), qPrintable(before));

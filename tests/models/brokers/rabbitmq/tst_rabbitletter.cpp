@@ -130,7 +130,7 @@ void TestRabbitLetter::errorAndSource_data()
     add("Spring, default exchange", springRows("", "work"), "No stock", "work");
     add("Spring, bindings", springRows("shop", "order"), "No stock", "bound");
     add("Spring, unresolved", springRows("shop", "other"), "No stock", "");
-    add("Spring, rejected", withRow(springRows("shop", "order"), deathsRow("work:rejected")), "No stock", "work");
+    add("Spring, rejected", withRow(springRows("shop", "order"), deathsRow("work:rejected")), "No stock", "bound");
     add("Spring, delayed", withRow(springRows("shop", "order"), deathsRow("delay:expired")), "No stock", "bound");
     add("MassTransit",
         {letterRow("MT-Reason", "fault"), letterRow("MT-Fault-Message", "Boom"),

@@ -88,7 +88,8 @@ void RabbitLiveManagementTest::discoversRoles()
         }
         return found.join(u' ');
     };
-    QTRY_COMPARE(roles(), u"audit! billing.parked<billing mail.wait>mail orders.dlq<orders ship! submit_error<"_s);
+    QTRY_COMPARE(roles(),
+                 u"audit! billing.parked<billing mail.wait>mail orders.dlq<orders ship! submit_error< unrouted<"_s);
     QCOMPARE(await(catalogue->role(u"mail"_s)).value_or(QueueRole::Unknown), QueueRole::Live);
 }
 

@@ -139,7 +139,7 @@ private Q_SLOTS:
         const auto plan = planFor(u"dlq"_s);
         const auto notes = preview(plan);
         for (const auto &code : {u"cc-moved"_s, u"adds-bcc"_s, u"adds-headers"_s, u"removes-deaths"_s,
-                                 u"expiration-not-restored"_s, u"holds-messages"_s, u"permission-unchecked"_s})
+                                 u"expiration-not-restored"_s, u"holds-messages"_s, u"routing-key-changed"_s})
             QVERIFY2(notes.contains(code), qPrintable(code));
         QCOMPARE(m_server->ready(u"work"_s), 0);
         run(plan, 1);
@@ -314,14 +314,15 @@ private Q_SLOTS:
         connectBroker();
         const auto rabbit = std::make_shared<RabbitConnection>(m_broker.get(), m_server->endpoint());
         rabbit->setPorts(std::nullopt, Error());
-        const auto check = makePreview(rabbit);
+        const RabbitPasses passes(rabbit);
+        const auto check = std::make_shared<RabbitPreview>(rabbit, passes.queues());
         const PushItem item{.to = {.queue = u"work"_s}, .payload = "1"};
         QVERIFY(await(check->addPush(item, {})));
         check->addRemoval(u"work"_s);
         QStringList codes;
         for (const ActionNote &note : await(check->notes({})))
             codes.append(note.code);
-        for (const auto &code : {u"room"_s, u"alarm"_s, u"second-death"_s, u"permission"_s, u"delivery-limit"_s})
+        for (const auto &code : {u"room"_s, u"alarm"_s, u"second-death"_s, u"delivery-limit"_s})
             QVERIFY2(codes.contains(code + "-unchecked"_L1), qPrintable(code));
         QVERIFY(await(sendMessage(rabbit, item)));
         QCOMPARE(m_server->bodies(u"work"_s), QByteArrayList{"1"});
@@ -343,3 +344,5 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(TestRabbitLiveSender)
 #include "tst_rabbitlivesender.moc"
+#include "brokers/rabbitmq/rabbitpreview.h"
+#include "brokers/rabbitmq/rabbitpasses.h"

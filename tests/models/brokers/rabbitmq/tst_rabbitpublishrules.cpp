@@ -5,7 +5,7 @@
 #include "brokers/rabbitmq/amqperrors.h"
 #include "brokers/rabbitmq/rabbitheaders.h"
 #include "brokers/rabbitmq/rabbitsenderrors.h"
-#include "brokers/rabbitmq/rabbittargets.h"
+#include "brokers/rabbitmq/routeplanner.h"
 
 #include <QTest>
 
@@ -49,6 +49,7 @@ class TestRabbitPublishRules : public QObject
             {.source = u"events"_s, .destination = u"audit"_s, .routingKey = u"order.paid"_s}};
         return {.queue = {.name = u"work"_s, .policyKnown = true, .deadLetterExchange = u"dlx"_s},
                 .topology = Topology(QStringList{u"work"_s, u"audit"_s, u"dlq"_s} + moreQueues, exchanges, bindings),
+                .allQueues = QHash<QString, QueueFacts>(),
                 .user = {.name = u"ops"_s}};
     }
 
@@ -173,25 +174,25 @@ private Q_SLOTS:
     void bccIsAddedOnlyWhereItIsNeededAndHarmless()
     {
         const PushItem item = itemWith({row("routing_key", "envelope", "order.paid")});
-        const auto expect = [&item](const Target &target, SecondDeath death) {
+        const auto expect = [&item](const Target &target, RepeatFailure outcome, const char *bcc = "absent") {
             const auto plan = planPush(item, target);
             QVERIFY(plan);
-            QCOMPARE(plan->secondDeath, death);
-            QCOMPARE(entry(plan->copy.message, "BCC"), death == SecondDeath::KeptByBcc ? "[\"order.paid\"]" : "absent");
+            QCOMPARE(plan->repeatFailure, outcome);
+            QCOMPARE(entry(plan->copy.message, "BCC"), bcc);
         };
-        expect(shop(), SecondDeath::KeptByBcc);
-        expect(shop({u"order.paid"_s}), SecondDeath::Unroutable);
+        expect(shop(), RepeatFailure::SamePath, "[\"order.paid\"]");
+        expect(shop({u"order.paid"_s}), RepeatFailure::Unroutable);
         Target target = shop();
         target.queue.deadLetterRoutingKey = u"order.paid"_s;
-        expect(target, SecondDeath::Kept);
+        expect(target, RepeatFailure::SamePath);
         target.queue.deadLetterRoutingKey = u"typo"_s;
-        expect(target, SecondDeath::Unroutable);
+        expect(target, RepeatFailure::Unroutable);
         target.topology.reset();
-        expect(target, SecondDeath::Unchecked);
+        expect(target, RepeatFailure::Unchecked);
         target.queue.deadLetterExchange.reset();
-        expect(target, SecondDeath::NoExchange);
+        expect(target, RepeatFailure::NoExchange);
         target.queue.policyKnown = false;
-        expect(target, SecondDeath::Unchecked);
+        expect(target, RepeatFailure::Unchecked);
     }
 
     void anotherExchangeIsUsedOnlyIfNoOtherQueueGetsACopy()

@@ -1,0 +1,234 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "brokers/rabbitmq/routeplanner.h"
+
+#include "brokers/adaptererrors.h"
+#include "brokers/rabbitmq/amqperrors.h"
+#include "brokers/rabbitmq/rabbitheaders.h"
+#include "brokers/rabbitmq/rabbitsenderrors.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo::rabbitmq {
+
+namespace {
+
+class RoutePlanner
+{
+public:
+    RoutePlanner(const PushItem &item, const Target &target)
+        : m_target(target)
+        , m_queue(target.queue.name)
+        , m_topology(target.topology ? &*target.topology : nullptr)
+        , m_headers(identityRows(item.headers))
+    {
+        std::erase_if(m_headers, [](const Header &row) { return row.name == "CC"_L1 || row.name == "BCC"_L1; });
+        const auto envelope = [this](QLatin1StringView name) {
+            const Header *row = findEnvelope(m_headers, name);
+            return row && row->value ? QString::fromUtf8(*row->value) : QString();
+        };
+        m_arrival = {envelope("exchange"_L1), envelope("routing_key"_L1)};
+        m_original = item.origin.route ? item.origin.route : inferredOriginal();
+        m_firstKey = m_original ? m_original->routingKey : firstRoutingKey(item.headers);
+    }
+
+    //! The original route if possible, or else the first of the candidates with the best outcome of a second failure.
+    [[nodiscard]] Result<PlannedPush> automatic() const
+    {
+        if (m_original) {
+            const PublishRoute route{m_original->exchange, m_original->routingKey};
+            if (m_target.mayWrite(route.exchange) && !isInternal(route.exchange)
+                && reached(route.exchange, keysOf(route)) == Route{.queues = {m_queue}})
+                return PlannedPush{route, m_original, repeatFailure(route)};
+        }
+        std::optional<PlannedPush> best;
+        for (const PublishRoute &route : candidates()) {
+            if (!m_target.mayWrite(route.exchange))
+                continue;
+            if (const RepeatFailure outcome = repeatFailure(route); !best || outcome < best->repeatFailure)
+                best = PlannedPush{route, m_original, outcome};
+            if (best->repeatFailure == RepeatFailure::SamePath)
+                break;
+        }
+        if (!best)
+            return fail({.kind = ErrorKind::Forbidden, .code = senderror::noWritableExchange, .serverText = m_queue});
+        return *std::move(best);
+    }
+
+    [[nodiscard]] Result<PlannedPush> chosen(const RouteChoice &choice) const
+    {
+        PublishRoute route{choice.exchange == "amq.default"_L1 ? QString() : choice.exchange.value_or(QString()),
+                           choice.routingKey.value_or(m_original ? m_original->routingKey : m_queue)};
+        if (route.exchange.toUtf8().size() > maxNameBytes || route.routingKey.toUtf8().size() > maxNameBytes)
+            return fail(amqpError(ErrorKind::Rejected, amqperror::nameTooLong));
+        if (route.exchange.isEmpty() && route.routingKey != m_queue)
+            route.bcc = m_queue;
+        Route others = reached(route.exchange, keysOf(route));
+        if ((others.queues.removeAll(m_queue) == 0 && !others.unknown) || isInternal(route.exchange))
+            return fail(adapter::rejected(senderror::missesDestination, m_queue));
+        if (!m_target.mayWrite(route.exchange))
+            return fail({.kind = ErrorKind::Forbidden,
+                         .code = senderror::exchangeDenied,
+                         .serverText = route.exchange.isEmpty() ? u"amq.default"_s : route.exchange});
+        return PlannedPush{route, m_original, repeatFailure(route), others};
+    }
+
+private:
+    static QStringList keysOf(const PublishRoute &route)
+    {
+        return route.bcc ? QStringList{route.routingKey, *route.bcc} : QStringList{route.routingKey};
+    }
+
+    [[nodiscard]] Route reached(const QString &exchange, const QStringList &keys) const
+    {
+        return m_topology ? m_topology->routeAll(exchange, keys, m_headers) : Route{.unknown = true};
+    }
+
+    [[nodiscard]] bool isInternal(const QString &name) const
+    {
+        const ExchangeFacts *exchange = m_topology ? m_topology->exchange(name) : nullptr;
+        return exchange && exchange->internal;
+    }
+
+    //! An alternate exchange keeps exchange and key. An application that moves its own failures often keeps the key.
+    [[nodiscard]] std::optional<OriginRoute> inferredOriginal() const
+    {
+        const QString &key = m_arrival.routingKey;
+        if (!m_topology || m_arrival.exchange.isEmpty())
+            return std::nullopt;
+        if (reached(m_arrival.exchange, {key}).queues.contains(m_queue))
+            return m_arrival;
+        std::set<QString> exchanges;
+        for (const Binding &binding : m_topology->bindingsTo(m_queue))
+            exchanges.insert(binding.source);
+        for (const QString &exchange : exchanges) {
+            const auto leadsHere
+                = [&](const QString &each) { return reached(exchange, {each}).queues.contains(m_queue); };
+            if (leadsHere(key) && !leadsHere({})) // not a binding that takes every key
+                return OriginRoute{exchange, key};
+        }
+        return std::nullopt;
+    }
+
+    //! Other routes that reach only the destination.
+    [[nodiscard]] std::vector<PublishRoute> candidates() const
+    {
+        std::vector<PublishRoute> routes{{{}, m_queue}};
+        // On the default exchange, a key also leads to the queue of that name, or to a direct reply-to.
+        if (m_firstKey && reached({}, {*m_firstKey}).goesNowhere() && !m_firstKey->startsWith("amq."_L1)
+            && m_firstKey->toUtf8().size() <= maxNameBytes) {
+            routes.push_back({{}, m_queue, m_firstKey});
+            routes.push_back({{}, *m_firstKey, m_queue});
+        }
+        if (m_topology && !m_target.mayWrite({}))
+            std::ranges::move(exclusiveRoutes(*m_topology, m_queue, m_firstKey), std::back_inserter(routes));
+        return routes;
+    }
+
+    //! All queues that a message with these keys passes when the destination, and each queue after it, dead-letters it.
+    [[nodiscard]] Route deadLetterPath(const QStringList &keys) const
+    {
+        Route path;
+        std::vector<std::pair<QueueFacts, QStringList>> pending{{m_target.queue, keys}};
+        while (!pending.empty()) {
+            const auto [from, arrivedWith] = pending.back();
+            pending.pop_back();
+            if (!from.deadLetterExchange)
+                continue;
+            const QStringList sentWith
+                = from.deadLetterRoutingKey ? QStringList{*from.deadLetterRoutingKey} : arrivedWith;
+            const Route hop = reached(*from.deadLetterExchange, sentWith);
+            path.unknown = path.unknown || hop.unknown;
+            for (const QString &name : hop.queues) {
+                if (path.queues.contains(name))
+                    continue;
+                path.queues.append(name);
+                if (m_target.allQueues)
+                    pending.emplace_back(m_target.allQueues->value(name), sentWith);
+                else
+                    path.unknown = path.unknown || !from.deadLetterRoutingKey;
+            }
+        }
+        return path;
+    }
+
+    static RepeatFailure compare(const Route &path, const Route &first)
+    {
+        if (path.goesNowhere())
+            return RepeatFailure::Unroutable;
+        if (!std::ranges::all_of(first.queues, [&path](const QString &name) { return path.queues.contains(name); }))
+            return RepeatFailure::OtherPath;
+        if (path.unknown)
+            return RepeatFailure::Unchecked;
+        return first.queues.isEmpty() || path.queues.size() == first.queues.size() ? RepeatFailure::SamePath
+                                                                                   : RepeatFailure::MoreQueues;
+    }
+
+    [[nodiscard]] RepeatFailure whenDeadLettered(const PublishRoute &route) const
+    {
+        const QueueFacts &queue = m_target.queue;
+        if (queue.type == QueueType::Stream)
+            return RepeatFailure::SamePath;
+        if (!queue.deadLetterExchange)
+            return queue.policyKnown ? RepeatFailure::NoExchange : RepeatFailure::Unchecked;
+        const Route path = deadLetterPath(keysOf(route));
+        const bool hasOtherKey = m_original && m_original->routingKey != route.routingKey;
+        return compare(path, hasOtherKey ? deadLetterPath({m_original->routingKey}) : Route());
+    }
+
+    //! A consumer that moves its failures itself, like Spring's, derives their key from the one that it received.
+    [[nodiscard]] RepeatFailure whenRepublished(const PublishRoute &route) const
+    {
+        // Celery publishes a retry with the exchange and key that it received, and does not know of the BCC.
+        if (route.bcc == m_queue && findHeader(m_headers, "task"_L1) && findHeader(m_headers, "lang"_L1))
+            return RepeatFailure::Unroutable;
+        const bool wasRepublished
+            = findHeader(m_headers, "x-original-routingKey"_L1) || !findHeader(m_headers, "x-death"_L1);
+        if (!wasRepublished || !m_original || m_original == m_arrival || m_original->routingKey == route.routingKey
+            || !m_arrival.routingKey.endsWith(m_original->routingKey))
+            return RepeatFailure::SamePath;
+        const QString key = m_arrival.routingKey.chopped(m_original->routingKey.size()) + route.routingKey;
+        return compare(reached(m_arrival.exchange, {key}), reached(m_arrival.exchange, {m_arrival.routingKey}));
+    }
+
+    [[nodiscard]] RepeatFailure repeatFailure(const PublishRoute &route) const
+    {
+        return std::max(whenDeadLettered(route), whenRepublished(route));
+    }
+
+    const Target &m_target;
+    const QString &m_queue;
+    const Topology *m_topology; //!< null: unknown
+    std::vector<Header> m_headers; //!< as exchanges see them
+    OriginRoute m_arrival; //!< in the DLQ
+    std::optional<OriginRoute> m_original;
+    std::optional<QString> m_firstKey; //!< of m_original, or else a guess
+};
+
+Result<PlannedPush> planRoute(const PushItem &item, const Target &target)
+{
+    if (item.route != RouteChoice())
+        return RoutePlanner(item, target).chosen(item.route);
+    if (!item.isRestore)
+        return RoutePlanner(item, target).automatic();
+    return target.routeFor(item.headers).transform([](const PublishRoute &route) { return PlannedPush{route}; });
+}
+
+} // namespace
+
+Result<PlannedPush> planPush(const PushItem &item, const Target &target)
+{
+    auto plan = planRoute(item, target);
+    if (!plan)
+        return plan;
+    auto copy = redriveCopy(item, target.user, plan->route, plan->original);
+    if (!copy)
+        return fail(copy.error());
+    plan->copy = *std::move(copy);
+    return plan;
+}
+
+} // namespace dlo::rabbitmq

@@ -1,0 +1,66 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/sourceorder.h"
+
+namespace dlo {
+
+namespace {
+
+//! Queen's ids are UUIDs of version 7, which sort by time. Empty for any other id.
+QString timeOrdered(const QString &id)
+{
+    constexpr qsizetype length = 36;
+    constexpr qsizetype versionAt = 14;
+    return id.size() == length && id[versionAt] == u'7' && id[versionAt - 1] == u'-' ? id : QString();
+}
+
+} // namespace
+
+/*! A sequence is a decimal number of any length. Messages that were sent or failed in one batch have equal times: then
+    their IDs decide, and at last their place in a list that begins with the newest. */
+SourcePosition sourcePositionOf(const DeadLetter &letter, RedriveLanes::Row row, RedriveLanes::Order order)
+{
+    using enum RedriveLanes::Order;
+    constexpr qsizetype millisecondDigits = 13;
+    if (order == OfQueue)
+        return {0, {}, {}, {}, {}, {}, {}, row};
+    if (order == OfLog) {
+        const QString &partition = letter.address.partitionId;
+        return {letter.sequence.size(),
+                letter.sequence,
+                {},
+                partition,
+                {},
+                {},
+                {},
+                QStringView(letter.messageId).mid(partition.size() + 1).toLongLong()};
+    }
+    const QString message = timeOrdered(letter.messageId);
+    const auto failedAt = order == ByReceipt ? std::nullopt : letter.failedAt; // brokers-http.md 1.4
+    return {letter.sequence.size(),
+            letter.sequence,
+            letter.enqueuedAt,
+            message.left(millisecondDigits),
+            failedAt,
+            message,
+            timeOrdered(letter.rowId),
+            failedAt ? -qint64(row) : qint64(row)};
+}
+
+void OvertakeCheck::add(const DeadLetter &letter, bool isSent, std::optional<RedriveLanes::Row> row)
+{
+    const bool isOrdered = m_order == RedriveLanes::Order::OfQueue || m_order == RedriveLanes::Order::OfLog
+        || !letter.address.group.isEmpty() || (!letter.sequence.isEmpty() && !letter.origin().partition.isEmpty());
+    if (m_isOvertaken || !isOrdered || !letter.handling.isOpen())
+        return;
+    Lane &lane = m_lanes[{RedriveLanes::partitionOf(letter), letter.sourceQueue, letter.failedGroup()}];
+    auto position = sourcePositionOf(letter, row.value_or(m_rows++), m_order);
+    if (isSent && (!lane.newestSent || position > *lane.newestSent))
+        lane.newestSent = std::move(position);
+    else if (!isSent && (!lane.oldestLeft || position < *lane.oldestLeft))
+        lane.oldestLeft = std::move(position);
+    m_isOvertaken = lane.oldestLeft && lane.newestSent && *lane.oldestLeft < *lane.newestSent;
+}
+
+} // namespace dlo

@@ -1,0 +1,247 @@
+# SPDX-FileCopyrightText: The Dead Letter Office authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A redriven record returns to where it came from, once and in order."""
+
+import base64
+import json
+import unittest
+
+from java_case import JavaClientCase
+
+
+def b64(data):
+    return base64.b64encode(data).decode()
+
+
+def record(value, *headers, partition=0):
+    rows = [{"name": name, "value": str(text).encode()} for name, text in headers]
+    return {
+        "partition": partition,
+        "key": b"k",
+        "value": value.encode(),
+        "headers": rows,
+    }
+
+
+def failure(prefix, error_name, topic, error="boom", partition=1, offset=0):
+    fields = {"topic": topic, "partition": partition, "offset": offset}
+    return [(prefix + name, value) for name, value in fields.items()] + [
+        (error_name, error)
+    ]
+
+
+def connect(topic, group="billing", **more):
+    headers = failure(
+        "__connect.errors.", "__connect.errors.exception.message", topic, **more
+    )
+    return [*headers, ("__connect.errors.connector.name", group)]
+
+
+def streams(topic, **more):
+    return failure("__streams.errors.", "__streams.errors.message", topic, **more)
+
+
+def smallrye(topic, prefix="dead-letter-", **more):
+    return failure(prefix, prefix + "reason", topic, **more)
+
+
+class OriginTest(JavaClientCase):
+    def setUp(self):
+        super().setUp()
+        self.source, self.dlq = self.create("orders", "orders-dlt")
+        self.broker = ("--url", f"kafka://{self.kafka.bootstrap}")
+
+    def fill(self, *records):
+        self.call("produce", self.dlq, records, "None")
+
+    def execute(self, *options, mode="--run", code=0):
+        self.program.run(
+            "plan",
+            self.dlq,
+            "p",
+            "--overwrite",
+            "--action",
+            "republish",
+            *options,
+            *self.broker,
+        )
+        result = self.program.run(
+            "redrive", "p", mode, "--json", *self.broker, exit_codes=(code,)
+        )
+        return result.stdout + result.stderr
+
+    def values(self):
+        return [value for _, _, value, _ in self.copies(self.source)]
+
+    def map_wrapper(self, *lines):
+        common = ("error = /error", "source-queue = /topic", "original = /value")
+        self.broker += ("--option", "failureMapping=" + "\n".join(common + lines))
+
+    def wrapper(self, **members):
+        return record(json.dumps({"topic": self.source, "error": "boom"} | members))
+
+    def test_latest_failure_wins(self):
+        old = {"topic": "raw", "error": "old"}
+        self.fill(
+            record("0", *connect(**old), *streams(self.source)),
+            record("1", *streams(**old), *connect(self.source)),
+            record("2", *smallrye(self.source), *connect(**old)),
+            record("3", *smallrye(**old), *streams(self.source)),
+        )
+        listed = {
+            (row["error"], row["failure"]["error"])
+            for row in self.lines("list", self.dlq)
+        }
+        self.assertEqual(listed, {("boom", "boom")})
+        self.execute()
+        self.assertEqual(
+            self.copies(self.source), [(1, b"k", b"%d" % n, []) for n in range(4)]
+        )
+
+    def test_order_is_that_of_the_source(self):
+        self.fill(
+            *(
+                record(str(n), *connect(self.source, offset=n), partition=n % 2)
+                for n in (10, 9, 2, 100, 3)
+            )
+        )
+        self.assertIn("overtakes", self.execute("--id", "0:0", mode="--dry-run"))
+        self.assertNotIn("overtakes", self.execute("--id", "0:1", mode="--dry-run"))
+        self.execute()
+        self.assertEqual(self.values(), [b"2", b"3", b"9", b"10", b"100"])
+
+    def test_unknown_order_is_reported(self):
+        self.fill(record("0"), record("1", partition=1))
+        self.assertIn(
+            "order-unchecked", self.execute("--to-queue", self.source, mode="--dry-run")
+        )
+
+    def test_one_copy_for_all_groups_also_in_a_later_run(self):
+        self.fill(
+            *(
+                record("{}", *connect(self.source, group))
+                for group in ("billing", "mailer")
+            )
+        )
+        for selection in (("--group", "mailer"), ("--filter", "group:mailer")):
+            self.assertEqual(
+                [row["messageId"] for row in self.lines("list", self.dlq, *selection)],
+                ["0:1"],
+            )
+        self.execute()
+        (self.program.home / "fix").write_text('{"a":1}')
+        for mode in ("--dry-run", "--run"):
+            self.assertIn(
+                "sent-before", self.execute("--merge-patch", "fix", mode=mode, code=6)
+            )
+        self.assertEqual(self.values(), [b"{}"])
+
+    def test_retry_topic_is_no_destination(self):
+        [retry] = self.create("orders_retry_500")
+        delayed = smallrye(retry, "delayed-retry-") + smallrye(
+            self.source, "delayed-retry-", error="old"
+        )
+        stale = [("delayed-retry-count", 2), ("deserialization-failure-data", "broken")]
+        self.fill(record("0", *delayed, *stale), record("1", *streams(retry)))
+        self.assertEqual(
+            {row["error"] for row in self.lines("list", self.dlq)}, {"boom"}
+        )
+        self.assertIn(
+            "destination-is-dlq", self.execute("--to-queue", self.dlq, code=6)
+        )
+        self.execute()
+        self.assertCountEqual(
+            [copy[2:] for copy in self.copies(self.source)], [(b"0", []), (b"1", [])]
+        )
+
+    def test_wolverine_keeps_its_partition(self):
+        headers = {
+            "exception-type": "E",
+            "failed-at": "2026-01-01T00:00:00Z",
+            "original-destination": f"kafka://topic/{self.source}",
+        }
+        self.fill(
+            *(
+                record(
+                    str(n),
+                    *headers.items(),
+                    ("original-partition", n),
+                    ("original-offset", 7),
+                )
+                for n in range(3)
+            )
+        )
+        self.execute()
+        self.assertCountEqual(
+            [(copy[0], copy[2]) for copy in self.copies(self.source)],
+            [(n, b"%d" % n) for n in range(3)],
+        )
+
+    def test_key_replaces_a_partition_that_is_gone(self):
+        self.fill(record("0", *streams(self.source, partition=8)))
+        self.assertIn(
+            "kafka-destination-partition",
+            self.execute("--to-queue", self.source, code=6),
+        )
+        self.execute("--to-queue", self.source, "--to-partition", "key")
+        self.assertEqual(self.values(), [b"0"])
+
+    def test_wrapper_is_taken_apart(self):
+        self.map_wrapper(
+            "encoding = base64",
+            "key = /key",
+            "headers = /headers",
+            "partition = /p",
+            "offset = /o",
+        )
+        first = {
+            "value": b64(b"\xff\0"),
+            "key": "a",
+            "p": 2,
+            "o": 5,
+            "headers": [{"key": "t", "value": "1"}, ["t", None]],
+        }
+        self.fill(
+            self.wrapper(value=None, key=None, p="2", o=6),
+            self.wrapper(**first),
+            self.wrapper(**first, error="again"),
+        )
+        self.execute()
+        headers = [{"name": "t", "value": b"1"}, {"name": "t", "value": None}]
+        self.assertEqual(
+            self.copies(self.source),
+            [(2, b"a", b"\xff\0", headers), (2, None, None, [])],
+        )
+
+    def test_wrapper_is_never_sent(self):
+        self.map_wrapper("encoding = base64")
+        self.fill(
+            self.wrapper(),
+            self.wrapper(value="not base64"),
+            self.wrapper(value=b64(b"ok"), error=None),
+        )
+        for mode in ("--dry-run", "--run"):
+            self.assertEqual(
+                self.execute(mode=mode, code=6).count('"code":"no-original"'), 2
+            )
+        self.assertEqual(self.values(), [b"ok"])
+
+    def test_dry_run_and_run_agree_at_the_size_limit(self):
+        small = self.prefix + "small"
+        self.call(
+            "createTopic",
+            small,
+            1,
+            {"max.message.bytes": "1000", "compression.type": "uncompressed"},
+        )
+        self.fill(*(record("x" * size) for size in range(660, 800, 20)))
+        predicted = self.execute("--to-queue", small, mode="--dry-run", code=6).count(
+            '"outcome":"done"'
+        )
+        self.execute("--to-queue", small, code=6)
+        self.assertGreater(predicted, 0)
+        self.assertEqual(len(self.copies(small)), predicted)
+
+
+if __name__ == "__main__":
+    unittest.main()

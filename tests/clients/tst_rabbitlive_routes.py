@@ -1,0 +1,244 @@
+# SPDX-FileCopyrightText: The Dead Letter Office authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The exchange, routing key and retry state of a copy, and where it goes when it fails again."""
+
+import json
+import unittest
+import zlib
+
+from rabbit_case import RabbitCase, numbered
+from rabbit_vhost import message, wait_for
+
+KEY = "order.paid"
+
+
+def spring(exchange, key):
+    return {
+        "x-exception-message": "boom",
+        "x-original-exchange": exchange,
+        "x-original-routingKey": key,
+    }
+
+
+def route_of(received):
+    return received.exchange, received.routing_key
+
+
+class RoutesTest(RabbitCase):
+    def subscribe(self, *queues):
+        self.rabbit.declare_exchange("events", "topic")
+        for queue in queues:
+            if queue != "orders":
+                self.rabbit.declare_queue(queue)
+            self.rabbit.bind(queue, "events", "order.*")
+
+    def fail_event(self, *others):
+        self.rabbit.declare_dlq("orders", "orders.dlq")
+        self.subscribe("orders", *others)
+        self.rabbit.publish(KEY, [message("m")], "events")
+        self.rabbit.reject_all("orders", "orders.dlq")
+
+    def dead_letter_into(self, queue, target, **arguments):
+        route = {"x-dead-letter-exchange": "", "x-dead-letter-routing-key": target}
+        self.rabbit.declare_queue(queue, arguments=route | arguments)
+
+    def test_shared_exchange_is_the_users_choice(self):
+        self.fail_event("audit")
+        self.assertIn("routing-key-changed", self.redrive()["output"])
+        [copy] = self.rabbit.peek("orders")
+        self.assertEqual(
+            (route_of(copy), copy.headers["x-dlo-original-routing-key"]),
+            (("", "orders"), KEY),
+        )
+        for exchange, name, audited in (
+            ("amq.default", "", 1),
+            ("events", "events", 2),
+        ):
+            self.rabbit.reject_all("orders", "orders.dlq")
+            output = self.redrive("--to-exchange", exchange)["output"]
+            self.assertEqual(
+                [route_of(each) for each in self.rabbit.peek("orders")], [(name, KEY)]
+            )
+            self.assertEqual(
+                (self.rabbit.total("audit"), "audit" in output), (audited, audited == 2)
+            )
+
+    def test_route_that_misses_the_destination_is_refused(self):
+        self.fail_event()
+        for options, code in (
+            (
+                ("--to-exchange", "events", "--routing-key", "typo"),
+                "rabbitmq-route-misses-destination",
+            ),
+            (("--to-queue", "orders.dlq"), "destination-is-dlq"),
+        ):
+            self.plan(*options)
+            for mode in ("--dry-run", "--run"):
+                self.assertIn(code, self.execute(mode=mode, exit_codes=(6,))["output"])
+        self.assertEqual(self.remaining(), [b"m"])
+
+    def test_dry_run_predicts_what_a_restricted_user_may_do(self):
+        self.fail_event()
+        self.plan()
+        self.rabbit.set_permissions("^$", "^$", ".*")
+        self.assertIn(
+            "rabbitmq-no-writable-exchange",
+            self.execute(mode="--dry-run", exit_codes=(6,))["output"],
+        )
+        self.rabbit.set_permissions("^$", r"^amq\.default$", ".*")
+        self.assertIn("may not write to the original exchange", self.notes())
+        self.rabbit.set_permissions("^$", "^events$", ".*")
+        self.assertIn("with the original exchange", self.notes())
+        self.assertEqual(self.rabbit.total("orders"), 0)
+        self.execute()
+        self.assertEqual(
+            [route_of(each) for each in self.rabbit.take("orders")], [("events", KEY)]
+        )
+
+    def test_user_without_the_management_tag(self):
+        self.fail_event()
+        self.rabbit.api(
+            "PUT",
+            f"users/{self.rabbit.user}",
+            {"password": self.rabbit.password, "tags": ""},
+        )
+        self.plan("--read-anyway")
+        self.assertIn(
+            "reading-unknown-delivery-limit",
+            self.execute(mode="--dry-run", exit_codes=(6,))["output"],
+        )
+        self.execute("--read-anyway")
+        self.assertEqual((self.remaining("orders"), self.remaining()), ([b"m"], []))
+
+    def test_retry_loop_behind_a_shared_exchange(self):
+        self.rabbit.declare_queue(
+            "orders", arguments={"x-dead-letter-exchange": "amq.fanout"}
+        )
+        self.rabbit.declare_queue(
+            "wait", arguments={"x-dead-letter-exchange": "events", "x-message-ttl": 1}
+        )
+        self.rabbit.bind("wait", "amq.fanout", "")
+        self.subscribe("orders", "audit")
+
+        def fail_and_return():
+            delivery, _, _ = self.rabbit.channel.basic_get("orders")
+            self.rabbit.channel.basic_reject(delivery.delivery_tag, requeue=False)
+            wait_for(lambda: self.rabbit.ready("orders") == 1, "the retry")
+            return self.rabbit.take("orders")
+
+        self.rabbit.publish(KEY, [message("m")], "events")
+        self.fill("orders.dlq", fail_and_return())
+        self.redrive()
+        self.assertEqual([each.body for each in fail_and_return()], [b"m"])
+
+    def test_republishing_consumer_behind_a_shared_exchange(self):
+        self.rabbit.declare_queue("orders")
+        self.rabbit.declare_queue("orders.dlq")
+        self.rabbit.bind("orders.dlq", "amq.direct", f"error.{KEY}")
+        self.subscribe("orders", "audit")
+        self.rabbit.publish(KEY, [message("m")], "events")
+        for options in (("--to-queue", "orders"), ()):
+            [failed] = self.rabbit.take("orders")
+            moved = message(failed.body, failed.headers | spring(*route_of(failed)))
+            self.rabbit.publish(f"error.{failed.routing_key}", [moved], "amq.direct")
+            self.redrive(*options)
+        self.assertEqual(
+            (self.remaining("orders"), self.remaining("audit")), ([b"m"], [b"m"])
+        )
+
+    def test_parking_lot_returns_to_the_work_queue(self):
+        self.rabbit.declare_queue("parking")
+        self.dead_letter_into("orders.dlq", "parking")
+        self.dead_letter_into("orders", "orders.dlq")
+        self.rabbit.dead_letter("orders", "orders.dlq", [message("m")])
+        self.rabbit.reject_all("orders.dlq", "parking")
+        self.redrive(queue="parking")
+        self.assertEqual(self.remaining("orders"), [b"m"])
+
+    def test_rejection_outranks_the_headers_of_an_earlier_failure(self):
+        self.rabbit.declare_queue("intake")
+        self.fail_in_orders([message("m", spring("", "intake"))])
+        self.assertEqual(
+            [row["error"] for row in self.list()], ["Rejected by a consumer"]
+        )
+        self.redrive()
+        self.assertEqual(self.remaining("orders"), [b"m"])
+
+    def test_unroutable_message_follows_its_new_binding(self):
+        self.rabbit.channel.exchange_declare(
+            "shop", arguments={"alternate-exchange": "amq.fanout"}
+        )
+        for queue in ("unrouted", "orders"):
+            self.rabbit.declare_queue(queue)
+        self.rabbit.bind("unrouted", "amq.fanout", "")
+        self.rabbit.publish(KEY, [message("m")], "shop")
+        self.rabbit.bind("orders", "shop", KEY)
+        self.redrive(queue="unrouted")
+        self.assertEqual(
+            [route_of(each) for each in self.rabbit.take("orders")], [("shop", KEY)]
+        )
+
+    def test_message_in_two_dlqs_is_sent_once(self):
+        self.rabbit.declare_dlq("orders", "orders.dlq")
+        self.rabbit.declare_queue("all.dlq")
+        self.rabbit.bind("all.dlq", "orders.dlx", "orders")
+        self.rabbit.dead_letter("orders", "orders.dlq", [message("m")])
+        self.redrive()
+        self.plan(queue="all.dlq")
+        for mode in ("--dry-run", "--run"):
+            self.assertEqual(
+                self.execute(mode=mode, exit_codes=(6,))["rows"][0]["code"],
+                "sent-before",
+            )
+        self.assertEqual(self.remaining("orders"), [b"m"])
+
+    def test_selection_that_overtakes(self):
+        self.fail_in_orders(numbered(2))
+        for n in range(2):
+            result = self.program.run(
+                "plan",
+                "orders.dlq",
+                "-",
+                "--action",
+                "republish",
+                "--filter",
+                f"/n={n}",
+            )
+            self.assertEqual("overtakes" in result.stderr, n == 1)
+
+    def test_rascal_state_is_reset(self):
+        state = {
+            "originalQueue": "orders",
+            "recovery": {"orders": {"immediateNack": True}},
+            "error": {"message": "boom"},
+        }
+        self.fail_in_orders([message("m", {"rascal": state})])
+        self.assertEqual([row["error"] for row in self.list()], ["boom"])
+        self.redrive()
+        self.assertEqual(
+            self.rabbit.take("orders")[0].headers["rascal"],
+            state | {"recovery": {}, "error": {}},
+        )
+
+    def test_own_retry_counter_is_named(self):
+        self.fail_in_orders([message("m", {"x-retry-count": 3, "x-max-retries": 3})])
+        self.assertIn("first failure: x-retry-count (1).", self.redrive()["output"])
+
+    def test_diff_shows_the_decoded_payload(self):
+        self.fail_in_orders([message(zlib.compress(b'{"n":1}'))])
+        change = {
+            "version": 2,
+            "kind": "mergePatch",
+            "text": '{"n":2}',
+            "decoders": ["zlib"],
+        }
+        (self.program.home / "change").write_text(json.dumps(change))
+        self.plan("--change", "change")
+        self.assertEqual(
+            self.execute(mode="--dry-run")["preflight"]["samples"][0]["diff"],
+            ['-   "n": 1', '+   "n": 2'],
+        )
+
+
+if __name__ == "__main__":
+    unittest.main()
