@@ -110,7 +110,7 @@ Fidelity fidelityOf(const DeadLetter &letter, const FidelityQuestion &question, 
         if (const auto observed = question.observed.find(trait); observed != question.observed.end())
             rule = observed->second;
         else if (trait >= Trait::Exchange || rule->why == FateReason::RedriveId) // the broker has no such field
-            rule.reset();
+            continue;
         else if (trait == Trait::Payload)
             rule = payloadRule(question, payloadRuleOf(letter, question.action, capabilities));
         else if (trait == Trait::Headers)

@@ -225,7 +225,8 @@ private Q_SLOTS:
         QCOMPARE(describe(failure), u"Custom mapping|no|E|a\nb|500|4||q|x-error,x-retry-n");
         QCOMPARE(failure.wrapped,
                  (WrappedMessage{u"/event"_s, Encoding::String, Redrive::Original, "hi", std::nullopt, false, true}));
-        QVERIFY(!rules.read({}, payload).wrapped);
+        QCOMPARE(rules.read({}, payload).wrapped, failure.wrapped); // it names its source
+        QVERIFY(!rules.read({}, json("{'event':'hi'}")).wrapped);
         QCOMPARE(rules.read({}, lambdaRecord()).format, u"Lambda destination");
     }
 

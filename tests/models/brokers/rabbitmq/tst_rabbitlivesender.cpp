@@ -148,9 +148,9 @@ private Q_SLOTS:
         QCOMPARE(arrived[0].body, "\xff\x01 bytes");
         QCOMPARE(arrived[0].properties.value("message_id"_L1), u"m-1"_s);
         QVERIFY(!arrived[0].properties.contains("expiration"_L1));
-        QCOMPARE(
-            arrived[0].headers.keys(),
-            QStringList({u"n"_s, u"x-dlo-cc"_s, u"x-dlo-redrive-id"_s, u"x-dlo-redrives"_s, u"x-dlo-routing-key"_s}));
+        QCOMPARE(arrived[0].headers.keys(),
+                 QStringList({u"n"_s, u"x-dlo-cc"_s, u"x-dlo-original-exchange"_s, u"x-dlo-original-routing-key"_s,
+                              u"x-dlo-redrive-id"_s, u"x-dlo-redrives"_s, u"x-dlo-routing-key"_s}));
         QCOMPARE(m_server->ready(u"audit"_s) + m_server->ready(u"other"_s) + m_server->ready(u"dlq"_s), 0);
     }
 
