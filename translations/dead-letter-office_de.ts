@@ -2334,6 +2334,10 @@
         <source>If the consumer needs the original key, set the exchange to amq.default.</source>
         <translation>Wenn der Consumer den ursprünglichen Routing-Key braucht, geben Sie amq.default als Exchange an.</translation>
     </message>
+    <message>
+        <source>Not checked: whether AMQP 1.0 is in use. The copy of an AMQP 1.0 message loses fields.</source>
+        <translation>Nicht geprüft: ob AMQP 1.0 verwendet wird. Die Kopie einer AMQP-1.0-Nachricht verliert Felder.</translation>
+    </message>
 </context>
 <context>
     <name>SendErrorTr</name>
@@ -7840,6 +7844,29 @@
     <message>
         <source>This is a failure record, and its original message is missing or cannot be decoded. Check the connection&apos;s failure mapping, or set it to keep failure data.</source>
         <translation>Dies ist ein Fehlerdatensatz, dessen ursprüngliche Nachricht fehlt oder nicht dekodiert werden kann. Prüfen Sie die Fehlerzuordnung der Verbindung oder lassen Sie die Fehlerdaten beibehalten.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Out of order: later messages were sent ahead of %Ln unfinished message(s).</source>
+        <translation>
+            <numerusform>Andere Reihenfolge: Spätere Nachrichten wurden vor %Ln nicht abgeschlossenen Nachricht gesendet.</numerusform>
+            <numerusform>Andere Reihenfolge: Spätere Nachrichten wurden vor %Ln nicht abgeschlossenen Nachrichten gesendet.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not checked: whether this overtakes an older message. Some dead letters cannot be read.</source>
+        <translation>Nicht geprüft: ob eine ältere Nachricht überholt wird. Einige Dead Letters sind nicht lesbar.</translation>
+    </message>
+    <message>
+        <source>The destination is a DLQ, so the messages may never reach a consumer.</source>
+        <translation>Das Ziel ist eine DLQ. Möglicherweise empfängt kein Consumer die Nachrichten.</translation>
+    </message>
+    <message>
+        <source>Not checked: whether the destination is itself a DLQ.</source>
+        <translation>Nicht geprüft: ob das Ziel selbst eine DLQ ist.</translation>
+    </message>
+    <message>
+        <source>Paused: the remaining messages would overtake one whose outcome is unknown.</source>
+        <translation>Angehalten: Die übrigen Nachrichten würden eine Nachricht mit unbekanntem Ergebnis überholen.</translation>
     </message>
 </context>
 <context>

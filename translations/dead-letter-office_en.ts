@@ -814,6 +814,13 @@
             <numerusform>The cause is still occurring (last failure: %1). Unless it is fixed, %Ln unchanged messages will fail again.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Out of order: later messages were sent ahead of %Ln unfinished message(s).</source>
+        <translation>
+            <numerusform>Out of order: later messages were sent ahead of %Ln unfinished message.</numerusform>
+            <numerusform>Out of order: later messages were sent ahead of %Ln unfinished messages.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>dlo::AcknowledgeDialog</name>

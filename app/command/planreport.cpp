@@ -60,6 +60,8 @@ QString sentenceOf(HaltReason halt)
         return u"Stopped: the connection is read-only."_s;
     case HaltReason::OtherAccount:
         return u"Stopped: the plan is for a different account."_s;
+    case HaltReason::OrderInDoubt:
+        return u"Stopped: the remaining messages would overtake one whose outcome is unknown. Resolve it, then resume."_s;
     case HaltReason::SecondOperator:
         return u"Stopped: someone else appears to be redriving the same dead letters. Agree on who continues."_s;
     case HaltReason::None:
@@ -111,6 +113,7 @@ ExitCode codeOf(HaltReason halt)
     case HaltReason::CanaryUnchecked:
     case HaltReason::FailureLimit:
     case HaltReason::SecondOperator:
+    case HaltReason::OrderInDoubt:
     case HaltReason::DestinationFull:
         return ExitCode::Incomplete;
     case HaltReason::PlanFileChanged:

@@ -7,6 +7,7 @@
 #include "journal/journal.h"
 #include "command/origin.h"
 #include "command/progressline.h"
+#include "views/common/preflightsentences.h"
 
 #include <utility>
 
@@ -100,6 +101,8 @@ QCoro::Task<ExitCode> PlanRun::run()
     const auto noted = co_await m_launcher->keeper().settle();
     if (!noted)
         m_context.out().warn(noted.error().code, u"Could not record the run's result in the journal."_s);
+    if (const qsizetype count = m_runner->overtaken(); count > 0)
+        m_context.out().warn(u"overtaken"_s, sentences::overtaken(count));
     m_report.sum(m_runner->run(), counts(), m_runner->haltReason(), m_runner->alsoRemoved());
     if (counts().of(RowState::NotStarted) > 0)
         m_context.out().note(u"To resume: dead-letter-office resume %1"_s.arg(m_runner->run()));

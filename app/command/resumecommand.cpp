@@ -85,6 +85,8 @@ QCoro::Task<ExitCode> ResumeCommand::goOn(qint64 id)
         co_return out().fail(ExitCode::Refused, *(*opened)->lock, {.code = u"read-only"_s});
     if (const auto may = mayCarryOut(context(), **opened, rest->plan.head); may != ExitCode::Done)
         co_return may;
+    if (rest->plan.head.pace.keepOrder && rest->before.of(RowState::Unknown) > 0)
+        out().warn(u"may-overtake"_s, u"Out of order: this may overtake messages whose outcome is still unknown."_s);
     m_run = std::make_unique<PlanRun>(context(), **opened, *rest);
     co_return co_await m_run->run();
 }

@@ -137,7 +137,7 @@ bool Change::Made::isForRecordValue(const QByteArray &payload) const
     const auto patched = RecordEnvelope::of(envelope->bytes);
     const QByteArray before = record->value.value_or(QByteArray());
     const QByteArray after = patched.value_or(RecordEnvelope()).value.value_or(QByteArray());
-    if (!patched || (before.isValidUtf8() && !after.isValidUtf8())
+    if (!patched || (after != before && !(before.isValidUtf8() && after.isValidUtf8()))
         || (jsontext::validate(before) && !jsontext::validate(after))) {
         return true;
     }

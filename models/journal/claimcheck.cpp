@@ -6,6 +6,7 @@
 #include "journal/journalrow.h"
 
 #include <algorithm>
+#include <QSet>
 
 using namespace Qt::StringLiterals;
 
@@ -106,6 +107,27 @@ Result<bool> wasOriginSent(JournalFile &file, const JournalEntry &entry, const Q
         .hasRow();
 }
 
+/*! A journal of an earlier release gets the index of sent IDs with its next claim. Until then, one scan finds the
+ * origin prefixes that were sent. Empty: the index exists. */
+Result<std::optional<QSet<QString>>> unindexedSentIds(JournalFile &file, const std::vector<JournalEntry> &entries)
+{
+    QSet<qsizetype> lengths;
+    for (const JournalEntry &entry : entries)
+        lengths.insert(entry.originPrefix.size());
+    lengths.remove(0);
+    if (lengths.isEmpty()
+        || file.query(u"SELECT 1 FROM sqlite_master WHERE name='archive_sent_as'"_s).hasRow().value_or(false))
+        return std::nullopt;
+    QSet<QString> prefixes;
+    auto rows = file.query(u"SELECT new_transaction_id FROM entries WHERE broker=? AND may_have_been_sent"_s,
+                           {entries.front().broker});
+    while (rows.next()) {
+        for (const qsizetype length : std::as_const(lengths))
+            prefixes.insert(rows.value(0).toString().left(length));
+    }
+    return rows.result(std::optional(std::move(prefixes)));
+}
+
 //! Identical messages are renumbered when one leaves, so \a key may now name a message that was sent under another key.
 Result<bool> hasUnresolvedTwin(JournalFile &file, const JournalEntry &entry, QStringView key)
 {
@@ -166,13 +188,11 @@ Result<QStringList> refusals(JournalFile &file, const std::vector<JournalEntry> 
 {
     QStringList codes;
     codes.reserve(qsizetype(entries.size()));
-    // A journal of an earlier release gets the index with its next claim. Until then, each lookup reads the whole
-    // table.
-    constexpr std::size_t mostScans = 20;
-    const bool mayScan = entries.size() <= mostScans
-        || file.query(u"SELECT 1 FROM sqlite_master WHERE name='archive_sent_as'"_s).hasRow().value_or(false);
+    const auto sentIds = unindexedSentIds(file, entries);
+    if (!sentIds)
+        return fail(sentIds.error());
     for (JournalEntry entry : entries) {
-        if (!mayScan)
+        if (const auto &ids = *sentIds; ids && !ids->contains(entry.originPrefix))
             entry.originPrefix.clear();
         const auto found = check(file, entry, entry.letter.toString());
         if (!found)

@@ -144,6 +144,8 @@ QString codeName(HaltReason reason)
         return u"plan-file-changed"_s;
     case HaltReason::PlanFileNotRead:
         return u"plan-file-not-read"_s;
+    case HaltReason::OrderInDoubt:
+        return u"order-in-doubt"_s;
     case HaltReason::SecondOperator:
         return u"second-operator"_s;
     case HaltReason::LeaseLost:

@@ -120,6 +120,7 @@ enum class HaltReason : std::uint8_t
     SecondOperator, //!< somebody else seems to redrive the same letters
     LeaseLost, //!< the broker took back the letters that the run held
     DestinationFull,
+    OrderInDoubt, //!< the remaining messages would overtake one whose outcome is unknown
 };
 
 //! A request failed. The error tells whether at the broker, a proxy or a sign-in service.

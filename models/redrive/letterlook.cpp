@@ -264,6 +264,11 @@ std::optional<bool> LetterLook::overtakes() const
     return std::ranges::any_of(m_whole, [](const PassPtr &pass) { return pass->order.isOvertaken(); });
 }
 
+bool LetterLook::hasUnreadableRows() const
+{
+    return std::ranges::any_of(m_whole, [](const PassPtr &pass) { return !pass->allRead && !pass->someHidden; });
+}
+
 void LetterLook::noteRemoved(const LetterKey &letter)
 {
     if (const auto message = addressOf(letter))

@@ -73,6 +73,7 @@ public:
     [[nodiscard]] std::vector<RecentFailures> recentFailures() const;
     //! The OvertakeCheck of the same rows. Empty: no queue was read.
     [[nodiscard]] std::optional<bool> overtakes() const;
+    [[nodiscard]] bool hasUnreadableRows() const;
 
     //! \a letter was removed by us, and with it the dead letters of all groups for the same message: a pass begun
     //! before would still tell of those.

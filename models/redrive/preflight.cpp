@@ -241,6 +241,8 @@ QCoro::Task<bool> Preflight::findOvertaken()
     }
     if (read.value_or(m_readings->overtakesListed.value_or(false)) || m_refusedOrder.isOvertaken())
         m_report.effects.insert(Effect::Overtakes);
+    else if (m_readings->look->hasUnreadableRows())
+        m_report.effects.insert(Effect::MayOvertake);
     co_return true;
 }
 
@@ -491,10 +493,8 @@ QCoro::Task<bool> Preflight::lookUp(Case *letter)
     const RedriveRequest &request = letter->request;
     const LetterKey key = letter->verdict.letter;
     if (m_can.deadLetterQueues && m_broker && !readings->roles.contains(key.queue)) {
-        const auto role = co_await m_broker->role(key.queue);
-        if (!self || !isRunning())
+        if (!co_await askRole(key.queue))
             co_return false;
-        readings->roles.insert(key.queue, role.value_or(QueueRole::Unknown));
         if (lookUpAtOnce(*letter))
             co_return true;
     }
@@ -563,10 +563,33 @@ QCoro::Task<bool> Preflight::askDestination(Case *letter)
         co_return false;
     if (accepted && m_broker && m_broker->lookupErrors().contains(m_broker->canonicalName(to.queue).value_or(to.queue)))
         m_report.effects.insert(Effect::DestinationUnreadable);
-    if (accepted)
-        m_accepted.insert({to.queue, to.partition}, letter->message.bytes);
-    else
+    if (!accepted) {
         letter->close(Outcome::Refused, {}, accepted.error());
+        co_return true;
+    }
+    m_accepted.insert({to.queue, to.partition}, letter->message.bytes);
+    if (!m_can.deadLetterQueues || m_plan->action != RedriveAction::Republish)
+        co_return true;
+    if (!co_await askRole(to.queue))
+        co_return false;
+    const QueueRole role = m_readings->roles.value(to.queue, QueueRole::Unknown);
+    if (role == QueueRole::DeadLetter)
+        m_report.effects.insert(Effect::DestinationIsDlq);
+    else if (role == QueueRole::Unknown && !m_plan->to)
+        m_report.effects.insert(Effect::DestinationRoleUnchecked);
+    co_return true;
+}
+
+// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<bool> Preflight::askRole(QString queue)
+{
+    const QPointer<Preflight> self(this);
+    if (!m_broker || m_readings->roles.contains(queue))
+        co_return true;
+    const auto role = co_await m_broker->role(queue);
+    if (!self || !isRunning())
+        co_return false;
+    m_readings->roles.insert(queue, role.value_or(QueueRole::Unknown));
     co_return true;
 }
 

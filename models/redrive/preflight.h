@@ -105,6 +105,7 @@ private:
     QCoro::Task<bool> findOvertaken();
     QCoro::Task<bool> askAccess(Case *letter);
     QCoro::Task<bool> askQueueType(QString queue);
+    QCoro::Task<bool> askRole(QString queue);
 
     QCoro::Task<void> run();
     [[nodiscard]] Cases takeBatch();

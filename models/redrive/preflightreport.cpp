@@ -123,6 +123,12 @@ QString codeName(Effect effect)
         return u"order-unchecked"_s;
     case Effect::Unordered:
         return u"unordered"_s;
+    case Effect::MayOvertake:
+        return u"may-overtake"_s;
+    case Effect::DestinationIsDlq:
+        return u"destination-is-other-dlq"_s;
+    case Effect::DestinationRoleUnchecked:
+        return u"destination-role-unchecked"_s;
     case Effect::Overtakes:
         return u"overtakes"_s;
     case Effect::KeepsRetryState:

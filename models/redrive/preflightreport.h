@@ -30,6 +30,9 @@ enum class Effect : std::uint8_t
     StillOccurring, //!< PreflightReport::stillOccurring
     Unordered, //!< messages of one partition may arrive in another order
     Overtakes, //!< see OvertakeCheck
+    MayOvertake, //!< the DLQ has rows that cannot be read
+    DestinationIsDlq,
+    DestinationRoleUnchecked,
     KeepsRetryState, //!< PreflightReport::keptRetryState
     TravelsInPlainText, //!< was encrypted at rest; the destination queue decides whether it is again
     MovesEnvelope, //!< the broker has not decrypted it, so a replay moves the envelope itself (queen-http.md section 9)

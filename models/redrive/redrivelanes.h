@@ -45,6 +45,10 @@ public:
     Row next();
     //! A row from next() has come to its end, so that the one behind it may go.
     void ended(Row row);
+    void noteNotSent(Row row) { ++m_lanes[m_laneOf[row]].notSent; }
+    void noteSent(Row row) { m_overtaken += std::exchange(m_lanes[m_laneOf[row]].notSent, 0); }
+    //! Messages that were not sent, or may not have been, although a later one of their lane was.
+    [[nodiscard]] qsizetype overtaken() const { return m_overtaken; }
     //! Gives the rest of the row's partition, which will not be given by next().
     std::vector<Row> stop(Row row);
     [[nodiscard]] bool isStopped(Row row) const { return m_lanes[m_laneOf[row]].stopped; }
@@ -55,6 +59,7 @@ private:
         std::vector<Row> rows = {};
         std::size_t next = 0;
         bool stopped = false;
+        int notSent = 0; //!< since the last that was sent
     };
     using Head = std::pair<Row, std::uint32_t>; //!< and its lane
     void fill(const FrozenLetters &letters, bool apart, Order order);
@@ -67,6 +72,7 @@ private:
     std::priority_queue<Head, std::vector<Head>, std::greater<>> m_ready;
     std::vector<Row> m_repeated;
     std::size_t m_left = 0;
+    qsizetype m_overtaken = 0;
 };
 
 } // namespace dlo

@@ -163,6 +163,10 @@ void RedriveRunner::resume()
 {
     if (m_state != State::Paused)
         return;
+    if (m_haltReason == HaltReason::OrderInDoubt) {
+        for (const Row row : std::exchange(m_inDoubt, {}))
+            m_scheduler->lanes().ended(row);
+    }
     if (std::exchange(m_haltReason, HaltReason::None) == HaltReason::SecondOperator)
         tolerateDuplicates();
     m_haltError.reset();
@@ -386,7 +390,19 @@ void RedriveRunner::end(Row row, RowState state, const LetterRefusal &why)
 {
     m_tally->put(row, state, why);
     m_tally->noteEnded(m_clock->now());
-    m_scheduler->lanes().ended(row);
+    // Resolving an unknown outcome may send the message, so those behind it wait.
+    const bool keepsOrder
+        = m_plan->pace.keepOrder && !m_plan->pace.stopPartition && m_plan->action != RedriveAction::Remove;
+    if (keepsOrder && state == RowState::Unknown
+        && doubtOf(*m_plan, m_redriver.broker()) != SendWindow::Doubt::ForUser) {
+        m_inDoubt.push_back(row);
+    } else {
+        m_scheduler->lanes().ended(row);
+        if (keepsOrder && (state == RowState::Done || state == RowState::SentNotRemoved))
+            m_scheduler->lanes().noteSent(row);
+        else if (keepsOrder && isFailure(state) && why.code != VerdictCode::SentBefore && state != RowState::Duplicate)
+            m_scheduler->lanes().noteNotSent(row);
+    }
     const bool notSent = state == RowState::Skipped || (isFailure(state) && state != RowState::SentNotRemoved);
     if (m_plan->pace.stopPartition && notSent) {
         for (const Row other : m_scheduler->lanes().stop(row))
@@ -410,6 +426,8 @@ void RedriveRunner::onIdle()
         for (const Row row : m_scheduler->takeParked())
             m_scheduler->retry(row, later); // those behind them wait for their end
     }
+    if (isSending() && !m_inDoubt.empty() && m_scheduler->hasMore() && !m_scheduler->nextDue(now))
+        halt(HaltReason::OrderInDoubt);
     if (isSending() && m_scheduler->hasMore() && m_canary->phase() == CanaryTrial::Phase::Sending) {
         if (!m_canary->review(now))
             halt(HaltReason::CanaryFailed);
@@ -506,6 +524,11 @@ const QMap<QString, qsizetype> &RedriveRunner::alsoRemoved() const
 const RedriveRow &RedriveRunner::row(qsizetype index) const
 {
     return m_tally->row(std::size_t(index));
+}
+
+qsizetype RedriveRunner::overtaken() const
+{
+    return m_scheduler ? m_scheduler->lanes().overtaken() : 0;
 }
 
 int RedriveRunner::canaryDied() const

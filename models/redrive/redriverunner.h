@@ -86,6 +86,7 @@ public:
     void cancel(); //!< nothing is sent after this; what was pushed is still removed
 
     [[nodiscard]] State state() const { return m_state; }
+    [[nodiscard]] qsizetype overtaken() const; //!< RedriveLanes::overtaken()
     //! Why it halted by itself; None otherwise.
     [[nodiscard]] HaltReason haltReason() const { return m_haltReason; }
     //! The error that came with it.
@@ -144,6 +145,7 @@ private:
     std::shared_ptr<CanaryTrial> m_canary;
     std::unique_ptr<RunScheduler> m_scheduler; //!< null until the lanes are made
     std::unique_ptr<SendWindow> m_window;
+    std::vector<Row> m_inDoubt; //!< each holds back its lane
     qint64 m_run = 0;
     State m_state = State::Ready;
     State m_told = State::Ready;

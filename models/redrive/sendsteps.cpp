@@ -206,7 +206,12 @@ QCoro::Task<> SendSteps::push(const PushItem &message, bool removeOriginal, bool
         m_verdict.code = VerdictCode::AlreadyThere;
     } else if (const Capabilities &can = m_action.capabilities();
                can.deduplication != Deduplication::None && !can.tellsDuplicates && !pushed->transactionId.isEmpty()) {
-        if (!repeated && co_await wasStoredBefore())
+        Result<bool> isStored = false;
+        if (!repeated)
+            isStored = co_await wasStoredBefore();
+        if (!isStored)
+            co_return co_await m_action.conclude(Outcome::Unknown, VerdictCode::Journal, isStored.error());
+        if (*isStored)
             co_return co_await m_action.conclude(Outcome::Duplicate);
         if (repeated || co_await wasSentBefore())
             m_verdict.code = VerdictCode::SameId;
@@ -251,10 +256,12 @@ QCoro::Task<bool> SendSteps::wasSentBefore()
 }
 
 //! A broker that drops a duplicate silently returns the message ID of the earlier copy.
-QCoro::Task<bool> SendSteps::wasStoredBefore()
+QCoro::Task<Result<bool>> SendSteps::wasStoredBefore()
 {
     Journal *journal = m_action.resources().journal;
-    co_return journal && (co_await journal->storedBefore(m_action.entry(), m_verdict.newMessageId)).value_or(false);
+    if (!journal)
+        co_return fail({.kind = ErrorKind::Cancelled, .component = Component::Journal});
+    co_return co_await journal->storedBefore(m_action.entry(), m_verdict.newMessageId);
 }
 
 QCoro::Task<> SendSteps::removeSent(bool resolving)

@@ -40,7 +40,7 @@ private:
     QCoro::Task<> replay(const std::optional<Destination> &to);
     QCoro::Task<Result<RemoveReceipt>> settle();
     QCoro::Task<bool> wasSentBefore();
-    QCoro::Task<bool> wasStoredBefore();
+    QCoro::Task<Result<bool>> wasStoredBefore();
     QCoro::Task<> concludeGone();
     void noteResponse() const;
     void noteRemoved() const;

@@ -110,6 +110,27 @@ class OriginTest(JavaClientCase):
         self.execute()
         self.assertEqual(self.values(), [b"2", b"3", b"9", b"10", b"100"])
 
+    def test_overtaken_record_is_reported(self):
+        values = ("{}", "not JSON", "{}")
+        self.fill(
+            *(
+                record(value, *connect(self.source, offset=n))
+                for n, value in enumerate(values)
+            )
+        )
+        (self.program.home / "fix").write_text('{"a":1}')
+        self.assertIn(
+            "ahead of 1 unfinished", self.execute("--merge-patch", "fix", code=6)
+        )
+
+    def test_other_dlq_as_destination_is_reported(self):
+        [other] = self.create("orders.dlq")
+        self.fill(record("0", *connect(self.source)))
+        self.assertIn(
+            "destination-is-other-dlq",
+            self.execute("--to-queue", other, mode="--dry-run"),
+        )
+
     def test_unknown_order_is_reported(self):
         self.fill(record("0"), record("1", partition=1))
         self.assertIn(

@@ -438,7 +438,7 @@ class NewerQueenTest(unittest.TestCase):
 
     def test_patch_never_damages_a_kafka_record(self):
         self.start()
-        for value in (None, b64("text")):
+        for value in (None, b64("text"), "/wD+"):
             self.dead_letter({"k": None, "v": value, "t": 1})
         for patch in ({"v": 3}, {"v": "beta"}, {"t": "order"}):
             (self.program.home / "patch").write_text(json.dumps(patch))
@@ -452,6 +452,17 @@ class NewerQueenTest(unittest.TestCase):
         self.assertIn(
             '+   "version": 3', self.dlo("redrive", "plan.jsonl", "--dry-run").stdout
         )
+
+    def test_unknown_outcome_holds_back_its_partition(self):
+        self.start()
+        for n in range(3):
+            self.dead_letter(n)
+        answers = iter([None, (504, {})])
+        self.answer = lambda request: request.route == "push" and next(answers, None)
+        self.redrive("republish", code=7)
+        self.dlo("resolve", "--all")
+        self.dlo("resume", "1")
+        self.assertEqual(self.arrived(), [0, 1, 2])
 
     def test_replay_pauses_for_a_second_operator(self):
         self.start("pg-1.3")

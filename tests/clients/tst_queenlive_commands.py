@@ -110,6 +110,7 @@ class SharedServerTest(QueenCase):
         )
 
         self.plan("republish")
+        self.assertIn("may-overtake", json.dumps(self.preflight()))
         self.redrive()
         self.assertEqual(self.arrived(), [text for _, text in good])
         self.assertEqual(self.queen.dead_ids("orders"), [name for name, _ in bad])

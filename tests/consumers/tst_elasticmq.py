@@ -138,6 +138,30 @@ class Fifo(ConsumerChecks, SqsCase):
         self.assertCountEqual([each["group"] for each in self.received], "AABB")
 
 
+class ChainedDlqs(SqsCase):
+    def test_parked_order_returns_to_the_live_queue(self):
+        self.dlq = f"{self.source}-parked"
+        parked = self.create(self.dlq)
+        policy = {
+            "deadLetterTargetArn": parked.attributes["QueueArn"],
+            "maxReceiveCount": 1,
+        }
+        self.dead.set_attributes(Attributes={"RedrivePolicy": json.dumps(policy)})
+        self.queue.send_message(MessageBody=json.dumps(order(0)))
+        self.await_dead(1)
+        self.wait_for(
+            lambda: (
+                not self.dead.receive_messages(VisibilityTimeout=0)
+                and self.depth(parked)
+            ),
+            "the parked order",
+        )
+        self.redrive()
+        self.assertEqual(
+            [self.depth(each) for each in (self.queue, self.dead, parked)], [1, 0, 0]
+        )
+
+
 class MoveTask(SqsCase):
     """On a standard queue: ElasticMQ moves nothing out of a FIFO queue."""
 

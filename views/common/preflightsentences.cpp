@@ -71,6 +71,11 @@ QString destinations(const PreflightReport &report)
     return parts.isEmpty() ? QString() : Tr::tr("Destination: %1").arg(parts.join(u", "_s));
 }
 
+QString overtaken(qsizetype count)
+{
+    return Tr::tr("Out of order: later messages were sent ahead of %Ln unfinished message(s).", nullptr, int(count));
+}
+
 QString sideEffects(const RedriveCounts &counts, const QMap<QString, qsizetype> &alsoRemoved)
 {
     QStringList parts;
@@ -129,6 +134,12 @@ QString effect(Effect effect, const PreflightReport &report)
     case Effect::OrderUnchecked:
         return Tr::tr("Not checked: the original order. These messages have no offsets, and are in several consumer "
                       "groups or DLQ partitions.");
+    case Effect::MayOvertake:
+        return Tr::tr("Not checked: whether this overtakes an older message. Some dead letters cannot be read.");
+    case Effect::DestinationIsDlq:
+        return Tr::tr("The destination is a DLQ, so the messages may never reach a consumer.");
+    case Effect::DestinationRoleUnchecked:
+        return Tr::tr("Not checked: whether the destination is itself a DLQ.");
     case Effect::Overtakes:
         return Tr::tr("Out of order: this overtakes an older message from the same source, which stays in the DLQ.");
     case Effect::KeepsRetryState:

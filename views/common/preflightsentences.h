@@ -23,4 +23,7 @@ namespace dlo::sentences {
 //! For a redrive of a whole DLQ whose newest message failed at \a latest.
 [[nodiscard]] QString stillFailing(EpochMs latest);
 
+//! RedriveLanes::overtaken()
+[[nodiscard]] QString overtaken(qsizetype count);
+
 } // namespace dlo::sentences

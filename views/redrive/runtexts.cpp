@@ -333,6 +333,9 @@ sentences::Message halt(const RedriveRunner &run)
     if (code == HaltReason::SecondOperator)
         return {Tr::tr("Paused: someone else appears to be redriving the same messages."),
                 Tr::tr("Agree who will continue. %1").arg(resume)};
+    if (code == HaltReason::OrderInDoubt)
+        return {Tr::tr("Paused: the remaining messages would overtake one whose outcome is unknown."),
+                Tr::tr("Resolve it first in “Unfinished actions”.") + u' ' + resume};
     if (code == HaltReason::FailureLimit)
         return {Tr::tr("Paused: the error rate exceeded the limit."),
                 Tr::tr("Review the errors in the run before you resume.")};
@@ -382,6 +385,8 @@ sentences::Message ending(const RedriveRunner &run)
         : Tr::tr("%1 of %Ln message(s) done.", nullptr, int(counts.matched())).arg(number(done));
     if (const auto besides = sentences::sideEffects(counts, run.alsoRemoved()); !besides.isEmpty())
         what += u' ' + besides;
+    if (run.overtaken() > 0)
+        what += u' ' + sentences::overtaken(run.overtaken());
     QStringList next;
     if (open > 0)
         next.append(Tr::tr("Resolve %Ln message(s) in “Unfinished actions”.", nullptr, int(open)));

@@ -66,7 +66,7 @@ public:
     {
         co_return (co_await m_rabbit->catalogue()->cachedQueue(std::move(queue))).value_or(Queue()).sources;
     }
-    QCoro::Task<bool> hasAmqp10Clients() override { return m_rabbit->hasAmqp10Clients(); }
+    QCoro::Task<Result<bool>> hasAmqp10Clients() override { return m_rabbit->hasAmqp10Clients(); }
     [[nodiscard]] bool acceptsRisks() const override { return m_rabbit->acceptsReadRisks(); }
     QCoro::Task<Topology> topology() override
     {

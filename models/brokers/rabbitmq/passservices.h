@@ -67,7 +67,7 @@ public:
     //! The queues that dead-letter into \a queue.
     // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
     virtual QCoro::Task<QStringList> sourcesOf(QString /*queue*/) { co_return QStringList(); }
-    virtual QCoro::Task<bool> hasAmqp10Clients() { co_return false; }
+    virtual QCoro::Task<Result<bool>> hasAmqp10Clients() { co_return false; }
     [[nodiscard]] virtual bool acceptsRisks() const { return false; } //!< Broker::acceptsReadRisks()
 
     //! With the bindings, for messages that name their origin only by exchange and routing key.

@@ -72,8 +72,12 @@ QCoro::Task<Result<PassTerms>> QueueAccess::examine(QueueFacts facts, bool assum
     } else if (terms.facts.type == QueueType::Quorum && assumedLimit(terms.facts)) {
         const auto alarm = co_await services.alarm();
         renewal = !alarm || *alarm ? Renewal::Alarm : Renewal::Possible;
-        if (renewal == Renewal::Possible && !terms.mayRewrite && co_await services.hasAmqp10Clients())
-            renewal = Renewal::Lossy;
+        if (renewal == Renewal::Possible && !terms.mayRewrite) {
+            const auto isLossy = co_await services.hasAmqp10Clients();
+            if (!isLossy)
+                co_return fail(isLossy.error());
+            renewal = *isLossy ? Renewal::Lossy : renewal;
+        }
     }
     if (!services.amqpError()) {
         const auto counts = co_await services.counts(m_queue);
@@ -100,9 +104,12 @@ QCoro::Task<Result<void>> QueueAccess::check()
     if (m_pass || m_acceptsRisks)
         co_return {};
     auto facts = co_await m_context->services().facts(m_queue);
-    if (!facts || facts->type == QueueType::Stream)
+    if (!facts)
+        co_return fail(facts.error());
+    if (facts->type == QueueType::Stream)
         co_return {};
-    const auto refusal = (co_await examine(*std::move(facts), true)).value_or(PassTerms()).refusal;
+    const auto terms = co_await examine(*std::move(facts), true);
+    const auto refusal = terms ? terms->refusal : terms.error();
     if (refusal && !m_pass) // a pass of our own counts as a consumer
         co_return fail(*refusal);
     co_return {};

@@ -111,12 +111,12 @@ QCoro::Task<Result<QueueFacts>> RabbitConnection::facts(QString queue)
     co_return QueueFacts{.name = queue, .ready = counted->ready, .consumers = counted->consumers};
 }
 
-QCoro::Task<bool> RabbitConnection::hasAmqp10Clients()
+QCoro::Task<Result<bool>> RabbitConnection::hasAmqp10Clients()
 {
     if (!hasManagement() || version.majorVersion() == 3) // 3.x keeps their fields in headers, which are copied
         co_return false;
     const auto protocols = co_await management->clientProtocols();
-    co_return protocols && !protocols->filter(u"AMQP 1").isEmpty();
+    co_return protocols.transform([](const QStringList &names) { return !names.filter(u"AMQP 1").isEmpty(); });
 }
 
 QCoro::Task<std::optional<bool>> RabbitConnection::mayWrite(QString exchange, QString routingKey)

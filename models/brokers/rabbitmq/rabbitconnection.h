@@ -59,7 +59,7 @@ public:
        name, the ready count and the consumer count are known. */
     QCoro::Task<Result<QueueFacts>> facts(QString queue);
     //! Among the connections to the vhost that this user can see.
-    QCoro::Task<bool> hasAmqp10Clients();
+    QCoro::Task<Result<bool>> hasAmqp10Clients();
     //! AmqpHolder::checkWrite(). Empty: it could not be checked.
     QCoro::Task<std::optional<bool>> mayWrite(QString exchange, QString routingKey);
 

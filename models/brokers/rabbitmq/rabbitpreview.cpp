@@ -127,8 +127,13 @@ QCoro::Task<Result<void>> RabbitPreview::addPush(PushItem item, std::vector<Head
 
 QCoro::Task<std::vector<ActionNote>> RabbitPreview::notes(Pace pace)
 {
-    if (!m_sends.empty() && !m_hasAmqp10)
-        m_hasAmqp10 = co_await m_rabbit->hasAmqp10Clients();
+    if (!m_sends.empty() && !m_hasAmqp10) {
+        const auto found = co_await m_rabbit->hasAmqp10Clients();
+        m_hasAmqp10 = found.value_or(false);
+        if (!found)
+            add(NoteLevel::Warning, "amqp-1-0-unchecked",
+                tr("Not checked: whether AMQP 1.0 is in use. The copy of an AMQP 1.0 message loses fields."));
+    }
     describeMessages();
     for (const auto &[queue, sends] : m_sends) {
         if (sends.messages == 0)
