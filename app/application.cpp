@@ -108,6 +108,11 @@ Application::Application(const Folders &folders, std::unique_ptr<SecretStore> se
     });
     if (!rules)
         m_window->showError(rules.error());
+    else if (const QStringList &unknown = m_alertRules->unknownSettings(); !unknown.isEmpty())
+        m_window->showError({.kind = ErrorKind::Malformed,
+                             .code = u"unknown-settings"_s,
+                             .serverText = unknown.join(u'\n').left(Error::maxServerText),
+                             .component = Component::Settings});
     if (!loaded)
         m_window->showError(loaded.error());
     else if (!m_profiles->faults().empty())

@@ -3,7 +3,7 @@
 
 #include "commandline.h"
 
-#include "command/nearestname.h"
+#include "core/nearestname.h"
 #include "command/runcommand.h"
 #include "practice/profiles.h"
 

@@ -277,6 +277,10 @@
         <source>Its option “%1” must be a string.</source>
         <translation>Die Option „%1“ muss eine Zeichenkette sein.</translation>
     </message>
+    <message>
+        <source>The connection is read-only until the file is corrected.</source>
+        <translation>Die Verbindung ist schreibgeschützt, bis die Datei korrigiert ist.</translation>
+    </message>
 </context>
 <context>
     <name>EzghDescriptor</name>
@@ -1212,6 +1216,10 @@
             <numerusform>Partitioniert %Ln Records in „%1“ nach Schlüssel, mit %2. Verwenden die Producer einen anderen Partitionierer, stellen Sie ihn in den Optionen der Verbindung ein.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Handled marks are on this computer only, so a colleague may redrive the same records. To share them, set the connection&apos;s ledger topic.</source>
+        <translation>Erledigt-Markierungen gibt es nur auf diesem Computer. Andere könnten dieselben Records erneut senden. Legen Sie zum Teilen das Ledger-Topic der Verbindung fest.</translation>
+    </message>
 </context>
 <context>
     <name>KcatRecord</name>
@@ -1293,6 +1301,14 @@
     <message>
         <source>The message has more than the limit of %1 fields.</source>
         <translation>Die Nachricht überschreitet das Limit von %1 Feldern.</translation>
+    </message>
+    <message>
+        <source>This looks like a record about a message, not like a payload. Extract the payloads, for example with jq, or choose the format to send it as it is.</source>
+        <translation>Dies sieht wie ein Datensatz über eine Nachricht aus, nicht wie eine Payload. Extrahieren Sie die Payloads, etwa mit jq, oder wählen Sie das Format, um ihn unverändert zu senden.</translation>
+    </message>
+    <message>
+        <source>This whole array would be one payload. Remove the text around it, or choose the format.</source>
+        <translation>Dieses ganze Array wäre eine einzige Payload. Entfernen Sie den umgebenden Text oder wählen Sie das Format.</translation>
     </message>
 </context>
 <context>
@@ -2400,6 +2416,14 @@
         <source>Expected an array named “%1”.</source>
         <translation>Erwartet wird ein Array namens „%1“.</translation>
     </message>
+    <message>
+        <source>“%1” is not a known setting.</source>
+        <translation>„%1“ ist keine bekannte Einstellung.</translation>
+    </message>
+    <message>
+        <source>Did you mean “%1”?</source>
+        <translation>Meinten Sie „%1“?</translation>
+    </message>
 </context>
 <context>
     <name>SqsDescriptor</name>
@@ -3204,10 +3228,6 @@
     <message>
         <source>Try again later.</source>
         <translation>Versuchen Sie es später erneut.</translation>
-    </message>
-    <message>
-        <source>The message could not be received: another consumer has received messages from this queue and may hold it. Nothing was deleted.</source>
-        <translation>Die Nachricht konnte nicht empfangen werden: Ein anderer Consumer hat Nachrichten dieser Queue empfangen und hält sie möglicherweise. Es wurde nichts gelöscht.</translation>
     </message>
     <message>
         <source>Not all messages in the DLQ were visible, so it is unknown whether this one is there.</source>
@@ -7841,10 +7861,6 @@
         <source>The destination is the DLQ itself. Choose the queue that the consumer reads.</source>
         <translation>Das Ziel ist die DLQ selbst. Wählen Sie die Queue, die der Consumer liest.</translation>
     </message>
-    <message>
-        <source>This is a failure record, and its original message is missing or cannot be decoded. Check the connection&apos;s failure mapping, or set it to keep failure data.</source>
-        <translation>Dies ist ein Fehlerdatensatz, dessen ursprüngliche Nachricht fehlt oder nicht dekodiert werden kann. Prüfen Sie die Fehlerzuordnung der Verbindung oder lassen Sie die Fehlerdaten beibehalten.</translation>
-    </message>
     <message numerus="yes">
         <source>Out of order: later messages were sent ahead of %Ln unfinished message(s).</source>
         <translation>
@@ -7866,7 +7882,89 @@
     </message>
     <message>
         <source>Paused: the remaining messages would overtake one whose outcome is unknown.</source>
-        <translation>Angehalten: Die übrigen Nachrichten würden eine Nachricht mit unbekanntem Ergebnis überholen.</translation>
+        <translation>Pausiert: Die übrigen Nachrichten würden eine Nachricht mit unbekanntem Ergebnis überholen.</translation>
+    </message>
+    <message>
+        <source>The message could not be received: another consumer or an interrupted run may hold it. Nothing was deleted. Try again when its visibility timeout has expired or that consumer has disconnected.</source>
+        <translation>Die Nachricht konnte nicht empfangen werden: Ein anderer Consumer oder ein unterbrochener Lauf hält sie möglicherweise. Nichts wurde gelöscht. Versuchen Sie es erneut, wenn ihr Sichtbarkeits-Timeout abgelaufen oder der Consumer getrennt ist.</translation>
+    </message>
+    <message>
+        <source>“%1” has new dead letters that may be the redriven messages.</source>
+        <translation>„%1“ enthält neue Dead Letters, die die erneut gesendeten Nachrichten sein könnten.</translation>
+    </message>
+    <message>
+        <source>The redriven messages may be waiting in the retry queue “%1”.</source>
+        <translation>Die erneut gesendeten Nachrichten warten möglicherweise in der Retry-Queue „%1“.</translation>
+    </message>
+    <message>
+        <source>Messages are waiting in “%1”, and no consumer is receiving them.</source>
+        <translation>In „%1“ warten Nachrichten, und kein Consumer empfängt sie.</translation>
+    </message>
+    <message>
+        <source>No DLQ of “%1” is known.</source>
+        <translation>Für „%1“ ist keine DLQ bekannt.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The queue&apos;s JSON Schema rejects %Ln payload(s).</source>
+        <translation>
+            <numerusform>Das JSON-Schema der Queue lehnt %Ln Payload ab.</numerusform>
+            <numerusform>Das JSON-Schema der Queue lehnt %Ln Payloads ab.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>For example: %1</source>
+        <translation>Zum Beispiel: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Not checked: %Ln payload(s) against the queue&apos;s JSON Schema. The payload or the schema cannot be read as JSON.</source>
+        <translation>
+            <numerusform>Nicht geprüft: %Ln Payload gegen das JSON-Schema der Queue. Payload oder Schema ist nicht als JSON lesbar.</numerusform>
+            <numerusform>Nicht geprüft: %Ln Payloads gegen das JSON-Schema der Queue. Payload oder Schema ist nicht als JSON lesbar.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Several messages lack %1, and all get the same value. Check that it is right for each of them.</source>
+        <translation>In mehreren Nachrichten fehlt %1, und alle erhalten denselben Wert. Prüfen Sie, ob er für jede stimmt.</translation>
+    </message>
+    <message>
+        <source>Consumer groups of the DLQ have passed some of these records, and may have redriven them: %1.</source>
+        <translation>Consumer-Gruppen der DLQ haben einige dieser Records bereits gelesen und möglicherweise erneut gesendet: %1.</translation>
+    </message>
+    <message>
+        <source>Not checked: whether a server-side redrive of this DLQ is running.</source>
+        <translation>Nicht geprüft: ob ein serverseitiger Redrive dieser DLQ läuft.</translation>
+    </message>
+    <message>
+        <source>The original order is unknown: messages that failed again after a redrive are sent after those that stayed in the DLQ.</source>
+        <translation>Die ursprüngliche Reihenfolge ist unbekannt: Erneut fehlgeschlagene Nachrichten werden nach denen gesendet, die in der DLQ geblieben sind.</translation>
+    </message>
+    <message>
+        <source>The failure mapping finds no %1 in any message, so the copies have none.</source>
+        <translation>Die Fehlerzuordnung findet %1 in keiner Nachricht. In den Kopien fehlt dies daher.</translation>
+    </message>
+    <message>
+        <source>This is a failure record, and its original message, key or headers are missing or cannot be decoded. Check that the connection has the failure mapping that the plan was made with, or set it to keep failure data.</source>
+        <translation>Dies ist ein Fehlerdatensatz, dessen Originalnachricht, Schlüssel oder Header fehlen oder nicht dekodierbar sind. Prüfen Sie, ob die Verbindung die Fehlerzuordnung hat, mit der der Plan erstellt wurde, oder lassen Sie sie die Fehlerdaten behalten.</translation>
+    </message>
+    <message>
+        <source>%1 The dead letter was already marked as handled.</source>
+        <translation>%1 Der Dead Letter war bereits als erledigt markiert.</translation>
+    </message>
+    <message>
+        <source>The broker reports the redrive as done, but the DLQ&apos;s depth was about %1 afterwards.</source>
+        <translation>Der Broker meldet den Redrive als abgeschlossen, aber die DLQ-Tiefe lag danach bei etwa %1.</translation>
+    </message>
+    <message>
+        <source>The broker reports the redrive as done. The DLQ has not been counted since.</source>
+        <translation>Der Broker meldet den Redrive als abgeschlossen. Die DLQ wurde seitdem nicht gezählt.</translation>
+    </message>
+    <message>
+        <source>Paused: a server-side redrive of this DLQ is running.</source>
+        <translation>Pausiert: Ein serverseitiger Redrive dieser DLQ läuft.</translation>
+    </message>
+    <message>
+        <source>Wait for it to end. %1</source>
+        <translation>Warten Sie, bis er beendet ist. %1</translation>
     </message>
 </context>
 <context>
@@ -10929,6 +11027,13 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Dry run passed: %1 ready to discard.</source>
         <translation>Probelauf bestanden: %1 bereit zum Verwerfen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Dry run: %1 ready, with %Ln warning(s).</source>
+        <translation>
+            <numerusform>Probelauf: %1 bereit, mit %Ln Warnung.</numerusform>
+            <numerusform>Probelauf: %1 bereit, mit %Ln Warnungen.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -14098,6 +14203,17 @@ Nicht verfügbar: %2</translation>
         <source>transaction ID: %1</source>
         <translation>Transaktions-ID: %1</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln left out: payload or failure time unreadable</source>
+        <translation>
+            <numerusform>%Ln ausgelassen: Payload oder Fehlerzeit nicht lesbar</numerusform>
+            <numerusform>%Ln ausgelassen: Payload oder Fehlerzeit nicht lesbar</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>by record timestamp, which may be that of the source</source>
+        <translation>nach Record-Zeitstempel, der von der Quelle stammen kann</translation>
+    </message>
 </context>
 <context>
     <name>dlo::LimitationNotice</name>
@@ -15145,6 +15261,21 @@ Nicht verfügbar: %2</translation>
         <source>Leave the &amp;originals open</source>
         <translation>&amp;Originale offen lassen</translation>
     </message>
+    <message>
+        <source>Mark passed records as handled</source>
+        <translation>Gelesene Records als erledigt markieren</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln passed by “%1”…</source>
+        <translation>
+            <numerusform>%Ln von „%1“ gelesen…</numerusform>
+            <numerusform>%Ln von „%1“ gelesen…</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Consumed by %1</source>
+        <translation>Gelesen von %1</translation>
+    </message>
 </context>
 <context>
     <name>dlo::PlanFlow</name>
@@ -15356,6 +15487,16 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>dlo::Preflight</name>
+    <message numerus="yes">
+        <source>%Ln message(s) already failed after three or more redrives.</source>
+        <translation>
+            <numerusform>%Ln Nachricht ist bereits nach drei oder mehr Redrives fehlgeschlagen.</numerusform>
+            <numerusform>%Ln Nachrichten sind bereits nach drei oder mehr Redrives fehlgeschlagen.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::PreflightPanel</name>
     <message>
         <source>Delete payloads that cannot be restored</source>
@@ -15428,6 +15569,10 @@ Nicht verfügbar: %2</translation>
         <source>Reset the retry count in the payload</source>
         <translation>Wiederholungszähler in der Payload zurücksetzen</translation>
     </message>
+    <message>
+        <source>A server-side redrive of this DLQ is running. Wait for it to end.</source>
+        <translation>Ein serverseitiger Redrive dieser DLQ läuft. Warten Sie, bis er beendet ist.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::ProfileStore</name>
@@ -15446,6 +15591,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Connection “%1”: %2</source>
         <translation>Verbindung „%1“: %2</translation>
+    </message>
+    <message>
+        <source>All connections are read-only until the file is corrected.</source>
+        <translation>Alle Verbindungen sind schreibgeschützt, bis die Datei korrigiert ist.</translation>
     </message>
 </context>
 <context>
@@ -16574,6 +16723,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The payload is sent as received (%1).</source>
         <translation>Die Payload wird wie empfangen gesendet (%1).</translation>
+    </message>
+    <message>
+        <source>Sample: %L1 of %L2</source>
+        <translation>Stichprobe: %L1 von %L2</translation>
     </message>
 </context>
 <context>

@@ -821,6 +821,20 @@
             <numerusform>Out of order: later messages were sent ahead of %Ln unfinished messages.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The queue&apos;s JSON Schema rejects %Ln payload(s).</source>
+        <translation>
+            <numerusform>The queue&apos;s JSON Schema rejects %Ln payload.</numerusform>
+            <numerusform>The queue&apos;s JSON Schema rejects %Ln payloads.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Not checked: %Ln payload(s) against the queue&apos;s JSON Schema. The payload or the schema cannot be read as JSON.</source>
+        <translation>
+            <numerusform>Not checked: %Ln payload against the queue&apos;s JSON Schema. The payload or the schema cannot be read as JSON.</numerusform>
+            <numerusform>Not checked: %Ln payloads against the queue&apos;s JSON Schema. The payload or the schema cannot be read as JSON.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>dlo::AcknowledgeDialog</name>
@@ -976,6 +990,13 @@
         <translation>
             <numerusform>%Ln similar message left alone: the fix does not match.</numerusform>
             <numerusform>%Ln similar messages left alone: the fix does not match.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Dry run: %1 ready, with %Ln warning(s).</source>
+        <translation>
+            <numerusform>Dry run: %1 ready, with %Ln warning.</numerusform>
+            <numerusform>Dry run: %1 ready, with %Ln warnings.</numerusform>
         </translation>
     </message>
 </context>
@@ -1246,6 +1267,13 @@
             <numerusform>%Ln unreadable rows not shown</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln left out: payload or failure time unreadable</source>
+        <translation>
+            <numerusform>%Ln left out: payload or failure time unreadable</numerusform>
+            <numerusform>%Ln left out: payload or failure time unreadable</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>dlo::MoveDialog</name>
@@ -1275,12 +1303,32 @@
     </message>
 </context>
 <context>
+    <name>dlo::PlanDialog</name>
+    <message numerus="yes">
+        <source>%Ln passed by “%1”…</source>
+        <translation>
+            <numerusform>%Ln passed by “%1”…</numerusform>
+            <numerusform>%Ln passed by “%1”…</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::PolicyDialog</name>
     <message numerus="yes">
         <source>Current policy: %1 after %Ln receive(s)</source>
         <translation>
             <numerusform>Current policy: %1 after %Ln receive</numerusform>
             <numerusform>Current policy: %1 after %Ln receives</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::Preflight</name>
+    <message numerus="yes">
+        <source>%Ln message(s) already failed after three or more redrives.</source>
+        <translation>
+            <numerusform>%Ln message already failed after three or more redrives.</numerusform>
+            <numerusform>%Ln messages already failed after three or more redrives.</numerusform>
         </translation>
     </message>
 </context>

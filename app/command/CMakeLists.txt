@@ -87,8 +87,6 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         meantqueue.h
         movefollowing.cpp
         movefollowing.h
-        nearestname.cpp
-        nearestname.h
         operationcommands.h
         pluginoutput.cpp
         pluginoutput.h
@@ -103,4 +101,4 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         texttable.h
         copyoptions.cpp
         copyoptions.h
-    LINK dlo_plan dlo_exchange dlo_session dlo_views_common)
+    LINK dlo_watch dlo_plan dlo_exchange dlo_session dlo_views_common)

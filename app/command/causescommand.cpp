@@ -112,7 +112,7 @@ QCoro::Task<ExitCode> runCauses(CommandContext *context)
     if (const auto may = mayList(*context, **opened); may != ExitCode::Done)
         co_return may;
     Broker *broker = (*opened)->broker.get();
-    LetterStream stream(*broker, queryOf(context->arguments()), ReadAhead::Allowed);
+    LetterStream stream(*context, *broker, queryOf(context->arguments()), ReadAhead::Allowed);
     EntryList failures;
     while (true) {
         const auto page = co_await filter.next(&stream);

@@ -45,11 +45,12 @@ QCoro::Task<ExitCode> checkDepths(CommandContext *context, DepthCheck check)
         co_return out.fail(ExitCode::Broker,
                            u"The queue list is unavailable, so only DLQs given by name can be checked."_s,
                            {.code = u"not-able"_s});
-    const auto depths = co_await surveyDepths(broker, *selection, group);
+    auto depths = co_await surveyDepths(broker, *selection, group);
     if (!depths)
         co_return out.fail(depths.error());
     if (context->isInterrupted()) // which has been reported
         co_return pluginoutput::unknownExitCode;
+    check.dropHarmless(*depths);
     if (depths->empty() && !group.isEmpty())
         co_return out.fail(ExitCode::NotFound, u"No queue has a consumer group \"%1\"."_s.arg(group),
                            {.code = u"unknown-group"_s});

@@ -22,6 +22,7 @@
 #include "session/decryptionkeys.h"
 #include "storage/lockedfile.h"
 #include "views/common/sentences.h"
+#include "watch/readcheck.h"
 
 #include <QDir>
 #include <QTemporaryDir>
@@ -158,6 +159,27 @@ Journal &CommandContext::journalForReading()
             m_scratchJournal = std::make_unique<Journal>(m_scratchFolder->filePath(u"journal.sqlite"_s));
     }
     return m_scratchJournal ? *m_scratchJournal : journal();
+}
+
+std::unique_ptr<ReadCheck> CommandContext::readCheck(Broker &broker)
+{
+    for (const auto &connection : m_connections) {
+        if (connection->broker.get() == &broker && hasJournalContent(journalFile()))
+            return std::make_unique<ReadCheck>(broker, journal(), brokerKey(connection->profile));
+    }
+    return nullptr;
+}
+
+QStringList CommandContext::savedIdsOf(const ConnectionProfile &profile)
+{
+    QStringList ids{profile.id};
+    if (!profile.temporary || !loadProfiles())
+        return ids;
+    for (const ConnectionProfile &saved : m_profiles->profiles()) {
+        if (brokerKey(saved) == brokerKey(profile))
+            ids += saved.id;
+    }
+    return ids;
 }
 
 const Result<void> &CommandContext::loadProfiles()

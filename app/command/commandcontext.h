@@ -28,6 +28,7 @@ namespace dlo {
 class DecryptionKeys;
 class Journal;
 class ProfileStore;
+class ReadCheck;
 class SecretStore;
 
 //! Where a command finds what the window keeps; each folder is made when it is needed.
@@ -67,6 +68,10 @@ public:
     //! The same, but while there is no journal file, an empty one that is discarded. Nothing may be recorded in it.
     [[nodiscard]] Journal &journalForReading();
     [[nodiscard]] QString journalFile() const;
+    //! For one read of \a broker, which open() returned. Null while there is no journal.
+    [[nodiscard]] std::unique_ptr<ReadCheck> readCheck(Broker &broker);
+    //! The ID of \a profile. For one that is not saved, those of the saved connections to its broker.
+    [[nodiscard]] QStringList savedIdsOf(const ConnectionProfile &profile);
     //! \a plan with the decryption keys that were entered in the window.
     [[nodiscard]] RedrivePlan withKeys(RedrivePlan plan);
     //! Where plans are kept while they are carried out, to be gone on with after a crash; made when missing.

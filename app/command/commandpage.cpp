@@ -4,7 +4,7 @@
 #include "command/commandpage.h"
 
 #include "brokers/descriptor.h"
-#include "command/nearestname.h"
+#include "core/nearestname.h"
 
 #include <algorithm>
 #include <array>

@@ -5,7 +5,7 @@
 
 #include "command/command.h"
 #include "command/jsonrecord.h"
-#include "command/nearestname.h"
+#include "core/nearestname.h"
 #include "core/typedvalue.h"
 #include "views/common/changesentences.h"
 #include "views/common/fixtexts.h"

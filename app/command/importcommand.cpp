@@ -9,6 +9,7 @@
 #include "command/planoutput.h"
 #include "command/progressline.h"
 #include "plan/importtarget.h"
+#include "views/common/preflightsentences.h"
 
 #include <QCoroFuture>
 #include <QLocale>
@@ -63,6 +64,12 @@ bool reportImport(CommandOutput &out, const ImportRequest &request, const Import
     out.note(u"Read %1 as %2 (%3--format %4)."_s.arg(
                  read, imported.format.name(), request.format ? QString() : u"detected: "_s, imported.format.id()),
              JsonRecord().raw("import", json.take()).take());
+    for (size_t row = 0; !out.isJson() && row < std::min(imported.plan.letters.size(), PreflightReport::mostSamples);
+         ++row) {
+        if (const DeadLetter letter = imported.plan.letters[row];
+            letter.protection == Protection::Plain && letter.payload.isPresent())
+            out.note(u"Sample payload: "_s + sentences::payloadExcerpt(letter.payload.view()));
+    }
     reportImportLines(out, request, imported);
     // A dump lacks part of what identifies a message in the journal, such as its queue or its topic ID.
     if (imported.format.kind == ImportFormat::Kind::Dump && letters > 0)

@@ -48,7 +48,7 @@ CommandPage journalPage()
               "failedAtMs), to (queue, partition), newTransactionId, newMessageId, who, run (the run it belongs to), "
               "note and diedAgain. A message that was saved on its last delivery has the action remove and the note "
               "rescue-unknown, rescue-failed or rescue-doubled.\n\n"
-              "If the window has seen the message fail again, the object also has diedAgainAtMs (null if not "
+              "If the message was seen to fail again, the object also has diedAgainAtMs (null if not "
               "reported), diedAs (the same fields as letter) and diedBy (how it was matched: transaction-id, "
               "message-id, or content if no ID was usable and the bytes are identical)."_s,
             .options = std::vector<CommandOption>{{u"unfinished"_s, {}, u"List only open entries."_s},

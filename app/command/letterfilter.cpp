@@ -11,6 +11,8 @@
 #include "views/common/searchsentences.h"
 
 #include <QSettings>
+#include <QCoroFuture>
+#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -92,17 +94,27 @@ ExitCode LetterFilter::readArguments()
     return ExitCode::Done;
 }
 
-std::vector<DeadLetter> LetterFilter::matchesOf(std::vector<DeadLetter> page)
+QCoro::Task<std::vector<DeadLetter>> LetterFilter::matchesOf(std::vector<DeadLetter> page)
 {
-    const auto entries = m_search.isEmpty() ? std::vector<LetterEntry>() : LetterEntry::ofAll(page);
+    std::vector results(page.size(), Observation<SearchGap>(true));
+    if (!m_search.isEmpty()) { // on a worker, which can wait for a registry
+        auto testing = QtConcurrent::run([&] {
+            std::ranges::transform(LetterEntry::ofAll(page), results.begin(),
+                                   std::bind_front(&LetterSearch::test, &m_search));
+        });
+        co_await qCoro(testing).waitForFinished();
+    }
     std::vector<DeadLetter> matches;
     for (std::size_t row = 0; row < page.size() && m_matched < m_limit; ++row, ++m_tested) {
-        if (m_search.isEmpty() || m_search.matches(entries[row])) {
+        const auto &match = results[row];
+        if (match.value() == Observed::Unknown)
+            ++(match.reason() == SearchGap::Payload ? m_undecoded : m_undated);
+        if (match.value() == Observed::Yes) {
             matches.push_back(std::move(page[row]));
             ++m_matched;
         }
     }
-    return matches;
+    co_return matches;
 }
 
 QCoro::Task<std::expected<std::vector<DeadLetter>, ExitCode>> LetterFilter::next(LetterStream *stream)
@@ -111,6 +123,7 @@ QCoro::Task<std::expected<std::vector<DeadLetter>, ExitCode>> LetterFilter::next
         const QString read = u"Reading: "_s + counted(stream->read(), u"message", u"messages");
         return m_search.isEmpty() ? read : read + u", %1 matched"_s.arg(m_matched);
     };
+    m_search.setDecoding(RepublishRules::of(&stream->broker()).searchDecoding());
     m_progress.follow(progress);
     while (m_matched < m_limit) {
         auto page = co_await stream->next();
@@ -120,7 +133,7 @@ QCoro::Task<std::expected<std::vector<DeadLetter>, ExitCode>> LetterFilter::next
         }
         if (page->empty())
             break;
-        if (auto matches = matchesOf(*std::move(page)); !matches.empty()) {
+        if (auto matches = co_await matchesOf(*std::move(page)); !matches.empty()) {
             m_progress.show(progress()); // the caller may drop the stream
             co_return matches;
         }
@@ -136,11 +149,28 @@ void LetterFilter::report(const LetterStream &stream)
         out.warn(u"no-failure-time"_s,
                  u"--since and --until left out %1 with no known failure time. To select by send time, use a filter "
                  "such as enqueued:2h."_s.arg(counted(stream.undated(), u"message", u"messages")));
+    const ReadRange &range = stream.query().range;
+    if (stream.report().hasProducerTimes && (range.since || range.until))
+        out.warn(
+            u"producer-timestamps"_s,
+            u"--since and --until use the record timestamp. Kafka Connect, Kafka Streams and some consumers copy it from the source record. It is then not the failure time, and such records may be missing or wrongly included."_s);
+    if (m_undated > 0)
+        out.warn(
+            u"no-failure-time"_s,
+            u"The filter left out %1 with no known failure time."_s.arg(counted(m_undated, u"message", u"messages")));
+    if (m_undecoded > 0)
+        out.warn(
+            u"payload-not-decoded"_s,
+            u"The filter left out %1 whose payload is missing, encrypted, invalid JSON or cannot be decoded."_s.arg(
+                counted(m_undecoded, u"message", u"messages")));
     if (m_search.isEmpty())
         return;
     const bool isLimited = m_matched == m_limit;
     JsonRecord json;
-    json.number("matched", m_matched).number("read", m_tested).flag("limited", isLimited);
+    json.number("matched", m_matched)
+        .number("read", m_tested)
+        .flag("limited", isLimited)
+        .number("untested", m_undecoded + m_undated);
     out.note(u"%1 of %2 matched%3."_s.arg(QString::number(m_matched), QString::number(m_tested),
                                           isLimited ? u"; reading stopped at --limit"_s : QString()),
              JsonRecord().raw("filter", json.take()).take());

@@ -39,7 +39,7 @@ public:
 
 private:
     [[nodiscard]] ExitCode takeSavedFilter();
-    [[nodiscard]] std::vector<DeadLetter> matchesOf(std::vector<DeadLetter> page);
+    QCoro::Task<std::vector<DeadLetter>> matchesOf(std::vector<DeadLetter> page);
     [[nodiscard]] QString phraseOffer() const;
 
     CommandContext &m_context;
@@ -50,6 +50,8 @@ private:
     qint64 m_limit = std::numeric_limits<qint64>::max();
     qint64 m_tested = 0;
     qint64 m_matched = 0;
+    qint64 m_undecoded = 0;
+    qint64 m_undated = 0;
 };
 
 //! "--filter 'LINE'", quoted for a POSIX shell.

@@ -27,11 +27,12 @@ LetterQuery queryForBroker(const Broker &broker, LetterQuery query)
 
 } // namespace
 
-LetterStream::LetterStream(Broker &broker, const LetterQuery &query, ReadAhead ahead)
+LetterStream::LetterStream(CommandContext &context, Broker &broker, const LetterQuery &query, ReadAhead ahead)
     : m_broker(broker)
     , m_query(withCanonicalName(broker, query))
     , m_pages(queryForBroker(broker, m_query))
     , m_reader(broker.read(queryForBroker(broker, m_query), ahead))
+    , m_check(context.readCheck(broker))
 { }
 
 QCoro::Task<Result<std::vector<DeadLetter>>> LetterStream::next()
@@ -57,6 +58,8 @@ QCoro::Task<Result<std::vector<DeadLetter>>> LetterStream::next()
         }
         m_mayRead = true;
     }
+    if (m_check && !std::exchange(m_hasBegun, true))
+        co_await m_check->begin();
     while (!m_reader->atEnd()) {
         auto page = co_await m_reader->next();
         if (!page)
@@ -65,6 +68,13 @@ QCoro::Task<Result<std::vector<DeadLetter>>> LetterStream::next()
             co_return fail({.kind = ErrorKind::Malformed, .code = u"endless-pages"_s});
         m_unseen = page->unseen.value_or(0);
         m_report = page->report;
+        if (m_check) {
+            co_await m_check->take(&page->letters);
+            const ReadRange range = queryForBroker(m_broker, m_query).range;
+            const bool isWhole = !m_query.group && !range.since && !range.until && range.states != StateFilter::Handled;
+            if (m_reader->atEnd() && isWhole && m_unseen == 0 && unreadable() == 0)
+                co_await m_check->finish(m_query.queue.value_or(QString()));
+        }
         if (m_observer)
             std::ranges::for_each(page->letters, m_observer);
         std::erase_if(page->letters, [this](const DeadLetter &letter) {

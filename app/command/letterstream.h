@@ -5,6 +5,8 @@
 
 #include "brokers/broker.h"
 #include "letters/letterpages.h"
+#include "watch/readcheck.h"
+#include "command/commandcontext.h"
 
 #include <QCoroTask>
 
@@ -19,8 +21,9 @@ namespace dlo {
 class LetterStream
 {
 public:
-    LetterStream(Broker &broker, const LetterQuery &query, ReadAhead ahead = ReadAhead::None);
+    LetterStream(CommandContext &context, Broker &broker, const LetterQuery &query, ReadAhead ahead = ReadAhead::None);
 
+    [[nodiscard]] const Broker &broker() const { return m_broker; }
     //! With the queue's canonical name.
     [[nodiscard]] const LetterQuery &query() const { return m_query; }
     //! The next letters; none: the end was reached. Errors are the broker's, Malformed "endless-pages", and Rejected
@@ -46,6 +49,8 @@ private:
     qint64 m_unseen = 0;
     ReadReport m_report;
     bool m_mayRead = false;
+    bool m_hasBegun = false;
+    std::unique_ptr<ReadCheck> m_check; //!< null without a journal
 };
 
 } // namespace dlo

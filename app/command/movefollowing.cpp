@@ -63,6 +63,7 @@ QByteArray taskRecord(const MoveTask &task)
         .number("moved", task.moved)
         .number("toMove", task.toMove)
         .number("skipped", task.skipped)
+        .number("remaining", task.remaining)
         .number("startedAtMs", task.startedAt)
         .number("finishedAtMs", task.finishedAt)
         .text("failure", unlessEmpty(task.failure))
@@ -77,6 +78,16 @@ ExitCode reportEnding(CommandOutput &out, const MoveTask &task, bool isCancelled
                         "messages."_s,
                         {.code = u"outcome-not-reported"_s});
     const bool isComplete = task.state == MoveState::Done && task.skipped.value_or(0) == 0;
+    if (isComplete && !task.remaining)
+        out.warn(u"remaining-unchecked"_s, u"Not checked: whether messages remain in the DLQ."_s);
+    if (isComplete && task.remaining > 0) {
+        const QString text = u"The broker reports the redrive as done, but the DLQ's depth is about %1."_s.arg(
+            task.remaining.value_or(0));
+        if (task.moved.value_or(0) == 0 || task.moved < task.toMove)
+            return out.fail(ExitCode::Incomplete, text, {.code = u"incomplete"_s});
+        out.warn(u"messages-remain"_s,
+                 text + u" The messages may have failed again, or the count may lag by a minute."_s);
+    }
     if (isComplete || (isCancelled && task.state == MoveState::Cancelled))
         return ExitCode::Done;
     const QString why = task.state == MoveState::Done
@@ -138,6 +149,8 @@ QCoro::Task<ExitCode> wait(CommandContext *context, Broker *broker, MoveTask tas
         failures = error && error->kind != ErrorKind::Forbidden ? failures + 1 : 0;
     }
     progress.clear();
+    if (task.state == MoveState::Done)
+        task.remaining = co_await countRemaining(broker, task.queue);
     write(out, task);
     if (task.hasEnded())
         co_return reportEnding(out, task, isCancelled);

@@ -74,6 +74,27 @@ bool overtakes(const FrozenLetters &planned, const std::vector<DeadLetter> &list
     return check.isOvertaken();
 }
 
+//! --passed-by
+QCoro::Task<ExitCode> keepPassed(CommandContext *context, Broker *broker, std::vector<DeadLetter> *letters)
+{
+    if (!context->arguments().has(u"passed-by"_s))
+        co_return ExitCode::Done;
+    const QString name = context->arguments().value(u"passed-by"_s);
+    const QString queue = context->arguments().words.constFirst();
+    const auto groups = co_await broker->groups();
+    if (!groups)
+        co_return context->out().fail(groups.error());
+    const auto group = std::ranges::find_if(*groups, [&](const ConsumerGroup &each) {
+        return each.name == name && each.queue == queue && !each.committed.isEmpty();
+    });
+    if (group == groups->end())
+        co_return context->out().fail(ExitCode::NotFound,
+                                      u"No consumer group \"%1\" has committed offsets for \"%2\"."_s.arg(name, queue),
+                                      {.code = u"unknown-group"_s});
+    std::erase_if(*letters, [&group](const DeadLetter &letter) { return !hasPassed(*group, letter); });
+    co_return ExitCode::Done;
+}
+
 } // namespace
 
 CommandPage PlanCommand::page()
@@ -111,6 +132,8 @@ CommandPage PlanCommand::page()
               CommandOption>{{u"action"_s, u"ACTION"_s, u"replay, republish, delete (or discard, remove) or push."_s},
                              {u"id"_s, u"ID"_s,
                               u"Only messages with this ID, transaction ID or message ID (see `show --help`)."_s, true},
+                             {u"passed-by"_s, u"GROUP"_s,
+                              u"Only records that this consumer group of the dead-letter topic has passed."_s},
                              {u"change"_s, u"FILE"_s, u"Apply a change in the plan file's format."_s},
                              {u"json-patch"_s, u"FILE"_s, u"Apply a JSON Patch to each payload."_s},
                              {u"merge-patch"_s, u"FILE"_s, u"Apply a JSON Merge Patch to each payload."_s},
@@ -197,7 +220,7 @@ QCoro::Task<std::expected<std::vector<DeadLetter>, ExitCode>> PlanCommand::lette
     const QString queue = arguments().words.constFirst();
     const auto ids = arguments().values(u"id"_s);
     QSet<QString> missing(ids.begin(), ids.end());
-    LetterStream stream(*broker, queryOf(arguments()), ReadAhead::Allowed);
+    LetterStream stream(context(), *broker, queryOf(arguments()), ReadAhead::Allowed);
     if (m_fix && m_fix->queue != stream.query().queue)
         co_return std::unexpected(out().fail(
             ExitCode::Usage,
@@ -319,6 +342,8 @@ QCoro::Task<ExitCode> PlanCommand::run()
     if (!letters)
         co_return letters.error();
     Broker &broker = *(*opened)->broker;
+    if (const auto kept = co_await keepPassed(&context(), &broker, &*letters); kept != ExitCode::Done)
+        co_return kept;
     if (m_fix) {
         auto matching = lettersOfFix(&broker, *m_fix, std::move(*letters));
         letters = co_await matching;
@@ -329,6 +354,7 @@ QCoro::Task<ExitCode> PlanCommand::run()
     const ConnectionProfile &profile = (*opened)->profile;
     stampPlan(*head, brokerKey(profile), broker.info(), profile.name, profile.url);
     head->who = journalrow::userName();
+    head->copy.needsMapping = head->action != RedriveAction::Remove && RepublishRules::of(&broker).unwrapsByMapping();
     SavedPlan plan{.head = *std::move(head), .letters = *std::move(letters)};
     const auto defaults = co_await lookUpDefaultPace(&broker, &plan);
     plan.head.pace = paceoptions::apply(arguments(), defaults).value_or(defaults); // head() has checked them

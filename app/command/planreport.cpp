@@ -62,6 +62,8 @@ QString sentenceOf(HaltReason halt)
         return u"Stopped: the plan is for a different account."_s;
     case HaltReason::OrderInDoubt:
         return u"Stopped: the remaining messages would overtake one whose outcome is unknown. Resolve it, then resume."_s;
+    case HaltReason::ServerRedrive:
+        return u"Stopped: a server-side redrive of this DLQ is running. See `server-redrive --status`."_s;
     case HaltReason::SecondOperator:
         return u"Stopped: someone else appears to be redriving the same dead letters. Agree on who continues."_s;
     case HaltReason::None:
@@ -84,12 +86,20 @@ QString optionHint(VerdictCode code)
     return {};
 }
 
+QString optionHint(const Error &error)
+{
+    if (error.code == "fifo-needs-group"_L1 || error.code == "kafka-destination-partition"_L1)
+        return u" Write the plan with --to-queue and --to-partition."_s;
+    return isReadRisk(error) ? u" To accept the risk, use --read-anyway."_s : QString();
+}
+
 QString sentenceOf(const RedriveRow &row, bool isDryRun)
 {
     if (!row.verdict || row.code == VerdictCode::PartitionStopped)
         return sentences::ofRefusal({row.code, row.detail}) + optionHint(row.code);
     if (row.state != RowState::Done || (!isDryRun && row.code != VerdictCode::None))
-        return sentences::ofVerdict(*row.verdict).what + optionHint(row.verdict->code);
+        return sentences::ofVerdict(*row.verdict).what + optionHint(row.verdict->code)
+            + optionHint(row.verdict->error.value_or(Error()));
     QStringList parts;
     if (isDryRun && row.verdict->action != RedriveAction::Remove)
         parts << u"to "_s + sentences::destination(row.verdict->to);
@@ -106,6 +116,7 @@ ExitCode codeOf(HaltReason halt)
     case HaltReason::Journal:
         return ExitCode::Journal;
     case HaltReason::ReadOnly:
+    case HaltReason::ServerRedrive:
     case HaltReason::OtherAccount:
         return ExitCode::Refused;
     case HaltReason::CanaryDied:

@@ -10,6 +10,7 @@
 #include "command/rewritewarning.h"
 #include "change/decodedpayload.h"
 #include "payload/decode/recordenvelope.h"
+#include "session/schemastore.h"
 
 #include <utility>
 
@@ -25,6 +26,7 @@ PlanTrial::PlanTrial(CommandContext &context, CommandConnection &connection, con
     , m_trial(context.withKeys(plan.redrivePlan()), originOf(connection.profile), context.journalForReading())
 {
     m_trial.setBroker(connection.broker.get());
+    m_trial.setSchemaFiles(SchemaStore::filesOf(context.journalFile(), context.savedIdsOf(connection.profile)));
 
     connect(&m_trial, &Preflight::stateChanged, this, &PlanTrial::onState);
     connect(&context, &CommandContext::interrupted, &m_trial, &Preflight::cancel);

@@ -25,6 +25,7 @@ public:
     //! Before a run: only the warnings. Where it cannot finish, the run still checks each letter by itself.
     QCoro::Task<void> warn();
     [[nodiscard]] const PreflightReport &report() const { return m_trial.report(); }
+    [[nodiscard]] HaltReason haltReason() const { return m_trial.haltReason(); }
     [[nodiscard]] const std::optional<Error> &haltError() const { return m_trial.haltError(); }
 
 private:

@@ -59,6 +59,10 @@ GapText gapTextOf(const SurveyedDepth &depth)
         return {u"no-dlq"_s, u"matches no DLQ"_s};
     case SurveyedDepth::Gap::NotADlq:
         return {u"live-queue"_s, u"not known to be a DLQ; name its DLQ, or see the mark command"_s};
+    case SurveyedDepth::Gap::RoleUncertain:
+        return {u"queue-role-unknown"_s, u"may be a DLQ; mark it, or name the DLQs to check"_s};
+    case SurveyedDepth::Gap::NoQueueList:
+        return {u"discovery-incomplete"_s, u"the queues cannot be listed; name the DLQs to check"_s};
     case SurveyedDepth::Gap::NoSuchGroup:
         return {u"unknown-group"_s, u"no such consumer group"_s};
     }

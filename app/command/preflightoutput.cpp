@@ -24,6 +24,8 @@ QString adviceOf(Effect effect)
         return u" Use --side-effects skip to skip those messages."_s;
     case Effect::Irreversible:
         return u" Use `export --decrypted` to save them first."_s;
+    case Effect::AlreadyConsumed:
+        return u" To mark those as handled, run a plan with --action discard --passed-by GROUP."_s;
     case Effect::Unordered:
         return u" Use --keep-order to preserve the order."_s;
     default:
@@ -120,6 +122,8 @@ void print(CommandOutput &out, const PreflightReport &report)
 {
     if (!report.destinations.isEmpty())
         out.line(sentences::destinations(report));
+    for (const QByteArray &payload : report.pushed)
+        out.line(u"Sample payload: "_s + sentences::payloadExcerpt(payload));
     if (report.changed > 0)
         out.line(u"%1 would change. For example:"_s.arg(counted(report.changed, u"payload", u"payloads")));
     for (const PreflightReport::Sample &sample : report.samples) {
@@ -166,6 +170,8 @@ QByteArray json(const PreflightReport &report)
                            .texts("diff", diffOf(sample))
                            .take());
     }
+    QStringList payloads;
+    std::ranges::transform(report.pushed, std::back_inserter(payloads), sentences::payloadExcerpt);
     QStringList effects;
     for (const Effect effect : report.effects)
         effects.append(codeName(effect));
@@ -177,6 +183,8 @@ QByteArray json(const PreflightReport &report)
     record.raw("destinations", arrayOf(destinations))
         .number("changed", report.changed)
         .raw("samples", arrayOf(samples))
+        .texts("samplePayloads", payloads)
+        .number("schemaViolations", report.schemaViolations)
         .number("removed", report.removed)
         .number("irreversible", report.irreversible)
         .number("mayBeRounded", report.mayBeRounded)

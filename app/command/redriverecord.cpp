@@ -179,7 +179,7 @@ QByteArray ofRow(qsizetype index, const LetterKey &letter, const RedriveRow &row
     return record.take();
 }
 
-QByteArray ofRun(const RunRecord &run)
+QByteArray ofRun(const RunRecord &run, std::optional<EpochMs> checkedAt)
 {
     JsonRecord counts;
     counts.number("matched", run.counts.matched());
@@ -199,6 +199,7 @@ QByteArray ofRun(const RunRecord &run)
         .text("planFile", run.planFile)
         .raw("counts", counts.take())
         .number("diedAgain", run.diedAgain)
+        .number("diedAgainCheckedAtMs", checkedAt)
         .number("alsoRemoved", run.counts.alsoRemoved)
         .number("possibleDuplicates", run.counts.possibleDuplicates)
         .take();

@@ -26,7 +26,7 @@ namespace redriverecord {
 
 //! A letter of a run, by its place in the plan.
 [[nodiscard]] QByteArray ofRow(qsizetype index, const LetterKey &letter, const RedriveRow &row);
-[[nodiscard]] QByteArray ofRun(const RunRecord &run);
+[[nodiscard]] QByteArray ofRun(const RunRecord &run, std::optional<EpochMs> checkedAt);
 
 //! Of a purge or the start of a server-side redrive.
 [[nodiscard]] ExitCode exitCodeOfQueueAction(const Verdict &verdict);

@@ -22,7 +22,7 @@ QCoro::Task<std::expected<std::vector<LetterKey>, ExitCode>> lettersToReopen(Com
     QSet<QString> missing = ids;
     LetterQuery query = queryOf(context->arguments());
     query.range.states = ids.isEmpty() ? StateFilter::Handled : StateFilter::All;
-    LetterStream stream(*broker, query, ReadAhead::Allowed);
+    LetterStream stream(*context, *broker, query, ReadAhead::Allowed);
     std::vector<LetterKey> keys;
     while (true) {
         const auto page = co_await stream.next();

@@ -4,7 +4,7 @@
 #include "command/runcommand.h"
 
 #include "command/command.h"
-#include "command/nearestname.h"
+#include "core/nearestname.h"
 #include "command/pluginoutput.h"
 #include "core/platform.h"
 #include "journal/journal.h"

@@ -7,6 +7,7 @@
 #include "command/texttable.h"
 #include "journal/journalrow.h"
 #include "views/common/sentences.h"
+#include "watch/redrivesummary.h"
 
 using namespace Qt::StringLiterals;
 
@@ -14,7 +15,18 @@ namespace dlo {
 
 namespace {
 
-QStringList runRow(const RunRecord &run)
+QString repeatFailuresOf(const RunRecord &run, std::optional<EpochMs> checkedAt)
+{
+    if (checkedAt)
+        return u", %1 failed again as of %2"_s.arg(QString::number(run.diedAgain), sentences::utcTime(*checkedAt));
+    if (run.diedAgain > 0)
+        return u", %1 failed again so far"_s.arg(run.diedAgain);
+    return run.action == RedriveAction::Remove || run.counts.of(RowState::Done) == 0
+        ? QString()
+        : u", repeat failures not checked"_s;
+}
+
+QStringList runRow(const RunRecord &run, std::optional<EpochMs> checkedAt)
 {
     const auto &counts = run.counts;
     const auto unknown = counts.of(RowState::Unknown);
@@ -24,8 +36,7 @@ QStringList runRow(const RunRecord &run)
                                                                     QString::number(counts.of(RowState::NotStarted)))
         + (unknown > 0 ? u", %1 unknown"_s.arg(unknown) : QString())
         + (others > 0 ? u", %1 other"_s.arg(others) : QString())
-        + (run.state == RunRecord::State::Open ? u" at last update"_s : QString())
-        + (run.diedAgain > 0 ? u", %1 failed again"_s.arg(run.diedAgain) : QString());
+        + (run.state == RunRecord::State::Open ? u" at last update"_s : QString()) + repeatFailuresOf(run, checkedAt);
     return {QString::number(run.id),
             sentences::utcTime(run.at),
             redriverecord::nameOf(run),
@@ -39,18 +50,17 @@ QStringList runRow(const RunRecord &run)
 
 CommandPage runsPage()
 {
-    return {.name = u"runs"_s,
-            .summary = u"List runs, newest first."_s,
-            .description
-            = u"--unfinished lists only runs that have messages left and that no process is working on. Continue them "
-              "with `resume`. The exit code is then 6 if there are any. After `resolve`, an ended run's counts can be "
-              "out of "
-              "date; `journal` is authoritative.\n\n"
-              "JSON: one object per run with run (its ID), atMs, changedAtMs, state (running, interrupted, ended, "
-              "stopped), action, name, broker, connection, connectionId, who, planFile, counts and diedAgain (the "
-              "number of messages that the window has seen fail again)."_s,
-            .options
-            = std::vector<CommandOption>{{u"unfinished"_s, {}, u"List only resumable runs."_s}} + commonOptions()};
+    return {
+        .name = u"runs"_s,
+        .summary = u"List runs, newest first."_s,
+        .description
+        = u"--unfinished lists only runs that have messages left and that no process is working on. Continue them "
+          "with `resume`. The exit code is then 6 if there are any. After `resolve`, an ended run's counts can be "
+          "out of "
+          "date; `journal` is authoritative.\n\n"
+          "JSON: one object per run with run (its ID), atMs, changedAtMs, state (running, interrupted, ended, "
+          "stopped), action, name, broker, connection, connectionId, who, planFile, counts, diedAgain (the number of messages that were seen to fail again) and diedAgainCheckedAtMs (when a complete read of the DLQ, such as by `list`, last checked that; null if none has)."_s,
+        .options = std::vector<CommandOption>{{u"unfinished"_s, {}, u"List only resumable runs."_s}} + commonOptions()};
 }
 
 QCoro::Task<ExitCode> runRuns(CommandContext *context)
@@ -60,12 +70,18 @@ QCoro::Task<ExitCode> runRuns(CommandContext *context)
     const auto runs = unfinished ? co_await journal.interruptedRuns() : co_await journal.runs();
     if (!runs)
         co_return context->out().fail(runs.error(), context->journalFile());
+    const auto summaries = co_await redrivesummary::runs(&journal);
+    if (!summaries)
+        co_return context->out().fail(summaries.error(), context->journalFile());
+    QHash<qint64, std::optional<EpochMs>> checkedAt;
+    for (const RedriveSummary &summary : *summaries)
+        checkedAt.insert(summary.run.id, summary.checkedAt);
     QList<QStringList> rows{u"RUN,BEGUN (UTC),STATE,ACTION,PROGRESS,CONNECTION,NAME"_s.split(u',')};
     for (const RunRecord &run : *runs) {
         if (context->out().isJson())
-            context->out().record(redriverecord::ofRun(run));
+            context->out().record(redriverecord::ofRun(run, checkedAt.value(run.id)));
         else
-            rows.append(runRow(run));
+            rows.append(runRow(run, checkedAt.value(run.id)));
     }
     if (rows.size() > 1)
         printTable(context->out(), rows);

@@ -320,7 +320,7 @@ CommandPage serverRedrivePage()
           "connection requires --unlock with its exact name.\n\n"
           "The redrive runs on the broker. Interrupting the command ends only the waiting.\n\n"
           "JSON, on standard output: {\"preview\":{queue, destination, sources, deadLetters, rate, expiring, notes}} "
-          "and {\"task\":{id, queue, destination, state, moved, toMove, skipped, startedAtMs, finishedAtMs, "
+          "and {\"task\":{id, queue, destination, state, moved, toMove, skipped, remaining, startedAtMs, finishedAtMs, "
           "failure}}. state is running, cancelling, done, cancelled, failed or unknown.\n\n"
           "With --wait, exit code 6 means that the redrive failed, was cancelled or skipped messages. Exit code 7 "
           "means that it is unknown whether it started (use `resolve`) or how it ended."_s,

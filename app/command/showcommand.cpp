@@ -73,7 +73,7 @@ QCoro::Task<std::expected<DeadLetter, ExitCode>> findLetter(CommandContext *cont
     LetterQuery query = queryOf(context->arguments());
     if (!context->arguments().has(u"state"_s) && broker->info().capabilities.readsRanges)
         query.range.states = StateFilter::All; // an ID names one message, handled or not
-    LetterStream stream(*broker, query, ReadAhead::Allowed);
+    LetterStream stream(*context, *broker, query, ReadAhead::Allowed);
     LetterFilter reading(*context);
     std::vector<DeadLetter> byRow;
     std::vector<DeadLetter> byTransaction;

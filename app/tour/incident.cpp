@@ -210,7 +210,7 @@ QCoro::Task<bool> Incident::applyToSimilar()
     if (!co_await m_driver.clickButton("fixOfferApply"))
         co_return false;
     const auto hasPassed = [this] {
-        return m_driver.text("dryRunResult").contains(u"passed: %L1 ready"_s.arg(similar()))
+        return m_driver.text("dryRunResult").contains(u": %L1 ready"_s.arg(similar()))
             && m_driver.text("fixSummary").contains(u"/version: 7 → 3, only where it is 7"_s)
             && m_driver.shown("planSampleDiff");
     };

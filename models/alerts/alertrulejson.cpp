@@ -5,6 +5,7 @@
 
 #include "alerts/alertcommand.h"
 #include "alerts/alertwebhook.h"
+#include "storage/settingsobject.h"
 
 #include <QJsonArray>
 
@@ -123,6 +124,21 @@ QJsonObject toJson(const AlertRule &rule)
     }
     object["webhook"_L1] = webhook;
     return object;
+}
+
+QString unknownSettings(const QJsonObject &object)
+{
+    const auto pathsOf = [](const QJsonObject &rule) {
+        QStringList paths = rule.keys();
+        for (auto member = rule.begin(); member != rule.end(); ++member) {
+            for (const QString &inner : member.value().toObject().keys())
+                paths += member.key() + u'.' + inner;
+        }
+        return paths;
+    };
+    const QStringList optional{u"clearBelow"_s,    u"quietHours"_s,     u"quietHours.from"_s,
+                               u"quietHours.to"_s, u"webhook.secret"_s, u"webhook.host"_s};
+    return SettingsObject::unknownMembers(pathsOf(object), pathsOf(toJson({})) + optional);
 }
 
 std::optional<AlertRule> fromJson(const QJsonObject &object)

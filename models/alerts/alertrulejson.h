@@ -15,4 +15,7 @@ namespace dlo::alertrules {
 //! Nothing when a member is of another kind than it should be, or the rule has faults().
 [[nodiscard]] std::optional<AlertRule> fromJson(const QJsonObject &object);
 
+//! The members of the rule \a object that fromJson() ignores, as sentences. Empty: none.
+[[nodiscard]] QString unknownSettings(const QJsonObject &object);
+
 } // namespace dlo::alertrules

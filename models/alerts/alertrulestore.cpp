@@ -51,6 +51,7 @@ Result<void> AlertRuleStore::read()
 {
     m_rules.clear();
     m_unusedSecrets.clear();
+    m_unknownSettings.clear();
     const LockedFile file(m_file, rulesName);
     const auto stored = file.readObject(largestFile);
     if (!stored)
@@ -71,6 +72,10 @@ Result<void> AlertRuleStore::read()
         if (alertwebhook::isSecretId(value.toString()))
             m_unusedSecrets.append(value.toString());
     }
+    if (const QString unknown
+        = SettingsObject::unknownMembers(content.object().keys(), {u"version"_s, u"rules"_s, u"unusedSecrets"_s});
+        !unknown.isEmpty())
+        m_unknownSettings += content.fault(unknown, {}).sentence();
     std::optional<FileFault> skipped;
     for (qsizetype i = 0; i < rules->size(); ++i) {
         const auto rule = alertrules::fromJson(rules->at(i).toObject());
@@ -83,6 +88,9 @@ Result<void> AlertRuleStore::read()
             why = tr("There are more than %1 rules.").arg(alertrules::mostRules);
         else
             m_rules.push_back(*rule);
+        if (const QString unknown = alertrules::unknownSettings(rules->at(i).toObject());
+            !unknown.isEmpty() && why.isEmpty())
+            m_unknownSettings += content.fault(unknown, "rules"_L1, i).sentence();
         if (!skipped && !why.isEmpty())
             skipped = content.fault(why, "rules"_L1, i);
     }

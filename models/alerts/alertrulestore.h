@@ -34,6 +34,8 @@ public:
         Replace,
         Keep //!< the webhook target in the file, which a migration or another window may have changed
     };
+    //! The members of the file that were ignored, as sentences.
+    [[nodiscard]] const QStringList &unknownSettings() const { return m_unknownSettings; }
     //! Adds, or replaces the one with the same id. Rejected "alert-rule" when alertrules::faults() finds any,
     //! "too-many-rules"; Unavailable "alert-rules-not-saved".
     [[nodiscard]] Result<void> put(const AlertRule &rule, Target target = Target::Replace);
@@ -58,6 +60,7 @@ private:
 
     QString m_file;
     std::vector<AlertRule> m_rules;
+    QStringList m_unknownSettings;
     QStringList m_unusedSecrets;
 };
 

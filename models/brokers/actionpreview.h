@@ -59,6 +59,8 @@ public:
     //! Counts a dead letter that the action takes from \a queue, even if it puts it back.
     virtual void addRemoval(const QString &queue) = 0;
     virtual QCoro::Task<std::vector<ActionNote>> notes(Pace pace) = 0;
+    //! After notes(): the groups that consume the queues of addRemoval(), with their committed offsets.
+    [[nodiscard]] virtual std::vector<ConsumerGroup> dlqConsumers() const { return {}; }
     //! What the messages of addPush() showed. These replace the general rules of Capabilities::pushed.
     [[nodiscard]] const std::map<Trait, CopyRules::Rule> &differences() const { return m_differences; }
 

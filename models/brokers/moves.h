@@ -50,6 +50,8 @@ struct MoveTask
     QString failure = {}; //!< the broker's words, as data
     //! It was under way already when we asked for one: the broker has one at a time, and this is it.
     bool joined = false;
+    //! The DLQ's depth after it was Done, counted by this program. Approximate counts may lag by a minute.
+    std::optional<qint64> remaining = std::nullopt;
 
     [[nodiscard]] bool hasEnded() const
     {

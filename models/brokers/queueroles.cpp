@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <utility>
+#include <QRegularExpression>
 
 namespace dlo {
 
@@ -42,23 +43,37 @@ std::optional<QString> deadLetterQueueOf(const Capabilities &can, const std::vec
     return queue != queues.end() && queue->policy ? std::optional(queue->policy->deadLetterQueue) : std::nullopt;
 }
 
-std::optional<QString> repeatFailureQueueOf(const Capabilities &can, const std::vector<Queue> &queues,
-                                            const QString &origin, const QString &destination)
+QStringList repeatFailureQueuesOf(const Capabilities &can, const std::vector<Queue> &queues, const QString &origin,
+                                  const QString &destination)
 {
     if (!can.deadLetterQueues)
-        return destination;
-    const auto isFed = [&destination](const Queue &queue) {
-        return queue.retriesTo.isEmpty()
-            && (queue.sources.contains(destination) || queue.defaultDestination == destination);
-    };
-    const auto from = std::ranges::find(queues, origin, &Queue::name);
-    if (from != queues.end() && isFed(*from))
-        return origin;
-    if (const auto other = std::ranges::find_if(queues, isFed); other != queues.end())
-        return other->name;
+        return {destination};
+    static const QRegularExpression suffix(QStringLiteral("[-._][A-Za-z]+$"));
+    QStringList path{destination};
+    if (const auto byPolicy = deadLetterQueueOf(can, queues, destination))
+        path.append(*byPolicy);
+    for (qsizetype at = 0; at < path.size(); ++at) {
+        for (const Queue &queue : queues) {
+            const bool isFed = queue.sources.contains(path[at]) || queue.defaultDestination == path[at]
+                || (queue.errorQueue && queue.name.left(queue.name.indexOf(suffix)) == path[at]);
+            if (isFed && queue.retriesTo.isEmpty() && !path.contains(queue.name))
+                path.append(queue.name);
+        }
+    }
     // Consumers fill a DLQ without sources themselves, so the broker cannot name a better one.
-    const bool hasSources = from != queues.end() && !from->sources.isEmpty();
-    return hasSources || origin.isEmpty() ? std::nullopt : std::optional(origin);
+    const auto from = std::ranges::find(queues, origin, &Queue::name);
+    if (!origin.isEmpty() && path.indexOf(origin, 1) < 0
+        && (from == queues.end() ? path.size() == 1 : from->sources.isEmpty()))
+        path.append(origin);
+    return path.mid(1);
+}
+
+bool showsRepeatFailures(const QString &dlq, const std::vector<Queue> &queues, const QStringList &places)
+{
+    return places.contains(dlq) && std::ranges::all_of(places, [&](const QString &place) {
+               const auto queue = std::ranges::find(queues, place, &Queue::name);
+               return place == dlq || (queue != queues.end() && queue->deadLetters == 0);
+           });
 }
 
 QString soleSourceOf(const std::vector<Queue> &queues, const QString &name)

@@ -60,6 +60,7 @@ struct ReadReport
     qint64 expired = 0; //!< at most so many were removed by retention during the read; not LetterPage::unseen
     //! The transaction IDs of the unreadable rows. Empty unless every one of them was identified.
     QStringList unreadableIds = {};
+    bool hasProducerTimes = false; //!< the records' timestamps may have been copied from their sources
 };
 
 //! A refusal to read that LetterQuery::whateverItDoes overrides.

@@ -41,6 +41,20 @@ Error registryError(const HttpResponse &response)
     return error;
 }
 
+QByteArray pathOfSchema(const SchemaId &id)
+{
+    if (!id.guid.isEmpty())
+        return "/schemas/guids/" + id.toText();
+    const QByteArray path = "/schemas/ids/" + id.toText();
+    return id.subject.isEmpty() ? path : QByteArray(path + "?subject=" + QUrl::toPercentEncoding(id.subject));
+}
+
+//! ":.context:" of a qualified subject. Empty for any other.
+QString contextOfSubject(const QString &subject)
+{
+    return subject.startsWith(":."_L1) ? subject.left(subject.indexOf(u':', 2) + 1) : QString();
+}
+
 } // namespace
 
 //! One response of the registry.
@@ -49,11 +63,13 @@ struct SchemaRegistry::Document
     struct Link
     {
         QByteArray name;
-        QByteArray path;
+        QString subject;
+        qint64 version = 0;
     };
     RegisteredSchema::Type type = RegisteredSchema::Type::Avro;
     QByteArray text = {};
     std::vector<Link> links = {};
+    QString subject = {}; //!< empty: not reported
 
     static std::optional<Document> of(const QByteArray &body)
     {
@@ -61,7 +77,8 @@ struct SchemaRegistry::Document
         if (!answer)
             return std::nullopt;
         jsonread::JsonMembers members(answer->root());
-        Document document{.text = members.text("schema").value_or(QString()).toUtf8()};
+        Document document{.text = members.text("schema").value_or(QString()).toUtf8(),
+                          .subject = members.text("subject").value_or(QString())};
         const QString type = members.text("schemaType").value_or(u"AVRO"_s);
         if (type == "PROTOBUF"_L1)
             document.type = RegisteredSchema::Type::Protobuf;
@@ -77,9 +94,7 @@ struct SchemaRegistry::Document
             const auto version = reference.integer("version");
             if (!name || !subject || !version)
                 return std::nullopt;
-            document.links.push_back({name->toUtf8(),
-                                      "/subjects/" + QUrl::toPercentEncoding(*subject) + "/versions/"
-                                          + QByteArray::number(*version) + "?deleted=true"});
+            document.links.push_back({name->toUtf8(), *subject, *version});
         }
         return document.text.isEmpty() ? std::nullopt : std::optional(std::move(document));
     }
@@ -105,7 +120,7 @@ struct SchemaRegistry::Cache
         const QMutexLocker lock(&mutex);
         if (!registry)
             return fail(closedError());
-        const QByteArray key = id.toText();
+        const QByteArray key = pathOfSchema(id);
         auto entry = entries.value(key);
         if (!entry || entry->expiry.hasExpired()) {
             if (outage.result && !outage.expiry.hasExpired())
@@ -166,7 +181,7 @@ QCoro::Task<> SchemaRegistry::load(SchemaId id)
 {
     const SchemaLookup result = co_await fetch(id);
     const QMutexLocker lock(&m_cache->mutex);
-    Cache::Entry &entry = *m_cache->entries.value(id.toText());
+    Cache::Entry &entry = *m_cache->entries.value(pathOfSchema(id));
     entry.result = result;
     if (!result) {
         entry.expiry.setRemainingTime(m_options.failureLifetime);
@@ -179,14 +194,27 @@ QCoro::Task<> SchemaRegistry::load(SchemaId id)
 
 QCoro::Task<SchemaLookup> SchemaRegistry::fetch(SchemaId id)
 {
-    const QByteArray path = (id.guid.isEmpty() ? "/schemas/ids/" : "/schemas/guids/") + id.toText();
-    auto root = co_await get(path);
+    auto root = co_await get(pathOfSchema(id));
+    // Registries without contexts use the subject as a filter, and it may be named after the record instead.
+    if (!root && root.error().kind == ErrorKind::NotFound && id.guid.isEmpty()
+        && !std::exchange(id.subject, {}).isEmpty())
+        root = co_await get(pathOfSchema(id));
     if (!root)
         co_return fail(root.error());
+    const QByteArray path = pathOfSchema(id);
+    if (!root->links.empty() && root->subject.isEmpty() && path.contains('?')) {
+        const auto subjects = (co_await download(QByteArray(path).replace('?', "/subjects?deleted=true&")))
+                                  .and_then([](const QByteArray &body) { return jsonread::JsonAnswer::read(body); });
+        if (!subjects && subjects.error().httpStatus != 404)
+            co_return fail(subjects.error());
+        if (subjects && !subjects->root().elements().empty())
+            root->subject = subjects->root().elements().front().toText().value_or(QString());
+    }
+
     // Asked for separately, because registries may reject the parameter for other types, or altogether.
     bool serialized = false;
     if (root->type == RegisteredSchema::Type::Protobuf) {
-        auto descriptor = co_await get(path + "?format=serialized");
+        auto descriptor = co_await get(path + (path.contains('?') ? '&' : '?') + "format=serialized");
         serialized = descriptor.has_value();
         if (descriptor)
             root->text = descriptor->text;
@@ -212,16 +240,22 @@ QCoro::Task<SchemaLookup> SchemaRegistry::fetch(SchemaId id)
             continue;
         }
         const Document::Link link = step.document.links[step.next++];
-        if (seen.contains({link.name, link.path}))
+        const QString subject
+            = (contextOfSubject(link.subject).isEmpty() ? contextOfSubject(step.document.subject) : QString())
+            + link.subject;
+        const QByteArray linkPath = "/subjects/" + QUrl::toPercentEncoding(subject) + "/versions/"
+            + QByteArray::number(link.version) + "?deleted=true";
+        if (seen.contains({link.name, linkPath}))
             continue;
-        seen.insert({link.name, link.path});
+        seen.insert({link.name, linkPath});
         if (seen.size() > maxReferences)
             co_return fail({.kind = ErrorKind::TooLarge,
                             .code = u"too-many-references"_s,
                             .component = Component::SchemaRegistry});
-        auto document = co_await get(serialized ? QByteArray(link.path + "&format=serialized") : link.path);
+        auto document = co_await get(serialized ? QByteArray(linkPath + "&format=serialized") : linkPath);
         if (!document)
             co_return fail(document.error());
+        document->subject = subject;
         bytes += document->text.size();
         if (bytes > maxSchemaBytes)
             co_return fail(
@@ -231,7 +265,7 @@ QCoro::Task<SchemaLookup> SchemaRegistry::fetch(SchemaId id)
     co_return std::make_shared<const RegisteredSchema>(std::move(schema));
 }
 
-QCoro::Task<Result<SchemaRegistry::Document>> SchemaRegistry::get(QByteArray path)
+QCoro::Task<Result<QByteArray>> SchemaRegistry::download(QByteArray path)
 {
     if (!m_tlsLoaded) {
         if (const auto loaded = m_http.setTls(m_options.tls); !loaded)
@@ -265,7 +299,15 @@ QCoro::Task<Result<SchemaRegistry::Document>> SchemaRegistry::get(QByteArray pat
         error.serverText = QString::fromUtf8(text).left(Error::maxServerText);
         co_return fail(std::move(error));
     }
-    auto document = Document::of(response->body);
+    co_return response->body;
+}
+
+QCoro::Task<Result<SchemaRegistry::Document>> SchemaRegistry::get(QByteArray path)
+{
+    const auto body = co_await download(path);
+    if (!body)
+        co_return fail(body.error());
+    auto document = Document::of(*body);
     if (!document)
         co_return fail(
             {.kind = ErrorKind::Malformed, .code = u"not-a-schema"_s, .component = Component::SchemaRegistry});

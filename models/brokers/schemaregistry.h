@@ -60,6 +60,7 @@ private:
     QCoro::Task<> load(SchemaId id);
     QCoro::Task<SchemaLookup> fetch(SchemaId id);
     QCoro::Task<Result<Document>> get(QByteArray path);
+    QCoro::Task<Result<QByteArray>> download(QByteArray path);
 
     SchemaRegistryOptions m_options;
     HttpClient m_http;

@@ -57,10 +57,19 @@ bool DeadLetter::isLogRecord() const
     return size > 0 && messageId.size() > size && messageId[size] == u':' && messageId.startsWith(address.partitionId);
 }
 
+bool hasPassed(const ConsumerGroup &group, const DeadLetter &letter)
+{
+    const QString &partition = letter.address.partitionId;
+    return group.queue == letter.address.queue && letter.isLogRecord()
+        && QStringView(letter.messageId).mid(partition.size() + 1).toLongLong()
+        < group.committed.value(partition.toInt());
+}
+
 bool LetterQuery::matches(const DeadLetter &letter) const
 {
     return (!queue || *queue == letter.address.queue) && (!group || *group == letter.failedGroup())
-        && range.contains(letter.handling.state, letter.failureTime());
+        && range.contains(letter.handling.state,
+                          letter.failureTime() || range.until ? letter.failureTime() : letter.failedAt);
 }
 
 } // namespace dlo

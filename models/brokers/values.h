@@ -69,6 +69,8 @@ struct Queue
     DeadLetterFault deadLetterFault = DeadLetterFault::None;
     //! Not empty for a queue that reads others and accepts no messages itself: each source, and its filter if any.
     QMap<QString, QString> readsFrom = {};
+    //! Not known to be a DLQ, but discovery could not rule that out.
+    bool isRoleUncertain = false;
 
     [[nodiscard]] bool isDeadLetterQueue() const { return marked || errorQueue || !sources.isEmpty(); }
 };
@@ -101,6 +103,7 @@ struct ConsumerGroup
     std::optional<qint64> deadLetters = std::nullopt;
     QString stateName = {}; //!< the broker's own word, such as "PreparingRebalance"; empty if it has none
     QString filter = {}; //!< the condition that a message must meet to reach it; empty: none
+    QMap<int, qint64> committed = {}; //!< on a partitioned log: the next offset to read, by partition
 };
 
 //! Where a dead letter lies. Names are as the broker spells them.
@@ -247,7 +250,12 @@ struct DeadLetter
 
     [[nodiscard]] LetterKey key() const;
     //! For display, search and alerts.
-    [[nodiscard]] std::optional<EpochMs> failureTime() const { return failedAt ? failedAt : statedFailedAt; }
+    [[nodiscard]] std::optional<EpochMs> failureTime() const
+    {
+        return failedAt && !hasCopiedTimestamp() ? failedAt : statedFailedAt;
+    }
+    //! \c failedAt is the timestamp of the source record. The failure was at that time or later.
+    [[nodiscard]] bool hasCopiedTimestamp() const { return failedAt && failedAt == enqueuedAt && isLogRecord(); }
     //! Where it is sent when nobody names another place: where it came from.
     [[nodiscard]] Destination home() const;
     [[nodiscard]] MessageOrigin origin() const;
@@ -255,6 +263,9 @@ struct DeadLetter
     //! It is from a partitioned log, also if it was imported. Its messageId is then "<partition>:<offset>".
     [[nodiscard]] bool isLogRecord() const;
 };
+
+//! \a group consumes the log that \a letter is in, and has committed an offset beyond it.
+[[nodiscard]] bool hasPassed(const ConsumerGroup &group, const DeadLetter &letter);
 
 //! Which dead letters are wanted. Empty optional: all.
 struct LetterQuery

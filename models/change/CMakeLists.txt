@@ -49,4 +49,6 @@ dlo_add_library(NAME change ROOT ${PROJECT_SOURCE_DIR}/models
         guardeddiff.h
         schemapayload.cpp
         schemapayload.h
+        readablepayload.cpp
+        readablepayload.h
     LINK dlo_payload dlo_core)

@@ -12,6 +12,7 @@
 #include "change/specificationtext.h"
 #include "payload/decode/registrycodec.h"
 #include "payload/decode/recordenvelope.h"
+#include "change/readablepayload.h"
 
 #include <algorithm>
 
@@ -137,7 +138,7 @@ bool Change::Made::isForRecordValue(const QByteArray &payload) const
     const auto patched = RecordEnvelope::of(envelope->bytes);
     const QByteArray before = record->value.value_or(QByteArray());
     const QByteArray after = patched.value_or(RecordEnvelope()).value.value_or(QByteArray());
-    if (!patched || (after != before && !(before.isValidUtf8() && after.isValidUtf8()))
+    if (!patched || (after != before && !(record->value && isTextPayload(before) && isTextPayload(after)))
         || (jsontext::validate(before) && !jsontext::validate(after))) {
         return true;
     }

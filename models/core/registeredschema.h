@@ -19,6 +19,7 @@ struct SchemaId
 {
     quint32 number = 0;
     QByteArray guid = {}; //!< 16 bytes; if set, it is used instead of the number
+    QString subject = {}; //!< selects the registry context, since each context has its own numbers
 
     //! The number in decimal, or the GUID with hyphens.
     [[nodiscard]] QByteArray toText() const
@@ -59,6 +60,7 @@ struct SchemaContext
 {
     SchemaSource source = {}; //!< empty: the connection has no registry
     QByteArray header = {}; //!< value of the message's schema ID header, if it has one
+    QString subject = {};
 };
 
 } // namespace dlo

@@ -21,7 +21,36 @@ bool startsLikeCsv(QByteArrayView start)
 {
     static const QRegularExpression fields(
         u"\\A([^\\s\"{}\\[\\],;][^\"{}\\[\\],;\\n]*|\"[^\"\\\\\\n]*\")[,;](?1)(?:[,;\\r\\n]|\\z)"_s);
-    return fields.match(QString::fromLatin1(start)).hasMatch();
+    static const QRegularExpression quotedJson(uR"(\A(.*\n)?"\[?\{\s*"")"_s); // one column
+    const QString text = QString::fromLatin1(start);
+    return text.contains(fields) || text.contains(quotedJson);
+}
+
+//! What is left of an export or another tool's record when most of its fields were removed. \a json is valid.
+bool describesMessage(QByteArrayView json)
+{
+    static constexpr std::array<QByteArrayView, 6> bodies{"payload", "payloadBase64", "Payload",
+                                                          "body",    "Body",          "value"};
+    static constexpr std::array<QByteArrayView, 17> facts{
+        "queue",     "sourceQueue", "error",         "failedAt",    "failedAtMs", "transactionId",
+        "messageId", "MessageId",   "ReceiptHandle", "group",       "retries",    "topic",
+        "partition", "offset",      "headers",       "routing_key", "exchange"};
+    if (!json.startsWith('{'))
+        return false;
+    const jsonread::JsonMembers members{jsonread::JsonValue(json)};
+    const auto has = std::bind_front(&jsonread::JsonMembers::has, &members);
+    const auto known = std::ranges::count_if(facts, has);
+    const auto body = std::ranges::find_if(bodies, has);
+    if (has("rowId") && (has("payload") || has("payloadBase64") || known >= 2))
+        return true;
+    if (has("Records") && json.contains(R"("receiptHandle")")) // a Lambda event from SQS
+        return true;
+    if (body == bodies.end())
+        return false;
+    const QByteArrayView value = members.find(*body)->raw();
+    const bool isQuotedJson = value.startsWith("\"{") || value.startsWith("\"[") || *body == "payloadBase64";
+    const bool hasNothingElse = std::ssize(members.inOrder()) == known + 1;
+    return isQuotedJson ? known > 0 || hasNothingElse : known >= 2 && hasNothingElse;
 }
 
 } // namespace
@@ -97,8 +126,11 @@ std::optional<LettersReader::Item> LettersReader::next()
 {
     while (m_items.empty() && !m_fault) {
         const auto record = nextRecord();
-        if (!record)
+        if (!record) {
+            if (m_firstArray && (m_isArraySuspect || m_ending.problems > 0))
+                refuse(u"letters-other"_s, *m_firstArray);
             break;
+        }
         read(*record);
     }
     if (m_items.empty() || m_fault)
@@ -137,6 +169,18 @@ void LettersReader::read(const Record &record)
     if (const auto envelope = m_isDetected && mayBeEnvelope ? envelopeIn(record.bytes) : std::nullopt) {
         return reject(record.faultAt(
             0, tr("This looks like a record of “%1”, not like a payload. Choose the format.").arg(envelope->name())));
+    }
+    if (m_isDetected && describesMessage(record.bytes))
+        return reject(
+            record.faultAt(0,
+                           tr("This looks like a record about a message, not like a payload. Extract the payloads, for "
+                              "example with jq, or choose the format to send it as it is.")));
+    if (m_isDetected && record.array == 0 && record.bytes.startsWith('[')) {
+        m_isArraySuspect = record.bytes.contains('\n')
+            || (!m_firstArray && QByteArrayView(record.bytes).sliced(1).trimmed().startsWith('{'));
+        if (!m_firstArray)
+            m_firstArray = record.faultAt(
+                0, tr("This whole array would be one payload. Remove the text around it, or choose the format."));
     }
     m_items.emplace_back(ReadLetter{.letter = {.payload = Slice::of(record.bytes)}, .line = record.line});
 }

@@ -79,6 +79,8 @@ private:
     std::deque<Item> m_items;
     std::optional<LettersHead> m_head;
     Sha256 m_hash; //!< of an export's lines so far
+    std::optional<FileFault> m_firstArray; //!< among payload lines
+    bool m_isArraySuspect = false; //!< the last one is indented, or is the only one and holds objects
     bool m_hasEnded = false;
     Ending m_ending;
     std::optional<ImportFault> m_fault;

@@ -108,9 +108,16 @@ QStringList version8()
             u"CREATE INDEX reopens_of_letter ON reopens(letter_key, last_entry)"_s};
 }
 
+QStringList version9()
+{
+    return {u"CREATE TABLE unannounced_failures (entry INTEGER PRIMARY KEY)"_s,
+            u"CREATE TABLE pending_webhooks (alert TEXT NOT NULL, target TEXT NOT NULL, event TEXT NOT NULL, "
+            "PRIMARY KEY (alert, target)) WITHOUT ROWID"_s};
+}
+
 //! Version 1 was never released. Its entries do not name their broker, so they could not guard anything.
 constexpr int oldestVersion = 2;
-constexpr std::array versions = {version2, version3, version4, version5, version6, version7, version8};
+constexpr std::array versions = {version2, version3, version4, version5, version6, version7, version8, version9};
 
 QStringList migrationFrom(int stored)
 {

@@ -6,6 +6,8 @@
 #include "journal/entryreader.h"
 #include "journal/journalrow.h"
 #include "journal/letterrecord.h"
+#include "journal/journalworker.h"
+#include "brokers/messageidentity.h"
 
 #include <algorithm>
 
@@ -29,11 +31,13 @@ Result<std::vector<JournalEntry>> followed(JournalFile &file, const QString &bro
         });
 }
 
+//! However often it is read, a dead letter stands for only one of several equal messages.
 Result<bool> note(JournalFile &file, qint64 id, const LetterKey &letter, EpochMs failedAt, KinshipBy by)
 {
     return file
-        .query(u"UPDATE entries SET died_at=?, died_as=?, died_by=? WHERE id=? AND died_at IS NULL"_s,
-               {failedAt, letter.toString(), journalrow::nameOf(by), id})
+        .query(
+            u"UPDATE entries SET died_at=?, died_as=?, died_by=? WHERE id=? AND died_at IS NULL AND NOT (? AND EXISTS (SELECT 1 FROM entries other INDEXED BY died_as WHERE other.broker=entries.broker AND other.died_as=? AND other.died_at IS NOT NULL AND other.died_as<>entries.letter_key))"_s,
+            {failedAt, letter.toString(), journalrow::nameOf(by), id, by == KinshipBy::Content, letter.toString()})
         .changedRows();
 }
 
@@ -68,6 +72,78 @@ Result<QHash<LetterKey, LetterKey>> ofRun(JournalFile &file, qint64 run)
             died.insert(*letter, readLetterKey(rows.value(1).toString()).value_or(LetterKey()));
     }
     return rows.result(std::move(died));
+}
+
+QCoro::Task<Result<void>> noteUnannounced(Journal *journal, std::vector<Found> failures)
+{
+    return callJournal<JournalAccess::Write>(journal, [all = std::move(failures)](JournalFile &file) -> Result<void> {
+        for (const Found &each : all) {
+            const auto noted
+                = note(file, each.entry, each.letter, each.letter.failedAt, each.by).and_then([&](bool isNew) {
+                      return isNew ? file.query(u"INSERT INTO unannounced_failures VALUES (?)"_s, {each.entry}).result()
+                                   : Result<void>();
+                  });
+            if (!noted)
+                return fail(noted.error());
+        }
+        return {};
+    });
+}
+
+// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
+
+QCoro::Task<Result<std::vector<JournalEntry>>> takeUnannounced(QPointer<Journal> journal, QString broker)
+{
+    const auto select = [broker](JournalFile &file) {
+        return entryreader::select(file, u"id IN (SELECT entry FROM unannounced_failures) AND +broker=? LIMIT ?"_s,
+                                   {broker, Journal::followedAtOnce});
+    };
+    const auto take = [select](JournalFile &file) -> Result<std::vector<JournalEntry>> {
+        auto entries = select(file);
+        for (const JournalEntry &entry : entries.value_or(std::vector<JournalEntry>())) {
+            if (const auto taken = file.query(u"DELETE FROM unannounced_failures WHERE entry=?"_s, {entry.id}).result();
+                !taken)
+                return fail(taken.error());
+        }
+        return entries;
+    };
+    const auto waiting = co_await callJournal(journal, select); // usually none, which needs no write lock
+    if (!waiting || waiting->empty() || !journal)
+        co_return waiting;
+    co_return co_await callJournal<JournalAccess::Write>(journal, take);
+}
+
+QCoro::Task<Result<std::vector<JournalEntry>>> allFollowed(QPointer<Journal> journal, QString broker, EpochMs since)
+{
+    std::vector<JournalEntry> all;
+    for (FollowedPlace place; journal; place = {all.back().changedAt, all.back().id}) {
+        auto page = co_await journal->followed(broker, since, place);
+        if (!page)
+            co_return page;
+        std::ranges::move(*page, std::back_inserter(all));
+        if (std::ssize(*page) < Journal::followedAtOnce)
+            co_return all;
+    }
+    co_return fail(closedError());
+}
+
+// NOLINTEND(performance-unnecessary-value-param)
+
+QCoro::Task<Result<QHash<LetterKey, int>>> redriveCounts(Journal *journal, const QString &broker)
+{
+    return callJournal(journal, [broker](JournalFile &file) {
+        auto rows = file.query(
+            u"SELECT letter_key, died_as FROM entries INDEXED BY died_as WHERE broker=? AND died_at IS NOT NULL ORDER BY id"_s,
+            {broker});
+        const auto messageIn = [&rows](int column) {
+            const LetterKey key = readLetterKey(rows.value(column).toString()).value_or(LetterKey());
+            return addressOf(key).value_or(key);
+        };
+        QHash<LetterKey, int> redrives;
+        while (rows.next())
+            redrives.insert(messageIn(1), redrives.value(messageIn(0)) + 1);
+        return rows.result(std::move(redrives));
+    });
 }
 
 } // namespace dlo::repeatfailures

@@ -5,6 +5,7 @@
 
 #include "journal/journal.h"
 #include "journal/journalfile.h"
+#include <QPointer>
 
 //! Which sent messages are watched, and which failed again. See the functions of Journal.
 namespace dlo::repeatfailures {
@@ -15,5 +16,21 @@ namespace dlo::repeatfailures {
 [[nodiscard]] Result<std::optional<JournalEntry>> cameOf(JournalFile &file, const QString &broker,
                                                          const LetterKey &letter);
 [[nodiscard]] Result<QHash<LetterKey, LetterKey>> ofRun(JournalFile &file, qint64 run);
+
+struct Found
+{
+    qint64 entry = 0;
+    LetterKey letter = {};
+    KinshipBy by = KinshipBy::TransactionId;
+};
+
+//! Journal::noteDiedAgain() for a command or canary, which raises no alert. A window gets these from takeUnannounced().
+QCoro::Task<Result<void>> noteUnannounced(Journal *journal, std::vector<Found> failures);
+//! Gives each entry to one caller only.
+QCoro::Task<Result<std::vector<JournalEntry>>> takeUnannounced(QPointer<Journal> journal, QString broker);
+//! All pages of Journal::followed().
+QCoro::Task<Result<std::vector<JournalEntry>>> allFollowed(QPointer<Journal> journal, QString broker, EpochMs since);
+//! After how many redrives in a row each dead letter is back, by addressOf() or else by key.
+QCoro::Task<Result<QHash<LetterKey, int>>> redriveCounts(Journal *journal, const QString &broker);
 
 } // namespace dlo::repeatfailures

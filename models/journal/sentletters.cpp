@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "journal/sentletters.h"
+#include "journal/journal.h"
 
 #include <algorithm>
 #include <utility>
@@ -20,6 +21,17 @@ size_t messageOf(const DeadLetter &letter)
 }
 
 } // namespace
+
+SentLetters::Sent SentLetters::Sent::of(const JournalEntry &entry)
+{
+    return {.id = entry.id,
+            .at = entry.at,
+            .queue = kinship::queueOf(entry),
+            .transactionId = entry.newTransactionId,
+            .messageId = entry.newMessageId,
+            .from = entry.letter,
+            .content = entry.contentHash};
+}
 
 bool SentLetters::isUntold(const Sent &sent)
 {
@@ -97,7 +109,7 @@ bool SentLetters::mayBe(const Sent &sent, const DeadLetter &letter)
     const bool byIdAlone
         = letter.sourceQueue.isEmpty() && letter.address.group.isEmpty() && (hasMessageId || hasRedriveId);
     return (byIdAlone || sent.queue == letter.home().queue) && sent.from != letter.key()
-        && kinship::failedAfter(letter.failedAt.value_or(0), sent.at);
+        && (letter.isLogRecord() || kinship::failedAfter(letter.failedAt.value_or(0), sent.at));
 }
 
 const SentLetters::Sent *SentLetters::last(const QMultiHash<QString, qint64> &ids, const QString &id,

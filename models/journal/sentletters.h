@@ -39,6 +39,8 @@ public:
         QString messageId = {};
         LetterKey from = {}; //!< the letter that was sent: it is not what died again
         QByteArray content = {}; //!< as the one given to find(); empty: not known
+
+        [[nodiscard]] static Sent of(const JournalEntry &entry);
     };
     struct Found
     {

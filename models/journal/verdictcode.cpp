@@ -146,6 +146,8 @@ QString codeName(HaltReason reason)
         return u"plan-file-not-read"_s;
     case HaltReason::OrderInDoubt:
         return u"order-in-doubt"_s;
+    case HaltReason::ServerRedrive:
+        return u"server-redrive-running"_s;
     case HaltReason::SecondOperator:
         return u"second-operator"_s;
     case HaltReason::LeaseLost:

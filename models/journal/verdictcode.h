@@ -121,6 +121,7 @@ enum class HaltReason : std::uint8_t
     LeaseLost, //!< the broker took back the letters that the run held
     DestinationFull,
     OrderInDoubt, //!< the remaining messages would overtake one whose outcome is unknown
+    ServerRedrive, //!< the broker is redriving the same DLQ
 };
 
 //! A request failed. The error tells whether at the broker, a proxy or a sign-in service.

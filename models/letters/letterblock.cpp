@@ -20,7 +20,7 @@ namespace {
 
 constexpr auto noRetries = std::numeric_limits<qint32>::min(); //!< not told
 
-enum Flag : quint8
+enum Flag : quint16
 {
     HasPartition = 1, //!< its name is told, be it empty
     IsWhole = 2,
@@ -30,6 +30,7 @@ enum Flag : quint8
     ProtectionAssumed = 32,
     TimeIsStated = 64, //!< Row::failureTime is DeadLetter::statedFailedAt
     HasCounts = 128, //!< see appendCounts(); they follow the texts
+    TimeIsCopied = 256, //!< DeadLetter::hasCopiedTimestamp()
 };
 
 constexpr quint32 folded(size_t hash)
@@ -44,8 +45,8 @@ const std::array<QString DeadLetter::*, 5> ids{&DeadLetter::rowId, &DeadLetter::
 bool fitsScheme(const DeadLetter &letter)
 {
     constexpr auto noTime = std::numeric_limits<EpochMs>::min(); // stands for what is not told, as does noRetries
-    return letter.failureTime() != noTime && !(letter.failedAt && letter.statedFailedAt) && letter.enqueuedAt != noTime
-        && letter.expiresAt != noTime && letter.retries != noRetries
+    return letter.failureTime() != noTime && (!letter.failedAt || !letter.statedFailedAt || letter.hasCopiedTimestamp())
+        && letter.enqueuedAt != noTime && letter.expiresAt != noTime && letter.retries != noRetries
         && LetterBlock::contentSize(letter) <= LetterBlock::largestPayload
         && std::ranges::all_of(ids, [&](const auto id) { return packedtext::fits(letter.*id); })
         && packedtext::fits(letter.error);
@@ -128,7 +129,8 @@ public:
         row.keyHash = hashOf(key);
         row.messageHash = messageHashOf(key);
         row.failureTime = letter.failureTime().value_or(notTold);
-        row.flags = letter.failedAt ? 0 : TimeIsStated;
+        row.flags
+            = (letter.failedAt ? 0 : TimeIsStated) | (letter.hasCopiedTimestamp() ? TimeIsStated | TimeIsCopied : 0);
         row.exceptionType = name(letter.exceptionType);
         row.queue = name(letter.address.queue);
         row.sourceQueue = name(letter.sourceQueue);
@@ -321,7 +323,7 @@ DeadLetter LetterBlock::letter(quint32 at) const
            .partitionId = m_names[row.partitionId],
            .group = m_names[row.group]};
     letter.failedAt = failedAt(at);
-    letter.statedFailedAt = letter.failedAt ? std::nullopt : failureTime(at);
+    letter.statedFailedAt = (row.flags & TimeIsStated) == 0 ? std::nullopt : failureTime(at);
     letter.exceptionType = exceptionType(at);
     letter.statedGroup = m_names[row.statedGroup];
     letter.enqueuedAt = told(row.enqueuedAt);
@@ -381,6 +383,8 @@ std::optional<QString> LetterBlock::partition(quint32 at) const
 
 std::optional<EpochMs> LetterBlock::failedAt(quint32 at) const
 {
+    if ((m_rows[at].flags & TimeIsCopied) != 0)
+        return enqueuedAt(at);
     return (m_rows[at].flags & TimeIsStated) != 0 ? std::nullopt : failureTime(at);
 }
 

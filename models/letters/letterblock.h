@@ -108,7 +108,7 @@ private:
         quint16 keyName = 0;
         Protection protection = Protection::Plain;
         LetterState state = LetterState::NotTold;
-        quint8 flags = 0;
+        quint16 flags = 0;
     };
     class Packer;
 

@@ -34,7 +34,7 @@ void LetterOrdering::run(QThreadPool &pool, const std::function<void()> &offered
 {
     m_since.start();
     for (const quint32 row : m_early.wanted ? m_early.first : Rows()) {
-        if (!m_cancelled && m_sorter.matches((*m_letters)[row]))
+        if (!m_cancelled && m_sorter.test((*m_letters)[row]) == Observed::Yes)
             m_foundFirst.push_back(row);
     }
     // Only threads that are there and idle: this one waits for them, so none may wait for it.
@@ -62,11 +62,9 @@ void LetterOrdering::search()
 void LetterOrdering::searchPiece(size_t number)
 {
     const size_t end = std::min(m_letters->size(), m_from + (number + 1) * piece);
-    Rows &found = m_found[number];
-    for (size_t row = m_from + number * piece; row < end && !m_cancelled; ++row) {
-        if (m_sorter.matches((*m_letters)[row]))
-            found.push_back(quint32(row));
-    }
+    qsizetype untested = 0;
+    m_found[number] = m_sorter.filter(*m_letters, m_from + number * piece, end, m_cancelled, untested);
+    m_untested += untested;
     m_done[number].store(true, std::memory_order_release);
     QThread::yieldCurrentThread(); // all cores search: the window is not to wait for the end of a time slice
 }

@@ -45,6 +45,7 @@ public:
     //! Rows found so far, in order; nothing when it was taken already. The next ones are not made before.
     [[nodiscard]] std::optional<Rows> takeEarly();
     [[nodiscard]] std::optional<Rows> takeAll(); //!< nothing: it was cancelled
+    [[nodiscard]] qsizetype untested() const { return m_untested; }
 
 private:
     static constexpr size_t piece = 256; //!< letters
@@ -60,6 +61,7 @@ private:
     size_t m_from;
     Early m_early;
     std::atomic_bool m_cancelled = false;
+    std::atomic<qsizetype> m_untested = 0;
     std::atomic<size_t> m_next = 0; //!< piece
     std::vector<Rows> m_found; //!< of each piece
     std::unique_ptr<std::atomic_bool[]> m_done; //!< of each piece

@@ -122,15 +122,15 @@ LetterSorter::LetterSorter(LetterSearch search, const FailedBetween &failedBetwe
     , m_column(std::move(column))
 { }
 
-bool LetterSorter::matches(const LetterEntry &letter) const
+Observed LetterSorter::test(const LetterEntry &letter) const
 {
     if (m_failedBetween) {
         const auto at = letter.failureTime();
         if (!at || *at < m_failedBetween->first || *at > m_failedBetween->second) {
-            return false;
+            return at ? Observed::No : Observed::Unknown;
         }
     }
-    return m_search.matches(letter);
+    return m_search.test(letter).value();
 }
 
 int LetterSorter::compare(const LetterEntry &a, const LetterEntry &b) const
@@ -224,20 +224,18 @@ void LetterSorter::sort(Rows &rows, const Letters &letters, const std::atomic_bo
     sortByText(rows, letters, cancelled);
 }
 
-std::optional<LetterSorter::Rows> LetterSorter::order(const Letters &letters, const std::atomic_bool &cancelled) const
+LetterSorter::Rows LetterSorter::filter(const Letters &letters, size_t from, size_t to,
+                                        const std::atomic_bool &cancelled, qsizetype &untested) const
 {
     Rows rows;
-    rows.reserve(letters.size());
-    for (size_t row = 0; row < letters.size(); ++row) {
-        if (cancelled) {
-            return std::nullopt;
-        }
-        if (matches(letters[row])) {
+    for (size_t row = from; row < to && !cancelled; ++row) {
+        const Observed match = hasFilter() ? test(letters[row]) : Observed::Yes;
+        if (match == Observed::Yes) {
             rows.push_back(quint32(row));
         }
+        untested += match == Observed::Unknown ? 1 : 0;
     }
-    sort(rows, letters, cancelled);
-    return cancelled ? std::nullopt : std::optional(std::move(rows));
+    return rows;
 }
 
 } // namespace dlo

@@ -36,14 +36,15 @@ public:
     [[nodiscard]] bool hasFilter() const { return !m_search.isEmpty() || m_failedBetween; }
     [[nodiscard]] bool sortsByPayload() const { return m_column.path.has_value(); }
     [[nodiscard]] bool readsPayloads() const { return !m_search.isEmpty() || sortsByPayload(); }
-    [[nodiscard]] bool matches(const LetterEntry &letter) const;
+    [[nodiscard]] Observed test(const LetterEntry &letter) const;
+    //! The rows from \a from to \a to that match. Adds those that cannot be tested to \a untested.
+    [[nodiscard]] Rows filter(const Letters &letters, size_t from, size_t to, const std::atomic_bool &cancelled,
+                              qsizetype &untested) const;
     //! Strictly before; letters that compare equal stay in the order of arrival. Not known of a payload is last in
     //! either order, of anything else it is the least.
     [[nodiscard]] bool isBefore(const LetterEntry &a, const LetterEntry &b) const;
     //! Puts \a rows of \a letters, which ascend, in order. Stops somewhere when \a cancelled becomes true.
     void sort(Rows &rows, const Letters &letters, const std::atomic_bool &cancelled) const;
-    //! Rows of \a letters that match, in order. Nothing when \a cancelled became true meanwhile.
-    [[nodiscard]] std::optional<Rows> order(const Letters &letters, const std::atomic_bool &cancelled) const;
 
 private:
     [[nodiscard]] int compare(const LetterEntry &a, const LetterEntry &b) const;

@@ -89,6 +89,9 @@ bool LetterTableModel::isSmall(qsizetype firstRow, bool readsPayloads) const
     qsizetype bytes = 0;
     for (auto row = firstRow; row < m_store.size() && bytes <= inlineBytes; ++row) {
         bytes += m_store.entry(row).payload().value_or(QByteArrayView()).size();
+        if (bytes <= inlineBytes && !m_search.isQuickFor(m_store.entry(row))) {
+            return false;
+        }
     }
     return bytes <= inlineBytes;
 }
@@ -108,7 +111,10 @@ void LetterTableModel::reorderFor(bool search)
         return;
     }
     cancelJob();
-    setOrder(*sorting.order(m_store.entries(), false));
+    m_untested = 0;
+    Rows rows = sorting.filter(m_store.entries(), 0, size_t(m_store.size()), false, m_untested);
+    sorting.sort(rows, m_store.entries(), false);
+    setOrder(std::move(rows));
     Q_EMIT orderChanged();
 }
 
@@ -188,6 +194,7 @@ void LetterTableModel::finishJob()
         return;
     }
     const bool isPart = m_job->isPart;
+    m_untested = m_job->ordering.untested() + (isPart ? m_untested : 0);
     auto next = rowsNow(*std::move(rows), m_job->serials);
     const auto notYet = m_notYet;
     letGoOfJob();
@@ -276,12 +283,7 @@ void LetterTableModel::mergeIn(qsizetype firstRow)
         startJob(firstRow);
         return;
     }
-    std::vector<quint32> added;
-    for (auto row = firstRow; row < m_store.size(); ++row) {
-        if (!sorting.hasFilter() || sorting.matches(m_store.entry(row))) {
-            added.push_back(quint32(row));
-        }
-    }
+    Rows added = sorting.filter(m_store.entries(), size_t(firstRow), size_t(m_store.size()), false, m_untested);
     const auto before = [&](quint32 a, quint32 b) { return sorting.isBefore(m_store.entry(a), m_store.entry(b)); };
     std::ranges::stable_sort(added, before);
     mergeSorted(added);

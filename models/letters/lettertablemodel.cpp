@@ -164,6 +164,7 @@ void LetterTableModel::clear()
     }
     beginResetModel();
     m_order.clear();
+    m_untested = 0;
     m_store.clear();
     endResetModel();
     if (std::exchange(m_knowsExpiry, false)) {
@@ -189,7 +190,17 @@ void LetterTableModel::setFilter(const QString &line)
     m_filterError = search ? std::nullopt : std::optional(search.error());
     if (search) {
         m_search = *search;
+        m_search.setDecoding(m_decoding);
         reorderFor(true);
+    }
+}
+
+void LetterTableModel::setDecoding(SearchDecoding decoding)
+{
+    m_decoding = std::move(decoding);
+    m_search.setDecoding(m_decoding);
+    if (m_decoding.decode && m_search.needsPayload()) {
+        reorder();
     }
 }
 

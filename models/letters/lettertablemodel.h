@@ -104,6 +104,10 @@ public:
     //! are.
     void setFilter(const QString &line);
     [[nodiscard]] QString filter() const { return m_filter; }
+    void setDecoding(SearchDecoding decoding);
+    [[nodiscard]] const SearchDecoding &decoding() const { return m_decoding; }
+    //! Hidden because the filter could not be tested on them, see SearchGap.
+    [[nodiscard]] qsizetype untested() const { return std::min(m_untested, m_store.size() - rowCount()); }
     //! Why filter() cannot be read; set before setFilter() returns.
     [[nodiscard]] const std::optional<SearchError> &filterError() const { return m_filterError; }
     //! Besides: only those that failed from the first to the second of these moments, both included. Letters of which
@@ -196,6 +200,8 @@ private:
     std::vector<quint32> m_order; //!< rows of the store, as shown
     QString m_filter;
     LetterSearch m_search; //!< of m_filter, or of the last one that could be read
+    SearchDecoding m_decoding;
+    qsizetype m_untested = 0;
     std::optional<SearchError> m_filterError;
     FailedBetween m_failedBetween;
     int m_sortColumn = FailedAt;

@@ -77,4 +77,12 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         copysearch.h
         sourceorder.cpp
         sourceorder.h
+        copymatcher.cpp
+        copymatcher.h
+        canarywatch.cpp
+        canarywatch.h
+        payloadchecks.cpp
+        payloadchecks.h
+        serverredrivecheck.cpp
+        serverredrivecheck.h
     LINK dlo_journal dlo_brokers dlo_letters dlo_payload Qt6::Concurrent)

@@ -7,6 +7,7 @@
 #include "journal/redriveresult.h"
 #include "redrive/redriveclock.h"
 #include "redrive/redriveplan.h"
+#include "redrive/canarywatch.h"
 
 #include <QCoroTask>
 
@@ -27,21 +28,21 @@ public:
         Checking,
         Over, //!< also of a run without a canary
     };
-    explicit CanaryTrial(const std::optional<Canary> &canary);
+    CanaryTrial(const std::optional<Canary> &canary, CanaryWatch watch);
+
+    //! Before the first message is sent.
+    QCoro::Task<> prepare(QPointer<Broker> broker, std::shared_ptr<const RedrivePlan> plan);
 
     [[nodiscard]] Phase phase() const { return m_phase; }
     [[nodiscard]] Time due() const { return m_due; } //!< the end of the wait
     [[nodiscard]] int died() const { return m_died; }
     [[nodiscard]] bool allowsAnother(qsizetype underWay) const;
-    void noteEnded(const RedriveRow &row);
+    void noteEnded(const RedriveRow &row, const DeadLetter &letter); //!< while Sending
     //! While Sending with nothing under way. Begins the wait if enough were sent. False: as many failed instead, and
     //! the trial starts again.
     [[nodiscard]] bool review(Time now);
 
-    /*! How many have died again, by Canary::look or else by the DLQs of their destinations, which are searched for the
-        ids they were sent under (SentLetters). Errors: the broker's; Malformed "no-transaction-id" (one was sent under
-        ids that were not told); Timeout "list-too-long"; NotFound "no-dead-letter-queue"; Conflict "not-seen" (none was
-        found in a list that has gaps); Cancelled "not-connected". */
+    //! How many have failed again, by Canary::look or else by CanaryWatch.
     QCoro::Task<Result<int>> check(Broker *broker);
     //! The response to check() is no longer awaited.
     void interrupt() { m_phase = m_phase == Phase::Checking ? Phase::Waiting : m_phase; }
@@ -50,7 +51,8 @@ public:
 private:
     Canary m_canary;
     Phase m_phase;
-    std::vector<Verdict> m_sent;
+    CanaryWatch m_watch;
+    std::vector<CanaryWatch::Sent> m_sent;
     int m_failed = 0;
     int m_died = 0;
     Time m_due{0};

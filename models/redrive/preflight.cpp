@@ -12,6 +12,8 @@
 #include "redrive/preconditions.h"
 #include "json/jsonprecision.h"
 #include "letters/entrylist.h"
+#include "redrive/serverredrivecheck.h"
+#include "journal/repeatfailures.h"
 
 #include <QCoroFuture>
 #include <QCoroTimer>
@@ -42,6 +44,7 @@ struct Preflight::Rules
     Secret key = {};
     planasks::KnownMessages known = {};
     RepublishRules republish = {};
+    std::shared_ptr<AttachedSchemas> schemas = nullptr;
 };
 
 //! One letter on its way to its row.
@@ -58,6 +61,8 @@ struct Preflight::Case
     bool isKnown = false; //!< the journal may have something to say about it
     RemovalDecision removal = {};
     QStringList unknownFields = {};
+    AttachedSchemas::Finding schema = {};
+    QList<FilledField> filled = {};
 
     //! For a worker.
     void take(RedriveRequest made, const Rules &rules)
@@ -67,12 +72,29 @@ struct Preflight::Case
         isOpen = hasRequest = true;
         effects = effectsOf(request, rules.can);
         isKnown = rules.known.mayContain(verdict.letter);
+        if (request.action == RedriveAction::Replay)
+            checkSchema(QByteArray::fromRawData(request.letter.payload.view().data(), request.letter.payload.size()),
+                        rules);
         if (!request.pushes())
             return;
         message = prepareMessage(request, rules.can, rules.check, rules.key, rules.republish);
         verdict.newTransactionId = message.item.transactionId;
         isKnown = isKnown || (!message.originPrefix.isEmpty() && !rules.known.isEmpty());
         isChanged = message.content.payload != message.content.unedited;
+        checkSchema(message.content.payload, rules);
+        constexpr Row allCompared = 2000; // then a sample
+        if (isChanged && (row < allCompared || row % 97 == 0))
+            filled = filledFields(message.content.unedited, message.content.payload,
+                                  rules.republish.schemasOf(request.letter, verdict.to.queue));
+    }
+
+    void checkSchema(const QByteArray &payload, const Rules &rules)
+    {
+        QStringList queues{verdict.letter.queue};
+        if (verdict.to.queue != verdict.letter.queue)
+            queues += verdict.to.queue;
+        if (rules.schemas)
+            schema = rules.schemas->check(queues, payload, rules.republish.schemasOf(request.letter, verdict.to.queue));
     }
 
     //! For a worker.
@@ -188,10 +210,10 @@ Preflight::Cases Preflight::takeBatch()
 QCoro::Task<void> Preflight::run()
 {
     const QPointer<Preflight> self(this);
-    if (!co_await prepare())
+    if (!co_await prepare() || !co_await checkOtherRedrives())
         co_return;
-    const Rules rules{m_can, m_broker ? m_broker->payloadCheck() : nullptr, m_journal.idKey(), m_known,
-                      RepublishRules::of(m_broker, m_plan->ids)};
+    const Rules rules{m_can,   m_broker ? m_broker->payloadCheck() : nullptr, m_journal.idKey(),
+                      m_known, RepublishRules::of(m_broker, m_plan->ids),     m_schemas};
     std::deque<QFuture<Cases>> ahead;
     do {
         if (!m_broker)
@@ -215,7 +237,7 @@ QCoro::Task<void> Preflight::run()
         if (!self || !isRunning())
             co_return;
     } while (m_lanes.hasNext() || !ahead.empty());
-    if (co_await findOvertaken() && co_await findRecurringCauses() && co_await collectNotes())
+    if (co_await findOvertaken() && co_await findRecurringCauses() && co_await collectNotes() && co_await countPassed())
         end(State::Finished);
 }
 
@@ -277,16 +299,69 @@ QCoro::Task<bool> Preflight::findRecurringCauses()
 QCoro::Task<bool> Preflight::collectNotes()
 {
     const QPointer<Preflight> self(this);
-    const auto preview = m_preview;
-    if (!preview)
+    if (const auto preview = m_preview) {
+        const ActionPreview::Pace pace{m_plan->pace.perSecond, m_plan->pace.canary.has_value()};
+        auto notes = co_await preview->notes(pace);
+        if (!self || !isRunning())
+            co_return false;
+        m_report.notes = std::move(notes);
+        m_report.differences = preview->differences();
+    }
+    // Where the messages carry a count, the broker has reported it.
+    if (m_looping > 0 && !std::ranges::contains(m_report.notes, "redrive-loop"_L1, &ActionNote::code))
+        m_report.notes.insert(m_report.notes.begin(),
+                              {ActionNote::Level::Confirm, u"redrive-loop"_s,
+                               tr("%Ln message(s) already failed after three or more redrives.", nullptr, m_looping)});
+    co_return true;
+}
+
+QCoro::Task<bool> Preflight::countPassed()
+{
+    const QPointer<Preflight> self(this);
+    auto consumers = m_preview ? m_preview->dlqConsumers() : std::vector<ConsumerGroup>();
+    if (consumers.empty())
         co_return true;
-    const ActionPreview::Pace pace{m_plan->pace.perSecond, m_plan->pace.canary.has_value()};
-    auto notes = co_await preview->notes(pace);
+    auto counting = QtConcurrent::run([letters = m_plan->letters, groups = std::move(consumers)] mutable {
+        for (const DeadLetter &letter : letters) {
+            for (ConsumerGroup &group : groups)
+                group.deadLetters = group.deadLetters.value_or(0) + (hasPassed(group, letter) ? 1 : 0);
+        }
+        std::erase_if(groups, [](const ConsumerGroup &group) { return group.deadLetters == 0; });
+        return groups;
+    });
+    const auto groups = co_await qCoro(counting).takeResult();
     if (!self || !isRunning())
         co_return false;
-    m_report.notes = std::move(notes);
-    m_report.differences = preview->differences();
+    m_report.passedBy = groups;
+    if (!groups.empty())
+        m_report.effects.insert(Effect::AlreadyConsumed);
     co_return true;
+}
+
+//! Earlier ones of these messages, and one that the broker is running now.
+QCoro::Task<bool> Preflight::checkOtherRedrives()
+{
+    const QPointer<Preflight> self(this);
+    if (!m_readings->redrives && m_plan->action != RedriveAction::Remove) {
+        const auto redrives = co_await repeatfailures::redriveCounts(&m_journal, m_origin.broker);
+        if (!self || !isRunning())
+            co_return false;
+        if (!redrives) {
+            halt(HaltReason::Journal, redrives.error());
+            co_return false;
+        }
+        m_readings->redrives = *redrives;
+    }
+    if (m_plan->action == RedriveAction::Push)
+        co_return true;
+    const Observed isMoving = (co_await isServerRedriveRunning(m_broker, m_plan->letters)).value();
+    if (!self || !isRunning())
+        co_return false;
+    if (isMoving == Observed::Unknown)
+        m_report.effects.insert(Effect::ServerRedriveUnchecked);
+    else if (isMoving == Observed::Yes)
+        halt(HaltReason::ServerRedrive);
+    co_return isMoving != Observed::Yes;
 }
 
 QCoro::Task<bool> Preflight::prepare()
@@ -721,6 +796,10 @@ void Preflight::countSending(const Case &letter)
     if (m_preview && (isEdited || letter.verdict.to != request.letter.home()))
         m_preview->addEdit(queue);
     const bool isRestore = m_can.deadLetterQueues && queue == request.letter.address.queue;
+
+    if (!isRestore)
+        countRedrives(request.letter, letter.verdict.letter);
+    countPayloadFindings(letter);
     if (!isEdited && !isRestore && (!m_plan->to || queue == request.letter.home().queue))
         m_sentBackUnchanged.push_back(letter.row);
     if (request.pushes() && !letter.unknownFields.isEmpty()) {
@@ -739,6 +818,49 @@ void Preflight::countSending(const Case &letter)
             {letter.verdict.letter, false, letter.message.content.unedited, letter.message.content.payload});
     else
         m_report.samples.push_back({letter.verdict.letter, true});
+}
+
+void Preflight::countRedrives(const DeadLetter &letter, const LetterKey &key)
+{
+    constexpr int loopingRedrives = 3;
+    const auto &journalled = m_readings->redrives;
+    const bool isJournalled = journalled && !journalled->isEmpty();
+    const int redrives = std::max(letter.redrives, isJournalled ? journalled->value(addressOf(key).value_or(key)) : 0);
+    m_looping += redrives >= loopingRedrives ? 1 : 0;
+    if (!m_plan->pace.keepOrder || (!isJournalled && !m_can.deadLetterQueues))
+        return;
+    const auto lane = RedriveLanes::partitionOf(letter);
+    if (m_redrivesInLane.value(lane, redrives) != redrives)
+        m_report.effects.insert(Effect::OrderAfterRedrive);
+    m_redrivesInLane.insert(lane, redrives);
+}
+
+void Preflight::countPayloadFindings(const Case &letter)
+{
+    const bool isPlain = letter.request.letter.protection == Protection::Plain;
+    switch (letter.schema.isViolated.value()) {
+    case Observed::Yes:
+        if (m_report.schemaViolations++ == 0 && isPlain)
+            m_report.schemaExample = letter.schema.example;
+        m_report.effects.insert(Effect::ViolatesSchema);
+        break;
+    case Observed::Unknown:
+        ++m_report.schemaUnchecked;
+        m_report.effects.insert(Effect::SchemaUnchecked);
+        break;
+    case Observed::No:
+        break;
+    }
+    for (const FilledField &field : letter.filled) {
+        if (m_filled.contains(field) && !m_report.filledFields.contains(field.first)) {
+            m_report.filledFields.append(field.first);
+            m_report.effects.insert(Effect::FillsOneValue);
+        }
+        m_filled.insert(field);
+    }
+    if (m_plan->action == RedriveAction::Push && isPlain
+        && size_t(m_report.pushed.size()) < PreflightReport::mostSamples)
+        m_report.pushed.append(letter.message.content.payload);
 }
 
 void Preflight::checkOrder(const DeadLetter &letter, const Destination &to)

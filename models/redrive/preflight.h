@@ -11,6 +11,7 @@
 #include "redrive/redriverows.h"
 #include "redrive/removalguard.h"
 #include "redrive/sourceorder.h"
+#include "redrive/payloadchecks.h"
 
 #include <QObject>
 #include <QSet>
@@ -57,6 +58,7 @@ public:
         QHash<QString, QueueRole> roles = {};
         QHash<QString, bool> isStandard = {}; //!< by queue; false also if the lookup failed
         std::optional<bool> overtakesListed = std::nullopt; //!< see setListed()
+        std::optional<QHash<LetterKey, int>> redrives = std::nullopt; //!< repeatfailures::redriveCounts()
     };
 
     //! \a origin: of whoever would run it; the journal is asked for its broker.
@@ -68,6 +70,10 @@ public:
     void setMode(Mode mode) { m_mode = mode; }
     //! Dead letters that are loaded already. They show recent failures where the queue may not be read.
     void setListed(std::shared_ptr<const EntryList> listed) { m_listed = std::move(listed); }
+    void setSchemaFiles(AttachedSchemas::Files files)
+    {
+        m_schemas = std::make_shared<AttachedSchemas>(std::move(files));
+    }
     void setReadings(std::shared_ptr<Readings> readings) { m_readings = std::move(readings); }
 
     void start(); //!< when Ready
@@ -94,6 +100,8 @@ private:
 
     // These give false when this has ended meanwhile.
     QCoro::Task<bool> prepare();
+    QCoro::Task<bool> checkOtherRedrives();
+    QCoro::Task<bool> countPassed();
     QCoro::Task<bool> checkBatch(Cases cases, Rules rules);
     QCoro::Task<bool> recoverPayloads(Cases cases, Rules rules);
     QCoro::Task<bool> askJournal(Cases cases);
@@ -120,6 +128,8 @@ private:
     [[nodiscard]] bool haltsAt(const Case &letter);
     void settle(Case &letter);
     void countSending(const Case &letter);
+    void countRedrives(const DeadLetter &letter, const LetterKey &key);
+    void countPayloadFindings(const Case &letter);
     void checkOrder(const DeadLetter &letter, const Destination &to);
     void countRemoval(const Case &letter);
     void put(Row row, RowState state, const LetterRefusal &why);
@@ -154,6 +164,10 @@ private:
     OvertakeCheck m_refusedOrder;
     QHash<QString, Result<void>> m_access; //!< by DLQ
     std::vector<Row> m_sentBackUnchanged;
+    std::shared_ptr<AttachedSchemas> m_schemas; //!< may be null
+    QSet<FilledField> m_filled;
+    int m_looping = 0;
+    QHash<RedriveLanes::Partition, int> m_redrivesInLane; //!< of its latest message
     QList<qsizetype> m_changed;
 };
 

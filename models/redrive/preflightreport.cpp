@@ -57,7 +57,14 @@ std::set<Effect> effectsOf(const RedriveRequest &request, const Capabilities &ca
 void PreflightReport::count(const OutgoingMessage &message, const QString &queue)
 {
     if (message.isUnwrapped) {
-        ++unwrapped;
+        if (unwrapped++ == 0)
+            emptyMappedFields = message.emptyMappedFields;
+        emptyMappedFields.removeIf(
+            [&message](const QString &name) { return !message.emptyMappedFields.contains(name); });
+        if (emptyMappedFields.isEmpty())
+            effects.erase(Effect::MappingFindsNothing);
+        else
+            effects.insert(Effect::MappingFindsNothing);
         effects.insert(Effect::Unwrapped);
     }
     for (const QString &name : message.stripped) {
@@ -77,6 +84,12 @@ void PreflightReport::count(const OutgoingMessage &message, const QString &queue
         ++defaultDestinations[queue];
         effects.insert(Effect::DefaultDestination);
     }
+}
+
+qsizetype PreflightReport::warnings() const
+{
+    return std::ranges::count_if(effects, isWarning) + std::ssize(notes)
+        - std::ranges::count(notes, ActionNote::Level::Info, &ActionNote::level);
 }
 
 QStringList PreflightReport::toConfirm() const
@@ -129,6 +142,20 @@ QString codeName(Effect effect)
         return u"destination-is-other-dlq"_s;
     case Effect::DestinationRoleUnchecked:
         return u"destination-role-unchecked"_s;
+    case Effect::ViolatesSchema:
+        return u"violates-schema"_s;
+    case Effect::FillsOneValue:
+        return u"fills-one-value"_s;
+    case Effect::AlreadyConsumed:
+        return u"already-consumed"_s;
+    case Effect::SchemaUnchecked:
+        return u"schema-unchecked"_s;
+    case Effect::ServerRedriveUnchecked:
+        return u"server-redrive-unchecked"_s;
+    case Effect::OrderAfterRedrive:
+        return u"order-after-redrive"_s;
+    case Effect::MappingFindsNothing:
+        return u"mapping-finds-nothing"_s;
     case Effect::Overtakes:
         return u"overtakes"_s;
     case Effect::KeepsRetryState:

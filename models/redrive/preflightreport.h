@@ -27,10 +27,15 @@ enum class Effect : std::uint8_t
     CreatesQueue, //!< PreflightReport::newQueues
     DropsFields, //!< PreflightReport::unknownFields
     RoundsNumbers, //!< PreflightReport::mayBeRounded
+    ViolatesSchema, //!< PreflightReport::schemaViolations
+    FillsOneValue, //!< PreflightReport::filledFields
+    AlreadyConsumed, //!< PreflightReport::passedBy
     StillOccurring, //!< PreflightReport::stillOccurring
     Unordered, //!< messages of one partition may arrive in another order
     Overtakes, //!< see OvertakeCheck
     MayOvertake, //!< the DLQ has rows that cannot be read
+    OrderAfterRedrive, //!< a message that has failed again has lost its place among the others
+    MappingFindsNothing, //!< PreflightReport::emptyMappedFields
     DestinationIsDlq,
     DestinationRoleUnchecked,
     KeepsRetryState, //!< PreflightReport::keptRetryState
@@ -40,6 +45,8 @@ enum class Effect : std::uint8_t
     OrderUnchecked, //!< messages of one source have no positions that could be compared
     DestinationUnchecked, //!< the list of queues could not be read
     DestinationUnreadable, //!< the credentials may send to it, but not read its attributes
+    SchemaUnchecked, //!< PreflightReport::schemaUnchecked
+    ServerRedriveUnchecked,
     AccountUnchecked, //!< the plan does not say which account it was made for
     AllGroupsSeeCopy, //!< every consumer group of the destination receives it, also those that had succeeded
     ReprintsJson, //!< FateReason::BrokerReprints
@@ -58,6 +65,11 @@ enum class Effect : std::uint8_t
 [[nodiscard]] constexpr bool isWarning(Effect effect)
 {
     return effect < Effect::AllGroupsSeeCopy;
+}
+//! The warnings, and the risks that every such action has.
+[[nodiscard]] constexpr bool mayHarm(Effect effect)
+{
+    return isWarning(effect) || effect == Effect::AllGroupsSeeCopy || effect == Effect::MayDuplicateOnRetry;
 }
 //! In kebab-case, for the commands.
 [[nodiscard]] QString codeName(Effect effect);
@@ -109,6 +121,17 @@ struct PreflightReport
     bool resetsPayloads = false;
     std::map<Trait, CopyRules::Rule> differences = {}; //!< ActionPreview::differences()
     std::optional<PreparedMessage> prepared = std::nullopt; //!< of a plan with one letter
+    QStringList emptyMappedFields = {}; //!< in every unwrapped message
+    qsizetype schemaViolations = 0; //!< payloads that a queue's attached JSON Schema rejects
+    QString schemaExample = {};
+    qsizetype schemaUnchecked = 0;
+    QStringList filledFields = {}; //!< missing in several messages, which all get the same value
+    //! Groups that consume the DLQ itself. ConsumerGroup::deadLetters: how many of the selected records each has
+    //! passed.
+    std::vector<ConsumerGroup> passedBy = {};
+    QByteArrayList pushed = {}; //!< of a Push: the first payloads that are not encrypted
+
+    [[nodiscard]] qsizetype warnings() const;
 
     //! Counts what RepublishRules did to a message for \a queue.
     void count(const OutgoingMessage &message, const QString &queue);

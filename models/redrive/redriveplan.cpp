@@ -62,7 +62,7 @@ std::expected<RedriveRequest, LetterRefusal> RedrivePlan::requestFor(const DeadL
     const DeadLetter &body = readable ? *readable : *kept;
     const auto original = pushes() && payload && changesOriginal ? rules.originalOf(body) : std::nullopt;
     const auto changedPayload = [&](const DeadLetter &of) {
-        const SchemaContext schemas = rules.schemasOf(of);
+        const SchemaContext schemas = rules.schemasOf(of, to ? to->queue : QString());
         // A header without a registry still explains why a patch does not apply.
         const bool namesSchema = schemas.source || !schemas.header.isEmpty();
         return payloadBySchema && namesSchema ? payloadBySchema(of, schemas) : payloadOf(of);

@@ -12,6 +12,8 @@
 #include "redrive/runtally.h"
 #include "redrive/selection.h"
 #include "redrive/sendwindow.h"
+#include "redrive/serverredrivecheck.h"
+#include "redrive/outcomes.h"
 
 #include <QCoroFuture>
 #include <QPointer>
@@ -84,7 +86,7 @@ RedriveRunner::RedriveRunner(RedrivePlan plan, const Redriver::Origin &origin, J
     , m_redriver(origin, journal)
     , m_tally(std::make_unique<RunTally>(m_plan->letters.size()))
     , m_policy(std::make_unique<HaltPolicy>(m_plan->pace.failureLimit))
-    , m_canary(std::make_shared<CanaryTrial>(m_plan->pace.canary))
+    , m_canary(std::make_shared<CanaryTrial>(m_plan->pace.canary, CanaryWatch(journal, origin.broker)))
     , m_lastTold(m_clock->now() - signalPace)
 {
     const auto flow = [this] {
@@ -115,7 +117,7 @@ void RedriveRunner::start()
     m_state = State::Running;
     m_tally->restartRate(m_clock->now());
     prepare();
-    pump();
+    checkBeforeSending();
 }
 
 void RedriveRunner::startAt(EpochMs at)
@@ -151,6 +153,35 @@ QCoro::Task<> RedriveRunner::prepare()
     pump();
 }
 
+//! At the start and after every wait, since the preview may be hours old.
+QCoro::Task<> RedriveRunner::checkBeforeSending()
+{
+    const QPointer<RedriveRunner> self(this);
+    const auto trial = m_canary;
+    const QPointer<Broker> broker = m_redriver.broker();
+    if (m_state != State::Running || !broker || !broker->info().capabilities.deadLetterQueues
+        || std::exchange(m_isChecking, true))
+        co_return pump();
+    pump();
+    Observation<> isMoving(false);
+    if (self && m_plan->action != RedriveAction::Push)
+        isMoving = co_await isServerRedriveRunning(broker, m_plan->letters);
+    if (!self)
+        co_return;
+    // Credentials that may never look get a warning in the preview instead.
+    const ErrorKind kind = isMoving.reason().kind;
+    if (isMoving.value() == Observed::Yes)
+        halt(HaltReason::ServerRedrive);
+    else if (isMoving.value() == Observed::Unknown && outcomeOf({.kind = kind}) == Outcome::Failed)
+        halt(kind == ErrorKind::Network ? HaltReason::Network : HaltReason::Unavailable, isMoving.reason());
+    else
+        co_await trial->prepare(broker, m_plan);
+    if (!self)
+        co_return;
+    m_isChecking = false;
+    pump();
+}
+
 void RedriveRunner::pause()
 {
     const QPointer<RedriveRunner> self(this);
@@ -178,7 +209,7 @@ void RedriveRunner::resume()
     m_policy->reset(m_window->latestNumber());
     m_tally->restartRate(m_clock->now());
     m_state = m_canary->phase() == CanaryTrial::Phase::Waiting ? State::Watching : State::Running;
-    pump();
+    checkBeforeSending();
 }
 
 void RedriveRunner::cancel()
@@ -410,7 +441,8 @@ void RedriveRunner::end(Row row, RowState state, const LetterRefusal &why)
     }
     if (m_tally->row(row).attempts == 0 || why.code == VerdictCode::SentBefore)
         return; // nothing was tried
-    m_canary->noteEnded(m_tally->row(row));
+    if (m_canary->phase() == CanaryTrial::Phase::Sending)
+        m_canary->noteEnded(m_tally->row(row), m_plan->letters[row]);
     if (state != RowState::Skipped && m_policy->noteEnded(isFailure(state)))
         halt(HaltReason::FailureLimit);
 }
@@ -466,7 +498,7 @@ QCoro::Task<> RedriveRunner::checkCanary()
     else
         m_state = State::Running;
     m_tally->restartRate(m_clock->now());
-    pump();
+    checkBeforeSending();
 }
 
 //! The last thing a call does: whoever is told may delete this.

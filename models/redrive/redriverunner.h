@@ -117,10 +117,14 @@ private:
     using Time = RedriveClock::Time;
 
     [[nodiscard]] qsizetype underWay() const { return counts().of(RowState::UnderWay); }
-    [[nodiscard]] bool isSending() const { return m_scheduler && m_state == State::Running && !m_closing; }
+    [[nodiscard]] bool isSending() const
+    {
+        return m_scheduler && m_state == State::Running && !m_isChecking && !m_closing;
+    }
     [[nodiscard]] bool isHeld() const { return heldFor().count() > 0; }
     [[nodiscard]] bool mayLaunch() const;
     QCoro::Task<> prepare();
+    QCoro::Task<> checkBeforeSending();
     void halt(HaltReason reason, const std::optional<Error> &error = std::nullopt);
     void stopSending(State state);
     void refuseWaiting();
@@ -154,6 +158,7 @@ private:
     std::optional<Error> m_haltError;
     Time m_lastTold;
     std::optional<Time> m_alarm;
+    bool m_isChecking = false;
     bool m_pumping = false;
     bool m_pumpAgain = false;
     bool m_closing = false;

@@ -7,8 +7,11 @@
 #include "brokers/schemaregistry.h"
 #include "payload/decode/registrycodec.h"
 #include "brokers/failures/retrystate.h"
+#include "change/readablepayload.h"
+#include "letters/search/lettersearch.h"
 
 #include <algorithm>
+#include <QRegularExpression>
 
 namespace dlo {
 
@@ -39,16 +42,41 @@ RepublishRules RepublishRules::of(const Broker *broker, IdScheme ids)
     return rules;
 }
 
-SchemaContext RepublishRules::schemasOf(const DeadLetter &letter) const
+SchemaContext RepublishRules::schemasOf(const DeadLetter &letter, const QString &destination) const
 {
     if (!letter.payload.isPresent())
         return {};
     SchemaContext context{.source = m_schemas};
+    if (m_schemas) {
+        static const QRegularExpression dlqAffix(QStringLiteral("^dlq[-.]|[-._](dlt|dlq|dead-letter)$"),
+                                                 QRegularExpression::CaseInsensitiveOption);
+        QString topic = letter.sourceQueue.isEmpty() ? m_marks.value(letter.address.queue) : letter.sourceQueue;
+        if (topic.isEmpty())
+            topic = destination.isEmpty() ? QString(letter.address.queue).remove(dlqAffix) : destination;
+        context.subject = topic + QStringLiteral("-value");
+    }
     for (const Header &header : letter.headers) {
         if (header.name == registry::valueHeader) // the last one counts
             context.header = header.value.value_or(QByteArray());
     }
     return context;
+}
+
+SearchDecoding RepublishRules::searchDecoding() const
+{
+    if (!m_failures && !m_schemas)
+        return {};
+    const auto decode = [rules = *this](const LetterEntry &entry) -> std::optional<QByteArray> {
+        const DeadLetter letter = entry.letter();
+        const Failure wrapper = rules.wrapperOf(letter);
+        if (wrapper.wrapped)
+            return readablePayload(wrapper.wrapped->payload, rules.schemasOf(withOriginal(letter, wrapper.wrapped)));
+        const QByteArrayView stored = entry.payload().value_or(QByteArrayView());
+        return wrapper.lacksOriginal
+            ? std::nullopt
+            : readablePayload(QByteArray::fromRawData(stored.data(), stored.size()), rules.schemasOf(letter));
+    };
+    return {decode, bool(m_schemas)};
 }
 
 //! \a own: the rows of the wrapper, whose key and properties apply unless the mapping names others.
@@ -147,13 +175,21 @@ OutgoingMessage RepublishRules::messageOf(const RedriveRequest &request) const
         edited.payload = Slice::of(request.payload);
         wrapper = wrapperOf(edited);
     }
-    message.lacksOriginal = wrapper.lacksOriginal;
+    message.lacksOriginal = wrapper.lacksOriginal || (request.copy.needsMapping && !unwrapsByMapping());
     const auto &sent = wrapper.wrapped;
     if (sent) {
         message.isUnwrapped = true;
         message.unedited = original ? original->payload : sent->payload;
         message.payload = request.isUnwrapped ? request.payload : sent->payload;
         message.ownHeaders = sent->headers.value_or(letter.headers);
+    }
+    if (const auto mapped = sent && sent->isMapped && sent->headers
+            ? m_failures->read(letter.headers, letter.payload.view()).wrapped
+            : std::nullopt) {
+        if (mapped->hasKey && !mapped->key)
+            message.emptyMappedFields += QStringLiteral("key");
+        if (mapped->headers && mapped->headers->empty())
+            message.emptyMappedFields += QStringLiteral("headers");
     }
     const auto headers = request.headers.value_or(message.ownHeaders);
     message.headers = withoutFailureHeaders(headers, message.ownHeaders);

@@ -12,6 +12,7 @@
 namespace dlo {
 
 class Broker;
+struct SearchDecoding;
 
 //! The message that a request publishes.
 struct OutgoingMessage
@@ -28,6 +29,7 @@ struct OutgoingMessage
     QStringList resetInHeaders = {};
     QStringList resetInPayload = {};
     QStringList notReset = {};
+    QStringList emptyMappedFields = {}; //!< "key", "headers": the mapping names it, but finds nothing
 };
 
 /*! How a connection's failure rules and DLQ marks shape a republish: the original replaces a failure record, failure
@@ -43,6 +45,8 @@ public:
 
     [[nodiscard]] bool numbersPartitions() const { return m_numbersPartitions; } //!< Capabilities::numbersPartitions
     [[nodiscard]] bool mayUnwrap() const { return m_failures.has_value(); }
+    //! The user's mapping names a wrapped message.
+    [[nodiscard]] bool unwrapsByMapping() const { return m_failures && m_failures->mayBeWrapped({}); }
     //! The message that is sent in place of \a letter, if its body only reports a failure.
     [[nodiscard]] std::optional<WrappedMessage> originalOf(const DeadLetter &letter) const;
     //! What edits and changes apply to: \a letter with the payload and headers of its original, if it has one.
@@ -57,8 +61,11 @@ public:
     void address(RedriveRequest &request) const;
     [[nodiscard]] OutgoingMessage messageOf(const RedriveRequest &request) const;
     [[nodiscard]] MessageOrigin originOf(const DeadLetter &letter) const { return m_reading.originOf(letter); }
-    //! For Change::apply() on the payload of \a letter.
-    [[nodiscard]] SchemaContext schemasOf(const DeadLetter &letter) const;
+    //! For Change::apply() on the payload of \a letter. \a destination stands in for a source that it does not name.
+    [[nodiscard]] SchemaContext schemasOf(const DeadLetter &letter, const QString &destination = {}) const;
+
+    //! So that filters see what changes apply to.
+    [[nodiscard]] SearchDecoding searchDecoding() const;
 
 private:
     [[nodiscard]] Failure wrapperOf(const DeadLetter &letter) const;

@@ -50,6 +50,13 @@ CheckStatus DepthCheck::statusOf(const SurveyedDepth &depth) const
     return warning && warning->alerts(*depth.depth) ? CheckStatus::Warning : CheckStatus::Ok;
 }
 
+void DepthCheck::dropHarmless(std::vector<SurveyedDepth> &depths) const
+{
+    std::erase_if(depths, [this](const SurveyedDepth &each) {
+        return statusOf(SurveyedDepth{.depth = each.depthIfDlq}) == CheckStatus::Ok;
+    });
+}
+
 CheckStatus DepthCheck::statusOf(const std::vector<SurveyedDepth> &depths) const
 {
     auto worst = depths.empty() ? CheckStatus::Unknown : CheckStatus::Ok;

@@ -41,6 +41,8 @@ struct DepthCheck
     std::optional<CheckRange> critical = std::nullopt;
 
     [[nodiscard]] CheckStatus statusOf(const SurveyedDepth &depth) const;
+    //! Drops the queues of uncertain role that would be OK as DLQs too.
+    void dropHarmless(std::vector<SurveyedDepth> &depths) const;
     //! Unknown if there are none.
     [[nodiscard]] CheckStatus statusOf(const std::vector<SurveyedDepth> &depths) const;
 };

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <map>
+#include <QDeadlineTimer>
 
 using namespace Qt::StringLiterals;
 
@@ -34,7 +35,7 @@ QCoro::Task<Result<SurveyedCounts>> readCounts(Broker *broker, std::vector<Queue
         counts[{queue.name, {}}] = queue.deadLetters;
     const Capabilities can = broker->info().capabilities;
     // These have just read the same depths for the list, and would now read those of every other queue too.
-    if (broker->poller() || can.settlement == Settlement::MarkHandled || !can.can(Ability::Depth))
+    if (broker->poller() || can.settlement != Settlement::Delete || !can.can(Ability::Depth))
         co_return counts;
     const auto readings = co_await broker->depth();
     if (!readings)
@@ -81,12 +82,34 @@ QCoro::Task<SurveyedDepth> depthOfGroup(Broker *broker, SurveyedDepth whole, boo
     co_return whole;
 }
 
+//! A listing examines only some queues of a large broker. Asking for the others by name continues with them.
+QCoro::Task<> completeDiscovery(Broker *broker, std::vector<Queue> *queues)
+{
+    const QDeadlineTimer deadline(std::chrono::seconds(10));
+    for (qsizetype before = std::numeric_limits<qsizetype>::max(); !deadline.hasExpired();) {
+        QHash<QString, Queue *> uncertain;
+        for (Queue &queue : *queues) {
+            if (queue.isRoleUncertain && !queue.isDeadLetterQueue() && !queue.pending)
+                uncertain.insert(queue.name, &queue);
+        }
+        if (uncertain.isEmpty() || std::exchange(before, uncertain.size()) <= uncertain.size())
+            co_return;
+        const auto examined = co_await broker->queuesNamed(uncertain.keys());
+        for (const Queue &queue : examined.value_or(std::vector<Queue>())) {
+            if (Queue *listed = uncertain.value(queue.name))
+                *listed = queue;
+        }
+    }
+}
+
 void addUnmatchedTerms(std::vector<SurveyedDepth> &depths, const QueueSelection &selection, const QString &group)
 {
     using Gap = SurveyedDepth::Gap;
     QSet<QString> surveyed;
-    for (const SurveyedDepth &each : depths)
-        surveyed.insert(each.queue);
+    for (const SurveyedDepth &each : depths) {
+        if (each.gap != Gap::RoleUncertain)
+            surveyed.insert(each.queue);
+    }
     for (const QueueSelection::Term &term : selection.terms) {
         if (std::ranges::any_of(term.queues, [&](const QString &queue) { return surveyed.contains(queue); }))
             continue;
@@ -126,6 +149,7 @@ QCoro::Task<> countMissingGroups(Broker *broker, QString queue, std::optional<qi
 QCoro::Task<Result<std::vector<SurveyedDepth>>> surveyDepths(Broker *broker, QueueSelection selection, QString group)
 {
     using Gap = SurveyedDepth::Gap;
+    co_await completeDiscovery(broker, &selection.queues);
     const auto counts = co_await readCounts(broker, selection.queues);
     if (!counts)
         co_return fail(counts.error());
@@ -142,8 +166,11 @@ QCoro::Task<Result<std::vector<SurveyedDepth>>> surveyDepths(Broker *broker, Que
             each.error = errors.value(queue.name);
         // An unread queue may be a DLQ. One that is denied is outside what these credentials monitor.
         const bool mayBeDlq = each.error && (each.error->kind != ErrorKind::Forbidden || selection.isNamed(queue.name));
-        if (broker->info().capabilities.deadLetterQueues && !queue.isDeadLetterQueue() && !mayBeDlq)
+        if (broker->info().capabilities.deadLetterQueues && !queue.isDeadLetterQueue() && !mayBeDlq) {
+            if (queue.isRoleUncertain && !selection.isNamed(queue.name))
+                depths.push_back({.queue = queue.name, .gap = Gap::RoleUncertain, .depthIfDlq = queue.pending});
             continue;
+        }
         if (!group.isEmpty() && !each.depth) {
             const bool isListed = std::ranges::any_of(
                 *groups, [&](const ConsumerGroup &known) { return known.queue == queue.name && known.name == group; });
@@ -156,6 +183,10 @@ QCoro::Task<Result<std::vector<SurveyedDepth>>> surveyDepths(Broker *broker, Que
         depths.push_back(std::move(each));
     }
     addUnmatchedTerms(depths, selection, group);
+    const bool needsList
+        = selection.terms.empty() || std::ranges::any_of(selection.terms, &QueueSelection::Term::isWildcard);
+    if (needsList && !broker->info().capabilities.can(Ability::ListQueues))
+        depths.push_back({.queue = u"*"_s, .gap = Gap::NoQueueList});
     co_return depths;
 }
 

@@ -19,12 +19,15 @@ struct SurveyedDepth
         NoDlqMatches, //!< of a wildcard
         NotADlq,
         NoSuchGroup,
+        RoleUncertain, //!< Queue::isRoleUncertain
+        NoQueueList, //!< stands for the DLQs that could not be discovered
     };
     QString queue = {}; //!< the user's text, if it matches nothing
     QString group = {};
     std::optional<qint64> depth = std::nullopt; //!< set exactly if there is no gap
     Gap gap = Gap::None;
     std::optional<Error> error = std::nullopt; //!< why it was not reported
+    std::optional<qint64> depthIfDlq = std::nullopt; //!< with Gap::RoleUncertain
 };
 
 //! The DLQs of \a selection, and a gap for each term that names none. With \a group, only that group's dead letters.

@@ -21,6 +21,7 @@ MoveWatch::MoveWatch()
 {
     m_timer.setSingleShot(true);
     connect(&m_timer, &QTimer::timeout, this, &MoveWatch::ask);
+    connect(this, &MoveWatch::ended, this, [this](const MoveTask &task) { countAfter(task); });
 }
 
 void MoveWatch::setBroker(Broker *broker)
@@ -122,6 +123,32 @@ void MoveWatch::note(const MoveTask &task)
     if (task.hasEnded())
         Q_EMIT ended(task);
 }
+
+// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
+
+QCoro::Task<std::optional<qint64>> countRemaining(Broker *broker, QString queue)
+{
+    const QStringList names{queue};
+    const auto found = co_await broker->queuesNamed(names);
+    co_return found && !found->empty() ? found->front().deadLetters : std::nullopt;
+}
+
+QCoro::Task<> MoveWatch::countAfter(MoveTask task)
+{
+    const QPointer<MoveWatch> self(this);
+    if (task.state != MoveState::Done || !m_broker)
+        co_return;
+    const auto remaining = co_await countRemaining(m_broker, task.queue);
+    if (!self)
+        co_return;
+    if (const auto known = std::ranges::find(m_tasks, task.queue, &MoveTask::queue);
+        known != m_tasks.end() && known->id == task.id) {
+        known->remaining = remaining;
+        Q_EMIT changed();
+    }
+}
+
+// NOLINTEND(performance-unnecessary-value-param)
 
 QCoro::Task<Result<void>> MoveWatch::cancel(QString queue)
 {

@@ -52,6 +52,7 @@ private:
     QCoro::Task<void> ask();
     [[nodiscard]] QueueMover *mover() const { return m_broker ? m_broker->mover() : nullptr; }
     void note(const MoveTask &task);
+    QCoro::Task<> countAfter(MoveTask task);
 
     QPointer<Broker> m_broker;
     std::vector<MoveTask> m_tasks; //!< one a queue
@@ -62,5 +63,8 @@ private:
     quint64 m_generation = 0; //!< of the broker
     QTimer m_timer;
 };
+
+//! MoveTask::remaining.
+QCoro::Task<std::optional<qint64>> countRemaining(Broker *broker, QString queue);
 
 } // namespace dlo

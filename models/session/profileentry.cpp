@@ -5,8 +5,12 @@
 
 #include "brokers/descriptor.h"
 #include "brokers/endpointoptions.h"
+#include "core/nearestname.h"
+#include "storage/settingsobject.h"
+#include "brokers/failures/failurerules.h"
 
 #include <algorithm>
+#include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
 
@@ -76,6 +80,33 @@ QJsonObject withChanges(QJsonObject stored, const QJsonObject &before, const QJs
     return stored;
 }
 
+QStringList knownMembers()
+{
+    return membersOf({}).keys() << u"proxy"_s;
+}
+
+//! Those of its broker. Client settings have free names, so each one of \a entry that the broker accepts counts.
+QStringList knownOptions(const QJsonObject &entry)
+{
+    QStringList keys{accountOption, queuesOption, deadLetterQueuesOption, failureMappingOption, keepFailureDataOption};
+    const QJsonObject given = entry["options"_L1].toObject();
+    for (const BrokerOption &option : descriptorFor(entry["kind"_L1].toString(ConnectionProfile().kind)).options()) {
+        keys += option.key;
+        for (auto each = given.begin();
+             option.type == BrokerOption::Type::Settings && option.validate && each != given.end(); ++each) {
+            if (option.validate(each.key() + u'=' + each.value().toString()).isEmpty())
+                keys += each.key();
+        }
+    }
+    return keys;
+}
+
+bool isLockedInDoubt(const QJsonObject &entry)
+{
+    return hasMisspeltGuard(entry.keys(), knownMembers())
+        || hasMisspeltGuard(entry["options"_L1].toObject().keys(), knownOptions(entry));
+}
+
 } // namespace
 
 std::optional<Environment> environmentNamed(const QString &name)
@@ -111,7 +142,7 @@ ConnectionProfile read(const QJsonObject &entry)
     profile.proxy = entry["proxy"_L1].toString(entry.contains("proxy"_L1) ? u"invalid"_s : QString());
     // An unknown environment is taken for the one that is handled with the most care.
     profile.environment = environmentNamed(entry["environment"_L1].toString()).value_or(Environment::Production);
-    profile.readOnly = entry.contains("readOnly"_L1) && entry["readOnly"_L1].toBool(true); // in doubt, locked
+    profile.readOnly = (entry.contains("readOnly"_L1) && entry["readOnly"_L1].toBool(true)) || isLockedInDoubt(entry);
     profile.samplePace
         = std::clamp(entry["samplePace"_L1].toInt(profile.samplePace), 1, ConnectionProfile::slowestSamplePace);
     const QJsonObject options = entry["options"_L1].toObject();
@@ -146,6 +177,27 @@ QString brokerProblem(const ConnectionProfile &profile)
     if (!broker.accepts(profile.url))
         return EntryText::tr("Its “url” must be an address such as %1.").arg(broker.addressFormat().example);
     return {};
+}
+
+bool hasMisspeltGuard(const QStringList &names, const QStringList &known)
+{
+    static const QRegularExpression words(
+        u"read.?only|writ(e|able)|^(is.?)?(lock|prod(uction)?$|protect|safe)|^ro$|dry.?run|account|ledger"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    static const QStringList guards{u"readOnly"_s, u"environment"_s, accountOption, u"ledgerTopic"_s,
+                                    u"options"_s,  u"tenant"_s,      u"cluster"_s,  u"proxy"_s};
+    return std::ranges::any_of(names, [&known](const QString &name) {
+        return !known.contains(name) && (name.contains(words) || !nearestName(name, guards).isEmpty());
+    });
+}
+
+QString unknownSettings(const QJsonObject &entry)
+{
+    const QStringList sentences{
+        SettingsObject::unknownMembers(entry.keys(), knownMembers()),
+        SettingsObject::unknownMembers(entry["options"_L1].toObject().keys(), knownOptions(entry)),
+        isLockedInDoubt(entry) ? EntryText::tr("The connection is read-only until the file is corrected.") : QString()};
+    return sentences.join(u' ').simplified();
 }
 
 QString valueProblem(const QJsonObject &entry)

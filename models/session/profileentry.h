@@ -33,4 +33,9 @@ inline constexpr std::array credentialKinds{QLatin1StringView("none"),       QLa
 //! Which other value of \a entry is ignored, as a sentence. Empty: none.
 [[nodiscard]] QString valueProblem(const QJsonObject &entry);
 
+//! The members and options of \a entry that this version does not know, as sentences. Empty: none.
+[[nodiscard]] QString unknownSettings(const QJsonObject &entry);
+//! One of \a names is not \a known, and may have been meant to protect the broker.
+[[nodiscard]] bool hasMisspeltGuard(const QStringList &names, const QStringList &known);
+
 } // namespace dlo::profileentry

@@ -55,10 +55,18 @@ Result<void> ProfileStore::read()
         return file.unreadable(entries.error());
     m_document = *stored ? (*stored)->object() : QJsonObject();
     m_faults.clear();
+    const QStringList known{u"version"_s, connectionsMember};
+    const bool locksAll = profileentry::hasMisspeltGuard(m_document.keys(), known);
+    if (QString why = SettingsObject::unknownMembers(m_document.keys(), known); !why.isEmpty() && *stored) {
+        if (locksAll)
+            why += u' ' + tr("All connections are read-only until the file is corrected.");
+        m_faults.push_back({.sentence = (*stored)->fault(why, {}).sentence()});
+    }
     std::erase_if(m_profiles, [](const ConnectionProfile &profile) { return !profile.temporary; });
     for (qsizetype i = 0; i < entries->size(); ++i) {
         const QJsonObject entry = entries->at(i).toObject();
-        const ConnectionProfile profile = profileentry::read(entry);
+        ConnectionProfile profile = profileentry::read(entry);
+        profile.readOnly = profile.readOnly || locksAll;
         QString why;
         if (profile.id.isEmpty()) {
             why = tr("It needs an “id”, which can be any unique string.");
@@ -71,6 +79,7 @@ Result<void> ProfileStore::read()
         const bool unusable = !why.isEmpty();
         if (!unusable)
             why = profileentry::valueProblem(entry);
+        why = QString(why + u' ' + profileentry::unknownSettings(entry)).trimmed();
         if (why.isEmpty() || !*stored)
             continue;
         const QString name = profile.name.isEmpty() ? u"#%1"_s.arg(i + 1) : profile.name;

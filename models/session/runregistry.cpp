@@ -6,6 +6,8 @@
 #include "redrive/preflight.h"
 #include "redrive/redriverunner.h"
 #include "session/session.h"
+#include "session/schemastore.h"
+#include "journal/journal.h"
 
 #include <algorithm>
 #include <utility>
@@ -79,6 +81,7 @@ Preflight *RunRegistry::makePreflight(RedrivePlan plan, QObject *parent) const
     if (m_session.isReady())
         preflight->setBroker(m_session.client());
     preflight->setListed(m_session.letters().store().snapshot());
+    preflight->setSchemaFiles(SchemaStore::filesOf(m_session.journal().file(), {m_session.profile().id}));
     return preflight;
 }
 

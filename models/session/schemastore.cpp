@@ -8,6 +8,7 @@
 #include <QCryptographicHash>
 #include <QDir>
 #include <QFile>
+#include <QFileInfo>
 
 using namespace Qt::StringLiterals;
 
@@ -17,6 +18,22 @@ SchemaStore::SchemaStore(QString folder, QObject *parent)
     : QObject(parent)
     , m_folder(std::move(folder))
 { }
+
+QString SchemaStore::folderBeside(const QString &journalFile)
+{
+    return QFileInfo(journalFile).absolutePath() + u"/schemas"_s;
+}
+
+std::function<QStringList(const QString &)> SchemaStore::filesOf(const QString &journalFile,
+                                                                 const QStringList &connections)
+{
+    return [folder = folderBeside(journalFile), connections](const QString &queue) {
+        QStringList files;
+        for (const QString &connection : connections)
+            files += SchemaStore(folder).fileOf(connection, queue);
+        return files;
+    };
+}
 
 QString SchemaStore::fileOf(const QString &connection, const QString &queue) const
 {

@@ -7,6 +7,7 @@
 
 #include <QObject>
 #include <QString>
+#include <functional>
 
 namespace dlo {
 
@@ -19,6 +20,11 @@ class SchemaStore : public QObject
 public:
     //! \a folder is made with the first schema.
     explicit SchemaStore(QString folder, QObject *parent = nullptr);
+
+    [[nodiscard]] static QString folderBeside(const QString &journalFile);
+    //! fileOf() for each of \a connections in folderBeside(), as a function for any thread.
+    [[nodiscard]] static std::function<QStringList(const QString &queue)> filesOf(const QString &journalFile,
+                                                                                  const QStringList &connections);
 
     //! Where the schema of the queue is, or would be.
     [[nodiscard]] QString fileOf(const QString &connection, const QString &queue) const;

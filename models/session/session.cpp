@@ -189,6 +189,8 @@ void Session::attach(Broker *broker)
     m_catalogue.setBroker(broker);
     m_siblings.census().setBroker(broker);
     m_counts.setBroker(broker);
+    if (broker)
+        m_letters.setDecoding(RepublishRules::of(broker).searchDecoding());
     m_loader.setBroker(broker);
     m_depth.setBroker(broker);
     m_moves.setBroker(broker);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "storage/settingsobject.h"
+#include "core/nearestname.h"
 
 #include <QJsonDocument>
 
@@ -45,6 +46,19 @@ FileFault SettingsObject::fault(const QString &sentence, QLatin1StringView name,
         });
     }
     return FileFault::at(m_file, text(), m_index.begin(place), sentence);
+}
+
+QString SettingsObject::unknownMembers(const QStringList &names, const QStringList &known)
+{
+    QStringList sentences;
+    for (const QString &name : names) {
+        if (known.contains(name))
+            continue;
+        sentences += tr("“%1” is not a known setting.").arg(name);
+        if (const QString meant = nearestName(name, known); !meant.isEmpty())
+            sentences += tr("Did you mean “%1”?").arg(meant);
+    }
+    return sentences.join(u' ');
 }
 
 } // namespace dlo

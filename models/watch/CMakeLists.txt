@@ -52,4 +52,8 @@ dlo_add_library(NAME watch ROOT ${PROJECT_SOURCE_DIR}/models
         webhooknotifier.h
         webhooksecrets.cpp
         webhooksecrets.h
+        readcheck.cpp
+        readcheck.h
+        pendingwebhooks.cpp
+        pendingwebhooks.h
     LINK dlo_alerts dlo_plan dlo_session)

@@ -65,6 +65,9 @@ AlertWatch::AlertWatch(Workspace &workspace, AlertRuleStore &rules, QObject *par
 QCoro::Task<void> AlertWatch::load()
 {
     const QPointer self(this);
+    const auto pending = co_await pendingwebhooks::all(m_workspace.journal());
+    if (!self)
+        co_return;
     const auto loaded = co_await m_log.load();
     if (!self)
         co_return;
@@ -85,12 +88,13 @@ QCoro::Task<void> AlertWatch::load()
             process(m_outages.restore(alert, m_rules.rules(), m_clock()).alerts);
         }
     }
+    m_webhooks.resume(pending.value_or(std::vector<PendingWebhook>()), m_log.alerts(), m_rules.rules());
     process(m_engine.restore(known, m_clock()));
     for (const auto &[place, readings] : std::exchange(m_early, {}))
         process(m_engine.take(place, m_clock(), readings));
 }
 
-//! The journal does not record deliveries, so the rules tell where an alert went.
+//! The journal does not record completed deliveries, so the rules tell where an alert went.
 void AlertWatch::restoreOpen(const AlertRecord &alert)
 {
     for (const auto &rule : m_rules.rules()) {

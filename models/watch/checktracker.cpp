@@ -87,6 +87,22 @@ std::vector<RepeatCheck> CheckTracker::takeChanged()
     return checks;
 }
 
+QStringList CheckTracker::otherPlaces(const QString &dlq, const Capabilities &can,
+                                      const std::vector<dlo::Queue> &queues) const
+{
+    QStringList others;
+    for (const auto &[id, redrive] : m_redrives) {
+        for (const auto &[destination, queue] : redrive.queues.asKeyValueRange()) {
+            for (const QString &origin : queue.origins) {
+                if (QStringList places = repeatFailureQueuesOf(can, queues, origin, destination); places.removeOne(dlq))
+                    others += places;
+            }
+        }
+    }
+    others.removeDuplicates();
+    return others;
+}
+
 QHash<QString, EpochMs> CheckTracker::queuesOf(RedriveId redrive) const
 {
     QHash<QString, EpochMs> queues;

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "watch/repeatcheck.h"
+#include "brokers/queueroles.h"
 
 #include <QHash>
 #include <QSet>
@@ -35,6 +36,9 @@ public:
     [[nodiscard]] std::vector<RepeatCheck> finishList(EpochMs beganAt, const Coverage &covers,
                                                       std::optional<EpochMs> unattributedAt = std::nullopt);
 
+    //! The other DLQs that must be empty for a list of \a dlq to be a check.
+    [[nodiscard]] QStringList otherPlaces(const QString &dlq, const Capabilities &can,
+                                          const std::vector<dlo::Queue> &queues) const;
     //! When the first message went to each queue. Empty: the redrive is not tracked.
     [[nodiscard]] QHash<QString, EpochMs> queuesOf(RedriveId redrive) const;
     //! Possible, Incomplete or Untraceable.

@@ -5,9 +5,10 @@
 
 #include "brokers/queueroles.h"
 #include "journal/journal.h"
-#include "journal/journalrow.h"
 #include "session/session.h"
+#include "watch/readcheck.h"
 #include "watch/redrivesummary.h"
+#include "journal/repeatfailures.h"
 
 #include <QCoroFuture>
 #include <QDateTime>
@@ -28,17 +29,6 @@ constexpr size_t notedTogether = 256; // as many as the journal writes in one go
 //! What another process writes at this moment may come to lie before what was read.
 constexpr EpochMs overlap = 10'000;
 constexpr auto lettingGo = 1h; // so often
-
-SentLetters::Sent sentOf(const JournalEntry &entry)
-{
-    return {.id = entry.id,
-            .at = entry.at,
-            .queue = kinship::queueOf(entry),
-            .transactionId = entry.newTransactionId,
-            .messageId = entry.newMessageId,
-            .from = entry.letter,
-            .content = entry.contentHash};
-}
 
 } // namespace
 
@@ -108,20 +98,37 @@ QCoro::Task<void> DiedAgainFollower::recordChecks()
     for (const auto &[reading, addedBefore] : std::exchange(m_readings, {}))
         std::ranges::move(m_checks.finish(reading, addedBefore), std::back_inserter(checks));
     const QPointer self(this);
-    const auto lists = std::exchange(m_lists, {});
-    for (const ListRead &list : lists) {
+    auto lists = std::exchange(m_lists, {});
+    for (ListRead &list : lists) {
         std::optional<EpochMs> unattributedAt;
         if (const Capabilities &can = m_session.info().capabilities; can.deadLetterQueues && m_journal) {
             ++m_scans;
-            auto scan = QtConcurrent::run(newestUnattributed, list.letters, m_followed, m_journal->idKey(),
-                                          can.numbersPartitions);
+            auto scan = QtConcurrent::run(newestUnattributed, list.letters, m_followed, matchRules());
             unattributedAt = co_await scan;
             if (!self)
                 co_return;
             --m_scans;
         }
+        if (const QStringList others
+            = m_checks.otherPlaces(list.queue.value_or(QString()), m_session.info().capabilities, m_session.queues());
+            !others.isEmpty() && m_session.client()) {
+            ++m_scans;
+            list.queues = (co_await m_session.client()->queuesNamed(others)).value_or(list.queues);
+            if (!self)
+                co_return;
+            --m_scans;
+        }
+        ++m_scans;
+        const QSet<QString> destinations(m_perQueue.keyBegin(), m_perQueue.keyEnd());
+        const auto retrying = co_await ReadCheck::stillRetrying(m_session.client(), m_session.queues(), destinations);
+        if (!self)
+            co_return;
+        --m_scans;
         const auto ofList = m_checks.finishList(
-            list.beganAt, [&](const QString &origin, const QString &queue) { return covers(list, origin, queue); },
+            list.beganAt,
+            [&](const QString &origin, const QString &queue) {
+                return !retrying.contains(queue) && covers(list, origin, queue);
+            },
             unattributedAt);
         if (!ofList.empty())
             m_looks.forgetFailure();
@@ -134,43 +141,42 @@ QCoro::Task<void> DiedAgainFollower::recordChecks()
         Q_EMIT checked();
 }
 
-/*! When the newest dead letter failed that may be a copy without its ID: it does not name its origin, or has the
-   payload of a message that was sent. An unknown time counts as now. On a worker. */
+//! CopyMatcher::latestSendTime() of the newest dead letter that may be a copy. On a worker.
 std::optional<EpochMs> DiedAgainFollower::newestUnattributed(const EntryList &letters,
-                                                             const QHash<qint64, Followed> &followed, const Secret &key,
-                                                             bool needsPartition)
+                                                             const QHash<qint64, Followed> &followed,
+                                                             const CopyMatcher::Rules &rules)
 {
     std::optional<EpochMs> newest;
     if (followed.isEmpty())
         return newest;
+    CopyMatcher matcher;
+    matcher.setRules(rules);
+    for (const Followed &each : followed)
+        matcher.add(each.sent);
     const EpochMs now = QDateTime::currentMSecsSinceEpoch();
-    EpochMs firstSentAt = now;
-    QHash<QByteArray, QSet<QString>> queues; // by content: the DLQ that it left, and its destination
-    QSet<QString> originals;
-    for (const Followed &sent : followed) {
-        firstSentAt = std::min(firstSentAt, sent.at);
-        queues[sent.content] << sent.original.queue << sent.queue;
-        originals.insert(sent.original.rowId);
-    }
-    for (const LetterEntry &letter : letters) {
-        const EpochMs failedAt = letter.failureTime().value_or(now);
-        if (failedAt <= newest || !kinship::failedAfter(failedAt, firstSentAt) || !letter.transactionId().isEmpty())
-            continue;
-        const auto payload = letter.payload();
-        if (!payload || letter.sourceQueue().isEmpty()
-            || (needsPartition && letter.partition().value_or(QString()).isEmpty())
-            || (queues.value(journalrow::hashOf(*payload, key)).intersects({letter.queue(), letter.sourceQueue()})
-                && !originals.contains(letter.rowId())))
-            newest = failedAt;
+    for (const LetterEntry &entry : letters) {
+        if (const DeadLetter letter = entry.letter(); matcher.match(letter).isCopy.value() != Observed::No)
+            newest = std::max(newest.value_or(0), matcher.latestSendTime(letter).value_or(now));
     }
     return newest;
+}
+
+CopyMatcher::Rules DiedAgainFollower::matchRules() const
+{
+    auto rules = CopyMatcher::Rules::of(m_session.client(), m_journal ? m_journal->idKey() : Secret());
+    rules.can = m_session.info().capabilities; // also while it is disconnected
+    return rules;
 }
 
 bool DiedAgainFollower::covers(const ListRead &list, const QString &origin, const QString &queue) const
 {
     const Capabilities &can = m_session.info().capabilities;
-    const auto target = repeatFailureQueueOf(can, m_session.queues(), origin, queue);
-    return target && (list.queue ? list.queue == target : !isLiveQueue(can, m_session.queues(), *target));
+    const QStringList places = repeatFailureQueuesOf(can, m_session.queues(), origin, queue);
+    if (!list.queue)
+        return !places.isEmpty() && std::ranges::none_of(places, [&](const QString &place) {
+            return isLiveQueue(can, m_session.queues(), place);
+        });
+    return showsRepeatFailures(*list.queue, list.queues, places);
 }
 
 void DiedAgainFollower::readSoon()
@@ -198,11 +204,25 @@ QCoro::Task<void> DiedAgainFollower::read()
                 co_return;
             if (!page)
                 break; // the journal tells of its trouble itself; the next tick tries again
-            follow(*page, m_journal->idKey());
+            follow(*page);
             if (!page->empty())
                 m_place = {.changedAt = page->back().changedAt, .id = page->back().id};
             more = page->size() == size_t(Journal::followedAtOnce);
         }
+        const auto failed = co_await repeatfailures::takeUnannounced(m_journal, m_broker);
+        for (const JournalEntry &entry : failed.value_or(std::vector<JournalEntry>())) {
+            if (!self)
+                break;
+            drop(entry.id);
+            if (entry.at >= today - m_pace.followFor.count())
+                Q_EMIT diedAgain({.sent = entry,
+                                  .letter = entry.diedAs,
+                                  .failedAt = entry.diedAs.failedAt,
+                                  .transactionId = entry.diedAs.transactionId,
+                                  .by = entry.diedBy});
+        }
+        if (!self)
+            co_return;
     }
     m_reading = false;
     if (!std::exchange(m_hasRead, true))
@@ -213,26 +233,26 @@ QCoro::Task<void> DiedAgainFollower::read()
         recordChecks();
 }
 
-void DiedAgainFollower::follow(const std::vector<JournalEntry> &entries, const Secret &key)
+void DiedAgainFollower::follow(const std::vector<JournalEntry> &entries)
 {
     std::vector<SentLetters::Sent> sent;
     for (const JournalEntry &entry : entries) {
         if (const auto known = m_followed.find(entry.id); known != m_followed.end()) {
             // A check that began before an entry's last step does not count for it, so another one is needed.
             if (std::exchange(known->changedAt, entry.changedAt) != entry.changedAt)
-                m_looks.noteSent(known->queue, entry.at, true);
+                m_looks.noteSent(known->sent.queue, entry.at, true);
             continue;
         }
-        sent.push_back(sentOf(entry));
+        sent.push_back(SentLetters::Sent::of(entry));
         const QString &queue = sent.back().queue;
         const RedriveId redrive{.run = entry.run, .entry = entry.run == 0 ? entry.id : 0};
-        m_followed.insert(entry.id, {entry.at, queue, redrive, entry.changedAt, entry.contentHash, entry.letter});
+        m_followed.insert(entry.id, {sent.back(), redrive, entry.changedAt});
         m_checks.add(redrive, queue, entry.at, !entry.newTransactionId.isEmpty() || !entry.newMessageId.isEmpty(),
                      entry.letter.queue);
         ++m_perQueue[queue];
         m_looks.noteSent(queue, entry.at, m_hasRead);
     }
-    m_matcher.follow(std::move(sent), key);
+    m_matcher.follow(std::move(sent));
 }
 
 //! It died again, or that is not waited for any more.
@@ -241,7 +261,7 @@ void DiedAgainFollower::drop(qint64 id)
     const auto followed = m_followed.constFind(id);
     if (followed == m_followed.cend())
         return;
-    const QString queue = followed->queue;
+    const QString queue = followed->sent.queue;
     m_checks.remove(followed->redrive, queue);
     m_followed.erase(followed);
     if (--m_perQueue[queue] > 0)
@@ -257,7 +277,7 @@ void DiedAgainFollower::letGo()
     m_lettingGo.start();
     const EpochMs before = QDateTime::currentMSecsSinceEpoch() - m_pace.followFor.count();
     for (const qint64 id : m_followed.keys()) {
-        if (m_followed[id].at < before)
+        if (m_followed[id].sent.at < before)
             drop(id);
     }
     m_matcher.forgetBefore(before);
@@ -330,7 +350,7 @@ void DiedAgainFollower::takeWaiting()
 {
     for (auto &letters : std::exchange(m_waiting, {})) {
         if (!m_followed.isEmpty())
-            m_matcher.take(std::move(letters), m_session.info().capabilities.deadLetterQueues);
+            m_matcher.take(std::move(letters), matchRules());
     }
 }
 
@@ -396,7 +416,7 @@ void DiedAgainFollower::followAgain(const LetterMatcher::Match &match)
     m_readings.clear();
     m_lists.clear();
     m_addedBeforeLook = 0; // the look in progress may be the one that found it
-    m_matcher.follow({match.sent}, m_journal->idKey());
+    m_matcher.follow({match.sent});
     m_looks.noteSent(match.sent.queue, match.sent.at, true);
 }
 

@@ -57,12 +57,9 @@ Q_SIGNALS:
 private:
     struct Followed
     {
-        EpochMs at = 0;
-        QString queue = {};
+        SentLetters::Sent sent = {};
         RedriveId redrive = {};
         EpochMs changedAt = 0;
-        QByteArray content = {}; //!< JournalEntry::contentHash
-        LetterKey original = {};
     };
 
     struct ListRead
@@ -70,15 +67,17 @@ private:
         std::optional<QString> queue = std::nullopt; //!< empty: all queues
         EpochMs beganAt = 0;
         EntryList letters = {};
+        std::vector<Queue> queues = {}; //!< CheckTracker::otherPlaces(), counted afterwards
     };
 
     [[nodiscard]] bool covers(const ListRead &list, const QString &origin, const QString &queue) const;
     [[nodiscard]] static std::optional<EpochMs> newestUnattributed(const EntryList &letters,
                                                                    const QHash<qint64, Followed> &followed,
-                                                                   const Secret &key, bool needsPartition);
+                                                                   const CopyMatcher::Rules &rules);
+    [[nodiscard]] CopyMatcher::Rules matchRules() const;
     void readSoon();
     QCoro::Task<void> read();
-    void follow(const std::vector<JournalEntry> &entries, const Secret &key);
+    void follow(const std::vector<JournalEntry> &entries);
     void drop(qint64 id);
     void letGo();
     void tick();

@@ -3,8 +3,6 @@
 
 #include "watch/lettermatcher.h"
 
-#include "journal/journalrow.h"
-
 #include <QCoroFuture>
 #include <QPointer>
 #include <QThreadPool>
@@ -14,35 +12,19 @@
 
 namespace dlo {
 
-struct LetterMatcher::State
-{
-    SentLetters sent;
-    Secret key;
-
-    [[nodiscard]] std::optional<SentLetters::Found> find(const DeadLetter &letter)
-    {
-        if (auto byId = sent.find(letter))
-            return byId;
-        if (key.isEmpty() || !sent.needsContent(letter))
-            return std::nullopt;
-        return sent.findByContent(letter, journalrow::hashOf(letter.payload.view(), key));
-    }
-};
-
 LetterMatcher::LetterMatcher(QThreadPool *pool, QObject *parent)
     : QObject(parent)
     , m_pool(pool ? pool : QThreadPool::globalInstance())
     , m_state(std::make_shared<State>())
 { }
 
-void LetterMatcher::follow(std::vector<SentLetters::Sent> sent, Secret key)
+void LetterMatcher::follow(std::vector<SentLetters::Sent> sent)
 {
     if (sent.empty())
         return;
-    add([sent = std::move(sent), key = std::move(key)](State &state) {
-        state.key = key;
+    add([sent = std::move(sent)](State &state) {
         for (const SentLetters::Sent &each : sent)
-            state.sent.add(each);
+            state.add(each);
         return std::vector<Match>();
     });
 }
@@ -50,25 +32,26 @@ void LetterMatcher::follow(std::vector<SentLetters::Sent> sent, Secret key)
 void LetterMatcher::forgetBefore(EpochMs at)
 {
     add([at](State &state) {
-        state.sent.removeBefore(at);
+        state.removeBefore(at);
         return std::vector<Match>();
     });
 }
 
-void LetterMatcher::take(LetterList letters, bool separateDlqs)
+void LetterMatcher::take(LetterList letters, CopyMatcher::Rules rules)
 {
     if (letters.empty())
         return;
-    add([letters = std::move(letters), separateDlqs](State &state) {
+    add([letters = std::move(letters), rules = std::move(rules)](State &state) {
+        state.setRules(rules);
         std::vector<Match> matches;
         for (const LetterStore::Entry &letter : letters) {
-            if (state.sent.isEmpty())
+            if (state.sent().isEmpty())
                 break;
-            const auto found = state.find(letter.letter());
-            if (!found || (separateDlqs && letter.queue() == state.sent.sent(found->id).queue))
+            const auto [isCopy, found] = state.match(letter.letter());
+            if (isCopy.value() != Observed::Yes) // doubts count when the list is complete
                 continue;
-            matches.push_back({.sent = state.sent.sent(found->id), .by = found->by, .letter = letter});
-            state.sent.remove(found->id);
+            matches.push_back({.sent = state.sent().sent(found.id), .by = found.by, .letter = letter});
+            state.remove(found.id);
         }
         return matches;
     });

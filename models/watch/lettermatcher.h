@@ -5,7 +5,7 @@
 
 #include "core/secret.h"
 #include "letters/letterstore.h"
-#include "journal/sentletters.h"
+#include "redrive/copymatcher.h"
 #include "letters/letterlist.h"
 
 #include <QCoroTask>
@@ -20,7 +20,7 @@ class QThreadPool;
 
 namespace dlo {
 
-/*! Looks for what was sent among dead letters (SentLetters), on a worker: there may be a hundred thousand of the one
+/*! Looks for what was sent among dead letters (CopyMatcher), on a worker: there may be a hundred thousand of the one
    and a million of the other, and the content of some has to be hashed. What is asked is done in its order, one thing
    after another. GUI thread. */
 class LetterMatcher : public QObject
@@ -37,13 +37,13 @@ public:
     //! \a pool must outlive this; null is the global one.
     explicit LetterMatcher(QThreadPool *pool, QObject *parent = nullptr);
 
-    //! Looks for these from now on. \a key: of the journal, for content (Journal::idKey()).
-    void follow(std::vector<SentLetters::Sent> sent, Secret key);
+    //! Looks for these from now on.
+    void follow(std::vector<SentLetters::Sent> sent);
     //! Leaves those alone that were sent earlier.
     void forgetBefore(EpochMs at);
-    //! What is found is told, and not looked for any more. With \a separateDlqs, a copy that is listed in its
-    //! destination has not failed.
-    void take(LetterList letters, bool separateDlqs);
+    //! What is found is told, and not looked for any more.
+    void take(LetterList letters, CopyMatcher::Rules rules);
+
     [[nodiscard]] bool isBusy() const { return m_working; }
 
 Q_SIGNALS:
@@ -51,7 +51,7 @@ Q_SIGNALS:
     void idle(); //!< nothing is left to be done
 
 private:
-    struct State;
+    using State = CopyMatcher;
     using Work = std::function<std::vector<Match>(State &)>;
     void add(Work work);
     QCoro::Task<void> workOff();

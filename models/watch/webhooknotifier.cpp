@@ -27,6 +27,12 @@ WebhookNotifier::WebhookNotifier(Workspace &workspace, WebhookSecrets &secrets, 
 {
     connect(&m_sender, &WebhookSender::ended, this, &WebhookNotifier::ended);
     connect(&secrets, &WebhookSecrets::synced, this, &WebhookNotifier::retryWaiting);
+    m_retryTimer.setSingleShot(true);
+    setRetryInterval(std::chrono::seconds(30));
+    connect(&m_retryTimer, &QTimer::timeout, this, [this] {
+        for (Message &message : std::exchange(m_failed, {}))
+            retry(std::move(message));
+    });
 }
 
 void WebhookNotifier::fire(const AlertWebhook &webhook, const AlertRecord &alert, bool test)
@@ -37,6 +43,12 @@ void WebhookNotifier::fire(const AlertWebhook &webhook, const AlertRecord &alert
     submit({.webhook = webhook, .alert = alert, .event = test ? Event::Test : Event::Fired, .test = test});
     if (test)
         submit({.webhook = webhook, .alert = alert, .event = Event::Dismissed, .test = true, .isReported = true});
+}
+
+void WebhookNotifier::setRetryInterval(std::chrono::milliseconds interval)
+{
+    m_retryTimer.setInterval(interval);
+    m_sender.setTimes(std::chrono::seconds(10), interval / 15);
 }
 
 void WebhookNotifier::remember(const AlertWebhook &webhook, const AlertRecord &alert)
@@ -52,12 +64,61 @@ void WebhookNotifier::end(const AlertRecord &alert, webhookbody::Event event)
     }
 }
 
+void WebhookNotifier::resume(const std::vector<PendingWebhook> &pending, const std::vector<AlertRecord> &alerts,
+                             const std::vector<AlertRule> &rules)
+{
+    QHash<QString, const AlertRecord *> byId;
+    for (const AlertRecord &alert : alerts)
+        byId.insert(webhookbody::alertId(alert), &alert);
+    for (const PendingWebhook &each : pending) {
+        const AlertRecord *alert = byId.value(each.alertId);
+        // A rule that was given another target meanwhile sends to that one.
+        const auto rule = std::ranges::find_if(rules, [&](const AlertRule &known) {
+            return alert && alertwebhook::isSaved(known.webhook)
+                && (alert->rule.isEmpty()
+                        ? known.webhook.secretId == each.target && alertrules::monitors(known, alert->connection)
+                        : known.id == alert->rule);
+        });
+        const bool isWanted = rule != rules.end() && (rule->webhook.enabled || each.event != webhookbody::Event::Fired);
+        if (isWanted && alert)
+            retry({.webhook = rule->webhook, .alert = *alert, .event = each.event});
+        if (!isWanted || rule->webhook.secretId != each.target)
+            pendingwebhooks::remove(m_workspace.journal(), each);
+    }
+}
+
+void WebhookNotifier::retry(Message message)
+{
+    message.isRetry = true;
+    if (message.event != webhookbody::Event::Fired || m_open.contains(webhookbody::alertId(message.alert)))
+        submit(message);
+    else
+        finish(std::move(message), false);
+}
+
+void WebhookNotifier::finish(Message message, bool mayRetry)
+{
+    if (message.test)
+        return;
+    if (!mayRetry) {
+        pendingwebhooks::remove(m_workspace.journal(), message.pending());
+        return;
+    }
+    m_failed.push_back(std::move(message));
+    if (!m_retryTimer.isActive())
+        m_retryTimer.start();
+}
+
 void WebhookNotifier::submit(const Message &message)
 {
     // An alert's end must not overtake its start.
     const bool isBehind
         = std::ranges::any_of(m_waiting, [&](const Message &each) { return each.webhook == message.webhook; });
-    if (!webhookbody::hasEvent(message.webhook.format, message.event) || (!isBehind && trySend(message)))
+    if (!webhookbody::hasEvent(message.webhook.format, message.event))
+        return;
+    if (!message.test) // the journal reports its own errors
+        pendingwebhooks::put(m_workspace.journal(), message.pending());
+    if (!isBehind && trySend(message))
         return;
     m_waiting.push_back(message);
     m_secrets.syncSoon();
@@ -76,12 +137,14 @@ bool WebhookNotifier::trySend(const Message &message)
         return false;
     WebhookSender::Delivery delivery{message.webhook.format, *target, message.alert, message.event};
     AlertRecord &alert = delivery.alert;
-    if (alert.kind == AlertKind::Unreachable) {
+    if (alert.kind == AlertKind::Unreachable && !message.isRetry) {
         QCryptographicHash hash(QCryptographicHash::Sha256);
         hash.addData(alertwebhook::pack(*target).reveal());
         hash.addData(webhookbody::alertId(alert).toLatin1() + char(delivery.format) + char(delivery.event));
-        if (m_sentOutages.contains(hash.result()))
+        if (m_sentOutages.contains(hash.result())) {
+            finish(message, false);
             return true;
+        }
         m_sentOutages.insert(hash.result());
     }
     // Also while the screen is revealed: that is for one person, a channel is not.
@@ -89,6 +152,7 @@ bool WebhookNotifier::trySend(const Message &message)
         alert.detail = maskmarker::text;
     if (const auto *profile = m_workspace.profiles().find(alert.connection))
         delivery.proxy = m_workspace.proxyPasswords().proxyOf(*profile);
+    delivery.finished = std::bind_front(&WebhookNotifier::finish, this, message);
     m_sender.send(std::move(delivery));
     return true;
 }

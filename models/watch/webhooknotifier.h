@@ -4,9 +4,11 @@
 #pragma once
 
 #include "watch/webhooksender.h"
+#include "watch/pendingwebhooks.h"
 
 #include <QHash>
 #include <QSet>
+#include <QTimer>
 
 #include <deque>
 #include <vector>
@@ -17,7 +19,8 @@ class WebhookSecrets;
 class Workspace;
 
 /*! Follows alerts to their webhooks. The end of an alert goes to those that got its start, even if the rule has changed
-   since. A message whose target is in a locked keychain waits for it. GUI thread. */
+   since. A message whose target is in a locked keychain waits for it. A start that was not delivered is retried while
+   its alert is open, and an end until it is accepted. GUI thread. */
 class WebhookNotifier : public QObject
 {
     Q_OBJECT
@@ -29,6 +32,11 @@ public:
     //! \a alert was sent to \a webhook before the program restarted.
     void remember(const AlertWebhook &webhook, const AlertRecord &alert);
     void end(const AlertRecord &alert, webhookbody::Event event);
+    //! After remember(): sends what was still pending when the program ended.
+    void resume(const std::vector<PendingWebhook> &pending, const std::vector<AlertRecord> &alerts,
+                const std::vector<AlertRule> &rules);
+
+    void setRetryInterval(std::chrono::milliseconds interval);
 
 Q_SIGNALS:
     //! As WebhookSender::ended(); also "webhook-keychain" for a message that has to wait.
@@ -42,18 +50,25 @@ private:
         webhookbody::Event event = webhookbody::Event::Fired;
         bool test = false;
         bool isReported = false;
+        bool isRetry = false;
+
+        [[nodiscard]] PendingWebhook pending() const { return {webhookbody::alertId(alert), webhook.secretId, event}; }
     };
     static constexpr std::size_t mostWaiting = 500;
 
     void submit(const Message &message);
     [[nodiscard]] bool trySend(const Message &message);
     void retryWaiting();
+    void finish(Message message, bool mayRetry);
+    void retry(Message message);
 
     Workspace &m_workspace;
     WebhookSecrets &m_secrets;
     QHash<QString, std::vector<Message>> m_open; //!< by alert ID
     std::deque<Message> m_waiting;
     QSet<QByteArray> m_sentOutages; //!< hashes, since rules may share a receiver
+    std::vector<Message> m_failed;
+    QTimer m_retryTimer;
     WebhookSender m_sender;
 };
 

@@ -21,10 +21,11 @@ constexpr qsizetype longestShownResponse = 300;
 
 bool isWorthAnother(const Result<HttpResponse> &answer)
 {
+    constexpr int requestTimeout = 408;
     constexpr int tooMany = 429;
     constexpr int serverTrouble = 500;
     if (answer)
-        return answer->status == tooMany || answer->status >= serverTrouble;
+        return answer->status == requestTimeout || answer->status == tooMany || answer->status >= serverTrouble;
     return answer.error().kind == ErrorKind::Network || answer.error().kind == ErrorKind::Timeout;
 }
 
@@ -43,9 +44,13 @@ void WebhookSender::setTimes(std::chrono::milliseconds timeout, std::chrono::mil
 
 void WebhookSender::send(Delivery delivery)
 {
+    if (!delivery.finished)
+        delivery.finished = [](bool) { };
     if (alertwebhook::fault(delivery.target, delivery.format)) {
+        delivery.finished(false);
         Q_EMIT ended(delivery.alert, u"webhook-refused"_s, {});
     } else if (m_waiting.size() >= mostWaiting) {
+        delivery.finished(true);
         Q_EMIT ended(delivery.alert, u"webhook-many"_s, {});
     } else {
         const auto id = webhookbody::alertId(delivery.alert);
@@ -84,6 +89,7 @@ QCoro::Task<void> WebhookSender::post(Delivery delivery)
         wait *= 4;
     }
     m_inFlight.remove(webhookbody::alertId(delivery.alert));
+    delivery.finished(!response || isWorthAnother(response));
     report(delivery, response);
     if (self)
         startNext();

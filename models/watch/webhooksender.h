@@ -12,6 +12,7 @@
 
 #include <chrono>
 #include <list>
+#include <functional>
 
 namespace dlo {
 
@@ -32,6 +33,8 @@ public:
         AlertRecord alert = {};
         webhookbody::Event event = webhookbody::Event::Fired;
         ProxyOptions proxy = {};
+        //! Called once at the end. \a mayRetry: it was neither accepted nor refused for good.
+        std::function<void(bool mayRetry)> finished = {};
     };
 
     using QObject::QObject;

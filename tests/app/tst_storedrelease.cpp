@@ -320,7 +320,7 @@ private Q_SLOTS:
             QVERIFY(!runs.front().note.change && !runs.front().checkedAt);
             QVERIFY(await(redrivesummary::storeChecks(journal, {{{.run = 2}, checkedAt}})));
         }
-        QCOMPARE(storedVersion(), 8);
+        QCOMPARE(storedVersion(), 9);
         Journal journal(path);
         QCOMPARE(await(redrivesummary::runs(&journal)).value()[1].checkedAt, std::optional(checkedAt));
     }

@@ -69,6 +69,19 @@ class Program:
         self.test.assertIn(result.returncode, exit_codes, output)
         return result
 
+    def start(self, *arguments):
+        process = subprocess.Popen(
+            [self.path, *arguments],
+            env=self.env,
+            cwd=self.home,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            text=True,
+        )
+        self.test.enterContext(process)
+        self.test.addCleanup(process.kill)
+        return process
+
     def repair(self, queue, patch, connection, destination=()):
         """Applies a merge patch to the dead letters of a queue and republishes them."""
         (self.home / "fix.json").write_text(json.dumps(patch))

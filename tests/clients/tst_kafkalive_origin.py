@@ -3,7 +3,9 @@
 """A redriven record returns to where it came from, once and in order."""
 
 import base64
+import http.server
 import json
+import threading
 import unittest
 
 from java_case import JavaClientCase
@@ -43,6 +45,42 @@ def streams(topic, **more):
 
 def smallrye(topic, prefix="dead-letter-", **more):
     return failure(prefix, prefix + "reason", topic, **more)
+
+
+class ContextRegistry(http.server.BaseHTTPRequestHandler):
+    """ID 1 refers to the subject "line", whose fields have another order in the context of the orders."""
+
+    def do_GET(self):
+        is_orders = self.path.endswith("orders-value") or "%3A.shop%3A" in self.path
+        if self.path.startswith("/subjects/"):
+            names = ("qty", "sku") if is_orders else ("sku", "qty")
+            body = {
+                "schema": json.dumps(
+                    {
+                        "type": "record",
+                        "name": "Line",
+                        "fields": [{"name": name, "type": "int"} for name in names],
+                    }
+                )
+            }
+        elif "/subjects?" in self.path:
+            body = [":.shop:orders-value" if is_orders else "stock-value"]
+        else:
+            schema = {
+                "type": "record",
+                "name": "Order",
+                "fields": [{"name": "line", "type": "Line"}],
+            }
+            body = {
+                "schema": json.dumps(schema),
+                "references": [{"name": "Line", "subject": "line", "version": 1}],
+            }
+        content = json.dumps(body).encode()
+        self.send_response(200)
+        self.send_header("Content-Length", len(content))
+        self.send_header("Connection", "close")
+        self.end_headers()
+        self.wfile.write(content)
 
 
 class OriginTest(JavaClientCase):
@@ -130,6 +168,69 @@ class OriginTest(JavaClientCase):
             "destination-is-other-dlq",
             self.execute("--to-queue", other, mode="--dry-run"),
         )
+
+    def test_filter_and_patch_use_the_schema_of_the_source(self):
+        registry = self.enterContext(
+            http.server.ThreadingHTTPServer(("127.0.0.1", 0), ContextRegistry)
+        )
+        threading.Thread(target=registry.serve_forever).start()
+        self.addCleanup(registry.shutdown)
+        self.broker += (
+            "--option",
+            f"registryUrl=http://127.0.0.1:{registry.server_port}",
+        )
+        values = ("\2\4", "\4\2", "\4")  # the last is cut short
+        self.fill(
+            *(
+                record("\0\0\0\0\1" + value, *connect(self.source, offset=n))
+                for n, value in enumerate(values)
+            )
+        )
+        (self.program.home / "fix").write_text('{"line":{"qty":3}}')
+        self.execute("--filter", "not /line/qty = 1", "--merge-patch", "fix")
+        self.assertEqual(self.values(), [b"\0\0\0\0\1\6\2"])
+
+    def test_filter_sees_the_wrapped_message(self):
+        self.map_wrapper()
+        self.fill(*(self.wrapper(value=json.dumps({"qty": n})) for n in (1, 2)))
+        self.execute("--filter", "not /qty = 1")
+        self.assertEqual(self.values(), [b'{"qty": 2}'])
+
+    def test_records_that_a_group_has_passed_can_be_marked(self):
+        self.fill(*(record(str(n), *connect(self.source, offset=n)) for n in range(3)))
+        group = self.prefix + "replayer"
+        self.call("commit", group, self.dlq, 0, 2)
+        self.assertRegex(
+            self.execute(mode="--dry-run"),
+            f"(?s)already-consumed.*{group}.*marks-local",
+        )
+        self.program.run(
+            "plan",
+            self.dlq,
+            "d",
+            "--action",
+            "discard",
+            "--reason",
+            "replayed",
+            "--passed-by",
+            group,
+        )
+        self.program.run("redrive", "d", "--run")
+        self.assertNotIn("already-consumed", self.execute())
+        self.assertEqual(self.values(), [b"2"])
+
+    def test_copied_timestamp_is_no_failure_time(self):
+        self.fill(
+            record("0", *connect(self.source)), record("1", *streams(self.source))
+        )
+        for selection in (
+            ("--until", "2100-01-01"),
+            ("--filter", "not failed:2020-01-01"),
+        ):
+            result = self.program.run("list", self.dlq, "--json", *selection)
+            self.assertEqual(result.stdout, "")
+            self.assertIn("failure time", result.stderr)
+        self.assertEqual(len(self.lines("list", self.dlq, "--since", "1h")), 2)
 
     def test_unknown_order_is_reported(self):
         self.fill(record("0"), record("1", partition=1))
@@ -233,6 +334,14 @@ class OriginTest(JavaClientCase):
             self.copies(self.source),
             [(2, b"a", b"\xff\0", headers), (2, None, None, [])],
         )
+
+    def test_plan_needs_its_mapping(self):
+        self.map_wrapper("encoding = text # a comment\rkey = /Key")
+        self.fill(self.wrapper(value="v", key="k"))
+        self.assertIn("mapping-finds-nothing", self.execute(mode="--dry-run"))
+        self.program.run("redrive", "p", "--run", exit_codes=(6,))
+        self.execute()
+        self.assertEqual(self.values(), [b"v"])
 
     def test_wrapper_is_never_sent(self):
         self.map_wrapper("encoding = base64")

@@ -445,6 +445,14 @@ class NewerQueenTest(unittest.TestCase):
             self.redrive("republish", "--merge-patch", "patch", code=6)
         self.assertEqual(self.arrived(), [])
 
+    def test_patch_never_replaces_a_binary_or_null_kafka_value(self):
+        self.start()
+        for value in (None, b64("\0\0\0\0\7\2a"), b64("\n\3abc")):
+            self.dead_letter({"k": None, "v": value, "t": 1})
+        (self.program.home / "patch").write_text(json.dumps({"v": b64("text")}))
+        self.redrive("republish", "--merge-patch", "patch", code=6)
+        self.assertEqual(self.arrived(), [])
+
     def test_diff_shows_the_value_of_a_kafka_record(self):
         self.start()
         self.dead_letter({"k": None, "v": b64('{"version":7}')})

@@ -38,6 +38,8 @@ TYPE_ONLY = (
     r"400 .* \.error",
     # The server's name and the layout of its storage.
     r".*\.(cell_slug|retainedBytes|segments\.segments)",
+    # Elapsed time.
+    r".*\.maxTimeLag",
 )
 
 PAYLOADS = (

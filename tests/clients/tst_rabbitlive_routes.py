@@ -42,6 +42,22 @@ class RoutesTest(RabbitCase):
         route = {"x-dead-letter-exchange": "", "x-dead-letter-routing-key": target}
         self.rabbit.declare_queue(queue, arguments=route | arguments)
 
+    def test_topic_permissions_apply_to_each_key(self):
+        self.fail_event()
+        for key in ("order.created", KEY):
+            self.rabbit.publish(key, [message(key)], "events")
+        self.rabbit.reject_all("orders", "orders.dlq")
+        self.rabbit.api(
+            "PUT",
+            f"topic-permissions/{self.rabbit.name}/{self.rabbit.user}",
+            {"exchange": "events", "write": "created$", "read": ".*"},
+        )
+        self.redrive()
+        self.assertCountEqual(
+            [route_of(each) for each in self.rabbit.peek("orders")],
+            [("", "orders"), ("events", "order.created"), ("", "orders")],
+        )
+
     def test_shared_exchange_is_the_users_choice(self):
         self.fail_event("audit")
         self.assertIn("routing-key-changed", self.redrive()["output"])

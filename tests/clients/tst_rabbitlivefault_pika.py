@@ -10,6 +10,24 @@ from rabbit_vhost import wait_for
 
 
 class FaultTest(RabbitCase):
+    def test_policies_count_without_statistics(self):
+        setting = (
+            "application:set_env(rabbitmq_management, disable_management_stats, %s)"
+        )
+        self.rabbit.server.evaluate(setting % "true")
+        self.addCleanup(self.rabbit.server.evaluate, setting % "false")
+        route = {"dead-letter-exchange": "", "dead-letter-routing-key": "graveyard"}
+        self.rabbit.set_policy("dlx", "^orders$", route | {"max-length": 2})
+        self.rabbit.declare_queue("orders", "quorum")
+        self.rabbit.declare_queue("other.dlq")
+        self.fill("graveyard", numbered(4))
+        self.program.run("check", "--critical", "3", exit_codes=(2,))
+        self.plan("--to-queue", "orders", queue="graveyard")
+        self.assertIn("destination-full", self.execute(exit_codes=(6,))["output"])
+        self.assertEqual(
+            [self.rabbit.total(name) for name in ("orders", "graveyard")], [2, 2]
+        )
+
     def test_memory_alarm(self):
         self.fail_in_orders(numbered(5))
         self.rabbit.set_memory_alarm(True)

@@ -11,6 +11,7 @@ from unittest import mock
 
 import boto3
 from consumer_case import ACCEPTED, BROKEN, ConsumerChecks, ProgramCase, order
+from evidence_case import EvidenceChecks
 from java_program import JavaProgram
 from local_server import HOST, free_ports
 from program import Program
@@ -116,6 +117,10 @@ class Fifo(ConsumerChecks, SqsCase):
         self.await_idle(accepted=BROKEN)
         self.assertCountEqual([each["group"] for each in self.received], ["test", "A"])
 
+    def test_move_task_that_moves_nothing_is_incomplete(self):
+        self.fail_orders(1)
+        self.command("server-redrive", self.dlq, "--yes", "--wait", exit_codes=(6,))
+
     def import_orders(self, group, count):
         lines = "".join(f"{json.dumps(order(n, ACCEPTED))}\n" for n in range(count))
         (self.program.home / "orders.jsonl").write_text(lines)
@@ -136,6 +141,37 @@ class Fifo(ConsumerChecks, SqsCase):
         self.import_orders("B", 2)
         self.await_idle()
         self.assertCountEqual([each["group"] for each in self.received], "AABB")
+
+
+class Evidence(EvidenceChecks, SqsCase):
+    def setUp(self):
+        super().setUp()
+        self.connection = ("--kind", "sqs", "--url", self.relay(self.url))
+        self.queue.send_message(MessageBody=json.dumps(order(0)))
+        self.fail_again()
+
+    def fail_again(self):
+        self.await_dead(1)
+
+    def test_plan_is_refused_during_a_move_task(self):
+        self.plan()
+        for number in range(60):
+            self.dead.send_message(MessageBody=json.dumps(order(number)))
+        self.dlo(
+            "server-redrive",
+            self.dlq,
+            "--yes",
+            "--rate",
+            "1",
+            "--to-queue",
+            self.source,
+        )
+        self.addCleanup(self.dlo, "server-redrive", self.dlq, "--cancel")
+        for mode in ("--dry-run", "--run"):
+            self.assertIn(
+                "server-side redrive",
+                self.dlo("redrive", "plan.jsonl", mode, codes=(5,)).stderr,
+            )
 
 
 class ChainedDlqs(SqsCase):

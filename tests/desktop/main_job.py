@@ -200,7 +200,7 @@ class MainJob(DesktopCase):
         app.click(self.offer(count))
         title = f"Republish {count} messages"
         review = app.dialog(title)
-        passed = f"Dry run passed: {count} ready to republish."
+        passed = re.compile(f"^Dry run( passed)?: {count} ready")
         app.find(passed, within=review)
         self.tick(app.find("Advanced settings", within=review))
         self.tick(app.find(re.compile("^Preserve order"), "check box", review))

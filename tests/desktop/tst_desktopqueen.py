@@ -65,7 +65,7 @@ class QueenTest(MainJob):
 
         app.click(self.offer(4))
         review = app.dialog("Republish 4 messages")
-        app.find("Dry run passed: 4 ready to republish.", within=review)
+        app.find_text("Dry run: 4 ready, with", within=review)
         app.find_text("may have rounded long numbers in 4 messages", review)
         self.confirm(review, "Republish 4 messages")
         self.card("4 republished · ")

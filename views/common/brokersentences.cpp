@@ -45,14 +45,24 @@ std::optional<Message> ofReceiving(const Error &error)
 {
     const auto later = Tr::tr("Try again later.");
     if (error.code == "held-by-another"_L1)
-        return Message{Tr::tr("The message could not be received: another consumer has received messages from this "
-                              "queue and may hold it. Nothing was deleted."),
-                       later};
+        return Message{
+            Tr::tr("The message could not be received: another consumer or an interrupted run may hold it. Nothing was "
+                   "deleted. Try again when its visibility timeout has expired or that consumer has disconnected."),
+            {}};
     if (error.code == "lease-lost"_L1)
         return Message{Tr::tr("The broker took back the reserved message. It is still in the DLQ."), later};
     if (error.code == "not-seen"_L1)
         return Message{Tr::tr("Not all messages in the DLQ were visible, so it is unknown whether this one is there."),
                        later};
+    const QString queue = visible(error.serverText);
+    if (error.code == "not-attributed"_L1)
+        return Message{Tr::tr("“%1” has new dead letters that may be the redriven messages.").arg(queue), {}};
+    if (error.code == "in-retry-queue"_L1)
+        return Message{Tr::tr("The redriven messages may be waiting in the retry queue “%1”.").arg(queue), {}};
+    if (error.code == "not-consumed"_L1)
+        return Message{Tr::tr("Messages are waiting in “%1”, and no consumer is receiving them.").arg(queue), {}};
+    if (error.code == "no-dead-letter-queue"_L1)
+        return Message{Tr::tr("No DLQ of “%1” is known.").arg(queue), {}};
     if (error.code == "delayed"_L1 || error.code == "not-received"_L1)
         return Message{Tr::tr("The message could not be received: the broker did not deliver it. Nothing was deleted."),
                        later};

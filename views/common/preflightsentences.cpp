@@ -76,6 +76,13 @@ QString overtaken(qsizetype count)
     return Tr::tr("Out of order: later messages were sent ahead of %Ln unfinished message(s).", nullptr, int(count));
 }
 
+QString payloadExcerpt(QByteArrayView payload)
+{
+    constexpr qsizetype longest = 200;
+    return QString::fromUtf8(payload.left(longest)).simplified()
+        + (payload.size() > longest ? QStringLiteral("…") : QString());
+}
+
 QString sideEffects(const RedriveCounts &counts, const QMap<QString, qsizetype> &alsoRemoved)
 {
     QStringList parts;
@@ -140,6 +147,32 @@ QString effect(Effect effect, const PreflightReport &report)
         return Tr::tr("The destination is a DLQ, so the messages may never reach a consumer.");
     case Effect::DestinationRoleUnchecked:
         return Tr::tr("Not checked: whether the destination is itself a DLQ.");
+    case Effect::ViolatesSchema:
+        return Tr::tr("The queue's JSON Schema rejects %Ln payload(s).", nullptr, int(report.schemaViolations))
+            + (report.schemaExample.isEmpty() ? QString()
+                                              : u' ' + Tr::tr("For example: %1").arg(visible(report.schemaExample)));
+    case Effect::SchemaUnchecked:
+        return Tr::tr("Not checked: %Ln payload(s) against the queue's JSON Schema. The payload or the schema cannot "
+                      "be read as JSON.",
+                      nullptr, int(report.schemaUnchecked));
+    case Effect::FillsOneValue:
+        return Tr::tr("Several messages lack %1, and all get the same value. Check that it is right for each of them.")
+            .arg(quotedNames(report.filledFields));
+    case Effect::AlreadyConsumed: {
+        QMap<QString, qsizetype> counts;
+        for (const ConsumerGroup &group : report.passedBy)
+            counts[group.name] += group.deadLetters.value_or(0);
+        return Tr::tr("Consumer groups of the DLQ have passed some of these records, and may have redriven them: %1.")
+            .arg(groupCounts(counts));
+    }
+    case Effect::ServerRedriveUnchecked:
+        return Tr::tr("Not checked: whether a server-side redrive of this DLQ is running.");
+    case Effect::OrderAfterRedrive:
+        return Tr::tr("The original order is unknown: messages that failed again after a redrive are sent after those "
+                      "that stayed in the DLQ.");
+    case Effect::MappingFindsNothing:
+        return Tr::tr("The failure mapping finds no %1 in any message, so the copies have none.")
+            .arg(quotedNames(report.emptyMappedFields));
     case Effect::Overtakes:
         return Tr::tr("Out of order: this overtakes an older message from the same source, which stays in the DLQ.");
     case Effect::KeepsRetryState:
@@ -224,8 +257,9 @@ QString ofRefusal(const LetterRefusal &refusal)
     case VerdictCode::IntoOwnDlq:
         return Tr::tr("The destination is the DLQ itself. Choose the queue that the consumer reads.");
     case VerdictCode::NoOriginal:
-        return Tr::tr("This is a failure record, and its original message is missing or cannot be decoded. Check the "
-                      "connection's failure mapping, or set it to keep failure data.");
+        return Tr::tr("This is a failure record, and its original message, key or headers are missing or cannot be "
+                      "decoded. Check that the connection has the failure mapping that the plan was made with, or set "
+                      "it to keep failure data.");
     case VerdictCode::SideEffects:
         return Tr::tr("Skipped: deleting it would also delete unselected dead letters.");
     case VerdictCode::SideEffectsUnknown:

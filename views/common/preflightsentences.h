@@ -26,4 +26,7 @@ namespace dlo::sentences {
 //! RedriveLanes::overtaken()
 [[nodiscard]] QString overtaken(qsizetype count);
 
+//! The start of \a payload, on one line.
+[[nodiscard]] QString payloadExcerpt(QByteArrayView payload);
+
 } // namespace dlo::sentences

@@ -149,6 +149,8 @@ std::optional<Message> ofProfiles(const Error &error)
         return Message{Tr::tr("The connections could not be saved. Nothing was changed. Reason: “%1”").arg(said),
                        Tr::tr("Check the settings folder's free space and permissions, then try again. Another window "
                               "may also be saving.")};
+    if (error.code == "unknown-settings"_L1)
+        return Message{said, {}};
     if (error.code == "profiles-faulty"_L1)
         return Message{said, Tr::tr("Edit the connection, or correct the file and restart Dead Letter Office.")};
     if (error.code != "profiles-unreadable"_L1)

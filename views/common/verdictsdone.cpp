@@ -148,6 +148,8 @@ Message ofDone(const Verdict &verdict)
     if (code == VerdictCode::SentNow)
         return {Tr::tr("The first attempt was not stored, so the message has now been sent. %1").arg(sentTo(verdict)),
                 again};
+    if (code == VerdictCode::WasGone && verdict.settlement == Settlement::MarkHandled)
+        return {Tr::tr("%1 The dead letter was already marked as handled.").arg(sentTo(verdict)), again};
     if (code == VerdictCode::WasGone)
         return {verdict.action == RedriveAction::Replay
                     ? Tr::tr("The message is no longer in the DLQ, as expected after a replay. %1").arg(sentTo(verdict))

@@ -32,11 +32,23 @@ bool dryRunPassed(const Preflight &dryRun)
         && dryRun.counts().of(RowState::Done) == dryRun.counts().matched();
 }
 
+colours::State dryRunColour(const Preflight &dryRun)
+{
+    const PreflightReport &report = dryRun.report();
+    if (!dryRunPassed(dryRun) || report.warnings() > 0)
+        return colours::State::Warning;
+    const bool isAllClear
+        = std::ranges::none_of(report.effects, mayHarm) && !report.effects.contains(Effect::PresenceUnchecked);
+    return isAllClear ? colours::State::Success : colours::State::Info;
+}
+
 QString dryRunResult(const Preflight &dryRun)
 {
     RedriveCounts counts = dryRun.counts();
     const auto all = plantexts::number(counts.matched());
     if (dryRunPassed(dryRun)) {
+        if (const auto warnings = int(dryRun.report().warnings()); warnings > 0)
+            return DryRunView::tr("Dry run: %1 ready, with %Ln warning(s).", nullptr, warnings).arg(all);
         if (dryRun.plan().action == RedriveAction::Replay)
             return DryRunView::tr("Dry run passed: %1 ready to replay.").arg(all);
         if (dryRun.plan().action == RedriveAction::Remove && dryRun.report().settlement == Settlement::MarkHandled)
@@ -152,7 +164,7 @@ void DryRunView::showResult()
     m_result->setText(m_dryRun ? dryRunResult(*m_dryRun) : tr("Dry run pending"));
     auto state = colours::State::Info;
     if (m_dryRun && m_dryRun->state() != Preflight::State::Running)
-        state = dryRunPassed(*m_dryRun) ? colours::State::Success : colours::State::Warning;
+        state = dryRunColour(*m_dryRun);
     const colours::Pair pair = colours::state(state, palette());
     QPalette band = palette();
     band.setColor(QPalette::Window, pair.background);

@@ -110,6 +110,10 @@ void ManyFlow::openQuestion(PlanDialog *dialog, const LetterList &listed)
 {
     m_question = dialog;
     connect(dialog, &PlanDialog::moveRequested, this, &ManyFlow::moveRequested);
+    connect(dialog, &PlanDialog::replacementRequested, this, [this](const SavedPlan &plan) {
+        m_question = nullptr;
+        askPlan(plan, {});
+    });
     connect(dialog, &PlanDialog::exportRequested, this, [this, listed] { Q_EMIT exportRequested(listed); });
     connect(dialog, &PlanDialog::saveRequested, this, [this, dialog] { Q_EMIT saveRequested(dialog); });
     connect(dialog, &CarefulDialog::confirmed, this,

@@ -68,8 +68,15 @@ sentences::Message ending(const MoveTask &task)
 {
     if (!task.hasEnded())
         return {};
-    if (task.state == MoveState::Done && task.skipped.value_or(0) == 0)
-        return {Tr::tr("Server-side redrive completed."), {}};
+    if (task.state == MoveState::Done && task.skipped.value_or(0) == 0) {
+        if (task.remaining == 0)
+            return {Tr::tr("Server-side redrive completed."), {}};
+        return {task.remaining
+                    ? Tr::tr("The broker reports the redrive as done, but the DLQ's depth was about %1 afterwards.")
+                          .arg(counted(*task.remaining))
+                    : Tr::tr("The broker reports the redrive as done. The DLQ has not been counted since."),
+                Tr::tr("Check the DLQ for remaining messages.")};
+    }
     const bool isKnown = task.state != MoveState::Lost && task.state != MoveState::Unknown;
     return {isKnown ? Tr::tr("The redrive is incomplete. Messages already redriven stay in their destination.")
                     : Tr::tr("The broker did not report the outcome of the redrive."),

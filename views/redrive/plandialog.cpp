@@ -29,6 +29,7 @@
 #include "views/send/fidelityview.h"
 #include "views/send/preflightpanel.h"
 #include "views/send/routeform.h"
+#include "views/common/visibletext.h"
 
 #include <QDialogButtonBox>
 #include <QHBoxLayout>
@@ -37,6 +38,7 @@
 #include <QScreen>
 #include <QScrollArea>
 #include <QVBoxLayout>
+#include <QMenu>
 
 #include <algorithm>
 #include <numeric>
@@ -108,6 +110,7 @@ PlanDialog::PlanDialog(const SavedPlan &plan, Session *session, QWidget *parent)
     m_sentBefore->setWanted(head.knowsSentBefore);
     m_samples->setWhole(plan.whole);
     m_samples->setIdScheme(head.ids);
+    m_samples->setShowsExcerpt(head.action == RedriveAction::Push);
     m_keep->setChecked(!head.removeOriginal);
     m_reason->setText(head.reason);
     if (head.action != RedriveAction::Remove)
@@ -166,6 +169,10 @@ void PlanDialog::buildLayout(FixForm *fix)
     m_lost = addSheetLine(rows, "planLost"_L1);
     m_preflight = new PreflightPanel(m_session, u"planEffects"_s, this);
     rows->addWidget(m_preflight);
+    m_markPassed = plainButton("planMarkPassed"_L1, tr("Mark passed records as handled"), this);
+    m_markPassed->setMenu(new QMenu(m_markPassed));
+    m_markPassed->hide();
+    rows->addWidget(m_markPassed, 0, Qt::AlignLeading);
     m_why = addSheetLine(rows, "planWhyNot"_L1);
     rows->addWidget(buildButtons());
 
@@ -529,12 +536,47 @@ void PlanDialog::showDryRun()
     m_dryRun->showDryRun(m_preflight->preflight(), m_scope ? m_scope->leftAlone : FrozenLetters());
     if (m_preflight->report()) {
         m_samples->setRecovered(m_preflight->recovered());
+        offerToMarkPassed();
         m_samples->setKeepsRetryState(m_preflight->keepsRetryState());
         m_sentBefore->setRefused(m_preflight->report()->refusals.value({VerdictCode::SentBefore}));
         showFidelity();
     }
     updateButtons();
     QMetaObject::invokeMethod(this, &PlanDialog::grow, Qt::QueuedConnection);
+}
+
+void PlanDialog::offerToMarkPassed()
+{
+    QMenu *menu = m_markPassed->menu();
+    menu->clear();
+    for (const ConsumerGroup &group : m_preflight->report()->passedBy)
+        menu->addAction(tr("%Ln passed by “%1”…", nullptr, int(group.deadLetters.value_or(0)))
+                            .arg(visible(group.name).replace(u'&', u"&&"_s)),
+                        this, [this, group] { markPassed(group); });
+    m_markPassed->setVisible(!menu->isEmpty());
+}
+
+void PlanDialog::markPassed(const ConsumerGroup &group)
+{
+    onWorker([all = m_letters, group] {
+        std::vector<quint32> rows;
+        for (quint32 row = 0; row < all.size(); ++row) {
+            if (hasPassed(group, all[row]))
+                rows.push_back(row);
+        }
+        return all.only(std::move(rows));
+    }).then(this, [this, name = group.name](const FrozenLetters &passed) {
+        reject();
+        Q_EMIT replacementRequested(
+            {.head = {.action = RedriveAction::Remove, .reason = tr("Consumed by %1").arg(name)},
+             .letters = passed,
+             .whole = m_given.whole});
+    });
+}
+
+void PlanDialog::setEdited(const LetterKey &letter)
+{
+    m_samples->setEdited(letter);
 }
 
 void PlanDialog::updateButtons()
@@ -630,7 +672,10 @@ SavedPlan PlanDialog::plan() const
     head.reason = m_reason->text().trimmed();
     head.knowsSentBefore = m_sentBefore->isWanted();
     head.pace = m_advanced->pace();
-    head.copy = {m_advanced->route().choice(), m_preflight->keepsRetryState()};
+    head.copy
+        = {m_advanced->route().choice(), m_preflight->keepsRetryState(),
+           m_given.head.copy.needsMapping
+               || (pushes() && m_session && RepublishRules::of(m_session->client(), head.ids).unwrapsByMapping())};
     return plan;
 }
 

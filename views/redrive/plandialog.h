@@ -53,9 +53,13 @@ public:
     //! What the user must know about where the messages come from. Plain text.
     void setNotice(const QString &text);
 
+    //! The message that a fix was made on, whose diff is right in any case.
+    void setEdited(const LetterKey &letter);
+
 Q_SIGNALS:
     void saveRequested();
     void moveRequested(); //!< a server-side redrive of the listed queue, instead of this plan
+    void replacementRequested(const dlo::SavedPlan &plan); //!< to be reviewed instead of this plan
 
 protected:
     void showEvent(QShowEvent *event) override;
@@ -73,6 +77,8 @@ private:
     void findScope();
     void takeScope(const PlanScope &scope);
     void takeDefaults();
+    void offerToMarkPassed();
+    void markPassed(const ConsumerGroup &group);
     void keepOrderFor(const QString &destination);
     void chooseLetters(bool scopeChanged);
     void showScope();
@@ -116,6 +122,7 @@ private:
     PlainLabel *m_lost = nullptr;
     PreflightPanel *m_preflight = nullptr;
     PlainLabel *m_why = nullptr;
+    QPushButton *m_markPassed = nullptr;
     QPushButton *m_save = nullptr;
     QPushButton *m_confirm = nullptr;
 };

@@ -336,6 +336,9 @@ sentences::Message halt(const RedriveRunner &run)
     if (code == HaltReason::OrderInDoubt)
         return {Tr::tr("Paused: the remaining messages would overtake one whose outcome is unknown."),
                 Tr::tr("Resolve it first in “Unfinished actions”.") + u' ' + resume};
+    if (code == HaltReason::ServerRedrive)
+        return {Tr::tr("Paused: a server-side redrive of this DLQ is running."),
+                Tr::tr("Wait for it to end. %1").arg(resume)};
     if (code == HaltReason::FailureLimit)
         return {Tr::tr("Paused: the error rate exceeded the limit."),
                 Tr::tr("Review the errors in the run before you resume.")};
@@ -363,7 +366,8 @@ sentences::Message halt(const RedriveRunner &run)
         return {Tr::tr("Paused: the destination is full. The remaining messages are still in the DLQ."),
                 Tr::tr("Wait for its consumers to catch up, or raise its length limit. %1").arg(resume)};
     if (code == HaltReason::CanaryUnchecked)
-        return {Tr::tr("Paused: could not check whether the canary failed again."),
+        return {Tr::tr("Paused: could not check whether the canary failed again.")
+                    + (run.haltError() ? u' ' + sentences::ofError(run.haltError().value_or(Error())).what : QString()),
                 Tr::tr("Check the DLQ manually. %1").arg(resume)};
     auto why = run.haltError() ? sentences::ofError(*run.haltError()) : sentences::Message{};
     const auto what = code == HaltReason::Journal

@@ -17,6 +17,7 @@
 #include "views/redrive/samplepreview.h"
 #include "views/redrive/lookthrough.h"
 #include "views/send/dialogparts.h"
+#include "views/common/preflightsentences.h"
 
 #include <QHeaderView>
 #include <QTreeWidget>
@@ -86,6 +87,8 @@ SamplesView::SamplesView(bool showsPayload, WhyNot whyNot, Session *session, QWi
     arrange();
     connect(m_list, &QTreeWidget::currentItemChanged, this, &SamplesView::showChosen);
     connect(&DisplayMask::instance(), &DisplayMask::changed, this, [this] {
+        if (m_showsExcerpt && m_session)
+            showChosen();
         for (int row = 0; row < m_list->topLevelItemCount(); ++row) {
             auto *item = m_list->topLevelItem(row);
             if (const auto index = item->data(0, indexRole); index.isValid())
@@ -126,6 +129,8 @@ void SamplesView::fillList(const std::vector<qsizetype> &samples)
     for (const auto index : samples)
         m_list->addTopLevelItem(itemOf(m_letters[std::size_t(index)], index));
     const auto count = std::ssize(samples);
+    m_list->headerItem()->setText(
+        0, count < std::ssize(m_letters) ? tr("Sample: %L1 of %L2").arg(count).arg(m_letters.size()) : tr("Message"));
     m_list->setAccessibleName(tr("%Ln sample message(s)", nullptr, int(count)));
     if (const auto more = std::ssize(m_letters) - count; more > 0) {
         auto *item = new QTreeWidgetItem({tr("and %Ln more message(s)", nullptr, int(more))});
@@ -138,7 +143,8 @@ void SamplesView::fillList(const std::vector<qsizetype> &samples)
     m_list->setMinimumHeight(m_list->header()->sizeHint().height() + rows * m_list->sizeHintForRow(0)
                              + 2 * m_list->frameWidth());
     if (count > 0)
-        m_list->setCurrentItem(m_list->topLevelItem(0));
+        m_list->setCurrentItem(
+            m_list->topLevelItem(count > 1 && m_letters.key(size_t(samples.front())) == m_edited ? 1 : 0));
 }
 
 void SamplesView::setChange(const std::optional<Change> &change)
@@ -224,6 +230,8 @@ void SamplesView::showPreview(const SamplePreview &preview, const QString &whyNo
     using Trouble = SamplePreview::Trouble;
     // That it is closed is why it may not be sent.
     QStringList lines{preview.trouble == Trouble::Closed ? QString() : whyNot, words(preview)};
+    if (m_showsExcerpt && !preview.isChanged && !DisplayMask::active().masksPayloads())
+        lines += visible(sentences::payloadExcerpt(preview.sent));
     lines.removeAll(QString());
     showLine(m_words, lines.join(u'\n'));
     const bool comparable = preview.trouble == Trouble::None || preview.trouble == Trouble::BrokerRefuses;

@@ -42,6 +42,8 @@ public:
     void setWhole(RedrivePlan::LetterFor whole);
     void setIdScheme(IdScheme ids) { m_ids = ids; } //!< see RepublishRules::of()
     void setKeepsRetryState(bool keeps);
+    void setEdited(const LetterKey &letter) { m_edited = letter; } //!< the list opens on another one
+    void setShowsExcerpt(bool shows) { m_showsExcerpt = shows; } //!< of payloads that the user has not seen in a list
     //! Letters to show in place of those whose payloads are encrypted or missing.
     void setRecovered(const QHash<LetterKey, DeadLetter> &letters);
     //! None: the payloads are sent as they are.
@@ -68,6 +70,8 @@ private:
     std::optional<Change> m_change;
     RedrivePlan::LetterFor m_whole;
     IdScheme m_ids = IdScheme::Shared;
+    LetterKey m_edited;
+    bool m_showsExcerpt = false;
     bool m_keepsRetryState = false;
     QHash<LetterKey, DeadLetter> m_recovered;
     QBoxLayout *m_layout;

@@ -14,13 +14,6 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-namespace {
-bool mayHarm(Effect effect)
-{
-    return isWarning(effect) || effect == Effect::AllGroupsSeeCopy || effect == Effect::MayDuplicateOnRetry;
-}
-} // namespace
-
 EffectsView::EffectsView(QWidget *parent)
     : QWidget(parent)
     , m_grid(new QGridLayout(this))

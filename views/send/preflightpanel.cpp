@@ -206,6 +206,8 @@ void PreflightPanel::showReport()
 QString PreflightPanel::whyNot() const
 {
     if (m_preflight && m_preflight->state() == Preflight::State::Stopped) {
+        if (m_preflight->haltReason() == HaltReason::ServerRedrive)
+            return tr("A server-side redrive of this DLQ is running. Wait for it to end.");
         const auto &error = m_preflight->haltError();
         const QString why = m_preflight->haltReason() == HaltReason::OtherAccount
             ? tr("The plan was created for a different account.")

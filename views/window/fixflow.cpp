@@ -261,6 +261,8 @@ void FixFlow::review()
         return;
     auto *sheet = new PlanDialog(m_offer->fix, FrozenLetters::of(m_offer->candidates), m_saved, m_session, m_window);
     sheet->setNotice(notice(*m_offer));
+    if (m_offerSources.shown)
+        sheet->setEdited(m_offerSources.shown.key());
     m_many.review(sheet, m_offer->candidates); // first, so that runStarted() comes before the handler below
     connect(sheet, &CarefulDialog::confirmed, this, [this, sheet, offer = *m_offer, from = m_offerSources] {
         if (offer.source == FixOffer::Source::Saved)

@@ -175,7 +175,7 @@ void MainWindow::addMessagePanes()
 {
     m_letter->setSettings(&m_settings);
     m_letter->setDecryptionKeys(m_keys);
-    m_letter->setSchemaStore(new SchemaStore(dataFile(u"schemas"_s), this));
+    m_letter->setSchemaStore(new SchemaStore(SchemaStore::folderBeside(m_workspace.journal().file()), this));
     giveLineIcons(*m_letter->actions());
     m_layout->setPane(Pane::Messages, m_letters);
     m_layout->setPane(Pane::Message, m_letter);

@@ -71,6 +71,7 @@ struct OriginPosition
     std::optional<qint64> offset = std::nullopt;
     std::optional<EpochMs> timestamp = std::nullopt;
     QString group = {}; //!< the consumer group or connector in which it failed
+    bool isTimestampCopied = false; //!< the dead letter was produced with the timestamp of that record
 
     bool operator==(const OriginPosition &) const = default;
 };

@@ -97,6 +97,7 @@ struct Format
     std::optional<Wrapping> wrapping = std::nullopt;
     std::vector<Reset> resets = {};
     bool prependsHeaders = false; //!< so their position does not show which failure is the latest
+    bool copiesTimestamp = false; //!< OriginPosition::isTimestampCopied
     bool rejects = false; //!< the broker dead-letters for it, so x-death has the time
 };
 

@@ -6,6 +6,7 @@
 #include "json/jsonpointer.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <array>
@@ -122,9 +123,11 @@ ParsedMapping parseMapping(const QString &mapping)
     ParsedMapping parsed{.format = {.name = u"Custom mapping"_s}};
     Wrapping wrapping{.redrive = WrappedMessage::Redrive::Original, .isMapped = true};
     int number = 0;
-    for (const QString &untrimmed : mapping.split(u'\n')) {
+    static const QRegularExpression lineEnd(uR"(\R)"_s);
+    static const QRegularExpression comment(uR"(\s(#(?!/)|//\s|;\s).*)"_s);
+    for (QString &untrimmed : mapping.split(lineEnd)) {
         ++number;
-        const QString line = untrimmed.trimmed();
+        const QString line = untrimmed.remove(comment).trimmed();
         if (line.isEmpty() || line.startsWith(u'#'))
             continue;
         const QString problem = addMappingLine(parsed.format, wrapping, line);

@@ -54,6 +54,7 @@ std::optional<OriginPosition> readPosition(const Format &format, MessageFields &
         position.partition = int(*number);
     position.offset = fields.number(format.offset);
     position.timestamp = fields.number(format.timestamp);
+    position.isTimestampCopied = format.copiesTimestamp;
     const bool isStated
         = format.topic.empty() ? position.partition || !position.group.isEmpty() : !position.topic.isEmpty();
     return isStated ? std::optional(std::move(position)) : std::nullopt;

@@ -41,33 +41,62 @@ QStringList deadLetterNames(const std::vector<Queue> &queues)
 
 // NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 
-//! The other topics that the last records of the longest partition name as their origin.
-QCoro::Task<Result<SampledOrigins>> sampleOrigins(std::shared_ptr<KafkaConnection> kafka, QString topic)
+//! One entry for each record of \a ranges: the other topic that it names as its origin, or an empty string.
+QCoro::Task<Result<QStringList>> fetchOrigins(std::shared_ptr<KafkaConnection> kafka, QString topic,
+                                              std::vector<OffsetRange> ranges)
 {
-    constexpr qint64 lastOffsets = 4; // some may be transaction markers
+    constexpr qsizetype mostRecords = 64;
     constexpr qsizetype mostBytes = qsizetype(1024) * 1024;
-    const auto log = co_await kafka->transport->offsets(topic);
-    if (!log)
-        co_return fail(log.error());
-    const auto longest = std::ranges::max_element(*log, {}, [](const OffsetRange &r) { return r.end - r.begin; });
-    if (longest == log->end() || longest->end <= longest->begin)
-        co_return SampledOrigins();
-    std::vector<OffsetRange> tail{*longest};
-    tail.front().begin = std::max(longest->begin, longest->end - lastOffsets);
-    const auto fetch = kafka->transport->fetch(topic, tail);
+    const auto fetch = kafka->transport->fetch(topic, ranges);
     QStringList origins;
     for (bool atEnd = false; !atEnd;) {
-        auto step = co_await fetch->next(lastOffsets, mostBytes);
+        auto step = co_await fetch->next(mostRecords, mostBytes);
         if (!step)
             co_return fail(step.error());
         atEnd = step->atEnd;
         for (Record &record : step->records) {
             record.value = QByteArray(); // only headers count, so nothing large is parsed here
-            origins += toLetter(std::move(record), {.topic = {topic}, .rules = kafka->failureRules()}).sourceQueue;
+            const QString origin
+                = toLetter(std::move(record), {.topic = {topic}, .rules = kafka->failureRules()}).sourceQueue;
+            origins += isTopicName(origin) ? origin : QString();
         }
     }
-    origins.removeIf([&topic](const QString &origin) { return origin == topic || !isTopicName(origin); });
-    co_return SampledOrigins(origins);
+    co_return origins;
+}
+
+/*! The sources of a topic whose records show it to be a DLQ. Failure headers leak into live topics, so unless it is a
+ * DLQ by name, most of its last records must have them, and so must its first. */
+QCoro::Task<Result<SampledOrigins>> sampleOrigins(std::shared_ptr<KafkaConnection> kafka, QString topic,
+                                                  bool isNamedDlq)
+{
+    constexpr qint64 offsets = 4; // some may be transaction markers
+    const auto lengthOf = [](const OffsetRange &range) { return range.end - range.begin; };
+    auto log = co_await kafka->transport->offsets(topic);
+    if (!log)
+        co_return fail(log.error());
+    std::ranges::stable_sort(*log, std::greater(), lengthOf);
+    std::vector<OffsetRange> tails;
+    for (qint64 taken = 0; const OffsetRange &range : *log) {
+        if (taken < offsets && lengthOf(range) > 0)
+            tails.push_back({range.partition, std::max(range.begin, range.end - offsets), range.end});
+        taken += lengthOf(range);
+    }
+    if (tails.empty())
+        co_return SampledOrigins();
+    auto origins = co_await fetchOrigins(kafka, topic, tails);
+    if (!origins)
+        co_return fail(origins.error());
+    const qsizetype plain = origins->removeAll(QString());
+    bool isDlq = isNamedDlq || origins->size() > plain;
+    if (const OffsetRange longest = log->front();
+        isDlq && !isNamedDlq && lengthOf(longest) > offsets && !soundsLikeFailures({.name = topic})) {
+        const std::vector<OffsetRange> head{{longest.partition, longest.begin, longest.begin + offsets}};
+        const auto first = co_await fetchOrigins(kafka, topic, head);
+        if (!first)
+            co_return fail(first.error());
+        isDlq = 2 * first->count(QString()) <= first->size();
+    }
+    co_return SampledOrigins(isDlq ? *origins : QStringList());
 }
 
 } // namespace
@@ -105,7 +134,10 @@ QStringList KafkaCatalogue::dueForSampling(const std::vector<Queue> &queues, Fre
 QCoro::Task<> KafkaCatalogue::sample(QStringList topics)
 {
     const QDeadlineTimer limit(5s);
-    const auto start = [this](const QString &topic) { return sampleOrigins(m_kafka, topic); };
+    const auto start = [this](const QString &topic) {
+        const auto queue = std::ranges::lower_bound(m_queues, topic, {}, &Queue::name);
+        return sampleOrigins(m_kafka, topic, queue != m_queues.end() && (queue->errorQueue || queue->marked));
+    };
     while (!topics.isEmpty() && !limit.hasExpired() && !m_kafka->isClosed()) {
         const QStringList batch = topics.mid(0, requestsAtOnce);
         topics.remove(0, batch.size());
@@ -115,7 +147,9 @@ QCoro::Task<> KafkaCatalogue::sample(QStringList topics)
             const bool told = origins && origins->has_value();
             // Each denied fetch is an entry in the broker's authorizer log.
             const bool settled = told || (!origins && origins.error().kind == ErrorKind::Forbidden);
-            m_samples.insert(batch[at], {++m_sampleCount, QDeadlineTimer(settled ? 60min : 1min), !settled});
+            const bool isUncertain = !origins && (!settled || soundsLikeFailures({.name = batch[at]}));
+            m_samples.insert(batch[at],
+                             {++m_sampleCount, QDeadlineTimer(settled ? 60min : 1min), !settled, isUncertain});
             if (told && !(*origins)->isEmpty()) {
                 m_seen[batch[at]] += **origins;
                 m_seen[batch[at]].removeDuplicates();
@@ -150,6 +184,9 @@ QCoro::Task<Result<std::vector<Queue>>> KafkaCatalogue::discoverInTurn(Freshness
         co_return fail(closedError());
     std::vector<Queue> queues = m_queues;
     applyDeadLetterMarks(queues, marks);
+    for (Queue &queue : queues)
+        queue.isRoleUncertain = m_detectByHeaders && !queue.isDeadLetterQueue() && !queue.isRetryStage
+            && m_samples.value(queue.name).isRoleUncertain;
     co_return queues;
 }
 

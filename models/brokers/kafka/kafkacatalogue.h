@@ -40,6 +40,7 @@ private:
         qint64 number = 0; //!< counts the samples of all topics; 0: there was none
         QDeadlineTimer next = QDeadlineTimer(0);
         bool toldNothing = true; //!< the topic was empty, or did not respond
+        bool isRoleUncertain = true;
     };
 
     //! Lists the topics, samples some, and classifies them. With \a only, samples just those and the DLQs.

@@ -114,6 +114,11 @@ void KafkaConnection::close()
         registry->close();
 }
 
+bool usesAppendTime(const TopicConfig &config)
+{
+    return config.value(QStringLiteral("message.timestamp.type")) == u"LogAppendTime";
+}
+
 std::optional<qint64> retentionMs(const TopicConfig &config)
 {
     bool isNumber = false;

@@ -34,6 +34,7 @@ public:
     std::shared_ptr<Ledger> ledger; //!< set by the client; it must not own this connection
     std::shared_ptr<SchemaRegistry> registry; //!< may be null
     ProbedInfo info;
+    bool sharesMarks = false; //!< the ledger is a topic
     Partitioner partitioner = Partitioner::Murmur2;
     QHash<QString, TopicCensus> census; //!< by topic name; reads and depth polls feed it
     std::chrono::seconds longestDepthScan{10}; //!< for all topics of one poll
@@ -66,6 +67,8 @@ private:
     bool m_closed = false;
 };
 
+//! The broker sets the timestamps, not the producers.
+[[nodiscard]] bool usesAppendTime(const TopicConfig &config);
 //! retention.ms of a topic that deletes old records. Empty: it keeps them, or that is not known.
 [[nodiscard]] std::optional<qint64> retentionMs(const TopicConfig &config);
 

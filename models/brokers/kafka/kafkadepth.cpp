@@ -120,6 +120,9 @@ QCoro::Task<Result<DepthReading>> depthOfLog(std::shared_ptr<KafkaConnection> co
         census().doubt();
         census().trustedUntil.setRemainingTime(censusLifetime);
     }
+    const auto unstable = co_await countUnstable(connection, log);
+    if (!unstable)
+        co_return fail(unstable.error());
     qint64 allowance = enoughOpenRecords;
     bool askedForFirst = false;
     for (;;) {
@@ -131,7 +134,7 @@ QCoro::Task<Result<DepthReading>> depthOfLog(std::shared_ptr<KafkaConnection> co
         const bool scans = !tally.toScan.empty() && allowance > 0 && !isDense;
         const bool asksForFirst = !scans && !missing.empty() && !std::exchange(askedForFirst, true);
         if ((!scans && !asksForFirst) || deadline.hasExpired() || !census().deniedUntil.hasExpired()) {
-            DepthReading reading{.queue = log.topic.name, .depth = tally.candidates};
+            DepthReading reading{.queue = log.topic.name, .depth = tally.candidates + *unstable};
             if (missing.empty() && !census().firstOpen.isEmpty())
                 reading.oldest = std::ranges::min(census().firstOpen, {}, &std::pair<qint64, EpochMs>::second).second;
             co_return reading;

@@ -47,6 +47,16 @@ QStringList topicsOfGroup(const GroupInfo &group)
 
 } // namespace
 
+QMap<int, qint64> committedOffsets(const GroupInfo &group, const QString &topic)
+{
+    QMap<int, qint64> committed;
+    for (const GroupOffset &offset : group.offsets) {
+        if (offset.topic == topic && offset.committed)
+            committed.insert(offset.partition, *offset.committed);
+    }
+    return committed;
+}
+
 // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<std::vector<ConsumerGroup>>> listGroups(std::shared_ptr<KafkaConnection> kafka)
 {
@@ -77,7 +87,8 @@ QCoro::Task<Result<std::vector<ConsumerGroup>>> listGroups(std::shared_ptr<Kafka
                             .members = group.members,
                             .lag = lagOnTopic(group, topic, log),
                             .state = groupStateOf(group.state),
-                            .stateName = group.state});
+                            .stateName = group.state,
+                            .committed = committedOffsets(group, topic)});
         }
     }
     co_return rows;

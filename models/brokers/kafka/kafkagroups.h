@@ -7,6 +7,8 @@
 
 namespace dlo::kafka {
 
+[[nodiscard]] QMap<int, qint64> committedOffsets(const GroupInfo &group, const QString &topic);
+
 /*! Broker::groups(): a row for each topic that a group has offsets or an assignment for. A group that cannot be
     described is left out. If the broker cannot list groups at all, there are none, and Ability::ListGroups says why. */
 QCoro::Task<Result<std::vector<ConsumerGroup>>> listGroups(std::shared_ptr<KafkaConnection> kafka);

@@ -190,15 +190,26 @@ public:
         letter.bodyNotKept = !record.key && !record.value && findHeader(letter.headers, "__dlq.errors.topic"_L1);
         if (!letter.bodyNotKept)
             setKeyAndValue(letter, record);
-        addFailure(letter);
+        const Failure failure = m_context.rules.summary(letter);
+        addFailure(letter, failure);
+        if (!m_context.hasAppendTimes && isTimestampCopied(letter, failure))
+            letter.enqueuedAt = letter.failedAt;
+        if (letter.hasCopiedTimestamp())
+            letter.statedFailedAt = failure.failedAt;
         if (const auto time = letter.enqueuedAt ? letter.enqueuedAt : record.timestamp)
             letter.headers.push_back(rowOfTimestamp(*time));
     }
 
 private:
-    void addFailure(DeadLetter &letter)
+    static bool isTimestampCopied(const DeadLetter &letter, const Failure &failure)
     {
-        const Failure failure = m_context.rules.summary(letter);
+        constexpr EpochMs clockSkew = 60'000;
+        return (failure.position && failure.position->isTimestampCopied)
+            || (failure.failedAt && letter.failedAt && *failure.failedAt - clockSkew > *letter.failedAt);
+    }
+
+    void addFailure(DeadLetter &letter, const Failure &failure)
+    {
         FailureRules::fillIn(letter, failure);
         letter.address.partition = QString();
         const auto &position = failure.position;

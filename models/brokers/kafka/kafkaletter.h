@@ -50,6 +50,7 @@ struct LetterContext
     TopicRef topic = {}; //!< the dead-letter topic
     std::optional<qint64> retentionMs = std::nullopt; //!< empty: unlimited or unknown
     FailureRules rules = {};
+    bool hasAppendTimes = false; //!< see usesAppendTime()
 };
 
 /*! With the failure already read, which may parse the value: call it on a worker. Much faster than toLetter() for each.

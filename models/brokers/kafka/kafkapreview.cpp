@@ -6,6 +6,7 @@
 #include "brokers/kafka/kafkasender.h"
 #include "brokers/kafka/transporterrors.h"
 #include "core/offload.h"
+#include "brokers/kafka/kafkagroups.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -34,6 +35,7 @@ public:
             m_sources.append(queue);
     }
     QCoro::Task<std::vector<ActionNote>> notes(Pace pace) override;
+    [[nodiscard]] std::vector<ConsumerGroup> dlqConsumers() const override { return m_dlqConsumers; }
 
 private:
     using Level = ActionNote::Level;
@@ -61,6 +63,7 @@ private:
     HeaderRules m_rules = kafkaHeaderRules();
     std::map<QString, Sends> m_sends;
     QStringList m_sources;
+    std::vector<ConsumerGroup> m_dlqConsumers;
     int m_looping = 0;
     int m_foreign = 0;
     bool m_aclsChecked = true;
@@ -99,7 +102,7 @@ QCoro::Task<Result<void>> KafkaPreview::addPush(PushItem item, std::vector<Heade
     else
         noteDifference(Trait::Partition, item.to.partition == item.origin.partition ? Fate::Kept : Fate::Changed,
                        FateReason::OtherPartition);
-    const bool keepsTime = record->timestamp && config.value(u"message.timestamp.type"_s) != "LogAppendTime"_L1;
+    const bool keepsTime = record->timestamp && !usesAppendTime(config);
     noteDifference(Trait::EnqueuedAt, keepsTime ? Fate::Kept : Fate::New, FateReason::TimeOfArrival);
     ++sends.records;
     sends.restored += item.isRestore ? 1 : 0;
@@ -129,6 +132,12 @@ QCoro::Task<std::vector<ActionNote>> KafkaPreview::notes(Pace /*pace*/)
     std::erase_if(m_sends, [](const auto &each) { return each.second.records == 0; });
     if (!m_sends.empty()) {
         const auto groups = co_await m_kafka->transport->groups();
+        for (const GroupInfo &group : groups.value_or(std::vector<GroupInfo>())) {
+            for (const QString &topic : std::as_const(m_sources)) {
+                if (const auto committed = committedOffsets(group, topic); !committed.isEmpty())
+                    m_dlqConsumers.push_back({.name = group.name, .queue = topic, .committed = committed});
+            }
+        }
         for (const auto &[topic, sends] : m_sends) {
             describeTopic(topic, sends);
             if (sends.restored < sends.records)
@@ -142,6 +151,10 @@ QCoro::Task<std::vector<ActionNote>> KafkaPreview::notes(Pace /*pace*/)
                    "needs "
                    "Read."));
     }
+    if (!m_sources.isEmpty() && !m_kafka->sharesMarks)
+        add(Level::Warning, "marks-local",
+            tr("Handled marks are on this computer only, so a colleague may redrive the same records. To share them, "
+               "set the connection's ledger topic."));
     for (const QString &topic : std::as_const(m_sources))
         add(Level::Info, "record-stays",
             tr("Kafka cannot delete single records. They stay in “%1” until retention removes them, and other "
@@ -163,7 +176,7 @@ void KafkaPreview::describeTopic(const QString &topic, const Sends &sends)
     if (isCompacted(config) && sends.tombstones > 0)
         add(Level::Warning, "tombstones",
             tr("%Ln record(s) with a null value will delete the key from “%1”.", nullptr, sends.tombstones).arg(topic));
-    if (sends.keptTimes > 0 && config.value(u"message.timestamp.type"_s) == "LogAppendTime"_L1)
+    if (sends.keptTimes > 0 && usesAppendTime(config))
         add(Level::Warning, "timestamp-replaced",
             tr("“%1” uses LogAppendTime, so the broker replaces kept timestamps.").arg(topic));
     else if (sends.expired > 0)

@@ -33,7 +33,7 @@ QCoro::Task<Result<std::vector<OffsetRange>>> offsetsInTime(std::shared_ptr<Tran
 {
     std::vector<OffsetRange> ranges = log.partitions;
     // A producer's timestamps are in no order, so an old one may follow any offset.
-    const bool isOrdered = log.config.value(u"message.timestamp.type"_s) == "LogAppendTime"_L1;
+    const bool isOrdered = usesAppendTime(log.config);
     for (const bool isBegin : {true, false}) {
         const auto time = isBegin ? wanted.since : wanted.until;
         if (!time || *time <= 0 || (!isBegin && !isOrdered))
@@ -125,6 +125,8 @@ private:
         }
         page.total = m_delivered;
         page.report.expired = m_expired;
+        page.report.hasProducerTimes
+            = std::ranges::any_of(m_topics, [](const Topic &topic) { return !usesAppendTime(topic.log.config); });
         if (m_unstable > 0) {
             page.unseen = m_unstable;
             page.report.unseenReason = UnseenReason::OpenTransaction;
@@ -157,7 +159,9 @@ private:
             const auto ranges = co_await offsetsInTime(m_connection->transport, *log, m_query.range);
             if (!ranges)
                 co_return fail(ranges.error());
-            const auto behind = co_await countUnstable(*log);
+            Result<qint64> behind = 0;
+            if (m_query.range.states != StateFilter::Handled)
+                behind = co_await countUnstable(m_connection, *log);
             if (!behind)
                 co_return fail(behind.error());
             unstable += *behind;
@@ -181,29 +185,6 @@ private:
         m_unstable = unstable;
         m_isOpen = true;
         co_return {};
-    }
-
-    //! The offsets that were written but cannot be read until a transaction ends.
-    QCoro::Task<Result<qint64>> countUnstable(TopicLog log)
-    {
-        if (m_query.range.states == StateFilter::Handled)
-            co_return 0;
-        const auto written = co_await m_connection->transport->highWatermarks(log.topic.name);
-        if (!written)
-            co_return fail(written.error());
-        const auto behind = [&written](const std::vector<OffsetRange> &stable) {
-            qint64 count = 0;
-            for (size_t at = 0; at < std::min(stable.size(), written->size()); ++at)
-                count += std::max<qint64>((*written)[at] - stable[at].end, 0);
-            return count;
-        };
-        if (behind(log.partitions) == 0)
-            co_return 0;
-        // They may simply have arrived between the two requests.
-        const auto stable = co_await m_connection->transport->offsets(log.topic.name);
-        if (!stable)
-            co_return fail(stable.error());
-        co_return behind(*stable);
     }
 
     //! The first topic with such a partition.

@@ -72,7 +72,8 @@ QCoro::Task<Result<LetterWindow>> readWindow(std::shared_ptr<KafkaConnection> co
                                              std::weak_ptr<const void> owner)
 {
     const TopicLog &log = request.log;
-    const LetterContext context{log.topic, retentionMs(log.config), connection->failureRules()};
+    const LetterContext context{log.topic, retentionMs(log.config), connection->failureRules(),
+                                usesAppendTime(log.config)};
     auto fetch = connection->transport->fetch(log.topic.name, request.ranges);
     LetterWindow window;
     qint64 bytes = 0;

@@ -44,6 +44,26 @@ QCoro::Task<std::vector<Result<TopicLog>>> openLogs(std::shared_ptr<KafkaConnect
     co_return logs;
 }
 
+QCoro::Task<Result<qint64>> countUnstable(std::shared_ptr<KafkaConnection> connection, TopicLog log)
+{
+    const auto written = co_await connection->transport->highWatermarks(log.topic.name);
+    if (!written)
+        co_return fail(written.error());
+    const auto behind = [&written](const std::vector<OffsetRange> &stable) {
+        qint64 count = 0;
+        for (size_t at = 0; at < std::min(stable.size(), written->size()); ++at)
+            count += std::max<qint64>((*written)[at] - stable[at].end, 0);
+        return count;
+    };
+    if (behind(log.partitions) == 0)
+        co_return 0;
+    // They may simply have arrived between the two requests.
+    const auto stable = co_await connection->transport->offsets(log.topic.name);
+    if (!stable)
+        co_return fail(stable.error());
+    co_return behind(*stable);
+}
+
 QCoro::Task<Result<void>> confirmTopic(std::shared_ptr<KafkaConnection> connection, TopicRef topic)
 {
     const auto info = co_await connection->topic(topic.name, Freshness::Fresh);

@@ -30,6 +30,9 @@ struct TopicLog
 
 //! One for each name, in order. Also brings each topic's census up to date with its ID and offsets.
 QCoro::Task<std::vector<Result<TopicLog>>> openLogs(std::shared_ptr<KafkaConnection> connection, QStringList names);
+//! The offsets that were written but cannot be read until a transaction ends.
+QCoro::Task<Result<qint64>> countUnstable(std::shared_ptr<KafkaConnection> connection, TopicLog log);
+
 //! Call it after a fetch, whose offsets mean nothing if the topic was recreated meanwhile.
 QCoro::Task<Result<void>> confirmTopic(std::shared_ptr<KafkaConnection> connection, TopicRef topic);
 

@@ -108,6 +108,7 @@ private:
         DeadLetterFault fault = DeadLetterFault::None;
         bool feedsItself = false;
         bool holdsErrors = false;
+        bool isNamedAfterSource = false;
         std::vector<size_t> targets = {}; //!< the certain ones first
         size_t certainTargets = 0;
         bool isTarget = false;
@@ -140,6 +141,9 @@ DeadLetterGraph::DeadLetterGraph(const std::vector<QueueFacts> &facts, const Top
         const DeadLetterPath path = deadLetterPathOf(*node.facts, topology);
         node.fault = path.fault;
         node.holdsErrors = isErrorQueueName(node.facts->name) || collectsUnroutable(*node.facts, topology);
+        static const QRegularExpression suffix(u"(_error|-error|_skipped|\\.dlq)$"_s);
+        const qsizetype suffixAt = node.facts->name.indexOf(suffix);
+        node.isNamedAfterSource = suffixAt > 0 && places.contains(node.facts->name.first(suffixAt));
         node.feedsItself = path.possible.contains(node.facts->name);
         const auto link = [&](const QStringList &names) {
             for (const QString &name : names) {
@@ -226,7 +230,9 @@ bool DeadLetterGraph::isDeadLetterEdge(const Node &from, const Node &to, bool ce
     if (!to.retriesTo.empty() || to.receivesRetries || (to.hint == NameHint::Retry && to.facts->deadLetterExchange))
         return false;
     // Messages that expire in a queue that nobody reads, and are consumed afterwards, were delayed and did not fail.
-    if (to.isConsumed() && (!from.isConsumed() || !certain))
+    const bool isNamedDlq = to.hint == NameHint::DeadLetter && from.hint != NameHint::Retry
+        && (!from.facts->messageTtl || to.facts->name.contains(from.facts->name + u'.'));
+    if (to.isConsumed() && ((!from.isConsumed() && !isNamedDlq) || !certain))
         return false;
     if (to.hint == NameHint::DeadLetter)
         return from.cycle != to.cycle || from.hint != NameHint::DeadLetter;
@@ -269,7 +275,8 @@ std::vector<Queue> DeadLetterGraph::queues() const
             queue.retriesTo += queues[target].name;
         if (facts.messageTtl && !node.retriesTo.empty())
             queue.retryDelayMs = facts.messageTtl->count();
-        queue.errorQueue = node.holdsErrors && facts.consumers == 0 && node.retriesTo.empty() && !node.receivesRetries;
+        queue.errorQueue = node.holdsErrors && (facts.consumers == 0 || node.isNamedAfterSource)
+            && node.retriesTo.empty() && !node.receivesRetries;
     }
     for (size_t i = 0; i < m_nodes.size(); ++i) {
         const QueueFacts &facts = *m_nodes[i].facts;

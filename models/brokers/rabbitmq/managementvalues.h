@@ -6,6 +6,7 @@
 #include "brokers/values.h"
 
 #include <QMap>
+#include <QRegularExpression>
 
 #include <chrono>
 
@@ -85,11 +86,21 @@ struct QueueFacts
     std::optional<std::chrono::milliseconds> messageTtl = std::nullopt;
     std::optional<QString> deadLetterExchange = std::nullopt; //!< "" is the default exchange
     std::optional<QString> deadLetterRoutingKey = std::nullopt;
+    QByteArray arguments = {}; //!< JSON, for applyPolicies(); empty once the user policies are applied
 
     [[nodiscard]] std::optional<qint64> messages() const
     {
         return ready ? std::optional(*ready + unacknowledged.value_or(0)) : std::nullopt;
     }
+};
+
+struct Policy
+{
+    QString name = {};
+    QRegularExpression pattern = {};
+    QString appliesTo = {};
+    qint64 priority = 0;
+    QByteArray definition = {}; //!< JSON
 };
 
 struct ExchangeFacts

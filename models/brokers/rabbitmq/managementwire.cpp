@@ -77,17 +77,22 @@ std::optional<qint64> looseCount(const JsonMembers &members, QByteArrayView key)
     return count && *count >= 0 && *count < (qint64(1) << 60) ? count : std::nullopt;
 }
 
+std::optional<qint64> lowerLimit(std::optional<qint64> a, std::optional<qint64> b)
+{
+    return a && b ? std::min(a, b) : (a ? a : b);
+}
+
 //! A queue's arguments and its policy, which name the same settings with and without "x-".
 struct QueueSettings
 {
     JsonMembers arguments;
     JsonMembers policy;
+    JsonMembers operatorPolicy{JsonValue()}; //!< unless \c policy includes it
 
     [[nodiscard]] std::optional<qint64> lower(const QByteArray &key) const
     {
-        const auto a = looseCount(arguments, QByteArray("x-" + key));
-        const auto b = looseCount(policy, key);
-        return a && b ? std::min(a, b) : (a ? a : b);
+        return lowerLimit(looseCount(arguments, QByteArray("x-" + key)),
+                          lowerLimit(looseCount(policy, key), looseCount(operatorPolicy, key)));
     }
     [[nodiscard]] std::optional<std::chrono::milliseconds> shorter(const QByteArray &key) const
     {
@@ -96,7 +101,7 @@ struct QueueSettings
     [[nodiscard]] std::optional<QString> text(const QByteArray &key, bool policyWins = false) const
     {
         const auto a = loose(arguments, QByteArray("x-" + key)).toText();
-        const auto b = loose(policy, key).toText();
+        const auto b = loose(operatorPolicy.has(key) ? operatorPolicy : policy, key).toText();
         return a && !(b && policyWins) ? a : b;
     }
 };
@@ -123,44 +128,64 @@ std::optional<qint64> readyMeasuredOf(const JsonMembers &queue)
     return std::max<qint64>(0, *persistent - heldCount);
 }
 
+void applySettings(QueueFacts &queue, const QueueSettings &settings)
+{
+    static const QHash<QString, Overflow> overflows{{u"reject-publish"_s, Overflow::RejectPublish},
+                                                    {u"reject-publish-dlx"_s, Overflow::RejectPublishDlx}};
+    const bool isQuorum = queue.type == QueueType::Quorum;
+    queue.overflow = overflows.value(settings.text("overflow", isQuorum).value_or(QString()), Overflow::DropHead);
+    if (isQuorum && queue.overflow == Overflow::RejectPublishDlx)
+        queue.overflow = Overflow::DropHead; // not supported there, and ignored
+    queue.deliveryLimitPolicy = lowerLimit(loose(settings.policy, "delivery-limit").toInteger(),
+                                           loose(settings.operatorPolicy, "delivery-limit").toInteger());
+    queue.consumerTimeout = settings.shorter("consumer-timeout");
+    queue.maxLength = settings.lower("max-length");
+    queue.maxLengthBytes = settings.lower("max-length-bytes");
+    queue.messageTtl = settings.shorter("message-ttl");
+    queue.deadLetterExchange = settings.text("dead-letter-exchange");
+    queue.deadLetterRoutingKey = settings.text("dead-letter-routing-key");
+}
+
 QueueFacts readQueue(JsonMembers &queue)
 {
     static const QHash<QString, QueueType> types{
         {u"classic"_s, QueueType::Classic}, {u"quorum"_s, QueueType::Quorum}, {u"stream"_s, QueueType::Stream}};
-    static const QHash<QString, Overflow> overflows{{u"reject-publish"_s, Overflow::RejectPublish},
-                                                    {u"reject-publish-dlx"_s, Overflow::RejectPublishDlx}};
     const JsonValue policy = loose(queue, "effective_policy_definition");
     const QueueSettings settings{JsonMembers(loose(queue, "arguments")), JsonMembers(policy)};
     const QString typeName = queue.text("type").value_or(QString());
     const QueueType type = types.value(typeName, QueueType::Unknown);
-    Overflow overflow
-        = overflows.value(settings.text("overflow", type == QueueType::Quorum).value_or(QString()), Overflow::DropHead);
-    if (type == QueueType::Quorum && overflow == Overflow::RejectPublishDlx)
-        overflow = Overflow::DropHead; // not supported there, and ignored
-    return {.name = queue.text("name").value_or(QString()),
-            .type = type,
-            .typeName = typeName,
-            .exclusive = queue.flag("exclusive").value_or(false),
-            .ready = looseCount(queue, "messages_ready"),
-            .unacknowledged = looseCount(queue, "messages_unacknowledged"),
-            .readyBytes = looseCount(queue, "message_bytes_ready"),
-            .unacknowledgedBytes = looseCount(queue, "message_bytes_unacknowledged"),
-            .readyMeasured = readyMeasuredOf(queue),
-            .returned = looseCount(queue, "messages_ready_returned"),
-            .consumers = looseCount(queue, "consumers"),
-            .deliveryLimit = deliveryLimitOf(queue, type),
-            .deliveryLimitArgument = loose(settings.arguments, "x-delivery-limit").toInteger(),
-            .deliveryLimitPolicy = loose(settings.policy, "delivery-limit").toInteger(),
-            .singleActiveConsumer = loose(settings.arguments, "x-single-active-consumer").toBool().value_or(false),
-            .policyKnown = policy.isObject() || policy.isArray(),
-            .policy = loose(queue, "policy").toText().value_or(QString()),
-            .consumerTimeout = settings.shorter("consumer-timeout"),
-            .maxLength = settings.lower("max-length"),
-            .maxLengthBytes = settings.lower("max-length-bytes"),
-            .overflow = overflow,
-            .messageTtl = settings.shorter("message-ttl"),
-            .deadLetterExchange = settings.text("dead-letter-exchange"),
-            .deadLetterRoutingKey = settings.text("dead-letter-routing-key")};
+    QueueFacts facts{.name = queue.text("name").value_or(QString()),
+                     .type = type,
+                     .typeName = typeName,
+                     .exclusive = queue.flag("exclusive").value_or(false),
+                     .ready = looseCount(queue, "messages_ready"),
+                     .unacknowledged = looseCount(queue, "messages_unacknowledged"),
+                     .readyBytes = looseCount(queue, "message_bytes_ready"),
+                     .unacknowledgedBytes = looseCount(queue, "message_bytes_unacknowledged"),
+                     .readyMeasured = readyMeasuredOf(queue),
+                     .returned = looseCount(queue, "messages_ready_returned"),
+                     .consumers = looseCount(queue, "consumers"),
+                     .deliveryLimit = deliveryLimitOf(queue, type),
+                     .deliveryLimitArgument = loose(settings.arguments, "x-delivery-limit").toInteger(),
+
+                     .singleActiveConsumer
+                     = loose(settings.arguments, "x-single-active-consumer").toBool().value_or(false),
+                     .policyKnown = policy.isObject() || policy.isArray(),
+                     .policy = loose(queue, "policy").toText().value_or(QString())};
+    applySettings(facts, settings);
+    if (const JsonValue arguments = loose(queue, "arguments"); !facts.policyKnown)
+        facts.arguments = arguments.isObject() ? arguments.raw().toByteArray() : "{}"_ba;
+    return facts;
+}
+
+Policy policyOf(const QueueFacts &queue, const std::vector<Policy> &policies)
+{
+    const QStringList kinds{u"all"_s, u"queues"_s,
+                            queue.type == QueueType::Stream ? u"streams"_s : QString(queue.typeName + u"_queues"_s)};
+    const auto found = std::ranges::find_if(policies, [&](const Policy &policy) {
+        return kinds.contains(policy.appliesTo) && queue.name.contains(policy.pattern);
+    });
+    return found == policies.end() ? Policy{.definition = "{}"} : *found;
 }
 
 BindingArgument bindingArgumentOf(const JsonValue &value)
@@ -240,6 +265,35 @@ Result<std::optional<QString>> parseAlarm(const QByteArray &body)
 Result<QueueFacts> parseQueue(const QByteArray &body)
 {
     return objectIn(body, "name", readQueue);
+}
+
+Result<std::vector<Policy>> parsePolicies(const QByteArray &body)
+{
+    auto policies = listIn(body, "pattern", [](JsonMembers &m) {
+        return Policy{textOf(m, "name"), QRegularExpression(textOf(m, "pattern")), textOf(m, "apply-to"),
+                      m.integer("priority").value_or(0), loose(m, "definition").raw().toByteArray()};
+    });
+    if (!policies)
+        return policies;
+    if (!std::ranges::all_of(*policies, &QRegularExpression::isValid, &Policy::pattern))
+        return fail(wrongMember(u"pattern"_s));
+    std::ranges::stable_sort(*policies, std::greater(), &Policy::priority);
+    return policies;
+}
+
+void applyPolicies(QueueFacts &queue, const std::vector<Policy> &ofUsers,
+                   const Result<std::vector<Policy>> &ofOperators)
+{
+    if (queue.policyKnown)
+        return;
+    const QByteArray arguments = std::exchange(queue.arguments, {});
+    const Policy policy = policyOf(queue, ofUsers);
+    const Policy limits = policyOf(queue, ofOperators.value_or(std::vector<Policy>()));
+    applySettings(queue,
+                  {JsonMembers(JsonValue(arguments)), JsonMembers(JsonValue(policy.definition)),
+                   JsonMembers(JsonValue(limits.definition))});
+    queue.policy = policy.name;
+    queue.policyKnown = ofOperators.has_value();
 }
 
 Result<QueuePage> parseQueuePage(const QByteArray &body)

@@ -32,6 +32,11 @@ struct QueuePage
 [[nodiscard]] Result<std::optional<QString>> parseAlarm(const QByteArray &body);
 [[nodiscard]] Result<QueueFacts> parseQueue(const QByteArray &body);
 [[nodiscard]] Result<QueuePage> parseQueuePage(const QByteArray &body);
+//! The highest priority first.
+[[nodiscard]] Result<std::vector<Policy>> parsePolicies(const QByteArray &body);
+//! Works out the effective policy of a queue for which the server reports none, as when statistics are disabled.
+void applyPolicies(QueueFacts &queue, const std::vector<Policy> &ofUsers,
+                   const Result<std::vector<Policy>> &ofOperators);
 //! ExchangeFacts::alternateKnown is false where a policy could set one.
 [[nodiscard]] Result<std::vector<ExchangeFacts>> parseExchanges(const QByteArray &body);
 //! The alternate exchange that each policy sets, by the policy's name.

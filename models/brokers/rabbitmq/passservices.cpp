@@ -66,6 +66,7 @@ public:
     {
         co_return (co_await m_rabbit->catalogue()->cachedQueue(std::move(queue))).value_or(Queue()).sources;
     }
+    void noteRemoved(const QString &queue) override { m_rabbit->catalogue()->noteRemoved(queue, 1); }
     QCoro::Task<Result<bool>> hasAmqp10Clients() override { return m_rabbit->hasAmqp10Clients(); }
     [[nodiscard]] bool acceptsRisks() const override { return m_rabbit->acceptsReadRisks(); }
     QCoro::Task<Topology> topology() override

@@ -67,6 +67,7 @@ public:
     //! The queues that dead-letter into \a queue.
     // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
     virtual QCoro::Task<QStringList> sourcesOf(QString /*queue*/) { co_return QStringList(); }
+    virtual void noteRemoved(const QString & /*queue*/) { }
     virtual QCoro::Task<Result<bool>> hasAmqp10Clients() { co_return false; }
     [[nodiscard]] virtual bool acceptsRisks() const { return false; } //!< Broker::acceptsReadRisks()
 

@@ -275,11 +275,17 @@ QCoro::Task<qint64> QueueAccess::countHeldByOthers(qint64 accounted, qint64 remo
     qint64 others = 0;
     for (int polls = statisticsPolls; !isInterrupted(); --polls) {
         const auto facts = co_await m_context->services().facts(m_queue);
-        if (!facts)
-            break;
+        if (!facts || !facts->unacknowledged) // a consumer may hold any number
+            co_return std::max<qint64>(others, hasConsumers ? 1 : 0);
         const qint64 ours = accounted + (polls > 0 ? removed : 0); // by the last poll, removals are in the statistics
-        others = std::clamp<qint64>(facts->messages().value_or(0) - ours, 0, facts->unacknowledged.value_or(0));
-        if ((hasConsumers && facts->unacknowledged ? others > 0 : others == 0) || polls == 0)
+        const qint64 surplus = std::max<qint64>(facts->messages().value_or(0) - ours, 0);
+        others = std::min(surplus, *facts->unacknowledged);
+        // What the statistics still count as ready has either just arrived, or just been received by another client.
+        if (surplus > others && !m_context->services().amqpError()) {
+            if (const auto counts = co_await m_context->services().counts(m_queue))
+                others = std::max(others, surplus - std::max<qint64>(counts->ready - (m_pass ? 0 : accounted), 0));
+        }
+        if ((hasConsumers ? others > 0 : others == 0) || polls == 0)
             break;
         co_await pauseForStatistics();
     }
@@ -492,6 +498,8 @@ QCoro::Task<Result<RemoveReceipt>> QueueAccess::settle(std::shared_ptr<Claimant>
     const auto pass = m_pass;
     const auto acknowledged = co_await pass->acknowledge(reserved->index);
     m_reserved.remove(row);
+    if (acknowledged)
+        m_context->services().noteRemoved(m_queue);
     // A search tells whether a unique message is gone, but it cannot tell identical ones apart.
     if (acknowledged || (acknowledged.error().mayHaveHappened && id.count > 1))
         m_settled.insert(row, {.number = ++m_settlements, .isCertain = acknowledged.has_value()});

@@ -18,6 +18,7 @@ namespace dlo::rabbitmq {
 namespace {
 
 constexpr auto statisticsLag = 15s; // three of the server's default intervals
+constexpr auto longestStatisticsWait = 12s;
 constexpr auto topologyLifetime = 5min;
 constexpr size_t mostRecounts = 20;
 constexpr size_t fewQueues = 50;
@@ -30,6 +31,15 @@ size_t routingHashOf(const std::vector<QueueFacts> &facts)
                           queue.deadLetterRoutingKey.value_or(QString()));
     }
     return hash;
+}
+
+//! Without statistics, what a consumer holds is not counted.
+void clearPartialDepths(std::vector<Queue> &queues)
+{
+    for (Queue &queue : queues) {
+        if (queue.consumers > 0 && !queue.inFlight)
+            queue.deadLetters.reset();
+    }
 }
 
 } // namespace
@@ -61,6 +71,12 @@ void RabbitCatalogue::noteChanged(const QString &queue)
     m_activity[queue].stale.setRemainingTime(statisticsLag);
 }
 
+void RabbitCatalogue::noteRemoved(const QString &queue, qint64 messages)
+{
+    m_activity[queue].removed += messages;
+    noteChanged(queue);
+}
+
 bool RabbitCatalogue::isHeld(const QString &queue) const
 {
     return m_activity.value(queue).passes > 0;
@@ -82,7 +98,7 @@ QCoro::Task<Result<QueueRole>> RabbitCatalogue::role(QString queue)
         co_return QueueRole::DeadLetter;
     if (!m_management)
         co_return QueueRole::Unknown;
-    const auto all = co_await read(Refresh::Everything);
+    const auto all = co_await read(Refresh::Roles);
     if (!all)
         co_return fail(all.error());
     const auto found = std::ranges::find(*all, queue, &Queue::name);
@@ -132,7 +148,7 @@ QCoro::Task<Result<std::vector<Queue>>> RabbitCatalogue::read(Refresh refresh)
     if (!facts)
         co_return fail(facts.error());
     const size_t hash = routingHashOf(*facts);
-    if (refresh == Refresh::Everything || hash != m_settingsHash || m_topologyExpiry.hasExpired()) {
+    if (refresh != Refresh::Counts || hash != m_settingsHash || m_topologyExpiry.hasExpired()) {
         auto topology = co_await api->topology();
         if (!topology)
             co_return fail(topology.error());
@@ -149,15 +165,19 @@ QCoro::Task<Result<std::vector<Queue>>> RabbitCatalogue::read(Refresh refresh)
     auto described = co_await classify(*facts);
     // A consumer in the statistics may be an earlier command's pass, which would make a DLQ look live.
     std::vector<Queue> ifIdle;
-    if (refresh == Refresh::Everything && m_counter) {
+    if (refresh != Refresh::Counts) {
         auto idle = *facts;
         for (QueueFacts &queue : idle)
             queue.consumers = 0;
         ifIdle = co_await classify(std::move(idle));
     }
+    const bool lacksPolicies = !std::ranges::all_of(*facts, &QByteArray::isEmpty, &QueueFacts::arguments);
+    const QDeadlineTimer patience(refresh == Refresh::Everything ? longestStatisticsWait : 0s);
     bool changed = false;
     for (const size_t place : toRecount(described, ifIdle, refresh)) {
-        const auto corrected = co_await recount(&(*facts)[place]);
+        QueueFacts &queue = (*facts)[place];
+        const auto reportedHeld = queue.unacknowledged;
+        const auto corrected = co_await recount(&queue);
         if (!corrected && corrected.error().kind == ErrorKind::Cancelled)
             co_return fail(corrected.error());
         // The statistics will do. Only an error that concerns one queue is worth trying the next.
@@ -165,11 +185,18 @@ QCoro::Task<Result<std::vector<Queue>>> RabbitCatalogue::read(Refresh refresh)
             && corrected.error().kind != ErrorKind::Forbidden)
             break;
         changed |= corrected.value_or(false);
+        if (described[place].isDeadLetterQueue() && queue.consumers == 0 && reportedHeld
+            && queue.unacknowledged > reportedHeld)
+            co_await awaitStatistics(&queue, patience);
     }
     if (changed)
         described = co_await classify(std::move(*facts));
     if (api->http().isClosed())
         co_return fail(closedError());
+    for (size_t i = 0; i < ifIdle.size(); ++i)
+        described[i].isRoleUncertain
+            = !described[i].isDeadLetterQueue() && (lacksPolicies || ifIdle[i].isDeadLetterQueue());
+    clearPartialDepths(described);
     m_cached = described;
     m_cacheExpiry.setRemainingTime(statisticsLag);
     co_return described;
@@ -216,11 +243,12 @@ std::vector<size_t> RabbitCatalogue::toRecount(const std::vector<Queue> &queues,
             continue;
         if (isStale(queue.name) || (mayBeDlq && !queue.deadLetters && !queue.pending))
             places.push_back(i);
-        else if (mayBeDlq && refresh == Refresh::Everything)
+        else if ((mayBeDlq || !queue.retriesTo.isEmpty()) && refresh != Refresh::Counts)
             others.push_back(i);
     }
+    const size_t most = std::max(mostRecounts, refresh == Refresh::Everything ? places.size() : 0);
     places.insert(places.end(), others.cbegin(), others.cend());
-    places.resize(std::min(places.size(), mostRecounts));
+    places.resize(std::min(places.size(), most));
     return places;
 }
 
@@ -237,9 +265,11 @@ QCoro::Task<Result<bool>> RabbitCatalogue::recount(QueueFacts *facts)
         co_return fail(counts.error());
     if (wasHeld || isHeld(facts->name))
         co_return false;
-    // A declare does not count unacknowledged messages. Without a consumer, those of outdated statistics were ours.
-    const bool isOutdated = isStale(facts->name) || facts->ready != counts->ready;
-    const qint64 unacknowledged = isOutdated && counts->consumers == 0 ? 0 : facts->unacknowledged.value_or(0);
+    // A declare does not count unacknowledged messages, so whatever the statistics have beyond it counts as held.
+    const qint64 missing = facts->messages().value_or(0) - counts->ready - m_activity.value(facts->name).removed;
+    std::optional<qint64> unacknowledged = std::max<qint64>(missing, 0);
+    if (counts->consumers > 0)
+        unacknowledged = facts->unacknowledged ? std::max(unacknowledged, facts->unacknowledged) : std::nullopt;
     const bool changed = facts->ready != counts->ready || facts->consumers != counts->consumers
         || facts->unacknowledged != unacknowledged;
     if (facts->ready && facts->ready != counts->ready && !isStale(facts->name))
@@ -249,6 +279,23 @@ QCoro::Task<Result<bool>> RabbitCatalogue::recount(QueueFacts *facts)
     facts->consumers = counts->consumers;
     m_consumers.insert(facts->name, counts->consumers);
     co_return changed;
+}
+
+//! Ready messages have left the queue. The next statistics show whether they were removed or are held.
+QCoro::Task<> RabbitCatalogue::awaitStatistics(QueueFacts *facts, QDeadlineTimer deadline)
+{
+    const auto api = m_management;
+    while (api && !deadline.hasExpired() && co_await api->http().wait(250ms)) {
+        auto later = co_await api->queue(facts->name);
+        if (!later)
+            co_return;
+        const auto reportedHeld = later->unacknowledged;
+        if (!co_await recount(&*later))
+            co_return;
+        *facts = *std::move(later);
+        if (facts->unacknowledged <= reportedHeld)
+            co_return;
+    }
 }
 
 //! AMQP cannot list queues or show their arguments.
@@ -271,6 +318,7 @@ QCoro::Task<Result<std::vector<Queue>>> RabbitCatalogue::readUserQueues()
         queue.consumers = facts.consumers;
     }
     applyDeadLetterMarks(listed, m_marks);
+    clearPartialDepths(listed);
     co_return listed;
 }
 

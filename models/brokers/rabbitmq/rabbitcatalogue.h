@@ -33,6 +33,8 @@ public:
     [[nodiscard]] std::shared_ptr<void> holding(const QString &queue);
     //! After a publish or purge: the statistics of \a queue are stale for a while.
     void noteChanged(const QString &queue);
+    //! Only what this program removed explains a count below that of the statistics. The rest may be held.
+    void noteRemoved(const QString &queue, qint64 messages);
 
     QCoro::Task<Result<std::vector<Queue>>> queues();
     QCoro::Task<Result<QueueRole>> role(QString queue);
@@ -47,17 +49,20 @@ private:
     enum class Refresh : std::uint8_t
     {
         Everything,
+        Roles, //!< the same, but a depth may be too high
         Counts,
     };
     struct Activity
     {
         int passes = 0;
         QDeadlineTimer stale = {};
+        qint64 removed = 0;
     };
     QCoro::Task<Result<std::vector<Queue>>> read(Refresh refresh);
     QCoro::Task<Result<std::vector<Queue>>> readUserQueues();
     QCoro::Task<std::vector<Queue>> classify(std::vector<QueueFacts> facts);
     QCoro::Task<Result<bool>> recount(QueueFacts *facts);
+    QCoro::Task<> awaitStatistics(QueueFacts *facts, QDeadlineTimer deadline);
     [[nodiscard]] std::vector<size_t> toRecount(const std::vector<Queue> &queues, const std::vector<Queue> &ifIdle,
                                                 Refresh refresh) const;
     void discountOwnPasses(std::vector<QueueFacts> &facts);

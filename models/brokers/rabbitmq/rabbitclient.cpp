@@ -203,7 +203,7 @@ QCoro::Task<Result<PurgeReceipt>> RabbitClient::purge(QString queue, std::option
             co_return fail(adapter::rejected(clienterror::purgeHasConsumers));
     }
     const auto done = co_await rabbit->management->purge(queue);
-    rabbit->catalogue()->noteChanged(queue);
+    rabbit->catalogue()->noteRemoved(queue, done ? std::numeric_limits<int>::max() : 0);
     co_return done.transform([] { return PurgeReceipt(); });
 }
 

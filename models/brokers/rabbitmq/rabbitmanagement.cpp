@@ -70,6 +70,7 @@ struct RabbitManagement::State
     static QCoro::Task<std::invoke_result_t<Work>> compute(Shared state, Work work);
     static QCoro::Task<Result<std::vector<ExchangeFacts>>> exchanges(Shared state);
     static QCoro::Task<Result<std::vector<Binding>>> bindings(Shared state);
+    static QCoro::Task<std::vector<QueueFacts>> withPolicies(Shared state, std::vector<QueueFacts> queues);
 };
 
 Result<HttpRequest> RabbitManagement::State::requestOf(const ManagementCall &call) const
@@ -169,6 +170,25 @@ QCoro::Task<Result<std::vector<Binding>>> RabbitManagement::State::bindings(Shar
     return fetch(std::move(state), std::move(call), management::parseBindings);
 }
 
+//! Where the policies cannot be read, QueueFacts::policyKnown stays false.
+QCoro::Task<std::vector<QueueFacts>> RabbitManagement::State::withPolicies(Shared state, std::vector<QueueFacts> queues)
+{
+    if (std::ranges::all_of(queues, &QueueFacts::policyKnown))
+        co_return queues;
+    ManagementCall call{.path = {u"policies"_s, state->settings.vhost}};
+    const auto ofUsers = co_await fetch(state, call, management::parsePolicies);
+    if (!ofUsers)
+        co_return queues;
+    call.path.first() = u"operator-policies"_s;
+    const auto ofOperators = co_await fetch(state, call, management::parsePolicies);
+    auto matching = QtConcurrent::run([all = std::move(queues), ofUsers, ofOperators] mutable {
+        for (QueueFacts &queue : all)
+            management::applyPolicies(queue, *ofUsers, ofOperators);
+        return std::move(all);
+    });
+    co_return co_await qCoro(matching).takeResult();
+}
+
 RabbitManagement::RabbitManagement(ManagementSettings settings)
     : m_state(std::make_shared<State>())
 {
@@ -241,7 +261,8 @@ QCoro::Task<Result<std::vector<QueueFacts>>> RabbitManagement::queues()
     for (qint64 number = 1;; ++number) {
         const ManagementCall call{.path = {u"queues"_s, state->settings.vhost},
                                   .query = "page=" + QByteArray::number(number)
-                                      + "&page_size=500&sort=name&columns=" + management::queueColumns.toByteArray()};
+                                      + "&page_size=500&sort=name&enable_queue_totals=true&columns="
+                                      + management::queueColumns.toByteArray()};
         auto page = co_await State::fetch(state, call, management::parseQueuePage);
         // Queues that come and go meanwhile shift the pages: the last one may vanish, and a queue may appear twice.
         if (!page && number > 1 && page.error().serverText.startsWith("Page out of range"_L1))
@@ -258,16 +279,20 @@ QCoro::Task<Result<std::vector<QueueFacts>>> RabbitManagement::queues()
         if (number >= page->pageCount || all.size() == before)
             break;
     }
-    co_return all;
+    co_return co_await State::withPolicies(state, std::move(all));
 }
 
 QCoro::Task<Result<QueueFacts>> RabbitManagement::queue(QString name)
 {
-    return State::fetch(m_state,
-                        {.path = {u"queues"_s, m_state->settings.vhost, std::move(name)},
-                         .query = "columns=" + management::queueColumns.toByteArray(),
-                         .missing = managementcode::noSuchQueue},
-                        management::parseQueue);
+    const auto state = m_state;
+    const ManagementCall call{.path = {u"queues"_s, state->settings.vhost, std::move(name)},
+                              .query = "enable_queue_totals=true&columns=" + management::queueColumns.toByteArray(),
+                              .missing = managementcode::noSuchQueue};
+    const auto found = co_await State::fetch(state, call, management::parseQueue);
+    if (!found)
+        co_return found;
+    const std::vector one{*found};
+    co_return (co_await State::withPolicies(state, one)).front();
 }
 
 QCoro::Task<Result<std::vector<ExchangeFacts>>> RabbitManagement::exchanges()

@@ -73,20 +73,21 @@ QCoro::Task<Result<PlannedPush>> RabbitPreview::planWithPermission(const PushIte
         const QString &exchange = plan->route.exchange;
         const ExchangeFacts *facts = target->topology ? target->topology->exchange(exchange) : nullptr;
         const std::pair key(exchange, facts && facts->type != "topic"_L1 ? QString() : plan->route.routingKey);
+        const QString scope = facts && facts->type != "topic"_L1 ? exchange : permissionScope(exchange, key.second);
         if (!m_mayWrite.contains(key)) {
             std::optional<bool> mayWrite;
             if (!target->alarm && m_mayWrite.size() < mostChecks)
                 mayWrite = co_await m_rabbit->mayWrite(exchange, key.second);
             if (mayWrite)
-                m_targets->notePermission(exchange, *mayWrite);
+                m_targets->notePermission(scope, *mayWrite);
             else
-                add(NoteLevel::Info, "permission-unchecked",
+                add(target->refusedExchanges.isEmpty() ? NoteLevel::Info : NoteLevel::Warning, "permission-unchecked",
                     tr("Not checked: write permission on “%1”.").arg(exchangeName(exchange)));
             m_mayWrite.insert(key, mayWrite.value_or(true));
         }
         if (m_mayWrite.value(key))
             co_return plan;
-        target->refusedExchanges.insert(exchange);
+        target->refusedExchanges.insert(scope);
     }
 }
 
@@ -146,6 +147,10 @@ QCoro::Task<std::vector<ActionNote>> RabbitPreview::notes(Pace pace)
         const auto facts = co_await m_rabbit->facts(queue);
         describePass(facts.value_or(QueueFacts{.name = queue}), removals, pace);
     }
+    // These two describe all messages. With mixed routes, the warnings describe the exceptions.
+    if (const QStringList general{u"original-route"_s, u"default-exchange"_s}; std::ranges::all_of(
+            general, [this](const QString &code) { return std::ranges::contains(m_notes, code, &ActionNote::code); }))
+        std::erase_if(m_notes, [&general](const ActionNote &note) { return general.contains(note.code); });
     std::ranges::stable_sort(m_notes, {}, &ActionNote::level);
     co_return std::vector(m_notes);
 }
@@ -195,6 +200,7 @@ void RabbitPreview::countMessage(const PushItem &item, const std::vector<Header>
 {
     m_large += item.payload.size() > defaultMaxBodyBytes ? 1 : 0;
     ++(item.isRestore ? m_restored : m_redriven);
+    m_hasCeleryTasks = m_hasCeleryTasks || findHeader(item.headers, "task"_L1);
     m_hasAmqp10 = m_hasAmqp10 || isFromAmqp10(original);
     if (item.isRestore)
         return;
@@ -341,12 +347,12 @@ void RabbitPreview::describeRoute(const Sends &sends)
         const QString &queue = sends.target.queue.name;
         text << (!sends.target.topology
                      ? tr("The bindings of the original exchange “%1” could not be read.").arg(original.exchange)
-                     : !sends.target.mayWrite(original.exchange)
+                     : !sends.target.mayWrite(original.exchange, original.routingKey)
                      ? tr("This user may not write to the original exchange “%1”.").arg(original.exchange)
                      : tr("The original exchange “%1” may not deliver to “%2” alone.").arg(original.exchange, queue));
         if (!keepsKey)
             text.first() = tr("Replaces the routing key “%1” with “%2”.").arg(original.routingKey, route.routingKey);
-        if (!keepsKey && route.exchange.isEmpty())
+        if (!keepsKey && route.exchange.isEmpty() && !m_hasCeleryTasks)
             text << tr("If the consumer needs the original key, set the exchange to amq.default.");
     }
     add(NoteLevel::Warning, keepsKey ? "exchange-changed" : "routing-key-changed", text.join(u' '));
@@ -377,7 +383,7 @@ void RabbitPreview::describePass(const QueueFacts &queue, int removals, Pace pac
     const std::chrono::duration<double> longest = queue.consumerTimeout.value_or(serverConsumerTimeout) / 2.0;
     const double seconds = pace.perSecond ? removals / *pace.perSecond : 0;
     const double timed = std::clamp(std::ceil(seconds / std::max(longest.count(), 1.0)), 1.0, double(removals));
-    const int passes = int(timed) + (pace.hasCanary && removals > 1 ? 2 : 0); // one more looks for the canary
+    const int passes = int(timed) + (pace.hasCanary && removals > 1 ? 3 : 0); // it reads before and after
     if (passes > 1)
         add(isFree ? NoteLevel::Info : NoteLevel::Warning, "several-passes",
             tr("The rate limit or canary makes this about %Ln pass(es) over “%1”. Each pause adds one.", nullptr,

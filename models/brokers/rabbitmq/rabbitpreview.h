@@ -64,6 +64,7 @@ private:
     int m_lostTtl = 0;
     int m_expiredTasks = 0;
     int m_renewed = 0;
+    bool m_hasCeleryTasks = false; //!< they retry through the exchange and key that they arrived with
     bool m_hasAmqp10 = false;
     std::vector<ActionNote> m_notes;
 };

@@ -48,13 +48,14 @@ QCoro::Task<Result<void>> publishCounted(std::shared_ptr<RabbitConnection> rabbi
                                          std::shared_ptr<RabbitTargets> targets, QString queue, Publication publication)
 {
     const QString exchange = publication.exchange;
+    const QString scope = permissionScope(exchange, publication.routingKey);
     targets->notePublishing();
     auto publishing = rabbit->hasAmqp() ? rabbit->publisher->publish(std::move(publication))
                                         : rabbit->management->publish(std::move(publication));
     const auto result = co_await publishing;
     if (!rabbit->isClosed())
         rabbit->catalogue()->noteChanged(queue);
-    targets->notePublished(exchange, result);
+    targets->notePublished(scope, result);
     if (!result)
         co_return fail(publishFailure(result.error(), queue, exchange));
     co_return result;
@@ -99,12 +100,12 @@ QCoro::Task<Result<void>> publishInTurn(std::shared_ptr<RabbitConnection> rabbit
             result = fail(publication.error());
             break;
         }
-        if (tried.contains(publication->exchange))
+        const QString scope = permissionScope(publication->exchange, publication->routingKey);
+        if (tried.contains(scope))
             break;
-        tried.insert(publication->exchange);
+        tried.insert(scope);
         // A refusal closes the channel, which would leave the outcome of other messages in flight unknown.
-        const bool goesAlone
-            = !targets->isProven(publication->exchange) || publication->message.body.size() > defaultMaxBodyBytes;
+        const bool goesAlone = !targets->isProven(scope) || publication->message.body.size() > defaultMaxBodyBytes;
         if (goesAlone)
             co_await targets->awaitIdle();
         auto publishing = publishCounted(rabbit, targets, queue, *std::move(publication));

@@ -42,10 +42,15 @@ bool isWriteRefused(const Error &error)
         && (error.code == amqperror::accessRefused || error.code == managementcode::accessRefused);
 }
 
-bool Target::mayWrite(const QString &exchange) const
+QString permissionScope(const QString &exchange, const QString &routingKey)
+{
+    return exchange.isEmpty() ? exchange : QString(exchange + u'\n' + routingKey);
+}
+
+bool Target::mayWrite(const QString &exchange, const QString &routingKey) const
 {
     const QString resource = exchange.isEmpty() ? u"amq.default"_s : exchange;
-    return !refusedExchanges.contains(exchange)
+    return !refusedExchanges.contains(exchange) && !refusedExchanges.contains(permissionScope(exchange, routingKey))
         && (!writePattern || *writePattern == ".*"_L1
             || VhostPermissions::allows(*writePattern, resource).value_or(true));
 }
@@ -56,7 +61,7 @@ Result<PublishRoute> Target::routeFor(const std::vector<Header> &headers) const
         return PublishRoute{.routingKey = queue.name};
     if (topology) {
         for (const PublishRoute &route : exclusiveRoutes(*topology, queue.name, firstRoutingKey(headers))) {
-            if (mayWrite(route.exchange))
+            if (mayWrite(route.exchange, route.routingKey))
                 return route;
         }
     }
@@ -79,7 +84,8 @@ void RabbitTargets::forget(const QString &queue)
 void RabbitTargets::notePermission(const QString &exchange, bool mayWrite)
 {
     if (mayWrite)
-        m_refused.remove(exchange);
+        m_refused.removeIf(
+            [&](const QString &scope) { return scope == exchange || scope.startsWith(exchange + u'\n'); });
     else
         m_refused.insert(exchange);
 }

@@ -25,11 +25,11 @@ struct Target
     std::optional<QHash<QString, QueueFacts>> allQueues = std::nullopt;
     PublishingUser user = {};
     std::optional<QString> writePattern = std::nullopt;
-    QSet<QString> refusedExchanges = {};
+    QSet<QString> refusedExchanges = {}; //!< names, or permissionScope()
     bool alarmChecked = false;
     std::optional<QString> alarm = std::nullopt; //!< its reason; empty: none is known
 
-    [[nodiscard]] bool mayWrite(const QString &exchange) const;
+    [[nodiscard]] bool mayWrite(const QString &exchange, const QString &routingKey = {}) const;
     //! The default exchange or, if the user may not write to it, another that reaches only this queue.
     [[nodiscard]] Result<PublishRoute> routeFor(const std::vector<Header> &headers) const;
 };
@@ -94,10 +94,13 @@ private:
     QDeadlineTimer m_topologyExpiry;
     std::optional<QHash<QString, QueueFacts>> m_allQueues;
     QDeadlineTimer m_allQueuesExpiry;
-    QSet<QString> m_proven; //!< exchanges that have accepted a message
+    QSet<QString> m_proven; //!< the permissionScope() of accepted messages
     QSet<QString> m_refused;
     int m_inFlight = 0;
     std::shared_ptr<Wakeup> m_idle;
 };
+
+//! What one publish proves: topic permissions allow or deny each routing key of an exchange.
+[[nodiscard]] QString permissionScope(const QString &exchange, const QString &routingKey);
 
 } // namespace dlo::rabbitmq

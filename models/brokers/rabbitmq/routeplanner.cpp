@@ -40,13 +40,13 @@ public:
     {
         if (m_original) {
             const PublishRoute route{m_original->exchange, m_original->routingKey};
-            if (m_target.mayWrite(route.exchange) && !isInternal(route.exchange)
+            if (m_target.mayWrite(route.exchange, route.routingKey) && !isInternal(route.exchange)
                 && reached(route.exchange, keysOf(route)) == Route{.queues = {m_queue}})
                 return PlannedPush{route, m_original, repeatFailure(route)};
         }
         std::optional<PlannedPush> best;
         for (const PublishRoute &route : candidates()) {
-            if (!m_target.mayWrite(route.exchange))
+            if (!m_target.mayWrite(route.exchange, route.routingKey))
                 continue;
             if (const RepeatFailure outcome = repeatFailure(route); !best || outcome < best->repeatFailure)
                 best = PlannedPush{route, m_original, outcome};
@@ -69,7 +69,7 @@ public:
         Route others = reached(route.exchange, keysOf(route));
         if ((others.queues.removeAll(m_queue) == 0 && !others.unknown) || isInternal(route.exchange))
             return fail(adapter::rejected(senderror::missesDestination, m_queue));
-        if (!m_target.mayWrite(route.exchange))
+        if (!m_target.mayWrite(route.exchange, route.routingKey))
             return fail({.kind = ErrorKind::Forbidden,
                          .code = senderror::exchangeDenied,
                          .serverText = route.exchange.isEmpty() ? u"amq.default"_s : route.exchange});

@@ -172,6 +172,7 @@ std::vector<Queue> SqsCatalogue::describe(QStringList names) const
         queue.sources = sources.value(name);
         queue.sources.sort();
         queue.fifo = isFifoName(name);
+        queue.isRoleUncertain = queue.sources.isEmpty() && looksLikeDeadLetters(name);
         const QueueFacts *facts = known(name);
         if (!facts)
             continue;

@@ -17,6 +17,7 @@ LetterSnapshot LetterSnapshot::of(const LetterTableModel &model, Of of, const QS
         return snapshot;
     if (const auto search = LetterSearch::read(line, QDateTime::currentDateTime(DisplayTime::timeZone())))
         snapshot.search = *search;
+    snapshot.search.setDecoding(model.decoding());
     if (of == Of::Shown)
         snapshot.failedBetween = model.failedBetween();
     return snapshot;

@@ -7,6 +7,8 @@
 #include "letters/search/searchnode.h"
 #include "letters/search/searchparser.h"
 #include "payload/decode/recordenvelope.h"
+#include "change/readablepayload.h"
+#include "json/jsonindex.h"
 
 #include <algorithm>
 
@@ -107,39 +109,105 @@ bool hasNumber(const LetterEntry &letter, SearchField field, const SearchNumbers
     return retries && numbers.has(*retries);
 }
 
-bool hasTime(const LetterEntry &letter, SearchField field, const SearchStretch &stretch)
+using SearchMatch = Observation<SearchGap>;
+
+SearchMatch hasTime(const LetterEntry &letter, SearchField field, const SearchStretch &stretch)
 {
     const auto at = field == SearchField::Failed ? letter.failureTime()
         : field == SearchField::Expires          ? letter.expiresAt()
                                                  : letter.enqueuedAt();
-    return at && stretch.has(*at);
+    if (at || field != SearchField::Failed)
+        return SearchMatch(at && stretch.has(*at));
+    const auto earliest = letter.failedAt(); // a copied timestamp
+    return earliest && stretch.has(*earliest) && stretch.has(QDateTime::currentMSecsSinceEpoch())
+        ? SearchMatch(true)
+        : SearchMatch::unknown(SearchGap::FailureTime);
 }
 
-bool holds(const SearchNode &node, const LetterEntry &letter)
+//! Tests one message in three-valued logic. Its payload is decoded once, and only if the stored bytes do not match.
+class SearchEvaluation
 {
-    const auto operandHolds = [&letter](const SearchNode &operand) { return holds(operand, letter); };
-    switch (node.kind) {
-    case SearchNode::Kind::And:
-        return std::ranges::all_of(node.operands, operandHolds);
-    case SearchNode::Kind::Or:
-        return std::ranges::any_of(node.operands, operandHolds);
-    case SearchNode::Kind::Not:
-        return !holds(node.operands.front(), letter);
-    case SearchNode::Kind::Text:
-        return hasText(letter, node.field, *node.pattern);
-    case SearchNode::Kind::Numbers:
-        return hasNumber(letter, node.field, node.numbers);
-    case SearchNode::Kind::Time:
-        return hasTime(letter, node.field, node.stretch);
-    case SearchNode::Kind::Json:
-        break;
+public:
+    SearchEvaluation(const LetterEntry &letter, const SearchDecoding &decoding)
+        : m_letter(letter)
+        , m_decoding(decoding)
+    { }
+
+    SearchMatch test(const SearchNode &node, bool isNegated)
+    {
+        switch (node.kind) {
+        case SearchNode::Kind::And:
+            return testOperands(node, Observed::No, isNegated);
+        case SearchNode::Kind::Or:
+            return testOperands(node, Observed::Yes, isNegated);
+        case SearchNode::Kind::Not:
+            return test(node.operands.front(), !isNegated).negated();
+        case SearchNode::Kind::Text:
+            return testText(node.field, *node.pattern);
+        case SearchNode::Kind::Numbers:
+            return SearchMatch(hasNumber(m_letter, node.field, node.numbers));
+        case SearchNode::Kind::Time:
+            return hasTime(m_letter, node.field, node.stretch);
+        case SearchNode::Kind::Json:
+            break;
+        }
+        const bool isInStored = node.json->holds(stored());
+        // "$" alone asks whether the stored bytes are JSON.
+        return isInStored || node.spelled == u'$' ? SearchMatch(isInStored) : testDecoded(*node.json, isNegated);
     }
-    const auto payload = letter.payload();
-    if (!payload)
-        return false;
-    const auto record = RecordEnvelope::of(*payload);
-    return node.json->holds(*payload) || (record && record->value && node.json->holds(*record->value));
-}
+
+private:
+    [[nodiscard]] QByteArrayView stored() const { return m_letter.payload().value_or(QByteArrayView()); }
+
+    const std::optional<QByteArray> &decoded()
+    {
+        if (!std::exchange(m_isDecoded, true) && m_letter.payload() && m_letter.protection() != Protection::Envelope)
+            m_decoded = m_decoding.decode ? m_decoding.decode(m_letter)
+                                          : readablePayload(QByteArray::fromRawData(stored().data(), stored().size()));
+        return m_decoded;
+    }
+
+    SearchMatch testOperands(const SearchNode &node, Observed decisive, bool isNegated)
+    {
+        SearchMatch result(decisive == Observed::No);
+        for (const SearchNode &operand : node.operands) {
+            const SearchMatch match = test(operand, isNegated);
+            if (match.value() == decisive)
+                return match;
+            if (match.value() == Observed::Unknown)
+                result = match;
+        }
+        return result;
+    }
+
+    SearchMatch testText(SearchField field, const TextPattern &pattern)
+    {
+        const bool isFound = hasText(m_letter, field, pattern);
+        if (isFound || (field != SearchField::Payload && field != SearchField::Anywhere))
+            return SearchMatch(isFound);
+        const auto &text = decoded();
+        return text ? SearchMatch(text->constData() != stored().data() && pattern.matches(QByteArrayView(*text)))
+                    : SearchMatch::unknown(SearchGap::Payload);
+    }
+
+    SearchMatch testDecoded(const JsonTest &json, bool isNegated)
+    {
+        const auto &text = decoded();
+        if (!text || text->size() > JsonIndex::maxText)
+            return SearchMatch::unknown(SearchGap::Payload);
+        if (text->constData() != stored().data() && json.holds(*text))
+            return SearchMatch(true);
+        // Validating is slow, and changes the selection only under a negation.
+        const bool isBroken
+            = startsLikeJson(*text) && (isNegated || !text->endsWith('}')) && !jsontext::validate(*text);
+        return isBroken ? SearchMatch::unknown(SearchGap::Payload) : SearchMatch(false);
+    }
+
+    const LetterEntry &m_letter;
+    const SearchDecoding &m_decoding;
+    bool m_isDecoded = false;
+    std::optional<QByteArray> m_decoded;
+};
 
 bool usesAny(const SearchNode &node, std::initializer_list<SearchField> fields)
 {
@@ -200,9 +268,14 @@ QString LetterSearch::spelledOut(const QString &exists) const
     return m_root ? spellOut(*m_root, exists) : QString();
 }
 
-bool LetterSearch::matches(const LetterEntry &letter) const
+bool LetterSearch::isQuickFor(const LetterEntry &letter) const
 {
-    return !m_root || holds(*m_root, letter);
+    return !needsPayload() || (!m_decoding.mayWait && isTextPayload(letter.payload().value_or(QByteArrayView())));
+}
+
+Observation<SearchGap> LetterSearch::test(const LetterEntry &letter) const
+{
+    return m_root ? SearchEvaluation(letter, m_decoding).test(*m_root, false) : SearchMatch(true);
 }
 
 } // namespace dlo

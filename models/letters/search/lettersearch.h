@@ -5,16 +5,33 @@
 
 #include "letters/letterentry.h"
 #include "letters/search/searcherror.h"
+#include "core/observation.h"
 
 #include <QDateTime>
 #include <QString>
 
 #include <expected>
 #include <memory>
+#include <functional>
 
 namespace dlo {
 
 struct SearchNode;
+
+//! Why a message matches neither a condition nor its negation.
+enum class SearchGap : std::uint8_t
+{
+    Payload, //!< missing, encrypted, not decodable, or invalid JSON
+    FailureTime,
+};
+
+//! How a connection decodes payloads for a filter.
+struct SearchDecoding
+{
+    //! See readablePayload(), which is used if this is empty.
+    std::function<std::optional<QByteArray>(const LetterEntry &)> decode = {};
+    bool mayWait = false; //!< for a registry
+};
 
 /*! The search language of the list of dead letters, read from one line:
 
@@ -50,12 +67,17 @@ public:
     [[nodiscard]] bool isObvious() const { return m_isObvious; }
     //! The line with every operator and quote written out. \a exists wraps a JSON path that stands alone.
     [[nodiscard]] QString spelledOut(const QString &exists = QStringLiteral("%1")) const;
-    [[nodiscard]] bool matches(const LetterEntry &letter) const;
+    void setDecoding(SearchDecoding decoding) { m_decoding = std::move(decoding); }
+    //! Testing \a letter takes no registry lookup and no binary decoder.
+    [[nodiscard]] bool isQuickFor(const LetterEntry &letter) const;
+    Observation<SearchGap> test(const LetterEntry &letter) const;
+    [[nodiscard]] bool matches(const LetterEntry &letter) const { return test(letter).value() == Observed::Yes; }
     [[nodiscard]] bool matches(const DeadLetter &letter) const { return matches(LetterEntry::of(letter)); }
 
 private:
     std::shared_ptr<const SearchNode> m_root;
     bool m_isObvious = true;
+    SearchDecoding m_decoding;
 };
 
 } // namespace dlo

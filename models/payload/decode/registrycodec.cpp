@@ -251,7 +251,8 @@ std::optional<SchemaId> likelyIdOf(QByteArrayView payload, const SchemaContext &
 
 Result<QByteArray> resolve(QByteArrayView payload, const SchemaContext &context)
 {
-    const SchemaId id = idOf(payload, context).value_or(SchemaId());
+    SchemaId id = idOf(payload, context).value_or(SchemaId());
+    id.subject = context.subject;
     return context.source(id).transform([&](const auto &schema) {
         const QByteArray packed = packSchema(*schema);
         compiledSchema(packed); // here, so that the GUI thread finds it compiled

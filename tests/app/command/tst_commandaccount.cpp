@@ -58,7 +58,8 @@ private Q_SLOTS:
         }
         QCOMPARE(account.stub.queue(u"orders"_s).messages.size(), 2U);
         QCOMPARE(account.run(u"list orders-dlq"_s).code, 0); // an empty list checks that the queue exists
-        QCOMPARE(test::touchedQueues(account.stub), QStringList{u"orders-dlq"_s});
+        // It is also a check for repeat failures, which needs the DLQ of the run's destination.
+        QCOMPARE(test::touchedQueues(account.stub), (QStringList{u"orders"_s, u"orders-dlq"_s}));
     }
 
     void theDocumentedRedrivePolicyIsEnough()

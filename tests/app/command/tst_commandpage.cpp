@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "command/command.h"
-#include "command/nearestname.h"
+#include "core/nearestname.h"
 #include "command/runcommand.h"
 
 #include <QSet>

@@ -45,7 +45,10 @@ private Q_SLOTS:
         run(u"plan orders.dlq @plan --action republish --merge-patch @patch"_s);
         run(u"redrive @plan --dry-run"_s);
         QCOMPARE(m_server->ready(m_source), 0);
-        run(u"redrive @plan --run --canary 2 --canary-wait 1"_s);
+        QVERIFY(run(u"redrive @plan --run --canary 2 --canary-wait 1 --json"_s, 6).error.contains("not-consumed"));
+        m_server->startConsumer(m_source);
+        run(u"resume 1"_s);
+        m_server->stopConsumers();
         QCOMPARE(m_server->bodies(m_source), QByteArrayList(5, "{\"n\":9}"));
         QCOMPARE(m_server->ready(m_dlq), 0);
     }

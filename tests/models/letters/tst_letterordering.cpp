@@ -53,6 +53,14 @@ Carried carryOut(LetterOrdering &ordering, int threads)
     return carried;
 }
 
+LetterSorter::Rows orderOf(const LetterSorter &sorter, const LetterStore &store)
+{
+    qsizetype untested = 0;
+    auto rows = sorter.filter(store.entries(), 0, size_t(store.size()), false, untested);
+    sorter.sort(rows, store.entries(), false);
+    return rows;
+}
+
 } // namespace
 
 class LetterOrderingTest : public QObject
@@ -76,7 +84,7 @@ private Q_SLOTS:
                 LetterOrdering ordering(sorter, store.snapshot(), {});
                 const auto carried = carryOut(ordering, threads);
                 QVERIFY(carried.early.empty()); // nobody wanted them
-                QCOMPARE(carried.all, sorter.order(store.entries(), false));
+                QCOMPARE(carried.all, std::optional(orderOf(sorter, store)));
                 QVERIFY(!ordering.takeAll()); // once
             }
         }
@@ -154,7 +162,7 @@ private Q_SLOTS:
                 std::iota(expected.begin(), expected.end(), 0U);
                 std::ranges::stable_sort(
                     expected, [&](quint32 a, quint32 b) { return sorter.isBefore(store.entry(a), store.entry(b)); });
-                QVERIFY2(sorter.order(store.entries(), false) == expected, qPrintable(QString::number(column)));
+                QVERIFY2(orderOf(sorter, store) == expected, qPrintable(QString::number(column)));
             }
         }
     }
@@ -169,7 +177,7 @@ private Q_SLOTS:
         const auto store = storeOf(std::move(list));
         const auto path = PayloadPath::read(u"/a"_s);
         const auto rows = [&](Qt::SortOrder order) {
-            return *sorterFor({}, LetterTableModel::ColumnCount, order, path).order(store.entries(), false);
+            return orderOf(sorterFor({}, LetterTableModel::ColumnCount, order, path), store);
         };
         QCOMPARE(rows(Qt::AscendingOrder), Rows({2, 3, 1, 0}));
         QCOMPARE(rows(Qt::DescendingOrder), Rows({1, 3, 2, 0}));

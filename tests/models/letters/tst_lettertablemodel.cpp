@@ -166,6 +166,7 @@ void LetterTableModelTest::filters()
     m_model->append({a, b, c});
     QFETCH(QString, words);
     m_model->setFilter(words);
+    QTRY_VERIFY(!m_model->isBusy()); // a binary payload is decoded on a worker
     QTEST(shownIds(*m_model), "ids");
     QCOMPARE(m_model->total(), 3);
     m_model->setFilter({});

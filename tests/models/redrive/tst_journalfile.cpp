@@ -69,7 +69,7 @@ void JournalFileTest::settingsOfTheFile()
     Journal journal(m_file);
     QVERIFY(await(journal.ready()));
     QCOMPARE(peek(m_file, u"PRAGMA journal_mode"_s), QStringList{u"wal"_s});
-    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"8"_s});
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"9"_s});
 }
 
 //! A file of an earlier version is brought up to date and keeps what it remembers.
@@ -100,6 +100,8 @@ void JournalFileTest::upgrades()
                               u"DROP INDEX single_actions"_s,
                               u"DROP TABLE handled_marks"_s,
                               u"DROP TABLE log_marks"_s,
+                              u"DROP TABLE unannounced_failures"_s,
+                              u"DROP TABLE pending_webhooks"_s,
                               u"DROP TABLE reopens"_s,
                               u"DROP TABLE seen"_s,
                               u"DROP TABLE run_notes"_s,
@@ -133,7 +135,7 @@ void JournalFileTest::upgrades()
     QCOMPARE(await(journal.followed(entry().broker, 0))->size(), size_t(1));
     QCOMPARE(await(journal.noteDiedAgain(*next, sampleLetter(3).key(), 7)), true);
     QVERIFY(await(journal.addAlert({.queue = u"orders"_s})));
-    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"8"_s});
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"9"_s});
 }
 
 void JournalFileTest::survivesReopening()

@@ -68,9 +68,11 @@ private Q_SLOTS:
         StubbedSqs sqs(30);
         const auto letters = sqs.all()->letters;
         auto &dead = sqs.stub.queue(u"orders-dlq"_s).messages;
-        const auto &live = sqs.stub.queue(u"orders"_s).messages;
+        auto &live = sqs.stub.queue(u"orders"_s).messages;
         dead.back().elsewhere = halt == u"canary-unchecked";
         sqs.stub.before = [&](const SqsStub::Request &request) {
+            if (!live.empty())
+                live.front().elsewhere = true; // its consumer has it
             if (halt == u"canary-died" && request.operation == u"DeleteMessage")
                 sqs.stub.put(u"orders-dlq"_s, live.front().id, live.front().body);
             if (qstrcmp(QTest::currentDataTag(), "source not told") == 0)
@@ -95,8 +97,10 @@ private Q_SLOTS:
         });
         QVERIFY(letters.size() > 10); // more than one receive gives
         connectTo(std::move(ezgh.client));
-        const auto *run = republish(letters, withCanary());
-        QCOMPARE(codeName(run->haltReason()), QString());
+        auto *run = republish(letters, withCanary());
+        QCOMPARE(run->haltError().value_or(Error()).code, u"not-consumed"_s);
+        run->resume(); // it checks once, and then leaves the decision to the user
+        QTRY_COMPARE(run->state(), RedriveRunner::State::Finished);
         QCOMPARE(run->counts().of(RowState::Done), std::ssize(letters));
         QCOMPARE(ezgh.lying(practice::ezghnames::dead).size(), before - letters.size());
     }

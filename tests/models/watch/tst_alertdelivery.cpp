@@ -74,6 +74,11 @@ struct Monitor
             QTRY_VERIFY(sampled.size() >= i);
         }
     }
+    void answer(const QByteArray &status)
+    {
+        receiver.always({RawStep::read(), RawStep::write(RawServer::answer("", status)), RawStep::close()});
+    }
+    size_t pending() { return test::await(pendingwebhooks::all(journal)).value().size(); }
     void passMinutes(int minutes)
     {
         watch->checkConnections();
@@ -259,6 +264,41 @@ private Q_SLOTS:
         monitor.passMinutes(5);
         QCOMPARE(monitor.watch->alerts().size(), size_t(1));
         QCOMPARE(monitor.watch->alerts().front().detail, u"keychain-denied"_s);
+    }
+
+    void deliveryIsRetriedUntilItIsAccepted()
+    {
+        Monitor monitor;
+        WebhookNotifier notifier(monitor.workspace, monitor.watch->webhookSecrets());
+        notifier.setRetryInterval(std::chrono::milliseconds(1));
+        const AlertWebhook webhook{
+            .enabled = true, .format = WebhookFormat::Slack, .url = monitor.receiver.url("/slack")};
+        monitor.answer("503 Unavailable");
+        notifier.fire(webhook, {}, false);
+        QTRY_VERIFY(monitor.bodies("/slack").size() > WebhookSender::mostTries);
+        notifier.end({}, webhookbody::Event::Recovered);
+        QTRY_VERIFY(monitor.events("/slack").count(u"Resolved"_s) > WebhookSender::mostTries);
+        QCOMPARE(monitor.pending(), 1U);
+        monitor.answer("200 OK");
+        QTRY_COMPARE(monitor.pending(), 0U);
+        QVERIFY(!monitor.events("/slack").contains(u"Resolved Firing"_s));
+    }
+
+    void pendingDeliverySurvivesARestart()
+    {
+        Monitor monitor;
+        monitor.addRule(u"a"_s, WebhookFormat::PagerDuty, "/pd");
+        monitor.open();
+        for (const auto &[depth, event] : {std::pair(5, u"trigger"_s), std::pair(0, u"resolve"_s)}) {
+            monitor.answer("503 Unavailable");
+            monitor.poll(depth);
+            QTRY_VERIFY(monitor.events("/pd").endsWith(event));
+            QCOMPARE(monitor.pending(), 1U);
+            monitor.answer("202 Accepted");
+            monitor.restart();
+            QTRY_COMPARE(monitor.pending(), 0U);
+            QVERIFY(monitor.events("/pd").endsWith(event + u' ' + event));
+        }
     }
 
     void failureCauseIsMasked()

@@ -382,10 +382,10 @@ private Q_SLOTS:
                                         {.name = u"a.dlq"_s, .sources = {u"a"_s}},
                                         {.name = u"b.dlq"_s, .sources = {u"b"_s}},
                                         {.name = u"error"_s, .errorQueue = true}};
-        QCOMPARE(repeatFailureQueueOf(can, queues, u"a.dlq"_s, u"a"_s), u"a.dlq"_s);
-        QCOMPARE(repeatFailureQueueOf(can, queues, u"a.dlq"_s, u"b"_s), u"b.dlq"_s);
-        QCOMPARE(repeatFailureQueueOf(can, queues, u"a.dlq"_s, u"c"_s), std::nullopt);
-        QCOMPARE(repeatFailureQueueOf(can, queues, u"error"_s, u"c"_s), u"error"_s);
+        QCOMPARE(repeatFailureQueuesOf(can, queues, u"a.dlq"_s, u"a"_s), QStringList(u"a.dlq"_s));
+        QCOMPARE(repeatFailureQueuesOf(can, queues, u"a.dlq"_s, u"b"_s), QStringList(u"b.dlq"_s));
+        QCOMPARE(repeatFailureQueuesOf(can, queues, u"a.dlq"_s, u"c"_s), QStringList());
+        QCOMPARE(repeatFailureQueuesOf(can, queues, u"error"_s, u"c"_s), QStringList(u"error"_s));
     }
 
     void aStoredCheckIsVoidedByALaterMessage()

@@ -206,7 +206,7 @@ private Q_SLOTS:
         QTRY_VERIFY(!m_pane->edit() && !find<QDialog>("sendDialog"));
         QTRY_COMPARE(offer(), u"Apply to 67 similar messages…"_s);
         click("fixOfferApply");
-        QTRY_COMPARE(text("dryRunResult"), u"Dry run passed: 67 ready to republish."_s);
+        QTRY_VERIFY(text("dryRunResult").contains(u": 67 ready"_s));
         QTRY_COMPARE(text("fixSummary"), u"Fix: /version: 7 → 3, only where it is 7"_s);
         QVERIFY(find<EffectsView>("planEffects")->lines().join(u' ').contains(u"audit (%1)"_s.arg(audit)));
         QVERIFY(find<QWidget>("planSampleDiff")->isVisible());
@@ -240,7 +240,7 @@ private Q_SLOTS:
         auto *editor = find<PayloadEditor>("payloadEditor");
         editor->setFocus();
         QTest::keyClick(editor, Qt::Key_Return, Qt::ControlModifier | Qt::ShiftModifier);
-        QTRY_COMPARE(text("dryRunResult"), u"Dry run passed: 3 ready to republish."_s);
+        QTRY_VERIFY(text("dryRunResult").contains(u": 3 ready"_s));
         QCOMPARE(text("planNotice"), u"Includes the message that you edited."_s);
         QCOMPARE(text("planRefusals"), u"1 similar message left alone: the fix does not match."_s);
         const auto *leftOut = find<QTreeView>("dryRunTable")->model();
@@ -272,7 +272,7 @@ private Q_SLOTS:
         QTRY_COMPARE(text("planWhyNot"), u"None of the messages can be processed."_s);
         QVERIFY(!find<QPushButton>("planConfirm")->isEnabled());
         patch->setPlainText(QString(derived).replace(u'7', u'8'));
-        QTRY_COMPARE(text("dryRunResult"), u"Dry run passed: 1 ready to republish."_s);
+        QTRY_VERIFY(text("dryRunResult").contains(u": 1 ready"_s));
         QTRY_COMPARE(text("fixSummary"), u"Fix: /version: 8 → 3, only where it is 8"_s);
         click("planConfirm");
         QTRY_COMPARE(broker().deadLetters(u"jobs"_s), 2);
@@ -326,7 +326,7 @@ private Q_SLOTS:
         editVersion();
         QTRY_COMPARE(offer(), u"Apply to 2 similar messages…"_s);
         click("fixOfferApply");
-        QTRY_COMPARE(text("dryRunResult"), u"Dry run passed: 3 ready to republish."_s);
+        QTRY_VERIFY(text("dryRunResult").contains(u": 3 ready"_s));
         QTRY_VERIFY(text("fixSummary").contains(u"/version: 7 → 3"_s) && text("fixSummary").contains(u"Decoded as"_s));
         QTRY_VERIFY(sheet()->findChild<QPlainTextEdit *>(u"diffAfter"_s)->toPlainText().contains(u"\"version\": 3"_s));
         click("planConfirm");
@@ -469,7 +469,7 @@ private Q_SLOTS:
         replaceText(u"whispered"_s, u"murmured"_s);
         QTRY_COMPARE(offer(), u"Apply to 1 similar message…"_s);
         click("fixOfferApply");
-        QTRY_COMPARE(text("dryRunResult"), u"Dry run passed: 2 ready to republish."_s);
+        QTRY_VERIFY(text("dryRunResult").contains(u": 2 ready"_s));
         QVERIFY(find<QLabel>("planDecrypted")->isVisible());
         click("fixSave");
         find<QLineEdit>("fixName")->setText(u"Card"_s);

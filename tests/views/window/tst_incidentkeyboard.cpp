@@ -165,7 +165,7 @@ private Q_SLOTS:
         }
         const int rest = sendsOneFirst ? broken - 1 : broken;
         press(Qt::CTRL | Qt::SHIFT | Qt::Key_Return);
-        QTRY_COMPARE(text("dryRunResult"), u"Dry run passed: %1 ready to republish."_s.arg(rest));
+        QTRY_VERIFY(text("dryRunResult").contains(u": %1 ready"_s.arg(rest)));
         confirm("planDialog", "planConfirm");
         QTRY_VERIFY2(text("runCardText").startsWith(u"%1 republished · 0 failed again · checked"_s.arg(rest)),
                      qPrintable(text("runCardText")));

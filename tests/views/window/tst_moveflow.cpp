@@ -365,6 +365,7 @@ private Q_SLOTS:
         QTest::addColumn<int>("skipped");
         QTest::addColumn<bool>("green");
         QTest::newRow("done") << MoveState::Done << 0 << true;
+        QTest::newRow("done, but not empty") << MoveState::Done << 0 << false;
         QTest::newRow("some left") << MoveState::Done << 1 << false;
         QTest::newRow("stopped") << MoveState::Cancelled << 0 << false;
         QTest::newRow("failed") << MoveState::Failed << 0 << false;
@@ -375,7 +376,11 @@ private Q_SLOTS:
     {
         QFETCH(const MoveState, state);
         QFETCH(const int, skipped);
+        const qint64 remaining = qstrcmp(QTest::currentDataTag(), "done, but not empty") == 0 ? 3 : 0;
+        broker().setQueues({{.name = u"orders-dead"_s, .deadLetters = remaining, .sources = {u"orders"_s}}});
         m_session->moves().watch({.queue = u"orders-dead"_s, .state = state, .skipped = skipped});
+        if (state == MoveState::Done)
+            QTRY_COMPARE(m_session->moves().task(u"orders-dead"_s).value_or(MoveTask()).remaining, remaining);
         const auto *banner = m_fixture->find<Banner>("moveBanner");
         QVERIFY(!banner->isHidden());
         QTEST(banner->kind() == Banner::Kind::Success, "green");

@@ -8,7 +8,7 @@
 #include "brokers/kafka/kafkasender.h"
 #include "journal/journalmarks.h"
 #include "journal/redriveresult.h"
-#include "redrive/canarytrial.h"
+#include "redrive/canarywatch.h"
 #include "redrive/copysearch.h"
 #include "redrive/preflight.h"
 #include "redrive/redriverunner.h"
@@ -19,6 +19,7 @@
 #include <QTemporaryDir>
 #include <QTest>
 #include <QTimer>
+#include <QRandomGenerator>
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -134,7 +135,7 @@ private Q_SLOTS:
         const DeadLetter letter = letters().at(0);
         RedrivePlan discard = plan();
         discard.action = RedriveAction::Remove;
-        QCOMPARE(noteCodes(discard), QStringList{u"record-stays"_s});
+        QCOMPARE(noteCodes(discard), (QStringList{u"marks-local"_s, u"record-stays"_s}));
         QCOMPARE(await(m_redriver->execute(RedriveRequest::remove(letter, u"test order"_s))).outcome, Outcome::Done);
         const DeadLetter handled = letters(StateFilter::Handled).at(0);
         QCOMPARE(handled.handling.state, HandledState::Discarded);
@@ -397,6 +398,88 @@ private Q_SLOTS:
         QCOMPARE(m_kafka->records(m_pay).size(), 1U);
     }
 
+    void noAllClearWithoutEvidence_data()
+    {
+        QTest::addColumn<int>("failing"); // a Call; negative: the record is hidden behind a transaction instead
+        QTest::addColumn<quint32>("number");
+        QRandomGenerator random(seed());
+        for (int call = -1; call <= int(Call::Fetch); ++call) {
+            for (int round = 0; round < 4; ++round)
+                QTest::addRow("call %d, round %d", call, round) << call << random.generate();
+        }
+    }
+    void noAllClearWithoutEvidence()
+    {
+        QFETCH(const int, failing);
+        QFETCH(const quint32, number);
+        QRandomGenerator random(number);
+        m_kafka->addTopic(u"other-dlt"_s);
+        bury(1);
+        const DeadLetter letter = letters().at(0);
+        CanaryWatch watch(*m_journal, m_origin.broker);
+        if (random.bounded(4) > 0)
+            takeBaseline(watch, m_pay);
+        const Verdict verdict = redrive(letter);
+        Record again = m_kafka->records(m_pay).at(0);
+        again.partition = 0;
+        if (random.bounded(2) == 0)
+            again.headers.clear();
+        if (random.bounded(2) == 0)
+            again.value = R"({"failed":0})";
+        const qint64 offset = m_kafka->append(m_dlt, again).offset;
+        if (failing < 0)
+            m_kafka->topic(m_dlt).partitions.front().lastStable = offset;
+        const ErrorKind kind
+            = std::array{ErrorKind::Timeout, ErrorKind::Forbidden, ErrorKind::Network}.at(random.bounded(3U));
+        m_kafka->intercept = [failing, kind, spared = random.bounded(3)](Call call, const QString &) mutable {
+            return int(call) == failing && spared-- <= 0 ? std::optional(Error{.kind = kind}) : std::nullopt;
+        };
+
+        QCOMPARE(await(watch.countFailedAgain(m_client.get(), {{verdict, letter}})).value_or(1), 1);
+        QVERIFY(checkStatus() != CheckStatus::Ok);
+    }
+
+    void aReadIsNoCheckWhileACopyMayHaveFailed_data()
+    {
+        QTest::addColumn<QString>("failsInto");
+        QTest::newRow("consumed") << QString();
+        QTest::newRow("old timestamp") << m_dlt;
+        QTest::newRow("retry topic") << QString(m_pay + u"-retry-0"_s);
+    }
+    void aReadIsNoCheckWhileACopyMayHaveFailed()
+    {
+        QFETCH(const QString, failsInto);
+        m_kafka->addTopic(m_pay + u"-retry-0"_s);
+        bury(1);
+        QCOMPARE(redrive(letters().at(0)).to.queue, m_pay);
+        Record again = m_kafka->records(m_pay).at(0);
+        again.partition = 0;
+        again.headers.clear();
+        again.timestamp = 1'000;
+        if (!failsInto.isEmpty())
+            m_kafka->append(failsInto, again);
+
+        ReadCheck check(*m_client, *m_journal, m_origin.broker);
+        QCoro::waitFor(check.begin());
+        const std::vector<DeadLetter> page = letters();
+        QCoro::waitFor(check.take(&page));
+        QCoro::waitFor(check.finish(m_dlt));
+
+        const auto summary = await(redrivesummary::latest(m_journal.get(), m_origin.broker)).value();
+        QCOMPARE(summary.value_or(RedriveSummary()).checkedAt.has_value(), failsInto.isEmpty());
+    }
+
+    void checkFindsADlqAmongManyTopics()
+    {
+        for (int i = 0; i < 80; ++i)
+            m_kafka->append(u"live-%1"_s.arg(i), {});
+        m_kafka->append(u"live-0"_s, {.headers = originHeaders()}); // a leaked header
+        QCOMPARE(checkStatus(), CheckStatus::Ok);
+        m_kafka->append(u"zombies"_s, {.headers = originHeaders()});
+        connectClient();
+        QCOMPARE(checkStatus(), CheckStatus::Critical);
+    }
+
     void canarySeesTheFailureOrSaysItCannot_data()
     {
         using Headers = std::vector<RecordHeader>;
@@ -410,12 +493,13 @@ private Q_SLOTS:
                 {"__dlq.errors.topic", "pay"}, {"__dlq.errors.partition", "0"}, {"__dlq.errors.offset", offset}};
         };
         const QString other = u"other"_s;
-        QTest::newRow("no failure") << m_pay << m_dlt << Headers() << u"0"_s;
+        QTest::newRow("unknown origin") << m_pay << m_dlt << Headers() << u"not-attributed"_s;
         QTest::newRow("no origin headers") << m_pay << m_dlt << Headers{id} << u"1"_s;
         QTest::newRow("retry topic") << m_pay << u"pay-retry-0"_s << Headers{id, originHeaders().front()} << u"1"_s;
         QTest::newRow("share group") << m_pay << m_dlt << share("0") << u"1"_s;
         QTest::newRow("share group, another record") << m_pay << m_dlt << share("7") << u"0"_s;
-        QTest::newRow("share group, no position") << m_pay << m_dlt << Headers{share("0").front()} << u"not-seen"_s;
+        QTest::newRow("share group, no position")
+            << m_pay << m_dlt << Headers{share("0").front()} << u"not-attributed"_s;
         QTest::newRow("no known DLQ") << other << m_dlt << Headers() << u"no-dead-letter-queue"_s;
         QTest::newRow("no known DLQ, but it returns") << other << m_dlt << Headers{id} << u"1"_s;
     }
@@ -429,18 +513,15 @@ private Q_SLOTS:
         m_kafka->addTopic(u"pay-retry-0"_s);
         bury(1);
         const DeadLetter letter = letters().at(0);
+        CanaryWatch watch(*m_journal, m_origin.broker);
+        takeBaseline(watch, to);
         const Verdict verdict
             = await(m_redriver->execute(RedriveRequest::republish(letter, letter.payload.bytes(), {to, {}}, true)));
         QCOMPARE(verdict.outcome, Outcome::Done);
         for (RecordHeader &header : headers)
             header.value = header.value.value_or(verdict.newTransactionId.toUtf8());
         m_kafka->append(failsInto, {.headers = headers});
-        CanaryTrial trial(Canary{});
-        RedriveRow row;
-        row.state = RowState::Done;
-        row.verdict = std::make_shared<const Verdict>(verdict);
-        trial.noteEnded(row);
-        const auto died = await(trial.check(m_client.get()));
+        const auto died = await(watch.countFailedAgain(m_client.get(), {{verdict, letter}}));
         QCOMPARE(died ? QString::number(*died) : died.error().code, expected);
     }
 
@@ -462,6 +543,18 @@ private:
     static std::vector<RecordHeader> originHeaders()
     {
         return {{"kafka_dlt-original-topic", "pay"}, {"kafka_dlt-original-partition", QByteArray("\0\0\0\2", 4)}};
+    }
+    void takeBaseline(CanaryWatch &watch, const QString &to)
+    {
+        const auto taking = watch.takeBaseline(m_client.get(), {{m_dlt, to}});
+        QTRY_VERIFY(taking.isReady());
+    }
+    CheckStatus checkStatus()
+    {
+        const auto depths = await(selectQueues(m_client.get(), {})).and_then([this](const QueueSelection &all) {
+            return await(surveyDepths(m_client.get(), all, {}));
+        });
+        return depths ? DepthCheck{.critical = CheckRange{.end = 0}}.statusOf(*depths) : CheckStatus::Unknown;
     }
     static Error lostReport() { return {.kind = ErrorKind::Timeout, .mayHaveHappened = true}; }
     void bury(int count, std::optional<EpochMs> timestamp = std::nullopt)
@@ -548,3 +641,7 @@ private:
 
 QTEST_GUILESS_MAIN(KafkaRedriveTest)
 #include "tst_kafkaredrive.moc"
+#include "support/seed.h"
+#include "watch/readcheck.h"
+#include "watch/redrivesummary.h"
+#include "session/depthcheck.h"

@@ -183,7 +183,7 @@ void RabbitManagementTest::encodesNamesAndLogin()
 {
     RawServer server;
     for (const char *path : {"/mq", "/mq/api/", "/mq/#/queues"}) {
-        reply(server, recorded("queue-new"));
+        reply(server, R"({"name":"q","effective_policy_definition":{}})");
         const auto api = clientOf(server, path);
         QVERIFY(await(api->queue(u"a/b %2F?#+ü"_s)));
         const RawRequest &request = server.requests().back();
@@ -281,7 +281,9 @@ void RabbitManagementTest::catalogueCorrectsStaleCounts()
         "\"name\":\"submit_error\"", "\"name\":\"submit_error\",\"consumers\":1,\"messages_unacknowledged\":4");
     QCOMPARE(depthOf(u"submit_error"_s, during), 4);
     pass.reset();
-    QCOMPARE(depthOf(u"submit_error"_s, during), 1);
+    QCOMPARE(depthOf(u"submit_error"_s, during), 4); // one is ready, and another client may hold the rest
+    catalogue->noteRemoved(u"submit_error"_s, 2);
+    QCOMPARE(depthOf(u"submit_error"_s, during), 2);
 
     // They catch the pass of another process.
     reply(server, recorded("queues").replace("\"name\":\"orders.dlq\"", "\"name\":\"orders.dlq\",\"consumers\":1"));

@@ -1,0 +1,71 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "change/readablepayload.h"
+
+#include "change/schemapayload.h"
+#include "json/jsonindex.h"
+#include "payload/decode/recordenvelope.h"
+#include "payload/decode/registrycodec.h"
+
+#include <algorithm>
+#include <array>
+#include <string_view>
+
+namespace dlo {
+
+namespace {
+
+//! Spares most JSON the search for a decoder: JSON in a string has escapes, and in Base64 it begins with "eyJ".
+bool mayWrapJson(QByteArrayView json)
+{
+    const std::string_view text(json.data(), size_t(json.size()));
+    for (size_t at = text.find('J', 3); at != std::string_view::npos; at = text.find('J', at + 1)) {
+        if (text.substr(at - 3, 3) == "\"ey")
+            return true;
+    }
+    return text.contains('\\');
+}
+
+} // namespace
+
+bool isTextPayload(QByteArrayView payload)
+{
+    return payload.isValidUtf8()
+        && std::ranges::all_of(payload, [](char c) { return quint8(c) >= ' ' || c == '\n' || c == '\r' || c == '\t'; });
+}
+
+bool startsLikeJson(QByteArrayView payload)
+{
+    const QByteArrayView text = (payload.startsWith("\xef\xbb\xbf") ? payload.sliced(3) : payload).trimmed();
+    return text.startsWith('{') || text.startsWith('[');
+}
+
+std::optional<QByteArray> readablePayload(QByteArray payload, const SchemaContext &schemas)
+{
+    constexpr int mostLayers = 6;
+    if (!payload.isEmpty() && registry::idOf(payload, schemas)) {
+        const auto decoded = SchemaPayload::of(payload, schemas);
+        return decoded ? std::optional(decoded->json()) : std::nullopt;
+    }
+    if (const auto record = RecordEnvelope::of(payload))
+        payload = record->value.value_or(QByteArray());
+    for (int layer = 0; layer < mostLayers; ++layer) {
+        if (payload.startsWith("{\"") && !mayWrapJson(payload))
+            return payload;
+        const auto suggested = decoder::suggest(payload);
+        // Without their schemas, these give no field names.
+        if (suggested.empty()
+            || std::ranges::contains(std::array{DecoderId::Xml, DecoderId::Protobuf, DecoderId::AvroSingleObject},
+                                     suggested.front()))
+            return isTextPayload(payload) ? std::optional(payload) : std::nullopt;
+        auto decoded = decoder::decode(suggested.front(), payload, {.limit = JsonIndex::maxText});
+        if (!decoded || decoded->cutAtLimit
+            || (suggested.front() == DecoderId::Confluent && !startsLikeJson(decoded->bytes)))
+            return std::nullopt;
+        payload = std::move(decoded->bytes);
+    }
+    return std::nullopt;
+}
+
+} // namespace dlo

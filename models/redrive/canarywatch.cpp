@@ -1,0 +1,257 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/canarywatch.h"
+
+#include "brokers/queueroles.h"
+#include "journal/repeatfailures.h"
+#include "letters/letterpages.h"
+
+#include <QCoroFuture>
+#include <QDateTime>
+#include <QDeadlineTimer>
+#include <QtConcurrentRun>
+
+using namespace Qt::StringLiterals;
+
+// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
+
+namespace dlo {
+
+namespace {
+
+Error canaryError(const QString &code, const QString &queue = {}, ErrorKind kind = ErrorKind::Conflict)
+{
+    return {.kind = kind, .code = code, .serverText = queue, .component = Component::Program};
+}
+
+//! Unlike its key, this stays the same when an identical message leaves the queue.
+size_t baselineHash(const DeadLetter &letter)
+{
+    return qHashMulti(0, letter.messageId, letter.transactionId, letter.error, letter.failureTime().value_or(0),
+                      letter.payload.view());
+}
+
+struct WatchedQueues
+{
+    std::vector<Queue> all = {};
+    QStringList toRead = {};
+    QSet<QString> withoutDlq = {}; //!< destinations
+    QString busyRetryQueue = {}; //!< not read, because that would disturb its messages
+};
+
+QCoro::Task<Result<WatchedQueues>> watchedQueues(QPointer<Broker> broker, QSet<CanaryWatch::Route> routes)
+{
+    if (!broker)
+        co_return fail({.kind = ErrorKind::Cancelled, .code = u"not-connected"_s});
+    const Capabilities can = broker->info().capabilities;
+    WatchedQueues watched;
+    if (can.deadLetterQueues) {
+        QStringList names;
+        for (const auto &[origin, destination] : std::as_const(routes))
+            names << origin << destination;
+        names.removeIf([&broker](const QString &name) { return !broker->canonicalName(name); });
+        auto listing = broker->poller() ? broker->queuesNamed(names) : broker->queues();
+        auto queues = co_await listing;
+        if (!queues)
+            co_return fail(queues.error());
+        watched.all = *std::move(queues);
+    }
+    for (const auto &[origin, destination] : std::as_const(routes)) {
+        const bool isOriginDlq = can.deadLetterQueues && std::ranges::contains(watched.all, origin, &Queue::name);
+        QStringList places = repeatFailureQueuesOf(can, watched.all, {}, destination);
+        if (places.isEmpty())
+            watched.withoutDlq.insert(destination);
+        watched.toRead += isOriginDlq ? places << origin : places;
+        for (const Queue &queue : watched.all) {
+            if (queue.name == destination || !queue.retriesTo.contains(destination))
+                continue;
+            if (queue.isRetryStage)
+                watched.toRead += queue.name;
+            else if (queue.pending != 0)
+                watched.busyRetryQueue = queue.name;
+        }
+    }
+    watched.toRead.removeDuplicates();
+    co_return watched;
+}
+
+//! Calls \a visit on a worker for each message of \a queue, handled or not. "not-seen" if some were hidden.
+QCoro::Task<Result<void>> visitQueue(QPointer<Broker> broker, QString queue,
+                                     std::function<void(const DeadLetter &)> visit)
+{
+    if (!broker)
+        co_return fail({.kind = ErrorKind::Cancelled, .code = u"not-connected"_s});
+    const QDeadlineTimer limit(std::chrono::minutes(5));
+    const LetterQuery query{
+        .queue = queue,
+        .range = {.states = broker->info().capabilities.readsRanges ? StateFilter::All : StateFilter::Open}};
+    const auto pages = std::make_unique<LetterPages>(query);
+    bool sawAll = true;
+    for (const auto reader = broker->read(query, ReadAhead::Allowed); !reader->atEnd();) {
+        auto page = co_await reader->next();
+        if (!page)
+            co_return fail(page.error());
+        sawAll = sawAll && page->tellsAll();
+        if (!pages->take(*page) || limit.hasExpired())
+            co_return fail(canaryError(u"list-too-long"_s, {}, ErrorKind::Timeout));
+        auto visiting
+            = QtConcurrent::run([letters = std::move(page->letters), visit] { std::ranges::for_each(letters, visit); });
+        co_await qCoro(visiting).waitForFinished();
+    }
+    co_return sawAll ? Result<void>() : fail({.kind = ErrorKind::Conflict, .code = u"not-seen"_s});
+}
+
+//! A destination that has a backlog and no consumer at work, so that the canary proves nothing yet. Empty: none.
+QCoro::Task<QString> idleDestination(QPointer<Broker> broker, std::vector<Queue> queues,
+                                     std::vector<CanaryWatch::Sent> sent)
+{
+    std::vector<ConsumerGroup> groups;
+    if (broker && broker->info().capabilities.numbersPartitions)
+        groups = (co_await broker->groups()).value_or(groups);
+    for (const auto &[verdict, original] : sent) {
+        const auto queue = std::ranges::find(queues, verdict.to.queue, &Queue::name);
+        if (queue != queues.end() && queue->pending > 0 && queue->consumers.value_or(queue->inFlight.value_or(1)) == 0)
+            co_return queue->name;
+        std::optional<bool> isIdle;
+        for (const ConsumerGroup &group : groups) {
+            if (group.queue == verdict.to.queue && group.name.endsWith(original.failedGroup()))
+                isIdle = isIdle.value_or(true) && group.members == 0 && group.lag > 0;
+        }
+        if (isIdle == true)
+            co_return verdict.to.queue;
+    }
+    co_return QString();
+}
+
+} // namespace
+
+//! One worker at a time.
+struct CanaryWatch::Search
+{
+    CopyMatcher matcher;
+    QHash<QString, Contents> baselines;
+    std::vector<repeatfailures::Found> found;
+    int foundEarlier = 0; //!< by a window
+    QString unattributedIn;
+
+    void visit(const DeadLetter &letter)
+    {
+        auto arrival = CopyMatcher::Arrival::ByItsTime;
+        bool wasThere = false;
+        if (const auto baseline = baselines.find(letter.address.queue); baseline != baselines.end()) {
+            wasThere = (*baseline)[baselineHash(letter)]-- > 0;
+            arrival = CopyMatcher::Arrival::AfterSending;
+        }
+        const auto match = wasThere ? CopyMatcher::Match() : matcher.match(letter, arrival);
+        switch (match.isCopy.value()) {
+        case Observed::Yes:
+            found.push_back({match.of.id, letter.key(), match.of.by});
+            matcher.remove(match.of.id);
+            break;
+        case Observed::Unknown:
+            unattributedIn = letter.address.queue;
+            break;
+        case Observed::No:
+            break;
+        }
+    }
+};
+
+CanaryWatch::CanaryWatch(Journal &journal, QString brokerKey)
+    : m_journal(&journal)
+    , m_brokerKey(std::move(brokerKey))
+    , m_beganAt(QDateTime::currentMSecsSinceEpoch())
+{ }
+
+QCoro::Task<> CanaryWatch::takeBaseline(QPointer<Broker> broker, QSet<Route> routes)
+{
+    const WatchedQueues watched = (co_await watchedQueues(broker, routes)).value_or(WatchedQueues());
+    for (const QString &queue : watched.toRead) {
+        const auto contents = std::make_shared<Contents>();
+        const auto count = [contents](const DeadLetter &letter) { ++(*contents)[baselineHash(letter)]; };
+        if (co_await visitQueue(broker, queue, count))
+            m_baselines.insert(queue, *contents);
+    }
+}
+
+//! The journal has the hashes of the payloads that were sent.
+QCoro::Task<Result<void>> CanaryWatch::loadSent(std::shared_ptr<Search> search, std::vector<Sent> sent)
+{
+    const auto entries
+        = co_await repeatfailures::allFollowed(m_journal, m_brokerKey, m_beganAt - kinship::clockTolerance);
+    if (!entries)
+        co_return fail(entries.error());
+    auto loading = QtConcurrent::run([search, sent, followed = *entries] {
+        QHash<LetterKey, const JournalEntry *> byLetter;
+        for (const JournalEntry &entry : followed)
+            byLetter.insert(entry.letter, &entry);
+        for (const auto &[verdict, original] : sent) {
+            if (const JournalEntry *entry = byLetter.value(verdict.letter)) {
+                auto copy = SentLetters::Sent::of(*entry);
+                copy.at = 0; // so that a broker's slow clock hides no failure
+                search->matcher.add(copy, original);
+            } else {
+                ++search->foundEarlier;
+            }
+            const auto baseline = search->baselines.find(original.address.queue);
+            if (baseline != search->baselines.end() && verdict.letterGone
+                && verdict.settlement != Settlement::MarkHandled)
+                --(*baseline)[baselineHash(original)];
+        }
+    });
+    co_await qCoro(loading).waitForFinished();
+    co_return {};
+}
+
+QCoro::Task<Result<int>> CanaryWatch::countFailedAgain(QPointer<Broker> broker, std::vector<Sent> sent)
+{
+    QSet<Route> routes;
+    for (const auto &[verdict, original] : sent) {
+        if (verdict.newTransactionId.isEmpty() && verdict.newMessageId.isEmpty())
+            co_return fail(canaryError(u"no-transaction-id"_s, {}, ErrorKind::Malformed));
+        routes.insert({verdict.letter.queue, verdict.to.queue.isEmpty() ? verdict.letter.queue : verdict.to.queue});
+    }
+    auto watched = co_await watchedQueues(broker, routes);
+    if (!watched || !m_journal)
+        co_return fail(watched.error_or(closedError()));
+    const auto search = std::make_shared<Search>();
+    search->matcher.setRules(CopyMatcher::Rules::of(broker, m_journal->idKey()));
+    search->baselines = m_baselines;
+    if (const auto loaded = co_await loadSent(search, sent); !loaded)
+        co_return fail(loaded.error());
+
+    // Before the DLQs are read, so that a message on its way there is seen in one place or the other.
+    const QString idle = co_await idleDestination(broker, watched->all, sent);
+    Result<void> read;
+    for (const QString &queue : std::as_const(watched->toRead)) {
+        if (const auto visited = co_await visitQueue(broker, queue, std::bind_front(&Search::visit, search)); !visited)
+            read = visited;
+    }
+    if (m_journal && !search->found.empty()) {
+        [[maybe_unused]] const auto noted
+            = co_await repeatfailures::noteUnannounced(m_journal, search->found); // the run stops either way
+    }
+    if (const int failed = int(search->found.size()) + search->foundEarlier; failed > 0)
+        co_return failed;
+
+    for (const auto &[verdict, original] : sent) {
+        if (watched->toRead.contains(original.address.queue)) // it has failed into that DLQ before
+            watched->withoutDlq.remove(original.sourceQueue);
+    }
+    if (!watched->withoutDlq.isEmpty())
+        co_return fail(canaryError(u"no-dead-letter-queue"_s, *watched->withoutDlq.cbegin(), ErrorKind::NotFound));
+    if (!read)
+        co_return fail(read.error());
+    if (!search->unattributedIn.isEmpty())
+        co_return fail(canaryError(u"not-attributed"_s, search->unattributedIn));
+    if (!watched->busyRetryQueue.isEmpty())
+        co_return fail(canaryError(u"in-retry-queue"_s, watched->busyRetryQueue));
+    if (!idle.isEmpty())
+        co_return fail(canaryError(u"not-consumed"_s, idle));
+    co_return 0;
+}
+
+} // namespace dlo
+
+// NOLINTEND(performance-unnecessary-value-param)

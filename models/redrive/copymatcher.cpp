@@ -1,0 +1,173 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/copymatcher.h"
+
+#include "brokers/broker.h"
+#include "journal/journalrow.h"
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+CopyMatcher::Rules CopyMatcher::Rules::of(const Broker *broker, const Secret &key)
+{
+    return broker ? Rules{broker->info().capabilities, broker->failureRules(), key} : Rules{.key = key};
+}
+
+bool CopyMatcher::ProducerIds::differsFrom(const ProducerIds &other) const
+{
+    return (!key.isEmpty() && !other.key.isEmpty() && key != other.key)
+        || (!task.isEmpty() && !other.task.isEmpty() && task != other.task);
+}
+
+CopyMatcher::ProducerIds CopyMatcher::identityOf(const DeadLetter &letter, const Failure &failure)
+{
+    ProducerIds identity{.task = failure.task};
+    // A wrapper may have a key of its own.
+    if (const auto &wrapped = failure.wrapped)
+        identity.key = wrapped->key.value_or(QByteArray());
+    else if (const auto row = std::ranges::find(letter.headers, recordKeyRow, &Header::name);
+             row != letter.headers.end())
+        identity.key = row->value.value_or(QByteArray());
+    identity.key.detach(); // it may point into a block of letters
+    return identity;
+}
+
+void CopyMatcher::add(const SentLetters::Sent &sent, const std::optional<DeadLetter> &original)
+{
+    m_sent.add(sent);
+    m_byContent[sent.content].insert(sent.id);
+    m_originals.insert(sent.from);
+    m_originalTimes.insert(sent.from.failedAt);
+    m_origins.insert(sent.from.queue);
+    m_firstSentAt = std::min(m_firstSentAt, sent.at);
+    m_hasPositions = m_hasPositions && !sent.messageId.isEmpty();
+    if (original)
+        m_identities.insert(sent.id,
+                            identityOf(*original, m_rules.failures.read(original->headers, original->payload.view())));
+}
+
+void CopyMatcher::remove(qint64 id)
+{
+    if (const auto equal = m_byContent.find(m_sent.sent(id).content);
+        equal != m_byContent.end() && equal->remove(id) && equal->isEmpty())
+        m_byContent.erase(equal);
+    m_identities.remove(id);
+    m_sent.remove(id);
+}
+
+void CopyMatcher::removeBefore(EpochMs at)
+{
+    for (const QSet<qint64> &ids : m_byContent.values()) {
+        for (const qint64 id : ids) {
+            if (const auto old = m_sent.sent(id); old.at < at) {
+                m_originals.remove(old.from);
+                remove(id);
+            }
+        }
+    }
+    m_sent.removeBefore(at);
+}
+
+std::optional<EpochMs> CopyMatcher::latestSendTime(const DeadLetter &letter) const
+{
+    // The writer of a record chooses its timestamp, and may keep that of the original.
+    const bool mayHaveKeptTime = letter.isLogRecord() && !letter.statedFailedAt && letter.origin().position.isEmpty()
+        && !m_originals.contains(letter.key())
+        && (m_originalTimes.contains(letter.key().failedAt)
+            || m_byContent.contains(journalrow::hashOf(letter.payload.view(), m_rules.key)));
+    return mayHaveKeptTime ? std::nullopt : statedTime(letter);
+}
+
+std::optional<EpochMs> CopyMatcher::statedTime(const DeadLetter &letter) const
+{
+    const bool isStampedOnArrival
+        = m_rules.can.pushed.of(Trait::EnqueuedAt).fate == Fate::New && !m_rules.can.hasExchanges;
+    return letter.failureTime() || !isStampedOnArrival ? letter.failureTime() : letter.enqueuedAt;
+}
+
+CopyMatcher::Match CopyMatcher::match(const DeadLetter &letter, Arrival arrival)
+{
+    const auto matchOf = [](const std::optional<SentLetters::Found> &found) {
+        return Match{Observation<Doubt>(found.has_value()), found.value_or(SentLetters::Found())};
+    };
+    if (m_sent.isEmpty())
+        return {};
+    if (!m_rules.can.deadLetterQueues) {
+        const auto found = m_sent.find(letter);
+        if (found || m_rules.key.isEmpty() || !m_sent.needsContent(letter))
+            return matchOf(found);
+        return matchOf(m_sent.findByContent(letter, journalrow::hashOf(letter.payload.view(), m_rules.key)));
+    }
+
+    const MessageOrigin origin = letter.origin();
+    const bool hasPosition = letter.isLogRecord() && !origin.position.isEmpty();
+    DeadLetter ids = letter;
+    if (hasPosition)
+        ids.messageId = u"%1@%2:%3"_s.arg(origin.queue, origin.partition, origin.position);
+    auto found = m_sent.find(ids);
+    if (!found && !std::exchange(ids.sourceQueue, {}).isEmpty()) // it may have failed further downstream
+        found = m_sent.find(ids);
+    if (found) // a copy that is listed in its destination has not failed
+        return m_sent.sent(found->id).queue == letter.address.queue ? Match() : matchOf(found);
+
+    const bool isFromElsewhere = letter.sourceQueue.isEmpty()
+        ? m_sent.earliest(letter.address.queue) && !m_origins.contains(letter.address.queue)
+        : !m_sent.earliest(letter.sourceQueue);
+    const bool isOlder = arrival == Arrival::ByItsTime
+        && (!kinship::failedAfter(latestSendTime(letter).value_or(0), m_firstSentAt)
+            || (m_rules.can.identity != Identity::Weak && m_originals.contains(letter.key())));
+    if (isOlder || (hasPosition && m_hasPositions))
+        return {};
+    if (!isFromElsewhere)
+        return matchContent(letter, arrival);
+    const bool mayBeForwarded = !letter.sourceQueue.isEmpty() && !m_originals.contains(letter.key())
+        && (arrival == Arrival::AfterSending || latestSendTime(letter))
+        && m_byContent.contains(journalrow::hashOf(letter.payload.view(), m_rules.key));
+    return mayBeForwarded ? Match{Observation<Doubt>::unknown(Doubt::SamePayload)} : Match();
+}
+
+CopyMatcher::Match CopyMatcher::matchContent(const DeadLetter &letter, Arrival arrival) const
+{
+    const auto doubt = [](Doubt why) { return Match{Observation<Doubt>::unknown(why)}; };
+    if (!letter.payload.isPresent())
+        return doubt(Doubt::NoOrigin);
+    const Failure failure = m_rules.failures.read(letter.headers, letter.payload.view(), letter.address.queue);
+    const ProducerIds identity = identityOf(letter, failure);
+    const bool isWrapped = failure.wrapped && failure.wrapped->redrive == WrappedMessage::Redrive::Original;
+    QSet<qint64> candidates = m_byContent.value(
+        journalrow::hashOf(isWrapped ? QByteArrayView(failure.wrapped->payload) : letter.payload.view(), m_rules.key));
+    for (const auto &[id, known] : m_identities.asKeyValueRange()) {
+        if (!known.task.isEmpty() && known.task == identity.task)
+            candidates.insert(id);
+    }
+
+    constexpr int mostCompared = 100; // among more equal messages, one more proves nothing
+    bool hasEqual = false;
+    for (int compared = 0; const qint64 id : std::as_const(candidates)) {
+        if (++compared > mostCompared)
+            return doubt(Doubt::SamePayload);
+        const SentLetters::Sent copy = m_sent.sent(id);
+        if (identity.differsFrom(m_identities.value(id)) || letter.address.queue == copy.queue
+            || (!letter.sourceQueue.isEmpty() && letter.sourceQueue != copy.queue))
+            continue;
+        const bool isNewer = copy.at > 0 && statedTime(letter) > copy.at && letter.key() != copy.from;
+        if (arrival == Arrival::AfterSending
+            || (isNewer && (!letter.sourceQueue.isEmpty() || letter.address.queue == copy.from.queue)))
+            return {Observation<Doubt>(true), {id, KinshipBy::Content}};
+        // An original that was kept has its own key and failure time.
+        hasEqual = hasEqual || !letter.failureTime() || !m_originals.contains(letter.key());
+    }
+    if (hasEqual)
+        return doubt(Doubt::SamePayload);
+    if (!m_identities.isEmpty() && std::ranges::all_of(m_identities, [&](const ProducerIds &known) {
+            return !known.task.isEmpty() && identity.differsFrom(known);
+        }))
+        return {};
+    if (letter.sourceQueue.isEmpty() || (letter.isLogRecord() && letter.origin().partition.isEmpty()))
+        return doubt(Doubt::NoOrigin);
+    return isWrapped || failure.lacksOriginal || !failure.task.isEmpty() ? doubt(Doubt::Rewritten) : Match();
+}
+
+} // namespace dlo

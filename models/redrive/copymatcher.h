@@ -1,0 +1,86 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "brokers/capabilities.h"
+#include "core/observation.h"
+#include "core/secret.h"
+#include "journal/sentletters.h"
+#include "redrive/republishrules.h"
+
+#include <limits>
+
+namespace dlo {
+
+/*! Recognises redriven messages among dead letters: by their IDs, by their position in a log, or by their payload if
+ * the consumer dropped the headers. The canary, the window and the commands share it. It parses payloads; one thread at
+ * a time. */
+class CopyMatcher
+{
+public:
+    struct Rules
+    {
+        Capabilities can = {};
+        FailureRules failures = {};
+        Secret key = {}; //!< Journal::idKey()
+
+        [[nodiscard]] static Rules of(const Broker *broker, const Secret &key);
+    };
+
+    enum class Arrival : std::uint8_t
+    {
+        ByItsTime,
+        AfterSending, //!< it was not in the DLQ before
+    };
+
+    enum class Doubt : std::uint8_t
+    {
+        NoOrigin, //!< it does not say where it failed, or has no payload
+        SamePayload, //!< it may also be an earlier, equal message
+        Rewritten, //!< its writer wraps or changes payloads
+    };
+
+    struct Match
+    {
+        Observation<Doubt> isCopy{false};
+        SentLetters::Found of = {}; //!< with Observed::Yes
+    };
+
+    void setRules(Rules rules) { m_rules = std::move(rules); }
+    //! With the dead letter that was sent, its record key and task ID are compared too.
+    void add(const SentLetters::Sent &sent, const std::optional<DeadLetter> &original = std::nullopt);
+    void remove(qint64 id);
+    void removeBefore(EpochMs at);
+    [[nodiscard]] const SentLetters &sent() const { return m_sent; }
+
+    [[nodiscard]] Match match(const DeadLetter &letter, Arrival arrival = Arrival::ByItsTime);
+    //! The latest time at which \a letter can have been sent. Nothing: any.
+    [[nodiscard]] std::optional<EpochMs> latestSendTime(const DeadLetter &letter) const;
+
+private:
+    //! What the producer set, and consumers keep. Empty members are unknown.
+    struct ProducerIds
+    {
+        QByteArray key = {};
+        QString task = {};
+
+        [[nodiscard]] bool differsFrom(const ProducerIds &other) const;
+    };
+
+    [[nodiscard]] static ProducerIds identityOf(const DeadLetter &letter, const Failure &failure);
+    [[nodiscard]] std::optional<EpochMs> statedTime(const DeadLetter &letter) const;
+    [[nodiscard]] Match matchContent(const DeadLetter &letter, Arrival arrival) const;
+
+    Rules m_rules;
+    SentLetters m_sent;
+    QHash<QByteArray, QSet<qint64>> m_byContent;
+    QHash<qint64, ProducerIds> m_identities;
+    QSet<LetterKey> m_originals;
+    QSet<EpochMs> m_originalTimes;
+    QSet<QString> m_origins;
+    EpochMs m_firstSentAt = std::numeric_limits<EpochMs>::max();
+    bool m_hasPositions = true;
+};
+
+} // namespace dlo

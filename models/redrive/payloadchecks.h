@@ -1,0 +1,59 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "core/observation.h"
+#include "core/registeredschema.h"
+#include "payload/schema/jsonschemacheck.h"
+
+#include <QHash>
+#include <QMutex>
+
+#include <functional>
+
+// What a preview checks in the content of the payloads. These parse: call them on a worker.
+namespace dlo {
+
+//! The JSON Schemas that are attached to queues. Thread-safe.
+class AttachedSchemas
+{
+public:
+    //! Where a queue's schemas would be. The files need not exist.
+    using Files = std::function<QStringList(const QString &queue)>;
+
+    enum class Gap : std::uint8_t
+    {
+        SchemaUnusable,
+        PayloadUnreadable,
+    };
+
+    struct Finding
+    {
+        Observation<Gap> isViolated{false};
+        QString example = {}; //!< the keyword and its place
+    };
+
+    explicit AttachedSchemas(Files files)
+        : m_files(std::move(files))
+    { }
+
+    [[nodiscard]] Finding check(const QStringList &queues, const QByteArray &payload, const SchemaContext &registry);
+
+private:
+    using Schemas = QList<std::optional<JsonSchemaCheck>>; //!< nothing: unusable
+
+    [[nodiscard]] Schemas schemasOf(const QString &queue);
+
+    Files m_files;
+    QMutex m_mutex;
+    QHash<QString, Schemas> m_schemas;
+};
+
+using FilledField = std::pair<QString, size_t>; //!< JSON Pointer, and a hash of the value
+
+//! The fields that are missing, null or empty in \a before and have a value in \a after that was not moved there.
+[[nodiscard]] QList<FilledField> filledFields(const QByteArray &before, const QByteArray &after,
+                                              const SchemaContext &registry);
+
+} // namespace dlo

@@ -1,0 +1,17 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "brokers/broker.h"
+#include "core/observation.h"
+#include "redrive/frozenletters.h"
+
+#include <QPointer>
+
+namespace dlo {
+
+//! Whether the broker is itself redriving a DLQ of \a letters. A run would then send some of them a second time.
+QCoro::Task<Observation<>> isServerRedriveRunning(QPointer<Broker> broker, FrozenLetters letters);
+
+} // namespace dlo

@@ -1,0 +1,190 @@
+# SPDX-FileCopyrightText: The Dead Letter Office authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""No all-clear without evidence, on the practice brokers; and suspicious input."""
+
+import base64
+import gzip
+import hashlib
+import json
+import unittest
+import urllib.request
+
+from evidence_case import EvidenceChecks
+from program import Program
+
+
+class Queen(EvidenceChecks, unittest.TestCase):
+    dlq = "orders"
+
+    def setUp(self):
+        self.program = Program(self)
+        self.url = self.program.serve(
+            self.program.path,
+            "--serve-practice",
+            "0",
+            "--profile",
+            "raft-2.7",
+            "--letters",
+            "0",
+            "--no-consumers",
+        )
+        self.connection = ("--url", self.relay(self.url))
+        self.bury({"qty": 1, "customer": None}, {"qty": 2})
+
+    def call(self, path, body=None):
+        with urllib.request.urlopen(
+            f"{self.url}/api/v1/{path}", body and json.dumps(body).encode()
+        ) as response:
+            return json.loads(response.read() or "{}")
+
+    def bury(self, *payloads):
+        self.call(
+            "push",
+            {"items": [{"queue": "orders", "payload": each} for each in payloads]},
+        )
+        self.fail_again()
+
+    def fail_again(self):
+        while batch := self.call(
+            "pop/queue/orders?consumerGroup=billing&subscriptionMode=all&batch=1"
+        ).get("messages"):
+            ids = {
+                name: batch[0][name]
+                for name in ("transactionId", "partitionId", "leaseId")
+            }
+            self.call(
+                "ack",
+                ids | {"status": "dlq", "consumerGroup": "billing", "error": "boom"},
+            )
+
+    def save(self, **members):
+        self.program.save_connection(
+            id="p",
+            name="p",
+            kind="queen",
+            url=self.connection[1],
+            environment="development",
+            **members,
+        )
+
+    def effects(self, patch):
+        (self.program.home / "fix").write_text(json.dumps(patch))
+        self.dlo(
+            "plan",
+            "orders",
+            "p",
+            "--overwrite",
+            "--action",
+            "republish",
+            "--merge-patch",
+            "fix",
+        )
+        return json.loads(
+            self.dlo("redrive", "p", "--dry-run", "--json").stdout.splitlines()[-1]
+        )["preflight"]["effects"]
+
+    def test_filter_decodes_and_counts_what_it_cannot(self):
+        packed = gzip.compress(b'{"qty":1}')
+        self.bury(*(base64.b64encode(each).decode() for each in (packed, packed[:14])))
+        for line, count in (("/qty = 1", 2), ("not /qty = 1", 1)):
+            result = self.dlo("list", "orders", "--json", "--filter", line)
+            self.assertEqual(len(result.stdout.splitlines()), count)
+            self.assertIn('"untested":1', result.stderr)
+
+    def test_one_value_for_a_missing_field_gets_a_warning(self):
+        self.assertIn("fills-one-value", self.effects({"customer": {"id": 7}}))
+        self.assertNotIn("fills-one-value", self.effects({"qty": 3}))
+
+    def test_second_failure_makes_the_order_unknown(self):
+        self.assertNotIn("order-after-redrive", self.effects({"qty": 3}))
+        self.selection = ("--filter", "/qty = 1")
+        self.republish()
+        self.fail_again()
+        self.assertIn("order-after-redrive", self.effects({"qty": 3}))
+
+    def test_attached_schema_is_checked(self):
+        self.save()
+        folder = (
+            self.program.home
+            / ".local/share/dead-letter-office/dead-letter-office/schemas"
+        )
+        folder.mkdir(parents=True)
+        schema = folder / f"{hashlib.sha256(b'1 porders').hexdigest()}.json"
+        schema.write_text('{"properties":{"qty":{"type":"integer"}}}')
+        self.assertIn("violates-schema", self.effects({"qty": "3"}))
+        self.assertNotIn("violates-schema", self.effects({"qty": 3}))
+        schema.write_text("{")
+        self.assertIn("schema-unchecked", self.effects({"qty": 3}))
+
+    def test_misspelt_guard_locks_the_connection(self):
+        self.save()
+        [file] = self.program.home.glob(".config/*/*/connections.json")
+        [entry] = json.loads(file.read_text())["connections"]
+        for name in ("readonly", "read_only", "enviroment", "locked"):
+            for stored in (
+                {"connections": [entry | {name: True}]},
+                {"connections": [entry | {"options": {name: "yes"}}]},
+                {"connections": [entry], name: True},
+            ):
+                file.write_text(json.dumps(stored))
+                self.assertIn(name, self.republish(codes=(5,)).stderr)
+        file.write_text(json.dumps({"connections": [entry | {"colour": "red"}]}))
+        self.assertIn("colour", self.republish().stderr)
+
+    def test_import_refuses_what_is_no_payload(self):
+        array = '[{"id":1},{"id":2}]'
+        record = {"payload": '{"id":1}'}
+        cases = {
+            f"// ticket 4711\n{array}": "whole array",
+            f"{array}\n2 rows": "whole array",
+            f'{{"count":2}}\n{array}': "whole array",
+            json.dumps(record): "record about a message",
+            json.dumps(
+                record | {"rowId": "a", "queue": "q", "error": "e"}
+            ): "record about a message",
+            json.dumps(
+                [{"queue": "q", "error": "e", "payload": {"id": 1}}]
+            ): "record about a message",
+            '\ufeffpayload\n"{""id"":1}"\n': "CSV",
+        }
+        for text, reason in cases.items():
+            (self.program.home / "in").write_text(text, encoding="utf-8")
+            self.assertIn(
+                reason,
+                self.dlo(
+                    "import", "in", "p", "--to-queue", "orders", codes=range(2, 12)
+                ).stderr,
+            )
+            self.assertFalse((self.program.home / "p").exists())
+
+    def test_import_shows_payloads(self):
+        event = '{"type":"paid","payload":{"id":1}}'
+        (self.program.home / "in").write_text(event)
+        self.assertIn(
+            event, self.dlo("import", "in", "p", "--to-queue", "orders").stderr
+        )
+        self.assertIn(event, self.dlo("redrive", "p", "--dry-run").stdout)
+
+
+class Ezgh(EvidenceChecks, unittest.TestCase):
+    # These need a consumer.
+    test_no_read_clears_a_run_that_failed_again = (
+        test_fourth_redrive_needs_confirmation
+    ) = None
+
+    def setUp(self):
+        self.program = Program(self)
+        url = self.program.serve(
+            self.program.path,
+            "--serve-practice",
+            "0",
+            "--profile",
+            "ezgh",
+            "--no-consumers",
+        )
+        self.program.env["DLO_TOKEN"] = "ezgh-practice"
+        self.connection = ("--kind", "ezgh", "--url", self.relay(url))
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,93 @@
+# SPDX-FileCopyrightText: The Dead Letter Office authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""No all-clear without evidence, on RabbitMQ."""
+
+import unittest
+
+from evidence_case import EvidenceChecks
+from rabbit_case import RabbitCase, numbered
+from rabbit_vhost import message, wait_for
+
+
+class Rabbit(EvidenceChecks, RabbitCase):
+    dlq = "graveyard"  # only the topology shows what it is
+
+    def setUp(self):
+        super().setUp()
+        self.program.env["DLO_USER"] = self.rabbit.user
+        self.connection = (
+            "--url",
+            self.rabbit.url,
+            "--option",
+            f"managementUrl={self.relay(self.rabbit.management_url)}",
+        )
+        self.rabbit.declare_dlq("other", "other.dlq")
+        self.rabbit.declare_dlq("orders", self.dlq)
+        self.rabbit.dead_letter("orders", self.dlq, numbered(3))
+        self.rabbit.await_statistics(self.dlq)
+
+    def fail_again(self):
+        self.rabbit.reject_all("orders", self.dlq)
+
+    def test_held_messages_count(self):
+        for _ in range(3):
+            self.rabbit.channel.basic_get(self.dlq)
+        self.dlo("check", "--critical", "2", codes=(2,))
+
+    def test_consumer_hides_no_dlq(self):
+        self.rabbit.start_consumer(self.dlq)
+        self.assertIn(
+            "may be a DLQ", self.dlo("check", "--critical", "2", codes=(3,)).stdout
+        )
+        self.rabbit.dead_letter("other", "other.dlq", numbered(4))
+        self.rabbit.start_consumer("other.dlq")
+        self.dlo("check", "--critical", "2", codes=(2,))
+
+    def canary(self, consume, expected):
+        self.dlo("plan", self.dlq, "p", "--action", "republish")
+        run = self.program.start(
+            "redrive",
+            "p",
+            "--run",
+            "--json",
+            "--canary",
+            "1",
+            "--canary-wait",
+            "8",
+            *self.connection,
+        )
+        wait_for(lambda: self.rabbit.ready("orders"), "the canary")
+        if consume:
+            consume(self.rabbit.take("orders")[0])
+        self.assertIn(expected, run.communicate()[0])
+        self.assertEqual(
+            self.rabbit.total("orders"),
+            2 if run.returncode == 0 else 0 if consume else 1,
+        )
+
+    def test_canary_without_headers_in_an_error_queue(self):
+        self.rabbit.declare_queue("orders_error")
+        self.canary(
+            lambda copy: self.rabbit.publish("orders_error", [message(copy.body)]),
+            "canary-died",
+        )
+        self.assertEqual(self.last_run()["diedAgain"], 1)
+
+    def test_canary_pauses_for_an_unknown_arrival(self):
+        self.canary(
+            lambda _: self.rabbit.publish(self.dlq, [message("failed")]),
+            "not-attributed",
+        )
+
+    def test_canary_passes_although_another_message_fails(self):
+        self.canary(
+            lambda _: self.rabbit.dead_letter("orders", self.dlq, [message("other")]),
+            '"done":3',
+        )
+
+    def test_canary_needs_a_consumer(self):
+        self.canary(None, "not-consumed")
+
+
+if __name__ == "__main__":
+    unittest.main()
