@@ -139,6 +139,7 @@ class Queen(EvidenceChecks, unittest.TestCase):
             f"{array}\n2 rows": "whole array",
             f'{{"count":2}}\n{array}': "whole array",
             json.dumps(record): "record about a message",
+            '{"Records":[{"receiptHandle":"a","body":"{}"}]}': "record about a message",
             json.dumps(
                 record | {"rowId": "a", "queue": "q", "error": "e"}
             ): "record about a message",
@@ -183,7 +184,12 @@ class Ezgh(EvidenceChecks, unittest.TestCase):
             "--no-consumers",
         )
         self.program.env["DLO_TOKEN"] = "ezgh-practice"
-        self.connection = ("--kind", "ezgh", "--url", self.relay(url))
+        self.connection = (
+            "--kind",
+            "ezgh",
+            "--url",
+            self.relay(url) + "/v1/orgs/practice/projects/demo",
+        )
 
 
 if __name__ == "__main__":
