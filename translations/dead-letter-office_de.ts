@@ -6666,8 +6666,8 @@
         <translation>Dies sind die zuletzt erfassten Zahlen. Unter „Läufe“ können Sie den Lauf fortsetzen oder verwerfen.</translation>
     </message>
     <message>
-        <source>Also deletes unselected dead letters of the same messages: %1. The trash keeps copies.</source>
-        <translation>Löscht zusätzlich die nicht ausgewählten Dead Letters derselben Nachrichten: %1. Der Papierkorb behält Kopien.</translation>
+        <source>Also deletes unselected dead letters of the same messages: %1.</source>
+        <translation>Löscht zusätzlich die nicht ausgewählten Dead Letters derselben Nachrichten: %1.</translation>
     </message>
     <message>
         <source>All consumer groups receive the copy, even those that already processed it.</source>

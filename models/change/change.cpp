@@ -138,7 +138,9 @@ bool Change::Made::isForRecordValue(const QByteArray &payload) const
     const auto patched = RecordEnvelope::of(envelope->bytes);
     const QByteArray before = record->value.value_or(QByteArray());
     const QByteArray after = patched.value_or(RecordEnvelope()).value.value_or(QByteArray());
-    if (!patched || (after != before && !(record->value && isTextPayload(before) && isTextPayload(after)))
+    const bool replacesTextWithText
+        = record->value && !after.isEmpty() && isTextPayload(before) && isTextPayload(after);
+    if (!patched || (patched->value != record->value && !replacesTextWithText)
         || (jsontext::validate(before) && !jsontext::validate(after))) {
         return true;
     }

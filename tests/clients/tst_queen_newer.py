@@ -440,7 +440,7 @@ class NewerQueenTest(unittest.TestCase):
         self.start()
         for value in (None, b64("text"), "/wD+"):
             self.dead_letter({"k": None, "v": value, "t": 1})
-        for patch in ({"v": 3}, {"v": "beta"}, {"t": "order"}):
+        for patch in ({"v": 3}, {"v": "beta"}, {"v": ""}, {"v": None}, {"t": "order"}):
             (self.program.home / "patch").write_text(json.dumps(patch))
             self.redrive("republish", "--merge-patch", "patch", code=6)
         self.assertEqual(self.arrived(), [])

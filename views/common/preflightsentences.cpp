@@ -114,7 +114,7 @@ QString effect(Effect effect, const PreflightReport &report)
                       "or not provided by the broker.",
                       nullptr, int(report.irreversible));
     case Effect::OtherGroupsRowsGo:
-        return Tr::tr("Also deletes unselected dead letters of the same messages: %1. The trash keeps copies.")
+        return Tr::tr("Also deletes unselected dead letters of the same messages: %1.")
             .arg(groupCounts(report.alsoRemoved));
     case Effect::OtherMessagesGo:
         return Tr::tr("This includes %Ln different message(s) that only share the transaction ID and will not be sent.",
