@@ -2354,6 +2354,10 @@
         <source>Not checked: whether AMQP 1.0 is in use. The copy of an AMQP 1.0 message loses fields.</source>
         <translation>Nicht geprüft: ob AMQP 1.0 verwendet wird. Die Kopie einer AMQP-1.0-Nachricht verliert Felder.</translation>
     </message>
+    <message>
+        <source>This user may not write to “%1” with some of the routing keys. Those messages get another exchange and key, or are refused.</source>
+        <translation>Dieser Benutzer darf mit einigen der Routing-Keys nicht in „%1“ schreiben. Diese Nachrichten erhalten einen anderen Exchange und Key oder werden abgelehnt.</translation>
+    </message>
 </context>
 <context>
     <name>SendErrorTr</name>
@@ -7897,10 +7901,6 @@
         <translation>Die erneut gesendeten Nachrichten warten möglicherweise in der Retry-Queue „%1“.</translation>
     </message>
     <message>
-        <source>Messages are waiting in “%1”, and no consumer is receiving them.</source>
-        <translation>In „%1“ warten Nachrichten, und kein Consumer empfängt sie.</translation>
-    </message>
-    <message>
         <source>No DLQ of “%1” is known.</source>
         <translation>Für „%1“ ist keine DLQ bekannt.</translation>
     </message>
@@ -7935,10 +7935,6 @@
         <translation>Nicht geprüft: ob ein serverseitiger Redrive dieser DLQ läuft.</translation>
     </message>
     <message>
-        <source>The original order is unknown: messages that failed again after a redrive are sent after those that stayed in the DLQ.</source>
-        <translation>Die ursprüngliche Reihenfolge ist unbekannt: Erneut fehlgeschlagene Nachrichten werden nach denen gesendet, die in der DLQ geblieben sind.</translation>
-    </message>
-    <message>
         <source>The failure mapping finds no %1 in any message, so the copies have none.</source>
         <translation>Die Fehlerzuordnung findet %1 in keiner Nachricht. In den Kopien fehlt dies daher.</translation>
     </message>
@@ -7965,6 +7961,14 @@
     <message>
         <source>Wait for it to end. %1</source>
         <translation>Warten Sie, bis er beendet ist. %1</translation>
+    </message>
+    <message>
+        <source>The redriven messages may still be in “%1”: waiting, delayed or unacknowledged.</source>
+        <translation>Die erneut gesendeten Nachrichten liegen möglicherweise noch in „%1“: wartend, verzögert oder unbestätigt.</translation>
+    </message>
+    <message>
+        <source>The original order is unknown: messages that failed again after a redrive have lost their place in the DLQ.</source>
+        <translation>Die ursprüngliche Reihenfolge ist unbekannt: Nachrichten, die nach einem Redrive erneut fehlschlugen, haben ihren Platz in der DLQ verloren.</translation>
     </message>
 </context>
 <context>

@@ -63,10 +63,10 @@ PreflightReport countRepublished(const RedrivePlan &plan, const RepublishRules &
     return report;
 }
 
-bool overtakes(const FrozenLetters &planned, const std::vector<DeadLetter> &listed, const Capabilities &can)
+Observed overtakes(const FrozenLetters &planned, const std::vector<DeadLetter> &listed, const Capabilities &can)
 {
     if (listed.size() <= planned.size())
-        return false;
+        return Observed::No;
     const Selection selection(planned);
     OvertakeCheck check(RedriveLanes::orderOf(can));
     for (const DeadLetter &letter : listed)
@@ -354,7 +354,8 @@ QCoro::Task<ExitCode> PlanCommand::run()
     const ConnectionProfile &profile = (*opened)->profile;
     stampPlan(*head, brokerKey(profile), broker.info(), profile.name, profile.url);
     head->who = journalrow::userName();
-    head->copy.needsMapping = head->action != RedriveAction::Remove && RepublishRules::of(&broker).unwrapsByMapping();
+    if (head->action != RedriveAction::Remove)
+        head->copy.mapping = RepublishRules::of(&broker).mappingDigest();
     SavedPlan plan{.head = *std::move(head), .letters = *std::move(letters)};
     const auto defaults = co_await lookUpDefaultPace(&broker, &plan);
     plan.head.pace = paceoptions::apply(arguments(), defaults).value_or(defaults); // head() has checked them
@@ -372,9 +373,11 @@ QCoro::Task<ExitCode> PlanCommand::run()
             out().warn(codeName(Effect::CreatesQueue),
                        sentences::effect(Effect::CreatesQueue, {.newQueues = {plan.head.to->queue}}));
     }
-    if (plan.head.action != RedriveAction::Remove
-        && overtakes(plan.letters, std::exchange(m_listed, {}), broker.info().capabilities))
-        out().warn(codeName(Effect::Overtakes), sentences::effect(Effect::Overtakes, {}));
+    const Observed order = overtakes(plan.letters, std::exchange(m_listed, {}), broker.info().capabilities);
+    if (plan.head.action != RedriveAction::Remove && order != Observed::No) {
+        const Effect effect = order == Observed::Yes ? Effect::Overtakes : Effect::OrderAfterRedrive;
+        out().warn(codeName(effect), sentences::effect(effect, {}));
+    }
     const auto same = samemessage::choose(context(), **opened, plan);
     PreflightReport republished;
     if (broker.info().capabilities.deadLetterQueues) {

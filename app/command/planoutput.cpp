@@ -154,7 +154,7 @@ QCoro::Task<ExitCode> writePushPlan(CommandContext *context, const CommandConnec
                  .removeOriginal = false};
     plan.head.pace = co_await lookUpDefaultPace(connection->broker.get(), &plan);
     stampPlan(plan.head, brokerKey(connection->profile), info, connection->profile.name, connection->profile.url);
-    plan.head.copy.needsMapping = RepublishRules::of(connection->broker.get()).unwrapsByMapping();
+    plan.head.copy.mapping = RepublishRules::of(connection->broker.get()).mappingDigest();
     if (const auto may = mayCarryOut(*context, *connection, plan.head); may != ExitCode::Done)
         co_return may;
     auto writing = writePlanFile(context, std::move(plan), file);

@@ -71,6 +71,7 @@ struct Queue
     QMap<QString, QString> readsFrom = {};
     //! Not known to be a DLQ, but discovery could not rule that out.
     bool isRoleUncertain = false;
+    qint64 notPending = 0; //!< messages in flight or delayed, where \c pending leaves them out
 
     [[nodiscard]] bool isDeadLetterQueue() const { return marked || errorQueue || !sources.isEmpty(); }
 };

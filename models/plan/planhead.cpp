@@ -26,10 +26,10 @@ constexpr qint64 mostOfCanary = planfile::mostLetters;
 constexpr std::chrono::milliseconds longestWait = std::chrono::days(30);
 
 constexpr std::array<QByteArrayView, 23> headNames{
-    "format",         "version",     "program",     "name",   "madeAtMs",         "who",      "brokerKey",
-    "broker",         "action",      "to",          "change", "reason",           "pace",     "knowsSentBefore",
-    "removeOriginal", "account",     "sideEffects", "ids",    "payloadsAtBroker", "exchange", "routingKey",
-    "keepRetryState", "needsMapping"};
+    "format",         "version", "program",     "name",   "madeAtMs",         "who",      "brokerKey",
+    "broker",         "action",  "to",          "change", "reason",           "pace",     "knowsSentBefore",
+    "removeOriginal", "account", "sideEffects", "ids",    "payloadsAtBroker", "exchange", "routingKey",
+    "keepRetryState", "mapping"};
 //! How many of headNames each version knows.
 constexpr std::array<std::size_t, planfile::newestVersion> namesOfVersion{15, 18, 19, 23};
 //! In the order of RedriveAction, SideEffectPolicy and IdScheme.
@@ -233,7 +233,8 @@ void readHead(Reading &reading, JsonMembers &of, qint64 version, PlanHead &head)
     if (of.given("routingKey"))
         head.copy.route.routingKey = of.text("routingKey");
     head.copy.keepsRetryState = of.flag("keepRetryState").value_or(false);
-    head.copy.needsMapping = of.flag("needsMapping").value_or(false);
+    if (of.given("mapping"))
+        head.copy.mapping = of.text("mapping");
     if (version == 1) {
         head.ids = IdScheme::PerJournal;
     } else {
@@ -310,8 +311,8 @@ QByteArray write(const PlanHead &head)
         appendText(out, "routingKey", *key);
     if (head.copy.keepsRetryState)
         appendFlag(out, "keepRetryState", true);
-    if (head.copy.needsMapping)
-        appendFlag(out, "needsMapping", true);
+    if (!head.copy.mapping.isEmpty())
+        appendText(out, "mapping", head.copy.mapping);
     appendName(out, "pace");
     out += paceText(head.pace);
     out += '}';

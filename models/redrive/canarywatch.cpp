@@ -11,6 +11,8 @@
 #include <QDateTime>
 #include <QDeadlineTimer>
 #include <QtConcurrentRun>
+#include <QCoroTimer>
+#include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
 
@@ -102,26 +104,38 @@ QCoro::Task<Result<void>> visitQueue(QPointer<Broker> broker, QString queue,
     co_return sawAll ? Result<void>() : fail({.kind = ErrorKind::Conflict, .code = u"not-seen"_s});
 }
 
-//! A destination that has a backlog and no consumer at work, so that the canary proves nothing yet. Empty: none.
-QCoro::Task<QString> idleDestination(QPointer<Broker> broker, std::vector<Queue> queues,
-                                     std::vector<CanaryWatch::Sent> sent)
+enum class Progress : std::uint8_t
 {
-    std::vector<ConsumerGroup> groups;
-    if (broker && broker->info().capabilities.numbersPartitions)
-        groups = (co_await broker->groups()).value_or(groups);
-    for (const auto &[verdict, original] : sent) {
-        const auto queue = std::ranges::find(queues, verdict.to.queue, &Queue::name);
-        if (queue != queues.end() && queue->pending > 0 && queue->consumers.value_or(queue->inFlight.value_or(1)) == 0)
-            co_return queue->name;
-        std::optional<bool> isIdle;
-        for (const ConsumerGroup &group : groups) {
-            if (group.queue == verdict.to.queue && group.name.endsWith(original.failedGroup()))
-                isIdle = isIdle.value_or(true) && group.members == 0 && group.lag > 0;
-        }
-        if (isIdle == true)
-            co_return verdict.to.queue;
-    }
-    co_return QString();
+    Consumed, //!< or nothing shows otherwise
+    Waiting,
+    NoConsumer,
+};
+
+//! \a usual: how many messages were in flight before the canary.
+Progress progressIn(const Queue &queue, qint64 usual)
+{
+    if (queue.pending > 0 && queue.consumers.value_or(queue.inFlight.value_or(1)) == 0)
+        return Progress::NoConsumer;
+    return queue.pending && *queue.pending + queue.notPending > usual ? Progress::Waiting : Progress::Consumed;
+}
+
+//! By the offsets of the group that failed or, if that is not known, of each group that has members.
+Progress progressIn(std::vector<ConsumerGroup> groups, const CanaryWatch::Sent &sent)
+{
+    static const QRegularExpression position(uR"((\d+)\D+(\d+)$)"_s);
+    const auto copy = position.match(sent.verdict.newMessageId);
+    const auto hasPassed = [&copy](const ConsumerGroup &group) {
+        return copy.hasMatch() ? group.committed.value(copy.captured(1).toInt()) > copy.captured(2).toLongLong()
+                               : group.lag == 0;
+    };
+    std::erase_if(groups, [&sent](const ConsumerGroup &group) {
+        return group.queue != sent.verdict.to.queue || !group.name.endsWith(sent.original.failedGroup());
+    });
+    const auto idle
+        = std::erase_if(groups, [&](const ConsumerGroup &group) { return group.members == 0 && !hasPassed(group); });
+    if (idle > 0 && groups.empty())
+        return Progress::NoConsumer;
+    return std::ranges::all_of(groups, hasPassed) ? Progress::Consumed : Progress::Waiting;
 }
 
 } // namespace
@@ -167,6 +181,8 @@ CanaryWatch::CanaryWatch(Journal &journal, QString brokerKey)
 QCoro::Task<> CanaryWatch::takeBaseline(QPointer<Broker> broker, QSet<Route> routes)
 {
     const WatchedQueues watched = (co_await watchedQueues(broker, routes)).value_or(WatchedQueues());
+    for (const Queue &queue : watched.all)
+        m_usuallyInFlight.insert(queue.name, queue.inFlight.value_or(0));
     for (const QString &queue : watched.toRead) {
         const auto contents = std::make_shared<Contents>();
         const auto count = [contents](const DeadLetter &letter) { ++(*contents)[baselineHash(letter)]; };
@@ -204,6 +220,34 @@ QCoro::Task<Result<void>> CanaryWatch::loadSent(std::shared_ptr<Search> search, 
     co_return {};
 }
 
+//! "not-consumed" if a destination may still hold the canary. Statistics and committed offsets lag by some seconds.
+QCoro::Task<Result<void>> CanaryWatch::awaitConsumption(QPointer<Broker> broker, QSet<Route> routes,
+                                                        std::vector<Sent> sent)
+{
+    for (const QDeadlineTimer grace(std::chrono::seconds(10));;) {
+        const auto watched = co_await watchedQueues(broker, routes);
+        if (!watched || !broker)
+            co_return fail(watched.error_or(closedError()));
+        Result<std::vector<ConsumerGroup>> groups;
+        if (broker->info().capabilities.numbersPartitions)
+            groups = co_await broker->groups();
+        if (!groups)
+            co_return fail(groups.error());
+        std::pair worst(Progress::Consumed, QString());
+        for (const Sent &each : sent) {
+            const QString &name = each.verdict.to.queue;
+            worst = std::max(worst, std::pair(progressIn(*groups, each), name));
+            if (const auto queue = std::ranges::find(watched->all, name, &Queue::name); queue != watched->all.end())
+                worst = std::max(worst, std::pair(progressIn(*queue, m_usuallyInFlight.value(name)), name));
+        }
+        if (worst.first == Progress::Consumed)
+            co_return {};
+        if (worst.first == Progress::NoConsumer || grace.hasExpired())
+            co_return fail(canaryError(u"not-consumed"_s, worst.second));
+        co_await QCoro::sleepFor(std::chrono::seconds(1));
+    }
+}
+
 QCoro::Task<Result<int>> CanaryWatch::countFailedAgain(QPointer<Broker> broker, std::vector<Sent> sent)
 {
     QSet<Route> routes;
@@ -212,6 +256,8 @@ QCoro::Task<Result<int>> CanaryWatch::countFailedAgain(QPointer<Broker> broker, 
             co_return fail(canaryError(u"no-transaction-id"_s, {}, ErrorKind::Malformed));
         routes.insert({verdict.letter.queue, verdict.to.queue.isEmpty() ? verdict.letter.queue : verdict.to.queue});
     }
+    // First, so that a message on its way to a DLQ is seen in one place or the other.
+    const auto consumed = co_await awaitConsumption(broker, routes, sent);
     auto watched = co_await watchedQueues(broker, routes);
     if (!watched || !m_journal)
         co_return fail(watched.error_or(closedError()));
@@ -221,8 +267,6 @@ QCoro::Task<Result<int>> CanaryWatch::countFailedAgain(QPointer<Broker> broker, 
     if (const auto loaded = co_await loadSent(search, sent); !loaded)
         co_return fail(loaded.error());
 
-    // Before the DLQs are read, so that a message on its way there is seen in one place or the other.
-    const QString idle = co_await idleDestination(broker, watched->all, sent);
     Result<void> read;
     for (const QString &queue : std::as_const(watched->toRead)) {
         if (const auto visited = co_await visitQueue(broker, queue, std::bind_front(&Search::visit, search)); !visited)
@@ -247,9 +291,7 @@ QCoro::Task<Result<int>> CanaryWatch::countFailedAgain(QPointer<Broker> broker, 
         co_return fail(canaryError(u"not-attributed"_s, search->unattributedIn));
     if (!watched->busyRetryQueue.isEmpty())
         co_return fail(canaryError(u"in-retry-queue"_s, watched->busyRetryQueue));
-    if (!idle.isEmpty())
-        co_return fail(canaryError(u"not-consumed"_s, idle));
-    co_return 0;
+    co_return consumed.transform([] { return 0; });
 }
 
 } // namespace dlo

@@ -41,12 +41,14 @@ private:
     struct Search;
     using Contents = QHash<size_t, qsizetype>; //!< how many messages there are, by a hash
 
+    QCoro::Task<Result<void>> awaitConsumption(QPointer<Broker> broker, QSet<Route> routes, std::vector<Sent> sent);
     QCoro::Task<Result<void>> loadSent(std::shared_ptr<Search> search, std::vector<Sent> sent);
 
     QPointer<Journal> m_journal;
     QString m_brokerKey;
     EpochMs m_beganAt;
     QHash<QString, Contents> m_baselines; //!< of the queues that were read completely
+    QHash<QString, qint64> m_usuallyInFlight;
 };
 
 } // namespace dlo

@@ -257,11 +257,14 @@ std::vector<RecentFailures> LetterLook::recentFailures() const
     return byQueue;
 }
 
-std::optional<bool> LetterLook::overtakes() const
+std::optional<Observed> LetterLook::overtakes() const
 {
     if (m_whole.isEmpty())
         return std::nullopt;
-    return std::ranges::any_of(m_whole, [](const PassPtr &pass) { return pass->order.isOvertaken(); });
+    Observed worst = Observed::No;
+    for (const PassPtr &pass : m_whole)
+        worst = std::max(worst, pass->order.isOvertaken());
+    return worst;
 }
 
 bool LetterLook::hasUnreadableRows() const

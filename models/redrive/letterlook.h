@@ -6,6 +6,7 @@
 #include "brokers/broker.h"
 #include "redrive/selection.h"
 #include "redrive/recentfailures.h"
+#include "core/observation.h"
 
 #include <QCoroTask>
 #include <QHash>
@@ -72,7 +73,7 @@ public:
     //! Among all rows that lookUp() has read for the selection.
     [[nodiscard]] std::vector<RecentFailures> recentFailures() const;
     //! The OvertakeCheck of the same rows. Empty: no queue was read.
-    [[nodiscard]] std::optional<bool> overtakes() const;
+    [[nodiscard]] std::optional<Observed> overtakes() const;
     [[nodiscard]] bool hasUnreadableRows() const;
 
     //! \a letter was removed by us, and with it the dead letters of all groups for the same message: a pass begun

@@ -256,13 +256,15 @@ QCoro::Task<bool> Preflight::findOvertaken()
                       check.add(entry.letter(), selection.contains(entry.key()), entry.listPosition());
                   return check.isOvertaken();
               });
-        const bool found = co_await qCoro(checking).takeResult();
+        const Observed found = co_await qCoro(checking).takeResult();
         if (!self || !isRunning())
             co_return false;
         m_readings->overtakesListed = found;
     }
-    if (read.value_or(m_readings->overtakesListed.value_or(false)) || m_refusedOrder.isOvertaken())
-        m_report.effects.insert(Effect::Overtakes);
+    const Observed overtakes
+        = std::max(read.value_or(m_readings->overtakesListed.value_or(Observed::No)), m_refusedOrder.isOvertaken());
+    if (overtakes != Observed::No)
+        m_report.effects.insert(overtakes == Observed::Yes ? Effect::Overtakes : Effect::OrderAfterRedrive);
     else if (m_readings->look->hasUnreadableRows())
         m_report.effects.insert(Effect::MayOvertake);
     co_return true;
@@ -825,7 +827,8 @@ void Preflight::countRedrives(const DeadLetter &letter, const LetterKey &key)
     constexpr int loopingRedrives = 3;
     const auto &journalled = m_readings->redrives;
     const bool isJournalled = journalled && !journalled->isEmpty();
-    const int redrives = std::max(letter.redrives, isJournalled ? journalled->value(addressOf(key).value_or(key)) : 0);
+    const int redrives
+        = std::max(knownRedrives(letter), isJournalled ? journalled->value(addressOf(key).value_or(key)) : 0);
     m_looping += redrives >= loopingRedrives ? 1 : 0;
     if (!m_plan->pace.keepOrder || (!isJournalled && !m_can.deadLetterQueues))
         return;

@@ -57,7 +57,7 @@ public:
         std::optional<std::vector<Queue>> queues = std::nullopt;
         QHash<QString, QueueRole> roles = {};
         QHash<QString, bool> isStandard = {}; //!< by queue; false also if the lookup failed
-        std::optional<bool> overtakesListed = std::nullopt; //!< see setListed()
+        std::optional<Observed> overtakesListed = std::nullopt; //!< see setListed()
         std::optional<QHash<LetterKey, int>> redrives = std::nullopt; //!< repeatfailures::redriveCounts()
     };
 

@@ -30,7 +30,7 @@ struct CopyOptions
 {
     RouteChoice route = {};
     bool keepsRetryState = false; //!< a framework's retry count in the payload is not reset
-    bool needsMapping = false; //!< the plan was made with RepublishRules::unwrapsByMapping()
+    QString mapping = {}; //!< the RepublishRules::mappingDigest() that the plan was made with
     bool operator==(const CopyOptions &) const = default;
 };
 

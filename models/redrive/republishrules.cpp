@@ -175,7 +175,8 @@ OutgoingMessage RepublishRules::messageOf(const RedriveRequest &request) const
         edited.payload = Slice::of(request.payload);
         wrapper = wrapperOf(edited);
     }
-    message.lacksOriginal = wrapper.lacksOriginal || (request.copy.needsMapping && !unwrapsByMapping());
+    message.lacksOriginal
+        = wrapper.lacksOriginal || (!request.copy.mapping.isEmpty() && request.copy.mapping != mappingDigest());
     const auto &sent = wrapper.wrapped;
     if (sent) {
         message.isUnwrapped = true;

@@ -45,8 +45,7 @@ public:
 
     [[nodiscard]] bool numbersPartitions() const { return m_numbersPartitions; } //!< Capabilities::numbersPartitions
     [[nodiscard]] bool mayUnwrap() const { return m_failures.has_value(); }
-    //! The user's mapping names a wrapped message.
-    [[nodiscard]] bool unwrapsByMapping() const { return m_failures && m_failures->mayBeWrapped({}); }
+    [[nodiscard]] QString mappingDigest() const { return m_failures ? m_failures->mappingDigest() : QString(); }
     //! The message that is sent in place of \a letter, if its body only reports a failure.
     [[nodiscard]] std::optional<WrappedMessage> originalOf(const DeadLetter &letter) const;
     //! What edits and changes apply to: \a letter with the payload and headers of its original, if it has one.

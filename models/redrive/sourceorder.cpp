@@ -48,19 +48,33 @@ SourcePosition sourcePositionOf(const DeadLetter &letter, RedriveLanes::Row row,
             failedAt ? -qint64(row) : qint64(row)};
 }
 
+int knownRedrives(const DeadLetter &letter)
+{
+    const bool isCopy = letter.transactionId.startsWith(u"fix-") || letter.transactionId.startsWith(u"dlq:");
+    return std::max(letter.redrives, isCopy ? 1 : 0);
+}
+
 void OvertakeCheck::add(const DeadLetter &letter, bool isSent, std::optional<RedriveLanes::Row> row)
 {
     const bool isOrdered = m_order == RedriveLanes::Order::OfQueue || m_order == RedriveLanes::Order::OfLog
         || !letter.address.group.isEmpty() || (!letter.sequence.isEmpty() && !letter.origin().partition.isEmpty());
-    if (m_isOvertaken || !isOrdered || !letter.handling.isOpen())
+    if (m_isOvertaken == Observed::Yes || !isOrdered || !letter.handling.isOpen())
         return;
-    Lane &lane = m_lanes[{RedriveLanes::partitionOf(letter), letter.sourceQueue, letter.failedGroup()}];
+    auto &byRedrives = m_lanes[{RedriveLanes::partitionOf(letter), letter.sourceQueue, letter.failedGroup()}];
+    Lane &lane = byRedrives[knownRedrives(letter)];
     auto position = sourcePositionOf(letter, row.value_or(m_rows++), m_order);
+    if (m_order == RedriveLanes::Order::OfLog && !letter.sequence.isEmpty()) // duplicates are one message
+        position = {letter.sequence.size(), letter.sequence, {}, {}, {}, {}, {}, 0};
     if (isSent && (!lane.newestSent || position > *lane.newestSent))
         lane.newestSent = std::move(position);
     else if (!isSent && (!lane.oldestLeft || position < *lane.oldestLeft))
         lane.oldestLeft = std::move(position);
-    m_isOvertaken = lane.oldestLeft && lane.newestSent && *lane.oldestLeft < *lane.newestSent;
+    for (const auto &[redrives, other] : byRedrives) {
+        if (&other != &lane && (isSent ? other.oldestLeft : other.newestSent))
+            m_isOvertaken = Observed::Unknown;
+    }
+    if (lane.oldestLeft && lane.newestSent && *lane.oldestLeft < *lane.newestSent)
+        m_isOvertaken = Observed::Yes;
 }
 
 } // namespace dlo

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "redrive/redrivelanes.h"
+#include "core/observation.h"
 
 #include <map>
 #include <tuple>
@@ -19,6 +20,9 @@ using SourcePosition
 [[nodiscard]] SourcePosition sourcePositionOf(const DeadLetter &letter, RedriveLanes::Row row,
                                               RedriveLanes::Order order);
 
+//! The count that the message carries, or else 1 if it has the transaction ID of a republished or replayed copy.
+[[nodiscard]] int knownRedrives(const DeadLetter &letter);
+
 //! Finds out whether a message is sent while an older one of its queue, partition or FIFO group stays in the DLQ.
 class OvertakeCheck
 {
@@ -29,7 +33,8 @@ public:
 
     //! In the order of the broker's list, unless \a row gives the place in it.
     void add(const DeadLetter &letter, bool isSent, std::optional<RedriveLanes::Row> row = std::nullopt);
-    [[nodiscard]] bool isOvertaken() const { return m_isOvertaken; }
+    //! Unknown: one of the two has failed again after a redrive, and so has lost its original position.
+    [[nodiscard]] Observed isOvertaken() const { return m_isOvertaken; }
 
 private:
     struct Lane
@@ -40,8 +45,9 @@ private:
 
     RedriveLanes::Order m_order;
     RedriveLanes::Row m_rows = 0;
-    std::map<std::tuple<RedriveLanes::Partition, QString, QString>, Lane> m_lanes; //!< also by source and group
-    bool m_isOvertaken = false;
+    //! By partition, source and group, then by the number of redrives.
+    std::map<std::tuple<RedriveLanes::Partition, QString, QString>, std::map<int, Lane>> m_lanes;
+    Observed m_isOvertaken = Observed::No;
 };
 
 } // namespace dlo

@@ -335,11 +335,38 @@ class OriginTest(JavaClientCase):
             [(2, b"a", b"\xff\0", headers), (2, None, None, [])],
         )
 
+    def test_order_is_unknown_after_a_second_failure(self):
+        self.fill(
+            record("newer", *connect(self.source, offset=1)),
+            record("older", ("x-dlo-redrives", 1), *connect(self.source, offset=2)),
+        )
+        for chosen in ("0:0", "0:1"):
+            output = self.execute("--id", chosen, mode="--dry-run")
+            self.assertIn("order-after-redrive", output)
+            self.assertNotIn("overtakes", output)
+
+    def test_canary_needs_its_offset_committed(self):
+        self.fill(*(record(str(n), *streams(self.source, offset=n)) for n in range(3)))
+        for committed, code, sent in ((0, 6, 1), (2, 0, 3)):
+            self.call("commit", self.prefix + "billing", self.source, 1, committed)
+            self.execute("--canary", "1", "--canary-wait", "1", code=code)
+            self.assertEqual(len(self.values()), sent)
+
     def test_plan_needs_its_mapping(self):
         self.map_wrapper("encoding = text # a comment\rkey = /Key")
         self.fill(self.wrapper(value="v", key="k"))
         self.assertIn("mapping-finds-nothing", self.execute(mode="--dry-run"))
         self.program.run("redrive", "p", "--run", exit_codes=(6,))
+        other = "failureMapping=error = /reason\noriginal = /body"
+        self.program.run(
+            "redrive",
+            "p",
+            "--run",
+            *self.broker[:2],
+            "--option",
+            other,
+            exit_codes=(6,),
+        )
         self.execute()
         self.assertEqual(self.values(), [b"v"])
 

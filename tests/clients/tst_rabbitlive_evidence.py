@@ -88,6 +88,11 @@ class Rabbit(EvidenceChecks, RabbitCase):
     def test_canary_needs_a_consumer(self):
         self.canary(None, "not-consumed")
 
+    def test_unacknowledged_canary_is_not_consumed(self):
+        self.rabbit.start_consumer("orders")
+        self.republish("--canary", "1", "--canary-wait", "8", codes=(6,))
+        self.assertEqual(self.rabbit.total("orders"), 1)
+
 
 if __name__ == "__main__":
     unittest.main()

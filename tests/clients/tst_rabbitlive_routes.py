@@ -58,6 +58,21 @@ class RoutesTest(RabbitCase):
             [("", "orders"), ("events", "order.created"), ("", "orders")],
         )
 
+    def test_denied_key_among_many_is_predicted(self):
+        self.rabbit.declare_dlq("orders", "orders.dlq")
+        self.subscribe("orders")
+        for number in range(40):
+            self.rabbit.publish(f"order.{number}", [message(str(number))], "events")
+        self.rabbit.reject_all("orders", "orders.dlq")
+        self.assertNotIn("routing-key-denied", self.redrive()["output"])
+        self.rabbit.reject_all("orders", "orders.dlq")
+        self.rabbit.api(
+            "PUT",
+            f"topic-permissions/{self.rabbit.name}/{self.rabbit.user}",
+            {"exchange": "events", "write": "(?<!30)$", "read": ".*"},
+        )
+        self.assertIn("routing-key-denied", self.redrive()["output"])
+
     def test_shared_exchange_is_the_users_choice(self):
         self.fail_event("audit")
         self.assertIn("routing-key-changed", self.redrive()["output"])

@@ -33,6 +33,12 @@ def setUpModule():
     SqsCase.url = Program(owner).serve(*command)
 
 
+def redrive_policy(dlq, tries=1):
+    return json.dumps(
+        {"deadLetterTargetArn": dlq.attributes["QueueArn"], "maxReceiveCount": tries}
+    )
+
+
 class SqsCase(ProgramCase):
     suffix = ""
     tries = 3
@@ -51,11 +57,9 @@ class SqsCase(ProgramCase):
         name = f"orders-{secrets.token_hex(4)}"
         self.source, self.dlq = name + self.suffix, f"{name}-dlq{self.suffix}"
         self.dead = self.create(self.dlq)
-        policy = {
-            "deadLetterTargetArn": self.dead.attributes["QueueArn"],
-            "maxReceiveCount": self.tries,
-        }
-        self.queue = self.create(self.source, RedrivePolicy=json.dumps(policy))
+        self.queue = self.create(
+            self.source, RedrivePolicy=redrive_policy(self.dead, self.tries)
+        )
         self.received = []
 
     def create(self, name, **attributes):
@@ -153,6 +157,23 @@ class Evidence(EvidenceChecks, SqsCase):
     def fail_again(self):
         self.await_dead(1)
 
+    def test_delayed_canary_is_not_consumed(self):
+        self.queue.send_message(MessageBody=json.dumps(order(1)))
+        self.await_dead(2)
+        self.queue.set_attributes(Attributes={"DelaySeconds": "900"})
+        self.republish("--canary", "1", "--canary-wait", "1", codes=(6,))
+        self.assertEqual(self.depth(self.dead), 1)
+
+    def test_former_dlq_is_no_evidence(self):
+        self.republish()
+        self.dead = self.create(f"{self.source}-new")
+        self.queue.set_attributes(
+            Attributes={"RedrivePolicy": redrive_policy(self.dead)}
+        )
+        self.fail_again()
+        self.dlo("list", self.dlq)
+        self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
+
     def test_plan_is_refused_during_a_move_task(self):
         self.plan()
         for number in range(60):
@@ -176,13 +197,15 @@ class Evidence(EvidenceChecks, SqsCase):
 
 class ChainedDlqs(SqsCase):
     def test_parked_order_returns_to_the_live_queue(self):
+        # ElasticMQ lists only the sources that were created with their policy.
         self.dlq = f"{self.source}-parked"
         parked = self.create(self.dlq)
-        policy = {
-            "deadLetterTargetArn": parked.attributes["QueueArn"],
-            "maxReceiveCount": 1,
-        }
-        self.dead.set_attributes(Attributes={"RedrivePolicy": json.dumps(policy)})
+        self.dead = self.create(
+            f"{self.source}-first", RedrivePolicy=redrive_policy(parked)
+        )
+        self.queue = self.create(
+            f"{self.source}-live", RedrivePolicy=redrive_policy(self.dead)
+        )
         self.queue.send_message(MessageBody=json.dumps(order(0)))
         self.await_dead(1)
         self.wait_for(

@@ -45,6 +45,32 @@ class KafkaTest(MainJob):
         self.seed()
         self.perform(RARE_POLLS)
 
+    def test_records_that_a_group_passed_can_be_marked(self):
+        self.seed()
+        self.call("commit", f"{self.prefix}repair", self.dlq, 0, RECORDS // 3)
+        self.seeded = self.open = self.dead_letters()
+        self.sent, self.removed = [], []
+        self.application().start()
+        app = self.app
+        self.connect(RARE_POLLS)
+        self.open_dlq()
+        self.pick_cause()
+        self.sort_against_the_broker()
+        self.fix_one()
+        app.click(self.offer(len(self.similar())))
+        review = app.dialog(re.compile("^Republish "))
+        app.click("Mark passed records as handled", within=review)
+        app.wait(lambda: self.desktop.popups(app.process.pid), "the menu")
+        app.key("Down", "Return")
+
+        self.removed = [each for each in self.similar() if each.id.startswith("0:")]
+        title = f"Discard {len(self.removed)} messages"
+        self.confirm(app.dialog(title), title)
+        self.open = [each for each in self.open if each not in self.removed]
+        self.check_counts(self.similar())
+        self.check_copies()
+        app.quit()
+
     def call(self, method, *arguments):
         return self.kafka.call(method, *arguments, prefix=self.prefix)
 

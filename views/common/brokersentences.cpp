@@ -60,7 +60,8 @@ std::optional<Message> ofReceiving(const Error &error)
     if (error.code == "in-retry-queue"_L1)
         return Message{Tr::tr("The redriven messages may be waiting in the retry queue “%1”.").arg(queue), {}};
     if (error.code == "not-consumed"_L1)
-        return Message{Tr::tr("Messages are waiting in “%1”, and no consumer is receiving them.").arg(queue), {}};
+        return Message{
+            Tr::tr("The redriven messages may still be in “%1”: waiting, delayed or unacknowledged.").arg(queue), {}};
     if (error.code == "no-dead-letter-queue"_L1)
         return Message{Tr::tr("No DLQ of “%1” is known.").arg(queue), {}};
     if (error.code == "delayed"_L1 || error.code == "not-received"_L1)

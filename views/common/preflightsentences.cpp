@@ -168,8 +168,8 @@ QString effect(Effect effect, const PreflightReport &report)
     case Effect::ServerRedriveUnchecked:
         return Tr::tr("Not checked: whether a server-side redrive of this DLQ is running.");
     case Effect::OrderAfterRedrive:
-        return Tr::tr("The original order is unknown: messages that failed again after a redrive are sent after those "
-                      "that stayed in the DLQ.");
+        return Tr::tr("The original order is unknown: messages that failed again after a redrive have lost their place "
+                      "in the DLQ.");
     case Effect::MappingFindsNothing:
         return Tr::tr("The failure mapping finds no %1 in any message, so the copies have none.")
             .arg(quotedNames(report.emptyMappedFields));

@@ -672,10 +672,9 @@ SavedPlan PlanDialog::plan() const
     head.reason = m_reason->text().trimmed();
     head.knowsSentBefore = m_sentBefore->isWanted();
     head.pace = m_advanced->pace();
-    head.copy
-        = {m_advanced->route().choice(), m_preflight->keepsRetryState(),
-           m_given.head.copy.needsMapping
-               || (pushes() && m_session && RepublishRules::of(m_session->client(), head.ids).unwrapsByMapping())};
+    head.copy = {m_advanced->route().choice(), m_preflight->keepsRetryState(), m_given.head.copy.mapping};
+    if (head.copy.mapping.isEmpty() && pushes() && m_session)
+        head.copy.mapping = RepublishRules::of(m_session->client(), head.ids).mappingDigest();
     return plan;
 }
 

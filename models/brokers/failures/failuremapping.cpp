@@ -130,6 +130,7 @@ ParsedMapping parseMapping(const QString &mapping)
         const QString line = untrimmed.remove(comment).trimmed();
         if (line.isEmpty() || line.startsWith(u'#'))
             continue;
+        parsed.lines += line.section(u'=', 0, 0).trimmed().toLower() + u'=' + line.section(u'=', 1).trimmed();
         const QString problem = addMappingLine(parsed.format, wrapping, line);
         if (!problem.isEmpty() && parsed.problem.isEmpty())
             parsed.problem = MappingTr::tr("Line %1: %2").arg(QString::number(number), problem);

@@ -11,6 +11,7 @@ struct ParsedMapping
 {
     Format format = {}; //!< from the valid lines
     QString problem = {}; //!< of the first invalid line, for the user
+    QStringList lines = {}; //!< without comments, and without spaces around "="
 };
 
 //! Parses a value of failureMappingOption.

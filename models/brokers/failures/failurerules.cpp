@@ -7,6 +7,8 @@
 #include "brokers/failures/failuremapping.h"
 #include "brokers/failures/messagefields.h"
 
+#include <QCryptographicHash>
+
 #include <algorithm>
 #include <limits>
 
@@ -210,16 +212,30 @@ struct FailureRules::Mapping
 {
     std::optional<Format> custom = std::nullopt;
     bool keepsFailureData = false;
+    QString digest = {};
 };
 
 FailureRules FailureRules::fromOptions(const QMap<QString, QString> &options)
 {
     Mapping mapping{.keepsFailureData = options.value(keepFailureDataOption) == u"yes"};
-    if (const QString text = options.value(failureMappingOption); !text.trimmed().isEmpty())
-        mapping.custom = failures::parseMapping(text).format;
+    if (const QString text = options.value(failureMappingOption); !text.trimmed().isEmpty()) {
+        auto parsed = failures::parseMapping(text);
+        mapping.custom = parsed.format;
+        std::ranges::stable_sort(parsed.lines, {}, [](const QString &line) { return line.section(u'=', 0, 0); });
+        if (parsed.format.wrapping)
+            mapping.digest = QString::fromLatin1(
+                QCryptographicHash::hash(parsed.lines.join(u'\n').toUtf8(), QCryptographicHash::Sha256)
+                    .first(8)
+                    .toHex());
+    }
     FailureRules rules;
     rules.m_mapping = std::make_shared<const Mapping>(std::move(mapping));
     return rules;
+}
+
+QString FailureRules::mappingDigest() const
+{
+    return m_mapping ? m_mapping->digest : QString();
 }
 
 QString FailureRules::mappingProblem(const QString &mapping)

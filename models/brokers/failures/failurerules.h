@@ -41,6 +41,8 @@ public:
     //! Failure::strippedHeaders without reading a payload. Empty with keepFailureDataOption. Fast.
     [[nodiscard]] QStringList strippedHeaders(const std::vector<Header> &headers) const;
     [[nodiscard]] bool keepsFailureData() const;
+    //! Identifies the user's mapping if it names a wrapped message. Otherwise empty.
+    [[nodiscard]] QString mappingDigest() const;
     //! False if the broker has supplied the error and the failure time. The message is then not read at all.
     [[nodiscard]] static bool needsAnnotation(const DeadLetter &letter)
     {

@@ -56,11 +56,10 @@ QCoro::Task<Result<QueueCounts>> AmqpHolder::counts(QString queue)
         [queue = std::move(queue)](AmqpHoldSession &session) { return session.counts(queue); });
 }
 
-QCoro::Task<Result<void>> AmqpHolder::checkWrite(QString exchange, QString routingKey)
+QCoro::Task<Result<void>> AmqpHolder::checkWrite(QString exchange, QStringList routingKeys)
 {
-    return m_state->call<void>([exchange = std::move(exchange), key = std::move(routingKey)](AmqpHoldSession &session) {
-        return session.checkWrite(exchange, key);
-    });
+    return m_state->call<void>([exchange = std::move(exchange), keys = std::move(routingKeys)](
+                                   AmqpHoldSession &session) { return session.checkWrite(exchange, keys); });
 }
 
 QCoro::Task<Result<std::vector<Delivery>>> AmqpHolder::take(TakeRequest request)

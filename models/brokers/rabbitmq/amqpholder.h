@@ -46,7 +46,7 @@ public:
     //! A passive declare. NotFound: there is no such queue.
     QCoro::Task<Result<QueueCounts>> counts(QString queue);
     //! Checks the permission to publish, with an empty message in a transaction that is rolled back. Then disconnects.
-    QCoro::Task<Result<void>> checkWrite(QString exchange, QString routingKey);
+    QCoro::Task<Result<void>> checkWrite(QString exchange, QStringList routingKeys);
     //! Consumes on a new channel, then cancels the consumer. Fewer than requested: the queue delivered no more.
     QCoro::Task<Result<std::vector<Delivery>>> take(TakeRequest request);
     //! Concurrent calls share a transaction that holds only acknowledgements. leaseLostError() if isLost().

@@ -54,7 +54,7 @@ Result<QueueCounts> AmqpHoldSession::counts(const QString &queue)
     return connect().and_then([&] { return declare(queue); });
 }
 
-Result<void> AmqpHoldSession::checkWrite(const QString &exchange, const QString &routingKey)
+Result<void> AmqpHoldSession::checkWrite(const QString &exchange, const QStringList &routingKeys)
 {
     const auto channel = connect().and_then([this] { return m_connection.openChannel(); });
     if (!channel)
@@ -64,7 +64,10 @@ Result<void> AmqpHoldSession::checkWrite(const QString &exchange, const QString 
     auto result
         = m_connection.call(*channel, AMQP_TX_SELECT_METHOD, &select, AMQP_TX_SELECT_OK_METHOD)
               .and_then([&](const AmqpEvent &) {
-                  return m_connection.publish(*channel, exchange.toUtf8(), routingKey.toUtf8(), nullptr, {});
+                  Result<void> published;
+                  for (auto key = routingKeys.cbegin(); published && key != routingKeys.cend(); ++key)
+                      published = m_connection.publish(*channel, exchange.toUtf8(), key->toUtf8(), nullptr, {});
+                  return published;
               })
               .and_then([&] {
                   return m_connection.call(*channel, AMQP_TX_ROLLBACK_METHOD, &rollback, AMQP_TX_ROLLBACK_OK_METHOD);

@@ -23,7 +23,7 @@ public:
 
     Result<ServerFacts> open();
     Result<QueueCounts> counts(const QString &queue);
-    Result<void> checkWrite(const QString &exchange, const QString &routingKey);
+    Result<void> checkWrite(const QString &exchange, const QStringList &routingKeys);
     Result<std::vector<Delivery>> take(const TakeRequest &request);
     //! Only queues it: serve() commits all that are queued.
     void acknowledge(DeliveryTag tag, AmqpWorker::Reply<void> reply);

@@ -119,12 +119,12 @@ QCoro::Task<Result<bool>> RabbitConnection::hasAmqp10Clients()
     co_return protocols.transform([](const QStringList &names) { return !names.filter(u"AMQP 1").isEmpty(); });
 }
 
-QCoro::Task<std::optional<bool>> RabbitConnection::mayWrite(QString exchange, QString routingKey)
+QCoro::Task<std::optional<bool>> RabbitConnection::mayWrite(QString exchange, QStringList routingKeys)
 {
     if (!hasAmqp())
         co_return std::nullopt;
     const auto holder = newHolder(std::min<std::chrono::milliseconds>(settings.timeout, std::chrono::seconds(5)));
-    const auto checked = co_await holder->checkWrite(exchange, routingKey);
+    const auto checked = co_await holder->checkWrite(exchange, routingKeys);
     co_return checked || checked.error().code == amqperror::accessRefused ? std::optional(checked.has_value())
                                                                           : std::nullopt;
 }

@@ -61,7 +61,7 @@ public:
     //! Among the connections to the vhost that this user can see.
     QCoro::Task<Result<bool>> hasAmqp10Clients();
     //! AmqpHolder::checkWrite(). Empty: it could not be checked.
-    QCoro::Task<std::optional<bool>> mayWrite(QString exchange, QString routingKey);
+    QCoro::Task<std::optional<bool>> mayWrite(QString exchange, QStringList routingKeys);
 
     //! Pending and later calls of the publisher, the management API and every holder are Cancelled.
     void close();

@@ -74,10 +74,13 @@ QCoro::Task<Result<PlannedPush>> RabbitPreview::planWithPermission(const PushIte
         const ExchangeFacts *facts = target->topology ? target->topology->exchange(exchange) : nullptr;
         const std::pair key(exchange, facts && facts->type != "topic"_L1 ? QString() : plan->route.routingKey);
         const QString scope = facts && facts->type != "topic"_L1 ? exchange : permissionScope(exchange, key.second);
-        if (!m_mayWrite.contains(key)) {
+        if (!m_mayWrite.contains(key) && !target->alarm && m_rabbit->hasAmqp() && m_mayWrite.size() >= mostChecks) {
+            m_furtherKeys[exchange] += key.second;
+            m_mayWrite.insert(key, true);
+        } else if (!m_mayWrite.contains(key)) {
             std::optional<bool> mayWrite;
-            if (!target->alarm && m_mayWrite.size() < mostChecks)
-                mayWrite = co_await m_rabbit->mayWrite(exchange, key.second);
+            if (!target->alarm)
+                mayWrite = co_await m_rabbit->mayWrite(exchange, QStringList(key.second));
             if (mayWrite)
                 m_targets->notePermission(scope, *mayWrite);
             else
@@ -88,6 +91,25 @@ QCoro::Task<Result<PlannedPush>> RabbitPreview::planWithPermission(const PushIte
         if (m_mayWrite.value(key))
             co_return plan;
         target->refusedExchanges.insert(scope);
+    }
+}
+
+//! Each check costs a connection, so these keys are checked together.
+QCoro::Task<> RabbitPreview::checkFurtherKeys()
+{
+    constexpr qsizetype perCheck = 2000;
+    for (const auto &[exchange, keys] : m_furtherKeys) {
+        std::optional<bool> mayWrite = true;
+        for (qsizetype first = 0; first < keys.size() && mayWrite == true; first += perCheck)
+            mayWrite = co_await m_rabbit->mayWrite(exchange, keys.mid(first, perCheck));
+        if (!mayWrite)
+            add(NoteLevel::Warning, "permission-unchecked",
+                tr("Not checked: write permission on “%1”.").arg(exchangeName(exchange)));
+        else if (!*mayWrite)
+            add(NoteLevel::Warning, "routing-key-denied",
+                tr("This user may not write to “%1” with some of the routing keys. Those messages get another exchange "
+                   "and key, or are refused.")
+                    .arg(exchangeName(exchange)));
     }
 }
 
@@ -135,6 +157,7 @@ QCoro::Task<std::vector<ActionNote>> RabbitPreview::notes(Pace pace)
             add(NoteLevel::Warning, "amqp-1-0-unchecked",
                 tr("Not checked: whether AMQP 1.0 is in use. The copy of an AMQP 1.0 message loses fields."));
     }
+    co_await checkFurtherKeys();
     describeMessages();
     for (const auto &[queue, sends] : m_sends) {
         if (sends.messages == 0)

@@ -41,6 +41,7 @@ private:
     };
     QCoro::Task<Result<void>> lookUp(QString queue, qint64 bodyBytes);
     QCoro::Task<Result<PlannedPush>> planWithPermission(const PushItem *item, Target *target);
+    QCoro::Task<> checkFurtherKeys();
     void countRoute(Sends &sends, const PushItem &item, const PlannedPush &plan);
     void countMessage(const PushItem &item, const std::vector<Header> &original);
     void add(ActionNote::Level level, const char *code, const QString &text);
@@ -54,6 +55,7 @@ private:
     std::shared_ptr<RabbitTargets> m_targets;
     std::shared_ptr<QueueAccesses> m_queues;
     QHash<std::pair<QString, QString>, bool> m_mayWrite; //!< by exchange and routing key
+    std::map<QString, QStringList> m_furtherKeys; //!< by exchange
     std::map<QString, Sends> m_sends;
     std::map<QString, int> m_removals;
     std::map<CopyChange, int> m_changes;

@@ -178,6 +178,7 @@ std::vector<Queue> SqsCatalogue::describe(QStringList names) const
             continue;
         if (!m_errors.contains(name)) { // else the counts are of another time
             queue.inFlight = facts->inFlight;
+            queue.notPending = facts->inFlight.value_or(0) + facts->delayed.value_or(0);
             if (queue.sources.isEmpty() && !m_marks.contains(name))
                 queue.pending = facts->visible;
             else
@@ -457,7 +458,10 @@ QCoro::Task<Result<void>> SqsCatalogue::readSourcesOf(QString name)
         auto source = Arn::parse(name);
         if (source)
             source->name = nameOfUrl(url);
-        m_targets.insert(source ? source->toString() : nameOfUrl(url), name);
+        const QString sourceName = source ? source->toString() : nameOfUrl(url);
+        // This list can lag behind a change of the source's own redrive policy.
+        if (const QueueFacts *own = known(sourceName); !own || own->deadLetterArn.isEmpty())
+            m_targets.insert(sourceName, name);
     }
     co_return Result<void>();
 }

@@ -68,7 +68,7 @@ SqsDrain::End SqsDrain::assess(const QueueFacts &now) const
     // The two counts lag separately, so held messages may still be counted as visible too.
     if (!now.fifo && held >= start.lying().value_or(0) && visible <= start.visible.value_or(0))
         end.missed = std::min(end.missed, hidden);
-    if (m_hold->loss() == SqsHold::Loss::Likely)
+    if (m_hold->loss() == SqsHold::Loss::Likely || !now.lying()) // without a count, any number may be hidden
         end.missed = std::max<qint64>(end.missed, 1);
 
     if (visible > 0 && now.inFlight.value_or(0) >= m_hold->patience().maxHeld)

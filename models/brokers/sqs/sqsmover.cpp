@@ -62,6 +62,11 @@ QCoro::Task<Result<std::vector<MoveTask>>> SqsMover::moves(QString queue)
         co_return fail(facts.error());
     const auto answer = co_await m_sqs->link->send(
         {.operation = operation::listMessageMoveTasks, .body = writeListMoves(facts->arn), .queueUrl = facts->url});
+    if (!answer && answer.error().httpStatus == 500 && answer.error().code == "html"_L1) {
+        Error error = answer.error(); // how moto answers a call that it lacks; SQS gives its errors a type
+        error.kind = ErrorKind::RouteMissing;
+        co_return fail(error);
+    }
     if (!answer)
         co_return learnFrom(answer.error());
     co_return readMoves(*answer, queue, facts->parsedArn());
