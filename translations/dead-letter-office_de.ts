@@ -2428,6 +2428,10 @@
         <source>Did you mean “%1”?</source>
         <translation>Meinten Sie „%1“?</translation>
     </message>
+    <message>
+        <source>“%1” occurs twice.</source>
+        <translation>„%1“ kommt zweimal vor.</translation>
+    </message>
 </context>
 <context>
     <name>SqsDescriptor</name>
@@ -15488,16 +15492,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Not available for this build. Install a package to use autostart.</source>
         <translation>Für diesen Build nicht verfügbar. Installieren Sie ein Paket, um den Autostart zu nutzen.</translation>
-    </message>
-</context>
-<context>
-    <name>dlo::Preflight</name>
-    <message numerus="yes">
-        <source>%Ln message(s) already failed after three or more redrives.</source>
-        <translation>
-            <numerusform>%Ln Nachricht ist bereits nach drei oder mehr Redrives fehlgeschlagen.</numerusform>
-            <numerusform>%Ln Nachrichten sind bereits nach drei oder mehr Redrives fehlgeschlagen.</numerusform>
-        </translation>
     </message>
 </context>
 <context>

@@ -76,6 +76,8 @@ Result<void> AlertRuleStore::read()
         = SettingsObject::unknownMembers(content.object().keys(), {u"version"_s, u"rules"_s, u"unusedSecrets"_s});
         !unknown.isEmpty())
         m_unknownSettings += content.fault(unknown, {}).sentence();
+    if (const auto duplicate = content.duplicateMember())
+        m_unknownSettings += duplicate->sentence();
     std::optional<FileFault> skipped;
     for (qsizetype i = 0; i < rules->size(); ++i) {
         const auto rule = alertrules::fromJson(rules->at(i).toObject());

@@ -45,6 +45,10 @@ bool describesMessage(QByteArrayView json)
         return true;
     if (has("Records") && json.contains(R"("receiptHandle")")) // a Lambda event from SQS
         return true;
+    // Exports of Kafka consoles, SQS batch entries and Pub/Sub pulls.
+    if ((has("Offset") && has("Partition") && has("Value")) || (has("partitionID") && has("offset") && has("value"))
+        || (has("Id") && has("MessageBody")) || (has("ackId") && has("message")))
+        return true;
     if (body == bodies.end())
         return false;
     const QByteArrayView value = members.find(*body)->raw();
@@ -175,9 +179,9 @@ void LettersReader::read(const Record &record)
             record.faultAt(0,
                            tr("This looks like a record about a message, not like a payload. Extract the payloads, for "
                               "example with jq, or choose the format to send it as it is.")));
-    if (m_isDetected && record.array == 0 && record.bytes.startsWith('[')) {
-        m_isArraySuspect = record.bytes.contains('\n')
-            || (!m_firstArray && QByteArrayView(record.bytes).sliced(1).trimmed().startsWith('{'));
+    if (m_isDetected && record.bytes.startsWith('[')) {
+        m_isArraySuspect = m_isArraySuspect || (record.array == 0 && record.bytes.contains('\n'))
+            || QByteArrayView(record.bytes).sliced(1).trimmed().startsWith('{');
         if (!m_firstArray)
             m_firstArray = record.faultAt(
                 0, tr("This whole array would be one payload. Remove the text around it, or choose the format."));

@@ -11,6 +11,7 @@ DepthEstimate::Change &DepthEstimate::changeAt(Moment now)
 {
     if (m_changes.empty() || m_changes.back().moment.poll != now.poll)
         m_changes.emplace_back();
+    m_sinceZero.reset();
     m_changes.back().moment = now;
     return m_changes.back();
 }
@@ -39,6 +40,7 @@ void DepthEstimate::setCounted(Moment now, qint64 count)
     if (m_count > count) // more went than the actions reported
         changeAt(now).isUnbounded = true;
     m_count = count;
+    m_sinceZero = m_sinceZero.transform([](int) { return 0; });
 }
 
 void DepthEstimate::addSample(Moment asOf, std::optional<qint64> depth)
@@ -48,6 +50,9 @@ void DepthEstimate::addSample(Moment asOf, std::optional<qint64> depth)
     });
     if (!depth)
         return;
+    // An approximate count can jump back briefly. If it stays up after a zero, messages have arrived.
+    m_sinceZero = *depth == 0 ? std::optional(0) : m_sinceZero.transform([](int samples) { return samples + 1; });
+    const qint64 arrived = m_sinceZero >= 3 ? *depth : 0;
     if (!m_count) {
         if (*depth < m_beforeInvalidation) // the broker has noticed the change
             m_count = depth;
@@ -56,7 +61,7 @@ void DepthEstimate::addSample(Moment asOf, std::optional<qint64> depth)
     qint64 least = *depth;
     for (const Change &change : m_changes)
         least = change.isUnbounded ? 0 : least - change.removed;
-    m_count = std::min(std::max(*m_count, least), *depth);
+    m_count = std::min(std::max(m_count == 0 ? arrived : *m_count, least), *depth);
 }
 
 } // namespace dlo

@@ -47,6 +47,7 @@ private:
     Change &changeAt(Moment now);
 
     std::optional<qint64> m_count;
+    std::optional<int> m_sinceZero; //!< samples since one was 0, after the last change
     qint64 m_beforeInvalidation = 0;
     std::vector<Change> m_changes; //!< that samples may not reflect yet; one entry for each poll interval
 };

@@ -56,7 +56,11 @@ Result<void> ProfileStore::read()
     m_document = *stored ? (*stored)->object() : QJsonObject();
     m_faults.clear();
     const QStringList known{u"version"_s, connectionsMember};
-    const bool locksAll = profileentry::hasMisspeltGuard(m_document.keys(), known);
+    const auto duplicate = stored->and_then(&SettingsObject::duplicateMember);
+    if (duplicate)
+        m_faults.push_back({.sentence = duplicate->sentence() + u' '
+                                + tr("All connections are read-only until the file is corrected.")});
+    const bool locksAll = duplicate || profileentry::hasMisspeltGuard(m_document.keys(), known);
     if (QString why = SettingsObject::unknownMembers(m_document.keys(), known); !why.isEmpty() && *stored) {
         if (locksAll)
             why += u' ' + tr("All connections are read-only until the file is corrected.");

@@ -5,6 +5,7 @@
 #include "core/nearestname.h"
 
 #include <QJsonDocument>
+#include <QSet>
 
 namespace dlo {
 
@@ -46,6 +47,25 @@ FileFault SettingsObject::fault(const QString &sentence, QLatin1StringView name,
         });
     }
     return FileFault::at(m_file, text(), m_index.begin(place), sentence);
+}
+
+std::optional<FileFault> SettingsObject::duplicateMember() const
+{
+    std::optional<FileFault> found;
+    for (JsonIndex::Token object = 0; !found && object < m_index.count(); ++object) {
+        if (!m_index.isObject(object))
+            continue;
+        QSet<QByteArrayView> names;
+        m_index.forEach(object, [&](JsonIndex::Token member, JsonIndex::Token) {
+            const QByteArrayView name = m_index.token(member).sliced(1).chopped(1);
+            if (names.contains(name))
+                found = FileFault::at(m_file, text(), m_index.begin(member),
+                                      tr("“%1” occurs twice.").arg(QString::fromUtf8(name)));
+            names.insert(name);
+            return !found;
+        });
+    }
+    return found;
 }
 
 QString SettingsObject::unknownMembers(const QStringList &names, const QStringList &known)

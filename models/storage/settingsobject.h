@@ -26,6 +26,9 @@ public:
     //! A fault at the member \a name, or at its element \a entry. If there is none, at the enclosing value.
     [[nodiscard]] FileFault fault(const QString &sentence, QLatin1StringView name, qsizetype entry = -1) const;
 
+    //! The first member, at any depth, whose name occurs twice in its object. object() has only the last value.
+    [[nodiscard]] std::optional<FileFault> duplicateMember() const;
+
     //! Names each of \a names that is not \a known, with a suggestion. Empty if there is none.
     [[nodiscard]] static QString unknownMembers(const QStringList &names, const QStringList &known);
 

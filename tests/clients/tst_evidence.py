@@ -128,6 +128,9 @@ class Queen(EvidenceChecks, unittest.TestCase):
             ):
                 file.write_text(json.dumps(stored))
                 self.assertIn(name, self.republish(codes=(5,)).stderr)
+        text = json.dumps({"connections": [entry | {"readOnly": False}]})
+        file.write_text(text.replace("[{", '[{"readOnly":true,'))
+        self.assertIn("twice", self.republish(codes=(5,)).stderr)
         file.write_text(json.dumps({"connections": [entry | {"colour": "red"}]}))
         self.assertIn("colour", self.republish().stderr)
 
@@ -136,6 +139,10 @@ class Queen(EvidenceChecks, unittest.TestCase):
         record = {"payload": '{"id":1}'}
         cases = {
             f"// ticket 4711\n{array}": "whole array",
+            f"{array}\n{array}": "whole array",
+            f"[{array}]": "whole array",
+            '{"Value":"v","Offset":1,"Key":"k","Partition":0}': "record about a message",
+            '[{"Id":"1","MessageBody":"b"}]': "record about a message",
             f"{array}\n2 rows": "whole array",
             f'{{"count":2}}\n{array}': "whole array",
             json.dumps(record): "record about a message",

@@ -236,9 +236,14 @@ void OverviewModel::addQueues(OverviewConnection &connection, Session &session)
     connection.isListed = session.catalogue().readAt() > 0;
     QSet<QString> names;
     for (const Queue &queue : session.queues()) {
-        if (!isLiveQueue(session.info().capabilities, session.queues(), queue.name))
+        if (!isLiveQueue(session.info().capabilities, session.queues(), queue.name)
+            || (queue.isRoleUncertain && queue.pending > 0))
             names.insert(queue.name);
+        else if (queue.isRoleUncertain && !queue.pending)
+            connection.mayHaveMoreDlqs = true;
     }
+    for (const DepthKey &key : std::as_const(m_alerting[connection.profileId]))
+        names.insert(key.first);
     if (session.catalogue().readAt() == 0) { // no list of queues (yet, or for this credential): those heard of
         for (const DepthKey &key : session.depth().keys())
             names.insert(key.first);

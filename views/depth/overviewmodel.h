@@ -59,10 +59,14 @@ struct OverviewConnection
     std::vector<OverviewEntry> entries = {}; //!< the most urgent first; queues that are known to be empty have none
     int emptyQueues = 0;
     bool isListed = false; //!< the list of queues was read
+    bool mayHaveMoreDlqs = false; //!< discovery is incomplete
 
     [[nodiscard]] bool isOld() const { return state == State::Unreachable || state == State::Stale; }
     //! Connected, all is known, and there is no dead letter.
-    [[nodiscard]] bool isCalm() const { return state == State::Fresh && entries.empty() && total.has_value(); }
+    [[nodiscard]] bool isCalm() const
+    {
+        return state == State::Fresh && entries.empty() && total.has_value() && !mayHaveMoreDlqs;
+    }
     bool operator==(const OverviewConnection &) const = default;
 };
 

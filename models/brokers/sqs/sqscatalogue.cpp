@@ -459,9 +459,10 @@ QCoro::Task<Result<void>> SqsCatalogue::readSourcesOf(QString name)
         if (source)
             source->name = nameOfUrl(url);
         const QString sourceName = source ? source->toString() : nameOfUrl(url);
-        // This list can lag behind a change of the source's own redrive policy.
-        if (const QueueFacts *own = known(sourceName); !own || own->deadLetterArn.isEmpty())
-            m_targets.insert(sourceName, name);
+        const bool contradictsPolicy = known(sourceName) && m_targets.value(sourceName, name) != name;
+        m_targets.insert(sourceName, name);
+        if (contradictsPolicy) // either this list or the cached policy is out of date
+            std::ignore = co_await facts(sourceName);
     }
     co_return Result<void>();
 }

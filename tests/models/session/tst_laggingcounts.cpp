@@ -68,6 +68,18 @@ class LaggingCountsTest : public QObject, protected SessionFixture
     qint64 m_reported = 0;
 
 private Q_SLOTS:
+    void riseAfterZeroIsNoLag()
+    {
+        DepthEstimate estimate(1);
+        estimate.remove({1, 1000});
+        estimate.addSample({2, 0}, 0);
+        estimate.addSample({3, 0}, 1);
+        QCOMPARE(estimate.count(), 0);
+        estimate.addSample({4, 0}, 1);
+        estimate.addSample({5, 0}, 1);
+        QCOMPARE(estimate.count(), 1);
+    }
+
     void init() { setUp(); }
     void cleanup() { tearDown(); }
 

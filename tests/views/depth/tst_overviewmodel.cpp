@@ -170,6 +170,15 @@ private Q_SLOTS:
         QVERIFY(overviewtexts::spoken(connection.entries.front(), true).contains(u"out of date"_s));
     }
 
+    void alertOfAnUnlistedQueueIsNoAllClear()
+    {
+        const QString id = m_fixture->addProfile(u"payments"_s);
+        m_fixture->open(id, {{u"orders"_s, {}, 0}});
+        QTRY_VERIFY(m_model->find(id) && m_model->find(id)->isCalm());
+        m_model->setAlerting(id, {{u"orphan-dlq"_s, {}}});
+        QTRY_VERIFY(!m_model->find(id)->isCalm());
+    }
+
     void saysWhatIsStale()
     {
         const QString id = m_fixture->addProfile(u"payments"_s);
