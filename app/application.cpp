@@ -18,7 +18,7 @@
 #include "views/window/mainwindow.h"
 #include "watch/alertwatch.h"
 #include "watch/depthrecorder.h"
-#include "watch/diedagainwatch.h"
+#include "repeats/repeatfailuremonitor.h"
 
 #include <QDir>
 #include <QEvent>
@@ -73,7 +73,7 @@ Application::Folders Application::userFolders()
 }
 
 Application::Application(const Folders &folders, std::unique_ptr<SecretStore> secrets,
-                         practice::Options practiceOptions, const FollowPace &followPace)
+                         practice::Options practiceOptions, const ScanIntervals &followPace)
     : m_pool(std::make_unique<QThreadPool>())
     , m_secrets(std::move(secrets))
     , m_practiceOptions(practiceOptions)
@@ -95,9 +95,9 @@ Application::Application(const Folders &folders, std::unique_ptr<SecretStore> se
         if (m_practice && session->profile().id == practiceId)
             new PracticeHistory(*session, *m_depths, *m_practice);
     });
-    m_diedAgain = std::make_unique<DiedAgainWatch>(*m_workspace, m_pool.get(), followPace);
-    connect(m_diedAgain.get(), &DiedAgainWatch::diedAgain, m_alerts.get(),
-            [this](Session *session, const DiedAgain &what) { m_alerts->takeDiedAgain(session, what.letter); });
+    m_diedAgain = std::make_unique<RepeatFailureMonitor>(*m_workspace, m_pool.get(), followPace);
+    connect(m_diedAgain.get(), &RepeatFailureMonitor::diedAgain, m_alerts.get(),
+            [this](Session *session, const RepeatedFailure &what) { m_alerts->takeDiedAgain(session, what.letter); });
     m_window = std::make_unique<MainWindow>(*m_workspace, *m_settings);
     m_window->setDepthKeeper(*m_depths);
     m_window->setAlerts(*m_alerts);

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "practice/practiceoptions.h"
-#include "watch/followpace.h"
+#include "repeats/scanintervals.h"
 
 #include <QObject>
 #include <QString>
@@ -21,7 +21,7 @@ class AlertRuleStore;
 class AlertWatch;
 class DepthKeeper;
 class DepthRecorder;
-class DiedAgainWatch;
+class RepeatFailureMonitor;
 class EnvironmentCredential;
 class Journal;
 class MainWindow;
@@ -48,7 +48,7 @@ public:
     [[nodiscard]] static Folders userFolders();
 
     Application(const Folders &folders, std::unique_ptr<SecretStore> secrets, practice::Options practiceOptions,
-                const FollowPace &followPace = {});
+                const ScanIntervals &followPace = {});
     ~Application() override;
 
     [[nodiscard]] MainWindow &window() { return *m_window; }
@@ -76,7 +76,7 @@ private:
     std::unique_ptr<AlertRuleStore> m_alertRules;
     std::unique_ptr<AlertWatch> m_alerts;
     std::unique_ptr<DepthRecorder> m_recorder;
-    std::unique_ptr<DiedAgainWatch> m_diedAgain;
+    std::unique_ptr<RepeatFailureMonitor> m_diedAgain;
     std::unique_ptr<MainWindow> m_window;
     practice::Options m_practiceOptions;
 };

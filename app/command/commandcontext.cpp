@@ -12,9 +12,9 @@
 #include "command/readwarnings.h"
 #include "core/wakeup.h"
 #include "journal/journal.h"
-#include "journal/journalmarks.h"
-#include "journal/journalrescues.h"
-#include "journal/readonlymarks.h"
+#include "journal/marks/journalmarks.h"
+#include "journal/entries/journalrescues.h"
+#include "journal/marks/readonlymarks.h"
 #include "session/brokerkey.h"
 #include "session/profilestore.h"
 #include "session/proxypasswords.h"
@@ -22,7 +22,7 @@
 #include "session/decryptionkeys.h"
 #include "storage/lockedfile.h"
 #include "views/common/sentences.h"
-#include "watch/readcheck.h"
+#include "repeats/readcheck.h"
 
 #include <QDir>
 #include <QTemporaryDir>
@@ -176,7 +176,7 @@ QStringList CommandContext::savedIdsOf(const ConnectionProfile &profile)
     if (!profile.temporary || !loadProfiles())
         return ids;
     for (const ConnectionProfile &saved : m_profiles->profiles()) {
-        if (brokerKey(saved) == brokerKey(profile))
+        if (brokerKey(saved.kind, saved.url) == brokerKey(profile.kind, profile.url))
             ids += saved.id;
     }
     return ids;

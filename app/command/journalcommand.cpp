@@ -6,8 +6,8 @@
 #include "command/redriverecord.h"
 #include "command/texttable.h"
 #include "core/typedvalue.h"
-#include "journal/journalrescues.h"
-#include "journal/journalrow.h"
+#include "journal/entries/journalrescues.h"
+#include "journal/entries/journalrow.h"
 #include "views/common/sentences.h"
 
 using namespace Qt::StringLiterals;

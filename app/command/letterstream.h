@@ -5,7 +5,7 @@
 
 #include "brokers/broker.h"
 #include "letters/letterpages.h"
-#include "watch/readcheck.h"
+#include "repeats/readcheck.h"
 #include "command/commandcontext.h"
 
 #include <QCoroTask>

@@ -39,7 +39,7 @@ std::vector<CommandOption> options()
          u"Maximum attempts per message. Only failures known to have had no effect are retried."_s},
         {u"keep-order"_s,
          {},
-         u"Send each partition's messages one at a time, oldest first. The default "
+         u"Send each partition's messages in order, oldest first. The default "
          "wherever the destination keeps an order."_s},
         {u"any-order"_s, {}, u"Send a partition's messages concurrently. FIFO groups stay in order."_s},
         {u"side-effects"_s, u"MODE"_s,

@@ -14,7 +14,7 @@
 #include "command/rewritewarning.h"
 #include "command/stoponinterrupt.h"
 #include "core/typedvalue.h"
-#include "journal/journalrow.h"
+#include "journal/entries/journalrow.h"
 #include "session/brokerkey.h"
 #include "brokers/queueroles.h"
 #include "command/changefile.h"
@@ -63,7 +63,7 @@ PreflightReport countRepublished(const RedrivePlan &plan, const RepublishRules &
     return report;
 }
 
-Observed overtakes(const FrozenLetters &planned, const std::vector<DeadLetter> &listed, const Capabilities &can)
+Observed overtakes(const PlannedLetters &planned, const std::vector<DeadLetter> &listed, const Capabilities &can)
 {
     if (listed.size() <= planned.size())
         return Observed::No;

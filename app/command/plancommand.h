@@ -6,7 +6,7 @@
 #include "command/command.h"
 #include "command/letterfilter.h"
 #include "command/samemessage.h"
-#include "redrive/preflightreport.h"
+#include "redrive/preflight/preflightreport.h"
 #include "plan/planwriter.h"
 #include "session/savedfixesfile.h"
 

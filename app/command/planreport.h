@@ -6,7 +6,7 @@
 #include "command/commandoutput.h"
 #include "redrive/redriveplan.h"
 #include "journal/redriveresult.h"
-#include "redrive/preflightreport.h"
+#include "redrive/preflight/preflightreport.h"
 
 #include <optional>
 #include <vector>

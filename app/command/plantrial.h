@@ -7,7 +7,7 @@
 #include "command/planreport.h"
 #include "core/wakeup.h"
 #include "plan/savedplan.h"
-#include "redrive/preflight.h"
+#include "redrive/preflight/preflight.h"
 
 namespace dlo {
 

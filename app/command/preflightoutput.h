@@ -5,7 +5,7 @@
 
 #include "command/commandoutput.h"
 #include "command/jsonrecord.h"
-#include "redrive/preflightreport.h"
+#include "redrive/preflight/preflightreport.h"
 
 //! A PreflightReport on the command line.
 namespace dlo::preflightoutput {

@@ -4,7 +4,7 @@
 #include "command/redriverecord.h"
 
 #include "command/jsonrecord.h"
-#include "journal/journalrow.h"
+#include "journal/entries/journalrow.h"
 
 using namespace Qt::StringLiterals;
 

@@ -5,9 +5,9 @@
 
 #include "command/redriverecord.h"
 #include "command/texttable.h"
-#include "journal/journalrow.h"
+#include "journal/entries/journalrow.h"
 #include "views/common/sentences.h"
-#include "watch/redrivesummary.h"
+#include "repeats/redrivesummary.h"
 
 using namespace Qt::StringLiterals;
 

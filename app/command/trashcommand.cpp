@@ -9,9 +9,9 @@
 #include "command/redriverecord.h"
 #include "command/texttable.h"
 #include "core/typedvalue.h"
-#include "journal/journalarchive.h"
-#include "journal/journalrescues.h"
-#include "journal/journalrow.h"
+#include "journal/trash/journalarchive.h"
+#include "journal/entries/journalrescues.h"
+#include "journal/entries/journalrow.h"
 #include "session/brokerkey.h"
 #include "views/common/sentences.h"
 

@@ -24,7 +24,7 @@ namespace dlo {
 namespace {
 
 //! Real consumers get 15 s before a redrive is checked. The practice broker's take a fraction of a second.
-constexpr FollowPace tourPace{.lookPace = 1s, .settling = 1s, .reading = 200ms};
+constexpr ScanIntervals tourPace{.betweenScans = 1s, .settling = 1s, .reading = 200ms};
 
 QCoro::Task<bool> performTour(Application *office, tour::Driver *driver)
 {

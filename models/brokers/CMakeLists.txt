@@ -312,6 +312,7 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         kafka/rdtransport.cpp
         kafka/rdtransport.h
         kafka/sharedread.h
+        kafka/produceorder.h
         kafka/topiccensus.cpp
         kafka/topiccensus.h
         kafka/topiclog.cpp
@@ -348,5 +349,12 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         rabbitmq/routeplanner.h
         kafka/kafkapartitioner.cpp
         kafka/kafkapartitioner.h
+        blocks/letterblock.h
+        blocks/letterblock.cpp
+        blocks/packedtext.h
+        blocks/packedtext.cpp
+        blocks/spillfile.h
+        blocks/spillfile.cpp
+        blocks/letterentry.h
     LINK dlo_json dlo_core Qt6::Concurrent OpenSSL::Crypto OpenSSL::SSL PkgConfig::RabbitMQ PkgConfig::RdKafka
         zstd::libzstd_shared)

@@ -2,8 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "brokers/letterreader.h"
+#include "brokers/blocks/letterentry.h"
 
 #include <QPointer>
+#include <QCoroFuture>
+#include <QtConcurrentRun>
 
 namespace dlo {
 
@@ -35,7 +38,23 @@ private:
 
 } // namespace
 
+void unpack(LetterPage &page)
+{
+    if (const auto packed = std::exchange(page.packed, nullptr)) {
+        page.letters.reserve(packed->size());
+        std::ranges::transform(*packed, std::back_inserter(page.letters), &LetterEntry::letter);
+    }
+}
+
 QCoro::Task<Result<LetterPage>> LetterReader::next()
+{
+    auto page = co_await nextPacked();
+    if (page && page->packed)
+        co_await QtConcurrent::run([&page] { unpack(*page); });
+    co_return page;
+}
+
+QCoro::Task<Result<LetterPage>> LetterReader::nextPacked()
 {
     const auto self = shared_from_this();
     auto page = co_await fetch();

@@ -39,6 +39,8 @@ public:
         reading would move letters to another queue, it is Rejected "reading-moves-letters" without a request, unless
         LetterQuery::whateverItDoes. */
     QCoro::Task<Result<LetterPage>> next();
+    //! The same, but a reader that fills blocks leaves the letters in LetterPage::packed.
+    QCoro::Task<Result<LetterPage>> nextPacked();
     [[nodiscard]] bool atEnd() const { return m_atEnd; }
 
 private:
@@ -47,6 +49,9 @@ private:
 
     bool m_atEnd = false;
 };
+
+//! Moves LetterPage::packed into LetterPage::letters. For a worker.
+void unpack(LetterPage &page);
 
 //! The reader of a broker that pages by cursor and holds nothing. \a fetch is not called once \a broker is destroyed.
 using PageFetcher = std::function<QCoro::Task<Result<LetterPage>>(LetterCursor)>;

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "brokers/messageidentity.h"
-#include <QCryptographicHash>
+#include "brokers/sha256.h"
 
 namespace dlo {
 
@@ -39,10 +39,10 @@ QByteArray recordIdentity(const DeadLetter &letter, QByteArrayView payload)
     const MessageOrigin origin = letter.origin();
     if (!letter.isLogRecord() || origin.partition.isEmpty() || origin.position.isEmpty())
         return {};
-    QCryptographicHash hash(QCryptographicHash::Sha256);
-    hash.addData(QStringList{origin.queue, origin.partition, origin.position, QString()}.join(u' ').toUtf8());
-    hash.addData(payload);
-    return hash.result().first(16);
+    Sha256 hash;
+    hash.add(QStringList{origin.queue, origin.partition, origin.position, QString()}.join(u' ').toUtf8());
+    hash.add(payload);
+    return QByteArray::fromHex(hash.hex().first(32));
 }
 
 } // namespace dlo

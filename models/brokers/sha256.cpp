@@ -40,6 +40,22 @@ QByteArray Sha256::hexOf(QByteArrayView bytes)
     return hash.hex();
 }
 
+QByteArray Sha256::hmac(QByteArrayView key, std::initializer_list<QByteArrayView> message)
+{
+    static EVP_MAC *const algorithm = EVP_MAC_fetch(nullptr, "HMAC", nullptr);
+    const std::unique_ptr<EVP_MAC_CTX, void (*)(EVP_MAC_CTX *)> context(EVP_MAC_CTX_new(algorithm), EVP_MAC_CTX_free);
+    auto name = std::to_array("SHA256");
+    const std::array settings{OSSL_PARAM_construct_utf8_string("digest", name.data(), 0), OSSL_PARAM_construct_end()};
+    const auto bytesOf
+        = [](QByteArrayView view) { return reinterpret_cast<const unsigned char *>(view.isNull() ? "" : view.data()); };
+    requireDigest(context ? EVP_MAC_init(context.get(), bytesOf(key), std::size_t(key.size()), settings.data()) : 0);
+    for (const QByteArrayView part : message)
+        requireDigest(EVP_MAC_update(context.get(), bytesOf(part), std::size_t(part.size())));
+    std::array<unsigned char, 32> code{};
+    requireDigest(EVP_MAC_final(context.get(), code.data(), nullptr, code.size()));
+    return QByteArrayView(code).toByteArray();
+}
+
 void Sha256::add(QByteArrayView bytes)
 {
     requireDigest(EVP_DigestUpdate(m_context.get(), bytes.data(), std::size_t(bytes.size())));

@@ -18,6 +18,8 @@ class Sha256
 public:
     Sha256();
     [[nodiscard]] static QByteArray hexOf(QByteArrayView bytes);
+    [[nodiscard]] static QByteArray hmac(QByteArrayView key,
+                                         std::initializer_list<QByteArrayView> message); //!< 32 bytes
 
     void add(QByteArrayView bytes);
     [[nodiscard]] QByteArray hex() const; //!< of what was added so far

@@ -5,8 +5,11 @@
 
 #include "brokers/broker.h"
 #include "brokers/failures/deathhistory.h"
+#include "brokers/blocks/letterentry.h"
 
 #include <QPointer>
+#include <QCoroFuture>
+#include <QtConcurrentRun>
 
 // NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 namespace dlo {
@@ -40,9 +43,16 @@ private:
     QCoro::Task<Result<LetterPage>> fetch() override
     {
         constexpr qsizetype mostSources = 200; // any publisher can name one, and each may cost a request
-        auto page = co_await m_reader->next();
+        auto page = co_await m_reader->nextPacked();
         if (!page)
             co_return page;
+        const auto isLive = [this](const LetterEntry &entry) {
+            const QString &source = entry.sourceQueue();
+            const auto known = m_live.constFind(source);
+            return source.isEmpty() || (known != m_live.cend() && known->contains(source));
+        };
+        if (page->packed && !std::ranges::all_of(*page->packed, isLive))
+            co_await QtConcurrent::run([&page] { unpack(*page); });
         for (DeadLetter &letter : page->letters) {
             auto known = m_live.constFind(letter.sourceQueue);
             if (known == m_live.cend() && !letter.sourceQueue.isEmpty() && m_live.size() < mostSources) {

@@ -13,7 +13,9 @@ namespace {
 
 QString encoded(const QString &member)
 {
-    return QString::fromLatin1(QUrl::toPercentEncoding(member));
+    const bool isPlain
+        = std::ranges::all_of(member, [](QChar c) { return c == u'-' || (c.unicode() < 128 && c.isLetterOrNumber()); });
+    return isPlain ? member : QString::fromLatin1(QUrl::toPercentEncoding(member));
 }
 
 } // namespace

@@ -8,6 +8,7 @@
 #include "brokers/slice.h"
 
 #include <QByteArray>
+#include <QMap>
 #include <QString>
 #include <QStringList>
 
@@ -295,6 +296,8 @@ struct LetterCursor
     QString token = {};
 };
 
+class LetterEntry;
+
 struct LetterPage
 {
     std::vector<DeadLetter> letters = {};
@@ -312,6 +315,8 @@ struct LetterPage
     //! their FIFO group. Set with the last page.
     std::optional<qint64> unseen = std::nullopt;
     ReadReport report = {}; //!< set with the last page
+    //! Instead of \c letters, after LetterReader::nextPacked(). None is repeated in a later page.
+    std::shared_ptr<std::vector<LetterEntry>> packed = nullptr;
 
     //! As far as this page goes, a letter that is not in it is not there.
     [[nodiscard]] bool tellsAll() const { return unreadable.empty() && unseen.value_or(0) == 0; }
@@ -344,6 +349,7 @@ struct PushReceipt
     QString transactionId = {};
     QString messageId = {};
     Destination to = {};
+    bool wasOvertaken = false; //!< despite CopyRules::keepsOrder: it had to be sent again, after a later one
 };
 
 enum class RemoveStatus : std::uint8_t

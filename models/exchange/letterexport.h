@@ -7,7 +7,7 @@
 #include "core/result.h"
 #include "exchange/lettercsv.h"
 #include "exchange/lettersfile.h"
-#include "letters/letterentry.h"
+#include "brokers/blocks/letterentry.h"
 #include "letters/letterlist.h"
 
 #include <QStringList>

@@ -1,17 +1,17 @@
 dlo_add_library(NAME journal ROOT ${PROJECT_SOURCE_DIR}/models
     SOURCES
         alertrecord.h
-        causeactions.cpp
-        causeactions.h
-        diedagain.h
-        earliertaking.cpp
-        earliertaking.h
+        entries/causeactions.cpp
+        entries/causeactions.h
+        repeatedfailure.h
+        entries/priorremoval.cpp
+        entries/priorremoval.h
         instancelock.cpp
         instancelock.h
         journal.cpp
         journal.h
-        journalarchive.cpp
-        journalarchive.h
+        trash/journalarchive.cpp
+        trash/journalarchive.h
         journalaside.cpp
         journalexport.cpp
         journalexport.h
@@ -19,49 +19,49 @@ dlo_add_library(NAME journal ROOT ${PROJECT_SOURCE_DIR}/models
         journalkey.cpp
         journalline.cpp
         journalline.h
-        journalrow.cpp
-        journalrow.h
+        entries/journalrow.cpp
+        entries/journalrow.h
         journalworker.cpp
         journalworker.h
         kinship.cpp
         kinship.h
-        letterhistory.cpp
-        letterhistory.h
-        letterrecord.cpp
-        letterrecord.h
-        pendingremovals.cpp
-        pendingremovals.h
+        entries/letterhistory.cpp
+        entries/letterhistory.h
+        entries/letterrecord.cpp
+        entries/letterrecord.h
+        entries/pendingremovals.cpp
+        entries/pendingremovals.h
         redriveresult.cpp
         redriveresult.h
         runrecord.h
         sentletters.cpp
         sentletters.h
-        trashemptying.cpp
-        trashemptying.h
-        trashfile.cpp
-        trashfile.h
-        trashkeeper.cpp
-        trashkeeper.h
-        trashquery.cpp
-        trashquery.h
-        trashwords.cpp
-        trashwords.h
+        trash/trashemptying.cpp
+        trash/trashemptying.h
+        trash/trashfile.cpp
+        trash/trashfile.h
+        trash/trashkeeper.cpp
+        trash/trashkeeper.h
+        trash/trashquery.cpp
+        trash/trashquery.h
+        trash/trashwords.cpp
+        trash/trashwords.h
         verdict.h
         verdictcode.cpp
         verdictcode.h
-        journalmarks.h
+        marks/journalmarks.h
         alerttable.cpp
         alerttable.h
-        claimcheck.cpp
-        claimcheck.h
-        entryreader.cpp
-        entryreader.h
-        entrywriter.cpp
-        entrywriter.h
+        entries/claimcheck.cpp
+        entries/claimcheck.h
+        entries/entryreader.cpp
+        entries/entryreader.h
+        entries/entrywriter.cpp
+        entries/entrywriter.h
         journalaside.h
         journalfile.h
         journalkey.h
-        journalmarks.cpp
+        marks/journalmarks.cpp
         journalschema.cpp
         journalschema.h
         journalsql.cpp
@@ -70,12 +70,12 @@ dlo_add_library(NAME journal ROOT ${PROJECT_SOURCE_DIR}/models
         repeatfailures.h
         runtable.cpp
         runtable.h
-        journalrescues.cpp
-        journalrescues.h
-        twinremovals.cpp
-        twinremovals.h
-        journallogmarks.cpp
-        journallogmarks.h
-        readonlymarks.cpp
-        readonlymarks.h
+        entries/journalrescues.cpp
+        entries/journalrescues.h
+        entries/twinremovals.cpp
+        entries/twinremovals.h
+        marks/journallogmarks.cpp
+        marks/journallogmarks.h
+        marks/readonlymarks.cpp
+        marks/readonlymarks.h
     LINK dlo_storage dlo_exchange dlo_letters dlo_brokers)

@@ -3,7 +3,7 @@
 
 #include "journal/alerttable.h"
 
-#include "journal/journalrow.h"
+#include "journal/entries/journalrow.h"
 
 #include <QDateTime>
 

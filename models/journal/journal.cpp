@@ -4,11 +4,11 @@
 #include "journal/journal.h"
 
 #include "journal/alerttable.h"
-#include "journal/claimcheck.h"
-#include "journal/entryreader.h"
-#include "journal/entrywriter.h"
+#include "journal/entries/claimcheck.h"
+#include "journal/entries/entryreader.h"
+#include "journal/entries/entrywriter.h"
 #include "journal/journalworker.h"
-#include "journal/pendingremovals.h"
+#include "journal/entries/pendingremovals.h"
 #include "journal/repeatfailures.h"
 #include "journal/runtable.h"
 
@@ -18,10 +18,10 @@ namespace dlo {
 
 namespace {
 
-QCoro::Task<Result<void>> writeStep(Journal *journal, qint64 id, entrywriter::Update change)
+QCoro::Task<Result<void>> writeStep(Journal *journal, const EntryUpdate &change)
 {
-    auto write = [id, change = std::move(change)](JournalFile &file) { return entrywriter::update(file, id, change); };
-    return JournalWorker::ask(journal, JournalAccess::Write, std::move(write), id);
+    auto write = [change](JournalFile &file) { return entrywriter::update(file, change); };
+    return JournalWorker::ask(journal, JournalAccess::Write, std::move(write), {change.id});
 }
 
 } // namespace
@@ -65,6 +65,19 @@ QCoro::Task<Result<qint64>> Journal::claim(JournalEntry entry, DeadLetter letter
     return callJournal<JournalAccess::Write>(this, entrywriter::claim, std::move(entry), std::move(letter));
 }
 
+QCoro::Task<Journal::BatchResult> Journal::claimAll(std::vector<EntryClaim> claims)
+{
+    return callJournal<JournalAccess::Write>(this, entrywriter::claimAll, std::move(claims));
+}
+
+QCoro::Task<Journal::BatchResult> Journal::updateAll(std::vector<EntryUpdate> updates)
+{
+    QList<qint64> ids;
+    std::ranges::transform(updates, std::back_inserter(ids), &EntryUpdate::id);
+    auto write = [updates = std::move(updates)](JournalFile &file) { return entrywriter::updateAll(file, updates); };
+    return JournalWorker::ask(this, JournalAccess::Write, std::move(write), ids);
+}
+
 QCoro::Task<Result<QStringList>> Journal::claimRefusals(std::vector<JournalEntry> entries)
 {
     return callJournal(this, claimcheck::refusals, std::move(entries));
@@ -82,12 +95,13 @@ QCoro::Task<Result<void>> Journal::prepareRemoval(qint64 id, std::vector<TakenAl
 
 QCoro::Task<Result<void>> Journal::advance(qint64 id, Step step, QString note)
 {
-    return writeStep(this, id, {.step = step, .note = std::move(note)});
+    return writeStep(this, {.id = id, .step = step, .note = std::move(note)});
 }
 
 QCoro::Task<Result<void>> Journal::release(qint64 id, Step step, QString note, SentAs sent)
 {
-    return writeStep(this, id, {.step = step, .note = std::move(note), .releases = true, .sent = std::move(sent)});
+    return writeStep(this,
+                     {.id = id, .step = step, .note = std::move(note), .releases = true, .sent = std::move(sent)});
 }
 
 QCoro::Task<Result<JournalEntry>> Journal::entry(qint64 id)
@@ -100,7 +114,7 @@ QCoro::Task<Result<std::vector<JournalEntry>>> Journal::followed(QString broker,
     return callJournal(this, repeatfailures::followed, std::move(broker), since, after);
 }
 
-QCoro::Task<Result<bool>> Journal::noteDiedAgain(qint64 id, LetterKey letter, EpochMs failedAt, KinshipBy by)
+QCoro::Task<Result<bool>> Journal::noteDiedAgain(qint64 id, LetterKey letter, EpochMs failedAt, MatchedBy by)
 {
     return callJournal<JournalAccess::Write>(this, repeatfailures::note, id, std::move(letter), failedAt, by);
 }

@@ -69,7 +69,7 @@ struct JournalEntry
     //! die in each of several groups.
     std::optional<EpochMs> diedAgainAt = std::nullopt;
     LetterKey diedAs = {}; //!< the letter it became
-    KinshipBy diedBy = KinshipBy::Key; //!< by what that was found; never Key of one that died again
+    MatchedBy diedBy = MatchedBy::Key; //!< by what that was found; never Key of one that died again
     //! Filled in by followed() alone: by which the same bytes as those sent are found, see journalrow::hashOf(). Empty:
     //! not known.
     QByteArray contentHash = {};
@@ -94,6 +94,7 @@ struct JournalEntry
     //! that are not the letter's own are written as its bytes are: not of a letter that has been decrypted. See
     //! Journal::sentHeaders().
     std::optional<std::vector<Header>> headers = std::nullopt;
+    QString reason = {}; //!< the user's. A claim also puts it into \c note.
 };
 
 //! A dead letter that the removal of another one takes along.
@@ -116,6 +117,23 @@ struct SentAs
 {
     QString transactionId = {};
     QString messageId = {};
+};
+
+//! Both must stay alive and unchanged until Journal::claimAll() ends.
+struct EntryClaim
+{
+    const JournalEntry *entry = nullptr;
+    const DeadLetter *letter = nullptr;
+};
+
+//! The arguments of Journal::advance() or, with \c releases, of Journal::release().
+struct EntryUpdate
+{
+    qint64 id = 0;
+    Step step = Step::Unknown;
+    QString note = {};
+    bool releases = false;
+    SentAs sent = {};
 };
 
 //! True for the codes with which the journal says that its file cannot be used, see Journal::ready().
@@ -180,6 +198,11 @@ public:
     //! it; or its message for another group, in another run; see JournalEntry::knowsSentBefore); a Remove sends nothing
     //! and is not asked that. Unavailable "journal" (cannot write: then nothing may be sent).
     QCoro::Task<Result<qint64>> claim(JournalEntry entry, DeadLetter letter);
+    //! The ID of each entry, or why it was refused. If the file fails, nothing is written.
+    using BatchResult = Result<std::vector<Result<qint64>>>;
+    //! claim() for different messages of one broker and run.
+    QCoro::Task<BatchResult> claimAll(std::vector<EntryClaim> claims);
+    QCoro::Task<BatchResult> updateAll(std::vector<EntryUpdate> updates);
     //! What claim() would say of each now, without writing anything: empty (it may begin), "claimed", "unresolved" or
     //! "sent-before".
     QCoro::Task<Result<QStringList>> claimRefusals(std::vector<JournalEntry> entries);
@@ -224,7 +247,7 @@ public:
     //! Writes down that what an entry sent died again, as \a letter. False: it was known already, here or to another
     //! process, and stays as it was.
     QCoro::Task<Result<bool>> noteDiedAgain(qint64 id, LetterKey letter, EpochMs failedAt,
-                                            KinshipBy by = KinshipBy::TransactionId);
+                                            MatchedBy by = MatchedBy::TransactionId);
     //! What that letter came of: the newest entry of \a broker whose sending is known to have become it, or to have
     //! died in another group of the same message.
     QCoro::Task<Result<std::optional<JournalEntry>>> cameOf(QString broker, LetterKey letter);

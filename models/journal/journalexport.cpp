@@ -3,10 +3,10 @@
 
 #include "journal/journalexport.h"
 
-#include "journal/trashfile.h"
+#include "journal/trash/trashfile.h"
 #include "exchange/letterswriter.h"
-#include "journal/journalrow.h"
-#include "journal/letterrecord.h"
+#include "journal/entries/journalrow.h"
+#include "journal/entries/letterrecord.h"
 
 #include <QFileInfo>
 
@@ -98,7 +98,8 @@ Result<std::vector<ExportedEntry>> journalexport::rows(JournalFile &file, qint64
     constexpr qint64 largeBytes = qint64(4) * 1024 * 1024;
     constexpr size_t most = 500;
     auto found = file.query(
-        u"SELECT %1, may_have_been_sent, payload_kept, payload, sent_payload_kept, sent_payload, sent_headers_kept, "
+        u"SELECT %1, may_have_been_sent, payload_kept, payload, sent_payload_kept, "
+        "ifnull(sent_payload, payload) AS sent_payload, sent_headers_kept, "
         "sent_headers FROM entries WHERE id>? ORDER BY id LIMIT %2"_s.arg(journalrow::columns, QString::number(most)),
         {id});
     std::vector<ExportedEntry> rows;

@@ -5,7 +5,7 @@
 
 #include "exchange/jsonmemberwrite.h"
 #include "exchange/letterline.h"
-#include "journal/journalrow.h"
+#include "journal/entries/journalrow.h"
 
 namespace dlo::journalline {
 

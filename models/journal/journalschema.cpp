@@ -3,7 +3,7 @@
 
 #include "journal/journalschema.h"
 
-#include "journal/journalrow.h"
+#include "journal/entries/journalrow.h"
 
 #include <array>
 
@@ -110,9 +110,15 @@ QStringList version8()
 
 QStringList version9()
 {
-    return {u"CREATE TABLE unannounced_failures (entry INTEGER PRIMARY KEY)"_s,
-            u"CREATE TABLE pending_webhooks (alert TEXT NOT NULL, target TEXT NOT NULL, event TEXT NOT NULL, "
-            "PRIMARY KEY (alert, target)) WITHOUT ROWID"_s};
+    return {
+        addColumn("reason TEXT NOT NULL DEFAULT ''"_L1),
+        u"UPDATE entries INDEXED BY one_open_entry SET reason=iif(action='remove', note, substr(note, "
+        u"instr(note,'reason: ')+8)) "
+        "WHERE step IN %1 AND (action='remove' OR (action='purge' AND instr(note,'reason: ')) OR instr(note,'reason: ')=1)"_s
+            .arg(journalrow::openSteps),
+        u"CREATE TABLE unannounced_failures (entry INTEGER PRIMARY KEY)"_s,
+        u"CREATE TABLE pending_webhooks (alert TEXT NOT NULL, target TEXT NOT NULL, event TEXT NOT NULL, "
+        "PRIMARY KEY (alert, target)) WITHOUT ROWID"_s};
 }
 
 //! Version 1 was never released. Its entries do not name their broker, so they could not guard anything.
@@ -134,6 +140,7 @@ QStringList migrationFrom(int stored)
 const DatabaseFormat &format()
 {
     // fullfsync matters on macOS only, where fsync() leaves the data in the drive's cache.
+    // Hash indexes change at random pages, so a larger cache and fewer checkpoints save most of the I/O.
     static const DatabaseFormat journal{.name = "journal"_L1,
                                         .component = Component::Journal,
                                         .applicationId = 0x444c4f4a, // "DLOJ"
@@ -142,7 +149,8 @@ const DatabaseFormat &format()
                                         .incrementalVacuum = true,
                                         // Another process's commit to a slow disk must not halt a run.
                                         .busyTimeout = std::chrono::seconds(15),
-                                        .pragmas = {u"synchronous=FULL"_s, u"fullfsync=ON"_s},
+                                        .pragmas = {u"synchronous=FULL"_s, u"fullfsync=ON"_s, u"cache_size=-32000"_s,
+                                                    u"wal_autocheckpoint=8000"_s, u"temp_store=MEMORY"_s},
                                         .migration = migrationFrom};
     return journal;
 }

@@ -121,8 +121,8 @@ void JournalWorker::run(std::span<Job *const> jobs)
         }
         for (Job *job : jobs) {
             job->outcome = done;
-            if (job->entry != 0)
-                m_file.lostEntries().insert(job->entry);
+            for (const qint64 entry : std::as_const(job->entries))
+                m_file.lostEntries().insert(entry);
         }
     }
     auto &answered = AnsweredCalls::instance();

@@ -37,16 +37,17 @@ public:
     ~JournalWorker(); //!< waits for all calls
     Q_DISABLE_COPY_MOVE(JournalWorker)
 
-    //! Runs \a call (JournalFile &). Cancelled without a journal. If the file fails, \a entry (0: none) is lost, see
+    //! Runs \a call (JournalFile &). Cancelled without a journal. If the file fails, \a entries are lost, see
     //! JournalFile::lostEntries().
     template <typename Call, typename Answer = std::invoke_result_t<Call &, JournalFile &>>
     // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
-    static QCoro::Task<Answer> ask(QPointer<Journal> journal, JournalAccess access, Call call, qint64 entry = 0)
+    static QCoro::Task<Answer> ask(QPointer<Journal> journal, JournalAccess access, Call call,
+                                   QList<qint64> entries = {})
     {
         if (!journal)
             co_return fail({.kind = ErrorKind::Cancelled, .code = QStringLiteral("stopped")});
         Answer answer;
-        Job job{.worker = journal->m_worker.get(), .access = access, .entry = entry};
+        Job job{.worker = journal->m_worker.get(), .access = access, .entries = std::move(entries)};
         job.work = [&](JournalFile &file) {
             answer = call(file);
             return answer ? Result<void>() : fail(answer.error());
@@ -67,7 +68,7 @@ private:
     {
         JournalWorker *worker = nullptr;
         JournalAccess access = JournalAccess::Read;
-        qint64 entry = 0;
+        QList<qint64> entries = {};
         std::function<Result<void>(JournalFile &)> work = {};
         std::coroutine_handle<> waiter = {};
         Result<void> outcome = {};

@@ -12,7 +12,7 @@ namespace dlo {
 struct JournalEntry;
 
 //! By what a letter and a sending are known to belong together.
-enum class KinshipBy : std::uint8_t
+enum class MatchedBy : std::uint8_t
 {
     Key, //!< the action was on this very letter
     TransactionId, //!< under which it was sent

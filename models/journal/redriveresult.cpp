@@ -141,9 +141,9 @@ HaltReason troubleOf(const Error &error)
 }
 } // namespace
 
-RedriveRuling ruleOn(const Verdict &verdict)
+RetryDecision ruleOn(const Verdict &verdict)
 {
-    RedriveRuling ruling{.state = stateOf(verdict.outcome), .why = codeFor(verdict)};
+    RetryDecision ruling{.state = stateOf(verdict.outcome), .why = codeFor(verdict)};
     const bool nothingHappened = verdict.outcome == Outcome::Refused || verdict.outcome == Outcome::Failed;
     if (nothingHappened && verdict.code == VerdictCode::Cancelled) {
         ruling.state = RowState::NotStarted;

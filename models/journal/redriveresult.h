@@ -83,7 +83,7 @@ private:
 };
 
 //! What follows from a verdict, for its letter and for the run.
-struct RedriveRuling
+struct RetryDecision
 {
     //! NotStarted: it goes back, as if nothing had been tried. UnderWay never.
     RowState state = RowState::Done;
@@ -93,6 +93,6 @@ struct RedriveRuling
     HaltReason trouble = HaltReason::None; //!< the broker or the network is in trouble; many in a row halt the run
 };
 
-[[nodiscard]] RedriveRuling ruleOn(const Verdict &verdict);
+[[nodiscard]] RetryDecision ruleOn(const Verdict &verdict);
 
 } // namespace dlo

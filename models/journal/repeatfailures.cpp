@@ -3,9 +3,9 @@
 
 #include "journal/repeatfailures.h"
 
-#include "journal/entryreader.h"
-#include "journal/journalrow.h"
-#include "journal/letterrecord.h"
+#include "journal/entries/entryreader.h"
+#include "journal/entries/journalrow.h"
+#include "journal/entries/letterrecord.h"
 #include "journal/journalworker.h"
 #include "brokers/messageidentity.h"
 
@@ -32,12 +32,12 @@ Result<std::vector<JournalEntry>> followed(JournalFile &file, const QString &bro
 }
 
 //! However often it is read, a dead letter stands for only one of several equal messages.
-Result<bool> note(JournalFile &file, qint64 id, const LetterKey &letter, EpochMs failedAt, KinshipBy by)
+Result<bool> note(JournalFile &file, qint64 id, const LetterKey &letter, EpochMs failedAt, MatchedBy by)
 {
     return file
         .query(
             u"UPDATE entries SET died_at=?, died_as=?, died_by=? WHERE id=? AND died_at IS NULL AND NOT (? AND EXISTS (SELECT 1 FROM entries other INDEXED BY died_as WHERE other.broker=entries.broker AND other.died_as=? AND other.died_at IS NOT NULL AND other.died_as<>entries.letter_key))"_s,
-            {failedAt, letter.toString(), journalrow::nameOf(by), id, by == KinshipBy::Content, letter.toString()})
+            {failedAt, letter.toString(), journalrow::nameOf(by), id, by == MatchedBy::Content, letter.toString()})
         .changedRows();
 }
 

@@ -12,7 +12,7 @@ namespace dlo::repeatfailures {
 
 [[nodiscard]] Result<std::vector<JournalEntry>> followed(JournalFile &file, const QString &broker, EpochMs since,
                                                          FollowedPlace after);
-[[nodiscard]] Result<bool> note(JournalFile &file, qint64 id, const LetterKey &letter, EpochMs failedAt, KinshipBy by);
+[[nodiscard]] Result<bool> note(JournalFile &file, qint64 id, const LetterKey &letter, EpochMs failedAt, MatchedBy by);
 [[nodiscard]] Result<std::optional<JournalEntry>> cameOf(JournalFile &file, const QString &broker,
                                                          const LetterKey &letter);
 [[nodiscard]] Result<QHash<LetterKey, LetterKey>> ofRun(JournalFile &file, qint64 run);
@@ -21,7 +21,7 @@ struct Found
 {
     qint64 entry = 0;
     LetterKey letter = {};
-    KinshipBy by = KinshipBy::TransactionId;
+    MatchedBy by = MatchedBy::TransactionId;
 };
 
 //! Journal::noteDiedAgain() for a command or canary, which raises no alert. A window gets these from takeUnannounced().

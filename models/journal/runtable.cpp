@@ -3,9 +3,9 @@
 
 #include "journal/runtable.h"
 
-#include "journal/entrywriter.h"
-#include "journal/journalrow.h"
-#include "journal/letterrecord.h"
+#include "journal/entries/entrywriter.h"
+#include "journal/entries/journalrow.h"
+#include "journal/entries/letterrecord.h"
 
 #include <QDateTime>
 #include <QDir>

@@ -130,9 +130,9 @@ const SentLetters::Sent *SentLetters::last(const QMultiHash<QString, qint64> &id
 std::optional<SentLetters::Found> SentLetters::find(const DeadLetter &letter) const
 {
     if (const Sent *sent = last(m_byTransaction, letter.transactionId, letter))
-        return Found{.id = sent->id, .by = KinshipBy::TransactionId};
+        return Found{.id = sent->id, .by = MatchedBy::TransactionId};
     if (const Sent *sent = last(m_byMessage, letter.messageId, letter))
-        return Found{.id = sent->id, .by = KinshipBy::MessageId};
+        return Found{.id = sent->id, .by = MatchedBy::MessageId};
     return std::nullopt;
 }
 
@@ -155,7 +155,7 @@ std::optional<SentLetters::Found> SentLetters::findByContent(const DeadLetter &l
     if (isOriginal || !letter.failedAt || *letter.failedAt < sent.at)
         return std::nullopt;
     alike->seen.insert(messageOf(letter));
-    return alike->seen.size() == 1 ? std::optional(Found{.id = sent.id, .by = KinshipBy::Content}) : std::nullopt;
+    return alike->seen.size() == 1 ? std::optional(Found{.id = sent.id, .by = MatchedBy::Content}) : std::nullopt;
 }
 
 } // namespace dlo

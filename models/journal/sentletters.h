@@ -45,7 +45,7 @@ public:
     struct Found
     {
         qint64 id = 0;
-        KinshipBy by = KinshipBy::TransactionId;
+        MatchedBy by = MatchedBy::TransactionId;
         bool operator==(const Found &) const = default;
     };
 

@@ -57,7 +57,7 @@ enum class Outcome : std::uint8_t
 };
 
 //! An action of ours by which a dead letter was taken out of the list before.
-struct EarlierTaking
+struct PriorRemoval
 {
     qint64 entry = 0; //!< of the journal
     RedriveAction action = RedriveAction::Replay; //!< Purge: with all of its queue or group
@@ -83,7 +83,7 @@ struct Verdict
     QStringList alsoRemoved = {}; //!< the same of those that were not selected: the side effects
     bool otherGroupsMayBeMore = false; //!< the queue has unreadable rows
     std::optional<qint64> rowsRemoved = std::nullopt; //!< in all, where the broker counts them
-    std::optional<EarlierTaking> earlier = std::nullopt; //!< of one that is Gone "gone-by-us"
+    std::optional<PriorRemoval> earlier = std::nullopt; //!< of one that is Gone "gone-by-us"
     std::optional<MoveTask> move = std::nullopt; //!< of a MoveAll that is Done
     std::optional<Error> error = std::nullopt; //!< why, when there is a why
     VerdictCode code = VerdictCode::None;

@@ -38,12 +38,9 @@ dlo_add_library(NAME letters ROOT ${PROJECT_SOURCE_DIR}/models
         headersmodeledits.cpp
         lettercell.cpp
         lettercell.h
-        letterblock.cpp
-        letterblock.h
         letterdifference.cpp
         letterdifference.h
         entrylist.cpp entrylist.h
-        letterentry.h
         indexiterator.h
         letterlist.cpp
         letterlist.h
@@ -63,8 +60,6 @@ dlo_add_library(NAME letters ROOT ${PROJECT_SOURCE_DIR}/models
         lettertablemodel.cpp
         lettertablemodel.h
         lettertablerows.cpp
-        packedtext.cpp
-        packedtext.h
         payloadcells.cpp
         payloadcells.h
         payloadpath.cpp
@@ -73,8 +68,6 @@ dlo_add_library(NAME letters ROOT ${PROJECT_SOURCE_DIR}/models
         selectiontally.h
         serialindex.cpp
         serialindex.h
-        spillfile.cpp
-        spillfile.h
         search/jsonplace.cpp
         search/jsonplace.h
         search/jsontest.cpp

@@ -33,7 +33,10 @@ LetterList LetterList::inBrokerOrder() const
     std::vector<quint32> rows(m_size);
     for (quint32 at = 0; at < m_size; ++at)
         rows[at] = m_rows ? (*m_rows)[at] : at;
-    std::ranges::stable_sort(rows, {}, [this](quint32 row) { return (*m_all)[row].listPosition(); });
+    const auto position = [this](quint32 row) { return (*m_all)[row].listPosition(); };
+    std::ranges::sort(rows); // which is almost always the broker's order, and reads no entry
+    if (!std::ranges::is_sorted(rows, {}, position))
+        std::ranges::stable_sort(rows, {}, position);
     LetterList sorted = *this;
     sorted.m_rows = std::make_shared<const std::vector<quint32>>(std::move(rows));
     return sorted;

@@ -4,7 +4,7 @@
 #include "letters/letterloader.h"
 
 #include "letters/lettertablemodel.h"
-#include "letters/spillfile.h"
+#include "brokers/blocks/spillfile.h"
 #include "brokers/queueroles.h"
 
 #include <QCoroFuture>
@@ -237,7 +237,7 @@ void LetterLoader::show()
 }
 
 //! Where the broker does not mark what it decrypted, only letters of queues that are known not to be encrypted.
-bool LetterLoader::mayTouchADisk(const std::vector<DeadLetter> &letters) const
+bool LetterLoader::canSpill(const std::vector<DeadLetter> &letters) const
 {
     if (m_broker && m_broker->info().capabilities.marksDecrypted) {
         return true;
@@ -259,15 +259,24 @@ QCoro::Task<LetterLoader::Packed> LetterLoader::pack(std::shared_ptr<LetterPages
     // Rows, ids and indexes are never spilled, so room is kept for those of all letters that are known to come.
     constexpr qint64 residentPerLetter = 256;
     const bool isBeyond = std::max(m_read, m_total.value_or(0)) > (m_memoryLimit - m_packed) / residentPerLetter;
-    const auto spill = isBeyond && mayTouchADisk(page.letters) ? m_spill : nullptr;
+    // A block is used as it is only if all of its letters are wanted.
+    if (page.packed && !isBeyond && !m_query.group && !m_query.range.since && !m_query.range.until) {
+        pages->count(std::ssize(*page.packed));
+        for (const auto &entry : *page.packed)
+            m_packed += entry.at() == 0 ? entry.block().memory() : 0;
+        co_return std::move(*page.packed);
+    }
+    const bool isPacked = page.packed != nullptr;
+    const auto spill = isBeyond && canSpill(page.letters) ? m_spill : nullptr;
     m_keptBeyondLimit = m_keptBeyondLimit || (isBeyond && !spill);
     auto work = [pages = std::move(pages), page = std::move(page), spill] mutable {
+        unpack(page);
         return pages->take(page) ? Packed(LetterEntry::ofAll(std::move(page.letters), spill.get())) : std::nullopt;
     };
     const auto generation = m_generation;
     const QPointer<LetterLoader> self = this;
     Packed packed;
-    if (bytes <= small && !spill) {
+    if (bytes <= small && !spill && !isPacked) {
         packed = work();
     } else {
         auto future = QtConcurrent::run(std::move(work));
@@ -290,7 +299,7 @@ QCoro::Task<bool> LetterLoader::readPages()
     std::optional<QCoro::Task<Result<LetterPage>>> asked;
     const auto ask = [&] {
         if (!asked && m_state == State::Loading && !pass->reader->atEnd()) {
-            asked = pass->reader->next();
+            asked = pass->reader->nextPacked();
         }
         return asked.has_value();
     };

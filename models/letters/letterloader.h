@@ -129,7 +129,7 @@ private:
     void interrupt(State state, Error error = {});
     void fail(Error error);
     void show();
-    [[nodiscard]] bool mayTouchADisk(const std::vector<DeadLetter> &letters) const;
+    [[nodiscard]] bool canSpill(const std::vector<DeadLetter> &letters) const;
     QCoro::Task<Packed> pack(std::shared_ptr<LetterPages> pages, LetterPage page);
     QCoro::Task<void> run();
     QCoro::Task<bool> readPages();

@@ -22,6 +22,7 @@ public:
 
     //! Leaves in \a page the letters that are new. False: the broker goes on and on without any ("endless-pages").
     [[nodiscard]] bool take(LetterPage &page);
+    void count(qint64 letters) { m_read += letters; } //!< that need no take()
     [[nodiscard]] qint64 read() const { return m_read; } //!< letters
     [[nodiscard]] qint64 unreadable() const { return m_unreadable.size(); } //!< rows that cannot be read
 

@@ -5,7 +5,7 @@
 
 #include "letters/manyletters.h"
 #include "letters/serialindex.h"
-#include "letters/spillfile.h"
+#include "brokers/blocks/spillfile.h"
 #include "redrive/plantotals.h"
 #include "redrive/selection.h"
 

@@ -5,7 +5,7 @@
 
 #include "core/platform.h"
 #include "exchange/letterswriter.h"
-#include "journal/journalrow.h"
+#include "journal/entries/journalrow.h"
 #include "plan/planhead.h"
 
 #include <QFileInfo>

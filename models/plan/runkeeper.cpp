@@ -8,7 +8,7 @@
 #include "plan/keptplan.h"
 #include "plan/planreader.h"
 #include "plan/planwriter.h"
-#include "redrive/planasks.h"
+#include "redrive/preflight/journalqueries.h"
 #include "redrive/redriverunner.h"
 #include "redrive/redrivelanes.h"
 
@@ -112,7 +112,7 @@ QCoro::Task<Result<void>> RunKeeper::begin(SavedPlan plan)
     m_record.name = plan.head.name;
     m_record.counts = {};
     m_record.counts.add(qsizetype(plan.letters.size()));
-    if (const auto purged = co_await planasks::isBeingPurged(journal, m_record.broker, plan.letters);
+    if (const auto purged = co_await journalqueries::isBeingPurged(journal, m_record.broker, plan.letters);
         !purged || *purged)
         co_return fail(purged.error_or(
             Error{.kind = ErrorKind::Conflict, .code = u"being-purged"_s, .component = Component::Program}));

@@ -62,7 +62,7 @@ struct PlanHead
 struct SavedPlan
 {
     PlanHead head = {};
-    FrozenLetters letters = {};
+    PlannedLetters letters = {};
     RedrivePlan::LetterFor whole = {}; //!< empty: all letters are here as they are in the file
     QString file = {}; //!< from which \c whole reads; empty: no file is needed
     qint64 payloadBytes = 0; //!< of all letters, here or in the file

@@ -2,22 +2,22 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
     SOURCES
         fidelity.cpp
         fidelity.h
-        frozenletters.cpp
-        frozenletters.h
-        letterlook.cpp
-        letterlook.h
-        planasks.cpp
-        planasks.h
+        plannedletters.cpp
+        plannedletters.h
+        preflight/presencecheck.cpp
+        preflight/presencecheck.h
+        preflight/journalqueries.cpp
+        preflight/journalqueries.h
         plantotals.cpp
         plantotals.h
         payloadrecovery.cpp
         payloadrecovery.h
         preconditions.cpp
         preconditions.h
-        preflight.cpp
-        preflight.h
-        preflightreport.cpp
-        preflightreport.h
+        preflight/preflight.cpp
+        preflight/preflight.h
+        preflight/preflightreport.cpp
+        preflight/preflightreport.h
         redriverequest.cpp
         redriverequest.h
         removalguard.cpp
@@ -37,8 +37,6 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         redriverunner.h
         preparedmessage.cpp
         preparedmessage.h
-        sendpacer.cpp
-        sendpacer.h
         siblingline.cpp
         siblingline.h
         transactionid.cpp
@@ -47,8 +45,6 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         unfinishedbatch.h
         runqueues.cpp
         runqueues.h
-        actioncontext.cpp
-        actioncontext.h
         canarytrial.cpp
         canarytrial.h
         haltpolicy.cpp
@@ -57,18 +53,14 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         outcomes.h
         queueactions.cpp
         queueactions.h
-        recentfailures.cpp
-        recentfailures.h
+        preflight/recentfailures.cpp
+        preflight/recentfailures.h
         recovery.cpp
         recovery.h
         runscheduler.cpp
         runscheduler.h
         runtally.cpp
         runtally.h
-        sendsteps.cpp
-        sendsteps.h
-        sendwindow.cpp
-        sendwindow.h
         republishrules.cpp
         republishrules.h
         recoverypass.cpp
@@ -81,8 +73,22 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         copymatcher.h
         canarywatch.cpp
         canarywatch.h
-        payloadchecks.cpp
-        payloadchecks.h
+        preflight/payloadchecks.cpp
+        preflight/payloadchecks.h
         serverredrivecheck.cpp
         serverredrivecheck.h
+        send/action.cpp
+        send/action.h
+        send/batchsender.cpp
+        send/batchsender.h
+        send/brokerrequests.cpp
+        send/brokerrequests.h
+        send/sendcontext.cpp
+        send/sendcontext.h
+        send/sendpacer.cpp
+        send/sendpacer.h
+        send/sendwindow.cpp
+        send/sendwindow.h
+        send/settlementprotocol.cpp
+        send/settlementprotocol.h
     LINK dlo_journal dlo_brokers dlo_letters dlo_payload Qt6::Concurrent)

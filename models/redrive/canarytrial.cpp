@@ -23,6 +23,8 @@ QCoro::Task<> CanaryTrial::prepare(QPointer<Broker> broker, std::shared_ptr<cons
     if (m_phase != Phase::Sending || !m_sent.empty() || !broker || !broker->info().capabilities.deadLetterQueues
         || std::ssize(plan->letters) <= m_canary.letters)
         co_return;
+    if (broker->info().capabilities.hasExchanges) // RabbitMQ counts unacknowledged messages every five seconds
+        m_canary.wait = std::max<std::chrono::milliseconds>(m_canary.wait, std::chrono::seconds(6));
     auto listing = QtConcurrent::run([plan, rules = RepublishRules::of(broker, plan->ids)] {
         QSet<CanaryWatch::Route> routes;
         for (const DeadLetter &letter : plan->letters) {

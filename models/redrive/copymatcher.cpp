@@ -4,7 +4,7 @@
 #include "redrive/copymatcher.h"
 
 #include "brokers/broker.h"
-#include "journal/journalrow.h"
+#include "journal/entries/journalrow.h"
 
 using namespace Qt::StringLiterals;
 
@@ -155,7 +155,7 @@ CopyMatcher::Match CopyMatcher::matchContent(const DeadLetter &letter, Arrival a
         const bool isNewer = copy.at > 0 && statedTime(letter) > copy.at && letter.key() != copy.from;
         if (arrival == Arrival::AfterSending
             || (isNewer && (!letter.sourceQueue.isEmpty() || letter.address.queue == copy.from.queue)))
-            return {Observation<Doubt>(true), {id, KinshipBy::Content}};
+            return {Observation<Doubt>(true), {id, MatchedBy::Content}};
         // An original that was kept has its own key and failure time.
         hasEqual = hasEqual || !letter.failureTime() || !m_originals.contains(letter.key());
     }

@@ -4,7 +4,7 @@
 #include "redrive/fidelity.h"
 
 #include "brokers/headerrules.h"
-#include "redrive/preflightreport.h"
+#include "redrive/preflight/preflightreport.h"
 
 #include <algorithm>
 #include <array>
@@ -147,7 +147,7 @@ Fidelity fidelityOfMany(const std::vector<DeadLetter> &letters, const FidelityQu
     return fidelity;
 }
 
-std::vector<DeadLetter> unlikeInFidelity(const FrozenLetters &letters, const HeaderRules &rules)
+std::vector<DeadLetter> unlikeInFidelity(const PlannedLetters &letters, const HeaderRules &rules)
 {
     std::vector<DeadLetter> unlike;
     std::set<std::array<bool, 6>> seen; // all that fidelityOf() asks of a letter

@@ -6,7 +6,7 @@
 #include "brokers/capabilities.h"
 #include "brokers/values.h"
 #include "journal/verdict.h"
-#include "redrive/frozenletters.h"
+#include "redrive/plannedletters.h"
 
 #include <optional>
 #include <vector>
@@ -64,6 +64,6 @@ struct FidelityQuestion
                                       const Capabilities &capabilities);
 
 //! A handful of \a letters, of which fidelityOfMany() says the same as of all, as long as no headers are edited.
-[[nodiscard]] std::vector<DeadLetter> unlikeInFidelity(const FrozenLetters &letters, const HeaderRules &rules);
+[[nodiscard]] std::vector<DeadLetter> unlikeInFidelity(const PlannedLetters &letters, const HeaderRules &rules);
 
 } // namespace dlo

@@ -23,7 +23,7 @@ HaltPolicy::Time HaltPolicy::backOff(int tries, HaltReason trouble)
     return std::min<Time>(firstBackOff * (1LL << std::clamp(tries - 1, 0, 16)), longestBackOff);
 }
 
-bool HaltPolicy::noteResponse(const Verdict &verdict, const RedriveRuling &ruling, quint64 number, quint64 latest,
+bool HaltPolicy::noteResponse(const Verdict &verdict, const RetryDecision &ruling, quint64 number, quint64 latest,
                               Time now)
 {
     const auto hold = [&](Time time) { m_heldUntil = std::max(m_heldUntil, now + time); };

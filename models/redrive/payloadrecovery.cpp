@@ -23,7 +23,7 @@ using Fetched = Result<std::optional<DeadLetter>>;
 QCoro::Task<Fetched> fetchFromBroker(PayloadRecovery from, DeadLetter letter)
 {
     if (!letter.payload.isPresent() && letter.protection != Protection::Plain) {
-        const auto found = co_await from.look->lookUp(from.broker, letter, anyReading, Redriver::lookLimit);
+        const auto found = co_await from.presence->lookUp(from.broker, letter, anyReading, Redriver::listTimeout);
         if (!found)
             co_return fail(found.error());
         if (!found->isListed)

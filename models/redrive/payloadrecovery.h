@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "redrive/letterlook.h"
+#include "redrive/preflight/presencecheck.h"
 #include "redrive/redriveplan.h"
 
 #include <QCoroTask>
@@ -19,7 +19,7 @@ struct PayloadRecovery
 
     std::shared_ptr<const RedrivePlan> plan = nullptr;
     QPointer<Broker> broker = nullptr;
-    std::shared_ptr<LetterLook> look = nullptr; //!< with the plan's Selection
+    std::shared_ptr<PresenceCheck> presence = nullptr; //!< with the plan's Selection
     std::shared_ptr<Recovered> cache = nullptr; //!< null: nothing is kept
 
     //! RedrivePlan::requestFor() refused \a letter with \a code for want of a payload that may still be had.

@@ -26,23 +26,22 @@ namespace {
 class Messages
 {
 public:
-    Messages(FrozenLetters letters, const RepublishRules &rules)
+    Messages(PlannedLetters letters, const RepublishRules &rules)
         : m_letters(std::move(letters))
         , m_rules(rules)
     { }
 
-    //! \a letter is that of \a row.
-    [[nodiscard]] bool isFirst(const DeadLetter &letter, size_t row)
+    [[nodiscard]] bool isFirst(const PlannedLetters::Columns &columns, size_t row)
     {
-        if (letter.isLogRecord())
-            return isFirstRecord(letter, row);
-        const auto address = addressOf(letter.key());
-        if (!address)
-            return true;
-        const quint32 hash = LetterBlock::messageHashOf(*address);
+        if (columns.group.isEmpty()) {
+            if (const DeadLetter letter = m_letters[row]; letter.isLogRecord())
+                return isFirstRecord(letter, row);
+        }
+        const quint32 hash = columns.messageHash;
         if (m_seen.find(hash, [&](quint64 other) {
                 const DeadLetter earlier = m_letters[other];
-                return earlier.key() == letter.key() || isSameMessage(earlier, letter);
+                const DeadLetter letter = m_letters[row];
+                return addressOf(letter.key()) && (earlier.key() == letter.key() || isSameMessage(earlier, letter));
             }))
             return false;
         m_seen.insert(hash, row);
@@ -67,7 +66,7 @@ private:
         return m_records.insert(identity).second || identity.isEmpty();
     }
 
-    FrozenLetters m_letters;
+    PlannedLetters m_letters;
     const RepublishRules &m_rules;
     std::unordered_map<size_t, size_t> m_firstAt; //!< rows, by the hash of a position
     std::set<QByteArray> m_records;
@@ -96,7 +95,7 @@ private:
     QHash<QString, qsizetype> m_numbers;
 };
 
-std::vector<Kind> kindsOf(const FrozenLetters &letters, qsizetype most)
+std::vector<Kind> kindsOf(const PlannedLetters &letters, qsizetype most)
 {
     Numbers errors;
     Numbers signatures;
@@ -105,7 +104,7 @@ std::vector<Kind> kindsOf(const FrozenLetters &letters, qsizetype most)
     QHash<qsizetype, qsizetype> signatureOf; // of an error text: folding it takes long
     std::map<std::array<qsizetype, 3>, qsizetype> places;
     std::vector<Kind> kinds;
-    constexpr qsizetype enough = 100'000; // to meet every kind that is frequent
+    constexpr qsizetype enough = 10'000; // to meet every kind that is frequent
     const qsizetype step = 1 + (std::ssize(letters) - 1) / enough;
     for (qsizetype i = 0; i < std::ssize(letters); i += step) {
         const auto &letter = letters[std::size_t(i)];
@@ -129,22 +128,22 @@ std::vector<Kind> kindsOf(const FrozenLetters &letters, qsizetype most)
 
 } // namespace
 
-PlanTotals totalsOf(const FrozenLetters &letters, const RepublishRules &rules)
+PlanTotals totalsOf(const PlannedLetters &letters, const RepublishRules &rules)
 {
     PlanTotals totals{.letters = std::ssize(letters)};
     QSet<std::pair<QString, QString>> partitions;
     QSet<QString> groups;
     Messages messages(letters, rules);
     for (size_t row = 0; row < letters.size(); ++row) {
-        const DeadLetter letter = letters[row];
-        totals.bytes += letter.payload.size();
-        ++totals.queues[letter.address.queue];
+        const auto letter = letters.columns(row);
+        totals.bytes += letter.payloadSize;
+        ++totals.queues[letter.queue];
         if (!letter.sourceQueue.isEmpty())
             ++totals.sources[letter.sourceQueue];
-        partitions.insert({letter.address.queue, letter.address.partition.value_or(QString())});
-        groups.insert(letter.address.group);
+        partitions.insert({letter.queue, letter.partition});
+        groups.insert(letter.group);
         totals.ofSameMessage += messages.isFirst(letter, row) ? 0 : 1;
-        if (const auto failed = letter.failureTime()) {
+        if (const auto failed = letter.failureTime) {
             totals.oldest = std::min(totals.oldest.value_or(*failed), *failed);
             totals.newest = std::max(totals.newest.value_or(*failed), *failed);
         }
@@ -154,12 +153,12 @@ PlanTotals totalsOf(const FrozenLetters &letters, const RepublishRules &rules)
     return totals;
 }
 
-FrozenLetters onePerMessage(const FrozenLetters &letters, const RepublishRules &rules)
+PlannedLetters onePerMessage(const PlannedLetters &letters, const RepublishRules &rules)
 {
     std::vector<quint32> first;
     Messages messages(letters, rules);
     for (quint32 row = 0; row < letters.size(); ++row) {
-        if (messages.isFirst(letters[row], row))
+        if (messages.isFirst(letters.columns(row), row))
             first.push_back(row);
     }
     return letters.only(std::move(first));
@@ -171,7 +170,7 @@ bool copiesEachLetter(RedriveAction action, bool removesOriginal, const Capabili
         && preconditions::reach(capabilities, action, removesOriginal) == RemovalReach::RowOnly;
 }
 
-std::vector<qsizetype> spreadSamples(const FrozenLetters &letters, qsizetype most)
+std::vector<qsizetype> spreadSamples(const PlannedLetters &letters, qsizetype most)
 {
     auto kinds = kindsOf(letters, most);
     std::ranges::stable_sort(kinds, std::ranges::greater(), &Kind::count);
@@ -212,7 +211,7 @@ bool isStandardQueue(const std::vector<Queue> &queues, const QString &name)
     return queue != queues.end() && queue->fifo == false;
 }
 
-bool needOrder(const Capabilities &can, const FrozenLetters &letters, const std::vector<Queue> &queues,
+bool needOrder(const Capabilities &can, const PlannedLetters &letters, const std::vector<Queue> &queues,
                const std::optional<Destination> &to)
 {
     QSet<QString> standard;

@@ -6,7 +6,7 @@
 #include "brokers/capabilities.h"
 #include "brokers/values.h"
 #include "journal/verdict.h"
-#include "redrive/frozenletters.h"
+#include "redrive/plannedletters.h"
 #include "redrive/republishrules.h"
 
 #include <QHash>
@@ -31,10 +31,10 @@ struct PlanTotals
     qsizetype ofSameMessage = 0;
 };
 
-[[nodiscard]] PlanTotals totalsOf(const FrozenLetters &letters, const RepublishRules &rules = {});
+[[nodiscard]] PlanTotals totalsOf(const PlannedLetters &letters, const RepublishRules &rules = {});
 
 //! The first of each message, in order. \a rules unwrap records, so that their originals are compared.
-[[nodiscard]] FrozenLetters onePerMessage(const FrozenLetters &letters, const RepublishRules &rules = {});
+[[nodiscard]] PlannedLetters onePerMessage(const PlannedLetters &letters, const RepublishRules &rules = {});
 
 /*! True when each letter makes a copy of its own, which every consumer group gets, also where letters are of one
    message. False when the first takes the others' dead letters along, so that they are gone (queen-http.md 3.1, 3.2
@@ -44,11 +44,11 @@ struct PlanTotals
 /*! Which of \a letters to look at as examples, at most \a most, by index and in order: as many different errors, groups
    and partitions as they can show, the frequent ones first. Of more than 100,000 only so many are looked at, evenly
    spread. */
-[[nodiscard]] std::vector<qsizetype> spreadSamples(const FrozenLetters &letters, qsizetype most);
+[[nodiscard]] std::vector<qsizetype> spreadSamples(const PlannedLetters &letters, qsizetype most);
 
 //! Some of \a letters come from or go \a to FIFO groups, whose consumers rely on their order. On a standard queue a
 //! group only names a tenant. A queue whose type is not among \a queues counts as FIFO.
-[[nodiscard]] bool needOrder(const Capabilities &can, const FrozenLetters &letters,
+[[nodiscard]] bool needOrder(const Capabilities &can, const PlannedLetters &letters,
                              const std::vector<Queue> &queues = {},
                              const std::optional<Destination> &to = std::nullopt);
 [[nodiscard]] bool isStandardQueue(const std::vector<Queue> &queues, const QString &name);

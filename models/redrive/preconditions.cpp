@@ -8,7 +8,6 @@
 namespace dlo::preconditions {
 
 namespace {
-constexpr QLatin1StringView reasonPrefix("reason: ");
 
 VerdictCode destinationRefusal(const RedriveRequest &request, const Broker &broker)
 {
@@ -97,13 +96,6 @@ bool isDoubtResolvable(const Capabilities &can, RedriveAction action)
         || (can.deduplication != Deduplication::None && can.tellsDuplicates && !can.removesByReceipt);
 }
 
-QString reasonOf(const JournalEntry &entry)
-{
-    if (entry.action == RedriveAction::Remove)
-        return entry.note;
-    return entry.note.startsWith(reasonPrefix) ? entry.note.sliced(reasonPrefix.size()) : QString();
-}
-
 JournalEntry claim(const RedriveRequest &request, const BrokerInfo &info)
 {
     JournalEntry entry;
@@ -111,10 +103,9 @@ JournalEntry claim(const RedriveRequest &request, const BrokerInfo &info)
     entry.action = request.action;
     entry.letter = request.letter.key();
     entry.to = request.destination();
-    entry.note = request.action == RedriveAction::Remove ? request.reason : QString();
-    if (request.action == RedriveAction::Republish && info.capabilities.settlement == Settlement::MarkHandled
-        && !request.reason.isEmpty())
-        entry.note = reasonPrefix + request.reason;
+    if (request.action == RedriveAction::Remove
+        || (request.action == RedriveAction::Republish && info.capabilities.settlement == Settlement::MarkHandled))
+        entry.reason = request.reason;
     entry.removesOriginal = request.removes();
     entry.removesSiblings = reach(info.capabilities, request.action, request.removeOriginal) != RemovalReach::RowOnly;
     entry.knowsSentBefore = request.knowsSentBefore;

@@ -25,7 +25,5 @@ namespace dlo::preconditions {
 //! Whether \a name, which is not the letter's \a own, has blanks around it or a control character. Queen would create
 //! such a queue or partition, and no consumer would read it.
 [[nodiscard]] bool isMistyped(const QString &name, const QString &own);
-//! The user's reason, from an open entry that claim() made.
-[[nodiscard]] QString reasonOf(const JournalEntry &entry);
 
 } // namespace dlo::preconditions

@@ -11,7 +11,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace dlo {
+namespace dlo::queueactions {
 
 namespace {
 
@@ -43,40 +43,48 @@ Left leftOf(const LetterPage &page, EpochMs at)
     return unclear ? Left::Unclear : Left::Nothing;
 }
 
+//! The broker shows no trace of the request, which proves nothing while it may still be on its way.
+void concludeNotHappened(Action *action, VerdictCode code)
+{
+    const bool settled = ageOf(action->entry) >= Redriver::replaySettles;
+    action->conclude(settled ? Outcome::Failed : Outcome::Unknown, settled ? code : VerdictCode::TooEarly);
+}
+
 } // namespace
 
-QCoro::Task<> QueueActions::purge()
+QCoro::Task<> purge(Action *action)
 {
-    Purger *purger = m_action.broker()->purger();
+    Purger *purger = action->context->broker()->purger();
     if (!purger)
-        co_return co_await m_action.conclude(missingAbilityError());
-    const auto purged = co_await purger->purge(m_verdict.letter.queue, groupOf(m_verdict.letter));
+        co_return action->conclude(missingAbilityError());
+    const auto purged = co_await purger->purge(action->verdict.letter.queue, groupOf(action->verdict.letter));
     if (!purged)
-        co_return co_await m_action.conclude(purged.error());
-    m_verdict.removed = true;
-    m_verdict.rowsRemoved = purged->rows;
-    co_await m_action.conclude(Outcome::Done);
+        co_return action->conclude(purged.error());
+    action->verdict.removed = true;
+    action->verdict.rowsRemoved = purged->rows;
+    action->conclude(Outcome::Done);
 }
 
-QCoro::Task<> QueueActions::move(const MoveRequest &request)
+QCoro::Task<> move(Action *action)
 {
-    QueueMover *mover = m_action.broker()->mover();
+    QueueMover *mover = action->context->broker()->mover();
     if (!mover)
-        co_return co_await m_action.conclude(missingAbilityError());
-    const auto begun = co_await mover->startMove(request);
+        co_return action->conclude(missingAbilityError());
+    const auto begun = co_await mover->startMove(action->move.value_or(MoveRequest()));
     if (!begun)
-        co_return co_await m_action.conclude(begun.error());
-    m_verdict.move = *begun;
-    co_await m_action.conclude(Outcome::Done, begun->joined ? VerdictCode::MoveJoined : VerdictCode::None);
+        co_return action->conclude(begun.error());
+    action->verdict.move = *begun;
+    action->conclude(Outcome::Done, begun->joined ? VerdictCode::MoveJoined : VerdictCode::None);
 }
 
-QCoro::Task<> QueueActions::resolvePurge(const JournalEntry &entry)
+QCoro::Task<> resolvePurge(Action *action)
 {
-    if (!m_action.broker())
-        co_return co_await m_action.conclude(Outcome::Unknown, VerdictCode::NotConnected);
-    const QDeadlineTimer limit(m_action.resources().lookLimit);
-    auto reader
-        = m_action.broker()->read({.queue = entry.letter.queue, .group = groupOf(entry.letter)}, ReadAhead::None);
+    const JournalEntry &entry = action->entry;
+    if (!action->context->broker())
+        co_return action->conclude(Outcome::Unknown, VerdictCode::NotConnected);
+    const QDeadlineTimer limit(action->context->listTimeout);
+    auto reader = action->context->broker()->read({.queue = entry.letter.queue, .group = groupOf(entry.letter)},
+                                                  ReadAhead::None);
     auto left = Left::Nothing;
     std::optional<Error> error;
     while (!reader->atEnd() && !error && left != Left::Older) {
@@ -89,42 +97,36 @@ QCoro::Task<> QueueActions::resolvePurge(const JournalEntry &entry)
     }
     reader.reset();
     if (left == Left::Older)
-        co_await concludeNotHappened(entry, VerdictCode::StillThere);
+        concludeNotHappened(action, VerdictCode::StillThere);
     else if (error)
-        co_await m_action.conclude(Outcome::Unknown, {}, error);
+        action->conclude(Outcome::Unknown, {}, error);
     else if (left == Left::Unclear)
-        co_await m_action.conclude(Outcome::Unknown, VerdictCode::PurgeUnproven);
+        action->conclude(Outcome::Unknown, VerdictCode::PurgeUnproven);
     else
-        co_await m_action.conclude(Outcome::Done, VerdictCode::WasGone);
+        action->conclude(Outcome::Done, VerdictCode::WasGone);
 }
 
-QCoro::Task<> QueueActions::resolveMove(const JournalEntry &entry)
+QCoro::Task<> resolveMove(Action *action)
 {
-    if (!m_action.broker())
-        co_return co_await m_action.conclude(Outcome::Unknown, VerdictCode::NotConnected);
-    QueueMover *mover = m_action.broker()->mover();
+    const JournalEntry &entry = action->entry;
+    if (!action->context->broker())
+        co_return action->conclude(Outcome::Unknown, VerdictCode::NotConnected);
+    QueueMover *mover = action->context->broker()->mover();
     if (!mover)
-        co_return co_await m_action.conclude(Outcome::Unknown, {}, missingAbilityError());
+        co_return action->conclude(Outcome::Unknown, {}, missingAbilityError());
     const auto known = co_await mover->moves(entry.letter.queue);
     if (!known)
-        co_return co_await m_action.conclude(Outcome::Unknown, {}, known.error());
+        co_return action->conclude(Outcome::Unknown, {}, known.error());
     const auto found = std::ranges::find_if(*known, [&](const MoveTask &task) {
         return task.startedAt ? *task.startedAt >= entry.at - clocksApart.count() : !task.hasEnded();
     });
     if (found == known->end())
-        co_return co_await concludeNotHappened(entry, VerdictCode::NoMove);
+        co_return concludeNotHappened(action, VerdictCode::NoMove);
     // One that began before and has ended, or goes elsewhere, may be an earlier one or somebody else's.
     if (found->destination.value_or(QString()) != entry.to.queue || (found->hasEnded() && found->startedAt < entry.at))
-        co_return co_await m_action.conclude(Outcome::Unknown, VerdictCode::OtherMove);
-    m_verdict.move = *found;
-    co_await m_action.conclude(Outcome::Done, VerdictCode::MoveFound);
+        co_return action->conclude(Outcome::Unknown, VerdictCode::OtherMove);
+    action->verdict.move = *found;
+    action->conclude(Outcome::Done, VerdictCode::MoveFound);
 }
 
-//! The broker shows no trace of the request, which proves nothing while it may still be on its way.
-QCoro::Task<> QueueActions::concludeNotHappened(const JournalEntry &entry, VerdictCode code)
-{
-    const bool settled = ageOf(entry) >= Redriver::replaySettles;
-    co_await m_action.conclude(settled ? Outcome::Failed : Outcome::Unknown, settled ? code : VerdictCode::TooEarly);
-}
-
-} // namespace dlo
+} // namespace dlo::queueactions

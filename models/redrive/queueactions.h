@@ -3,32 +3,16 @@
 
 #pragma once
 
-#include "redrive/actioncontext.h"
+#include "redrive/send/action.h"
 
-namespace dlo {
+//! Purge and server-side redrive: one request for all dead letters of a queue. Each function concludes its action.
+namespace dlo::queueactions {
 
-//! Purge and server-side redrive: one request for all dead letters of the queue that the verdict's key names.
-class QueueActions
-{
-public:
-    explicit QueueActions(ActionContext &action)
-        : m_action(action)
-        , m_verdict(action.verdict())
-    { }
+QCoro::Task<> purge(Action *action);
+QCoro::Task<> move(Action *action);
 
-    // Step Sending is on disk.
-    QCoro::Task<> purge();
-    QCoro::Task<> move(const MoveRequest &request);
+// After an unknown outcome. Neither is ever repeated, because it would reach what has arrived since.
+QCoro::Task<> resolvePurge(Action *action);
+QCoro::Task<> resolveMove(Action *action);
 
-    // \a entry has been taken over. Neither action is ever repeated: it would reach what has arrived since.
-    QCoro::Task<> resolvePurge(const JournalEntry &entry);
-    QCoro::Task<> resolveMove(const JournalEntry &entry);
-
-private:
-    QCoro::Task<> concludeNotHappened(const JournalEntry &entry, VerdictCode code);
-
-    ActionContext &m_action;
-    Verdict &m_verdict;
-};
-
-} // namespace dlo
+} // namespace dlo::queueactions

@@ -4,12 +4,11 @@
 #include "redrive/recovery.h"
 
 #include "core/offload.h"
-#include "journal/journalrescues.h"
-#include "journal/journalrow.h"
+#include "journal/entries/journalrescues.h"
+#include "journal/entries/journalrow.h"
 #include "redrive/copysearch.h"
 #include "redrive/outcomes.h"
 #include "redrive/preconditions.h"
-#include "redrive/sendsteps.h"
 #include "redrive/transactionid.h"
 #include "redrive/preparedmessage.h"
 
@@ -47,22 +46,22 @@ bool Recovery::needsCensus(const Broker &broker, const JournalEntry &entry)
 
 QCoro::Task<> Recovery::resolve()
 {
-    if (!m_action.resources().journal)
-        co_return m_action.setOutcome(Outcome::Unknown, VerdictCode::Journal);
+    if (!m_context.journal)
+        co_return m_action.conclude(Outcome::Unknown, VerdictCode::Journal);
     if (const VerdictCode rescue = rescueCodeOf(m_entry); rescue != VerdictCode::None)
-        co_return co_await m_action.conclude(Outcome::Done, rescue); // which keeps its copy in the trash
+        co_return m_action.conclude(Outcome::Done, rescue); // which keeps its copy in the trash
     const bool removesOnly = m_entry.action == RedriveAction::Remove;
     const bool sent = m_entry.step == Step::Sent || m_entry.step == Step::Removing;
     const Outcome open = sent && !removesOnly ? Outcome::SentNotRemoved : Outcome::Unknown;
     // A listed key may be an identical message, and an absent one may have been renumbered. A Push needs neither.
-    const Broker *broker = m_action.broker();
+    const Broker *broker = m_context.broker();
     const auto twins = twinsOfEntry(broker, m_entry);
-    const Identity identity = broker ? broker->identityOf(m_entry.letter) : m_action.capabilities().identity;
+    const Identity identity = broker ? broker->identityOf(m_entry.letter) : m_context.can.identity;
     if (identity == Identity::Weak && !twins && m_entry.action != RedriveAction::Push)
-        co_return co_await m_action.conclude(open, VerdictCode::AmbiguousIdentity);
-    auto kept = co_await m_action.resources().journal->kept(m_entry.id);
+        co_return m_action.conclude(open, VerdictCode::AmbiguousIdentity);
+    auto kept = co_await m_context.journal->kept(m_entry.id);
     if (!kept)
-        co_return co_await m_action.conclude(open, codeOf(kept.error()), kept.error());
+        co_return m_action.conclude(open, codeOf(kept.error()), kept.error());
     m_letter = *std::move(kept);
     if (twins)
         co_await resolveByContent(*twins);
@@ -70,7 +69,7 @@ QCoro::Task<> Recovery::resolve()
         co_await finishRemoval();
     else if (m_entry.action == RedriveAction::Replay)
         co_await resolveReplay();
-    else if (m_action.broker() && m_action.broker()->copyFinder())
+    else if (m_context.broker() && m_context.broker()->copyFinder())
         co_await resolveByScan();
     else
         co_await resolvePush();
@@ -84,26 +83,23 @@ QCoro::Task<> Recovery::resolveByContent(const Broker::Twins &twins)
         // That code keeps what may be the only copy in the trash, so it must not be overwritten.
         const bool wasGone = verdictCodeOf(m_entry.note) == VerdictCode::SavedCopy;
         if (!census)
-            co_return co_await m_action.conclude(Outcome::Unknown, wasGone ? VerdictCode::SavedCopy : VerdictCode::None,
-                                                 census.error());
+            co_return m_action.conclude(Outcome::Unknown, wasGone ? VerdictCode::SavedCopy : VerdictCode::None,
+                                        census.error());
         // A dead letter with our redrive id proves that the copy arrived, unless an earlier entry used the same id.
         bool arrived = false;
-        if (Journal *journal = m_action.resources().journal;
-            journal && census->transactionIds.contains(m_entry.newTransactionId))
+        if (Journal *journal = m_context.journal; journal && census->transactionIds.contains(m_entry.newTransactionId))
             arrived = !(co_await journal->sentBefore(m_entry.id)).value_or(true);
         if (!arrived) {
             m_verdict.letterGone = census->counts.value(twins.content) <= 0;
-            co_return co_await m_action.conclude(
+            co_return m_action.conclude(
                 Outcome::Unknown, m_verdict.letterGone || wasGone ? VerdictCode::SavedCopy : VerdictCode::TooLate);
         }
         m_verdict.code = VerdictCode::AlreadyThere;
         if (!m_entry.removesOriginal)
-            co_return co_await m_action.conclude(Outcome::Done);
+            co_return m_action.conclude(Outcome::Done);
     }
     auto finished = twins.count > 1 ? finishTwinRemoval(twins) : finishRemoval();
     co_await finished;
-    if (m_verdict.removed)
-        m_pass.noteRemoved(m_entry.letter.queue, twins.content);
 }
 
 //! Removes one of the identical messages only if the queue has more of them than should remain.
@@ -112,30 +108,30 @@ QCoro::Task<> Recovery::finishTwinRemoval(const Broker::Twins &twins)
     const Outcome open = m_entry.action == RedriveAction::Remove ? Outcome::Unknown : Outcome::SentNotRemoved;
     const auto census = m_pass.census(m_entry.letter.queue);
     if (!census)
-        co_return co_await m_action.conclude(open, {}, census.error());
-    const auto others = co_await twinRemovals(m_action.resources().journal, m_entry, twins.content);
+        co_return m_action.conclude(open, {}, census.error());
+    const auto others = co_await twinRemovals(m_context.journal, m_entry, twins.content);
     if (!others)
-        co_return co_await m_action.conclude(open, VerdictCode::Journal, others.error());
+        co_return m_action.conclude(open, VerdictCode::Journal, others.error());
     const bool isOutdated = std::ranges::any_of(*others, [&](const TwinRemoval &other) {
         return other.changedAt > census->begun && !m_pass.handled().contains(other.entry);
     });
     const Surplus surplus = isOutdated ? Surplus::Doubtful
                                        : surplusOf(m_entry, twins.count, census->counts.value(twins.content), *others);
     if (surplus == Surplus::Doubtful)
-        co_return co_await m_action.conclude(open, VerdictCode::AmbiguousIdentity);
+        co_return m_action.conclude(open, VerdictCode::AmbiguousIdentity);
     if (surplus == Surplus::Proven)
         co_return co_await finishRemoval();
     m_verdict.letterGone = true;
-    co_await m_action.conclude(Outcome::Done, VerdictCode::WasGone);
+    m_action.conclude(Outcome::Done, VerdictCode::WasGone);
 }
 
 //! By the list, or by a reservation where a list would receive or read the whole queue.
 QCoro::Task<Result<bool>> Recovery::isLetterThere()
 {
-    const Capabilities &can = m_action.capabilities();
+    const Capabilities &can = m_context.can;
     const bool reserves
         = can.settlement == Settlement::MarkHandled || (can.removesByReceipt && can.reading == ReadEffect::Received);
-    return reserves ? m_action.reserve(m_letter) : m_action.isListed(m_letter);
+    return reserves ? m_context.reserve(&m_action) : m_context.isListed(&m_action);
 }
 
 /*! The row is looked for first: on C++ 0.15 a removal takes whatever message now has that transaction id, and one that
@@ -143,35 +139,30 @@ QCoro::Task<Result<bool>> Recovery::isLetterThere()
 QCoro::Task<> Recovery::finishRemoval()
 {
     const bool only = m_entry.action == RedriveAction::Remove;
-    const bool reachesOthers = m_action.capabilities().removal != RemovalReach::RowOnly;
+    const bool reachesOthers = m_context.can.removal != RemovalReach::RowOnly;
     Result<std::optional<RemovalDecision>> decision;
     if (reachesOthers)
-        decision = co_await m_action.decideRemoval(RedriveRequest::remove(m_letter, {}));
+        decision = co_await m_context.decideRemoval(RedriveRequest::remove(m_letter, {}));
     const auto listed = reachesOthers ? decision.transform([](const auto &made) { return made.has_value(); })
                                       : co_await isLetterThere();
     if (!listed)
-        co_return co_await m_action.conclude(only ? Outcome::Unknown : Outcome::SentNotRemoved, {}, listed.error());
+        co_return m_action.conclude(only ? Outcome::Unknown : Outcome::SentNotRemoved, {}, listed.error());
     m_verdict.letterGone = !*listed;
     if (!*listed)
-        co_return co_await m_action.conclude(Outcome::Done, VerdictCode::WasGone);
+        co_return m_action.conclude(Outcome::Done, VerdictCode::WasGone);
     const auto left = only ? Outcome::Failed : Outcome::SentNotRemoved; // it is still there
-    if (const Broker *broker = m_action.broker();
+    if (const Broker *broker = m_context.broker();
         !broker || !broker->info().capabilities.can(Ability::Remove) || !broker->addressable(m_letter))
-        co_return co_await m_action.conclude(left, VerdictCode::NotAddressable);
+        co_return m_action.conclude(left, VerdictCode::NotAddressable);
     if (reachesOthers) {
         // Other dead letters may have come to this address since the first attempt.
         if ((*decision)->kind != RemovalDecision::Kind::Proceed)
-            co_return co_await m_action.conclude(left, (*decision)->code);
-        if (const auto prepared = co_await m_action.prepareRemoval(**decision); !prepared)
-            co_return co_await m_action.conclude(left, VerdictCode::Journal, prepared.error());
+            co_return m_action.conclude(left, (*decision)->code);
+        if (const auto prepared = co_await m_context.prepareRemoval(&m_action, **decision); !prepared)
+            co_return m_action.conclude(left, VerdictCode::Journal, prepared.error());
         m_verdict = (*decision)->applyTo(m_verdict);
     }
-    SendSteps steps(m_action, m_letter, preconditions::reasonOf(m_entry));
-    if (!only)
-        co_return co_await steps.removeSent(true);
-    if (!co_await m_action.advance(Step::Removing) || !m_action.broker())
-        co_return co_await m_action.conclude(Outcome::Unknown, VerdictCode::Journal);
-    co_await steps.removeOnly();
+    m_action.stage = only ? Action::Stage::Checked : Action::Stage::Accepted;
 }
 
 //! Never repeated by itself: before 1.6 a second replay may make a second copy (queen-http.md 3.1).
@@ -180,39 +171,39 @@ QCoro::Task<> Recovery::resolveReplay()
     // The row tells nothing: what was taken into a buffer need not ever be stored.
     if (verdictCodeOf(m_entry.note) == VerdictCode::Buffered) {
         if (co_await isMessageThere(m_entry.newTransactionId))
-            co_return co_await m_action.conclude(Outcome::Done, VerdictCode::ReplayFound);
-        co_return co_await m_action.conclude(Outcome::Unknown, VerdictCode::Buffered);
+            co_return m_action.conclude(Outcome::Done, VerdictCode::ReplayFound);
+        co_return m_action.conclude(Outcome::Unknown, VerdictCode::Buffered);
     }
     const auto listed = co_await isLetterThere();
     if (!listed)
-        co_return co_await m_action.conclude(Outcome::Unknown, {}, listed.error());
+        co_return m_action.conclude(Outcome::Unknown, {}, listed.error());
     m_verdict.letterGone = !*listed;
-    const bool atomic = m_action.broker() && m_action.capabilities().replay == ReplayKind::AtomicMove;
+    const bool atomic = m_context.broker() && m_context.can.replay == ReplayKind::AtomicMove;
     if (!*listed) {
         // By that replay or by somebody's removal: only the message it became would tell them apart.
         const QString id = atomic && m_entry.to == m_letter.home()
-            ? m_action.broker()->replayTransactionId(m_letter.key())
+            ? m_context.broker()->replayTransactionId(m_letter.key())
             : QString();
         if (co_await isMessageThere(id))
-            co_return co_await m_action.conclude(Outcome::Done, VerdictCode::ReplayFound);
-        co_return co_await m_action.conclude(Outcome::Gone, VerdictCode::GoneUnproven);
+            co_return m_action.conclude(Outcome::Done, VerdictCode::ReplayFound);
+        co_return m_action.conclude(Outcome::Gone, VerdictCode::GoneUnproven);
     }
     if (atomic && ageOf(m_entry) < Redriver::replaySettles)
-        co_return co_await m_action.conclude(Outcome::Unknown, VerdictCode::TooEarly);
+        co_return m_action.conclude(Outcome::Unknown, VerdictCode::TooEarly);
     // One transaction: a row that is still there was not moved, and the same replay again meets the same id.
-    co_await m_action.conclude(atomic ? Outcome::Failed : Outcome::Unknown, VerdictCode::StillThere);
+    m_action.conclude(atomic ? Outcome::Failed : Outcome::Unknown, VerdictCode::StillThere);
 }
 
 /*! Whether the letter's home partition has a message with \a transactionId. Broker::details() hands back what it was
     given when the message is not there, so it is given as good as nothing. */
 QCoro::Task<bool> Recovery::isMessageThere(const QString &transactionId)
 {
-    if (!m_action.broker() || transactionId.isEmpty() || m_letter.transactionId.isEmpty())
+    if (!m_context.broker() || transactionId.isEmpty() || m_letter.transactionId.isEmpty())
         co_return false;
     DeadLetter moved;
     moved.transactionId = transactionId;
     moved.address = m_letter.address;
-    const auto found = co_await m_action.broker()->details(std::move(moved));
+    const auto found = co_await m_context.broker()->details(std::move(moved));
     co_return found && found->transactionId == transactionId
         && (found->enqueuedAt.has_value() || found->payload.isPresent() || !found->messageId.isEmpty());
 }
@@ -220,10 +211,10 @@ QCoro::Task<bool> Recovery::isMessageThere(const QString &transactionId)
 //! Whether the broker would drop the same push again, as far as can be told.
 QCoro::Task<bool> Recovery::isRemembered()
 {
-    const Deduplication deduplication = m_action.broker() ? m_action.capabilities().deduplication : Deduplication::None;
+    const Deduplication deduplication = m_context.broker() ? m_context.can.deduplication : Deduplication::None;
     if (deduplication != Deduplication::Window)
         co_return deduplication == Deduplication::Forever;
-    const auto window = co_await m_action.broker()->dedupWindow(m_entry.to.queue);
+    const auto window = co_await m_context.broker()->dedupWindow(m_entry.to.queue);
     const auto age = ageOf(m_entry);
     // The push that follows takes its time too, and may be under way in a proxy for as long as a replay.
     co_return window.has_value() && age >= std::chrono::milliseconds(0) && age <= Redriver::repeatWindow
@@ -233,7 +224,7 @@ QCoro::Task<bool> Recovery::isRemembered()
 //! What the push of unknown outcome was of, from wherever it can still be had.
 QCoro::Task<std::optional<PushItem>> Recovery::pushedMessage()
 {
-    const QPointer<Journal> &journal = m_action.resources().journal;
+    const QPointer<Journal> &journal = m_context.journal;
     if (!journal)
         co_return std::nullopt;
     const auto payload = (co_await journal->sentPayload(m_entry.id)).value_or(std::nullopt);
@@ -242,23 +233,23 @@ QCoro::Task<std::optional<PushItem>> Recovery::pushedMessage()
     const auto headers = (co_await journal->sentHeaders(m_entry.id)).value_or(std::nullopt);
     if (payload && headers)
         co_return pushItemOf(m_verdict, m_letter, *payload, *headers);
-    if (const UnwrittenMessages &unwritten = *m_action.resources().unwritten; unwritten.contains(m_entry.id))
+    if (const UnwrittenMessages &unwritten = *m_context.unwritten; unwritten.contains(m_entry.id))
         co_return unwritten.value(m_entry.id);
-    if (!headers || !m_action.broker())
+    if (!headers || !m_context.broker())
         co_return std::nullopt;
     // A decrypted payload that was not edited can be had again; its hash shows that it is the same.
-    const auto again = co_await m_action.broker()->details(m_letter);
+    const auto again = co_await m_context.broker()->details(m_letter);
     if (!again || !again->payload.isPresent() || !journal)
         co_return std::nullopt;
-    const auto isSame = [letter = m_letter, entry = m_entry, key = journal->idKey(),
-                         changed = Redriver::changedHeaders(m_action.capabilities().headers, m_letter, headers)](
-                            const QByteArray &bytes) {
-        if (!entry.sentHash.isEmpty())
-            return journalrow::hashOf(bytes, key) == entry.sentHash;
-        // Entries before version 4 have no hash, but an id that is made of one.
-        return derivedTransactionId(letter, bytes, key, changed) == entry.newTransactionId
-            || legacyTransactionId(letter, bytes) == entry.newTransactionId;
-    };
+    const auto isSame
+        = [letter = m_letter, entry = m_entry, key = journal->idKey(),
+           changed = Redriver::changedHeaders(m_context.can.headers, m_letter, headers)](const QByteArray &bytes) {
+              if (!entry.sentHash.isEmpty())
+                  return journalrow::hashOf(bytes, key) == entry.sentHash;
+              // Entries before version 4 have no hash, but an id that is made of one.
+              return derivedTransactionId(letter, bytes, key, changed) == entry.newTransactionId
+                  || legacyTransactionId(letter, bytes) == entry.newTransactionId;
+          };
     const bool same = co_await offload(again->payload.bytes(), isSame);
     co_return same ? std::optional(pushItemOf(m_verdict, m_letter, again->payload.bytes(), *headers)) : std::nullopt;
 }
@@ -268,10 +259,10 @@ QCoro::Task<> Recovery::resolvePush()
     if (m_entry.action != RedriveAction::Push) {
         const auto listed = co_await isLetterThere();
         if (!listed)
-            co_return co_await m_action.conclude(Outcome::Unknown, {}, listed.error());
+            co_return m_action.conclude(Outcome::Unknown, {}, listed.error());
         m_verdict.letterGone = !*listed;
         if (!*listed) // whoever removed it may have replayed it: pushing now could make a second copy
-            co_return co_await m_action.conclude(Outcome::Unknown, VerdictCode::RowGone);
+            co_return m_action.conclude(Outcome::Unknown, VerdictCode::RowGone);
     }
     const bool removes = m_entry.action == RedriveAction::Republish && m_entry.removesOriginal;
     const bool remembered = co_await isRemembered();
@@ -280,37 +271,36 @@ QCoro::Task<> Recovery::resolvePush()
     // It cannot be pushed again, but it may be found.
     const bool sentElsewhere = m_entry.to != m_letter.home(); // GCC 14 crashes on its temporary beside co_await
     if (sentElsewhere || !co_await isMessageThere(m_entry.newTransactionId))
-        co_await m_action.conclude(Outcome::Unknown, remembered ? VerdictCode::PayloadNotKept : VerdictCode::TooLate);
+        m_action.conclude(Outcome::Unknown, remembered ? VerdictCode::PayloadNotKept : VerdictCode::TooLate);
     else if (removes)
         co_await finishRemoval();
     else
-        co_await m_action.conclude(Outcome::Done, VerdictCode::AlreadyThere);
+        m_action.conclude(Outcome::Done, VerdictCode::AlreadyThere);
 }
 
 QCoro::Task<> Recovery::resolveByScan()
 {
-    const QPointer<Journal> &journal = m_action.resources().journal;
+    const QPointer<Journal> &journal = m_context.journal;
     if (!journal)
-        co_return m_action.setOutcome(Outcome::Unknown, VerdictCode::Journal);
+        co_return m_action.conclude(Outcome::Unknown, VerdictCode::Journal);
     const auto isRepeat = co_await journal->sentBefore(m_entry.id);
     const auto message = co_await pushedMessage();
-    if (!isRepeat || !m_action.broker())
-        co_return co_await m_action.conclude(Outcome::Unknown,
-                                             isRepeat ? VerdictCode::NotConnected : VerdictCode::Journal);
+    if (!isRepeat || !m_context.broker())
+        co_return m_action.conclude(Outcome::Unknown, isRepeat ? VerdictCode::NotConnected : VerdictCode::Journal);
     if (!message) // its headers decide where the scan starts
-        co_return co_await m_action.conclude(Outcome::Unknown, VerdictCode::PayloadNotKept);
+        co_return m_action.conclude(Outcome::Unknown, VerdictCode::PayloadNotKept);
     CopySearch::Push push{.to = m_entry.to,
                           .transactionId = m_entry.newTransactionId,
                           .headers = message->headers,
                           .sentAt = m_entry.at,
                           .isRepeat = *isRepeat,
-                          .isStopped = [this] { return m_action.notNow() != VerdictCode::None; }};
+                          .isStopped = [this] { return m_context.stopReason() != VerdictCode::None; }};
     if (const std::chrono::milliseconds idle(m_pass.begunAt - m_entry.changedAt); idle.count() >= 0) {
         // Its process went on trying for a while after the journal's last step.
         push.askedAt = m_pass.begun;
         push.endedBy = m_pass.begun - std::max<std::chrono::milliseconds>(idle - Redriver::repeatWindow, {});
     }
-    const auto found = co_await m_action.resources().redriver->copySearch()->find(m_action.broker(), std::move(push));
+    const auto found = co_await m_context.redriver->copySearch()->find(m_context.broker(), std::move(push));
     const bool removes = m_entry.action == RedriveAction::Republish && m_entry.removesOriginal;
     if (found.code == VerdictCode::AlreadyThere) {
         m_verdict.code = found.code;
@@ -318,42 +308,39 @@ QCoro::Task<> Recovery::resolveByScan()
         if (removes)
             co_await finishRemoval();
         else
-            co_await m_action.conclude(Outcome::Done);
+            m_action.conclude(Outcome::Done);
         co_return;
     }
     if (found.code != VerdictCode::NotStored)
-        co_return co_await m_action.conclude(Outcome::Unknown, found.code, found.error);
+        co_return m_action.conclude(Outcome::Unknown, found.code, found.error);
     if (m_entry.action != RedriveAction::Push) {
         const auto open = co_await isLetterThere();
         if (!open)
-            co_return co_await m_action.conclude(Outcome::Unknown, {}, open.error());
+            co_return m_action.conclude(Outcome::Unknown, {}, open.error());
         m_verdict.letterGone = !*open;
         if (!*open) // handled by somebody else or expired; in that case the trash has the only copy
-            co_return co_await m_action.conclude(Outcome::Gone, VerdictCode::SavedCopy);
+            co_return m_action.conclude(Outcome::Gone, VerdictCode::SavedCopy);
     }
     co_await pushAgain(*message, removes);
 }
 
 QCoro::Task<> Recovery::pushAgain(const PushItem &message, bool removes)
 {
-    if (const auto code = m_action.notNow(); code != VerdictCode::None)
-        co_return co_await m_action.conclude(Outcome::Unknown, code);
-    if (removes && m_action.capabilities().removal != RemovalReach::RowOnly) {
+    if (const auto code = m_context.stopReason(); code != VerdictCode::None)
+        co_return m_action.conclude(Outcome::Unknown, code);
+    if (removes && m_context.can.removal != RemovalReach::RowOnly) {
         // The removal follows the push at once, so what it would take along is checked now.
-        const auto decision = co_await m_action.decideRemoval(RedriveRequest::remove(m_letter, {}));
+        const auto decision = co_await m_context.decideRemoval(RedriveRequest::remove(m_letter, {}));
         if (!decision)
-            co_return co_await m_action.conclude(Outcome::Unknown, {}, decision.error());
+            co_return m_action.conclude(Outcome::Unknown, {}, decision.error());
         if (!*decision || (*decision)->kind != RemovalDecision::Kind::Proceed)
-            co_return co_await m_action.conclude(Outcome::Unknown,
-                                                 *decision ? (*decision)->code : VerdictCode::RowGone);
-        if (!co_await m_action.prepareRemoval(**decision))
-            co_return co_await m_action.conclude(Outcome::Unknown, VerdictCode::Journal);
+            co_return m_action.conclude(Outcome::Unknown, *decision ? (*decision)->code : VerdictCode::RowGone);
+        if (!co_await m_context.prepareRemoval(&m_action, **decision))
+            co_return m_action.conclude(Outcome::Unknown, VerdictCode::Journal);
         m_verdict = (*decision)->applyTo(m_verdict);
     }
-    if (!co_await m_action.advance(Step::Sending) || !m_action.broker())
-        co_return co_await m_action.conclude(Outcome::Unknown, VerdictCode::Journal);
-    SendSteps steps(m_action, m_letter, preconditions::reasonOf(m_entry));
-    co_await steps.push(message, removes, true);
+    m_action.message = message;
+    m_action.stage = Action::Stage::Checked;
 }
 
 } // namespace dlo

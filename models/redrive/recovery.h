@@ -3,21 +3,24 @@
 
 #pragma once
 
-#include "redrive/actioncontext.h"
+#include "redrive/send/sendcontext.h"
 #include "redrive/recoverypass.h"
 
 namespace dlo {
 
-//! Finds out what became of an unfinished action on one letter, and finishes it. See Redriver::resolve().
+//! Finds out what became of an unfinished action on one letter, and concludes it or sets the stage at which the
+//! BatchSender continues. See Redriver::resolve().
 class Recovery
 {
 public:
-    //! \a entry has been taken over.
-    Recovery(ActionContext &action, const JournalEntry &entry, RecoveryPass &pass)
+    //! The entry of \a action has been taken over.
+    Recovery(Action &action, RecoveryPass &pass)
         : m_action(action)
-        , m_verdict(action.verdict())
-        , m_entry(entry)
+        , m_context(*action.context)
+        , m_verdict(action.verdict)
+        , m_entry(action.entry)
         , m_pass(pass)
+        , m_letter(action.request.letter)
     { }
 
     //! RecoveryPass::count() must have read the entry's queue before resolve().
@@ -37,11 +40,12 @@ private:
     QCoro::Task<bool> isRemembered();
     QCoro::Task<std::optional<PushItem>> pushedMessage();
 
-    ActionContext &m_action;
+    Action &m_action;
+    const SendContext &m_context;
     Verdict &m_verdict;
     const JournalEntry &m_entry;
     RecoveryPass &m_pass;
-    DeadLetter m_letter; //!< as the journal kept it
+    DeadLetter &m_letter; //!< as the journal kept it
 };
 
 //! By the wall clock, which does not stand still in sleep; negative when it was set back.

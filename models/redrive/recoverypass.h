@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/broker.h"
-#include "journal/twinremovals.h"
+#include "journal/entries/twinremovals.h"
 
 #include <QHash>
 #include <QPointer>

@@ -28,13 +28,15 @@ RedriveLanes::Order orderOfImported(const DeadLetter &letter)
     return !letter.sequence.isEmpty() || letter.messageId == letter.rowId ? ByReceipt : OfQueue;
 }
 
-void putOldestFirst(std::vector<RedriveLanes::Row> &rows, const FrozenLetters &letters, RedriveLanes::Order order)
+void putOldestFirst(std::vector<RedriveLanes::Row> &rows, const PlannedLetters &letters, RedriveLanes::Order order)
 {
     std::vector<std::pair<SourcePosition, RedriveLanes::Row>> placed;
     placed.reserve(rows.size());
     for (const auto row : rows)
         placed.emplace_back(sourcePositionOf(letters[row], row, order), row);
-    std::ranges::sort(placed);
+    std::ranges::reverse(placed); // most lists begin with the newest
+    if (!std::ranges::is_sorted(placed))
+        std::ranges::sort(placed);
     std::ranges::transform(placed, rows.begin(), [](const auto &each) { return each.second; });
 }
 
@@ -73,21 +75,24 @@ RedriveLanes::RedriveLanes(const RedrivePlan &plan, Order order)
     });
 }
 
-void RedriveLanes::fill(const FrozenLetters &letters, bool apart, Order order)
+void RedriveLanes::fill(const PlannedLetters &letters, bool apart, Order order)
 {
     m_laneOf.resize(letters.size());
+    m_placeOf.resize(letters.size());
     QHash<Partition, std::uint32_t> lanes;
     SerialIndex met;
     for (Row row = 0; row < letters.size(); ++row) {
-        const DeadLetter letter = letters[row];
-        const LetterKey key = letter.key();
-        const quint32 hash = LetterBlock::hashOf(key);
-        if (met.find(hash, [&](quint64 earlier) { return letters.key(earlier) == key; })) {
+        const auto columns = letters.columns(row);
+        const quint32 hash = columns.keyHash;
+        if (met.find(hash, [&](quint64 earlier) { return letters.key(earlier) == letters.key(row); })) {
             m_repeated.push_back(row);
             continue;
         }
         met.insert(hash, row);
-        auto &lane = lanes[apart ? partitionOf(letter) : Partition()];
+        const bool isById = !columns.group.isEmpty() && !columns.partitionId.isEmpty();
+        auto &lane = lanes[!apart       ? Partition()
+                               : isById ? Partition(columns.queue, columns.partitionId)
+                                        : partitionOf(letters[row])];
         if (lane == 0) {
             m_lanes.emplace_back();
             lane = std::uint32_t(m_lanes.size()); // one more than its place
@@ -99,39 +104,82 @@ void RedriveLanes::fill(const FrozenLetters &letters, bool apart, Order order)
     for (std::uint32_t lane = 0; lane < m_lanes.size(); ++lane) {
         if (order != Order::OfQueue && (m_keepOrder || order != Order::OfPlan))
             putOldestFirst(m_lanes[lane].rows, letters, order);
+        for (std::uint32_t place = 0; const Row row : m_lanes[lane].rows)
+            m_placeOf[row] = place++;
         offer(lane);
     }
 }
 
 void RedriveLanes::offer(std::uint32_t lane)
 {
-    const Lane &offered = m_lanes[lane];
-    if (!offered.stopped && offered.next < offered.rows.size())
+    Lane &offered = m_lanes[lane];
+    if (!offered.stopped && offered.next < offered.rows.size() && !std::exchange(offered.isOffered, true))
         m_ready.emplace(offered.rows[offered.next], lane);
+}
+
+bool RedriveLanes::hasNext()
+{
+    for (; !m_ready.empty(); m_ready.pop()) {
+        Lane &lane = m_lanes[m_ready.top().second];
+        if (!lane.stopped && !(lane.inProgress > 0 && lane.isInterrupted && *lane.isInterrupted))
+            return true;
+        lane.isOffered = false;
+    }
+    return false;
 }
 
 RedriveLanes::Row RedriveLanes::next()
 {
-    const auto [row, lane] = m_ready.top();
+    [[maybe_unused]] const bool hasOne = hasNext();
+    Q_ASSERT(hasOne);
+    const std::uint32_t index = m_ready.top().second;
     m_ready.pop();
-    ++m_lanes[lane].next;
+    Lane &lane = m_lanes[index];
+    lane.isOffered = false;
+    const Row row = lane.rows[lane.next++];
     --m_left;
-    if (!m_keepOrder)
-        offer(lane);
-    dropStopped();
+    m_notSent.erase({index, m_placeOf[row]});
+    // After an interruption, one message goes alone to see whether the cause has passed.
+    const bool wasInterrupted = lane.isInterrupted && *lane.isInterrupted;
+    if (lane.inProgress++ == 0 && m_isPipelined)
+        lane.isInterrupted = std::make_shared<bool>(false);
+    if (!m_keepOrder || (m_isPipelined && !wasInterrupted))
+        offer(index);
     return row;
-}
-
-void RedriveLanes::dropStopped()
-{
-    while (!m_ready.empty() && m_lanes[m_ready.top().second].stopped)
-        m_ready.pop();
 }
 
 void RedriveLanes::ended(Row row)
 {
-    if (m_keepOrder)
+    if (--m_lanes[m_laneOf[row]].inProgress == 0)
         offer(m_laneOf[row]);
+}
+
+void RedriveLanes::giveBack(Row row)
+{
+    Lane &lane = m_lanes[m_laneOf[row]];
+    std::size_t at = --lane.next;
+    for (; at + 1 < lane.rows.size() && m_placeOf[lane.rows[at + 1]] < m_placeOf[row]; ++at)
+        lane.rows[at] = lane.rows[at + 1];
+    lane.rows[at] = row;
+    ++m_left;
+    ended(row);
+}
+
+void RedriveLanes::noteNotSent(Row row)
+{
+    if (m_placeOf[row] < m_lanes[m_laneOf[row]].sentUpTo)
+        noteOvertaken(row);
+    else
+        m_notSent.emplace(std::pair(m_laneOf[row], m_placeOf[row]), row);
+}
+
+void RedriveLanes::noteSent(Row row)
+{
+    const std::pair position(m_laneOf[row], m_placeOf[row]);
+    m_lanes[position.first].sentUpTo = std::max(m_lanes[position.first].sentUpTo, position.second);
+    for (auto older = m_notSent.lower_bound({position.first, 0}); older != m_notSent.end() && older->first < position;
+         older = m_notSent.erase(older))
+        noteOvertaken(older->second);
 }
 
 std::vector<RedriveLanes::Row> RedriveLanes::stop(Row row)
@@ -141,7 +189,6 @@ std::vector<RedriveLanes::Row> RedriveLanes::stop(Row row)
         return {};
     std::vector<Row> rest(lane.rows.begin() + std::ptrdiff_t(lane.next), lane.rows.end());
     m_left -= rest.size();
-    dropStopped();
     return rest;
 }
 

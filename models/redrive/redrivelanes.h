@@ -8,6 +8,8 @@
 #include <cstdint>
 #include <queue>
 #include <vector>
+#include <map>
+#include <set>
 
 namespace dlo {
 
@@ -38,17 +40,26 @@ public:
     //! Letters that are in the plan a second time, in order: they are left out.
     [[nodiscard]] const std::vector<Row> &repeated() const { return m_repeated; }
     //! True when next() has one.
-    [[nodiscard]] bool hasNext() const { return !m_ready.empty(); }
+    [[nodiscard]] bool hasNext();
     //! Letters that next() has not given and that are not stopped.
     [[nodiscard]] std::size_t left() const { return m_left; }
     //! Gives the first that may go now.
     Row next();
     //! A row from next() has come to its end, so that the one behind it may go.
     void ended(Row row);
-    void noteNotSent(Row row) { ++m_lanes[m_laneOf[row]].notSent; }
-    void noteSent(Row row) { m_overtaken += std::exchange(m_lanes[m_laneOf[row]].notSent, 0); }
-    //! Messages that were not sent, or may not have been, although a later one of their lane was.
-    [[nodiscard]] qsizetype overtaken() const { return m_overtaken; }
+    //! From now on, a lane gives its rows without waiting for the earlier ones to end, until it is interrupted.
+    void enablePipelining() { m_isPipelined = true; }
+    [[nodiscard]] bool isPipelined() const { return m_isPipelined; }
+    //! Action::isLaneInterrupted for a row that next() has just given. Null without pipelining.
+    [[nodiscard]] std::shared_ptr<bool> interruptionOf(Row row) const { return m_lanes[m_laneOf[row]].isInterrupted; }
+    //! Of an interrupted lane: next() gives \a row again in its place, once none of the lane is in progress.
+    void giveBack(Row row);
+
+    void noteNotSent(Row row);
+    void noteSent(Row row);
+    void noteOvertaken(Row row) { m_overtaken.insert(row); }
+    //! Messages that were not sent, or may not have been, when a later one of their lane was.
+    [[nodiscard]] qsizetype overtaken() const { return std::ssize(m_overtaken); }
     //! Gives the rest of the row's partition, which will not be given by next().
     std::vector<Row> stop(Row row);
     [[nodiscard]] bool isStopped(Row row) const { return m_lanes[m_laneOf[row]].stopped; }
@@ -59,20 +70,25 @@ private:
         std::vector<Row> rows = {};
         std::size_t next = 0;
         bool stopped = false;
-        int notSent = 0; //!< since the last that was sent
+        bool isOffered = false;
+        int inProgress = 0;
+        std::uint32_t sentUpTo = 0; //!< the place of the latest row that was sent
+        std::shared_ptr<bool> isInterrupted = nullptr;
     };
     using Head = std::pair<Row, std::uint32_t>; //!< and its lane
-    void fill(const FrozenLetters &letters, bool apart, Order order);
+    void fill(const PlannedLetters &letters, bool apart, Order order);
     void offer(std::uint32_t lane);
-    void dropStopped();
 
     bool m_keepOrder = false;
+    bool m_isPipelined = false;
     std::vector<Lane> m_lanes;
     std::vector<std::uint32_t> m_laneOf; //!< by row
+    std::vector<std::uint32_t> m_placeOf; //!< in its lane, by row
     std::priority_queue<Head, std::vector<Head>, std::greater<>> m_ready;
     std::vector<Row> m_repeated;
     std::size_t m_left = 0;
-    qsizetype m_overtaken = 0;
+    std::map<std::pair<std::uint32_t, std::uint32_t>, Row> m_notSent; //!< by lane and place
+    std::set<Row> m_overtaken;
 };
 
 } // namespace dlo

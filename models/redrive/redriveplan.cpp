@@ -21,7 +21,7 @@ QString partitionNumber(const DeadLetter &letter, const Destination &to)
 
 } // namespace
 
-RedrivePace defaultPace(RedriveAction action, const Capabilities &can, const FrozenLetters &letters,
+RedrivePace defaultPace(RedriveAction action, const Capabilities &can, const PlannedLetters &letters,
                         const std::vector<Queue> &queues, const std::optional<Destination> &to)
 {
     RedrivePace pace;

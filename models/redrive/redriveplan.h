@@ -6,7 +6,7 @@
 #include "core/registeredschema.h"
 #include "core/result.h"
 #include "journal/verdict.h"
-#include "redrive/frozenletters.h"
+#include "redrive/plannedletters.h"
 #include "core/secret.h"
 #include "redrive/republishrules.h"
 
@@ -62,7 +62,7 @@ struct RedrivePace
 //! How a new plan starts out: in order wherever the broker has one, FIFO groups stopping at a failure, and fewer
 //! requests in flight where a crash would leave them for a person to settle. Goes through all \a letters. \a queues:
 //! see needOrder().
-[[nodiscard]] RedrivePace defaultPace(RedriveAction action, const Capabilities &can, const FrozenLetters &letters,
+[[nodiscard]] RedrivePace defaultPace(RedriveAction action, const Capabilities &can, const PlannedLetters &letters,
                                       const std::vector<Queue> &queues = {},
                                       const std::optional<Destination> &to = std::nullopt);
 
@@ -82,7 +82,7 @@ struct RedrivePlan
     using KeySource = std::function<QCoro::Task<std::vector<Secret>>()>;
 
     RedriveAction action = RedriveAction::Replay;
-    FrozenLetters letters = {};
+    PlannedLetters letters = {};
     //! For letters that are held without their payloads, as those of a large plan file are. Empty: they are as they
     //! are.
     LetterFor whole = {};

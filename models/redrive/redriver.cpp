@@ -4,13 +4,14 @@
 #include "redrive/redriver.h"
 
 #include "core/offload.h"
-#include "journal/journalrescues.h"
+#include "journal/entries/journalrescues.h"
 #include "redrive/copysearch.h"
-#include "redrive/letterlook.h"
+#include "redrive/preflight/presencecheck.h"
 #include "redrive/outcomes.h"
 #include "redrive/queueactions.h"
 #include "redrive/recovery.h"
-#include "redrive/sendsteps.h"
+#include "redrive/send/batchsender.h"
+#include "journal/entries/priorremoval.h"
 #include "redrive/preparedmessage.h"
 #include "redrive/preconditions.h"
 #include "redrive/removalguard.h"
@@ -53,6 +54,46 @@ std::pair<Outcome, VerdictCode> verdictByHand(const JournalEntry &entry, bool ha
     return {outcomeByHand(entry, happened), VerdictCode::SettledByHand};
 }
 
+//! Any thread.
+void attachMessage(Action &action, PreparedMessage message, const Capabilities &can)
+{
+    action.verdict.newTransactionId = action.entry.newTransactionId = message.item.transactionId;
+    action.entry.otherTransactionIds = std::move(message.otherTransactionIds);
+    action.entry.originPrefix = message.originPrefix;
+    action.entry.payload = message.item.payload;
+    if (can.headers.carried)
+        action.entry.headers = message.item.headers;
+    action.message = std::move(message.item);
+    action.verdict.code = message.refusal.code;
+    action.verdict.detail = message.refusal.detail;
+    action.verdict.offset = message.refusalOffset;
+}
+
+//! Concludes an action whose dead letter we have already removed, where its key could now match another message.
+QCoro::Task<> skipIfRemoved(Action *action)
+{
+    const SendContext &context = *action->context;
+    Verdict &verdict = action->verdict;
+    if (action->entry.removesSiblings && context.options.window && context.presence->wasTakenAlong(verdict.letter)) {
+        verdict.letterGone = true;
+        co_return action->conclude(Outcome::Gone, VerdictCode::TakenAlong);
+    }
+    const auto twins = context.broker() ? context.broker()->twinsOf(verdict.letter) : std::nullopt;
+    if (twins)
+        action->entry.twinPrefix = twins->content;
+    if (!twins || twins->count == 1 || context.options.plannedAt == 0 || !action->request.removes()
+        || action->request.knowsSentBefore)
+        co_return;
+    const auto earlier = co_await priorRemoval(context.journal, action->entry.broker, verdict.letter);
+    if (!earlier)
+        co_return action->abort(earlier.error());
+    if (earlier->value_or(PriorRemoval()).at >= context.options.plannedAt) {
+        verdict.letterGone = true;
+        verdict.earlier = *earlier;
+        action->conclude(Outcome::Gone, VerdictCode::GoneByUs);
+    }
+}
+
 } // namespace
 
 Redriver::Redriver(Origin origin, Journal &journal, QObject *parent)
@@ -60,7 +101,7 @@ Redriver::Redriver(Origin origin, Journal &journal, QObject *parent)
     , m_origin(std::move(origin))
     , m_journal(journal)
     , m_unwritten(std::make_shared<UnwrittenMessages>())
-    , m_look(std::make_shared<LetterLook>())
+    , m_presence(std::make_shared<PresenceCheck>())
     , m_copySearch(std::make_shared<CopySearch>([self = QPointer(this)](std::chrono::milliseconds wait) {
         if (self)
             Q_EMIT self->awaitingCopy(wait);
@@ -87,35 +128,39 @@ std::optional<std::vector<Header>> Redriver::changedHeaders(const HeaderRules &r
 
 bool Redriver::isBusy(const LetterKey &key) const
 {
-    return m_busy.contains(key) || std::ranges::any_of(m_busy, [&key](const LetterKey &other) {
-               return isPurge(other) && other.queue == key.queue;
-           });
+    return m_busy.contains(key) || m_busyQueues.contains(key.queue);
 }
 
 void Redriver::enter(const LetterKey &key)
 {
     m_busy.insert(key);
+    if (isPurge(key))
+        m_busyQueues.insert(key.queue);
     Q_EMIT busyChanged();
 }
 
-void Redriver::leave(const Verdict &verdict)
+void Redriver::noteFinished(const Verdict &verdict)
 {
     const QPointer<Redriver> self(this);
     m_busy.remove(verdict.letter);
+    if (isPurge(verdict.letter))
+        m_busyQueues.remove(verdict.letter.queue);
     Q_EMIT busyChanged();
     if (self)
         Q_EMIT finished(verdict);
 }
 
-ActionContext Redriver::context(Verdict &verdict, RedriveCourse course, std::shared_ptr<Lease> lease)
+std::shared_ptr<const SendContext> Redriver::context(SendOptions options, std::shared_ptr<Lease> lease)
 {
-    if (course.gate)
+    if (options.window)
         lease = m_runLease;
     if (!lease && m_broker)
         lease = m_broker->lease();
-    if (course.gate)
+    if (options.window)
         m_runLease = lease;
-    return {{this, &m_journal, std::move(lease), m_guard, m_unwritten, m_lookLimit}, std::move(course), verdict};
+    return std::make_shared<const SendContext>(
+        SendContext{this, &m_journal, m_broker, m_broker ? m_broker->info().capabilities : Capabilities(),
+                    std::move(options), std::move(lease), m_presence, m_guard, m_unwritten, m_listTimeout});
 }
 
 Verdict Redriver::withSettlement(Verdict verdict) const
@@ -157,64 +202,72 @@ JournalEntry Redriver::Origin::stamp(JournalEntry entry) const
 }
 
 // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
-QCoro::Task<Verdict> Redriver::execute(RedriveRequest request, RedriveCourse course)
+QCoro::Task<> Redriver::prepare(Batch batch, SendOptions options)
 {
     const QPointer<Redriver> self(this);
-    const auto republish = RepublishRules::of(m_broker, request.ids);
-    republish.address(request);
-    Verdict verdict = withSettlement(request.verdict());
-    if (const auto code = refusal(request); code != VerdictCode::None)
-        co_return refused(verdict, code);
-    enter(verdict.letter);
-    PreparedMessage message;
-    if (self && m_broker && request.pushes()) {
-        const Capabilities can = m_broker->info().capabilities;
-        const auto check = m_broker->payloadCheck();
-        const auto ready = m_journal.idKey().isEmpty() ? co_await m_journal.ready() : Result<void>();
-        if (self && !ready) {
-            verdict = notBegun(verdict, ready.error());
-            leave(verdict);
-            co_return verdict;
+    std::erase_if(batch, std::mem_fn(&Action::isOver));
+    if (batch.empty())
+        co_return;
+    const auto republish = RepublishRules::of(m_broker, batch.front()->request.ids);
+    qsizetype cost = 0;
+    for (const auto &action : batch) {
+        constexpr qsizetype perMessage = largestOnThisThread / 16;
+        RedriveRequest &request = action->request;
+        republish.address(request);
+        action->verdict = withSettlement(request.verdict());
+        if (const auto code = refusal(request); code != VerdictCode::None) {
+            action->conclude(Outcome::Refused, code);
+            continue;
         }
-        if (self) {
-            const auto work = [request, can, check, republish, key = m_journal.idKey()](const QByteArray &) {
-                return prepareMessage(request, can, check, key, republish);
-            };
-            const bool isLongBody = can.deadLetterQueues && request.letter.payload.size() > largestOnThisThread;
-            message = co_await offload(request.payload, work, isLongBody ? -1 : largestOnThisThread);
-        }
-        verdict.newTransactionId = message.item.transactionId;
+        m_busy.insert(action->verdict.letter);
+        action->entry = m_origin.stamp(preconditions::claim(request, m_broker->info()));
+        action->entry.run = options.run;
+        cost += perMessage + std::max(request.payload.size(), request.letter.payload.size());
     }
-    if (!self)
-        co_return refused(verdict, VerdictCode::NotConnected);
-    m_busy.remove(verdict.letter); // meanwhile the connection may have gone or been locked
-    if (const auto code = refusal(request); code != VerdictCode::None || message.isRefused()) {
-        verdict.detail = code == VerdictCode::None ? message.refusal.detail : QString();
-        verdict.offset = code == VerdictCode::None ? message.refusalOffset : -1;
-        Q_EMIT busyChanged();
-        co_return refused(verdict, code == VerdictCode::None ? message.refusal.code : code);
-    }
-    m_busy.insert(verdict.letter);
+    std::erase_if(batch, std::mem_fn(&Action::isOver));
+    if (batch.empty())
+        co_return;
+    const auto shared = context(std::move(options));
+    const auto check = m_broker->payloadCheck();
+    Q_EMIT busyChanged();
 
-    JournalEntry entry = m_origin.stamp(preconditions::claim(request, m_broker->info()));
-    entry.run = course.run;
-    entry.twinPrefix = m_broker->twinsOf(entry.letter).value_or(Broker::Twins()).content;
-    entry.newTransactionId = message.item.transactionId;
-    entry.otherTransactionIds = message.otherTransactionIds;
-    entry.originPrefix = message.originPrefix;
-    if (request.pushes()) {
-        entry.payload = message.item.payload;
-        if (m_broker->info().capabilities.headers.carried)
-            entry.headers = message.item.headers;
+    const bool pushes = batch.front()->request.pushes();
+    Result<void> ready;
+    if (self && pushes && m_journal.idKey().isEmpty())
+        ready = co_await m_journal.ready();
+    if (self && pushes && ready) {
+        const auto work = [&, key = m_journal.idKey()] {
+            for (const auto &action : batch)
+                attachMessage(*action, prepareMessage(action->request, shared->can, check, key, republish),
+                              shared->can);
+        };
+        if (cost > largestOnThisThread)
+            co_await QtConcurrent::run(work);
+        else
+            work();
     }
-    { // the lease ends before anybody hears of the verdict
-        ActionContext action = context(verdict, std::move(course));
-        SendSteps steps(action, request.letter, request.reason);
-        co_await steps.execute(std::move(entry), request, message.item);
+    bool hasRefusals = false;
+    for (const auto &action : batch) {
+        if (!self || action->verdict.code != VerdictCode::None) {
+            action->conclude(Outcome::Refused, self ? action->verdict.code : VerdictCode::NotConnected);
+            hasRefusals = self && m_busy.remove(action->verdict.letter);
+            continue;
+        }
+        action->context = shared;
+        if (ready)
+            co_await skipIfRemoved(action.get());
+        else
+            action->abort(ready.error());
     }
-    if (self)
-        leave(verdict);
-    co_return verdict;
+    if (self && hasRefusals)
+        Q_EMIT busyChanged();
+}
+
+QCoro::Task<Verdict> Redriver::execute(RedriveRequest request)
+{
+    const Batch batch{std::make_shared<Action>(Action{.request = std::move(request)})};
+    co_await prepare(batch);
+    co_return co_await BatchSender::send(batch.front());
 }
 
 QCoro::Task<Verdict> Redriver::purge(QString queue, QString group, const QString &reason)
@@ -231,7 +284,6 @@ QCoro::Task<Verdict> Redriver::moveAll(MoveRequest request)
 // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Verdict> Redriver::actOnQueue(Address address, std::optional<MoveRequest> move, QString reason)
 {
-    const QPointer<Redriver> self(this);
     DeadLetter all;
     all.address = std::move(address);
     const std::optional<QString> to = move ? move->destination : std::nullopt;
@@ -248,19 +300,32 @@ QCoro::Task<Verdict> Redriver::actOnQueue(Address address, std::optional<MoveReq
         co_return refused(verdict, VerdictCode::Busy);
     JournalEntry entry = m_origin.stamp(
         {.account = m_broker->info().account, .action = verdict.action, .letter = verdict.letter, .to = verdict.to});
-    if (!reason.isEmpty())
-        entry.note = QStringLiteral("reason: ") + reason;
+    entry.reason = reason;
+    const auto action = std::make_shared<Action>(Action{.request = {.action = verdict.action, .letter = all},
+                                                        .move = move,
+                                                        .entry = entry,
+                                                        .verdict = verdict,
+                                                        .context = context()});
     enter(verdict.letter);
-    {
-        ActionContext action = context(verdict);
-        QueueActions actions(action);
-        // Sending, not Removing: of a purge whose process dies nothing is known.
-        if (co_await action.begin(std::move(entry), all, Step::Sending))
-            co_await (move ? actions.move(*move) : actions.purge());
+    co_return co_await BatchSender::send(action);
+}
+
+//! The action that continues an unfinished \a entry. It is over if somebody else has the entry.
+// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<std::shared_ptr<Action>> Redriver::takeOver(JournalEntry entry, std::shared_ptr<Lease> lease)
+{
+    auto action = std::make_shared<Action>(Action{.context = context({}, std::move(lease))});
+    const auto taken = co_await m_journal.takeOver(entry.id);
+    action->verdict = verdictAbout(taken.value_or(entry));
+    action->verdict.settlement = action->context->can.settlementOf(entry.letter);
+    if (!taken) {
+        action->abort(taken.error());
+        co_return action;
     }
-    if (self)
-        leave(verdict);
-    co_return verdict;
+    action->entry = *taken;
+    action->request = {.action = taken->action, .removeOriginal = taken->removesOriginal, .reason = taken->reason};
+    action->isRecovery = true;
+    co_return action;
 }
 
 // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
@@ -276,50 +341,45 @@ QCoro::Task<Verdict> Redriver::resolve(JournalEntry entry, std::shared_ptr<Recov
     if (!pass)
         pass = std::make_shared<RecoveryPass>();
     if (self && m_broker && Recovery::needsCensus(*m_broker, entry))
-        co_await pass->count(m_broker, entry.letter.queue, m_lookLimit);
+        co_await pass->count(m_broker, entry.letter.queue, m_listTimeout);
     if (!self)
         co_return refused(verdict, VerdictCode::NotConnected);
     if (!m_broker || isLocked()) { // while the queue was read
         verdict = refused(verdict, m_broker ? VerdictCode::ReadOnly : VerdictCode::NotConnected);
-    } else {
-        pass->noteHandled(entry.id);
-        const bool sharesLease = m_broker->info().capabilities.settlement == Settlement::Acknowledge;
-        ActionContext action = context(verdict, {}, sharesLease ? pass->lease(*m_broker) : nullptr);
-        if (const auto taken = co_await action.takeOver(entry.id)) {
-            verdict = verdictAbout(*taken);
-            verdict.settlement = action.capabilities().settlementOf(verdict.letter);
-            if (taken->action == RedriveAction::Purge)
-                co_await QueueActions(action).resolvePurge(*taken);
-            else if (taken->action == RedriveAction::MoveAll)
-                co_await QueueActions(action).resolveMove(*taken);
-            else
-                co_await Recovery(action, *taken, *pass).resolve();
-            if (verdict.outcome != Outcome::Unknown)
-                action.resources().unwritten->remove(entry.id);
-        }
+        noteFinished(verdict);
+        co_return verdict;
     }
-    pass.reset(); // a lease of its own ends before anybody hears of the verdict
-    if (self)
-        leave(verdict);
+    pass->noteHandled(entry.id);
+    const auto twins = m_broker->twinsOf(entry.letter);
+    const bool sharesLease = m_broker->info().capabilities.settlement == Settlement::Acknowledge;
+    const auto action = co_await takeOver(entry, sharesLease ? pass->lease(*m_broker) : nullptr);
+    if (action->entry.action == RedriveAction::Purge)
+        co_await queueactions::resolvePurge(action.get());
+    else if (action->entry.action == RedriveAction::MoveAll)
+        co_await queueactions::resolveMove(action.get());
+    else if (!action->isOver())
+        co_await Recovery(*action, *pass).resolve();
+    const std::weak_ptr<RecoveryPass> sharedPass
+        = std::exchange(pass, nullptr); // or else its lease ends with the action
+    verdict = co_await BatchSender::send(action);
+    if (pass = sharedPass.lock(); pass && twins && verdict.removed)
+        pass->noteRemoved(entry.letter.queue, twins->content);
     co_return verdict;
 }
 
 // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Verdict> Redriver::settle(JournalEntry entry, bool happened)
 {
-    const QPointer<Redriver> self(this);
-    Verdict verdict = withSettlement(verdictAbout(entry));
+    const Verdict verdict = withSettlement(verdictAbout(entry));
     if (const auto code = m_busy.contains(entry.letter) ? VerdictCode::Busy : foreign(entry); code != VerdictCode::None)
         co_return refused(verdict, code);
     enter(verdict.letter);
-    ActionContext action = context(verdict);
-    if (const auto taken = co_await action.takeOver(entry.id)) {
-        const auto byHand = verdictByHand(*taken, happened);
-        co_await action.conclude(byHand.first, byHand.second);
+    const auto action = co_await takeOver(entry);
+    if (!action->isOver()) {
+        const auto [outcome, code] = verdictByHand(action->entry, happened);
+        action->conclude(outcome, code);
     }
-    if (self)
-        leave(verdict);
-    co_return verdict;
+    co_return co_await BatchSender::send(action);
 }
 
 } // namespace dlo

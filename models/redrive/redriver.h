@@ -20,28 +20,28 @@
 
 namespace dlo {
 
-class ActionContext;
 class CopySearch;
-class LetterLook;
+class PresenceCheck;
 class RecoveryPass;
 class RemovalGuard;
-class SendGate;
+class SendWindow;
+struct Action;
+struct SendContext;
 
 //! Pushed messages of unknown outcome, by journal entry: some must not be written to the file (Protection).
 using UnwrittenMessages = QHash<qint64, PushItem>;
 
-//! How one of many actions goes (RedriveRunner).
-struct RedriveCourse
+//! What a run adds to its actions.
+struct SendOptions
 {
-    std::shared_ptr<SendGate> gate = nullptr; //!< asked before each request; null: a single action
-    //! The list in which the letter is looked for may have been read so long ago; 0: it is read for this action.
-    std::chrono::milliseconds lookAge{0};
+    std::shared_ptr<SendWindow> window = nullptr; //!< null: a single action
+    std::chrono::milliseconds listAge{0}; //!< how old a cached list of dead letters may be
     qint64 run = 0; //!< JournalEntry::run
     EpochMs plannedAt = 0; //!< RedrivePlan::madeAt
 };
 
-/*! Carries out one action on one letter, in the only order that cannot lose it: journal, send, journal, remove,
-   journal. A letter under way is busy: a second call for it is Refused "busy" without a request. GUI thread. */
+/*! The entry point for actions on dead letters: it checks and prepares them for the BatchSender. A second action on a
+ * message that is in progress is Refused "busy". GUI thread. */
 class Redriver : public QObject
 {
     Q_OBJECT
@@ -63,7 +63,7 @@ public:
     void releaseLease() { m_runLease.reset(); }
     [[nodiscard]] Broker *broker() const { return m_broker; }
     [[nodiscard]] const Origin &origin() const { return m_origin; }
-    [[nodiscard]] std::shared_ptr<LetterLook> look() const { return m_look; }
+    [[nodiscard]] std::shared_ptr<PresenceCheck> presence() const { return m_presence; }
     [[nodiscard]] std::shared_ptr<CopySearch> copySearch() const { return m_copySearch; }
     void setOrigin(const Origin &origin) { m_origin = origin; } //!< for what is begun from now on
     //! While locked everything is Refused "read-only" without a request; finishing what was begun (resolve()) too.
@@ -82,8 +82,8 @@ public:
 
     //! How long the list is read at most to see whether a letter is still there; each request has its own limit
     //! besides. A list that never ends would otherwise keep the letter claimed for ever. Then nothing is sent.
-    static constexpr std::chrono::minutes lookLimit{5};
-    void setLookLimit(std::chrono::milliseconds limit) { m_lookLimit = limit; } //!< for tests
+    static constexpr std::chrono::minutes listTimeout{5};
+    void setListTimeout(std::chrono::milliseconds limit) { m_listTimeout = limit; } //!< for tests
 
     //! Lets both know the pushes of unknown outcome whose payload may not be written to the file, so that each can
     //! resolve() what the other began.
@@ -94,14 +94,18 @@ public:
     [[nodiscard]] static std::optional<std::vector<Header>> changedHeaders(
         const HeaderRules &rules, const DeadLetter &letter, const std::optional<std::vector<Header>> &edited);
 
-    /*! Carries out \a request; \a course says when, if it is one of many.
+    /*! Carries out \a request.
 
         Refused without a request for what preconditions::refusal() names, what the broker's payload and header rules
         forbid, and SentBefore (Journal::claim). A republish looks for its letter first, and removes it only after the
         broker has stored the copy. Where a removal reaches other dead letters, the whole queue is read first:
         RemovalGuard decides, and all that goes along is written to the journal. Gone TakenAlong, of one of many: it
         went with an earlier letter. */
-    QCoro::Task<Verdict> execute(RedriveRequest request, RedriveCourse course = {});
+    QCoro::Task<Verdict> execute(RedriveRequest request);
+    //! Gives each action of \a batch its message, journal entry and context, or refuses it. All of them must then go to
+    //! a BatchSender.
+    QCoro::Task<> prepare(std::vector<std::shared_ptr<Action>> batch, SendOptions options = {});
+    void noteFinished(const Verdict &verdict); //!< for the BatchSender
     //! Removes every dead letter of \a queue, or of one \a group of it, by the broker's own purge (Purger). The
     //! journal is told before and after, and keeps nothing of the letters. Verdict::rowsRemoved: as the broker counted.
     //! Refused "busy" while an action on a letter of the queue is under way, here or in another process, and
@@ -147,20 +151,21 @@ private:
     [[nodiscard]] VerdictCode foreign(const JournalEntry &entry) const;
     //! A purge, unless \a move is given.
     QCoro::Task<Verdict> actOnQueue(Address address, std::optional<MoveRequest> move, QString reason = {});
-    [[nodiscard]] ActionContext context(Verdict &verdict, RedriveCourse course = {},
-                                        std::shared_ptr<Lease> lease = nullptr);
+    [[nodiscard]] std::shared_ptr<const SendContext> context(SendOptions options = {},
+                                                             std::shared_ptr<Lease> lease = nullptr);
+    QCoro::Task<std::shared_ptr<Action>> takeOver(JournalEntry entry, std::shared_ptr<Lease> lease = nullptr);
     void enter(const LetterKey &key);
-    void leave(const Verdict &verdict);
 
     Origin m_origin;
     Journal &m_journal;
     QPointer<Broker> m_broker;
     QSet<LetterKey> m_busy;
+    QSet<QString> m_busyQueues;
     std::shared_ptr<Lease> m_runLease;
     std::shared_ptr<UnwrittenMessages> m_unwritten;
-    std::shared_ptr<LetterLook> m_look;
+    std::shared_ptr<PresenceCheck> m_presence;
     std::shared_ptr<CopySearch> m_copySearch;
-    std::chrono::milliseconds m_lookLimit = lookLimit;
+    std::chrono::milliseconds m_listTimeout = listTimeout;
     bool m_locked = false;
     std::function<bool()> m_lockCheck;
     std::shared_ptr<RemovalGuard> m_guard;

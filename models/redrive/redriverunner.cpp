@@ -5,13 +5,13 @@
 
 #include "redrive/canarytrial.h"
 #include "redrive/haltpolicy.h"
-#include "redrive/letterlook.h"
+#include "redrive/preflight/presencecheck.h"
 #include "redrive/payloadrecovery.h"
 #include "redrive/preconditions.h"
 #include "redrive/runscheduler.h"
 #include "redrive/runtally.h"
 #include "redrive/selection.h"
-#include "redrive/sendwindow.h"
+#include "redrive/send/batchsender.h"
 #include "redrive/serverredrivecheck.h"
 #include "redrive/outcomes.h"
 
@@ -34,7 +34,7 @@ constexpr std::chrono::seconds longestHold{5};
 constexpr std::chrono::milliseconds signalPace{50};
 constexpr std::chrono::seconds startCheck{1};
 //! Begun before the event loop turns again.
-constexpr int mostLaunches = 16;
+constexpr int mostLaunches = 128;
 
 RedrivePlan checked(RedrivePlan plan)
 {
@@ -62,18 +62,51 @@ bool removesOthers(const RedrivePlan &plan, const Broker *broker)
         && preconditions::reach(broker->info().capabilities, plan.action, plan.removeOriginal) != RemovalReach::RowOnly;
 }
 
-SendWindow::Doubt doubtOf(const RedrivePlan &plan, const Broker *broker)
+SendWindow::RecoveryMode recoveryModeOf(const RedrivePlan &plan, const Broker *broker)
 {
     if (broker && broker->info().capabilities.pushed.isFindable)
-        return SendWindow::Doubt::ResolvedTogether;
+        return SendWindow::RecoveryMode::OneScan;
     const bool resolvable = !broker || preconditions::isDoubtResolvable(broker->info().capabilities, plan.action);
-    return resolvable ? SendWindow::Doubt::Resolvable : SendWindow::Doubt::ForUser;
+    return resolvable ? SendWindow::RecoveryMode::OneByOne : SendWindow::RecoveryMode::Manual;
 }
 
 // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
-QCoro::Task<> setSelection(QFuture<std::shared_ptr<const Selection>> made, std::shared_ptr<LetterLook> look)
+QCoro::Task<> setSelection(QFuture<std::shared_ptr<const Selection>> made, std::shared_ptr<PresenceCheck> presence)
 {
-    look->setSelection(co_await made);
+    presence->setSelection(co_await made);
+}
+
+//! Any thread.
+void makeRequest(Action &action, const RedrivePlan &plan, const RepublishRules &rules)
+{
+    auto request = plan.requestFor(action.request.letter, rules);
+    action.lacksRequest = !request;
+    if (request)
+        action.request = *std::move(request);
+    else
+        action.verdict = {.code = request.error().code, .detail = request.error().detail};
+}
+
+//! Gets a payload that the plan lacks, or else concludes the action.
+// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<> recoverRequest(Action *action, PayloadRecovery from)
+{
+    const LetterKey key = action->request.letter.key();
+    if (from.presence->wasTakenAlong(key)) {
+        action->lacksRequest = false;
+        action->verdict = {.action = from.plan->action, .letter = key, .letterGone = true};
+        co_return action->conclude(Outcome::Gone, VerdictCode::TakenAlong);
+    }
+    if (!PayloadRecovery::mayHelp(action->verdict.code, action->request.letter))
+        co_return action->conclude(Outcome::Refused);
+    auto recovered = co_await PayloadRecovery::request(from, action->row);
+    action->lacksRequest = !recovered && recovered.error().code != VerdictCode::None;
+    if (recovered) {
+        action->request = *std::move(recovered);
+    } else {
+        action->verdict = recovered.error();
+        action->conclude(action->verdict.outcome);
+    }
 }
 
 } // namespace
@@ -94,14 +127,18 @@ RedriveRunner::RedriveRunner(RedrivePlan plan, const Redriver::Origin &origin, J
             return SendWindow::Flow::Closed;
         return isHeld() ? SendWindow::Flow::Held : SendWindow::Flow::Open;
     };
-    m_window = std::make_unique<SendWindow>(m_plan->pace, *m_clock, flow, [this] { pump(); });
+    m_window = std::make_shared<SendWindow>(m_plan->pace, *m_clock, flow);
+    m_sender = std::make_shared<BatchSender>(&journal, m_window, [self = QPointer(this)](const Batch &finished) {
+        if (self && !self->m_closing)
+            self->onFinished(finished);
+    });
 }
 
 RedriveRunner::~RedriveRunner()
 {
     m_closing = true;
-    m_window->refuseWaiting();
-    m_window->releaseRemovals();
+    m_window->close();
+    m_sender->advance();
 }
 
 void RedriveRunner::tolerateDuplicates()
@@ -141,7 +178,7 @@ QCoro::Task<> RedriveRunner::prepare()
     const bool needsSelection = !broker || m_plan->pushes() || removesOthers(*m_plan, broker);
     auto ordering = QtConcurrent::run([plan = m_plan, order] { return RedriveLanes(*plan, order); });
     auto selecting = QtConcurrent::run([plan = m_plan] { return std::make_shared<const Selection>(plan->letters); });
-    auto selected = setSelection(selecting, m_redriver.look());
+    auto selected = setSelection(selecting, m_redriver.presence());
     auto lanes = co_await qCoro(ordering).takeResult();
     if (needsSelection)
         co_await selected;
@@ -149,6 +186,11 @@ QCoro::Task<> RedriveRunner::prepare()
         co_return;
     for (const Row row : lanes.repeated())
         m_tally->put(row, RowState::Repeated);
+    broker = m_redriver.broker();
+    // Stopping at the first failure needs each response before the next request.
+    if (broker && broker->info().capabilities.pushed.keepsOrder && m_plan->pushes() && m_plan->pace.keepOrder
+        && !m_plan->pace.stopPartition)
+        lanes.enablePipelining();
     m_scheduler = std::make_unique<RunScheduler>(std::move(lanes));
     pump();
 }
@@ -206,7 +248,7 @@ void RedriveRunner::resume()
         m_tally->edit(row).attempts = 0;
         m_scheduler->retry(row);
     }
-    m_policy->reset(m_window->latestNumber());
+    m_policy->reset(m_sender->latestNumber());
     m_tally->restartRate(m_clock->now());
     m_state = m_canary->phase() == CanaryTrial::Phase::Waiting ? State::Watching : State::Running;
     checkBeforeSending();
@@ -234,14 +276,9 @@ void RedriveRunner::stopSending(State state)
     m_state = state;
     m_startsAt.reset();
     m_canary->interrupt();
-    refuseWaiting();
-}
-
-void RedriveRunner::refuseWaiting()
-{
     const QPointer<RedriveRunner> self(this);
     const bool was = std::exchange(m_pumping, true);
-    m_window->refuseWaiting();
+    m_sender->advance();
     if (self)
         m_pumping = was;
 }
@@ -256,16 +293,9 @@ void RedriveRunner::pump()
         return start();
     const QPointer<RedriveRunner> self(this);
     m_pumping = true;
-    int launches = 0;
     while (self && std::exchange(m_pumpAgain, false)) {
-        while (self && m_window->openNext()) { }
-        while (self && launches < mostLaunches && mayLaunch()) {
-            const auto row = m_scheduler->next(m_clock->now());
-            if (!row)
-                break;
-            ++launches;
-            carryOut(*row);
-        }
+        if (mayLaunch() && m_launches < mostLaunches)
+            launch(takeBatch());
         if (self && underWay() == 0)
             onIdle();
     }
@@ -275,95 +305,129 @@ void RedriveRunner::pump()
     report();
 }
 
-bool RedriveRunner::mayLaunch() const
+//! Enough that no request waits for its preparation, but so few that no presence check grows old.
+int RedriveRunner::mostUnsent() const
 {
-    if (!isSending() || isHeld())
-        return false;
-    const RedrivePace &pace = m_plan->pace;
-    // Enough that no request waits for the journal, but no more than soon can go: what has been looked for in the list
-    // should not grow old.
-    const int batch = m_window->writeLimit();
-    const int most = std::min(3 * batch, std::max(1, int(std::min(2 * pace.perSecond.value_or(1e6), 1e6))));
-    return m_window->ahead() < most && underWay() < qsizetype(6) * batch && m_canary->allowsAnother(underWay());
+    return int(std::clamp(2 * m_plan->pace.perSecond.value_or(1e6), 1.0, 3.0 * m_window->batchSize()));
 }
 
-//! One attempt at one letter.
-QCoro::Task<> RedriveRunner::carryOut(Row row)
+bool RedriveRunner::mayLaunch() const
 {
-    if (m_scheduler->lanes().isStopped(row))
-        co_return m_tally->put(row, RowState::Skipped, {VerdictCode::PartitionStopped});
-    const QPointer<RedriveRunner> self(this);
-    const auto plan = m_plan;
-    const DeadLetter letter = plan->letters[row];
-    const LetterKey key = letter.key();
-    const Broker *broker = m_redriver.broker();
-    const bool exclusive = sharesIds(*plan, broker) || removesOthers(*plan, broker);
-    if (exclusive && !m_scheduler->lockMessage(key, row))
-        co_return;
-    m_tally->edit(row).attempts = std::uint8_t(std::min(255, m_tally->row(row).attempts + 1));
-    m_tally->put(row, RowState::UnderWay);
-    m_window->setDoubt(doubtOf(*plan, broker));
-    const auto gate = m_window->enter();
+    return isSending() && !isHeld() && !m_isLaunching && underWay() < qsizetype(6) * m_window->batchSize()
+        && m_canary->allowsAnother(underWay()) && m_sender->unsent() <= mostUnsent() * 2 / 3;
+}
 
-    std::expected<RedriveRequest, LetterRefusal> request;
-    const auto rules = RepublishRules::of(broker, plan->ids);
-    if (!broker && plan->payload && plan->pushes()) { // what the change applies to depends on the broker's rules
-        request = std::unexpected(LetterRefusal{VerdictCode::NotConnected});
-    } else if (plan->needsWorker(letter)) {
-        auto future = QtConcurrent::run([plan, letter, rules] { return plan->requestFor(letter, rules); });
-        request = co_await qCoro(future).takeResult();
-        if (!self || m_closing)
-            co_return;
+Batch RedriveRunner::takeBatch()
+{
+    const Broker *broker = m_redriver.broker();
+    m_window->setRecoveryMode(recoveryModeOf(*m_plan, broker));
+    const bool isExclusive = sharesIds(*m_plan, broker) || removesOthers(*m_plan, broker);
+    Batch batch;
+    for (int left = std::min(mostLaunches, mostUnsent() - m_sender->unsent());
+         left > 0 && m_canary->allowsAnother(underWay()); --left) {
+        const auto row = m_scheduler->next(m_clock->now());
+        if (!row)
+            break;
+        ++m_launches;
+        if (m_scheduler->lanes().isStopped(*row)) {
+            m_tally->put(*row, RowState::Skipped, {VerdictCode::PartitionStopped});
+        } else if (!isExclusive || m_scheduler->lockMessage(m_plan->letters.key(*row), *row)) {
+            m_tally->edit(*row).attempts = std::uint8_t(std::min(255, m_tally->row(*row).attempts + 1));
+            m_tally->put(*row, RowState::UnderWay);
+            Action &action = *batch.emplace_back(std::make_shared<Action>());
+            action.request.letter = m_plan->letters[*row];
+            action.row = *row;
+            action.isLaneInterrupted = m_scheduler->lanes().interruptionOf(*row);
+            if (m_plan->pace.keepOrder && !m_plan->pace.stopPartition && !action.isLaneInterrupted) {
+                action.onStored = [self = QPointer(this), row = *row] {
+                    if (self)
+                        self->releaseLane(row);
+                };
+            }
+        }
+    }
+    return batch;
+}
+
+//! Prepares \a batch and hands it to the sender.
+// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<> RedriveRunner::launch(Batch batch)
+{
+    if (batch.empty())
+        co_return;
+    const QPointer<RedriveRunner> self(this);
+    m_isLaunching = true;
+    const PayloadRecovery from{m_plan, m_redriver.broker(), m_redriver.presence()};
+    const auto makeRequests = [&, rules = RepublishRules::of(from.broker, m_plan->ids)] {
+        for (const auto &action : batch)
+            makeRequest(*action, *from.plan, rules);
+    };
+    if (!from.broker) { // what a change applies to depends on the broker's rules
+        for (const auto &action : batch)
+            action->conclude(Outcome::Refused, VerdictCode::NotConnected);
+    } else if (std::ranges::any_of(
+                   batch, [this](const auto &action) { return m_plan->needsWorker(action->request.letter); })) {
+        co_await QtConcurrent::run(makeRequests);
     } else {
-        request = plan->requestFor(letter, rules);
+        makeRequests();
     }
-    std::optional<Verdict> verdict;
-    if (!request && m_redriver.look()->wasTakenAlong(key)) {
-        verdict = Verdict{.action = plan->action,
-                          .outcome = Outcome::Gone,
-                          .letter = key,
-                          .letterGone = true,
-                          .code = VerdictCode::TakenAlong};
-    } else if (!request && PayloadRecovery::mayHelp(request.error().code, letter)) {
-        auto recovered = co_await PayloadRecovery::request({plan, m_redriver.broker(), m_redriver.look()}, row);
-        if (!self || m_closing)
-            co_return;
-        if (recovered)
-            request = *std::move(recovered);
-        else if (recovered.error().code != VerdictCode::None)
-            request = std::unexpected(LetterRefusal{recovered.error().code, recovered.error().detail});
+    std::vector<QCoro::Task<>> recoveries;
+    for (const auto &action : batch) {
+        if (self && action->lacksRequest)
+            recoveries.push_back(recoverRequest(action.get(), from));
+    }
+    for (const auto &recovery : recoveries)
+        co_await recovery;
+    if (!self)
+        co_return;
+    const SendOptions options{.window = m_window, .listAge = listAge, .run = m_run, .plannedAt = m_plan->madeAt};
+    co_await m_redriver.prepare(batch, options);
+    if (!self)
+        co_return;
+    m_isLaunching = false;
+    m_sender->add(batch);
+}
+
+//! The next message is journalled in the same commit as the outcome of this one.
+void RedriveRunner::releaseLane(Row row)
+{
+    if (m_tally->row(row).state != RowState::UnderWay)
+        return;
+    m_releasedEarly.insert(row);
+    m_scheduler->lanes().ended(row);
+    pump();
+}
+
+void RedriveRunner::onFinished(const Batch &batch)
+{
+    const QPointer<RedriveRunner> self(this);
+    for (const auto &action : batch) {
+        m_scheduler->unlockMessage(m_plan->letters.key(action->row));
+        if (action->wasOvertaken && m_plan->pace.keepOrder)
+            m_scheduler->lanes().noteOvertaken(action->row);
+        if (action->lacksRequest)
+            onNotPrepared(action->row, {action->verdict.code, action->verdict.detail});
         else
-            verdict = std::move(recovered).error();
+            onVerdict(action->row, action->number, action->verdict);
+        if (!self)
+            return;
     }
-    if (request && !gate->isClosed()) {
-        RedriveCourse course{.gate = gate, .lookAge = listAge, .run = m_run, .plannedAt = plan->madeAt};
-        verdict = co_await m_redriver.execute(std::move(*request), std::move(course));
-        if (!self || m_closing)
-            co_return;
-    }
-    if (exclusive)
-        m_scheduler->unlockMessage(key);
-    m_window->leave(*gate);
-    if (verdict)
-        onVerdict(row, gate->number(), *verdict);
-    else if (request)
-        putBack(row); // it was paused meanwhile: the journal need not know
-    else
-        onNotPrepared(row, request.error());
-    if (self)
-        pump();
+    pump();
 }
 
 void RedriveRunner::onVerdict(Row row, quint64 number, const Verdict &verdict)
 {
     const QPointer<RedriveRunner> self(this);
-    const RedriveRuling ruling = ruleOn(verdict);
+    const RetryDecision ruling = ruleOn(verdict);
     m_tally->noteSideEffects(verdict);
+    if (m_scheduler->lanes().isPipelined()
+        && (ruling.state == RowState::NotStarted || ruling.state == RowState::Unknown || ruling.mayTryAgain))
+        m_scheduler->lanes().noteNotSent(row);
     if (ruling.state == RowState::NotStarted) {
         putBack(row, ruling.why);
     } else {
         m_tally->edit(row).verdict = std::make_shared<const Verdict>(verdict);
-        if (m_policy->noteResponse(verdict, ruling, number, m_window->latestNumber(), m_clock->now()))
+        if (m_policy->noteResponse(verdict, ruling, number, m_sender->latestNumber(), m_clock->now()))
             failParked();
         if (ruling.mayTryAgain)
             tryAgain(row, ruling);
@@ -377,7 +441,7 @@ void RedriveRunner::onVerdict(Row row, quint64 number, const Verdict &verdict)
     if (self && ruling.trouble != HaltReason::None && m_policy->isTroubleLasting())
         halt(ruling.trouble, verdict.error);
     if (self && heldFor() > longestHold)
-        refuseWaiting();
+        m_sender->advance();
 }
 
 //! It could not be had, or there is nothing to push for it.
@@ -399,7 +463,7 @@ void RedriveRunner::putBack(Row row, const LetterRefusal &why)
     m_scheduler->retry(row);
 }
 
-void RedriveRunner::tryAgain(Row row, const RedriveRuling &ruling)
+void RedriveRunner::tryAgain(Row row, const RetryDecision &ruling)
 {
     const int attempts = m_tally->row(row).attempts;
     m_tally->put(row, RowState::NotStarted, ruling.why);
@@ -425,10 +489,11 @@ void RedriveRunner::end(Row row, RowState state, const LetterRefusal &why)
     const bool keepsOrder
         = m_plan->pace.keepOrder && !m_plan->pace.stopPartition && m_plan->action != RedriveAction::Remove;
     if (keepsOrder && state == RowState::Unknown
-        && doubtOf(*m_plan, m_redriver.broker()) != SendWindow::Doubt::ForUser) {
+        && recoveryModeOf(*m_plan, m_redriver.broker()) != SendWindow::RecoveryMode::Manual) {
         m_inDoubt.push_back(row);
     } else {
-        m_scheduler->lanes().ended(row);
+        if (!m_releasedEarly.remove(row))
+            m_scheduler->lanes().ended(row);
         if (keepsOrder && (state == RowState::Done || state == RowState::SentNotRemoved))
             m_scheduler->lanes().noteSent(row);
         else if (keepsOrder && isFailure(state) && why.code != VerdictCode::SentBefore && state != RowState::Duplicate)
@@ -539,7 +604,8 @@ void RedriveRunner::setAlarm()
     m_alarm = next;
     m_clock->wake(*next, [this] {
         m_alarm.reset();
-        pump();
+        m_launches = 0;
+        m_sender->advance();
     });
 }
 

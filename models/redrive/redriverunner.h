@@ -17,20 +17,18 @@
 
 namespace dlo {
 
+class BatchSender;
 class CanaryTrial;
 class HaltPolicy;
 class RunScheduler;
 class RunTally;
 class SendWindow;
 
-/*! Carries out a plan: each letter once, and a word on every one.
+/*! Runs a plan, and records an outcome for each of its messages.
 
-    Each letter goes through Redriver, so that the journal is told first and nothing is sent that another run, window or
-   process works on. RunScheduler picks the next letter, SendWindow times its journal writes and requests, RunTally
-   records the outcome, and HaltPolicy and CanaryTrial decide whether the run goes on. It has a Redriver of its own,
-   because the session's tells every pane of each letter that begins and ends, and those look each time at what is
-   possible now: thousands of times a second. Against an action on the same letter from elsewhere stands the journal's
-   claim, as between two processes.
+    RunScheduler picks the next messages, the run's own Redriver prepares them, and a BatchSender sends them. RunTally
+   records the outcomes, and HaltPolicy and CanaryTrial decide whether the run continues. The journal's claims protect
+   against other runs, windows and processes.
 
     Where the removal of a letter takes those of other groups for the same message along, these wait for it, and are
    Gone "taken-along" when it was removed.
@@ -127,13 +125,16 @@ private:
     QCoro::Task<> checkBeforeSending();
     void halt(HaltReason reason, const std::optional<Error> &error = std::nullopt);
     void stopSending(State state);
-    void refuseWaiting();
     void pump();
-    QCoro::Task<> carryOut(Row row);
+    [[nodiscard]] int mostUnsent() const;
+    [[nodiscard]] std::vector<std::shared_ptr<Action>> takeBatch();
+    QCoro::Task<> launch(std::vector<std::shared_ptr<Action>> batch);
+    void releaseLane(Row row);
+    void onFinished(const std::vector<std::shared_ptr<Action>> &batch);
     void onVerdict(Row row, quint64 number, const Verdict &verdict);
     void onNotPrepared(Row row, const LetterRefusal &why);
     void putBack(Row row, const LetterRefusal &why = {});
-    void tryAgain(Row row, const RedriveRuling &ruling);
+    void tryAgain(Row row, const RetryDecision &ruling);
     void failParked();
     void end(Row row, RowState state, const LetterRefusal &why);
     void onIdle();
@@ -148,8 +149,10 @@ private:
     std::unique_ptr<HaltPolicy> m_policy;
     std::shared_ptr<CanaryTrial> m_canary;
     std::unique_ptr<RunScheduler> m_scheduler; //!< null until the lanes are made
-    std::unique_ptr<SendWindow> m_window;
+    std::shared_ptr<SendWindow> m_window;
+    std::shared_ptr<BatchSender> m_sender;
     std::vector<Row> m_inDoubt; //!< each holds back its lane
+    QSet<Row> m_releasedEarly;
     qint64 m_run = 0;
     State m_state = State::Ready;
     State m_told = State::Ready;
@@ -159,6 +162,8 @@ private:
     Time m_lastTold;
     std::optional<Time> m_alarm;
     bool m_isChecking = false;
+    int m_launches = 0; //!< since the last alarm, which lets the event loop turn
+    bool m_isLaunching = false; //!< one batch is prepared at a time, which keeps their order
     bool m_pumping = false;
     bool m_pumpAgain = false;
     bool m_closing = false;

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "journal/journal.h"
-#include "redrive/letterlook.h"
+#include "redrive/preflight/presencecheck.h"
 #include "redrive/redriverequest.h"
 
 #include <QHash>

@@ -5,7 +5,7 @@
 
 namespace dlo {
 
-std::optional<RunScheduler::Time> RunScheduler::nextDue(Time now) const
+std::optional<RunScheduler::Time> RunScheduler::nextDue(Time now)
 {
     if (m_lanes.hasNext())
         return now;
@@ -14,6 +14,8 @@ std::optional<RunScheduler::Time> RunScheduler::nextDue(Time now) const
 
 std::optional<RunScheduler::Row> RunScheduler::next(Time now)
 {
+    for (; m_lanes.isPipelined() && !m_retries.empty() && m_retries.top().first <= now; m_retries.pop())
+        m_lanes.giveBack(m_retries.top().second);
     if (m_retries.empty() || m_retries.top().first > now)
         return m_lanes.hasNext() ? std::optional(m_lanes.next()) : std::nullopt;
     const Row row = m_retries.top().second;

@@ -28,7 +28,7 @@ public:
     //! Parked letters do not count.
     [[nodiscard]] bool hasMore() const { return m_lanes.left() > 0 || !m_retries.empty(); }
     //! When next() has a letter; nothing while all wait for others.
-    [[nodiscard]] std::optional<Time> nextDue(Time now) const;
+    [[nodiscard]] std::optional<Time> nextDue(Time now);
     [[nodiscard]] std::optional<Row> next(Time now);
     void retry(Row row, Time at = Time(0)) { m_retries.emplace(at, row); }
 

@@ -9,11 +9,11 @@
 
 namespace dlo {
 
-Selection::Selection(const FrozenLetters &letters)
+Selection::Selection(const PlannedLetters &letters)
     : Selection(letters.derived(0, [&letters] { return of(letters); }))
 { }
 
-Selection Selection::of(const FrozenLetters &letters)
+Selection Selection::of(const PlannedLetters &letters)
 {
     Selection made;
     made.m_seed = size_t(QRandomGenerator::global()->generate64());

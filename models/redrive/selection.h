@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "redrive/frozenletters.h"
+#include "redrive/plannedletters.h"
 
 #include <QHash>
 #include <QSet>
@@ -14,7 +14,7 @@ namespace dlo {
 class Selection
 {
 public:
-    explicit Selection(const FrozenLetters &letters);
+    explicit Selection(const PlannedLetters &letters);
 
     [[nodiscard]] bool contains(const LetterKey &row) const { return m_rows.contains(qHash(row, m_seed)); }
     //! A reading of the queue has to keep \a row whole: the removal of a selected letter would take it along, or the
@@ -23,7 +23,7 @@ public:
 
 private:
     Selection() = default;
-    [[nodiscard]] static Selection of(const FrozenLetters &letters);
+    [[nodiscard]] static Selection of(const PlannedLetters &letters);
 
     size_t m_seed = 0; //!< random, so that no message can be made to collide
     QSet<size_t> m_rows;

@@ -10,7 +10,7 @@
 namespace dlo {
 
 // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
-QCoro::Task<Observation<>> isServerRedriveRunning(QPointer<Broker> broker, FrozenLetters letters)
+QCoro::Task<Observation<>> isServerRedriveRunning(QPointer<Broker> broker, PlannedLetters letters)
 {
     Observation<> isRunning(false);
     if (!broker || !broker->mover())

@@ -5,13 +5,13 @@
 
 #include "brokers/broker.h"
 #include "core/observation.h"
-#include "redrive/frozenletters.h"
+#include "redrive/plannedletters.h"
 
 #include <QPointer>
 
 namespace dlo {
 
 //! Whether the broker is itself redriving a DLQ of \a letters. A run would then send some of them a second time.
-QCoro::Task<Observation<>> isServerRedriveRunning(QPointer<Broker> broker, FrozenLetters letters);
+QCoro::Task<Observation<>> isServerRedriveRunning(QPointer<Broker> broker, PlannedLetters letters);
 
 } // namespace dlo

@@ -3,10 +3,8 @@
 
 #include "redrive/transactionid.h"
 
-#include "journal/letterrecord.h"
-
-#include <QCryptographicHash>
-#include <QMessageAuthenticationCode>
+#include "journal/entries/letterrecord.h"
+#include "brokers/sha256.h"
 
 #include <algorithm>
 
@@ -26,7 +24,7 @@ bool isPlainIdCharacter(QChar c)
 
 QString hexDigest(QByteArrayView bytes, qsizetype digits)
 {
-    return QString::fromLatin1(QCryptographicHash::hash(bytes, QCryptographicHash::Sha256).toHex().first(digits));
+    return QString::fromLatin1(Sha256::hexOf(bytes).first(digits));
 }
 
 } // namespace
@@ -48,12 +46,11 @@ QString derivedTransactionId(const DeadLetter &letter, QByteArrayView payload, c
     if (key.isEmpty())
         return {};
     const QString head = transactionIdPrefix(letter);
-    QMessageAuthenticationCode code(QCryptographicHash::Sha256, key.reveal());
-    code.addData(head.toLatin1());
     // No head has one of these, and a record tells where it ends: no other message makes the same bytes.
-    code.addData(headers ? "\1" + writeHeadersRecord(*headers) : QByteArray(1, '\0'));
-    code.addData(payload);
-    return head + QString::fromLatin1(code.result().toHex().first(digestDigits));
+    const QByteArray separator = headers ? "\1" + writeHeadersRecord(*headers) : QByteArray(1, '\0');
+    return head
+        + QString::fromLatin1(
+               Sha256::hmac(key.reveal(), {head.toLatin1(), separator, payload}).toHex().first(digestDigits));
 }
 
 QString legacyTransactionId(const DeadLetter &letter, QByteArrayView payload)

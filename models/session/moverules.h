@@ -5,7 +5,7 @@
 
 #include "brokers/broker.h"
 #include "brokers/expiry.h"
-#include "redrive/recentfailures.h"
+#include "redrive/preflight/recentfailures.h"
 
 namespace dlo {
 

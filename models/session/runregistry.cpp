@@ -3,11 +3,12 @@
 
 #include "session/runregistry.h"
 
-#include "redrive/preflight.h"
+#include "redrive/preflight/preflight.h"
 #include "redrive/redriverunner.h"
 #include "session/session.h"
 #include "session/schemastore.h"
 #include "journal/journal.h"
+#include "letters/manyletters.h"
 
 #include <algorithm>
 #include <utility>
@@ -81,6 +82,9 @@ Preflight *RunRegistry::makePreflight(RedrivePlan plan, QObject *parent) const
     if (m_session.isReady())
         preflight->setBroker(m_session.client());
     preflight->setListed(m_session.letters().store().snapshot());
+    // A short list takes only a moment to read again.
+    preflight->setListComplete(preflight->plan().letters.isFromList() && m_session.loader().tellsAll()
+                               && std::cmp_greater(m_session.letters().total(), fewLetters));
     preflight->setSchemaFiles(SchemaStore::filesOf(m_session.journal().file(), {m_session.profile().id}));
     return preflight;
 }

@@ -4,8 +4,8 @@
 #include "session/session.h"
 
 #include "brokers/brokerregistry.h"
-#include "journal/journalmarks.h"
-#include "journal/journalrescues.h"
+#include "journal/marks/journalmarks.h"
+#include "journal/entries/journalrescues.h"
 #include "redrive/redriverunner.h"
 #include "session/brokerkey.h"
 

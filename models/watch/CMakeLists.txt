@@ -15,36 +15,16 @@ dlo_add_library(NAME watch ROOT ${PROJECT_SOURCE_DIR}/models
         commandrunner.h
         depthrecorder.cpp
         depthrecorder.h
-        diedagainfollower.cpp
-        diedagainfollower.h
-        diedagainwatch.cpp
-        diedagainwatch.h
-        lettermatcher.cpp
-        lettermatcher.h
         lettersummary.cpp
         lettersummary.h
-        lookplan.cpp
-        lookplan.h
         oldestletters.cpp
         oldestletters.h
-        queuelooks.cpp
-        queuelooks.h
         tallyremoval.cpp
         tallyremoval.h
         watchstart.cpp
         watchstart.h
         webhooksender.cpp
         webhooksender.h
-        checktracker.cpp
-        checktracker.h
-        latestredrive.cpp
-        latestredrive.h
-        redrivesummary.cpp
-        redrivesummary.h
-        runnote.cpp
-        runnote.h
-        repeatcheck.h
-        followpace.h
         backoff.h
         rulequeue.cpp
         rulequeue.h
@@ -52,8 +32,6 @@ dlo_add_library(NAME watch ROOT ${PROJECT_SOURCE_DIR}/models
         webhooknotifier.h
         webhooksecrets.cpp
         webhooksecrets.h
-        readcheck.cpp
-        readcheck.h
         pendingwebhooks.cpp
         pendingwebhooks.h
-    LINK dlo_alerts dlo_plan dlo_session)
+    LINK dlo_alerts dlo_repeats)

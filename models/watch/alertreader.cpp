@@ -22,7 +22,7 @@ AlertReader::AlertReader(Session &session, std::function<EpochMs()> clock, QObje
 {
     m_next.setSingleShot(true);
     m_next.setInterval(m_pace.betweenReadings);
-    connect(&m_next, &QTimer::timeout, this, &AlertReader::lookNext);
+    connect(&m_next, &QTimer::timeout, this, &AlertReader::scanNext);
     connect(&session.depth(), &DepthSampler::sampled, this, &AlertReader::takeDepths);
     connect(&session, &Session::acted, this,
             [this](const Verdict &verdict) { tallyRemoval(m_tally, verdict, m_clock()); });
@@ -149,7 +149,7 @@ void AlertReader::wantLook(const QString &queue)
         m_next.start();
 }
 
-void AlertReader::lookNext()
+void AlertReader::scanNext()
 {
     if (m_looking || !m_session.isReady() || !m_session.canReadFreely())
         return;

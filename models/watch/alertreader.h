@@ -67,7 +67,7 @@ private:
     void takeSummary(const std::map<DepthKey, LetterSummary> &summary, const LetterQuery &covered, bool whole);
     [[nodiscard]] bool wants(AlertKind kind, const QString &queue) const;
     void wantLook(const QString &queue);
-    void lookNext();
+    void scanNext();
     QCoro::Task<void> look(QString queue);
     void endLook(const std::optional<Error> &error);
 

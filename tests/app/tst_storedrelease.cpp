@@ -3,7 +3,7 @@
 
 #include "alerts/alertrulestore.h"
 #include "application.h"
-#include "journal/journalarchive.h"
+#include "journal/trash/journalarchive.h"
 #include "change/derivedfix.h"
 #include "depth/depthhistory.h"
 #include "drafts/draftfile.h"
@@ -18,7 +18,7 @@
 #include "session/secretstore.h"
 #include "support/await.h"
 #include "views/window/mainwindow.h"
-#include "watch/redrivesummary.h"
+#include "repeats/redrivesummary.h"
 
 #include <QDirIterator>
 #include <QDockWidget>
@@ -67,7 +67,7 @@ void compareLetter(const DeadLetter &letter, int n)
 }
 
 //! In any order.
-void compareLetters(const FrozenLetters &letters, QList<int> numbers)
+void compareLetters(const PlannedLetters &letters, QList<int> numbers)
 {
     for (const DeadLetter &letter : letters) {
         const int n = letter.transactionId.sliced(1).toInt();

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "application.h"
-#include "journal/journalarchive.h"
-#include "journal/journallogmarks.h"
+#include "journal/trash/journalarchive.h"
+#include "journal/marks/journallogmarks.h"
 #include "plan/lettersimport.h"
 #include "plan/planreader.h"
 #include "session/brokerkey.h"

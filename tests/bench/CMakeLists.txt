@@ -1,6 +1,7 @@
 # Benchmarks: ./dev bench. They print figures and assert nothing.
 set(CMAKE_AUTOMOC OFF)
 set(CMAKE_AUTOUIC OFF)
+include_directories(..)
 qt_add_executable(empty_window empty_window.cpp)
 target_link_libraries(empty_window PRIVATE Qt6::Widgets dlo_options)
 qt_add_executable(bench_start bench_start.cpp)
@@ -46,6 +47,10 @@ set_target_properties(bench_rabbitmq PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJE
 qt_add_executable(bench_kafka bench_kafka.cpp)
 target_link_libraries(bench_kafka PRIVATE dlo_redrive dlo_letters dlo_kafkafixtures dlo_options)
 set_target_properties(bench_kafka PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests/bench)
+
+qt_add_executable(bench_journal bench_journal.cpp)
+target_link_libraries(bench_journal PRIVATE dlo_journal dlo_options)
+set_target_properties(bench_journal PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests/bench)
 
 qt_add_executable(bench_queen bench_queen.cpp)
 target_link_libraries(bench_queen PRIVATE dlo_letters dlo_options)

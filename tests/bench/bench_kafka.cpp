@@ -5,10 +5,11 @@
 // bare librdkafka producer. bench_kafka [RECORDS TO LOAD [RECORDS TO REDRIVE]]
 
 #include "bench/benchtools.h"
-#include "journal/journalmarks.h"
+#include "journal/marks/journalmarks.h"
 #include "letters/letterloader.h"
 #include "redrive/redriverunner.h"
 #include "support/kafkaserver.h"
+#include "bench/durability.h"
 
 #include <QCoreApplication>
 #include <QFile>
@@ -66,11 +67,13 @@ public:
     Q_DISABLE_COPY_MOVE(BareProducer)
 
     //! Sends 1 KB records with Spring Kafka's dead-letter headers. Returns the bytes of keys, values and headers.
-    qint64 send(const QString &topic, const QString &source, int records, int maxInFlight)
+    qint64 send(const QString &topic, const QString &source, int records, int maxInFlight, bool isDurable = false)
     {
         const QByteArray name = topic.toLatin1();
         qint64 bytes = 0;
         for (int i = 0; i < records; ++i) {
+            if (isDurable && i % maxInFlight == 0)
+                appendDurably(maxInFlight);
             const QByteArray number = QByteArray::number(i);
             const QByteArray key = "order-" + number;
             QByteArray value = QByteArray("{\"n\":" + number + ",\"text\":\"").leftJustified(1022, 'x') + "\"}";
@@ -134,7 +137,7 @@ struct Scene
     BareProducer producer{server};
     qint64 bytes = 0;
     QTemporaryDir folder;
-    Journal journal{folder.filePath(u"journal.sqlite"_s)};
+    Journal journal{bench::usedJournal(folder)};
     std::unique_ptr<Broker> broker;
 };
 
@@ -193,8 +196,10 @@ double secondsToRedrive(Scene &scene, int records)
     RedrivePlan plan;
     plan.action = RedriveAction::Republish;
     plan.letters = std::move(letters);
+    plan.pace.keepOrder = true;
     plan.pace.atOnce = window;
     RedriveRunner runner(std::move(plan), {.broker = u"bench"_s}, scene.journal);
+    runner.setRun(1);
     runner.redriver().setBroker(scene.broker.get());
     const double seconds = secondsOf([&] {
         runner.start();
@@ -208,16 +213,20 @@ double secondsToRedrive(Scene &scene, int records)
 
 void compareRedrives(int records)
 {
+    double floor = 0;
     double ours = 0;
     double peer = 0;
     for (int turn = 0; turn < turns; ++turn) {
         Scene scene(records);
         ours += secondsToRedrive(scene, records);
         require(std::ssize(scene.server.records(scene.source)) == records, "delivering every record once");
+        scene.producer.send(scene.source, scene.source, partitions, window); // waits up to a second for metadata
         peer += secondsOf([&] { scene.producer.send(scene.source, scene.source, records, window); });
+        floor += secondsOf([&] { scene.producer.send(scene.source, scene.source, records, window, true); });
     }
     std::printf("kafka_redrive_per_s: %.0f\nkafka_redrive_peer_per_s: %.0f\nkafka_redrive_ratio: %.2f\n",
                 turns * records / ours, turns * records / peer, peer / ours);
+    std::printf("kafka_redrive_floor_ratio: %.2f\n", floor / ours);
 }
 
 } // namespace

@@ -398,7 +398,9 @@ bool plan(MainWindow &window, const LetterTableModel &model)
     std::printf("select_all_ms: %lld\n", timer.elapsed());
     auto *replay = window.findChild<QAction *>(u"actionReplay"_s);
     QTimer::singleShot(20, replay, &QAction::trigger);
-    const auto confirm = [&window] { return window.findChild<QAbstractButton *>(u"planConfirm"_s); };
+    QPointer<QAbstractButton> button;
+    const auto confirm
+        = [&] { return button ? button : button = window.findChild<QAbstractButton *>(u"planConfirm"_s); };
     if (!waitUntil([&] { return confirm() && confirm()->isEnabled(); }))
         return false;
     stalls.end();

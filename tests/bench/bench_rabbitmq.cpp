@@ -5,10 +5,11 @@
 // librabbitmq loop. bench_rabbitmq [MESSAGES TO READ [MESSAGES TO REDRIVE]]
 
 #include "bench/benchtools.h"
-#include "journal/journalrescues.h"
+#include "journal/entries/journalrescues.h"
 #include "letters/letterloader.h"
 #include "redrive/redriverunner.h"
 #include "support/rabbitserver.h"
+#include "bench/durability.h"
 
 #include <QCoreApplication>
 #include <QSet>
@@ -158,7 +159,7 @@ struct Scene
     int added = 0;
     RabbitServer server;
     QTemporaryDir folder;
-    Journal journal{folder.filePath(u"journal.sqlite"_s)};
+    Journal journal{bench::usedJournal(folder)};
     std::unique_ptr<Broker> broker;
     LetterTableModel model{QThreadPool::globalInstance()};
     LetterLoader loader{model};
@@ -192,13 +193,15 @@ void compareReads(const char *name, RabbitServer::QueueType type, int messages)
     report(name, messages, ours, peer);
 }
 
-void redriveBare(const Scene &scene, int messages)
+void redriveBare(const Scene &scene, int messages, bool isDurable)
 {
     BareConnection consumer(scene.server);
     BareConnection publisher(scene.server);
     consumer.consume(scene.dlq, window);
     for (int left = messages; left > 0; left -= window) {
         std::vector<quint64> tags(size_t(std::min(left, window)));
+        if (isDurable)
+            appendDurably(window);
         for (quint64 &tag : tags)
             tag = consumer.receive([&](const amqp_message_t &message) {
                 publisher.publish(scene.target, message.properties, message.body);
@@ -212,6 +215,8 @@ void redriveBare(const Scene &scene, int messages)
 void compareRedrives(const char *name, RabbitServer::QueueType type, int messages)
 {
     Scene scene(type, 0);
+    require(await(scene.journal.ready()).has_value(), "opening the journal");
+    double floor = 0;
     double ours = 0;
     double peer = 0;
     for (int turn = 0; turn < turns; ++turn) {
@@ -227,8 +232,10 @@ void compareRedrives(const char *name, RabbitServer::QueueType type, int message
         plan.action = RedriveAction::Republish;
         plan.to = Destination{.queue = scene.target};
         plan.letters = std::move(letters);
+        plan.pace.keepOrder = true;
         plan.pace.atOnce = window;
         RedriveRunner runner(std::move(plan), {.broker = u"bench"_s}, scene.journal);
+        runner.setRun(1);
         runner.redriver().setBroker(scene.broker.get());
         ours += secondsOf([&] {
             runner.start();
@@ -240,13 +247,16 @@ void compareRedrives(const char *name, RabbitServer::QueueType type, int message
         require(planned >= messages && runner.counts().of(RowState::Done) == planned, "redriving");
         scene.settle(0);
 
-        scene.add(messages);
-        peer += secondsOf([&] { redriveBare(scene, messages); });
-        // A quorum queue can lose the acknowledgements that precede a close.
-        waitUntil([&] { return scene.server.unacked(scene.dlq) == 0; });
-        scene.server.take(scene.dlq);
+        for (const bool isDurable : {false, true}) {
+            scene.add(messages);
+            (isDurable ? floor : peer) += secondsOf([&] { redriveBare(scene, messages, isDurable); });
+            // A quorum queue can lose the acknowledgements that precede a close.
+            waitUntil([&] { return scene.server.unacked(scene.dlq) == 0; });
+            scene.server.take(scene.dlq);
+        }
     }
-    require(scene.server.ready(scene.target) == 2 * turns * messages, "delivering every message");
+    require(scene.server.ready(scene.target) == 3 * turns * messages, "delivering every message");
+    std::printf("%s_floor_ratio: %.2f\n", name, floor / ours);
     report(name, messages, ours, peer);
 }
 
@@ -271,9 +281,11 @@ int main(int argc, char **argv)
     const QCoreApplication app(argc, argv);
     const int toRead = QCoreApplication::arguments().value(1, u"50000"_s).toInt();
     const int toRedrive = QCoreApplication::arguments().value(2, u"5000"_s).toInt();
-    readRepeatedly();
-    compareReads("rabbit_read", RabbitServer::QueueType::Quorum, toRead);
-    compareReads("rabbit_classic_read", RabbitServer::QueueType::Classic, toRead);
+    if (toRead > 0) {
+        readRepeatedly();
+        compareReads("rabbit_read", RabbitServer::QueueType::Quorum, toRead);
+        compareReads("rabbit_classic_read", RabbitServer::QueueType::Classic, toRead);
+    }
     compareRedrives("rabbit_redrive", RabbitServer::QueueType::Quorum, toRedrive);
     return 0;
 }

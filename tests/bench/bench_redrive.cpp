@@ -12,6 +12,7 @@
 #include "core/httpclient.h"
 #include "redrive/redriverunner.h"
 #include "redrive/transactionid.h"
+#include "bench/durability.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>
@@ -141,15 +142,24 @@ struct Bare
     HttpClient client;
     queen::Paths paths;
     RedriveAction action = RedriveAction::Replay;
-    const Letters *letters = nullptr;
+    std::vector<Letters> partitions;
     std::size_t next = 0;
     int failed = 0;
+    bool isDurable = false;
 };
 
 QCoro::Task<bool> sendNext(Bare *bare)
 {
-    while (bare->next < bare->letters->size()) {
-        const DeadLetter &letter = (*bare->letters)[bare->next++];
+    Letters partition;
+    while (!partition.empty() || !bare->partitions.empty()) {
+        if (partition.empty()) {
+            partition = std::move(bare->partitions.back());
+            bare->partitions.pop_back();
+        }
+        if (bare->isDurable && bare->next++ % atOnce == 0)
+            bench::appendDurably(atOnce);
+        const DeadLetter letter = std::move(partition.back());
+        partition.pop_back();
         for (auto &request : requestsFor(letter, bare->action, bare->paths)) {
             const auto response = co_await bare->client.send(std::move(request));
             bare->failed += response && response->status < 300 ? 0 : 1;
@@ -159,12 +169,17 @@ QCoro::Task<bool> sendNext(Bare *bare)
 }
 
 //! Seconds; nothing when a request failed.
-std::optional<double> bareSeconds(const Letters &letters, RedriveAction action, const QUrl &url)
+std::optional<double> bareSeconds(const Letters &letters, RedriveAction action, const QUrl &url, bool isDurable)
 {
     Bare bare;
+    bare.isDurable = isDurable;
     bare.paths = queen::Paths(url);
     bare.action = action;
-    bare.letters = &letters;
+    QHash<QString, Letters> byPartition; // the peer keeps the order too
+    for (const DeadLetter &letter : letters)
+        byPartition[letter.address.partitionId].push_back(letter);
+    bare.partitions.assign(byPartition.cbegin(), byPartition.cend());
+    std::ranges::sort(bare.partitions, {}, &Letters::size);
     QElapsedTimer timer;
     timer.start();
     std::vector<QCoro::Task<bool>> senders;
@@ -184,6 +199,7 @@ RedrivePlan planOf(Letters letters, RedriveAction action)
     RedrivePlan plan;
     plan.action = action;
     plan.letters = std::move(letters);
+    plan.pace.keepOrder = true;
     plan.pace.atOnce = atOnce;
     return plan;
 }
@@ -192,6 +208,7 @@ std::optional<double> runnerSeconds(Letters letters, RedriveAction action, Broke
 {
     const auto many = qsizetype(letters.size());
     RedriveRunner runner(planOf(std::move(letters), action), {.broker = u"bench"_s}, journal);
+    runner.setRun(1);
     runner.redriver().setBroker(&broker);
     QEventLoop loop;
     QObject::connect(&runner, &RedriveRunner::stateChanged, &loop, [&] {
@@ -216,31 +233,35 @@ bool compare(const char *name, RedriveAction action, const QString &program, int
     const auto broker = practice.connect();
     Letters letters = broker ? usable(*broker) : Letters();
     const std::size_t share = std::size_t(many) / turns;
-    if (letters.size() < 2 * turns * share) {
+    if (letters.size() < turns * (2 * share + share / 2)) {
         std::fprintf(stderr, "bench_redrive: there are only %zu letters\n", letters.size());
         return false;
     }
     const QTemporaryDir folder;
-    Journal journal(folder.filePath(u"journal.sqlite"_s));
+    Journal journal(bench::usedJournal(folder));
     double ours = 0;
     double bare = 0;
+    double floor = 0;
     auto from = letters.begin();
-    const auto take = [&] {
-        Letters taken(from, from + std::ptrdiff_t(share));
-        from += std::ptrdiff_t(share);
+    const auto take = [&](std::size_t count) {
+        Letters taken(from, from + std::ptrdiff_t(count));
+        from += std::ptrdiff_t(count);
         return taken;
     };
     for (int turn = 0; turn < turns; ++turn) {
-        const auto mine = runnerSeconds(take(), action, *broker, journal);
-        const auto theirs = bareSeconds(take(), action, practice.url());
-        if (!mine || !theirs)
+        const auto mine = runnerSeconds(take(share), action, *broker, journal);
+        const auto theirs = bareSeconds(take(share), action, practice.url(), false);
+        const auto durable = bareSeconds(take(share / 2), action, practice.url(), true);
+        if (!mine || !theirs || !durable)
             return false;
         ours += *mine;
         bare += *theirs;
+        floor += 2 * *durable;
     }
     const double count = double(share) * turns;
     std::printf("%s_per_s: %.0f\n%s_peer_per_s: %.0f\n%s_ratio: %.2f\n", name, count / ours, name, count / bare, name,
                 bare / ours);
+    std::printf("%s_floor_ratio: %.2f\n", name, floor / ours);
     return true;
 }
 

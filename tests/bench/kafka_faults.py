@@ -13,7 +13,9 @@ import subprocess
 import sys
 import tempfile
 import time
+from base64 import b64decode
 from collections import Counter
+from itertools import pairwise
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "support"))
@@ -69,7 +71,6 @@ class Operator:
             "redrive",
             "plan.jsonl",
             "--run",
-            "--any-order",
             "--at-once",
             "16",
             *self.broker,
@@ -140,13 +141,21 @@ def main():
                 operator.start_redrive().wait(timeout=600)
         operator.resolve()
 
-        copies = Counter(item["key"] for item in server.call("records", source))
+        arrived = server.call("records", source)
+        copies = Counter(item["key"] for item in arrived)
         figures = {
             "seed": seed,
             **injected,
             "interrupted_entries": operator.interrupted,
             "left_open": len(operator.open_records()),
             "lost": records - len(copies),
+            "reordered": sum(
+                a["partition"] == b["partition"]
+                and int(b64decode(a["key"])) > int(b64decode(b["key"]))
+                for a, b in pairwise(
+                    sorted(arrived, key=lambda item: item["partition"])
+                )
+            ),
             "doubled": sum(count > 1 for count in copies.values()),
             "unresolved": len(operator.open_entries()),
         }

@@ -82,7 +82,6 @@ class Operator:
             "redrive",
             "plan.jsonl",
             "--run",
-            "--any-order",
             "--at-once",
             "16",
             "--rate",

@@ -9,6 +9,7 @@ import threading
 import unittest
 
 from java_case import JavaClientCase
+from power_cut import run_until_power_cut
 
 
 def b64(data):
@@ -351,6 +352,27 @@ class OriginTest(JavaClientCase):
             self.call("commit", self.prefix + "billing", self.source, 1, committed)
             self.execute("--canary", "1", "--canary-wait", "1", code=code)
             self.assertEqual(len(self.values()), sent)
+
+    def test_small_size_limit_keeps_the_order(self):
+        small = self.prefix + "small"
+        self.call("createTopic", small, 1, {"max.message.bytes": "3000"})
+        values = [str(n).ljust(9000 if n % 50 == 7 else 300) for n in range(120)]
+        self.fill(*map(record, values))
+        self.assertNotIn(
+            "overtaken", self.execute("--to-queue", small, "--at-once", "64")
+        )
+        self.assertEqual([copy[2].decode() for copy in self.copies(small)], values)
+
+    def test_power_cut_keeps_each_record_once_and_in_order(self):
+        self.fill(
+            *(record(str(n), *connect(self.source, offset=n)) for n in range(1500))
+        )
+        self.execute(mode="--dry-run")
+        run_until_power_cut(self.program, 25, "redrive", "p", "--run", *self.broker)
+        self.assertTrue(0 < len(self.values()) < 1500)
+        self.program.run("resolve", "--all", *self.broker)
+        self.program.run("resume", "1", *self.broker)
+        self.assertEqual(self.values(), [b"%d" % n for n in range(1500)])
 
     def test_plan_needs_its_mapping(self):
         self.map_wrapper("encoding = text # a comment\rkey = /Key")

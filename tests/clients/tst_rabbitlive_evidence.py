@@ -90,7 +90,7 @@ class Rabbit(EvidenceChecks, RabbitCase):
 
     def test_unacknowledged_canary_is_not_consumed(self):
         self.rabbit.start_consumer("orders")
-        self.republish("--canary", "1", "--canary-wait", "8", codes=(6,))
+        self.republish("--canary", "1", "--canary-wait", "1", codes=(6,))
         self.assertEqual(self.rabbit.total("orders"), 1)
 
 

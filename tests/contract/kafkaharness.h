@@ -6,7 +6,7 @@
 #include "brokers/brokerregistry.h"
 #include "brokers/kafka/kafkaletter.h"
 #include "contract/harness.h"
-#include "journal/journalmarks.h"
+#include "journal/marks/journalmarks.h"
 #include "support/await.h"
 
 namespace dlo::test::contract {

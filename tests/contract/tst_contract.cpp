@@ -11,7 +11,7 @@
 
 #include "brokers/markhandled.h"
 #include "brokers/queen/queenclient.h"
-#include "journal/journalmarks.h"
+#include "journal/marks/journalmarks.h"
 #include "practice/practicebroker.h"
 #include "redrive/redriver.h"
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "contract/cases.h"
-#include "journal/journalrescues.h"
+#include "journal/entries/journalrescues.h"
 #include "support/rabbitserver.h"
 
 #include <QTest>

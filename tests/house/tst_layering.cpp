@@ -56,6 +56,7 @@ const QHash<QString, QStringList> &allowed()
          {u"models/alerts"_s, u"models/journal"_s, u"models/depth"_s, u"models/letters"_s, u"models/brokers"_s,
           u"models/storage"_s, u"models/json"_s, u"models/core"_s}},
         {u"models/session"_s, {u"models"_s}},
+        {u"models/repeats"_s, {u"models"_s}},
         {u"models/watch"_s, {u"models"_s}},
         {u"views/common"_s, {u"views/common"_s, u"models"_s}},
         {u"views/depth"_s, {u"views/depth"_s, u"views/common"_s, u"models"_s}},

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "redrive/preflight.h"
+#include "redrive/preflight/preflight.h"
 #include "views/send/preflightpanel.h"
 
 #include <QTest>

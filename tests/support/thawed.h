@@ -3,18 +3,18 @@
 
 #pragma once
 
-#include "redrive/frozenletters.h"
+#include "redrive/plannedletters.h"
 
 namespace dlo::test {
 
-[[nodiscard]] inline std::vector<DeadLetter> thawed(const FrozenLetters &letters)
+[[nodiscard]] inline std::vector<DeadLetter> thawed(const PlannedLetters &letters)
 {
     return {letters.begin(), letters.end()};
 }
 
 //! Puts in the place of \a letters what \a change makes of them as a vector.
 template <typename Change>
-void refreeze(FrozenLetters &letters, Change change)
+void refreeze(PlannedLetters &letters, Change change)
 {
     auto all = thawed(letters);
     change(all);

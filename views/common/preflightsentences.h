@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "redrive/preflightreport.h"
+#include "redrive/preflight/preflightreport.h"
 
 //! What a preflight found, in words. For the window and the commands; plain text, translated.
 namespace dlo::sentences {

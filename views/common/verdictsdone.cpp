@@ -160,7 +160,7 @@ Message ofDone(const Verdict &verdict)
 }
 
 namespace {
-Message goneByUs(const EarlierTaking &earlier)
+Message goneByUs(const PriorRemoval &earlier)
 {
     const auto when = localTime(earlier.at);
     const auto run = earlier.run > 0 ? Tr::tr(" (run %1)").arg(earlier.run) : QString();

@@ -123,7 +123,7 @@ QString sentence(const HistoryEntry &entry)
 QString diedAgain(const JournalEntry &entry)
 {
     const auto name = entrytexts::letterName(entry.diedAs);
-    return entry.diedBy == KinshipBy::Content
+    return entry.diedBy == MatchedBy::Content
         ? Tr::tr("Probably failed again (the only dead letter with the same content): %1").arg(name)
         : Tr::tr("Failed again: %1").arg(name);
 }

@@ -4,7 +4,7 @@
 #include "views/letter/historyview.h"
 
 #include "core/displaytime.h"
-#include "journal/journalarchive.h"
+#include "journal/trash/journalarchive.h"
 #include "letters/lettertablemodel.h"
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"

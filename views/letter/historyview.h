@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "journal/letterhistory.h"
+#include "journal/entries/letterhistory.h"
 #include "letters/letterstore.h"
 #include "brokers/abilities.h"
 

@@ -3,7 +3,7 @@
 
 #include "views/letter/sentbefore.h"
 
-#include "journal/journalarchive.h"
+#include "journal/trash/journalarchive.h"
 #include "core/displaytime.h"
 #include "views/common/sentences.h"
 #include "views/letter/historytexts.h"
@@ -75,7 +75,7 @@ void SentBefore::updateText()
         return hide();
     }
     const auto ago = sentences::ago(m_sent->at, QDateTime::currentMSecsSinceEpoch());
-    setText(m_sent->diedBy == KinshipBy::Content
+    setText(m_sent->diedBy == MatchedBy::Content
                 ? tr("Probably failed again: a message with the same content was redriven from here %1.").arg(ago)
                 : tr("Redriven from here %1 and failed again.").arg(ago));
     setToolTip(PlainLabel::literalToolTip(historytexts::when(m_sent->at, m_sent->who)));

@@ -127,7 +127,7 @@ DryRunView::DryRunView(bool readingHasEffects, QWidget *parent)
     showDryRun(nullptr, {});
 }
 
-void DryRunView::showDryRun(const Preflight *dryRun, const FrozenLetters &leftAlone)
+void DryRunView::showDryRun(const Preflight *dryRun, const PlannedLetters &leftAlone)
 {
     m_dryRun = dryRun;
     if (dryRun && dryRun->state() == Preflight::State::Running)

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "redrive/preflight.h"
+#include "redrive/preflight/preflight.h"
 
 #include <QPointer>
 #include <QTimer>
@@ -27,7 +27,7 @@ public:
     DryRunView(bool readingHasEffects, QWidget *parent);
 
     //! Call whenever the state of \a dryRun changes; null: none is running. \a leftAlone: not matched by the fix.
-    void showDryRun(const Preflight *dryRun, const FrozenLetters &leftAlone);
+    void showDryRun(const Preflight *dryRun, const PlannedLetters &leftAlone);
 
 Q_SIGNALS:
     void readQueueRequested();

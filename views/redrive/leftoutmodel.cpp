@@ -17,7 +17,7 @@ namespace {
 constexpr std::size_t mostLeftOutRows = 10'000;
 } // namespace
 
-void LeftOutModel::setMessages(const Preflight *dryRun, const FrozenLetters &leftAlone)
+void LeftOutModel::setMessages(const Preflight *dryRun, const PlannedLetters &leftAlone)
 {
     beginResetModel();
     m_dryRun = dryRun;

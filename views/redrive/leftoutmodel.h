@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "redrive/preflight.h"
+#include "redrive/preflight/preflight.h"
 
 #include <QAbstractTableModel>
 #include <QPointer>
@@ -27,7 +27,7 @@ public:
     using QAbstractTableModel::QAbstractTableModel;
 
     //! The rows of \a dryRun, which has finished or is null, followed by \a leftAlone, which a fix does not match.
-    void setMessages(const Preflight *dryRun, const FrozenLetters &leftAlone);
+    void setMessages(const Preflight *dryRun, const PlannedLetters &leftAlone);
 
     int rowCount(const QModelIndex &parent = {}) const override;
     int columnCount(const QModelIndex &parent = {}) const override;
@@ -39,7 +39,7 @@ private:
 
     QPointer<const Preflight> m_dryRun;
     std::vector<quint32> m_rows; //!< of m_dryRun
-    FrozenLetters m_leftAlone;
+    PlannedLetters m_leftAlone;
 };
 
 } // namespace dlo

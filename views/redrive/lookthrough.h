@@ -5,14 +5,14 @@
 
 #include "core/workerresult.h"
 #include "letters/manyletters.h"
-#include "redrive/frozenletters.h"
+#include "redrive/plannedletters.h"
 
 namespace dlo {
 
 //! Hands what \a look makes of \a letters to \a done: at once when they are few, else after a worker has looked, if \a
 //! context still lives.
 template <typename Look, typename Done>
-void lookThrough(const FrozenLetters &letters, Look look, QObject *context, Done done)
+void lookThrough(const PlannedLetters &letters, Look look, QObject *context, Done done)
 {
     if (letters.size() <= fewLetters)
         done(look(letters));

@@ -12,7 +12,7 @@
 #include "views/redrive/runtexts.h"
 #include "views/redrive/progressdialog.h"
 #include "views/redrive/movepane.h"
-#include "watch/redrivesummary.h"
+#include "repeats/redrivesummary.h"
 
 #include <QWidget>
 
@@ -50,7 +50,7 @@ void ManyFlow::ask(RedriveAction action, const LetterList &letters)
 {
     if (letters.empty() || !isFree())
         return;
-    auto *dialog = new PlanDialog(action, FrozenLetters::of(letters), m_session, m_window);
+    auto *dialog = new PlanDialog(action, PlannedLetters::of(letters), m_session, m_window);
     QStringList notices;
     if (action != RedriveAction::Push && m_session->loader().canHaveMore())
         notices.append(tr("The list is not fully loaded. The broker may have more dead letters."));

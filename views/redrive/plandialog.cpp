@@ -83,7 +83,7 @@ int fitSamples(QWidget &samples, int width, int wanted, int highest, bool mayHid
 
 } // namespace
 
-PlanDialog::PlanDialog(RedriveAction action, FrozenLetters letters, Session *session, QWidget *parent)
+PlanDialog::PlanDialog(RedriveAction action, PlannedLetters letters, Session *session, QWidget *parent)
     : CarefulDialog(parent)
     , m_session(session)
     , m_given{.head = {.account = session->info().account, .action = action}, .letters = std::move(letters)}
@@ -123,7 +123,8 @@ PlanDialog::PlanDialog(const SavedPlan &plan, Session *session, QWidget *parent)
     findScope();
 }
 
-PlanDialog::PlanDialog(const SavedFix &fix, FrozenLetters similar, SavedFixes &store, Session *session, QWidget *parent)
+PlanDialog::PlanDialog(const SavedFix &fix, PlannedLetters similar, SavedFixes &store, Session *session,
+                       QWidget *parent)
     : CarefulDialog(parent)
     , m_session(session)
     , m_given{.head = {.name = fix.name, .account = session->info().account, .action = RedriveAction::Republish},
@@ -495,7 +496,7 @@ void PlanDialog::chooseLetters(bool scopeChanged)
         && copiesEachLetter(action, !m_keep->isChecked(), m_session->info().capabilities);
     showLine(m_same, copies ? plantexts::sameMessage(m_scope->totals.ofSameMessage) : QString());
     m_onlyFirst->setVisible(copies);
-    const FrozenLetters &letters = copies && m_onlyFirst->isChecked() ? m_scope->onePerMessage : m_scope->letters;
+    const PlannedLetters &letters = copies && m_onlyFirst->isChecked() ? m_scope->onePerMessage : m_scope->letters;
     if (scopeChanged || letters.size() != m_letters.size()) {
         m_letters = letters;
         m_samples->setLetters(m_letters);
@@ -533,7 +534,7 @@ void PlanDialog::showFidelity()
 
 void PlanDialog::showDryRun()
 {
-    m_dryRun->showDryRun(m_preflight->preflight(), m_scope ? m_scope->leftAlone : FrozenLetters());
+    m_dryRun->showDryRun(m_preflight->preflight(), m_scope ? m_scope->leftAlone : PlannedLetters());
     if (m_preflight->report()) {
         m_samples->setRecovered(m_preflight->recovered());
         offerToMarkPassed();
@@ -565,7 +566,7 @@ void PlanDialog::markPassed(const ConsumerGroup &group)
                 rows.push_back(row);
         }
         return all.only(std::move(rows));
-    }).then(this, [this, name = group.name](const FrozenLetters &passed) {
+    }).then(this, [this, name = group.name](const PlannedLetters &passed) {
         reject();
         Q_EMIT replacementRequested(
             {.head = {.action = RedriveAction::Remove, .reason = tr("Consumed by %1").arg(name)},

@@ -39,11 +39,11 @@ class PlanDialog : public CarefulDialog
     Q_OBJECT
 public:
     //! \a letters as the broker listed them; at least one.
-    PlanDialog(RedriveAction action, FrozenLetters letters, Session *session, QWidget *parent);
+    PlanDialog(RedriveAction action, PlannedLetters letters, Session *session, QWidget *parent);
     //! With the settings of \a plan, which has at least one message.
     PlanDialog(const SavedPlan &plan, Session *session, QWidget *parent);
     //! Republishes those of \a similar that \a fix matches, and offers to save the fix in \a store.
-    PlanDialog(const SavedFix &fix, FrozenLetters similar, SavedFixes &store, Session *session, QWidget *parent);
+    PlanDialog(const SavedFix &fix, PlannedLetters similar, SavedFixes &store, Session *session, QWidget *parent);
 
     //! As the fields are now.
     [[nodiscard]] SavedPlan plan() const;
@@ -98,7 +98,7 @@ private:
     std::optional<PlanScope> m_scope;
     quint64 m_scopeRequest = 0; //!< number of the latest
     bool m_isScopeStale = true;
-    FrozenLetters m_letters; //!< of the plan
+    PlannedLetters m_letters; //!< of the plan
     std::optional<Change> m_change; //!< nothing: it is being typed, or invalid
     QString m_changeError;
     QTimer m_typing;

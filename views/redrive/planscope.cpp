@@ -5,10 +5,11 @@
 
 #include "plan/changescope.h"
 #include "redrive/fidelity.h"
+#include <QtConcurrentRun>
 
 namespace dlo {
 
-PlanScope scopeOf(const FrozenLetters &candidates, const std::optional<Change> &fix, RedriveAction action,
+PlanScope scopeOf(const PlannedLetters &candidates, const std::optional<Change> &fix, RedriveAction action,
                   const Capabilities &can, const RepublishRules &rules, const std::vector<Queue> &queues,
                   const std::optional<Destination> &to)
 {
@@ -20,10 +21,12 @@ PlanScope scopeOf(const FrozenLetters &candidates, const std::optional<Change> &
         scope.letters = candidates.only(std::move(matching));
         scope.leftAlone = candidates.only(scope.leftAloneRows);
     }
+    const auto unlike = QtConcurrent::run(unlikeInFidelity, scope.letters, can.headers);
     scope.totals = totalsOf(scope.letters, rules);
-    scope.unlike = unlikeInFidelity(scope.letters, can.headers);
+
     if (scope.totals.ofSameMessage > 0)
         scope.onePerMessage = onePerMessage(scope.letters, rules);
+    scope.unlike = unlike.result();
     return scope;
 }
 

@@ -15,9 +15,9 @@ namespace dlo {
 //! The messages that a review is about, and what the review says of them as a whole.
 struct PlanScope
 {
-    FrozenLetters letters = {};
-    FrozenLetters onePerMessage = {}; //!< empty if no two of \c letters are dead letters of one message
-    FrozenLetters leftAlone = {}; //!< the fix does not match these, so they are not part of the plan
+    PlannedLetters letters = {};
+    PlannedLetters onePerMessage = {}; //!< empty if no two of \c letters are dead letters of one message
+    PlannedLetters leftAlone = {}; //!< the fix does not match these, so they are not part of the plan
     std::vector<quint32> leftAloneRows = {}; //!< their positions among the candidates
     PlanTotals totals = {};
     std::vector<DeadLetter> unlike = {}; //!< unlikeInFidelity()
@@ -26,8 +26,8 @@ struct PlanScope
 
 /*! With a \a fix, leaves out the \a candidates that it does not match, so that they neither count towards the error
    rate nor stop a partition. For a worker, unless there is no fix and the candidates are few. */
-[[nodiscard]] PlanScope scopeOf(const FrozenLetters &candidates, const std::optional<Change> &fix, RedriveAction action,
-                                const Capabilities &can, const RepublishRules &rules, const std::vector<Queue> &queues,
-                                const std::optional<Destination> &to = std::nullopt);
+[[nodiscard]] PlanScope scopeOf(const PlannedLetters &candidates, const std::optional<Change> &fix,
+                                RedriveAction action, const Capabilities &can, const RepublishRules &rules,
+                                const std::vector<Queue> &queues, const std::optional<Destination> &to = std::nullopt);
 
 } // namespace dlo

@@ -9,9 +9,9 @@
 #include "views/redrive/runpane.h"
 #include "views/redrive/runtexts.h"
 #include "views/send/dialogparts.h"
-#include "watch/diedagainfollower.h"
-#include "watch/diedagainwatch.h"
-#include "watch/latestredrive.h"
+#include "repeats/repeatfailuretracker.h"
+#include "repeats/repeatfailuremonitor.h"
+#include "repeats/latestredrive.h"
 
 #include <QAccessible>
 #include <QAction>
@@ -118,10 +118,10 @@ void RunCard::connectButtons()
     connect(m_details, &QToolButton::clicked, this, &RunCard::showDetails);
 }
 
-void RunCard::setWatch(DiedAgainWatch &watch)
+void RunCard::setWatch(RepeatFailureMonitor &watch)
 {
     m_watch = &watch;
-    connect(&watch, &DiedAgainWatch::checked, m_latest, &LatestRedrive::refresh);
+    connect(&watch, &RepeatFailureMonitor::checked, m_latest, &LatestRedrive::refresh);
     refresh();
 }
 
@@ -131,7 +131,7 @@ void RunCard::setUnfinishedAction(QAction *action)
     refresh();
 }
 
-DiedAgainFollower *RunCard::follower() const
+RepeatFailureTracker *RunCard::follower() const
 {
     return m_watch && m_flow ? m_watch->follower(m_flow->session()) : nullptr;
 }

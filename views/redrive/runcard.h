@@ -16,8 +16,8 @@ class QToolButton;
 
 namespace dlo {
 
-class DiedAgainFollower;
-class DiedAgainWatch;
+class RepeatFailureTracker;
+class RepeatFailureMonitor;
 class LatestRedrive;
 class ManyFlow;
 class PlainLabel;
@@ -34,7 +34,7 @@ public:
     RunCard(Workspace &workspace, ManyFlow &flow, QWidget *parent);
 
     //! What checks for repeat failures. Without it, the card reports only checks that are in the journal.
-    void setWatch(DiedAgainWatch &watch);
+    void setWatch(RepeatFailureMonitor &watch);
     //! Offered as "Resolve…" while outcomes are unknown. Not owned.
     void setUnfinishedAction(QAction *action);
     [[nodiscard]] const RunStatus &status() const { return m_status; }
@@ -49,7 +49,7 @@ private:
     QToolButton *addButton(const char *name, const QString &text);
     void buildLayout();
     void connectButtons();
-    [[nodiscard]] DiedAgainFollower *follower() const;
+    [[nodiscard]] RepeatFailureTracker *follower() const;
     //! The pane to report, or null if the journal's latest redrive matters more.
     [[nodiscard]] ProgressPane *shownPane() const;
     void refresh();
@@ -59,7 +59,7 @@ private:
     void showDetails();
 
     QPointer<ManyFlow> m_flow;
-    QPointer<DiedAgainWatch> m_watch;
+    QPointer<RepeatFailureMonitor> m_watch;
     QPointer<QAction> m_unfinished;
     LatestRedrive *m_latest;
     RunStatus m_status;

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "watch/redrivesummary.h"
+#include "repeats/redrivesummary.h"
 
 #include <QAbstractTableModel>
 

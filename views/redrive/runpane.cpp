@@ -11,7 +11,7 @@
 #include "views/redrive/runtexts.h"
 #include "views/common/checkbox.h"
 #include "views/send/dialogparts.h"
-#include "watch/redrivesummary.h"
+#include "repeats/redrivesummary.h"
 
 #include <QAction>
 #include <QCheckBox>

@@ -8,7 +8,7 @@
 #include "session/session.h"
 #include "views/common/visibletext.h"
 #include "views/redrive/runcontext.h"
-#include "watch/runnote.h"
+#include "repeats/runnote.h"
 
 using namespace Qt::StringLiterals;
 

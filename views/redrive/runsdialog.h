@@ -4,7 +4,7 @@
 #pragma once
 
 #include "views/common/sentences.h"
-#include "watch/redrivesummary.h"
+#include "repeats/redrivesummary.h"
 
 #include <QCoroTask>
 #include <QDialog>

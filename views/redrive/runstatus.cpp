@@ -6,8 +6,8 @@
 #include "views/common/icons.h"
 #include "session/brokerkey.h"
 #include "views/redrive/runtexts.h"
-#include "watch/followpace.h"
-#include "watch/redrivesummary.h"
+#include "repeats/scanintervals.h"
+#include "repeats/redrivesummary.h"
 
 #include <QCoreApplication>
 #include <QPainter>
@@ -169,7 +169,7 @@ QString verification(const RedriveSummary &summary, CheckState check, qint64 now
         return dotted({known, obstacle(check).what});
     if (run.diedAgain > 0)
         return Tr::tr("%Ln failed again so far", nullptr, int(run.diedAgain));
-    return now - run.changedAt < FollowPace().followFor.count() ? Tr::tr("not checked yet") : Tr::tr("not checked");
+    return now - run.changedAt < ScanIntervals().followFor.count() ? Tr::tr("not checked yet") : Tr::tr("not checked");
 }
 
 RunStatus of(const RedriveSummary &summary, CheckState check, qint64 now)

@@ -112,12 +112,12 @@ void SamplesView::arrange()
     m_list->setColumnWidth(0, std::min(m_list->columnWidth(0), hasDiff ? 120 : 200));
 }
 
-void SamplesView::setLetters(const FrozenLetters &letters)
+void SamplesView::setLetters(const PlannedLetters &letters)
 {
     m_list->clear(); // its rows index the previous messages
     m_letters = letters;
     const auto listing = ++m_listing;
-    const auto choose = [](const FrozenLetters &all) { return spreadSamples(all, mostSamples); };
+    const auto choose = [](const PlannedLetters &all) { return spreadSamples(all, mostSamples); };
     lookThrough(letters, choose, this, [this, listing](const std::vector<qsizetype> &samples) {
         if (listing == m_listing)
             fillList(samples);

@@ -37,7 +37,7 @@ public:
     //! \a showsPayload: what is sent is the payload as it is or as it is changed.
     SamplesView(bool showsPayload, WhyNot whyNot, Session *session, QWidget *parent);
 
-    void setLetters(const FrozenLetters &letters);
+    void setLetters(const PlannedLetters &letters);
     //! By which the payloads are had of letters that are held without, from their file.
     void setWhole(RedrivePlan::LetterFor whole);
     void setIdScheme(IdScheme ids) { m_ids = ids; } //!< see RepublishRules::of()
@@ -66,7 +66,7 @@ private:
     bool m_showsPayload;
     WhyNot m_whyNot;
     Session *m_session; //!< outlives this: the dialog closes with it
-    FrozenLetters m_letters;
+    PlannedLetters m_letters;
     std::optional<Change> m_change;
     RedrivePlan::LetterFor m_whole;
     IdScheme m_ids = IdScheme::Shared;

@@ -91,7 +91,7 @@ void SavePlanDialog::build(const QString &folder)
     tell(0);
     lookThrough(
         m_plan.letters,
-        [](const FrozenLetters &all) {
+        [](const PlannedLetters &all) {
             return qint64(std::ranges::count_if(all, isDecrypted, &DeadLetter::protection));
         },
         this, tell);

@@ -27,18 +27,18 @@ SentBeforeForm::SentBeforeForm(Journal &journal, QWidget *parent)
     reflect();
 }
 
-void SentBeforeForm::setLetters(const QString &broker, const FrozenLetters &letters)
+void SentBeforeForm::setLetters(const QString &broker, const PlannedLetters &letters)
 {
     count(broker, letters);
 }
 
 // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
-QCoro::Task<void> SentBeforeForm::count(QString broker, FrozenLetters letters)
+QCoro::Task<void> SentBeforeForm::count(QString broker, PlannedLetters letters)
 {
     const QPointer<SentBeforeForm> self(this);
     const auto number = ++m_count;
     m_sent = 0;
-    const auto counted = co_await planasks::sentBefore(m_journal, broker, letters);
+    const auto counted = co_await journalqueries::sentBefore(m_journal, broker, letters);
     if (!self || number != m_count || !counted)
         co_return; // a run asks the journal once more of each
     m_sent = std::max(m_sent, *counted);

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "redrive/preflightreport.h"
+#include "redrive/preflight/preflightreport.h"
 
 #include <QWidget>
 

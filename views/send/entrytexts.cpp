@@ -4,7 +4,7 @@
 #include "views/send/entrytexts.h"
 
 #include "core/displaytime.h"
-#include "journal/journalrescues.h"
+#include "journal/entries/journalrescues.h"
 #include "session/session.h"
 #include "session/brokerkey.h"
 #include "views/common/sentences.h"

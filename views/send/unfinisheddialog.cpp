@@ -4,7 +4,7 @@
 #include "views/send/unfinisheddialog.h"
 
 #include "core/displaytime.h"
-#include "journal/journalrescues.h"
+#include "journal/entries/journalrescues.h"
 #include "session/session.h"
 #include "views/common/sentences.h"
 #include "views/common/visibletext.h"

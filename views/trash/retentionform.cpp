@@ -3,7 +3,7 @@
 
 #include "views/trash/retentionform.h"
 
-#include "journal/trashkeeper.h"
+#include "journal/trash/trashkeeper.h"
 #include "views/common/checkbox.h"
 #include "views/common/plainlabel.h"
 

@@ -3,8 +3,8 @@
 
 #include "views/trash/trashflow.h"
 
-#include "journal/journalarchive.h"
-#include "journal/trashkeeper.h"
+#include "journal/trash/journalarchive.h"
+#include "journal/trash/trashkeeper.h"
 #include "session/workspace.h"
 #include "views/letter/letterpane.h"
 #include "views/redrive/manyflow.h"

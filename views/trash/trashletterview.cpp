@@ -3,7 +3,7 @@
 
 #include "views/trash/trashletterview.h"
 
-#include "journal/journalarchive.h"
+#include "journal/trash/journalarchive.h"
 #include "masking/displaymask.h"
 #include "views/common/plainlabel.h"
 #include "views/common/sentences.h"

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "journal/trashquery.h"
+#include "journal/trash/trashquery.h"
 
 #include <QCoroTask>
 #include <QPointer>

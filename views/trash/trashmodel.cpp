@@ -3,8 +3,8 @@
 
 #include "views/trash/trashmodel.h"
 
-#include "journal/journalrescues.h"
-#include "journal/journalarchive.h"
+#include "journal/entries/journalrescues.h"
+#include "journal/trash/journalarchive.h"
 #include "core/displaytime.h"
 #include "masking/displaymask.h"
 #include "masking/maskedmessage.h"

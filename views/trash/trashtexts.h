@@ -4,7 +4,7 @@
 #pragma once
 
 #include "journal/journalexport.h"
-#include "journal/trashquery.h"
+#include "journal/trash/trashquery.h"
 #include "views/common/sentences.h"
 
 #include <QString>

@@ -3,8 +3,8 @@
 
 #include "views/trash/trashwindow.h"
 
-#include "journal/journalarchive.h"
-#include "journal/trashkeeper.h"
+#include "journal/trash/journalarchive.h"
+#include "journal/trash/trashkeeper.h"
 #include "core/displaytime.h"
 #include "session/profilestore.h"
 #include "session/workspace.h"

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "journal/journalexport.h"
-#include "journal/trashquery.h"
+#include "journal/trash/trashquery.h"
 #include "core/result.h"
 #include "letters/letterstore.h"
 

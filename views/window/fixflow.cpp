@@ -259,7 +259,7 @@ void FixFlow::review()
 {
     if (!m_offer || !whyNot().isEmpty())
         return;
-    auto *sheet = new PlanDialog(m_offer->fix, FrozenLetters::of(m_offer->candidates), m_saved, m_session, m_window);
+    auto *sheet = new PlanDialog(m_offer->fix, PlannedLetters::of(m_offer->candidates), m_saved, m_session, m_window);
     sheet->setNotice(notice(*m_offer));
     if (m_offerSources.shown)
         sheet->setEdited(m_offerSources.shown.key());

@@ -375,7 +375,7 @@ void MainWindow::setDepthKeeper(DepthKeeper &keeper)
     m_depthFlow->setKeeper(keeper);
 }
 
-void MainWindow::setDiedAgainWatch(DiedAgainWatch &watch)
+void MainWindow::setDiedAgainWatch(RepeatFailureMonitor &watch)
 {
     m_runCard->setWatch(watch);
 }

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "journal/causeactions.h"
+#include "journal/entries/causeactions.h"
 #include "letters/entrylist.h"
 #include "masking/maskrules.h"
 

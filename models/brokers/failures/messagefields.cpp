@@ -352,7 +352,8 @@ const Header *MessageFields::header(const QString &name, Source::Pick pick) cons
     for (const auto *headers : {&m_headers, &m_unpacked}) {
         const Header *found = nullptr;
         for (const Header &each : *headers) {
-            if (each.name == name && each.value && (!found || pick == Source::Pick::Last))
+            if (each.name.size() == name.size() && each.name == name && each.value
+                && (!found || pick == Source::Pick::Last))
                 found = &each;
         }
         if (found)

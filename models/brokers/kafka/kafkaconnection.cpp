@@ -56,7 +56,7 @@ QCoro::Task<> fillEntry(std::shared_ptr<Entry> entry, QCoro::Task<Result<T>> req
 {
     const auto result = co_await request;
     entry->result = result;
-    if (result)
+    if (result || (std::is_same_v<T, TopicConfig> && result.error().kind == ErrorKind::Forbidden))
         entry->valid = QDeadlineTimer(lookupLifetime);
     for (const auto &waiter : std::exchange(entry->waiting, {}))
         waiter->open();

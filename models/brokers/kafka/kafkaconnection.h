@@ -7,6 +7,7 @@
 #include "brokers/kafka/topiccensus.h"
 #include "brokers/probedinfo.h"
 #include "brokers/kafka/kafkapartitioner.h"
+#include "brokers/kafka/produceorder.h"
 
 #include <QHash>
 
@@ -34,6 +35,7 @@ public:
     std::shared_ptr<Ledger> ledger; //!< set by the client; it must not own this connection
     std::shared_ptr<SchemaRegistry> registry; //!< may be null
     ProbedInfo info;
+    ProduceOrder produceOrder;
     bool sharesMarks = false; //!< the ledger is a topic
     Partitioner partitioner = Partitioner::Murmur2;
     QHash<QString, TopicCensus> census; //!< by topic name; reads and depth polls feed it
@@ -44,7 +46,8 @@ public:
     [[nodiscard]] FailureRules failureRules() const;
     [[nodiscard]] bool isClosed() const { return m_closed; }
 
-    //! TopicInfo::error is returned as the error. Errors are not cached. Overlapping Cached calls share a request.
+    //! TopicInfo::error is returned as the error. Errors are not cached, except a denied config(). Overlapping Cached
+    //! calls share a request.
     QCoro::Task<Result<TopicInfo>> topic(QString name, Freshness freshness = Freshness::Cached);
     QCoro::Task<Result<TopicConfig>> config(QString name, Freshness freshness = Freshness::Cached);
     //! Drops what is cached about a topic.

@@ -32,18 +32,6 @@ qint64 fieldSize(qint64 length)
     return size;
 }
 
-//! Of an uncompressed batch with this one record, which is what max.message.bytes limits.
-qint64 batchSizeOf(const Record &record)
-{
-    constexpr qint64 attributesAndDeltas = 3;
-    const auto field = [](const std::optional<QByteArray> &bytes) { return fieldSize(bytes ? bytes->size() : 0); };
-    const qint64 headers = std::ssize(record.headers);
-    qint64 size = attributesAndDeltas + field(record.key) + field(record.value) + fieldSize(headers) - headers;
-    for (const RecordHeader &header : record.headers)
-        size += fieldSize(header.name.size()) + field(header.value);
-    return batchHeader + fieldSize(size);
-}
-
 //! With the better of the codecs that the sender tries. Exact within a few bytes.
 qint64 compressedSizeOf(const Record &record)
 {
@@ -57,12 +45,23 @@ qint64 compressedSizeOf(const Record &record)
     return framing + qint64(std::min(zstd, std::size_t(qCompress(bytes, compressionLevel).size())));
 }
 
+} // namespace
+
+qint64 batchSizeOf(const Record &record)
+{
+    constexpr qint64 attributesAndDeltas = 3;
+    const auto field = [](const std::optional<QByteArray> &bytes) { return fieldSize(bytes ? bytes->size() : 0); };
+    const qint64 headers = std::ssize(record.headers);
+    qint64 size = attributesAndDeltas + field(record.key) + field(record.value) + fieldSize(headers) - headers;
+    for (const RecordHeader &header : record.headers)
+        size += fieldSize(header.name.size()) + field(header.value);
+    return batchHeader + fieldSize(size);
+}
+
 qint64 sizeLimitOf(const TopicConfig &config)
 {
     return config.value(u"max.message.bytes"_s).toLongLong();
 }
-
-} // namespace
 
 QString copyId(const QString &topic, int partition, qint64 offset)
 {

@@ -24,6 +24,9 @@ inline constexpr QLatin1StringView tooLarge("kafka-over-size-limit"); //!< Rejec
 //! As PushReceipt::messageId. It names the topic, because the dead-letter topic has the same positions.
 [[nodiscard]] QString copyId(const QString &topic, int partition, qint64 offset);
 [[nodiscard]] bool isCompacted(const TopicConfig &config);
+[[nodiscard]] qint64 sizeLimitOf(const TopicConfig &config); //!< 0: unknown
+//! Of an uncompressed batch with this one record, which is what max.message.bytes limits.
+[[nodiscard]] qint64 batchSizeOf(const Record &record);
 
 //! The topic \a to, if it exists, has that partition and may be produced to.
 QCoro::Task<Result<TopicInfo>> findDestination(std::shared_ptr<KafkaConnection> kafka, Destination to);

@@ -299,14 +299,24 @@ HeaderRules kafkaHeaderRules()
     return rules;
 }
 
-std::vector<DeadLetter> toLetters(std::vector<Record> records, const LetterContext &context)
+std::shared_ptr<const LetterBlock> toBlock(std::vector<Record> records, const LetterContext &context,
+                                           std::vector<Handling> states)
 {
+    constexpr qsizetype perRecord = 40; // the timestamp, and numbers as text
+    qsizetype bytes = 0;
+    for (const Record &record : records) {
+        bytes += perRecord + (record.key ? record.key->size() : 0) + (record.value ? record.value->size() : 0);
+        for (const RecordHeader &header : record.headers)
+            bytes += 2 + (header.value ? header.value->size() : 0);
+    }
     LetterMaker maker(context);
-    std::vector<DeadLetter> letters;
-    letters.reserve(records.size());
-    for (Record &record : records)
-        maker.fill(letters.emplace_back(), std::move(record));
-    return letters;
+    return LetterBlock::build(records.size(), bytes, [&](size_t at) {
+        DeadLetter letter;
+        maker.fill(letter, std::move(records[at]));
+        if (at < states.size())
+            letter.handling = std::move(states[at]);
+        return letter;
+    });
 }
 
 DeadLetter toLetter(Record record, const LetterContext &context)

@@ -7,6 +7,7 @@
 #include "brokers/headerrules.h"
 #include "brokers/kafka/kafkavalues.h"
 #include "core/result.h"
+#include "brokers/blocks/letterblock.h"
 
 // Between records and dead letters. Pure, any thread.
 namespace dlo::kafka {
@@ -55,7 +56,8 @@ struct LetterContext
 
 /*! With the failure already read, which may parse the value: call it on a worker. Much faster than toLetter() for each.
     The rows are the headers in order, then keyRow, nullValueRow and timestampRow. */
-[[nodiscard]] std::vector<DeadLetter> toLetters(std::vector<Record> records, const LetterContext &context);
+[[nodiscard]] std::shared_ptr<const LetterBlock> toBlock(std::vector<Record> records, const LetterContext &context,
+                                                         std::vector<Handling> states = {});
 [[nodiscard]] DeadLetter toLetter(Record record, const LetterContext &context);
 //! \a letter, whose body was not kept, with the key, value and headers of the record that it refers to.
 [[nodiscard]] DeadLetter withOriginal(DeadLetter letter, Record original);

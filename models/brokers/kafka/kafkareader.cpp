@@ -94,7 +94,7 @@ private:
     QCoro::Task<Result<LetterPage>> fetch() override
     {
         auto page = co_await nextPage();
-        while (page && page->next && page->letters.empty() && m_query.group) // all were of other groups
+        while (page && page->next && page->packed->empty() && m_query.group) // all were of other groups
             page = co_await nextPage();
         co_return page;
     }
@@ -113,11 +113,11 @@ private:
         }
         if (m_connection->isClosed())
             co_return fail(closedError());
-        LetterPage page{.letters = merge()};
+        LetterPage page{.packed = std::make_shared<std::vector<LetterEntry>>(merge())};
         if (m_query.group && !m_query.group->isEmpty())
-            std::erase_if(page.letters,
-                          [this](const DeadLetter &letter) { return letter.statedGroup != m_query.group; });
-        m_delivered += std::ssize(page.letters);
+            std::erase_if(*page.packed,
+                          [this](const LetterEntry &entry) { return entry.failedGroup() != m_query.group; });
+        m_delivered += std::ssize(*page.packed);
         if (anyTopic(&PartitionCursor::hasLetter) || anyTopic(&PartitionCursor::isStarved)) {
             page.next = LetterCursor();
             prefetch();
@@ -265,7 +265,7 @@ private:
     }
 
     //! Until the page is full or a partition is starved.
-    std::vector<DeadLetter> merge()
+    std::vector<LetterEntry> merge()
     {
         std::vector<PartitionCursor *> cursors;
         std::priority_queue<std::pair<EpochMs, size_t>> newest;
@@ -277,14 +277,13 @@ private:
                 }
             }
         }
-        std::vector<DeadLetter> letters;
+        std::vector<LetterEntry> letters;
         letters.reserve(newest.empty() ? 0 : lettersInPage);
         for (qint64 bytes = 0; !newest.empty() && letters.size() < lettersInPage && bytes < payloadBytesInPage;) {
             const size_t index = newest.top().second;
             newest.pop();
             PartitionCursor &cursor = *cursors[index];
-            cursor.take(letters);
-            bytes += letters.back().payload.size();
+            bytes += letters.emplace_back(cursor.take()).payload().value_or(QByteArrayView()).size();
             if (cursor.isStarved())
                 break;
             if (cursor.hasLetter())

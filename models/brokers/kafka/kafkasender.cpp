@@ -20,6 +20,7 @@ QCoro::Task<Result<PushReceipt>> sendRecord(std::shared_ptr<KafkaConnection> kaf
     if (!record)
         co_return fail(record.error());
     const QString &topic = item.to.queue;
+    ProduceOrder &order = kafka->produceOrder;
     const auto found = co_await findDestination(kafka, item.to);
     if (!found) {
         if (found.error().kind == ErrorKind::Rejected) // the user may add partitions and retry at once
@@ -28,14 +29,25 @@ QCoro::Task<Result<PushReceipt>> sendRecord(std::shared_ptr<KafkaConnection> kaf
     }
     if (const auto &key = record->key; key && record->partition < 0)
         record->partition = partitionOfKey(kafka->partitioner, *key, found->partitions);
+    co_await Turns::enter(order.turns);
+    const TopicConfig config = (co_await kafka->config(topic)).value_or(TopicConfig());
+    constexpr qint64 defaultLimit = 1'000'000;
+    const qint64 limit = sizeLimitOf(config) > 0 ? sizeLimitOf(config) : defaultLimit;
+    const qint64 bytes = !record->key && isCompacted(config) ? limit : batchSizeOf(*record); // it would fail its batch
+    const quint64 number = co_await order.admit(bytes, limit);
     // Every client can read gzip, so zstd comes last.
     Result<Produced> produced;
     for (const Compression compression : {Compression::None, Compression::Gzip, Compression::Zstd}) {
         record->compression = compression;
-        produced = co_await kafka->transport->produce(topic, *record);
+        auto producing = kafka->transport->produce(topic, *record);
+        if (compression == Compression::None)
+            Turns::leave(order.turns);
+        produced = co_await producing;
         if (produced || produced.error().code != errors::recordTooLarge || produced.error().mayHaveHappened)
             break;
     }
+    const bool isInOrder = !produced || order.noteStored(topic, produced->partition, number);
+    order.release(bytes);
     if (!produced) {
         kafka->forget(topic);
         co_return fail(produced.error());
@@ -43,7 +55,8 @@ QCoro::Task<Result<PushReceipt>> sendRecord(std::shared_ptr<KafkaConnection> kaf
     co_return PushReceipt{.transactionId = item.transactionId,
                           .messageId
                           = produced->offset < 0 ? QString() : copyId(topic, produced->partition, produced->offset),
-                          .to = {topic, QString::number(produced->partition)}};
+                          .to = {topic, QString::number(produced->partition)},
+                          .wasOvertaken = !isInOrder};
 }
 
 //! The size is left to the preview, which has the record as it is encoded.
@@ -65,7 +78,7 @@ Broker::PayloadCheck recordPayloadCheck()
 
 CopyRules pushedCopyRules(bool keepsTimestamps)
 {
-    CopyRules rules{.isFindable = true, .foreignHeaderType = rowtype::bytes};
+    CopyRules rules{.isFindable = true, .keepsOrder = true, .foreignHeaderType = rowtype::bytes};
     rules.set(Trait::TransactionId, Fate::New, FateReason::RedriveId);
     rules.set(Trait::MessageId, Fate::New, FateReason::BrokerMakesIt);
     rules.set(Trait::Payload, Fate::Kept, FateReason::BytesKept);

@@ -58,9 +58,7 @@ WindowParts withRecords(WindowParts parts, std::vector<Record> records, const Le
             for (const Record &record : kept)
                 states.push_back(marks.handling(partition, record.offset));
         }
-        auto &letters = parts[partition].chunks.emplace_back(toLetters(std::move(kept), context));
-        for (size_t at = 0; at < states.size(); ++at)
-            letters[at].handling = std::move(states[at]);
+        parts[partition].chunks.push_back(toBlock(std::move(kept), context, std::move(states)));
     }
     return parts;
 }

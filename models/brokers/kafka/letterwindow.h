@@ -23,7 +23,8 @@ struct LetterWindow
 {
     struct Part
     {
-        std::vector<std::vector<DeadLetter>> chunks = {}; //!< the wanted letters in offset order; no chunk is empty
+        std::vector<std::shared_ptr<const LetterBlock>> chunks
+            = {}; //!< the wanted letters in offset order; no chunk is empty
         std::vector<qint64> offsets = {}; //!< of all records
         qint64 bytes = 0; //!< the memory that all records would take as letters
     };

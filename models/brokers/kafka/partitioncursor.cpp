@@ -35,7 +35,7 @@ void PartitionCursor::takeWindow(const OffsetRange &range, LetterWindow::Part pa
     m_requested.erase(m_requested.begin());
     m_lastYield = 0;
     for (auto &chunk : part.chunks | std::views::reverse) {
-        m_lastYield += std::ssize(chunk);
+        m_lastYield += chunk->size();
         m_chunks.push_back(std::move(chunk));
     }
     m_buffered += m_lastYield;
@@ -55,14 +55,14 @@ void PartitionCursor::shrinkWindow(const OffsetRange &range, const LetterWindow:
     m_window = std::max<qint64>(m_window, 1);
 }
 
-void PartitionCursor::take(std::vector<DeadLetter> &into)
+LetterEntry PartitionCursor::take()
 {
-    auto &chunk = m_chunks.front();
-    into.push_back(std::move(chunk.back()));
-    chunk.pop_back();
-    if (chunk.empty())
+    LetterEntry entry(m_chunks.front(), nextRow());
+    m_taken = entry.at() == 0 ? 0 : m_taken + 1;
+    if (entry.at() == 0)
         m_chunks.pop_front();
     --m_buffered;
+    return entry;
 }
 
 } // namespace dlo::kafka

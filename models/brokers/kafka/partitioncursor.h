@@ -5,6 +5,7 @@
 
 #include "brokers/kafka/letterwindow.h"
 #include "brokers/kafka/topiccensus.h"
+#include "brokers/blocks/letterentry.h"
 
 #include <deque>
 
@@ -37,15 +38,18 @@ public:
     void forgetRequests() { m_requested.clear(); }
 
     //! Only if hasLetter(), like take().
-    [[nodiscard]] EpochMs nextTime() const { return m_chunks.front().back().failedAt.value_or(0); }
-    void take(std::vector<DeadLetter> &into);
+    [[nodiscard]] EpochMs nextTime() const { return m_chunks.front()->failedAt(nextRow()).value_or(0); }
+    [[nodiscard]] LetterEntry take();
 
 private:
+    [[nodiscard]] quint32 nextRow() const { return m_chunks.front()->size() - 1 - m_taken; }
+
     OffsetRanges m_unread;
     std::vector<qint64> m_requested; //!< where each pending window begins
     qint64 m_window;
     qint64 m_windowBytes;
-    std::deque<std::vector<DeadLetter>> m_chunks; //!< the newest chunk first, and its newest letter last
+    std::deque<std::shared_ptr<const LetterBlock>> m_chunks; //!< the newest chunk first, and its newest letter last
+    quint32 m_taken = 0; //!< of the first chunk
     qint64 m_buffered = 0;
     qint64 m_lastYield = 0; //!< letters of the last window
 };

@@ -105,7 +105,9 @@ QCoro::Task<Result<void>> publishInTurn(std::shared_ptr<RabbitConnection> rabbit
             break;
         tried.insert(scope);
         // A refusal closes the channel, which would leave the outcome of other messages in flight unknown.
-        const bool goesAlone = !targets->isProven(scope) || publication->message.body.size() > defaultMaxBodyBytes;
+        // Requests to the management API have no order.
+        const bool goesAlone
+            = !rabbit->hasAmqp() || !targets->isProven(scope) || publication->message.body.size() > defaultMaxBodyBytes;
         if (goesAlone)
             co_await targets->awaitIdle();
         auto publishing = publishCounted(rabbit, targets, queue, *std::move(publication));
@@ -154,7 +156,7 @@ QCoro::Task<Result<void>> publishRenewal(std::shared_ptr<RabbitConnection> rabbi
 
 CopyRules pushedCopyRules()
 {
-    CopyRules rules;
+    CopyRules rules{.keepsOrder = true};
     rules.set(Trait::TransactionId, Fate::New, FateReason::RedriveId);
     rules.set(Trait::MessageId, Fate::Kept, FateReason::BytesKept);
     rules.set(Trait::Payload, Fate::Kept, FateReason::BytesKept);

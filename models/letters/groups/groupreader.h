@@ -4,7 +4,7 @@
 #pragma once
 
 #include "letters/groups/groupby.h"
-#include "letters/letterentry.h"
+#include "brokers/blocks/letterentry.h"
 
 #include <QHash>
 

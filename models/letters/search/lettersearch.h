@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "letters/letterentry.h"
+#include "brokers/blocks/letterentry.h"
 #include "letters/search/searcherror.h"
 #include "core/observation.h"
 

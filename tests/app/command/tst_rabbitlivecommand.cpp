@@ -6,7 +6,7 @@
 #include "brokers/rescuelog.h"
 #include "session/session.h"
 #include "support/rabbitserver.h"
-#include "watch/diedagainfollower.h"
+#include "repeats/repeatfailuretracker.h"
 
 #include <QFile>
 #include <QJsonArray>
@@ -46,7 +46,8 @@ private Q_SLOTS:
         run(u"redrive @plan --dry-run"_s);
         QCOMPARE(m_server->ready(m_source), 0);
         QVERIFY(run(u"redrive @plan --run --canary 2 --canary-wait 1 --json"_s, 6).error.contains("not-consumed"));
-        m_server->startConsumer(m_source);
+        m_server->startConsumer(m_source); // which acknowledges nothing
+        QVERIFY(run(u"resume 1 --json"_s, 6).error.contains("not-consumed"));
         run(u"resume 1"_s);
         m_server->stopConsumers();
         QCOMPARE(m_server->bodies(m_source), QByteArrayList(5, "{\"n\":9}"));
@@ -76,8 +77,8 @@ private Q_SLOTS:
 
         Journal journal(m_program->journalFile());
         Session session(profile(Environment::Development), journal, QThreadPool::globalInstance());
-        DiedAgainFollower follower(session, journal, QThreadPool::globalInstance(), FollowPace());
-        QSignalSpy failedAgain(&follower, &DiedAgainFollower::diedAgain);
+        RepeatFailureTracker follower(session, journal, QThreadPool::globalInstance(), ScanIntervals());
+        QSignalSpy failedAgain(&follower, &RepeatFailureTracker::diedAgain);
         session.open(m_server->endpoint().credential);
         QTRY_VERIFY(session.isReady() && !session.queues().empty() && follower.followed() == 2);
         QVERIFY(session.client()->rescueLog()->mayRenew());

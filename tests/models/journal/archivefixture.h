@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "journal/journalarchive.h"
+#include "journal/trash/journalarchive.h"
 
 #include "models/redrive/journalfixture.h"
 

@@ -150,7 +150,7 @@ void JournalExportTest::whatDiedAgain()
     DeadLetter again = sampleLetter(3);
     again.transactionId = u"fix/1 \"x\""_s;
     again.failedAt = 1'796'030'090'000;
-    QCOMPARE(await(m_journal->noteDiedAgain(id, again.key(), *again.failedAt, KinshipBy::Content)), true);
+    QCOMPARE(await(m_journal->noteDiedAgain(id, again.key(), *again.failedAt, MatchedBy::Content)), true);
     QVERIFY(!write().error);
     QCOMPARE(member(lines()[1], "diedAgainAtMs"), "1796030090000");
     QCOMPARE(member(lines()[1], "diedBy"), "\"content\"");

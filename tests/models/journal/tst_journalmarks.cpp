@@ -3,10 +3,10 @@
 
 #include "models/redrive/journalfixture.h"
 
-#include "journal/earliertaking.h"
-#include "journal/journalarchive.h"
-#include "journal/journalmarks.h"
-#include "journal/journalrow.h"
+#include "journal/entries/priorremoval.h"
+#include "journal/trash/journalarchive.h"
+#include "journal/marks/journalmarks.h"
+#include "journal/entries/journalrow.h"
 
 #include <QDateTime>
 #include <QTest>
@@ -98,7 +98,7 @@ private Q_SLOTS:
             const auto id = await(journal.claim(wanted, letter));
             return id && await(journal.release(*id, end)) ? QString() : id.error_or(Error()).code;
         };
-        const auto isGoneByUs = [&] { return await(earlierTaking(&journal, entry().broker, letter.key())).value(); };
+        const auto isGoneByUs = [&] { return await(priorRemoval(&journal, entry().broker, letter.key())).value(); };
         const auto log = handledMarks(journal, entry().broker)->logMarks(u"cluster"_s);
         QCOMPARE(redrive(entry()), QString());
         QVERIFY(await(log->reopen({}, test::sampleLetter(2).key())).has_value());

@@ -3,8 +3,8 @@
 
 #include "models/redrive/journalfixture.h"
 
-#include "journal/journalmarks.h"
-#include "journal/readonlymarks.h"
+#include "journal/marks/journalmarks.h"
+#include "journal/marks/readonlymarks.h"
 
 #include <QDir>
 #include <QTest>

@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "letters/letterentry.h"
-#include "letters/packedtext.h"
+#include "brokers/blocks/letterentry.h"
+#include "brokers/blocks/packedtext.h"
 #include "letters/serialindex.h"
-#include "letters/spillfile.h"
+#include "brokers/blocks/spillfile.h"
 #include "support/scale.h"
 #include "support/seed.h"
 

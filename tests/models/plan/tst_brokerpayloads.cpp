@@ -6,7 +6,7 @@
 #include "plan/brokerpayloads.h"
 #include "plan/planreader.h"
 #include "plan/runlauncher.h"
-#include "redrive/preflight.h"
+#include "redrive/preflight/preflight.h"
 
 #include <QFile>
 #include <QTest>

@@ -3,11 +3,11 @@
 
 #pragma once
 
-#include "journal/trashquery.h"
+#include "journal/trash/trashquery.h"
 #include "brokers/brokerregistry.h"
 #include "core/httpclient.h"
 #include "practice/practicebroker.h"
-#include "redrive/preflight.h"
+#include "redrive/preflight/preflight.h"
 #include "redrive/redriverunner.h"
 #include "support/await.h"
 

@@ -39,7 +39,7 @@ class TestBrokerOrder : public QObject
     //! The rows of \a model in the order \a rows, as a sorted table would select them.
     static QList<int> sent(const LetterTableModel &model, std::vector<quint32> rows, const Capabilities &can)
     {
-        const auto letters = FrozenLetters::of(LetterList(model.store().entries(), std::move(rows)));
+        const auto letters = PlannedLetters::of(LetterList(model.store().entries(), std::move(rows)));
         return sent({.action = RedriveAction::Republish, .letters = letters}, can);
     }
 

@@ -5,7 +5,7 @@
 // against what the fidelity report and the impact said before.
 
 #include "redrive/fidelity.h"
-#include "redrive/preflight.h"
+#include "redrive/preflight/preflight.h"
 #include "redrive/redriver.h"
 
 #include "app/practice/rawclient.h"

@@ -3,7 +3,7 @@
 
 #include "journalfixture.h"
 
-#include "journal/letterrecord.h"
+#include "journal/entries/letterrecord.h"
 
 #include <QSignalSpy>
 #include <QTest>
@@ -159,7 +159,7 @@ void JournalDiedTest::diesOnce()
     const auto id = act(1, RedriveAction::Replay, Step::Done);
     const EpochMs changed = await(m_journal->entry(id))->changedAt;
     QSignalSpy spy(m_journal.get(), &Journal::changed);
-    QCOMPARE(await(m_journal->noteDiedAgain(id, sampleLetter(2).key(), 5, KinshipBy::MessageId)), true);
+    QCOMPARE(await(m_journal->noteDiedAgain(id, sampleLetter(2).key(), 5, MatchedBy::MessageId)), true);
     QCOMPARE(spy.count(), 1);
     // In another group too: that is no second death of the entry.
     QCOMPARE(await(m_journal->noteDiedAgain(id, sampleLetter(2, u"orders"_s, u"mail"_s).key(), 9)), false);
@@ -167,7 +167,7 @@ void JournalDiedTest::diesOnce()
     QVERIFY(kept);
     QCOMPARE(kept->diedAgainAt, std::optional<EpochMs>(5));
     QCOMPARE(kept->diedAs, sampleLetter(2).key());
-    QCOMPARE(kept->diedBy, KinshipBy::MessageId);
+    QCOMPARE(kept->diedBy, MatchedBy::MessageId);
     QCOMPARE(kept->changedAt, changed);
     QCOMPARE(await(m_journal->cameOf(entry().broker, sampleLetter(2).key())).value()->id, id);
     QVERIFY(!await(m_journal->cameOf(entry().broker, sampleLetter(1).key())).value());
@@ -204,11 +204,11 @@ void JournalDiedTest::onceForTwoWindows()
 void JournalDiedTest::isKeptOverARestart()
 {
     const auto id = act(1, RedriveAction::Republish, Step::Done);
-    QCOMPARE(await(m_journal->noteDiedAgain(id, sampleLetter(2).key(), 5, KinshipBy::Content)), true);
+    QCOMPARE(await(m_journal->noteDiedAgain(id, sampleLetter(2).key(), 5, MatchedBy::Content)), true);
     m_journal = std::make_unique<Journal>(m_file);
     const auto entries = await(m_journal->entries());
     QCOMPARE(entries->front().diedAs, sampleLetter(2).key());
-    QCOMPARE(entries->front().diedBy, KinshipBy::Content);
+    QCOMPARE(entries->front().diedBy, MatchedBy::Content);
     QCOMPARE(await(m_journal->noteDiedAgain(id, sampleLetter(3).key(), 6)), false);
 }
 

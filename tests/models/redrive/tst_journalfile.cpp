@@ -107,7 +107,7 @@ void JournalFileTest::upgrades()
                               u"DROP TABLE run_notes"_s,
                               u"DROP TABLE repeat_checks"_s,
                               u"CREATE INDEX by_letter ON entries(broker, letter_key, new_transaction_id)"_s};
-    QStringList columns{u"died_at"_s, u"died_as"_s, u"died_by"_s, u"account"_s, u"side_effect"_s};
+    QStringList columns{u"died_at"_s, u"died_as"_s, u"died_by"_s, u"account"_s, u"side_effect"_s, u"reason"_s};
     if (version < 4) {
         statements += QStringList{u"DROP INDEX by_run"_s, u"DROP TABLE runs"_s};
         columns += {u"who"_s, u"run"_s, u"new_message_id"_s, u"letter_hash"_s, u"sent_hash"_s};

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "journal/journalrescues.h"
+#include "journal/entries/journalrescues.h"
 
-#include "journal/journalarchive.h"
+#include "journal/trash/journalarchive.h"
 #include "runnerfixture.h"
 
 #include <QTest>

@@ -3,8 +3,8 @@
 
 #include "journalfixture.h"
 
-#include "journal/journalarchive.h"
-#include "journal/journalmarks.h"
+#include "journal/trash/journalarchive.h"
+#include "journal/marks/journalmarks.h"
 
 #include <QDir>
 #include <QFile>
@@ -42,6 +42,14 @@ private Q_SLOTS:
     }
     void cleanup() { tearDown(); }
     void keepsWhatItRemembers();
+    void openEntriesKeepTheirReasons()
+    {
+        std::ignore = peek(m_file, u"UPDATE entries SET step='unknown', note=iif(id=1, 'reason: ticket 7', note)"_s);
+        Journal journal(m_file);
+        QCOMPARE(await(journal.entry(1))->reason, u"ticket 7"_s);
+        QCOMPARE(await(journal.entry(2))->reason, QString());
+        QCOMPARE(await(journal.entry(3))->reason, u"why"_s);
+    }
     void stillGuardsAgainstSendingTwice();
     void keepsTheTablesMadeOnFirstUse();
     void isTheSameAsANewOne();

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "journal/letterrecord.h"
+#include "journal/entries/letterrecord.h"
 
 #include <QTest>
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "redrive/preflight.h"
+#include "redrive/preflight/preflight.h"
 
 #include "runnerfixture.h"
 #include "support/loopwatch.h"

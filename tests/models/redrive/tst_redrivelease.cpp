@@ -192,8 +192,8 @@ private Q_SLOTS:
         QCOMPARE(writes(), before);
     }
 
-    //! After a crash, what is only claimed is known not to have been sent.
-    void lettersAheadAreOnlyPlanned()
+    //! After a crash, the others are known not to have been sent.
+    void onlyOneWindowIsJournalledAhead()
     {
         m_plan.action = RedriveAction::Replay;
         m_plan.pace.atOnce = 2;
@@ -202,9 +202,9 @@ private Q_SLOTS:
         QTRY_COMPARE(m_broker->replays.waiting(), 2);
         const auto entries
             = [&](Step step) { return std::ranges::count(*await(m_journal->entries()), step, &JournalEntry::step); };
-        QTRY_COMPARE(entries(Step::Sending) + entries(Step::Planned), count(RowState::UnderWay));
+        QCOMPARE(entries(Step::Planned), 0);
         QTRY_COMPARE(entries(Step::Sending), 4);
-        QCOMPARE_GT(entries(Step::Planned), 0);
+        QCOMPARE_GT(count(RowState::UnderWay), 4);
         m_runner->cancel();
         m_broker->openAll();
         QVERIFY(reaches(State::Cancelled));

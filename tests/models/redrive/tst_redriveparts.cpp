@@ -3,7 +3,7 @@
 
 #include "redrive/redrivelanes.h"
 #include "journal/redriveresult.h"
-#include "redrive/sendpacer.h"
+#include "redrive/send/sendpacer.h"
 
 #include "support/fakebroker.h"
 #include "support/thawed.h"
@@ -239,7 +239,7 @@ void RedrivePartsTest::ruling()
     verdict.detail = code;
     if (kind >= 0)
         verdict.error = Error{.kind = ErrorKind(kind), .mayHaveHappened = mayHaveHappened};
-    const RedriveRuling ruling = ruleOn(verdict);
+    const RetryDecision ruling = ruleOn(verdict);
     QTEST(ruling.state, "state");
     QTEST(ruling.mayTryAgain, "again");
     QTEST(codeName(ruling.halt), "halt");

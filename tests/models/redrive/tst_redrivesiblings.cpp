@@ -5,7 +5,7 @@
 
 #include "brokers/brokerregistry.h"
 #include "practice/practicebroker.h"
-#include "redrive/preflight.h"
+#include "redrive/preflight/preflight.h"
 #include "journal/journal.h"
 #include "redrive/redriverunner.h"
 #include "redrive/siblingline.h"

@@ -4,7 +4,7 @@
 #include "models/brokers/sqs/stubbedsqs.h"
 #include "plan/savedplan.h"
 #include "redrive/plantotals.h"
-#include "redrive/preflight.h"
+#include "redrive/preflight/preflight.h"
 #include "redrive/redriverunner.h"
 #include "redrive/transactionid.h"
 #include "support/failurerecords.h"

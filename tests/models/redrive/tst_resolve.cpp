@@ -242,7 +242,7 @@ void ResolveTest::listWithoutEnd()
     const JournalEntry entry = afterUnknownPush();
     m_broker->pages.always(
         [](const LetterQuery &, const LetterCursor &) { return LetterPage{.next = LetterCursor{.offset = 1}}; });
-    m_redriver->setLookLimit(std::chrono::milliseconds(50));
+    m_redriver->setListTimeout(std::chrono::milliseconds(50));
     const Verdict verdict = await(m_redriver->resolve(entry));
     QCOMPARE(verdict.outcome, Outcome::Unknown);
     QCOMPARE(verdict.error->kind, ErrorKind::Timeout);

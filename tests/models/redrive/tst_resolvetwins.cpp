@@ -3,7 +3,7 @@
 
 #include "redrive/recoverypass.h"
 
-#include "journal/journalarchive.h"
+#include "journal/trash/journalarchive.h"
 #include "redrive/unfinishedbatch.h"
 #include "runnerfixture.h"
 
@@ -255,8 +255,10 @@ private Q_SLOTS:
 private:
     Verdict republish(const DeadLetter &letter, qint64 run = 0)
     {
-        return await(
-            m_redriver->execute(RedriveRequest::republish(letter, letter.payload.bytes(), home, true), {.run = run}));
+        const auto action = std::make_shared<Action>(
+            Action{.request = RedriveRequest::republish(letter, letter.payload.bytes(), home, true)});
+        std::ignore = await(m_redriver->prepare({action}, {.run = run}).then([] { return true; }));
+        return await(BatchSender::send(action));
     }
     Verdict losePush()
     {
@@ -281,3 +283,4 @@ private:
 
 QTEST_GUILESS_MAIN(ResolveTwinsTest)
 #include "tst_resolvetwins.moc"
+#include "redrive/send/batchsender.h"

@@ -66,8 +66,8 @@ void SentLettersTest::byIds_data()
 {
     QTest::addColumn<DeadLetter>("letter");
     QTest::addColumn<Found>("found");
-    const Found byTransaction(SentLetters::Found{.id = 1, .by = KinshipBy::TransactionId});
-    const Found byMessage(SentLetters::Found{.id = 1, .by = KinshipBy::MessageId});
+    const Found byTransaction(SentLetters::Found{.id = 1, .by = MatchedBy::TransactionId});
+    const Found byMessage(SentLetters::Found{.id = 1, .by = MatchedBy::MessageId});
     QTest::newRow("its transaction id") << dead(u"new-1"_s) << byTransaction;
     QTest::newRow("another one") << dead(u"new-2"_s) << Found();
     auto letter = dead(u"other"_s);
@@ -115,7 +115,7 @@ void SentLettersTest::byRedriveIdWithoutSource()
     letters.add(sent(1));
     DeadLetter letter = dead(u"new-1"_s);
     letter.address = {.queue = u"marked-by-hand"_s};
-    QVERIFY(letters.find(letter) == Found({.id = 1, .by = KinshipBy::TransactionId}));
+    QVERIFY(letters.find(letter) == Found({.id = 1, .by = MatchedBy::TransactionId}));
     letter.sourceQueue = u"elsewhere"_s;
     QVERIFY(!letters.find(letter));
 }
@@ -216,7 +216,7 @@ void SentLettersTest::byContent()
     sendings.add(untold(1));
     QVERIFY(!sendings.find(letter));
     QCOMPARE(sendings.needsContent(letter), asked);
-    const Found found(SentLetters::Found{.id = 1, .by = KinshipBy::Content});
+    const Found found(SentLetters::Found{.id = 1, .by = MatchedBy::Content});
     if (asked)
         QCOMPARE(sendings.findByContent(letter, "hash"), is ? found : Found());
     QVERIFY(!sendings.findByContent(letter, "another"));

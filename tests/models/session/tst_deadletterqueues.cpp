@@ -5,9 +5,9 @@
 #include "models/brokers/ezgh/ezghpractice.h"
 #include "models/brokers/sqs/stubbedsqs.h"
 
-#include "journal/journalarchive.h"
+#include "journal/trash/journalarchive.h"
 #include "redrive/redriverunner.h"
-#include "redrive/preflight.h"
+#include "redrive/preflight/preflight.h"
 #include "support/fastclock.h"
 
 using namespace Qt::StringLiterals;
@@ -70,21 +70,22 @@ private Q_SLOTS:
         auto &dead = sqs.stub.queue(u"orders-dlq"_s).messages;
         auto &live = sqs.stub.queue(u"orders"_s).messages;
         dead.back().elsewhere = halt == u"canary-unchecked";
+        int consumed = 0;
         sqs.stub.before = [&](const SqsStub::Request &request) {
-            if (!live.empty())
-                live.front().elsewhere = true; // its consumer has it
             if (halt == u"canary-died" && request.operation == u"DeleteMessage")
                 sqs.stub.put(u"orders-dlq"_s, live.front().id, live.front().body);
             if (qstrcmp(QTest::currentDataTag(), "source not told") == 0)
                 dead.back().source.clear();
+            if (request.operation == u"DeleteMessage" && std::exchange(consumed, 1) == 0)
+                live.clear(); // the canary
         };
         connectTo(std::move(sqs.client));
         const auto *run = republish(letters, withCanary());
         QCOMPARE(codeName(run->haltReason()), halt);
         QCOMPARE(run->counts().of(RowState::Done), halt.isEmpty() ? 30 : 1);
-        QCOMPARE(std::ssize(live), run->counts().of(RowState::Done));
+        QCOMPARE(std::ssize(live) + consumed, run->counts().of(RowState::Done));
         QCOMPARE(dead.empty(), halt.isEmpty());
-        QCOMPARE(live.front().received, 0);
+        QVERIFY(live.empty() || live.front().received == 0);
     }
 
     void aRunAtEzgh()

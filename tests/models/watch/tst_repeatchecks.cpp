@@ -6,7 +6,7 @@
 #include "brokers/queueroles.h"
 #include "change/derivedfix.h"
 #include "plan/savedplan.h"
-#include "watch/redrivesummary.h"
+#include "repeats/redrivesummary.h"
 
 #include <QSignalSpy>
 
@@ -21,8 +21,9 @@ class RepeatChecksTest : public QObject, protected WatchFixture
     Q_OBJECT
 
     static constexpr RedriveId firstRun{.run = 1};
-    static constexpr FollowPace onRequest{
-        .lookPace = std::chrono::hours(1), .settling = std::chrono::hours(1), .reading = std::chrono::milliseconds(1)};
+    static constexpr ScanIntervals onRequest{.betweenScans = std::chrono::hours(1),
+                                             .settling = std::chrono::hours(1),
+                                             .reading = std::chrono::milliseconds(1)};
 
     static DlqReading complete(const QString &queue, EpochMs at, EpochMs from = 0)
     {
@@ -33,7 +34,7 @@ class RepeatChecksTest : public QObject, protected WatchFixture
         return await(redrivesummary::latest(m_journal.get(), brokerName())).value().value_or(RedriveSummary());
     }
     //! Connects, and sends one message that is checked only on request.
-    void sendOne(const FollowPace &pace = onRequest)
+    void sendOne(const ScanIntervals &pace = onRequest)
     {
         begin(pace);
         m_session->loader().load({.queue = u"emails"_s});
@@ -121,8 +122,8 @@ private Q_SLOTS:
 
     void aRequestKeepsThePlannedLook()
     {
-        using Time = LookPlan::Time;
-        LookPlan plan(Time(30), Time(15));
+        using Time = ScanSchedule::Time;
+        ScanSchedule plan(Time(30), Time(15));
         plan.noteSent(u"orders"_s, 1000, true, Time(0));
         plan.request(u"orders"_s, 1000, Time(1));
         QVERIFY(plan.begin(Time(1)));
@@ -148,11 +149,11 @@ private Q_SLOTS:
     void aCheckDuringTheDeleteIsRepeated()
     {
         constexpr std::chrono::milliseconds soon(1);
-        begin({.lookPace = soon, .settling = soon, .reading = soon});
+        begin({.betweenScans = soon, .settling = soon, .reading = soon});
         m_session->loader().load({.queue = u"emails"_s});
         open();
         QTRY_VERIFY(follower().isIdle());
-        const QSignalSpy checked(&follower(), &DiedAgainFollower::checked);
+        const QSignalSpy checked(&follower(), &RepeatFailureTracker::checked);
         JournalEntry entry;
         entry.at = QDateTime::currentMSecsSinceEpoch();
         entry.broker = brokerName();
@@ -174,7 +175,7 @@ private Q_SLOTS:
         QTRY_COMPARE(follower().followed(), 2);
         m_told.clear();
         std::optional<size_t> toldAtCheck;
-        connect(&follower(), &DiedAgainFollower::checked, this,
+        connect(&follower(), &RepeatFailureTracker::checked, this,
                 [&] { toldAtCheck = toldAtCheck.value_or(m_told.size()); });
         m_broker->setLetters({dead(5, u"dlq:1"_s)});
         follower().checkNow(m_id);
@@ -259,7 +260,8 @@ private Q_SLOTS:
 
     void aListRightAfterARunChecksIt()
     {
-        begin({.lookPace = onRequest.lookPace, .settling = onRequest.settling, .reading = std::chrono::hours(1)});
+        begin(
+            {.betweenScans = onRequest.betweenScans, .settling = onRequest.settling, .reading = std::chrono::hours(1)});
         m_session->loader().load({.queue = u"emails"_s});
         open();
         awaitList();

@@ -7,8 +7,8 @@
 #include "session/profilestore.h"
 #include "session/secretstore.h"
 #include "session/workspace.h"
-#include "watch/diedagainfollower.h"
-#include "watch/diedagainwatch.h"
+#include "repeats/repeatfailuretracker.h"
+#include "repeats/repeatfailuremonitor.h"
 
 #include "support/await.h"
 #include "support/fakebroker.h"
@@ -29,11 +29,11 @@ using namespace Qt::StringLiterals;
 class WatchFixture
 {
 protected:
-    static constexpr FollowPace fast{.lookPace = std::chrono::milliseconds(20),
-                                     .settling = std::chrono::milliseconds(20),
-                                     .reading = std::chrono::milliseconds(1),
-                                     .tick = std::chrono::hours(1),
-                                     .trouble = std::chrono::hours(1)};
+    static constexpr ScanIntervals fast{.betweenScans = std::chrono::milliseconds(20),
+                                        .settling = std::chrono::milliseconds(20),
+                                        .reading = std::chrono::milliseconds(1),
+                                        .tick = std::chrono::hours(1),
+                                        .trouble = std::chrono::hours(1)};
 
     void setUp()
     {
@@ -61,13 +61,13 @@ protected:
     //! As the journal knows it.
     static QString brokerName() { return brokerKey(profile()); }
     //! The program begins, and connects.
-    void begin(const FollowPace &pace = fast)
+    void begin(const ScanIntervals &pace = fast)
     {
         m_profiles = std::make_unique<ProfileStore>(m_dir->filePath(u"connections.json"_s));
         m_workspace = std::make_unique<Workspace>(*m_profiles, m_secrets, *m_journal, &m_pool);
-        m_watch = std::make_unique<DiedAgainWatch>(*m_workspace, &m_pool, pace);
-        QObject::connect(m_watch.get(), &DiedAgainWatch::diedAgain, m_watch.get(),
-                         [this](Session *session, const DiedAgain &what) {
+        m_watch = std::make_unique<RepeatFailureMonitor>(*m_workspace, &m_pool, pace);
+        QObject::connect(m_watch.get(), &RepeatFailureMonitor::diedAgain, m_watch.get(),
+                         [this](Session *session, const RepeatedFailure &what) {
                              QCOMPARE(session, m_session);
                              m_told.push_back(what);
                          });
@@ -94,7 +94,7 @@ protected:
         m_profiles.reset();
         m_session = nullptr;
     }
-    [[nodiscard]] DiedAgainFollower &follower() { return *m_watch->follower(m_session); }
+    [[nodiscard]] RepeatFailureTracker &follower() { return *m_watch->follower(m_session); }
 
     //! Something that was sent just now, \a ago before; the entry's id. Empty ids: not told.
     qint64 sent(int number, const SentAs &as, RedriveAction action = RedriveAction::Replay, qint64 run = 0,
@@ -126,10 +126,10 @@ protected:
     std::unique_ptr<Journal> m_journal;
     std::unique_ptr<ProfileStore> m_profiles;
     std::unique_ptr<Workspace> m_workspace;
-    std::unique_ptr<DiedAgainWatch> m_watch;
+    std::unique_ptr<RepeatFailureMonitor> m_watch;
     Session *m_session = nullptr;
     FakeBroker *m_broker = nullptr;
-    std::vector<DiedAgain> m_told;
+    std::vector<RepeatedFailure> m_told;
 };
 
 } // namespace dlo::test::watch

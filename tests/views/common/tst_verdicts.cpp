@@ -226,7 +226,7 @@ private Q_SLOTS:
         QFETCH(const QString, says);
         constexpr EpochMs at = 1'795'942'800'000;
         Verdict verdict{.outcome = Outcome::Gone, .code = VerdictCode::GoneByUs};
-        verdict.earlier = EarlierTaking{.entry = 7, .action = RedriveAction(action), .at = at, .run = 0};
+        verdict.earlier = PriorRemoval{.entry = 7, .action = RedriveAction(action), .at = at, .run = 0};
         const QString single = sentences::ofVerdict(verdict).what;
         QVERIFY2(single.startsWith(says + sentences::localTime(at)), qPrintable(single));
         QVERIFY(single.endsWith(u"Nothing was done this time."_s));

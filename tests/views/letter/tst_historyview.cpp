@@ -3,7 +3,7 @@
 
 #include "views/letter/historyview.h"
 
-#include "journal/journalarchive.h"
+#include "journal/trash/journalarchive.h"
 #include "letters/lettertablemodel.h"
 #include "journal/journal.h"
 #include "support/await.h"
@@ -174,22 +174,22 @@ void HistoryViewTest::linksBothWays()
 
 void HistoryViewTest::diedAgainAsWasFound_data()
 {
-    QTest::addColumn<KinshipBy>("by");
+    QTest::addColumn<MatchedBy>("by");
     QTest::addColumn<bool>("timeIsTold");
     QTest::addColumn<QString>("words");
-    QTest::newRow("by its id") << KinshipBy::TransactionId << true << u"Failed again"_s;
-    QTest::newRow("at a time that is not told") << KinshipBy::MessageId << false << u"Failed again"_s;
-    QTest::newRow("by its content") << KinshipBy::Content << true << u"Probably failed again"_s;
+    QTest::newRow("by its id") << MatchedBy::TransactionId << true << u"Failed again"_s;
+    QTest::newRow("at a time that is not told") << MatchedBy::MessageId << false << u"Failed again"_s;
+    QTest::newRow("by its content") << MatchedBy::Content << true << u"Probably failed again"_s;
 }
 
 //! Written down, whether an id tells of it or not: said once, and a way there and back.
 void HistoryViewTest::diedAgainAsWasFound()
 {
-    QFETCH(KinshipBy, by);
+    QFETCH(MatchedBy, by);
     QFETCH(bool, timeIsTold);
     QFETCH(QString, words);
     const auto id = act(sampleLetter(1), RedriveAction::Replay, Step::Done,
-                        by == KinshipBy::TransactionId ? u"dlq:<b>1"_s : QString());
+                        by == MatchedBy::TransactionId ? u"dlq:<b>1"_s : QString());
     auto again = diedAgain(u"dlq:<b>1"_s);
     if (!timeIsTold)
         again.failedAt.reset();

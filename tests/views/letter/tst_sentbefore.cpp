@@ -3,7 +3,7 @@
 
 #include "views/letter/sentbefore.h"
 
-#include "journal/journalarchive.h"
+#include "journal/trash/journalarchive.h"
 #include "journal/journal.h"
 #include "support/await.h"
 #include "support/fakebroker.h"
@@ -47,7 +47,7 @@ private Q_SLOTS:
 
     void isSaid()
     {
-        note(KinshipBy::TransactionId);
+        note(MatchedBy::TransactionId);
         m_line->showLetter(broker, sampleLetter(2).key());
         QTRY_VERIFY(m_line->isVisible());
         QCOMPARE(m_line->text(), u"Redriven from here 3 min ago and failed again."_s);
@@ -62,7 +62,7 @@ private Q_SLOTS:
 
     void contentIsNoProof()
     {
-        note(KinshipBy::Content);
+        note(MatchedBy::Content);
         m_line->showLetter(broker, sampleLetter(2).key());
         QTRY_VERIFY(m_line->isVisible());
         QVERIFY(m_line->text().contains(u"with the same content"_s));
@@ -74,13 +74,13 @@ private Q_SLOTS:
     {
         m_line->showLetter(broker, sampleLetter(2).key());
         QVERIFY(!m_line->isVisible());
-        note(KinshipBy::TransactionId);
+        note(MatchedBy::TransactionId);
         QTRY_VERIFY(m_line->isVisible());
     }
 
     void anotherBroker()
     {
-        note(KinshipBy::TransactionId);
+        note(MatchedBy::TransactionId);
         m_line->showLetter(u"queen http://elsewhere"_s, sampleLetter(2).key());
         QVERIFY(await(m_archive->cameOf(u"queen http://elsewhere"_s, sampleLetter(2).key())));
         QCoreApplication::processEvents();
@@ -96,7 +96,7 @@ private Q_SLOTS:
 
 private:
     //! Letter 1 was sent three minutes ago, and became letter 2.
-    void note(KinshipBy by)
+    void note(MatchedBy by)
     {
         const auto id = await(
             m_journal->claim({.at = QDateTime::currentMSecsSinceEpoch() - 185'000, .broker = broker}, sampleLetter(1)));

@@ -4,7 +4,7 @@
 #include "manyfixture.h"
 
 #include "plan/savedplan.h"
-#include "redrive/planasks.h"
+#include "redrive/preflight/journalqueries.h"
 #include "support/await.h"
 #include "views/payload/diffview.h"
 #include "support/thawed.h"
@@ -93,7 +93,8 @@ private Q_SLOTS:
         begin(3);
         QCOMPARE(await(m_session->redriver().execute(RedriveRequest::remove(m_letters.back(), u"test"_s))).outcome,
                  Outcome::Done);
-        QCOMPARE(*await(planasks::sentBefore(m_journal.get(), m_session->broker(), FrozenLetters(m_letters))), 0);
+        QCOMPARE(*await(journalqueries::sentBefore(m_journal.get(), m_session->broker(), PlannedLetters(m_letters))),
+                 0);
         m_flow->ask(RedriveAction::Republish, entries());
         QTest::qWait(0);
         QVERIFY(!find<QCheckBox>("planSendAnyway")->isVisible());
@@ -154,7 +155,7 @@ private Q_SLOTS:
                                         [](const QLabel *label) { return label->text().contains(u"being purged"_s); }));
         QCOMPARE(m_broker->replays.count(), 0);
         QVERIFY(await(m_journal->release(*claimed, Step::Done)));
-        QVERIFY(!*await(planasks::isBeingPurged(m_journal.get(), m_session->broker(), m_letters)));
+        QVERIFY(!*await(journalqueries::isBeingPurged(m_journal.get(), m_session->broker(), m_letters)));
     }
 
     void aMessageSentForAnotherGroupWasSent_data()

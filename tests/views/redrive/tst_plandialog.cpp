@@ -140,7 +140,7 @@ private Q_SLOTS:
 
     void aLongListOfLeftOutMessagesEndsInACount()
     {
-        const FrozenLetters one{test::sampleLetter(1)};
+        const PlannedLetters one{test::sampleLetter(1)};
         LeftOutModel model;
         model.setMessages(nullptr, one.only(std::vector<quint32>(10'000)));
         QCOMPARE(model.index(9'999, LeftOutModel::Outcome).data().toString(), u"Left alone"_s);

@@ -9,7 +9,7 @@
 #include "views/redrive/manyflow.h"
 #include "views/redrive/runpane.h"
 #include "views/send/questiondialog.h"
-#include "watch/redrivesummary.h"
+#include "repeats/redrivesummary.h"
 
 #include <QAction>
 #include <QPushButton>
@@ -36,7 +36,7 @@ class RunCardTest : public QObject, protected WatchFixture
     void launch()
     {
         using namespace std::chrono_literals;
-        begin({.lookPace = 1h, .settling = 1h, .reading = 1ms});
+        begin({.betweenScans = 1h, .settling = 1h, .reading = 1ms});
         m_window = std::make_unique<QWidget>();
         m_flow = new ManyFlow(*m_journal, m_window.get());
         m_card = new RunCard(*m_workspace, *m_flow, m_window.get());

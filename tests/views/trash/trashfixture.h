@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "journal/journalarchive.h"
-#include "journal/trashkeeper.h"
+#include "journal/trash/journalarchive.h"
+#include "journal/trash/trashkeeper.h"
 #include "journal/journal.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"

@@ -5,8 +5,8 @@
 
 #include "session/session.h"
 #include "support/await.h"
-#include "watch/diedagainfollower.h"
-#include "watch/redrivesummary.h"
+#include "repeats/repeatfailuretracker.h"
+#include "repeats/redrivesummary.h"
 
 #include <QTest>
 
@@ -15,7 +15,7 @@ namespace dlo::test {
 //! After one redrive, a refresh counts as a check for repeat failures, and the counts agree with the \a left messages.
 inline void expectRefreshToCheck(Session &session, qint64 left)
 {
-    const DiedAgainFollower follower(session, session.journal(), nullptr, {});
+    const RepeatFailureTracker follower(session, session.journal(), nullptr, {});
     const auto latest = [&session] {
         return await(redrivesummary::latest(&session.journal(), session.broker())).value().value_or(RedriveSummary());
     };

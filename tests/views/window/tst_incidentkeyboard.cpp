@@ -7,7 +7,7 @@
 #include "views/common/plainlabel.h"
 #include "views/send/carefuldialog.h"
 #include "views/send/readingtime.h"
-#include "watch/diedagainwatch.h"
+#include "repeats/repeatfailuremonitor.h"
 #include "windowfixture.h"
 
 #include <QApplication>
@@ -32,7 +32,7 @@ class TestIncidentKeyboard : public QObject
         ~World() { window.reset(); }
         Q_DISABLE_COPY_MOVE(World)
 
-        DiedAgainWatch watch{workspace, &pool, {.lookPace = 1s, .settling = 500ms, .reading = 100ms}};
+        RepeatFailureMonitor watch{workspace, &pool, {.betweenScans = 1s, .settling = 500ms, .reading = 100ms}};
     };
     std::unique_ptr<practice::PracticeBroker> m_broker;
     std::unique_ptr<World> m_world;

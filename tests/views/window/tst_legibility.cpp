@@ -5,7 +5,7 @@
 #include "legibility.h"
 #include "practice/practicebroker.h"
 #include "views/connections/connectiontreepane.h"
-#include "watch/diedagainwatch.h"
+#include "repeats/repeatfailuremonitor.h"
 
 #include <QApplication>
 #include <QCheckBox>
@@ -57,7 +57,7 @@ class TestLegibility : public QObject
     std::array<QTranslator, 2> m_translators;
     std::unique_ptr<practice::PracticeBroker> m_broker;
     std::unique_ptr<test::FullWindow> m_fixture;
-    std::unique_ptr<DiedAgainWatch> m_failedAgain;
+    std::unique_ptr<RepeatFailureMonitor> m_failedAgain;
     Session *m_session = nullptr;
     QStringList m_problems;
     QSet<const QAction *> m_opened;
@@ -237,7 +237,7 @@ private Q_SLOTS:
         QVERIFY(m_translators[1].load(locale, u"dead-letter-office"_s, u"_"_s, u":/i18n"_s));
         QCoreApplication::installTranslator(&m_translators[1]);
         m_fixture = std::make_unique<test::FullWindow>();
-        m_failedAgain = std::make_unique<DiedAgainWatch>(m_fixture->workspace, &m_fixture->pool);
+        m_failedAgain = std::make_unique<RepeatFailureMonitor>(m_fixture->workspace, &m_fixture->pool);
         window().setDiedAgainWatch(*m_failedAgain);
         QCOMPARE(window().menuBar()->actions().first()->text(), firstMenu);
         m_fixture->show();

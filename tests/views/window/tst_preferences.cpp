@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "journal/trashkeeper.h"
+#include "journal/trash/trashkeeper.h"
 #include "fullwindow.h"
 #include "views/common/colours.h"
 #include "views/common/sentences.h"

@@ -6,7 +6,7 @@
 #include "brokers/kafka/kafkalease.h"
 #include "brokers/kafka/kafkaletter.h"
 #include "journal/journal.h"
-#include "journal/journalmarks.h"
+#include "journal/marks/journalmarks.h"
 
 #include "support/await.h"
 

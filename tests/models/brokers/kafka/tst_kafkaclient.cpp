@@ -4,7 +4,7 @@
 #include "brokers/kafka/kafkacatalogue.h"
 #include "brokers/kafka/kafkaclient.h"
 #include "journal/journal.h"
-#include "journal/journalmarks.h"
+#include "journal/marks/journalmarks.h"
 #include "support/await.h"
 #include "support/faketransport.h"
 

@@ -3,7 +3,7 @@
 
 #include "brokers/kafka/kafkaletter.h"
 #include "exchange/letterline.h"
-#include "letters/letterentry.h"
+#include "brokers/blocks/letterentry.h"
 
 #include <QTest>
 
@@ -90,7 +90,8 @@ private Q_SLOTS:
                                            .key = "k"_ba,
                                            .headers = {{"x-dlo-redrive-id", "r1"_ba}, {"x-dlo-redrives", "3"_ba}}},
                                           {.partition = 0, .offset = 1, .headers = {{"other", "x"_ba}}}};
-        const auto letters = toLetters(records, {.topic = {u"dlt"_s, u"A-b_"_s}, .retentionMs = 500});
+        const auto block = toBlock(records, {.topic = {u"dlt"_s, u"A-b_"_s}, .retentionMs = 500});
+        const std::vector letters{block->letter(0), block->letter(1)};
         const DeadLetter &letter = letters.front();
         QCOMPARE(letter.key(), (LetterKey{u"2:17:A-b_"_s, u"dlt"_s, u"2"_s, u"r1"_s, {}, 1000}));
         QCOMPARE(letter.messageId, u"2:17"_s);

@@ -127,8 +127,9 @@ private Q_SLOTS:
         for (int time = 1; time <= count; ++time)
             add(time <= 300 ? 2 : time % 7 == 0, time);
         const auto pass = reader({}, ahead);
-        auto first = await(pass->next());
+        auto first = await(pass->nextPacked());
         QVERIFY(first);
+        unpack(*first);
         QCOMPARE(first->letters.front().expiresAt, count + 1000);
         QCOMPARE_LE(m_cluster->recordsFetched(), 400);
         add(0, count + 1); // after the end offsets were fixed

@@ -3,7 +3,7 @@
 
 #include "redrive/unfinishedbatch.h"
 
-#include "journal/journalrescues.h"
+#include "journal/entries/journalrescues.h"
 #include "redrive/preconditions.h"
 #include "redrive/redriver.h"
 #include "support/await.h"

@@ -7,7 +7,7 @@
 #include "brokers/rabbitmq/rabbitsender.h"
 #include "brokers/rabbitmq/rabbitsenderrors.h"
 #include "journal/journal.h"
-#include "redrive/preflight.h"
+#include "redrive/preflight/preflight.h"
 #include "redrive/redriverunner.h"
 #include "support/await.h"
 #include "support/rabbitserver.h"
@@ -40,7 +40,7 @@ class TestRabbitLiveSender : public QObject
     {
         connectBroker();
         auto letters = readWhole(m_broker->read({.queue = dlq}, ReadAhead::Allowed)).value_or(LetterPage()).letters;
-        RedrivePlan plan{.action = RedriveAction::Republish, .letters = FrozenLetters(std::move(letters))};
+        RedrivePlan plan{.action = RedriveAction::Republish, .letters = PlannedLetters(std::move(letters))};
         if (!to.isEmpty())
             plan.to = Destination{.queue = to};
         return plan;

@@ -1,0 +1,90 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "journal/entries/entryreader.h"
+
+#include "journal/entries/journalrow.h"
+#include "journal/entries/letterrecord.h"
+
+using namespace Qt::StringLiterals;
+
+namespace dlo::entryreader {
+
+namespace {
+
+Error noEntry()
+{
+    return {.kind = ErrorKind::NotFound, .code = u"no-entry"_s, .component = Component::Journal};
+}
+
+} // namespace
+
+Result<std::vector<JournalEntry>> select(JournalFile &file, const QString &where, const QVariantList &values)
+{
+    return file.query(u"SELECT %1 FROM entries WHERE %2"_s.arg(journalrow::columns, where), values)
+        .list(journalrow::entryOf);
+}
+
+Result<JournalEntry> entry(JournalFile &file, qint64 id)
+{
+    auto found = select(file, u"id=?"_s, {id});
+    if (!found || found->empty())
+        return fail(found.error_or(noEntry()));
+    return std::move(found->front());
+}
+
+Result<DeadLetter> kept(JournalFile &file, qint64 id)
+{
+    auto row = file.query(u"SELECT letter, payload_kept, payload FROM entries WHERE id=?"_s, {id});
+    if (!row.next())
+        return fail(row.result().error_or(noEntry()));
+    auto letter = readLetterRecord(row.value(0).toByteArray());
+    if (!letter)
+        return fail(journalError(u"cannot read the stored message"_s));
+    if (row.value(1).toInt() == journalrow::Kept)
+        letter->payload = Slice::of(row.value(2).toByteArray());
+    return *std::move(letter);
+}
+
+Result<bool> sentBefore(JournalFile &file, qint64 id)
+{
+    static const QString sql
+        = u"SELECT 1 FROM (SELECT id, broker, %1 AS message, new_transaction_id, to_queue, to_partition, sent_hash "
+          "FROM entries WHERE id=? AND new_transaction_id<>'') mine CROSS JOIN entries earlier INDEXED BY by_message "
+          "USING (broker, new_transaction_id, to_queue, to_partition) WHERE %1=mine.message AND earlier.id<mine.id "
+          "AND ifnull(earlier.sent_hash=mine.sent_hash, 1) AND (may_have_been_sent OR note='settled-by-hand')"_s.arg(
+              journalrow::messageKey);
+    return file.query(sql, {id}).hasRow();
+}
+
+Result<bool> storedBefore(JournalFile &file, qint64 id, const QString &messageId)
+{
+    static const QString sql
+        = u"SELECT 1 FROM (SELECT id, broker, %1 AS message FROM entries WHERE id=?) mine "
+          "CROSS JOIN entries earlier INDEXED BY by_message USING (broker) "
+          "WHERE %1=mine.message AND earlier.id<mine.id AND new_message_id=? AND new_message_id<>''"_s.arg(
+              journalrow::messageKey);
+    return file.query(sql, {id, messageId}).hasRow();
+}
+
+Result<std::optional<QByteArray>> sentPayload(JournalFile &file, qint64 id)
+{
+    auto row = file.query(u"SELECT ifnull(sent_payload, payload) FROM entries WHERE id=? AND sent_payload_kept=?"_s,
+                          {id, int(journalrow::Kept)});
+    return row.result(row.next() ? std::optional(row.value(0).toByteArray()) : std::nullopt);
+}
+
+Result<std::optional<std::vector<Header>>> sentHeaders(JournalFile &file, qint64 id)
+{
+    auto row = file.query(u"SELECT sent_headers_kept, sent_headers FROM entries WHERE id=?"_s, {id});
+    if (!row.next() || row.value(0).toInt() == journalrow::LeftOut)
+        return row.result(std::optional<std::vector<Header>>());
+    if (row.value(0).toInt() == journalrow::NoPayload)
+        return std::vector<Header>();
+    auto headers = readHeadersRecord(row.value(1).toByteArray());
+    if (!headers)
+        return fail(journalError(u"cannot read the stored headers"_s));
+    return headers;
+}
+
+} // namespace dlo::entryreader

@@ -1,0 +1,186 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "journal/entries/entrywriter.h"
+
+#include "journal/entries/claimcheck.h"
+#include "journal/entries/entryreader.h"
+#include "journal/entries/journalrow.h"
+#include "journal/entries/pendingremovals.h"
+#include "journal/journalschema.h"
+
+#include <QDateTime>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo::entrywriter {
+
+namespace {
+
+std::unexpected<Error> conflict(const QString &code)
+{
+    return fail({.kind = ErrorKind::Conflict, .code = code, .component = Component::Journal});
+}
+
+//! Settles the abandoned entries among those that match the SQL \a condition.
+Result<void> settle(JournalFile &file, QLatin1StringView condition, const QVariantList &values)
+{
+    std::vector<std::pair<qint64, Step>> abandoned;
+    auto rows = file.query(u"SELECT id, step, owner FROM entries WHERE owner IS NOT NULL AND step IN %1 %2"_s.arg(
+                               journalrow::openSteps, condition),
+                           values);
+    while (rows.next()) {
+        if (const qint64 id = rows.value(0).toLongLong(); !file.isWorkedOn(rows.value(2).toString(), id))
+            abandoned.emplace_back(id, journalrow::stepOf(rows.value(1).toString()));
+    }
+    if (auto read = rows.result(); !read)
+        return read;
+    for (auto [id, step] : abandoned) {
+        if (step == Step::Planned)
+            step = Step::Failed; // the request goes out only after Sending or Removing is on disk
+        else if (step == Step::Sending)
+            step = Step::Unknown;
+        auto settled = file.query(u"UPDATE entries SET step=?, owner=NULL, "
+                                  "may_have_been_sent=max(may_have_been_sent, ?) WHERE id=?"_s,
+                                  {journalrow::nameOf(step), step != Step::Failed, id})
+                           .result();
+        if (settled && !isOpen(step))
+            settled = pendingremovals::close(file, id, false);
+        if (!settled)
+            return settled;
+    }
+    return {};
+}
+
+} // namespace
+
+Result<void> settleAbandoned(JournalFile &file)
+{
+    return settle(file, {}, {});
+}
+
+Result<qint64> claim(JournalFile &file, const JournalEntry &entry, const DeadLetter &letter)
+{
+    const QString key = letter.key().toString();
+    const auto found = claimcheck::check(file, entry, key);
+    if (!found)
+        return fail(found.error());
+    if (found->hasAbandonedEntry) {
+        if (const auto settled = settle(file, "AND broker=? AND letter_key=?"_L1, {entry.broker, key}); !settled)
+            return fail(settled.error());
+    }
+    if (found->refusal() != VerdictCode::None)
+        return conflict(codeName(found->refusal()));
+    return journalrow::insert(file, entry, letter, key);
+}
+
+Journal::BatchResult claimAll(JournalFile &file, const std::vector<EntryClaim> &claims)
+{
+    if (std::ranges::any_of(claims, [](const EntryClaim &each) { return !each.entry->originPrefix.isEmpty(); })) {
+        static const QString sql = u"CREATE INDEX IF NOT EXISTS "_s + journalschema::sentAsIndex;
+        if (const auto created = file.query(sql).result(); !created)
+            return fail(created.error());
+    }
+    QStringList keys;
+    for (const EntryClaim &each : claims)
+        keys += each.letter->key().toString();
+    const auto hasHistory = claimcheck::withHistory(file, claims, keys);
+    if (!hasHistory)
+        return fail(hasHistory.error());
+    std::vector<Result<qint64>> ids;
+    for (const auto &[entry, letter] : claims) {
+        const qsizetype index = std::ssize(ids);
+        ids.push_back(hasHistory->contains(index) ? claim(file, *entry, *letter)
+                                                  : journalrow::insert(file, *entry, *letter, keys[index]));
+        if (!ids.back() && ids.back().error().kind == ErrorKind::Unavailable)
+            return fail(ids.back().error());
+    }
+    return ids;
+}
+
+Journal::BatchResult updateAll(JournalFile &file, const std::vector<EntryUpdate> &updates)
+{
+    std::vector<Result<qint64>> ids;
+    for (const EntryUpdate &each : updates) {
+        ids.push_back(update(file, each).transform([&each] { return each.id; }));
+        if (!ids.back() && ids.back().error().kind == ErrorKind::Unavailable)
+            return fail(ids.back().error());
+    }
+    return ids;
+}
+
+Result<void> update(JournalFile &file, const EntryUpdate &change)
+{
+    const Step step = change.step;
+    const VerdictCode code = verdictCodeOf(change.note);
+    const bool mayHaveBeenSent = step == Step::Sent || step == Step::Removing || step == Step::Unknown
+        || step == Step::Done || step == Step::Duplicate; // the broker has it under an id that only this journal gives
+    // If the user says or a scan proves that it was not sent, it may be sent again without another question.
+    const bool wasNotSent = (step == Step::Failed && code == VerdictCode::SettledByHand)
+        || (step == Step::Gone && code == VerdictCode::SavedCopy) || (!isOpen(step) && code == VerdictCode::NotStored);
+    const bool ends = change.releases || !isOpen(step) || step == Step::Unknown;
+    const bool sends = step == Step::Sending || step == Step::Removing;
+    const EpochMs now = QDateTime::currentMSecsSinceEpoch();
+    // SQLite rewrites the indexes of every column that is assigned, so only those that change are.
+    QString sql = u"UPDATE entries SET step=?, changed_at=?"_s;
+    QVariantList values{journalrow::nameOf(step), now};
+    const auto assign = [&](bool applies, QLatin1StringView clause, const QVariant &value) {
+        if (!applies)
+            return;
+        sql += clause;
+        values.insert(values.size(), clause.count(u'?'), value);
+    };
+    // An entry's age counts from its first request.
+    assign(sends, ", at=iif(step='planned', ?, at)"_L1, now);
+    // The note of a deletion or purge keeps the user's reason.
+    assign(!change.note.isEmpty(),
+           ", note=CASE WHEN action='remove' AND note<>'' THEN note "
+           "WHEN action='purge' AND reason<>'' THEN ?||'; reason: '||reason ELSE ? END"_L1,
+           change.note);
+    assign(mayHaveBeenSent || wasNotSent, ", may_have_been_sent=?"_L1, mayHaveBeenSent);
+    assign(ends, ", owner=NULL"_L1, {});
+    assign(!change.sent.transactionId.isEmpty(), ", new_transaction_id=?"_L1, change.sent.transactionId);
+    assign(!change.sent.messageId.isEmpty(), ", new_message_id=?"_L1, change.sent.messageId);
+    const auto changed
+        = file.query(sql + " WHERE id=? AND owner=?"_L1, values << change.id << file.owner()).changedRows();
+    if (!changed)
+        return fail(changed.error());
+    if (!*changed)
+        return conflict(u"claimed"_s);
+    const bool removed = step == Step::Done ? code != VerdictCode::GoneMeanwhile : code == VerdictCode::GoneUnproven;
+    return isOpen(step) ? Result<void>() : pendingremovals::close(file, change.id, removed);
+}
+
+Result<JournalEntry> takeOver(JournalFile &file, qint64 id)
+{
+    auto entry = file.transact([&]() -> Result<JournalEntry> {
+        if (const auto settled = settleAbandoned(file); !settled)
+            return fail(settled.error());
+        auto open = entryreader::select(file, u"id=? AND step IN %1"_s.arg(journalrow::openSteps), {id});
+        if (!open)
+            return fail(open.error());
+        if (open->empty())
+            return conflict(u"settled"_s);
+        const auto taken = file.query(u"UPDATE entries SET owner=? WHERE id=? AND owner IS NULL"_s, {file.owner(), id})
+                               .changedRows();
+        if (!taken)
+            return fail(taken.error());
+        if (!*taken)
+            return conflict(u"claimed"_s);
+        return std::move(open->front());
+    });
+    if (entry)
+        file.lostEntries().remove(id);
+    return entry;
+}
+
+Result<std::vector<JournalEntry>> unfinished(JournalFile &file)
+{
+    // "+id" keeps SQLite from scanning the whole table in id order instead of the open entries.
+    return file.transact([&file] { return settleAbandoned(file); }).and_then([&file] {
+        return entryreader::select(file,
+                                   u"owner IS NULL AND step IN %1 ORDER BY +id DESC"_s.arg(journalrow::openSteps));
+    });
+}
+
+} // namespace dlo::entrywriter

@@ -1,0 +1,24 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "journal/journal.h"
+#include "journal/journalfile.h"
+
+//! The life of an entry, from its claim to its last step. See the functions of Journal.
+namespace dlo::entrywriter {
+
+// Inside a transaction:
+[[nodiscard]] Result<qint64> claim(JournalFile &file, const JournalEntry &entry, const DeadLetter &letter);
+[[nodiscard]] Result<void> update(JournalFile &file, const EntryUpdate &change);
+[[nodiscard]] Journal::BatchResult claimAll(JournalFile &file, const std::vector<EntryClaim> &claims);
+[[nodiscard]] Journal::BatchResult updateAll(JournalFile &file, const std::vector<EntryUpdate> &updates);
+//! Releases the entries whose owner is gone: Planned becomes Failed, and Sending becomes Unknown.
+[[nodiscard]] Result<void> settleAbandoned(JournalFile &file);
+
+// With a transaction of their own:
+[[nodiscard]] Result<JournalEntry> takeOver(JournalFile &file, qint64 id);
+[[nodiscard]] Result<std::vector<JournalEntry>> unfinished(JournalFile &file);
+
+} // namespace dlo::entrywriter

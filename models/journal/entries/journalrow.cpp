@@ -1,0 +1,223 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "journal/entries/journalrow.h"
+
+#include "core/platform.h"
+#include "journal/journalfile.h"
+#include "journal/entries/letterrecord.h"
+#include "brokers/sha256.h"
+
+#include <QDateTime>
+#include <QSqlQuery>
+#include <QVariant>
+
+#include <algorithm>
+#include <array>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+bool isOpen(Step step)
+{
+    return step == Step::Planned || step == Step::Sending || step == Step::Sent || step == Step::Removing
+        || step == Step::Unknown;
+}
+
+namespace journalrow {
+
+namespace {
+
+constexpr std::array stepNames = {"planned"_L1, "sending"_L1, "sent"_L1, "removing"_L1,  "done"_L1,
+                                  "refused"_L1, "failed"_L1,  "gone"_L1, "duplicate"_L1, "unknown"_L1};
+constexpr std::array actionNames = {"replay"_L1, "republish"_L1, "remove"_L1, "push"_L1, "purge"_L1, "move-all"_L1};
+constexpr std::array kinshipNames = {"key"_L1, "transaction-id"_L1, "message-id"_L1, "content"_L1};
+constexpr std::array alertNames
+    = {"depth"_L1, "arrivals"_L1, "new-signature"_L1, "oldest"_L1, "died-again"_L1, "unreachable"_L1};
+
+template <typename Enum, typename Names>
+Enum fromName(const Names &names, QStringView name, Enum otherwise)
+{
+    for (size_t i = 0; i < names.size(); ++i) {
+        if (name == names[i])
+            return Enum(i);
+    }
+    return otherwise;
+}
+
+bool mayBeWritten(Protection protection)
+{
+    return protection == Protection::Plain || protection == Protection::Envelope;
+}
+
+//! The pushed bytes of an envelope that was not touched may be written; anything typed over one may be what it hides.
+bool mayBeWritten(const DeadLetter &letter, const std::optional<QByteArray> &payload)
+{
+    return payload
+        && (letter.protection == Protection::Plain
+            || (letter.protection == Protection::Envelope && letter.payload.view() == *payload));
+}
+
+//! Of a letter whose payload may not be written, headers that were typed may hold a piece of it.
+bool mayBeWritten(const DeadLetter &letter, const std::vector<Header> &headers)
+{
+    return letter.protection == Protection::Plain || std::ranges::all_of(headers, [&](const Header &header) {
+               return std::ranges::find(letter.headers, header) != letter.headers.end();
+           });
+}
+
+} // namespace
+
+QString messageKeyOf(QStringView key)
+{
+    const qsizetype slash = key.indexOf(u'/');
+    return u"%1/%2"_s.arg(key.sliced(slash + 1), key.first(slash));
+}
+
+PayloadKept payloadKept(const DeadLetter &letter)
+{
+    if (!letter.payload.isPresent())
+        return letter.protection == Protection::Plain ? NoPayload : LeftOut;
+    return mayBeWritten(letter.protection) ? Kept : LeftOut;
+}
+
+QString nameOf(MatchedBy by)
+{
+    return kinshipNames[size_t(by)];
+}
+
+QString nameOf(Step step)
+{
+    return stepNames[size_t(step)];
+}
+
+QString nameOf(RedriveAction action)
+{
+    return actionNames[size_t(action)];
+}
+
+Step stepOf(QStringView name)
+{
+    return fromName(stepNames, name, Step::Unknown);
+}
+
+RedriveAction actionOf(QStringView name)
+{
+    return fromName(actionNames, name, RedriveAction::Replay);
+}
+
+QString nameOf(AlertKind kind)
+{
+    return alertNames[size_t(kind)];
+}
+
+AlertKind alertKindOf(QStringView name)
+{
+    return fromName(alertNames, name, AlertKind::Depth);
+}
+
+QString userName()
+{
+    static const QString name = platform::userName();
+    return text(name);
+}
+
+QByteArray hashOf(QByteArrayView payload, const Secret &key)
+{
+    return Sha256::hmac(key.reveal(), {payload});
+}
+
+QString text(const QString &string)
+{
+    return string.isNull() ? u""_s : string;
+}
+
+Result<qint64> insert(JournalFile &file, const JournalEntry &entry, const DeadLetter &letter, const QString &key)
+{
+    const PayloadKept kept = payloadKept(letter);
+    const bool keepSent = mayBeWritten(letter, entry.payload);
+    const bool keepHeaders = entry.headers && mayBeWritten(letter, *entry.headers);
+    const QVariant hash = letter.payload.isPresent() ? hashOf(letter.payload.view(), file.idKey()) : QVariant();
+    const bool isUnedited = entry.payload && hash.isValid() && letter.payload.view() == *entry.payload;
+    QVariant sentHash;
+    if (entry.payload)
+        sentHash = isUnedited ? hash : hashOf(*entry.payload, file.idKey());
+    const EpochMs now = QDateTime::currentMSecsSinceEpoch();
+    const QVariantList values{
+        entry.at > 0 ? entry.at : now,
+        now,
+        entry.broker,
+        entry.connection,
+        entry.connectionName,
+        nameOf(entry.action),
+        nameOf(entry.step),
+        key,
+        entry.to.queue,
+        entry.to.partition,
+        entry.newTransactionId,
+        entry.reason.isEmpty()
+            ? entry.note
+            : QString((entry.action == RedriveAction::Remove ? ""_L1 : "reason: "_L1) + entry.reason),
+        entry.removesOriginal,
+        file.owner(),
+        writeLetterRecord(letter),
+        int(kept),
+        kept == Kept ? letter.payload.bytes() : QVariant(),
+        int(keepSent            ? Kept
+                : entry.payload ? LeftOut
+                                : NoPayload),
+        keepSent && !isUnedited ? *entry.payload : QVariant(), // NULL: as payload
+
+        int(keepHeaders         ? Kept
+                : entry.headers ? LeftOut
+                                : NoPayload),
+        keepHeaders ? writeHeadersRecord(*entry.headers) : QVariant(),
+        userName(),
+        entry.run,
+        hash,
+        sentHash,
+        entry.account,
+        entry.reason};
+    const auto sql
+        = u"INSERT INTO entries (at, changed_at, broker, connection, connection_name, action, step, letter_key, "
+          "to_queue, to_partition, new_transaction_id, note, removes_original, owner, letter, payload_kept, payload, "
+          "sent_payload_kept, sent_payload, sent_headers_kept, sent_headers, who, run, letter_hash, sent_hash, "
+          "account, reason) VALUES (?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)"_s;
+    return file.query(sql, values).insertedId();
+}
+
+JournalEntry entryOf(const QSqlQuery &query)
+{
+    JournalEntry entry;
+    entry.id = query.value(0).toLongLong();
+    entry.at = query.value(1).toLongLong();
+    entry.changedAt = query.value(2).toLongLong();
+    entry.connection = query.value(3).toString();
+    entry.connectionName = query.value(4).toString();
+    entry.action = actionOf(query.value(5).toString());
+    entry.step = stepOf(query.value(6).toString());
+    if (const auto letter = readLetterRecord(query.value(7).toByteArray()))
+        entry.letter = letter->key();
+    entry.to = {query.value(8).toString(), query.value(9).toString()};
+    entry.newTransactionId = query.value(10).toString();
+    entry.note = query.value(11).toString();
+    entry.removesOriginal = query.value(12).toBool();
+    entry.broker = query.value(13).toString();
+    entry.who = query.value(14).toString();
+    entry.run = query.value(15).toLongLong();
+    entry.newMessageId = query.value(16).toString();
+    entry.account = query.value(20).toString();
+    entry.sentHash = query.value(21).toByteArray();
+    entry.reason = query.value(22).toString();
+    if (const QVariant diedAt = query.value(17); !diedAt.isNull()) {
+        entry.diedAgainAt = diedAt.toLongLong();
+        entry.diedAs = readLetterKey(query.value(18).toString()).value_or(LetterKey());
+        entry.diedBy = fromName(kinshipNames, query.value(19).toString(), MatchedBy::TransactionId);
+    }
+    return entry;
+}
+
+} // namespace journalrow
+
+} // namespace dlo

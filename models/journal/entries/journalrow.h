@@ -1,0 +1,82 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "journal/journal.h"
+
+#include <QLatin1StringView>
+
+class QSqlQuery;
+namespace dlo {
+class JournalFile;
+}
+
+//! How an entry lies in a row of the journal's table. Words, not numbers, for what may grow.
+namespace dlo::journalrow {
+
+inline constexpr QLatin1StringView openSteps{"('planned','sending','sent','removing','unknown')"};
+//! For SELECT, in the order entryOf() reads.
+inline constexpr QLatin1StringView columns{"id, at, changed_at, connection, connection_name, action, step, letter, "
+                                           "to_queue, to_partition, new_transaction_id, note, "
+                                           "removes_original, broker, who, run, new_message_id, died_at, died_as, "
+                                           "died_by, account, sent_hash, reason"};
+//! Of an entry that sent something, and of which it is not known that that died again. The condition of an index, too.
+inline constexpr QLatin1StringView isFollowed{"died_at IS NULL AND ((step IN ('sent','done') AND action IN "
+                                              "('replay','republish','push')) OR (step='removing' AND "
+                                              "action='republish'))"};
+//! Rows whose action removed the dead letter, or moved it, or may have (fateOf()).
+inline constexpr QLatin1StringView isTrash{
+    "((action='remove' AND step IN ('removing','done','unknown'))"
+    " OR (step='gone' AND note='taken-along')"
+    " OR (action='republish' AND step IN ('unknown','gone') AND note='saved-copy')"
+    " OR (action='republish' AND removes_original AND step IN ('removing','done'))"
+    " OR (action='replay' AND (step IN ('removing','done','unknown') OR (step='gone' AND note='gone-unproven'))))"};
+//! Rows of which more is kept than the facts. The condition of an index, too.
+inline constexpr QLatin1StringView isKept{"payload_kept<>3"};
+//! The transaction id of a row's letter, percent-encoded, out of its key. Of an index, too: letter keys have nothing in
+//! them that would have to be escaped in JSON.
+inline constexpr QLatin1StringView letterTransaction{
+    R"(json_extract('["'||replace(letter_key,'/','","')||'"]','$[3]'))"};
+//! Bytes that are gone once a row is emptied.
+inline constexpr QLatin1StringView keptBytes{"(ifnull(length(payload),0)+ifnull(length(sent_payload),0)"
+                                             "+ifnull(length(sent_headers),0)+length(letter))"};
+//! Rows that sent other bytes than those of their letter. The condition of an index, too.
+inline constexpr QLatin1StringView sentOtherBytes{"sent_hash IS NOT NULL AND sent_hash IS NOT letter_hash"};
+//! The letter's key with its row id moved to the end, so that the letters of one message are adjacent. Entries are
+//! indexed by the broker and this expression, not by letter_key: compare it with messageKeyOf().
+inline constexpr QLatin1StringView messageKey{
+    "substr(letter_key||'/'||letter_key, instr(letter_key,'/')+1, length(letter_key))"};
+//! What became of a payload: columns payload_kept and sent_payload_kept; of headers: sent_headers_kept.
+enum PayloadKept
+{
+    NoPayload = 0,
+    Kept = 1,
+    LeftOut = 2,
+    Emptied = 3 //!< it was kept until the trash was emptied; of payload_kept, the letter's text went with it
+};
+
+//! \a key: LetterKey::toString().
+[[nodiscard]] QString messageKeyOf(QStringView key);
+//! What the journal keeps of the payload of \a letter.
+[[nodiscard]] PayloadKept payloadKept(const DeadLetter &letter);
+[[nodiscard]] QString nameOf(Step step);
+[[nodiscard]] QString nameOf(RedriveAction action);
+//! A step not known here is Unknown.
+[[nodiscard]] Step stepOf(QStringView name);
+[[nodiscard]] RedriveAction actionOf(QStringView name);
+[[nodiscard]] QString nameOf(MatchedBy by);
+[[nodiscard]] QString nameOf(AlertKind kind);
+[[nodiscard]] AlertKind alertKindOf(QStringView name);
+//! Of the operating system, by its name; empty where that is not told.
+[[nodiscard]] QString userName();
+//! By which equal payloads are found without telling what is in them: HMAC-SHA256 with the journal's key.
+[[nodiscard]] QByteArray hashOf(QByteArrayView payload, const Secret &key);
+//! Never null: a null string would be written as NULL.
+[[nodiscard]] QString text(const QString &string);
+//! Adds the row of a claim and returns its id. Payloads that must not be written are left out here.
+[[nodiscard]] Result<qint64> insert(JournalFile &file, const JournalEntry &entry, const DeadLetter &letter,
+                                    const QString &key);
+[[nodiscard]] JournalEntry entryOf(const QSqlQuery &query);
+
+} // namespace dlo::journalrow

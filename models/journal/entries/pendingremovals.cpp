@@ -1,0 +1,52 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "journal/entries/pendingremovals.h"
+
+#include "journal/entries/journalrow.h"
+#include "journal/entries/letterrecord.h"
+
+using namespace Qt::StringLiterals;
+
+namespace dlo::pendingremovals {
+
+Result<void> prepare(JournalFile &file, qint64 entry, const std::vector<TakenAlong> &takenAlong, bool isDeferred)
+{
+    for (const TakenAlong &row : takenAlong) {
+        const DeadLetter &letter = row.letter;
+        const auto kept = journalrow::payloadKept(letter);
+        const QByteArray payload = letter.payload.bytes();
+        const auto hash = letter.payload.isPresent() ? QVariant(journalrow::hashOf(payload, file.idKey())) : QVariant();
+        // Resolving an entry adds its rows again, when it is no longer known which were selected.
+        auto added = file.query(u"INSERT OR IGNORE INTO pending_removals VALUES (?,?,?,?,?,?,?)"_s,
+                                {entry, letter.key().toString(), writeLetterRecord(letter), int(kept),
+                                 kept == journalrow::Kept ? QVariant(payload) : QVariant(), hash, row.isSideEffect})
+                         .result();
+        if (!added)
+            return added;
+    }
+    return isDeferred ? file.query(u"UPDATE entries SET removes_original=0 WHERE id=?"_s, {entry}).result()
+                      : Result<void>();
+}
+
+Result<void> close(JournalFile &file, qint64 entry, bool removed)
+{
+    static const QString intoTrash
+        = u"INSERT INTO entries (at, changed_at, broker, account, connection, connection_name, who, run, action, step, "
+          "note, to_queue, to_partition, new_transaction_id, removes_original, sent_payload_kept, letter_key, letter, "
+          "payload_kept, payload, letter_hash, side_effect) "
+          "SELECT e.changed_at, e.changed_at, e.broker, e.account, e.connection, e.connection_name, e.who, e.run, "
+          "CASE WHEN p.side_effect THEN 'remove' ELSE e.action END, "
+          "'gone', 'taken-along', '', '', '', 1, 0, p.letter_key, p.letter, p.payload_kept, p.payload, "
+          "p.letter_hash, p.side_effect FROM pending_removals p JOIN entries e ON e.id=p.entry WHERE p.entry=?"_s;
+    const auto any = file.query(u"SELECT 1 FROM pending_removals WHERE entry=?"_s, {entry}).hasRow();
+    if (!any || !*any)
+        return any ? Result<void>() : fail(any.error());
+    // Emptying the trash must not leave a payload behind in a free page of this table.
+    auto done = file.database().run(u"PRAGMA secure_delete=ON"_s);
+    if (done && removed)
+        done = file.query(intoTrash, {entry}).result();
+    return done ? file.query(u"DELETE FROM pending_removals WHERE entry=?"_s, {entry}).result() : done;
+}
+
+} // namespace dlo::pendingremovals

@@ -1,0 +1,41 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "journal/entries/twinremovals.h"
+
+#include "journal/entries/journalrow.h"
+#include "journal/journalworker.h"
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+namespace {
+
+Result<std::vector<TwinRemoval>> selectTwinRemovals(JournalFile &file, const JournalEntry &entry, const QString &prefix)
+{
+    static const QString sql
+        = u"SELECT id, run, changed_at, step='done' FROM entries INDEXED BY by_message WHERE broker=? AND %1 BETWEEN "
+          "? AND ? AND id<>? AND ((action='remove' AND step IN ('removing','unknown','done')) OR "
+          "(action='republish' AND removes_original AND step IN ('sent','removing','done')))"_s.arg(
+              journalrow::messageKey);
+    LetterKey key = entry.letter;
+    key.rowId = prefix;
+    const QString first = journalrow::messageKeyOf(key.toString());
+    return file.query(sql, {entry.broker, first, QString(first + u'\x7f'), entry.id}).list([](const QSqlQuery &row) {
+        return TwinRemoval{.entry = row.value(0).toLongLong(),
+                           .run = row.value(1).toLongLong(),
+                           .changedAt = row.value(2).toLongLong(),
+                           .isDone = row.value(3).toBool()};
+    });
+}
+
+} // namespace
+
+QCoro::Task<Result<std::vector<TwinRemoval>>> twinRemovals(Journal *journal, const JournalEntry &entry,
+                                                           const QString &twinPrefix)
+{
+    return callJournal(journal, selectTwinRemovals, entry, twinPrefix);
+}
+
+} // namespace dlo

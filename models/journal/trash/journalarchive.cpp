@@ -1,0 +1,270 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "journal/trash/journalarchive.h"
+
+#include "journal/alerttable.h"
+#include "journal/entries/entryreader.h"
+#include "journal/repeatfailures.h"
+#include "journal/journalschema.h"
+#include "journal/journalworker.h"
+#include "journal/trash/trashemptying.h"
+#include "journal/trash/trashfile.h"
+
+#include <QCoroFuture>
+#include <QDeadlineTimer>
+#include <QtConcurrentRun>
+
+#include <algorithm>
+#include <chrono>
+#include <limits>
+#include <memory>
+#include <utility>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+namespace {
+
+constexpr std::chrono::milliseconds pageTime{150}; // then what was found so far is shown
+constexpr int emptiedAtOnce = 100;
+
+Error stopped()
+{
+    return {.kind = ErrorKind::Cancelled, .code = u"stopped"_s};
+}
+
+Result<void> createIndexes(JournalFile &file)
+{
+    return journalschema::createBrowsingIndexes(file.database());
+}
+
+Result<qint64> selectNumber(JournalFile &file, const QString &sql)
+{
+    return file.query(sql).number();
+}
+
+} // namespace
+
+JournalArchive::JournalArchive(Journal &journal, QObject *parent)
+    : QObject(parent)
+    , m_journal(&journal)
+{
+    connect(&journal, &Journal::changed, this, &JournalArchive::changed);
+}
+
+QCoro::Task<Result<TrashPage>> JournalArchive::trash(TrashQuery query, std::optional<qint64> below, qsizetype most,
+                                                     std::stop_token stop)
+{
+    const QPointer self(this);
+    const auto journal = m_journal;
+    const auto words = std::make_shared<const TrashWords>(query.words);
+    const QDeadlineTimer enough(pageTime);
+    TrashPage found{.next = below};
+    do {
+        if (stop.stop_requested())
+            co_return fail(stopped());
+        const qsizetype missing = most - qsizetype(found.letters.size());
+        auto part = co_await callJournal(journal, [query, words, from = found.next, missing](JournalFile &source) {
+            return trashfile::page(source, query, *words, from, missing, QDeadlineTimer(piece));
+        });
+        if (!self)
+            co_return fail(stopped());
+        if (!part)
+            co_return fail(part.error());
+        std::ranges::move(part->letters, std::back_inserter(found.letters));
+        found.next = part->next;
+        if (part->reached != 0)
+            found.reached = part->reached;
+    } while (found.next && qsizetype(found.letters.size()) < most && !enough.hasExpired());
+    if (stop.stop_requested())
+        co_return fail(stopped());
+    co_return found;
+}
+
+QCoro::Task<Result<TrashSurvey>> JournalArchive::survey(std::stop_token stop,
+                                                        std::function<void(const TrashSurvey &)> told)
+{
+    const QPointer self(this);
+    const auto journal = m_journal;
+    if (auto ready = co_await callJournal(journal, createIndexes); !ready)
+        co_return fail(ready.error());
+    TrashSurvey survey;
+    trashfile::Place place;
+    while (!place.isEnd) {
+        if (!self || stop.stop_requested())
+            co_return fail(stopped());
+        using Part = std::pair<trashfile::Place, TrashSurvey>;
+        const auto part = co_await callJournal(journal, [place, survey](JournalFile &source) -> Result<Part> {
+            TrashSurvey more = survey;
+            const auto reached = trashfile::count(source, place, more, QDeadlineTimer(piece));
+            return reached ? Result<Part>(Part(*reached, more)) : fail(reached.error());
+        });
+        if (!part)
+            co_return fail(part.error());
+        std::tie(place, survey) = *part;
+        if (self && told && !stop.stop_requested())
+            told(survey);
+    }
+    co_return survey;
+}
+
+QCoro::Task<Result<DeadLetter>> JournalArchive::letter(qint64 id)
+{
+    return callJournal(m_journal, entryreader::kept, id);
+}
+
+QCoro::Task<Result<std::optional<JournalEntry>>> JournalArchive::cameOf(QString broker, LetterKey letter)
+{
+    return callJournal(m_journal, repeatfailures::cameOf, std::move(broker), std::move(letter));
+}
+
+QCoro::Task<Result<EmptiedTrash>> JournalArchive::empty(std::vector<qint64> ids, std::stop_token stop)
+{
+    const QPointer self(this);
+    const auto journal = m_journal;
+    EmptiedTrash done;
+    for (size_t from = 0; from < ids.size(); from += emptiedAtOnce) {
+        if (!self || stop.stop_requested())
+            break;
+        const auto until = std::min(ids.size(), from + emptiedAtOnce);
+        std::vector<qint64> some(ids.begin() + std::ptrdiff_t(from), ids.begin() + std::ptrdiff_t(until));
+        const auto part = co_await callJournal(journal, trashemptying::empty, std::move(some));
+        if (!part)
+            co_return fail(part.error());
+        done.letters += part->letters;
+        done.bytes += part->bytes;
+        done.spared += part->spared;
+    }
+    if (self && done.letters > 0)
+        co_await finishEmptying();
+    co_return done;
+}
+
+QCoro::Task<Result<EmptiedTrash>> JournalArchive::emptyAll(std::stop_token stop)
+{
+    return emptyOldest(std::numeric_limits<EpochMs>::max(), std::numeric_limits<qint64>::max(), std::move(stop));
+}
+
+QCoro::Task<Result<EmptiedTrash>> JournalArchive::emptyBy(TrashRule rule, EpochMs now, std::stop_token stop)
+{
+    const QPointer self(this);
+    EmptiedTrash done;
+    if (rule.days) {
+        const EpochMs before = now - *rule.days * std::chrono::milliseconds(std::chrono::days(1)).count();
+        const auto part = co_await emptyOldest(before, std::numeric_limits<qint64>::max(), stop);
+        if (!part)
+            co_return fail(part.error());
+        done = *part;
+    }
+    if (!rule.bytes || !self)
+        co_return done;
+    const auto survey = co_await this->survey(stop);
+    if (!survey)
+        co_return fail(survey.error());
+    if (!self || survey->bytes <= *rule.bytes)
+        co_return done;
+    const auto part
+        = co_await emptyOldest(std::numeric_limits<EpochMs>::max(), survey->bytes - *rule.bytes, std::move(stop));
+    if (!part)
+        co_return fail(part.error());
+    done.letters += part->letters;
+    done.bytes += part->bytes;
+    co_return done;
+}
+
+QCoro::Task<Result<EmptiedTrash>> JournalArchive::emptyOldest(EpochMs before, qint64 excess, std::stop_token stop)
+{
+    const QPointer self(this);
+    const auto journal = m_journal;
+    if (auto ready = co_await callJournal(journal, createIndexes); !ready)
+        co_return fail(ready.error());
+    const auto newest = co_await callJournal(journal, selectNumber, u"SELECT max(id) FROM entries"_s);
+    if (!newest)
+        co_return fail(newest.error());
+    EmptiedTrash done;
+    bool more = true;
+    while (more && self && !stop.stop_requested() && done.bytes < excess) {
+        const auto part = co_await callJournal(journal, trashemptying::emptyOldest, *newest, before,
+                                               excess - done.bytes, emptiedAtOnce);
+        if (!part)
+            co_return fail(part.error());
+        done.letters += part->letters;
+        done.bytes += part->bytes;
+        more = part->letters > 0;
+    }
+    if (self && done.letters > 0)
+        co_await finishEmptying();
+    co_return done;
+}
+
+QCoro::Task<Result<LetterHistory>> JournalArchive::history(QString broker, DeadLetter letter)
+{
+    return callJournal(m_journal, letterhistory::read, std::move(broker), std::move(letter));
+}
+
+QCoro::Task<Result<void>> JournalArchive::noteSeen(QString broker, LetterKey letter, EpochMs at)
+{
+    return callJournal(m_journal, letterhistory::noteSeen, std::move(broker), std::move(letter), at);
+}
+
+QCoro::Task<JournalExportOutcome> JournalArchive::exportJournal(JournalExport what, std::stop_token stop,
+                                                                std::function<void(qint64 done, qint64 all)> told)
+{
+    const QPointer self(this);
+    const auto journal = m_journal;
+    const auto all = co_await callJournal(journal, selectNumber, u"SELECT count(*) FROM entries"_s);
+    if (!all)
+        co_return JournalExportOutcome{.error = all.error()};
+    const auto file = std::make_shared<JournalExportFile>(std::move(what));
+    const auto failed = [file](Error error) {
+        auto outcome = file->outcome();
+        outcome.error = std::move(error);
+        return outcome;
+    };
+    Result<void> written = co_await QtConcurrent::run([file] { return file->begin(); });
+    qint64 last = 0;
+    while (written) {
+        if (!self || stop.stop_requested())
+            co_return failed(stopped());
+        auto rows = co_await callJournal(
+            journal, [last](JournalFile &source) { return journalexport::rows(source, last, QDeadlineTimer(piece)); });
+        if (!rows)
+            co_return failed(rows.error());
+        if (rows->empty())
+            break;
+        last = rows->back().entry.id;
+        written = co_await QtConcurrent::run([file, some = *std::move(rows)] { return file->add(some); });
+        if (self && told && !stop.stop_requested())
+            told(file->outcome().entries, *all);
+    }
+    for (last = 0; written && file->takesAlerts();) {
+        if (!self || stop.stop_requested())
+            co_return failed(stopped());
+        auto alerts = co_await callJournal(journal, alerttable::select, u"WHERE id>? ORDER BY id LIMIT 500"_s, last);
+        if (!alerts)
+            co_return failed(alerts.error());
+        if (alerts->empty())
+            break;
+        last = alerts->back().id;
+        written = co_await QtConcurrent::run([file, some = *std::move(alerts)] { return file->addAlerts(some); });
+    }
+    if (!self || stop.stop_requested())
+        co_return failed(stopped());
+    if (written)
+        written = co_await QtConcurrent::run([file] { return file->end(); });
+    co_return written ? file->outcome() : failed(written.error());
+}
+
+//! If the file cannot be shrunk, its space is reused.
+QCoro::Task<void> JournalArchive::finishEmptying()
+{
+    const QPointer self(this);
+    for (bool more = true; more && self;)
+        more = (co_await callJournal(m_journal, trashemptying::giveBack)).value_or(false);
+    if (self)
+        Q_EMIT emptied();
+}
+
+} // namespace dlo

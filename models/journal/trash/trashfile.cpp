@@ -1,0 +1,169 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "journal/trash/trashfile.h"
+
+#include "journal/entries/journalrow.h"
+#include "journal/entries/letterrecord.h"
+
+#include <algorithm>
+#include <array>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo::trashfile {
+
+namespace {
+
+//! Ids that one statement looks at: where hardly any is wanted it comes back all the same.
+constexpr qint64 window = 2000;
+
+bool areIn(const TrashWords &words, const TrashedLetter &found, const QByteArray &payload)
+{
+    const DeadLetter &letter = found.letter;
+    const JournalEntry &entry = found.entry;
+    const std::array texts{letter.address.queue,
+                           letter.address.partition.value_or(QString()),
+                           letter.address.group,
+                           letter.transactionId,
+                           letter.messageId,
+                           letter.rowId,
+                           letter.traceId,
+                           letter.producer,
+                           letter.error,
+                           entry.note,
+                           entry.who,
+                           entry.connectionName,
+                           entry.newTransactionId,
+                           entry.newMessageId,
+                           entry.to.queue,
+                           entry.to.partition};
+    return words.areIn(texts, payload);
+}
+
+struct Statement
+{
+    QString sql;
+    QVariantList values;
+};
+
+Statement statement(const TrashQuery &query, bool withPayload)
+{
+    Statement made{.sql = u"SELECT %1, payload_kept, length(payload) AS payload_bytes%2 FROM entries "
+                          "WHERE id<? AND id>=? AND %3"_s.arg(journalrow::columns,
+                                                              withPayload ? ", payload"_L1 : QLatin1StringView(),
+                                                              journalrow::isTrash),
+                   .values = {}};
+    const auto add = [&made](QLatin1StringView condition, const QVariant &value) {
+        made.sql += condition;
+        made.values.append(value);
+    };
+    if (query.broker)
+        add(" AND +broker=?"_L1, *query.broker);
+    if (query.connection)
+        add(" AND connection=?"_L1, *query.connection);
+    if (query.from)
+        add(" AND +at>=?"_L1, *query.from);
+    if (query.until)
+        add(" AND +at<?"_L1, *query.until);
+    made.sql += " ORDER BY id DESC"_L1;
+    return made;
+}
+
+//! Nothing if the row is not in the trash.
+std::optional<TrashedLetter> letterOf(const QSqlQuery &row)
+{
+    TrashedLetter found;
+    found.entry = journalrow::entryOf(row);
+    const auto fate = fateOf(found.entry);
+    if (!fate)
+        return std::nullopt;
+    found.fate = *fate;
+    if (auto letter = readLetterRecord(row.value(u"letter"_s).toByteArray()))
+        found.letter = std::move(*letter);
+    found.kept = keptOf(row.value(u"payload_kept"_s).toInt());
+    found.payloadBytes = row.value(u"payload_bytes"_s).toLongLong();
+    return found;
+}
+
+} // namespace
+
+TrashKept keptOf(int kept)
+{
+    switch (kept) {
+    case journalrow::Kept:
+        return TrashKept::Whole;
+    case journalrow::LeftOut:
+        return TrashKept::LeftOut;
+    case journalrow::Emptied:
+        return TrashKept::Emptied;
+    default:
+        return TrashKept::NoPayload;
+    }
+}
+
+Result<TrashPage> page(JournalFile &file, const TrashQuery &query, const TrashWords &words, std::optional<qint64> below,
+                       qsizetype most, const QDeadlineTimer &until)
+{
+    if (!below) {
+        const auto newest = file.query(u"SELECT max(id) FROM entries"_s).number();
+        if (!newest)
+            return fail(newest.error());
+        below = *newest + 1;
+    }
+    TrashPage page;
+    const Statement wanted = statement(query, !words.isEmpty());
+    while (*below > 1) {
+        const qint64 floor = std::max<qint64>(1, *below - window);
+        auto rows = file.query(wanted.sql, QVariantList{*below, floor} + wanted.values);
+        while (rows.next()) {
+            below = rows.value(0).toLongLong();
+            page.reached = rows.value(1).toLongLong();
+            auto found = letterOf(rows.row());
+            const auto payload = words.isEmpty() ? QByteArray() : rows.value(u"payload"_s).toByteArray();
+            if (found && areIn(words, *found, payload))
+                page.letters.push_back(std::move(*found));
+            if (qsizetype(page.letters.size()) >= most || until.hasExpired()) {
+                page.next = below;
+                return page;
+            }
+        }
+        if (const auto read = rows.result(); !read)
+            return fail(read.error());
+        below = floor;
+        if (until.hasExpired())
+            break;
+    }
+    if (*below > 1)
+        page.next = below;
+    return page;
+}
+
+Result<Place> count(JournalFile &file, Place place, TrashSurvey &survey, const QDeadlineTimer &until)
+{
+    constexpr int atOnce = 500;
+    while (!place.isEnd && !until.hasExpired()) {
+        auto rows = file.query(u"SELECT at, id, %1, %2, step IN %3 FROM entries WHERE %4 AND action<>'purge' AND "
+                               "(at, id)>(?, ?) ORDER BY at, id LIMIT %5"_s.arg(
+                                   journalrow::keptBytes, journalrow::isTrash, journalrow::openSteps,
+                                   journalrow::isKept, QString::number(atOnce)),
+                               {place.at, place.id});
+        int seen = 0;
+        for (; rows.next(); ++seen) {
+            place = {.at = rows.value(0).toLongLong(), .id = rows.value(1).toLongLong()};
+            const qint64 bytes = rows.value(2).toLongLong();
+            ++(rows.value(3).toBool() ? survey.letters : survey.others);
+            survey.bytes += bytes;
+            if (rows.value(4).toBool()) {
+                ++survey.open;
+                survey.openBytes += bytes;
+            }
+        }
+        if (const auto read = rows.result(); !read)
+            return fail(read.error());
+        place.isEnd = seen < atOnce;
+    }
+    return place;
+}
+
+} // namespace dlo::trashfile

@@ -1,0 +1,85 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "letters/letterlist.h"
+
+#include <functional>
+#include <memory>
+#include <typeindex>
+
+namespace dlo {
+
+/*! The letters of a plan: out of a list, where they stay packed, or out of a file. A copy costs nothing; each letter is
+ * made when it is asked for, so that going through more than fewLetters is for a worker. Immutable; any thread. */
+class PlannedLetters
+{
+public:
+    using Iterator = IndexIterator<PlannedLetters, DeadLetter>;
+
+    PlannedLetters() = default;
+    PlannedLetters(std::vector<DeadLetter> letters); // NOLINT(google-explicit-constructor): a list is a list
+    PlannedLetters(std::initializer_list<DeadLetter> letters)
+        : PlannedLetters(std::vector(letters))
+    { }
+    //! In the broker's order (LetterEntry::listPosition()), whatever order \a letters has. The first access sorts them.
+    [[nodiscard]] static PlannedLetters of(const LetterList &letters);
+
+    //! Those at \a rows, which are in range.
+    [[nodiscard]] PlannedLetters only(std::vector<quint32> rows) const;
+
+    [[nodiscard]] size_t size() const { return m_size; }
+    [[nodiscard]] bool empty() const { return m_size == 0; }
+    [[nodiscard]] bool isFromList() const { return m_isFromList; } //!< made by of()
+    [[nodiscard]] DeadLetter operator[](size_t at) const { return m_letterAt(at); }
+    //! Cheaper than making the letter.
+    [[nodiscard]] LetterKey key(size_t at) const { return m_keyAt(at); }
+    //! What totals and indexes need, without making the letter. The references live as long as this list.
+    struct Columns
+    {
+        const QString &queue;
+        const QString &sourceQueue;
+        const QString &group;
+        const QString &partitionId;
+        QString partition;
+        std::optional<EpochMs> failureTime;
+        qsizetype payloadSize;
+        quint32 keyHash;
+        quint32 messageHash;
+    };
+    [[nodiscard]] Columns columns(size_t at) const { return m_columnsAt(at); }
+    //! Of one of them, without sorting; the default key if there are none.
+    [[nodiscard]] const LetterKey &anyKey() const { return m_anyKey; }
+    [[nodiscard]] DeadLetter front() const { return (*this)[0]; }
+    [[nodiscard]] DeadLetter back() const { return (*this)[m_size - 1]; }
+    [[nodiscard]] Iterator begin() const { return {this, 0}; }
+    [[nodiscard]] Iterator end() const { return {this, std::ptrdiff_t(m_size)}; }
+
+    /*! What \a make returns, which must depend only on these letters and \a variant, and must not hold them. For many
+        letters it is made once and shared by all copies, so that a run starts with what its preview has worked out. */
+    template <typename Make>
+    [[nodiscard]] auto derived(int variant, const Make &make) const
+    {
+        using Value = decltype(make());
+        const auto value = cached({typeid(Value), variant}, [&] { return std::make_shared<const Value>(make()); });
+        return *static_cast<const Value *>(value.get());
+    }
+
+private:
+    struct Cache;
+    using CacheKey = std::pair<std::type_index, int>;
+    using Cached = std::shared_ptr<const void>;
+    [[nodiscard]] Cached cached(CacheKey key, const std::function<Cached()> &make) const;
+    void setSize(size_t size);
+
+    size_t m_size = 0;
+    bool m_isFromList = false;
+    LetterKey m_anyKey;
+    std::function<DeadLetter(size_t)> m_letterAt;
+    std::function<LetterKey(size_t)> m_keyAt;
+    std::function<Columns(size_t)> m_columnsAt;
+    std::shared_ptr<const Cache> m_cache; //!< null for few letters
+};
+
+} // namespace dlo

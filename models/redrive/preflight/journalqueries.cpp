@@ -1,0 +1,164 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/preflight/journalqueries.h"
+
+#include "journal/journal.h"
+#include "journal/entries/journalrow.h"
+#include "journal/entries/letterrecord.h"
+
+#include <QCoroFuture>
+#include <QSqlError>
+#include <QSqlQuery>
+#include <QUrl>
+#include <QVariant>
+#include <QtConcurrentRun>
+
+#include <algorithm>
+#include <memory>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo::journalqueries {
+
+namespace {
+
+//! Looked up at once: others wait for the journal meanwhile.
+constexpr std::size_t atOnce = 1000;
+
+//! Calls \a take on the journal's worker for each row of \a sql.
+// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<Result<void>> eachRow(QPointer<Journal> journal, QString sql, QVariantList values,
+                                  std::function<void(const QSqlQuery &)> take)
+{
+    if (!journal)
+        co_return fail({.kind = ErrorKind::Cancelled, .code = u"stopped"_s});
+    auto reading = journal->onFile([sql, values, take = std::move(take)](const QSqlDatabase &db) -> Result<void> {
+        QSqlQuery query(db);
+        query.setForwardOnly(true);
+        query.prepare(sql);
+        for (const QVariant &value : values)
+            query.addBindValue(value);
+        query.exec();
+        while (query.isActive() && query.next())
+            take(query);
+        if (!query.lastError().isValid())
+            return {};
+        return fail({.kind = ErrorKind::Unavailable,
+                     .code = u"journal"_s,
+                     .serverText = query.lastError().databaseText(),
+                     .component = Component::Journal});
+    });
+    co_return co_await reading;
+}
+
+//! As in LetterKey::toString(), which is too slow to be called for a million letters.
+QString written(const QString &member)
+{
+    const auto isUnreserved = [](QChar c) { return c == u'-' || (c.unicode() < 0x80 && c.isLetterOrNumber()); };
+    return std::ranges::all_of(member, isUnreserved) ? member : QString::fromLatin1(QUrl::toPercentEncoding(member));
+}
+
+size_t hashOfWritten(QStringView queue, QStringView partition, QStringView transaction)
+{
+    return qHashMulti(0, queue, partition, transaction);
+}
+
+} // namespace
+
+bool KnownMessages::mayContain(const LetterKey &letter) const
+{
+    if (!hashes || hashes->isEmpty())
+        return !hashes;
+    return hashes->contains(
+        hashOfWritten(written(letter.queue), written(letter.partitionId), written(letter.transactionId)));
+}
+
+// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<Result<KnownMessages>> knownMessages(QPointer<Journal> journal, QString broker, size_t letters)
+{
+    struct Scan
+    {
+        QSet<size_t> hashes;
+        qint64 last = 0;
+        size_t rows = 0;
+    };
+    const auto scan = std::make_shared<Scan>();
+    const auto take = [scan](const QSqlQuery &row) {
+        ++scan->rows;
+        scan->last = row.value(0).toLongLong();
+        const QString key = row.value(1).toString();
+        if (const auto parts = QStringView(key).split(u'/'); parts.size() > 3)
+            scan->hashes.insert(hashOfWritten(parts[1], parts[2], parts[3]));
+    };
+    constexpr size_t rowsPerQuestion = 4; // that take as long to read as one letter takes to ask about
+    const size_t step = std::min(atOnce, letters * rowsPerQuestion);
+    const auto sql = u"SELECT id, CASE WHEN broker=? THEN letter_key END FROM entries WHERE id>? ORDER BY id LIMIT ?"_s;
+    while (scan->rows < letters * rowsPerQuestion) {
+        const size_t before = scan->rows;
+        const QVariantList values{journalrow::text(broker), scan->last, qint64(step)};
+        if (const auto read = co_await eachRow(journal, sql, values, take); !read)
+            co_return fail(read.error());
+        if (scan->rows < before + step)
+            co_return KnownMessages{std::move(scan->hashes)};
+    }
+    co_return KnownMessages();
+}
+
+QCoro::Task<Result<qsizetype>> sentBefore(QPointer<Journal> journal, QString broker, PlannedLetters letters)
+{
+    const auto known = co_await knownMessages(journal, broker, letters.size());
+    if (!known)
+        co_return fail(known.error());
+    qsizetype count = 0;
+    for (size_t from = 0; from < letters.size() && !known->isEmpty(); from += atOnce) {
+        auto choosing = QtConcurrent::run([letters, known = *known, from] {
+            std::vector<LetterKey> keys;
+            for (size_t row = from; row < std::min(from + atOnce, letters.size()); ++row) {
+                if (LetterKey key = letters.key(row); known.mayContain(key))
+                    keys.push_back(std::move(key));
+            }
+            return keys;
+        });
+        auto keys = co_await qCoro(choosing).takeResult();
+        if (!journal)
+            break;
+        const auto counted = co_await journal->countSentBefore(broker, std::move(keys));
+        if (!counted)
+            co_return counted;
+        count += *counted;
+    }
+    co_return count;
+}
+
+QCoro::Task<Result<bool>> isBeingPurged(QPointer<Journal> journal, QString broker, PlannedLetters letters)
+{
+    if (!journal)
+        co_return false;
+    // This takes the owner from a purge that nobody works on any more.
+    if (const auto settled = co_await journal->unfinished(); !settled)
+        co_return fail(settled.error());
+    const auto purges = std::make_shared<std::vector<Address>>();
+    const auto take = [purges](const QSqlQuery &row) {
+        if (const auto purged = readLetterRecord(row.value(0).toByteArray()))
+            purges->push_back(purged->address);
+    };
+    const auto sql
+        = u"SELECT letter FROM entries WHERE +broker=? AND action='purge' AND owner IS NOT NULL AND step IN %1"_s;
+    const QVariantList values{journalrow::text(broker)};
+    if (const auto read = co_await eachRow(journal, sql.arg(journalrow::openSteps), values, take); !read)
+        co_return fail(read.error());
+    if (purges->empty())
+        co_return false;
+    auto comparing = QtConcurrent::run([purges, letters] {
+        return std::ranges::any_of(letters, [&](const DeadLetter &letter) {
+            return std::ranges::any_of(*purges, [&own = letter.address](const Address &all) {
+                return own.queue == all.queue && (all.group.isEmpty() || own.group == all.group);
+            });
+        });
+    });
+    co_return co_await qCoro(comparing).takeResult();
+}
+// NOLINTEND(performance-unnecessary-value-param)
+
+} // namespace dlo::journalqueries

@@ -1,0 +1,336 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/preflight/presencecheck.h"
+
+#include "core/wakeup.h"
+#include "letters/manyletters.h"
+#include "brokers/messageidentity.h"
+#include "redrive/sourceorder.h"
+
+#include <QDateTime>
+#include <QDeadlineTimer>
+#include <QRandomGenerator>
+#include <QSet>
+
+#include <array>
+#include <optional>
+#include <utility>
+#include <vector>
+#include <QHash>
+#include <QList>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+struct PresenceCheck::Pass
+{
+    Pass() = default;
+    Q_DISABLE_COPY_MOVE(Pass)
+    ~Pass()
+    {
+        auto *pool = QThreadPool::globalInstance();
+        if (pool && std::size_t(met.front().size()) * met.size() > fewLetters) // freeing them takes its time
+            pool->start([rows = std::move(kept), marks = std::move(met), lanes = std::move(order)] { });
+    }
+
+    //! Of a key, under seeds nobody can know: that two rows have the same is as good as impossible.
+    using Mark = std::pair<quint64, quint64>;
+    [[nodiscard]] Mark markOf(const LetterKey &key) const
+    {
+        return {qHash(key, seeds.first), qHash(key, seeds.second)};
+    }
+
+    [[nodiscard]] std::size_t partOf(const LetterKey &address) const
+    {
+        return qHash(address.transactionId) % kept.size();
+    }
+    [[nodiscard]] bool hasMet(const Mark &mark) const { return met[mark.first % met.size()].contains(mark); }
+    //! False when it was met before.
+    bool meet(const Mark &mark)
+    {
+        QSet<Mark> &part = met[mark.first % met.size()];
+        const auto before = part.size();
+        part.insert(mark);
+        return part.size() > before;
+    }
+
+    [[nodiscard]] bool isCompleteFor(const LetterKey &letter) const
+    {
+        return allRead || (!unreadableIds.isEmpty() && !unreadableIds.contains(letter.transactionId));
+    }
+
+    //! Why a letter that was not met may be there all the same.
+    [[nodiscard]] std::optional<Error> gap(const LetterKey &letter) const
+    {
+        if (isCompleteFor(letter))
+            return std::nullopt;
+        return someHidden ? Error{.kind = ErrorKind::Unavailable, .code = u"not-seen"_s}
+                          : Error{.kind = ErrorKind::Malformed, .code = u"wrong-member"_s};
+    }
+
+    void keep(const DeadLetter &row, const LetterKey &key)
+    {
+        recent.add(row);
+        order.add(row, selection->contains(key));
+        if (!row.unknownFields.isEmpty() && selection->contains(key)) {
+            withUnknownFields.insert(markOf(key));
+            unknownFields.append(row.unknownFields);
+            unknownFields.removeDuplicates();
+        }
+        if (!selection->needs(row))
+            return;
+        DeadLetter copy = row;
+        if (row.payload.isPresent()) // a slice would keep its whole page in memory
+            copy.payload = Slice::of(row.payload.view().toByteArray());
+        const LetterKey address = addressOf(key).value_or(key);
+        kept[partOf(address)][address].prepend(std::move(copy));
+    }
+
+    [[nodiscard]] LetterLookup lookup(const LetterKey &letter) const
+    {
+        const Mark mark = markOf(letter);
+        LetterLookup found{.isListed = hasMet(mark), .isComplete = isCompleteFor(letter)};
+        if (withUnknownFields.contains(mark))
+            found.unknownFields = unknownFields;
+        const LetterKey address = addressOf(letter).value_or(letter);
+        const auto rows = kept[partOf(address)].value(address);
+        for (const DeadLetter &row : rows) {
+            if (row.key() == letter)
+                found.current = row;
+            else
+                found.others.push_back({row, selection->contains(row.key())});
+        }
+        return found;
+    }
+
+    std::shared_ptr<const Selection> selection = nullptr; //!< of a pass through a whole queue
+    std::array<QHash<LetterKey, QList<DeadLetter>>, 64> kept = {}; //!< by address, in parts like met
+    QSet<Mark> withUnknownFields = {};
+    QStringList unknownFields = {};
+    Clock clock = {};
+    EpochMs ended = 0;
+    QPointer<Broker> broker = nullptr;
+    std::shared_ptr<bool> alive = nullptr;
+    std::shared_ptr<LetterReader> reader = nullptr; //!< null once the pass has ended
+    EpochMs begun = 0;
+    QDeadlineTimer limit = {};
+    std::pair<size_t, size_t> seeds
+        = {size_t(QRandomGenerator::global()->generate64()), size_t(QRandomGenerator::global()->generate64())};
+    std::array<QSet<Mark>, 64> met = {}; //!< in parts, because rehashing a million at once stops the window
+    bool allRead = true;
+    QStringList unreadableIds = {};
+    RecentFailures recent = {};
+    OvertakeCheck order;
+    bool someHidden = false;
+    bool atEnd = false;
+    std::optional<Error> error = std::nullopt;
+    bool isReading = false;
+    std::vector<std::shared_ptr<Wakeup>> waiting = {};
+};
+
+PresenceCheck::PresenceCheck(Clock clock)
+    : m_clock(clock ? std::move(clock) : Clock(QDateTime::currentMSecsSinceEpoch))
+    , m_alive(std::make_shared<bool>(true))
+{ }
+
+PresenceCheck::~PresenceCheck()
+{
+    *m_alive = false;
+}
+
+//! The pass that may still answer; null when there is none.
+PresenceCheck::PassPtr PresenceCheck::latest(const QPointer<Broker> &broker, const DeadLetter &letter,
+                                             std::chrono::milliseconds maxAge) const
+{
+    const PassPtr pass = m_latest.value({letter.address.queue, letter.address.group});
+    const EpochMs now = m_clock();
+    const bool fits
+        = pass && pass->broker == broker && !pass->error && pass->begun <= now && now - pass->begun <= maxAge.count();
+    return fits ? pass : nullptr;
+}
+
+bool PresenceCheck::hasSeen(const QPointer<Broker> &broker, const DeadLetter &letter,
+                            std::chrono::milliseconds maxAge) const
+{
+    if (maxAge.count() <= 0 || wasTakenAlong(letter.key()))
+        return false;
+    const PassPtr pass = latest(broker, letter, maxAge);
+    return pass && pass->hasMet(pass->markOf(letter.key()));
+}
+
+QCoro::Task<Result<bool>> PresenceCheck::isListed(const QPointer<Broker> &broker, DeadLetter letter,
+                                                  std::chrono::milliseconds maxAge, std::chrono::milliseconds limit)
+{
+    const bool mayBeOld = maxAge.count() > 0;
+    if (mayBeOld && wasTakenAlong(letter.key()))
+        return [](bool listed) -> QCoro::Task<Result<bool>> { co_return listed; }(false);
+    const Address &at = letter.address;
+    PassPtr pass = mayBeOld ? latest(broker, letter, maxAge) : nullptr;
+    if (!pass) {
+        const auto group = at.group.isEmpty() ? std::nullopt : std::optional(at.group);
+        pass = begin(broker, {.queue = at.queue, .group = group}, ReadAhead::None, limit);
+        if (mayBeOld)
+            m_latest.insert({at.queue, at.group}, pass);
+    }
+    return ask(std::move(pass), std::move(letter));
+}
+
+PresenceCheck::PassPtr PresenceCheck::begin(const QPointer<Broker> &broker, LetterQuery query, ReadAhead ahead,
+                                            std::chrono::milliseconds limit) const
+{
+    auto pass = std::make_shared<Pass>();
+    pass->broker = broker;
+    if (broker)
+        pass->order = OvertakeCheck(RedriveLanes::orderOf(broker->info().capabilities));
+    pass->alive = m_alive;
+    pass->clock = m_clock;
+    pass->begun = m_clock();
+    pass->limit.setRemainingTime(limit);
+    pass->reader = broker ? broker->read(std::move(query), ahead) : nullptr;
+    return pass;
+}
+
+PresenceCheck::PassPtr PresenceCheck::latestOfQueue(const QPointer<Broker> &broker, const QString &queue,
+                                                    std::chrono::milliseconds maxAge) const
+{
+    const PassPtr pass = maxAge.count() > 0 ? m_whole.value(queue) : nullptr;
+    if (!pass || pass->broker != broker || pass->error)
+        return nullptr;
+    const EpochMs age = m_clock() - pass->ended;
+    const bool fresh = age >= 0 && age <= std::max<EpochMs>(maxAge.count(), 3 * (pass->ended - pass->begun));
+    return !pass->atEnd || fresh ? pass : nullptr;
+}
+
+std::optional<LetterLookup> PresenceCheck::lookedUp(const QPointer<Broker> &broker, const DeadLetter &letter,
+                                                    std::chrono::milliseconds maxAge) const
+{
+    const PassPtr pass = latestOfQueue(broker, letter.address.queue, maxAge);
+    return pass && pass->atEnd ? std::optional(pass->lookup(letter.key())) : std::nullopt;
+}
+
+QCoro::Task<Result<LetterLookup>> PresenceCheck::lookUp(const QPointer<Broker> &broker, DeadLetter letter,
+                                                        std::chrono::milliseconds maxAge,
+                                                        std::chrono::milliseconds limit)
+{
+    const LetterKey key = letter.key();
+    PassPtr pass = latestOfQueue(broker, key.queue, maxAge);
+    if (!pass) {
+        pass = begin(broker, {.queue = key.queue}, ReadAhead::Allowed, limit);
+        pass->selection
+            = m_selection ? m_selection : std::make_shared<const Selection>(PlannedLetters{std::move(letter)});
+        if (m_selection && maxAge.count() > 0)
+            m_whole.insert(key.queue, pass);
+    }
+    return readToEnd(std::move(pass), key);
+}
+
+// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<Result<LetterLookup>> PresenceCheck::readToEnd(PassPtr pass, LetterKey letter)
+{
+    while (!pass->atEnd && !pass->error)
+        co_await nextPage(pass);
+    if (pass->error)
+        co_return fail(*pass->error);
+    LetterLookup found = pass->lookup(letter);
+    if (const auto gap = pass->gap(letter); gap && !found.isListed)
+        co_return fail(*gap);
+    co_return found;
+}
+
+// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<void> PresenceCheck::nextPage(PassPtr pass)
+{
+    const auto wakeup = std::make_shared<Wakeup>();
+    pass->waiting.push_back(wakeup);
+    if (!pass->isReading)
+        readOn(pass);
+    co_await *wakeup;
+}
+
+std::vector<RecentFailures> PresenceCheck::recentFailures() const
+{
+    std::vector<RecentFailures> byQueue;
+    byQueue.reserve(std::size_t(m_whole.size()));
+    for (const PassPtr &pass : m_whole)
+        byQueue.push_back(pass->recent);
+    return byQueue;
+}
+
+std::optional<Observed> PresenceCheck::overtakes() const
+{
+    if (m_whole.isEmpty())
+        return std::nullopt;
+    Observed worst = Observed::No;
+    for (const PassPtr &pass : m_whole)
+        worst = std::max(worst, pass->order.isOvertaken());
+    return worst;
+}
+
+bool PresenceCheck::hasUnreadableRows() const
+{
+    return std::ranges::any_of(m_whole, [](const PassPtr &pass) { return !pass->allRead && !pass->someHidden; });
+}
+
+void PresenceCheck::noteRemoved(const LetterKey &letter)
+{
+    if (const auto message = addressOf(letter))
+        m_removed.insert(*message);
+}
+
+bool PresenceCheck::wasTakenAlong(const LetterKey &letter) const
+{
+    const auto message = addressOf(letter);
+    return message && m_removed.contains(*message);
+}
+
+QCoro::Task<Result<bool>> PresenceCheck::ask(PassPtr pass, DeadLetter letter)
+{
+    const auto mark = pass->markOf(letter.key());
+    while (!pass->hasMet(mark)) {
+        if (pass->error)
+            co_return fail(*pass->error);
+        if (const auto gap = pass->gap(letter.key()); pass->atEnd)
+            co_return gap ? Result<bool>(fail(*gap)) : false;
+        co_await nextPage(pass);
+    }
+    co_return true;
+}
+
+//! The next page, for all that wait.
+QCoro::Task<void> PresenceCheck::readOn(PassPtr pass)
+{
+    pass->isReading = true;
+    if (!*pass->alive || !pass->broker)
+        take(*pass, fail({.kind = ErrorKind::Cancelled, .code = u"not-connected"_s}));
+    else
+        take(*pass, co_await pass->reader->next());
+    if (pass->atEnd || pass->error)
+        pass->reader.reset(); // releases what it holds at the broker
+    pass->isReading = false;
+    for (const auto &wakeup : std::exchange(pass->waiting, {}))
+        wakeup->open();
+}
+
+void PresenceCheck::take(Pass &pass, const Result<LetterPage> &page)
+{
+    if (!page) {
+        pass.error = page.error();
+        return;
+    }
+    for (const DeadLetter &row : page->letters) {
+        const LetterKey key = row.key();
+        if (pass.meet(pass.markOf(key)) && pass.selection)
+            pass.keep(row, key);
+    }
+    pass.ended = pass.clock();
+    pass.allRead = pass.allRead && page->tellsAll();
+    pass.unreadableIds = page->report.unreadableIds;
+    pass.someHidden = page->unseen.value_or(0) > 0;
+    pass.atEnd = pass.reader->atEnd();
+    if (!pass.atEnd && pass.limit.hasExpired())
+        pass.error = Error{.kind = ErrorKind::Timeout, .code = u"list-too-long"_s, .component = Component::Program};
+}
+
+} // namespace dlo

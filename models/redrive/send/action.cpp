@@ -1,0 +1,110 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/send/action.h"
+
+#include "journal/redriveresult.h"
+#include "redrive/outcomes.h"
+
+namespace dlo {
+
+namespace {
+
+Step finalStepOf(Outcome outcome)
+{
+    switch (outcome) {
+    case Outcome::Done:
+        return Step::Done;
+    case Outcome::Refused:
+        return Step::Refused;
+    case Outcome::Failed:
+        return Step::Failed;
+    case Outcome::Gone:
+        return Step::Gone;
+    case Outcome::Duplicate:
+        return Step::Duplicate;
+    case Outcome::SentNotRemoved:
+        return Step::Sent;
+    case Outcome::Unknown:
+        break;
+    }
+    return Step::Unknown;
+}
+
+QString noteOf(const Verdict &verdict)
+{
+    if (verdict.code != VerdictCode::None)
+        return codeName(verdict);
+    if (verdict.action == RedriveAction::Purge && verdict.rowsRemoved)
+        return QString::number(*verdict.rowsRemoved);
+    if (!verdict.error)
+        return {};
+    return verdict.error->serverText.isEmpty() ? verdict.error->code : verdict.error->serverText;
+}
+
+} // namespace
+
+EntryUpdate Action::finalUpdate() const
+{
+    // A resumed run retries Failed entries, so a refusal that halts the whole run is stored as one.
+    const bool isPutBack
+        = isCancelled || (entry.run != 0 && !isRecovery && ruleOn(verdict).state == RowState::NotStarted);
+    const bool hasNewId = verdict.newTransactionId != entry.newTransactionId;
+    return {.id = entry.id,
+            .step = isPutBack ? Step::Failed : finalStepOf(verdict.outcome),
+            .note = noteOf(verdict),
+            .releases = true,
+            .sent = {hasNewId ? verdict.newTransactionId : QString(), verdict.newMessageId}};
+}
+
+void Action::conclude(Outcome outcome, VerdictCode code, const std::optional<Error> &error)
+{
+    verdict.outcome = outcome;
+    if (code != VerdictCode::None)
+        verdict.code = code;
+    if (error)
+        verdict.error = error;
+    stage = entry.id == 0 ? Stage::Finished : Stage::Concluded;
+    const RetryDecision decision = ruleOn(verdict);
+    if (decision.mayTryAgain || decision.halt != HaltReason::None || decision.state == RowState::NotStarted
+        || outcome == Outcome::Unknown)
+        interruptLane();
+}
+
+void Action::conclude(const Error &error)
+{
+    conclude(outcomeOf(error), {}, error);
+}
+
+void Action::cancel(VerdictCode reason)
+{
+    if (isRecovery) // the earlier attempt is as unknown as before
+        return conclude(Outcome::Unknown, reason);
+    isCancelled = true;
+    conclude(Outcome::Refused, reason, Error{.kind = ErrorKind::Cancelled, .code = codeName(reason)});
+}
+
+void Action::abort(const Error &error)
+{
+    if (stage == Stage::Concluded && isCancelled && isIntentJournalled) {
+        Error unknown = error; // the next start will find it as Sending
+        unknown.mayHaveHappened = true;
+        verdict = notBegun(verdict, unknown);
+    } else if (stage == Stage::Concluded) {
+        verdict.code = verdict.code == VerdictCode::None ? VerdictCode::Journal : verdict.code;
+    } else if (stage == Stage::Accepted || isRecovery) {
+        conclude(stage == Stage::Accepted ? Outcome::SentNotRemoved : Outcome::Unknown, VerdictCode::Journal, error);
+    } else {
+        verdict = notBegun(verdict, error);
+        conclude(verdict.outcome);
+    }
+    stage = Stage::Finished;
+}
+
+void Action::interruptLane() const
+{
+    if (isLaneInterrupted)
+        *isLaneInterrupted = true;
+}
+
+} // namespace dlo

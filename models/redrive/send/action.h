@@ -1,0 +1,73 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "journal/journal.h"
+#include "redrive/redriverequest.h"
+
+#include <memory>
+
+namespace dlo {
+
+struct SendContext;
+
+//! One request on its way through the BatchSender, with its journal entry and its result so far.
+struct Action
+{
+    //! What has been done. An action may skip stages, but never goes back.
+    enum class Stage : std::uint8_t
+    {
+        Prepared,
+        Claimed, //!< it has a journal entry
+        Checked, //!< its dead letter is still there
+        Requested, //!< sent to the broker
+        Accepted, //!< the broker has stored the copy
+        Settling, //!< that is on disk, so the original may go
+        Concluded, //!< the verdict is final
+        Finished, //!< and journalled, if there is an entry
+    };
+
+    RedriveRequest request = {};
+    PushItem message = {};
+    std::optional<MoveRequest> move = std::nullopt; //!< of RedriveAction::MoveAll
+    JournalEntry entry = {};
+    Verdict verdict = {};
+    std::shared_ptr<const SendContext> context = nullptr;
+
+    Stage stage = Stage::Prepared;
+    bool isWaiting = false; //!< for the journal or the broker
+    bool isIntentJournalled = false; //!< firstStep() is on disk, or is being written
+    bool isReserved = false; //!< in the context's lease
+    bool isCancelled = false;
+    bool lacksRequest = false; //!< its plan could not make one
+    bool isRecovery = false; //!< it continues an entry that was left unfinished
+    bool isRemovalDeferred = false; //!< see RemovalDecision::Kind::Defer
+    bool wasOvertaken = false; //!< PushReceipt::wasOvertaken
+
+    quint32 row = 0; //!< in its plan
+    quint64 number = 0; //!< rises in the order of sending
+    //! Shared by the actions that must arrive in order, and set when one of them may be sent again. May be null.
+    std::shared_ptr<bool> isLaneInterrupted = nullptr;
+    std::function<void()> onStored = {}; //!< if set, called when its only request has succeeded
+
+    [[nodiscard]] Step firstStep() const
+    {
+        return request.action == RedriveAction::Remove ? Step::Removing : Step::Sending;
+    }
+    [[nodiscard]] bool isOver() const { return stage >= Stage::Concluded; }
+    //! What the journal gets once it is Concluded.
+    [[nodiscard]] EntryUpdate finalUpdate() const;
+
+    //! An earlier code or error stays unless another is given.
+    void conclude(Outcome outcome, VerdictCode code = {}, const std::optional<Error> &error = std::nullopt);
+    void conclude(const Error &error); //!< with the outcome that it implies
+    void cancel(VerdictCode reason); //!< before its request
+    //! The journal refused or failed a write. Nothing more is written.
+    void abort(const Error &error);
+    void interruptLane() const;
+};
+
+using Batch = std::vector<std::shared_ptr<Action>>;
+
+} // namespace dlo

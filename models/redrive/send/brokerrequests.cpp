@@ -1,0 +1,190 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/send/brokerrequests.h"
+
+#include "redrive/copysearch.h"
+#include "redrive/preflight/presencecheck.h"
+#include "redrive/outcomes.h"
+#include "redrive/queueactions.h"
+#include "redrive/send/sendcontext.h"
+
+#include <QDateTime>
+
+namespace dlo::brokerrequests {
+
+namespace {
+
+//! A cached list still shows the dead letters that were deleted with this one.
+void noteCascade(Action *action)
+{
+    action->verdict.takesOthers = action->verdict.takesOthers || action->entry.removesSiblings;
+    if (action->verdict.removed && action->verdict.takesOthers)
+        action->context->presence->noteRemoved(action->verdict.letter);
+}
+
+void accept(Action *action)
+{
+    if (action->isRemovalDeferred)
+        action->context->guard->noteDeferred(action->request.letter);
+    if (action->request.removes() && !action->isRemovalDeferred)
+        action->stage = Action::Stage::Accepted;
+    else
+        action->conclude(Outcome::Done);
+}
+
+//! Scans the destination for a copy whose response was lost with \a error.
+QCoro::Task<> findLostCopy(Action *action, EpochMs sentAt, Error error)
+{
+    const SendContext &context = *action->context;
+    action->interruptLane();
+    CopySearch::Push push{.to = action->verdict.to,
+                          .transactionId = action->verdict.newTransactionId,
+                          .headers = action->message.headers,
+                          .sentAt = sentAt,
+                          .isRepeat = true,
+                          .isStopped = [&context] { return context.stopReason() != VerdictCode::None; }};
+    CopySearch::Finding found;
+    if (context.broker() && error.kind != ErrorKind::Cancelled)
+        found = co_await context.redriver->copySearch()->find(context.broker(), std::move(push));
+    if (found.code == VerdictCode::AlreadyThere) {
+        action->verdict.newMessageId = found.messageId;
+        accept(action);
+    } else if (found.code == VerdictCode::NotStored) {
+        error.mayHaveHappened = false;
+        action->conclude(Outcome::Failed, found.code, error);
+    } else {
+        action->conclude(error);
+    }
+}
+
+//! The broker has reported a duplicate, or may have dropped one silently. Only our own earlier attempt counts as sent.
+QCoro::Task<> checkDuplicate(Action *action, PushStatus status)
+{
+    const QPointer<Journal> &journal = action->context->journal;
+    const bool isReported = status == PushStatus::Duplicate;
+    if (!isReported && !action->isRecovery) { // such a broker returns the message ID of the earlier copy
+        Result<bool> isStored = fail(noJournalError());
+        if (journal)
+            isStored = co_await journal->storedBefore(action->entry.id, action->verdict.newMessageId);
+        if (!isStored)
+            co_return action->conclude(Outcome::Unknown, VerdictCode::Journal, isStored.error());
+        if (*isStored)
+            co_return action->conclude(Outcome::Duplicate);
+    }
+    bool isOurs = action->isRecovery;
+    if (!isOurs && journal)
+        isOurs = (co_await journal->sentBefore(action->entry.id)).value_or(false);
+    if (isReported && !isOurs)
+        co_return action->conclude(Outcome::Duplicate);
+    if (isOurs)
+        action->verdict.code = isReported ? VerdictCode::AlreadyThere : VerdictCode::SameId;
+    accept(action);
+}
+
+QCoro::Task<> publish(Action *action)
+{
+    const SendContext &context = *action->context;
+    const bool isFindable = context.broker()->copyFinder() != nullptr;
+    const EpochMs sentAt = QDateTime::currentMSecsSinceEpoch();
+    const auto receipt = co_await context.broker()->push(action->message);
+    if (!receipt && isFindable && receipt.error().mayHaveHappened)
+        co_return co_await findLostCopy(action, sentAt, receipt.error());
+    if (!receipt && isFindable && action->isRecovery) // a scan has proven that the first attempt failed too
+        co_return action->conclude(Outcome::Failed, VerdictCode::NotStored, receipt.error());
+    if (!receipt) // which says nothing about an earlier attempt
+        co_return action->conclude(action->isRecovery ? Outcome::Unknown : outcomeOf(receipt.error()), {},
+                                   receipt.error());
+    if (!receipt->transactionId.isEmpty() && receipt->transactionId != action->verdict.newTransactionId)
+        co_return action->conclude(Outcome::Unknown, VerdictCode::OtherTransaction);
+    action->verdict.newMessageId = receipt->messageId;
+    action->wasOvertaken = receipt->wasOvertaken;
+    if (receipt->status == PushStatus::Buffered)
+        co_return action->conclude(Outcome::Unknown, VerdictCode::Buffered);
+    const bool dropsSilently = context.can.deduplication != Deduplication::None && !context.can.tellsDuplicates
+        && !receipt->transactionId.isEmpty();
+    if (receipt->status == PushStatus::Duplicate || dropsSilently)
+        co_return co_await checkDuplicate(action, receipt->status);
+    if (action->isRecovery)
+        action->verdict.code = VerdictCode::SentNow;
+    accept(action);
+}
+
+QCoro::Task<> replay(Action *action)
+{
+    Replayer *replayer = action->context->broker()->replayer();
+    if (!replayer)
+        co_return action->conclude(missingAbilityError());
+    const auto receipt = co_await replayer->replay(action->request.letter, action->request.to);
+    if (!receipt)
+        co_return action->conclude(receipt.error());
+    Verdict &verdict = action->verdict;
+    verdict.newTransactionId = receipt->newTransactionId;
+    verdict.newMessageId = receipt->newMessageId;
+    if (!receipt->to.queue.isEmpty())
+        verdict.to = receipt->to;
+    verdict.removed = receipt->rowRemoved;
+    verdict.letterGone = receipt->rowRemoved || receipt->status == ReplayStatus::Moved;
+    noteCascade(action);
+    switch (receipt->status) {
+    case ReplayStatus::Moved: // whoever else removed the row may have replayed it too
+        co_return action->conclude(Outcome::Done, verdict.removed ? VerdictCode::None : VerdictCode::GoneMeanwhile);
+    case ReplayStatus::CopiedNotRemoved:
+        co_return action->conclude(Outcome::SentNotRemoved);
+    case ReplayStatus::Duplicate:
+        co_return action->conclude(Outcome::Duplicate);
+    case ReplayStatus::Gone:
+        co_return co_await action->context->concludeGone(action);
+    case ReplayStatus::Buffered:
+        break;
+    }
+    action->conclude(Outcome::Unknown, VerdictCode::Buffered);
+}
+
+} // namespace
+
+QCoro::Task<> send(Action *action)
+{
+    switch (action->request.action) {
+    case RedriveAction::Replay:
+        return replay(action);
+    case RedriveAction::Remove:
+        return settle(action);
+    case RedriveAction::Purge:
+        return queueactions::purge(action);
+    case RedriveAction::MoveAll:
+        return queueactions::move(action);
+    case RedriveAction::Republish:
+    case RedriveAction::Push:
+        break;
+    }
+    return publish(action);
+}
+
+QCoro::Task<> settle(Action *action)
+{
+    Verdict &verdict = action->verdict;
+    if (!action->context->broker())
+        co_return action->conclude(Outcome::SentNotRemoved, VerdictCode::NotConnected);
+    const bool discards = verdict.action == RedriveAction::Remove;
+    Handling handling{.state = discards ? HandledState::Discarded : HandledState::Redriven,
+                      .reason = action->request.reason};
+    if (!discards && handling.reason.isEmpty())
+        handling.reason
+            = QStringLiteral("→ ") + (verdict.newMessageId.isEmpty() ? verdict.to.queue : verdict.newMessageId);
+    const auto receipt = co_await action->context->lease->settleAs(action->request.letter, std::move(handling));
+    if (!receipt)
+        co_return action->conclude(discards ? outcomeOf(receipt.error()) : Outcome::SentNotRemoved, {},
+                                   receipt.error());
+    verdict.letterGone = true;
+    verdict.removed = receipt->status != RemoveStatus::Gone;
+    noteCascade(action);
+    if (discards && !verdict.removed)
+        co_return co_await action->context->concludeGone(action);
+    verdict.rowsRemoved = receipt->rows;
+    // It was there right before the copy was published, so whoever removed it may have redriven it too.
+    const auto gone = action->isRecovery ? VerdictCode::WasGone : VerdictCode::GoneMeanwhile;
+    action->conclude(Outcome::Done, verdict.removed ? VerdictCode::None : gone);
+}
+
+} // namespace dlo::brokerrequests

@@ -1,0 +1,92 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/send/sendcontext.h"
+
+#include "journal/entries/priorremoval.h"
+#include "redrive/preflight/presencecheck.h"
+#include "redrive/send/sendwindow.h"
+
+namespace dlo {
+
+namespace {
+
+std::unexpected<Error> disconnected()
+{
+    return fail({.kind = ErrorKind::Cancelled, .code = codeName(VerdictCode::NotConnected)});
+}
+
+} // namespace
+
+Error noJournalError()
+{
+    return {.kind = ErrorKind::Unavailable, .code = codeName(VerdictCode::Journal), .component = Component::Journal};
+}
+
+VerdictCode SendContext::stopReason() const
+{
+    if (!broker() || redriver->broker() != connection)
+        return VerdictCode::NotConnected;
+    if (redriver->isLocked())
+        return VerdictCode::ReadOnly;
+    return options.window && options.window->flow() == SendWindow::Flow::Closed ? VerdictCode::Cancelled
+                                                                                : VerdictCode::None;
+}
+
+QCoro::Task<Result<bool>> SendContext::isListed(const Action *action) const
+{
+    if (!broker())
+        co_return disconnected();
+    co_return co_await presence->isListed(connection, action->request.letter, options.listAge, listTimeout);
+}
+
+QCoro::Task<Result<bool>> SendContext::reserve(Action *action) const
+{
+    // Searching for a message that is gone receives all others, so a harmless list is consulted first.
+    if (!action->isReserved && can.removesByReceipt && can.reading != ReadEffect::Received) {
+        if (auto listed = co_await isListed(action); !listed.value_or(false))
+            co_return listed;
+    }
+    if (!broker())
+        co_return disconnected();
+    action->isReserved = true;
+    const auto reservation = co_await lease->reserve(action->request.letter);
+    if (reservation == Reservation::LeaseLost)
+        co_return fail(leaseLostError());
+    co_return reservation.transform([](Reservation made) { return made == Reservation::Held; });
+}
+
+// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
+
+QCoro::Task<Result<std::optional<RemovalDecision>>> SendContext::decideRemoval(RedriveRequest request) const
+{
+    if (!broker())
+        co_return disconnected();
+    const auto found = co_await presence->lookUp(connection, request.letter, options.listAge, listTimeout);
+    if (!found)
+        co_return fail(found.error());
+    co_return found->isListed ? std::optional(guard->decide(request, *found)) : std::nullopt;
+}
+
+QCoro::Task<Result<void>> SendContext::prepareRemoval(const Action *action, RemovalDecision decision) const
+{
+    if (decision.kind == RemovalDecision::Kind::Proceed && decision.takenAlong.empty())
+        co_return Result<void>();
+    if (!journal)
+        co_return fail(noJournalError());
+    co_return co_await journal->prepareRemoval(action->entry.id, decision.takenAlong,
+                                               decision.kind == RemovalDecision::Kind::Defer);
+}
+
+// NOLINTEND(performance-unnecessary-value-param)
+
+QCoro::Task<> SendContext::concludeGone(Action *action) const
+{
+    Verdict &verdict = action->verdict;
+    verdict.letterGone = true;
+    if (journal)
+        verdict.earlier = (co_await priorRemoval(journal, action->entry.broker, verdict.letter)).value_or(std::nullopt);
+    action->conclude(Outcome::Gone, verdict.earlier ? VerdictCode::GoneByUs : VerdictCode::None);
+}
+
+} // namespace dlo

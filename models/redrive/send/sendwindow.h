@@ -1,0 +1,64 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "redrive/redriveplan.h"
+#include "redrive/send/sendpacer.h"
+
+#include <functional>
+
+namespace dlo {
+
+//! Flow control: the concurrency, the rate limit, and how many messages are journalled ahead of their requests.
+class SendWindow
+{
+public:
+    using Time = RedriveClock::Time;
+    enum class Flow : std::uint8_t
+    {
+        Open,
+        Held, //!< messages wait
+        Closed, //!< unsent messages are cancelled
+    };
+    //! After a crash, each message that was journalled ahead has an unknown outcome. This is how it gets resolved.
+    enum class RecoveryMode : std::uint8_t
+    {
+        Manual, //!< so none is journalled ahead
+        OneByOne, //!< one window ahead
+        OneScan, //!< four windows ahead
+    };
+
+    SendWindow() = default; //!< of a single action
+    SendWindow(const RedrivePace &pace, const RedriveClock &clock, std::function<Flow()> flow);
+
+    void setRecoveryMode(RecoveryMode mode) { m_mode = mode; }
+    //! For good. The clock and the flow function may then be destroyed.
+    void close();
+
+    [[nodiscard]] Flow flow() const { return m_flow ? m_flow() : Flow::Open; }
+    [[nodiscard]] int concurrency() const { return m_concurrency; }
+    [[nodiscard]] int batchSize() const { return m_concurrency * (m_mode == RecoveryMode::OneScan ? 4 : 1); }
+    //! How many more messages may be journalled for sending, besides \a journalled unsent ones.
+    [[nodiscard]] int room(int journalled, int inFlight) const;
+    //! Whether the rate limit lets a message go soon after \a journalled others.
+    [[nodiscard]] bool isDueSoon(int journalled);
+    //! Counts one message against the rate limit if it may go now.
+    [[nodiscard]] bool tryTake();
+
+    //! When the rate limit ends for the messages that it has refused since clearDue().
+    [[nodiscard]] std::optional<Time> nextDue() const { return m_due; }
+    void clearDue() { m_due.reset(); }
+
+private:
+    [[nodiscard]] bool isDue(int others, Time lead);
+
+    const RedriveClock *m_clock = nullptr; //!< null without a rate limit
+    std::function<Flow()> m_flow;
+    SendPacer m_pacer;
+    int m_concurrency = 1;
+    RecoveryMode m_mode = RecoveryMode::OneByOne;
+    std::optional<Time> m_due;
+};
+
+} // namespace dlo

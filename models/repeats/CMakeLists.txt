@@ -1,0 +1,26 @@
+# Detects redriven messages that have failed again.
+dlo_add_library(NAME repeats ROOT ${PROJECT_SOURCE_DIR}/models
+    SOURCES
+        checktracker.h
+        checktracker.cpp
+        readcheck.h
+        readcheck.cpp
+        lettermatcher.h
+        lettermatcher.cpp
+        redrivesummary.h
+        redrivesummary.cpp
+        latestredrive.h
+        latestredrive.cpp
+        runnote.h
+        runnote.cpp
+        repeatcheck.h
+        repeatfailuremonitor.h
+        repeatfailuremonitor.cpp
+        repeatfailuretracker.h
+        repeatfailuretracker.cpp
+        queuescanner.h
+        queuescanner.cpp
+        scanschedule.h
+        scanschedule.cpp
+        scanintervals.h
+    LINK dlo_plan dlo_session)

@@ -1,0 +1,42 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "repeats/redrivesummary.h"
+
+#include <QObject>
+#include <QTimer>
+
+namespace dlo {
+
+//! Keeps redrivesummary::latest() of one broker up to date as the journal changes. GUI thread.
+class LatestRedrive final : public QObject
+{
+    Q_OBJECT
+public:
+    LatestRedrive(Journal &journal, QObject *parent);
+
+    void setBroker(const QString &broker); //!< empty: none
+    //! Reads nothing while suspended: a run in progress needs the journal and knows its own counts.
+    void setSuspended(bool suspended);
+    //! For changes that Journal::changed() does not report, such as a stored check.
+    void refresh();
+    [[nodiscard]] const std::optional<RedriveSummary> &summary() const { return m_summary; }
+
+Q_SIGNALS:
+    void changed();
+
+private:
+    QCoro::Task<void> read();
+
+    QPointer<Journal> m_journal;
+    QString m_broker;
+    std::optional<RedriveSummary> m_summary;
+    QTimer m_soon;
+    QTimer m_poll; //!< for other processes
+    bool m_isSuspended = false;
+    bool m_isReading = false;
+};
+
+} // namespace dlo

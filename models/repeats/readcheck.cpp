@@ -1,0 +1,131 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "repeats/readcheck.h"
+
+#include "journal/repeatfailures.h"
+#include "repeats/scanintervals.h"
+#include "repeats/redrivesummary.h"
+
+#include <QDateTime>
+
+#include <algorithm>
+
+namespace dlo {
+
+namespace {
+
+// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<bool> isKnownToBeDrained(QPointer<Broker> broker, Queue retryQueue)
+{
+    if (!retryQueue.isRetryStage) {
+        const auto now = co_await broker->queuesNamed(QStringList(retryQueue.name));
+        co_return now &&std::ranges::all_of(*now, [](const Queue &queue) { return queue.pending == 0; });
+    }
+    auto groups = (co_await broker->groups()).value_or(std::vector<ConsumerGroup>());
+    std::erase_if(groups, [&](const ConsumerGroup &group) { return group.queue != retryQueue.name || !group.lag; });
+    if (!broker || !groups.empty())
+        co_return broker &&std::ranges::all_of(groups, [](const ConsumerGroup &group) { return group.lag == 0; });
+    const LetterQuery query{.queue = retryQueue.name};
+    for (const auto reader = broker->read(query, ReadAhead::Allowed); !reader->atEnd();) {
+        const auto page = co_await reader->next();
+        if (!page || !page->tellsAll() || !page->letters.empty())
+            co_return false;
+    }
+    co_return true;
+}
+
+} // namespace
+
+// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<QSet<QString>> ReadCheck::stillRetrying(QPointer<Broker> broker, std::vector<Queue> queues,
+                                                    QSet<QString> destinations)
+// NOLINTEND(performance-unnecessary-value-param)
+{
+    QSet<QString> retrying;
+    for (const Queue &queue : queues) {
+        QSet<QString> served(queue.retriesTo.cbegin(), queue.retriesTo.cend());
+        served.remove(queue.name);
+        if (!served.intersects(destinations))
+            continue;
+        bool isDrained = false;
+        if (broker)
+            isDrained = co_await isKnownToBeDrained(broker, queue);
+        if (!isDrained)
+            retrying += served;
+    }
+    co_return retrying;
+}
+
+ReadCheck::ReadCheck(Broker &broker, Journal &journal, QString brokerKey)
+    : m_broker(broker)
+    , m_journal(journal)
+    , m_brokerKey(std::move(brokerKey))
+{ }
+
+QCoro::Task<> ReadCheck::begin()
+{
+    m_beganAt = QDateTime::currentMSecsSinceEpoch();
+    const auto entries
+        = co_await repeatfailures::allFollowed(&m_journal, m_brokerKey, m_beganAt - ScanIntervals().followFor.count());
+    if (!entries)
+        co_return;
+    m_matcher.setRules(CopyMatcher::Rules::of(&m_broker, m_journal.idKey()));
+    for (const JournalEntry &entry : *entries) {
+        const auto sent = SentLetters::Sent::of(entry);
+        m_matcher.add(sent);
+        m_checks.add({.run = entry.run, .entry = entry.run == 0 ? entry.id : 0}, sent.queue, sent.at,
+                     !sent.transactionId.isEmpty() || !sent.messageId.isEmpty(), sent.from.queue);
+        m_queues << sent.queue << sent.from.queue;
+    }
+}
+
+QCoro::Task<> ReadCheck::take(const std::vector<DeadLetter> *page)
+{
+    std::vector<repeatfailures::Found> found;
+    for (const DeadLetter &letter : *page) {
+        const auto [isCopy, copy] = m_matcher.match(letter);
+        switch (isCopy.value()) {
+        case Observed::Yes:
+            found.push_back({copy.id, letter.key(), copy.by});
+            m_matcher.remove(copy.id);
+            break;
+        case Observed::Unknown:
+            m_unattributedAt
+                = std::max(m_unattributedAt.value_or(0), m_matcher.latestSendTime(letter).value_or(m_beganAt));
+            break;
+        case Observed::No:
+            break;
+        }
+    }
+    if (!found.empty() && !co_await repeatfailures::noteUnannounced(&m_journal, found))
+        m_isRecorded = false;
+}
+
+// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
+QCoro::Task<> ReadCheck::finish(QString dlq)
+{
+    if (m_queues.isEmpty() || !m_isRecorded)
+        co_return;
+    const Capabilities can = m_broker.info().capabilities;
+    Result<std::vector<Queue>> queues;
+    if (m_broker.poller()) { // a list would cost a request for every queue of the account
+        QStringList names = (m_queues << dlq).values();
+        names.removeIf([this](const QString &name) { return !m_broker.canonicalName(name); });
+        queues = co_await m_broker.queuesNamed(names);
+    } else if (can.deadLetterQueues) {
+        queues = co_await m_broker.queues();
+    }
+    if (!queues)
+        co_return;
+    const QSet<QString> retrying = co_await stillRetrying(&m_broker, *queues, m_queues);
+    const auto covers = [&](const QString &origin, const QString &destination) {
+        return !retrying.contains(destination)
+            && showsRepeatFailures(dlq, *queues, repeatFailureQueuesOf(can, *queues, origin, destination));
+    };
+    m_isRecorded
+        = (co_await redrivesummary::storeChecks(m_journal, m_checks.finishList(m_beganAt, covers, m_unattributedAt)))
+              .has_value();
+}
+
+} // namespace dlo

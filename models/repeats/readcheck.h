@@ -1,0 +1,45 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "brokers/broker.h"
+#include "redrive/copymatcher.h"
+#include "repeats/checktracker.h"
+
+#include <QPointer>
+
+namespace dlo {
+
+class Journal;
+
+/*! Makes a command's read of a DLQ a check for repeat failures. If the journal cannot be used, the runs stay unchecked.
+ * Main thread; the broker and the journal outlive it. */
+class ReadCheck
+{
+public:
+    //! \a brokerKey: JournalEntry::broker.
+    ReadCheck(Broker &broker, Journal &journal, QString brokerKey);
+
+    QCoro::Task<> begin(); //!< before the first page
+    QCoro::Task<> take(const std::vector<DeadLetter> *page);
+    //! Only if the pages had every open dead letter of \a dlq.
+    QCoro::Task<> finish(QString dlq);
+
+    //! The \a destinations whose retry queues, among \a queues, may hold messages. Their DLQs prove nothing yet.
+    static QCoro::Task<QSet<QString>> stillRetrying(QPointer<Broker> broker, std::vector<Queue> queues,
+                                                    QSet<QString> destinations);
+
+private:
+    Broker &m_broker;
+    Journal &m_journal;
+    QString m_brokerKey;
+    CopyMatcher m_matcher;
+    CheckTracker m_checks;
+    QSet<QString> m_queues; //!< origins and destinations
+    EpochMs m_beganAt = 0;
+    std::optional<EpochMs> m_unattributedAt;
+    bool m_isRecorded = true;
+};
+
+} // namespace dlo

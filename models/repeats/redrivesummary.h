@@ -1,0 +1,48 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "core/result.h"
+#include "journal/runrecord.h"
+#include "repeats/repeatcheck.h"
+#include "repeats/runnote.h"
+
+#include <QCoroTask>
+#include <QPointer>
+
+#include <optional>
+#include <vector>
+
+namespace dlo {
+
+class Journal;
+
+//! What the journal knows about a run, or about a single redrive presented as a run of one message with the id 0.
+struct RedriveSummary
+{
+    RunRecord run = {};
+    qint64 entry = 0; //!< of a single redrive
+    RunNote note = {};
+    qsizetype unresolved = 0; //!< entries that are still open
+    //! When the last completed check for repeat failures began, if that was after the last message was sent.
+    std::optional<EpochMs> checkedAt = std::nullopt;
+
+    [[nodiscard]] RedriveId id() const { return {run.id, entry}; }
+};
+
+//! Reads and writes summaries. Errors are those of Journal. GUI thread.
+namespace redrivesummary {
+
+//! The most recent run or single redrive on \a broker. \a known saves counting a large run again.
+QCoro::Task<Result<std::optional<RedriveSummary>>> latest(QPointer<Journal> journal, QString broker,
+                                                          std::optional<RunRecord> known = std::nullopt);
+//! Journal::runs(), summarised.
+QCoro::Task<Result<std::vector<RedriveSummary>>> runs(QPointer<Journal> journal);
+//! Stores RunNote::of(\a plan), which it works out on a worker.
+QCoro::Task<Result<void>> storeNote(QPointer<Journal> journal, qint64 run, SavedPlan plan);
+QCoro::Task<Result<void>> storeChecks(Journal &journal, std::vector<RepeatCheck> checks);
+
+} // namespace redrivesummary
+
+} // namespace dlo

@@ -1,0 +1,49 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "journal/repeatedfailure.h"
+#include "repeats/scanintervals.h"
+
+#include <QObject>
+
+#include <map>
+#include <memory>
+
+class QThreadPool;
+
+namespace dlo {
+
+class RepeatFailureTracker;
+class Session;
+class Workspace;
+
+/*! Has a RepeatFailureTracker for each open session. A repeat failure is reported once, across restarts and windows.
+ * GUI thread. */
+class RepeatFailureMonitor : public QObject
+{
+    Q_OBJECT
+public:
+    //! \a pool must outlive this; null is the global one.
+    explicit RepeatFailureMonitor(Workspace &workspace, QThreadPool *pool = nullptr, const ScanIntervals &pace = {},
+                                  QObject *parent = nullptr);
+    ~RepeatFailureMonitor() override;
+
+    //! Null: the session is not open.
+    [[nodiscard]] RepeatFailureTracker *follower(Session *session) const;
+
+Q_SIGNALS:
+    void diedAgain(dlo::Session *session, const dlo::RepeatedFailure &what);
+    void checked(dlo::Session *session); //!< RepeatFailureTracker::checked()
+
+private:
+    void begin(Session *session);
+
+    Workspace &m_workspace;
+    QThreadPool *m_pool;
+    ScanIntervals m_intervals;
+    std::map<Session *, std::unique_ptr<RepeatFailureTracker>> m_followers;
+};
+
+} // namespace dlo

@@ -1,0 +1,111 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "journalpeek.h"
+#include "runnerfixture.h"
+
+#include <QRandomGenerator>
+
+using namespace Qt::StringLiterals;
+using namespace dlo;
+
+//! One lane on a broker that keeps the order of overlapping pushes.
+class BatchSenderTest : public QObject, protected test::redrive::RunnerFixture
+{
+    Q_OBJECT
+    static constexpr int messages = 60;
+
+    [[nodiscard]] QList<int> stored() const
+    {
+        QList<int> numbers;
+        for (const PushItem &item : m_broker->stored())
+            numbers += item.payload.toInt();
+        return numbers;
+    }
+
+private Q_SLOTS:
+    void init()
+    {
+        setUp(0);
+        std::vector<DeadLetter> letters;
+        letters.reserve(messages);
+        for (int number = 0; number < messages; ++number)
+            letters.emplace_back(test::sampleLetter(7 * number)).payload = Slice::of(QByteArray::number(number));
+        m_broker->setLetters(letters);
+        BrokerInfo info = m_broker->info();
+        info.capabilities.pushed.keepsOrder = true;
+        info.capabilities.removal = RemovalReach::RowOnly;
+        m_broker->setInfo(info);
+        m_plan = {.action = RedriveAction::Republish, .letters = letters, .pace = {.keepOrder = true, .attempts = 100}};
+    }
+    void cleanup() { tearDown(); }
+
+    void fillsTheWindowInOrder()
+    {
+        m_broker->pushes.hold();
+        make().start();
+        QTRY_COMPARE(m_broker->pushes.waiting(), 8);
+        QTRY_COMPARE(test::peek(m_file, u"SELECT count(*) FROM entries WHERE step='sending'"_s), QStringList{u"16"_s});
+        m_broker->openAll();
+        QVERIFY(reaches(RedriveRunner::State::Finished));
+        QCOMPARE(stored().size(), messages);
+        QVERIFY(std::ranges::is_sorted(stored()));
+    }
+
+    void uneditedPayloadIsStoredOnce()
+    {
+        make();
+        QVERIFY(runs());
+        QCOMPARE(test::peek(m_file, u"SELECT count(sent_payload) FROM entries"_s), QStringList{u"0"_s});
+        QCOMPARE(test::await(m_journal->sentPayload(2)).value_or(std::nullopt), "1"_ba);
+    }
+
+    void pauseKeepsTheOrder()
+    {
+        m_broker->pushes.hold();
+        make().start();
+        QTRY_COMPARE(m_broker->pushes.waiting(), 8);
+        m_runner->pause();
+        m_broker->openAll();
+        QVERIFY(reaches(RedriveRunner::State::Paused));
+        QCOMPARE(stored().size(), 8);
+        m_runner->resume();
+        QVERIFY(reaches(RedriveRunner::State::Finished));
+        QCOMPARE(stored().size(), messages);
+        QVERIFY(std::ranges::is_sorted(stored()));
+        QCOMPARE(m_runner->overtaken(), 0);
+    }
+
+    void reportsExactlyWhatWasOvertaken_data()
+    {
+        QTest::addColumn<quint32>("seed");
+        for (quint32 seed = 1; seed <= 12; ++seed)
+            QTest::addRow("%u", seed) << seed;
+    }
+    void reportsExactlyWhatWasOvertaken()
+    {
+        QFETCH(const quint32, seed);
+        QRandomGenerator random(seed);
+        m_plan.pace.stopPartition = seed % 4 == 0;
+        m_broker->pushes.always([&](const PushItem &item) -> Result<PushReceipt> {
+            if (random.bounded(12) == 0)
+                return fail({.kind = ErrorKind::Unavailable});
+            return m_broker->store(item);
+        });
+        make();
+        QVERIFY(runs());
+        QCOMPARE(stored().size(), messages);
+        int newest = 0;
+        int late = 0;
+        for (const int number : stored()) {
+            late += number < newest ? 1 : 0;
+            newest = std::max(newest, number);
+        }
+        QCOMPARE(m_runner->overtaken(), late);
+        QVERIFY(late == 0 || !m_plan.pace.stopPartition);
+        QVERIFY(m_sumsUp);
+    }
+};
+
+QTEST_GUILESS_MAIN(BatchSenderTest)
+#include "tst_batchsender.moc"
