@@ -15495,6 +15495,16 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>dlo::Preflight</name>
+    <message numerus="yes">
+        <source>%Ln message(s) already failed after three or more redrives.</source>
+        <translation>
+            <numerusform>%Ln Nachricht ist bereits nach drei oder mehr Redrives fehlgeschlagen.</numerusform>
+            <numerusform>%Ln Nachrichten sind bereits nach drei oder mehr Redrives fehlgeschlagen.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::PreflightPanel</name>
     <message>
         <source>Delete payloads that cannot be restored</source>

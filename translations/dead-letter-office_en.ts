@@ -1323,6 +1323,16 @@
     </message>
 </context>
 <context>
+    <name>dlo::Preflight</name>
+    <message numerus="yes">
+        <source>%Ln message(s) already failed after three or more redrives.</source>
+        <translation>
+            <numerusform>%Ln message already failed after three or more redrives.</numerusform>
+            <numerusform>%Ln messages already failed after three or more redrives.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::PreflightPanel</name>
     <message numerus="yes">
         <source>Create the new queue(s) “%1”</source>
