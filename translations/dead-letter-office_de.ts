@@ -2358,6 +2358,10 @@
         <source>This user may not write to “%1” with some of the routing keys. Those messages get another exchange and key, or are refused.</source>
         <translation>Dieser Benutzer darf mit einigen der Routing-Keys nicht in „%1“ schreiben. Diese Nachrichten erhalten einen anderen Exchange und Key oder werden abgelehnt.</translation>
     </message>
+    <message>
+        <source>The original order is unknown: the DLQ is not in the order of the failure times.</source>
+        <translation>Die ursprüngliche Reihenfolge ist unbekannt: Die DLQ ist nicht nach Fehlerzeit geordnet.</translation>
+    </message>
 </context>
 <context>
     <name>SendErrorTr</name>

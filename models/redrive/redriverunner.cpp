@@ -496,11 +496,14 @@ void RedriveRunner::end(Row row, RowState state, const LetterRefusal &why)
             m_scheduler->lanes().ended(row);
         if (keepsOrder && (state == RowState::Done || state == RowState::SentNotRemoved))
             m_scheduler->lanes().noteSent(row);
-        else if (keepsOrder && isFailure(state) && why.code != VerdictCode::SentBefore && state != RowState::Duplicate)
+        else if (keepsOrder
+                 && (isFailure(state) || why.code == VerdictCode::Unresolved || why.code == VerdictCode::Busy)
+                 && why.code != VerdictCode::SentBefore && state != RowState::Duplicate)
             m_scheduler->lanes().noteNotSent(row);
     }
     const bool notSent = state == RowState::Skipped || (isFailure(state) && state != RowState::SentNotRemoved);
-    if (m_plan->pace.stopPartition && notSent) {
+    // Two runs cannot keep one order, so the lane is left to the other.
+    if ((m_plan->pace.stopPartition && notSent) || (keepsOrder && why.code == VerdictCode::Busy)) {
         for (const Row other : m_scheduler->lanes().stop(row))
             m_tally->put(other, RowState::Skipped, {VerdictCode::PartitionStopped});
     }

@@ -14,7 +14,9 @@ std::optional<RunScheduler::Time> RunScheduler::nextDue(Time now)
 
 std::optional<RunScheduler::Row> RunScheduler::next(Time now)
 {
-    for (; m_lanes.isPipelined() && !m_retries.empty() && m_retries.top().first <= now; m_retries.pop())
+    for (; m_lanes.isPipelined() && !m_retries.empty() && m_retries.top().first <= now
+         && !m_lanes.isStopped(m_retries.top().second);
+         m_retries.pop())
         m_lanes.giveBack(m_retries.top().second);
     if (m_retries.empty() || m_retries.top().first > now)
         return m_lanes.hasNext() ? std::optional(m_lanes.next()) : std::nullopt;

@@ -6,6 +6,8 @@
 #include "redrive/recoverypass.h"
 #include "redrive/redriver.h"
 
+#include <QLockFile>
+
 #include <algorithm>
 
 namespace dlo {
@@ -107,10 +109,20 @@ QCoro::Task<UnfinishedBatch::Summary> UnfinishedBatch::run(std::vector<JournalEn
     BatchTools tools{.redriver = m_redriver, .journal = m_journal, .pass = std::make_shared<RecoveryPass>()};
     std::ranges::sort(entries, {}, &JournalEntry::id);
     Summary summary{.notStarted = qsizetype(entries.size())};
+    // Resolving may send, and two processes that shared the entries would lose their order.
+    QLockFile lock(
+        tools ? QStringLiteral("%1.resolving-%2").arg(m_journal->file()).arg(qHash(m_redriver->origin().broker))
+              : QString());
+    lock.setStaleLockTime(0);
+    const bool isBusy = tools && mode == Mode::FindOut && !lock.tryLock() && lock.error() == QLockFile::LockFailedError;
     for (const JournalEntry &entry : entries) {
         if (!self || m_stopped || !tools)
             break;
-        const Report report = co_await handleUnfinished(tools, entry, mode);
+        Report report{.entry = entry.id};
+        if (isBusy)
+            report.verdict = leftAlone(entry, VerdictCode::Busy);
+        else
+            report = co_await handleUnfinished(tools, entry, mode);
         --summary.notStarted;
         summary.closed += report.status == Status::Closed ? 1 : 0;
         summary.stillOpen += report.status == Status::StillOpen ? 1 : 0;

@@ -370,7 +370,10 @@ class OriginTest(JavaClientCase):
         self.execute(mode="--dry-run")
         run_until_power_cut(self.program, 25, "redrive", "p", "--run", *self.broker)
         self.assertTrue(0 < len(self.values()) < 1500)
-        self.program.run("resolve", "--all", *self.broker)
+        for process in [
+            self.program.start("resolve", "--all", *self.broker) for _ in range(2)
+        ]:
+            process.communicate()
         self.program.run("resume", "1", *self.broker)
         self.assertEqual(self.values(), [b"%d" % n for n in range(1500)])
 

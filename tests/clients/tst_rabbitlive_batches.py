@@ -3,6 +3,7 @@
 """Ordered runs with many messages in flight, on RabbitMQ."""
 
 import unittest
+from datetime import UTC, datetime
 
 from power_cut import run_until_power_cut
 from rabbit_case import RabbitCase, bodies, numbered, records
@@ -65,6 +66,20 @@ class Batches(RabbitCase):
             self.assertNotIn("overtaken", result.stdout + result.stderr)
             arrived += [copy.body for copy in self.rabbit.take("small")]
         self.assertEqual(arrived, bodies(100))
+
+    def test_reordered_dlq_is_reported(self):
+        self.rabbit.declare_dlq("orders", "orders.dlq")
+        for day in (2, 1):
+            death = {
+                "queue": "orders",
+                "reason": "rejected",
+                "count": 1,
+                "exchange": "",
+                "routing-keys": ["orders"],
+                "time": datetime(2026, 1, day, tzinfo=UTC),
+            }
+            self.rabbit.publish("orders.dlq", [message(str(day), {"x-death": [death]})])
+        self.assertIn("order-unchecked", self.redrive()["output"])
 
     def redrive_past_a_refusal(self, *options):
         self.fail_in_orders([*numbered(20), message("not JSON"), *numbered(40)[20:]])

@@ -8,6 +8,7 @@
 #include "brokers/rabbitmq/rabbitheaders.h"
 #include "brokers/rabbitmq/rabbitletter.h"
 #include "brokers/rabbitmq/queueaccess.h"
+#include "brokers/failures/deathhistory.h"
 
 #include <QDateTime>
 #include <QLocale>
@@ -227,6 +228,13 @@ void RabbitPreview::countMessage(const PushItem &item, const std::vector<Header>
     m_hasAmqp10 = m_hasAmqp10 || isFromAmqp10(original);
     if (item.isRestore)
         return;
+    if (const auto history = failures::deathHistory(original);
+        !history.empty() && !findHeader(original, movedExchangeHeader)) {
+        const EpochMs failedAt = history.front().time.value_or(0);
+        if (std::exchange(m_latestFailures[history.front().queue], failedAt) > failedAt)
+            add(NoteLevel::Warning, "order-unchecked",
+                tr("The original order is unknown: the DLQ is not in the order of the failure times."));
+    }
     m_renewed += findHeader(original, movedExchangeHeader) ? 1 : 0;
     m_looping += redriveCount(original) >= loopRedrives ? 1 : 0;
     const Header *deaths = findHeader(original, "x-death"_L1);

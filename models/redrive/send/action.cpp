@@ -67,7 +67,7 @@ void Action::conclude(Outcome outcome, VerdictCode code, const std::optional<Err
     stage = entry.id == 0 ? Stage::Finished : Stage::Concluded;
     const RetryDecision decision = ruleOn(verdict);
     if (decision.mayTryAgain || decision.halt != HaltReason::None || decision.state == RowState::NotStarted
-        || outcome == Outcome::Unknown)
+        || outcome == Outcome::Unknown || verdict.code == VerdictCode::Busy)
         interruptLane();
 }
 

@@ -41,6 +41,11 @@ bool isInterrupted(const Action &action)
     return action.isLaneInterrupted && *action.isLaneInterrupted;
 }
 
+VerdictCode stopReasonOf(const Action &action)
+{
+    return isInterrupted(action) ? VerdictCode::Cancelled : action.context->stopReason();
+}
+
 } // namespace
 
 BatchSender::BatchSender(Journal *journal, std::shared_ptr<SendWindow> window, Listener listener)
@@ -318,7 +323,7 @@ QCoro::Task<> BatchSender::check(std::shared_ptr<Action> action)
 {
     const auto self = shared_from_this();
     const SettlementProtocol &protocol = SettlementProtocol::of(*action);
-    if (const VerdictCode reason = action->context->stopReason(); reason != VerdictCode::None)
+    if (const VerdictCode reason = stopReasonOf(*action); reason != VerdictCode::None)
         action->cancel(reason);
     else if (!action->isIntentJournalled || protocol.checkOf(*action) == SettlementProtocol::Check::AfterIntent)
         co_await protocol.check(action.get());
@@ -338,7 +343,7 @@ QCoro::Task<> BatchSender::request(std::shared_ptr<Action> action)
         co_await protocol.check(action.get());
         --m_rechecking;
     }
-    const VerdictCode reason = isInterrupted(*action) ? VerdictCode::Cancelled : action->context->stopReason();
+    const VerdictCode reason = stopReasonOf(*action);
     if (!action->isOver() && reason != VerdictCode::None)
         action->cancel(reason);
     if (!action->isOver())

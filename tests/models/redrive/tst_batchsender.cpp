@@ -60,6 +60,21 @@ private Q_SLOTS:
         QCOMPARE(test::await(m_journal->sentPayload(2)).value_or(std::nullopt), "1"_ba);
     }
 
+    void leavesALaneToAnotherRun()
+    {
+        m_broker->pushes.hold();
+        make().start();
+        QTRY_COMPARE(m_broker->pushes.waiting(), 8);
+        const auto first = std::move(m_runner);
+        first->disconnect();
+        make();
+        QVERIFY(runs());
+        QCOMPARE(count(RowState::Skipped), messages);
+        m_broker->openAll();
+        QTRY_COMPARE(first->counts().of(RowState::Done), messages);
+        QVERIFY(std::ranges::is_sorted(stored()));
+    }
+
     void pauseKeepsTheOrder()
     {
         m_broker->pushes.hold();
