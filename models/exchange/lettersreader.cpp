@@ -45,8 +45,17 @@ bool describesMessage(QByteArrayView json)
         return true;
     if (has("Records") && json.contains(R"("receiptHandle")")) // a Lambda event from SQS
         return true;
+    // Queen's rows, DLQ response and push request.
+    const auto listsRecords = [&members](QByteArrayView name, QByteArrayView mark) {
+        const auto *list = members.find(name);
+        return list && list->isArray() && list->raw().contains(R"("queue")") && list->raw().contains(mark);
+    };
+    if ((has("transactionId") && has("partitionId") && has("data")) || listsRecords("messages", R"("partitionId")")
+        || listsRecords("items", R"("payload")"))
+        return true;
     // Exports of Kafka consoles, SQS batch entries and Pub/Sub pulls.
-    if ((has("Offset") && has("Partition") && has("Value")) || (has("partitionID") && has("offset") && has("value"))
+    if ((has("Offset") && has("Partition") && has("Value"))
+        || ((has("partitionID") || has("partition")) && has("offset") && has("value"))
         || (has("Id") && has("MessageBody")) || (has("ackId") && has("message")))
         return true;
     if (body == bodies.end())

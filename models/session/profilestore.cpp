@@ -59,12 +59,13 @@ Result<void> ProfileStore::read()
     const auto duplicate = stored->and_then(&SettingsObject::duplicateMember);
     if (duplicate)
         m_faults.push_back({.sentence = duplicate->sentence() + u' '
-                                + tr("All connections are read-only until the file is corrected.")});
+                                + tr("All connections are read-only until the file is corrected."),
+                            .hidesProtection = true});
     const bool locksAll = duplicate || profileentry::hasMisspeltGuard(m_document.keys(), known);
     if (QString why = SettingsObject::unknownMembers(m_document.keys(), known); !why.isEmpty() && *stored) {
         if (locksAll)
             why += u' ' + tr("All connections are read-only until the file is corrected.");
-        m_faults.push_back({.sentence = (*stored)->fault(why, {}).sentence()});
+        m_faults.push_back({.sentence = (*stored)->fault(why, {}).sentence(), .hidesProtection = locksAll});
     }
     std::erase_if(m_profiles, [](const ConnectionProfile &profile) { return !profile.temporary; });
     for (qsizetype i = 0; i < entries->size(); ++i) {

@@ -55,12 +55,11 @@ std::optional<FileFault> SettingsObject::duplicateMember() const
     for (JsonIndex::Token object = 0; !found && object < m_index.count(); ++object) {
         if (!m_index.isObject(object))
             continue;
-        QSet<QByteArrayView> names;
+        QSet<QString> names;
         m_index.forEach(object, [&](JsonIndex::Token member, JsonIndex::Token) {
-            const QByteArrayView name = m_index.token(member).sliced(1).chopped(1);
+            const QString name = QJsonDocument::fromJson('[' + m_index.token(member).toByteArray() + ']')[0].toString();
             if (names.contains(name))
-                found = FileFault::at(m_file, text(), m_index.begin(member),
-                                      tr("“%1” occurs twice.").arg(QString::fromUtf8(name)));
+                found = FileFault::at(m_file, text(), m_index.begin(member), tr("“%1” occurs twice.").arg(name));
             names.insert(name);
             return !found;
         });

@@ -129,7 +129,7 @@ class Queen(EvidenceChecks, unittest.TestCase):
                 file.write_text(json.dumps(stored))
                 self.assertIn(name, self.republish(codes=(5,)).stderr)
         text = json.dumps({"connections": [entry | {"readOnly": False}]})
-        file.write_text(text.replace("[{", '[{"readOnly":true,'))
+        file.write_text(text.replace("[{", r'[{"read\u004fnly":true,'))
         self.assertIn("twice", self.republish(codes=(5,)).stderr)
         file.write_text(json.dumps({"connections": [entry | {"colour": "red"}]}))
         self.assertIn("colour", self.republish().stderr)
@@ -140,6 +140,8 @@ class Queen(EvidenceChecks, unittest.TestCase):
         cases = {
             f"// ticket 4711\n{array}": "whole array",
             f"{array}\n{array}": "whole array",
+            '{"items":[{"queue":"q","payload":{}}]}': "record about a message",
+            '{"transactionId":"t","partitionId":"p","data":{}}': "record about a message",
             f"[{array}]": "whole array",
             '{"Value":"v","Offset":1,"Key":"k","Partition":0}': "record about a message",
             '[{"Id":"1","MessageBody":"b"}]': "record about a message",

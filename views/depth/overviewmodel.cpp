@@ -259,6 +259,9 @@ void OverviewModel::addQueues(OverviewConnection &connection, Session &session)
         else
             connection.entries.push_back(std::move(entry));
     }
+    if (connection.total == 0
+        && !std::ranges::all_of(connection.entries, [](const OverviewEntry &entry) { return entry.depth.has_value(); }))
+        connection.total.reset();
     std::ranges::sort(connection.entries, isMoreUrgent);
 }
 

@@ -204,15 +204,18 @@ Headline headline(const std::vector<OverviewConnection> &connections)
     int alerts = 0;
     int lost = 0;
     int growing = 0;
+    bool isTotalKnown = true;
     bool isAllKnown = true; // of where it is going
     for (const OverviewConnection &connection : connections) {
         open += connection.state != State::Closed ? 1 : 0;
         calm += connection.isCalm() ? 1 : 0;
+        isTotalKnown = isTotalKnown && !connection.mayHaveMoreDlqs;
         lost += connection.isOld() || connection.state == State::Failed ? 1 : 0;
         if (qAddOverflow(total, connection.total.value_or(0), &total))
             total = LLONG_MAX;
         for (const OverviewEntry &entry : connection.entries) {
             alerts += entry.isAlerting ? 1 : 0;
+            isTotalKnown = isTotalKnown && entry.depth;
             growing += entry.direction() == Kind::Growing ? 1 : 0;
             isAllKnown = isAllKnown && entry.forecast.kind != Kind::Unknown;
         }
@@ -228,11 +231,12 @@ Headline headline(const std::vector<OverviewConnection> &connections)
         parts.append(Tr::tr("Offline: %1", "how many connections").arg(QLocale().toString(lost)));
     if (growing > 0)
         parts.append(Tr::tr("Growing: %1", "how many queues").arg(QLocale().toString(growing)));
-    const QString sum = Tr::tr("Dead letters: %1").arg(figure(total).first());
+    const QString unknown = isTotalKnown ? QString() : u" + ?"_s;
+    const QString sum = Tr::tr("Dead letters: %1").arg(figure(total).first() + unknown);
     if (parts.isEmpty())
         return {.words = isAllKnown ? QStringList{Tr::tr("%1 · no DLQ is growing").arg(sum), sum} : QStringList{sum}};
     const QString troubles = parts.join(u" · "_s);
-    const QString shortSum = Tr::tr("Dead letters: %1").arg(figure(total).last());
+    const QString shortSum = Tr::tr("Dead letters: %1").arg(figure(total).last() + unknown);
     return {.words = {troubles + u" · "_s + sum, troubles + u" · "_s + shortSum, troubles},
             .isTrouble = alerts + lost > 0};
 }

@@ -177,6 +177,8 @@ private Q_SLOTS:
         QTRY_VERIFY(m_model->find(id) && m_model->find(id)->isCalm());
         m_model->setAlerting(id, {{u"orphan-dlq"_s, {}}});
         QTRY_VERIFY(!m_model->find(id)->isCalm());
+        QVERIFY(!m_model->find(id)->total);
+        QVERIFY(overviewtexts::headline(m_model->connections()).words.first().contains(u"0 + ?"));
     }
 
     void saysWhatIsStale()
