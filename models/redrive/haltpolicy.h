@@ -26,7 +26,7 @@ public:
     [[nodiscard]] static Time backOff(int tries, HaltReason trouble = HaltReason::None);
 
     //! True when the broker said something about the letter, which ends any trouble. \a number and \a latest: of the
-    //! attempt and of the newest one, see SendGate::number().
+    //! attempt and of the newest one, see Action::number.
     bool noteResponse(const Verdict &verdict, const RetryDecision &ruling, quint64 number, quint64 latest, Time now);
     //! Requests in a row, begun one after the other, that failed by network, timeout, 429 or 503.
     [[nodiscard]] int trouble() const { return m_trouble; }

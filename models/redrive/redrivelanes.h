@@ -13,9 +13,8 @@
 
 namespace dlo {
 
-/*! In which order the letters of a plan go: by their place in it, and where order is to be kept inside a partition, one
-   of each partition at a time, the oldest first. Rows are places in RedrivePlan::letters. Each call costs next to
-   nothing, however many there are; making it does not, so that is for a worker. */
+//! The order of sending: that of the plan or, to preserve order, oldest first in each partition.
+//! Rows are indexes into RedrivePlan::letters. Construct it on a worker; the other calls are cheap.
 class RedriveLanes
 {
 public:

@@ -49,7 +49,7 @@ struct RedrivePace
     int atOnce = 8; //!< requests under way, 1 to mostAtOnce
     //! Letters a second; exact within 5 % over two seconds or longer, as long as the broker keeps up. Above 0.
     std::optional<double> perSecond = std::nullopt;
-    //! Letters of one partition go one after the other, the oldest first.
+    //! The messages of one partition are sent oldest first.
     bool keepOrder = false;
     //! After a letter that was not sent nothing more of its partition begins: code "partition-stopped".
     bool stopPartition = false;
