@@ -176,7 +176,7 @@ QStringList CommandContext::savedIdsOf(const ConnectionProfile &profile)
     if (!profile.temporary || !loadProfiles())
         return ids;
     for (const ConnectionProfile &saved : m_profiles->profiles()) {
-        if (brokerKey(saved.kind, saved.url) == brokerKey(profile.kind, profile.url))
+        if (connectionchoice::mayBeSameBroker(profile, saved))
             ids += saved.id;
     }
     return ids;

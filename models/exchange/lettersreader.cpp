@@ -27,7 +27,7 @@ bool startsLikeCsv(QByteArrayView start)
 }
 
 //! What is left of an export or another tool's record when most of its fields were removed. \a json is valid.
-bool describesMessage(QByteArrayView json)
+bool describesMessage(QByteArrayView json, int levels = 2)
 {
     static constexpr std::array<QByteArrayView, 6> bodies{"payload", "payloadBase64", "Payload",
                                                           "body",    "Body",          "value"};
@@ -43,8 +43,6 @@ bool describesMessage(QByteArrayView json)
     const auto body = std::ranges::find_if(bodies, has);
     if (has("rowId") && (has("payload") || has("payloadBase64") || known >= 2))
         return true;
-    if (has("Records") && json.contains(R"("receiptHandle")")) // a Lambda event from SQS
-        return true;
     // Queen's rows, DLQ response and push request.
     const auto listsRecords = [&members](QByteArrayView name, QByteArrayView mark) {
         const auto *list = members.find(name);
@@ -56,8 +54,15 @@ bool describesMessage(QByteArrayView json)
     // Exports of Kafka consoles, SQS batch entries and Pub/Sub pulls.
     if ((has("Offset") && has("Partition") && has("Value"))
         || ((has("partitionID") || has("partition")) && has("offset") && has("value"))
-        || (has("Id") && has("MessageBody")) || (has("ackId") && has("message")))
+        || ((has("Id") || has("QueueUrl")) && has("MessageBody")) || (has("ReceiptHandle") && has("Body"))
+        || (has("receiptHandle") && has("body")) || (has("ackId") && has("message"))
+        || has("PublishBatchRequestEntries"))
         return true;
+    for (const auto &[name, member] : members.inOrder()) { // a request or response with a list of records
+        const auto list = levels > 0 ? member.elements() : std::vector<jsonread::JsonValue>();
+        if (!list.empty() && describesMessage(list.front().raw(), levels - 1))
+            return true;
+    }
     if (body == bodies.end())
         return false;
     const QByteArrayView value = members.find(*body)->raw();

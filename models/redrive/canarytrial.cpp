@@ -7,6 +7,7 @@
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>
+#include <QDateTime>
 
 namespace dlo {
 
@@ -45,7 +46,7 @@ bool CanaryTrial::allowsAnother(qsizetype underWay) const
 void CanaryTrial::noteEnded(const RedriveRow &row, const DeadLetter &letter)
 {
     if ((row.state == RowState::Done || row.state == RowState::SentNotRemoved) && row.verdict)
-        m_sent.push_back({*row.verdict, letter});
+        m_sent.push_back({*row.verdict, letter, QDateTime::currentMSecsSinceEpoch()});
     else if (isFailure(row.state))
         ++m_failed;
 }

@@ -111,12 +111,12 @@ enum class Progress : std::uint8_t
     NoConsumer,
 };
 
-//! \a usual: how many messages were in flight before the canary.
-Progress progressIn(const Queue &queue, qint64 usual)
+//! Counts cannot tell the canary from other messages, so the queue must be seen empty.
+Progress progressIn(const Queue &queue)
 {
     if (queue.pending > 0 && queue.consumers.value_or(queue.inFlight.value_or(1)) == 0)
         return Progress::NoConsumer;
-    return queue.pending && *queue.pending + queue.notPending > usual ? Progress::Waiting : Progress::Consumed;
+    return queue.pending && *queue.pending + queue.notPending > 0 ? Progress::Waiting : Progress::Consumed;
 }
 
 //! By the offsets of the group that failed or, if that is not known, of each group that has members.
@@ -124,16 +124,23 @@ Progress progressIn(std::vector<ConsumerGroup> groups, const CanaryWatch::Sent &
 {
     static const QRegularExpression position(uR"((\d+)\D+(\d+)$)"_s);
     const auto copy = position.match(sent.verdict.newMessageId);
-    const auto hasPassed = [&copy](const ConsumerGroup &group) {
+    const auto hasPassed = [&](const ConsumerGroup &group) {
+        if (!sent.original.address.group
+                 .isEmpty()) { // Queen: the age of the oldest unconsumed message, in whole seconds
+            const qint64 waited = QDateTime::currentMSecsSinceEpoch() - sent.at;
+            return group.lag == 0 || (group.lagMs && (!group.lag || *group.lagMs > 0) && *group.lagMs + 1000 < waited);
+        }
         return copy.hasMatch() ? group.committed.value(copy.captured(1).toInt()) > copy.captured(2).toLongLong()
                                : group.lag == 0;
     };
-    std::erase_if(groups, [&sent](const ConsumerGroup &group) {
-        return group.queue != sent.verdict.to.queue || !group.name.endsWith(sent.original.failedGroup());
-    });
+    std::erase_if(groups, [&sent](const ConsumerGroup &group) { return group.queue != sent.verdict.to.queue; });
+    const auto isOther
+        = [&sent](const ConsumerGroup &group) { return !group.name.endsWith(sent.original.failedGroup()); };
+    if (!std::ranges::all_of(groups, isOther))
+        std::erase_if(groups, isOther);
     const auto idle
         = std::erase_if(groups, [&](const ConsumerGroup &group) { return group.members == 0 && !hasPassed(group); });
-    if (idle > 0 && groups.empty())
+    if (groups.empty() && (idle > 0 || !sent.original.address.group.isEmpty()))
         return Progress::NoConsumer;
     return std::ranges::all_of(groups, hasPassed) ? Progress::Consumed : Progress::Waiting;
 }
@@ -181,8 +188,6 @@ CanaryWatch::CanaryWatch(Journal &journal, QString brokerKey)
 QCoro::Task<> CanaryWatch::takeBaseline(QPointer<Broker> broker, QSet<Route> routes)
 {
     const WatchedQueues watched = (co_await watchedQueues(broker, routes)).value_or(WatchedQueues());
-    for (const Queue &queue : watched.all)
-        m_usuallyInFlight.insert(queue.name, queue.inFlight.value_or(0));
     for (const QString &queue : watched.toRead) {
         const auto contents = std::make_shared<Contents>();
         const auto count = [contents](const DeadLetter &letter) { ++(*contents)[baselineHash(letter)]; };
@@ -202,7 +207,7 @@ QCoro::Task<Result<void>> CanaryWatch::loadSent(std::shared_ptr<Search> search, 
         QHash<LetterKey, const JournalEntry *> byLetter;
         for (const JournalEntry &entry : followed)
             byLetter.insert(entry.letter, &entry);
-        for (const auto &[verdict, original] : sent) {
+        for (const auto &[verdict, original, at] : sent) {
             if (const JournalEntry *entry = byLetter.value(verdict.letter)) {
                 auto copy = SentLetters::Sent::of(*entry);
                 copy.at = 0; // so that a broker's slow clock hides no failure
@@ -229,7 +234,7 @@ QCoro::Task<Result<void>> CanaryWatch::awaitConsumption(QPointer<Broker> broker,
         if (!watched || !broker)
             co_return fail(watched.error_or(closedError()));
         Result<std::vector<ConsumerGroup>> groups;
-        if (broker->info().capabilities.numbersPartitions)
+        if (const Capabilities &can = broker->info().capabilities; can.numbersPartitions || can.lettersHaveGroups())
             groups = co_await broker->groups();
         if (!groups)
             co_return fail(groups.error());
@@ -238,7 +243,7 @@ QCoro::Task<Result<void>> CanaryWatch::awaitConsumption(QPointer<Broker> broker,
             const QString &name = each.verdict.to.queue;
             worst = std::max(worst, std::pair(progressIn(*groups, each), name));
             if (const auto queue = std::ranges::find(watched->all, name, &Queue::name); queue != watched->all.end())
-                worst = std::max(worst, std::pair(progressIn(*queue, m_usuallyInFlight.value(name)), name));
+                worst = std::max(worst, std::pair(progressIn(*queue), name));
         }
         if (worst.first == Progress::Consumed)
             co_return {};
@@ -251,7 +256,7 @@ QCoro::Task<Result<void>> CanaryWatch::awaitConsumption(QPointer<Broker> broker,
 QCoro::Task<Result<int>> CanaryWatch::countFailedAgain(QPointer<Broker> broker, std::vector<Sent> sent)
 {
     QSet<Route> routes;
-    for (const auto &[verdict, original] : sent) {
+    for (const auto &[verdict, original, at] : sent) {
         if (verdict.newTransactionId.isEmpty() && verdict.newMessageId.isEmpty())
             co_return fail(canaryError(u"no-transaction-id"_s, {}, ErrorKind::Malformed));
         routes.insert({verdict.letter.queue, verdict.to.queue.isEmpty() ? verdict.letter.queue : verdict.to.queue});
@@ -279,7 +284,7 @@ QCoro::Task<Result<int>> CanaryWatch::countFailedAgain(QPointer<Broker> broker, 
     if (const int failed = int(search->found.size()) + search->foundEarlier; failed > 0)
         co_return failed;
 
-    for (const auto &[verdict, original] : sent) {
+    for (const auto &[verdict, original, at] : sent) {
         if (watched->toRead.contains(original.address.queue)) // it has failed into that DLQ before
             watched->withoutDlq.remove(original.sourceQueue);
     }

@@ -23,6 +23,7 @@ public:
     {
         Verdict verdict = {};
         DeadLetter original = {};
+        EpochMs at = 0;
     };
 
     //! \a brokerKey: JournalEntry::broker.
@@ -48,7 +49,6 @@ private:
     QString m_brokerKey;
     EpochMs m_beganAt;
     QHash<QString, Contents> m_baselines; //!< of the queues that were read completely
-    QHash<QString, qint64> m_usuallyInFlight;
 };
 
 } // namespace dlo

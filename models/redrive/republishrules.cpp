@@ -154,6 +154,25 @@ void RepublishRules::address(RedriveRequest &request) const
             queue, m_numbersPartitions && !request.letter.isLogRecord() ? QString() : request.letter.home().partition};
 }
 
+//! The plan, trash or file has the letter as another failure mapping described it, so its origin is in doubt.
+bool RepublishRules::wasReadWithOtherMapping(const RedriveRequest &request, const Failure &wrapper) const
+{
+    const DeadLetter &letter = request.letter;
+    if (!request.copy.mapping.isEmpty() && request.copy.mapping != mappingDigest())
+        return true;
+    if (wrapper.wrapped) {
+        const auto &position = wrapper.position;
+        return wrapper.wrapped->isMapped && letter.isLogRecord() && position && position->partition
+            && position->topic != letter.address.queue && letter.origin().partition.isEmpty();
+    }
+    // Only a mapping can have taken the error from a body that these rules do not understand.
+    if (request.action != RedriveAction::Push || letter.error.isEmpty() || !letter.address.group.isEmpty()
+        || !m_reading.read(letter.headers, letter.payload.view()).format.isEmpty())
+        return false;
+    static const QRegularExpression mayBeEscaped(QStringLiteral("[^A-Za-z0-9 .,:_-]"));
+    return letter.payload.view().contains(letter.error.left(letter.error.indexOf(mayBeEscaped)).toUtf8().prepend('"'));
+}
+
 OutgoingMessage RepublishRules::messageOf(const RedriveRequest &request) const
 {
     const DeadLetter &letter = request.letter;
@@ -175,8 +194,7 @@ OutgoingMessage RepublishRules::messageOf(const RedriveRequest &request) const
         edited.payload = Slice::of(request.payload);
         wrapper = wrapperOf(edited);
     }
-    message.lacksOriginal
-        = wrapper.lacksOriginal || (!request.copy.mapping.isEmpty() && request.copy.mapping != mappingDigest());
+    message.lacksOriginal = wrapper.lacksOriginal || wasReadWithOtherMapping(request, wrapper);
     const auto &sent = wrapper.wrapped;
     if (sent) {
         message.isUnwrapped = true;

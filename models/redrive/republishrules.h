@@ -67,6 +67,7 @@ public:
     [[nodiscard]] SearchDecoding searchDecoding() const;
 
 private:
+    [[nodiscard]] bool wasReadWithOtherMapping(const RedriveRequest &request, const Failure &wrapper) const;
     [[nodiscard]] Failure wrapperOf(const DeadLetter &letter) const;
     [[nodiscard]] std::vector<Header> mappedHeaders(const WrappedMessage &original,
                                                     const std::vector<Header> &own) const;

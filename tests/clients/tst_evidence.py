@@ -102,6 +102,13 @@ class Queen(EvidenceChecks, unittest.TestCase):
         self.fail_again()
         self.assertIn("order-after-redrive", self.effects({"qty": 3}))
 
+    def test_canary_needs_a_consumer(self):
+        result = self.republish(
+            "--canary", "1", "--canary-wait", "2", "--json", codes=(6,)
+        )
+        self.assertIn("not-consumed", result.stderr)
+        self.assertEqual(len(self.call("dlq?queue=orders")["messages"]), 1)
+
     def test_attached_schema_is_checked(self):
         self.save()
         folder = (
@@ -113,6 +120,11 @@ class Queen(EvidenceChecks, unittest.TestCase):
         schema.write_text('{"properties":{"qty":{"type":"integer"}}}')
         self.assertIn("violates-schema", self.effects({"qty": "3"}))
         self.assertNotIn("violates-schema", self.effects({"qty": 3}))
+        self.connection = (
+            "--url",
+            self.connection[1].replace("127.0.0.1", "localhost"),
+        )
+        self.assertIn("violates-schema", self.effects({"qty": "3"}))
         schema.write_text("{")
         self.assertIn("schema-unchecked", self.effects({"qty": 3}))
 
@@ -145,6 +157,8 @@ class Queen(EvidenceChecks, unittest.TestCase):
             f"[{array}]": "whole array",
             '{"Value":"v","Offset":1,"Key":"k","Partition":0}': "record about a message",
             '[{"Id":"1","MessageBody":"b"}]': "record about a message",
+            '{"Entries":[{"Id":"1","MessageBody":"b"}]}': "record about a message",
+            '{"receivedMessages":[{"ackId":"1","message":{}}]}': "record about a message",
             f"{array}\n2 rows": "whole array",
             f'{{"count":2}}\n{array}': "whole array",
             json.dumps(record): "record about a message",

@@ -395,6 +395,25 @@ class OriginTest(JavaClientCase):
         self.execute()
         self.assertEqual(self.values(), [b"v"])
 
+    def test_restore_needs_its_mapping(self):
+        self.map_wrapper()
+        self.fill(self.wrapper(value={"a": 1}))
+        self.execute()
+        self.program.run("trash", "1", "--plan", "t", *self.broker[:-2])
+        restore = ("redrive", "t", "--run", "--yes-sent-before")
+        self.program.run(*restore, *self.broker[:-2], exit_codes=(6,))
+        self.program.run(*restore, *self.broker)
+        self.assertEqual(self.values(), [b'{"a": 1}'] * 2)
+
+    def test_plan_without_the_mapped_partition_is_refused(self):
+        self.fill(self.wrapper(value={"a": 1}, part=1))
+        self.execute("--to-queue", self.source, mode="--dry-run")
+        self.map_wrapper("partition = /part")
+        self.program.run("redrive", "p", "--run", *self.broker, exit_codes=(6,))
+        self.assertEqual(self.values(), [])
+        self.execute()
+        self.assertEqual(self.copies(self.source)[0][0], 1)
+
     def test_wrapper_is_never_sent(self):
         self.map_wrapper("encoding = base64")
         self.fill(

@@ -164,6 +164,12 @@ class Evidence(EvidenceChecks, SqsCase):
         self.republish("--canary", "1", "--canary-wait", "1", codes=(6,))
         self.assertEqual(self.depth(self.dead), 1)
 
+    def test_queue_named_for_failures_is_no_all_clear(self):
+        orphan = self.create(f"{self.source}-failed")
+        for _ in range(3):
+            orphan.send_message(MessageBody="{}")
+        self.dlo("check", f"{self.source}*", "--critical", "2", codes=(3,))
+
     def test_former_dlq_is_no_evidence(self):
         self.republish()
         self.dead = self.create(f"{self.source}-new")

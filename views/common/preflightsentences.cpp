@@ -207,6 +207,8 @@ QString effect(Effect effect, const PreflightReport &report)
     case Effect::LiveMessageGoes:
         return Tr::tr(
             "Also deletes the stored message itself. Consumer groups that have not read it yet will never receive it.");
+    case Effect::PermissionUnchecked:
+        return Tr::tr("Not checked: the permission to send. Without it, the messages stay in the DLQ.");
     case Effect::ReceivesOthers:
         return Tr::tr("A message must be received before it can be deleted. This temporarily hides other messages in "
                       "the queue and increases their receive count.");
@@ -258,7 +260,7 @@ QString ofRefusal(const LetterRefusal &refusal)
         return Tr::tr("The destination is the DLQ itself. Choose the queue that the consumer reads.");
     case VerdictCode::NoOriginal:
         return Tr::tr("This is a failure record, and its original message, key or headers are missing or cannot be "
-                      "decoded. Check that the connection has the failure mapping that the plan was made with, or set "
+                      "decoded. Check that the connection has the failure mapping that it was listed with, or set "
                       "it to keep failure data.");
     case VerdictCode::SideEffects:
         return Tr::tr("Skipped: deleting it would also delete unselected dead letters.");

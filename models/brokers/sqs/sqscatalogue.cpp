@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <utility>
+#include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
 
@@ -80,7 +81,7 @@ void SqsCatalogue::remember(QueueFacts facts)
     if (facts.deadLetterArn.isEmpty())
         m_targets.remove(facts.name);
     else
-        m_targets.insert(facts.name, shownName(facts.deadLetterArn, here));
+        m_seenAsDlq.insert(*m_targets.insert(facts.name, shownName(facts.deadLetterArn, here)));
     QueueFacts &kept = m_facts[facts.name];
     kept = std::move(facts);
 }
@@ -88,6 +89,7 @@ void SqsCatalogue::remember(QueueFacts facts)
 void SqsCatalogue::forget(const QString &name)
 {
     m_listed.remove(name);
+    m_seenAsDlq.remove(name);
     m_urls.remove(name);
     m_facts.remove(name);
     m_targets.remove(name);
@@ -161,6 +163,9 @@ QStringList SqsCatalogue::withHiddenSources(QStringList names) const
 
 std::vector<Queue> SqsCatalogue::describe(QStringList names) const
 {
+    static const QRegularExpression failureSuffix(
+        uR"([-_](dead|dlt|errors?|failed|failures|parked|parking(-?lot)?|poison)(\.fifo)?$)"_s,
+        QRegularExpression::CaseInsensitiveOption);
     QHash<QString, QStringList> sources;
     for (const auto &[source, target] : m_targets.asKeyValueRange())
         sources[target] += source;
@@ -172,8 +177,9 @@ std::vector<Queue> SqsCatalogue::describe(QStringList names) const
         queue.sources = sources.value(name);
         queue.sources.sort();
         queue.fifo = isFifoName(name);
-        queue.isRoleUncertain = queue.sources.isEmpty() && looksLikeDeadLetters(name);
         const QueueFacts *facts = known(name);
+        queue.isRoleUncertain = queue.sources.isEmpty()
+            && (looksLikeDeadLetters(name) || m_seenAsDlq.contains(name) || name.contains(failureSuffix));
         if (!facts)
             continue;
         if (!m_errors.contains(name)) { // else the counts are of another time
@@ -461,6 +467,7 @@ QCoro::Task<Result<void>> SqsCatalogue::readSourcesOf(QString name)
         const QString sourceName = source ? source->toString() : nameOfUrl(url);
         const bool contradictsPolicy = known(sourceName) && m_targets.value(sourceName, name) != name;
         m_targets.insert(sourceName, name);
+        m_seenAsDlq.insert(name);
         if (contradictsPolicy) // either this list or the cached policy is out of date
             std::ignore = co_await facts(sourceName);
     }

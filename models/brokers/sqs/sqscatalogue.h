@@ -95,6 +95,7 @@ private:
     QHash<QString, QString> m_urls; //!< by name
     QHash<QString, QueueFacts> m_facts; //!< by name
     QHash<QString, QString> m_targets; //!< the DLQ of each source queue, from its policy or the DLQ's list of sources
+    QSet<QString> m_seenAsDlq; //!< a DLQ keeps its messages when its sources are deleted
     QMap<QString, Error> m_errors;
     QString m_lastReread;
     std::shared_ptr<Turns> m_passes = std::make_shared<Turns>();

@@ -23,6 +23,7 @@ void addCopyEffects(std::set<Effect> &effects, const RedriveRequest &request, co
             effects.insert(effect);
     };
     add(Effect::AllGroupsSeeCopy, !can.deadLetterQueues); // the others have no groups
+    add(Effect::PermissionUnchecked, can.deadLetterQueues && can.settlement == Settlement::Delete);
     add(Effect::DestinationChanged, moved && (!can.deadLetterQueues || !letter.sourceQueue.isEmpty()));
     // A broker that moves the message itself keeps it encrypted where the queue is (queen-http.md section 9).
     add(Effect::TravelsInPlainText,
@@ -186,6 +187,8 @@ QString codeName(Effect effect)
         return u"may-duplicate"_s;
     case Effect::PresenceUnchecked:
         return u"presence-unchecked"_s;
+    case Effect::PermissionUnchecked:
+        return u"permission-unchecked"_s;
     case Effect::ReceivesOthers:
         return u"receives-others"_s;
     case Effect::NotAtomic:

@@ -56,6 +56,7 @@ enum class Effect : std::uint8_t
     DefaultDestination, //!< PreflightReport::defaultDestinations
     MayDuplicateOnRetry, //!< repeating after a lost response may make a second copy
     PresenceUnchecked, //!< the queue was not read, so some letters may be gone
+    PermissionUnchecked, //!< the broker has no request that tests the permission to send
     ReceivesOthers, //!< a removal needs a receipt, and gets others of the queue on its way
     NotAtomic, //!< push, then delete: two steps
     DestinationChanged,
