@@ -14,7 +14,6 @@
 #include "journal/journal.h"
 #include "journal/marks/journalmarks.h"
 #include "journal/entries/journalrescues.h"
-#include "journal/marks/readonlymarks.h"
 #include "session/brokerkey.h"
 #include "session/profilestore.h"
 #include "session/proxypasswords.h"
@@ -37,7 +36,6 @@ namespace dlo {
 
 namespace {
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 template <typename T>
 QCoro::Task<Result<T>> withinKeychainLimit(CommandContext *context, QCoro::Task<Result<T>> call)
 {
@@ -60,7 +58,6 @@ QCoro::Task<Result<T>> withinKeychainLimit(CommandContext *context, QCoro::Task<
     co_await wait->wakeup;
     co_return Result<T>(*wait->result);
 }
-// NOLINTEND(performance-unnecessary-value-param)
 
 //! A sentence and a space if the keychain failed. Empty if it only has no such entry.
 QString keychainFailure(const Result<Secret> &read)

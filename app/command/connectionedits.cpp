@@ -219,8 +219,6 @@ void warnOfWeakerTwin(CommandOutput &out, const ConnectionProfile &added, const 
     }
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 //! The connection is saved either way, because it works with the environment's secrets too.
 QCoro::Task<ExitCode> saveSecrets(CommandContext *context, std::vector<SecretSlot> secrets)
 {
@@ -396,7 +394,5 @@ QCoro::Task<std::expected<Edited, ExitCode>> remove(CommandContext *context, QSt
     }
     co_return Edited{*profile};
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo::connectionedits

@@ -39,7 +39,6 @@ CommandPage listPage()
 
 namespace {
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<bool> isStreamQueue(Broker *broker, QString queue)
 {
     const Capabilities can = broker->info().capabilities;

@@ -56,8 +56,6 @@ ExitCode reportMarkProblem(CommandOutput &out, const queuemarking::Check &checke
         {.code = u"no-queue"_s});
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 QCoro::Task<ExitCode> addMark(CommandContext *context, ConnectionProfile profile, QString queue)
 {
     const auto opened = co_await context->open(profile);
@@ -117,8 +115,6 @@ QCoro::Task<ExitCode> removeMark(CommandContext *context, ConnectionProfile prof
     printMark(out, queue, false);
     co_return ExitCode::Done;
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace
 

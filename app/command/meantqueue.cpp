@@ -8,7 +8,6 @@
 
 namespace dlo {
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param)
 QCoro::Task<QString> meantQueue(Broker *broker, QString typed)
 {
     const QString bare = typedvalue::unwrapped(typed);

@@ -279,7 +279,6 @@ QCoro::Task<std::expected<std::vector<DeadLetter>, ExitCode>> PlanCommand::lette
     co_return taken;
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<std::vector<DeadLetter>> PlanCommand::lettersOfFix(Broker *broker, SavedFix fix,
                                                                std::vector<DeadLetter> candidates)
 {
@@ -305,7 +304,6 @@ QCoro::Task<std::vector<DeadLetter>> PlanCommand::lettersOfFix(Broker *broker, S
         out().note(text, JsonRecord().raw("fix", json.take()).take());
     co_return std::move(scope.letters);
 }
-// NOLINTEND(performance-unnecessary-value-param)
 
 ExitCode PlanCommand::tellWritten(const PlanWritten &written, const samemessage::Found &same,
                                   const PreflightReport &republished)

@@ -61,7 +61,6 @@ QString planSentence(const QString &what, const PlanFault &fault)
     return u"%1 cannot be used as a plan: %2."_s.arg(what, reasonOf(fault));
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<std::expected<SavedPlan, ExitCode>> openPlanFile(CommandContext *context, QString file)
 {
     if (const auto claimed = commandfiles::claim(*context, file); !claimed)
@@ -79,7 +78,6 @@ QCoro::Task<std::expected<SavedPlan, ExitCode>> openPlanFile(CommandContext *con
     co_return *std::move(plan);
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<CommandContext::Opened> openBrokerOf(CommandContext *context, PlanHead plan)
 {
     const auto &arguments = context->arguments();

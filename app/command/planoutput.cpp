@@ -73,7 +73,6 @@ ExitCode mayWritePlan(CommandOutput &out, const QString &file)
     return ExitCode::Done;
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<std::expected<PlanWritten, ExitCode>> writePlanFile(CommandContext *context, SavedPlan plan, QString file)
 {
     CommandOutput &out = context->out();
@@ -139,7 +138,6 @@ std::vector<CommandOption> pushPlanOptions()
             {u"overwrite"_s, {}, u"Replace an existing plan file."_s}};
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<ExitCode> writePushPlan(CommandContext *context, const CommandConnection *connection, SavedPlan plan,
                                     QString file)
 {

@@ -44,8 +44,6 @@ ExitCode mayList(CommandContext &context, const CommandConnection &connection)
     return able ? ExitCode::Done : refuse(context, able);
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 namespace {
 
 QString pastedNameHint(const QString &name)
@@ -111,8 +109,6 @@ QCoro::Task<ExitCode> checkQueue(CommandContext *context, Broker *broker, QStrin
         co_await warnOfUnknownGroup(context, broker, *name, group);
     co_return ExitCode::Done;
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 namespace {
 

@@ -22,7 +22,6 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 namespace {
 
 //! Empty: the options fit together.
@@ -301,7 +300,6 @@ QCoro::Task<ExitCode> followMove(CommandContext *context, Broker *broker, QStrin
 }
 
 } // namespace
-// NOLINTEND(performance-unnecessary-value-param)
 
 CommandPage serverRedrivePage()
 {

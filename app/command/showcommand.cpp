@@ -127,7 +127,6 @@ QCoro::Task<std::expected<DeadLetter, ExitCode>> findLetter(CommandContext *cont
 }
 
 //! Nothing if the payload names no schema, or with a warning if it cannot be decoded.
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<std::optional<SchemaPayload>> decodeBySchema(CommandContext *context, Broker *broker, DeadLetter letter)
 {
     const SchemaContext schemas = RepublishRules::of(broker).schemasOf(letter);

@@ -83,7 +83,6 @@ QCoro::Task<ExitCode> listTrash(CommandContext *context)
 }
 
 //! The message of a trash entry, if it can be published on \a broker.
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<std::expected<DeadLetter, ExitCode>> restorable(CommandContext *context, qint64 id, QString broker)
 {
     const auto fails = [context, id](ExitCode code, const QString &text, const QString &name) {

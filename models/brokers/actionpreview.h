@@ -49,12 +49,10 @@ public:
     //! dead letter, before any were edited or stripped.
     virtual QCoro::Task<Result<void>> addPush(PushItem item, std::vector<Header> original) = 0;
     //! The error with which a replay into \a queue would be refused.
-    // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
     virtual QCoro::Task<Result<void>> addReplay(QString /*queue*/) { co_return Result<void>(); }
     //! Notes that a message with a changed payload, headers or address goes to \a queue.
     virtual void addEdit(const QString & /*queue*/) { }
     //! The error with which the action would be refused access to the dead letters of \a queue.
-    // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
     virtual QCoro::Task<Result<void>> checkAccess(QString /*queue*/) { co_return Result<void>(); }
     //! Counts a dead letter that the action takes from \a queue, even if it puts it back.
     virtual void addRemoval(const QString &queue) = 0;

@@ -10,8 +10,6 @@ Error missingAbilityError()
     return {.kind = ErrorKind::RouteMissing, .code = QStringLiteral("not-in-this-version")};
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 QCoro::Task<std::optional<std::chrono::seconds>> Broker::dedupWindow([[maybe_unused]] QString queue)
 {
     co_return std::nullopt;
@@ -36,8 +34,6 @@ QCoro::Task<Result<std::vector<Queue>>> Broker::queuesNamed(QStringList names)
         std::erase_if(*all, [&names](const Queue &queue) { return !names.contains(queue.name); });
     co_return all;
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 Result<QString> Broker::canonicalName(const QString &queue) const
 {

@@ -23,7 +23,6 @@ public:
         , m_settle(std::move(settle))
     { }
 
-    // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
     QCoro::Task<Result<Reservation>> reserve([[maybe_unused]] DeadLetter letter) override
     {
         if (!m_broker)

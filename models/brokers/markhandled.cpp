@@ -55,7 +55,6 @@ public:
         , m_marks(std::move(marks))
     { }
 
-    // NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
     QCoro::Task<Result<Reservation>> reserve(DeadLetter letter) override
     {
         const auto self = shared_from_this();
@@ -78,7 +77,6 @@ public:
             co_return fail(isNew.error());
         co_return RemoveReceipt{.status = *isNew ? RemoveStatus::Removed : RemoveStatus::Gone};
     }
-    // NOLINTEND(performance-unnecessary-value-param)
 
 private:
     QPointer<const QObject> m_broker;
@@ -99,7 +97,6 @@ std::shared_ptr<Lease> makeMarkingLease(const QObject *broker, std::function<boo
     return std::make_shared<MarkingLease>(broker, std::move(isClosed), std::move(marks));
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<std::vector<DepthReading>>> depthWithoutHandled(std::vector<DepthReading> readings,
                                                                    std::shared_ptr<HandledMarks> marks)
 {
@@ -117,6 +114,5 @@ QCoro::Task<Result<std::vector<DepthReading>>> depthWithoutHandled(std::vector<D
     }
     co_return readings;
 }
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo

@@ -45,7 +45,6 @@ bool canBeStored(const Broker &broker, const QString &name)
     return listsQueues(broker) || enteredQueues({{queuesOption, name}}) == QStringList{name};
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<LookedUp>> lookUp(QPointer<Broker> broker, QString queue)
 {
     const Error closed{.kind = ErrorKind::Cancelled, .code = u"not-connected"_s};
@@ -80,7 +79,6 @@ QCoro::Task<Result<LookedUp>> lookUp(QPointer<Broker> broker, QString queue)
 
 } // namespace
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<Check>> check(Broker *broker, QString queue, QString destination)
 {
     const QPointer<Broker> guarded(broker);

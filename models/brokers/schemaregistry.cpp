@@ -176,7 +176,6 @@ void SchemaRegistry::close()
     m_http.close();
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<> SchemaRegistry::load(SchemaId id)
 {
     const SchemaLookup result = co_await fetch(id);
@@ -313,6 +312,5 @@ QCoro::Task<Result<SchemaRegistry::Document>> SchemaRegistry::get(QByteArray pat
             {.kind = ErrorKind::Malformed, .code = u"not-a-schema"_s, .component = Component::SchemaRegistry});
     co_return *std::move(document);
 }
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo

@@ -11,7 +11,6 @@
 #include <QCoroFuture>
 #include <QtConcurrentRun>
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 namespace dlo {
 
 namespace {
@@ -107,4 +106,3 @@ std::shared_ptr<LetterReader> withLiveSources(std::shared_ptr<LetterReader> read
 }
 
 } // namespace dlo
-// NOLINTEND(performance-unnecessary-value-param)

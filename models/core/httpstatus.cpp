@@ -51,6 +51,35 @@ ErrorKind kindOf(int httpStatus)
     }
 }
 
+ErrorKind restErrorKind(int status, bool isResourceMissing)
+{
+    if (status == 404 || status == 405)
+        return isResourceMissing ? ErrorKind::NotFound : ErrorKind::RouteMissing;
+    return status >= 500 ? ErrorKind::Unavailable : kindOf(std::max(status, 400));
+}
+
+QString defaultErrorCode(ErrorKind kind, int status)
+{
+    switch (kind) {
+    case ErrorKind::NotFound:
+        return u"gone"_s;
+    case ErrorKind::RouteMissing:
+        return u"no-such-route"_s;
+    case ErrorKind::Auth:
+        return u"unauthorized"_s;
+    case ErrorKind::Forbidden:
+        return u"forbidden"_s;
+    case ErrorKind::Conflict:
+        return u"conflict"_s;
+    case ErrorKind::RateLimited:
+        return u"rate-limited"_s;
+    case ErrorKind::Unavailable:
+        return status == 500 ? u"server-error"_s : u"unavailable"_s;
+    default:
+        return status == 413 ? u"too-large"_s : u"refused"_s;
+    }
+}
+
 Error errorOf(const HttpResponse &response, bool idempotent)
 {
     Error error{.kind = kindOf(response.status), .httpStatus = response.status, .code = codeOf(response.status)};

@@ -11,6 +11,9 @@ namespace dlo {
 //! 400..599; everything else is Malformed, because it is no error and was not asked for. A 404 is NotFound here: only a
 //! broker can tell RouteMissing.
 [[nodiscard]] ErrorKind kindOf(int httpStatus);
+//! The same for a broker's REST API, whose response says whether a resource or the route is missing.
+[[nodiscard]] ErrorKind restErrorKind(int status, bool isResourceMissing);
+[[nodiscard]] QString defaultErrorCode(ErrorKind kind, int status); //!< for a response that has none
 
 /*! The error that an answer stands for: kind, status, Retry-After and the beginning of a text body as serverText. A
    broker refines it with what it knows of its bodies. \a idempotent is HttpRequest::idempotent: a request that is not

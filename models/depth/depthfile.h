@@ -34,7 +34,6 @@ public:
     //! For a file that turned out to be corrupt: looks again, and puts it aside when that is so.
     Result<void> reopen();
     [[nodiscard]] const std::optional<DepthTrouble> &trouble() const { return m_trouble; }
-    [[nodiscard]] bool isInMemory() const { return m_inMemory; }
 
     Result<qint64> number(const QString &sql); //!< the first one of its answer
     //! Unavailable "depth-history", "-corrupt" or "-locked".

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "drafts/draftrecord.h"
+#include "journal/entries/letterrecord.h"
 
 #include <QCryptographicHash>
 #include <QDataStream>
@@ -29,26 +30,6 @@ QByteArray hashOf(QByteArrayView body, const QByteArray &payload)
 void corrupt(QDataStream &stream)
 {
     stream.setStatus(QDataStream::ReadCorruptData);
-}
-
-template <typename T>
-void writeOptional(QDataStream &stream, const std::optional<T> &value)
-{
-    stream << value.has_value();
-    if (value)
-        stream << *value;
-}
-
-template <typename T>
-void readOptional(QDataStream &stream, std::optional<T> &value)
-{
-    bool present = false;
-    stream >> present;
-    if (!present)
-        return;
-    T read{};
-    stream >> read;
-    value = std::move(read);
 }
 
 //! A name of an enumeration whose last one is \a last.

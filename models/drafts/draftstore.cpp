@@ -149,7 +149,6 @@ void DraftStore::forget(const Id &id)
     Q_EMIT changed();
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<DraftRecord>> DraftStore::read(Id id)
 {
     const QPointer self(this);

@@ -3,8 +3,6 @@
 
 #include "exchange/jsonmemberwrite.h"
 
-#include "json/jsonwrite.h"
-
 #include <QLocale>
 
 namespace dlo::jsonmember {
@@ -25,15 +23,6 @@ void appendUtf16(QByteArray &out, QStringView text)
 }
 
 } // namespace
-
-void appendName(QByteArray &out, QByteArrayView name)
-{
-    if (!out.endsWith('{'))
-        out += ',';
-    out += '"';
-    out += name;
-    out += "\":";
-}
 
 void appendString(QByteArray &out, QByteArrayView utf8)
 {

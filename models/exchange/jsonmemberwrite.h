@@ -8,6 +8,7 @@
 #include <QString>
 
 #include <optional>
+#include "json/jsonwrite.h"
 
 namespace dlo {
 
@@ -16,8 +17,7 @@ namespace dlo {
    a comma before its member unless \a out ends with the brace that opens the object. Pure, any thread. */
 namespace jsonmember {
 
-//! "name": and no value yet. Names are ours: nothing in them is escaped.
-void appendName(QByteArray &out, QByteArrayView name);
+using jsonwrite::appendName;
 //! A string value. A byte order mark at its beginning is written as an escape: some readers would leave it out.
 void appendString(QByteArray &out, QByteArrayView utf8);
 void appendText(QByteArray &out, QByteArrayView name, const QString &text);

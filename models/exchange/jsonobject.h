@@ -26,8 +26,6 @@ public:
 
     //! Checks all of \a text. Problems: NotJson, NotALetter (no object), DuplicateMember.
     [[nodiscard]] static std::expected<JsonObject, LineProblem> read(QByteArrayView text);
-    //! The same of a value inside a text that was checked.
-    [[nodiscard]] static std::expected<JsonObject, LineProblem> within(QByteArrayView checked) { return read(checked); }
 
     //! The value as it is written; nothing when there is no such member.
     [[nodiscard]] std::optional<QByteArrayView> find(QByteArrayView name) const;

@@ -47,7 +47,7 @@ std::vector<Header> readHeaders(JsonMembers &members)
     }
     headers.reserve(elements->size());
     for (const QByteArrayView element : *elements) {
-        const auto object = JsonObject::within(element);
+        const auto object = JsonObject::read(element);
         if (!object) {
             members.note(LineCode::WrongMember, "headers");
             return headers;
@@ -158,7 +158,7 @@ std::expected<LettersHead, letterline::HeadFault> letterline::readHead(QByteArra
     head.query = {.queue = members.optionalText("queue"), .group = members.optionalText("group")};
     head.filter = members.text("filter");
     if (const auto value = members.given("broker")) {
-        const auto broker = JsonObject::within(*value);
+        const auto broker = JsonObject::read(*value);
         if (!broker)
             return std::unexpected(HeadFault::NoHead);
         JsonMembers of(*broker);
@@ -188,7 +188,7 @@ std::optional<LettersEnd> letterline::readEnd(QByteArrayView line)
         return std::nullopt;
     const auto object = JsonObject::read(line);
     const auto value = object ? object->find("end") : std::nullopt;
-    const auto end = value ? JsonObject::within(*value) : std::unexpected(LineProblem());
+    const auto end = value ? JsonObject::read(*value) : std::unexpected(LineProblem());
     if (!end)
         return std::nullopt;
     JsonMembers members(*end);

@@ -74,8 +74,4 @@ dlo_add_library(NAME journal ROOT ${PROJECT_SOURCE_DIR}/models
         entries/journalrescues.h
         entries/twinremovals.cpp
         entries/twinremovals.h
-        marks/journallogmarks.cpp
-        marks/journallogmarks.h
-        marks/readonlymarks.cpp
-        marks/readonlymarks.h
     LINK dlo_storage dlo_exchange dlo_letters dlo_brokers)

@@ -224,9 +224,4 @@ QCoro::Task<Result<DeadLetter>> Journal::kept(qint64 id)
     return callJournal(this, entryreader::kept, id);
 }
 
-QCoro::Task<Result<void>> Journal::onFile(std::function<Result<void>(const QSqlDatabase &db)> work)
-{
-    return callJournal(this, [work = std::move(work)](JournalFile &file) { return work(file.database().sql()); });
-}
-
 } // namespace dlo

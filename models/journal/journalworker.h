@@ -40,7 +40,6 @@ public:
     //! Runs \a call (JournalFile &). Cancelled without a journal. If the file fails, \a entries are lost, see
     //! JournalFile::lostEntries().
     template <typename Call, typename Answer = std::invoke_result_t<Call &, JournalFile &>>
-    // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
     static QCoro::Task<Answer> ask(QPointer<Journal> journal, JournalAccess access, Call call,
                                    QList<qint64> entries = {})
     {

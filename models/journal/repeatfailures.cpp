@@ -90,8 +90,6 @@ QCoro::Task<Result<void>> noteUnannounced(Journal *journal, std::vector<Found> f
     });
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 QCoro::Task<Result<std::vector<JournalEntry>>> takeUnannounced(QPointer<Journal> journal, QString broker)
 {
     const auto select = [broker](JournalFile &file) {
@@ -126,8 +124,6 @@ QCoro::Task<Result<std::vector<JournalEntry>>> allFollowed(QPointer<Journal> jou
     }
     co_return fail(closedError());
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 QCoro::Task<Result<QHash<LetterKey, int>>> redriveCounts(Journal *journal, const QString &broker)
 {

@@ -56,7 +56,6 @@ void LetterTableModel::append(const std::vector<LetterEntry> &letters)
     Q_EMIT totalChanged();
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<void> LetterTableModel::update(std::vector<LetterEntry> letters)
 {
     const auto number = ++m_update;

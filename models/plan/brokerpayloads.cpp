@@ -58,7 +58,6 @@ bool mayLeaveOut(const SavedPlan &plan, const Capabilities &can)
         && can.reading == ReadEffect::None && can.identity == Identity::Strong;
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<RedrivePlan::LetterFor>> read(QPointer<Broker> broker, RedrivePlan plan, QString folder,
                                                  std::function<bool()> isWanted)
 {
@@ -85,6 +84,5 @@ QCoro::Task<Result<RedrivePlan::LetterFor>> read(QPointer<Broker> broker, Redriv
         return inFile ? inFile(held) : std::expected<DeadLetter, LetterRefusal>(held);
     };
 }
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo::brokerpayloads

@@ -108,7 +108,7 @@ public:
     template <typename Take>
     void object(QByteArrayView value, QByteArrayView name, std::span<const QByteArrayView> names, Take take)
     {
-        if (const auto read = JsonObject::within(value))
+        if (const auto read = JsonObject::read(value))
             members(*read, names, take);
         else
             note(malformed(u"plan-wrong-member"_s, QString::fromUtf8(name)));

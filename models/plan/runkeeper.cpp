@@ -221,7 +221,6 @@ void RunKeeper::end(RunRecord::State state)
     close(m_journal, m_record, state, counts());
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<void>> RunKeeper::close(QPointer<Journal> journal, RunRecord record, RunRecord::State state,
                                            RedriveCounts counts)
 {
@@ -235,7 +234,6 @@ QCoro::Task<Result<void>> RunKeeper::close(QPointer<Journal> journal, RunRecord 
     co_return noted;
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<RunKeeper::Rest>> RunKeeper::take(QPointer<Journal> journal, qint64 id)
 {
     const auto taken = co_await journal->takeOverRun(id);
@@ -273,7 +271,6 @@ QCoro::Task<Result<RunKeeper::Rest>> RunKeeper::take(QPointer<Journal> journal, 
     co_return fail(error);
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<void>> RunKeeper::giveUp(QPointer<Journal> journal, qint64 id)
 {
     const auto taken = co_await journal->takeOverRun(id);
@@ -284,7 +281,6 @@ QCoro::Task<Result<void>> RunKeeper::giveUp(QPointer<Journal> journal, qint64 id
     co_return co_await close(journal, *taken, RunRecord::State::Stopped, taken->counts);
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<void> RunKeeper::sweep(QPointer<Journal> journal)
 {
     const QString folder = keptplan::folderOf(*journal);

@@ -37,14 +37,10 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         redriverunner.h
         preparedmessage.cpp
         preparedmessage.h
-        siblingline.cpp
-        siblingline.h
         transactionid.cpp
         transactionid.h
         unfinishedbatch.cpp
         unfinishedbatch.h
-        runqueues.cpp
-        runqueues.h
         canarytrial.cpp
         canarytrial.h
         haltpolicy.cpp

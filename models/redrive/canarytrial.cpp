@@ -17,7 +17,6 @@ CanaryTrial::CanaryTrial(const std::optional<Canary> &canary, CanaryWatch watch)
     , m_watch(std::move(watch))
 { }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<> CanaryTrial::prepare(QPointer<Broker> broker, std::shared_ptr<const RedrivePlan> plan)
 {
     // A broker without DLQs of their own records the failures itself, under the IDs that were sent.

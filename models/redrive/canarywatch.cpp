@@ -16,8 +16,6 @@
 
 using namespace Qt::StringLiterals;
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 namespace dlo {
 
 namespace {
@@ -300,5 +298,3 @@ QCoro::Task<Result<int>> CanaryWatch::countFailedAgain(QPointer<Broker> broker, 
 }
 
 } // namespace dlo
-
-// NOLINTEND(performance-unnecessary-value-param)

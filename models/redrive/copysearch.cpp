@@ -27,8 +27,6 @@ VerdictCode absenceCode(const CopyScan &scan, const QString &partition)
 
 } // namespace
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 QCoro::Task<CopySearch::Finding> CopySearch::find(QPointer<Broker> broker, Push push)
 {
     constexpr std::chrono::milliseconds stopCheck{100};
@@ -92,7 +90,5 @@ QCoro::Task<std::shared_ptr<const CopySearch::Scan>> CopySearch::scan(QPointer<B
         wakeup->open();
     co_return made;
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo

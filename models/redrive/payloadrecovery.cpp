@@ -19,7 +19,6 @@ constexpr std::chrono::hours anyReading{24};
 //! Nothing: the letter is gone.
 using Fetched = Result<std::optional<DeadLetter>>;
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Fetched> fetchFromBroker(PayloadRecovery from, DeadLetter letter)
 {
     if (!letter.payload.isPresent() && letter.protection != Protection::Plain) {
@@ -68,7 +67,6 @@ QCoro::Task<Fetched> fetchReadable(PayloadRecovery from, DeadLetter letter)
     });
     co_return co_await qCoro(opening).takeResult();
 }
-// NOLINTEND(performance-unnecessary-value-param)
 } // namespace
 
 bool PayloadRecovery::mayHelp(VerdictCode code, const DeadLetter &letter)
@@ -77,7 +75,6 @@ bool PayloadRecovery::mayHelp(VerdictCode code, const DeadLetter &letter)
         || (code == VerdictCode::NoPayload && letter.bodyNotKept);
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<std::expected<RedriveRequest, Verdict>> PayloadRecovery::request(PayloadRecovery from, std::size_t row)
 {
     const auto plan = from.plan;

@@ -17,7 +17,6 @@ Error incompleteCensus()
     return {.kind = ErrorKind::Unavailable, .code = u"not-seen"_s};
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<RecoveryPass::Census>> takeCensus(QPointer<Broker> broker, QString queue, QDeadlineTimer limit)
 {
     const Error closed{.kind = ErrorKind::Cancelled, .code = codeName(VerdictCode::NotConnected)};
@@ -47,7 +46,6 @@ QCoro::Task<Result<RecoveryPass::Census>> takeCensus(QPointer<Broker> broker, QS
 
 } // namespace
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<> RecoveryPass::count(QPointer<Broker> broker, QString queue, std::chrono::milliseconds limit)
 {
     if (m_queues.contains(queue))

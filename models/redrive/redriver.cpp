@@ -201,7 +201,6 @@ JournalEntry Redriver::Origin::stamp(JournalEntry entry) const
     return entry;
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<> Redriver::prepare(Batch batch, SendOptions options)
 {
     const QPointer<Redriver> self(this);
@@ -281,7 +280,6 @@ QCoro::Task<Verdict> Redriver::moveAll(MoveRequest request)
     return actOnQueue(std::move(address), std::move(request));
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Verdict> Redriver::actOnQueue(Address address, std::optional<MoveRequest> move, QString reason)
 {
     DeadLetter all;
@@ -311,7 +309,6 @@ QCoro::Task<Verdict> Redriver::actOnQueue(Address address, std::optional<MoveReq
 }
 
 //! The action that continues an unfinished \a entry. It is over if somebody else has the entry.
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<std::shared_ptr<Action>> Redriver::takeOver(JournalEntry entry, std::shared_ptr<Lease> lease)
 {
     auto action = std::make_shared<Action>(Action{.context = context({}, std::move(lease))});
@@ -328,7 +325,6 @@ QCoro::Task<std::shared_ptr<Action>> Redriver::takeOver(JournalEntry entry, std:
     co_return action;
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Verdict> Redriver::resolve(JournalEntry entry, std::shared_ptr<RecoveryPass> pass)
 {
     const QPointer<Redriver> self(this);
@@ -367,7 +363,6 @@ QCoro::Task<Verdict> Redriver::resolve(JournalEntry entry, std::shared_ptr<Recov
     co_return verdict;
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Verdict> Redriver::settle(JournalEntry entry, bool happened)
 {
     const Verdict verdict = withSettlement(verdictAbout(entry));

@@ -70,7 +70,6 @@ SendWindow::RecoveryMode recoveryModeOf(const RedrivePlan &plan, const Broker *b
     return resolvable ? SendWindow::RecoveryMode::OneByOne : SendWindow::RecoveryMode::Manual;
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<> setSelection(QFuture<std::shared_ptr<const Selection>> made, std::shared_ptr<PresenceCheck> presence)
 {
     presence->setSelection(co_await made);
@@ -88,7 +87,6 @@ void makeRequest(Action &action, const RedrivePlan &plan, const RepublishRules &
 }
 
 //! Gets a payload that the plan lacks, or else concludes the action.
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<> recoverRequest(Action *action, PayloadRecovery from)
 {
     const LetterKey key = action->request.letter.key();
@@ -350,7 +348,6 @@ Batch RedriveRunner::takeBatch()
 }
 
 //! Prepares \a batch and hands it to the sender.
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<> RedriveRunner::launch(Batch batch)
 {
     if (batch.empty())

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "redrive/runscheduler.h"
+#include "brokers/messageidentity.h"
 
 namespace dlo {
 
@@ -25,9 +26,23 @@ std::optional<RunScheduler::Row> RunScheduler::next(Time now)
     return row;
 }
 
+bool RunScheduler::lockMessage(const LetterKey &letter, Row row)
+{
+    const auto message = addressOf(letter);
+    if (!message)
+        return true;
+    const auto found = m_waiting.find(*message);
+    if (found == m_waiting.end()) {
+        m_waiting.insert(*message, {});
+        return true;
+    }
+    found->push_back(row);
+    return false;
+}
+
 void RunScheduler::unlockMessage(const LetterKey &letter)
 {
-    for (const Row sibling : m_siblings.leave(letter))
+    for (const Row sibling : m_waiting.take(addressOf(letter).value_or(LetterKey())))
         retry(sibling);
 }
 

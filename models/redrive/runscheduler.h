@@ -5,7 +5,7 @@
 
 #include "redrive/redriveclock.h"
 #include "redrive/redrivelanes.h"
-#include "redrive/siblingline.h"
+#include "brokers/values.h"
 
 #include <optional>
 #include <queue>
@@ -33,7 +33,7 @@ public:
     void retry(Row row, Time at = Time(0)) { m_retries.emplace(at, row); }
 
     //! False: another letter of the same message is in progress, and this one comes back after its unlockMessage().
-    [[nodiscard]] bool lockMessage(const LetterKey &letter, Row row) { return m_siblings.enter(letter, row); }
+    [[nodiscard]] bool lockMessage(const LetterKey &letter, Row row);
     void unlockMessage(const LetterKey &letter);
 
     //! For a letter that used up its attempts while the broker was in trouble: whose fault that was is not known yet.
@@ -44,7 +44,7 @@ public:
 private:
     using Retry = std::pair<Time, Row>;
     RedriveLanes m_lanes;
-    SiblingLine m_siblings;
+    QHash<LetterKey, std::vector<Row>> m_waiting; //!< by locked message
     std::priority_queue<Retry, std::vector<Retry>, std::greater<>> m_retries;
     std::vector<Row> m_parked;
 };

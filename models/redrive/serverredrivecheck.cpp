@@ -9,7 +9,6 @@
 
 namespace dlo {
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Observation<>> isServerRedriveRunning(QPointer<Broker> broker, PlannedLetters letters)
 {
     Observation<> isRunning(false);

@@ -15,7 +15,6 @@ namespace dlo {
 
 namespace {
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<bool> isKnownToBeDrained(QPointer<Broker> broker, Queue retryQueue)
 {
     if (!retryQueue.isRetryStage) {
@@ -37,10 +36,8 @@ QCoro::Task<bool> isKnownToBeDrained(QPointer<Broker> broker, Queue retryQueue)
 
 } // namespace
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<QSet<QString>> ReadCheck::stillRetrying(QPointer<Broker> broker, std::vector<Queue> queues,
                                                     QSet<QString> destinations)
-// NOLINTEND(performance-unnecessary-value-param)
 {
     QSet<QString> retrying;
     for (const Queue &queue : queues) {
@@ -102,7 +99,6 @@ QCoro::Task<> ReadCheck::take(const std::vector<DeadLetter> *page)
         m_isRecorded = false;
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<> ReadCheck::finish(QString dlq)
 {
     if (m_queues.isEmpty() || !m_isRecorded)

@@ -7,6 +7,8 @@
 #include "journal/entries/journalrow.h"
 #include "journal/journalsql.h"
 #include "journal/entries/letterrecord.h"
+#include "journal/journalworker.h"
+#include "journal/runtable.h"
 
 #include <QCoroFuture>
 #include <QJsonArray>
@@ -14,11 +16,13 @@
 #include <QSqlDatabase>
 #include <QSqlQuery>
 #include <QtConcurrentRun>
+#include <QSqlRecord>
 
 #include <algorithm>
 #include <array>
 #include <limits>
 #include <memory>
+#include <ranges>
 
 using namespace Qt::StringLiterals;
 
@@ -32,54 +36,31 @@ constexpr int sampledEntries = 200; //!< of a run without a note, to name its qu
 constexpr size_t runsPerTurn = 20; //!< other work on the journal gets its turn in between
 constexpr EpochMs noLimit = std::numeric_limits<EpochMs>::max();
 
-//! Runs statements until one fails, and remembers that error.
-class Sql
+//! Remembers the first error of its statements.
+struct Sql
 {
-public:
-    explicit Sql(const QSqlDatabase &db)
-        : m_db(db)
-    { }
+    JournalFile &file;
+    Result<void> result = {};
 
-    //! After an error the query has no rows.
-    QSqlQuery run(const QString &statement, const QVariantList &values = {})
+    std::vector<QSqlRecord> rows(const QString &statement, const QVariantList &values)
     {
-        QSqlQuery query(m_db);
-        if (m_error)
-            return query;
-        query.setForwardOnly(true);
-        const bool isPrepared = query.prepare(statement);
-        for (const QVariant &value : values)
-            query.addBindValue(value);
-        if (!isPrepared || !query.exec())
-            m_error = journalError(query.lastError());
-        return query;
+        auto found = file.query(statement, values).list(std::mem_fn(&QSqlQuery::record));
+        if (result && !found)
+            result = fail(found.error());
+        return std::move(found).value_or(std::vector<QSqlRecord>());
     }
     std::optional<qint64> number(const QString &statement, const QVariantList &values)
     {
-        QSqlQuery query = run(statement, values);
-        return query.next() ? std::optional(query.value(0).toLongLong()) : std::nullopt;
+        const auto found = rows(statement, values);
+        return found.empty() ? std::nullopt : std::optional(found.front().value(0).toLongLong());
     }
-    [[nodiscard]] Result<void> result() const { return m_error ? Result<void>(fail(*m_error)) : Result<void>(); }
-
-private:
-    const QSqlDatabase &m_db;
-    std::optional<Error> m_error;
 };
-
-QCoro::Task<Result<void>> onTables(Journal &journal, std::function<void(Sql &)> work)
-{
-    return journal.onFile([work = std::move(work)](const QSqlDatabase &db) {
-        Sql sql(db);
-        work(sql);
-        return sql.result();
-    });
-}
 
 RunNote readNote(Sql &sql, const RunRecord &run)
 {
     RunNote note;
-    QSqlQuery stored = sql.run(u"SELECT queues, more_queues, change, patch FROM run_notes WHERE run=?"_s, {run.id});
-    if (stored.next()) {
+    for (const auto &stored :
+         sql.rows(u"SELECT queues, more_queues, change, patch FROM run_notes WHERE run=?"_s, {run.id})) {
         note.queues = QJsonDocument::fromJson(stored.value(0).toString().toUtf8()).toVariant().toStringList();
         note.mayHaveMoreQueues = stored.value(1).toBool();
         if (const auto name = std::ranges::find(changeNames, stored.value(2).toString()); name != changeNames.end())
@@ -87,13 +68,12 @@ RunNote readNote(Sql &sql, const RunRecord &run)
         note.patch = stored.value(3).toString();
         return note;
     }
-    QSqlQuery entries = sql.run(u"SELECT to_queue, letter_key FROM entries WHERE run=? AND run<>0 LIMIT ?"_s,
-                                {run.id, sampledEntries});
     note.mayHaveMoreQueues = run.counts.ended() > sampledEntries;
-    while (entries.next()) {
-        if (const QString to = entries.value(0).toString(); !to.isEmpty())
+    for (const auto &entry : sql.rows(u"SELECT to_queue, letter_key FROM entries WHERE run=? AND run<>0 LIMIT ?"_s,
+                                      {run.id, sampledEntries})) {
+        if (const QString to = entry.value(0).toString(); !to.isEmpty())
             note.addQueue(to);
-        else if (const auto letter = readLetterKey(entries.value(1).toString()))
+        else if (const auto letter = readLetterKey(entry.value(1).toString()))
             note.addQueue(letter->queue);
     }
     return note;
@@ -151,13 +131,14 @@ RowState rowStateOf(Step step, bool isOwned)
 
 std::optional<RedriveSummary> latestSingle(Sql &sql, const QString &broker)
 {
-    QSqlQuery query = sql.run(u"SELECT %1, owner IS NOT NULL AS is_owned FROM entries INDEXED BY single_actions "
-                              "WHERE broker=? AND run=0 AND action IN ('replay','republish','push') AND NOT "
-                              "side_effect ORDER BY id DESC LIMIT 1"_s.arg(journalrow::columns),
-                              {journalrow::text(broker)});
+    auto query = sql.file.query(u"SELECT %1, owner IS NOT NULL AS is_owned FROM entries INDEXED BY single_actions "
+                                "WHERE broker=? AND run=0 AND action IN ('replay','republish','push') AND NOT "
+                                "side_effect ORDER BY id DESC LIMIT 1"_s.arg(journalrow::columns),
+                                {journalrow::text(broker)});
+    sql.result = query.result();
     if (!query.next())
         return std::nullopt;
-    const JournalEntry entry = journalrow::entryOf(query);
+    const JournalEntry entry = journalrow::entryOf(query.row());
     const RowState state = rowStateOf(entry.step, query.value(u"is_owned"_s).toBool());
     const bool isInFlight = state == RowState::UnderWay;
     RedriveSummary summary{.run = {.at = entry.at,
@@ -177,82 +158,58 @@ std::optional<RedriveSummary> latestSingle(Sql &sql, const QString &broker)
     return summary;
 }
 
-struct Newest
+Result<std::optional<RedriveSummary>> findLatest(JournalFile &file, const QString &broker,
+                                                 std::optional<RunRecord> known)
 {
-    std::optional<RedriveSummary> summary = std::nullopt;
-    qint64 run = 0; //!< if that is newer than any single redrive
-    EpochMs runChangedAt = 0;
-    int runsSince = 0; //!< itself included
-};
-
-Newest findNewest(Sql &sql, const QString &broker)
-{
-    Newest newest{.summary = latestSingle(sql, broker)};
-    QSqlQuery run = sql.run(u"SELECT id, changed_at FROM runs WHERE broker=? ORDER BY changed_at DESC, id DESC "
-                            "LIMIT 1"_s,
-                            {journalrow::text(broker)});
-    if (run.next() && (!newest.summary || newest.summary->run.at <= run.value(1).toLongLong())) {
-        newest.run = run.value(0).toLongLong();
-        newest.runChangedAt = run.value(1).toLongLong();
-        newest.runsSince = int(sql.number(u"SELECT count(*) FROM runs WHERE id>=?"_s, {newest.run}).value_or(1));
+    Sql sql{file};
+    auto summary = latestSingle(sql, broker);
+    for (
+        const auto &row : sql.rows(
+            u"SELECT id, changed_at FROM runs WHERE broker=? AND changed_at>=? ORDER BY changed_at DESC, id DESC LIMIT 1"_s,
+            {broker, summary ? summary->run.at : 0})) {
+        const qint64 id = row.value(0).toLongLong();
+        if (!known || known->id != id || known->changedAt != row.value(1).toLongLong()
+            || known->state == RunRecord::State::Open) {
+            constexpr int begunMeanwhile = 2;
+            const auto all = runtable::newest(
+                file, int(sql.number(u"SELECT count(*) FROM runs WHERE id>=?"_s, {id}).value_or(1)) + begunMeanwhile);
+            if (!all)
+                return fail(all.error());
+            const auto run = std::ranges::find(*all, id, &RunRecord::id);
+            known = run == all->end() ? std::nullopt : std::optional(*run);
+        }
+        summary = known.transform([&sql](const RunRecord &run) { return summariseRun(sql, run, noLimit); });
     }
-    return newest;
+    return sql.result.transform([&summary] { return summary; });
 }
 
 } // namespace
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<std::optional<RedriveSummary>>> latest(QPointer<Journal> journal, QString broker,
                                                           std::optional<RunRecord> known)
 {
-    if (!journal)
-        co_return fail(closedError());
-    const auto newest = std::make_shared<Newest>();
-    auto finding = onTables(*journal, [newest, broker](Sql &sql) { *newest = findNewest(sql, broker); });
-    if (const auto found = co_await finding; !found || !journal)
-        co_return fail(found ? closedError() : found.error());
-    if (newest->run == 0)
-        co_return newest->summary;
-    if (!known || known->id != newest->run || known->changedAt != newest->runChangedAt
-        || known->state == RunRecord::State::Open) {
-        constexpr int begunMeanwhile = 2;
-        const auto all = co_await journal->runs(newest->runsSince + begunMeanwhile);
-        if (!all || !journal)
-            co_return fail(all ? closedError() : all.error());
-        const auto run = std::ranges::find(*all, newest->run, &RunRecord::id);
-        if (run == all->end())
-            co_return std::optional<RedriveSummary>();
-        known = *run;
-    }
-    auto reading
-        = onTables(*journal, [newest, run = *known](Sql &sql) { newest->summary = summariseRun(sql, run, noLimit); });
-    co_return (co_await reading).transform([&newest] { return newest->summary; });
+    co_return co_await callJournal(journal, findLatest, broker, known);
 }
 
 QCoro::Task<Result<std::vector<RedriveSummary>>> runs(QPointer<Journal> journal)
 {
-    if (!journal)
-        co_return fail(closedError());
-    auto found = co_await journal->runs();
-    if (!found)
-        co_return fail(found.error());
-    const auto records = std::make_shared<const std::vector<RunRecord>>(*std::move(found));
-    const auto summaries = std::make_shared<std::vector<RedriveSummary>>();
-    while (summaries->size() < records->size()) {
-        if (!journal)
-            co_return fail(closedError());
-        auto reading = onTables(*journal, [records, summaries](Sql &sql) {
-            const size_t end = std::min(records->size(), summaries->size() + runsPerTurn);
-            while (summaries->size() < end) {
-                const RunRecord &run = (*records)[summaries->size()];
-                const bool maySendLater = run.state == RunRecord::State::Open || run.counts.of(RowState::Unknown) > 0;
-                summaries->push_back(summariseRun(sql, run, maySendLater ? noLimit : run.changedAt));
-            }
-        });
-        if (const auto read = co_await reading; !read)
+    const auto records = co_await callJournal(journal, runtable::newest, 500);
+    if (!records)
+        co_return fail(records.error());
+    std::vector<RedriveSummary> summaries;
+    const auto readSome = [&](JournalFile &file) {
+        Sql sql{file};
+        for (const RunRecord &run : *records | std::views::drop(summaries.size()) | std::views::take(runsPerTurn)) {
+            const bool maySendLater = run.state == RunRecord::State::Open || run.counts.of(RowState::Unknown) > 0;
+            summaries.push_back(summariseRun(sql, run, maySendLater ? noLimit : run.changedAt));
+        }
+        return sql.result;
+    };
+    while (summaries.size() < records->size()) {
+        if (const auto read = co_await callJournal(journal, readSome); !read)
             co_return fail(read.error());
     }
-    co_return std::move(*summaries);
+    co_return summaries;
 }
 
 QCoro::Task<Result<void>> storeNote(QPointer<Journal> journal, qint64 run, SavedPlan plan)
@@ -264,20 +221,21 @@ QCoro::Task<Result<void>> storeNote(QPointer<Journal> journal, qint64 run, Saved
     const QJsonDocument queues(QJsonArray::fromStringList(note.queues));
     const QVariantList values{run, QString::fromUtf8(queues.toJson(QJsonDocument::Compact)), note.mayHaveMoreQueues,
                               QString(changeNames[size_t(*note.change)]), journalrow::text(note.patch)};
-    auto writing = onTables(
-        *journal, [values](Sql &sql) { sql.run(u"INSERT OR REPLACE INTO run_notes VALUES (?,?,?,?,?)"_s, values); });
-    co_return co_await writing;
+    const auto write = [&values](JournalFile &file) {
+        return file.query(u"INSERT OR REPLACE INTO run_notes VALUES (?,?,?,?,?)"_s, values).result();
+    };
+    co_return co_await callJournal(journal, write);
 }
-// NOLINTEND(performance-unnecessary-value-param)
 
 QCoro::Task<Result<void>> storeChecks(Journal &journal, std::vector<RepeatCheck> checks)
 {
-    return onTables(journal, [checks = std::move(checks)](Sql &sql) {
+    return callJournal(&journal, [checks = std::move(checks)](JournalFile &file) {
         QStringList rows; // one statement, so that the disk is synchronised once
         for (const RepeatCheck &check : checks)
             rows.append(u"(%1,%2,%3)"_s.arg(check.redrive.run).arg(check.redrive.entry).arg(check.at));
-        if (!rows.isEmpty())
-            sql.run(u"INSERT OR REPLACE INTO repeat_checks VALUES "_s + rows.join(u','));
+        return rows.isEmpty()
+            ? Result<void>()
+            : file.database().run(u"INSERT OR REPLACE INTO repeat_checks VALUES "_s + rows.join(u','));
     });
 }
 

@@ -135,7 +135,6 @@ DecryptionKeys::Usable DecryptionKeys::usable() const
     return usable;
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<std::vector<Secret>> DecryptionKeys::values(QPointer<DecryptionKeys> keys)
 {
     using namespace std::chrono_literals;

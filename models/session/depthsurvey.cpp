@@ -15,7 +15,6 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 namespace {
 
 using SurveyedCounts = std::map<DepthKey, std::optional<qint64>>;
@@ -228,6 +227,5 @@ QCoro::Task<Result<std::vector<ConsumerGroup>>> surveyGroups(Broker *broker, Que
     }
     co_return rows;
 }
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo

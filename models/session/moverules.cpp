@@ -37,7 +37,6 @@ bool mayLose(const ArrivalCount &count, bool isWhole)
     return count.expiring > 0 || count.unknown > 0 || !isWhole;
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 namespace {
 
 bool looksUpQueues(Broker &broker)
@@ -122,6 +121,5 @@ QCoro::Task<MoveLoss> countLoss(Broker *broker, MoveRequest request)
     loss.isWhole = isWhole;
     co_return loss;
 }
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo::moverules

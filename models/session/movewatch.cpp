@@ -124,8 +124,6 @@ void MoveWatch::note(const MoveTask &task)
         Q_EMIT ended(task);
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 QCoro::Task<std::optional<qint64>> countRemaining(Broker *broker, QString queue)
 {
     const QStringList names{queue};
@@ -147,8 +145,6 @@ QCoro::Task<> MoveWatch::countAfter(MoveTask task)
         Q_EMIT changed();
     }
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 QCoro::Task<Result<void>> MoveWatch::cancel(QString queue)
 {

@@ -33,7 +33,6 @@ QueueSelection::Term matchQueues(const Broker &broker, const QString &text, cons
             .isWildcard = true};
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<std::vector<Queue>>> readNamedQueues(Broker *broker, QStringList texts)
 {
     QStringList names;
@@ -82,7 +81,6 @@ QCoro::Task<Result<QueueSelection>> selectQueues(Broker *broker, QStringList tex
         std::erase_if(selection.queues, [&matched](const Queue &queue) { return !matched.contains(queue.name); });
     co_return selection;
 }
-// NOLINTEND(performance-unnecessary-value-param)
 
 bool QueueSelection::isNamed(const QString &queue) const
 {

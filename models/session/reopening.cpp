@@ -7,7 +7,6 @@
 
 namespace dlo {
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<ReopenReport> reopenLetters(QPointer<Broker> broker, size_t count, std::function<LetterKey(size_t)> keyAt,
                                         std::function<bool(size_t)> proceed)
 {
@@ -33,6 +32,5 @@ QCoro::Task<ReopenReport> reopenLetters(QPointer<Broker> broker, size_t count, s
     report.notStarted = qint64(count - next);
     co_return report;
 }
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo

@@ -18,14 +18,6 @@ SavedFixes::SavedFixes(const QString &file, QObject *parent)
     m_pool.setMaxThreadCount(1);
 }
 
-std::vector<SavedFix> SavedFixes::forCause(const QString &queue, const QString &cause) const
-{
-    std::vector<SavedFix> found;
-    std::copy_if(m_fixes.rbegin(), m_fixes.rend(), std::back_inserter(found),
-                 [&](const SavedFix &fix) { return fix.queue == queue && fix.cause == cause; });
-    return found;
-}
-
 QCoro::Task<Result<void>> SavedFixes::load()
 {
     return run([file = m_file] { return file.read(); });

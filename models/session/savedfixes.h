@@ -24,8 +24,6 @@ public:
 
     //! As last read or written, oldest first. Empty before load().
     [[nodiscard]] const std::vector<SavedFix> &fixes() const { return m_fixes; }
-    //! The fixes saved for this queue and failure cause (errorSignature()), newest first.
-    [[nodiscard]] std::vector<SavedFix> forCause(const QString &queue, const QString &cause) const;
 
     QCoro::Task<Result<void>> load();
     QCoro::Task<Result<void>> save(const SavedFix &fix, SaveFixOptions options = {});

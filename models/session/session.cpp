@@ -305,7 +305,6 @@ QCoro::Task<Result<DeadLetter>> Session::details(DeadLetter letter)
     co_return read;
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<std::vector<QByteArray>>> Session::acceptedPayloads(QString queue, int most)
 {
     constexpr int looked = 5000; // newest entries

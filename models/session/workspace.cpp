@@ -225,7 +225,6 @@ std::vector<std::pair<Session *, RedriveRunner *>> Workspace::openRuns() const
     return open;
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<int>> Workspace::unfinished(QString profileId)
 {
     const ConnectionProfile *profile = m_profiles.find(profileId);
@@ -289,7 +288,6 @@ Result<void> Workspace::remove(const QString &profileId)
     return {};
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<BrokerInfo>> Workspace::test(ConnectionProfile profile, Credential credential)
 {
     auto made = makeBroker(profile, credential, m_journal);

@@ -110,7 +110,6 @@ QCoro::Task<void> AlertLog::write()
         Q_EMIT failed(written.error());
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<void>> AlertLog::writeNew(AlertRecord alert)
 {
     const QPointer self(this);
@@ -139,6 +138,5 @@ QCoro::Task<Result<void>> AlertLog::writeChange(Line next)
         (next.needsEnd() ? done->endWritten : done->acknowledgedWritten) = true;
     co_return {};
 }
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo

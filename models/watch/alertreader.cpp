@@ -168,7 +168,6 @@ void AlertReader::scanNext()
 }
 
 //! The newest page; further ones only where a rule asks for the oldest letter.
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<void> AlertReader::look(QString queue)
 {
     const QPointer self(this);

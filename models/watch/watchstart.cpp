@@ -70,7 +70,6 @@ QCoro::Task<void> WatchStart::retry()
     m_isRetrying = false;
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<void> WatchStart::retryOne(ConnectionProfile profile)
 {
     Session *session = m_workspace.session(profile.id);
@@ -125,7 +124,6 @@ QCoro::Task<void> WatchStart::open(ConnectionProfile profile)
     }
     m_workspace.open(profile.id, credential, false);
 }
-// NOLINTEND(performance-unnecessary-value-param)
 
 void WatchStart::begin()
 {

@@ -44,7 +44,6 @@ std::optional<WebhookTarget> WebhookSecrets::target(const AlertWebhook &webhook)
     return found == m_targets.cend() ? std::nullopt : std::optional(*found);
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<void>> WebhookSecrets::put(AlertRule rule)
 {
     const auto unsaved = std::exchange(rule.webhook.unsaved, nullptr);
@@ -119,7 +118,6 @@ QCoro::Task<std::optional<Error>> WebhookSecrets::syncRule(AlertRule rule)
     m_targets.insert(webhook.secretId, *read);
     co_return std::nullopt;
 }
-// NOLINTEND(performance-unnecessary-value-param)
 
 QCoro::Task<void> WebhookSecrets::sync()
 {

@@ -71,7 +71,6 @@ void WebhookSender::startNext()
     post(std::move(delivery));
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<void> WebhookSender::post(Delivery delivery)
 {
     const QPointer self(this);
@@ -117,7 +116,6 @@ QCoro::Task<Result<HttpResponse>> WebhookSender::postOnce(Delivery delivery)
     request.idempotent = false;
     co_return co_await m_http.send(std::move(request));
 }
-// NOLINTEND(performance-unnecessary-value-param)
 
 void WebhookSender::report(const Delivery &delivery, const Result<HttpResponse> &response)
 {

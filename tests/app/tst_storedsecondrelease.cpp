@@ -3,7 +3,6 @@
 
 #include "application.h"
 #include "journal/trash/journalarchive.h"
-#include "journal/marks/journallogmarks.h"
 #include "plan/lettersimport.h"
 #include "plan/planreader.h"
 #include "session/brokerkey.h"
@@ -159,7 +158,7 @@ private Q_SLOTS:
     void kafkaMarks()
     {
         Journal journal(data(u"journal.sqlite"_s));
-        const auto marks = journalLogMarks(&journal, u"EF991qeUFjoG_FqJnTiy3A"_s);
+        const auto marks = handledMarks(journal, {})->logMarks(u"EF991qeUFjoG_FqJnTiy3A"_s);
         const auto changes = await(marks->changes(0)).value();
         QCOMPARE(changes.marks.size(), size_t(3));
         for (qint64 offset = 0; const LogMark &mark : changes.marks) {
@@ -230,3 +229,4 @@ private Q_SLOTS:
 
 QTEST_MAIN(TestStoredSecondRelease)
 #include "tst_storedsecondrelease.moc"
+#include "journal/marks/journalmarks.h"

@@ -75,7 +75,6 @@ void DepthLoader::read(const DepthSpan &span, int pixels)
     QCoro::connect(run({m_keys, span, std::max(pixels, 1), m_stop.get_token()}), this, [] { });
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<void> DepthLoader::run(Wish wish)
 {
     const QPointer<DepthLoader> self(this);

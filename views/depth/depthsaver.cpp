@@ -112,7 +112,6 @@ void DepthSaver::write(const QString &file, std::function<QByteArray()> bytes)
     });
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<void> DepthSaver::exportCsv(QString file, Figures figures)
 {
     const QPointer<DepthSaver> self(this);

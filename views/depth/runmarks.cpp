@@ -4,7 +4,7 @@
 #include "views/depth/runmarks.h"
 
 #include "journal/journal.h"
-#include "redrive/runqueues.h"
+#include "redrive/preflight/journalqueries.h"
 #include "session/session.h"
 #include "views/common/visibletext.h"
 #include "views/depth/depthpane.h"
@@ -101,7 +101,7 @@ QCoro::Task<void> RunMarks::read()
         if (run.broker != broker)
             continue;
         if (!knowsScopeOf(run)) {
-            const auto keys = co_await queuesOfRun(&m_journal, run.id);
+            const auto keys = co_await journalqueries::queuesOfRun(&m_journal, run.id);
             if (isLate())
                 co_return;
             if (keys)

@@ -44,10 +44,8 @@ QCoro::Task<Result<std::vector<DepthKey>>> SamplerSource::keys()
     co_return std::vector<DepthKey>(keys.begin(), keys.end());
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<std::vector<DepthCurve>>> SamplerSource::curves(QList<DepthKey> keys, EpochMs from, EpochMs to,
                                                                    int mostPoints, std::stop_token /*stop*/)
-// NOLINTEND(performance-unnecessary-value-param)
 {
     std::vector<DepthCurve> result;
     for (const auto &key : std::as_const(keys)) {

@@ -236,7 +236,6 @@ void DraftsDialog::updateButtons()
         button->setEnabled(row.has_value());
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<QByteArray>> DraftsDialog::payload(Row row)
 {
     const QPointer self(this);
@@ -266,7 +265,6 @@ void DraftsDialog::copy()
         copyPayload(*row);
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<void> DraftsDialog::copyPayload(Row row)
 {
     const QPointer self(this);
@@ -299,7 +297,6 @@ void DraftsDialog::chooseFile()
     dialog->open();
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<void> DraftsDialog::save(Row row, QString name)
 {
     const QPointer self(this);

@@ -165,7 +165,6 @@ RunPane *ManyFlow::openRun(RedriveRunner *run, const SavedPlan &plan)
     return pane;
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<void> ManyFlow::launch(QPointer<RunPane> pane, RunLauncher *launcher, std::optional<EpochMs> at,
                                    std::optional<SavedPlan> plan)
 {

@@ -42,7 +42,6 @@ void RunsFlow::setSession(Session *session)
         look(session);
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<void> RunsFlow::look(QPointer<Session> session)
 {
     const QPointer<RunsFlow> self(this);

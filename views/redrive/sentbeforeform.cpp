@@ -32,7 +32,6 @@ void SentBeforeForm::setLetters(const QString &broker, const PlannedLetters &let
     count(broker, letters);
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<void> SentBeforeForm::count(QString broker, PlannedLetters letters)
 {
     const QPointer<SentBeforeForm> self(this);

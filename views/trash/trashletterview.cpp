@@ -129,7 +129,6 @@ void TrashLetterView::showLetter(const TrashedLetter &letter)
         readPayload(letter, m_generation);
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<void> TrashLetterView::readPayload(TrashedLetter letter, quint64 generation)
 {
     const QPointer self(this);

@@ -106,7 +106,6 @@ void ReopenFlow::ask()
     dialog->open();
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<void> ReopenFlow::reopen(QPointer<Session> session, LetterList letters)
 {
     if (!session)

@@ -109,7 +109,6 @@ void TicketFlow::askAboutDecrypted(const Ticket &ticket)
     box->open();
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<void> TicketFlow::copy(Ticket ticket)
 {
     const QPointer self(this);

@@ -94,8 +94,6 @@ QCoro::Task<Result<DeadLetter>> EzghClient::details(DeadLetter letter)
     co_return letter;
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 //! A standard queue has no ids to compare, and nobody wrote down whether a FIFO queue tells that it has taken one
 //! already (brokers-http.md 5.4): so a push that is repeated is taken for a second copy.
 QCoro::Task<std::optional<std::chrono::seconds>> EzghClient::dedupWindow([[maybe_unused]] QString queue)
@@ -231,8 +229,6 @@ QCoro::Task<Result<void>> EzghClient::setPolicy(QString queue, std::optional<Red
         co_return fail(response.error());
     co_return Result<void>();
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 Permission EzghClient::addressable(const DeadLetter &letter) const
 {

@@ -4,6 +4,7 @@
 #include "brokers/ezgh/ezgherrors.h"
 
 #include "brokers/jsonread.h"
+#include "core/httpstatus.h"
 
 using namespace Qt::StringLiterals;
 
@@ -43,46 +44,6 @@ Complaint readComplaint(const QByteArray &body)
     return complaint;
 }
 
-ErrorKind kindOf(int status, bool hasCode)
-{
-    switch (status) {
-    case 401:
-        return ErrorKind::Auth;
-    case 403:
-        return ErrorKind::Forbidden;
-    case 404:
-        return hasCode ? ErrorKind::NotFound : ErrorKind::RouteMissing;
-    case 405:
-        return ErrorKind::RouteMissing;
-    case 409:
-        return ErrorKind::Conflict;
-    case 429:
-        return ErrorKind::RateLimited;
-    default:
-        return status >= 500 ? ErrorKind::Unavailable : ErrorKind::Rejected;
-    }
-}
-
-QString ownCode(ErrorKind kind, int status)
-{
-    switch (kind) {
-    case ErrorKind::RouteMissing:
-        return u"no-such-route"_s;
-    case ErrorKind::Auth:
-        return u"unauthorized"_s;
-    case ErrorKind::Forbidden:
-        return u"forbidden"_s;
-    case ErrorKind::Conflict:
-        return u"conflict"_s;
-    case ErrorKind::RateLimited:
-        return u"rate-limited"_s;
-    case ErrorKind::Unavailable:
-        return status == 500 ? u"server-error"_s : u"unavailable"_s;
-    default:
-        return status == 413 ? u"too-large"_s : u"refused"_s;
-    }
-}
-
 /*! 4xx are refusals; but 408 and 499 a proxy says of a broker that did not answer it in time, and of 5xx nothing is
    written down. 303 says that it was done (RFC 9110, section 15.4.4). */
 bool mayHaveBeenDone(int status)
@@ -97,8 +58,8 @@ Error errorOf(const HttpResponse &response, Intent intent)
     const auto complaint = readComplaint(response.body);
     Error error;
     error.httpStatus = response.status;
-    error.kind = kindOf(response.status, !complaint.code.isEmpty());
-    error.code = complaint.code.isEmpty() ? ownCode(error.kind, response.status) : complaint.code;
+    error.kind = restErrorKind(response.status, response.status == 404 && !complaint.code.isEmpty());
+    error.code = complaint.code.isEmpty() ? defaultErrorCode(error.kind, response.status) : complaint.code;
     if (complaint.isJson)
         error.serverText = complaint.message.left(Error::maxServerText);
     else if (!isWebPage(response.body))

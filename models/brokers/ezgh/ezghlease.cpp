@@ -26,8 +26,6 @@ constexpr int mostPages = 20;
 
 } // namespace
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 QCoro::Task<Result<Reservation>> EzghLease::reserve(DeadLetter letter)
 {
     const auto self = shared_from_this();
@@ -153,7 +151,5 @@ QCoro::Task<Result<Reservation>> EzghLease::notHeld(QString queueId, QString mes
     }
     co_return fail({.kind = ErrorKind::Conflict, .code = u"not-reached"_s});
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo::ezgh

@@ -48,7 +48,6 @@ EzghLink::EzghLink(const BrokerEndpoint &endpoint, EzghRoutes routes)
     m_clock.wait = [this](std::chrono::milliseconds duration) { return m_http.wait(duration); };
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<HttpResponse>> EzghLink::send(Route route, Ids ids, Query query, QByteArray body, Intent intent)
 {
     const auto url = m_paths.to(route, ids, query);
@@ -73,6 +72,5 @@ QCoro::Task<Result<HttpResponse>> EzghLink::send(Route route, Ids ids, Query que
         co_return fail(m_hidden.redacted(response.error()));
     co_return response;
 }
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo::ezgh

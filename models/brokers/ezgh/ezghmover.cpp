@@ -17,8 +17,6 @@ constexpr int movesOfAPage = 100;
 
 } // namespace
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 QCoro::Task<Result<MoveTask>> EzghMover::startMove(MoveRequest request)
 {
     const auto self = shared_from_this();
@@ -108,7 +106,5 @@ QCoro::Task<Result<MoveTask>> EzghMover::cancelMove([[maybe_unused]] MoveTask ta
 {
     co_return fail(missingAbilityError());
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo::ezgh

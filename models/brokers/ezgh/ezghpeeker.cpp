@@ -48,8 +48,6 @@ LetterCursor cursorTo(const QString &token)
 
 } // namespace
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 QCoro::Task<Result<LetterPage>> EzghPeeker::letters(LetterQuery query, LetterCursor cursor)
 {
     const auto self = shared_from_this();
@@ -144,7 +142,5 @@ QCoro::Task<Result<HttpResponse>> EzghPeeker::peek(QString queueId, QString at, 
             co_return response;
     }
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo::ezgh

@@ -17,8 +17,6 @@ std::optional<Broker::Refusal> payloadRefusal(QByteArrayView payload)
     return at < 0 ? std::nullopt : std::optional(Broker::Refusal{.code = u"invalid-utf8"_s, .offset = at});
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 QCoro::Task<Result<void>> checkDestination(std::shared_ptr<EzghConnection> ezgh, Destination to)
 {
     const auto queueId = co_await ezgh->idOf(to.queue);
@@ -57,7 +55,5 @@ QCoro::Task<Result<PushReceipt>> sendMessage(std::shared_ptr<EzghConnection> ezg
         co_return fail(response.error());
     co_return readSent(*response, item);
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo::ezgh

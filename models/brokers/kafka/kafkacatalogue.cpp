@@ -39,8 +39,6 @@ QStringList deadLetterNames(const std::vector<Queue> &queues)
     return names;
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 //! One entry for each record of \a ranges: the other topic that it names as its origin, or an empty string.
 QCoro::Task<Result<QStringList>> fetchOrigins(std::shared_ptr<KafkaConnection> kafka, QString topic,
                                               std::vector<OffsetRange> ranges)
@@ -310,7 +308,5 @@ QCoro::Task<Result<std::vector<DepthReading>>> KafkaCatalogue::depth(DeadLetterM
         co_return fail(topics.error());
     co_return co_await depthOf(*topics);
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo::kafka

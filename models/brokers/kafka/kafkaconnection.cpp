@@ -15,7 +15,6 @@ namespace {
 
 constexpr std::chrono::seconds lookupLifetime{5};
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<TopicInfo>> describeOneTopic(std::shared_ptr<Transport> transport, QString name)
 {
     const QStringList names{name};
@@ -51,7 +50,6 @@ FailureRules KafkaConnection::failureRules() const
 namespace {
 
 template <typename Entry, typename T>
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<> fillEntry(std::shared_ptr<Entry> entry, QCoro::Task<Result<T>> request)
 {
     const auto result = co_await request;
@@ -65,7 +63,6 @@ QCoro::Task<> fillEntry(std::shared_ptr<Entry> entry, QCoro::Task<Result<T>> req
 } // namespace
 
 template <typename T, typename Request>
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<T>> KafkaConnection::lookUp(Cache<T> *cache, QString name, Freshness freshness, Request request)
 {
     const auto self = shared_from_this();

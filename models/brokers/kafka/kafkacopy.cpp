@@ -73,7 +73,6 @@ bool isCompacted(const TopicConfig &config)
     return config.value(u"cleanup.policy"_s).contains("compact"_L1);
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<TopicInfo>> findDestination(std::shared_ptr<KafkaConnection> kafka, Destination to)
 {
     auto topic = co_await kafka->topic(to.queue);

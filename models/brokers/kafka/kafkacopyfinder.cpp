@@ -26,8 +26,6 @@ constexpr qsizetype scanStepBytes = 4 << 20;
 
 using ScanRanges = std::vector<OffsetRange>;
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 //! Passes each record to \a take, and returns the last step.
 QCoro::Task<Result<Fetched>> visitRecords(std::shared_ptr<KafkaConnection> kafka, QString topic, ScanRanges ranges,
                                           std::function<void(const Record &)> take)
@@ -160,8 +158,6 @@ QCoro::Task<Result<std::chrono::milliseconds>> settleTimeOf(std::shared_ptr<Kafk
         co_return fail(cluster.error());
     co_return std::chrono::milliseconds(cluster->brokers.size() == 1 ? 3s : 45s);
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 class KafkaCopyFinder final : public CopyFinder
 {

@@ -16,7 +16,6 @@ using namespace Qt::StringLiterals;
 
 namespace dlo::kafka {
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 namespace {
 
 constexpr std::chrono::minutes censusLifetime{5};
@@ -167,6 +166,5 @@ QCoro::Task<std::vector<Result<DepthReading>>> openDepths(std::shared_ptr<KafkaC
     }
     co_return readings;
 }
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo::kafka

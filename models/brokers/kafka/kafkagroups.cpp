@@ -57,7 +57,6 @@ QMap<int, qint64> committedOffsets(const GroupInfo &group, const QString &topic)
     return committed;
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<std::vector<ConsumerGroup>>> listGroups(std::shared_ptr<KafkaConnection> kafka)
 {
     std::vector<ConsumerGroup> rows;

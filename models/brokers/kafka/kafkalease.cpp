@@ -6,7 +6,6 @@
 #include "brokers/kafka/kafkaletter.h"
 #include "brokers/kafka/ledgererrors.h"
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 namespace dlo::kafka {
 
 namespace {
@@ -74,4 +73,3 @@ QCoro::Task<Result<bool>> reopenRecord(std::shared_ptr<Ledger> ledger, LetterKey
 }
 
 } // namespace dlo::kafka
-// NOLINTEND(performance-unnecessary-value-param)

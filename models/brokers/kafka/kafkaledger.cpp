@@ -13,7 +13,6 @@
 #include <limits>
 #include <map>
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 namespace dlo::kafka {
 
 namespace {
@@ -455,4 +454,3 @@ std::shared_ptr<Ledger> makeLedger(std::shared_ptr<Transport> transport, std::sh
 }
 
 } // namespace dlo::kafka
-// NOLINTEND(performance-unnecessary-value-param)

@@ -70,7 +70,6 @@ private:
     std::vector<ActionNote> m_notes;
 };
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<void>> KafkaPreview::addPush(PushItem item, std::vector<Header> original)
 {
     constexpr int loopingRedrives = 3;

@@ -18,7 +18,6 @@ using namespace Qt::StringLiterals;
 
 namespace dlo::kafka {
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 namespace {
 
 constexpr qint64 readerMiB = qint64(1024) * 1024;
@@ -376,6 +375,5 @@ QCoro::Task<Result<DeadLetter>> letterDetails(std::shared_ptr<KafkaConnection> c
         co_return letter;
     co_return withOriginal(std::move(letter), **std::move(original));
 }
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo::kafka

@@ -11,8 +11,6 @@
 
 namespace dlo::kafka {
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 QCoro::Task<Result<PushReceipt>> sendRecord(std::shared_ptr<KafkaConnection> kafka, PushItem item)
 {
     // The producer would wait for a missing topic until it times out. The rest is left to the broker.
@@ -67,8 +65,6 @@ QCoro::Task<Result<void>> acceptsRecord(std::shared_ptr<KafkaConnection> kafka, 
         co_return fail(found.error());
     co_return Result<void>();
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 Broker::PayloadCheck recordPayloadCheck()
 {

@@ -12,7 +12,6 @@
 
 using namespace Qt::StringLiterals;
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 namespace dlo::kafka {
 
 namespace {
@@ -189,4 +188,3 @@ QCoro::Task<Result<void>> LedgerTopic::checkWritable()
 }
 
 } // namespace dlo::kafka
-// NOLINTEND(performance-unnecessary-value-param)

@@ -65,7 +65,6 @@ WindowParts withRecords(WindowParts parts, std::vector<Record> records, const Le
 
 } // namespace
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<LetterWindow>> readWindow(std::shared_ptr<KafkaConnection> connection, WindowRequest request,
                                              std::weak_ptr<const void> owner)
 {

@@ -3,16 +3,11 @@
 
 #pragma once
 
-#include "core/result.h"
-#include "core/wakeup.h"
-
-#include <QCoroTask>
-
-#include <atomic>
 #include <deque>
 #include <functional>
 #include <memory>
 #include <mutex>
+#include "core/pendingcalls.h"
 
 namespace dlo::kafka {
 
@@ -35,56 +30,6 @@ private:
     std::mutex m_mutex;
     std::deque<std::function<void()>> m_jobs;
     int m_free;
-};
-
-//! The pending calls of a transport: carries their results from any thread to the GUI thread, in batches.
-class RdCalls : public std::enable_shared_from_this<RdCalls>
-{
-public:
-    struct Call
-    {
-        Wakeup wakeup = {};
-        bool isSent = false; //!< guarded by m_mutex
-        bool isAnswered = false;
-    };
-    template <typename T>
-    struct CallFor : Call
-    {
-        Result<T> result = fail(closedError());
-    };
-
-    //! Calls \a start(call), which has someone set the result and answer(). GUI thread.
-    template <typename T, typename Start> // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine
-    static QCoro::Task<Result<T>> await(std::shared_ptr<RdCalls> calls, Start start)
-    {
-        if (calls->isClosed())
-            co_return fail(closedError());
-        const auto call = std::make_shared<CallFor<T>>();
-        calls->m_pending.push_back(call);
-        start(call);
-        co_await call->wakeup;
-        if (call->isAnswered)
-            co_return std::move(call->result);
-        Error cancelled = closedError();
-        cancelled.mayHaveHappened = call->isSent;
-        co_return fail(cancelled);
-    }
-
-    //! Before a write. False: the caller was told that nothing happened, so do not write.
-    [[nodiscard]] bool beginWrite(Call &call);
-    void answer(std::shared_ptr<Call> call);
-    //! Also true once the application exits.
-    [[nodiscard]] bool isClosed() const;
-    //! Resumes the pending calls with Cancelled. GUI thread.
-    void close();
-
-private:
-    void deliver();
-
-    std::deque<std::shared_ptr<Call>> m_pending; //!< GUI thread
-    std::atomic<bool> m_isClosed = false;
-    std::mutex m_mutex;
-    std::vector<std::shared_ptr<Call>> m_answered;
 };
 
 } // namespace dlo::kafka

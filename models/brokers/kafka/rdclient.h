@@ -54,7 +54,7 @@ public:
     { }
 
     const KafkaSettings settings;
-    const std::shared_ptr<RdCalls> calls = std::make_shared<RdCalls>();
+    const std::shared_ptr<PendingCalls> calls = std::make_shared<PendingCalls>();
 
     void setToken(OAuthToken token);
     //! Gives \a client the current token, if there is one.
@@ -96,7 +96,7 @@ public:
     [[nodiscard]] auto elapsed() const { return BrokerHealth::Clock::now() - m_start; }
 
 private:
-    const RdCalls *m_calls;
+    const PendingCalls *m_calls;
     QDeadlineTimer m_deadline;
     BrokerHealth::Clock::time_point m_start = BrokerHealth::Clock::now();
 };

@@ -14,7 +14,7 @@ namespace dlo::kafka {
 class RdProducer : public std::enable_shared_from_this<RdProducer>
 {
 public:
-    using Call = std::shared_ptr<RdCalls::CallFor<Produced>>;
+    using Call = std::shared_ptr<PendingCalls::CallFor<Produced>>;
 
     explicit RdProducer(std::shared_ptr<RdContext> context)
         : m_context(std::move(context))
@@ -22,7 +22,7 @@ public:
 
     //! Any thread.
     void produce(Call call, const QString &topic, Record record);
-    //! After RdCalls::close(). Any thread.
+    //! After PendingCalls::close(). Any thread.
     void wake();
 
 private:

@@ -21,7 +21,7 @@ struct RdCaller
     std::shared_ptr<OAuthTokens> tokens; //!< null without OAUTHBEARER
 };
 
-template <typename T, typename Start> // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine
+template <typename T, typename Start>
 QCoro::Task<Result<T>> rdCall(RdCaller caller, Start start)
 {
     // Each call brings a fresh token, so that librdkafka never has to wait for the GUI thread.
@@ -31,7 +31,7 @@ QCoro::Task<Result<T>> rdCall(RdCaller caller, Start start)
             co_return fail(caller.hidden->redacted(token.error()));
         caller.context->setToken(std::move(*token));
     }
-    auto result = co_await RdCalls::await<T>(caller.context->calls, std::move(start));
+    auto result = co_await PendingCalls::await<T>(caller.context->calls, std::move(start));
     if (!result) {
         if (caller.tokens && result.error().code == errors::loginRefused)
             caller.tokens->forget();
@@ -78,9 +78,10 @@ public:
     {
         m_idle.stop();
         const auto alive = weak_from_this();
-        auto task = rdCallIn<Fetched>(m_caller, m_lane, [fetcher = m_fetcher, maxRecords, maxBytes](RdCalls::Call &) {
-            return fetcher->next(maxRecords, maxBytes);
-        });
+        auto task
+            = rdCallIn<Fetched>(m_caller, m_lane, [fetcher = m_fetcher, maxRecords, maxBytes](PendingCalls::Call &) {
+                  return fetcher->next(maxRecords, maxBytes);
+              });
         auto step = co_await std::move(task);
         if (!alive.expired() && !(step && step->atEnd))
             m_idle.start();
@@ -105,9 +106,10 @@ class RdTransport : public Transport
     auto admin(Job job)
     {
         using T = typename std::invoke_result_t<Job, RdAdmin &>::value_type;
-        return rdCallIn<T>(m_caller, m_adminLane, [context = m_caller.context, job = std::move(job)](RdCalls::Call &) {
-            return RdAdmin::run(*context, job);
-        });
+        return rdCallIn<T>(m_caller, m_adminLane,
+                           [context = m_caller.context, job = std::move(job)](PendingCalls::Call &) {
+                               return RdAdmin::run(*context, job);
+                           });
     }
 
 public:
@@ -162,7 +164,7 @@ public:
     {
         return rdCallIn<void>(
             m_caller, m_adminLane,
-            [context = m_caller.context, topic, partitions, values](RdCalls::Call &call) -> Result<void> {
+            [context = m_caller.context, topic, partitions, values](PendingCalls::Call &call) -> Result<void> {
                 if (!context->calls->beginWrite(call))
                     return fail(closedError());
                 return RdAdmin::run(*context, [&](RdAdmin &rd) { return rd.createTopic(topic, partitions, values); });

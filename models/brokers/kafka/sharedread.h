@@ -16,7 +16,6 @@ class SharedRead
 {
 public:
     //! The caller keeps this object alive until the task ends.
-    // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
     QCoro::Task<Result<void>> run(std::function<QCoro::Task<Result<void>>()> read)
     {
         // Callers resume in the order in which they asked, so that a run sends its records in order.
@@ -37,7 +36,6 @@ private:
         std::vector<std::shared_ptr<Wakeup>> waiting;
         Result<void> result;
     };
-    // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
     QCoro::Task<> perform(std::shared_ptr<Round> round, std::function<QCoro::Task<Result<void>>()> read)
     {
         const auto turns = m_turns; // the last caller to resume may destroy this object

@@ -8,7 +8,6 @@
 
 namespace dlo::kafka {
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 namespace {
 
 QCoro::Task<Result<TopicLog>> openLog(std::shared_ptr<KafkaConnection> connection, QString name)
@@ -73,6 +72,5 @@ QCoro::Task<Result<void>> confirmTopic(std::shared_ptr<KafkaConnection> connecti
         co_return fail({.kind = ErrorKind::Conflict, .code = errors::recreatedInRead, .serverText = topic.name});
     co_return {};
 }
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo::kafka

@@ -170,7 +170,6 @@ QCoro::Task<Result<void>> QueenAuth::logIn()
     co_return co_await loginUnderWay();
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<> QueenAuth::run(std::shared_ptr<Login> login)
 {
     login->result = co_await logInAlone();

@@ -68,8 +68,6 @@ Error notAddressable(Permission permission)
 
 } // namespace
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 QueenClient::QueenClient(const BrokerEndpoint &endpoint, PageSize pageSize, QObject *parent)
     : Broker(parent)
     , m_link(endpoint)
@@ -322,8 +320,6 @@ QCoro::Task<Result<PurgeReceipt>> QueenClient::purge(QString queue, std::optiona
                                      changeRequest("DELETE", m_link.paths().route("/api/v1/dlq", parameters)),
                                      [&](const HttpResponse &response) { return readPurge(response, queue, group); });
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 Permission QueenClient::addressable(const DeadLetter &letter) const
 {

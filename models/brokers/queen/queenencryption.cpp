@@ -19,7 +19,6 @@ bool looksPlain(const DeadLetter &letter)
 }
 
 //! Reads "encryptionEnabled" of \a queues; those for which that fails are left out. \a link may be destroyed meanwhile.
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<QHash<QString, bool>> fetchEncryption(QPointer<QueenLink> link, QStringList queues)
 {
     QHash<QString, bool> settings;

@@ -4,6 +4,7 @@
 #include "brokers/queen/queenerrors.h"
 
 #include "brokers/queen/queenjson.h"
+#include "core/httpstatus.h"
 
 #include <algorithm>
 #include <array>
@@ -27,45 +28,6 @@ QString plainWords(const QByteArray &body)
     if (isWebPage(body))
         return {};
     return QString::fromUtf8(body.left(Error::maxServerText)).trimmed();
-}
-
-ErrorKind kindOf(int status, const Complaint &complaint)
-{
-    switch (status) {
-    case 401:
-        return ErrorKind::Auth;
-    case 403:
-        return ErrorKind::Forbidden;
-    case 404:
-    case 405:
-        return complaint.saysGone() ? ErrorKind::NotFound : ErrorKind::RouteMissing;
-    case 409:
-        return ErrorKind::Conflict;
-    case 429:
-        return ErrorKind::RateLimited;
-    default:
-        return status >= 500 ? ErrorKind::Unavailable : ErrorKind::Rejected;
-    }
-}
-
-QString ownCode(ErrorKind kind, int status)
-{
-    switch (kind) {
-    case ErrorKind::NotFound:
-        return u"gone"_s;
-    case ErrorKind::RouteMissing:
-        return u"no-such-route"_s;
-    case ErrorKind::Auth:
-        return u"unauthorized"_s;
-    case ErrorKind::Forbidden:
-        return u"forbidden"_s;
-    case ErrorKind::RateLimited:
-        return u"rate-limited"_s;
-    case ErrorKind::Unavailable:
-        return status == 500 ? u"server-error"_s : u"unavailable"_s;
-    default:
-        return status == 413 ? u"too-large"_s : u"refused"_s;
-    }
 }
 
 //! Texts of a bare 500 after which nothing was done, because it came before the work (queen-http.md 3.1 to 3.4).
@@ -175,7 +137,7 @@ Error errorOf(const HttpResponse &response, Intent intent)
     const auto complaint = readComplaint(response.body);
     Error error;
     error.httpStatus = response.status;
-    error.kind = kindOf(response.status, complaint);
+    error.kind = restErrorKind(response.status, complaint.saysGone());
     error.code = complaint.code;
     if (complaint.code == u"raft_phase1_unsupported")
         error.kind = ErrorKind::RouteMissing;
@@ -191,7 +153,7 @@ Error errorOf(const HttpResponse &response, Intent intent)
     if (complaint.result == u"maintenance" || complaint.error.startsWith(u"Maintenance mode"))
         error.code = u"maintenance"_s;
     if (error.code.isEmpty())
-        error.code = ownCode(error.kind, response.status);
+        error.code = defaultErrorCode(error.kind, response.status);
     error.serverText = complaint.isJson ? complaint.words() : plainWords(response.body);
     error.retryAfter = response.retryAfter();
     error.mayHaveHappened = intent == Intent::Change && mayHaveBeenDone(response.status, complaint)

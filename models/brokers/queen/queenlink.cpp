@@ -59,7 +59,6 @@ QCoro::Task<Result<HttpResponse>> QueenLink::send(HttpRequest request)
     }
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<HttpResponse>> QueenLink::sendAuthenticated(HttpRequest request)
 {
     if (auto in = co_await m_auth.loginUnderWay(); !in) {

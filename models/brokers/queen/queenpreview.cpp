@@ -27,7 +27,6 @@ QueenPreview::QueenPreview(Broker *broker)
     , m_hasRouting(isAtLeast27(broker->info()))
 { }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<void>> QueenPreview::addPush(PushItem item, std::vector<Header> /*original*/)
 {
     if (item.payload.startsWith('"') && co_await offload(item.payload, &mayBeQuotedByBroker))
@@ -50,7 +49,6 @@ QCoro::Task<Result<void>> QueenPreview::addReplay(QString queue)
         co_return fail({.kind = ErrorKind::Rejected, .code = u"reading_queue"_s});
     co_return Result<void>();
 }
-// NOLINTEND(performance-unnecessary-value-param)
 
 QStringList QueenPreview::sourcesOf(const QString &reader) const
 {

@@ -98,7 +98,6 @@ void QueenReader::noteUnreadable(const LetterPage &page)
 }
 
 //! It is a hole only if there is something to be read behind it: otherwise the broker as such is in trouble.
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<LetterPage>> QueenReader::pastHole(Error error)
 {
     constexpr qint64 longestHole = 3;

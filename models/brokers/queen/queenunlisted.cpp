@@ -51,7 +51,6 @@ bool exceedsParser(QByteArrayView json, int enclosingLevels)
         || (report.fault == jsoncheck::Fault::None && (report.loneSurrogate >= 0 || firstOverflow(json) >= 0));
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<QStringList> identifyUnlisted(QPointer<QueenLink> link, QString queue, qsizetype count,
                                           QSet<QString> listedAsNull)
 {
@@ -74,6 +73,5 @@ QCoro::Task<QStringList> identifyUnlisted(QPointer<QueenLink> link, QString queu
     }
     co_return found.size() == count ? found.values() : QStringList();
 }
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo::queen

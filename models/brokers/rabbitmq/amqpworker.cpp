@@ -26,13 +26,12 @@ AmqpWorker::AmqpWorker(SessionFactory factory)
     : m_factory(std::move(factory))
 { }
 
-void AmqpWorker::post(const std::shared_ptr<Call> &call, Job job)
+void AmqpWorker::post(Job job)
 {
     if (m_thread == nullptr)
         start();
     if (!m_watchdog->isActive())
         m_watchdog->start();
-    m_pending.push_back(call);
     const std::scoped_lock lock(m_mutex);
     m_jobs.push_back(std::move(job));
     if (m_jobs.size() == 1)
@@ -86,43 +85,6 @@ bool AmqpWorker::isIdle()
     return m_jobs.empty() && !m_control.isClosing;
 }
 
-bool AmqpWorker::markSent(Call &call)
-{
-    const std::scoped_lock lock(m_mutex);
-    if (m_control.isClosing)
-        return false;
-    call.isSent = true;
-    return true;
-}
-
-void AmqpWorker::answer(std::shared_ptr<Call> call)
-{
-    const std::scoped_lock lock(m_mutex);
-    if (m_control.isClosing)
-        return;
-    m_answered.push_back(std::move(call));
-    if (m_answered.size() == 1)
-        QMetaObject::invokeMethod(m_thread, [self = shared_from_this()] { self->deliver(); }, Qt::QueuedConnection);
-}
-
-void AmqpWorker::deliver()
-{
-    std::vector<std::shared_ptr<Call>> answered;
-    {
-        const std::scoped_lock lock(m_mutex);
-        answered.swap(m_answered);
-    }
-    // First all, because a resumed caller may call close(), which resumes the others.
-    for (const auto &call : answered)
-        call->isAnswered = true;
-    for (const auto &call : answered) {
-        if (const auto found = std::ranges::find(m_pending, call); found != m_pending.end()) {
-            m_pending.erase(found);
-            call->wakeup.open();
-        }
-    }
-}
-
 void AmqpWorker::checkWrite()
 {
     const qint64 deadline = m_control.writeDeadline;
@@ -130,18 +92,18 @@ void AmqpWorker::checkWrite()
         m_control.writeTimedOut = true;
         m_control.socket.cut();
     }
-    if (m_pending.empty() && !m_control.isClosing)
+    if (m_calls->isEmpty() && !m_control.isClosing)
         m_watchdog->stop();
 }
 
 void AmqpWorker::stop()
 {
+    m_calls->stop();
     {
         const std::scoped_lock lock(m_mutex);
         if (m_control.isClosing.exchange(true))
             return;
         m_jobs.clear();
-        m_answered.clear();
     }
     if (!m_control.isLoggedIn)
         m_control.socket.cut();
@@ -154,11 +116,7 @@ void AmqpWorker::close()
 {
     const auto self = shared_from_this();
     stop();
-    while (!m_pending.empty()) {
-        const auto call = std::move(m_pending.front());
-        m_pending.pop_front();
-        call->wakeup.open();
-    }
+    m_calls->close();
 }
 
 void AmqpWorker::joinAll()

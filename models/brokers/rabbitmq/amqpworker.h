@@ -4,11 +4,10 @@
 #pragma once
 
 #include "brokers/rabbitmq/amqpconnection.h"
-#include "core/wakeup.h"
+#include "core/pendingcalls.h"
 
 #include <QCoroTask>
 
-#include <deque>
 #include <memory>
 #include <mutex>
 #include <vector>
@@ -32,43 +31,31 @@ public:
 //! Runs an AmqpSession on a thread, and carries calls to it and results back. GUI thread, unless stated otherwise.
 class AmqpWorker : public std::enable_shared_from_this<AmqpWorker>
 {
-    struct Call
-    {
-        Wakeup wakeup = {};
-        bool isSent = false; //!< guarded by m_mutex
-        bool isAnswered = false;
-    };
-    template <typename T>
-    struct CallFor : Call
-    {
-        Result<T> result = fail(closedError());
-    };
-
 public:
     //! Answers one call. Worker thread.
     template <typename T>
     class Reply
     {
     public:
-        Reply(AmqpWorker *worker, std::shared_ptr<CallFor<T>> call)
+        Reply(AmqpWorker *worker, std::shared_ptr<PendingCalls::CallFor<T>> call)
             : m_worker(worker)
             , m_call(std::move(call))
         { }
 
         //! Before a write that changes something. False: the caller was told that nothing happened, so do not write.
-        [[nodiscard]] bool beginWrite() const { return m_worker->markSent(*m_call); }
+        [[nodiscard]] bool beginWrite() const { return m_worker->m_calls->beginWrite(*m_call); }
         //! Only the first answer counts.
         void operator()(Result<T> result)
         {
             if (!m_call)
                 return;
             m_call->result = std::move(result);
-            m_worker->answer(std::exchange(m_call, nullptr));
+            m_worker->m_calls->answer(std::exchange(m_call, nullptr));
         }
 
     private:
         AmqpWorker *m_worker;
-        std::shared_ptr<CallFor<T>> m_call;
+        std::shared_ptr<PendingCalls::CallFor<T>> m_call;
     };
 
     using SessionFactory = std::function<std::unique_ptr<AmqpSession>(AmqpControl &)>;
@@ -76,21 +63,13 @@ public:
 
     //! Runs \a job(Session &, Reply<T>) on the worker, which starts at the first call.
     template <typename T, typename Session, typename Job>
-    static QCoro::Task<Result<T>> call(std::shared_ptr<AmqpWorker> worker, Job job)
+    static QCoro::Task<Result<T>> call(const std::shared_ptr<AmqpWorker> &worker, Job job)
     {
-        if (worker->m_control.isClosing)
-            co_return fail(closedError());
-        const auto pending = std::make_shared<CallFor<T>>();
-        worker->post(pending,
-                     [job = std::move(job), reply = Reply<T>(worker.get(), pending)](AmqpSession &session) mutable {
-                         job(static_cast<Session &>(session), std::move(reply));
-                     });
-        co_await pending->wakeup;
-        if (pending->isAnswered)
-            co_return std::move(pending->result);
-        Error cancelled = closedError();
-        cancelled.mayHaveHappened = pending->isSent;
-        co_return fail(cancelled);
+        return PendingCalls::await<T>(worker->m_calls, [worker, job = std::move(job)](const auto &pending) mutable {
+            worker->post([job = std::move(job), reply = Reply<T>(worker.get(), pending)](AmqpSession &session) mutable {
+                job(static_cast<Session &>(session), std::move(reply));
+            });
+        });
     }
 
     void close();
@@ -98,14 +77,11 @@ public:
 private:
     using Job = std::function<void(AmqpSession &)>;
 
-    void post(const std::shared_ptr<Call> &call, Job job);
+    void post(Job job);
     void start();
     void run();
     bool isIdle();
     void stop();
-    bool markSent(Call &call);
-    void answer(std::shared_ptr<Call> call);
-    void deliver();
     void checkWrite();
     static void joinAll();
 
@@ -113,11 +89,10 @@ private:
     AmqpControl m_control;
     QThread *m_thread = nullptr;
     QTimer *m_watchdog = nullptr;
-    std::deque<std::shared_ptr<Call>> m_pending;
+    const std::shared_ptr<PendingCalls> m_calls = std::make_shared<PendingCalls>();
 
     std::mutex m_mutex;
     std::vector<Job> m_jobs;
-    std::vector<std::shared_ptr<Call>> m_answered;
 };
 
 } // namespace dlo::rabbitmq

@@ -65,7 +65,6 @@ public:
     //! Empty if it cannot be read.
     virtual QCoro::Task<Topology> topology() = 0;
     //! The queues that dead-letter into \a queue.
-    // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
     virtual QCoro::Task<QStringList> sourcesOf(QString /*queue*/) { co_return QStringList(); }
     virtual void noteRemoved(const QString & /*queue*/) { }
     virtual QCoro::Task<Result<bool>> hasAmqp10Clients() { co_return false; }

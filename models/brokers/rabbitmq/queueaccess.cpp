@@ -11,8 +11,6 @@ using namespace Qt::StringLiterals;
 
 namespace dlo::rabbitmq {
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 namespace {
 
 //! A wait for statistics counts responses and not time, because a stalled server collects none.
@@ -539,7 +537,5 @@ std::vector<std::shared_ptr<QueueAccess>> QueueAccesses::all() const
         accesses.push_back(access);
     return accesses;
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo::rabbitmq

@@ -12,8 +12,6 @@
 
 namespace dlo::rabbitmq {
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 QueuePass::QueuePass(std::shared_ptr<PassContext> context, PassTerms terms)
     : m_context(std::move(context))
     , m_terms(std::move(terms))
@@ -228,7 +226,5 @@ QCoro::Task<> QueuePass::end()
     std::ignore = co_await holder->giveBack();
     co_await m_rescuer.conclude(std::exchange(m_open, {}));
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo::rabbitmq

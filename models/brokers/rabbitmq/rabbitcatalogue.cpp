@@ -107,7 +107,6 @@ QCoro::Task<Result<QueueRole>> RabbitCatalogue::role(QString queue)
     co_return found->isDeadLetterQueue() ? QueueRole::DeadLetter : QueueRole::Live;
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<std::optional<Queue>> RabbitCatalogue::cachedQueue(QString name)
 {
     const auto self = shared_from_this();

@@ -174,7 +174,6 @@ std::optional<Broker::Twins> RabbitClient::twinsOf(const LetterKey &key) const
     return Twins{QString::fromLatin1(id->fingerprint), id->count};
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<PurgeReceipt>> RabbitClient::purge(QString queue, std::optional<QString> group)
 {
     const auto rabbit = m_rabbit;

@@ -70,8 +70,6 @@ std::shared_ptr<AmqpHolder> RabbitConnection::newHolder(std::chrono::millisecond
     return holder;
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 QCoro::Task<Result<QueueCounts>> RabbitConnection::counts(QString queue)
 {
     const auto self = shared_from_this();
@@ -128,8 +126,6 @@ QCoro::Task<std::optional<bool>> RabbitConnection::mayWrite(QString exchange, QS
     co_return checked || checked.error().code == amqperror::accessRefused ? std::optional(checked.has_value())
                                                                           : std::nullopt;
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 void RabbitConnection::close()
 {

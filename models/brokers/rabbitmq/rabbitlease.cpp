@@ -27,7 +27,6 @@ public:
             access->releaseAll(m_claimant.get());
     }
 
-    // NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
     QCoro::Task<Result<Reservation>> reserve(DeadLetter letter) override
     {
         const auto self = shared_from_this();
@@ -60,7 +59,6 @@ public:
             co_return RemoveReceipt{.status = RemoveStatus::Gone};
         co_return co_await m_queues->of(letter.address.queue)->settle(m_claimant, *id);
     }
-    // NOLINTEND(performance-unnecessary-value-param)
 
 private:
     [[nodiscard]] Result<RowId> usableId(const DeadLetter &letter) const

@@ -102,19 +102,6 @@ bool isInStream(const LetterKey &letter)
     return letter.rowId.contains("-at-"_L1);
 }
 
-std::vector<RowId> rowIdsOf(const std::vector<Delivery> &deliveries)
-{
-    QHash<QByteArray, int> counts;
-    counts.reserve(qsizetype(deliveries.size()));
-    std::vector<RowId> ids;
-    ids.reserve(deliveries.size());
-    for (const Delivery &delivery : deliveries)
-        ids.push_back({.fingerprint = delivery.fingerprint, .number = ++counts[delivery.fingerprint]});
-    for (RowId &id : ids)
-        id.count = counts.value(id.fingerprint);
-    return ids;
-}
-
 DeadLetter toLetter(Delivery delivery, const RowId &id, const LetterContext &context)
 {
     DeadLetter letter;

@@ -26,9 +26,6 @@ struct RowId
 
 [[nodiscard]] bool isInStream(const LetterKey &letter);
 
-//! One for each delivery from a queue, numbered in their order.
-[[nodiscard]] std::vector<RowId> rowIdsOf(const std::vector<Delivery> &deliveries);
-
 struct LetterContext
 {
     QString queue = {}; //!< the DLQ

@@ -41,7 +41,6 @@ QCoro::Task<Unreleased> RabbitPasses::giveBack()
     co_return Unreleased(); // a broker that loses the connection takes everything back
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param)
 QCoro::Task<> RabbitPasses::giveBack(QString queue)
 {
     return m_queues->of(queue)->giveBack();

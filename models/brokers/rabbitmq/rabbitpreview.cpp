@@ -37,8 +37,6 @@ RabbitPreview::RabbitPreview(std::shared_ptr<RabbitConnection> rabbit, std::shar
     , m_queues(std::move(queues))
 { }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 QCoro::Task<Result<void>> RabbitPreview::lookUp(QString queue, qint64 bodyBytes)
 {
     auto target = co_await m_targets->lookUp(m_rabbit, queue);
@@ -178,8 +176,6 @@ QCoro::Task<std::vector<ActionNote>> RabbitPreview::notes(Pace pace)
     std::ranges::stable_sort(m_notes, {}, &ActionNote::level);
     co_return std::vector(m_notes);
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 void RabbitPreview::countRoute(Sends &sends, const PushItem &item, const PlannedPush &plan)
 {

@@ -104,7 +104,6 @@ private:
         co_return page;
     }
 
-    // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
     QCoro::Task<Result<void>> start(QString queue)
     {
         PassServices &services = m_context->services();

@@ -42,8 +42,6 @@ Error publishFailure(Error error, const QString &queue, const QString &exchange)
     return error;
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 QCoro::Task<Result<void>> publishCounted(std::shared_ptr<RabbitConnection> rabbit,
                                          std::shared_ptr<RabbitTargets> targets, QString queue, Publication publication)
 {
@@ -146,8 +144,6 @@ QCoro::Task<Result<void>> acceptsMessage(std::shared_ptr<RabbitConnection> rabbi
         co_return fail(target.error());
     co_return Result<void>();
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 QCoro::Task<Result<void>> publishRenewal(std::shared_ptr<RabbitConnection> rabbit, QString queue, AmqpMessage message)
 {

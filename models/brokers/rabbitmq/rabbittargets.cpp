@@ -125,8 +125,6 @@ RecentSends RabbitTargets::recentSends(const QString &queue)
     return recent;
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 QCoro::Task<Result<Target>> RabbitTargets::lookUp(Connection rabbit, QString queue)
 {
     if (queue.isEmpty())
@@ -268,7 +266,5 @@ QCoro::Task<Result<void>> RabbitTargets::reserveRoom(Connection rabbit, QueueFac
     known.sends.push_back({QDeadlineTimer(targetStatisticsLag), bodyBytes});
     co_return Result<void>();
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo::rabbitmq

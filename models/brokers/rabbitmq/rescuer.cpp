@@ -8,8 +8,6 @@
 
 namespace dlo::rabbitmq {
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 Rescuer::Rescuer(std::shared_ptr<PassContext> context, LetterContext letters)
     : m_context(std::move(context))
     , m_log(m_context->services().rescues())
@@ -113,7 +111,5 @@ QCoro::Task<> Rescuer::conclude(Rescues rescues)
     for (auto &entry : entries)
         co_await std::move(entry);
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo::rabbitmq

@@ -124,8 +124,6 @@ HttpRequest AwsCredentials::stsRequest(const QUrl &url, const QByteArray &body, 
     return request;
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 QCoro::Task<> AwsCredentials::run(std::shared_ptr<AwsCredentials> self, std::shared_ptr<Renewal> renewal)
 {
     auto fetched = co_await self->fetch();
@@ -229,7 +227,5 @@ QCoro::Task<Result<HttpResponse>> AwsCredentials::send(HttpRequest request)
         response.error().mayHaveHappened = false; // no queue was touched
     co_return response;
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo::sqs

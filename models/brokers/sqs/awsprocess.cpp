@@ -122,8 +122,6 @@ Error AwsProcess::failureOf(const AwsSource &source, const Outcome &outcome)
     return processError(u"aws-cli-failed"_s, source, outcome.errors);
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 QCoro::Task<Result<ExpiringKeys>> AwsProcess::keys(AwsSource source, QString profile, bool chosen)
 {
     // Nothing is configured then, and most computers are not EC2 instances.
@@ -204,7 +202,5 @@ QCoro::Task<AwsProcess::Outcome> AwsProcess::run(Command command)
     outcome.errors = text.size() > shownProcessErrors ? text.left(half) + u" … "_s + text.right(half) : text;
     co_return outcome;
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo::sqs

@@ -32,8 +32,6 @@ SqsBatcher::SqsBatcher(std::shared_ptr<SqsLink> link)
     : m_link(std::move(link))
 { }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 QCoro::Task<SqsBatcher::Outcome> SqsBatcher::join(Call call)
 {
     if (m_unsupported || call.body.size() > largestBatch / 2)
@@ -93,7 +91,5 @@ QCoro::Task<> SqsBatcher::send(Key key, std::shared_ptr<Batch> batch)
             batch->members[at]->outcome = Result<QByteArray>(fail(unknownOutcome(entry.error(), 200)));
     }
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo::sqs

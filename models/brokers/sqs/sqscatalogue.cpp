@@ -222,8 +222,6 @@ QCoro::Task<Result<void>> SqsCatalogue::readFacts(QStringList names)
     return forEach(std::move(names), &SqsCatalogue::readAttributesOf);
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 QCoro::Task<Result<QStringList>> SqsCatalogue::pages(QByteArray operation, QString queueUrl)
 {
     const auto self = shared_from_this();
@@ -496,7 +494,5 @@ QCoro::Task<Result<void>> SqsCatalogue::forEach(QStringList names, Step step)
         co_await worker;
     co_return batch->error ? fail(*batch->error) : Result<void>();
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo::sqs

@@ -170,8 +170,6 @@ QCoro::Task<Result<std::vector<DepthReading>>> SqsClient::depth()
     return depthOf(catalogue()->deadLetterQueues());
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 QCoro::Task<Result<std::vector<DepthReading>>> SqsClient::depthOf(QStringList queues)
 {
     const auto sqs = m_sqs;
@@ -252,8 +250,6 @@ QCoro::Task<Result<void>> SqsClient::setPolicy(QString queue, std::optional<Redr
         std::ignore = co_await catalogue->facts(queue); // updates the catalogue
     co_return done;
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 Permission SqsClient::addressable(const DeadLetter &letter) const
 {

@@ -80,8 +80,6 @@ SqsDrain::End SqsDrain::assess(const QueueFacts &now) const
     return end;
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 //! A receive that brings messages is followed by more; an empty one is not.
 QCoro::Task<> SqsDrain::receiveOnce(std::shared_ptr<Round> round, std::chrono::seconds wait)
 {
@@ -167,7 +165,5 @@ QCoro::Task<Result<std::optional<SqsDrain::End>>> SqsDrain::run(std::function<bo
         }
     }
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo::sqs

@@ -51,8 +51,6 @@ qint64 SqsHold::depthFactor() const
     return std::min(1 + std::max(m_facts.lying().value_or(0), size()) / messagesPerFactor, largestFactor);
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 QCoro::Task<Result<QueueFacts>> SqsHold::begin()
 {
     const auto self = shared_from_this();
@@ -305,8 +303,6 @@ QCoro::Task<std::optional<QString>> SqsHold::reserveOrExtend(QString rowId)
     m_reserved.remove(rowId);
     co_return reserve(rowId);
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 std::optional<QString> SqsHold::reserve(const QString &rowId)
 {

@@ -48,8 +48,6 @@ void SqsLease::release(const DeadLetter &letter)
         m_sqs->holdOf(letter.address.queue)->release(letter.rowId);
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 QCoro::Task<SqsSearch::Found> SqsLease::receive(DeadLetter letter)
 {
     const QString &queue = letter.address.queue;
@@ -103,7 +101,5 @@ QCoro::Task<Result<RemoveReceipt>> SqsLease::settle(DeadLetter letter)
             co_return fail(done.error());
     }
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo::sqs

@@ -164,8 +164,6 @@ QCoro::Task<Result<AwsKeys>> SqsLink::currentKeys()
     co_return co_await m_credentials->keys();
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 QCoro::Task<Result<QByteArray>> SqsLink::exchange(Call call, AwsKeys keys, Tries *tries)
 {
     for (;;) {
@@ -286,7 +284,5 @@ QCoro::Task<Result<QByteArray>> SqsLink::send(Call call)
             co_return redacted(answer.error());
     }
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo::sqs

@@ -52,8 +52,6 @@ std::unexpected<Error> SqsMover::learnFrom(const Error &error)
     return fail(error);
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 QCoro::Task<Result<std::vector<MoveTask>>> SqsMover::moves(QString queue)
 {
     const auto self = shared_from_this();
@@ -150,7 +148,5 @@ QCoro::Task<Result<MoveTask>> SqsMover::cancelMove(MoveTask task)
     task.moved = std::max(*moved, task.moved.value_or(0));
     co_return task;
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo::sqs

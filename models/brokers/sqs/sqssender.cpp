@@ -42,8 +42,6 @@ std::optional<Error> refusalOf(const PushItem &item, const QueueFacts &queue)
 
 } // namespace
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 QCoro::Task<Result<void>> checkDestination(std::shared_ptr<SqsConnection> sqs, Destination to, qsizetype bytes)
 {
     const auto facts = co_await sqs->catalogue->destination(to.queue);
@@ -89,7 +87,5 @@ QCoro::Task<Result<PushReceipt>> sendMessage(std::shared_ptr<SqsConnection> sqs,
                           .messageId = sent->messageId,
                           .to = item.to};
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo::sqs

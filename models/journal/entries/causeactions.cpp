@@ -64,10 +64,8 @@ struct CauseSearch
 
 } // namespace
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<CauseActions>> readCauseActions(QPointer<Journal> journal, QString broker, QString queue,
                                                    QString cause)
-// NOLINTEND(performance-unnecessary-value-param)
 {
     const auto search = std::make_shared<CauseSearch>(std::move(broker), std::move(queue), std::move(cause));
     while (search->hasMore && search->read < CauseActions::mostEntries) {

@@ -15,26 +15,6 @@ namespace {
 constexpr quint8 recordVersion = 1;
 constexpr quint32 headersLimit = 1'000'000;
 
-template <typename T>
-void writeOptional(QDataStream &stream, const std::optional<T> &value)
-{
-    stream << value.has_value();
-    if (value)
-        stream << *value;
-}
-
-template <typename T>
-void readOptional(QDataStream &stream, std::optional<T> &value)
-{
-    bool present = false;
-    stream >> present;
-    if (present) {
-        T read{};
-        stream >> read;
-        value = std::move(read);
-    }
-}
-
 //! A null string or array would be written otherwise than an empty one, which is equal to it.
 void writeHeaders(QDataStream &stream, const std::vector<Header> &headers)
 {

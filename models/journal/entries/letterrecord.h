@@ -6,6 +6,7 @@
 #include "brokers/values.h"
 
 #include <QByteArray>
+#include <QDataStream>
 
 #include <optional>
 
@@ -21,5 +22,25 @@ namespace dlo {
 [[nodiscard]] std::optional<std::vector<Header>> readHeadersRecord(const QByteArray &bytes);
 //! Nothing when \a text is not what LetterKey::toString() gives.
 [[nodiscard]] std::optional<LetterKey> readLetterKey(const QString &text);
+
+template <typename T>
+void writeOptional(QDataStream &stream, const std::optional<T> &value)
+{
+    stream << value.has_value();
+    if (value)
+        stream << *value;
+}
+
+template <typename T>
+void readOptional(QDataStream &stream, std::optional<T> &value)
+{
+    bool present = false;
+    stream >> present;
+    if (present) {
+        T read{};
+        stream >> read;
+        value = std::move(read);
+    }
+}
 
 } // namespace dlo

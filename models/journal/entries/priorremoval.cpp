@@ -38,7 +38,6 @@ Result<Found> look(JournalFile &file, const QString &broker, const LetterKey &le
 
 } // namespace
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<std::optional<PriorRemoval>>> priorRemoval(QPointer<Journal> journal, QString broker,
                                                               LetterKey letter)
 {

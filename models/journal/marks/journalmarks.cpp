@@ -3,19 +3,113 @@
 
 #include "journal/marks/journalmarks.h"
 
-#include "journal/marks/journallogmarks.h"
 #include "journal/entries/journalrow.h"
+#include "journal/journalschema.h"
+#include "journal/journalsql.h"
 #include "journal/journalworker.h"
+#include "storage/lockedfile.h"
+#include "storage/serialworker.h"
 
+#include <QCoroFuture>
 #include <QDateTime>
-
 #include <algorithm>
+#include <span>
 
 using namespace Qt::StringLiterals;
 
 namespace dlo {
 
 namespace {
+
+//! Replacing a row gives it the next seq, which is how other processes learn of the change.
+constexpr QLatin1StringView replaceLogMark(
+    "INSERT OR REPLACE INTO log_marks (cluster, log, part, position, state, who, at, reason, shared) ");
+constexpr QLatin1StringView isThatLogMark("cluster=? AND log=? AND part=? AND position=?");
+
+QString logStateName(HandledState state)
+{
+    if (state == HandledState::Open)
+        return u"open"_s;
+    return state == HandledState::Redriven ? u"redriven"_s : u"discarded"_s;
+}
+
+HandledState logStateOf(const QString &name)
+{
+    if (name == "open"_L1)
+        return HandledState::Open;
+    return name == "redriven"_L1 ? HandledState::Redriven : HandledState::Discarded;
+}
+
+//! Writes only if that turns an open record into a handled one, or the reverse.
+Result<bool> flipLogMark(JournalFile &file, const QString &cluster, const LogMark &mark)
+{
+    static const QString sql = replaceLogMark
+        + u"SELECT ?,?,?,?,?,?,?,?,0 WHERE ?=EXISTS (SELECT 1 FROM log_marks WHERE %1 AND state<>'open')"_s.arg(
+            isThatLogMark);
+    const Handling &handling = mark.handling;
+    return file
+        .query(sql,
+               {cluster, mark.log, mark.partition, mark.offset, logStateName(handling.state), handling.who, handling.at,
+                handling.reason, int(handling.state == HandledState::Open), cluster, mark.log, mark.partition,
+                mark.offset})
+        .changedRows();
+}
+
+Result<bool> reopenLogMark(JournalFile &file, const QString &cluster, LogMark mark, const LetterKey &letter)
+{
+    mark.handling = {.who = journalrow::userName(), .at = QDateTime::currentMSecsSinceEpoch()};
+    const auto logged = file.query(u"INSERT INTO reopens (letter_key, at, who, last_entry) "
+                                   "SELECT ?, ?, ?, ifnull(max(id), 0) FROM entries"_s,
+                                   {letter.toString(), mark.handling.at, mark.handling.who})
+                            .result();
+    return logged.and_then([&] { return flipLogMark(file, cluster, mark); });
+}
+
+Result<void> noteLogMarksShared(JournalFile &file, const QString &cluster, const std::vector<LogMark> &marks)
+{
+    static const QString sql = replaceLogMark
+        + u"SELECT cluster, log, part, position, state, who, at, reason, 1 FROM log_marks WHERE "_s + isThatLogMark;
+    for (const LogMark &mark : marks) {
+        if (auto noted = file.query(sql, {cluster, mark.log, mark.partition, mark.offset}).result(); !noted)
+            return noted;
+    }
+    return {};
+}
+
+Result<void> pruneLogMarks(JournalFile &file, const QString &cluster, const QString &log, int partition, qint64 offset)
+{
+    return file
+        .query(u"DELETE FROM log_marks WHERE cluster=? AND log=? AND part=? AND position<?"_s,
+               {cluster, log, partition, offset})
+        .result();
+}
+
+Result<LogMarks::Changes> readLogChanges(const QString &cluster, qint64 cursor, Database &database)
+{
+    constexpr int atOnce = 5000; // writes get their turn in between
+    LogMarks::Changes changes{.cursor = cursor};
+    // Rows of other clusters move the cursor too, so that they are read only once.
+    JournalQuery rows(database,
+                      u"SELECT seq, cluster=?, log, part, position, state, who, at, reason, shared FROM log_marks "
+                      "WHERE seq>? ORDER BY seq LIMIT ?"_s,
+                      {cluster, cursor, atOnce});
+    int count = 0;
+    for (; rows.next(); ++count) {
+        changes.cursor = rows.value(0).toLongLong();
+        if (!rows.value(1).toBool())
+            continue;
+        changes.marks.push_back({.log = rows.value(2).toString(),
+                                 .partition = rows.value(3).toInt(),
+                                 .offset = rows.value(4).toLongLong(),
+                                 .handling = {.state = logStateOf(rows.value(5).toString()),
+                                              .who = rows.value(6).toString(),
+                                              .at = rows.value(7).toLongLong(),
+                                              .reason = rows.value(8).toString()},
+                                 .isShared = rows.value(9).toBool()});
+    }
+    changes.hasMore = count == atOnce;
+    return rows.result(std::move(changes));
+}
 
 Result<bool> addMark(JournalFile &file, const QString &broker, const LetterKey &letter)
 {
@@ -25,57 +119,7 @@ Result<bool> addMark(JournalFile &file, const QString &broker, const LetterKey &
         .changedRows();
 }
 
-class JournalMarks : public HandledMarks
-{
-public:
-    JournalMarks(Journal &journal, QString broker)
-        : m_journal(&journal)
-        , m_broker(std::move(broker))
-    { }
-
-    QCoro::Task<Result<bool>> mark(LetterKey letter) override
-    {
-        return callJournal<JournalAccess::Write>(m_journal, addMark, m_broker, std::move(letter));
-    }
-
-    // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
-    QCoro::Task<Result<QSet<LetterKey>>> markedAmong(std::vector<LetterKey> letters) override
-    {
-        constexpr std::size_t atOnce = 1000; // writes get their turn in between
-        const auto journal = m_journal; // this object may be destroyed meanwhile
-        const QString broker = m_broker;
-        QSet<LetterKey> marked;
-        for (std::size_t from = 0; from < letters.size(); from += atOnce) {
-            const auto some = std::span(letters).subspan(from, std::min(atOnce, letters.size() - from));
-            const auto among = [&broker, some](JournalFile &file) { return readMarked(file.database(), broker, some); };
-            const auto read = co_await callJournal(journal, among);
-            if (!read)
-                co_return fail(read.error());
-            marked += *read;
-        }
-        co_return marked;
-    }
-
-    QCoro::Task<Result<qint64>> count(QString queue) override
-    {
-        return callJournal(m_journal, [broker = m_broker, queue = std::move(queue)](JournalFile &file) {
-            return countMarks(file.database(), broker, queue);
-        });
-    }
-
-    [[nodiscard]] std::shared_ptr<LogMarks> logMarks(const QString &cluster) const override
-    {
-        return journalLogMarks(m_journal, cluster);
-    }
-
-private:
-    QPointer<Journal> m_journal;
-    QString m_broker;
-};
-
-} // namespace
-
-Result<QSet<LetterKey>> readMarked(Database &database, const QString &broker, std::span<const LetterKey> letters)
+Result<QSet<LetterKey>> readMarked(const QString &broker, std::span<const LetterKey> letters, Database &database)
 {
     QSet<LetterKey> marked;
     for (const LetterKey &letter : letters) {
@@ -91,15 +135,136 @@ Result<QSet<LetterKey>> readMarked(Database &database, const QString &broker, st
     return marked;
 }
 
-Result<qint64> countMarks(Database &database, const QString &broker, const QString &queue)
+class MarksFile
 {
-    return JournalQuery(database, u"SELECT count(*) FROM handled_marks WHERE broker=? AND queue=?"_s, {broker, queue})
-        .number();
-}
+public:
+    explicit MarksFile(QString path)
+        : m_path(std::move(path))
+        , m_database(journalschema::format())
+        , m_thread(u"marks"_s)
+    { }
+    ~MarksFile()
+    {
+        m_thread.post([this] { m_database.close(); });
+    }
+    Q_DISABLE_COPY_MOVE(MarksFile)
+
+    //! Calls \a query on the worker. A journal that is too old to have \a table has no such marks.
+    template <typename T>
+    QCoro::Task<Result<T>> read(QString table, std::function<Result<T>(Database &)> query)
+    {
+        auto future = m_thread.run([this, table, query] {
+            return has(table).and_then([&](bool found) { return found ? query(m_database) : Result<T>(T()); });
+        });
+        co_return co_await qCoro(future).takeResult();
+    }
+
+private:
+    Result<bool> has(const QString &table)
+    {
+        if (!mayExist(m_path) && !mayExist(m_path + "-wal"_L1))
+            return false;
+        if (const auto opened = m_database.isOpen() ? Result<void>() : m_database.openForReading(m_path); !opened)
+            return fail(opened.error());
+        return JournalQuery(m_database, u"SELECT 1 FROM sqlite_master WHERE name=?"_s, {table}).hasRow();
+    }
+
+    QString m_path;
+    Database m_database;
+    SerialWorker m_thread;
+};
+
+//! The marks of one broker or cluster, in an open journal or in a file that may only be read.
+class MarkStore final : public HandledMarks, public LogMarks, public std::enable_shared_from_this<MarkStore>
+{
+public:
+    MarkStore(Journal *journal, std::shared_ptr<MarksFile> readOnly, QString scope)
+        : m_journal(journal)
+        , m_readOnly(std::move(readOnly))
+        , m_scope(std::move(scope))
+    { }
+
+    [[nodiscard]] std::shared_ptr<LogMarks> logMarks(const QString &cluster) const override
+    {
+        return std::make_shared<MarkStore>(m_journal, m_readOnly, cluster);
+    }
+
+    QCoro::Task<Result<bool>> mark(LetterKey letter) override { return write<bool>(addMark, std::move(letter)); }
+    QCoro::Task<Result<bool>> mark(LogMark mark) override { return write<bool>(flipLogMark, std::move(mark)); }
+    QCoro::Task<Result<bool>> reopen(LogMark mark, LetterKey letter) override
+    {
+        return write<bool>(reopenLogMark, std::move(mark), std::move(letter));
+    }
+    QCoro::Task<Result<void>> noteShared(std::vector<LogMark> marks) override
+    {
+        return write<void>(noteLogMarksShared, std::move(marks));
+    }
+    QCoro::Task<Result<void>> prune(QString log, int partition, qint64 offset) override
+    {
+        return write<void>(pruneLogMarks, std::move(log), partition, offset);
+    }
+    QCoro::Task<Result<Changes>> changes(qint64 cursor) override
+    {
+        return read<Changes>(u"log_marks"_s, std::bind_front(readLogChanges, m_scope, cursor));
+    }
+
+    QCoro::Task<Result<QSet<LetterKey>>> markedAmong(std::vector<LetterKey> letters) override
+    {
+        constexpr std::size_t atOnce = 1000; // writes get their turn in between
+        const auto self = shared_from_this();
+        QSet<LetterKey> marked;
+        for (std::size_t from = 0; from < letters.size(); from += atOnce) {
+            const auto some = std::span(letters).subspan(from, std::min(atOnce, letters.size() - from));
+            const auto found
+                = co_await read<QSet<LetterKey>>(u"handled_marks"_s, std::bind_front(readMarked, m_scope, some));
+            if (!found)
+                co_return found;
+            marked += *found;
+        }
+        co_return marked;
+    }
+
+    QCoro::Task<Result<qint64>> count(QString queue) override
+    {
+        return read<qint64>(u"handled_marks"_s, [values = QVariantList{m_scope, queue}](Database &database) {
+            return JournalQuery(database, u"SELECT count(*) FROM handled_marks WHERE broker=? AND queue=?"_s, values)
+                .number();
+        });
+    }
+
+private:
+    template <typename T>
+    QCoro::Task<Result<T>> read(const QString &table, const std::function<Result<T>(Database &)> &query)
+    {
+        if (m_readOnly)
+            return m_readOnly->read<T>(table, query);
+        return callJournal<JournalAccess::Peek>(m_journal,
+                                                [query](JournalFile &file) { return query(file.database()); });
+    }
+
+    template <typename T, typename Function, typename... Arguments>
+    QCoro::Task<Result<T>> write(Function function, Arguments... arguments)
+    {
+        if (m_readOnly)
+            co_return fail({.kind = ErrorKind::Rejected, .code = u"read-only"_s, .component = Component::Program});
+        co_return co_await callJournal<JournalAccess::Write>(m_journal, function, m_scope, std::move(arguments)...);
+    }
+
+    QPointer<Journal> m_journal;
+    std::shared_ptr<MarksFile> m_readOnly;
+    QString m_scope;
+};
+
+} // namespace
 
 std::shared_ptr<HandledMarks> handledMarks(Journal &journal, QString brokerKey)
 {
-    return std::make_shared<JournalMarks>(journal, std::move(brokerKey));
+    return std::make_shared<MarkStore>(&journal, nullptr, std::move(brokerKey));
+}
+
+std::shared_ptr<HandledMarks> readOnlyMarks(const QString &file, QString brokerKey)
+{
+    return std::make_shared<MarkStore>(nullptr, std::make_shared<MarksFile>(file), std::move(brokerKey));
 }
 
 } // namespace dlo

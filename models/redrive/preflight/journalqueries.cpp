@@ -6,6 +6,7 @@
 #include "journal/journal.h"
 #include "journal/entries/journalrow.h"
 #include "journal/entries/letterrecord.h"
+#include "journal/journalworker.h"
 
 #include <QCoroFuture>
 #include <QSqlError>
@@ -27,29 +28,15 @@ namespace {
 constexpr std::size_t atOnce = 1000;
 
 //! Calls \a take on the journal's worker for each row of \a sql.
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
-QCoro::Task<Result<void>> eachRow(QPointer<Journal> journal, QString sql, QVariantList values,
+QCoro::Task<Result<void>> eachRow(Journal *journal, const QString &sql, const QVariantList &values,
                                   std::function<void(const QSqlQuery &)> take)
 {
-    if (!journal)
-        co_return fail({.kind = ErrorKind::Cancelled, .code = u"stopped"_s});
-    auto reading = journal->onFile([sql, values, take = std::move(take)](const QSqlDatabase &db) -> Result<void> {
-        QSqlQuery query(db);
-        query.setForwardOnly(true);
-        query.prepare(sql);
-        for (const QVariant &value : values)
-            query.addBindValue(value);
-        query.exec();
-        while (query.isActive() && query.next())
-            take(query);
-        if (!query.lastError().isValid())
-            return {};
-        return fail({.kind = ErrorKind::Unavailable,
-                     .code = u"journal"_s,
-                     .serverText = query.lastError().databaseText(),
-                     .component = Component::Journal});
+    return callJournal(journal, [sql, values, take = std::move(take)](JournalFile &file) {
+        auto query = file.query(sql, values);
+        while (query.next())
+            take(query.row());
+        return query.result();
     });
-    co_return co_await reading;
 }
 
 //! As in LetterKey::toString(), which is too slow to be called for a million letters.
@@ -74,7 +61,6 @@ bool KnownMessages::mayContain(const LetterKey &letter) const
         hashOfWritten(written(letter.queue), written(letter.partitionId), written(letter.transactionId)));
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<KnownMessages>> knownMessages(QPointer<Journal> journal, QString broker, size_t letters)
 {
     struct Scan
@@ -131,6 +117,25 @@ QCoro::Task<Result<qsizetype>> sentBefore(QPointer<Journal> journal, QString bro
     co_return count;
 }
 
+QCoro::Task<Result<QSet<std::pair<QString, QString>>>> queuesOfRun(QPointer<Journal> journal, qint64 run)
+{
+    QSet<std::pair<QString, QString>> found;
+    qint64 last = 0;
+    const auto take = [&](const QSqlQuery &row) {
+        last = row.value(0).toLongLong();
+        if (const auto letter = readLetterKey(row.value(1).toString()))
+            found.insert({letter->queue, letter->group});
+    };
+    // "run<>0" selects the partial index.
+    const auto sql = u"SELECT id, letter_key FROM entries WHERE run=? AND run<>0 AND id>? ORDER BY id LIMIT ?"_s;
+    for (qint64 before = -1; std::exchange(before, last) != last;) {
+        const QVariantList values{run, last, qint64(atOnce)};
+        if (const auto read = co_await eachRow(journal, sql, values, take); !read)
+            co_return fail(read.error());
+    }
+    co_return found;
+}
+
 QCoro::Task<Result<bool>> isBeingPurged(QPointer<Journal> journal, QString broker, PlannedLetters letters)
 {
     if (!journal)
@@ -159,6 +164,5 @@ QCoro::Task<Result<bool>> isBeingPurged(QPointer<Journal> journal, QString broke
     });
     co_return co_await qCoro(comparing).takeResult();
 }
-// NOLINTEND(performance-unnecessary-value-param)
 
 } // namespace dlo::journalqueries

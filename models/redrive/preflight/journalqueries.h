@@ -41,6 +41,10 @@ QCoro::Task<Result<qsizetype>> sentBefore(QPointer<Journal> journal, QString bro
 //! True while a purge of some of \a letters is under way, here or in another process.
 QCoro::Task<Result<bool>> isBeingPurged(QPointer<Journal> journal, QString broker, PlannedLetters letters);
 
+/*! The queues and consumer groups, as pairs, of the messages that \a run has worked on so far. Reads the journal in
+   short pieces, so that a long run does not hold up writes. Errors: those of the journal; Cancelled. GUI thread. */
+QCoro::Task<Result<QSet<std::pair<QString, QString>>>> queuesOfRun(QPointer<Journal> journal, qint64 run);
+
 } // namespace journalqueries
 
 } // namespace dlo

@@ -454,7 +454,6 @@ QCoro::Task<bool> Preflight::prepare()
     co_return true;
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<bool> Preflight::checkBatch(Cases cases, Rules rules)
 {
     if (!co_await recoverPayloads(cases, rules) || !co_await askJournal(cases))
@@ -569,7 +568,6 @@ QCoro::Task<bool> Preflight::askJournal(Cases cases)
     }
     co_return true;
 }
-// NOLINTEND(performance-unnecessary-value-param)
 
 bool Preflight::lookUpAtOnce(Case &letter)
 {
@@ -687,7 +685,6 @@ QCoro::Task<bool> Preflight::askDestination(Case *letter)
     co_return true;
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<bool> Preflight::askRole(QString queue)
 {
     const QPointer<Preflight> self(this);
@@ -739,7 +736,6 @@ bool Preflight::lacksQueueType(const Case &letter) const
         && !m_readings->isStandard.contains(letter.verdict.to.queue);
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<bool> Preflight::askQueueType(QString queue)
 {
     const QPointer<Preflight> self(this);

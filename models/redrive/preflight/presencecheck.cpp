@@ -226,7 +226,6 @@ QCoro::Task<Result<LetterLookup>> PresenceCheck::lookUp(const QPointer<Broker> &
     return readToEnd(std::move(pass), key);
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<Result<LetterLookup>> PresenceCheck::readToEnd(PassPtr pass, LetterKey letter)
 {
     while (!pass->atEnd && !pass->error)
@@ -239,7 +238,6 @@ QCoro::Task<Result<LetterLookup>> PresenceCheck::readToEnd(PassPtr pass, LetterK
     co_return found;
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
 QCoro::Task<void> PresenceCheck::nextPage(PassPtr pass)
 {
     const auto wakeup = std::make_shared<Wakeup>();

@@ -12,8 +12,6 @@
 
 #include <algorithm>
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 namespace dlo {
 
 namespace {
@@ -380,5 +378,3 @@ void BatchSender::resume(Action &action)
 }
 
 } // namespace dlo
-
-// NOLINTEND(performance-unnecessary-value-param)

@@ -56,8 +56,6 @@ QCoro::Task<Result<bool>> SendContext::reserve(Action *action) const
     co_return reservation.transform([](Reservation made) { return made == Reservation::Held; });
 }
 
-// NOLINTBEGIN(performance-unnecessary-value-param): a coroutine outlives references
-
 QCoro::Task<Result<std::optional<RemovalDecision>>> SendContext::decideRemoval(RedriveRequest request) const
 {
     if (!broker())
@@ -77,8 +75,6 @@ QCoro::Task<Result<void>> SendContext::prepareRemoval(const Action *action, Remo
     co_return co_await journal->prepareRemoval(action->entry.id, decision.takenAlong,
                                                decision.kind == RemovalDecision::Kind::Defer);
 }
-
-// NOLINTEND(performance-unnecessary-value-param)
 
 QCoro::Task<> SendContext::concludeGone(Action *action) const
 {

@@ -4,7 +4,6 @@
 #include "models/redrive/journalfixture.h"
 
 #include "journal/marks/journalmarks.h"
-#include "journal/marks/readonlymarks.h"
 
 #include <QDir>
 #include <QTest>

@@ -8,7 +8,7 @@
 #include "redrive/preflight/preflight.h"
 #include "journal/journal.h"
 #include "redrive/redriverunner.h"
-#include "redrive/siblingline.h"
+#include "redrive/runscheduler.h"
 #include "support/await.h"
 
 #include <QTemporaryDir>
@@ -70,23 +70,27 @@ void RedriveSiblingsTest::oneAfterTheOther()
     two.rowId = u"2"_s;
     LetterKey other = one;
     other.transactionId = u"u"_s;
-    SiblingLine line;
-    QVERIFY(line.enter(one, 1));
-    QVERIFY(!line.enter(two, 2));
-    QVERIFY(!line.enter(two, 3));
-    QVERIFY(line.enter(other, 4));
-    QCOMPARE(line.leave(one), (std::vector<SiblingLine::Row>{2, 3}));
-    QVERIFY(line.enter(two, 2));
-    QCOMPARE(line.leave(two), std::vector<SiblingLine::Row>());
+    RunScheduler line{RedriveLanes()};
+    QVERIFY(line.lockMessage(one, 1));
+    QVERIFY(!line.lockMessage(two, 2));
+    QVERIFY(!line.lockMessage(two, 3));
+    QVERIFY(line.lockMessage(other, 4));
+    line.unlockMessage(one);
+    QCOMPARE(line.next({}), 2U);
+    QCOMPARE(line.next({}), 3U);
+    QVERIFY(line.lockMessage(two, 2));
+    line.unlockMessage(two);
+    QVERIFY(!line.next({}));
 }
 
 void RedriveSiblingsTest::withoutAnIdEachIsAlone()
 {
     const LetterKey letter{.rowId = u"1"_s, .queue = u"q"_s, .partitionId = u"p"_s};
-    SiblingLine line;
-    QVERIFY(line.enter(letter, 1));
-    QVERIFY(line.enter(letter, 2));
-    QCOMPARE(line.leave(letter), std::vector<SiblingLine::Row>());
+    RunScheduler line{RedriveLanes()};
+    QVERIFY(line.lockMessage(letter, 1));
+    QVERIFY(line.lockMessage(letter, 2));
+    line.unlockMessage(letter);
+    QVERIFY(!line.next({}));
 }
 
 RedrivePlan RedriveSiblingsTest::planFor(Way way)

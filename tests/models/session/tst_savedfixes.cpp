@@ -70,8 +70,6 @@ private Q_SLOTS:
         QVERIFY(await(second.load()));
         QCOMPARE(changed.size(), 1);
         QVERIFY(second.fixes() == first.fixes());
-        QCOMPARE(namesOf(second.forCause(u"orders"_s, u"timeout"_s)), u"c,a"_s);
-        QVERIFY(second.forCause(u"refunds"_s, u"timeout"_s).empty());
     }
 
     void namesAreUnique()

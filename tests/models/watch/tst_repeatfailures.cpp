@@ -189,7 +189,7 @@ void DiedAgainTest::whatIsListedWhileTheJournalIsRead()
     QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Complete);
     QVERIFY(sent(1, {.transactionId = u"dlq:1"_s}) > 0);
     const auto gate = std::make_shared<QSemaphore>();
-    auto held = m_journal->onFile([gate](const QSqlDatabase &) {
+    auto held = callJournal(&*m_journal, [gate](JournalFile &) {
         gate->acquire();
         return Result<void>();
     });
@@ -342,3 +342,4 @@ void DiedAgainTest::pagesAsTheyCome()
 
 QTEST_GUILESS_MAIN(DiedAgainTest)
 #include "tst_repeatfailures.moc"
+#include "journal/journalworker.h"

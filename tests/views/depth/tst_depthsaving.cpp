@@ -3,7 +3,7 @@
 
 #include "madesource.h"
 #include "journal/journal.h"
-#include "redrive/runqueues.h"
+#include "redrive/preflight/journalqueries.h"
 #include "session/session.h"
 #include "support/await.h"
 #include "support/fakebroker.h"
@@ -133,7 +133,7 @@ private Q_SLOTS:
             entry = *claimed;
             QVERIFY(test::await(journal.release(entry, Step::Done)));
         }
-        QCOMPARE(test::await(queuesOfRun(&journal, *run + 1)).value().size(), 0);
+        QCOMPARE(test::await(journalqueries::queuesOfRun(&journal, *run + 1)).value().size(), 0);
 
         m_pane->hide();
         RunMarks marks(journal, *m_pane);

@@ -76,12 +76,10 @@ private Q_SLOTS:
 void TestRabbitLetter::rowIds()
 {
     const QByteArray a(32, 'a');
-    const QByteArray b(32, 'b');
-    const auto ids = rowIdsOf({{.fingerprint = a}, {.fingerprint = b}, {.fingerprint = a}});
-    QVERIFY(ids == std::vector<RowId>({{a, 1, 2}, {b, 1, 1}, {a, 2, 2}}));
+    const RowId second{a, 2, 2};
     const QString start = QString::fromLatin1(a);
-    QCOMPARE(ids.back().toString(), start + u"-2-of-2"_s);
-    for (const RowId &id : {ids.back(), RowId{.fingerprint = a, .streamOffset = 0}})
+    QCOMPARE(second.toString(), start + u"-2-of-2"_s);
+    for (const RowId &id : {second, RowId{.fingerprint = a, .streamOffset = 0}})
         QVERIFY(RowId::parse(id.toString()) == id);
     for (const char *end : {"", "-3-of-2", "-0-of-2", "-01-of-2", "-1-of-99999999999", "-1-of-1\n", "-at--1", "a-at-1"})
         QVERIFY2(!RowId::parse(QString(start + QLatin1StringView(end))), end);
