@@ -32,9 +32,9 @@ struct SaveFixOptions
     bool decrypted = false; //!< write a change that contains decrypted values
 };
 
-/*! The file of saved fixes (docs/file-formats.md). Each change reads the file again under a lock and replaces it
-   atomically, so several processes can share it. A file that cannot be read completely is never written. Blocks, so it
-   is for a worker.
+/*! The file of saved fixes (docs/reference/file-formats.md). Each change reads the file again under a lock and
+   replaces it atomically, so several processes can share it. A file that cannot be read completely is never
+   written. Blocks, so it is for a worker.
 
    Every call returns the fixes that are in the file afterwards, oldest first, or one of these errors:
     - Unavailable "fixes-unreadable", "fixes-not-saved", with the operating system's text; "fixes-locked";

@@ -42,7 +42,7 @@ private Q_SLOTS:
         QTest::newRow("namespace") << u"sqs::limit();"_s << true;
         QTest::newRow("product") << u"if (info.product == other)"_s << true;
         QTest::newRow("comment") << u"int a; // \"sqs\"\n/* sqs::limit() */"_s << false;
-        QTest::newRow("manual") << u"open(\"docs/brokers/sqs.md\");"_s << false;
+        QTest::newRow("manual") << u"open(\"docs/reference/brokers/sqs.md\");"_s << false;
     }
     void findsAMention()
     {

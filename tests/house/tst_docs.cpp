@@ -62,7 +62,7 @@ private Q_SLOTS:
         for (const QString &source : filesBelow({u"app"_s, u"models"_s, u"views"_s}, {u"*.h"_s, u"*.cpp"_s})) {
             for (const auto &match : citation.globalMatch(textOf(source))) {
                 const QString name = match.captured(1);
-                const QString page = textOf(inProject(name.contains(u'/') ? name : u"docs/protocols/"_s + name));
+                const QString page = textOf(inProject(name.contains(u'/') ? name : u"docs/development/protocols/"_s + name));
                 const QString where = source + u": "_s + match.captured();
                 QVERIFY2(!page.isEmpty(), qPrintable(where));
                 if (!match.hasCaptured(2))

@@ -131,13 +131,13 @@ void formatImages(QTextDocument &document, const QString &page)
 QStringList pages()
 {
     static const QStringList order{
-        u"docs/window.md"_s,           u"docs/connections.md"_s,   u"docs/searching.md"_s,
-        u"docs/failure-reasons.md"_s,  u"docs/repairing.md"_s,     u"docs/bulk-redrive.md"_s,
-        u"docs/recovery.md"_s,         u"docs/masking.md"_s,       u"docs/monitoring.md"_s,
-        u"docs/brokers/queen.md"_s,    u"docs/brokers/sqs.md"_s,   u"docs/brokers/aws-sign-in.md"_s,
-        u"docs/brokers/rabbitmq.md"_s, u"docs/brokers/kafka.md"_s, u"docs/brokers/ezgh.md"_s,
-        u"docs/practice-broker.md"_s,  u"docs/command-line.md"_s,  u"docs/scripting.md"_s,
-        u"docs/glossary.md"_s};
+        u"docs/guide/window.md"_s,           u"docs/reference/connections.md"_s,   u"docs/reference/searching.md"_s,
+        u"docs/reference/failure-reasons.md"_s,  u"docs/reference/payloads.md"_s,     u"docs/reference/redrive.md"_s,
+        u"docs/reference/recovery.md"_s,         u"docs/reference/masking.md"_s,       u"docs/reference/monitoring.md"_s,
+        u"docs/reference/brokers/queen.md"_s,    u"docs/reference/brokers/sqs.md"_s,   u"docs/reference/brokers/aws-sign-in.md"_s,
+        u"docs/reference/brokers/rabbitmq.md"_s, u"docs/reference/brokers/kafka.md"_s, u"docs/reference/brokers/ezgh.md"_s,
+        u"docs/reference/practice-broker.md"_s,  u"docs/reference/command-line.md"_s,  u"docs/reference/scripting.md"_s,
+        u"docs/reference/glossary.md"_s};
     QStringList others;
     for (QDirIterator it(resourceRoot, {u"*.md"_s}, QDir::Files, QDirIterator::Subdirectories); it.hasNext();) {
         if (const QString page = it.next().sliced(resourceRoot.size()); !order.contains(page))

@@ -8,7 +8,7 @@
 
 using namespace Qt::StringLiterals;
 
-// docs/failure-reasons.md lists what each row was checked against.
+// docs/reference/failure-reasons.md lists what each row was checked against.
 namespace dlo::failures {
 
 namespace {

@@ -11,9 +11,9 @@
 
 namespace dlo {
 
-/*! Entry of BrokerEndpoint::options: the user's mapping, as "field = source" lines. docs/failure-reasons.md lists the
-   fields. A source is a header name, a JSON Pointer into the body, or "header#/pointer" for a header that holds JSON.
- */
+/*! Entry of BrokerEndpoint::options: the user's mapping, as "field = source" lines. docs/reference/failure-reasons.md
+   lists the fields. A source is a header name, a JSON Pointer into the body, or "header#/pointer" for a header that
+   holds JSON. */
 inline constexpr QLatin1StringView failureMappingOption("failureMapping");
 //! Entry of BrokerEndpoint::options. "yes": a redrive neither strips failure headers nor unwraps the original.
 inline constexpr QLatin1StringView keepFailureDataOption("keepFailureData");

@@ -6,7 +6,7 @@
 #include "brokers/handledmarks.h"
 #include "brokers/kafka/kafkavalues.h"
 
-// The records of a shared ledger, as docs/file-formats.md describes them. Pure, any thread.
+// The records of a shared ledger, as docs/reference/file-formats.md describes them. Pure, any thread.
 namespace dlo::kafka {
 
 //! A tombstone for HandledState::Open.

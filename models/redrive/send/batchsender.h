@@ -11,7 +11,7 @@
 
 namespace dlo {
 
-/*! Takes prepared actions from their claim to their settlement; docs/architecture.md has the diagram.
+/*! Takes prepared actions from their claim to their settlement; docs/development/architecture.md has the diagram.
 
     Each round of advance() moves every action that can move, and journals all their changes in one commit. A batch is
    therefore whatever became ready since the last round, and a slow response holds up no other message.

@@ -7,6 +7,7 @@
 #include <QAbstractTextDocumentLayout>
 #include <QAction>
 #include <QDir>
+#include <QDirIterator>
 #include <QLineEdit>
 #include <QListWidget>
 #include <QScrollBar>
@@ -62,7 +63,7 @@ class TestManual : public QObject
         m_window = ManualWindow::open(m_owner.get());
         m_window->resize(700, 300);
         QVERIFY(QTest::qWaitForWindowActive(m_window));
-        QTRY_COMPARE(m_window->page(), u"docs/window.md"_s);
+        QTRY_COMPARE(m_window->page(), u"docs/guide/window.md"_s);
         QTRY_COMPARE(list()->count(), manual::pages().size());
     }
 
@@ -71,12 +72,11 @@ private Q_SLOTS:
 
     void everyUserPageIsBundled()
     {
-        const QStringList forDevelopers{u"architecture.md"_s, u"extending.md"_s, u"testing.md"_s};
-        for (const QString &folder : {u"docs/"_s, u"docs/brokers/"_s}) {
-            const QStringList names = QDir(m_source.filePath(folder)).entryList({u"*.md"_s});
-            QVERIFY(!names.isEmpty());
-            for (const QString &name : names)
-                QVERIFY2(manual::pages().contains(folder + name) != forDevelopers.contains(name), qPrintable(name));
+        QDirIterator it(m_source.filePath(u"docs"_s), {u"*.md"_s}, QDir::Files, QDirIterator::Subdirectories);
+        QVERIFY(it.hasNext());
+        while (it.hasNext()) {
+            const QString page = m_source.relativeFilePath(it.next());
+            QVERIFY2(manual::pages().contains(page) != page.startsWith("docs/development/"_L1), qPrintable(page));
         }
         for (const QString &page : manual::pages()) {
             const QByteArray bundled = bytesOf(manual::resource(page));
@@ -116,12 +116,12 @@ private Q_SLOTS:
         Q_EMIT text()->anchorClicked(QUrl(u"#keyboard"_s));
         QTRY_COMPARE(topLine(), u"Keyboard"_s);
         const int position = text()->verticalScrollBar()->value();
-        Q_EMIT text()->anchorClicked(QUrl(u"brokers/sqs.md"_s));
-        QTRY_COMPARE(m_window->page(), u"docs/brokers/sqs.md"_s);
+        Q_EMIT text()->anchorClicked(QUrl(u"../reference/brokers/sqs.md"_s));
+        QTRY_COMPARE(m_window->page(), u"docs/reference/brokers/sqs.md"_s);
         QCOMPARE(text()->verticalScrollBar()->value(), 0);
         QVERIFY(list()->currentItem()->text().contains(u"SQS"_s));
         QTest::keyClick(m_window, Qt::Key_Left, Qt::AltModifier);
-        QTRY_COMPARE(m_window->page(), u"docs/window.md"_s);
+        QTRY_COMPARE(m_window->page(), u"docs/guide/window.md"_s);
         QCOMPARE(text()->verticalScrollBar()->value(), position);
     }
 
@@ -130,8 +130,9 @@ private Q_SLOTS:
         openWindow();
         QVERIFY(!text()->openLinks() && !text()->openExternalLinks());
         const auto *notice = m_window->findChild<QWidget *>(u"manualNotice"_s);
-        for (const QString &address : {u"https://example.invalid/page.md"_s, u"architecture.md"_s}) {
-            Q_EMIT text()->anchorClicked(QUrl(address));
+        for (const QString &href : {u"https://example.invalid/page.md"_s, u"../development/architecture.md"_s}) {
+            const QString address = QString(href).replace("../"_L1, "docs/"_L1);
+            Q_EMIT text()->anchorClicked(QUrl(href));
             QVERIFY(notice->isVisible());
             QVERIFY(std::ranges::any_of(notice->findChildren<PlainLabel *>(),
                                         [&](const PlainLabel *label) { return label->fullText().endsWith(address); }));
