@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The Dead Letter Office authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# One executable for each folder, and one process for each test class (docs/testing.md).
+# One executable for each folder, and one process for each test class (docs/development/testing.md).
 include(support/suite.cmake)
 
 pkg_check_modules(AvroC REQUIRED IMPORTED_TARGET avro-c) # writes what our reader reads; the program does not use it

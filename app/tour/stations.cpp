@@ -206,7 +206,7 @@ QCoro::Task<bool> Stations::manual()
         co_return false;
     const auto isOpen = [this] {
         const auto *page = m_driver.shown<QTextBrowser>("manualText");
-        return page && page->toPlainText().startsWith("The window"_L1)
+        return page && page->toPlainText().startsWith("Getting started"_L1)
             && m_driver.shown<QListWidget>("manualPages")->count() > 1;
     };
     if (!co_await m_driver.until(isOpen, u"F1 opens it at its first page"_s))

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-// The Kafka figures of docs/performance.md, against the broker that $DLO_TEST_KAFKA describes. The peers are kcat and a
-// bare librdkafka producer. bench_kafka [RECORDS TO LOAD [RECORDS TO REDRIVE]]
+// The Kafka figures of docs/development/performance.md, against the broker that $DLO_TEST_KAFKA describes. The peers
+// are kcat and a bare librdkafka producer. bench_kafka [RECORDS TO LOAD [RECORDS TO REDRIVE]]
 
 #include "bench/benchtools.h"
 #include "journal/marks/journalmarks.h"

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-// The RabbitMQ figures of docs/performance.md, against the server that $DLO_TEST_RABBITMQ describes. The peer is a bare
-// librabbitmq loop. bench_rabbitmq [MESSAGES TO READ [MESSAGES TO REDRIVE]]
+// The RabbitMQ figures of docs/development/performance.md, against the server that $DLO_TEST_RABBITMQ describes. The
+// peer is a bare librabbitmq loop. bench_rabbitmq [MESSAGES TO READ [MESSAGES TO REDRIVE]]
 
 #include "bench/benchtools.h"
 #include "journal/entries/journalrescues.h"

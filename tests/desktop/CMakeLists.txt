@@ -1,4 +1,4 @@
-# The built program on a virtual desktop, driven from outside (docs/testing.md). ./dev test --live installs what that needs.
+# The built program on a virtual desktop, driven from outside (docs/development/testing.md). ./dev test --live installs what that needs.
 file(GLOB scripts CONFIGURE_DEPENDS tst_*.py)
 foreach(script IN LISTS scripts)
     cmake_path(GET script STEM name)

@@ -54,15 +54,26 @@ private Q_SLOTS:
         QCOMPARE_GT(links, 50);
     }
 
+    //! Counts as wc -w does.
+    void theGuideStaysShort()
+    {
+        qsizetype words = 0;
+        for (const QString &page : filesBelow({u"docs/guide"_s}, {u"*.md"_s}))
+            words += textOf(page).simplified().split(u' ', Qt::SkipEmptyParts).size();
+        QCOMPARE_GT(words, 1000);
+        QCOMPARE_LE(words, 12000);
+    }
+
     //! A page name in lower case is a protocol note, or a path from the top of the project.
     void commentsCiteExistingSections()
     {
         const QRegularExpression citation(uR"(\b([a-z][a-z0-9./-]*\.md)\b(?:,? (?:section )?(\d+(?:\.\d+)?)\b)?)"_s);
+        const QString protocols = u"docs/development/protocols/"_s;
         int sections = 0;
         for (const QString &source : filesBelow({u"app"_s, u"models"_s, u"views"_s}, {u"*.h"_s, u"*.cpp"_s})) {
             for (const auto &match : citation.globalMatch(textOf(source))) {
                 const QString name = match.captured(1);
-                const QString page = textOf(inProject(name.contains(u'/') ? name : u"docs/development/protocols/"_s + name));
+                const QString page = textOf(inProject(name.contains(u'/') ? name : protocols + name));
                 const QString where = source + u": "_s + match.captured();
                 QVERIFY2(!page.isEmpty(), qPrintable(where));
                 if (!match.hasCaptured(2))

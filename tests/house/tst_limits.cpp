@@ -64,7 +64,7 @@ QString projectFile(const QString &path)
 QList<std::pair<QString, QString>> documentedLimits()
 {
     QList<std::pair<QString, QString>> rows;
-    const QString section = projectFile(u"docs/reference/guarantees.md"_s).section(u"## Size limits"_s, 1);
+    const QString section = projectFile(u"docs/reference/limits.md"_s).section(u"## Size limits"_s, 1);
     for (const QString &line : section.split(u'\n')) {
         const QStringList cells = line.split(u'|');
         if (cells.size() == 4 && cells[2].contains(QRegularExpression(u"\\d"_s)))

@@ -81,7 +81,7 @@ KafkaServer::KafkaServer()
 {
     QFile file(qEnvironmentVariable("DLO_TEST_KAFKA"));
     if (!file.exists() || !file.open(QIODevice::ReadOnly)) {
-        failKafkaCall(u"DLO_TEST_KAFKA does not name the server.json of a broker (docs/testing.md)"_s);
+        failKafkaCall(u"DLO_TEST_KAFKA does not name the server.json of a broker (docs/development/testing.md)"_s);
         return;
     }
     m_folder = QFileInfo(file).absolutePath();

@@ -131,13 +131,41 @@ void formatImages(QTextDocument &document, const QString &page)
 QStringList pages()
 {
     static const QStringList order{
-        u"docs/guide/window.md"_s,           u"docs/reference/connections.md"_s,   u"docs/reference/searching.md"_s,
-        u"docs/reference/failure-reasons.md"_s,  u"docs/reference/payloads.md"_s,     u"docs/reference/redrive.md"_s,
-        u"docs/reference/recovery.md"_s,         u"docs/reference/masking.md"_s,       u"docs/reference/monitoring.md"_s,
-        u"docs/reference/brokers/queen.md"_s,    u"docs/reference/brokers/sqs.md"_s,   u"docs/reference/brokers/aws-sign-in.md"_s,
-        u"docs/reference/brokers/rabbitmq.md"_s, u"docs/reference/brokers/kafka.md"_s, u"docs/reference/brokers/ezgh.md"_s,
-        u"docs/reference/practice-broker.md"_s,  u"docs/reference/command-line.md"_s,  u"docs/reference/scripting.md"_s,
-        u"docs/reference/glossary.md"_s};
+        u"docs/guide/README.md"_s,
+        u"docs/guide/connecting.md"_s,
+        u"docs/guide/finding.md"_s,
+        u"docs/guide/repairing.md"_s,
+        u"docs/guide/redriving.md"_s,
+        u"docs/guide/recovering.md"_s,
+        u"docs/guide/watching.md"_s,
+        u"docs/guide/sharing.md"_s,
+        u"docs/guide/window.md"_s,
+        u"docs/reference/README.md"_s,
+        u"docs/reference/install.md"_s,
+        u"docs/reference/upgrading.md"_s,
+        u"docs/reference/connections.md"_s,
+        u"docs/reference/queues.md"_s,
+        u"docs/reference/searching.md"_s,
+        u"docs/reference/failure-reasons.md"_s,
+        u"docs/reference/masking.md"_s,
+        u"docs/reference/monitoring.md"_s,
+        u"docs/reference/payloads.md"_s,
+        u"docs/reference/redrive.md"_s,
+        u"docs/reference/recovery.md"_s,
+        u"docs/reference/brokers/queen.md"_s,
+        u"docs/reference/brokers/kafka.md"_s,
+        u"docs/reference/brokers/rabbitmq.md"_s,
+        u"docs/reference/brokers/sqs.md"_s,
+        u"docs/reference/brokers/aws-sign-in.md"_s,
+        u"docs/reference/brokers/ezgh.md"_s,
+        u"docs/reference/practice-broker.md"_s,
+        u"docs/reference/command-line.md"_s,
+        u"docs/reference/scripting.md"_s,
+        u"docs/reference/file-formats.md"_s,
+        u"docs/reference/guarantees.md"_s,
+        u"docs/reference/limits.md"_s,
+        u"docs/reference/glossary.md"_s,
+    };
     QStringList others;
     for (QDirIterator it(resourceRoot, {u"*.md"_s}, QDir::Files, QDirIterator::Subdirectories); it.hasNext();) {
         if (const QString page = it.next().sliced(resourceRoot.size()); !order.contains(page))

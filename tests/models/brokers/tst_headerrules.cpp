@@ -10,7 +10,7 @@ using namespace dlo;
 
 namespace {
 
-//! As the documents on each broker say (brokers-http.md 2.5, 3.3, 4.2).
+//! As the documents on each broker say (brokers-http.md 2.5, rabbitmq.md, kafka.md).
 HeaderRules sqs()
 {
     HeaderRules rules;

@@ -80,7 +80,7 @@ QString refusalOfPatch(const SchemaSource &source, const QByteArray &data, const
         QVERIFY2(said.contains(QLatin1StringView(figure)), qPrintable(said));                                          \
     } while (false)
 
-//! Input past a limit of docs/guarantees.md, and the figure in its refusal.
+//! Input past a limit of docs/reference/limits.md, and the figure in its refusal.
 class LimitSentencesTest : public QObject
 {
     Q_OBJECT

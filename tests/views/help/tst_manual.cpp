@@ -63,7 +63,7 @@ class TestManual : public QObject
         m_window = ManualWindow::open(m_owner.get());
         m_window->resize(700, 300);
         QVERIFY(QTest::qWaitForWindowActive(m_window));
-        QTRY_COMPARE(m_window->page(), u"docs/guide/window.md"_s);
+        QTRY_COMPARE(m_window->page(), u"docs/guide/README.md"_s);
         QTRY_COMPARE(list()->count(), manual::pages().size());
     }
 
@@ -113,6 +113,8 @@ private Q_SLOTS:
         QVERIFY(!m_window->isModal());
         auto *back = m_window->findChild<QAction *>(u"manualBack"_s);
         QVERIFY(!back->isEnabled());
+        Q_EMIT text()->anchorClicked(QUrl(u"window.md"_s));
+        QTRY_COMPARE(m_window->page(), u"docs/guide/window.md"_s);
         Q_EMIT text()->anchorClicked(QUrl(u"#keyboard"_s));
         QTRY_COMPARE(topLine(), u"Keyboard"_s);
         const int position = text()->verticalScrollBar()->value();
