@@ -14,6 +14,7 @@
 #include "journal/entries/journalrow.h"
 #include "session/brokerkey.h"
 #include "views/common/sentences.h"
+#include "redrive/republishrules.h"
 
 #include <array>
 
@@ -113,7 +114,9 @@ QCoro::Task<ExitCode> planRestore(CommandContext *context)
         co_return profile.error();
     const QString broker = brokerKey(*profile);
     std::vector<DeadLetter> letters;
-    for (const QString &word : context->arguments().words) {
+    QStringList words = context->arguments().words; // in the order in which they were removed
+    std::ranges::sort(words, {}, [](const QString &word) { return typedvalue::serial(word); });
+    for (const QString &word : std::as_const(words)) {
         const qint64 id = typedvalue::serial(word).value_or(0);
         if (id < 1)
             co_return context->out().failUsage(u"ENTRY must be an entry number."_s);
@@ -125,6 +128,15 @@ QCoro::Task<ExitCode> planRestore(CommandContext *context)
     const auto opened = co_await context->open(*profile);
     if (!opened)
         co_return opened.error();
+    const auto rules = RepublishRules::of((*opened)->broker.get());
+    const auto needsMapping = [&rules, to = context->arguments().value(u"to-queue"_s)](const DeadLetter &letter) {
+        return to != letter.address.queue && rules.lacksMappingOf(letter);
+    };
+    if (std::ranges::any_of(letters, needsMapping))
+        co_return context->out().fail(
+            ExitCode::Refused,
+            u"These messages were read with a failure mapping. Use that mapping, or set keepFailureData=yes to send them as they are."_s,
+            {.code = codeName(VerdictCode::NoOriginal)});
     auto writing
         = writePushPlan(context, *opened, {.letters = std::move(letters)}, context->arguments().value(u"plan"_s));
     co_return co_await writing;
@@ -142,7 +154,8 @@ CommandPage trashPage()
         .description
         = u"Without ENTRY, lists the messages that were deleted, redriven or rescued, newest first. With "
           "--connection or --url, only those of that broker are listed.\n\n"
-          "With ENTRY and --plan, writes a plan that publishes those messages to their source queues. Nothing is "
+          "With ENTRY and --plan, writes a plan that publishes those messages to their source queues, or back to their "
+          "DLQ if they name none. Nothing is "
           "sent: check and run the plan with `redrive`. A message that was already redriven needs "
           "--yes-sent-before there.\n\n"
           "JSON: one object per entry with entry, fate (removed, may-be-removed, moved, may-be-moved), payload "

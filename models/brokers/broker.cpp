@@ -10,6 +10,11 @@ Error missingAbilityError()
     return {.kind = ErrorKind::RouteMissing, .code = QStringLiteral("not-in-this-version")};
 }
 
+QCoro::Task<Result<bool>> Broker::mayDropFailures([[maybe_unused]] QString queue)
+{
+    co_return false;
+}
+
 QCoro::Task<std::optional<std::chrono::seconds>> Broker::dedupWindow([[maybe_unused]] QString queue)
 {
     co_return std::nullopt;

@@ -19,22 +19,26 @@ CanaryTrial::CanaryTrial(const std::optional<Canary> &canary, CanaryWatch watch)
 
 QCoro::Task<> CanaryTrial::prepare(QPointer<Broker> broker, std::shared_ptr<const RedrivePlan> plan)
 {
-    // A broker without DLQs of their own records the failures itself, under the IDs that were sent.
-    if (m_phase != Phase::Sending || !m_sent.empty() || !broker || !broker->info().capabilities.deadLetterQueues
-        || std::ssize(plan->letters) <= m_canary.letters)
+    if (m_phase != Phase::Sending || !m_sent.empty() || !broker || std::ssize(plan->letters) <= m_canary.letters)
         co_return;
     if (broker->info().capabilities.hasExchanges) // RabbitMQ counts unacknowledged messages every five seconds
         m_canary.wait = std::max<std::chrono::milliseconds>(m_canary.wait, std::chrono::seconds(6));
     auto listing = QtConcurrent::run([plan, rules = RepublishRules::of(broker, plan->ids)] {
         QSet<CanaryWatch::Route> routes;
+        CanaryWatch::FailedGroups groups;
         for (const DeadLetter &letter : plan->letters) {
             const QString fallback = plan->to ? QString() : rules.defaultDestination(letter);
-            routes.insert({letter.address.queue, fallback.isEmpty() ? plan->destinationOf(letter).queue : fallback});
+            const QString destination = fallback.isEmpty() ? plan->destinationOf(letter).queue : fallback;
+            routes.insert({letter.address.queue, destination});
+            groups[destination].insert(letter.failedGroup());
         }
-        return routes;
+        return std::pair(routes, groups);
     });
-    const auto routes = co_await qCoro(listing).takeResult();
-    co_await m_watch.takeBaseline(broker, routes);
+    const auto [routes, groups] = co_await qCoro(listing).takeResult();
+    m_watch.setFailedGroups(groups);
+    // A broker without DLQs of their own records the failures itself, under the IDs that were sent.
+    if (broker && broker->info().capabilities.deadLetterQueues)
+        co_await m_watch.takeBaseline(broker, routes);
 }
 
 bool CanaryTrial::allowsAnother(qsizetype underWay) const

@@ -118,7 +118,7 @@ Progress progressIn(const Queue &queue)
 }
 
 //! By the offsets of the group that failed or, if that is not known, of each group that has members.
-Progress progressIn(std::vector<ConsumerGroup> groups, const CanaryWatch::Sent &sent)
+Progress progressIn(std::vector<ConsumerGroup> groups, const CanaryWatch::Sent &sent, const QString &failedGroup)
 {
     static const QRegularExpression position(uR"((\d+)\D+(\d+)$)"_s);
     const auto copy = position.match(sent.verdict.newMessageId);
@@ -132,8 +132,7 @@ Progress progressIn(std::vector<ConsumerGroup> groups, const CanaryWatch::Sent &
                                : group.lag == 0;
     };
     std::erase_if(groups, [&sent](const ConsumerGroup &group) { return group.queue != sent.verdict.to.queue; });
-    const auto isOther
-        = [&sent](const ConsumerGroup &group) { return !group.name.endsWith(sent.original.failedGroup()); };
+    const auto isOther = [&failedGroup](const ConsumerGroup &group) { return !group.name.endsWith(failedGroup); };
     if (!std::ranges::all_of(groups, isOther))
         std::erase_if(groups, isOther);
     const auto idle
@@ -239,7 +238,8 @@ QCoro::Task<Result<void>> CanaryWatch::awaitConsumption(QPointer<Broker> broker,
         std::pair worst(Progress::Consumed, QString());
         for (const Sent &each : sent) {
             const QString &name = each.verdict.to.queue;
-            worst = std::max(worst, std::pair(progressIn(*groups, each), name));
+            for (const QString &group : m_failedGroups.value(name) + QSet{each.original.failedGroup()})
+                worst = std::max(worst, std::pair(progressIn(*groups, each, group), name));
             if (const auto queue = std::ranges::find(watched->all, name, &Queue::name); queue != watched->all.end())
                 worst = std::max(worst, std::pair(progressIn(*queue), name));
         }
@@ -283,8 +283,17 @@ QCoro::Task<Result<int>> CanaryWatch::countFailedAgain(QPointer<Broker> broker, 
         co_return failed;
 
     for (const auto &[verdict, original, at] : sent) {
-        if (watched->toRead.contains(original.address.queue)) // it has failed into that DLQ before
+        // It has failed into that DLQ before, but a route of the broker's may have been removed since.
+        const auto source = std::ranges::find(watched->all, original.sourceQueue, &Queue::name);
+        if (watched->toRead.contains(original.address.queue)
+            && (source == watched->all.end() || source->deadLetterFault == DeadLetterFault::None))
             watched->withoutDlq.remove(original.sourceQueue);
+    }
+    for (const auto &[origin, destination] : std::as_const(routes)) {
+        if (!broker)
+            co_return fail(closedError());
+        if ((co_await broker->mayDropFailures(destination)).value_or(true))
+            watched->withoutDlq.insert(destination);
     }
     if (!watched->withoutDlq.isEmpty())
         co_return fail(canaryError(u"no-dead-letter-queue"_s, *watched->withoutDlq.cbegin(), ErrorKind::NotFound));

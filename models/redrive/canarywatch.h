@@ -33,6 +33,10 @@ public:
     //! since.
     QCoro::Task<> takeBaseline(QPointer<Broker> broker, QSet<Route> routes);
 
+    //! By destination: the consumer groups whose dead letters the run sends. Each must consume the canary.
+    using FailedGroups = QHash<QString, QSet<QString>>;
+    void setFailedGroups(FailedGroups groups) { m_failedGroups = std::move(groups); }
+
     /*! Records the repeat failures in the journal. Returns 0 only with evidence. Otherwise the error is the broker's,
      * or one of "no-transaction-id", "list-too-long", "no-dead-letter-queue", "not-seen", "not-attributed",
      * "in-retry-queue", "not-consumed" and "not-connected". */
@@ -48,6 +52,7 @@ private:
     QPointer<Journal> m_journal;
     QString m_brokerKey;
     EpochMs m_beganAt;
+    FailedGroups m_failedGroups;
     QHash<QString, Contents> m_baselines; //!< of the queues that were read completely
 };
 

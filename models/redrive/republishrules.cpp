@@ -158,7 +158,7 @@ void RepublishRules::address(RedriveRequest &request) const
 bool RepublishRules::wasReadWithOtherMapping(const RedriveRequest &request, const Failure &wrapper) const
 {
     const DeadLetter &letter = request.letter;
-    if (!request.copy.mapping.isEmpty() && request.copy.mapping != mappingDigest())
+    if (lacksMappingOf(letter) || (!request.copy.mapping.isEmpty() && request.copy.mapping != mappingDigest()))
         return true;
     if (wrapper.wrapped) {
         const auto &position = wrapper.position;

@@ -66,6 +66,12 @@ public:
     //! So that filters see what changes apply to.
     [[nodiscard]] SearchDecoding searchDecoding() const;
 
+    [[nodiscard]] MappingUse mappingUse() const { return m_reading.mappingUse(); }
+    [[nodiscard]] bool lacksMappingOf(const DeadLetter &trashed) const
+    {
+        return m_failures && mappingUse() < trashed.mapping;
+    }
+
 private:
     [[nodiscard]] bool wasReadWithOtherMapping(const RedriveRequest &request, const Failure &wrapper) const;
     [[nodiscard]] Failure wrapperOf(const DeadLetter &letter) const;

@@ -36,10 +36,16 @@ QCoro::Task<bool> isKnownToBeDrained(QPointer<Broker> broker, Queue retryQueue)
 
 } // namespace
 
-QCoro::Task<QSet<QString>> ReadCheck::stillRetrying(QPointer<Broker> broker, std::vector<Queue> queues,
-                                                    QSet<QString> destinations)
+QCoro::Task<QSet<QString>> ReadCheck::unverifiable(QPointer<Broker> broker, std::vector<Queue> queues,
+                                                   QSet<QString> destinations)
 {
     QSet<QString> retrying;
+    for (const QString &destination : std::as_const(destinations)) {
+        if (!broker)
+            break;
+        if ((co_await broker->mayDropFailures(destination)).value_or(true))
+            retrying.insert(destination);
+    }
     for (const Queue &queue : queues) {
         QSet<QString> served(queue.retriesTo.cbegin(), queue.retriesTo.cend());
         served.remove(queue.name);
@@ -114,7 +120,7 @@ QCoro::Task<> ReadCheck::finish(QString dlq)
     }
     if (!queues)
         co_return;
-    const QSet<QString> retrying = co_await stillRetrying(&m_broker, *queues, m_queues);
+    const QSet<QString> retrying = co_await unverifiable(&m_broker, *queues, m_queues);
     const auto covers = [&](const QString &origin, const QString &destination) {
         return !retrying.contains(destination)
             && showsRepeatFailures(dlq, *queues, repeatFailureQueuesOf(can, *queues, origin, destination));

@@ -27,8 +27,9 @@ public:
     QCoro::Task<> finish(QString dlq);
 
     //! The \a destinations whose retry queues, among \a queues, may hold messages. Their DLQs prove nothing yet.
-    static QCoro::Task<QSet<QString>> stillRetrying(QPointer<Broker> broker, std::vector<Queue> queues,
-                                                    QSet<QString> destinations);
+    //! Also those that may drop a message that fails.
+    static QCoro::Task<QSet<QString>> unverifiable(QPointer<Broker> broker, std::vector<Queue> queues,
+                                                   QSet<QString> destinations);
 
 private:
     Broker &m_broker;

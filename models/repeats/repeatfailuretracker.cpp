@@ -120,7 +120,7 @@ QCoro::Task<void> RepeatFailureTracker::recordChecks()
         }
         ++m_scans;
         const QSet<QString> destinations(m_perQueue.keyBegin(), m_perQueue.keyEnd());
-        const auto retrying = co_await ReadCheck::stillRetrying(m_session.client(), m_session.queues(), destinations);
+        const auto retrying = co_await ReadCheck::unverifiable(m_session.client(), m_session.queues(), destinations);
         if (!self)
             co_return;
         --m_scans;

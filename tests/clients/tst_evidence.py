@@ -102,6 +102,16 @@ class Queen(EvidenceChecks, unittest.TestCase):
         self.fail_again()
         self.assertIn("order-after-redrive", self.effects({"qty": 3}))
 
+    def test_queue_that_drops_failures_gives_no_evidence(self):
+        options = {"deadLetterQueue": False, "dlqAfterMaxRetries": False}
+        self.call("configure", {"queue": "lossy", "options": options})
+        self.selection = ("--to-queue", "lossy")
+        result = self.republish("--canary", "1", "--canary-wait", "1", codes=(6,))
+        self.assertIn("DLQ turned off", result.stderr)
+        self.assertIn("No DLQ of", result.stderr)
+        self.dlo("list", "lossy")
+        self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
+
     def test_canary_needs_a_consumer(self):
         result = self.republish(
             "--canary", "1", "--canary-wait", "2", "--json", codes=(6,)

@@ -395,11 +395,21 @@ class OriginTest(JavaClientCase):
         self.execute()
         self.assertEqual(self.values(), [b"v"])
 
+    def test_plan_needs_its_header_mapping(self):
+        self.fill(record("0", *connect(self.source)))
+        self.broker += ("--option", "failureMapping=attempts = tries")
+        self.execute(mode="--dry-run")
+        self.program.run("redrive", "p", "--run", *self.broker[:-2], exit_codes=(6,))
+        self.assertEqual(self.values(), [])
+
     def test_restore_needs_its_mapping(self):
         self.map_wrapper()
         self.fill(self.wrapper(value={"a": 1}))
         self.execute()
-        self.program.run("trash", "1", "--plan", "t", *self.broker[:-2])
+        plan = ("trash", "1", "--plan", "t", *self.broker[:-2])
+        for other in ((), ("--option", "failureMapping=error = /error")):
+            self.program.run(*plan, *other, exit_codes=(5,))
+        self.program.run(*plan, *self.broker[-2:])
         restore = ("redrive", "t", "--run", "--yes-sent-before")
         self.program.run(*restore, *self.broker[:-2], exit_codes=(6,))
         self.program.run(*restore, *self.broker)

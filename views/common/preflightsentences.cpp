@@ -259,9 +259,9 @@ QString ofRefusal(const LetterRefusal &refusal)
     case VerdictCode::IntoOwnDlq:
         return Tr::tr("The destination is the DLQ itself. Choose the queue that the consumer reads.");
     case VerdictCode::NoOriginal:
-        return Tr::tr("This is a failure record, and its original message, key or headers are missing or cannot be "
-                      "decoded. Check that the connection has the failure mapping that it was listed with, or set "
-                      "it to keep failure data.");
+        return Tr::tr("The original message cannot be taken from this failure record, or the connection does not have "
+                      "the failure mapping that it was listed with. Correct the mapping, or set the connection to keep "
+                      "failure data.");
     case VerdictCode::SideEffects:
         return Tr::tr("Skipped: deleting it would also delete unselected dead letters.");
     case VerdictCode::SideEffectsUnknown:

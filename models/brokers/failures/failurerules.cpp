@@ -222,11 +222,8 @@ FailureRules FailureRules::fromOptions(const QMap<QString, QString> &options)
         auto parsed = failures::parseMapping(text);
         mapping.custom = parsed.format;
         std::ranges::stable_sort(parsed.lines, {}, [](const QString &line) { return line.section(u'=', 0, 0); });
-        if (parsed.format.wrapping)
-            mapping.digest = QString::fromLatin1(
-                QCryptographicHash::hash(parsed.lines.join(u'\n').toUtf8(), QCryptographicHash::Sha256)
-                    .first(8)
-                    .toHex());
+        mapping.digest = QString::fromLatin1(
+            QCryptographicHash::hash(parsed.lines.join(u'\n').toUtf8(), QCryptographicHash::Sha256).first(8).toHex());
     }
     FailureRules rules;
     rules.m_mapping = std::make_shared<const Mapping>(std::move(mapping));
@@ -236,6 +233,13 @@ FailureRules FailureRules::fromOptions(const QMap<QString, QString> &options)
 QString FailureRules::mappingDigest() const
 {
     return m_mapping ? m_mapping->digest : QString();
+}
+
+MappingUse FailureRules::mappingUse() const
+{
+    if (!m_mapping || !m_mapping->custom)
+        return MappingUse::None;
+    return m_mapping->custom->wrapping ? MappingUse::Unwraps : MappingUse::Describes;
 }
 
 QString FailureRules::mappingProblem(const QString &mapping)

@@ -31,6 +31,8 @@ public:
     //! latest.
     [[nodiscard]] Failure read(const std::vector<Header> &headers, QByteArrayView payload,
                                const QString &dlq = {}) const;
+    [[nodiscard]] QString mappingDigest() const; //!< empty without a custom mapping
+    [[nodiscard]] MappingUse mappingUse() const;
     //! DeadLetter::origin() with its route. On a worker, like read().
     [[nodiscard]] MessageOrigin originOf(const DeadLetter &letter) const;
     //! False if read() certainly finds no wrapper. Does not parse the payload.
@@ -41,8 +43,6 @@ public:
     //! Failure::strippedHeaders without reading a payload. Empty with keepFailureDataOption. Fast.
     [[nodiscard]] QStringList strippedHeaders(const std::vector<Header> &headers) const;
     [[nodiscard]] bool keepsFailureData() const;
-    //! Identifies the user's mapping if it names a wrapped message. Otherwise empty.
-    [[nodiscard]] QString mappingDigest() const;
     //! False if the broker has supplied the error and the failure time. The message is then not read at all.
     [[nodiscard]] static bool needsAnnotation(const DeadLetter &letter)
     {

@@ -17,6 +17,7 @@
 #include "brokers/queen/queenoptions.h"
 #include "brokers/queen/queenpreview.h"
 #include "brokers/queen/queentraces.h"
+#include "brokers/jsonread.h"
 
 #include <QPointer>
 
@@ -131,6 +132,22 @@ QCoro::Task<std::optional<std::chrono::seconds>> QueenClient::dedupWindow(QStrin
             return readDedupWindow(body, queue);
         });
     co_return window.value_or(std::nullopt);
+}
+
+//! Either of two options keeps them, but 1.x reports only one, and 0.15 ignores both (queen-http.md 7.1).
+QCoro::Task<Result<bool>> QueenClient::mayDropFailures(QString queue)
+{
+    const auto url = m_link.paths().queueStatus(queue);
+    if (!url || m_link.generation() == Generation::Cpp015)
+        co_return false;
+    const auto drops = co_await m_link.get(
+        std::nullopt, {.url = *url, .timeout = optionsTimeout}, [](const QByteArray &body, Generation) {
+            return jsonread::JsonAnswer::read(body).transform([](const jsonread::JsonAnswer &answer) {
+                auto config = jsonread::JsonMembers(answer.root()).object("queue").object("config");
+                return config.flag("deadLetterQueue") == false && config.flag("dlqAfterMaxRetries") != true;
+            });
+        });
+    co_return !drops && drops.error().kind == ErrorKind::NotFound ? Result<bool>(false) : drops;
 }
 
 std::shared_ptr<LetterReader> QueenClient::read(LetterQuery query, ReadAhead ahead)

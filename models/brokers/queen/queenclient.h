@@ -47,6 +47,7 @@ public:
     QCoro::Task<Result<ReplayReceipt>> replay(DeadLetter letter, std::optional<Destination> to) override;
     QCoro::Task<Result<PurgeReceipt>> purge(QString queue, std::optional<QString> group) override;
     QCoro::Task<std::optional<std::chrono::seconds>> dedupWindow(QString queue) override;
+    QCoro::Task<Result<bool>> mayDropFailures(QString queue) override;
     QCoro::Task<Result<std::vector<DepthReading>>> depth() override;
     [[nodiscard]] Permission addressable(const DeadLetter &letter) const override;
     [[nodiscard]] PayloadCheck payloadCheck() const override;

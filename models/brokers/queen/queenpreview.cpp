@@ -98,6 +98,13 @@ QCoro::Task<std::vector<ActionNote>> QueenPreview::notes(Pace /*pace*/)
                     "it.")
                      .arg(group.name, group.filter));
     }
+    for (const QString &queue : std::as_const(m_destinations)) {
+        if (!m_broker)
+            break;
+        if ((co_await m_broker->mayDropFailures(queue)).value_or(false))
+            warn(u"no-dead-letter-queue"_s,
+                 tr("“%1” has its DLQ turned off. A message that fails again may be lost.").arg(queue));
+    }
     if (m_lookupFailed || !groups)
         warn(u"routing-unchecked"_s,
              tr("Not checked: whether the destination reads from other queues or has filtered consumer groups."));

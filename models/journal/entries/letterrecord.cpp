@@ -86,8 +86,10 @@ QByteArray writeLetterRecord(const DeadLetter &letter)
     // Earlier versions of the program do not look behind the protection.
     stream << letter.sourceQueue;
     writeOptional(stream, letter.expiresAt);
-    if (!letter.sequence.isEmpty())
+    if (!letter.sequence.isEmpty() || letter.mapping != MappingUse::None)
         stream << letter.sequence;
+    if (letter.mapping != MappingUse::None)
+        stream << letter.mapping;
     return bytes;
 }
 
@@ -119,6 +121,8 @@ std::optional<DeadLetter> readLetterRecord(const QByteArray &bytes)
     readOptional(stream, letter.expiresAt);
     if (!stream.atEnd())
         stream >> letter.sequence;
+    if (!stream.atEnd())
+        stream >> letter.mapping;
     return stream.status() == QDataStream::Ok ? std::optional(std::move(letter)) : std::nullopt;
 }
 
