@@ -14,7 +14,7 @@
 #include "session/profilestore.h"
 #include "session/secretstore.h"
 #include "session/workspace.h"
-#include "views/window/alerttray.h"
+#include "views/tray/alerttray.h"
 #include "views/window/mainwindow.h"
 #include "watch/alertwatch.h"
 #include "watch/depthrecorder.h"
@@ -135,6 +135,7 @@ Application::~Application()
 void Application::openPractice()
 {
     if (!m_practice) {
+        m_practiceOptions.hasEncryptedSample = true;
         auto broker = std::make_unique<practice::PracticeBroker>(m_practiceOptions);
         if (!broker->start()) {
             m_window->showError(

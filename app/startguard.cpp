@@ -4,7 +4,7 @@
 #include "startguard.h"
 
 #include "core/userfile.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 #include "views/common/widgetstate.h"
 
 #include <QDir>

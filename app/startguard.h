@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 
 #include <QLockFile>
 #include <QObject>

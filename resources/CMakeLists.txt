@@ -20,6 +20,7 @@ qt_add_resources(dlo_resources icons PREFIX / FILES
     icons/delete.svg
     icons/depth.svg
     icons/disconnect.svg
+    icons/down.svg
     icons/edit.svg
     icons/export.svg
     icons/find.svg
@@ -59,6 +60,7 @@ qt_add_resources(dlo_resources icons PREFIX / FILES
     icons/stop.svg
     icons/tree.svg
     icons/unlock.svg
+    icons/up.svg
     icons/warning.svg
     icons/zoom-in.svg
     icons/zoom-out.svg

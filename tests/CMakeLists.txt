@@ -55,13 +55,13 @@ dlo_add_suite(models/session LINK dlo_session dlo_practice dlo_sqsstub dlo_fakeb
 dlo_add_suite(models/watch LINK dlo_watch dlo_practice dlo_fakebroker)
 
 dlo_add_suite(views/common LINK dlo_views_common dlo_alerts)
-dlo_add_suite(views/depth LINK dlo_views_depth dlo_fakebroker)
+dlo_add_suite(views/depth LINK dlo_views_overview dlo_fakebroker)
 dlo_add_suite(views/editor LINK dlo_views_letter)
 dlo_add_suite(views/letter LINK dlo_views_letter dlo_fakebroker)
 dlo_add_suite(views/redrive LINK dlo_views_redrive dlo_fakebroker)
 dlo_add_suite(views/trash LINK dlo_views_trash dlo_fakebroker)
 dlo_add_suite(views/alerts LINK dlo_views_alerts dlo_fakebroker)
-dlo_add_suite(views/groups LINK dlo_views_groups dlo_fakebroker)
+dlo_add_suite(views/causes LINK dlo_views_causes dlo_fakebroker)
 dlo_add_suite(views/help LINK dlo_views_help DEFINE DLO_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 dlo_add_suite(views/window LINK dlo_views_window dlo_practice dlo_fakebroker dlo_sqsstub dlo_rabbitserver dlo_kafkafixtures)
 

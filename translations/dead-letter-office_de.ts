@@ -1388,6 +1388,10 @@
         <source>Retry stage of %1: its consumers try these messages again</source>
         <translation>Retry-Stufe von %1: Dessen Consumer versuchen diese Nachrichten erneut</translation>
     </message>
+    <message>
+        <source>Waiting: %1</source>
+        <translation>Wartend: %1</translation>
+    </message>
 </context>
 <context>
     <name>PassText</name>
@@ -1721,6 +1725,10 @@
             <numerusform>%Ln Payload ist möglicherweise JSON, das der Broker nicht lesen konnte und als Zeichenkette auflistet. Neuveröffentlichen sendet die Zeichenkette; ein Replay behält das Original.</numerusform>
             <numerusform>%Ln Payloads sind möglicherweise JSON, das der Broker nicht lesen konnte und als Zeichenkette auflistet. Neuveröffentlichen sendet die Zeichenkette; ein Replay behält das Original.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>“%1” has its DLQ turned off. A message that fails again may be lost.</source>
+        <translation>Für „%1“ ist die DLQ abgeschaltet. Eine erneut fehlschlagende Nachricht kann verloren gehen.</translation>
     </message>
 </context>
 <context>
@@ -7858,10 +7866,6 @@
         <translation>Nicht geprüft: die ursprüngliche Reihenfolge. Diese Nachrichten haben keine Offsets und gehören zu mehreren Consumer-Gruppen oder DLQ-Partitionen.</translation>
     </message>
     <message>
-        <source>Out of order: this overtakes an older message from the same source, which stays in the DLQ.</source>
-        <translation>Geänderte Reihenfolge: Eine ältere Nachricht derselben Quelle bleibt in der DLQ und wird überholt.</translation>
-    </message>
-    <message>
         <source>Keeps this retry state, so a consumer may give up at the first failure: %1.</source>
         <translation>Behält diesen Wiederholungsstatus, sodass ein Consumer schon beim ersten Fehler aufgeben kann: %1.</translation>
     </message>
@@ -7947,10 +7951,6 @@
         <translation>Die Fehlerzuordnung findet %1 in keiner Nachricht. In den Kopien fehlt dies daher.</translation>
     </message>
     <message>
-        <source>This is a failure record, and its original message, key or headers are missing or cannot be decoded. Check that the connection has the failure mapping that the plan was made with, or set it to keep failure data.</source>
-        <translation>Dies ist ein Fehlerdatensatz, dessen Originalnachricht, Schlüssel oder Header fehlen oder nicht dekodierbar sind. Prüfen Sie, ob die Verbindung die Fehlerzuordnung hat, mit der der Plan erstellt wurde, oder lassen Sie sie die Fehlerdaten behalten.</translation>
-    </message>
-    <message>
         <source>%1 The dead letter was already marked as handled.</source>
         <translation>%1 Der Dead Letter war bereits als erledigt markiert.</translation>
     </message>
@@ -7977,6 +7977,66 @@
     <message>
         <source>The original order is unknown: messages that failed again after a redrive have lost their place in the DLQ.</source>
         <translation>Die ursprüngliche Reihenfolge ist unbekannt: Nachrichten, die nach einem Redrive erneut fehlschlugen, haben ihren Platz in der DLQ verloren.</translation>
+    </message>
+    <message>
+        <source>The broker counts them but did not deliver them. Its count may be out of date, or messages are still arriving. Read again in a minute.</source>
+        <translation>Der Broker zählt sie, hat sie aber nicht zugestellt. Seine Zählung kann veraltet sein, oder es treffen noch Nachrichten ein. Aktualisieren Sie in einer Minute.</translation>
+    </message>
+    <message>
+        <source>The queue reached its limit of in-flight messages. Redrive or delete the listed messages, or use a server-side redrive.</source>
+        <translation>Die Queue hat ihr Limit für In-Flight-Nachrichten erreicht. Führen Sie für die aufgelisteten Nachrichten einen Redrive aus, löschen Sie sie oder verwenden Sie einen serverseitigen Redrive.</translation>
+    </message>
+    <message>
+        <source>The response to a receive request was lost. Its messages stay hidden until their visibility timeout expires. Read again later.</source>
+        <translation>Die Antwort auf eine Empfangsanfrage ging verloren. Ihre Nachrichten bleiben verborgen, bis das Visibility Timeout abläuft. Aktualisieren Sie später.</translation>
+    </message>
+    <message>
+        <source>The visibility timeout of the messages already read could not be extended, so the broker delivered those again. Check the permission to change message visibility.</source>
+        <translation>Das Visibility Timeout der bereits gelesenen Nachrichten konnte nicht verlängert werden, daher hat der Broker sie erneut zugestellt. Prüfen Sie die Berechtigung zum Ändern der Sichtbarkeit von Nachrichten.</translation>
+    </message>
+    <message>
+        <source>Another client has received them and not acknowledged them yet. Read again later.</source>
+        <translation>Ein anderer Client hat sie empfangen und noch nicht bestätigt. Aktualisieren Sie später.</translation>
+    </message>
+    <message>
+        <source>A running redrive or deletion holds them. Read again when it has finished.</source>
+        <translation>Ein laufender Redrive oder Löschvorgang hält sie. Aktualisieren Sie, wenn er beendet ist.</translation>
+    </message>
+    <message>
+        <source>The queue is too large to read at once. Redrive or delete the listed messages, then read again.</source>
+        <translation>Die Queue ist zu groß, um sie auf einmal zu lesen. Senden Sie die aufgeführten Nachrichten erneut oder löschen Sie sie, und aktualisieren Sie dann.</translation>
+    </message>
+    <message>
+        <source>Reading stopped at half of the consumer timeout. Redrive or delete the listed messages, then read again.</source>
+        <translation>Das Lesen endete nach dem halben Consumer-Timeout. Senden Sie die aufgeführten Nachrichten erneut oder löschen Sie sie, und aktualisieren Sie dann.</translation>
+    </message>
+    <message>
+        <source>They are behind an open transaction. Read again when it is committed or aborted.</source>
+        <translation>Sie liegen hinter einer offenen Transaktion. Aktualisieren Sie, sobald diese abgeschlossen oder abgebrochen ist.</translation>
+    </message>
+    <message>
+        <source>Reading stopped at a message that is near its delivery limit and could not be replaced with a fresh copy. Raise the queue&apos;s delivery limit.</source>
+        <translation>Das Lesen endete bei einer Nachricht nahe ihrem Zustelllimit, die nicht durch eine neue Kopie ersetzt werden konnte. Erhöhen Sie das Zustelllimit der Queue.</translation>
+    </message>
+    <message>
+        <source>Messages are hidden while in flight with another consumer or queued behind another in their message group. Read again later.</source>
+        <translation>Nachrichten sind unsichtbar, solange ein anderer Consumer sie verarbeitet oder sie in ihrer Nachrichtengruppe hinter einer anderen warten. Aktualisieren Sie später.</translation>
+    </message>
+    <message>
+        <source>Out of order: overtakes an older message in the DLQ.</source>
+        <translation>Reihenfolge verletzt: Überholt eine ältere Nachricht in der DLQ.</translation>
+    </message>
+    <message>
+        <source>Not checked: the permission to send. Without it, the messages stay in the DLQ.</source>
+        <translation>Nicht geprüft: die Berechtigung zum Senden. Ohne sie bleiben die Nachrichten in der DLQ.</translation>
+    </message>
+    <message>
+        <source>The original message cannot be taken from this failure record, or the connection does not have the failure mapping that it was listed with. Correct the mapping, or set the connection to keep failure data.</source>
+        <translation>Die ursprüngliche Nachricht lässt sich diesem Fehlerdatensatz nicht entnehmen, oder der Verbindung fehlt die Fehlerzuordnung, mit der er gelistet wurde. Korrigieren Sie die Zuordnung, oder lassen Sie die Verbindung Fehlerdaten behalten.</translation>
+    </message>
+    <message>
+        <source>Paused: at least one canary message failed again.</source>
+        <translation>Pausiert: Mindestens eine Canary-Nachricht ist erneut fehlgeschlagen.</translation>
     </message>
 </context>
 <context>
@@ -8429,6 +8489,14 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
         <source>routing key %1</source>
         <translation>Routing-Key %1</translation>
     </message>
+    <message>
+        <source>Stop a queue at its first failure</source>
+        <translation>Queue beim ersten Fehler anhalten</translation>
+    </message>
+    <message>
+        <source>Stop a FIFO group at its first failure</source>
+        <translation>FIFO-Gruppe beim ersten Fehler anhalten</translation>
+    </message>
 </context>
 <context>
     <name>dlo::AlertRuleForm</name>
@@ -8737,7 +8805,7 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
     </message>
 </context>
 <context>
-    <name>dlo::AlertsFlow</name>
+    <name>dlo::AlertsController</name>
     <message>
         <source>Select a queue or consumer group first.</source>
         <translation>Wählen Sie zuerst eine Queue oder Consumer-Gruppe.</translation>
@@ -8821,7 +8889,7 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
     </message>
 </context>
 <context>
-    <name>dlo::AutoRefreshFlow</name>
+    <name>dlo::AutoRefreshController</name>
     <message>
         <source>No connection is open.</source>
         <translation>Keine Verbindung geöffnet.</translation>
@@ -8881,6 +8949,21 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
     </message>
 </context>
 <context>
+    <name>dlo::BulkRedriveController</name>
+    <message>
+        <source>The list is not fully loaded. The broker may have more dead letters.</source>
+        <translation>Die Liste ist nicht vollständig geladen. Der Broker hat möglicherweise weitere Dead Letters.</translation>
+    </message>
+    <message>
+        <source>Some messages in the list have drafts, which a run ignores. Send those messages individually.</source>
+        <translation>Einige Nachrichten der Liste haben Entwürfe, die ein Lauf ignoriert. Senden Sie diese Nachrichten einzeln.</translation>
+    </message>
+    <message>
+        <source>The failed attempts changed nothing. The retry uses the same changes, destination and options.</source>
+        <translation>Die fehlgeschlagenen Versuche haben nichts geändert. Die Wiederholung verwendet dieselben Änderungen, Ziele und Optionen.</translation>
+    </message>
+</context>
+<context>
     <name>dlo::BusyQuestion</name>
     <message>
         <source>Close &amp;anyway</source>
@@ -8909,6 +8992,183 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     <message>
         <source>&amp;Wait</source>
         <translation>&amp;Warten</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::CausesPane</name>
+    <message>
+        <source>Grouping…</source>
+        <translation>Wird gruppiert…</translation>
+    </message>
+    <message>
+        <source>&amp;Filter to these messages</source>
+        <translation>Auf diese Nachrichten &amp;filtern</translation>
+    </message>
+    <message>
+        <source>Show only these messages in the list (Enter)</source>
+        <translation>Nur diese Nachrichten in der Liste anzeigen (Eingabetaste)</translation>
+    </message>
+    <message>
+        <source>&amp;Select these messages</source>
+        <translation>Diese Nachrichten &amp;auswählen</translation>
+    </message>
+    <message>
+        <source>Show only these messages and select them all</source>
+        <translation>Nur diese Nachrichten anzeigen und alle auswählen</translation>
+    </message>
+    <message>
+        <source>Find &amp;common fields…</source>
+        <translation>&amp;Gemeinsame Felder suchen…</translation>
+    </message>
+    <message>
+        <source>Find the fields that set these messages apart from the rest</source>
+        <translation>Felder suchen, die diese Nachrichten von den übrigen unterscheiden</translation>
+    </message>
+    <message>
+        <source>Find common fields in se&amp;lection…</source>
+        <translation>Gemeinsame Felder der Aus&amp;wahl suchen…</translation>
+    </message>
+    <message>
+        <source>Find the fields that set the messages selected in the list apart from the rest</source>
+        <translation>Felder suchen, die die in der Liste ausgewählten Nachrichten von den übrigen unterscheiden</translation>
+    </message>
+    <message>
+        <source>Edit &amp;note</source>
+        <translation>&amp;Notiz bearbeiten</translation>
+    </message>
+    <message>
+        <source>Add or edit the note for this row (F2)</source>
+        <translation>Notiz zu dieser Zeile hinzufügen oder bearbeiten (F2)</translation>
+    </message>
+    <message>
+        <source>Group all loaded messages, or only those that match the filter and time range</source>
+        <translation>Alle geladenen Nachrichten gruppieren oder nur die, die zu Filter und Zeitraum passen</translation>
+    </message>
+    <message>
+        <source>Summary of failure causes</source>
+        <translation>Zusammenfassung der Fehlerursachen</translation>
+    </message>
+    <message>
+        <source>Failure cause actions</source>
+        <translation>Aktionen für die Fehlerursache</translation>
+    </message>
+    <message>
+        <source>Connect to a broker to see why messages failed.</source>
+        <translation>Verbinden Sie sich mit einem Broker, um Fehlerursachen zu sehen.</translation>
+    </message>
+    <message>
+        <source>Invalid path. Enter a JSON Pointer (/customer/country) or a JSONPath ($.items[0].sku).</source>
+        <translation>Ungültiger Pfad. Geben Sie einen JSON Pointer (/customer/country) oder JSONPath ($.items[0].sku) ein.</translation>
+    </message>
+    <message>
+        <source>Enter a payload field to group by, such as /customer/country.</source>
+        <translation>Geben Sie ein Payload-Feld für die Gruppierung ein, etwa /customer/country.</translation>
+    </message>
+    <message>
+        <source>No messages match the filter.</source>
+        <translation>Keine Nachricht passt zum Filter.</translation>
+    </message>
+    <message>
+        <source>This row cannot be expressed as a filter.</source>
+        <translation>Diese Zeile lässt sich nicht als Filter ausdrücken.</translation>
+    </message>
+    <message>
+        <source>Group by another field, or use “Find common fields”.</source>
+        <translation>Gruppieren Sie nach einem anderen Feld oder verwenden Sie „Gemeinsame Felder suchen“.</translation>
+    </message>
+    <message>
+        <source>Nothing was selected: some messages have multiple values in this field, and the filter cannot exclude them.</source>
+        <translation>Nichts ausgewählt: Einige Nachrichten haben mehrere Werte in diesem Feld, und der Filter kann sie nicht ausschließen.</translation>
+    </message>
+    <message>
+        <source>Use “Filter to these messages”, then select messages in the list.</source>
+        <translation>Verwenden Sie „Auf diese Nachrichten filtern“ und wählen Sie dann Nachrichten in der Liste aus.</translation>
+    </message>
+    <message>
+        <source>The list also includes messages in which this is one of multiple values.</source>
+        <translation>Die Liste enthält auch Nachrichten, in denen dies einer von mehreren Werten ist.</translation>
+    </message>
+    <message>
+        <source>No messages selected.</source>
+        <translation>Keine Nachrichten ausgewählt.</translation>
+    </message>
+    <message>
+        <source>Select messages in the list first.</source>
+        <translation>Wählen Sie zuerst Nachrichten in der Liste aus.</translation>
+    </message>
+    <message>
+        <source>Selected messages</source>
+        <translation>Ausgewählte Nachrichten</translation>
+    </message>
+    <message>
+        <source>Could not load the notes.</source>
+        <translation>Die Notizen konnten nicht geladen werden.</translation>
+    </message>
+    <message>
+        <source>Could not save the note.</source>
+        <translation>Die Notiz konnte nicht gespeichert werden.</translation>
+    </message>
+    <message>
+        <source>Your text is kept until you quit. Saving is retried with the next note.</source>
+        <translation>Ihr Text bleibt bis zum Beenden erhalten. Das Speichern wird mit der nächsten Notiz erneut versucht.</translation>
+    </message>
+    <message>
+        <source>&amp;Group only filtered messages</source>
+        <translation>N&amp;ur gefilterte Nachrichten gruppieren</translation>
+    </message>
+    <message>
+        <source>&amp;Delete…</source>
+        <translation>&amp;Löschen…</translation>
+    </message>
+    <message>
+        <source>Delete all messages of this cause</source>
+        <translation>Alle Nachrichten dieser Ursache löschen</translation>
+    </message>
+    <message>
+        <source>Actions</source>
+        <translation>Aktionen</translation>
+    </message>
+    <message>
+        <source>%1 (filtered)</source>
+        <translation>%1 (gefiltert)</translation>
+    </message>
+    <message>
+        <source>Select a failure cause first.</source>
+        <translation>Wählen Sie zuerst eine Fehlerursache aus.</translation>
+    </message>
+    <message>
+        <source>%1
+Unavailable: %2</source>
+        <translation>%1
+Nicht verfügbar: %2</translation>
+    </message>
+    <message>
+        <source>The filter for this row would show masked data.</source>
+        <translation>Der Filter für diese Zeile würde maskierte Daten zeigen.</translation>
+    </message>
+    <message>
+        <source>Reveal the data first, or select messages in the list.</source>
+        <translation>Decken Sie die Daten zuerst auf oder wählen Sie Nachrichten in der Liste aus.</translation>
+    </message>
+    <message>
+        <source>&amp;Discard…</source>
+        <translation>Ver&amp;werfen…</translation>
+    </message>
+    <message>
+        <source>Mark all messages of this cause as discarded</source>
+        <translation>Alle Nachrichten dieser Ursache als verworfen markieren</translation>
+    </message>
+    <message>
+        <source>Failure causes of the listed messages appear here, most frequent first.</source>
+        <translation>Hier erscheinen die Fehlerursachen der aufgelisteten Nachrichten, die häufigste zuerst.</translation>
+    </message>
+    <message>
+        <source>&amp;Redrive…</source>
+        <translation>&amp;Redrive…</translation>
+    </message>
+    <message>
+        <source>Redrive all messages of this cause</source>
+        <translation>Redrive aller Nachrichten dieser Ursache</translation>
     </message>
 </context>
 <context>
@@ -8998,7 +9258,7 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     </message>
 </context>
 <context>
-    <name>dlo::ClosingFlow</name>
+    <name>dlo::ClosingController</name>
     <message>
         <source>Export</source>
         <translation>Export</translation>
@@ -9175,6 +9435,33 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <source>In others</source>
         <comment>share of messages</comment>
         <translation>In übrigen</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::ConfirmationDialog</name>
+    <message>
+        <source>Replay: the broker moves the original.</source>
+        <translation>Replay: Der Broker verschiebt das Original.</translation>
+    </message>
+    <message>
+        <source>Republish: replay is unavailable here.</source>
+        <translation>Neu veröffentlichen: Replay ist hier nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>Republish: a replay cannot carry edits.</source>
+        <translation>Neu veröffentlichen: Ein Replay überträgt keine Änderungen.</translation>
+    </message>
+    <message>
+        <source>Republish: sends a new copy.</source>
+        <translation>Neu veröffentlichen: Sendet eine neue Kopie.</translation>
+    </message>
+    <message>
+        <source>Republish instead</source>
+        <translation>Stattdessen neu veröffentlichen</translation>
+    </message>
+    <message>
+        <source>Replay instead</source>
+        <translation>Stattdessen Replay</translation>
     </message>
 </context>
 <context>
@@ -9782,7 +10069,7 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     </message>
 </context>
 <context>
-    <name>dlo::ConsumerGroupsFlow</name>
+    <name>dlo::ConsumerGroupsController</name>
     <message>
         <source>Select a consumer group.</source>
         <translation>Wählen Sie eine Consumer-Gruppe.</translation>
@@ -9921,22 +10208,6 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <translation>Alle Dead Letters dieser Queue oder Gruppe auflisten</translation>
     </message>
     <message>
-        <source>&amp;Replay…</source>
-        <translation>&amp;Replay…</translation>
-    </message>
-    <message>
-        <source>Replay all dead letters of this queue or group</source>
-        <translation>Replay für alle Dead Letters dieser Queue oder Gruppe ausführen</translation>
-    </message>
-    <message>
-        <source>Rep&amp;ublish…</source>
-        <translation>Neu &amp;veröffentlichen…</translation>
-    </message>
-    <message>
-        <source>Republish all dead letters of this queue or group</source>
-        <translation>Alle Dead Letters dieser Queue oder Gruppe neu veröffentlichen</translation>
-    </message>
-    <message>
         <source>E&amp;xport…</source>
         <translation>E&amp;xportieren…</translation>
     </message>
@@ -9957,6 +10228,14 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
 Unavailable: %2</source>
         <translation>%1
 Nicht verfügbar: %2</translation>
+    </message>
+    <message>
+        <source>&amp;Redrive…</source>
+        <translation>&amp;Redrive…</translation>
+    </message>
+    <message>
+        <source>Redrive all dead letters of this queue or group</source>
+        <translation>Redrive aller Dead Letters dieser Queue oder Gruppe</translation>
     </message>
 </context>
 <context>
@@ -10080,11 +10359,6 @@ Nicht verfügbar: %2</translation>
         <translation>Gesamt: %1</translation>
     </message>
     <message>
-        <source>%1: %2</source>
-        <comment>a queue and its depth</comment>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
         <source>in the future</source>
         <translation>in der Zukunft</translation>
     </message>
@@ -10169,10 +10443,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>simulated</source>
         <translation>simuliert</translation>
-    </message>
-    <message>
-        <source>Hover over the chart for values</source>
-        <translation>Für Werte auf das Diagramm zeigen</translation>
     </message>
 </context>
 <context>
@@ -11221,12 +11491,23 @@ Nicht verfügbar: %2</translation>
         <source>Reset font si&amp;ze</source>
         <translation>Schriftgröße &amp;zurücksetzen</translation>
     </message>
+    <message>
+        <source>Format JSON</source>
+        <translation>JSON formatieren</translation>
+    </message>
 </context>
 <context>
     <name>dlo::EffectsView</name>
     <message>
         <source>No side effects.</source>
         <translation>Keine Nebeneffekte.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln routine effect(s)</source>
+        <translation>
+            <numerusform>%Ln übliche Auswirkung</numerusform>
+            <numerusform>%Ln übliche Auswirkungen</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -11252,6 +11533,17 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The broker may delete them at any moment, so export or republish them now.</source>
         <translation>Der Broker kann sie jederzeit löschen. Exportieren Sie sie jetzt oder veröffentlichen Sie sie neu.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::ExportController</name>
+    <message>
+        <source>No connection is open.</source>
+        <translation>Keine Verbindung geöffnet.</translation>
+    </message>
+    <message>
+        <source>The message list is empty.</source>
+        <translation>Die Nachrichtenliste ist leer.</translation>
     </message>
 </context>
 <context>
@@ -11363,17 +11655,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Masking rules do not apply: the file will contain the real values.</source>
         <translation>Maskierungsregeln gelten nicht: Die Datei enthält die echten Werte.</translation>
-    </message>
-</context>
-<context>
-    <name>dlo::ExportFlow</name>
-    <message>
-        <source>No connection is open.</source>
-        <translation>Keine Verbindung geöffnet.</translation>
-    </message>
-    <message>
-        <source>The message list is empty.</source>
-        <translation>Die Nachrichtenliste ist leer.</translation>
     </message>
 </context>
 <context>
@@ -11986,7 +12267,7 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
     </message>
 </context>
 <context>
-    <name>dlo::FixFlow</name>
+    <name>dlo::FixController</name>
     <message>
         <source>&amp;Apply fix to similar messages…</source>
         <translation>Korrektur auf ähnliche Nachrichten &amp;anwenden…</translation>
@@ -12165,6 +12446,22 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
         <source>Value %1 of %2 at this pointer (duplicate key). Press Enter for the next one.</source>
         <translation>Wert %1 von %2 an diesem Pointer (doppelter Schlüssel). Weiter mit der Eingabetaste.</translation>
     </message>
+    <message>
+        <source>Go to line or byte</source>
+        <translation>Gehe zu Zeile oder Byte</translation>
+    </message>
+    <message>
+        <source>Go to: 12 (line) or @4096 (byte)</source>
+        <translation>Gehe zu: 12 (Zeile) oder @4096 (Byte)</translation>
+    </message>
+    <message>
+        <source>Enter a line (12) or a byte offset (@4096).</source>
+        <translation>Geben Sie eine Zeile (12) oder einen Byte-Offset (@4096) ein.</translation>
+    </message>
+    <message>
+        <source>The line number is out of range.</source>
+        <translation>Diese Zeile existiert nicht.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::GroupByChoice</name>
@@ -12197,12 +12494,24 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
         <translation>Nach Partition</translation>
     </message>
     <message>
-        <source>By payload field…</source>
-        <translation>Nach Payload-Feld…</translation>
-    </message>
-    <message>
         <source>The field to group messages by. IDs, dates, numbers and e-mail addresses in errors are ignored</source>
         <translation>Das Feld, nach dem gruppiert wird. IDs, Datumsangaben, Zahlen und E-Mail-Adressen in Fehlern werden ignoriert</translation>
+    </message>
+    <message>
+        <source>By field or header…</source>
+        <translation>Nach Feld oder Header…</translation>
+    </message>
+    <message>
+        <source>By routing key</source>
+        <translation>Nach Routing Key</translation>
+    </message>
+    <message>
+        <source>/customer/country or header:tenant</source>
+        <translation>/customer/country oder header:tenant</translation>
+    </message>
+    <message>
+        <source>By FIFO group</source>
+        <translation>Nach FIFO-Gruppe</translation>
     </message>
 </context>
 <context>
@@ -12374,191 +12683,6 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
             <numerusform>%1 (Top %2 angezeigt; %Ln Nachricht in den übrigen)</numerusform>
             <numerusform>%1 (Top %2 angezeigt; %Ln Nachrichten in den übrigen)</numerusform>
         </translation>
-    </message>
-</context>
-<context>
-    <name>dlo::GroupsPane</name>
-    <message>
-        <source>Grouping…</source>
-        <translation>Wird gruppiert…</translation>
-    </message>
-    <message>
-        <source>&amp;Filter to these messages</source>
-        <translation>Auf diese Nachrichten &amp;filtern</translation>
-    </message>
-    <message>
-        <source>Show only these messages in the list (Enter)</source>
-        <translation>Nur diese Nachrichten in der Liste anzeigen (Eingabetaste)</translation>
-    </message>
-    <message>
-        <source>&amp;Select these messages</source>
-        <translation>Diese Nachrichten &amp;auswählen</translation>
-    </message>
-    <message>
-        <source>Show only these messages and select them all</source>
-        <translation>Nur diese Nachrichten anzeigen und alle auswählen</translation>
-    </message>
-    <message>
-        <source>Find &amp;common fields…</source>
-        <translation>&amp;Gemeinsame Felder suchen…</translation>
-    </message>
-    <message>
-        <source>Find the fields that set these messages apart from the rest</source>
-        <translation>Felder suchen, die diese Nachrichten von den übrigen unterscheiden</translation>
-    </message>
-    <message>
-        <source>Find common fields in se&amp;lection…</source>
-        <translation>Gemeinsame Felder der Aus&amp;wahl suchen…</translation>
-    </message>
-    <message>
-        <source>Find the fields that set the messages selected in the list apart from the rest</source>
-        <translation>Felder suchen, die die in der Liste ausgewählten Nachrichten von den übrigen unterscheiden</translation>
-    </message>
-    <message>
-        <source>Edit &amp;note</source>
-        <translation>&amp;Notiz bearbeiten</translation>
-    </message>
-    <message>
-        <source>Add or edit the note for this row (F2)</source>
-        <translation>Notiz zu dieser Zeile hinzufügen oder bearbeiten (F2)</translation>
-    </message>
-    <message>
-        <source>Group all loaded messages, or only those that match the filter and time range</source>
-        <translation>Alle geladenen Nachrichten gruppieren oder nur die, die zu Filter und Zeitraum passen</translation>
-    </message>
-    <message>
-        <source>Summary of failure causes</source>
-        <translation>Zusammenfassung der Fehlerursachen</translation>
-    </message>
-    <message>
-        <source>Failure cause actions</source>
-        <translation>Aktionen für die Fehlerursache</translation>
-    </message>
-    <message>
-        <source>Connect to a broker to see why messages failed.</source>
-        <translation>Verbinden Sie sich mit einem Broker, um Fehlerursachen zu sehen.</translation>
-    </message>
-    <message>
-        <source>Invalid path. Enter a JSON Pointer (/customer/country) or a JSONPath ($.items[0].sku).</source>
-        <translation>Ungültiger Pfad. Geben Sie einen JSON Pointer (/customer/country) oder JSONPath ($.items[0].sku) ein.</translation>
-    </message>
-    <message>
-        <source>Enter a payload field to group by, such as /customer/country.</source>
-        <translation>Geben Sie ein Payload-Feld für die Gruppierung ein, etwa /customer/country.</translation>
-    </message>
-    <message>
-        <source>No messages match the filter.</source>
-        <translation>Keine Nachricht passt zum Filter.</translation>
-    </message>
-    <message>
-        <source>This row cannot be expressed as a filter.</source>
-        <translation>Diese Zeile lässt sich nicht als Filter ausdrücken.</translation>
-    </message>
-    <message>
-        <source>Group by another field, or use “Find common fields”.</source>
-        <translation>Gruppieren Sie nach einem anderen Feld oder verwenden Sie „Gemeinsame Felder suchen“.</translation>
-    </message>
-    <message>
-        <source>Nothing was selected: some messages have multiple values in this field, and the filter cannot exclude them.</source>
-        <translation>Nichts ausgewählt: Einige Nachrichten haben mehrere Werte in diesem Feld, und der Filter kann sie nicht ausschließen.</translation>
-    </message>
-    <message>
-        <source>Use “Filter to these messages”, then select messages in the list.</source>
-        <translation>Verwenden Sie „Auf diese Nachrichten filtern“ und wählen Sie dann Nachrichten in der Liste aus.</translation>
-    </message>
-    <message>
-        <source>The list also includes messages in which this is one of multiple values.</source>
-        <translation>Die Liste enthält auch Nachrichten, in denen dies einer von mehreren Werten ist.</translation>
-    </message>
-    <message>
-        <source>No messages selected.</source>
-        <translation>Keine Nachrichten ausgewählt.</translation>
-    </message>
-    <message>
-        <source>Select messages in the list first.</source>
-        <translation>Wählen Sie zuerst Nachrichten in der Liste aus.</translation>
-    </message>
-    <message>
-        <source>Selected messages</source>
-        <translation>Ausgewählte Nachrichten</translation>
-    </message>
-    <message>
-        <source>Could not load the notes.</source>
-        <translation>Die Notizen konnten nicht geladen werden.</translation>
-    </message>
-    <message>
-        <source>Could not save the note.</source>
-        <translation>Die Notiz konnte nicht gespeichert werden.</translation>
-    </message>
-    <message>
-        <source>Your text is kept until you quit. Saving is retried with the next note.</source>
-        <translation>Ihr Text bleibt bis zum Beenden erhalten. Das Speichern wird mit der nächsten Notiz erneut versucht.</translation>
-    </message>
-    <message>
-        <source>&amp;Group only filtered messages</source>
-        <translation>N&amp;ur gefilterte Nachrichten gruppieren</translation>
-    </message>
-    <message>
-        <source>&amp;Replay…</source>
-        <translation>&amp;Replay…</translation>
-    </message>
-    <message>
-        <source>Replay all messages of this cause</source>
-        <translation>Replay für alle Nachrichten dieser Ursache ausführen</translation>
-    </message>
-    <message>
-        <source>Re&amp;publish…</source>
-        <translation>Neu &amp;veröffentlichen…</translation>
-    </message>
-    <message>
-        <source>Republish all messages of this cause</source>
-        <translation>Alle Nachrichten dieser Ursache neu veröffentlichen</translation>
-    </message>
-    <message>
-        <source>&amp;Delete…</source>
-        <translation>&amp;Löschen…</translation>
-    </message>
-    <message>
-        <source>Delete all messages of this cause</source>
-        <translation>Alle Nachrichten dieser Ursache löschen</translation>
-    </message>
-    <message>
-        <source>Actions</source>
-        <translation>Aktionen</translation>
-    </message>
-    <message>
-        <source>%1 (filtered)</source>
-        <translation>%1 (gefiltert)</translation>
-    </message>
-    <message>
-        <source>Select a failure cause first.</source>
-        <translation>Wählen Sie zuerst eine Fehlerursache aus.</translation>
-    </message>
-    <message>
-        <source>%1
-Unavailable: %2</source>
-        <translation>%1
-Nicht verfügbar: %2</translation>
-    </message>
-    <message>
-        <source>The filter for this row would show masked data.</source>
-        <translation>Der Filter für diese Zeile würde maskierte Daten zeigen.</translation>
-    </message>
-    <message>
-        <source>Reveal the data first, or select messages in the list.</source>
-        <translation>Decken Sie die Daten zuerst auf oder wählen Sie Nachrichten in der Liste aus.</translation>
-    </message>
-    <message>
-        <source>&amp;Discard…</source>
-        <translation>Ver&amp;werfen…</translation>
-    </message>
-    <message>
-        <source>Mark all messages of this cause as discarded</source>
-        <translation>Alle Nachrichten dieser Ursache als verworfen markieren</translation>
-    </message>
-    <message>
-        <source>Failure causes of the listed messages appear here, most frequent first.</source>
-        <translation>Hier erscheinen die Fehlerursachen der aufgelisteten Nachrichten, die häufigste zuerst.</translation>
     </message>
 </context>
 <context>
@@ -12981,6 +13105,13 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>dlo::HistoryWindow</name>
+    <message>
+        <source>History</source>
+        <translation>Verlauf</translation>
+    </message>
+</context>
+<context>
     <name>dlo::ImportDialog</name>
     <message>
         <source>Import messages</source>
@@ -13308,95 +13439,7 @@ Schlüssel liegen im Schlüsselbund des Systems und im Arbeitsspeicher, nie in e
     </message>
 </context>
 <context>
-    <name>dlo::LargeFindBar</name>
-    <message>
-        <source>Previous match (Shift+F3)</source>
-        <translation>Vorheriger Treffer (Umschalt+F3)</translation>
-    </message>
-    <message>
-        <source>Next match (F3)</source>
-        <translation>Nächster Treffer (F3)</translation>
-    </message>
-    <message>
-        <source>Find</source>
-        <translation>Suchen</translation>
-    </message>
-    <message>
-        <source>Close (Esc)</source>
-        <translation>Schließen (Esc)</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <comment>number of the match, and how many there are</comment>
-        <translation>%1 von %2</translation>
-    </message>
-    <message>
-        <source>%1 found</source>
-        <comment>a number of matches</comment>
-        <translation>%1 gefunden</translation>
-    </message>
-    <message>
-        <source>Case sensitive</source>
-        <translation>Groß-/Kleinschreibung beachten</translation>
-    </message>
-    <message>
-        <source>Find in text</source>
-        <translation>Im Text suchen</translation>
-    </message>
-    <message>
-        <source>Searching…</source>
-        <translation>Suche läuft…</translation>
-    </message>
-    <message>
-        <source>No matches</source>
-        <translation>Keine Treffer</translation>
-    </message>
-    <message>
-        <source>Too many matches to count.</source>
-        <translation>Zu viele Treffer zum Zählen.</translation>
-    </message>
-    <message>
-        <source>Search wrapped around.</source>
-        <translation>Suche am anderen Textende fortgesetzt.</translation>
-    </message>
-</context>
-<context>
-    <name>dlo::LargeGoToBar</name>
-    <message>
-        <source>Close (Esc)</source>
-        <translation>Schließen (Esc)</translation>
-    </message>
-    <message>
-        <source>Go to line or byte</source>
-        <translation>Gehe zu Zeile oder Byte</translation>
-    </message>
-    <message>
-        <source>Go to: 12 (line) or @4096 (byte)</source>
-        <translation>Gehe zu: 12 (Zeile) oder @4096 (Byte)</translation>
-    </message>
-    <message>
-        <source>Enter a line (12) or a byte offset (@4096).</source>
-        <translation>Geben Sie eine Zeile (12) oder einen Byte-Offset (@4096) ein.</translation>
-    </message>
-    <message>
-        <source>Searching…</source>
-        <translation>Suche läuft…</translation>
-    </message>
-    <message>
-        <source>The line number is out of range.</source>
-        <translation>Diese Zeile existiert nicht.</translation>
-    </message>
-</context>
-<context>
     <name>dlo::LargeTextPane</name>
-    <message>
-        <source>&amp;Find…</source>
-        <translation>&amp;Suchen…</translation>
-    </message>
-    <message>
-        <source>Find &amp;next</source>
-        <translation>&amp;Weitersuchen</translation>
-    </message>
     <message>
         <source>&amp;Go to line or byte…</source>
         <translation>&amp;Gehe zu Zeile oder Byte…</translation>
@@ -13412,22 +13455,6 @@ Schlüssel liegen im Schlüsselbund des Systems und im Arbeitsspeicher, nie in e
     <message>
         <source>Ln %1, byte %2</source>
         <translation>Z. %1, Byte %2</translation>
-    </message>
-    <message>
-        <source>Find pre&amp;vious</source>
-        <translation>Rü&amp;ckwärts suchen</translation>
-    </message>
-    <message>
-        <source>&amp;Increase font size</source>
-        <translation>Schrift &amp;vergrößern</translation>
-    </message>
-    <message>
-        <source>Decrease font &amp;size</source>
-        <translation>Schri&amp;ft verkleinern</translation>
-    </message>
-    <message>
-        <source>Reset font si&amp;ze</source>
-        <translation>Schriftgröße &amp;zurücksetzen</translation>
     </message>
 </context>
 <context>
@@ -13513,14 +13540,6 @@ Schlüssel liegen im Schlüsselbund des Systems und im Arbeitsspeicher, nie in e
     <message>
         <source>Action in progress</source>
         <translation>Aktion läuft</translation>
-    </message>
-    <message>
-        <source>Replay</source>
-        <translation>Replay</translation>
-    </message>
-    <message>
-        <source>Republish</source>
-        <translation>Neu veröffentlichen</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -13703,6 +13722,14 @@ Nicht verfügbar: %2</translation>
         <source>Return the message to its queue without edits</source>
         <translation>Nachricht ohne Bearbeitung in ihre Queue zurückgeben</translation>
     </message>
+    <message>
+        <source>Redr&amp;ive…</source>
+        <translation>Redr&amp;ive…</translation>
+    </message>
+    <message>
+        <source>Send the selected messages back to their consumers</source>
+        <translation>Die ausgewählten Nachrichten an ihre Consumer zurücksenden</translation>
+    </message>
 </context>
 <context>
     <name>dlo::LetterColumns</name>
@@ -13723,12 +13750,12 @@ Nicht verfügbar: %2</translation>
         <translation>&amp;Standardspalten wiederherstellen</translation>
     </message>
     <message>
-        <source>Add &amp;payload column…</source>
-        <translation>&amp;Payload-Spalte hinzufügen…</translation>
+        <source>Add &amp;payload or header column…</source>
+        <translation>&amp;Payload- oder Header-Spalte hinzufügen…</translation>
     </message>
     <message>
-        <source>&amp;Remove payload column</source>
-        <translation>Payload-Spalte &amp;entfernen</translation>
+        <source>&amp;Remove column</source>
+        <translation>Spalte &amp;entfernen</translation>
     </message>
 </context>
 <context>
@@ -13956,10 +13983,6 @@ Nicht verfügbar: %2</translation>
         <translation>Zeilen-ID</translation>
     </message>
     <message>
-        <source>Not in this payload</source>
-        <translation>Nicht in dieser Payload</translation>
-    </message>
-    <message>
         <source>Not reported</source>
         <translation>Nicht gemeldet</translation>
     </message>
@@ -14010,6 +14033,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>State</source>
         <translation>Status</translation>
+    </message>
+    <message>
+        <source>Not in this message</source>
+        <translation>Nicht in dieser Nachricht</translation>
     </message>
 </context>
 <context>
@@ -14302,21 +14329,6 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>dlo::ManyFlow</name>
-    <message>
-        <source>The list is not fully loaded. The broker may have more dead letters.</source>
-        <translation>Die Liste ist nicht vollständig geladen. Der Broker hat möglicherweise weitere Dead Letters.</translation>
-    </message>
-    <message>
-        <source>Some messages in the list have drafts, which a run ignores. Send those messages individually.</source>
-        <translation>Einige Nachrichten der Liste haben Entwürfe, die ein Lauf ignoriert. Senden Sie diese Nachrichten einzeln.</translation>
-    </message>
-    <message>
-        <source>The failed attempts changed nothing. The retry uses the same changes, destination and options.</source>
-        <translation>Die fehlgeschlagenen Versuche haben nichts geändert. Die Wiederholung verwendet dieselben Änderungen, Ziele und Optionen.</translation>
-    </message>
-</context>
-<context>
     <name>dlo::MarkDialog</name>
     <message>
         <source>&amp;Mark as DLQ</source>
@@ -14469,7 +14481,7 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>dlo::MaskingFlow</name>
+    <name>dlo::MaskingController</name>
     <message>
         <source>&amp;Masking rules…</source>
         <translation>Maskierungs&amp;regeln…</translation>
@@ -14544,6 +14556,45 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>&amp;Go to</source>
         <translation>Ge&amp;he zu</translation>
+    </message>
+    <message>
+        <source>Connec&amp;tion</source>
+        <translation>&amp;Verbindung</translation>
+    </message>
+    <message>
+        <source>&amp;Copy</source>
+        <translation>&amp;Kopieren</translation>
+    </message>
+    <message>
+        <source>&amp;Redrive by</source>
+        <translation>&amp;Redrive per</translation>
+    </message>
+    <message>
+        <source>&amp;History</source>
+        <translation>&amp;Verlauf</translation>
+    </message>
+    <message>
+        <source>&amp;Queue</source>
+        <translation>&amp;Queue</translation>
+    </message>
+    <message>
+        <source>&amp;Masking</source>
+        <translation>Maskierun&amp;g</translation>
+    </message>
+    <message>
+        <source>&amp;Panes</source>
+        <translation>&amp;Bereiche</translation>
+    </message>
+    <message>
+        <source>&amp;Zoom</source>
+        <translation>&amp;Zoom</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::MoveController</name>
+    <message>
+        <source>No connection is open.</source>
+        <translation>Keine Verbindung geöffnet.</translation>
     </message>
 </context>
 <context>
@@ -14645,13 +14696,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Server-side redrive needs a source queue, and no redrive policy points to %1. Republish the messages instead.</source>
         <translation>Ein serverseitiger Redrive braucht eine Quell-Queue, und keine Redrive-Richtlinie verweist auf %1. Veröffentlichen Sie die Nachrichten stattdessen neu.</translation>
-    </message>
-</context>
-<context>
-    <name>dlo::MoveFlow</name>
-    <message>
-        <source>No connection is open.</source>
-        <translation>Keine Verbindung geöffnet.</translation>
     </message>
 </context>
 <context>
@@ -14939,16 +14983,8 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>dlo::PayloadColumnDialog</name>
     <message>
-        <source>/customer/id or $.items[0].sku</source>
-        <translation>/customer/id oder $.items[0].sku</translation>
-    </message>
-    <message>
         <source>&amp;Add column</source>
         <translation>Spalte &amp;hinzufügen</translation>
-    </message>
-    <message>
-        <source>Add payload column</source>
-        <translation>Payload-Spalte hinzufügen</translation>
     </message>
     <message>
         <source>&amp;Path:</source>
@@ -14963,8 +14999,16 @@ Nicht verfügbar: %2</translation>
         <translation>Zahlen werden vor Text sortiert. Nachrichten ohne dieses Feld stehen am Ende.</translation>
     </message>
     <message>
-        <source>Invalid path. Enter a JSON Pointer or JSONPath.</source>
-        <translation>Ungültiger Pfad. Geben Sie einen JSON Pointer oder JSONPath ein.</translation>
+        <source>Add column</source>
+        <translation>Spalte hinzufügen</translation>
+    </message>
+    <message>
+        <source>/customer/id, $.items[0].sku or header:tenant</source>
+        <translation>/customer/id, $.items[0].sku oder header:tenant</translation>
+    </message>
+    <message>
+        <source>Invalid path. Enter a JSON Pointer, a JSONPath or header:NAME.</source>
+        <translation>Ungültiger Pfad. Geben Sie einen JSON Pointer, einen JSONPath oder header:NAME ein.</translation>
     </message>
 </context>
 <context>
@@ -15212,6 +15256,25 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>dlo::PlanController</name>
+    <message>
+        <source>Open plan</source>
+        <translation>Plan öffnen</translation>
+    </message>
+    <message>
+        <source>Reading %1…</source>
+        <translation>%1 wird gelesen…</translation>
+    </message>
+    <message>
+        <source>Import messages</source>
+        <translation>Nachrichten importieren</translation>
+    </message>
+    <message>
+        <source>Plans and messages (*.jsonl *.json *.ndjson);;All files (*)</source>
+        <translation>Pläne und Nachrichten (*.jsonl *.json *.ndjson);;Alle Dateien (*)</translation>
+    </message>
+</context>
+<context>
     <name>dlo::PlanDialog</name>
     <message>
         <source>For example: test data, handled manually, ticket 4711</source>
@@ -15258,20 +15321,12 @@ Nicht verfügbar: %2</translation>
         <translation>&amp;Je Nachricht eine Kopie senden und die übrigen Dead Letters überspringen</translation>
     </message>
     <message>
-        <source>Keep the &amp;originals in the DLQ</source>
-        <translation>&amp;Originale in der DLQ behalten</translation>
-    </message>
-    <message>
         <source>The fix may contain decrypted values and is not written to disk, so this run cannot be resumed after a crash.</source>
         <translation>Die Korrektur kann entschlüsselte Werte enthalten und wird nicht gespeichert. Dieser Lauf lässt sich daher nach einem Absturz nicht fortsetzen.</translation>
     </message>
     <message>
         <source>The patch may contain masked values.</source>
         <translation>Der Patch kann maskierte Werte enthalten.</translation>
-    </message>
-    <message>
-        <source>Leave the &amp;originals open</source>
-        <translation>&amp;Originale offen lassen</translation>
     </message>
     <message>
         <source>Mark passed records as handled</source>
@@ -15288,24 +15343,13 @@ Nicht verfügbar: %2</translation>
         <source>Consumed by %1</source>
         <translation>Gelesen von %1</translation>
     </message>
-</context>
-<context>
-    <name>dlo::PlanFlow</name>
     <message>
-        <source>Open plan</source>
-        <translation>Plan öffnen</translation>
+        <source>Leave &amp;originals open</source>
+        <translation>&amp;Originale offen lassen</translation>
     </message>
     <message>
-        <source>Reading %1…</source>
-        <translation>%1 wird gelesen…</translation>
-    </message>
-    <message>
-        <source>Import messages</source>
-        <translation>Nachrichten importieren</translation>
-    </message>
-    <message>
-        <source>Plans and messages (*.jsonl *.json *.ndjson);;All files (*)</source>
-        <translation>Pläne und Nachrichten (*.jsonl *.json *.ndjson);;Alle Dateien (*)</translation>
+        <source>Keep &amp;originals</source>
+        <translation>&amp;Originale behalten</translation>
     </message>
 </context>
 <context>
@@ -15705,6 +15749,22 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>dlo::PurgeController</name>
+    <message>
+        <source>No connection is open.</source>
+        <translation>Keine Verbindung geöffnet.</translation>
+    </message>
+    <message>
+        <source>Nothing was purged. %1</source>
+        <translation>Es wurde nichts geleert. %1</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a connection, and what happened</comment>
+        <translation>%1: %2</translation>
+    </message>
+</context>
+<context>
     <name>dlo::PurgeDialog</name>
     <message>
         <source>All consumer groups</source>
@@ -15834,22 +15894,6 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>dlo::PurgeFlow</name>
-    <message>
-        <source>No connection is open.</source>
-        <translation>Keine Verbindung geöffnet.</translation>
-    </message>
-    <message>
-        <source>Nothing was purged. %1</source>
-        <translation>Es wurde nichts geleert. %1</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>a connection, and what happened</comment>
-        <translation>%1: %2</translation>
-    </message>
-</context>
-<context>
     <name>dlo::QueueDialog</name>
     <message>
         <source>No connection is open.</source>
@@ -15873,7 +15917,7 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>dlo::QueueMarkFlow</name>
+    <name>dlo::QueueMarkController</name>
     <message>
         <source>Mark as DLQ…</source>
         <translation>Als DLQ markieren…</translation>
@@ -15885,14 +15929,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Mark a&amp;s DLQ…</source>
         <translation>Als DLQ &amp;markieren…</translation>
-    </message>
-    <message>
-        <source>This broker keeps dead letters with their queue.</source>
-        <translation>Dieser Broker speichert Dead Letters bei ihrer Queue.</translation>
-    </message>
-    <message>
-        <source>No connection is open.</source>
-        <translation>Keine Verbindung geöffnet.</translation>
     </message>
     <message>
         <source>Select a queue.</source>
@@ -15909,6 +15945,70 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Select a queue that you added.</source>
         <translation>Wählen Sie eine hinzugefügte Queue aus.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::QueueSummary</name>
+    <message>
+        <source>Queue summary</source>
+        <translation>Zusammenfassung der Queue</translation>
+    </message>
+    <message>
+        <source>All queues</source>
+        <translation>Alle Queues</translation>
+    </message>
+    <message>
+        <source>Dead letters</source>
+        <translation>Dead Letters</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Unbekannt</translation>
+    </message>
+    <message>
+        <source>Trend</source>
+        <translation>Verlauf</translation>
+    </message>
+    <message>
+        <source>Oldest listed</source>
+        <translation>Älteste gelistete</translation>
+    </message>
+    <message>
+        <source>Next expiry</source>
+        <translation>Nächster Ablauf</translation>
+    </message>
+    <message>
+        <source>Top causes</source>
+        <translation>Häufigste Ursachen</translation>
+    </message>
+    <message>
+        <source>The messages have not been read yet.</source>
+        <translation>Die Nachrichten wurden noch nicht gelesen.</translation>
+    </message>
+    <message>
+        <source>Consumers</source>
+        <translation>Consumer</translation>
+    </message>
+    <message>
+        <source>Last redrive
+(any queue)</source>
+        <translation>Letzter Redrive
+(alle Queues)</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Keine Datei</translation>
+    </message>
+    <message>
+        <source>%1: %2 waiting</source>
+        <translation>%1: %2 wartend</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln consumer(s)</source>
+        <translation>
+            <numerusform>%Ln Consumer</numerusform>
+            <numerusform>%Ln Consumer</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -16065,28 +16165,8 @@ Nicht verfügbar: %2</translation>
         </translation>
     </message>
     <message>
-        <source>Messages are hidden while in flight with another consumer or queued behind another in their message group. Refresh later.</source>
-        <translation>Nachrichten sind unsichtbar, solange ein anderer Consumer sie verarbeitet oder sie in ihrer Nachrichtengruppe hinter einer anderen warten. Aktualisieren Sie später.</translation>
-    </message>
-    <message>
         <source>Read messa&amp;ges</source>
         <translation>Nachrichten &amp;lesen</translation>
-    </message>
-    <message>
-        <source>The broker counts them but did not deliver them. Its count may be out of date, or messages are still arriving. Refresh in a minute.</source>
-        <translation>Der Broker zählt sie, hat sie aber nicht zugestellt. Seine Zählung kann veraltet sein, oder es treffen noch Nachrichten ein. Aktualisieren Sie in einer Minute.</translation>
-    </message>
-    <message>
-        <source>The queue reached its limit of in-flight messages. Redrive or delete the listed messages, or use a server-side redrive.</source>
-        <translation>Die Queue hat ihr Limit für In-Flight-Nachrichten erreicht. Führen Sie für die aufgelisteten Nachrichten einen Redrive aus, löschen Sie sie oder verwenden Sie einen serverseitigen Redrive.</translation>
-    </message>
-    <message>
-        <source>The response to a receive request was lost. Its messages stay hidden until their visibility timeout expires. Refresh later.</source>
-        <translation>Die Antwort auf eine Empfangsanfrage ging verloren. Ihre Nachrichten bleiben verborgen, bis das Visibility Timeout abläuft. Aktualisieren Sie später.</translation>
-    </message>
-    <message>
-        <source>The visibility timeout of the messages already read could not be extended, so the broker delivered those again. Check the permission to change message visibility.</source>
-        <translation>Das Visibility Timeout der bereits gelesenen Nachrichten konnte nicht verlängert werden, daher hat der Broker sie erneut zugestellt. Prüfen Sie die Berechtigung zum Ändern der Sichtbarkeit von Nachrichten.</translation>
     </message>
     <message numerus="yes">
         <source>%Ln message(s) could not be released. Other consumers have to wait up to %L1 s.</source>
@@ -16094,26 +16174,6 @@ Nicht verfügbar: %2</translation>
             <numerusform>%Ln Nachricht konnte nicht freigegeben werden. Andere Consumer müssen bis zu %L1 s warten.</numerusform>
             <numerusform>%Ln Nachrichten konnten nicht freigegeben werden. Andere Consumer müssen bis zu %L1 s warten.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Another client has received them and not acknowledged them yet. Refresh later.</source>
-        <translation>Ein anderer Client hat sie empfangen und noch nicht bestätigt. Aktualisieren Sie später.</translation>
-    </message>
-    <message>
-        <source>A running redrive or deletion holds them. Refresh when it has finished.</source>
-        <translation>Ein laufender Redrive oder Löschvorgang hält sie. Aktualisieren Sie, wenn er beendet ist.</translation>
-    </message>
-    <message>
-        <source>The queue is too large to read at once. Redrive or delete the listed messages, then refresh.</source>
-        <translation>Die Queue ist zu groß, um sie auf einmal zu lesen. Senden Sie die aufgeführten Nachrichten erneut oder löschen Sie sie, und aktualisieren Sie dann.</translation>
-    </message>
-    <message>
-        <source>Reading stopped at half of the consumer timeout. Redrive or delete the listed messages, then refresh.</source>
-        <translation>Das Lesen endete nach dem halben Consumer-Timeout. Senden Sie die aufgeführten Nachrichten erneut oder löschen Sie sie, und aktualisieren Sie dann.</translation>
-    </message>
-    <message>
-        <source>Reading stopped at a message that is near its delivery limit and could not be replaced with a fresh copy. Raise the queue&apos;s delivery limit.</source>
-        <translation>Das Lesen endete bei einer Nachricht nahe ihrem Zustelllimit, die nicht durch eine neue Kopie ersetzt werden konnte. Erhöhen Sie das Zustelllimit der Queue.</translation>
     </message>
     <message numerus="yes">
         <source>%Ln message(s) near the delivery limit were replaced with a fresh copy at the end of the queue.</source>
@@ -16140,10 +16200,6 @@ Nicht verfügbar: %2</translation>
         <source>Export this list now: it may hold the only copy.</source>
         <translation>Exportieren Sie diese Liste jetzt: Sie enthält möglicherweise die einzige Kopie.</translation>
     </message>
-    <message>
-        <source>They are behind an open transaction. Refresh when it is committed or aborted.</source>
-        <translation>Sie liegen hinter einer offenen Transaktion. Aktualisieren Sie, sobald diese abgeschlossen oder abgebrochen ist.</translation>
-    </message>
     <message numerus="yes">
         <source>Retention removed up to %Ln message(s) during the read.</source>
         <translation>
@@ -16153,7 +16209,7 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>dlo::RedriveFlow</name>
+    <name>dlo::RedriveController</name>
     <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
@@ -16224,7 +16280,7 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>dlo::ReopenFlow</name>
+    <name>dlo::ReopenController</name>
     <message numerus="yes">
         <source>%Ln message(s) reopened</source>
         <translation>
@@ -16581,49 +16637,7 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>dlo::RunsDialog</name>
-    <message>
-        <source>Runs</source>
-        <translation>Läufe</translation>
-    </message>
-    <message>
-        <source>Only runs with repeat &amp;failures</source>
-        <translation>Nur Läufe mit &amp;erneuten Fehlschlägen</translation>
-    </message>
-    <message>
-        <source>&amp;Resume…</source>
-        <translation>&amp;Fortsetzen…</translation>
-    </message>
-    <message>
-        <source>&amp;Abandon…</source>
-        <translation>&amp;Verwerfen…</translation>
-    </message>
-    <message>
-        <source>No runs yet. To start one, select several messages and choose Replay, Republish or Delete. Interrupted runs can be resumed here.</source>
-        <translation>Noch keine Läufe. Wählen Sie mehrere Nachrichten aus und dann Replay, Neu veröffentlichen oder Löschen. Unterbrochene Läufe können hier fortgesetzt werden.</translation>
-    </message>
-    <message>
-        <source>Last recorded: %1</source>
-        <translation>Zuletzt erfasst: %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>At least %Ln failed again.</source>
-        <translation>
-            <numerusform>Mindestens %Ln ist erneut fehlgeschlagen.</numerusform>
-            <numerusform>Mindestens %Ln sind erneut fehlgeschlagen.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Dead Letter Office exited before this run finished. Any actions with an unknown outcome are in “Unfinished actions”.</source>
-        <translation>Dead Letter Office wurde vor dem Ende dieses Laufs beendet. Etwaige Aktionen mit unbekanntem Ergebnis stehen unter „Offene Aktionen“.</translation>
-    </message>
-    <message>
-        <source>Patch: %1</source>
-        <translation>Patch: %1</translation>
-    </message>
-</context>
-<context>
-    <name>dlo::RunsFlow</name>
+    <name>dlo::RunsController</name>
     <message>
         <source>Started: %1</source>
         <translation>Gestartet: %1</translation>
@@ -16670,6 +16684,48 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Messages whose outcome is unknown or whose redrive is incomplete are in “Unfinished actions”.</source>
         <translation>Nachrichten mit unbekanntem Ergebnis oder unvollständigem Redrive stehen unter „Offene Aktionen“.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::RunsDialog</name>
+    <message>
+        <source>Runs</source>
+        <translation>Läufe</translation>
+    </message>
+    <message>
+        <source>Only runs with repeat &amp;failures</source>
+        <translation>Nur Läufe mit &amp;erneuten Fehlschlägen</translation>
+    </message>
+    <message>
+        <source>&amp;Resume…</source>
+        <translation>&amp;Fortsetzen…</translation>
+    </message>
+    <message>
+        <source>&amp;Abandon…</source>
+        <translation>&amp;Verwerfen…</translation>
+    </message>
+    <message>
+        <source>Last recorded: %1</source>
+        <translation>Zuletzt erfasst: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>At least %Ln failed again.</source>
+        <translation>
+            <numerusform>Mindestens %Ln ist erneut fehlgeschlagen.</numerusform>
+            <numerusform>Mindestens %Ln sind erneut fehlgeschlagen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Dead Letter Office exited before this run finished. Any actions with an unknown outcome are in “Unfinished actions”.</source>
+        <translation>Dead Letter Office wurde vor dem Ende dieses Laufs beendet. Etwaige Aktionen mit unbekanntem Ergebnis stehen unter „Offene Aktionen“.</translation>
+    </message>
+    <message>
+        <source>Patch: %1</source>
+        <translation>Patch: %1</translation>
+    </message>
+    <message>
+        <source>No runs yet. To start one, select several messages and choose Redrive or Delete. Interrupted runs can be resumed here.</source>
+        <translation>Noch keine Läufe. Wählen Sie mehrere Nachrichten und dann Redrive oder Löschen. Unterbrochene Läufe lassen sich hier fortsetzen.</translation>
     </message>
 </context>
 <context>
@@ -17373,7 +17429,7 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>dlo::TicketFlow</name>
+    <name>dlo::TicketController</name>
     <message>
         <source>Copy for t&amp;icket</source>
         <translation>Für T&amp;icket kopieren</translation>
@@ -17704,10 +17760,6 @@ Nicht verfügbar: %2</translation>
         <translation>&amp;Stoppen</translation>
     </message>
     <message>
-        <source>Trash and history</source>
-        <translation>Papierkorb und Verlauf</translation>
-    </message>
-    <message>
         <source>Connection</source>
         <translation>Verbindung</translation>
     </message>
@@ -17879,6 +17931,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>&amp;Republish to %1…</source>
         <translation>In %1 &amp;neu veröffentlichen…</translation>
+    </message>
+    <message>
+        <source>Trash</source>
+        <translation>Papierkorb</translation>
     </message>
 </context>
 <context>
@@ -18313,7 +18369,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>&amp;Start page</source>
-        <translation>&amp;Startseite</translation>
+        <translation>S&amp;tartseite</translation>
     </message>
     <message>
         <source>&amp;Quit</source>
@@ -18463,10 +18519,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>List all runs and resume interrupted ones</source>
         <translation>Alle Läufe anzeigen und unterbrochene fortsetzen</translation>
-    </message>
-    <message>
-        <source>Trash and &amp;history…</source>
-        <translation>Papierkor&amp;b und Verlauf…</translation>
     </message>
     <message>
         <source>Browse deleted, republished and replayed messages, republish them or empty the trash</source>
@@ -18645,6 +18697,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Make the selected redriven or discarded messages open again</source>
         <translation>Die ausgewählten zurückgeführten oder verworfenen Nachrichten wieder öffnen</translation>
+    </message>
+    <message>
+        <source>&amp;Trash…</source>
+        <translation>&amp;Papierkorb…</translation>
     </message>
 </context>
 <context>

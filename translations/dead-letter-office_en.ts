@@ -864,7 +864,7 @@
     </message>
 </context>
 <context>
-    <name>dlo::ClosingFlow</name>
+    <name>dlo::ClosingController</name>
     <message numerus="yes">
         <source>%1: %2 of %Ln message(s). %3</source>
         <comment>a connection, how many have ended, of how many; how it goes</comment>
@@ -997,6 +997,16 @@
         <translation>
             <numerusform>Dry run: %1 ready, with %Ln warning.</numerusform>
             <numerusform>Dry run: %1 ready, with %Ln warnings.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::EffectsView</name>
+    <message numerus="yes">
+        <source>%Ln routine effect(s)</source>
+        <translation>
+            <numerusform>%Ln routine effect</numerusform>
+            <numerusform>%Ln routine effects</numerusform>
         </translation>
     </message>
 </context>
@@ -1360,6 +1370,16 @@
     </message>
 </context>
 <context>
+    <name>dlo::QueueSummary</name>
+    <message numerus="yes">
+        <source>%Ln consumer(s)</source>
+        <translation>
+            <numerusform>%Ln consumer</numerusform>
+            <numerusform>%Ln consumers</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::ReadNotice</name>
     <message numerus="yes">
         <source>About %Ln more message(s) in this queue could not be retrieved.</source>
@@ -1405,7 +1425,7 @@
     </message>
 </context>
 <context>
-    <name>dlo::ReopenFlow</name>
+    <name>dlo::ReopenController</name>
     <message numerus="yes">
         <source>%Ln message(s) reopened</source>
         <translation>
@@ -1463,22 +1483,22 @@
     </message>
 </context>
 <context>
+    <name>dlo::RunsController</name>
+    <message numerus="yes">
+        <source>The stored plan omits %Ln decrypted payload(s). Messages are skipped if their payload is needed for sending.</source>
+        <translation>
+            <numerusform>The stored plan omits %Ln decrypted payload. The message is skipped if its payload is needed for sending.</numerusform>
+            <numerusform>The stored plan omits %Ln decrypted payloads. Those messages are skipped if their payload is needed for sending.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::RunsDialog</name>
     <message numerus="yes">
         <source>At least %Ln failed again.</source>
         <translation>
             <numerusform>At least %Ln failed again.</numerusform>
             <numerusform>At least %Ln failed again.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>dlo::RunsFlow</name>
-    <message numerus="yes">
-        <source>The stored plan omits %Ln decrypted payload(s). Messages are skipped if their payload is needed for sending.</source>
-        <translation>
-            <numerusform>The stored plan omits %Ln decrypted payload. The message is skipped if its payload is needed for sending.</numerusform>
-            <numerusform>The stored plan omits %Ln decrypted payloads. Those messages are skipped if their payload is needed for sending.</numerusform>
         </translation>
     </message>
 </context>

@@ -101,4 +101,4 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         texttable.h
         copyoptions.cpp
         copyoptions.h
-    LINK dlo_watch dlo_plan dlo_exchange dlo_session dlo_views_common)
+    LINK dlo_watch dlo_plan dlo_exchange dlo_session dlo_views_text)

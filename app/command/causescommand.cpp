@@ -10,7 +10,7 @@
 #include "command/readwarnings.h"
 #include "core/platform.h"
 #include "letters/groups/searchline.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>

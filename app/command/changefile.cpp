@@ -5,7 +5,7 @@
 
 #include "command/commandcontext.h"
 #include "command/commandfiles.h"
-#include "views/common/changesentences.h"
+#include "views/text/changesentences.h"
 
 using namespace Qt::StringLiterals;
 

@@ -20,7 +20,7 @@
 #include "session/secretstore.h"
 #include "session/decryptionkeys.h"
 #include "storage/lockedfile.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "repeats/readcheck.h"
 
 #include <QDir>

@@ -7,8 +7,8 @@
 #include "command/jsonrecord.h"
 #include "core/platform.h"
 #include "journal/journal.h"
-#include "views/common/sentences.h"
-#include "views/common/visibletext.h"
+#include "views/text/sentences.h"
+#include "views/text/visibletext.h"
 
 #include <algorithm>
 #include <array>

@@ -12,7 +12,7 @@
 #include "exchange/letterline.h"
 #include "session/brokerkey.h"
 #include "session/profileentry.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 
 #include <algorithm>
 

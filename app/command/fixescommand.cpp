@@ -7,8 +7,8 @@
 #include "command/jsonrecord.h"
 #include "core/nearestname.h"
 #include "core/typedvalue.h"
-#include "views/common/changesentences.h"
-#include "views/common/fixtexts.h"
+#include "views/text/changesentences.h"
+#include "views/text/fixtexts.h"
 
 using namespace Qt::StringLiterals;
 

@@ -9,7 +9,7 @@
 #include "command/planoutput.h"
 #include "command/progressline.h"
 #include "plan/importtarget.h"
-#include "views/common/preflightsentences.h"
+#include "views/text/preflightsentences.h"
 
 #include <QCoroFuture>
 #include <QLocale>

@@ -8,7 +8,7 @@
 #include "core/typedvalue.h"
 #include "journal/entries/journalrescues.h"
 #include "journal/entries/journalrow.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 
 using namespace Qt::StringLiterals;
 

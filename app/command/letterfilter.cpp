@@ -8,7 +8,7 @@
 #include "core/typedvalue.h"
 #include "letters/search/searchmemory.h"
 #include "letters/search/searchphrase.h"
-#include "views/common/searchsentences.h"
+#include "views/text/searchsentences.h"
 
 #include <QSettings>
 #include <QCoroFuture>

@@ -4,7 +4,7 @@
 #include "command/lettersink.h"
 
 #include "exchange/lettercsv.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 
 using namespace Qt::StringLiterals;
 

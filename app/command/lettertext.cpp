@@ -6,7 +6,7 @@
 #include "brokers/headerrules.h"
 #include "command/counted.h"
 #include "command/jsonrecord.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 
 using namespace Qt::StringLiterals;
 

@@ -7,7 +7,7 @@
 #include "command/progressline.h"
 #include "core/wakeup.h"
 #include "session/movewatch.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 
 #include <QDateTime>
 #include <QDeadlineTimer>

@@ -20,7 +20,7 @@
 #include "command/changefile.h"
 #include "plan/changescope.h"
 #include "plan/runlauncher.h"
-#include "views/common/preflightsentences.h"
+#include "views/text/preflightsentences.h"
 #include "redrive/plantotals.h"
 #include "redrive/preconditions.h"
 #include "command/copyoptions.h"

@@ -8,6 +8,7 @@
 #include "command/queuecheck.h"
 #include "session/brokerkey.h"
 #include "redrive/preconditions.h"
+#include "views/text/planfiletexts.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>
@@ -16,49 +17,11 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-namespace {
-
-QString reasonOf(const PlanFault &fault)
-{
-    const QString &code = fault.error.code;
-    const QString line = fault.line > 0 ? u" (line %1)"_s.arg(fault.line) : QString();
-    if (code == "plan-empty"_L1)
-        return u"it is empty"_s;
-    if (code == "plan-letters-file"_L1)
-        return u"it is an export file, which specifies no action"_s;
-    if (code == "plan-newer"_L1)
-        return u"it was written by a newer version of Dead Letter Office"_s;
-    if (code == "plan-incomplete"_L1)
-        return u"it is truncated"_s;
-    if (code == "plan-damaged"_L1)
-        return u"it was modified or damaged after it was written"_s + line;
-    if (code == "plan-missing-member"_L1 && !fault.member.isEmpty())
-        return u"\"%1\" is missing from its first line"_s.arg(fault.member);
-    if (code == "plan-wrong-member"_L1 && !fault.member.isEmpty())
-        return u"\"%1\" in its first line is invalid"_s.arg(fault.member);
-    if (code == "plan-unknown-member"_L1 && !fault.member.isEmpty())
-        return u"\"%1\" in its first line is not supported by this version"_s.arg(fault.member);
-    if (code.endsWith("-member"_L1))
-        return u"its first line is invalid"_s;
-    if (code == "plan-change"_L1)
-        return u"its payload change is invalid"_s;
-    if (code == "plan-file-changed"_L1)
-        return u"it was modified while being read"_s;
-    if (code == "plan-too-many-letters"_L1)
-        return u"it has more than the limit of %1 messages"_s.arg(planfile::mostLetters);
-    if (code == "plan-too-large"_L1)
-        return u"it is too large for the memory limit of %1 MiB%2. Use a regular file rather than a pipe, or split the "
-               "plan"_s.arg(QString::number(planfile::mostHeld >> 20), line);
-    return u"it is not a plan file"_s;
-}
-
-} // namespace
-
 QString planSentence(const QString &what, const PlanFault &fault)
 {
     if (fault.file)
         return fault.file->sentence();
-    return u"%1 cannot be used as a plan: %2."_s.arg(what, reasonOf(fault));
+    return u"%1: %2"_s.arg(what, planfiletexts::ofFault(fault).what);
 }
 
 QCoro::Task<std::expected<SavedPlan, ExitCode>> openPlanFile(CommandContext *context, QString file)

@@ -12,6 +12,7 @@
 #include "plan/runlauncher.h"
 #include "session/brokerkey.h"
 #include "redrive/plantotals.h"
+#include "views/text/planfiletexts.h"
 
 #include <QCoroFuture>
 #include <QFile>
@@ -25,33 +26,19 @@ namespace dlo {
 
 namespace {
 
-QString whyNotWritten(const Error &error)
+ExitCode failPlanWrite(CommandOutput &out, const QString &file, const PlanWritten &written)
 {
-    if (!error.serverText.isEmpty())
-        return error.serverText;
-    if (error.code == "file-is-folder"_L1)
-        return u"it is a folder"_s;
-    if (error.code == "head-too-large"_L1)
-        return u"the payload change exceeds the limit of %1 MiB"_s.arg(planfile::longestHead >> 20);
-    if (error.code == "change-decrypted"_L1)
-        return u"the change contains decrypted values; use --decrypted to write them"_s;
-    if (error.code == "letter-too-large"_L1)
-        return u"a message exceeds the line size limit of %1 MiB"_s.arg(lettersfile::longestLine >> 20);
-    if (error.code == "plan-too-many-letters"_L1)
-        return u"there are too many messages for one plan; the limit is %1"_s.arg(planfile::mostLetters);
-    if (error.code == "stopped"_L1)
-        return u"the command was interrupted"_s;
-    return u"no reason was reported; the disk may be full"_s;
-}
-
-ExitCode failPlanWrite(CommandOutput &out, const QString &file, const Error &error)
-{
+    const Error &error = *written.error;
     if (error.code == "file-exists"_L1)
         return out.fail(ExitCode::Output, u"\"%1\" already exists. Use --overwrite to replace it."_s.arg(file), error);
     if (file == "-"_L1 && error.serverText == qt_error_string(EPIPE))
         return ExitCode::Output; // the reader has gone, and gives its own reason
     const QString name = file == "-"_L1 ? u"standard output"_s : u'"' + file + u'"';
-    return out.fail(ExitCode::Output, u"Cannot write to %1: %2."_s.arg(name, whyNotWritten(error)), error);
+    const QString why = error.code == "change-decrypted"_L1
+        ? u"the change contains decrypted values; use --decrypted to write them."_s
+        : error.serverText.isEmpty() ? planfiletexts::ofWritten(written).what
+                                     : QString(error.serverText + u'.');
+    return out.fail(ExitCode::Output, u"Cannot write to %1: %2"_s.arg(name, why), error);
 }
 
 PlanWritten writeAnywhere(const PlanWriting &writing, const std::stop_token &stop, std::atomic<qint64> *done)
@@ -93,7 +80,7 @@ QCoro::Task<std::expected<PlanWritten, ExitCode>> writePlanFile(CommandContext *
     });
     const PlanWritten written = co_await qCoro(future).takeResult();
     if (written.error)
-        co_return std::unexpected(failPlanWrite(out, file, *written.error));
+        co_return std::unexpected(failPlanWrite(out, file, written));
     co_return written;
 }
 

@@ -6,9 +6,9 @@
 #include "command/counted.h"
 #include "command/jsonrecord.h"
 #include "command/redriverecord.h"
-#include "views/common/componentsentences.h"
+#include "views/text/componentsentences.h"
 #include "command/preflightoutput.h"
-#include "views/common/preflightsentences.h"
+#include "views/text/preflightsentences.h"
 
 #include <array>
 
@@ -25,55 +25,6 @@ constexpr std::array countedStates{RowState::Done,    RowState::Refused,   RowSt
 bool hasEnded(RowState state)
 {
     return state != RowState::NotStarted && state != RowState::UnderWay;
-}
-
-//! Why it stopped by itself.
-QString sentenceOf(HaltReason halt)
-{
-    switch (halt) {
-    case HaltReason::Auth:
-        return u"Stopped: the broker no longer accepts the credentials."_s;
-    case HaltReason::Journal:
-        return u"Stopped: the journal cannot be written, so nothing more can be sent."_s;
-    case HaltReason::FailureLimit:
-        return u"Stopped: the error rate exceeded the failure limit."_s;
-    case HaltReason::CanaryDied:
-        return u"Stopped: at least one canary message failed again."_s;
-    case HaltReason::CanaryFailed:
-        return u"Stopped: not all canary messages could be sent."_s;
-    case HaltReason::CanaryUnchecked:
-        return u"Stopped: could not check whether the canary messages failed again."_s;
-    case HaltReason::PlanFileChanged:
-    case HaltReason::PlanFileNotRead:
-        return u"Stopped: the plan file was modified or can no longer be read."_s;
-    case HaltReason::CannotRemove:
-        return u"Stopped: the broker accepts the copies but refuses to delete the dead letters."_s;
-    case HaltReason::HeldByAnother:
-        return u"Stopped: the messages are held by another consumer or by an interrupted run."_s;
-    case HaltReason::LeaseLost:
-        return u"Stopped: the broker took back the reserved messages. They are still in the DLQ."_s;
-    case HaltReason::DestinationFull:
-        return u"Stopped: the destination is full. The remaining messages are still in the DLQ."_s;
-    case HaltReason::Tls:
-        return u"Stopped: could not establish a secure connection."_s;
-    case HaltReason::ReadOnly:
-        return u"Stopped: the connection is read-only."_s;
-    case HaltReason::OtherAccount:
-        return u"Stopped: the plan is for a different account."_s;
-    case HaltReason::OrderInDoubt:
-        return u"Stopped: the remaining messages would overtake one whose outcome is unknown. Resolve it, then resume."_s;
-    case HaltReason::ServerRedrive:
-        return u"Stopped: a server-side redrive of this DLQ is running. See `server-redrive --status`."_s;
-    case HaltReason::SecondOperator:
-        return u"Stopped: someone else appears to be redriving the same dead letters. Agree on who continues."_s;
-    case HaltReason::None:
-    case HaltReason::NotConnected:
-    case HaltReason::Network:
-    case HaltReason::Unavailable:
-    case HaltReason::RateLimited:
-        break;
-    }
-    return u"Stopped: the broker is unavailable or is throttling requests."_s;
 }
 
 //! The option that overcomes a refusal.
@@ -215,7 +166,7 @@ ExitCode PlanReport::result(const RedriveCounts &counts, HaltReason halt, const 
     if (halt != HaltReason::None) {
         const QString why = error ? u' ' + sentences::ofError(*error).what : QString();
         const bool isElsewhere = error && isConnectionTrouble(halt) && !sentences::isBrokerFailure(*error);
-        code = m_out.fail(codeOf(halt), (isElsewhere ? u"Stopped."_s : sentenceOf(halt)) + why,
+        code = m_out.fail(codeOf(halt), (isElsewhere ? u"Stopped."_s : sentences::ofHalt(halt).what) + why,
                           error.value_or(Error{.code = codeName(halt)}));
     }
     const bool open = counts.of(RowState::Unknown) + counts.of(RowState::SentNotRemoved) > 0 || m_unresolved;

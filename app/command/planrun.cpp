@@ -7,7 +7,7 @@
 #include "journal/journal.h"
 #include "command/origin.h"
 #include "command/progressline.h"
-#include "views/common/preflightsentences.h"
+#include "views/text/preflightsentences.h"
 
 #include <utility>
 

@@ -5,7 +5,7 @@
 
 #include "command/counted.h"
 #include "command/jsonrecord.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 
 #include <algorithm>
 #include <array>

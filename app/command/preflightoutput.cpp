@@ -8,7 +8,7 @@
 #include "command/redriverecord.h"
 #include "json/jsontext.h"
 #include "payload/linediff.h"
-#include "views/common/preflightsentences.h"
+#include "views/text/preflightsentences.h"
 
 #include <ranges>
 

@@ -7,7 +7,7 @@
 #include "command/origin.h"
 #include "command/queuecheck.h"
 #include "command/redriverecord.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 
 using namespace Qt::StringLiterals;
 

@@ -7,7 +7,7 @@
 #include "core/typedtime.h"
 #include "core/typedvalue.h"
 #include "exchange/letterline.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 
 #include <algorithm>
 

@@ -6,7 +6,7 @@
 #include "brokers/endpointoptions.h"
 #include "command/counted.h"
 #include "command/queuecheck.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 
 #include <algorithm>
 #include <map>

@@ -5,50 +5,13 @@
 
 #include "command/commandcontext.h"
 #include "command/counted.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 
 using namespace Qt::StringLiterals;
 
 namespace dlo {
 
 namespace {
-
-QString unseenWarning(UnseenReason reason)
-{
-    switch (reason) {
-    case UnseenReason::Hidden:
-        break;
-    case UnseenReason::NotDelivered:
-        return u"Omitted about %1 that the broker counts but did not deliver. Its count may be out of date, or "
-               u"messages "
-               "are still arriving. Try again in a minute."_s;
-    case UnseenReason::InFlightLimit:
-        return u"Omitted about %1 because the queue reached its limit of in-flight messages. Redrive or delete the "
-               "messages that were read, or use a server-side redrive."_s;
-    case UnseenReason::LostResponse:
-        return u"May have omitted about %1 because the response to a receive request was lost. Its messages stay "
-               "hidden until their visibility timeout expires."_s;
-    case UnseenReason::VisibilityExpired:
-        return u"Omitted about %1 because the visibility timeout of the messages already read could not be extended, "
-               "so the broker delivered those again. Check the permission to change message visibility."_s;
-    case UnseenReason::HeldByOthers:
-        return u"Omitted about %1 that another client has received and not acknowledged yet."_s;
-    case UnseenReason::HeldByRun:
-        return u"Omitted about %1 held by a running redrive or deletion."_s;
-    case UnseenReason::SizeLimit:
-        return u"Omitted about %1 because the queue is too large to read at once. Redrive or delete the messages that "
-               "were read, then read again."_s;
-    case UnseenReason::TimeLimit:
-        return u"Omitted about %1 because reading stopped at half of the consumer timeout."_s;
-    case UnseenReason::DeliveryLimit:
-        return u"Omitted about %1 because reading stopped at a message that is near its delivery limit and could not "
-               "be replaced with a fresh copy. Raise the queue's delivery limit."_s;
-    case UnseenReason::OpenTransaction:
-        return u"Omitted up to %1 behind an open transaction. Try again when it is committed or aborted."_s;
-    }
-    return u"Omitted about %1 held by another consumer or an earlier read, delayed, or blocked by an earlier message "
-           "in the same FIFO group."_s;
-}
 
 void warnOfRenewals(CommandContext &context, const RenewalReport &renewals)
 {
@@ -74,7 +37,8 @@ bool warnOfRead(CommandContext &context, qint64 unseen, const ReadReport &report
 {
     if (unseen > 0)
         context.out().warn(u"unseen"_s,
-                           unseenWarning(report.unseenReason).arg(counted(unseen, u"message", u"messages")));
+                           u"Omitted about %1. %2"_s.arg(counted(unseen, u"message", u"messages"),
+                                                         sentences::ofUnseen(report.unseenReason)));
     if (report.expired > 0)
         context.out().warn(
             u"expired"_s,

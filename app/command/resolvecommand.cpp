@@ -10,7 +10,7 @@
 #include "core/typedvalue.h"
 #include "redrive/redriver.h"
 #include "session/brokerkey.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "command/planopening.h"
 
 #include <algorithm>

@@ -5,7 +5,7 @@
 
 #include "command/stoponinterrupt.h"
 #include "plan/changescope.h"
-#include "views/common/decodersentences.h"
+#include "views/text/decodersentences.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>

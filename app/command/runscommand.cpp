@@ -6,7 +6,7 @@
 #include "command/redriverecord.h"
 #include "command/texttable.h"
 #include "journal/entries/journalrow.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "repeats/redrivesummary.h"
 
 using namespace Qt::StringLiterals;

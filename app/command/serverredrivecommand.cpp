@@ -13,8 +13,8 @@
 #include "command/redriverecord.h"
 #include "core/typedvalue.h"
 #include "session/moverules.h"
-#include "views/common/sentences.h"
-#include "views/common/preflightsentences.h"
+#include "views/text/sentences.h"
+#include "views/text/preflightsentences.h"
 
 #include <algorithm>
 

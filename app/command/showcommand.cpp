@@ -13,8 +13,8 @@
 #include "core/typedvalue.h"
 #include "payload/decode/registrycodec.h"
 #include "redrive/republishrules.h"
-#include "views/common/changesentences.h"
-#include "views/common/sentences.h"
+#include "views/text/changesentences.h"
+#include "views/text/sentences.h"
 #include "payload/decode/recordenvelope.h"
 
 #include <QCoroFuture>

@@ -13,7 +13,7 @@
 #include "journal/entries/journalrescues.h"
 #include "journal/entries/journalrow.h"
 #include "session/brokerkey.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "redrive/republishrules.h"
 
 #include <array>

@@ -75,6 +75,7 @@ struct Options
     int payloadBytes = 0; //!< payloads that are objects are filled up to so many bytes
     quint64 seed = 1; //!< same seed, same letters
     bool consumers = true; //!< consumers that keep working
+    bool hasEncryptedSample = false; //!< one of the letters needs a key that its error names
 };
 
 } // namespace dlo::practice

@@ -7,6 +7,7 @@
 #include "practice/normalise.h"
 #include "practice/profiles.h"
 #include "practice/rules.h"
+#include "payload/envelope.h"
 
 #include <algorithm>
 #include <array>
@@ -92,6 +93,21 @@ void addCurrentFeatures(std::vector<Planned> &planned)
             one.body = number % 40 == 15 ? SeededBody::Dropped : SeededBody::Lost;
         ++number;
     }
+}
+
+//! Its producer has encrypted it, with a key that the broker does not have.
+void encryptOne(std::vector<Planned> &planned)
+{
+    const auto one = std::ranges::find_if(planned.rbegin(), planned.rend(), [](const Planned &each) {
+        return each.draft.queue == "emails" && each.body == SeededBody::Kept;
+    });
+    if (one == planned.rend())
+        return;
+    const QByteArray key = QByteArray("0123456789abcdef").repeated(4);
+    QRandomGenerator random(1);
+    one->draft.payload
+        = envelope::seal(healthyPayload("emails", 1, random), Secret(key), "practice-message").value_or("{}");
+    one->draft.error = "cannot decrypt: the consumer lacks the key " + key;
 }
 
 void addHealthy(std::vector<Planned> &planned, qint64 us, QRandomGenerator &random)
@@ -233,6 +249,8 @@ void seed(State &state, const Options &options, qint64 us)
         each.draft.payload = filledUp(std::move(each.draft.payload), options.payloadBytes, random);
     if (options.profile == Profile::Raft27)
         addCurrentFeatures(planned);
+    if (options.hasEncryptedSample)
+        encryptOne(planned);
     addHealthy(planned, us, random);
     putAll(state, std::move(planned));
     moveCursors(state, us);

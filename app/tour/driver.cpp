@@ -4,7 +4,7 @@
 #include "tour/driver.h"
 
 #include "views/common/plainlabel.h"
-#include "views/send/carefuldialog.h"
+#include "views/send/confirmationdialog.h"
 #include "views/send/readingtime.h"
 
 #include <QCoroTimer>
@@ -98,7 +98,7 @@ QCoro::Task<bool> Driver::confirm(const char *name)
 {
     const auto isReady = [this, name] {
         const QWidget *button = shown(name);
-        auto *dialog = button ? qobject_cast<CarefulDialog *>(button->window()) : nullptr;
+        auto *dialog = button ? qobject_cast<ConfirmationDialog *>(button->window()) : nullptr;
         return dialog && button->isEnabled() && dialog->readingTime()->isOver();
     };
     if (!co_await until(isReady, u"the dialog can be confirmed"_s))

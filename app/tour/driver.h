@@ -42,7 +42,7 @@ public:
 
     //! Waits until the button is visible and enabled, and clicks it.
     QCoro::Task<bool> clickButton(const char *name);
-    //! Likewise for the confirm button of a CarefulDialog, which ignores clicks that come too early.
+    //! Likewise for the confirm button of a ConfirmationDialog, which ignores clicks that come too early.
     QCoro::Task<bool> confirm(const char *name);
     static void click(QWidget &widget, QPoint position);
     static void click(QAbstractItemView &view, const QModelIndex &index);

@@ -10,6 +10,7 @@
 #include "tour/driver.h"
 #include "tour/effortcounter.h"
 #include "views/send/effectsview.h"
+#include "views/window/mainwindow.h"
 
 #include <QAbstractTextDocumentLayout>
 #include <QCheckBox>
@@ -19,6 +20,7 @@
 #include <QTableView>
 #include <QTextBlock>
 #include <QTreeView>
+#include <QMenuBar>
 
 #include <algorithm>
 
@@ -42,6 +44,20 @@ constexpr auto brokenLine = "\"version\": 7"_L1;
 QByteArray repaired(QByteArray payload)
 {
     return payload.replace("\"version\":7", "\"version\":3").replace("\"version\": 7", "\"version\": 3");
+}
+
+//! Of labels and buttons, without the samples. Numbers and symbols are not words.
+qsizetype wordsIn(const QWidget &widget)
+{
+    static const QRegularExpression word(uR"(\S*\p{L}\S*)"_s);
+    if (!widget.isVisible() || widget.inherits("dlo::SamplesView"))
+        return 0;
+    qsizetype words = 0;
+    for (auto found = word.globalMatch(widget.property("text").toString()); found.hasNext(); found.next())
+        ++words;
+    for (const QWidget *child : widget.findChildren<QWidget *>(Qt::FindDirectChildrenOnly))
+        words += wordsIn(*child);
+    return words;
 }
 
 int wholeRows(const QTableView &table)
@@ -122,6 +138,10 @@ QCoro::Task<bool> Incident::selectGroup()
 
 QCoro::Task<bool> Incident::selectCause()
 {
+    if (!co_await m_driver.until([this] { return m_driver.text("summaryCauses").contains(incidentCause); },
+                                 u"the queue summary names its top causes"_s))
+        co_return false;
+    co_await m_driver.screenshot(u"queue"_s);
     auto *causes = m_driver.shown<QTableView>("groupsTable");
     const QModelIndex cause = Driver::rowWith(causes, incidentCause, {});
     if (!m_driver.check(cause.isValid(), u"one cause is “%1”"_s.arg(incidentCause)))
@@ -164,7 +184,7 @@ QCoro::Task<bool> Incident::edit()
 
 QCoro::Task<bool> Incident::republish()
 {
-    if (!co_await m_driver.clickButton("buttonRepublish"))
+    if (!co_await m_driver.clickButton("buttonRedrive"))
         co_return false;
     const auto isChecked = [this] {
         const QWidget *confirm = m_driver.shown("sendConfirm");
@@ -217,6 +237,7 @@ QCoro::Task<bool> Incident::applyToSimilar()
     if (!co_await m_driver.until(hasPassed, u"the review sheet shows the fix, a sample and a passed dry run"_s))
         co_return false;
     co_await m_driver.screenshot(u"review"_s);
+    Driver::say(u"review_words: %1"_s.arg(wordsIn(*m_driver.shown("planDialog"))));
     m_announced += announcedForAudit("planEffects");
     co_return co_await m_driver.confirm("planConfirm");
 }
@@ -263,6 +284,10 @@ bool Incident::checkBroker()
 
 bool Incident::report(int clicks, int dialogs)
 {
+    qsizetype items = 0; // with those that this broker hides
+    for (const QAction *menu : m_office.window().menuBar()->actions())
+        items += std::ranges::count(menu->menu()->actions(), false, &QAction::isSeparator);
+    Driver::say(u"menu_items: %1"_s.arg(items));
     Driver::say(u"incident_clicks: %1"_s.arg(clicks));
     Driver::say(u"incident_dialogs: %1"_s.arg(dialogs));
     Driver::say(u"visible_rows: %1"_s.arg(m_rows));
@@ -270,6 +295,7 @@ bool Incident::report(int clicks, int dialogs)
     const QSize size = m_driver.window().size();
     const auto checks = {m_driver.check(size.boundedTo(windowSize) == size,
                                         u"the window (%1×%2) fits a laptop"_s.arg(size.width()).arg(size.height())),
+                         m_driver.check(items <= 45, u"at most 45 menu items"_s),
                          m_driver.check(clicks <= mostClicks, u"at most %1 clicks"_s.arg(mostClicks)),
                          m_driver.check(dialogs <= mostDialogs, u"at most %1 dialogs"_s.arg(mostDialogs)),
                          m_driver.check(m_rows >= fewestRows, u"at least %1 rows"_s.arg(fewestRows)),

@@ -13,11 +13,11 @@
 #include "views/common/theme.h"
 #include "views/depth/depthpane.h"
 #include "views/depth/depthstrip.h"
-#include "views/depth/overviewcell.h"
-#include "views/depth/overviewtile.h"
-#include "views/depth/overviewwindow.h"
+#include "views/overview/overviewcell.h"
+#include "views/overview/overviewtile.h"
+#include "views/overview/overviewwindow.h"
 #include "views/window/mainwindow.h"
-#include "views/window/overviewflow.h"
+#include "views/overview/overviewcontroller.h"
 
 #include <QComboBox>
 #include <QListWidget>
@@ -41,7 +41,7 @@ Stations::Stations(Application &office, Driver &driver)
 QCoro::Task<bool> Stations::run()
 {
     for (const auto station :
-         {&Stations::depthChart, &Stations::consumerGroups, &Stations::replay, &Stations::activity,
+         {&Stations::depthChart, &Stations::consumerGroups, &Stations::replay, &Stations::history, &Stations::activity,
           &Stations::commandPalette, &Stations::preferences, &Stations::manual, &Stations::overview}) {
         if (!co_await (this->*station)())
             co_return false;
@@ -70,6 +70,20 @@ QCoro::Task<bool> Stations::depthChart()
     };
     if (!co_await m_driver.until(isDrawn, u"a click on the strip opens the chart"_s))
         co_return false;
+    auto *tree = m_driver.shown<QTreeView>("connectionTree");
+    Driver::click(*tree, tree->model()->index(0, 0));
+    if (!co_await m_driver.until(
+            [this] {
+                return m_driver.shown<DepthPane>("depthPane")->shownKeys().size() > 1
+                    && m_driver.text("summaryCauses").contains("timeout"_L1);
+            },
+            u"the connection's chart has all queues"_s))
+        co_return false;
+    if (!co_await m_driver.activate(&m_driver.window()))
+        co_return false;
+    m_driver.shown("depthChart")->setFocus();
+    for (int step = 0; step < 25; ++step)
+        Driver::press(Qt::Key_Left);
     co_await m_driver.screenshot(u"depth"_s);
     if (!co_await m_driver.clickButton("depthStrip"))
         co_return false;
@@ -124,14 +138,8 @@ QCoro::Task<bool> Stations::replay()
     Driver::say(u"Replay"_s);
     if (!co_await showTimeout())
         co_return false;
-    if (!m_office.workspace().current()->info().capabilities.can(Ability::Replay)) {
-        co_await m_driver.screenshot(u"no-replay"_s);
-        const QWidget *button = m_driver.shown("buttonReplay");
-        co_return m_driver.check(button && !button->isEnabled() && !m_driver.text("actionReason").isEmpty(),
-                                 u"this broker has no replay: the button is disabled, with the reason"_s);
-    }
     const int before = m_office.practiceBroker()->deadLetters(u"payments"_s);
-    if (!co_await m_driver.clickButton("buttonReplay"))
+    if (!co_await m_driver.clickButton("buttonRedrive"))
         co_return false;
     const auto isChecked = [this] {
         const QWidget *confirm = m_driver.shown("sendConfirm");
@@ -140,6 +148,11 @@ QCoro::Task<bool> Stations::replay()
     if (!co_await m_driver.until(isChecked, u"the dialog shows the effects"_s))
         co_return false;
     co_await m_driver.screenshot(u"replay"_s);
+    if (!m_office.workspace().current()->can(Ability::Replay)) {
+        const bool saysWhy = m_driver.check(m_driver.text("redriveMethod").contains("replay is unavailable"_L1),
+                                            u"this broker has no replay, and the dialog says so"_s);
+        co_return co_await closeWindow("sendDialog") && saysWhy;
+    }
     if (!co_await m_driver.confirm("sendConfirm"))
         co_return false;
     const auto isReplayed = [this, before] {
@@ -148,6 +161,28 @@ QCoro::Task<bool> Stations::replay()
             && m_driver.text("runCardText").startsWith("1 replayed"_L1);
     };
     co_return co_await m_driver.until(isReplayed, u"the message is back in its queue, and the card says so"_s);
+}
+
+QCoro::Task<bool> Stations::history()
+{
+    Driver::say(u"History"_s);
+    if (!co_await m_driver.shortcut(Qt::CTRL | Qt::SHIFT | Qt::Key_J))
+        co_return false;
+    if (!co_await m_driver.until([this] { return m_driver.text("runsDetails").contains("republished"_L1); },
+                                 u"Ctrl+Shift+J lists the run"_s))
+        co_return false;
+    QTabBar *tabs = m_driver.shown("historyWindow")->findChild<QTabWidget *>()->tabBar();
+    Driver::click(*tabs, tabs->tabRect(2).center());
+    const auto hasRows = [this] {
+        const auto *table = m_driver.shown<QTableView>("trashTable");
+        return table && table->model()->rowCount() > 1;
+    };
+    if (!co_await m_driver.until(hasRows, u"its dead letters are in the Trash tab"_s))
+        co_return false;
+    auto *trash = m_driver.shown<QTableView>("trashTable");
+    Driver::click(*trash, trash->model()->index(1, 0));
+    co_await m_driver.screenshot(u"history"_s);
+    co_return co_await closeWindow("historyWindow");
 }
 
 QCoro::Task<bool> Stations::activity()
@@ -228,7 +263,7 @@ QCoro::Task<bool> Stations::overview()
     Driver::say(u"Overview"_s);
     if (!co_await m_driver.shortcut(Qt::CTRL | Qt::SHIFT | Qt::Key_W))
         co_return false;
-    const OverviewFlow *flow = m_office.window().overview();
+    const OverviewController *flow = m_office.window().overview();
     const auto isCurrent
         = [this, flow] { return flow->window() && flow->window()->isVisible() && matchesBroker(*flow->window()); };
     if (!co_await m_driver.until(isCurrent, u"it shows the broker's depths, the most urgent queue first"_s))

@@ -26,6 +26,7 @@ private:
     QCoro::Task<bool> depthChart();
     QCoro::Task<bool> consumerGroups();
     QCoro::Task<bool> replay();
+    QCoro::Task<bool> history();
     QCoro::Task<bool> activity();
     QCoro::Task<bool> commandPalette();
     QCoro::Task<bool> preferences();

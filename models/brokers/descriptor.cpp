@@ -98,7 +98,7 @@ std::vector<ListColumn> BrokerDescriptor::listColumns() const
             {ListColumn::MessageId},
             {ListColumn::Error},
             {ListColumn::Queue, 20},
-            {ListColumn::Size, 20}};
+            {ListColumn::Size, 80}};
 }
 
 Vocabulary BrokerDescriptor::vocabulary() const

@@ -32,6 +32,13 @@ size_t qHash(const LetterKey &key, size_t seed) noexcept
     return qHashMulti(seed, key.rowId, key.queue, key.partitionId, key.transactionId, key.group, key.failedAt);
 }
 
+QString DeadLetter::name() const
+{
+    if (address.group.isEmpty() && !messageId.isEmpty())
+        return messageId;
+    return transactionId.isEmpty() ? rowId : transactionId;
+}
+
 LetterKey DeadLetter::key() const
 {
     return {.rowId = rowId,

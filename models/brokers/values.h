@@ -260,6 +260,7 @@ struct DeadLetter
     MappingUse mapping = MappingUse::None; //!< when it went to the trash. A restore needs as much.
 
     [[nodiscard]] LetterKey key() const;
+    [[nodiscard]] QString name() const; //!< the ID that identifies it to the user
     //! For display, search and alerts.
     [[nodiscard]] std::optional<EpochMs> failureTime() const
     {

@@ -90,6 +90,7 @@ struct Verdict
     QString detail = {}; //!< LetterRefusal::detail
     qsizetype offset = -1; //!< Broker::Refusal::offset, for VerdictCode::BrokerRule
     Settlement settlement = Settlement::Delete; //!< what "removed" means for this letter
+    QString name = {}; //!< DeadLetter::name(); empty after a recovery
 };
 
 //! As the journal and the commands have it.

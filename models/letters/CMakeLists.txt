@@ -110,4 +110,6 @@ dlo_add_library(NAME letters ROOT ${PROJECT_SOURCE_DIR}/models
         search/legacysearch.h
         search/searchphrase.cpp
         search/searchphrase.h
+        headerfield.cpp
+        headerfield.h
     LINK dlo_masking dlo_brokers dlo_payload dlo_change Qt6::Concurrent)

@@ -9,6 +9,7 @@
 #include <QDateTime>
 #include <QLocale>
 #include <QTimeZone>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -119,7 +120,8 @@ QVariant value(const DeadLetter &letter, int column)
     case LetterTableModel::Size:
         return letter.payload.isPresent() ? QVariant(qint64(letter.payload.size())) : QVariant();
     case LetterTableModel::MessageId:
-        return textOrNothing(letter.messageId);
+        return textOrNothing(letter.headers.empty() || !letter.address.group.isEmpty() ? letter.messageId
+                                                                                       : letter.name());
     case LetterTableModel::RowId:
         return textOrNothing(letter.rowId);
     case LetterTableModel::State:
@@ -154,6 +156,20 @@ QString toolTip(const DeadLetter &letter, int column)
 bool isNumber(int column)
 {
     return column == LetterTableModel::Retries || column == LetterTableModel::Size;
+}
+
+QString preview(const DeadLetter &letter)
+{
+    static const QRegularExpression token(uR"re((?|"((?:\\.|[^"\\])*)"?|([^\s{}\[\],:"]+))(\s*:)?)re"_s);
+    QString start = QString::fromUtf8(PayloadPath::preview(letter.payload.view())).left(longestCell);
+    if (!start.startsWith(u'{') && !start.startsWith(u'['))
+        return start;
+    QStringList values;
+    for (const auto &match : token.globalMatch(start)) {
+        if (!match.hasCaptured(2))
+            values.append(match.captured(1));
+    }
+    return values.join(u" · ");
 }
 
 } // namespace dlo::lettercell

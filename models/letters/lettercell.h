@@ -20,4 +20,7 @@ namespace dlo::lettercell {
 [[nodiscard]] bool isNumber(int column);
 [[nodiscard]] QString stateText(HandledState state);
 
+//! The start of the payload. Of JSON only the values, because its names are the same in every row.
+[[nodiscard]] QString preview(const DeadLetter &letter);
+
 } // namespace dlo::lettercell

@@ -145,7 +145,8 @@ int LetterSorter::compare(const LetterEntry &a, const LetterEntry &b) const
 bool LetterSorter::isBefore(const LetterEntry &a, const LetterEntry &b) const
 {
     if (m_column.path) {
-        return isValueBefore(m_column.path->in(viewOf(a)), m_column.path->in(viewOf(b)), m_column.order);
+        return isValueBefore(m_column.path->in(viewOf(a), a.headers()), m_column.path->in(viewOf(b), b.headers()),
+                             m_column.order);
     }
     const int result = compare(a, b);
     return m_column.order == Qt::AscendingOrder ? result < 0 : result > 0;
@@ -205,7 +206,8 @@ void LetterSorter::sort(Rows &rows, const Letters &letters, const std::atomic_bo
         // The order is in the comparison, because of what is missing: twice turned round is as it was.
         const auto order = m_column.order;
         sortBy<PayloadValue>(
-            rows, letters, cancelled, [&path](const LetterEntry &letter) { return path->in(viewOf(letter)); },
+            rows, letters, cancelled,
+            [&path](const LetterEntry &letter) { return path->in(viewOf(letter), letter.headers()); },
             [order](const PayloadValue &a, const PayloadValue &b) {
                 return order == Qt::AscendingOrder ? isValueBefore(a, b, order) : isValueBefore(b, a, order);
             });

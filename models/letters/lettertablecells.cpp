@@ -80,7 +80,7 @@ QVariant LetterTableModel::payloadData(const QModelIndex &index, int role) const
     if (!text) {
         return role == SortRole ? QVariant() : u"…"_s;
     }
-    const QString otherwise = tr("Not in this payload");
+    const QString otherwise = tr("Not in this message");
     switch (role) {
     case Qt::DisplayRole:
         return text->isEmpty() ? u"–"_s : *text;

@@ -260,6 +260,8 @@ QVariant LetterTableModel::data(const QModelIndex &index, int role) const
                                            known(lettercell::text(letter, index.column()), tr("not reported")));
         return showsDraft(index) ? cell + u". "_s + draftWords() : cell;
     }
+    case PreviewRole:
+        return m_cells->isMasking() ? QString() : lettercell::preview(letter);
     case HasDraftRole:
         return m_drafts.contains(letter.key());
     case Qt::TextAlignmentRole:
@@ -299,7 +301,8 @@ QVariant LetterTableModel::headerData(int section, Qt::Orientation orientation, 
         return {};
     }
     if (section >= ColumnCount) {
-        return payloadPaths()[size_t(section - ColumnCount)].text();
+        const QString &path = payloadPaths()[size_t(section - ColumnCount)].text();
+        return headerNameIn(path).isEmpty() ? path : headerNameIn(path);
     }
     switch (Column(section)) {
     case FailedAt:

@@ -58,6 +58,7 @@ public:
     {
         SortRole = Qt::UserRole,
         KeyRole,
+        PreviewRole, //!< the start of the payload; empty while values are masked
         HasDraftRole //!< bool: something was typed over its payload and is kept
     };
 

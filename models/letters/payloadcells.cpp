@@ -18,13 +18,13 @@ namespace {
 QStringList cellsOf(const LetterEntry &letter, const std::vector<PayloadPath> &paths, const MaskRules &masks)
 {
     QStringList cells;
-    const auto values = PayloadPath::allIn(letter.payload().value_or(QByteArrayView()), paths);
+    const auto values = PayloadPath::allIn(letter.payload().value_or(QByteArrayView()), paths, letter.headers());
     for (const PayloadValue &value : values)
         cells.append(value.shown());
     if (masks.isEmpty())
         return cells;
     const DeadLetter masked = maskedCopy(masks, letter.letter());
-    const auto maskedValues = PayloadPath::allIn(masked.payload.view(), paths);
+    const auto maskedValues = PayloadPath::allIn(masked.payload.view(), paths, masked.headers);
     for (size_t i = 0; i < values.size(); ++i) {
         if (maskedValues[i] != values[i]) // missing if it lies inside a masked value
             cells[qsizetype(i)] = maskedValues[i].kind == PayloadValue::Kind::Missing ? QString(maskmarker::text)

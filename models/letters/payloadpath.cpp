@@ -84,6 +84,8 @@ std::optional<PayloadPath> PayloadPath::read(const QString &text)
     const QString trimmed = text.trimmed();
     if (trimmed.size() > longest)
         return std::nullopt;
+    if (trimmed == u"payload" || !headerNameIn(trimmed).isEmpty())
+        return PayloadPath(trimmed);
     if (trimmed.startsWith(u'/')) {
         auto way = pointerpath::parse(trimmed.toUtf8());
         return way ? std::optional(PayloadPath(trimmed, *std::move(way))) : std::nullopt;
@@ -112,22 +114,37 @@ PayloadValue PayloadPath::in(const JsonIndex &document) const
     return value;
 }
 
-PayloadValue PayloadPath::in(QByteArrayView payload) const
+QByteArray PayloadPath::preview(QByteArrayView payload)
 {
+    const QByteArray start = cut(payload);
+    const bool isText = !start.isEmpty() && start.isValidUtf8() && !start.contains('\0');
+    return isText ? start.simplified() : payload.left(32).toByteArray().toHex(' ');
+}
+
+PayloadValue PayloadPath::in(QByteArrayView payload, const std::vector<Header> &headers) const
+{
+    if (!m_place) {
+        const QString name = headerNameIn(m_text);
+        const auto value = name.isEmpty() ? std::optional(preview(payload)) : headerValue(headers, name);
+        return value ? PayloadValue{PayloadValue::Kind::Text, value->isValidUtf8() ? cut(*value) : preview(*value)}
+                     : PayloadValue();
+    }
     if (!mayBeIn(payload))
         return {};
     const auto document = JsonIndex::of(QByteArray::fromRawData(payload.data(), payload.size()));
     return document ? in(*document) : PayloadValue();
 }
 
-std::vector<PayloadValue> PayloadPath::allIn(QByteArrayView payload, const std::vector<PayloadPath> &paths)
+std::vector<PayloadValue> PayloadPath::allIn(QByteArrayView payload, const std::vector<PayloadPath> &paths,
+                                             const std::vector<Header> &headers)
 {
+    const bool needsIndex = std::ranges::any_of(
+        paths, [payload](const PayloadPath &path) { return path.m_place && path.mayBeIn(payload); });
+    const auto document = JsonIndex::ofView(needsIndex ? payload : QByteArrayView());
     std::vector<PayloadValue> values(paths.size());
-    if (std::ranges::none_of(paths, [payload](const PayloadPath &path) { return path.mayBeIn(payload); }))
-        return values;
-    const auto document = JsonIndex::of(QByteArray::fromRawData(payload.data(), payload.size()));
-    if (document)
-        std::ranges::transform(paths, values.begin(), [&](const PayloadPath &path) { return path.in(*document); });
+    std::ranges::transform(paths, values.begin(), [&](const PayloadPath &path) {
+        return !path.m_place ? path.in(payload, headers) : document ? path.in(*document) : PayloadValue();
+    });
     return values;
 }
 

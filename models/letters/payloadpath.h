@@ -5,6 +5,7 @@
 
 #include "letters/search/jsonplace.h"
 #include "letters/search/needle.h"
+#include "letters/headerfield.h"
 
 #include <QByteArray>
 #include <QByteArrayView>
@@ -45,7 +46,8 @@ struct PayloadValue
 };
 
 /*! A place in payloads, as a column of a table shows it: a JSON Pointer ("/customer/id") or a JSONPath
-   ("$.items[0].sku"), of which the first value counts. Immutable, cheap to copy; any thread. */
+   ("$.items[0].sku"), of which the first value counts; or "header:NAME", or "payload" for its start. Immutable, cheap
+   to copy; any thread. */
 class PayloadPath
 {
 public:
@@ -56,9 +58,12 @@ public:
 
     [[nodiscard]] const QString &text() const { return m_text; }
     //! Takes its time with a large payload: about a millisecond for each megabyte.
-    [[nodiscard]] PayloadValue in(QByteArrayView payload) const;
+    [[nodiscard]] PayloadValue in(QByteArrayView payload, const std::vector<Header> &headers = {}) const;
     //! The same for several places of one payload, which is read once.
-    [[nodiscard]] static std::vector<PayloadValue> allIn(QByteArrayView payload, const std::vector<PayloadPath> &paths);
+    [[nodiscard]] static std::vector<PayloadValue> allIn(QByteArrayView payload, const std::vector<PayloadPath> &paths,
+                                                         const std::vector<Header> &headers = {});
+    //! The start of a payload on one line; in hexadecimal if it is not text.
+    [[nodiscard]] static QByteArray preview(QByteArrayView payload);
 
     bool operator==(const PayloadPath &other) const { return m_text == other.m_text; }
 
@@ -68,12 +73,15 @@ private:
         JsonPlace place;
         std::vector<Needle> needed; //!< a payload without escapes and without one of these has nothing there
     };
+    explicit PayloadPath(QString text)
+        : m_text(std::move(text))
+    { }
     PayloadPath(QString text, JsonPlace place);
     [[nodiscard]] bool mayBeIn(QByteArrayView payload) const;
     [[nodiscard]] PayloadValue in(const JsonIndex &document) const;
 
     QString m_text;
-    std::shared_ptr<const Place> m_place;
+    std::shared_ptr<const Place> m_place; //!< null for a header or the preview
 };
 
 } // namespace dlo

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "payload/bytebuffer.h"
+#include "payload/textsearch.h"
 
 #include <QString>
 
@@ -18,13 +19,7 @@ namespace bytesearch {
 
 inline constexpr std::size_t maxMatches = 100'000;
 
-struct Match
-{
-    qsizetype from = 0; //!< bytes
-    qsizetype size = 0;
-
-    bool operator==(const Match &) const = default;
-};
+using Match = TextMatch; //!< in bytes
 
 struct Found
 {

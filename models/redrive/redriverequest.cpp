@@ -43,7 +43,7 @@ Destination RedriveRequest::destination() const
 
 Verdict RedriveRequest::verdict() const
 {
-    return {.action = action, .letter = letter.key(), .to = destination()};
+    return {.action = action, .letter = letter.key(), .to = destination(), .name = letter.name()};
 }
 
 } // namespace dlo

@@ -161,4 +161,19 @@ QList<JournalEntry> ActionPolicy::unfinished() const
     return entries;
 }
 
+bool ActionPolicy::exists(Ability ability) const
+{
+    return m_session.info().capabilities.can(ability).reason != Reason::NotOfThisBroker;
+}
+
+RedriveAction ActionPolicy::preferredRedrive() const
+{
+    return m_session.info().capabilities.can(Ability::Replay) ? RedriveAction::Replay : RedriveAction::Republish;
+}
+
+bool ActionPolicy::marksHandled(const LetterKey &letter) const
+{
+    return m_session.info().capabilities.settlementOf(letter) == Settlement::MarkHandled;
+}
+
 } // namespace dlo

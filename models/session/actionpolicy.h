@@ -30,6 +30,13 @@ class ActionPolicy final : public QObject
 public:
     explicit ActionPolicy(Session &session);
 
+    //! False if no version of this broker has it: its commands are hidden.
+    [[nodiscard]] bool exists(Ability ability) const;
+    //! For unedited messages: the broker's own replay where it is available, because that keeps more of them.
+    [[nodiscard]] RedriveAction preferredRedrive() const;
+    //! A message stays on the broker and is marked instead of deleted; without \a letter, as a rule.
+    [[nodiscard]] bool marksHandled(const LetterKey &letter = {}) const;
+
     //! \a letter null: nothing (or more than one) is selected.
     [[nodiscard]] Permission may(RedriveAction action, const DeadLetter *letter) const;
     [[nodiscard]] Permission mayReplayElsewhere(const DeadLetter *letter) const;

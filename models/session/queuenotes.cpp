@@ -28,6 +28,7 @@ QString firstQueueNames(const QStringList &names)
 QueueNotes::QueueNotes(const Queue &queue)
     : m_type(queue.type)
     , m_consumers(queue.consumers)
+    , m_backlog(queue.policy || queue.consumers ? queue.pending : std::nullopt)
     // Without queue types, the sources follow from redrive policies, which have a dialog of their own.
     , m_sources(queue.type.isEmpty() ? QStringList() : queue.sources)
     , m_errorQueue(queue.errorQueue)
@@ -77,6 +78,8 @@ QString QueueNotes::text() const
     }
     if (!m_type.isEmpty())
         lines += NotesTr::tr("Queue type: %1").arg(m_type);
+    if (m_backlog)
+        lines += NotesTr::tr("Waiting: %1").arg(QLocale().toString(*m_backlog));
     if (m_consumers)
         lines += NotesTr::tr("Consumers: %1").arg(QLocale().toString(*m_consumers));
     return lines.join(u'\n');

@@ -25,6 +25,8 @@ public:
     [[nodiscard]] Badge badge() const;
     [[nodiscard]] QString text() const; //!< translated plain text, one fact a line; may be empty
 
+    [[nodiscard]] std::optional<qint64> backlog() const { return m_backlog; } //!< of a source queue
+
     bool operator==(const QueueNotes &) const = default;
 
 private:
@@ -32,6 +34,7 @@ private:
 
     QString m_type;
     std::optional<qint64> m_consumers;
+    std::optional<qint64> m_backlog;
     QStringList m_sources;
     bool m_errorQueue = false;
     QStringList m_retriesTo;

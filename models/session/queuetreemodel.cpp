@@ -327,6 +327,8 @@ QVariant QueueTreeModel::text(const Node &node, int column) const
     const Wanted &row = node.shown;
     if (column == Name)
         return row.name;
+    if (column == DeadLetters && !row.depth && row.notes.backlog())
+        return u"(%1)"_s.arg(QLocale().toString(*row.notes.backlog()));
     if (column == DeadLetters)
         return row.depth ? QLocale().toString(*row.depth) : u"–"_s;
     return row.growth ? (row.growth > 0 ? u"+"_s : QString()) + QLocale().toString(*row.growth) : QString();

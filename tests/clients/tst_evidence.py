@@ -113,9 +113,7 @@ class Queen(EvidenceChecks, unittest.TestCase):
         self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
 
     def test_canary_needs_a_consumer(self):
-        result = self.republish(
-            "--canary", "1", "--canary-wait", "2", "--json", codes=(6,)
-        )
+        result = self.republish("--canary", "1", "--canary-wait", "2", codes=(6,))
         self.assertIn("not-consumed", result.stderr)
         self.assertEqual(len(self.call("dlq?queue=orders")["messages"]), 1)
 

@@ -187,7 +187,7 @@ class MainJob(DesktopCase):
         app.find(re.compile(f"^1 byte changed, {len(letter.payload) - 1} identical"))
         self.offer(len(self.similar()) - 1)
 
-        app.click("Republish…", "push button", app.find("Message", "frame"))
+        app.click("Redrive…", "push button", app.find("Message", "frame"))
         self.confirm(app.dialog("Republish message"), re.compile("^Republish and "))
         self.card("1 republished")
         self.expect_sent([letter])
@@ -237,8 +237,8 @@ class MainJob(DesktopCase):
 
     def find_run(self):
         app = self.app
-        app.choose("Redrive", "Runs…")
-        runs = app.dialog("Runs")
+        app.choose("Redrive", "History", "Runs…")
+        runs = app.dialog("History")
         table = app.find("Runs", "table", runs)
         app.wait_equal(table.row_count, 1)
         [[_, action, _, patch, outcome, repeats, status, connection, _]] = table.rows()
@@ -252,8 +252,8 @@ class MainJob(DesktopCase):
 
     def find_trash(self):
         app = self.app
-        app.choose("Redrive", "Trash and history…")
-        trash = app.dialog("Trash and history")
+        app.choose("Redrive", "History", "Trash…")
+        trash = app.dialog("History")
         count = len(self.sent) + len(self.removed)
         app.find(re.compile(f"^In the trash: {count} messages, "), within=trash)
         app.find(f"{count} shown", within=trash)

@@ -56,7 +56,7 @@ class QueenTest(MainJob):
         self.focus(editor)
         app.key("ctrl+Home", "Down", "End", "Left", "BackSpace", "3")
         self.offer(4)
-        app.click("Republish…", "push button", app.find("Message", "frame"))
+        app.click("Redrive…", "push button", app.find("Message", "frame"))
         dialog = app.dialog("Republish message")
         app.find_text("may have rounded long numbers in 1 message", dialog)
         self.assertNotRegex(app.texts(dialog), "byte for byte|still occurring")

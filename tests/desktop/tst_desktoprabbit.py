@@ -68,7 +68,7 @@ class RabbitTest(MainJob):
         self.open_dlq()
 
         app.click(self.list.cell(self.listed().index("task-1")))
-        app.click("Republish…", "push button", app.find("Message", "frame"))
+        app.click("Redrive…", "push button", app.find("Message", "frame"))
         dialog = app.dialog("Republish message")
         for text in (
             "Changed: payload, headers, exchange, routing key",
@@ -83,7 +83,7 @@ class RabbitTest(MainJob):
 
         app.click(self.list.cell(0))
         app.key("ctrl+a")
-        app.click(re.compile("^Republish"), "push button", app.find("Message", "frame"))
+        app.click("Redrive…", "push button", app.find("Message", "frame"))
         dialog = app.dialog("Republish 2 messages")
         self.focus(
             app.find("Reset the retry count in the payload", "check box", dialog)

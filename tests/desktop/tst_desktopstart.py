@@ -160,7 +160,7 @@ class Wayland(StartCase):
     def test_starts_and_restarts(self):
         app = self.application(WaylandDesktop())
         self.start_practice()
-        self.trigger("View", "DLQ depth")
+        self.trigger("View", "Panes", "DLQ depth")
         app.wait_equal(self.panes.shown, DEFAULT_DOCKS | {"DLQ depth"})
         docks = self.panes.docked()
         self.quit()
@@ -183,10 +183,12 @@ class Wayland(StartCase):
         self.app.attach()
         self.wait_for_messages()
 
-    def trigger(self, menu, name):
-        title = self.app.find(menu, "menu item")
-        (popup,) = title.children(hidden=True)
-        next(i for i in popup.children(hidden=True) if i.name == name).trigger()
+    def trigger(self, menu, *names):
+        item = self.app.find(menu, "menu item")
+        for name in names:
+            (popup,) = item.children(hidden=True)
+            item = next(i for i in popup.children(hidden=True) if i.name == name)
+        item.trigger()
 
     def quit(self):
         with contextlib.suppress(Gone):  # it may end before it answers

@@ -15,9 +15,9 @@ namespace {
 QStringList knownSplitClasses()
 {
     return {
-        u"app/practice/State"_s,         u"models/letters/HeadersModel"_s, u"models/letters/LetterTableModel"_s,
-        u"views/editor/LargeTextView"_s, u"views/editor/TextEditor"_s,     u"views/payload/HeadersView"_s,
-        u"views/payload/HexView"_s,      u"views/payload/PayloadViews"_s,  u"views/payload/SchemaView"_s,
+        u"app/practice/State"_s,
+        u"models/letters/HeadersModel"_s,
+        u"models/letters/LetterTableModel"_s,
     };
 }
 

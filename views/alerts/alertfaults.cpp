@@ -7,8 +7,8 @@
 
 #include "alerts/alertcommand.h"
 #include "alerts/alertwebhook.h"
-#include "views/common/alertsentences.h"
-#include "views/common/visibletext.h"
+#include "views/text/alertsentences.h"
+#include "views/text/visibletext.h"
 #include "views/alerts/alertcontext.h"
 #include "watch/rulequeue.h"
 

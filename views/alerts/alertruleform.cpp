@@ -9,10 +9,9 @@
 #include "views/alerts/alerttexts.h"
 #include "views/alerts/durationfield.h"
 #include "views/alerts/webhookfields.h"
-#include "views/common/checkbox.h"
 #include "views/common/plainlabel.h"
 #include "views/common/visibledelegate.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 
 #include <QComboBox>
 #include <QFormLayout>
@@ -23,6 +22,7 @@
 #include <QSet>
 #include <QSpinBox>
 #include <QTimeEdit>
+#include <QCheckBox>
 
 #include <algorithm>
 #include <limits>
@@ -108,16 +108,16 @@ AlertRuleForm::AlertRuleForm(Workspace &workspace, QWidget *parent)
     , m_kind(new QComboBox(this))
     , m_limit(figure("alertLimit", tr("Threshold"), this))
     , m_age(new DurationField(u"alertAge"_s, tr("Age"), this))
-    , m_ownClear(new CheckBox(tr("Recover&y threshold"), this))
+    , m_ownClear(new QCheckBox(tr("Recover&y threshold"), this))
     , m_clear(figure("alertClear", tr("Recovery threshold"), this))
     , m_clearAge(new DurationField(u"alertClearAge"_s, tr("Recovery threshold"), this))
     , m_hold(new DurationField(u"alertHold"_s, tr("For at least"), this))
     , m_quiet(new DurationField(u"alertQuiet"_s, tr("Cooldown"), this))
-    , m_hasHours(new CheckBox(tr("&Quiet hours (local time)"), this))
+    , m_hasHours(new QCheckBox(tr("&Quiet hours (local time)"), this))
     , m_from(new QTimeEdit(this))
     , m_to(new QTimeEdit(this))
-    , m_notify(new CheckBox(tr("Des&ktop notification"), this))
-    , m_runs(new CheckBox(tr("&Run a program"), this))
+    , m_notify(new QCheckBox(tr("Des&ktop notification"), this))
+    , m_runs(new QCheckBox(tr("&Run a program"), this))
     , m_program(new QLineEdit(this))
     , m_arguments(new QPlainTextEdit(this))
     , m_form(new QFormLayout)

@@ -10,7 +10,7 @@
 #include "views/common/banner.h"
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 #include "watch/alertwatch.h"
 
 #include <QAction>
@@ -21,9 +21,9 @@
 #include <QPushButton>
 #include <QScreen>
 #include <QScrollArea>
-#include <QStyledItemDelegate>
 #include <QUuid>
 #include <QVBoxLayout>
+#include <QCheckBox>
 
 #include <algorithm>
 
@@ -31,24 +31,7 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-namespace {
-
-//! Rows whose empty check boxes can be seen in dark colours too, as those of CheckBox.
-class RuleDelegate final : public QStyledItemDelegate
-{
-public:
-    using QStyledItemDelegate::QStyledItemDelegate;
-
-protected:
-    void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override
-    {
-        QStyledItemDelegate::initStyleOption(option, index);
-        if (colours::isDark(option->palette))
-            option->palette.setColor(QPalette::Base, colours::box(option->palette));
-    }
-};
-
-} // namespace
+namespace { } // namespace
 
 AlertRulesDialog::AlertRulesDialog(AlertWatch &watch, QWidget *parent)
     : QDialog(parent)
@@ -94,7 +77,6 @@ QWidget *AlertRulesDialog::buildList()
     m_list->setAccessibleName(tr("Alert rules"));
     m_list->setTextElideMode(Qt::ElideRight);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_list->setItemDelegate(new RuleDelegate(m_list));
     auto *remove = new QAction(m_list);
     remove->setShortcut(QKeySequence::Delete);
     remove->setShortcutContext(Qt::WidgetShortcut);

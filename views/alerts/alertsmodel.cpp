@@ -7,7 +7,7 @@
 #include "masking/displaymask.h"
 #include "views/alerts/alerttexts.h"
 #include "views/common/plainlabel.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 
 #include <QFont>
 

@@ -6,7 +6,7 @@
 #include "core/displaytime.h"
 #include "masking/displaymask.h"
 #include "masking/maskmarker.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 #include "views/alerts/alertcontext.h"
 
 #include <QDateTime>

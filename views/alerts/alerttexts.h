@@ -5,7 +5,7 @@
 
 #include "alerts/alertrule.h"
 #include "core/error.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 
 #include <QString>
 

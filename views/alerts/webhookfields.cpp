@@ -5,8 +5,7 @@
 
 #include "alerts/alertwebhook.h"
 #include "core/typedvalue.h"
-#include "views/common/checkbox.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 
 #include <QComboBox>
 #include <QFormLayout>
@@ -14,6 +13,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QCheckBox>
 
 using namespace Qt::StringLiterals;
 
@@ -22,7 +22,7 @@ namespace dlo {
 WebhookFields::WebhookFields(QFormLayout *form, QWidget *parent)
     : QObject(parent)
     , m_form(form)
-    , m_enabled(new CheckBox(tr("Call a &webhook"), parent))
+    , m_enabled(new QCheckBox(tr("Call a &webhook"), parent))
     , m_format(new QComboBox(parent))
     , m_test(new QPushButton(tr("Send test"), parent))
     , m_url(new QLineEdit(parent))

@@ -1,69 +1,34 @@
 dlo_add_library(NAME views_common ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
-        alertsentences.cpp
-        alertsentences.h
         badge.cpp
         badge.h
         banner.cpp
         banner.h
-        brokersentences.cpp
-        changesentences.cpp
-        changesentences.h
-        checkbox.cpp
-        checkbox.h
         colours.cpp
         colours.h
-        componentsentences.cpp
-        componentsentences.h
-        decodersentences.cpp
-        decodersentences.h
-        fidelitysentences.cpp
-        fidelitysentences.h
         fieldlimit.cpp
         fieldlimit.h
-        formats.cpp
         growtofit.h
-        headersentences.cpp
-        headersentences.h
         icons.cpp
         icons.h
-        journalsentences.cpp
-        jsonerrors.cpp
+        masknotice.cpp
+        masknotice.h
         plainlabel.cpp
         plainlabel.h
         plaintextdelegate.cpp
         plaintextdelegate.h
-        preflightsentences.cpp
-        preflightsentences.h
-        schemasentences.cpp
-        searchsentences.cpp
-        sentences.cpp
-        sentences.h
-        sentencescontext.h
-        timerange.cpp
-        timerange.h
-        traycolours.h
-        verdictparts.h
-        verdicts.cpp
-        verdictsdone.cpp
-        visibledelegate.h
-        visiblelines.h
-        visibletext.cpp
-        visibletext.h
-        widgetstate.cpp
-        widgetstate.h
+        rowtable.h
+        sessioncontroller.cpp
+        sessioncontroller.h
         theme.cpp
         theme.h
-        masknotice.cpp
-        masknotice.h
-        masktexts.cpp
-        masktexts.h
-        queueverdicts.cpp
-        fixtexts.cpp
-        fixtexts.h
-        schemafilesentences.cpp
-        schemafilesentences.h
-        searchsentences.h
         timefield.cpp
         timefield.h
-    LINK dlo_plan dlo_session dlo_resources Qt6::Svg Qt6::Widgets)
+        traycolours.h
+        visibledelegate.h
+        visiblelines.h
+        widgetstate.cpp
+        widgetstate.h
+        windowactions.cpp
+        windowactions.h
+    LINK dlo_views_text dlo_resources Qt6::Svg Qt6::Widgets)

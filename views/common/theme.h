@@ -22,4 +22,7 @@ void apply(Choice choice);
 [[nodiscard]] QPalette darkPalette();
 [[nodiscard]] QPalette lightPalette();
 
+//! A QPushButton with this property is filled with the accent colour.
+inline constexpr const char *primary = "dloPrimary";
+
 } // namespace dlo::theme

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 
 #include <QStringList>
 

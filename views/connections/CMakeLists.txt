@@ -2,8 +2,12 @@ dlo_add_library(NAME views_connections ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
         brokeroptions.cpp
         brokeroptions.h
+        busyquestion.cpp
+        busyquestion.h
         connectionband.cpp
         connectionband.h
+        connectioncontroller.cpp
+        connectioncontroller.h
         connectiondialog.cpp
         connectiondialog.h
         connectionform.cpp
@@ -14,18 +18,20 @@ dlo_add_library(NAME views_connections ROOT ${PROJECT_SOURCE_DIR}
         connectiontreeproxy.h
         credentialdialog.cpp
         credentialdialog.h
+        failureoptionsform.cpp
+        failureoptionsform.h
         filefield.cpp
         filefield.h
+        proxyform.cpp
+        proxyform.h
+        queuedialog.cpp
+        queuedialog.h
+        queuemarkcontroller.cpp
+        queuemarkcontroller.h
         startpage.cpp
         startpage.h
         treerowdelegate.cpp
         treerowdelegate.h
         treerowdepths.cpp
         treerowdepths.h
-        failureoptionsform.cpp
-        failureoptionsform.h
-        proxyform.cpp
-        proxyform.h
-        queuedialog.cpp
-        queuedialog.h
-    LINK dlo_views_depth)
+    LINK dlo_views_send dlo_views_depth)

@@ -4,7 +4,6 @@
 #include "views/connections/brokeroptions.h"
 
 #include "brokers/endpointoptions.h"
-#include "views/common/checkbox.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/plainlabel.h"
 
@@ -12,6 +11,7 @@
 #include <QFormLayout>
 #include <QLineEdit>
 #include <QPlainTextEdit>
+#include <QCheckBox>
 
 #include <algorithm>
 #include <utility>
@@ -71,16 +71,16 @@ QWidget *BrokerOptions::addRow(const BrokerOption &option)
         return note;
     }
     case OptionType::Flag: {
-        auto *box = new CheckBox(option.label, form->parentWidget());
+        auto *box = new QCheckBox(option.label, form->parentWidget());
         connect(box, &QCheckBox::toggled, this, &BrokerOptions::changed);
         form->addRow(QString(), box);
         return box;
     }
     case OptionType::Account: {
         auto *account = new PlainLabel(PlainLabel::Fit::Wrap);
-        m_rebind = new CheckBox(option.placeholder.isEmpty() ? tr("Rebind to the account of the next login")
-                                                             : option.placeholder,
-                                form->parentWidget());
+        m_rebind = new QCheckBox(option.placeholder.isEmpty() ? tr("Rebind to the account of the next login")
+                                                              : option.placeholder,
+                                 form->parentWidget());
         m_rebind->setObjectName(u"connectionRebind"_s);
         connect(m_rebind, &QCheckBox::toggled, this, &BrokerOptions::changed);
         form->addRow(option.label, account);

@@ -6,8 +6,8 @@
 #include "core/displaytime.h"
 #include "session/session.h"
 #include "views/common/plainlabel.h"
-#include "views/common/sentences.h"
-#include "views/common/visibletext.h"
+#include "views/text/sentences.h"
+#include "views/text/visibletext.h"
 
 #include <QAccessible>
 #include <QAction>
@@ -52,7 +52,7 @@ void paintIn(QWidget *widget, const colours::Pair &pair)
 
 } // namespace
 
-ConnectionBand::ConnectionBand(QAction *unlock, QAction *lock, QAction *refresh, QWidget *parent)
+ConnectionBand::ConnectionBand(QAction *unlock, QAction *lock, QWidget *parent)
     : QWidget(parent)
     , m_environment(new QLabel(this))
     , m_text(new PlainLabel(PlainLabel::Fit::Elide, this))
@@ -61,7 +61,6 @@ ConnectionBand::ConnectionBand(QAction *unlock, QAction *lock, QAction *refresh,
     , m_readAt(new QLabel(this))
     , m_unlock(button(unlock, u"bandUnlock"_s, Qt::ToolButtonTextOnly, this))
     , m_lock(button(lock, u"bandLock"_s, Qt::ToolButtonTextOnly, this))
-    , m_refresh(button(refresh, u"bandRefresh"_s, Qt::ToolButtonTextOnly, this))
 {
     setObjectName(u"connectionBand"_s);
     setAutoFillBackground(true);
@@ -100,7 +99,6 @@ ConnectionBand::ConnectionBand(QAction *unlock, QAction *lock, QAction *refresh,
     row->addWidget(m_lock);
     row->addSpacing(8);
     row->addWidget(m_readAt);
-    row->addWidget(m_refresh);
     reflect();
 }
 
@@ -234,7 +232,6 @@ void ConnectionBand::reflectReading()
     const EpochMs at = m_session ? qMax(m_session->catalogue().readAt(), m_session->loader().readAt()) : 0;
     const bool reading = m_session && m_session->loader().state() == LetterLoader::State::Loading;
     m_readAt->setVisible(m_session);
-    m_refresh->setVisible(m_session);
     if (reading)
         m_readAt->setText(tr("loading…"));
     else if (at == 0)

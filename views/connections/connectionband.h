@@ -25,8 +25,8 @@ class ConnectionBand final : public QWidget
 {
     Q_OBJECT
 public:
-    //! \a unlock and \a refresh are offered as buttons.
-    ConnectionBand(QAction *unlock, QAction *lock, QAction *refresh, QWidget *parent = nullptr);
+    //! \a unlock and \a lock are offered as buttons.
+    ConnectionBand(QAction *unlock, QAction *lock, QWidget *parent = nullptr);
 
     void setSession(Session *session);
     void addIndicator(QWidget *indicator); //!< before the alerts button; takes ownership and does not show it
@@ -54,7 +54,6 @@ private:
     QLabel *m_readAt;
     QToolButton *m_unlock;
     QToolButton *m_lock;
-    QToolButton *m_refresh;
     QTimer m_tick; //!< runs while a status is shown
 };
 

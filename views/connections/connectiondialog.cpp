@@ -8,7 +8,7 @@
 #include "session/workspace.h"
 #include "views/common/banner.h"
 #include "views/common/plainlabel.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "views/connections/connectionform.h"
 #include "views/connections/proxyform.h"
 #include "views/common/icons.h"

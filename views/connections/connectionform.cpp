@@ -9,10 +9,9 @@
 #include "core/typedvalue.h"
 #include "core/workerresult.h"
 #include "session/profilecheck.h"
-#include "views/common/checkbox.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/plainlabel.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "views/connections/brokeroptions.h"
 #include "views/connections/failureoptionsform.h"
 #include "views/connections/filefield.h"
@@ -83,7 +82,7 @@ ConnectionForm::ConnectionForm(QWidget *parent, BrokerDescriptors brokers)
     , m_credential(comboBox(u"connectionCredential"_s, tr("Authentication"), this))
     , m_user(lineEdit(u"connectionUser"_s, tr("Username"), this))
     , m_secret(lineEdit(u"connectionSecret"_s, tr("Password or token"), this))
-    , m_remember(new CheckBox(tr("Save in the s&ystem keychain"), this))
+    , m_remember(new QCheckBox(tr("Save in the s&ystem keychain"), this))
     , m_ca(new FileField(u"connectionCa"_s, tr("CA certificate"), tr("Certificates (*.pem *.crt *.cer);;All files (*)"),
                          this))
     , m_clientCertificate(new FileField(u"connectionClientCertificate"_s, tr("Client certificate"),
@@ -92,7 +91,7 @@ ConnectionForm::ConnectionForm(QWidget *parent, BrokerDescriptors brokers)
           new FileField(u"connectionClientKey"_s, tr("Client key"), tr("Keys (*.pem *.key);;All files (*)"), this))
     , m_tlsNote(note(u"connectionTlsNote"_s, this))
     , m_environment(comboBox(u"connectionEnvironment"_s, tr("Environment"), this))
-    , m_readOnly(new CheckBox(tr("Read-&only (unlock to send or delete)"), this))
+    , m_readOnly(new QCheckBox(tr("Read-&only (unlock to send or delete)"), this))
     , m_safetyNote(note(u"connectionSafetyNote"_s, this))
     , m_pace(new QSpinBox(this))
     , m_paceCost(new PlainLabel(PlainLabel::Fit::Elide, this))

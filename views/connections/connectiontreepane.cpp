@@ -59,15 +59,6 @@ QModelIndex bestMatch(const QAbstractItemModel &model, const QString &words, con
     return partial;
 }
 
-QToolButton *offer(QAction *action, QWidget *parent)
-{
-    auto *button = new QToolButton(parent);
-    button->setDefaultAction(action);
-    button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    button->setObjectName(u"empty"_s + action->objectName());
-    button->setAccessibleName(action->text().remove(u'&'));
-    return button;
-}
 } // namespace
 
 ConnectionTreePane::ConnectionTreePane(Workspace &workspace, QWidget *parent)
@@ -186,10 +177,10 @@ void ConnectionTreePane::changeEvent(QEvent *event)
         sizeColumns();
 }
 
-void ConnectionTreePane::setActions(const QList<QAction *> &contextMenu, QAction *newConnection, QAction *practice)
+void ConnectionTreePane::setActions(const QList<QAction *> &contextMenu)
 {
     m_connectionActions = contextMenu;
-    m_stack->addWidget(buildEmptyState(newConnection, practice));
+    m_stack->addWidget(buildEmptyState());
     reflectEmptiness();
 }
 
@@ -237,7 +228,7 @@ void ConnectionTreePane::showMenu(const QPoint &at)
     menu->popup(m_tree->viewport()->mapToGlobal(at));
 }
 
-QWidget *ConnectionTreePane::buildEmptyState(QAction *newConnection, QAction *practice)
+QWidget *ConnectionTreePane::buildEmptyState()
 {
     auto *page = new QWidget(this);
     page->setObjectName(u"noConnections"_s);
@@ -246,8 +237,6 @@ QWidget *ConnectionTreePane::buildEmptyState(QAction *newConnection, QAction *pr
     words->setWordWrap(true);
     auto *column = new QVBoxLayout(page);
     column->addWidget(words);
-    column->addWidget(offer(newConnection, page));
-    column->addWidget(offer(practice, page));
     column->addStretch(1);
     return page;
 }

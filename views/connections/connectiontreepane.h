@@ -32,8 +32,8 @@ class ConnectionTreePane final : public QWidget
 public:
     explicit ConnectionTreePane(Workspace &workspace, QWidget *parent = nullptr);
 
-    //! \a contextMenu is offered on connections; the other two in the empty state.
-    void setActions(const QList<QAction *> &contextMenu, QAction *newConnection, QAction *practice);
+    //! \a contextMenu is offered on connections.
+    void setActions(const QList<QAction *> &contextMenu);
     void setPlaceActions(const QList<QAction *> &actions); //!< first in the context menu of queues and groups
     void addTreeAction(QAction *action); //!< one more in that menu
     //! Last in the context menu of queues, and \a add in that of connections; each only while it is enabled.
@@ -66,7 +66,7 @@ protected:
 private:
     void buildTree();
     void sizeColumns();
-    QWidget *buildEmptyState(QAction *newConnection, QAction *practice);
+    QWidget *buildEmptyState();
     void buildUnlistedHint();
     void reflectUnlisted();
     void showCurrent();

@@ -5,11 +5,10 @@
 
 #include "brokers/descriptor.h"
 #include "brokers/typedcredential.h"
-#include "views/common/checkbox.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/plainlabel.h"
-#include "views/common/componentsentences.h"
-#include "views/common/visibletext.h"
+#include "views/text/componentsentences.h"
+#include "views/text/visibletext.h"
 
 #include <QCheckBox>
 #include <QDialogButtonBox>
@@ -28,7 +27,7 @@ CredentialDialog::CredentialDialog(const ConnectionProfile &profile, const std::
     , m_profile(profile)
     , m_user(new QLineEdit(profile.user, this))
     , m_secret(new QLineEdit(this))
-    , m_remember(new CheckBox(tr("Save in the s&ystem keychain"), this))
+    , m_remember(new QCheckBox(tr("Save in the s&ystem keychain"), this))
     , m_problem(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_confirm(nullptr)
 {

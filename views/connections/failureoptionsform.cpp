@@ -4,12 +4,12 @@
 #include "views/connections/failureoptionsform.h"
 
 #include "brokers/failures/failurerules.h"
-#include "views/common/checkbox.h"
 #include "views/common/plainlabel.h"
 
 #include <QFontDatabase>
 #include <QPlainTextEdit>
 #include <QVBoxLayout>
+#include <QCheckBox>
 
 using namespace Qt::StringLiterals;
 
@@ -18,7 +18,7 @@ namespace dlo {
 FailureOptionsForm::FailureOptionsForm(QWidget *parent)
     : QWidget(parent)
     , m_mapping(new QPlainTextEdit(this))
-    , m_keep(new CheckBox(tr("&Keep failure headers and wrappers when redriving"), this))
+    , m_keep(new QCheckBox(tr("&Keep failure headers and wrappers when redriving"), this))
 {
     m_mapping->setObjectName(u"connectionFailureMapping"_s);
     m_mapping->setAccessibleName(tr("Custom failure mapping"));

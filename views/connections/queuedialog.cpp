@@ -10,9 +10,9 @@
 #include "views/common/fieldlimit.h"
 #include "views/common/growtofit.h"
 #include "views/common/plainlabel.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "views/common/visibledelegate.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 
 #include <QComboBox>
 #include <QCompleter>

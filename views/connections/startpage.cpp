@@ -6,8 +6,8 @@
 #include "brokers/descriptor.h"
 #include "session/profilestore.h"
 #include "views/common/plainlabel.h"
-#include "views/common/sentences.h"
-#include "views/common/visibletext.h"
+#include "views/text/sentences.h"
+#include "views/text/visibletext.h"
 #include "views/common/icons.h"
 
 #include <QAction>

@@ -8,7 +8,7 @@
 #include "session/session.h"
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "views/common/icons.h"
 #include "views/connections/connectiontreeproxy.h"
 #include "views/connections/treerowdepths.h"

@@ -6,7 +6,7 @@
 #include "session/consumergroupmodel.h"
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "views/depth/sparkline.h"
 
 #include <QAbstractItemView>

@@ -5,16 +5,15 @@
 
 #include "session/session.h"
 #include "views/common/plainlabel.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "views/consumers/consumergroupdelegate.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
+#include "views/common/rowtable.h"
 
 #include <QAction>
-#include <QHeaderView>
 #include <QKeyEvent>
 #include <QMenu>
 #include <QStackedLayout>
-#include <QTableView>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -86,16 +85,11 @@ void ConsumerGroupsPane::buildTable()
     m_table->setAccessibleName(tr("Consumer groups"));
     m_table->setModel(&m_model);
     m_table->setItemDelegate(new ConsumerGroupDelegate(m_model, m_table));
-    m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
+    setUpRowTable(m_table);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     m_table->setEditTriggers(QAbstractItemView::NoEditTriggers);
-    m_table->setAlternatingRowColors(true);
-    m_table->setShowGrid(false);
-    m_table->setWordWrap(false);
-    m_table->setTabKeyNavigation(false);
     m_table->setFrameShape(QFrame::NoFrame);
     m_table->setHorizontalScrollMode(QAbstractItemView::ScrollPerPixel);
-    m_table->verticalHeader()->hide();
     QHeaderView *header = m_table->horizontalHeader();
     header->setSectionResizeMode(QHeaderView::Fixed);
     header->setHighlightSections(false);

@@ -22,8 +22,7 @@ DeadLetterActions::DeadLetterActions(const QString &prefix, QObject *parent)
         m_actions.append(action);
     };
     add(u"ShowMessages"_s, u"letter"_s, tr("Show &messages"), tr("List all dead letters of this queue or group"));
-    add(u"Replay"_s, u"replay"_s, tr("&Replay…"), tr("Replay all dead letters of this queue or group"));
-    add(u"Republish"_s, u"republish"_s, tr("Rep&ublish…"), tr("Republish all dead letters of this queue or group"));
+    add(u"Redrive"_s, u"republish"_s, tr("&Redrive…"), tr("Redrive all dead letters of this queue or group"));
     add(u"Export"_s, u"export"_s, tr("E&xport…"), tr("Export all dead letters of this queue or group"));
     add(u"Purge"_s, u"purge"_s, tr("&Purge…"), tr("Purge all dead letters of this queue or group"));
 }

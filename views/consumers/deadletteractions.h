@@ -21,13 +21,12 @@ public:
     enum class Kind : std::uint8_t
     {
         ShowMessages,
-        Replay,
-        Republish,
+        Redrive,
         Export,
         Purge
     };
 
-    //! The object names are \a prefix followed by the name of the kind, such as "treeReplay".
+    //! The object names are \a prefix followed by the name of the kind, such as "treeRedrive".
     DeadLetterActions(const QString &prefix, QObject *parent);
 
     [[nodiscard]] const QList<QAction *> &all() const { return m_actions; } //!< in the order of Kind

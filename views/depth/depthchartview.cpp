@@ -175,6 +175,8 @@ void DepthChartView::mouseReleaseEvent(QMouseEvent *event)
     viewport()->unsetCursor();
     if (drag == Drag::Brush && std::abs(event->position().x() - m_dragX) < leastBrush)
         setBrush(std::nullopt);
+    else if (drag == Drag::Brush)
+        Q_EMIT brushDragged();
     if (drag == Drag::None)
         return QChartView::mouseReleaseEvent(event);
     event->accept();
@@ -320,6 +322,8 @@ void DepthChartView::drawForeground(QPainter *painter, const QRectF &rect)
     if (m_x) {
         painter->setPen(QPen(palette().color(QPalette::Text), 1, Qt::DotLine));
         painter->drawLine(QPointF(*m_x, area.top()), QPointF(*m_x, area.bottom()));
+        painter->setFont(font());
+        m_tooltip.paint(*painter, QGuiApplication::palette(), area, *m_x);
     }
     painter->restore();
 }

@@ -5,6 +5,7 @@
 
 #include "views/depth/depthdrawing.h"
 #include "views/depth/depthplot.h"
+#include "views/depth/depthtooltip.h"
 
 #include <QChartView>
 #include <QTimeZone>
@@ -53,12 +54,16 @@ public:
     [[nodiscard]] std::optional<DepthSpan> brush() const;
     void setBrush(std::optional<DepthSpan> brush);
 
+    void setTooltip(DepthTooltip tooltip) { m_tooltip = std::move(tooltip); }
+    [[nodiscard]] const DepthTooltip &tooltip() const { return m_tooltip; }
+
 Q_SIGNALS:
     void pointedTimeChanged();
     void moveRequested(qint64 by); //!< ms, later when positive
     void zoomRequested(double factor, qint64 at);
     void nowRequested();
     void brushChanged();
+    void brushDragged(); //!< the mouse button was released
     void brushActivated(); //!< Enter
 
 protected:
@@ -98,6 +103,7 @@ private:
     std::optional<Brush> m_brush;
     Drag m_drag = Drag::None;
     double m_dragX = 0;
+    DepthTooltip m_tooltip;
 };
 
 } // namespace dlo

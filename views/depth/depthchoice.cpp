@@ -27,19 +27,23 @@ std::vector<DepthSeriesShown> DepthChoice::choose(std::vector<DepthCurve> curves
     QHash<DepthKey, int> slots;
     QList<bool> taken(mostSeries, false);
     for (const size_t i : chosen) {
-        if (const auto slot = m_slots.constFind(curves[i].key); slot != m_slots.cend()) {
+        if (const auto slot = m_colours.constFind(curves[i].key); slot != m_colours.cend() && !taken[*slot]) {
             slots.insert(curves[i].key, *slot);
             taken[*slot] = true;
         }
     }
     for (const size_t i : chosen) {
         if (!slots.contains(curves[i].key)) {
-            const auto slot = int(taken.indexOf(false));
+            // By its name, so that it has the same colour after a restart and for a colleague.
+            int slot = qChecksum(QString(curves[i].key.first + curves[i].key.second).toUtf8()) % mostSeries;
+            while (taken[slot])
+                slot = (slot + 1) % mostSeries;
             slots.insert(curves[i].key, slot);
             taken[slot] = true;
         }
     }
     m_slots = slots;
+    m_colours.insert(slots);
 
     std::vector<DepthSeriesShown> result;
     std::vector<const DepthCurve *> others;
@@ -56,7 +60,7 @@ std::vector<DepthSeriesShown> DepthChoice::choose(std::vector<DepthCurve> curves
         if (const auto slot = slots.constFind(curve.key); slot != slots.cend())
             result.push_back({.slot = *slot, .curve = std::move(curve)});
     }
-    std::ranges::sort(result, {}, &DepthSeriesShown::slot);
+    std::ranges::rotate(result, result.begin() + (others.empty() ? 0 : 1));
     return result;
 }
 

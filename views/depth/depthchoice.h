@@ -16,7 +16,7 @@ namespace dlo {
 //! One line of the chart.
 struct DepthSeriesShown
 {
-    int slot = 0; //!< its colour and dashes, 0…; DepthChoice::othersSlot: the sum of the others
+    int slot = 0; //!< its colour, 0…; DepthChoice::othersSlot: the sum of the others
     DepthCurve curve = {};
     qsizetype others = 0; //!< how many curves it is the sum of; 0: it is one of its own
 };
@@ -29,13 +29,14 @@ public:
     static constexpr int mostSeries = 8;
     static constexpr int othersSlot = mostSeries;
 
-    //! By the depths in \a span; \a bucket: see depthsums::stacked(). In the order of the slots.
+    //! By the depths in \a span; \a bucket: see depthsums::stacked(). In the order of their keys, the others last.
     [[nodiscard]] std::vector<DepthSeriesShown> choose(std::vector<DepthCurve> curves, const DepthSpan &span,
                                                        EpochMs bucket);
     void forget() { m_slots.clear(); }
 
 private:
-    QHash<DepthKey, int> m_slots;
+    QHash<DepthKey, int> m_slots; //!< of the curves that are drawn
+    QHash<DepthKey, int> m_colours; //!< the slots of all that ever were, so that a selection changes no colour
 };
 
 } // namespace dlo

@@ -12,6 +12,8 @@
 #include <algorithm>
 #include <array>
 #include <utility>
+#include <map>
+#include <ranges>
 
 namespace dlo {
 
@@ -151,30 +153,29 @@ QStringList DepthContent::legendValues(std::optional<EpochMs> at, EpochMs now) c
     return values;
 }
 
-QStringList DepthContent::readout(EpochMs at, EpochMs now) const
+QList<DepthTooltip::Row> DepthContent::readout(EpochMs at, EpochMs now) const
 {
-    QStringList parts;
+    QList<DepthTooltip::Row> parts;
     const auto bar
         = std::ranges::find_if(m_drawing->bars, [&](const DepthBar &each) { return each.from <= at && at < each.to; });
     if (bar != m_drawing->bars.end())
-        parts.append(tr("%1 arrived, %2 redriven in %3", "numbers of messages, and a time such as 5 min")
-                         .arg(QLocale().toString(bar->arrived), QLocale().toString(bar->redriven),
-                              depthtexts::length(bar->to - bar->from)));
+        parts.emplace_back(tr("%1 arrived, %2 redriven in %3", "numbers of messages, and a time such as 5 min")
+                               .arg(QLocale().toString(bar->arrived), QLocale().toString(bar->redriven),
+                                    depthtexts::length(bar->to - bar->from)));
     if (m_drawing->stacked && !m_drawing->lines.empty())
-        parts.append(tr("Total: %1").arg(depthtexts::depth(depthsums::pointAt(m_drawing->lines.back().curve, at))));
-    bool known = false;
-    QStringList depths;
+        parts.emplace_back(
+            tr("Total: %1").arg(depthtexts::depth(depthsums::pointAt(m_drawing->lines.back().curve, at))));
+    std::multimap<qint64, DepthTooltip::Row, std::greater<>> depths;
     for (const auto &series : m_loader.loaded().series) {
-        if (isHidden(series))
-            continue;
         const DepthPoint *point = depthsums::pointAt(series.curve, at);
-        known = known || point;
-        depths.append(tr("%1: %2", "a queue and its depth").arg(depthtexts::name(series), depthtexts::depth(point)));
+        if (!isHidden(series))
+            depths.insert(
+                {point ? point->most : -1, {depthtexts::name(series), depthtexts::depth(point), series.slot}});
     }
-    if (known)
-        parts.append(depths);
+    if (!depths.empty() && depths.begin()->first >= 0)
+        std::ranges::copy(depths | std::views::values, std::back_inserter(parts));
     else
-        parts.append(at > now ? tr("in the future") : tr("no data for this time"));
+        parts.emplace_back(at > now ? tr("in the future") : tr("no data for this time"));
     return parts;
 }
 

@@ -6,6 +6,7 @@
 #include "views/depth/depthdrawing.h"
 #include "views/depth/depthlegend.h"
 #include "views/depth/depthloader.h"
+#include "views/depth/depthtooltip.h"
 
 #include <QCoreApplication>
 #include <QSet>
@@ -44,8 +45,8 @@ public:
     [[nodiscard]] QList<DepthLegend::Row> legendRows() const;
     //! One for each legend row, at the time \a at or else now.
     [[nodiscard]] QStringList legendValues(std::optional<EpochMs> at, EpochMs now) const;
-    //! The arrivals and depths at \a at, as phrases.
-    [[nodiscard]] QStringList readout(EpochMs at, EpochMs now) const;
+    //! The arrivals and depths at \a at, the deepest first.
+    [[nodiscard]] QList<DepthTooltip::Row> readout(EpochMs at, EpochMs now) const;
 
 private:
     Q_DECLARE_TR_FUNCTIONS(dlo::DepthContent)

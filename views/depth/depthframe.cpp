@@ -8,7 +8,6 @@
 #include <QCategoryAxis>
 #include <QChart>
 #include <QFontMetricsF>
-#include <QGraphicsSimpleTextItem>
 #include <QLocale>
 #include <QPalette>
 
@@ -51,7 +50,6 @@ DepthFrame::DepthFrame(QChart *chart, QObject *parent)
     , m_chart(chart)
     , m_time(new QCategoryAxis(this))
     , m_depth(new QCategoryAxis(this))
-    , m_zoneLabel(new QGraphicsSimpleTextItem(chart))
     , m_zone(DisplayTime::timeZone().asBackendZone())
 {
     for (QCategoryAxis *axis : {m_time, m_depth}) {
@@ -74,13 +72,6 @@ void DepthFrame::setLook(const QPalette &palette, const QFont &font)
         axis->setGridLineColor(grid);
         axis->setLinePen(QPen(grid));
     }
-    m_zoneLabel->setBrush(text);
-    m_zoneLabel->setFont(font);
-}
-
-QString DepthFrame::zoneLabel() const
-{
-    return m_zoneLabel->text();
 }
 
 QRectF DepthFrame::area(const QSizeF &size, const DepthAxis &axis, double right) const
@@ -93,7 +84,7 @@ QRectF DepthFrame::area(const QSizeF &size, const DepthAxis &axis, double right)
     const double step = metrics.averageCharWidth() * 3;
     const double overhang = widestTimeLabel(metrics) / 2; // of a time label at either end
     const double left = std::max(overhang, std::ceil((widest + 2 * labelGap) / step) * step);
-    right = std::max(right, overhang + metrics.horizontalAdvance(u"+00:00"_s) + 2 * labelGap);
+    right = std::max(right, overhang);
     const QRectF area(
         QPointF(std::ceil(left), std::ceil(metrics.height() / 2 + 4)),
         QPointF(std::floor(size.width() - right), std::floor(size.height() - metrics.height() - 2 * labelGap)));
@@ -149,13 +140,6 @@ void DepthFrame::showTimes(const DepthPlot &plot)
         }
     }
     m_time->setRange(double(span.from), double(span.to));
-    // Zones without an abbreviation are called "UTC+05:45" or "+0545".
-    QString zone = m_zone.abbreviation(QDateTime::fromMSecsSinceEpoch(span.to, QTimeZone::UTC));
-    if (zone.size() > 6)
-        zone = zone.right(6);
-    m_zoneLabel->setText(zone);
-    m_zoneLabel->setVisible(!plot.area.isEmpty());
-    m_zoneLabel->setPos(plot.area.right() + widestTimeLabel(metrics) / 2 + labelGap, plot.area.bottom() + labelGap);
 }
 
 } // namespace dlo

@@ -12,7 +12,6 @@
 class QCategoryAxis;
 class QChart;
 class QFont;
-class QGraphicsSimpleTextItem;
 class QPalette;
 
 namespace dlo {
@@ -24,7 +23,7 @@ class DepthFrame : public QObject
 public:
     DepthFrame(QChart *chart, QObject *parent);
 
-    //! Of the time axis, which names it at its right end. At first that of DisplayTime.
+    //! Of the time axis. At first that of DisplayTime.
     void setZone(const QTimeZone &zone) { m_zone = zone.asBackendZone(); }
     void setLook(const QPalette &palette, const QFont &font);
     //! Where the plot is when the chart has \a size, with room for the labels of \a axis and at least \a right
@@ -34,7 +33,6 @@ public:
     [[nodiscard]] int mostDepths(const QSizeF &size) const;
     void show(const DepthPlot &plot);
     [[nodiscard]] QList<TimeTick> ticks() const { return m_ticks; }
-    [[nodiscard]] QString zoneLabel() const;
 
 private:
     void showTimes(const DepthPlot &plot);
@@ -43,7 +41,6 @@ private:
     QChart *m_chart;
     QCategoryAxis *m_time;
     QCategoryAxis *m_depth;
-    QGraphicsSimpleTextItem *m_zoneLabel; //!< owned by the chart
     QTimeZone m_zone;
     QList<TimeTick> m_ticks;
     DepthAxis m_shown;

@@ -4,7 +4,7 @@
 #include "views/depth/depthlayer.h"
 
 #include "views/common/colours.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 
 #include <QCoreApplication>
 #include <QFontMetricsF>
@@ -184,6 +184,7 @@ void DepthLayer::paintThresholds(QPainter *painter) const
 void DepthLayer::paintMarks(QPainter *painter) const
 {
     painter->setRenderHint(QPainter::Antialiasing);
+    double free = m_plot.area.left(); // a label stands to the left of its mark, where there is room
     for (const DepthMark &mark : m_drawing->marks) {
         if (!m_plot.span.contains(mark.at))
             continue;
@@ -192,6 +193,15 @@ void DepthLayer::paintMarks(QPainter *painter) const
         const double y = m_plot.area.top();
         painter->setPen(QPen(tone, 1, Qt::DotLine));
         painter->drawLine(QPointF(x, y), QPointF(x, m_plot.area.bottom()));
+        const QFontMetricsF metrics(m_font);
+        const QString text
+            = metrics.elidedText(visible(mark.text), Qt::ElideRight, x - std::exchange(free, x) - 2 * labelPadding);
+        const double width = metrics.horizontalAdvance(text);
+        const QRectF label(x - labelPadding - width, y - metrics.height() / 2, width, metrics.height());
+        if (width > 3 * metrics.height()) {
+            painter->fillRect(label, m_palette.base());
+            painter->drawText(label, Qt::TextDontClip, text);
+        }
         painter->setPen(Qt::NoPen);
         painter->setBrush(tone);
         painter->drawPolygon(markHead(mark.kind).translated(x, y));

@@ -96,7 +96,7 @@ void DepthLegend::setValues(const QStringList &values)
 void DepthLegend::applyLook()
 {
     const int height = fontMetrics().height();
-    setIconSize({2 * height, height});
+    setIconSize({height, height});
     const QScopedValueRollback filling(m_filling, true);
     for (int i = 0; i < topLevelItemCount(); ++i)
         topLevelItem(i)->setIcon(Name, sample(m_rows[i].slot));
@@ -119,7 +119,10 @@ QIcon DepthLegend::sample(int slot) const
 
 QSize DepthLegend::sizeHint() const
 {
-    return {fontMetrics().averageCharWidth() * 40, fontMetrics().height() * 6};
+    int names = 0;
+    for (const Row &row : m_rows)
+        names = std::max(names, fontMetrics().horizontalAdvance(row.name));
+    return {names + fontMetrics().height() * 8, fontMetrics().height() * 6};
 }
 
 QSize DepthLegend::minimumSizeHint() const

@@ -8,9 +8,9 @@
 #include "session/session.h"
 #include "views/common/banner.h"
 #include "views/common/plainlabel.h"
-#include "views/common/sentences.h"
-#include "views/common/timerange.h"
-#include "views/common/visibletext.h"
+#include "views/text/sentences.h"
+#include "views/text/timerange.h"
+#include "views/text/visibletext.h"
 #include "views/depth/brushbar.h"
 #include "views/depth/depthchartview.h"
 #include "views/depth/depthcontent.h"
@@ -107,12 +107,15 @@ void DepthPane::build()
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
-    column->addWidget(m_tools);
-    column->addWidget(m_readout);
+    auto *top = new QHBoxLayout;
+    top->addWidget(m_tools);
+    top->addWidget(m_readout, 1);
+    m_readout->setAlignment(Qt::AlignTrailing | Qt::AlignVCenter);
+    column->addLayout(top);
     column->addWidget(m_banner);
     column->addWidget(m_notice);
-    column->addWidget(m_brush);
     column->addLayout(row, 1);
+    column->addWidget(m_brush);
     column->addWidget(m_polling);
 }
 
@@ -156,6 +159,10 @@ void DepthPane::connectParts()
         }
     };
     connect(m_view, &DepthChartView::brushActivated, this, zoomIn);
+    connect(m_view, &DepthChartView::brushDragged, this, [this] {
+        Q_EMIT m_brush->lettersRequested();
+        m_view->setFocus();
+    });
     connect(m_brush, &BrushBar::zoomRequested, this, zoomIn);
     connect(m_brush, &BrushBar::dismissed, this, [this] { m_view->setBrush(std::nullopt); });
     connect(m_brush, &BrushBar::lettersRequested, this, [this] {
@@ -439,7 +446,7 @@ void DepthPane::resizeEvent(QResizeEvent *event)
 
 void DepthPane::fitLegend()
 {
-    m_legend->setFixedWidth(std::min(m_legend->sizeHint().width(), width() * 2 / 5));
+    m_legend->setFixedWidth(std::min(m_legend->sizeHint().width(), width() / 4));
 }
 
 void DepthPane::compose()
@@ -472,6 +479,7 @@ void DepthPane::reflectLegend()
 {
     const auto rows = m_content->legendRows();
     m_legend->setRows(rows);
+    fitLegend();
     m_legend->setVisible(!rows.isEmpty());
     m_tools->setCanSave(!m_loader->loaded().isEmpty());
 }
@@ -479,7 +487,7 @@ void DepthPane::reflectLegend()
 //! The time range, and what a reader must know about the data in it.
 QStringList DepthPane::caption() const
 {
-    QStringList parts{sentences::timeRange(m_span.from, m_span.to, m_clock())};
+    QStringList parts{sentences::timeRange(m_span.from, m_span.to, m_clock()) + u' ' + DisplayTime::zoneName()};
     if (m_simulatedUntil && m_span.from < *m_simulatedUntil)
         parts.append(tr("Simulated history until %1").arg(DisplayTime::minute(*m_simulatedUntil)));
     if (m_content->hasGap(m_span))
@@ -491,21 +499,19 @@ void DepthPane::reflectValues()
 {
     const auto at = m_view->pointedTime();
     m_legend->setValues(m_content->legendValues(at, m_clock()));
-    if (m_loader->loaded().isEmpty())
-        return m_readout->setText({});
-    QStringList parts;
-    if (at) {
-        parts.append(depthtexts::moment(*at, m_clock()));
+    const bool hasData = !m_loader->loaded().isEmpty();
+    DepthTooltip tooltip;
+    if (at && hasData) {
+        tooltip.rows.emplace_back(depthtexts::moment(*at, m_clock()));
         if (m_simulatedUntil && *at < *m_simulatedUntil)
-            parts.append(tr("simulated"));
+            tooltip.rows.last().name += u" · "_s + tr("simulated");
         if (const DepthMark *mark = m_view->pointedMark())
-            parts.append(visible(mark->text));
-        parts.append(m_content->readout(*at, m_clock()));
-    } else {
-        parts = caption();
-        parts.append(tr("Hover over the chart for values"));
+            tooltip.rows.emplace_back(visible(mark->text));
+        tooltip.rows += m_content->readout(*at, m_clock());
     }
-    m_readout->setText(parts.join(u" · "_s));
+    m_view->setTooltip(tooltip);
+    m_readout->setText(hasData ? caption().join(u" · "_s) : QString());
+    m_readout->setAccessibleName(tooltip.text());
 }
 
 void DepthPane::reflectBrush()

@@ -5,7 +5,7 @@
 
 #include "core/workerresult.h"
 #include "depth/depthkeeper.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 
 #include <QBuffer>
 #include <QDir>

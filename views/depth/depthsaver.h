@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "views/depth/depthpicture.h"
 #include "views/depth/depthspan.h"
 

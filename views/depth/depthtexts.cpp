@@ -4,7 +4,7 @@
 #include "views/depth/depthtexts.h"
 
 #include "core/displaytime.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 
 #include <QCoreApplication>
 #include <QDateTime>

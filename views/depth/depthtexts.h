@@ -5,7 +5,7 @@
 
 #include "depth/depthkeeper.h"
 #include "depth/depthsampler.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "views/depth/depthchoice.h"
 #include "views/depth/depthspan.h"
 

@@ -4,8 +4,8 @@
 #include "views/depth/overviewtexts.h"
 
 #include "core/displaytime.h"
-#include "views/common/sentences.h"
-#include "views/common/visibletext.h"
+#include "views/text/sentences.h"
+#include "views/text/visibletext.h"
 #include "views/depth/forecasttexts.h"
 
 #include <QCoreApplication>

@@ -6,7 +6,7 @@
 #include "journal/journal.h"
 #include "redrive/preflight/journalqueries.h"
 #include "session/session.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 #include "views/depth/depthpane.h"
 
 #include <QEvent>

@@ -9,42 +9,14 @@
 
 namespace dlo {
 
-namespace {
-
-struct Style
-{
-    QRgb light; //!< on a light background
-    QRgb dark; //!< on a dark one
-    QList<qreal> dashes; //!< in pen widths; empty: solid
-};
-
-const std::array<Style, 9> &styles()
-{
-    static const std::array<Style, 9> all{{
-        {0xff0072b2, 0xff56b4e9, {}},
-        {0xffd55e00, 0xffff8c42, {5, 2}},
-        {0xff007a5a, 0xff2ec4a0, {1.5, 2}},
-        {0xffa8508a, 0xffe79ac7, {7, 2, 1.5, 2}},
-        {0xff8a6d00, 0xfff0e442, {10, 3}},
-        {0xff3d3d3d, 0xffd9d9d9, {3, 1.5}},
-        {0xff2f74a8, 0xff9ad0f5, {1, 3}},
-        {0xff9c3d00, 0xffe69f00, {7, 2, 1.5, 2, 1.5, 2}},
-        {0xff6b6b6b, 0xffa8a8a8, {1, 1}},
-    }};
-    return all;
-}
-
-} // namespace
-
 QPen seriesPen(int index, const QPalette &palette)
 {
-    const Style &style = styles()[size_t(index) % styles().size()];
-    QPen pen(QColor::fromRgb(colours::isDark(palette) ? style.dark : style.light), 2);
-    pen.setCapStyle(Qt::FlatCap);
-    pen.setJoinStyle(Qt::RoundJoin);
-    if (!style.dashes.isEmpty())
-        pen.setDashPattern(style.dashes);
-    return pen;
+    static constexpr std::array<QRgb, 9> onLight{0x0072b2, 0xd55e00, 0x007a5a, 0xc2629c, 0xab8400,
+                                                 0x2b2b2b, 0x3d9ad1, 0x5d2f91, 0x858585};
+    static constexpr std::array<QRgb, 9> onDark{0x4c9be8, 0xff8c42, 0x2ec4a0, 0xe79ac7, 0xf0e442,
+                                                0xf2f2f2, 0xa6e1fa, 0x9d7be8, 0x949494};
+    const QColor colour((colours::isDark(palette) ? onDark : onLight)[size_t(index) % onLight.size()]);
+    return {colour, 2, Qt::SolidLine, Qt::FlatCap, Qt::RoundJoin};
 }
 
 } // namespace dlo

@@ -9,8 +9,7 @@
 namespace dlo {
 
 /*! The pen of the chart's line number \a index (0..7, and 8 for the sum of all others): a colour that people with any
-   kind of colour vision tell apart (the palette of Okabe and Ito, lightened or darkened for the background), and a dash
-   pattern that says the same without colour. */
+   kind of colour vision tell apart (after Okabe and Ito, lightened or darkened for the background). */
 [[nodiscard]] QPen seriesPen(int index, const QPalette &palette);
 
 } // namespace dlo

@@ -7,7 +7,7 @@
 #include "drafts/draftstore.h"
 #include "session/profilestore.h"
 #include "session/workspace.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 #include "views/payload/drafts.h"
 #include "views/letter/letterpane.h"
 #include "views/drafts/draftsdialog.h"

@@ -16,27 +16,25 @@ dlo_add_library(NAME views_editor ROOT ${PROJECT_SOURCE_DIR}
         gotobar.h
         hiddencharacters.cpp
         hiddencharacters.h
-        largebars.cpp
-        largebars.h
-        largefinder.cpp
-        largefinder.h
+        jsontyping.cpp
+        jsontyping.h
         largetextpane.cpp
         largetextpane.h
         largetextview.cpp
         largetextview.h
-        largetextviewkeys.cpp
-        largetextviewmoves.cpp
-        largetextviewpaint.cpp
         linenumberarea.h
         lineplace.cpp
         lineplace.h
+        matchfinder.cpp
+        matchfinder.h
         pointerline.cpp
         pointerline.h
         problems.cpp
         problems.h
+        searchablepane.cpp
+        searchablepane.h
         shownrow.cpp
         shownrow.h
         texteditor.cpp
         texteditor.h
-        texteditorpaint.cpp
     LINK dlo_views_common)

@@ -21,6 +21,7 @@ EditorActions::EditorActions(QObject *parent)
     , findNext(add("editorFindNext", tr("Find &next"), {u"F3"_s}))
     , findPrevious(add("editorFindPrevious", tr("Find pre&vious"), {u"Shift+F3"_s}))
     , goTo(add("editorGoTo", tr("&Go to line or JSON Pointer…"), {u"Ctrl+G"_s}))
+    , format(add("editorFormat", tr("Format JSON"), {u"Alt+Shift+F"_s}))
     , bracket(add("editorBracket", tr("Go to &matching bracket"), {u"Ctrl+M"_s}))
     , copyPointer(add("editorCopyPointer", tr("Copy &JSON Pointer")))
     , nextProblem(add("editorNextProblem", tr("Next pro&blem"), {u"F8"_s}))
@@ -69,7 +70,7 @@ void EditorActions::addTo(QMenu *menu) const
 {
     const QList<QList<QAction *>> groups{{find, replace, findNext, findPrevious, goTo, bracket, copyPointer},
                                          {nextProblem, previousProblem},
-                                         {fold, unfold, foldAll, unfoldAll},
+                                         {format, fold, unfold, foldAll, unfoldAll},
                                          {wrap, hidden},
                                          {larger, smaller, normal}};
     for (const auto &group : groups) {

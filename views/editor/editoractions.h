@@ -32,6 +32,7 @@ public:
     QAction *findNext;
     QAction *findPrevious;
     QAction *goTo;
+    QAction *format;
     QAction *bracket;
     QAction *copyPointer;
     QAction *nextProblem;

@@ -3,52 +3,30 @@
 
 #pragma once
 
-#include <QWidget>
-
-class QKeyEvent;
+#include "views/editor/finder.h"
+#include "views/editor/searchablepane.h"
 
 namespace dlo {
 
-class EditorActions;
-class FindBar;
-class Finder;
-class GoToBar;
 class PointerLine;
-class TextEditor;
 
-/*! A TextEditor with what is around it: the bars to find, replace and go somewhere, which are hidden until they are
-   asked for, the JSON Pointer of the cursor, and the context menu. Escape closes a bar that is open, and otherwise is
-   the editor's. */
-class EditorPane : public QWidget
+//! A TextEditor with its bars, the JSON Pointer of the cursor and the context menu.
+class EditorPane : public SearchablePane
 {
     Q_OBJECT
 public:
-    //! Takes \a editor into its layout.
     explicit EditorPane(TextEditor *editor, QWidget *parent = nullptr);
 
     [[nodiscard]] TextEditor *editor() const { return m_editor; }
-    [[nodiscard]] EditorActions *actions() const { return m_actions; }
-    [[nodiscard]] Finder *finder() const { return m_finder; }
+    [[nodiscard]] Finder *finder() const { return qobject_cast<Finder *>(m_finder); }
     [[nodiscard]] PointerLine *pointerLine() const { return m_pointer; } //!< may be moved into a status line
 
-protected:
-    bool event(QEvent *event) override;
-    bool eventFilter(QObject *watched, QEvent *event) override;
-
 private:
-    void connectActions();
-    //! True when \a event was one of ours.
-    bool handle(QEvent *event);
-    bool closeBars();
-    void openFind(bool replacing);
-    void findAgain(bool back);
-    void showMenu(const QPoint &point);
+    bool eventFilter(QObject *watched, QEvent *event) override;
+    [[nodiscard]] QString selectedText() const override;
+    void showMenu(const QPoint &point) override;
 
     TextEditor *m_editor;
-    EditorActions *m_actions;
-    Finder *m_finder;
-    FindBar *m_findBar;
-    GoToBar *m_goToBar;
     PointerLine *m_pointer;
 };
 

@@ -20,9 +20,10 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-FindBar::FindBar(Finder *finder, QWidget *parent)
+FindBar::FindBar(MatchFinder *finder, QWidget *parent)
     : QWidget(parent)
     , m_finder(finder)
+    , m_replacer(qobject_cast<Finder *>(finder))
     , m_find(new QLineEdit(this))
     , m_replace(new QLineEdit(this))
     , m_case(addSwitch(u"Aa"_s, u"findCase"_s, tr("Case sensitive")))
@@ -43,13 +44,16 @@ FindBar::FindBar(Finder *finder, QWidget *parent)
     connect(m_find, &QLineEdit::textChanged, this, &FindBar::search);
     for (auto *button : {m_case, m_word, m_expression})
         connect(button, &QToolButton::toggled, this, &FindBar::search);
-    connect(m_previous, &QToolButton::clicked, finder, &Finder::findPrevious);
-    connect(m_next, &QToolButton::clicked, finder, &Finder::findNext);
+    connect(m_previous, &QToolButton::clicked, finder, &MatchFinder::findPrevious);
+    connect(m_next, &QToolButton::clicked, finder, &MatchFinder::findNext);
     connect(m_close, &QToolButton::clicked, this, &FindBar::closeRequested);
-    connect(m_replaceOne, &QPushButton::clicked, this, [this] { m_finder->replaceOne(m_replace->text()); });
-    connect(m_replaceAll, &QPushButton::clicked, this, [this] { m_finder->replaceAll(m_replace->text()); });
-    connect(finder, &Finder::changed, this, &FindBar::showState);
-    connect(finder, &Finder::replaced, this, &FindBar::showReplaced);
+    connect(m_replaceOne, &QPushButton::clicked, this, [this] { m_replacer->replaceOne(m_replace->text()); });
+    connect(m_replaceAll, &QPushButton::clicked, this, [this] { m_replacer->replaceAll(m_replace->text()); });
+    connect(finder, &MatchFinder::changed, this, &FindBar::showState);
+    if (m_replacer)
+        connect(m_replacer, &Finder::replaced, this, &FindBar::showReplaced);
+    for (auto *button : {m_word, m_expression})
+        button->setVisible(m_replacer);
     showState();
 }
 
@@ -82,7 +86,7 @@ void FindBar::build()
     m_replace->setPlaceholderText(tr("Replace with"));
     m_count->setObjectName("findCount"_L1);
     m_count->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
-    m_count->setFixedWidth(fontMetrics().horizontalAdvance(u"88,888 of 88,888+"_s));
+    m_count->setFixedWidth(fontMetrics().horizontalAdvance(u"888,888 of 888,888+"_s));
     m_message->setObjectName("findMessage"_L1);
     m_replaceOne->setObjectName("replaceOne"_L1);
     m_replaceAll->setObjectName("replaceAll"_L1);
@@ -220,7 +224,7 @@ void FindBar::keyPressEvent(QKeyEvent *event)
     else if (enter && modifiers == Qt::ShiftModifier && m_find->hasFocus())
         m_finder->findPrevious();
     else if (enter && modifiers == Qt::NoModifier && m_replace->hasFocus())
-        m_finder->replaceOne(m_replace->text());
+        m_replacer->replaceOne(m_replace->text());
     else
         QWidget::keyPressEvent(event);
 }
@@ -229,7 +233,7 @@ void FindBar::changeEvent(QEvent *event)
 {
     QWidget::changeEvent(event);
     if (event->type() == QEvent::FontChange)
-        m_count->setFixedWidth(fontMetrics().horizontalAdvance(u"88,888 of 88,888+"_s));
+        m_count->setFixedWidth(fontMetrics().horizontalAdvance(u"888,888 of 888,888+"_s));
 }
 
 } // namespace dlo

@@ -14,6 +14,7 @@ class QToolButton;
 namespace dlo {
 
 class Finder;
+class MatchFinder;
 class PlainLabel;
 
 //! The bar below an editor: what to look for, how, and what to put in its place.
@@ -21,7 +22,7 @@ class FindBar : public QWidget
 {
     Q_OBJECT
 public:
-    explicit FindBar(Finder *finder, QWidget *parent = nullptr);
+    explicit FindBar(MatchFinder *finder, QWidget *parent = nullptr);
 
     //! \a text is what to look for, when there is any; else what was looked for last.
     void open(const QString &text, bool replacing);
@@ -44,7 +45,8 @@ private:
     void updateReplace();
     [[nodiscard]] QString trouble() const;
 
-    Finder *m_finder;
+    MatchFinder *m_finder;
+    Finder *m_replacer; //!< null: plain searches only
     QLineEdit *m_find;
     QLineEdit *m_replace;
     QToolButton *m_case;

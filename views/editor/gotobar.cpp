@@ -6,6 +6,7 @@
 #include "core/workerresult.h"
 #include "views/common/plainlabel.h"
 #include "views/editor/texteditor.h"
+#include "views/editor/largetextview.h"
 
 #include <QHBoxLayout>
 #include <QKeyEvent>
@@ -20,17 +21,18 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-GoToBar::GoToBar(TextEditor *editor, QWidget *parent)
+GoToBar::GoToBar(QWidget *view, QWidget *parent)
     : QWidget(parent)
-    , m_editor(editor)
+    , m_editor(qobject_cast<TextEditor *>(view))
+    , m_large(qobject_cast<LargeTextView *>(view))
     , m_where(new QLineEdit(this))
     , m_close(new QToolButton(this))
     , m_message(new PlainLabel(PlainLabel::Fit::Wrap, this))
 {
     setObjectName("goToBar"_L1);
     m_where->setObjectName("goToText"_L1);
-    m_where->setAccessibleName(tr("Go to line or JSON Pointer"));
-    m_where->setPlaceholderText(tr("Go to: 12, 12:5 or /items/0"));
+    m_where->setAccessibleName(m_large ? tr("Go to line or byte") : tr("Go to line or JSON Pointer"));
+    m_where->setPlaceholderText(m_large ? tr("Go to: 12 (line) or @4096 (byte)") : tr("Go to: 12, 12:5 or /items/0"));
     m_close->setObjectName("goToClose"_L1);
     m_close->setText(u"✕"_s);
     m_close->setAutoRaise(true);
@@ -74,12 +76,40 @@ void GoToBar::keyPressEvent(QKeyEvent *event)
 void GoToBar::go()
 {
     const auto text = m_where->text();
-    if (text.startsWith(u'/'))
+    if (m_large)
+        goInLarge();
+    else if (text.startsWith(u'/'))
         goToPointer(text);
     else if (goToLine(text.trimmed()))
         Q_EMIT closeRequested();
     else
         say(tr("Enter a line (12), a line and column (12:5) or a JSON Pointer starting with /."));
+}
+
+void GoToBar::goInLarge()
+{
+    auto text = m_where->text().trimmed();
+    const bool isByte = text.startsWith(u'@');
+    bool ok = false;
+    const auto number = qsizetype((isByte ? text.sliced(1) : text).toLongLong(&ok));
+    if (!ok || number < (isByte ? 0 : 1))
+        return say(tr("Enter a line (12) or a byte offset (@4096)."));
+    if (isByte) {
+        m_large->goTo(number);
+        Q_EMIT closeRequested();
+        return;
+    }
+    say(tr("Searching…"));
+    onWorker([buffer = m_large->buffer().withoutHistory(), number] {
+        return bytesearch::startOfLine(buffer, number);
+    }).then(this, [this, generation = ++m_generation](std::optional<qsizetype> start) {
+        if (generation != m_generation || !isVisible())
+            return;
+        if (!start)
+            return say(tr("The line number is out of range."));
+        m_large->goTo(*start);
+        Q_EMIT closeRequested();
+    });
 }
 
 bool GoToBar::goToLine(const QString &text)

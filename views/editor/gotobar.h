@@ -12,6 +12,7 @@ class QToolButton;
 
 namespace dlo {
 
+class LargeTextView;
 class PlainLabel;
 class TextEditor;
 
@@ -20,7 +21,8 @@ class GoToBar : public QWidget
 {
     Q_OBJECT
 public:
-    explicit GoToBar(TextEditor *editor, QWidget *parent = nullptr);
+    //! \a view: a TextEditor, or a LargeTextView, which has lines and bytes ("@4096").
+    explicit GoToBar(QWidget *view, QWidget *parent = nullptr);
     void open();
 
 Q_SIGNALS:
@@ -31,12 +33,14 @@ protected:
 
 private:
     void go();
+    void goInLarge();
     void goToPointer(const QString &pointer);
     void take(const std::vector<JsonRange> &places);
     [[nodiscard]] bool goToLine(const QString &text);
     void say(const QString &message);
 
     TextEditor *m_editor;
+    LargeTextView *m_large;
     QLineEdit *m_where;
     QToolButton *m_close;
     PlainLabel *m_message;

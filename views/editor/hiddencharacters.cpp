@@ -4,7 +4,7 @@
 #include "views/editor/hiddencharacters.h"
 
 #include "views/common/colours.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 
 #include <QFontMetricsF>
 #include <QPainter>

@@ -16,7 +16,7 @@ class QTextBlock;
 namespace dlo {
 
 /*! Characters that nobody sees, painted by name: control characters, zero-width ones, those that turn the writing
-   direction (isHidden() of views/common/visibletext.h), and white space that is neither space nor tab, such as U+00A0.
+   direction (isHidden() of views/text/visibletext.h), and white space that is neither space nor tab, such as U+00A0.
    The text is not changed. A highlighter makes room for the names with letter spacing (gaps()). */
 class HiddenCharacters
 {

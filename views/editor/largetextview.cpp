@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "views/editor/largetextview.h"
+#include "json/utf8.h"
+#include "views/common/colours.h"
 
 #include <QFontDatabase>
 #include <QGuiApplication>
@@ -10,6 +12,12 @@
 #include <QScrollBar>
 #include <QStyleHints>
 #include <QWheelEvent>
+#include <QClipboard>
+#include <QKeyEvent>
+#include <QMenu>
+#include <QInputMethodEvent>
+#include <QPainter>
+#include <QPaintEvent>
 
 #include <algorithm>
 #include <chrono>
@@ -23,6 +31,36 @@ namespace dlo {
 
 namespace {
 constexpr int degreesPerStep = 120; // eighths, one notch of a wheel
+
+//! fromUtf8() takes a byte order mark away.
+QString textOf(const QByteArray &bytes)
+{
+    auto text = QString::fromUtf8(bytes);
+    if (bytes.startsWith("\xef\xbb\xbf") && !text.startsWith(QChar::ByteOrderMark))
+        text.prepend(QChar(QChar::ByteOrderMark));
+    return text;
+}
+
+constexpr qsizetype oneCharacter = 64; // bytes that any but a freak fits in
+constexpr qsizetype longestWord = 4096;
+
+enum class Kind : std::uint8_t
+{
+    Space,
+    Letter,
+    Sign
+};
+
+Kind kindOf(char c)
+{
+    const auto byte = static_cast<unsigned char>(c);
+    if (byte <= 0x20)
+        return Kind::Space;
+    const bool letter = byte >= 0x80 || byte == '_' || (byte >= '0' && byte <= '9')
+        || ((byte | 0x20U) >= 'a' && (byte | 0x20U) <= 'z');
+    return letter ? Kind::Letter : Kind::Sign;
+}
+
 } // namespace
 
 LargeTextView::LargeTextView(QWidget *parent)
@@ -367,6 +405,552 @@ void LargeTextView::focusOutEvent(QFocusEvent *event)
     QAbstractScrollArea::focusOutEvent(event);
     showCursor();
     viewport()->update();
+}
+
+bool LargeTextView::event(QEvent *event)
+{
+    // Undo, copy and the like are this view's while it has the keyboard.
+    if (event->type() == QEvent::ShortcutOverride) {
+        const auto *key = static_cast<QKeyEvent *>(event);
+        for (const auto shortcut : {QKeySequence::Undo, QKeySequence::Redo, QKeySequence::Copy, QKeySequence::Cut,
+                                    QKeySequence::Paste, QKeySequence::SelectAll, QKeySequence::Delete}) {
+            if (key->matches(shortcut))
+                event->accept();
+        }
+        const auto modifiers = key->modifiers() & ~(Qt::ShiftModifier | Qt::KeypadModifier);
+        if (modifiers == Qt::NoModifier && !key->text().isEmpty() && key->text().at(0).isPrint())
+            event->accept(); // single letters are shortcuts of the list
+        return event->isAccepted() || QAbstractScrollArea::event(event);
+    }
+    return QAbstractScrollArea::event(event);
+}
+
+bool LargeTextView::focusNextPrevChild(bool next)
+{
+    return next && m_editable ? false : QAbstractScrollArea::focusNextPrevChild(next); // Tab is typed
+}
+
+void LargeTextView::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() == Qt::Key_Escape) {
+        Q_EMIT leaveRequested();
+        return;
+    }
+    if (event->key() == Qt::Key_Tab && event->modifiers() == Qt::ControlModifier) {
+        QAbstractScrollArea::focusNextPrevChild(true);
+        return;
+    }
+    if (doByShortcut(*event) || moveByKey(*event) || editByKey(*event))
+        return;
+    QAbstractScrollArea::keyPressEvent(event);
+}
+
+bool LargeTextView::doByShortcut(const QKeyEvent &event)
+{
+    if (event.matches(QKeySequence::Undo)) {
+        if (m_editable)
+            step(m_buffer.undo());
+    } else if (event.matches(QKeySequence::Redo)) {
+        if (m_editable)
+            step(m_buffer.redo());
+    } else if (event.matches(QKeySequence::Copy)) {
+        copy();
+    } else if (event.matches(QKeySequence::Cut)) {
+        cut();
+    } else if (event.matches(QKeySequence::Paste)) {
+        paste();
+    } else if (event.matches(QKeySequence::SelectAll)) {
+        const auto top = m_top;
+        select(0, m_buffer.size());
+        scrollTo(top); // what is looked at stays
+    } else {
+        return false;
+    }
+    return true;
+}
+
+bool LargeTextView::editByKey(const QKeyEvent &event)
+{
+    const bool far = event.modifiers().testFlag(Qt::ControlModifier);
+    const auto modifiers = event.modifiers() & ~(Qt::ShiftModifier | Qt::KeypadModifier | Qt::GroupSwitchModifier);
+    switch (event.key()) {
+    case Qt::Key_Backspace:
+        removeBack(far);
+        return true;
+    case Qt::Key_Delete:
+        removeForward(far);
+        return true;
+    case Qt::Key_Return:
+    case Qt::Key_Enter:
+        if (!m_editable || modifiers != Qt::NoModifier)
+            return false;
+        newLine();
+        return true;
+    case Qt::Key_Tab:
+        if (!m_editable || modifiers != Qt::NoModifier)
+            return false;
+        typeText(u"  "_s);
+        return true;
+    default:
+        break;
+    }
+    // AltGr is Ctrl+Alt on some systems.
+    const bool plain = modifiers == Qt::NoModifier || modifiers == (Qt::ControlModifier | Qt::AltModifier);
+    if (!plain || event.text().isEmpty() || !(event.text().at(0).isPrint() || event.text().at(0).isSurrogate()))
+        return false;
+    typeText(event.text(), Change::Typing);
+    return true;
+}
+
+//! As the line above ends.
+void LargeTextView::newLine()
+{
+    const auto feed = m_buffer.lastIndexOf('\n', std::max<qsizetype>(0, m_cursor - TextRows::reach), m_cursor);
+    typeText(feed > 0 && m_buffer.read(feed - 1, 1) == "\r" ? u"\r\n"_s : u"\n"_s);
+}
+
+void LargeTextView::removeBack(bool word)
+{
+    auto where = selection();
+    const bool one = where.size == 0;
+    if (one) {
+        where.from = word ? previousWord(m_cursor) : previousCharacter(m_cursor);
+        where.size = m_cursor - where.from;
+    }
+    put(where, {}, one ? Change::Backspace : Change::None);
+}
+
+void LargeTextView::removeForward(bool word)
+{
+    auto where = selection();
+    const bool one = where.size == 0;
+    if (one)
+        where.size = (word ? nextWord(m_cursor) : nextCharacter(m_cursor)) - m_cursor;
+    put(where, {}, one ? Change::Delete : Change::None);
+}
+
+void LargeTextView::put(const bytesearch::Match &where, QByteArrayView with, Change change)
+{
+    if (!m_editable || (where.size == 0 && with.isEmpty()))
+        return;
+    m_buffer.replace(where.from, where.size, with, change != Change::None && change == m_change);
+    m_cursor = m_anchor = where.from + with.size();
+    m_goalX.reset();
+    m_matches.reset(); // they are of the text before
+    m_problem.reset();
+    layOut();
+    ensureVisible();
+    showCursor();
+    m_change = change;
+    Q_EMIT edited(where.from, where.size, with.size());
+    tellPosition();
+}
+
+void LargeTextView::typeText(const QString &text, Change change)
+{
+    if (!m_editable || text.isEmpty())
+        return;
+    if (!text.isValidUtf16()) {
+        Q_EMIT refused(tr("Not inserted: the text contains an unpaired surrogate, which cannot be encoded in UTF-8."));
+        return;
+    }
+    // A word at a time can be undone.
+    const bool newWord = text.at(0).isSpace() && m_cursor > 0 && uchar(m_buffer.read(m_cursor - 1, 1)[0]) > 0x20;
+    if (newWord)
+        m_change = Change::None;
+    put(selection(), text.toUtf8(), change);
+}
+
+void LargeTextView::step(const std::optional<ByteBuffer::Stepped> &stepped)
+{
+    if (!stepped)
+        return;
+    m_matches.reset();
+    m_problem.reset();
+    layOut();
+    moveTo(stepped->offset + stepped->added, false);
+    Q_EMIT edited(stepped->offset, stepped->removed, stepped->added);
+}
+
+void LargeTextView::revert()
+{
+    if (!m_editable || m_buffer.isOriginal())
+        return;
+    const auto before = m_buffer.size();
+    m_buffer.revert();
+    step(ByteBuffer::Stepped{.offset = 0, .removed = before, .added = m_buffer.size()});
+    moveTo(0, false);
+}
+
+bool LargeTextView::copy()
+{
+    const auto selected = selection();
+    if (selected.size > maxCopied)
+        Q_EMIT refused(tr("The selection is too large to copy. Select 8 MiB or less."));
+    if (selected.size == 0 || selected.size > maxCopied)
+        return false;
+    const auto bytes = selectedBytes();
+    QGuiApplication::clipboard()->setText(textOf(bytes));
+    if (utf8::firstInvalid(bytes) >= 0)
+        Q_EMIT refused(tr("Bytes that are not valid UTF-8 were not copied. Use the Hex view to copy all bytes."));
+    return true;
+}
+
+void LargeTextView::cut()
+{
+    if (m_editable && copy())
+        put(selection(), {});
+}
+
+void LargeTextView::paste()
+{
+    typeText(QGuiApplication::clipboard()->text());
+}
+
+void LargeTextView::fillMenu(QMenu *menu)
+{
+    const bool any = selection().size > 0;
+    const auto add = [&](const QString &text, QKeySequence::StandardKey key, bool enabled, auto &&what) {
+        auto *action = menu->addAction(text, this, what);
+        action->setShortcut(key);
+        action->setShortcutContext(Qt::WidgetShortcut); // shown only: keyPressEvent() does it
+        action->setEnabled(enabled);
+    };
+    add(tr("&Undo"), QKeySequence::Undo, m_editable && m_buffer.canUndo(), [this] { step(m_buffer.undo()); });
+    add(tr("&Redo"), QKeySequence::Redo, m_editable && m_buffer.canRedo(), [this] { step(m_buffer.redo()); });
+    menu->addSeparator();
+    add(tr("Cu&t"), QKeySequence::Cut, m_editable && any, [this] { cut(); });
+    add(tr("&Copy"), QKeySequence::Copy, any, [this] { copy(); });
+    add(tr("&Paste"), QKeySequence::Paste, m_editable, [this] { paste(); });
+    add(tr("&Delete"), QKeySequence::Delete, m_editable && any, [this] { removeForward(false); });
+    menu->addSeparator();
+    add(tr("Select &all"), QKeySequence::SelectAll, m_buffer.size() > 0, [this] { select(0, m_buffer.size()); });
+}
+
+bool LargeTextView::moveByKey(const QKeyEvent &event)
+{
+    const bool selecting = event.modifiers().testFlag(Qt::ShiftModifier);
+    const bool far = event.modifiers().testFlag(Qt::ControlModifier);
+    const auto selected = selection();
+    const bool leaves = selected.size > 0 && !selecting && !far; // to one end of the selection
+    switch (event.key()) {
+    case Qt::Key_Left:
+        moveTo(leaves ? selected.from : far ? previousWord(m_cursor) : previousCharacter(m_cursor), selecting);
+        return true;
+    case Qt::Key_Right:
+        moveTo(leaves ? selected.from + selected.size : far ? nextWord(m_cursor) : nextCharacter(m_cursor), selecting);
+        return true;
+    case Qt::Key_Up:
+        far ? scrollRows(-1) : moveByRows(-1, selecting);
+        return true;
+    case Qt::Key_Down:
+        far ? scrollRows(1) : moveByRows(1, selecting);
+        return true;
+    case Qt::Key_PageUp:
+    case Qt::Key_PageDown: {
+        const auto lines = std::max(1, rowsShown() - 1);
+        const qsizetype page = event.key() == Qt::Key_PageUp ? -lines : lines;
+        scrollRows(page);
+        moveByRows(page, selecting);
+        return true;
+    }
+    case Qt::Key_Home:
+        far ? moveTo(0, selecting) : goHome(selecting);
+        return true;
+    case Qt::Key_End:
+        far ? moveTo(m_buffer.size(), selecting) : goToEnd(selecting);
+        return true;
+    default:
+        return false;
+    }
+}
+
+void LargeTextView::moveByRows(qsizetype count, bool selecting)
+{
+    const auto all = rows();
+    const auto x = m_goalX.value_or(xOf(m_cursor));
+    const auto row = all.at(m_cursor);
+    const auto other = all.moved(row, count);
+    if (other == row)
+        moveTo(count < 0 ? 0 : m_buffer.size(), selecting);
+    else
+        moveTo(placeInRow(other, x), selecting);
+    m_goalX = x;
+}
+
+//! To the start of the row; from there to that of the line.
+void LargeTextView::goHome(bool selecting)
+{
+    auto start = rows().at(m_cursor).from;
+    if (start == m_cursor)
+        start = m_buffer.lastIndexOf('\n', 0, m_cursor) + 1;
+    moveTo(start, selecting);
+}
+
+void LargeTextView::goToEnd(bool selecting)
+{
+    const auto row = rows().at(m_cursor);
+    auto end = row.endsLine || row.to == m_buffer.size() ? row.to : previousCharacter(row.to);
+    if (end == m_cursor && end != row.to) {
+        const auto feed = m_buffer.indexOf('\n', m_cursor, m_buffer.size());
+        end = feed < 0 ? m_buffer.size() : feed;
+    }
+    moveTo(end, selecting);
+}
+
+qsizetype LargeTextView::nextCharacter(qsizetype offset) const
+{
+    auto bytes = m_buffer.read(offset, oneCharacter);
+    if (bytes.isEmpty() || bytes.front() == '\n')
+        return offset + bytes.first(std::min<qsizetype>(1, bytes.size())).size();
+    if (const auto feed = bytes.indexOf('\n'); feed > 0)
+        bytes.truncate(feed);
+    return offset + ShownRow(bytes, m_standIns).next(0);
+}
+
+qsizetype LargeTextView::previousCharacter(qsizetype offset) const
+{
+    auto from = std::max<qsizetype>(0, offset - oneCharacter);
+    auto bytes = m_buffer.read(from, offset - from);
+    if (bytes.isEmpty() || bytes.back() == '\n')
+        return std::max<qsizetype>(0, offset - 1);
+    if (const auto feed = bytes.lastIndexOf('\n'); feed >= 0) {
+        bytes.remove(0, feed + 1);
+        from += feed + 1;
+    } else if (from > 0) {
+        // Not from the middle of a character.
+        for (int i = 0; i < 3 && (static_cast<unsigned char>(bytes.front()) & 0xc0U) == 0x80U; ++i, ++from)
+            bytes.remove(0, 1);
+    }
+    return from + ShownRow(bytes, m_standIns).previous(bytes.size());
+}
+
+qsizetype LargeTextView::nextWord(qsizetype offset) const
+{
+    const auto bytes = m_buffer.read(offset, longestWord);
+    qsizetype i = 0;
+    const auto skip = [&](Kind kind) {
+        while (i < bytes.size() && kindOf(bytes[i]) == kind)
+            ++i;
+    };
+    if (!bytes.isEmpty() && kindOf(bytes[0]) != Kind::Space)
+        skip(kindOf(bytes[0]));
+    else
+        skip(Kind::Space);
+    return offset + i;
+}
+
+qsizetype LargeTextView::previousWord(qsizetype offset) const
+{
+    const auto from = std::max<qsizetype>(0, offset - longestWord);
+    const auto bytes = m_buffer.read(from, offset - from);
+    auto i = bytes.size();
+    const auto skip = [&](Kind kind) {
+        while (i > 0 && kindOf(bytes[i - 1]) == kind)
+            --i;
+    };
+    skip(Kind::Space);
+    if (i > 0)
+        skip(kindOf(bytes[i - 1]));
+    return from + i;
+}
+
+ShownRow LargeTextView::shown(const TextRow &row) const
+{
+    return {m_buffer.read(row.from, row.to - row.from), m_standIns};
+}
+
+//! One line, from left to right, whatever is written in it.
+void LargeTextView::lay(QTextLayout &layout, const TextRow &row, const ShownRow &text,
+                        const QList<QTextLayout::FormatRange> &formats) const
+{
+    QTextOption option(Qt::AlignLeft);
+    option.setWrapMode(QTextOption::NoWrap);
+    option.setTextDirection(Qt::LeftToRight);
+    layout.setTextOption(option);
+    layout.setFont(font());
+    layout.setText(text.text());
+    if (!m_preedit.isEmpty() && row == rows().at(m_cursor))
+        layout.setPreeditArea(text.indexOf(m_cursor - row.from), m_preedit);
+    layout.setFormats(formats); // after the layout they would undo it
+    layout.beginLayout();
+    auto line = layout.createLine();
+    line.setLineWidth(1e6);
+    line.setPosition({0, 0});
+    layout.endLayout();
+}
+
+void LargeTextView::paintEvent(QPaintEvent *event)
+{
+    QPainter painter(viewport());
+    painter.setFont(font());
+    painter.setPen(palette().color(QPalette::Text));
+    for (size_t i = 0; i < m_rows.size(); ++i) {
+        const int top = int(i) * m_rowHeight;
+        if (top + m_rowHeight >= event->rect().top() && top <= event->rect().bottom())
+            paintRow(painter, m_rows[i], top);
+    }
+}
+
+//! What is underlined or marked in a row, apart from the selection.
+void LargeTextView::addMarks(const TextRow &row, const ShownRow &text, QList<QTextLayout::FormatRange> &formats) const
+{
+    const auto add = [&](qsizetype from, qsizetype size, const QTextCharFormat &format) {
+        const auto start = text.indexOf(std::max(from, row.from) - row.from);
+        const auto end = text.indexOf(std::min(from + size, row.to) - row.from);
+        if (start < end)
+            formats.append({start, end - start, format});
+    };
+    if (m_matches) {
+        const auto pair = colours::state(colours::State::Info, palette());
+        QTextCharFormat format;
+        format.setBackground(pair.background);
+        format.setForeground(pair.text);
+        auto match = std::ranges::upper_bound(*m_matches, row.from, {}, &bytesearch::Match::from);
+        if (match != m_matches->begin())
+            --match; // it may reach into this row
+        for (; match != m_matches->end() && match->from < row.to; ++match)
+            add(match->from, match->size, format);
+    }
+    if (m_problem && *m_problem >= row.from && *m_problem <= row.to) {
+        QTextCharFormat format;
+        format.setUnderlineStyle(QTextCharFormat::WaveUnderline);
+        format.setUnderlineColor(colours::accent(colours::State::Error, palette()));
+        const auto at = *m_problem < row.to ? *m_problem : text.byteOf(text.text().size() - 1) + row.from;
+        add(at, 1, format);
+    }
+}
+
+QList<QTextLayout::FormatRange> LargeTextView::selectedIn(const TextRow &row, const ShownRow &text) const
+{
+    const auto selected = selection();
+    const auto from = std::max(selected.from, row.from);
+    const auto to = std::min(selected.from + selected.size, row.to);
+    if (from >= to)
+        return {};
+    QTextCharFormat format;
+    format.setBackground(palette().color(QPalette::Highlight));
+    format.setForeground(palette().color(QPalette::HighlightedText));
+    const auto start = text.indexOf(from - row.from);
+    return {{start, text.indexOf(to - row.from) - start, format}};
+}
+
+void LargeTextView::paintRow(QPainter &painter, const TextRow &row, int top)
+{
+    const auto text = shown(row);
+    const bool hasCursor = m_cursor >= row.from && row == rows().at(m_cursor);
+    const auto cursor = hasCursor ? text.indexOf(m_cursor - row.from) : 0;
+    auto formats = text.formats(palette());
+    addMarks(row, text, formats);
+    const bool composing = hasCursor && !m_preedit.isEmpty();
+    if (composing) {
+        for (auto range : m_preeditFormats) {
+            range.start += cursor;
+            formats.append(range);
+        }
+    }
+    QTextLayout layout;
+    lay(layout, row, text, formats);
+    const auto selected = selection();
+    if (row.endsLine && selected.from <= row.to && row.to < selected.from + selected.size) {
+        const auto end = layout.lineAt(0).cursorToX(int(text.text().size()));
+        painter.fillRect(QRectF(margin + end, top, m_cell / 2, m_rowHeight), palette().color(QPalette::Highlight));
+    }
+    const QPointF place(margin, top + 1);
+    layout.draw(&painter, place, composing ? QList<QTextLayout::FormatRange>() : selectedIn(row, text));
+    if (hasCursor && hasFocus() && m_cursorShown)
+        layout.drawCursor(&painter, place, cursor + m_preeditCursor, 2);
+}
+
+//! From the left edge of the text, of a place in its row.
+qreal LargeTextView::xOf(qsizetype offset) const
+{
+    const auto row = rows().at(offset);
+    const auto text = shown(row);
+    QTextLayout layout;
+    lay(layout, row, text);
+    const int preedit = offset == m_cursor ? m_preeditCursor : 0;
+    return layout.lineAt(0).cursorToX(text.indexOf(offset - row.from) + preedit);
+}
+
+qsizetype LargeTextView::placeInRow(const TextRow &row, qreal x) const
+{
+    const auto text = shown(row);
+    QTextLayout layout;
+    lay(layout, row, text);
+    const auto byte = row.from + text.byteOf(layout.lineAt(0).xToCursor(x));
+    const bool isNext = byte == row.to && !row.endsLine && row.to < m_buffer.size();
+    return isNext ? row.from + text.previous(byte - row.from) : byte; // there the row below begins
+}
+
+qsizetype LargeTextView::offsetAt(const QPoint &place) const
+{
+    const auto index = std::clamp(place.y() / m_rowHeight, 0, int(m_rows.size()) - 1);
+    return placeInRow(m_rows[size_t(index)], place.x() - margin);
+}
+
+//! In the viewport; empty when it cannot be seen.
+QRect LargeTextView::cursorRect() const
+{
+    const auto row = std::ranges::find(m_rows, rows().at(m_cursor));
+    if (row == m_rows.end())
+        return {};
+    return {margin + int(xOf(m_cursor)), int(row - m_rows.begin()) * m_rowHeight, 2, m_rowHeight};
+}
+
+QVariant LargeTextView::inputMethodQuery(Qt::InputMethodQuery query) const
+{
+    const auto row = rows().at(m_cursor);
+    switch (query) {
+    case Qt::ImEnabled:
+        return m_editable;
+    case Qt::ImCursorRectangle:
+        return cursorRect();
+    case Qt::ImFont:
+        return font();
+    case Qt::ImSurroundingText:
+        return shown(row).text();
+    case Qt::ImCursorPosition:
+        return shown(row).indexOf(m_cursor - row.from);
+    case Qt::ImAnchorPosition:
+        return shown(row).indexOf(std::clamp(m_anchor, row.from, row.to) - row.from);
+    case Qt::ImCurrentSelection:
+        return QString::fromUtf8(selection().size <= row.to - row.from ? selectedBytes() : QByteArray());
+    default:
+        return QAbstractScrollArea::inputMethodQuery(query);
+    }
+}
+
+void LargeTextView::inputMethodEvent(QInputMethodEvent *event)
+{
+    if (!m_editable)
+        return event->ignore();
+    if (!event->commitString().isEmpty() || event->replacementLength() > 0) {
+        m_preedit.clear();
+        m_preeditCursor = 0;
+        if (event->replacementLength() > 0) { // in characters of the row, from the cursor
+            const auto row = rows().at(m_cursor);
+            const auto text = shown(row);
+            const auto start = text.indexOf(m_cursor - row.from) + event->replacementStart();
+            const auto from = row.from + text.byteOf(std::max(start, 0));
+            select(from, row.from + text.byteOf(std::max(start + event->replacementLength(), 0)) - from);
+        }
+        typeText(event->commitString());
+    }
+    m_preedit = event->preeditString();
+    m_preeditCursor = int(m_preedit.size());
+    m_preeditFormats.clear();
+    for (const auto &attribute : event->attributes()) {
+        if (attribute.type == QInputMethodEvent::Cursor)
+            m_preeditCursor = attribute.start;
+        else if (attribute.type == QInputMethodEvent::TextFormat)
+            m_preeditFormats.append(
+                {attribute.start, attribute.length, attribute.value.value<QTextFormat>().toCharFormat()});
+    }
+    ensureVisible();
+    viewport()->update();
+    showCursor();
+    event->accept();
 }
 
 } // namespace dlo

@@ -5,7 +5,7 @@
 
 #include "views/common/icons.h"
 #include "views/common/plainlabel.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 #include "views/editor/cursorplace.h"
 #include "views/editor/texteditor.h"
 

@@ -5,7 +5,7 @@
 
 #include "json/utf8.h"
 #include "views/common/colours.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 
 #include <QFontMetrics>
 #include <QTextBoundaryFinder>

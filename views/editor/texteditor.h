@@ -4,6 +4,7 @@
 #pragma once
 
 #include "json/jsonpointer.h"
+#include "payload/linediff.h"
 
 #include <QPlainTextEdit>
 #include <QTimer>
@@ -61,6 +62,8 @@ public:
     //! Marks of one kind; give only what visibleRange() shows (thousands of marks make painting slow).
     //! Shown a turn of the event loop later.
     void setMarks(Layer layer, const QList<QTextEdit::ExtraSelection> &marks);
+    void setEditedLines(const LineDiff &diff); //!< marked beside their numbers
+    [[nodiscard]] bool isLineEdited(int block) const; //!< or lines were deleted before it
     void refreshMarks(); //!< viewMoved() comes soon
     [[nodiscard]] JsonRange visibleRange() const;
 
@@ -116,6 +119,7 @@ private:
     std::unique_ptr<HiddenCharacters> m_hidden;
     std::array<QList<QTextEdit::ExtraSelection>, 4> m_marks;
     QTimer m_moved;
+    std::vector<LineChange> m_editedLines;
     QTimer m_settle;
     QFont m_plainFont; //!< without the zoom
     int m_zoom = 0; //!< steps of a tenth

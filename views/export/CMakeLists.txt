@@ -1,9 +1,17 @@
 dlo_add_library(NAME views_export ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
+        exportcontroller.cpp
+        exportcontroller.h
         exportdialog.cpp
         exportdialog.h
         exporttexts.cpp
         exporttexts.h
+        lettercopy.cpp
+        lettercopy.h
         lettercsvcolumns.cpp
         lettercsvcolumns.h
-    LINK dlo_views_common dlo_exchange)
+        ticketcontroller.cpp
+        ticketcontroller.h
+        tickettext.cpp
+        tickettext.h
+    LINK dlo_views_list dlo_views_letter dlo_views_common dlo_exchange)

@@ -7,12 +7,11 @@
 #include "masking/displaymask.h"
 #include "core/workerresult.h"
 #include "views/common/banner.h"
-#include "views/common/checkbox.h"
 #include "views/common/colours.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/plainlabel.h"
-#include "views/common/sentences.h"
-#include "views/common/visibletext.h"
+#include "views/text/sentences.h"
+#include "views/text/visibletext.h"
 #include "views/export/exporttexts.h"
 
 #include <QCheckBox>
@@ -80,10 +79,10 @@ ExportDialog::ExportDialog(Offer offer, QSettings &settings, QWidget *parent)
     , m_asCsv(new QRadioButton(tr("&Table (CSV)"), this))
     , m_ofFormat(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_ofPayloads(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_decrypted(new CheckBox(tr("&Include decrypted payloads"), this))
+    , m_decrypted(new QCheckBox(tr("&Include decrypted payloads"), this))
     , m_ofDecrypted(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_file(new QLineEdit(this))
-    , m_replace(new CheckBox(tr("&Replace the existing file"), this))
+    , m_replace(new QCheckBox(tr("&Replace the existing file"), this))
     , m_banner(new Banner(this))
     , m_progress(new QProgressBar(this))
     , m_ofProgress(new PlainLabel(PlainLabel::Fit::Wrap, this))
@@ -159,7 +158,6 @@ void ExportDialog::build()
     addFile(form);
     form->addStretch(1);
     buildProgress();
-    applyColours();
     column->addWidget(m_whyNot);
     column->addWidget(m_progress);
     column->addWidget(m_ofProgress);
@@ -257,24 +255,6 @@ void ExportDialog::grow()
     constexpr int aroundIt = 60; // frame of the window, and what the desktop shows beside it
     if (missing > 0)
         resize(width(), qMin(height() + missing, screen()->availableSize().height() - aroundIt));
-}
-
-void ExportDialog::applyColours()
-{
-    // The style draws the outline of an empty button darker than a dark window (as CheckBox says).
-    auto button = palette();
-    if (colours::isDark(button))
-        button.setColor(QPalette::Base, colours::box(button));
-    for (auto *radio : {m_takeSelected, m_takeShown, m_asLetters, m_asCsv})
-        radio->setPalette(button);
-}
-
-void ExportDialog::changeEvent(QEvent *event)
-{
-    QDialog::changeEvent(event);
-    // Our own setPalette() comes back as PaletteChange; only the application's palette matters.
-    if (event->type() == QEvent::ApplicationPaletteChange || event->type() == QEvent::ThemeChange)
-        applyColours();
 }
 
 void ExportDialog::showEvent(QShowEvent *event)

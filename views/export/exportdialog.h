@@ -60,7 +60,6 @@ Q_SIGNALS:
     void ended(bool written); //!< what was being written; false: stopped, or not all of it is in the file
 
 protected:
-    void changeEvent(QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
     void showEvent(QShowEvent *event) override;
 
@@ -71,7 +70,6 @@ private:
     void addChoices(QVBoxLayout *column);
     void addFile(QVBoxLayout *column);
     void buildProgress();
-    void applyColours();
     void grow();
     void surveyAll();
     void chooseFormat();

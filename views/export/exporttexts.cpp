@@ -3,7 +3,7 @@
 
 #include "views/export/exporttexts.h"
 
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 
 #include <QCoreApplication>
 #include <QDir>

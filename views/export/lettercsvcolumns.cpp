@@ -29,7 +29,7 @@ void LetterCsvColumns::add(CsvRow &row, const DeadLetter &letter) const
     const bool decrypted
         = letter.protection == Protection::DecryptedByBroker || letter.protection == Protection::DecryptedHere;
     const auto payload = decrypted ? QByteArrayView() : letter.payload.view();
-    for (const PayloadValue &value : PayloadPath::allIn(payload, m_paths)) {
+    for (const PayloadValue &value : PayloadPath::allIn(payload, m_paths, letter.headers)) {
         if (value.kind == PayloadValue::Kind::Number)
             row.word(value.bytes); // exactly, and with its sign no formula
         else if (value.kind == PayloadValue::Kind::Missing)

@@ -12,6 +12,8 @@ dlo_add_library(NAME views_letter ROOT ${PROJECT_SOURCE_DIR}
         draftrecords.h
         edittracker.cpp
         edittracker.h
+        failureview.cpp
+        failureview.h
         historytexts.cpp
         historytexts.h
         historyview.cpp
@@ -25,7 +27,11 @@ dlo_add_library(NAME views_letter ROOT ${PROJECT_SOURCE_DIR}
         letternotice.h
         letterpane.cpp
         letterpane.h
+        maskedtabs.cpp
+        maskedtabs.h
         messageedit.h
+        schemaloader.cpp
+        schemaloader.h
         sendcontroller.cpp
         sendcontroller.h
         sentbefore.cpp
@@ -38,10 +44,4 @@ dlo_add_library(NAME views_letter ROOT ${PROJECT_SOURCE_DIR}
         verdictcontroller.h
         viewmemory.cpp
         viewmemory.h
-        maskedtabs.cpp
-        maskedtabs.h
-        failureview.cpp
-        failureview.h
-        schemaloader.cpp
-        schemaloader.h
     LINK dlo_views_send dlo_journal)

@@ -6,7 +6,7 @@
 #include "core/workerresult.h"
 #include "session/decryptionkeys.h"
 #include "views/common/banner.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 #include "views/letter/draftcontroller.h"
 #include "views/payload/keysdialog.h"
 #include "views/payload/payloadeditor.h"

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "payload/envelope.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 
 #include <QObject>
 #include <QPointer>

@@ -8,8 +8,8 @@
 #include "letters/lettercell.h"
 #include "views/common/icons.h"
 #include "views/common/plainlabel.h"
-#include "views/common/sentences.h"
-#include "views/common/visibletext.h"
+#include "views/text/sentences.h"
+#include "views/text/visibletext.h"
 #include "views/letter/siblinglookup.h"
 
 #include <QClipboard>
@@ -195,6 +195,7 @@ void DetailsView::showLetter(const DeadLetter &letter)
     showState(letter.state);
     showHandling(letter.handling);
     setOrNotTold(u"transactionId"_s, letter.transactionId);
+    setRowVisible(u"transactionId"_s, !letter.transactionId.isEmpty() || !letter.address.group.isEmpty());
     setOrNotTold(u"messageId"_s, letter.messageId);
     setOrNotTold(u"rowId"_s, letter.rowId);
     m_failedAt = letter.failureTime();

@@ -7,7 +7,7 @@
 #include "core/workerresult.h"
 #include "drafts/draftstore.h"
 #include "session/session.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 #include "views/letter/draftrecords.h"
 #include "views/letter/letternotice.h"
 #include "views/payload/headersview.h"

@@ -8,7 +8,7 @@
 #include "masking/maskedmessage.h"
 #include "views/common/icons.h"
 #include "views/common/plainlabel.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "views/common/visiblelines.h"
 
 #include <QClipboard>

@@ -4,8 +4,8 @@
 #include "views/letter/historytexts.h"
 
 #include "session/brokerkey.h"
-#include "views/common/sentences.h"
-#include "views/common/visibletext.h"
+#include "views/text/sentences.h"
+#include "views/text/visibletext.h"
 #include "views/send/entrytexts.h"
 
 #include <QCoreApplication>

@@ -8,13 +8,13 @@
 #include "letters/lettertablemodel.h"
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "views/send/entrytexts.h"
 #include "views/letter/historytexts.h"
 #include "masking/displaymask.h"
 #include "masking/maskmarker.h"
 #include "session/session.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 
 #include <QCoroFuture>
 #include <QDateTime>

@@ -5,6 +5,7 @@
 
 #include "views/common/plainlabel.h"
 #include "views/letter/letteractions.h"
+#include "views/common/theme.h"
 
 #include <QAction>
 #include <QHBoxLayout>
@@ -24,7 +25,6 @@ QPushButton *buttonFor(QAction *action, const QString &name, QWidget *parent)
     button->setObjectName(name);
     button->setAutoRepeat(false);
     const auto follow = [action, button] {
-        button->setIcon(action->icon()); // the window gives icons that follow the palette later
         button->setText(action->text().remove(u'&'));
         button->setEnabled(action->isEnabled());
         button->setToolTip(action->toolTip());
@@ -53,8 +53,9 @@ LetterActionBar::LetterActionBar(const LetterActions *actions, QWidget *parent)
 
     auto *buttons = new QHBoxLayout;
     buttons->setSpacing(6);
-    buttons->addWidget(buttonFor(actions->replay(), u"buttonReplay"_s, this));
-    buttons->addWidget(buttonFor(actions->republish(), u"buttonRepublish"_s, this));
+    auto *redrive = buttonFor(actions->redrive(), u"buttonRedrive"_s, this);
+    redrive->setProperty(theme::primary, true);
+    buttons->addWidget(redrive);
     buttons->addStretch(1);
     auto *remove = buttonFor(actions->remove(), u"buttonDelete"_s, this);
     buttons->addWidget(remove);
@@ -86,25 +87,13 @@ void LetterActionBar::setLocked(bool locked)
 
 void LetterActionBar::updateReasons()
 {
-    const std::pair<QAction *, QString> acts[]
-        = {{m_actions->replay(), tr("Replay")},
-           {m_actions->republish(), tr("Republish")},
-           {m_actions->remove(), m_actions->remove()->text().remove(u'&').remove(u'…')}};
-    QStringList reasons;
-    QHash<QString, QStringList> who;
-    for (const auto &[action, name] : acts) {
-        const auto reason = m_actions->whyDisabled(action);
-        if (reason.isEmpty())
-            continue;
-        if (!reasons.contains(reason))
-            reasons.append(reason);
-        who[reason].append(name);
-    }
+    const bool isSame = m_actions->whyDisabled(m_actions->redrive()) == m_actions->whyDisabled(m_actions->remove());
     QStringList lines;
-    for (const auto &reason : reasons) {
-        const bool all = who.value(reason).size() == qsizetype(std::size(acts));
-        lines.append(all ? reason : tr("%1: %2").arg(who.value(reason).join(u", "_s), reason));
+    for (const QAction *action : {m_actions->redrive(), m_actions->remove()}) {
+        if (const QString reason = m_actions->whyDisabled(action); !reason.isEmpty())
+            lines.append(isSame ? reason : tr("%1: %2").arg(action->text().remove(u'&').remove(u'…'), reason));
     }
+    lines.removeDuplicates();
     m_reason->setText(lines.join(u'\n'));
     m_reason->setVisible(!lines.isEmpty());
 }

@@ -5,13 +5,13 @@
 
 #include "masking/displaymask.h"
 #include "session/session.h"
-#include "views/common/masktexts.h"
-#include "views/common/sentences.h"
+#include "views/text/masktexts.h"
+#include "views/text/sentences.h"
 #include "views/send/entrytexts.h"
+#include "views/common/icons.h"
 
 #include <QAction>
 #include <QClipboard>
-#include <QFile>
 #include <QGuiApplication>
 #include <QLocale>
 #include <QMenu>
@@ -35,11 +35,13 @@ QString firstOf(const QString &a, const QString &b)
 
 LetterActions::LetterActions(QObject *parent)
     : QObject(parent)
+    , m_redrive(add("actionRedrive", "republish", tr("Redr&ive…"),
+                    tr("Send the selected messages back to their consumers"), u"F9"_s))
     , m_replay(add("actionReplay", "replay", tr("&Replay…"), tr("Return the message to its queue without edits"),
                    u"Ctrl+Shift+R"_s))
-    , m_replayElsewhere(add("actionReplayElsewhere", "replay", tr("Replay &to…"),
+    , m_replayElsewhere(add("actionReplayElsewhere", "replay-elsewhere", tr("Replay &to…"),
                             tr("Send the message unchanged to a different queue or partition"), u"Ctrl+Shift+T"_s))
-    , m_edit(add("actionEdit", "republish", tr("&Edit payload"), tr("Go to the payload editor"), u"Ctrl+E"_s))
+    , m_edit(add("actionEdit", "edit", tr("&Edit payload"), tr("Go to the payload editor"), u"Ctrl+E"_s))
     , m_republish(add("actionRepublish", "republish", tr("Repu&blish…"),
                       tr("Publish the editor's content as a new message, then delete the original"), u"Ctrl+Return"_s))
     , m_delete(add("actionDelete", "delete", tr("&Delete…"),
@@ -79,6 +81,7 @@ LetterActions::LetterActions(QObject *parent)
                 Q_EMIT severalRequested(what);
         });
     }
+    connect(m_redrive, &QAction::triggered, this, [this] { chosenRedrive()->trigger(); });
     connect(m_copyPayload, &QAction::triggered, this, &LetterActions::copyPayloadNow);
     connect(m_copyCurl, &QAction::triggered, this, [this] { copyCurlNow(CurlOf::Read); });
     connect(m_copyAddress, &QAction::triggered, this, &LetterActions::copyAddressNow);
@@ -93,8 +96,7 @@ QAction *LetterActions::add(const char *name, const char *icon, const QString &t
 {
     auto *action = new QAction(text, this);
     action->setObjectName(QLatin1StringView(name));
-    if (const auto file = u":/icons/%1.svg"_s.arg(QLatin1StringView(icon)); QFile::exists(file))
-        action->setIcon(QIcon(file));
+    action->setIcon(lineIcon(QLatin1StringView(icon)));
     action->setShortcut(QKeySequence(keys));
     action->setAutoRepeat(false); // a held key acts once
     action->setStatusTip(tip);
@@ -104,14 +106,14 @@ QAction *LetterActions::add(const char *name, const char *icon, const QString &t
 
 QList<QAction *> LetterActions::all() const
 {
-    return {m_replay,  m_replayElsewhere, m_edit,        m_republish, m_delete,
-            m_resolve, m_revert,          m_copyPayload, m_copyCurl,  m_copyAddress};
+    return {m_redrive, m_replay, m_replayElsewhere, m_edit,     m_republish,  m_delete,
+            m_resolve, m_revert, m_copyPayload,     m_copyCurl, m_copyAddress};
 }
 
 void LetterActions::addTo(QWidget *widget)
 {
-    widget->addActions(all());
-    const std::pair<Qt::Key, QAction *> keys[] = {{Qt::Key_R, m_replay},
+    widget->addActions({m_redrive, m_edit, m_delete, m_resolve, m_revert, m_copyPayload, m_copyCurl, m_copyAddress});
+    const std::pair<Qt::Key, QAction *> keys[] = {{Qt::Key_R, m_redrive},
                                                   {Qt::Key_E, m_edit},
                                                   {Qt::Key_X, m_delete},
                                                   {Qt::Key_Delete, m_delete},
@@ -194,14 +196,23 @@ void LetterActions::update()
     if (republish == Reason::NotDecryptable)
         republish = Reason::None;
     setReason(m_republish, firstOf(m_state.blocked, firstOf(say(republish), m_state.republishBlocked)));
+    setReason(m_redrive, whyDisabled(chosenRedrive()));
     updateCopying();
     updateOpenOutcomes();
     Q_EMIT changed();
 }
 
+QAction *LetterActions::chosenRedrive() const
+{
+    return m_replay->isEnabled() && !m_state.edited && !m_state.hasEditedHeaders ? m_replay : m_republish;
+}
+
 void LetterActions::updateWording()
 {
-    const bool marks = m_session && m_session->info().capabilities.settlement == Settlement::MarkHandled;
+    const bool marks = m_session && m_session->policy().marksHandled();
+    for (QAction *action : {m_replay, m_replayElsewhere})
+        action->setVisible(!m_session || m_session->policy().exists(Ability::Replay));
+    m_copyCurl->setVisible(!m_session || !m_session->client() || m_session->curlExporter());
     const auto describe = [](QAction *action, const QString &tip) {
         action->setStatusTip(tip);
         action->setProperty(tipProperty, tip);

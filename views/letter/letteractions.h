@@ -29,6 +29,7 @@ public:
     explicit LetterActions(QObject *parent = nullptr);
     ~LetterActions() override;
 
+    [[nodiscard]] QAction *redrive() const { return m_redrive; } //!< triggers replay() or republish()
     [[nodiscard]] QAction *replay() const { return m_replay; }
     [[nodiscard]] QAction *replayElsewhere() const { return m_replayElsewhere; }
     [[nodiscard]] QAction *edit() const { return m_edit; } //!< goes to the editor
@@ -55,6 +56,7 @@ public:
             = {}; //!< a reason of the pane's own that forbids to send or delete ("this dead letter is gone")
         QString republishBlocked = {}; //!< the same for republishing only ("the broker told no payload")
         bool edited = false;
+        bool hasEditedHeaders = false;
         bool unresolved = false; //!< an earlier action on this letter waits to be resolved
     };
     void setState(const State &state);
@@ -81,6 +83,9 @@ private:
     void copyCurlNow(CurlOf what) const;
     void copyAddressNow() const;
 
+    [[nodiscard]] QAction *chosenRedrive() const;
+
+    QAction *m_redrive;
     QAction *m_replay;
     QAction *m_replayElsewhere;
     QAction *m_edit;

@@ -7,7 +7,7 @@
 #include "views/common/badge.h"
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "views/common/visiblelines.h"
 #include "views/letter/sentbefore.h"
 

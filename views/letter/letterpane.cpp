@@ -26,7 +26,7 @@
 #include "views/payload/payloadeditor.h"
 #include "views/payload/payloadpanel.h"
 #include "views/payload/schemaview.h"
-#include "views/send/redriveflow.h"
+#include "views/send/redrivecontroller.h"
 #include "views/send/unlockdialog.h"
 
 #include <QAction>
@@ -41,7 +41,7 @@ namespace dlo {
 LetterPane::LetterPane(QWidget *parent)
     : QWidget(parent)
     , m_actions(new LetterActions(this))
-    , m_flow(new RedriveFlow(this))
+    , m_flow(new RedriveController(this))
     , m_verdictBanner(new VerdictBanner(this))
     , m_pages(new QStackedWidget(this))
     , m_empty(new PlainLabel(PlainLabel::Fit::Wrap, m_pages))
@@ -164,8 +164,8 @@ void LetterPane::connectControllers()
     connect(m_verdicts.get(), &VerdictController::letterRequested, this, &LetterPane::letterRequested);
     connect(m_verdicts.get(), &VerdictController::trashRequested, this, [this] { Q_EMIT keptRequested(0); });
     connect(m_verdicts.get(), &VerdictController::batchEntryEnded, this, &LetterPane::onEnded);
-    connect(m_flow, &RedriveFlow::ended, this, &LetterPane::onEnded);
-    connect(m_flow, &RedriveFlow::exportRequested, this, &LetterPane::exportRequested);
+    connect(m_flow, &RedriveController::ended, this, &LetterPane::onEnded);
+    connect(m_flow, &RedriveController::exportRequested, this, &LetterPane::exportRequested);
 }
 
 void LetterPane::connectWidgets()
@@ -264,7 +264,7 @@ void LetterPane::setOffer(QWidget *offer)
     m_footer->insertWidget(0, offer);
     // The offer is last in the window's tab order, but belongs before the buttons. Qt can only move a control behind
     // another one, so put its controls behind the first button and then that button behind them.
-    auto *const firstButton = m_actionBar->findChild<QWidget *>("buttonReplay"_L1);
+    auto *const firstButton = m_actionBar->findChild<QWidget *>("buttonRedrive"_L1);
     QWidget *previous = firstButton;
     const auto controls = QList<QWidget *>{offer} + offer->findChildren<QWidget *>();
     for (auto *control : controls) {
@@ -303,7 +303,7 @@ void LetterPane::showLetter(const std::optional<LetterKey> &key)
                                  : tr("Open a connection and select a message to see its error and payload."));
     }
     m_drafts->load();
-    m_pages->setCurrentWidget(letter ? m_page : m_empty);
+    m_pages->setCurrentWidget(letter ? m_page : session && m_summary ? m_summary : m_empty);
     m_actionBar->setVisible(letter.has_value());
     m_decryption->decrypt();
     m_schema->setQueue(session, letter ? letter->address.queue : QString());
@@ -455,6 +455,7 @@ void LetterPane::updateState()
                          .blocked = m_current->isGone() ? tr("This message is no longer in the DLQ.") : QString(),
                          .republishBlocked = whyNotRepublish(),
                          .edited = m_payload->isEdited(),
+                         .hasEditedHeaders = m_headers->edited().has_value(),
                          .unresolved = session && key && session->policy().unresolved(*key)});
     updateDraftWarning();
     m_history->setDraft(m_drafts->editedAt());
@@ -501,6 +502,12 @@ void LetterPane::leaveEditor()
         m_focusBeforeEditor->setFocus(Qt::OtherFocusReason);
     else
         m_tabs->setFocus(Qt::OtherFocusReason);
+}
+
+void LetterPane::setSummary(QWidget *summary)
+{
+    m_summary = summary;
+    m_pages->addWidget(summary);
 }
 
 } // namespace dlo

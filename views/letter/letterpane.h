@@ -40,7 +40,7 @@ class LetterNotice;
 class MaskedTabs;
 class PayloadPanel;
 class PlainLabel;
-class RedriveFlow;
+class RedriveController;
 class SchemaStore;
 class SchemaView;
 class SendController;
@@ -83,6 +83,8 @@ public:
     [[nodiscard]] bool hasUnsentEdits() const; //!< of any message
     [[nodiscard]] bool hasUnsavedEdits() const; //!< that would be lost on exit
 
+    void setSummary(QWidget *summary); //!< shown while no message is selected
+
 Q_SIGNALS:
     void editChanged(); //!< edit() may have changed, also because another message is shown; debounced
     void editSent(const dlo::MessageEdit &edit); //!< an edited message was republished successfully
@@ -112,10 +114,11 @@ private:
     void leaveEditor();
 
     LetterActions *m_actions;
-    RedriveFlow *m_flow;
+    RedriveController *m_flow;
     VerdictBanner *m_verdictBanner;
     QStackedWidget *m_pages;
     PlainLabel *m_empty;
+    QWidget *m_summary = nullptr;
     QWidget *m_page;
     LetterHeading *m_heading;
     LetterNotice *m_notice;

@@ -5,8 +5,8 @@
 
 #include "masking/maskmarker.h"
 #include "views/common/masknotice.h"
-#include "views/common/masktexts.h"
-#include "views/common/decodersentences.h"
+#include "views/text/masktexts.h"
+#include "views/text/decodersentences.h"
 #include "views/common/visiblelines.h"
 
 #include <QFontDatabase>

@@ -8,7 +8,7 @@
 #include "payload/decode/registrycodec.h"
 #include "redrive/republishrules.h"
 #include "session/session.h"
-#include "views/common/changesentences.h"
+#include "views/text/changesentences.h"
 #include "views/letter/currentletter.h"
 #include "views/payload/payloadviews.h"
 

@@ -12,7 +12,7 @@
 #include "views/letter/letternotice.h"
 #include "views/payload/headersview.h"
 #include "views/payload/payloadpanel.h"
-#include "views/send/redriveflow.h"
+#include "views/send/redrivecontroller.h"
 
 #include <QAction>
 
@@ -22,7 +22,7 @@ namespace dlo {
 
 SendController::SendController(const CurrentLetter &current, PayloadPanel &payload, HeadersView &headers,
                                DraftController &drafts, const EditTracker &edits, const LetterActions &actions,
-                               RedriveFlow &flow, LetterNotice &notice)
+                               RedriveController &flow, LetterNotice &notice)
     : m_current(current)
     , m_payload(payload)
     , m_headers(headers)
@@ -49,7 +49,15 @@ SendController::SendController(const CurrentLetter &current, PayloadPanel &paylo
     connect(&payload, &PayloadPanel::composedChanged, this, &SendController::prepare);
     connect(&payload, &PayloadPanel::typed, this, &SendController::cancel);
     connect(&headers, &HeadersView::changed, this, &SendController::cancel);
-    connect(&flow, &RedriveFlow::begun, this, &SendController::record);
+    connect(&flow, &RedriveController::switchRequested, this, [this](RedriveAction other) {
+        QAction *action = other == RedriveAction::Replay ? m_actions.replay() : m_actions.republish();
+        if (action->isEnabled())
+            action->trigger();
+        else
+            m_notice.post(LetterNotice::Topic::InvalidPayload, Banner::Kind::Error,
+                          {tr("Not sent. %1").arg(m_actions.whyDisabled(action)), {}});
+    });
+    connect(&flow, &RedriveController::begun, this, &SendController::record);
 }
 
 void SendController::replay(bool elsewhere)

@@ -19,16 +19,17 @@ class HeadersView;
 class LetterActions;
 class LetterNotice;
 class PayloadPanel;
-class RedriveFlow;
+class RedriveController;
 
-/*! Turns the replay, republish, delete and resolve actions into requests to RedriveFlow. Validates a republish before
-   its dialog opens, large payloads on a worker, and removes the draft once it has been sent. */
+/*! Turns the replay, republish, delete and resolve actions into requests to RedriveController. Validates a republish
+   before its dialog opens, large payloads on a worker, and removes the draft once it has been sent. */
 class SendController : public QObject
 {
     Q_OBJECT
 public:
     SendController(const CurrentLetter &current, PayloadPanel &payload, HeadersView &headers, DraftController &drafts,
-                   const EditTracker &edits, const LetterActions &actions, RedriveFlow &flow, LetterNotice &notice);
+                   const EditTracker &edits, const LetterActions &actions, RedriveController &flow,
+                   LetterNotice &notice);
 
     [[nodiscard]] bool isPreparing() const { return m_preparing; }
     void cancel(); //!< the preparation of a republish
@@ -68,7 +69,7 @@ private:
     DraftController &m_drafts;
     const EditTracker &m_edits;
     const LetterActions &m_actions;
-    RedriveFlow &m_flow;
+    RedriveController &m_flow;
     LetterNotice &m_notice;
     std::optional<MessageEdit> m_confirming; //!< the edit that the last republish dialog showed
     QHash<LetterId, Sent> m_sent; //!< confirmed republishes that have not succeeded yet

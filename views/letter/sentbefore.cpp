@@ -5,7 +5,7 @@
 
 #include "journal/trash/journalarchive.h"
 #include "core/displaytime.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "views/letter/historytexts.h"
 
 #include <QDateTime>

@@ -4,13 +4,14 @@
 #include "views/letter/verdictcontroller.h"
 
 #include "session/session.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 #include "views/letter/currentletter.h"
 #include "views/letter/letteractions.h"
 #include "views/letter/verdictbanner.h"
 #include "views/send/entrytexts.h"
-#include "views/send/redriveflow.h"
+#include "views/send/redrivecontroller.h"
 #include "views/send/unfinisheddialog.h"
+#include "views/send/historywindow.h"
 
 #include <QAction>
 
@@ -53,7 +54,9 @@ QString summaryOf(const Verdict &verdict)
         return {};
     constexpr qsizetype longestId = 20;
     const auto &key = verdict.letter;
-    const auto &whole = key.transactionId.isEmpty() ? key.rowId : key.transactionId;
+    const auto &whole = !verdict.name.isEmpty() ? verdict.name
+        : key.transactionId.isEmpty()           ? key.rowId
+                                                : key.transactionId;
     const auto id = visible(whole.size() > longestId ? whole.left(longestId - 1) + u'…' : whole);
     QString summary;
     if (verdict.action == RedriveAction::Replay)
@@ -85,8 +88,8 @@ QString summaryOf(const Verdict &verdict)
 }
 } // namespace
 
-VerdictController::VerdictController(const CurrentLetter &current, const LetterActions &actions, RedriveFlow &flow,
-                                     VerdictBanner &banner, QWidget *dialogParent)
+VerdictController::VerdictController(const CurrentLetter &current, const LetterActions &actions,
+                                     RedriveController &flow, VerdictBanner &banner, QWidget *dialogParent)
     : m_current(current)
     , m_actions(actions)
     , m_flow(flow)
@@ -103,7 +106,7 @@ VerdictController::VerdictController(const CurrentLetter &current, const LetterA
     connect(m_showLetter, &QAction::triggered, this, [this] { Q_EMIT letterRequested(LetterKey(m_subject)); });
     connect(m_showTrash, &QAction::triggered, this, &VerdictController::trashRequested);
     connect(actions.unfinished(), &QAction::triggered, this, &VerdictController::openUnfinished);
-    connect(&flow, &RedriveFlow::begun, this, [this] {
+    connect(&flow, &RedriveController::begun, this, [this] {
         m_lingering.reset();
         m_banner.dismiss();
     });
@@ -156,7 +159,7 @@ void VerdictController::show(const Verdict &verdict, Subject subject)
                            .arg(entrytexts::letterInShort(verdict.letter), message.what);
     else if (subject == Subject::Other)
         message.what = tr("Another message (%1): %2", "which dead letter, and what happened to it")
-                           .arg(entrytexts::letterName(verdict.letter), message.what);
+                           .arg(entrytexts::letterName(verdict.letter, verdict.name), message.what);
     if (const auto summary = summaryOf(verdict); summary.isEmpty())
         m_banner.showFull(kindOf(verdict), message, actionFor(verdict, subject));
     else
@@ -193,9 +196,7 @@ void VerdictController::openUnfinished()
                 });
         m_unfinished = dialog;
     }
-    m_unfinished->show();
-    m_unfinished->raise();
-    m_unfinished->activateWindow();
+    HistoryWindow::present(HistoryWindow::Tab::Unfinished, m_unfinished);
 }
 
 } // namespace dlo

@@ -18,7 +18,7 @@ namespace dlo {
 
 class CurrentLetter;
 class LetterActions;
-class RedriveFlow;
+class RedriveController;
 class UnfinishedDialog;
 class VerdictBanner;
 
@@ -28,7 +28,7 @@ class VerdictController : public QObject
 {
     Q_OBJECT
 public:
-    VerdictController(const CurrentLetter &current, const LetterActions &actions, RedriveFlow &flow,
+    VerdictController(const CurrentLetter &current, const LetterActions &actions, RedriveController &flow,
                       VerdictBanner &banner, QWidget *dialogParent);
 
     void add(const Verdict &verdict, const QString &connection);
@@ -55,7 +55,7 @@ private:
 
     const CurrentLetter &m_current;
     const LetterActions &m_actions;
-    RedriveFlow &m_flow;
+    RedriveController &m_flow;
     VerdictBanner &m_banner;
     QWidget *m_dialogParent;
     QAction *m_sendAgain;

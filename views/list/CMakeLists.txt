@@ -1,5 +1,9 @@
 dlo_add_library(NAME views_list ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
+        autorefreshcontroller.cpp
+        autorefreshcontroller.h
+        causescontroller.cpp
+        causescontroller.h
         expirynotice.cpp
         expirynotice.h
         failedchip.cpp
@@ -18,18 +22,20 @@ dlo_add_library(NAME views_list ROOT ${PROJECT_SOURCE_DIR}
         lettertableview.h
         payloadcolumndialog.cpp
         payloadcolumndialog.h
+        rangebutton.cpp
+        rangebutton.h
+        rangedialog.cpp
+        rangedialog.h
         readnotice.cpp
         readnotice.h
+        reopencontroller.cpp
+        reopencontroller.h
+        searchhint.cpp
+        searchhint.h
         searchline.cpp
         searchline.h
         searchsuggester.cpp
         searchsuggester.h
         wideselection.cpp
         wideselection.h
-        rangebutton.cpp
-        rangebutton.h
-        rangedialog.cpp
-        rangedialog.h
-        searchhint.cpp
-        searchhint.h
-    LINK dlo_views_depth dlo_views_groups)
+    LINK dlo_views_send dlo_views_depth dlo_views_causes)

@@ -4,7 +4,7 @@
 #include "views/list/failedchip.h"
 
 #include "core/displaytime.h"
-#include "views/common/timerange.h"
+#include "views/text/timerange.h"
 
 #include <QDateTime>
 

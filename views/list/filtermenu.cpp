@@ -3,7 +3,7 @@
 
 #include "views/list/filtermenu.h"
 
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 #include "views/list/filternamedialog.h"
 #include "views/common/icons.h"
 

@@ -5,7 +5,7 @@
 
 #include "letters/search/searchmemory.h"
 #include "views/common/plainlabel.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 
 #include <QDialogButtonBox>
 #include <QLabel>

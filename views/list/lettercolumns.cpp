@@ -4,7 +4,7 @@
 #include "views/list/lettercolumns.h"
 
 #include "letters/lettertablemodel.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 #include "views/common/widgetstate.h"
 #include "views/list/payloadcolumndialog.h"
 
@@ -463,19 +463,19 @@ void LetterColumns::addColumnAction(int column)
     action->setCheckable(true);
     action->setChecked(!header()->isSectionHidden(column));
     action->setEnabled(header()->isSectionHidden(column) || header()->count() - header()->hiddenSectionCount() > 1);
-    action->setVisible(!isExpiry || m_letters->knowsExpiry());
+    action->setVisible(action->isChecked() || (isExpiry ? m_letters->knowsExpiry() : !m_absent.contains(column)));
     connect(action, &QAction::toggled, this, [this, column](bool shown) { choose(column, shown); });
 }
 
 void LetterColumns::addPathActions()
 {
-    QAction *add = m_menu->addAction(tr("Add &payload column…"));
+    QAction *add = m_menu->addAction(tr("Add &payload or header column…"));
     add->setObjectName(u"addPayloadColumn"_s);
     add->setEnabled(qsizetype(m_paths.size()) < mostPaths);
     connect(add, &QAction::triggered, this, &LetterColumns::askForPath);
     if (m_paths.empty())
         return;
-    auto *remove = new QMenu(tr("&Remove payload column"), m_menu);
+    auto *remove = new QMenu(tr("&Remove column"), m_menu);
     remove->setObjectName(u"removePayloadColumn"_s);
     m_menu->addMenu(remove);
     for (int at = 0; at < int(m_paths.size()); ++at) {

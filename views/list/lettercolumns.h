@@ -55,6 +55,7 @@ public:
     [[nodiscard]] static int mainColumn(const QTableView &view);
     [[nodiscard]] QAction *menuAction() const; //!< opens the menu of the columns
 
+    void setAbsent(QList<int> columns) { m_absent = std::move(columns); } //!< that the broker never fills
     [[nodiscard]] const std::vector<PayloadPath> &paths() const { return m_paths; }
     [[nodiscard]] bool showsExpiry() const;
     void addPath(const PayloadPath &path); //!< shows it, if it is there already
@@ -86,6 +87,7 @@ private:
     QPointer<LetterTableModel> m_letters;
     QMenu *m_menu;
     std::vector<PayloadPath> m_paths;
+    QList<int> m_absent;
     QByteArray m_header; //!< to be restored with the next letters; empty: the defaults
     bool m_expiryTaken = false; //!< away by the person
     bool m_ofQueues = false;

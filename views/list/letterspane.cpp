@@ -9,10 +9,10 @@
 #include "views/common/banner.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/plainlabel.h"
-#include "views/common/sentences.h"
-#include "views/common/timerange.h"
-#include "views/common/visibletext.h"
-#include "views/groups/failurestrip.h"
+#include "views/text/sentences.h"
+#include "views/text/timerange.h"
+#include "views/text/visibletext.h"
+#include "views/causes/failurestrip.h"
 #include "views/list/expirynotice.h"
 #include "views/list/rangebutton.h"
 #include "views/list/readnotice.h"
@@ -339,6 +339,14 @@ void LettersPane::reflectScope()
                                  .withHandled = query.range.states != StateFilter::Open});
     // These brokers remove expired messages only from time to time.
     const Capabilities &can = m_session->info().capabilities;
+    QList<int> absent;
+    if (!can.hasConsumerGroups())
+        absent << LetterTableModel::Group;
+    if (can.hasExchanges)
+        absent << LetterTableModel::Partition;
+    if (can.deadLetterQueues)
+        absent << LetterTableModel::TransactionId;
+    m_table->columns().setAbsent(absent);
     m_expiry->watch().setCountsOverdue(can.settlement == Settlement::MarkHandled || !can.deadLetterQueues);
 }
 

@@ -4,17 +4,19 @@
 #include "views/list/lettertableview.h"
 
 #include "letters/lettertablemodel.h"
-#include "views/common/sentences.h"
-#include "views/common/visibletext.h"
+#include "views/text/sentences.h"
+#include "views/text/visibletext.h"
 #include "views/common/icons.h"
 #include "views/list/lettercolumns.h"
 #include "views/common/plaintextdelegate.h"
 #include "views/list/wideselection.h"
+#include "views/common/colours.h"
 
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QScrollBar>
 #include <QTimer>
+#include <QPainter>
 
 #include <algorithm>
 #include <utility>
@@ -32,6 +34,24 @@ class LetterCellDelegate final : public PlainTextDelegate
 {
 public:
     using PlainTextDelegate::PlainTextDelegate;
+
+    //! The start of the payload fills the room that the error leaves.
+    void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override
+    {
+        PlainTextDelegate::paint(painter, option, index);
+        if (index.column() != LetterTableModel::Error)
+            return;
+        const QRect room = option.rect.adjusted(sizeHint(option, index).width() + 8, 0, -4, 0);
+        if (room.width() < 3 * option.fontMetrics.height())
+            return;
+        painter->save();
+        painter->setPen(option.state & QStyle::State_Selected ? option.palette.color(QPalette::HighlightedText)
+                                                              : colours::muted(option.palette));
+        painter->drawText(QStyle::visualRect(option.direction, option.rect, room), Qt::AlignVCenter,
+                          option.fontMetrics.elidedText(visible(index.data(LetterTableModel::PreviewRole).toString()),
+                                                        Qt::ElideRight, room.width()));
+        painter->restore();
+    }
 
 protected:
     void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override

@@ -31,7 +31,7 @@ PayloadColumnDialog::PayloadColumnDialog(const LetterStore &letters, QWidget *pa
 {
     setObjectName(u"payloadColumnDialog"_s);
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Add payload column"));
+    setWindowTitle(tr("Add column"));
     build();
     connect(m_path, &QLineEdit::textChanged, this, &PayloadColumnDialog::reflect);
     connect(m_list, &QListView::clicked, this,
@@ -43,6 +43,12 @@ PayloadColumnDialog::PayloadColumnDialog(const LetterStore &letters, QWidget *pa
     onWorker([sample = SearchVocabulary::sample(letters), masks = DisplayMask::active()] {
         return SearchVocabulary::of(sample, masks);
     }).then(this, [this](const SearchVocabulary &vocabulary) { offer(vocabulary); });
+    for (qsizetype row = 0; row < std::min<qsizetype>(letters.size(), 20); ++row) {
+        for (const Header &header : letters.entry(row).headers())
+            m_places.append("header:"_L1 + (header.name == u"routing_key" ? routingKeyField : header.name));
+    }
+    m_places.prepend(u"payload"_s);
+    m_places.removeDuplicates();
     reflect();
 }
 
@@ -51,7 +57,7 @@ void PayloadColumnDialog::build()
     auto *label = new QLabel(tr("&Path:"), this);
     label->setBuddy(m_path);
     m_path->setObjectName(u"payloadColumnPath"_s);
-    m_path->setPlaceholderText(tr("/customer/id or $.items[0].sku"));
+    m_path->setPlaceholderText(tr("/customer/id, $.items[0].sku or header:tenant"));
     m_path->setMaxLength(int(PayloadPath::longest));
     m_path->setClearButtonEnabled(true);
     m_path->installEventFilter(this);
@@ -80,9 +86,10 @@ void PayloadColumnDialog::build()
 
 void PayloadColumnDialog::offer(const SearchVocabulary &vocabulary)
 {
-    m_places.clear();
+    const QStringList others = std::exchange(m_places, {});
     for (const auto &place : vocabulary.places)
         m_places.append(place.pointer.isEmpty() ? place.path : place.pointer);
+    m_places += others;
     reflect();
 }
 
@@ -95,7 +102,7 @@ void PayloadColumnDialog::reflect()
         m_offered->setStringList(fitting);
     m_add->setEnabled(fine);
     m_note->setText(fine || typed.isEmpty() ? tr("Numbers sort before text. Messages without this field come last.")
-                                            : tr("Invalid path. Enter a JSON Pointer or JSONPath."));
+                                            : tr("Invalid path. Enter a JSON Pointer, a JSONPath or header:NAME."));
 }
 
 void PayloadColumnDialog::choose()

@@ -6,7 +6,7 @@
 #include "core/displaytime.h"
 #include "session/session.h"
 #include "views/common/icons.h"
-#include "views/common/timerange.h"
+#include "views/text/timerange.h"
 #include "views/list/rangedialog.h"
 
 #include <QActionGroup>

@@ -4,7 +4,7 @@
 #include "views/list/readnotice.h"
 
 #include "session/session.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 
 #include <QAction>
 #include <QLocale>
@@ -86,42 +86,6 @@ void ReadNotice::reflect()
     }
 }
 
-QString ReadNotice::explain(UnseenReason reason)
-{
-    switch (reason) {
-    case UnseenReason::Hidden:
-        break;
-    case UnseenReason::NotDelivered:
-        return tr("The broker counts them but did not deliver them. Its count may be out of date, or messages are "
-                  "still arriving. Refresh in a minute.");
-    case UnseenReason::InFlightLimit:
-        return tr("The queue reached its limit of in-flight messages. Redrive or delete the listed messages, or use a "
-                  "server-side redrive.");
-    case UnseenReason::LostResponse:
-        return tr("The response to a receive request was lost. Its messages stay hidden until their visibility "
-                  "timeout expires. Refresh later.");
-    case UnseenReason::VisibilityExpired:
-        return tr("The visibility timeout of the messages already read could not be extended, so the broker delivered "
-                  "those again. Check the permission to change message visibility.");
-    case UnseenReason::HeldByOthers:
-        return tr("Another client has received them and not acknowledged them yet. Refresh later.");
-    case UnseenReason::HeldByRun:
-        return tr("A running redrive or deletion holds them. Refresh when it has finished.");
-    case UnseenReason::SizeLimit:
-        return tr("The queue is too large to read at once. Redrive or delete the listed messages, then refresh.");
-    case UnseenReason::TimeLimit:
-        return tr("Reading stopped at half of the consumer timeout. Redrive or delete the listed messages, then "
-                  "refresh.");
-    case UnseenReason::OpenTransaction:
-        return tr("They are behind an open transaction. Refresh when it is committed or aborted.");
-    case UnseenReason::DeliveryLimit:
-        return tr("Reading stopped at a message that is near its delivery limit and could not be replaced with a fresh "
-                  "copy. Raise the queue's delivery limit.");
-    }
-    return tr("Messages are hidden while in flight with another consumer or queued behind another in their message "
-              "group. Refresh later.");
-}
-
 //! Once closed, it stays away until there is something else to say.
 void ReadNotice::tellUnseen()
 {
@@ -132,7 +96,7 @@ void ReadNotice::tellUnseen()
     QStringList next;
     if (const qint64 unseen = isComplete ? loader.unseen().value_or(0) : 0; unseen > 0) {
         what += tr("About %Ln more message(s) in this queue could not be retrieved.", nullptr, int(unseen));
-        next += explain(loader.report().unseenReason);
+        next += sentences::ofUnseen(loader.report().unseenReason);
     }
     if (const qint64 expired = isComplete ? loader.report().expired : 0; expired > 0)
         what += tr("Retention removed up to %Ln message(s) during the read.", nullptr, int(expired));

@@ -28,7 +28,6 @@ public:
 private:
     void reflect();
     void tellUnseen();
-    [[nodiscard]] static QString explain(UnseenReason reason);
 
     QPointer<Session> m_session;
     QAction *m_read;

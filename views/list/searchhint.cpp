@@ -7,9 +7,9 @@
 #include "letters/search/lettersearch.h"
 #include "letters/search/searchphrase.h"
 #include "views/common/plainlabel.h"
-#include "views/common/searchsentences.h"
-#include "views/common/sentences.h"
-#include "views/common/visibletext.h"
+#include "views/text/searchsentences.h"
+#include "views/text/sentences.h"
+#include "views/text/visibletext.h"
 
 #include <QHBoxLayout>
 #include <QPushButton>

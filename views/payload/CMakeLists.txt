@@ -16,14 +16,12 @@ dlo_add_library(NAME views_payload ROOT ${PROJECT_SOURCE_DIR}
         headerdelegate.h
         headersview.cpp
         headersview.h
-        headersviewactions.cpp
         headervalueeditor.cpp
         headervalueeditor.h
         hexlayout.cpp
         hexlayout.h
         hexview.cpp
         hexview.h
-        hexviewkeys.cpp
         jsonhighlighter.cpp
         jsonhighlighter.h
         keysdialog.cpp
@@ -40,11 +38,8 @@ dlo_add_library(NAME views_payload ROOT ${PROJECT_SOURCE_DIR}
         payloadtext.h
         payloadviews.cpp
         payloadviews.h
-        payloadviewslarge.cpp
-        payloadviewsloading.cpp
         schemaview.cpp
         schemaview.h
-        schemaviewmenu.cpp
         storedsentence.cpp
         storedsentence.h
     LINK dlo_views_editor KF6::SyntaxHighlighting)

@@ -7,20 +7,19 @@
 #include "json/utf8.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/plainlabel.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "views/payload/fieldsmodel.h"
 #include "views/payload/payloadeditor.h"
+#include "views/common/rowtable.h"
 
 #include <QAction>
 #include <QFontDatabase>
 #include <QGuiApplication>
 #include <QClipboard>
-#include <QHeaderView>
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QLocale>
 #include <QScrollBar>
-#include <QTableView>
 #include <QVBoxLayout>
 
 #include <chrono>
@@ -52,16 +51,12 @@ FieldsView::FieldsView(PayloadEditor *editor, QWidget *parent)
     m_table->setModel(m_model);
     m_table->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     m_table->horizontalHeader()->setStretchLastSection(true);
-    m_table->horizontalHeader()->setHighlightSections(false);
     m_table->horizontalHeader()->resizeSection(FieldsModel::Pointer, 220);
     m_table->horizontalHeader()->resizeSection(FieldsModel::Type, 90);
-    m_table->verticalHeader()->hide();
     m_table->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     m_table->verticalHeader()->setDefaultSectionSize(m_table->fontMetrics().height() + 8);
-    m_table->setWordWrap(false);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
-    m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
-    m_table->setTabKeyNavigation(false);
+    setUpRowTable(m_table);
     m_table->setEditTriggers(QAbstractItemView::DoubleClicked | QAbstractItemView::EditKeyPressed);
     m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
     m_table->installEventFilter(this);

@@ -5,7 +5,7 @@
 
 #include "views/common/colours.h"
 #include "views/common/fieldlimit.h"
-#include "views/common/headersentences.h"
+#include "views/text/headersentences.h"
 #include "views/common/plainlabel.h"
 #include "views/common/visiblelines.h"
 #include "views/payload/headervalueeditor.h"

@@ -9,7 +9,7 @@
 #include "views/common/fieldlimit.h"
 #include "views/common/plainlabel.h"
 #include "views/common/visibledelegate.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 #include "views/payload/payloadeditor.h"
 
 #include <QDialogButtonBox>

@@ -3,7 +3,7 @@
 
 #include "views/payload/payloadbar.h"
 
-#include "views/common/decodersentences.h"
+#include "views/text/decodersentences.h"
 
 #include <QComboBox>
 #include <QHBoxLayout>

@@ -4,7 +4,7 @@
 #include "views/payload/payloadeditor.h"
 
 #include "core/workerresult.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "views/editor/hiddencharacters.h"
 #include "views/payload/jsonhighlighter.h"
 #include "views/payload/payloadtext.h"
@@ -78,6 +78,7 @@ void PayloadEditor::setContent(const EditableText &text, bool editable, const st
     m_base = text;
     m_editable = editable && text.isEditable();
     m_draft = typed;
+    setEditedLines({});
     m_lastComposed = {.bytes = text.original(), .identicalBytes = text.original().size()};
     m_lastTyped = text.shown();
     m_composedOf = m_generation;
@@ -290,6 +291,12 @@ void PayloadEditor::validated(quint64 generation, const QString &text, const Edi
     m_lastComposed = composed;
     m_lastTyped = text;
     m_composedOf = generation;
+    onWorker([before = m_base.shown(), text] {
+        return lineDiff(before.toUtf8(), text.toUtf8());
+    }).then(this, [this, generation](const LineDiff &diff) {
+        if (generation == m_generation)
+            setEditedLines(diff);
+    });
     const auto &error = composed.error;
     problems()->setSyntaxError(
         error ? std::optional(

@@ -8,7 +8,7 @@
 #include "views/common/badge.h"
 #include "views/common/icons.h"
 #include "views/common/plainlabel.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "views/editor/editorpane.h"
 #include "views/editor/pointerline.h"
 #include "views/payload/drafts.h"

@@ -1,12 +1,26 @@
 dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
+        advancedform.cpp
+        advancedform.h
+        bulkredrivecontroller.cpp
+        bulkredrivecontroller.h
         changeform.cpp
         changeform.h
+        columnfitter.cpp
+        columnfitter.h
+        dryrunview.cpp
+        dryrunview.h
         fileworkdialog.cpp
         fileworkdialog.h
+        fixform.cpp
+        fixform.h
+        importdialog.cpp
+        importdialog.h
+        leftoutmodel.cpp
+        leftoutmodel.h
         lookthrough.h
-        manyflow.cpp
-        manyflow.h
+        movecontroller.cpp
+        movecontroller.h
         movedialog.cpp
         movedialog.h
         movepane.cpp
@@ -15,12 +29,12 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         movetexts.h
         paceform.cpp
         paceform.h
+        plancontroller.cpp
+        plancontroller.h
         plandialog.cpp
         plandialog.h
-        planfiletexts.cpp
-        planfiletexts.h
-        planflow.cpp
-        planflow.h
+        planscope.cpp
+        planscope.h
         plantexts.cpp
         plantexts.h
         policydialog.cpp
@@ -29,18 +43,26 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         progressdialog.h
         progresspane.cpp
         progresspane.h
+        purgecontroller.cpp
+        purgecontroller.h
         purgedialog.cpp
         purgedialog.h
+        runactions.cpp
+        runactions.h
+        runcard.cpp
+        runcard.h
         runcontext.h
         runlistmodel.cpp
         runlistmodel.h
         runpane.cpp
         runpane.h
         runrecordtexts.cpp
+        runscontroller.cpp
+        runscontroller.h
         runsdialog.cpp
         runsdialog.h
-        runsflow.cpp
-        runsflow.h
+        runstatus.cpp
+        runstatus.h
         runtablemodel.cpp
         runtablemodel.h
         runtexts.cpp
@@ -55,22 +77,4 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         sentbeforeform.h
         startform.cpp
         startform.h
-        columnfitter.cpp
-        columnfitter.h
-        runcard.cpp
-        runcard.h
-        runstatus.cpp
-        runstatus.h
-        advancedform.cpp
-        advancedform.h
-        dryrunview.cpp
-        dryrunview.h
-        fixform.cpp
-        fixform.h
-        leftoutmodel.cpp
-        leftoutmodel.h
-        planscope.cpp
-        planscope.h
-        importdialog.cpp
-        importdialog.h
-    LINK dlo_views_send dlo_change dlo_plan dlo_watch)
+    LINK dlo_views_export dlo_views_send dlo_change dlo_plan dlo_watch)

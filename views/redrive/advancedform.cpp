@@ -4,22 +4,22 @@
 #include "views/redrive/advancedform.h"
 
 #include "core/displaytime.h"
-#include "views/common/checkbox.h"
 #include "views/common/fieldlimit.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "views/redrive/paceform.h"
 #include "views/redrive/plantexts.h"
 #include "views/redrive/startform.h"
 #include "views/send/dialogparts.h"
 #include "views/send/fidelityview.h"
 #include "views/send/routeform.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 
 #include <QHBoxLayout>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QRegularExpressionValidator>
 #include <QVBoxLayout>
+#include <QCheckBox>
 
 #include <algorithm>
 
@@ -58,6 +58,9 @@ AdvancedForm::AdvancedForm(RedriveAction action, const Capabilities &can, QWidge
     m_route = new RouteForm(m_fields);
     m_route->setVisible(can.hasExchanges && action != RedriveAction::Remove);
     m_pace = new PaceForm(action != RedriveAction::Remove, m_fields);
+    if (!can.hasConsumerGroups())
+        m_pace->setStopText(can.hasExchanges ? tr("Stop a queue at its first failure")
+                                             : tr("Stop a FIFO group at its first failure"));
     m_start = new StartForm(m_fields);
     m_fidelity = new FidelityView(m_fields);
     m_details = wrappedLabel("planDetails"_L1, m_fields);

@@ -3,8 +3,7 @@
 
 #include "views/redrive/changeform.h"
 
-#include "views/common/checkbox.h"
-#include "views/common/decodersentences.h"
+#include "views/text/decodersentences.h"
 #include "views/send/dialogparts.h"
 
 #include <QCheckBox>

@@ -4,7 +4,7 @@
 #include "views/redrive/dryrunview.h"
 
 #include "views/common/colours.h"
-#include "views/common/preflightsentences.h"
+#include "views/text/preflightsentences.h"
 #include "views/common/visibledelegate.h"
 #include "views/redrive/leftoutmodel.h"
 #include "views/redrive/plantexts.h"

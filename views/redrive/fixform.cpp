@@ -5,17 +5,17 @@
 
 #include "core/workerresult.h"
 #include "masking/displaymask.h"
-#include "views/common/changesentences.h"
-#include "views/common/checkbox.h"
+#include "views/text/changesentences.h"
 #include "views/common/fieldlimit.h"
-#include "views/common/visibletext.h"
-#include "views/common/fixtexts.h"
+#include "views/text/visibletext.h"
+#include "views/text/fixtexts.h"
 #include "views/send/dialogparts.h"
 
 #include <QHBoxLayout>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QVBoxLayout>
+#include <QCheckBox>
 
 using namespace Qt::StringLiterals;
 

@@ -7,8 +7,8 @@
 #include "core/workerresult.h"
 #include "exchange/letterline.h"
 #include "session/session.h"
-#include "views/common/visibletext.h"
-#include "views/redrive/planfiletexts.h"
+#include "views/text/visibletext.h"
+#include "views/text/planfiletexts.h"
 #include "views/send/dialogparts.h"
 
 #include <QCheckBox>

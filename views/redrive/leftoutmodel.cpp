@@ -4,7 +4,7 @@
 #include "views/redrive/leftoutmodel.h"
 
 #include "views/common/plainlabel.h"
-#include "views/common/preflightsentences.h"
+#include "views/text/preflightsentences.h"
 #include "views/redrive/runtexts.h"
 #include "views/redrive/samplesview.h"
 
@@ -51,8 +51,7 @@ QVariant LeftOutModel::data(const QModelIndex &index, int role) const
 
 QString LeftOutModel::text(std::size_t row, int column) const
 {
-    const auto idOf
-        = [](const DeadLetter &letter) { return letter.transactionId.isEmpty() ? letter.rowId : letter.transactionId; };
+    const auto idOf = [](const DeadLetter &letter) { return letter.name(); };
     if (const std::size_t rest = m_rows.size() + m_leftAlone.size() - row; row + 1 == mostLeftOutRows && rest > 1)
         return column == Message ? SamplesView::tr("and %Ln more message(s)", nullptr, int(rest)) : QString();
     if (row >= m_rows.size()) {

@@ -8,14 +8,13 @@
 #include "session/moverules.h"
 #include "session/session.h"
 #include "views/common/colours.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "views/common/visibledelegate.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 #include "views/common/growtofit.h"
-#include "views/common/checkbox.h"
 #include "views/redrive/purgedialog.h"
 #include "views/send/dialogparts.h"
-#include "views/common/preflightsentences.h"
+#include "views/text/preflightsentences.h"
 
 #include <QComboBox>
 #include <QDateTime>
@@ -23,6 +22,7 @@
 #include <QLocale>
 #include <QPushButton>
 #include <QVBoxLayout>
+#include <QCheckBox>
 
 #include <utility>
 
@@ -31,7 +31,7 @@ using namespace Qt::StringLiterals;
 namespace dlo {
 
 MoveDialog::MoveDialog(const QString &queue, Session *session, QWidget *parent)
-    : CarefulDialog(parent)
+    : ConfirmationDialog(parent)
     , m_queue(queue)
     , m_session(session)
     , m_destination(new QComboBox(this))

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/moves.h"
-#include "views/send/carefuldialog.h"
+#include "views/send/confirmationdialog.h"
 
 #include <QPointer>
 
@@ -19,7 +19,7 @@ class Session;
 
 /*! Before the broker is asked to move all dead letters of a queue by itself: whose, where to, how many, what it cannot
    do (choose, change, stop), and what may not be is said, also when it changes meanwhile. objectName "moveDialog". */
-class MoveDialog final : public CarefulDialog
+class MoveDialog final : public ConfirmationDialog
 {
     Q_OBJECT
 public:

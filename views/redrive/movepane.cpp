@@ -4,8 +4,8 @@
 #include "views/redrive/movepane.h"
 
 #include "session/session.h"
-#include "views/common/sentences.h"
-#include "views/common/visibletext.h"
+#include "views/text/sentences.h"
+#include "views/text/visibletext.h"
 #include "views/redrive/movetexts.h"
 #include "views/common/banner.h"
 #include "views/send/dialogparts.h"

@@ -3,7 +3,6 @@
 
 #include "views/redrive/paceform.h"
 
-#include "views/common/checkbox.h"
 #include "views/send/dialogparts.h"
 
 #include <QCheckBox>
@@ -149,6 +148,11 @@ RedrivePace PaceForm::shown() const
     if (m_first->isVisibleTo(this) && m_first->isChecked())
         pace.canary = Canary{.letters = m_firstLetters->value(), .wait = std::chrono::seconds(m_firstSeconds->value())};
     return pace;
+}
+
+void PaceForm::setStopText(const QString &text)
+{
+    m_stopPartition->setText(text);
 }
 
 } // namespace dlo

@@ -25,6 +25,8 @@ public:
     //! Fills in the fields. What they cannot show exactly stays as it is given until its field is touched.
     void setPace(const RedrivePace &pace);
 
+    void setStopText(const QString &text); //!< for a broker without partitions
+
 Q_SIGNALS:
     void changed();
     void orderChanged();

@@ -10,12 +10,11 @@
 #include "masking/displaymask.h"
 #include "plan/runlauncher.h"
 #include "session/session.h"
-#include "views/common/changesentences.h"
-#include "views/common/checkbox.h"
-#include "views/common/fidelitysentences.h"
+#include "views/text/changesentences.h"
+#include "views/text/fidelitysentences.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/masknotice.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "views/redrive/advancedform.h"
 #include "views/redrive/changeform.h"
 #include "views/redrive/dryrunview.h"
@@ -29,7 +28,7 @@
 #include "views/send/fidelityview.h"
 #include "views/send/preflightpanel.h"
 #include "views/send/routeform.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 
 #include <QDialogButtonBox>
 #include <QHBoxLayout>
@@ -39,6 +38,7 @@
 #include <QScrollArea>
 #include <QVBoxLayout>
 #include <QMenu>
+#include <QCheckBox>
 
 #include <algorithm>
 #include <numeric>
@@ -84,7 +84,7 @@ int fitSamples(QWidget &samples, int width, int wanted, int highest, bool mayHid
 } // namespace
 
 PlanDialog::PlanDialog(RedriveAction action, PlannedLetters letters, Session *session, QWidget *parent)
-    : CarefulDialog(parent)
+    : ConfirmationDialog(parent)
     , m_session(session)
     , m_given{.head = {.account = session->info().account, .action = action}, .letters = std::move(letters)}
 {
@@ -95,7 +95,7 @@ PlanDialog::PlanDialog(RedriveAction action, PlannedLetters letters, Session *se
 }
 
 PlanDialog::PlanDialog(const SavedPlan &plan, Session *session, QWidget *parent)
-    : CarefulDialog(parent)
+    : ConfirmationDialog(parent)
     , m_session(session)
     , m_given(plan)
     , m_isFromFile(true)
@@ -125,7 +125,7 @@ PlanDialog::PlanDialog(const SavedPlan &plan, Session *session, QWidget *parent)
 
 PlanDialog::PlanDialog(const SavedFix &fix, PlannedLetters similar, SavedFixes &store, Session *session,
                        QWidget *parent)
-    : CarefulDialog(parent)
+    : ConfirmationDialog(parent)
     , m_session(session)
     , m_given{.head = {.name = fix.name, .account = session->info().account, .action = RedriveAction::Republish},
               .letters = std::move(similar)}
@@ -147,21 +147,14 @@ void PlanDialog::buildLayout(FixForm *fix)
     bold.setPointSizeF(bold.pointSizeF() * 1.2);
     m_headline->setFont(bold);
 
-    m_body = new QScrollArea(this);
-    m_body->setObjectName("planBody"_L1);
-    m_body->setWidgetResizable(true);
-    m_body->setFrameShape(QFrame::NoFrame);
-    m_body->setFocusPolicy(Qt::NoFocus);
-    auto *inside = new QWidget(m_body);
-    buildBody(innerColumn(inside, 6));
-    m_body->setWidget(inside);
-
     auto *rows = new QVBoxLayout(this);
     rows->setContentsMargins(16, 12, 16, 12);
     rows->setSpacing(6);
     rows->addWidget(connection);
     rows->addWidget(m_headline);
-    rows->addWidget(m_body, 1);
+    if (const auto action = m_given.head.action;
+        !m_fix && !m_isFromFile && (action == RedriveAction::Replay || action == RedriveAction::Republish))
+        rows->addWidget(methodRow(*m_session, action, false));
     // Outside the body, so that the result and the warnings never scroll out of sight.
     const Capabilities &offered = m_session->info().capabilities;
     m_dryRun
@@ -174,6 +167,16 @@ void PlanDialog::buildLayout(FixForm *fix)
     m_markPassed->setMenu(new QMenu(m_markPassed));
     m_markPassed->hide();
     rows->addWidget(m_markPassed, 0, Qt::AlignLeading);
+    m_body = new QScrollArea(this);
+    m_body->setObjectName("planBody"_L1);
+    m_body->setWidgetResizable(true);
+    m_body->setFrameShape(QFrame::NoFrame);
+    m_body->setFocusPolicy(Qt::NoFocus);
+    auto *inside = new QWidget(m_body);
+    buildBody(innerColumn(inside, 6));
+    m_body->setWidget(inside);
+
+    rows->addWidget(m_body, 1);
     m_why = addSheetLine(rows, "planWhyNot"_L1);
     rows->addWidget(buildButtons());
 
@@ -182,8 +185,8 @@ void PlanDialog::buildLayout(FixForm *fix)
         m_reason->setFocus();
     else
         m_samples->setFocus();
-    // With room for the usual side effects, so that the buttons stay in place when the dry run ends.
-    resize(QSize(900, m_fix ? 560 : 480).boundedTo(screen()->availableSize()));
+    // With room for warnings and Advanced, so that the sheet need not grow or move.
+    resize(QSize(900, 700).boundedTo(screen()->availableSize() - QSize(0, 48)));
 }
 
 //! The fields, created in tab order. They scroll if the screen is too small.
@@ -217,9 +220,6 @@ void PlanDialog::buildBody(QVBoxLayout *column)
     }
     column->addLayout(reason);
 
-    m_samples = new SamplesView(
-        pushes(), [this](const DeadLetter &letter) { return sentences::whyNot(forbids(letter)); }, m_session, inside);
-    column->addWidget(m_samples, 1);
     m_same = addSheetLine(column, "planSameMessage"_L1);
     m_onlyFirst
         = checkBox("planOnlyFirst"_L1, tr("Send one cop&y per message and skip the other dead letters"), inside);
@@ -228,13 +228,17 @@ void PlanDialog::buildBody(QVBoxLayout *column)
     column->addWidget(m_onlyFirst);
     m_sentBefore = new SentBeforeForm(m_session->journal(), inside);
     column->addWidget(m_sentBefore);
-    const bool marks = m_session->info().capabilities.settlementOf(m_given.letters.anyKey()) == Settlement::MarkHandled;
-    m_keep = checkBox("planKeep"_L1, marks ? tr("Leave the &originals open") : tr("Keep the &originals in the DLQ"),
-                      inside);
+    const bool marks = m_session->policy().marksHandled(m_given.letters.anyKey());
+    m_keep = checkBox("planKeep"_L1, marks ? tr("Leave &originals open") : tr("Keep &originals"), inside);
     m_keep->setVisible(action == RedriveAction::Republish);
     column->addWidget(m_keep);
     m_advanced = new AdvancedForm(action, m_session->info().capabilities, inside);
     column->addWidget(m_advanced);
+    // Last, so that no control moves when they give up their height.
+    m_samples = new SamplesView(
+        pushes(), [this](const DeadLetter &letter) { return sentences::whyNot(forbids(letter)); }, m_session, inside);
+    column->addWidget(m_samples, 1);
+    column->addStretch();
 }
 
 QWidget *PlanDialog::buildMoveOffer()
@@ -306,14 +310,7 @@ void PlanDialog::connectFields()
     });
     connect(m_advanced, &AdvancedForm::effectsChanged, this, &PlanDialog::recheck);
     connect(m_advanced, &AdvancedForm::changed, this, &PlanDialog::updateButtons);
-    connect(
-        m_advanced, &AdvancedForm::toggled, this,
-        [this] {
-            grow();
-            m_body->widget()->adjustSize();
-            m_body->ensureWidgetVisible(m_advanced, 0, 0);
-        },
-        Qt::QueuedConnection);
+    connect(m_advanced, &AdvancedForm::toggled, this, &PlanDialog::grow, Qt::QueuedConnection);
     connect(m_dryRun, &DryRunView::readQueueRequested, m_preflight, &PreflightPanel::readQueue);
     connect(m_preflight, &PreflightPanel::changed, this, &PlanDialog::showDryRun);
     connect(m_preflight, &PreflightPanel::exportRequested, this, &PlanDialog::leaveForExport);
@@ -356,7 +353,7 @@ void PlanDialog::grow()
 void PlanDialog::showEvent(QShowEvent *event)
 {
     grow(); // now that every label knows its width
-    CarefulDialog::showEvent(event);
+    ConfirmationDialog::showEvent(event);
 }
 
 void PlanDialog::setNotice(const QString &text)

@@ -5,7 +5,7 @@
 
 #include "plan/savedplan.h"
 #include "views/redrive/planscope.h"
-#include "views/send/carefuldialog.h"
+#include "views/send/confirmationdialog.h"
 
 #include <QPointer>
 #include <QTimer>
@@ -34,7 +34,7 @@ struct SavedFix;
 
 /*! The review sheet of every bulk action: the change, sample diffs, the result of an automatic dry run and the side
    effects. Its messages are fixed when it opens. objectName "planDialog". */
-class PlanDialog : public CarefulDialog
+class PlanDialog : public ConfirmationDialog
 {
     Q_OBJECT
 public:

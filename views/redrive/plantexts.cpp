@@ -4,8 +4,8 @@
 #include "views/redrive/plantexts.h"
 
 #include "core/displaytime.h"
-#include "views/common/sentences.h"
-#include "views/common/visibletext.h"
+#include "views/text/sentences.h"
+#include "views/text/visibletext.h"
 #include "views/redrive/runtexts.h"
 
 #include <QCoreApplication>

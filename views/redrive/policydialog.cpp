@@ -4,9 +4,9 @@
 #include "views/redrive/policydialog.h"
 
 #include "session/session.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "views/common/visibledelegate.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 #include "views/send/dialogparts.h"
 #include "views/send/questiondialog.h"
 #include "views/common/growtofit.h"
@@ -166,7 +166,7 @@ void PolicyDialog::askToClear()
                  return sentences::whyNot(session ? session->policy().maySetPolicy().reason : Reason::NotProbed);
              }},
         m_session, this); // deletes itself when closed
-    connect(question, &CarefulDialog::confirmed, this, [this] { set(std::nullopt); });
+    connect(question, &ConfirmationDialog::confirmed, this, [this] { set(std::nullopt); });
     question->open();
 }
 

@@ -4,7 +4,7 @@
 #include "views/redrive/progressdialog.h"
 
 #include "session/session.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 #include "views/redrive/movepane.h"
 #include "views/redrive/runpane.h"
 #include "views/send/dialogparts.h"

@@ -6,9 +6,9 @@
 #include "core/displaytime.h"
 #include "session/session.h"
 #include "views/common/colours.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "views/common/visibledelegate.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 #include "views/send/dialogparts.h"
 
 #include <QComboBox>
@@ -26,7 +26,7 @@ using namespace Qt::StringLiterals;
 namespace dlo {
 
 PurgeDialog::PurgeDialog(const QString &queue, const QString &group, Session *session, QWidget *parent)
-    : CarefulDialog(parent)
+    : ConfirmationDialog(parent)
     , m_queue(queue)
     , m_session(session)
     , m_scope(wrappedLabel("purgeText"_L1, this))

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/values.h"
-#include "views/send/carefuldialog.h"
+#include "views/send/confirmationdialog.h"
 
 #include <QPointer>
 
@@ -19,7 +19,7 @@ class Session;
 /*! Before all dead letters of a queue, or of one group of it, are purged: whose, how many there are by a count read for
    it, that nothing of them is kept, and a way to export them first. It is confirmed by typing the queue's name. What
    may not be is said, also when it changes meanwhile. objectName "purgeDialog". */
-class PurgeDialog final : public CarefulDialog
+class PurgeDialog final : public ConfirmationDialog
 {
     Q_OBJECT
 public:

@@ -5,7 +5,7 @@
 
 #include "core/displaytime.h"
 #include "session/workspace.h"
-#include "views/redrive/manyflow.h"
+#include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/runpane.h"
 #include "views/redrive/runtexts.h"
 #include "views/send/dialogparts.h"
@@ -44,7 +44,7 @@ QString cardSubject(const RedriveSummary &summary)
 
 } // namespace
 
-RunCard::RunCard(Workspace &workspace, ManyFlow &flow, QWidget *parent)
+RunCard::RunCard(Workspace &workspace, BulkRedriveController &flow, QWidget *parent)
     : QFrame(parent)
     , m_flow(&flow)
     , m_latest(new LatestRedrive(workspace.journal(), this))
@@ -59,7 +59,7 @@ RunCard::RunCard(Workspace &workspace, ManyFlow &flow, QWidget *parent)
     m_tick.setInterval(std::chrono::seconds(1));
     connect(&m_tick, &QTimer::timeout, this, &RunCard::refresh);
     connect(m_latest, &LatestRedrive::changed, this, &RunCard::refresh);
-    connect(&flow, &ManyFlow::lineChanged, this, &RunCard::refresh);
+    connect(&flow, &BulkRedriveController::lineChanged, this, &RunCard::refresh);
     hide();
     refresh();
 }
@@ -114,7 +114,7 @@ void RunCard::connectButtons()
         if (const auto &summary = m_latest->summary(); summary && follower())
             follower()->checkNow(summary->id());
     });
-    connect(m_trash, &QToolButton::clicked, m_flow, &ManyFlow::trashRequested);
+    connect(m_trash, &QToolButton::clicked, m_flow, &BulkRedriveController::trashRequested);
     connect(m_details, &QToolButton::clicked, this, &RunCard::showDetails);
 }
 

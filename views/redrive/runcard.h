@@ -19,7 +19,7 @@ namespace dlo {
 class RepeatFailureTracker;
 class RepeatFailureMonitor;
 class LatestRedrive;
-class ManyFlow;
+class BulkRedriveController;
 class PlainLabel;
 class ProgressPane;
 class Workspace;
@@ -31,7 +31,7 @@ class RunCard final : public QFrame
 {
     Q_OBJECT
 public:
-    RunCard(Workspace &workspace, ManyFlow &flow, QWidget *parent);
+    RunCard(Workspace &workspace, BulkRedriveController &flow, QWidget *parent);
 
     //! What checks for repeat failures. Without it, the card reports only checks that are in the journal.
     void setWatch(RepeatFailureMonitor &watch);
@@ -58,7 +58,7 @@ private:
     void applyColours();
     void showDetails();
 
-    QPointer<ManyFlow> m_flow;
+    QPointer<BulkRedriveController> m_flow;
     QPointer<RepeatFailureMonitor> m_watch;
     QPointer<QAction> m_unfinished;
     LatestRedrive *m_latest;

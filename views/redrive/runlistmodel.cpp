@@ -5,7 +5,7 @@
 
 #include "core/displaytime.h"
 #include "session/brokerkey.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 #include "views/redrive/runstatus.h"
 #include "views/redrive/runtexts.h"
 

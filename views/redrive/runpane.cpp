@@ -9,17 +9,15 @@
 #include "views/redrive/columnfitter.h"
 #include "views/redrive/runtablemodel.h"
 #include "views/redrive/runtexts.h"
-#include "views/common/checkbox.h"
 #include "views/send/dialogparts.h"
 #include "repeats/redrivesummary.h"
+#include "views/common/rowtable.h"
 
 #include <QAction>
 #include <QCheckBox>
 #include <QDateTime>
-#include <QHeaderView>
 #include <QProgressBar>
 #include <QPushButton>
-#include <QTableView>
 #include <QVBoxLayout>
 
 #include <utility>
@@ -82,15 +80,10 @@ void RunPane::buildLayout()
     m_table->setAccessibleName(tr("Messages in this run"));
     m_table->setModel(m_rows);
     m_table->setItemDelegate(new VisibleDelegate(m_table));
-    m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
-    m_table->setAlternatingRowColors(true);
-    m_table->setTabKeyNavigation(false);
-    m_table->setWordWrap(false);
-    m_table->verticalHeader()->hide();
+    setUpRowTable(m_table);
     constexpr int margin = 8;
     m_table->verticalHeader()->setDefaultSectionSize(m_table->fontMetrics().height() + margin);
     m_table->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
-    m_table->horizontalHeader()->setHighlightSections(false);
     new ColumnFitter(m_table, RunTableModel::Why);
     m_onlyDied->hide();
 

@@ -6,7 +6,7 @@
 #include "views/redrive/runtexts.h"
 
 #include "session/session.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 #include "views/redrive/runcontext.h"
 #include "repeats/runnote.h"
 

@@ -10,14 +10,12 @@
 #include "views/redrive/runlistmodel.h"
 #include "views/redrive/runstatus.h"
 #include "views/redrive/runtexts.h"
-#include "views/common/checkbox.h"
 #include "views/send/dialogparts.h"
+#include "views/common/rowtable.h"
 
 #include <QCheckBox>
-#include <QHeaderView>
 #include <QPushButton>
 #include <QScreen>
-#include <QTableView>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -74,17 +72,11 @@ void RunsDialog::buildLayout()
     m_table->setObjectName("runsTable"_L1);
     m_table->setAccessibleName(tr("Runs"));
     m_table->setModel(m_runs);
-    m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
+    setUpRowTable(m_table);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
-    m_table->setTabKeyNavigation(false);
-    m_table->setWordWrap(false);
-    m_table->setShowGrid(false);
-    m_table->setAlternatingRowColors(true);
-    m_table->verticalHeader()->hide();
     m_table->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
-    m_table->horizontalHeader()->setHighlightSections(false);
     new ColumnFitter(m_table, RunListModel::Patch);
-    m_empty->setText(tr("No runs yet. To start one, select several messages and choose Replay, Republish or Delete. "
+    m_empty->setText(tr("No runs yet. To start one, select several messages and choose Redrive or Delete. "
                         "Interrupted runs can be resumed here."));
     m_onlyDied->hide();
     connect(m_onlyDied, &QCheckBox::toggled, this, &RunsDialog::fill);

@@ -4,7 +4,7 @@
 #include "views/redrive/runtablemodel.h"
 
 #include "views/common/plainlabel.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "views/redrive/runtexts.h"
 
 #include <QLocale>
@@ -158,7 +158,7 @@ QString RunTableModel::text(qsizetype letter, int column) const
     const auto &row = m_run->row(letter);
     switch (column) {
     case Letter:
-        return dead.transactionId.isEmpty() ? dead.rowId : dead.transactionId;
+        return dead.name();
     case Place:
         return sentences::destination({dead.address.queue, dead.address.partition.value_or(QString())});
     case Outcome:

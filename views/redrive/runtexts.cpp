@@ -3,12 +3,12 @@
 
 #include "views/redrive/runtexts.h"
 
-#include "views/common/componentsentences.h"
+#include "views/text/componentsentences.h"
 #include "views/redrive/plantexts.h"
 #include "core/displaytime.h"
 #include "views/redrive/runcontext.h"
 #include "session/brokerkey.h"
-#include "views/common/preflightsentences.h"
+#include "views/text/preflightsentences.h"
 
 #include <QDateTime>
 #include <QLocale>
@@ -321,60 +321,13 @@ sentences::Message halt(const RedriveRunner &run)
         const auto why = sentences::ofError(*error);
         return {Tr::tr("Paused. %1").arg(why.what), (why.next + u' ' + resume).trimmed()};
     }
-    if (code == HaltReason::Auth)
-        return {Tr::tr("Paused: the broker requires you to log in again."), Tr::tr("Log in. %1").arg(resume)};
-    if (code == HaltReason::NotConnected)
-        return {Tr::tr("Paused: the connection was closed."), Tr::tr("Reconnect. %1").arg(resume)};
-    if (code == HaltReason::ReadOnly)
-        return {Tr::tr("Paused: the connection is now read-only."), Tr::tr("Unlock it. %1").arg(resume)};
-    if (code == HaltReason::OtherAccount)
-        return {Tr::tr("Paused: the plan was created for a different account."),
-                Tr::tr("Connect to that account. %1").arg(resume)};
-    if (code == HaltReason::SecondOperator)
-        return {Tr::tr("Paused: someone else appears to be redriving the same messages."),
-                Tr::tr("Agree who will continue. %1").arg(resume)};
-    if (code == HaltReason::OrderInDoubt)
-        return {Tr::tr("Paused: the remaining messages would overtake one whose outcome is unknown."),
-                Tr::tr("Resolve it first in “Unfinished actions”.") + u' ' + resume};
-    if (code == HaltReason::ServerRedrive)
-        return {Tr::tr("Paused: a server-side redrive of this DLQ is running."),
-                Tr::tr("Wait for it to end. %1").arg(resume)};
-    if (code == HaltReason::FailureLimit)
-        return {Tr::tr("Paused: the error rate exceeded the limit."),
-                Tr::tr("Review the errors in the run before you resume.")};
-    if (code == HaltReason::CanaryDied)
-        return {Tr::tr("Paused: %Ln canary message(s) failed again.", nullptr, run.canaryDied()),
-                Tr::tr("Fix the cause before you send more.")};
-    if (code == HaltReason::CanaryFailed)
-        return {Tr::tr("Paused: not all canary messages could be sent."), Tr::tr("Review the errors in the run.")};
-    if (code == HaltReason::PlanFileChanged)
-        return {Tr::tr("Paused: the source file has changed since it was opened. Messages marked “Not started” were "
-                       "not sent."),
-                Tr::tr("Stop this run and open the plan again.")};
-    if (code == HaltReason::PlanFileNotRead)
-        return {Tr::tr("Paused: the source file cannot be read."), Tr::tr("Check the file. %1").arg(resume)};
-    if (code == HaltReason::CannotRemove)
-        return {Tr::tr("Paused: the broker accepts the copies but refuses to delete the originals."),
-                Tr::tr("Check the permissions of your credentials. %1").arg(resume)};
-    if (code == HaltReason::HeldByAnother)
-        return {Tr::tr("Paused: the messages are held by another consumer or an interrupted run."),
-                Tr::tr("Wait for their visibility timeout to expire. %1").arg(resume)};
-    if (code == HaltReason::LeaseLost)
-        return {Tr::tr("Paused: the broker took back the messages that this run had reserved."),
-                Tr::tr("They are still in the DLQ. %1").arg(resume)};
-    if (code == HaltReason::DestinationFull)
-        return {Tr::tr("Paused: the destination is full. The remaining messages are still in the DLQ."),
-                Tr::tr("Wait for its consumers to catch up, or raise its length limit. %1").arg(resume)};
-    if (code == HaltReason::CanaryUnchecked)
-        return {Tr::tr("Paused: could not check whether the canary failed again.")
-                    + (run.haltError() ? u' ' + sentences::ofError(run.haltError().value_or(Error())).what : QString()),
-                Tr::tr("Check the DLQ manually. %1").arg(resume)};
-    auto why = run.haltError() ? sentences::ofError(*run.haltError()) : sentences::Message{};
-    const auto what = code == HaltReason::Journal
-        ? Tr::tr("Paused: the journal cannot be written. Nothing is sent without it.")
-        : code == HaltReason::Tls ? Tr::tr("Paused: the broker's certificate was rejected.")
-                                  : Tr::tr("Paused: the broker is not responding or is throttling requests.");
-    return {why.what.isEmpty() ? what : what + u' ' + why.what, why.next.isEmpty() ? resume : why.next + u' ' + resume};
+    sentences::Message message = sentences::ofHalt(code, run.canaryDied());
+    const auto why = run.haltError() ? sentences::ofError(*run.haltError()) : sentences::Message{};
+    if (message.next.isEmpty() || code == HaltReason::CanaryUnchecked)
+        message.what = QString(message.what + u' ' + why.what).trimmed();
+    if (message.next.isEmpty())
+        message.next = QString(why.next + u' ' + resume).trimmed();
+    return message;
 }
 
 sentences::Message ending(const RedriveRunner &run)

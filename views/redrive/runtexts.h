@@ -6,7 +6,7 @@
 #include "brokers/values.h"
 #include "redrive/redriverunner.h"
 #include "journal/runrecord.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 
 #include <QString>
 

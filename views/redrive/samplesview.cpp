@@ -9,15 +9,15 @@
 #include "masking/maskedmessage.h"
 #include "redrive/plantotals.h"
 #include "session/session.h"
-#include "views/common/sentences.h"
-#include "views/common/visibletext.h"
+#include "views/text/sentences.h"
+#include "views/text/visibletext.h"
 #include "views/payload/diffview.h"
-#include "views/common/changesentences.h"
-#include "views/common/decodersentences.h"
+#include "views/text/changesentences.h"
+#include "views/text/decodersentences.h"
 #include "views/redrive/samplepreview.h"
 #include "views/redrive/lookthrough.h"
 #include "views/send/dialogparts.h"
-#include "views/common/preflightsentences.h"
+#include "views/text/preflightsentences.h"
 
 #include <QHeaderView>
 #include <QTreeWidget>
@@ -37,7 +37,7 @@ constexpr int indexRole = Qt::UserRole;
 
 void showSampleError(QTreeWidgetItem &item, const DeadLetter &letter)
 {
-    const auto &id = letter.transactionId.isEmpty() ? letter.rowId : letter.transactionId;
+    const auto &id = letter.name();
     const QString error = quickMaskedError(DisplayMask::active(), letter).left(mostText);
     item.setText(4, visible(error.section(u'\n', 0, 0)));
     item.setToolTip(0, PlainLabel::literalToolTip(id + u": "_s + error));
@@ -45,7 +45,7 @@ void showSampleError(QTreeWidgetItem &item, const DeadLetter &letter)
 
 QTreeWidgetItem *itemOf(const DeadLetter &letter, qsizetype index)
 {
-    const auto &id = letter.transactionId.isEmpty() ? letter.rowId : letter.transactionId;
+    const auto &id = letter.name();
     auto *item
         = new QTreeWidgetItem({visible(id), visible(letter.address.partition.value_or(QString())),
                                sentences::groupName(letter.failedGroup()), sentences::size(letter.payload.size())});

@@ -5,9 +5,8 @@
 
 #include "core/workerresult.h"
 #include "exchange/letterline.h"
-#include "views/common/checkbox.h"
 #include "views/common/fieldlimit.h"
-#include "views/redrive/planfiletexts.h"
+#include "views/text/planfiletexts.h"
 #include "views/redrive/lookthrough.h"
 #include "views/send/dialogparts.h"
 
@@ -18,6 +17,7 @@
 #include <QHBoxLayout>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QCheckBox>
 
 #include <algorithm>
 

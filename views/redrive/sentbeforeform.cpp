@@ -4,10 +4,10 @@
 #include "views/redrive/sentbeforeform.h"
 
 #include "journal/journal.h"
-#include "views/common/checkbox.h"
 #include "views/send/dialogparts.h"
 
 #include <QVBoxLayout>
+#include <QCheckBox>
 
 using namespace Qt::StringLiterals;
 

@@ -6,7 +6,6 @@
 #include "core/displaytime.h"
 #include "views/common/timefield.h"
 #include "views/redrive/runtexts.h"
-#include "views/common/checkbox.h"
 #include "views/send/dialogparts.h"
 
 #include <QCheckBox>

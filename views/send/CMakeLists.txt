@@ -1,9 +1,13 @@
 dlo_add_library(NAME views_send ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
-        carefuldialog.cpp
-        carefuldialog.h
+        confirmationdialog.cpp
+        confirmationdialog.h
         deletedialog.cpp
         deletedialog.h
+        dialogbody.cpp
+        dialogbody.h
+        dialogparts.cpp
+        dialogparts.h
         effectsview.cpp
         effectsview.h
         entrytexts.cpp
@@ -12,14 +16,18 @@ dlo_add_library(NAME views_send ROOT ${PROJECT_SOURCE_DIR}
         fidelityview.h
         headerchangesview.cpp
         headerchangesview.h
+        historywindow.cpp
+        historywindow.h
         preflightpanel.cpp
         preflightpanel.h
         questiondialog.cpp
         questiondialog.h
         readingtime.cpp
         readingtime.h
-        redriveflow.cpp
-        redriveflow.h
+        redrivecontroller.cpp
+        redrivecontroller.h
+        routeform.cpp
+        routeform.h
         senddialog.cpp
         senddialog.h
         unfinishedbatchpane.cpp
@@ -28,10 +36,4 @@ dlo_add_library(NAME views_send ROOT ${PROJECT_SOURCE_DIR}
         unfinisheddialog.h
         unlockdialog.cpp
         unlockdialog.h
-        dialogbody.cpp
-        dialogbody.h
-        dialogparts.cpp
-        dialogparts.h
-        routeform.cpp
-        routeform.h
     LINK dlo_views_payload)

@@ -5,10 +5,10 @@
 
 #include "session/session.h"
 #include "views/common/fieldlimit.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "views/send/dialogparts.h"
 #include "views/send/preflightpanel.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 #include "views/send/dialogbody.h"
 
 #include <QLineEdit>
@@ -25,7 +25,7 @@ constexpr int mostReason = 500;
 } // namespace
 
 DeleteDialog::DeleteDialog(const DeadLetter &letter, const DeadLetter &row, Session *session, QWidget *parent)
-    : CarefulDialog(parent)
+    : ConfirmationDialog(parent)
     , m_row(row)
     , m_session(session)
     , m_body(new DialogBody(this))
@@ -36,7 +36,7 @@ DeleteDialog::DeleteDialog(const DeadLetter &letter, const DeadLetter &row, Sess
 {
     setObjectName("deleteDialog"_L1);
     const Capabilities &can = session->info().capabilities;
-    const bool marks = can.settlementOf(letter.key()) == Settlement::MarkHandled;
+    const bool marks = session->policy().marksHandled(letter.key());
     setWindowTitle(marks ? tr("Discard message") : tr("Delete message"));
     m_confirm->setText(marks ? tr("&Discard") : tr("&Delete"));
     const auto &address = letter.address;
@@ -47,7 +47,7 @@ DeleteDialog::DeleteDialog(const DeadLetter &letter, const DeadLetter &row, Sess
         : tr("Marks message %1 in %2 as discarded without redriving it. It stays on the broker until "
              "retention removes it.");
     auto *connection = connectionLabel("deleteConnection"_L1, session->profile(), this);
-    const QString id = visible(letter.transactionId.isEmpty() ? letter.rowId : letter.transactionId);
+    const QString id = visible(letter.name());
     const QString name = address.group.isEmpty()
         ? tr("message %1").arg(id)
         : tr("message %1, consumer group %2").arg(id, sentences::groupName(address.group));

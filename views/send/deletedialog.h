@@ -4,7 +4,7 @@
 #pragma once
 
 #include "redrive/redriverequest.h"
-#include "views/send/carefuldialog.h"
+#include "views/send/confirmationdialog.h"
 
 #include <QPointer>
 
@@ -19,7 +19,7 @@ class Session;
 
 /*! Before a dead letter is deleted: what goes with it, what is kept of it, and why it is done (a reason is kept in the
    journal). */
-class DeleteDialog : public CarefulDialog
+class DeleteDialog : public ConfirmationDialog
 {
     Q_OBJECT
 public:

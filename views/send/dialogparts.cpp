@@ -3,14 +3,14 @@
 
 #include "views/send/dialogparts.h"
 
-#include "views/common/checkbox.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 
 #include <QDialog>
 #include <QDialogButtonBox>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QVBoxLayout>
+#include <QCheckBox>
 
 namespace dlo {
 
@@ -41,7 +41,7 @@ QPushButton *plainButton(QAnyStringView name, const QString &text, QWidget *pare
 
 QCheckBox *checkBox(QAnyStringView name, const QString &text, QWidget *parent)
 {
-    auto *box = new CheckBox(text, parent);
+    auto *box = new QCheckBox(text, parent);
     box->setObjectName(name);
     return box;
 }

@@ -5,10 +5,11 @@
 
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
-#include "views/common/preflightsentences.h"
-#include "views/common/visibletext.h"
+#include "views/text/preflightsentences.h"
+#include "views/text/visibletext.h"
 
 #include <QGridLayout>
+#include <QToolButton>
 
 using namespace Qt::StringLiterals;
 
@@ -25,6 +26,7 @@ void EffectsView::showReport(const PreflightReport &report)
 {
     QStringList lines;
     QList<bool> warnings;
+    QStringList usualRisks; // shown, but not counted as warnings
     const auto addNotes = [&](bool warning) {
         for (const ActionNote &note : report.notes) {
             if ((note.level != ActionNote::Level::Info) == warning) {
@@ -37,6 +39,8 @@ void EffectsView::showReport(const PreflightReport &report)
     for (const auto effect : report.effects) {
         lines.append(sentences::effect(effect, report));
         warnings.append(mayHarm(effect));
+        if (mayHarm(effect) && !isWarning(effect))
+            usualRisks.append(lines.constLast());
     }
     addNotes(false);
     if (lines.isEmpty() && report.counts.of(RowState::Done) > 0)
@@ -53,9 +57,24 @@ void EffectsView::showReport(const PreflightReport &report)
     grid->setHorizontalSpacing(8);
     grid->setVerticalSpacing(4);
     grid->setColumnStretch(1, 1);
-    for (int row = 0; row < lines.size(); ++row) {
+    const auto count = int(lines.size());
+    const auto routine = int(warnings.count(false));
+    auto *fold = new QToolButton(m_rows);
+    fold->setObjectName("routineEffects"_L1);
+    fold->setAutoRaise(true);
+    fold->setCheckable(true);
+    fold->setChecked(m_isUnfolded);
+    fold->setVisible(routine > 0);
+    const auto showState = [this, fold, routine](bool isUnfolded) {
+        m_isUnfolded = isUnfolded;
+        fold->setText((isUnfolded ? u"▾ "_s : u"▸ "_s) + tr("%Ln routine effect(s)", nullptr, routine));
+    };
+    connect(fold, &QToolButton::toggled, this, showState);
+    showState(m_isUnfolded);
+    grid->addWidget(fold, count, 0, 1, 2, Qt::AlignLeading);
+    for (int row = 0; row < count; ++row) {
         const bool warns = warnings.value(row);
-        auto *mark = new QLabel(warns ? u"⚠"_s : u"•"_s, m_rows);
+        auto *mark = new QLabel(warns && !usualRisks.contains(lines.at(row)) ? u"⚠"_s : u"•"_s, m_rows);
         mark->setTextFormat(Qt::PlainText);
         mark->setFixedWidth(16);
         mark->setAlignment(Qt::AlignTop | Qt::AlignHCenter);
@@ -63,8 +82,14 @@ void EffectsView::showReport(const PreflightReport &report)
         own.setColor(QPalette::WindowText,
                      warns ? colours::accent(colours::State::Warning, palette()) : colours::muted(palette()));
         mark->setPalette(own);
-        grid->addWidget(mark, row, 0, Qt::AlignTop);
-        grid->addWidget(new PlainLabel(lines.at(row), PlainLabel::Fit::Wrap, m_rows), row, 1);
+        const QWidgetList cells{mark, new PlainLabel(lines.at(row), PlainLabel::Fit::Wrap, m_rows)};
+        for (QWidget *cell : cells) {
+            grid->addWidget(cell, warns ? row : count + 1 + row, cell == mark ? 0 : 1);
+            if (!warns && routine > 0) {
+                cell->setVisible(m_isUnfolded);
+                connect(fold, &QToolButton::toggled, cell, &QWidget::setVisible);
+            }
+        }
     }
     m_grid->addWidget(m_rows, 0, 0);
     // At once, so that a dialog can fit its height to the new lines.

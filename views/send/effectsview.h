@@ -11,20 +11,21 @@ class QGridLayout;
 
 namespace dlo {
 
-//! What else an action touches, one line each, what may do harm first and marked. Plain text.
+//! What else an action touches, one line each, what may do harm first and marked, the routine ones folded. Plain text.
 class EffectsView : public QWidget
 {
     Q_OBJECT
 public:
     explicit EffectsView(QWidget *parent = nullptr);
     void showReport(const PreflightReport &report);
-    //! The lines, as they are shown.
+    //! Including the folded ones.
     [[nodiscard]] QStringList lines() const { return m_lines; }
 
 private:
     QGridLayout *m_grid;
     QWidget *m_rows = nullptr;
     QStringList m_lines;
+    bool m_isUnfolded = false;
 };
 
 } // namespace dlo

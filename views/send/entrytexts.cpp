@@ -7,8 +7,8 @@
 #include "journal/entries/journalrescues.h"
 #include "session/session.h"
 #include "session/brokerkey.h"
-#include "views/common/sentences.h"
-#include "views/common/visibletext.h"
+#include "views/text/sentences.h"
+#include "views/text/visibletext.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -45,13 +45,13 @@ QString said(const JournalEntry &entry, const QString &code)
 }
 } // namespace
 
-QString letterName(const LetterKey &key)
+QString letterName(const LetterKey &key, const QString &name)
 {
     if (isPurge(key))
         return key.group.isEmpty()
             ? Tr::tr("all dead letters in %1").arg(visible(key.queue))
             : Tr::tr("all dead letters in %1 › %2").arg(visible(key.queue), sentences::groupName(key.group));
-    const auto &id = key.transactionId.isEmpty() ? key.rowId : key.transactionId;
+    const auto &id = !name.isEmpty() ? name : key.transactionId.isEmpty() ? key.rowId : key.transactionId;
     if (key.group.isEmpty())
         return Tr::tr("%1, message %2").arg(visible(key.queue), visible(id));
     return Tr::tr("%1 › %2, transaction %3").arg(visible(key.queue), sentences::groupName(key.group), visible(id));

@@ -17,7 +17,7 @@ class Session;
 namespace entrytexts {
 
 //! "orders › billing, transaction tx-1": which dead letter.
-[[nodiscard]] QString letterName(const LetterKey &key);
+[[nodiscard]] QString letterName(const LetterKey &key, const QString &name = {});
 //! "orders › billing, failed 10:32": the same for who has just seen it.
 [[nodiscard]] QString letterInShort(const LetterKey &key);
 //! "Replay", "Republish", "Republish a copy", "Delete".

@@ -3,7 +3,7 @@
 
 #include "views/send/fidelityview.h"
 
-#include "views/common/fidelitysentences.h"
+#include "views/text/fidelitysentences.h"
 #include "views/send/dialogparts.h"
 
 #include <QDialog>

@@ -5,7 +5,7 @@
 
 #include "masking/displaymask.h"
 #include "masking/maskmarker.h"
-#include "views/common/headersentences.h"
+#include "views/text/headersentences.h"
 #include "views/send/dialogparts.h"
 
 #include <QFontDatabase>

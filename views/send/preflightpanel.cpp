@@ -5,15 +5,15 @@
 
 #include "masking/maskmarker.h"
 #include "session/session.h"
-#include "views/common/checkbox.h"
-#include "views/common/preflightsentences.h"
-#include "views/common/sentences.h"
-#include "views/common/visibletext.h"
+#include "views/text/preflightsentences.h"
+#include "views/text/sentences.h"
+#include "views/text/visibletext.h"
 #include "views/send/dialogparts.h"
 #include "views/send/effectsview.h"
 
 #include <QPushButton>
 #include <QVBoxLayout>
+#include <QCheckBox>
 
 using namespace Qt::StringLiterals;
 
@@ -37,12 +37,12 @@ PreflightPanel::PreflightPanel(Session *session, const QString &effectsName, QWi
     , m_session(session)
     , m_effects(new EffectsView(this))
     , m_outcome(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_skip(new CheckBox(tr("S&kip messages with side effects"), this))
-    , m_force(new CheckBox(tr("Force: also delete messages with the same transaction ID"), this))
-    , m_create(new CheckBox(QString(), this))
-    , m_accept(new CheckBox(tr("Delete payloads that cannot be restored"), this))
-    , m_confirm(new CheckBox(tr("Redrive again anyway"), this))
-    , m_reset(new CheckBox(tr("Reset the retry count in the payload"), this))
+    , m_skip(new QCheckBox(tr("S&kip messages with side effects"), this))
+    , m_force(new QCheckBox(tr("Force: also delete messages with the same transaction ID"), this))
+    , m_create(new QCheckBox(QString(), this))
+    , m_accept(new QCheckBox(tr("Delete payloads that cannot be restored"), this))
+    , m_confirm(new QCheckBox(tr("Redrive again anyway"), this))
+    , m_reset(new QCheckBox(tr("Reset the retry count in the payload"), this))
     , m_export(new QPushButton(tr("E&xport first…"), this))
     , m_retry(new QPushButton(tr("Check &again"), this))
 {

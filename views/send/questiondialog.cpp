@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 namespace dlo {
 
 QuestionDialog::QuestionDialog(const CarefulQuestion &question, Session *session, QWidget *parent)
-    : CarefulDialog(parent)
+    : ConfirmationDialog(parent)
     , m_whyNot(question.whyNot)
     , m_reason(wrappedLabel(question.name + u"WhyNot"_s, this))
     , m_confirm(new QPushButton(question.confirm, this))

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "views/send/carefuldialog.h"
+#include "views/send/confirmationdialog.h"
 
 #include <QStringList>
 
@@ -26,7 +26,7 @@ struct CarefulQuestion
 };
 
 //! Says what will be done and asks for a yes; for what needs no field to fill in.
-class QuestionDialog : public CarefulDialog
+class QuestionDialog : public ConfirmationDialog
 {
     Q_OBJECT
 public:

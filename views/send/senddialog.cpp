@@ -4,19 +4,18 @@
 #include "views/send/senddialog.h"
 
 #include "session/session.h"
-#include "views/common/checkbox.h"
 #include "views/common/colours.h"
 #include "views/common/fieldlimit.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "views/common/visibledelegate.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 #include "views/payload/diffview.h"
 #include "views/send/dialogparts.h"
 #include "views/send/preflightpanel.h"
 #include "views/send/fidelityview.h"
 #include "brokers/descriptor.h"
 #include "brokers/queueroles.h"
-#include "views/common/headersentences.h"
+#include "views/text/headersentences.h"
 #include "views/send/dialogbody.h"
 #include "views/send/headerchangesview.h"
 #include "views/send/routeform.h"
@@ -87,7 +86,7 @@ QComboBox *editableCombo(const QString &name, const QString &spoken, QWidget *pa
 } // namespace
 
 SendDialog::SendDialog(const SendPlan &plan, Session *session, QSettings *settings, QWidget *parent)
-    : CarefulDialog(parent)
+    : ConfirmationDialog(parent)
     , m_plan(plan)
     , m_session(session)
     , m_body(new DialogBody(this))
@@ -105,7 +104,7 @@ SendDialog::SendDialog(const SendPlan &plan, Session *session, QSettings *settin
     setObjectName("sendDialog"_L1);
     setWindowTitle(plan.action == RedriveAction::Replay ? tr("Replay message") : tr("Republish message"));
 
-    if (session->info().capabilities.settlementOf(plan.letter.key()) == Settlement::MarkHandled)
+    if (session->policy().marksHandled(plan.letter.key()))
         m_keep->setText(tr("Leave the &original open"));
 
     auto *form = new QFormLayout;
@@ -121,6 +120,7 @@ SendDialog::SendDialog(const SendPlan &plan, Session *session, QSettings *settin
     addFacts(form);
 
     auto *column = dialogColumn(this);
+    column->addWidget(methodRow(*session, plan.action, plan.edited || plan.headers));
     column->addWidget(m_body, 1);
     column->addWidget(m_reason);
     m_body->column()->addLayout(form);
@@ -504,7 +504,7 @@ void SendDialog::update()
     m_confirm->setEnabled(why.isEmpty());
     if (m_plan.action == RedriveAction::Replay)
         m_confirm->setText(changedDestination() ? tr("&Replay to this destination") : tr("&Replay"));
-    else if (m_session->info().capabilities.settlementOf(m_plan.letter.key()) == Settlement::MarkHandled)
+    else if (m_session->policy().marksHandled(m_plan.letter.key()))
         m_confirm->setText(removesOriginal() ? tr("&Republish and mark as redriven") : tr("&Republish and leave open"));
     else
         m_confirm->setText(removesOriginal() ? tr("&Republish and delete original")

@@ -6,7 +6,7 @@
 #include "brokers/values.h"
 #include "redrive/redriverequest.h"
 #include "payload/editabletext.h"
-#include "views/send/carefuldialog.h"
+#include "views/send/confirmationdialog.h"
 
 #include <QPointer>
 
@@ -43,7 +43,7 @@ struct SendPlan
 };
 
 //! Before a replay or a republish: where to, under which id, what changes, and who else is affected.
-class SendDialog : public CarefulDialog
+class SendDialog : public ConfirmationDialog
 {
     Q_OBJECT
 public:

@@ -82,7 +82,7 @@ void UnfinishedBatchPane::ask(const std::vector<JournalEntry> &entries, Unfinish
     auto asked = question(entries, mode);
     asked.whyNot = [this, mode] { return whyNot(mode); };
     auto *dialog = new QuestionDialog(asked, m_session, this); // deletes itself when closed
-    connect(dialog, &CarefulDialog::confirmed, this, [this, entries, mode] { run(entries, mode); });
+    connect(dialog, &ConfirmationDialog::confirmed, this, [this, entries, mode] { run(entries, mode); });
     dialog->open();
 }
 

@@ -4,8 +4,8 @@
 #include "views/send/unlockdialog.h"
 
 #include "session/session.h"
-#include "views/common/sentences.h"
-#include "views/common/visibletext.h"
+#include "views/text/sentences.h"
+#include "views/text/visibletext.h"
 #include "views/send/dialogparts.h"
 
 #include <QDialogButtonBox>

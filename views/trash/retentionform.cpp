@@ -4,11 +4,11 @@
 #include "views/trash/retentionform.h"
 
 #include "journal/trash/trashkeeper.h"
-#include "views/common/checkbox.h"
 #include "views/common/plainlabel.h"
 
 #include <QGridLayout>
 #include <QSpinBox>
+#include <QCheckBox>
 
 using namespace Qt::StringLiterals;
 
@@ -23,9 +23,9 @@ constexpr int usualSize = 1024;
 RetentionForm::RetentionForm(TrashKeeper &keeper, QWidget *parent)
     : QWidget(parent)
     , m_keeper(&keeper)
-    , m_byAge(new CheckBox(tr("Delete messages &older than"), this))
+    , m_byAge(new QCheckBox(tr("Delete messages &older than"), this))
     , m_days(new QSpinBox(this))
-    , m_bySize(new CheckBox(tr("Delete the oldest when the trash &exceeds"), this))
+    , m_bySize(new QCheckBox(tr("Delete the oldest when the trash &exceeds"), this))
     , m_size(new QSpinBox(this))
 {
     setObjectName("retentionForm"_L1);

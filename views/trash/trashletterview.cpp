@@ -6,8 +6,8 @@
 #include "journal/trash/journalarchive.h"
 #include "masking/displaymask.h"
 #include "views/common/plainlabel.h"
-#include "views/common/sentences.h"
-#include "views/common/visibletext.h"
+#include "views/text/sentences.h"
+#include "views/text/visibletext.h"
 #include "views/editor/editorpane.h"
 #include "views/letter/detailsview.h"
 #include "views/letter/maskedtabs.h"
@@ -110,7 +110,7 @@ void TrashLetterView::showLetter(const TrashedLetter &letter)
         return;
     ++m_generation;
     m_shown = letter.entry.id;
-    m_heading->setText(entrytexts::letterName(letter.letter.key()));
+    m_heading->setText(entrytexts::letterName(letter.letter.key(), letter.letter.name()));
     m_what->show();
     m_letter = letter.letter;
     m_connection = letter.entry.connection;

@@ -9,7 +9,7 @@
 #include "masking/displaymask.h"
 #include "masking/maskedmessage.h"
 #include "views/common/plainlabel.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "views/trash/trashtexts.h"
 
 #include <algorithm>
@@ -166,7 +166,7 @@ QString TrashModel::text(const TrashedLetter &letter, int column) const
     case Group:
         return sentences::groupName(dead.address.group);
     case Letter:
-        return dead.transactionId.isEmpty() ? dead.rowId : dead.transactionId;
+        return dead.name();
     case WhatError:
         return quickMaskedError(DisplayMask::activeFor(letter.entry.connection), dead).left(PlainLabel::maxShown);
     case Reason:

@@ -6,8 +6,8 @@
 #include "plan/runlauncher.h"
 #include "session/session.h"
 #include "views/common/plainlabel.h"
-#include "views/common/sentences.h"
-#include "views/common/visibletext.h"
+#include "views/text/sentences.h"
+#include "views/text/visibletext.h"
 #include "views/redrive/sentbeforeform.h"
 #include "views/send/fidelityview.h"
 #include "views/send/preflightpanel.h"
@@ -21,7 +21,7 @@ using namespace Qt::StringLiterals;
 namespace dlo {
 
 TrashRepublishDialog::TrashRepublishDialog(const DeadLetter &letter, Session *session, QWidget *parent)
-    : CarefulDialog(parent)
+    : ConfirmationDialog(parent)
     , m_plan{.head = {.action = RedriveAction::Push}, .letters = {letter}, .payloadBytes = letter.payload.view().size()}
     , m_session(session)
     , m_sentBefore(new SentBeforeForm(session->journal(), this))
@@ -52,8 +52,7 @@ TrashRepublishDialog::TrashRepublishDialog(const DeadLetter &letter, Session *se
             : tr("Publishes %1 unchanged to %2. It does not return to the DLQ.");
         if (can.settlement == Settlement::MarkHandled)
             text += u' ' + tr("The original stays handled. To undo that, reopen it in the list of handled messages.");
-        what->setText(text.arg(visible(letter.transactionId.isEmpty() ? letter.rowId : letter.transactionId),
-                               sentences::destination(to)));
+        what->setText(text.arg(visible(letter.name()), sentences::destination(to)));
         fidelity->showFidelity(fidelityOf(letter, question, can));
     };
     describe();

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "plan/savedplan.h"
-#include "views/send/carefuldialog.h"
+#include "views/send/confirmationdialog.h"
 
 #include <QPointer>
 
@@ -17,7 +17,7 @@ class Session;
 
 /*! Confirms that one message from the trash is published, unchanged, to the queue it came from. objectName
     "trashRepublishDialog". */
-class TrashRepublishDialog final : public CarefulDialog
+class TrashRepublishDialog final : public ConfirmationDialog
 {
     Q_OBJECT
 public:

@@ -4,7 +4,7 @@
 #include "views/trash/trashtexts.h"
 
 #include "session/brokerkey.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 
 #include <QCoreApplication>
 #include <QDir>

@@ -5,7 +5,7 @@
 
 #include "journal/journalexport.h"
 #include "journal/trash/trashquery.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 
 #include <QString>
 

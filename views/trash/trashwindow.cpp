@@ -10,9 +10,9 @@
 #include "session/workspace.h"
 #include "views/common/banner.h"
 #include "views/common/plainlabel.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "views/common/visibledelegate.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 #include "views/redrive/columnfitter.h"
 #include "views/redrive/runtexts.h"
 #include "views/trash/trashletterview.h"
@@ -20,13 +20,13 @@
 #include "views/trash/trashrepublishdialog.h"
 #include "views/trash/trashruledialog.h"
 #include "views/trash/trashtexts.h"
+#include "views/common/rowtable.h"
 
 #include <QComboBox>
 #include <QCoreApplication>
 #include <QDateTime>
 #include <QDialogButtonBox>
 #include <QFileDialog>
-#include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
 #include <QLocale>
@@ -35,7 +35,6 @@
 #include <QPushButton>
 #include <QScreen>
 #include <QSplitter>
-#include <QTableView>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -72,7 +71,7 @@ TrashWindow::TrashWindow(Workspace &workspace, JournalArchive &archive, TrashKee
 {
     setObjectName("trashWindow"_L1);
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Trash and history"));
+    setWindowTitle(tr("Trash"));
     buildTable();
     buildLayout();
     m_searchLater.setSingleShot(true);
@@ -112,11 +111,7 @@ void TrashWindow::buildTable()
     m_table->setAccessibleName(tr("Messages in the trash"));
     m_table->setModel(m_model);
     m_table->setItemDelegate(new VisibleDelegate(m_table));
-    m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
-    m_table->setAlternatingRowColors(true);
-    m_table->setTabKeyNavigation(false);
-    m_table->setWordWrap(false);
-    m_table->verticalHeader()->hide();
+    setUpRowTable(m_table);
     constexpr int margin = 8;
     m_table->verticalHeader()->setDefaultSectionSize(m_table->fontMetrics().height() + margin);
     auto *header = m_table->horizontalHeader();

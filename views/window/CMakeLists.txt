@@ -1,101 +1,43 @@
 dlo_add_library(NAME views_window ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
+        aboutdialog.cpp
+        aboutdialog.h
         activitypane.cpp
         activitypane.h
-        alertsflow.cpp
-        alertsflow.h
-        alerttray.cpp
-        alerttray.h
-        autorefreshflow.cpp
-        autorefreshflow.h
-        busyquestion.cpp
-        busyquestion.h
-        closingflow.cpp
-        closingflow.h
-        closingquestion.cpp
-        closingquestion.h
-        connectioncontroller.cpp
-        connectioncontroller.h
-        depthflow.cpp
-        depthflow.h
-        exportflow.cpp
-        exportflow.h
-        groupsflow.cpp
-        groupsflow.h
+        commandpalette.cpp
+        commandpalette.h
+        depthcontroller.cpp
+        depthcontroller.h
+        editcommands.cpp
+        editcommands.h
         journalnotice.cpp
         journalnotice.h
         keepasidedialog.cpp
         keepasidedialog.h
-        lettercopy.cpp
-        lettercopy.h
+        limitationnotice.cpp
+        limitationnotice.h
         mainwindow.cpp
         mainwindow.h
         menus.cpp
         menus.h
-        moveflow.cpp
-        moveflow.h
-        overviewflow.cpp
-        overviewflow.h
-        purgeflow.cpp
-        purgeflow.h
-        runactions.cpp
-        runactions.h
-        textzoom.cpp
-        textzoom.h
-        trayicon.cpp
-        trayicon.h
-        windowactions.cpp
-        windowactions.h
-        windownotice.cpp
-        windownotice.h
-        windowstyle.cpp
-        windowstyle.h
-        preferences.cpp
-        preferences.h
-        consumergroupsflow.cpp
-        consumergroupsflow.h
-        aboutdialog.cpp
-        aboutdialog.h
-        closeguard.cpp
-        closeguard.h
-        commandpalette.cpp
-        commandpalette.h
-        dockgrip.cpp
-        dockgrip.h
-        editcommands.cpp
-        editcommands.h
         panenavigator.cpp
         panenavigator.h
         payloadcachelimit.cpp
         payloadcachelimit.h
+        preferences.cpp
+        preferences.h
         preferencesdialog.cpp
         preferencesdialog.h
+        queuesummary.cpp
+        queuesummary.h
         statusline.cpp
         statusline.h
+        textzoom.cpp
+        textzoom.h
         windowlayout.cpp
         windowlayout.h
-        fixflow.cpp
-        fixflow.h
-        fixoffer.cpp
-        fixoffer.h
-        fixofferbar.cpp
-        fixofferbar.h
-        savedfixesdialog.cpp
-        savedfixesdialog.h
-        maskingflow.cpp
-        maskingflow.h
-        maskrulesdialog.cpp
-        maskrulesdialog.h
-        ticketflow.cpp
-        ticketflow.h
-        tickettext.cpp
-        tickettext.h
-        desktopnotifier.cpp
-        desktopnotifier.h
-        queuemarkflow.cpp
-        queuemarkflow.h
-        limitationnotice.cpp
-        limitationnotice.h
-        reopenflow.cpp
-        reopenflow.h
-    LINK dlo_views_alerts dlo_views_connections dlo_views_consumers dlo_views_drafts dlo_views_export dlo_views_help dlo_views_trash Qt6::DBus)
+        windownotice.cpp
+        windownotice.h
+        windowstyle.cpp
+        windowstyle.h
+    LINK dlo_views_alerts dlo_views_connections dlo_views_consumers dlo_views_drafts dlo_views_export dlo_views_help dlo_views_trash dlo_views_overview dlo_views_fixes dlo_views_masking dlo_views_tray)

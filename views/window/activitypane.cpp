@@ -7,21 +7,20 @@
 #include "masking/maskmarker.h"
 #include "session/session.h"
 #include "views/common/plainlabel.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "views/common/visiblelines.h"
 #include "views/common/icons.h"
 #include "views/common/plaintextdelegate.h"
+#include "views/common/rowtable.h"
 
 #include <QAction>
 #include <QClipboard>
 #include <QEvent>
 #include <QFontDatabase>
 #include <QGuiApplication>
-#include <QHeaderView>
 #include <QPlainTextEdit>
 #include <QScrollBar>
 #include <QSplitter>
-#include <QTableView>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -65,20 +64,15 @@ void ActivityPane::build()
     m_table->setObjectName(u"activityTable"_s);
     m_table->setAccessibleName(tr("Requests and responses"));
     m_table->setItemDelegate(new PlainTextDelegate(m_table));
-    m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
+    setUpRowTable(m_table);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     m_table->setEditTriggers(QAbstractItemView::NoEditTriggers);
-    m_table->setWordWrap(false);
     m_table->setTextElideMode(Qt::ElideMiddle); // the end of an address tells one call from the other
-    m_table->setShowGrid(false);
-    m_table->setTabKeyNavigation(false);
     m_table->setFrameShape(QFrame::NoFrame);
     m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
     m_table->addActions({m_copy, m_clear});
-    m_table->verticalHeader()->hide();
     m_table->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     m_table->verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 6);
-    m_table->horizontalHeader()->setHighlightSections(false);
     m_table->horizontalHeader()->setMinimumSectionSize(40);
     m_table->horizontalHeader()->setDefaultAlignment(Qt::AlignLeading | Qt::AlignVCenter);
     connect(m_table->verticalScrollBar(), &QAbstractSlider::valueChanged, this,

@@ -5,7 +5,7 @@
 
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
-#include "views/window/windowactions.h"
+#include "views/common/windowactions.h"
 
 #include <QApplication>
 #include <QHeaderView>

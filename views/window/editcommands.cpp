@@ -4,7 +4,7 @@
 #include "views/window/editcommands.h"
 
 #include "views/common/icons.h"
-#include "views/window/windowactions.h"
+#include "views/common/windowactions.h"
 
 #include <QAbstractItemView>
 #include <QApplication>

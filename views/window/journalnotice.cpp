@@ -52,7 +52,7 @@ void JournalNotice::ask()
     if (m_window->findChild<KeepAsideDialog *>())
         return;
     auto *dialog = new KeepAsideDialog(m_workspace.journal().file(), m_window); // deletes itself when closed
-    connect(dialog, &CarefulDialog::confirmed, this, &JournalNotice::keepAside);
+    connect(dialog, &ConfirmationDialog::confirmed, this, &JournalNotice::keepAside);
     dialog->open();
 }
 

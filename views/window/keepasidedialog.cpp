@@ -17,7 +17,7 @@ using namespace Qt::StringLiterals;
 } // namespace
 
 KeepAsideDialog::KeepAsideDialog(const QString &file, QWidget *parent)
-    : CarefulDialog(parent)
+    : ConfirmationDialog(parent)
 {
     setObjectName(u"keepAsideDialog"_s);
     setWindowTitle(tr("Start a new journal?"));

@@ -3,13 +3,13 @@
 
 #pragma once
 
-#include "views/send/carefuldialog.h"
+#include "views/send/confirmationdialog.h"
 
 namespace dlo {
 
 //! Says what is lost when the journal is kept aside and a new one begun, and asks for a yes. objectName
 //! "keepAsideDialog".
-class KeepAsideDialog final : public CarefulDialog
+class KeepAsideDialog final : public ConfirmationDialog
 {
     Q_OBJECT
 public:

@@ -8,15 +8,15 @@
 #include "session/schemastore.h"
 #include "session/workspace.h"
 #include "views/alerts/alertspane.h"
-#include "views/common/componentsentences.h"
-#include "views/common/visibletext.h"
+#include "views/text/componentsentences.h"
+#include "views/text/visibletext.h"
 #include "views/connections/connectionband.h"
 #include "views/connections/connectiontreepane.h"
 #include "views/connections/startpage.h"
 #include "views/depth/depthpane.h"
 #include "views/depth/depthstrip.h"
 #include "views/drafts/draftsnotice.h"
-#include "views/groups/groupspane.h"
+#include "views/causes/causespane.h"
 #include "views/help/manualwindow.h"
 #include "views/letter/letteractions.h"
 #include "views/letter/letterpane.h"
@@ -24,45 +24,47 @@
 #include "views/list/letterspane.h"
 #include "views/list/lettertableview.h"
 #include "views/list/readnotice.h"
-#include "views/redrive/manyflow.h"
+#include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/runcard.h"
-#include "views/redrive/runsflow.h"
-#include "views/trash/trashflow.h"
+#include "views/redrive/runscontroller.h"
+#include "views/trash/trashcontroller.h"
 #include "views/window/aboutdialog.h"
 #include "views/window/activitypane.h"
-#include "views/window/alertsflow.h"
-#include "views/window/alerttray.h"
-#include "views/window/autorefreshflow.h"
-#include "views/window/closeguard.h"
-#include "views/window/closingflow.h"
+#include "views/alerts/alertscontroller.h"
+#include "views/tray/alerttray.h"
+#include "views/list/autorefreshcontroller.h"
+#include "views/tray/closeguard.h"
+#include "views/tray/closingcontroller.h"
 #include "views/window/commandpalette.h"
-#include "views/window/connectioncontroller.h"
-#include "views/window/consumergroupsflow.h"
-#include "views/window/depthflow.h"
+#include "views/connections/connectioncontroller.h"
+#include "views/consumers/consumergroupscontroller.h"
+#include "views/window/depthcontroller.h"
 #include "views/window/editcommands.h"
-#include "views/window/exportflow.h"
-#include "views/window/fixflow.h"
-#include "views/window/groupsflow.h"
+#include "views/export/exportcontroller.h"
+#include "views/fixes/fixcontroller.h"
+#include "views/list/causescontroller.h"
 #include "views/window/journalnotice.h"
 #include "views/window/limitationnotice.h"
-#include "views/window/lettercopy.h"
-#include "views/window/maskingflow.h"
+#include "views/export/lettercopy.h"
+#include "views/masking/maskingcontroller.h"
 #include "views/window/menus.h"
-#include "views/window/moveflow.h"
-#include "views/window/overviewflow.h"
+#include "views/redrive/movecontroller.h"
+#include "views/overview/overviewcontroller.h"
 #include "views/window/panenavigator.h"
 #include "views/window/payloadcachelimit.h"
 #include "views/window/preferencesdialog.h"
-#include "views/window/purgeflow.h"
-#include "views/window/queuemarkflow.h"
-#include "views/window/reopenflow.h"
-#include "views/window/runactions.h"
+#include "views/redrive/purgecontroller.h"
+#include "views/connections/queuemarkcontroller.h"
+#include "views/list/reopencontroller.h"
+#include "views/redrive/runactions.h"
 #include "views/window/statusline.h"
 #include "views/window/textzoom.h"
-#include "views/window/ticketflow.h"
-#include "views/window/windowactions.h"
+#include "views/export/ticketcontroller.h"
+#include "views/common/windowactions.h"
 #include "views/window/windowlayout.h"
 #include "views/window/windownotice.h"
+#include "views/send/historywindow.h"
+#include "views/window/queuesummary.h"
 
 #include <QCloseEvent>
 #include <QFileInfo>
@@ -88,22 +90,22 @@ MainWindow::MainWindow(Workspace &workspace, QSettings &settings, QWidget *paren
     , m_letter(new LetterPane(this))
     , m_depth(new DepthPane(this))
     , m_activity(new ActivityPane(this))
-    , m_band(new ConnectionBand(m_actions->unlock, m_actions->lock, m_actions->refresh, this))
+    , m_band(new ConnectionBand(m_actions->unlock, m_actions->lock, this))
     , m_controller(new ConnectionController(workspace, *m_actions, this))
-    , m_many(new ManyFlow(workspace.journal(), this))
-    , m_runs(new RunsFlow(workspace.journal(), this))
+    , m_many(new BulkRedriveController(workspace.journal(), this))
+    , m_runs(new RunsController(workspace.journal(), this))
     , m_runCard(new RunCard(workspace, *m_many, this))
     , m_notice(new WindowNotice(*m_runs, m_letter->actions()->unfinished(), m_actions->listRuns, this))
-    , m_export(new ExportFlow(m_actions->exportLetters, *m_letters, settings, this))
+    , m_export(new ExportController(m_actions->exportLetters, *m_letters, settings, this))
     , m_copy(new LetterCopy(m_actions->copyAsLetters, m_actions->copyAsTable, *m_letters, this))
-    , m_masking(new MaskingFlow(workspace, settings, *m_letter, this))
-    , m_closing(new ClosingFlow(workspace, *m_export, this))
+    , m_masking(new MaskingController(workspace, settings, *m_letter, this))
+    , m_closing(new ClosingController(workspace, *m_export, this))
     , m_closeGuard(new CloseGuard(workspace, *m_letter, *m_closing, this))
-    , m_purge(new PurgeFlow(m_actions->purge, *m_export, this))
-    , m_moves(new MoveFlow(*m_actions, this))
-    , m_trash(new TrashFlow(workspace, settings, *m_letter, *m_many, this))
-    , m_overview(new OverviewFlow(m_actions->overview, workspace, *m_tree, settings, this))
-    , m_depthFlow(new DepthFlow(workspace, settings, *m_depth, *m_letters, *m_overview, this))
+    , m_purge(new PurgeController(m_actions->purge, *m_export, this))
+    , m_moves(new MoveController(*m_actions, this))
+    , m_trash(new TrashController(workspace, settings, *m_letter, *m_many, this))
+    , m_overview(new OverviewController(m_actions->overview, workspace, *m_tree, settings, this))
+    , m_depthFlow(new DepthController(workspace, settings, *m_depth, *m_letters, *m_overview, this))
 {
     setObjectName(u"mainWindow"_s);
     setWindowTitle(tr("Dead Letter Office"));
@@ -149,16 +151,15 @@ void MainWindow::addConnectionPanes()
     m_layout->setPane(Pane::Depth, m_depth);
     m_layout->setPane(Pane::Activity, m_activity);
     m_tree->setActions({m_actions->connectNow, m_actions->disconnectNow, m_actions->editConnection,
-                        m_actions->removeConnection, m_actions->refresh},
-                       m_actions->newConnection, m_actions->practice);
-    new AutoRefreshFlow(m_actions->autoRefresh, m_workspace, this);
+                        m_actions->removeConnection, m_actions->refresh});
+    new AutoRefreshController(m_actions->autoRefresh, m_workspace, this);
     connect(start, &StartPage::connectRequested, m_controller, &ConnectionController::connectTo);
     connect(m_tree, &ConnectionTreePane::currentProfileChanged, m_controller,
             [this] { m_controller->setSelected(m_tree->currentProfileId()); });
     connect(m_tree, &ConnectionTreePane::connectRequested, m_controller, &ConnectionController::connectTo);
-    const auto *marks = new QueueMarkFlow(m_workspace, *m_actions, *m_tree, this);
+    const auto *marks = new QueueMarkController(m_workspace, *m_actions, *m_tree, this);
     m_letters->readNotice()->setMarkAction(marks->markListedAction());
-    connect(marks, &QueueMarkFlow::failed, m_notice, &WindowNotice::showError);
+    connect(marks, &QueueMarkController::failed, m_notice, &WindowNotice::showError);
     connect(m_tree, &ConnectionTreePane::depthOf, m_depth, &DepthPane::setKeys);
     connect(m_tree, &ConnectionTreePane::listFocusRequested, this, [this] {
         m_layout->show(Pane::Messages);
@@ -176,7 +177,6 @@ void MainWindow::addMessagePanes()
     m_letter->setSettings(&m_settings);
     m_letter->setDecryptionKeys(m_keys);
     m_letter->setSchemaStore(new SchemaStore(SchemaStore::folderBeside(m_workspace.journal().file()), this));
-    giveLineIcons(*m_letter->actions());
     m_layout->setPane(Pane::Messages, m_letters);
     m_layout->setPane(Pane::Message, m_letter);
     m_layout->addNotice(new JournalNotice(m_workspace, this));
@@ -189,13 +189,13 @@ void MainWindow::addMessagePanes()
     LetterTableView *table = m_letters->table();
     m_letter->actions()->addTo(table);
     table->insertAction(m_letter->actions()->resolve(), m_actions->reopen);
-    connect(new ReopenFlow(m_actions->reopen, m_workspace, *m_letters, this), &ReopenFlow::told, m_notice,
-            &WindowNotice::showOutcome);
+    connect(new ReopenController(m_actions->reopen, m_workspace, *m_letters, this), &ReopenController::notified,
+            m_notice, &WindowNotice::showOutcome);
     table->addActions(
         {m_actions->copyAsLetters, m_actions->copyAsTable, m_actions->exportLetters, table->columns().menuAction()});
     connect(m_letters, &LettersPane::letterChosen, m_letter, &LetterPane::showLetter);
     connect(m_letters, &LettersPane::severalChosen, m_letter, &LetterPane::showSeveral);
-    m_ticket = new TicketFlow(m_workspace, *m_letters, *m_letter, this); // hears of a selection after the pane
+    m_ticket = new TicketController(m_workspace, *m_letters, *m_letter, this); // hears of a selection after the pane
     table->insertAction(m_actions->copyAsLetters, m_ticket->action());
     connect(m_letters, &LettersPane::retryRequested, m_controller, &ConnectionController::reconnect);
     connect(m_letters, &LettersPane::editRequested, m_letter->actions()->edit(), &QAction::trigger);
@@ -212,17 +212,18 @@ void MainWindow::addMessagePanes()
 
 void MainWindow::addCausesAndConsumerGroups()
 {
-    auto *causes = new GroupsPane(m_settings, this);
+    auto *causes = new CausesPane(m_settings, this);
     m_layout->setPane(Pane::Causes, causes);
     causes->addCauseAction(m_ticket->action());
-    const auto *causesFlow = new GroupsFlow(m_workspace, *causes, *m_letters, dataFile(u"group-notes.json"_s), this);
-    connect(causesFlow, &GroupsFlow::redriveRequested, m_many,
+    const auto *causesFlow
+        = new CausesController(m_workspace, *causes, *m_letters, dataFile(u"group-notes.json"_s), this);
+    connect(causesFlow, &CausesController::redriveRequested, m_many,
             [this](RedriveAction action, const LetterList &letters) { m_many->ask(action, letters); });
 
-    const auto *consumers = new ConsumerGroupsFlow(m_workspace, *m_tree, *m_many, *m_export, *m_purge, this);
+    const auto *consumers = new ConsumerGroupsController(m_workspace, *m_tree, *m_many, *m_export, *m_purge, this);
     m_layout->setPane(Pane::ConsumerGroups, consumers->pane());
-    connect(consumers, &ConsumerGroupsFlow::told, m_notice, &WindowNotice::showOutcome);
-    connect(consumers, &ConsumerGroupsFlow::messagesRequested, this, [this] {
+    connect(consumers, &ConsumerGroupsController::notified, m_notice, &WindowNotice::showOutcome);
+    connect(consumers, &ConsumerGroupsController::messagesRequested, this, [this] {
         m_layout->show(Pane::Messages);
         m_letters->filterBy({});
         m_letters->focusList();
@@ -235,6 +236,7 @@ void MainWindow::addStatusLine()
     DepthStrip *strip = m_depthFlow->strip();
     line->setLeading(strip);
     line->setTrailing(m_runCard);
+    m_letter->setSummary(new QueueSummary(m_workspace, *strip, *m_runCard));
     setStatusBar(line);
     connect(strip, &DepthStrip::expandRequested, this, [this](bool expand) {
         if (expand)
@@ -246,7 +248,7 @@ void MainWindow::addStatusLine()
         strip->setExpanded(m_layout->isShown(Pane::Depth));
         strip->setVisible(!m_layout->onStartPage());
     });
-    connect(m_ticket, &TicketFlow::told, line,
+    connect(m_ticket, &TicketController::told, line,
             [line](const QString &sentence) { line->showMessage(sentence, 10'000); });
     connect(m_copy, &LetterCopy::told, line, [line](const QString &sentence) { line->showMessage(sentence, 10'000); });
     connect(m_letters->table(), &LetterTableView::selectionDropped, line, [line] {
@@ -256,7 +258,7 @@ void MainWindow::addStatusLine()
 
 void MainWindow::addMenusAndBars()
 {
-    const auto *fixes = new FixFlow(m_workspace, *m_letter, *m_many, dataFile(u"fixes.json"_s), this);
+    const auto *fixes = new FixController(m_workspace, *m_letter, *m_many, dataFile(u"fixes.json"_s), this);
     buildMenus(*this, *m_actions, *m_letter->actions(),
                {.edit = *m_edit,
                 .docks = m_layout->toggleActions(),
@@ -282,23 +284,24 @@ void MainWindow::addMenusAndBars()
 
 void MainWindow::connectRuns()
 {
+    new HistoryWindow({m_actions->listRuns, m_letter->actions()->unfinished(), m_actions->trash}, this);
     new RunActions(*m_actions, *m_many, *m_runs, this);
     m_runCard->setUnfinishedAction(m_letter->actions()->unfinished());
     connect(m_letter->actions(), &LetterActions::severalRequested, this,
             [this](RedriveAction action) { m_many->ask(action, m_letters->table()->selectedLetters()); });
-    connect(m_many, &ManyFlow::exportRequested, this, [this](const LetterList &letters) {
+    connect(m_many, &BulkRedriveController::exportRequested, this, [this](const LetterList &letters) {
         if (letters.empty())
             m_actions->exportLetters->trigger();
         else
             m_export->openForPlace(tr("this review", "All dead letters of …"), letters);
     });
-    connect(m_actions->trash, &QAction::triggered, m_trash, &TrashFlow::open);
-    connect(m_purge, &PurgeFlow::told, m_notice, &WindowNotice::showOutcome);
-    connect(m_moves, &MoveFlow::told, m_notice, &WindowNotice::showOutcome);
-    connect(m_moves, &MoveFlow::exportRequested, m_export, &ExportFlow::openForAll);
-    connect(m_moves, &MoveFlow::progressRequested, m_many, &ManyFlow::showMove);
-    connect(m_moves, &MoveFlow::progressRequested, m_notice, &WindowNotice::forgetError);
-    connect(m_moves, &MoveFlow::started, m_notice, &WindowNotice::forgetError);
+    connect(m_actions->trash, &QAction::triggered, m_trash, &TrashController::open);
+    connect(m_purge, &PurgeController::notified, m_notice, &WindowNotice::showOutcome);
+    connect(m_moves, &MoveController::notified, m_notice, &WindowNotice::showOutcome);
+    connect(m_moves, &MoveController::exportRequested, m_export, &ExportController::openForAll);
+    connect(m_moves, &MoveController::progressRequested, m_many, &BulkRedriveController::showMove);
+    connect(m_moves, &MoveController::progressRequested, m_notice, &WindowNotice::forgetError);
+    connect(m_moves, &MoveController::started, m_notice, &WindowNotice::forgetError);
 }
 
 void MainWindow::connectWindowActions()
@@ -358,16 +361,16 @@ void MainWindow::setAlerts(AlertWatch &watch)
     m_actions->alertForQueue->setVisible(true);
     m_tree->addTreeAction(m_actions->alertForQueue);
     m_depthFlow->setAlerts(watch);
-    auto *flow = new AlertsFlow(watch, *m_actions, *m_tree, *pane, this);
-    connect(flow, &AlertsFlow::connectRequested, m_controller, &ConnectionController::connectTo);
-    connect(flow, &AlertsFlow::chartRequested, this, [this] { m_layout->show(Pane::Depth); });
-    connect(flow, &AlertsFlow::firingCountChanged, m_band, &ConnectionBand::setFiringAlerts);
-    connect(flow, &AlertsFlow::firingCountChanged, m_layout, &WindowLayout::setAlertCount);
+    auto *flow = new AlertsController(watch, *m_actions, *m_tree, *pane, this);
+    connect(flow, &AlertsController::connectRequested, m_controller, &ConnectionController::connectTo);
+    connect(flow, &AlertsController::chartRequested, this, [this] { m_layout->show(Pane::Depth); });
+    connect(flow, &AlertsController::firingCountChanged, m_band, &ConnectionBand::setFiringAlerts);
+    connect(flow, &AlertsController::firingCountChanged, m_layout, &WindowLayout::setAlertCount);
     m_alertTray = new AlertTray(watch, *m_closing, this);
     const auto showAlerts = [this] { m_navigator->goTo(Pane::Alerts); };
     connect(m_band, &ConnectionBand::alertsRequested, this, showAlerts);
     connect(m_alertTray, &AlertTray::alertsRequested, this, showAlerts);
-    connect(m_alertTray, &AlertTray::lettersRequested, flow, &AlertsFlow::showLetters);
+    connect(m_alertTray, &AlertTray::lettersRequested, flow, &AlertsController::showLetters);
 }
 
 void MainWindow::setDepthKeeper(DepthKeeper &keeper)
@@ -417,8 +420,23 @@ void MainWindow::showSession(Session *session)
     m_limitation->setSession(session);
     setWindowTitle(session ? tr("%1 – Dead Letter Office").arg(visible(session->profile().name))
                            : tr("Dead Letter Office"));
-    if (session)
-        m_layout->leaveStartPage();
+    if (!session)
+        return;
+    m_layout->leaveStartPage();
+    connect(session, &Session::stateChanged, this, &MainWindow::showBrokerFeatures, Qt::UniqueConnection);
+    showBrokerFeatures();
+}
+
+void MainWindow::showBrokerFeatures()
+{
+    const Session *session = m_workspace.current();
+    if (!session)
+        return;
+    const ActionPolicy &policy = session->policy();
+    m_actions->purge->setVisible(policy.exists(Ability::Purge));
+    m_actions->moveAll->setVisible(policy.exists(Ability::MoveAll));
+    m_actions->redrivePolicy->setVisible(policy.exists(Ability::SetPolicy));
+    m_layout->setHasConsumerGroups(policy.exists(Ability::ListGroups));
 }
 
 void MainWindow::closeEvent(QCloseEvent *event)

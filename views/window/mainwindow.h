@@ -13,32 +13,32 @@ class ActivityPane;
 class AlertTray;
 class AlertWatch;
 class CloseGuard;
-class ClosingFlow;
+class ClosingController;
 class ConnectionBand;
 class ConnectionController;
 class ConnectionTreePane;
 class DecryptionKeys;
-class DepthFlow;
+class DepthController;
 class DepthKeeper;
 class DepthPane;
 class RepeatFailureMonitor;
 class EditCommands;
 struct Error;
-class ExportFlow;
+class ExportController;
 class LetterPane;
-class ManyFlow;
-class MaskingFlow;
-class RunsFlow;
+class BulkRedriveController;
+class MaskingController;
+class RunsController;
 class LetterCopy;
 class LettersPane;
-class OverviewFlow;
-class MoveFlow;
+class OverviewController;
+class MoveController;
 class PaneNavigator;
-class PurgeFlow;
+class PurgeController;
 class RunCard;
 class Session;
-class TicketFlow;
-class TrashFlow;
+class TicketController;
+class TrashController;
 class WindowActions;
 class WindowLayout;
 class LimitationNotice;
@@ -73,7 +73,7 @@ public:
     void showWarning(const sentences::Message &message);
     [[nodiscard]] DecryptionKeys &decryptionKeys() { return *m_keys; }
     [[nodiscard]] LetterPane *letterPane() const { return m_letter; }
-    [[nodiscard]] OverviewFlow *overview() const { return m_overview; }
+    [[nodiscard]] OverviewController *overview() const { return m_overview; }
 
 Q_SIGNALS:
     //! Somebody wants to practise; whoever made this window starts the practice broker and opens a connection to it.
@@ -90,6 +90,7 @@ private:
     void addStatusLine();
     void addMenusAndBars();
     void connectRuns();
+    void showBrokerFeatures();
     void connectWindowActions();
     void connectPreferences();
     void showSession(Session *session);
@@ -108,22 +109,22 @@ private:
     ActivityPane *m_activity;
     ConnectionBand *m_band;
     ConnectionController *m_controller;
-    ManyFlow *m_many;
-    RunsFlow *m_runs;
+    BulkRedriveController *m_many;
+    RunsController *m_runs;
     RunCard *m_runCard;
     WindowNotice *m_notice;
     LimitationNotice *m_limitation = nullptr;
-    ExportFlow *m_export;
+    ExportController *m_export;
     LetterCopy *m_copy;
-    MaskingFlow *m_masking;
-    TicketFlow *m_ticket = nullptr;
-    ClosingFlow *m_closing;
+    MaskingController *m_masking;
+    TicketController *m_ticket = nullptr;
+    ClosingController *m_closing;
     CloseGuard *m_closeGuard;
-    PurgeFlow *m_purge;
-    MoveFlow *m_moves;
-    TrashFlow *m_trash;
-    OverviewFlow *m_overview;
-    DepthFlow *m_depthFlow;
+    PurgeController *m_purge;
+    MoveController *m_moves;
+    TrashController *m_trash;
+    OverviewController *m_overview;
+    DepthController *m_depthFlow;
     AlertTray *m_alertTray = nullptr;
 };
 

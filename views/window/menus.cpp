@@ -4,9 +4,8 @@
 #include "views/window/menus.h"
 
 #include "views/letter/letteractions.h"
-#include "views/common/icons.h"
 #include "views/window/editcommands.h"
-#include "views/window/windowactions.h"
+#include "views/common/windowactions.h"
 
 #include <QCoreApplication>
 #include <QHash>
@@ -29,9 +28,9 @@ struct Menus
 };
 
 //! \a groups are divided by separators.
-QMenu *addMenu(QMainWindow &window, const QString &title, const QString &name, const QList<QList<QAction *>> &groups)
+QMenu *makeMenu(QMainWindow &window, const QString &title, const QString &name, const QList<QList<QAction *>> &groups)
 {
-    QMenu *menu = window.menuBar()->addMenu(title);
+    auto *menu = new QMenu(title, window.menuBar());
     menu->setObjectName(name);
     menu->setToolTipsVisible(true); // a disabled action says in its tooltip why
     for (const QList<QAction *> &group : groups) {
@@ -46,43 +45,54 @@ QMenu *addMenu(QMainWindow &window, const QString &title, const QString &name, c
 
 void buildMenus(QMainWindow &window, const WindowActions &actions, const LetterActions &letter, const MenuParts &parts)
 {
-    addMenu(window, Menus::tr("&File"), u"menuFile"_s,
-            {{actions.newConnection, actions.editConnection, actions.removeConnection},
-             {actions.connectNow, actions.disconnectNow},
-             {actions.addQueue, actions.removeQueue},
-             {actions.decryptionKeys},
-             {actions.practice, actions.startPage},
-             {actions.quit}});
-    const QMenu *edit = addMenu(window, Menus::tr("&Edit"), u"menuEdit"_s,
-                                {parts.edit.historyActions(),
-                                 parts.edit.selectionActions(),
-                                 {actions.findLetters, actions.findQueue},
-                                 {actions.preferences}});
-    QObject::connect(edit, &QMenu::aboutToShow, &parts.edit, &EditCommands::update);
-    addMenu(window, Menus::tr("&Message"), u"menuLetter"_s,
+    using Groups = QList<QList<QAction *>>;
+    const auto sub = [&window](const QString &title, const QString &name, const Groups &groups) {
+        return makeMenu(window, title, name, groups)->menuAction();
+    };
+    QAction *edit = sub(Menus::tr("&Edit"), u"menuEdit"_s,
+                        {parts.edit.historyActions(),
+                         parts.edit.selectionActions(),
+                         {actions.findLetters, actions.findQueue},
+                         {actions.preferences}});
+    QObject::connect(edit->menu(), &QMenu::aboutToShow, &parts.edit, &EditCommands::update);
+    QAction *connection = sub(Menus::tr("Connec&tion"), u"menuConnection"_s,
+                              {{actions.connectNow, actions.disconnectNow},
+                               {actions.editConnection, actions.removeConnection},
+                               {actions.addQueue, actions.removeQueue}});
+    QAction *copy = sub(Menus::tr("&Copy"), u"menuCopy"_s,
+                        {{letter.copyPayload(), letter.copyCurl(), letter.copyAddress(), parts.ticket},
+                         {actions.copyAsLetters, actions.copyAsTable}});
+    QAction *method = sub(Menus::tr("&Redrive by"), u"menuMethod"_s,
+                          {{letter.replay(), letter.replayElsewhere(), letter.republish(), actions.moveAll}});
+    QAction *history
+        = sub(Menus::tr("&History"), u"menuHistory"_s,
+              {{actions.listRuns, letter.unfinished(), actions.trash}, {actions.showProgress, letter.resolve()}});
+    QAction *queue = sub(Menus::tr("&Queue"), u"menuQueue"_s,
+                         {{actions.redrivePolicy, actions.markQueue, actions.unmarkQueue}, {actions.purge}});
+    window.menuBar()->addActions({
+        sub(Menus::tr("&File"), u"menuFile"_s,
+            {{actions.newConnection, connection, actions.decryptionKeys},
+             {actions.openPlan, actions.importLetters},
+             {actions.practice},
+             {actions.quit}}),
+        edit,
+        sub(Menus::tr("&Message"), u"menuLetter"_s,
             {{actions.refresh, actions.autoRefresh, parts.range},
              {letter.edit(), letter.revert(), actions.drafts},
-             {letter.copyPayload(), letter.copyCurl(), letter.copyAddress(), parts.ticket},
-             {actions.copyAsLetters, actions.copyAsTable, actions.exportLetters},
-             parts.masking});
-    addMenu(window, Menus::tr("&Redrive"), u"menuRedrive"_s,
-            {{letter.replay(), letter.replayElsewhere(), letter.republish(), letter.remove(), actions.reopen},
+             {copy, actions.exportLetters, sub(Menus::tr("&Masking"), u"menuMasking"_s, {parts.masking})}}),
+        sub(Menus::tr("&Redrive"), u"menuRedrive"_s,
+            {{letter.redrive(), method, letter.remove(), actions.reopen},
              parts.fixes,
-             {actions.showProgress, actions.listRuns, actions.openPlan, actions.importLetters},
-             {letter.resolve(), letter.unfinished(), actions.trash},
-             {actions.moveAll, actions.redrivePolicy, actions.markQueue, actions.unmarkQueue},
-             {actions.purge},
-             {actions.unlock, actions.lock}});
-    auto *goTo = new QMenu(Menus::tr("&Go to"), window.menuBar());
-    goTo->setObjectName(u"menuGoTo"_s);
-    goTo->addActions(parts.goTo);
-    addMenu(window, Menus::tr("&View"), u"menuView"_s,
-            {{goTo->menuAction()},
-             parts.docks,
-             {actions.overview, actions.alertRules, actions.alertForQueue},
-             {actions.zoomIn, actions.zoomOut, actions.zoomReset},
-             {actions.resetLayout}});
-    addMenu(window, Menus::tr("&Help"), u"menuHelp"_s, {{actions.manual, actions.commandPalette}, {actions.about}});
+             {history, queue},
+             {actions.unlock, actions.lock}}),
+        sub(Menus::tr("&View"), u"menuView"_s,
+            {{sub(Menus::tr("&Go to"), u"menuGoTo"_s, {parts.goTo}),
+              sub(Menus::tr("&Panes"), u"menuPanes"_s, {parts.docks, {actions.resetLayout}}),
+              sub(Menus::tr("&Zoom"), u"menuZoom"_s, {{actions.zoomIn, actions.zoomOut, actions.zoomReset}})},
+             {actions.startPage, actions.overview},
+             {actions.alertRules, actions.alertForQueue}}),
+        sub(Menus::tr("&Help"), u"menuHelp"_s, {{actions.manual, actions.commandPalette}, {actions.about}}),
+    });
 }
 
 QToolBar *buildToolBar(QMainWindow &window, const WindowActions &actions, const LetterActions &letter)
@@ -96,9 +106,9 @@ QToolBar *buildToolBar(QMainWindow &window, const WindowActions &actions, const 
     bar->addSeparator();
     bar->addAction(actions.refresh);
     bar->addSeparator();
-    bar->addActions({letter.replay(), letter.republish(), letter.remove()});
+    bar->addActions({letter.redrive(), letter.remove()});
     bar->addSeparator();
-    bar->addActions({letter.copyPayload(), letter.copyCurl()});
+    bar->addActions({letter.copyPayload(), actions.exportLetters});
     for (QAction *action : bar->actions()) {
         if (auto *button = qobject_cast<QToolButton *>(bar->widgetForAction(action))) {
             const auto name = [button, action] { button->setAccessibleName(action->text().remove(u'&').remove(u'…')); };
@@ -107,22 +117,6 @@ QToolBar *buildToolBar(QMainWindow &window, const WindowActions &actions, const 
         }
     }
     return bar;
-}
-
-void giveLineIcons(const LetterActions &letter)
-{
-    const QHash<QString, QString> icons{
-        {u"actionReplay"_s, u"replay"_s}, {u"actionReplayElsewhere"_s, u"replay-elsewhere"_s},
-        {u"actionEdit"_s, u"edit"_s},     {u"actionRepublish"_s, u"republish"_s},
-        {u"actionDelete"_s, u"delete"_s}, {u"actionResolve"_s, u"resolve"_s},
-        {u"actionRevert"_s, u"revert"_s}, {u"actionCopyPayload"_s, u"copy"_s},
-        {u"actionCopyCurl"_s, u"curl"_s}, {u"actionCopyAddress"_s, u"address"_s},
-    };
-    for (QAction *action : letter.all()) {
-        if (const QString icon = icons.value(action->objectName()); !icon.isEmpty())
-            action->setIcon(lineIcon(icon));
-    }
-    letter.unfinished()->setIcon(lineIcon(u"warning"_s));
 }
 
 } // namespace dlo

@@ -31,7 +31,5 @@ struct MenuParts
 void buildMenus(QMainWindow &window, const WindowActions &actions, const LetterActions &letter, const MenuParts &parts);
 //! The main actions as a toolbar, objectName "mainToolBar".
 QToolBar *buildToolBar(QMainWindow &window, const WindowActions &actions, const LetterActions &letter);
-//! The letter's actions come with icons of their own; here they get those that follow the palette.
-void giveLineIcons(const LetterActions &letter);
 
 } // namespace dlo

@@ -4,7 +4,7 @@
 #include "views/window/panenavigator.h"
 
 #include "views/common/icons.h"
-#include "views/window/windowactions.h"
+#include "views/common/windowactions.h"
 
 #include <QApplication>
 #include <QHeaderView>

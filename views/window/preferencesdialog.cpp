@@ -4,9 +4,8 @@
 #include "views/window/preferencesdialog.h"
 
 #include "views/common/banner.h"
-#include "views/common/checkbox.h"
 #include "views/common/plainlabel.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 #include "views/trash/retentionform.h"
 
 #include <QComboBox>
@@ -14,6 +13,7 @@
 #include <QFormLayout>
 #include <QPushButton>
 #include <QSpinBox>
+#include <QCheckBox>
 
 using namespace Qt::StringLiterals;
 
@@ -29,7 +29,7 @@ PreferencesDialog::PreferencesDialog(Preferences &preferences, TrashKeeper &tras
     , m_banner(new Banner(this))
     , m_cache(new QSpinBox(this))
     , m_retention(new RetentionForm(trash, this))
-    , m_atLogin(new CheckBox(tr("Start in the system tray at log&in"), this))
+    , m_atLogin(new QCheckBox(tr("Start in the system tray at log&in"), this))
 {
     setObjectName(u"preferencesDialog"_s);
     setAttribute(Qt::WA_DeleteOnClose);

@@ -3,7 +3,7 @@
 
 #include "views/window/textzoom.h"
 
-#include "views/window/windowactions.h"
+#include "views/common/windowactions.h"
 
 #include <QApplication>
 #include <QFontDatabase>

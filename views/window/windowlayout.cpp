@@ -5,8 +5,7 @@
 
 #include "views/common/icons.h"
 #include "views/common/widgetstate.h"
-#include "views/window/dockgrip.h"
-#include "views/window/windowactions.h"
+#include "views/common/windowactions.h"
 
 #include <QDockWidget>
 #include <QEvent>
@@ -100,14 +99,6 @@ void WindowLayout::addDock(Pane pane, const QString &name)
     auto *dock = new QDockWidget(title(pane), &m_window);
     dock->setObjectName(name);
     dock->setAccessibleName(title(pane));
-    if (pane == Pane::Connections || pane == Pane::Message || pane == Pane::Depth)
-        dock->setTitleBarWidget(new DockGrip(dock));
-    // Height is scarce: at the bottom, the title stands beside the content.
-    connect(dock, &QDockWidget::dockLocationChanged, this, [dock](Qt::DockWidgetArea area) {
-        if (area != Qt::NoDockWidgetArea && !dock->titleBarWidget())
-            dock->setFeatures(
-                dock->features().setFlag(QDockWidget::DockWidgetVerticalTitleBar, area == Qt::BottomDockWidgetArea));
-    });
     // Queued, because a dock also reports this while the window is being destroyed.
     connect(dock, &QDockWidget::visibilityChanged, this, &WindowLayout::changed, Qt::QueuedConnection);
     QAction *toggle = dock->toggleViewAction();
@@ -133,6 +124,13 @@ void WindowLayout::setPane(Pane pane, QWidget *content)
     } else {
         m_tabs->addTab(content, title(pane));
     }
+    Q_EMIT changed();
+}
+
+void WindowLayout::setHasConsumerGroups(bool has)
+{
+    m_contents.insert(Pane::ConsumerGroups, has ? m_tabs->widget(1) : nullptr);
+    m_tabs->setTabVisible(1, has);
     Q_EMIT changed();
 }
 
@@ -268,7 +266,7 @@ void WindowLayout::arrangeDocks()
                          {std::min(width * 22 / 100, 400), std::min(width * 22 / 100, 400), width * 365 / 1000},
                          Qt::Horizontal);
     m_window.resizeDocks({m_docks[Pane::Connections], m_docks[Pane::Causes], m_docks[Pane::Depth]},
-                         {height * 40 / 100, height * 45 / 100, height * 30 / 100}, Qt::Vertical);
+                         {height * 40 / 100, height * 45 / 100, height * 34 / 100}, Qt::Vertical);
 }
 
 void WindowLayout::restore()

@@ -68,6 +68,8 @@ public:
     void reset();
     void save();
 
+    void setHasConsumerGroups(bool has); //!< shows or hides their tab
+
 Q_SIGNALS:
     void changed(); //!< isShown() or onStartPage()
 

@@ -4,8 +4,8 @@
 #include "views/window/windownotice.h"
 
 #include "session/session.h"
-#include "views/common/sentences.h"
-#include "views/redrive/runsflow.h"
+#include "views/text/sentences.h"
+#include "views/redrive/runscontroller.h"
 
 #include <QAction>
 #include <QDateTime>
@@ -17,7 +17,7 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-WindowNotice::WindowNotice(RunsFlow &runs, QAction *unfinished, QAction *listRuns, QWidget *parent)
+WindowNotice::WindowNotice(RunsController &runs, QAction *unfinished, QAction *listRuns, QWidget *parent)
     : Banner(parent)
     , m_runs(runs)
     , m_unfinished(unfinished)
@@ -25,7 +25,7 @@ WindowNotice::WindowNotice(RunsFlow &runs, QAction *unfinished, QAction *listRun
 {
     setObjectName("windowNotice"_L1);
     hide();
-    connect(&runs, &RunsFlow::interruptedChanged, this, [this] {
+    connect(&runs, &RunsController::interruptedChanged, this, [this] {
         m_told = false;
         tell();
     });

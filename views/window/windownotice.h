@@ -10,7 +10,7 @@
 namespace dlo {
 
 struct Error;
-class RunsFlow;
+class RunsController;
 class Session;
 
 /*! The banner above the panes: what did not work of connecting, and once for each connection what an earlier time left
@@ -20,7 +20,7 @@ class WindowNotice final : public Banner
     Q_OBJECT
 public:
     //! \a unfinished and \a listRuns: the ways to see to them.
-    WindowNotice(RunsFlow &runs, QAction *unfinished, QAction *listRuns, QWidget *parent);
+    WindowNotice(RunsController &runs, QAction *unfinished, QAction *listRuns, QWidget *parent);
 
     void setSession(Session *session); //!< that is shown; may be null
     void showError(const Error &error);
@@ -32,7 +32,7 @@ public:
 private:
     void tell();
 
-    RunsFlow &m_runs;
+    RunsController &m_runs;
     QAction *m_unfinished;
     QAction *m_listRuns;
     QPointer<Session> m_session;

@@ -50,7 +50,9 @@ GroupValue textValue(GroupValue::Kind kind, QByteArrayView bytes)
 
 std::expected<GroupBy, ChangeError> GroupBy::ofField(const QString &field)
 {
-    GroupBy by{.kind = Kind::Field, .field = field};
+    GroupBy by{.kind = Kind::Field, .field = field, .header = headerNameIn(field)};
+    if (!by.header.isEmpty())
+        return by;
     const QByteArray bytes = field.toUtf8();
     if (bytes.startsWith('$')) {
         auto query = jsonpath::parse(bytes);

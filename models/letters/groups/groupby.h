@@ -5,6 +5,7 @@
 
 #include "change/changespecification.h"
 #include "letters/search/jsontest.h"
+#include "letters/headerfield.h"
 
 #include <QByteArray>
 #include <QByteArrayView>
@@ -29,6 +30,7 @@ struct GroupBy
     Kind kind = Kind::Signature;
     QString field = {}; //!< of Field: as it was written
     JsonTest::Place place = {}; //!< the same, read
+    QString header = {}; //!< instead of \c place, if the field is "header:NAME"
 
     //! \a field: a JSON Pointer (RFC 6901, begins with "/") or a JSONPath (RFC 9535, begins with "$").
     [[nodiscard]] static std::expected<GroupBy, ChangeError> ofField(const QString &field);

@@ -43,12 +43,17 @@ GroupReader::GroupReader(GroupBy by)
 
 quint32 GroupReader::numberOf(const LetterEntry &letter)
 {
-    return m_by.kind == GroupBy::Kind::Field ? numberOf(payloadValue(letter.payload(), m_by.place))
-                                             : numberOfText(textOf(m_by, letter));
+    return m_by.kind == GroupBy::Kind::Field
+        ? numberOf(m_by.header.isEmpty() ? payloadValue(letter.payload(), m_by.place) : valueOf(m_by, letter))
+        : numberOfText(textOf(m_by, letter));
 }
 
 GroupValue GroupReader::valueOf(const GroupBy &by, const LetterEntry &letter)
 {
+    if (!by.header.isEmpty()) {
+        const auto value = headerValue(letter.headers(), by.header);
+        return value ? GroupValue::ofBytes(*value) : GroupValue::ofKind(GroupValue::Kind::Missing);
+    }
     const GroupReader reader(by);
     return by.kind == GroupBy::Kind::Field ? payloadValue(letter.payload(), by.place)
                                            : reader.valueOfText(textOf(by, letter));

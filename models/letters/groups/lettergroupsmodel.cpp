@@ -60,8 +60,8 @@ void LetterGroupsModel::setOf(LetterSnapshot::Of of)
     if (of == m_of)
         return;
     m_of = of;
-    m_follower.setParts(of == LetterSnapshot::Of::All
-                            ? LetterFollower::Parts(LetterFollower::Content)
+    m_follower.setParts(of <= LetterSnapshot::Of::InRange
+                            ? LetterFollower::Content | LetterFollower::Range
                             : LetterFollower::Content | LetterFollower::Filter | LetterFollower::Range);
     m_follower.request();
     Q_EMIT busyChanged();

@@ -13,13 +13,14 @@ namespace dlo {
 LetterSnapshot LetterSnapshot::of(const LetterTableModel &model, Of of, const QString &line)
 {
     LetterSnapshot snapshot{.letters = model.store().snapshot()};
-    if (of == Of::All)
+    if (of == Of::Shown || of == Of::InRange)
+        snapshot.failedBetween = model.failedBetween();
+    if (of == Of::All || of == Of::InRange)
         return snapshot;
     if (const auto search = LetterSearch::read(line, QDateTime::currentDateTime(DisplayTime::timeZone())))
         snapshot.search = *search;
     snapshot.search.setDecoding(model.decoding());
-    if (of == Of::Shown)
-        snapshot.failedBetween = model.failedBetween();
+
     return snapshot;
 }
 

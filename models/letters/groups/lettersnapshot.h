@@ -22,6 +22,7 @@ struct LetterSnapshot
     enum class Of : std::uint8_t
     {
         All,
+        InRange, //!< those that failed in the chosen time range
         Found, //!< those that fit the filter line, whenever they failed
         Shown, //!< those that are in the table
     };

@@ -20,8 +20,7 @@ QString maskedTextOfGroup(const GroupBy &by, const GroupValue &value, const Dead
         const QString cause = maskedCause(letter.error, masked.error);
         return cause == errorSignature(letter.error) ? QString() : cause;
     }
-    const auto payload = masked.payload.isPresent() ? std::optional(masked.payload.view()) : std::nullopt;
-    return payloadValue(payload, by.place) == value ? QString() : QString(maskmarker::text);
+    return GroupReader::valueOf(by, LetterEntry::of(masked)) == value ? QString() : QString(maskmarker::text);
 }
 
 } // namespace

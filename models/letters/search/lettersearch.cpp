@@ -9,6 +9,7 @@
 #include "payload/decode/recordenvelope.h"
 #include "change/readablepayload.h"
 #include "json/jsonindex.h"
+#include "letters/headerfield.h"
 
 #include <algorithm>
 
@@ -45,7 +46,10 @@ bool hasHeader(const LetterEntry &letter, const TextPattern &pattern)
 
 bool hasHeaderLine(const LetterEntry &letter, const TextPattern &pattern)
 {
-    return hasHeader(letter, pattern) || std::ranges::any_of(letter.headers(), [&pattern](const Header &header) {
+    auto headers = letter.headers();
+    if (const auto key = headerValue(headers, routingKeyField))
+        headers.push_back({.name = routingKeyField, .value = key});
+    return hasHeader(letter, pattern) || std::ranges::any_of(headers, [&pattern](const Header &header) {
                const QByteArray line = header.name.toUtf8() + '=' + header.value.value_or(QByteArray());
                return pattern.matches(QByteArrayView(line));
            });

@@ -238,9 +238,9 @@ private Q_SLOTS:
         const QJsonValue error = object(ended.error).value("error"_L1);
         QCOMPARE(error["reason"_L1].toString(), u"file"_s);
         const QString told = error["message"_L1].toString();
-        const auto cause = how == 0 ? "does not exist"_L1
-            : how == 5              ? "is a folder"_L1
-                                    : "cannot be used as a plan: it"_L1;
+        const auto cause = QList{"does not exist"_L1, "truncated"_L1, "not a plan"_L1,
+                                 "modified"_L1,       "is empty"_L1,  "is a folder"_L1}
+                               .at(how);
         QVERIFY2(told.contains(m_plan) && told.contains(cause), qPrintable(told));
         const Ended dry = run({u"redrive"_s, m_plan, u"--dry-run"_s, u"--json"_s});
         QCOMPARE(dry.code, 8);

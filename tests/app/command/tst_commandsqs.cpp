@@ -59,7 +59,7 @@ private Q_SLOTS:
         test::StubbedSqs sqs(3);
         sqs.stub.queue(u"orders-dlq"_s).messages.front().elsewhere = true;
         const auto ended = run(sqs.stub, u"orders-dlq"_s);
-        QVERIFY2(ended.error.contains("about 1 message "), ended.error.constData());
+        QVERIFY2(ended.error.contains("about 1 message."), ended.error.constData());
         QCOMPARE(ended.code, codeWithUnseen);
     }
 
@@ -70,7 +70,7 @@ private Q_SLOTS:
         std::ranges::reverse(sqs.stub.queue(u"orders-dlq"_s).messages);
         sqs.stub.inFlightLimit = 20;
         const auto ended = run(sqs.stub, u"orders-dlq"_s);
-        QVERIFY2(ended.error.contains("about 5 messages because the queue reached its limit"), ended.error.constData());
+        QVERIFY2(ended.error.contains("about 5 messages. The queue reached its limit"), ended.error.constData());
         QCOMPARE(ended.code, codeWithUnseen);
     }
 

@@ -66,7 +66,7 @@ private Q_SLOTS:
         QCOMPARE(cell(0, a + 1), u"B"_s);
         QCOMPARE(cell(0, a, Qt::AccessibleTextRole), u"/a: 1.50"_s);
         QVERIFY(cell(1, a, Qt::ToolTipRole).contains(u"&lt;b&gt;"_s));
-        QCOMPARE(cell(2, a, Qt::ToolTipRole), u"Not in this payload"_s);
+        QCOMPARE(cell(2, a, Qt::ToolTipRole), u"Not in this message"_s);
         QVERIFY(!m_model->index(2, a).data(Model::SortRole).isValid());
         QCOMPARE(m_model->index(0, a).data(Model::KeyRole).value<LetterKey>(), m_model->letter(0)->key());
         // Another payload in its place is another value.

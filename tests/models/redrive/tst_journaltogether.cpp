@@ -8,6 +8,7 @@
 #include <QSqlQuery>
 #include <QTest>
 #include <QtEndian>
+#include <QSemaphore>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
@@ -233,7 +234,15 @@ void JournalTogetherTest::aLockTimeoutFailsTheWholeBatch()
     QVERIFY(await(journal.ready()));
     Writer writer(m_file);
     QVERIFY(writer.writes());
-    for (auto &claim : claimMany(journal)) {
+    QSemaphore queued; // or the worker, still awake, may take the first claim alone
+    auto held = callJournal(&journal, [&queued](JournalFile &) {
+        queued.acquire();
+        return Result<void>();
+    });
+    auto claims = claimMany(journal);
+    queued.release();
+    QVERIFY(await(std::move(held)));
+    for (auto &claim : claims) {
         QCOMPARE(await(std::move(claim)).error_or(Error()).code, u"journal"_s);
         writer.end(); // a retry of the others would now succeed
     }
@@ -255,3 +264,4 @@ void JournalTogetherTest::writtenAndAnsweredWhenTheJournalIsDestroyed()
 
 QTEST_GUILESS_MAIN(JournalTogetherTest)
 #include "tst_journaltogether.moc"
+#include "journal/journalworker.h"

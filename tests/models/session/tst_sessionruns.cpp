@@ -148,6 +148,7 @@ private Q_SLOTS:
         auto *broker = open();
         ready();
         auto wanted = plan(RedriveAction::Republish);
+        broker->setGroups({{.name = u"billing"_s, .queue = u"orders"_s, .lag = 0}});
         wanted.pace.canary = Canary{.letters = 2, .wait = 20ms};
         auto *run = m_session->runs().make(wanted);
         connect(run, &RedriveRunner::stateChanged, this, [run, broker, dies] {

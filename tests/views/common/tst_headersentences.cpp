@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/common/headersentences.h"
+#include "views/text/headersentences.h"
 
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 
 #include <QTest>
 

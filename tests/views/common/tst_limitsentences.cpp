@@ -16,12 +16,12 @@
 #include "storage/lockedfile.h"
 #include "support/await.h"
 #include "support/rawserver.h"
-#include "views/common/changesentences.h"
-#include "views/common/decodersentences.h"
-#include "views/common/preflightsentences.h"
-#include "views/common/schemafilesentences.h"
-#include "views/common/searchsentences.h"
-#include "views/common/sentences.h"
+#include "views/text/changesentences.h"
+#include "views/text/decodersentences.h"
+#include "views/text/preflightsentences.h"
+#include "views/text/schemafilesentences.h"
+#include "views/text/searchsentences.h"
+#include "views/text/sentences.h"
 
 #include <QBuffer>
 #include <QTemporaryDir>

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 
 #include <QLocale>
 #include <QTest>

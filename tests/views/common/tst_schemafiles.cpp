@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/common/schemafilesentences.h"
+#include "views/text/schemafilesentences.h"
 
 #include <QFile>
 #include <QTemporaryDir>

@@ -50,7 +50,10 @@ class TestDepthPane : public QObject
         [&] { QVERIFY2(found, name); }();
         return found;
     }
-    QString readout() { return find<PlainLabel>("depthReadout")->fullText(); }
+    QString readout()
+    {
+        return view()->pointedTime() ? view()->tooltip().text() : find<PlainLabel>("depthReadout")->fullText();
+    }
     DepthLegend *legend() { return find<DepthLegend>("depthLegend"); }
     QString legendText(int row, int column = 0) { return legend()->topLevelItem(row)->text(column); }
 
@@ -382,11 +385,9 @@ private Q_SLOTS:
         make(1);
         give();
         point(m_now - 450 * second);
-        QCOMPARE(view()->frame().zoneLabel(), u"UTC"_s);
         QCOMPARE(view()->frame().ticks().last().label, u"12:00"_s);
         QVERIFY2(readout().startsWith(u"11:52:"_s) && readout().contains(u" UTC"_s), qPrintable(readout()));
         DisplayTime::setZone(DisplayTime::Zone::Local);
-        QCOMPARE(view()->frame().zoneLabel(), u"EDT"_s);
         QCOMPARE(view()->frame().ticks().last().label, u"08:00"_s);
         QVERIFY2(readout().startsWith(u"07:52:"_s) && readout().contains(u" EDT"_s), qPrintable(readout()));
     }

@@ -155,16 +155,14 @@ private Q_SLOTS:
             palette.setColor(QPalette::Window, base);
             palette.setColor(QPalette::Text, base == Qt::white ? Qt::black : Qt::white);
             palette.setColor(QPalette::WindowText, base == Qt::white ? Qt::black : Qt::white);
-            QSet<QString> patterns;
+            QSet<QString> used;
             for (int i = 0; i < 9; ++i) {
                 const QPen pen = seriesPen(i, palette);
                 QVERIFY2(colours::contrast(pen.color(), base) >= 3.0, qPrintable(QString::number(i)));
-                QString pattern;
-                for (const qreal dash : pen.dashPattern())
-                    pattern += QString::number(dash) + u' ';
-                patterns.insert(pattern);
+                QCOMPARE(pen.style(), Qt::SolidLine);
+                used.insert(pen.color().name());
             }
-            QCOMPARE(patterns.size(), 9);
+            QCOMPARE(used.size(), 9);
         }
     }
 };

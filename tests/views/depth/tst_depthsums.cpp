@@ -180,7 +180,7 @@ private Q_SLOTS:
         const auto shown = choice.choose(curves, {0, 1000}, 1);
         QCOMPARE(shown.size(), 9UL);
         for (int i = 0; i < 8; ++i) {
-            QCOMPARE(shown[size_t(i)].slot, i);
+            QCOMPARE(std::ranges::count(shown, i, &DepthSeriesShown::slot), 1);
             QCOMPARE(shown[size_t(i)].curve.key.first, u"q%1"_s.arg(12 + i));
         }
         QCOMPARE(shown.back().others, 12);
@@ -206,7 +206,7 @@ private Q_SLOTS:
         const auto next = choice.choose(curves, {0, 1000}, 1);
         QCOMPARE(next[0].curve.key.first, u"q0"_s);
         for (size_t i = 1; i < 8; ++i)
-            QCOMPARE(next[i].curve.key, first[i].curve.key);
+            QCOMPARE(std::pair(next[i].curve.key, next[i].slot), std::pair(first[i].curve.key, first[i].slot));
     }
 
     void samplesOfThisRun()

@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "overviewfixture.h"
-#include "views/depth/overviewband.h"
-#include "views/depth/overviewcell.h"
-#include "views/depth/overviewlayout.h"
-#include "views/depth/overviewtile.h"
-#include "views/depth/overviewwindow.h"
+#include "views/overview/overviewband.h"
+#include "views/overview/overviewcell.h"
+#include "views/overview/overviewlayout.h"
+#include "views/overview/overviewtile.h"
+#include "views/overview/overviewwindow.h"
 
 #include <QAccessible>
 #include <QAction>

@@ -5,7 +5,7 @@
 #include "overviewfixture.h"
 #include "views/depth/forecasttexts.h"
 #include "views/depth/overviewmodel.h"
-#include "views/depth/overviewpast.h"
+#include "views/overview/overviewpast.h"
 #include "views/depth/overviewtexts.h"
 
 #include <algorithm>

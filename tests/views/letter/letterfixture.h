@@ -6,7 +6,7 @@
 #include "journal/journal.h"
 #include "session/session.h"
 #include "support/fakebroker.h"
-#include "views/send/carefuldialog.h"
+#include "views/send/confirmationdialog.h"
 #include "views/letter/letteractions.h"
 #include "views/letter/letterpane.h"
 #include "views/payload/drafts.h"

@@ -3,7 +3,7 @@
 
 #include "letterfixture.h"
 #include "views/common/plainlabel.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 
 #include <QApplication>
 #include <QComboBox>
@@ -37,17 +37,17 @@ private Q_SLOTS:
     void otherWaysToConfirmWaitToo();
 
 private:
-    CarefulDialog *pressedOpen(std::chrono::milliseconds *now);
+    ConfirmationDialog *pressedOpen(std::chrono::milliseconds *now);
 };
 
 //! Opens the dialog as a person does who holds Ctrl+Return down, or presses it twice: by the first press.
-CarefulDialog *TestLetterConfirming::pressedOpen(std::chrono::milliseconds *now)
+ConfirmationDialog *TestLetterConfirming::pressedOpen(std::chrono::milliseconds *now)
 {
     open();
     show(1);
     [this] { QVERIFY(QTest::qWaitForWindowActive(m_pane.get())); }();
     press(editor(), Qt::Key_Return, Qt::ControlModifier);
-    auto *send = qobject_cast<CarefulDialog *>(dialog(u"sendDialog"_s));
+    auto *send = qobject_cast<ConfirmationDialog *>(dialog(u"sendDialog"_s));
     [send] { QVERIFY(send); }();
     send->readingTime()->setClock([now] { return *now; });
     [send] {

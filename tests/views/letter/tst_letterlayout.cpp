@@ -142,14 +142,14 @@ private Q_SLOTS:
         open();
         auto *offer = addOffer();
         QVERIFY(offer->isVisible());
-        QVERIFY(!find<QPushButton>(u"buttonReplay"_s)->isVisible());
-        QCOMPARE(offer->nextInFocusChain(), find<QPushButton>(u"buttonReplay"_s));
+        QVERIFY(!find<QPushButton>(u"buttonRedrive"_s)->isVisible());
+        QCOMPARE(offer->nextInFocusChain(), find<QPushButton>(u"buttonRedrive"_s));
         m_pane->showSeveral(67);
         QVERIFY(offer->isVisible());
         QCOMPARE(find<QLabel>(u"letterEmpty"_s)->text(), u"67 messages selected"_s);
         QSignalSpy requested(m_pane->actions(), &LetterActions::severalRequested);
-        const std::pair<QString, RedriveAction> buttons[] = {{u"buttonReplay"_s, RedriveAction::Replay},
-                                                             {u"buttonRepublish"_s, RedriveAction::Republish},
+        const std::pair<QString, RedriveAction> buttons[] = {{u"buttonRedrive"_s, RedriveAction::Replay},
+
                                                              {u"buttonDelete"_s, RedriveAction::Remove}};
         for (const auto &[name, action] : buttons) {
             QVERIFY(find<QPushButton>(name)->isVisible());

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "letterfixture.h"
-#include "views/common/visibletext.h"
+#include "views/text/visibletext.h"
 
 #include <QApplication>
 #include <QClipboard>

@@ -3,7 +3,7 @@
 
 #include "letterfixture.h"
 
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 
 #include <QCheckBox>
 #include <QLabel>

@@ -3,7 +3,7 @@
 
 #include "letterfixture.h"
 
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 
 #include <QApplication>
 #include <QClipboard>
@@ -88,7 +88,7 @@ void TestLetterPane::aLetterIsShown()
     QVERIFY(find<QLabel>(u"headersEmpty"_s)->text().contains(u"does not support headers"_s));
     QCOMPARE(m_pane->letter()->transactionId, u"tx-2"_s);
     QVERIFY(m_pane->actions()->replay()->isEnabled());
-    QVERIFY(find<QPushButton>(u"buttonRepublish"_s)->isEnabled());
+    QVERIFY(find<QPushButton>(u"buttonRedrive"_s)->isEnabled());
     QVERIFY(find<QLabel>(u"actionReason"_s)->isHidden());
     auto *details = find<QLabel>(u"details_transactionId"_s);
     QVERIFY(details->text().contains(u"tx-2"_s));
@@ -154,7 +154,7 @@ void TestLetterPane::everyReasonIsShown()
     }
     QCOMPARE(find<QLabel>(u"actionReason"_s)->text(), sentence);
     QVERIFY(find<QLabel>(u"actionReason"_s)->isVisible());
-    QVERIFY(find<QPushButton>(u"buttonReplay"_s)->toolTip().contains(sentence));
+    QVERIFY(find<QPushButton>(u"buttonRedrive"_s)->toolTip().contains(sentence));
 }
 
 void TestLetterPane::theBrokersPlainTextIsShown()

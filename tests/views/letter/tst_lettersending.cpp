@@ -4,7 +4,7 @@
 #include "letterfixture.h"
 
 #include "views/common/fieldlimit.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "views/payload/diffview.h"
 #include "views/send/effectsview.h"
 #include "views/send/senddialog.h"

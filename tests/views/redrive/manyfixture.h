@@ -7,7 +7,7 @@
 #include "redrive/redriverunner.h"
 #include "session/session.h"
 #include "support/fakebroker.h"
-#include "views/redrive/manyflow.h"
+#include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/plandialog.h"
 #include "views/redrive/runpane.h"
 #include "support/preflightwait.h"
@@ -45,7 +45,7 @@ protected:
         m_window = std::make_unique<QWidget>();
         m_window->resize(900, 600);
         m_window->show();
-        m_flow = new ManyFlow(*m_journal, m_window.get());
+        m_flow = new BulkRedriveController(*m_journal, m_window.get());
         m_session->open(std::move(broker));
         QTRY_COMPARE(m_session->letters().store().size(), qsizetype(letters));
         QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Complete);
@@ -86,7 +86,7 @@ protected:
     std::unique_ptr<Journal> m_journal;
     std::unique_ptr<Session> m_session;
     std::unique_ptr<QWidget> m_window;
-    ManyFlow *m_flow = nullptr;
+    BulkRedriveController *m_flow = nullptr;
     FakeBroker *m_broker = nullptr;
 };
 

@@ -196,8 +196,8 @@ private Q_SLOTS:
             if (next->isVisible() && !next->focusProxy() && (next->focusPolicy() & Qt::TabFocus))
                 names.append(next->objectName());
         }
-        QCOMPARE(names.first(4), (QStringList{u"planSamples"_s, u"planKeep"_s, u"planAdvanced"_s, u"planSave"_s}));
-        QCOMPARE(names.size(), 6);
+        QCOMPARE(names.first(4), (QStringList{u"planKeep"_s, u"planAdvanced"_s, u"planSamples"_s, u"planSave"_s}));
+        QCOMPARE(names.at(6), u"switchMethod"_s);
     }
 
     void startTimeFollowsTheZone()

@@ -7,7 +7,7 @@
 #include "exchange/letterline.h"
 #include "plan/planreader.h"
 #include "plan/planwriter.h"
-#include "views/redrive/planflow.h"
+#include "views/redrive/plancontroller.h"
 #include "views/redrive/saveplandialog.h"
 
 #include <QCheckBox>
@@ -250,7 +250,7 @@ private:
     void start(int letters)
     {
         begin(letters);
-        m_plans = new PlanFlow(*m_flow, m_window.get());
+        m_plans = new PlanController(*m_flow, m_window.get());
         m_plans->setSession(m_session.get());
     }
     QString path() const { return m_dir->filePath(u"plan.jsonl"_s); }
@@ -288,7 +288,7 @@ private:
         return texts.join(u' ');
     }
 
-    PlanFlow *m_plans = nullptr;
+    PlanController *m_plans = nullptr;
 };
 
 QTEST_MAIN(TestPlanFlow)

@@ -155,7 +155,7 @@ private Q_SLOTS:
         QVERIFY(!mayConfirm());
         find<QCheckBox>("preflightAccept")->click();
         QVERIFY(mayConfirm());
-        const QSignalSpy exports(m_flow, &ManyFlow::exportRequested);
+        const QSignalSpy exports(m_flow, &BulkRedriveController::exportRequested);
         find<QPushButton>("preflightExport")->click();
         QCOMPARE(exports.size(), 1);
         QCOMPARE(m_broker->lettersThere().size(), 3U);

@@ -6,7 +6,7 @@
 #include "../../models/watch/watchfixture.h"
 #include "plan/savedplan.h"
 #include "views/common/plainlabel.h"
-#include "views/redrive/manyflow.h"
+#include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/runpane.h"
 #include "views/send/questiondialog.h"
 #include "repeats/redrivesummary.h"
@@ -38,7 +38,7 @@ class RunCardTest : public QObject, protected WatchFixture
         using namespace std::chrono_literals;
         begin({.betweenScans = 1h, .settling = 1h, .reading = 1ms});
         m_window = std::make_unique<QWidget>();
-        m_flow = new ManyFlow(*m_journal, m_window.get());
+        m_flow = new BulkRedriveController(*m_journal, m_window.get());
         m_card = new RunCard(*m_workspace, *m_flow, m_window.get());
         m_card->setWatch(*m_watch);
         (new QVBoxLayout(m_window.get()))->addWidget(m_card);
@@ -81,7 +81,7 @@ class RunCardTest : public QObject, protected WatchFixture
     }
 
     std::unique_ptr<QWidget> m_window;
-    ManyFlow *m_flow = nullptr;
+    BulkRedriveController *m_flow = nullptr;
     RunCard *m_card = nullptr;
 
 private Q_SLOTS:
@@ -124,7 +124,7 @@ private Q_SLOTS:
         QVERIFY(!button("runCardCheck")->isVisible());
         open()->pages.hold(); // so that the check shown is the stored one
         QTRY_VERIFY2(text().startsWith(u"3 republished · 0 failed again · checked "_s), qPrintable(text()));
-        const QSignalSpy runs(m_flow, &ManyFlow::runsRequested);
+        const QSignalSpy runs(m_flow, &BulkRedriveController::runsRequested);
         press("runCardDetails");
         QCOMPARE(runs.count(), 1);
         m_flow->setSession(nullptr);
@@ -204,7 +204,7 @@ private Q_SLOTS:
 
     void aDeleteLinksToTheTrash()
     {
-        const QSignalSpy trash(m_flow, &ManyFlow::trashRequested);
+        const QSignalSpy trash(m_flow, &BulkRedriveController::trashRequested);
         start({.action = RedriveAction::Remove, .reason = u"test data"_s});
         press("runCardTrash");
         QCOMPARE(text(), u"3 deleted"_s);

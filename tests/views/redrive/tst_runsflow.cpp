@@ -8,7 +8,7 @@
 #include "views/common/banner.h"
 #include "views/redrive/runlistmodel.h"
 #include "views/redrive/runsdialog.h"
-#include "views/redrive/runsflow.h"
+#include "views/redrive/runscontroller.h"
 
 #include <QAbstractItemModelTester>
 #include <QCheckBox>
@@ -29,8 +29,8 @@ class TestRunsFlow : public test::ManyFixture
     void open(int letters, const ConnectionProfile &profile = {})
     {
         begin(letters, profile);
-        m_runs = new RunsFlow(*m_journal, m_window.get());
-        connect(m_runs, &RunsFlow::resumeRequested, m_flow, &ManyFlow::resume);
+        m_runs = new RunsController(*m_journal, m_window.get());
+        connect(m_runs, &RunsController::resumeRequested, m_flow, &BulkRedriveController::resume);
         m_runs->setSession(m_session.get());
     }
     //! A run of all letters; after \a done of them its connection goes.
@@ -294,7 +294,7 @@ private Q_SLOTS:
     }
 
 private:
-    RunsFlow *m_runs = nullptr;
+    RunsController *m_runs = nullptr;
 };
 
 QTEST_MAIN(TestRunsFlow)

@@ -6,12 +6,12 @@
 #include "trashfixture.h"
 #include "support/preflightwait.h"
 #include "views/letter/letterpane.h"
-#include "views/redrive/manyflow.h"
+#include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/plandialog.h"
 #include "views/redrive/runpane.h"
 #include "views/redrive/sentbeforeform.h"
 #include "views/trash/retentionform.h"
-#include "views/trash/trashflow.h"
+#include "views/trash/trashcontroller.h"
 #include "views/trash/trashmodel.h"
 
 #include <QCheckBox>
@@ -68,9 +68,9 @@ private:
     void openFromADelete()
     {
         m_workspace->setCurrent(session());
-        auto *many = new ManyFlow(*m_journal, m_window.get());
+        auto *many = new BulkRedriveController(*m_journal, m_window.get());
         many->setSession(session());
-        new TrashFlow(*m_workspace, *m_settings, *new LetterPane(m_window.get()), *many, m_window.get());
+        new TrashController(*m_workspace, *m_settings, *new LetterPane(m_window.get()), *many, m_window.get());
         Q_EMIT many->trashRequested();
         QTRY_VERIFY(find<QPushButton>("trashPutBack")->isEnabled());
     }

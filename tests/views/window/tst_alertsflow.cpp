@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "views/alerts/alertspane.h"
-#include "views/window/alertsflow.h"
+#include "views/alerts/alertscontroller.h"
 #include "views/connections/connectiontreepane.h"
 #include "watch/alertwatch.h"
 #include "windowfixture.h"

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/window/alerttray.h"
-#include "views/window/closingflow.h"
-#include "views/window/trayicon.h"
+#include "views/tray/alerttray.h"
+#include "views/tray/closingcontroller.h"
+#include "views/tray/trayicon.h"
 #include "watch/alertwatch.h"
 #include "windowfixture.h"
 
@@ -28,7 +28,7 @@ class TestAlertTray : public QObject
     int m_quits = 0;
 
     MainWindow &window() { return *m_fixture->window; }
-    ClosingFlow &closing() { return *window().findChild<ClosingFlow *>(); }
+    ClosingController &closing() { return *window().findChild<ClosingController *>(); }
     void addRule(qint64 limit, const QString &queue = {})
     {
         AlertRule rule;

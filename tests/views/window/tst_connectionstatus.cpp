@@ -99,9 +99,9 @@ private Q_SLOTS:
         QCOMPARE(text->accessibleName(), name);
         for (const QString &part : {u"PRODUCTION"_s, m_session->profile().name, u"read-only"_s})
             QVERIFY2(name.contains(part), qPrintable(name));
-        const auto *refresh = m_fixture->find<QWidget>("bandRefresh");
+        const auto *updated = m_fixture->find<QWidget>("bandReadAt");
         QVERIFY(
-            m_fixture->window->rect().contains(refresh->mapTo(m_fixture->window.get(), refresh->rect().bottomRight())));
+            m_fixture->window->rect().contains(updated->mapTo(m_fixture->window.get(), updated->rect().bottomRight())));
     }
 
     void theDeepestQueueIsExpandedOnce()

@@ -6,7 +6,7 @@
 #include "views/connections/connectiontreepane.h"
 #include "views/redrive/plandialog.h"
 #include "views/redrive/purgedialog.h"
-#include "views/window/consumergroupsflow.h"
+#include "views/consumers/consumergroupscontroller.h"
 #include "windowfixture.h"
 
 #include <QLabel>
@@ -34,7 +34,7 @@ class TestConsumerGroups : public QObject
 
     MainWindow &window() { return *m_fixture->window; }
     ConnectionTreePane &tree() { return *window().findChild<ConnectionTreePane *>(); }
-    ConsumerGroupsFlow *flow() { return window().findChild<ConsumerGroupsFlow *>(); }
+    ConsumerGroupsController *flow() { return window().findChild<ConsumerGroupsController *>(); }
     QTableView *table() { return m_fixture->find<QTableView>("consumerGroupsTable"); }
     QAction *action(const char *name) { return m_fixture->find<QAction>(name); }
     QToolButton *button(const char *name) { return m_fixture->find<QToolButton>(name); }
@@ -106,7 +106,7 @@ private Q_SLOTS:
     void enterShowsTheMessages()
     {
         open();
-        const QSignalSpy requested(flow(), &ConsumerGroupsFlow::messagesRequested);
+        const QSignalSpy requested(flow(), &ConsumerGroupsController::messagesRequested);
         QTest::keyClick(table(), Qt::Key_Return);
         QCOMPARE(requested.size(), 1);
         QCOMPARE(tree().currentGroup(), u"audit"_s);
@@ -121,19 +121,12 @@ private Q_SLOTS:
         QTRY_VERIFY(label("consumerGroupsNote").contains(u"only messages where data.total < 100"_s));
     }
 
-    void redriveWaitsForTheWholeGroup_data()
-    {
-        QTest::addColumn<QByteArray>("name");
-        QTest::newRow("replay") << "consumerGroupReplayButton"_ba;
-        QTest::newRow("republish") << "consumerGroupRepublishButton"_ba;
-    }
     void redriveWaitsForTheWholeGroup()
     {
-        QFETCH(QByteArray, name);
         open();
         m_fixture->broker->setPageSize(1);
         m_fixture->broker->pages.hold();
-        QTest::mouseClick(button(name.constData()), Qt::LeftButton);
+        QTest::mouseClick(button("consumerGroupRedriveButton"), Qt::LeftButton);
         m_session->letters().setFilter(u"nothing-matches-this"_s);
         QTRY_VERIFY(m_fixture->broker->pages.waiting() > 0);
         m_fixture->broker->pages.release();
@@ -170,7 +163,7 @@ private Q_SLOTS:
         const LetterPage page{.letters = {test::sampleLetter(11, u"orders"_s, u"audit"_s)},
                               .unreadable = {LetterKey{.rowId = u"x"_s}}};
         m_fixture->broker->pages.alwaysAnswer(fails ? Result<LetterPage>(fail({.kind = ErrorKind::Network})) : page);
-        action("consumerGroupReplay")->trigger();
+        action("consumerGroupRedrive")->trigger();
         const auto *notice = m_fixture->find<QWidget>("windowNotice");
         QTRY_COMPARE(notice->findChild<QLabel *>(u"bannerText"_s)->text(), u"The action was not started."_s);
         QVERIFY(!window().findChild<PlanDialog *>());
@@ -181,7 +174,7 @@ private Q_SLOTS:
         open();
         for (const bool cancel : {true, false}) {
             m_fixture->broker->pages.hold();
-            action("consumerGroupReplay")->trigger();
+            action("consumerGroupRedrive")->trigger();
             QVERIFY(button("consumerGroupsCancel")->isVisible());
             if (cancel)
                 button("consumerGroupsCancel")->click();
@@ -204,14 +197,14 @@ private Q_SLOTS:
     void readOnlyDisablesWithTheReason()
     {
         open(Environment::Production);
-        for (const char *name : {"consumerGroupReplay", "consumerGroupRepublish", "consumerGroupPurge"}) {
+        for (const char *name : {"consumerGroupRedrive", "consumerGroupPurge"}) {
             QVERIFY2(!action(name)->isEnabled(), name);
             QVERIFY2(action(name)->toolTip().contains(u"read-only"_s), name);
         }
         QVERIFY(label("consumerGroupsNote").contains(u"read-only"_s));
         QVERIFY(action("consumerGroupExport")->isEnabled());
         QVERIFY(m_session->writeLock().unlock(u"payments"_s));
-        QVERIFY(action("consumerGroupReplay")->isEnabled());
+        QVERIFY(action("consumerGroupRedrive")->isEnabled());
     }
 
     void theTreeMenuFitsTheRow()
@@ -223,7 +216,7 @@ private Q_SLOTS:
             QVERIFY(tree().selectPlace(m_id, u"orders"_s, group));
             const auto menu = treeMenu();
             QVERIFY(!menu.contains(action("actionRemoveConnection")));
-            for (const char *name : {"treeShowMessages", "treeReplay", "treeRepublish", "treeExport", "treePurge"})
+            for (const char *name : {"treeShowMessages", "treeRedrive", "treeExport", "treePurge"})
                 QVERIFY2(menu.contains(action(name)) && action(name)->isEnabled(), name);
         }
     }

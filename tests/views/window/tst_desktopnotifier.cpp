@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/window/alerttray.h"
-#include "views/window/closingflow.h"
-#include "views/window/desktopnotifier.h"
+#include "views/tray/alerttray.h"
+#include "views/tray/closingcontroller.h"
+#include "views/tray/desktopnotifier.h"
 #include "watch/alertwatch.h"
 #include "windowfixture.h"
 
@@ -87,7 +87,7 @@ private Q_SLOTS:
         AlertRuleStore rules(fixture.dir.filePath(u"alerts.json"_s));
         QVERIFY(rules.load());
         AlertWatch watch(fixture.workspace, rules);
-        AlertTray tray(watch, *fixture.window->findChild<ClosingFlow *>(), fixture.window.get());
+        AlertTray tray(watch, *fixture.window->findChild<ClosingController *>(), fixture.window.get());
         tray.setSurroundings({.hasTray = [] { return false; }, .quit = {}, .sessionBus = [&bus] { return bus; }});
         QTRY_VERIFY(watch.isReady());
         AlertRule rule;

@@ -10,12 +10,12 @@
 #include "views/letter/letteractions.h"
 #include "views/letter/letterpane.h"
 #include "views/payload/payloadeditor.h"
-#include "views/redrive/manyflow.h"
+#include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/plandialog.h"
 #include "views/redrive/runpane.h"
 #include "views/send/effectsview.h"
 #include "views/send/readingtime.h"
-#include "views/window/fixflow.h"
+#include "views/fixes/fixcontroller.h"
 
 #include <QAction>
 #include <QCheckBox>
@@ -57,7 +57,7 @@ class TestFixFlow : public QObject
     std::unique_ptr<World> m_world;
     Session *m_session = nullptr;
     LetterPane *m_pane = nullptr;
-    FixFlow *m_flow = nullptr;
+    FixController *m_flow = nullptr;
 
     practice::PracticeBroker &broker() { return m_world->broker; }
     QString fixesFile() const { return m_world->dir.filePath(u"fixes.json"_s); }
@@ -86,10 +86,10 @@ class TestFixFlow : public QObject
         QWidget *window = m_world->window.get();
         m_pane = new LetterPane(window);
         (new QVBoxLayout(window))->addWidget(m_pane);
-        auto *many = new ManyFlow(m_world->journal, window);
+        auto *many = new BulkRedriveController(m_world->journal, window);
         m_pane->setSession(m_session);
         many->setSession(m_session);
-        m_flow = new FixFlow(m_world->workspace, *m_pane, *many, fixesFile(), window);
+        m_flow = new FixController(m_world->workspace, *m_pane, *many, fixesFile(), window);
         window->addAction(m_flow->applyAction());
         window->resize(520, 620);
         window->show();
@@ -297,7 +297,7 @@ private Q_SLOTS:
         click("fixOfferApply");
         click("startLater");
         click("planConfirm");
-        auto *many = m_world->window->findChild<ManyFlow *>();
+        auto *many = m_world->window->findChild<BulkRedriveController *>();
         QTRY_VERIFY(!sheet() && many->current() && many->current()->run()->startsAt());
         if (stopped) {
             many->current()->stop();

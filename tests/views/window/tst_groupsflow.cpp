@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "session/groupnotesfile.h"
-#include "views/groups/failurebars.h"
-#include "views/groups/grouprows.h"
-#include "views/groups/groupspane.h"
+#include "views/causes/failurebars.h"
+#include "views/causes/grouprows.h"
+#include "views/causes/causespane.h"
 #include "views/list/lettertableview.h"
-#include "views/window/groupsflow.h"
+#include "views/list/causescontroller.h"
 #include "windowfixture.h"
 
 #include <QAction>
@@ -178,15 +178,14 @@ private Q_SLOTS:
     void redrivesTheMessagesOfACause()
     {
         openWith(40);
-        auto *flow = m_fixture->window->findChild<GroupsFlow *>();
+        auto *flow = m_fixture->window->findChild<CausesController *>();
         flow->disconnect(); // no review opens
-        QSignalSpy requested(flow, &GroupsFlow::redriveRequested);
+        QSignalSpy requested(flow, &CausesController::redriveRequested);
         QVERIFY(!m_fixture->find<QAction>("groupsDelete")->isEnabled());
         QVERIFY(m_fixture->find<QAction>("groupsDelete")->toolTip().contains(u"Select a failure cause"_s));
         click(1);
         for (const auto &[name, action] :
-             {std::pair("groupsReplay", RedriveAction::Replay), std::pair("groupsRepublish", RedriveAction::Republish),
-              std::pair("groupsDelete", RedriveAction::Remove)}) {
+             {std::pair("groupsRedrive", RedriveAction::Replay), std::pair("groupsDelete", RedriveAction::Remove)}) {
             m_fixture->find<QAction>(name)->trigger();
             QTRY_COMPARE(requested.size(), 1);
             const auto arguments = requested.takeFirst();

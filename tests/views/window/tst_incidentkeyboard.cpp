@@ -5,7 +5,7 @@
 #include "practice/practicebroker.h"
 #include "redrive/redriveplan.h"
 #include "views/common/plainlabel.h"
-#include "views/send/carefuldialog.h"
+#include "views/send/confirmationdialog.h"
 #include "views/send/readingtime.h"
 #include "repeats/repeatfailuremonitor.h"
 #include "windowfixture.h"
@@ -69,12 +69,12 @@ class TestIncidentKeyboard : public QObject
     }
     void confirm(const char *dialogName, const char *buttonName) const
     {
-        QTRY_VERIFY(child<CarefulDialog>(dialogName));
-        auto *dialog = child<CarefulDialog>(dialogName);
+        QTRY_VERIFY(child<ConfirmationDialog>(dialogName));
+        auto *dialog = child<ConfirmationDialog>(dialogName);
         activate(dialog);
         QTRY_VERIFY(dialog->readingTime()->isOver() && child<QPushButton>(buttonName)->isEnabled());
         press(Qt::CTRL | Qt::Key_Return);
-        QTRY_VERIFY(!child<CarefulDialog>(dialogName));
+        QTRY_VERIFY(!child<ConfirmationDialog>(dialogName));
         activate(m_world->window.get());
     }
     QByteArrayList deadPayloads(bool broken) const

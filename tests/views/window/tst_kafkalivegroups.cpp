@@ -45,7 +45,7 @@ private Q_SLOTS:
                 first += table->model()->index(0, column).data().toString();
         }
         QCOMPARE(first, QStringList({group, source, u"Empty"_s, u"0"_s, u"3 msg"_s}));
-        QVERIFY(window.find<QAbstractButton>("consumerGroupRepublishButton")->isHidden());
+        QVERIFY(window.find<QAbstractButton>("consumerGroupRedriveButton")->isHidden());
         QVERIFY(!tree->selectPlace(u"k"_s, source, group));
     }
 };

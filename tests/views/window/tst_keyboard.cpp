@@ -146,7 +146,7 @@ private Q_SLOTS:
             QVERIFY2(!action->toolTip().isEmpty() && !action->statusTip().isEmpty(), name.constData());
             QVERIFY2(!action->icon().isNull(), name.constData());
             QVERIFY2(!action->shortcut().isEmpty(), name.constData());
-            if (!action->isEnabled() && !action->toolTip().contains(u"\nUnavailable: "_s))
+            if (action->isVisible() && !action->isEnabled() && !action->toolTip().contains(u"\nUnavailable: "_s))
                 withoutReason.append(action->text());
             keys.insert(action->shortcut());
         }

@@ -426,7 +426,7 @@ private Q_SLOTS:
         }
         expectNoProblems();
         // These need a handled record, a run, which theIncident() has, or an action whose outcome is unknown.
-        QCOMPARE(neverOpened.join(u' '), u"actionReopen actionShowRun actionResolve actionUnfinished"_s);
+        QCOMPARE(neverOpened.join(u' '), u"actionReopen actionUnfinished actionShowRun actionResolve"_s);
     }
 };
 

@@ -177,7 +177,7 @@ private Q_SLOTS:
         m_view->setColumnWidth(Group, 173);
         m_view->columns().setScope({.oneGroup = true});
         useBroker(true);
-        QCOMPARE(shownColumns(), (QList<int>{EnqueuedAt, MessageId, Error, Queue, Size}));
+        QCOMPARE(shownColumns(), (QList<int>{EnqueuedAt, MessageId, Error, Queue}));
         useBroker(false);
         m_view->columns().setScope({.oneQueue = true});
         QCOMPARE(shownColumns(), (QList<int>{FailedAt, TransactionId, Error, Group, Partition}));
@@ -223,7 +223,7 @@ private Q_SLOTS:
         auto *line = dialog->findChild<QLineEdit *>(u"payloadColumnPath"_s);
         auto *add = dialog->findChild<QPushButton *>(u"payloadColumnAdd"_s);
         const auto *places = dialog->findChild<QListView *>(u"payloadColumnPlaces"_s)->model();
-        QTRY_COMPARE(places->rowCount(), 2); // /orderId and /version
+        QTRY_COMPARE(places->rowCount(), 3); // /orderId, /version and payload
         QVERIFY(!add->isEnabled());
         QTest::keyClicks(line, u"order"_s);
         QVERIFY(!add->isEnabled()); // no path yet

@@ -123,7 +123,7 @@ private Q_SLOTS:
     {
         m_fixture->open(m_fixture->addProfile(u"payments"_s), test::sampleLetters(3));
         auto *action = m_fixture->find<QAction>("actionShowRun");
-        QVERIFY(m_fixture->find<QMenu>("menuRedrive")->actions().contains(action));
+        QVERIFY(m_fixture->find<QMenu>("menuHistory")->actions().contains(action));
         QVERIFY(!action->isEnabled());
         QVERIFY2(action->toolTip().contains(u"This connection has no run or server-side redrive."_s),
                  qPrintable(action->toolTip()));
@@ -165,7 +165,7 @@ private Q_SLOTS:
         auto *action = m_fixture->find<QAction>("actionUnfinished");
         QTRY_VERIFY(action->isEnabled());
         QVERIFY2(action->text().contains(u"(2)"_s), qPrintable(action->text()));
-        QVERIFY(m_fixture->find<QMenu>("menuRedrive")->actions().contains(action));
+        QVERIFY(m_fixture->find<QMenu>("menuHistory")->actions().contains(action));
         auto *notice = m_fixture->find<QWidget>("windowNotice");
         QTRY_VERIFY(notice->isVisible());
         const auto text = notice->findChild<QLabel *>(u"bannerText"_s)->text();

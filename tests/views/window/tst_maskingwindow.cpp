@@ -7,7 +7,7 @@
 #include "masking/maskstore.h"
 #include "practice/practicebroker.h"
 #include "support/await.h"
-#include "views/groups/groupbychoice.h"
+#include "views/causes/groupbychoice.h"
 #include "views/letter/letterpane.h"
 #include "views/list/lettertableview.h"
 #include "views/payload/payloadeditor.h"
@@ -368,7 +368,7 @@ private Q_SLOTS:
         click("sendCancel");
 
         table()->selectAll();
-        QTRY_VERIFY(find<QLabel>("letterEmpty")->isVisible());
+        QTRY_VERIFY(find<QWidget>("queueSummary")->isVisible());
         trigger("actionRepublish");
         QTRY_VERIFY(find<QComboBox>("changeKind"));
         find<QComboBox>("changeKind")->setCurrentIndex(3); // merge patch

@@ -6,7 +6,7 @@
 #include "letters/search/searchtimes.h"
 #include "support/scale.h"
 #include "views/alerts/alerttexts.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 #include "views/common/timefield.h"
 #include "views/depth/depthtexts.h"
 #include "views/redrive/runtexts.h"

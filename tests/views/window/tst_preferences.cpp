@@ -4,10 +4,10 @@
 #include "journal/trash/trashkeeper.h"
 #include "fullwindow.h"
 #include "views/common/colours.h"
-#include "views/common/sentences.h"
-#include "views/common/timerange.h"
+#include "views/text/sentences.h"
+#include "views/text/timerange.h"
 #include "views/connections/connectionband.h"
-#include "views/trash/trashflow.h"
+#include "views/trash/trashcontroller.h"
 #include "views/window/preferencesdialog.h"
 
 #include <QApplication>
@@ -28,7 +28,7 @@ class TestPreferences : public QObject
     QPointer<QDialog> m_dialog;
 
     Preferences &preferences() { return *m_fixture->window->findChild<Preferences *>(); }
-    TrashKeeper &trash() { return m_fixture->window->findChild<TrashFlow *>()->keeper(); }
+    TrashKeeper &trash() { return m_fixture->window->findChild<TrashController *>()->keeper(); }
     Autostart autostart() { return Autostart(m_fixture->dir.filePath(u"config"_s)); }
     QString stored(const char *key) { return m_fixture->settings.value(key).toString(); }
     void choose(const char *box, const QString &text) { m_fixture->find<QComboBox>(box)->setCurrentText(text); }
@@ -73,8 +73,6 @@ private Q_SLOTS:
         QTRY_VERIFY(colours::isDark(m_fixture->window->palette()));
         QVERIFY(colours::isDark(band->palette()));
         QCOMPARE(band->parentWidget()->layout()->contentsMargins(), QMargins());
-        QCOMPARE(m_fixture->find<QCheckBox>("preferencesAtLogin")->palette().color(QPalette::Base),
-                 colours::box(theme::darkPalette()));
         save();
         QCOMPARE(stored("appearance/theme"), u"dark"_s);
         openDialog();

@@ -8,7 +8,7 @@
 #include "brokers/sqs/awsssocache.h"
 #include "core/tlsfiles.h"
 #include "storage/lockedfile.h"
-#include "views/common/sentences.h"
+#include "views/text/sentences.h"
 
 #include <QApplication>
 #include <QTemporaryDir>

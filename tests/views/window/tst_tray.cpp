@@ -3,9 +3,9 @@
 
 #include "redrive/redriverunner.h"
 #include "support/await.h"
-#include "views/window/closingflow.h"
+#include "views/tray/closingcontroller.h"
 #include "views/list/lettertableview.h"
-#include "views/window/trayicon.h"
+#include "views/tray/trayicon.h"
 #include "windowfixture.h"
 
 #include <QAction>
@@ -34,7 +34,7 @@ class TestTray : public QObject
 
     MainWindow &window() { return *m_fixture->window; }
     test::FakeBroker &broker() { return *m_fixture->broker; }
-    ClosingFlow *flow() { return window().findChild<ClosingFlow *>(); }
+    ClosingController *flow() { return window().findChild<ClosingController *>(); }
     QDialog *question() { return window().findChild<QDialog *>(u"closingQuestion"_s); }
     RedriveRunner *run() { return m_fixture->workspace.openRuns().front().second; }
     QString text(const char *name) { return m_fixture->find<QLabel>(name)->text(); }

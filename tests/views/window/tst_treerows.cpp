@@ -230,9 +230,9 @@ private Q_SLOTS:
         }
         QVERIFY(first >= 0);
         QVERIFY2(last - first > metrics.height() / 2, qPrintable(QString::number(last - first)));
-        // Of the 15 minutes the last six are known, so the line is in the right half of its own width.
+        // Of the 15 minutes the last six are known, and they fill the width.
         const int lineLeft = direction == Qt::LeftToRight ? 4 : metrics.horizontalAdvance(u'↗') + 4;
-        QVERIFY2(first > lineLeft + metrics.height() * 2 / 5, qPrintable(QString::number(first)));
+        QVERIFY2(first <= lineLeft + metrics.height() * 2 / 5, qPrintable(QString::number(first)));
     }
 };
 

@@ -6,7 +6,7 @@
 #include "views/common/plainlabel.h"
 #include "views/connections/connectionband.h"
 #include "views/depth/depthstrip.h"
-#include "views/window/alertsflow.h"
+#include "views/alerts/alertscontroller.h"
 
 #include <QDockWidget>
 #include <QHeaderView>
@@ -83,7 +83,7 @@ private Q_SLOTS:
     void firingAlertsAreCountedAndOpened()
     {
         m_fixture->showMessages();
-        auto *alerts = window().findChild<AlertsFlow *>();
+        auto *alerts = window().findChild<AlertsController *>();
         Q_EMIT alerts->firingCountChanged(1);
         QCOMPARE(dock("dockAlerts")->windowTitle(), u"Alerts (1)"_s);
         Q_EMIT window().findChild<ConnectionBand *>()->alertsRequested();

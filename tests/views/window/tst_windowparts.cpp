@@ -126,7 +126,7 @@ private Q_SLOTS:
     {
         const QPalette before = QApplication::palette();
         QAction action(u"x"_s);
-        ConnectionBand band(&action, &action, &action);
+        ConnectionBand band(&action, &action);
         band.show();
         QVERIFY(QTest::qWaitForWindowExposed(&band));
         QApplication::setPalette(QPalette(QColor(0x35, 0x38, 0x3d), QColor(0x2b, 0x2d, 0x31)));

@@ -1,0 +1,404 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "letters/lettertablemodel.h"
+#include "support/fakebroker.h"
+#include "views/common/banner.h"
+#include "views/common/plainlabel.h"
+#include "views/causes/commondialog.h"
+#include "views/causes/groupdelegate.h"
+#include "views/causes/grouprows.h"
+#include "views/causes/causespane.h"
+#include "views/causes/grouptexts.h"
+
+#include <QAbstractItemModelTester>
+#include <QAction>
+#include <QComboBox>
+#include <QLineEdit>
+#include <QMenu>
+#include <QPushButton>
+#include <QScrollBar>
+#include <QSettings>
+#include <QSignalSpy>
+#include <QTableView>
+#include <QTemporaryDir>
+#include <QTest>
+#include <QToolButton>
+
+using namespace Qt::StringLiterals;
+using namespace dlo;
+
+class TestGroupsPane : public QObject
+{
+    Q_OBJECT
+
+    std::unique_ptr<QTemporaryDir> m_dir;
+    std::unique_ptr<QSettings> m_settings;
+    std::unique_ptr<LetterTableModel> m_letters;
+    std::unique_ptr<CausesPane> m_pane;
+
+    template <typename T>
+    T *find(const char *name) const
+    {
+        auto *found = m_pane->findChild<T *>(QString::fromLatin1(name));
+        [&] { QVERIFY2(found, name); }();
+        return found;
+    }
+    QTableView *table() const { return find<QTableView>("groupsTable"); }
+    QString cell(int row, int column) const { return table()->model()->index(row, column).data().toString(); }
+    QString empty() const
+    {
+        const auto *label = find<PlainLabel>("groupsEmpty");
+        return label->isVisible() ? label->fullText() : QString();
+    }
+    bool bannerSays(const QString &words) const
+    {
+        const auto *banner = find<Banner>("groupsBanner");
+        for (const auto *label : banner->findChildren<PlainLabel *>()) {
+            if (banner->isVisible() && label->fullText().contains(words))
+                return true;
+        }
+        return false;
+    }
+    void click(int row) const
+    {
+        QTest::mouseClick(table()->viewport(), Qt::LeftButton, {},
+                          table()->visualRect(table()->model()->index(row, 0)).center());
+    }
+    void makePane()
+    {
+        m_pane = std::make_unique<CausesPane>(*m_settings);
+        new QAbstractItemModelTester(m_pane->rows(), QAbstractItemModelTester::FailureReportingMode::QtTest,
+                                     m_pane.get());
+        // As the window does it, for a filter without other terms.
+        connect(m_pane.get(), &CausesPane::filterRequested, m_letters.get(),
+                [this](const QString &clause) { m_letters->setFilter(clause); });
+        m_pane->resize(900, 260);
+        m_pane->show();
+        QVERIFY(QTest::qWaitForWindowExposed(m_pane.get()));
+        m_pane->activateWindow();
+    }
+    void addLetters()
+    {
+        std::vector<DeadLetter> letters;
+        for (int i = 1; i <= 60; ++i) {
+            letters.push_back(test::sampleLetter(i));
+            letters.back().error = i <= 40 ? u"unknown currency %1"_s.arg(i) : u"time-out"_s;
+            letters.back().payload = Slice::of(i <= 40       ? R"({"country":"IT","n":1})"_ba
+                                                   : i <= 50 ? R"({"country":"FR","n":2})"_ba
+                                                             : R"({"country":["a"]})"_ba);
+        }
+        m_letters->append(letters);
+        m_pane->setLetters(m_letters.get());
+        QTRY_COMPARE(table()->model()->rowCount(), 2);
+    }
+    void chooseField(const QString &field)
+    {
+        find<QComboBox>("groupByKind")->setCurrentIndex(4);
+        auto *edit = find<QLineEdit>("groupByField");
+        QVERIFY(edit->isVisible());
+        edit->setFocus();
+        edit->selectAll();
+        QTest::keyClicks(edit, field);
+        QTest::keyClick(edit, Qt::Key_Return);
+    }
+
+private Q_SLOTS:
+    void init()
+    {
+        m_dir = std::make_unique<QTemporaryDir>();
+        m_settings = std::make_unique<QSettings>(m_dir->filePath(u"s.ini"_s), QSettings::IniFormat);
+        m_letters = std::make_unique<LetterTableModel>(nullptr);
+        makePane();
+    }
+    void cleanup()
+    {
+        m_pane.reset();
+        m_letters.reset();
+    }
+
+    void showsTheGroups()
+    {
+        addLetters();
+        QCOMPARE(cell(0, GroupRows::Value), u"unknown currency <n>"_s);
+        QCOMPARE(cell(0, GroupRows::Count), u"40"_s);
+        QCOMPARE(cell(0, GroupRows::Share), u"67%"_s);
+        QCOMPARE(cell(1, GroupRows::Value), u"time-out"_s);
+        QTRY_COMPARE(find<PlainLabel>("groupsAmount")->fullText(), u"2 causes, 60 messages"_s);
+        QVERIFY(!m_pane->grab().isNull());
+        const QModelIndex over = table()->model()->index(0, GroupRows::OverTime);
+        QVERIFY(over.data(Qt::AccessibleTextRole).toString().contains(u"failed from"_s));
+        QVERIFY(over.data(Qt::ToolTipRole).toString().contains(u"failed from"_s));
+    }
+
+    void saysWhyItIsEmpty()
+    {
+        QVERIFY2(empty().contains(u"Connect to a broker"_s), qPrintable(empty()));
+        m_pane->setLetters(m_letters.get());
+        QTRY_VERIFY2(empty().contains(u"Failure causes of the listed"_s), qPrintable(empty()));
+        QTRY_COMPARE(m_pane->findChild<QTableView *>()->accessibleDescription(), empty());
+        addLetters();
+        QVERIFY(empty().isEmpty());
+        find<QComboBox>("groupByKind")->setCurrentIndex(4);
+        QVERIFY2(empty().contains(u"Enter a payload field"_s), qPrintable(empty()));
+        chooseField(u"country"_s);
+        QVERIFY2(empty().contains(u"Invalid path"_s), qPrintable(empty()));
+        QVERIFY(!find<QAction>("groupsFilter")->isEnabled());
+        chooseField(u"/country"_s);
+        QTRY_COMPARE(table()->model()->rowCount(), 3);
+        QVERIFY(empty().isEmpty());
+        QVERIFY(find<QAction>("groupsFilter")->isEnabled());
+        find<QAction>("groupsOf")->setChecked(true);
+        m_letters->setFilter(u"nothing has this"_s);
+        QTRY_VERIFY2(empty().contains(u"No messages match"_s), qPrintable(empty()));
+    }
+
+    void filtersByEnter()
+    {
+        addLetters();
+        QSignalSpy filter(m_pane.get(), &CausesPane::filterRequested);
+        table()->setFocus();
+        QTest::keyClick(table(), Qt::Key_Down);
+        QTest::keyClick(table(), Qt::Key_Down);
+        QCOMPARE(filter.last().at(1).value<CausesPane::Then>(), CausesPane::Then::SelectFirst);
+        QTest::keyClick(table(), Qt::Key_Return);
+        QCOMPARE(filter.size(), 3);
+        QCOMPARE(filter.last().first().toString(), u"signature:\"time-out\""_s);
+        QCOMPARE(filter.last().at(1).value<CausesPane::Then>(), CausesPane::Then::FocusList);
+        find<QAction>("groupsSelect")->trigger();
+        QCOMPARE(filter.last().at(1).value<CausesPane::Then>(), CausesPane::Then::SelectAll);
+    }
+
+    void aDoubleClickKeepsTheFilterAndEditsANote()
+    {
+        addLetters();
+        find<QMenu>("groupsColumns")->actions().first()->trigger();
+        const auto doubleClick = [this](int column) {
+            const QPoint at = table()->visualRect(table()->model()->index(0, column)).center();
+            QTest::mouseClick(table()->viewport(), Qt::LeftButton, {}, at);
+            QTest::mouseDClick(table()->viewport(), Qt::LeftButton, {}, at);
+        };
+        doubleClick(GroupRows::Value);
+        QCOMPARE(m_letters->rowCount(), 40);
+        QVERIFY(!table()->findChild<QLineEdit *>(u"groupNoteEditor"_s));
+        doubleClick(GroupRows::Note);
+        QCOMPARE(m_letters->rowCount(), 40);
+        QVERIFY(table()->findChild<QLineEdit *>(u"groupNoteEditor"_s));
+    }
+
+    void showsSecondaryColumnsWithRoomOrOnRequest()
+    {
+        addLetters();
+        QVERIFY(!table()->isColumnHidden(GroupRows::Share));
+        QVERIFY(table()->isColumnHidden(GroupRows::Note));
+        m_pane->rows()->setNotes({{m_pane->rows()->group(0)->value.key, u"see JIRA-7"_s}});
+        QVERIFY(!table()->isColumnHidden(GroupRows::Note));
+        m_pane->resize(300, 330);
+        QCOMPARE(m_pane->width(), 300);
+        QTRY_VERIFY(table()->isColumnHidden(GroupRows::Share));
+        QCOMPARE(table()->columnWidth(GroupRows::Value) + table()->columnWidth(GroupRows::Count),
+                 table()->viewport()->width());
+        QTRY_VERIFY(!table()->horizontalScrollBar()->isVisible());
+        QVERIFY(table()->model()->index(0, 0).data(Qt::ToolTipRole).toString().contains(u"JIRA-7"_s));
+        find<QMenu>("groupsColumns")->actions().at(1)->trigger();
+        QVERIFY(!table()->isColumnHidden(GroupRows::Share));
+        makePane();
+        m_pane->resize(300, 330);
+        QTRY_VERIFY(table()->isColumnHidden(GroupRows::LastSeen));
+        QVERIFY(!table()->isColumnHidden(GroupRows::Share));
+    }
+
+    void editsANoteInPlace()
+    {
+        addLetters();
+        QSignalSpy noted(m_pane->rows(), &LetterGroupsModel::noteChanged);
+        table()->setFocus();
+        QTest::keyClick(table(), Qt::Key_F2);
+        auto *editor = table()->findChild<QLineEdit *>(u"groupNoteEditor"_s);
+        QVERIFY(editor);
+        QTest::keyClicks(editor, u"see JIRA-7"_s);
+        QTest::keyClick(editor, Qt::Key_Return);
+        QTRY_COMPARE(noted.size(), 1);
+        QCOMPARE(noted.first().at(1).toString(), u"see JIRA-7"_s);
+        QCOMPARE(cell(0, GroupRows::Note), u"see JIRA-7"_s);
+        // Half typed while the groups are computed anew: it stays open, and at its group.
+        click(1);
+        QTest::keyClick(table(), Qt::Key_F2);
+        editor = table()->findChild<QLineEdit *>(u"groupNoteEditor"_s);
+        QVERIFY(editor);
+        QTest::keyClicks(editor, u"half"_s);
+        std::vector<DeadLetter> more;
+        for (int i = 100; i < 200; ++i) {
+            more.push_back(test::sampleLetter(i));
+            more.back().error = u"time-out"_s;
+        }
+        m_letters->append(more);
+        QTRY_COMPARE(cell(0, GroupRows::Value), u"time-out"_s);
+        QCOMPARE(editor->text(), u"half"_s);
+        QTest::keyClicks(editor, u" typed"_s);
+        QTest::keyClick(editor, Qt::Key_Return);
+        QTRY_COMPARE(cell(0, GroupRows::Note), u"half typed"_s);
+    }
+
+    void keepsItsPlaceOverARefresh()
+    {
+        addLetters();
+        click(1);
+        std::vector<DeadLetter> more;
+        for (int i = 100; i < 200; ++i) {
+            more.push_back(test::sampleLetter(i));
+            more.back().error = u"a new one"_s;
+        }
+        m_letters->append(more);
+        QTRY_COMPARE(table()->model()->rowCount(), 3);
+        QCOMPARE(cell(0, GroupRows::Value), u"a new one"_s);
+        QCOMPARE(table()->currentIndex().row(), 2);
+        QCOMPARE(table()->selectionModel()->selectedRows().first().row(), 2);
+    }
+
+    void saysWhatTheFilterLineCannotSay()
+    {
+        addLetters();
+        chooseField(u"/country"_s);
+        QTRY_COMPARE(table()->model()->rowCount(), 3);
+        QSignalSpy filter(m_pane.get(), &CausesPane::filterRequested);
+        const int array = m_pane->rows()->rowOf(GroupValue::ofKind(GroupValue::Kind::Array).key);
+        QCOMPARE(cell(array, GroupRows::Value), u"(array)"_s);
+        click(array);
+        QVERIFY(filter.isEmpty());
+        QVERIFY(bannerSays(u"cannot be expressed"_s));
+        click(m_pane->rows()->rowOf(GroupValue::ofText(u"FR"_s).key));
+        QCOMPARE(filter.last().first().toString(), u"/country = \"FR\""_s);
+        QVERIFY(!bannerSays(u"cannot be expressed"_s));
+        // The actions must not stay with the row that was chosen before.
+        QVERIFY(find<QAction>("groupsDelete")->isEnabled());
+        click(array);
+        QCOMPARE(m_letters->filter(), QString());
+        QVERIFY(!find<QAction>("groupsDelete")->isEnabled());
+    }
+
+    void doesNotSelectMoreThanTheGroup()
+    {
+        for (int i = 0; i < 4; ++i) {
+            DeadLetter letter = test::sampleLetter(i);
+            letter.payload = Slice::of(i % 2 == 0 ? R"({"i":["A"]})"_ba : R"({"i":["A","B"]})"_ba);
+            m_letters->append({letter});
+        }
+        m_pane->setLetters(m_letters.get());
+        chooseField(u"$.i[*]"_s);
+        QTRY_COMPARE(table()->model()->rowCount(), 2);
+        table()->setCurrentIndex(m_pane->rows()->index(m_pane->rows()->rowOf(GroupValue::ofText(u"A"_s).key), 0));
+        QSignalSpy filter(m_pane.get(), &CausesPane::filterRequested);
+        find<QAction>("groupsSelect")->trigger();
+        QVERIFY(filter.isEmpty());
+        QVERIFY(bannerSays(u"Nothing was selected"_s));
+        find<QAction>("groupsFilter")->trigger();
+        QCOMPARE(filter.size(), 1);
+        QVERIFY(bannerSays(u"one of multiple values"_s));
+    }
+
+    void tellsWhatTheyHaveInCommon()
+    {
+        addLetters();
+        find<QAction>("groupsCommon")->trigger();
+        auto *dialog = find<CommonDialog>("commonDialog");
+        auto *rows = dialog->findChild<QTableView *>(u"commonTable"_s);
+        QTRY_VERIFY(rows->model()->rowCount() > 0);
+        QStringList told;
+        for (int row = 0; row < rows->model()->rowCount(); ++row) {
+            QStringList cells;
+            for (int column = 0; column < 4; ++column)
+                cells << rows->model()->index(row, column).data().toString();
+            told << cells.join(u'|');
+        }
+        QVERIFY2(told.contains(u"Payload /country|IT|100%|0%"_s), qPrintable(told.join(u'\n')));
+        QCOMPARE(dialog->findChild<PlainLabel *>(u"commonTitle"_s)->fullText(), u"unknown currency <n>"_s);
+        QVERIFY(dialog->findChild<PlainLabel *>(u"commonAnswer"_s)->fullText().startsWith(u"Compared 40 messages"_s));
+        rows->selectRow(int(told.indexOf(u"Payload /country|IT|100%|0%"_s)));
+        QSignalSpy filter(m_pane.get(), &CausesPane::commonFilterRequested);
+        QTest::keyClick(rows, Qt::Key_Return);
+        QCOMPARE(filter.size(), 1);
+        dialog->findChild<QPushButton *>(u"commonFilter"_s)->click();
+        QCOMPARE(filter.size(), 2);
+        QCOMPARE(filter.first().first().toString(), u"/country = \"IT\""_s);
+        QVERIFY(!dialog->grab().isNull());
+        m_pane->askAboutSelected({});
+        QVERIFY(bannerSays(u"No messages selected"_s));
+        m_pane->askAboutSelected({m_letters->entry(0)});
+        dialog = find<CommonDialog>("commonDialog");
+        QTRY_VERIFY(
+            dialog->findChild<PlainLabel *>(u"commonAnswer"_s)->fullText().contains(u"At least two messages"_s));
+    }
+
+    void remembersWhatItGroupsBy()
+    {
+        addLetters();
+        chooseField(u"/n"_s);
+        QTRY_COMPARE(table()->model()->rowCount(), 3);
+        find<QAction>("groupsOf")->setChecked(true);
+        makePane();
+        QCOMPARE(find<QComboBox>("groupByKind")->currentIndex(), 4);
+        QCOMPARE(find<QLineEdit>("groupByField")->text(), u"/n"_s);
+        QVERIFY(find<QAction>("groupsOf")->isChecked());
+        m_pane->setLetters(m_letters.get());
+        QTRY_COMPARE(table()->model()->rowCount(), 3);
+        QCOMPARE(table()->model()->headerData(0, Qt::Horizontal, Qt::DisplayRole).toString(), u"/n"_s);
+    }
+
+    void computesNothingWhileItIsHidden()
+    {
+        addLetters();
+        m_pane->hide();
+        QSignalSpy computed(m_pane->rows(), &LetterGroupsModel::computed);
+        DeadLetter letter = test::sampleLetter(500);
+        letter.error = u"another"_s;
+        m_letters->append({letter});
+        QVERIFY(m_pane->rows()->isBusy());
+        m_pane->show();
+        QTRY_COMPARE(table()->model()->rowCount(), 3);
+        QCOMPARE(computed.size(), 1);
+    }
+
+    void writesValuesThatAreMistakable_data()
+    {
+        QTest::addColumn<QByteArray>("token");
+        QTest::addColumn<QString>("shown");
+        QTest::newRow("text") << R"("IT")"_ba << u"IT"_s;
+        QTest::newRow("number") << "7.0"_ba << u"7.0"_s;
+        QTest::newRow("text that looks like a number") << R"("7")"_ba << u"\"7\""_s;
+        QTest::newRow("empty") << R"("")"_ba << u"\"\""_s;
+        QTest::newRow("null") << "null"_ba << u"null"_s;
+        QTest::newRow("text that looks like null") << R"("null")"_ba << u"\"null\""_s;
+        QTest::newRow("hidden") << R"("a\u202eb")"_ba << u"a⟨U+202E⟩b"_s;
+    }
+    void writesValuesThatAreMistakable()
+    {
+        QFETCH(QByteArray, token);
+        QTEST(grouptexts::value(GroupBy{.kind = GroupBy::Kind::Field}, GroupValue::ofToken(token)), "shown");
+    }
+
+    void roundsSharesHonestly()
+    {
+        QCOMPARE(grouptexts::share(0), u"0%"_s);
+        QCOMPARE(grouptexts::share(0.0001), u"< 1%"_s);
+        QCOMPARE(grouptexts::share(0.5), u"50%"_s);
+        QCOMPARE(grouptexts::share(0.9999), u"> 99%"_s);
+        QCOMPARE(grouptexts::share(1), u"100%"_s);
+    }
+
+    void drawsSparklinesWithinTheirRoom()
+    {
+        const QRectF into(10, 20, 64, 16);
+        const QPolygonF line = GroupDelegate::sparkline({0, 5, 10, 0}, into);
+        QCOMPARE(line.size(), 4);
+        QCOMPARE(line.first(), into.bottomLeft());
+        QCOMPARE(line[2].y(), into.top());
+        QVERIFY(into.adjusted(-1, -1, 1, 1).contains(line.boundingRect()));
+        QVERIFY(GroupDelegate::sparkline({0, 0}, into).isEmpty());
+        QVERIFY(GroupDelegate::sparkline({}, into).isEmpty());
+        QVERIFY(GroupDelegate::sparkline({1, 2}, QRectF(0, 0, -4, 5)).isEmpty());
+    }
+};
+
+QTEST_MAIN(TestGroupsPane)
+#include "tst_groupspane.moc"

@@ -1,0 +1,166 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "letters/groups/searchline.h"
+#include "views/causes/causespane.h"
+#include "views/causes/grouprows.h"
+#include "views/common/plainlabel.h"
+#include "views/depth/depthchoice.h"
+#include "views/editor/texteditor.h"
+#include "views/list/lettercolumns.h"
+#include "views/list/lettertableview.h"
+#include "windowfixture.h"
+
+#include <QAbstractButton>
+#include <QAction>
+#include <QComboBox>
+#include <QDialog>
+#include <QLineEdit>
+#include <QTabWidget>
+
+using namespace Qt::StringLiterals;
+using namespace dlo;
+
+//! The queue summary, rows that differ, the Redrive action, the History window and the editor's typing aids.
+class TestEverydayWork : public QObject
+{
+    Q_OBJECT
+
+    std::unique_ptr<test::WindowFixture> m_fixture;
+    Session *m_session = nullptr;
+
+    QString label(const char *name) { return m_fixture->find<PlainLabel>(name)->fullText(); }
+    void trigger(const char *name) { m_fixture->find<QAction>(name)->trigger(); }
+    LetterTableView *table() { return m_fixture->find<LetterTableView>("letterTable"); }
+    TextEditor *editor() { return m_fixture->find<TextEditor>("payloadEditor"); }
+    const LetterGroups &causes() { return m_fixture->find<CausesPane>("groupsPane")->rows()->groups(); }
+    void edit(const char *typed)
+    {
+        table()->selectRow(0);
+        QTRY_VERIFY(editor()->isVisible() && !editor()->isReadOnly());
+        editor()->select(editor()->typedText().indexOf(u"true"), 4);
+        QTest::keyClick(editor(), Qt::Key_Delete);
+        QTest::keyClicks(editor(), QLatin1StringView(typed));
+    }
+
+private Q_SLOTS:
+    void init()
+    {
+        m_fixture = std::make_unique<test::WindowFixture>();
+        m_fixture->window->resize(1366, 768);
+        m_fixture->window->show();
+        auto letters = test::sampleLetters(3);
+        for (DeadLetter &letter : letters) {
+            letter.error = u"timeout"_s;
+            letter.payload = Slice::of("{\"id\":\"a:b\",\"paid\":true}");
+        }
+        letters[0].headers = {{u"tenant"_s, {}, "acme"}};
+        letters[1].headers = {{u"tenant"_s, {}, "acme2"}};
+        m_session = m_fixture->open(m_fixture->addProfile(u"shop"_s), letters);
+    }
+    void cleanup() { m_fixture.reset(); }
+
+    void summaryGivesWayToAMessage()
+    {
+        QTRY_COMPARE(label("summaryCauses"), u"3 × timeout"_s);
+        QVERIFY(label("summaryOldest")
+                    .startsWith(m_session->letters().index(2, LetterTableModel::FailedAt).data().toString()));
+        QVERIFY(label("summaryConsumers").startsWith(u"billing"));
+        table()->selectRow(0);
+        QTRY_VERIFY(!m_fixture->find<QWidget>("queueSummary")->isVisible());
+    }
+
+    void rowsShowPayloadAndHeaders()
+    {
+        const LetterTableModel &rows = m_session->letters();
+        QCOMPARE(rows.index(0, 0).data(LetterTableModel::PreviewRole).toString(), u"a:b · true"_s);
+        table()->columns().addPath(PayloadPath::read(u"header:tenant"_s).value());
+        QCOMPARE(rows.index(1, LetterTableModel::ColumnCount).data().toString(), u"acme2"_s);
+        QCOMPARE(rows.index(2, LetterTableModel::ColumnCount).data().toString(), u"–"_s);
+        QCOMPARE(PayloadPath::preview("\x1f\x8b"), "1f 8b");
+    }
+
+    void eachHeaderGroupFiltersItsOwnMessages()
+    {
+        m_fixture->find<QLineEdit>("groupByField")->setText(u"header:tenant"_s);
+        m_fixture->find<QComboBox>("groupByKind")->setCurrentIndex(int(GroupBy::Kind::Field));
+        QTRY_COMPARE(causes().groups.size(), 3U);
+        for (const LetterGroups all = causes(); const LetterGroup &group : all.groups) {
+            m_session->letters().setFilter(searchline::ofGroup(all, group.value).value().line);
+            QCOMPARE(m_session->letters().rowCount(), 1);
+            QCOMPARE(headerValue(m_session->letters().entry(0).headers(), u"tenant"_s).value_or(""),
+                     group.value.text.toUtf8());
+        }
+    }
+
+    void causesFollowTheTimeRange()
+    {
+        const EpochMs at = test::sampleLetter(2).failedAt.value();
+        m_session->letters().setFailedBetween(std::pair(at, at));
+        QTRY_COMPARE(causes().letters, 1);
+    }
+
+    void aQueueKeepsItsColour()
+    {
+        DepthChoice choice;
+        std::vector<DepthCurve> curves;
+        for (const QChar name : u"abcdefgh"_s)
+            curves.push_back({.key = {QString(name), {}}});
+        for (const DepthSeriesShown &series : choice.choose(curves, {}, 1)) {
+            choice.forget();
+            QCOMPARE(choice.choose({series.curve}, {}, 1).front().slot, series.slot);
+        }
+    }
+
+    void redriveReplaysAndCanSwitch_data()
+    {
+        QTest::addColumn<bool>("several");
+        QTest::newRow("one") << false;
+        QTest::newRow("several") << true;
+    }
+    void redriveReplaysAndCanSwitch()
+    {
+        QFETCH(bool, several);
+        several ? table()->selectAll() : table()->selectRow(0);
+        QTRY_VERIFY(m_fixture->find<QAction>("actionRepublish")->isEnabled());
+        trigger("actionRedrive");
+        QVERIFY(label("redriveMethod").startsWith(u"Replay"));
+        m_fixture->find<QAbstractButton>("switchMethod")->click();
+        QTRY_VERIFY(label("redriveMethod").startsWith(u"Republish"));
+    }
+
+    void redriveRepublishesAnEdit()
+    {
+        edit("1");
+        trigger("actionRedrive");
+        QCOMPARE(label("redriveMethod"), u"Republish: a replay cannot carry edits."_s);
+    }
+
+    void historyHasRunsAndTrash()
+    {
+        trigger("actionTrash");
+        auto *history = m_fixture->find<QDialog>("historyWindow");
+        const QPointer trash = m_fixture->find<QDialog>("trashWindow");
+        QCOMPARE(trash->window(), history);
+        history->findChild<QTabWidget *>()->setCurrentIndex(0);
+        m_fixture->find<QAbstractButton>("runsClose")->click();
+        QVERIFY(!history->isVisible());
+        QTRY_VERIFY(!trash);
+    }
+
+    void bracketsCloseAndEditedLinesAreMarked()
+    {
+        edit("[{\"a\":\"{\"},[");
+        QVERIFY(editor()->typedText().contains(u"[{\"a\":\"{\"},[]]"));
+        QTest::keyClick(editor(), Qt::Key_Backspace);
+        QTest::keyClicks(editor(), u"2]"_s);
+        QVERIFY(editor()->typedText().endsWith(u",2]\n}"));
+        QTRY_VERIFY(editor()->isLineEdited(2));
+        QVERIFY(!editor()->isLineEdited(1) && !editor()->isLineEdited(3));
+        QTest::keyClick(editor(), Qt::Key_F, Qt::AltModifier | Qt::ShiftModifier);
+        QTRY_VERIFY(editor()->typedText().endsWith(u",\n    2\n  ]\n}"));
+    }
+};
+
+QTEST_MAIN(TestEverydayWork)
+#include "tst_everydaywork.moc"

@@ -1,0 +1,106 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/alerts/alertscontroller.h"
+
+#include "masking/displaymask.h"
+#include "session/workspace.h"
+#include "views/alerts/alertrulesdialog.h"
+#include "views/alerts/alertspane.h"
+#include "views/alerts/alerttexts.h"
+#include "views/connections/connectiontreepane.h"
+#include "views/common/windowactions.h"
+#include "watch/alertwatch.h"
+
+#include <QMainWindow>
+
+#include <utility>
+
+namespace dlo {
+
+AlertsController::AlertsController(AlertWatch &watch, WindowActions &actions, ConnectionTreePane &tree,
+                                   AlertsPane &pane, QMainWindow *window)
+    : QObject(window)
+    , m_watch(watch)
+    , m_actions(actions)
+    , m_tree(tree)
+    , m_window(window)
+{
+    connect(actions.alertRules, &QAction::triggered, this, &AlertsController::openRules);
+    connect(actions.alertForQueue, &QAction::triggered, this, &AlertsController::openRuleForSelection);
+    connect(&tree, &ConnectionTreePane::currentProfileChanged, this, &AlertsController::reflect);
+    connect(&pane, &AlertsPane::rulesRequested, this, &AlertsController::openRules);
+    connect(&pane, &AlertsPane::lettersRequested, this, &AlertsController::showLetters);
+    connect(&pane, &AlertsPane::chartRequested, this,
+            [this](const QString &connection, const QString &queue, const QString &group) {
+                showLetters(connection, queue, group);
+                Q_EMIT chartRequested();
+            });
+    connect(&watch.workspace(), &Workspace::sessionOpened, this, &AlertsController::follow);
+    connect(&watch, &AlertWatch::changed, this, &AlertsController::reflectFiring);
+    connect(&DisplayMask::instance(), &DisplayMask::changed, this, &AlertsController::reflectFiring);
+    QMetaObject::invokeMethod(this, &AlertsController::reflectFiring, Qt::QueuedConnection);
+    reflect();
+}
+
+void AlertsController::reflectFiring()
+{
+    QList<TreeAlert> firing;
+    for (const AlertRecord &alert : m_watch.alerts()) {
+        if (!alert.endedAt && !alert.acknowledgedAt)
+            firing.append({alert.connection, alert.queue, alert.group, alerttexts::what(alert)});
+    }
+    m_tree.setFiringAlerts(firing);
+    const int count = int(firing.size());
+    if (std::exchange(m_firing, count) != count)
+        Q_EMIT firingCountChanged(count);
+}
+
+void AlertsController::reflect()
+{
+    WindowActions::permit(m_actions.alertForQueue,
+                          m_tree.currentQueue().isEmpty() ? tr("Select a queue or consumer group first.") : QString());
+}
+
+AlertRulesDialog *AlertsController::dialog()
+{
+    if (!m_dialog) {
+        m_dialog = new AlertRulesDialog(m_watch, m_window); // deletes itself
+        m_dialog->open();
+    }
+    m_dialog->raise();
+    m_dialog->activateWindow();
+    return m_dialog;
+}
+
+void AlertsController::openRules()
+{
+    dialog();
+}
+
+void AlertsController::openRuleForSelection()
+{
+    if (!m_tree.currentQueue().isEmpty())
+        dialog()->addRuleFor(m_tree.currentProfileId(), m_tree.currentQueue(), m_tree.currentGroup());
+}
+
+void AlertsController::showLetters(const QString &connection, const QString &queue, const QString &group)
+{
+    m_pending = {connection, queue, group};
+    if (!m_watch.workspace().session(connection))
+        Q_EMIT connectRequested(connection);
+    selectPending();
+}
+
+void AlertsController::follow(Session *session)
+{
+    connect(session, &Session::dataChanged, this, &AlertsController::selectPending);
+}
+
+void AlertsController::selectPending()
+{
+    if (!m_pending.connection.isEmpty() && m_tree.selectPlace(m_pending.connection, m_pending.queue, m_pending.group))
+        m_pending = {};
+}
+
+} // namespace dlo

@@ -1,0 +1,63 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include <QObject>
+#include <QPointer>
+#include <QString>
+
+class QMainWindow;
+
+namespace dlo {
+
+class AlertRulesDialog;
+class AlertsPane;
+class AlertWatch;
+class ConnectionTreePane;
+class Session;
+class WindowActions;
+
+/*! The ways between alerts and the rest of the window: the dialog of rules, "New alert for this queue…", and from an
+   alert to its letters, opening the connection first when it is closed. GUI thread. */
+class AlertsController final : public QObject
+{
+    Q_OBJECT
+public:
+    AlertsController(AlertWatch &watch, WindowActions &actions, ConnectionTreePane &tree, AlertsPane &pane,
+                     QMainWindow *window);
+
+    void openRules();
+    void openRuleForSelection();
+    //! The queue, or one group of it, is selected, and its letters listed.
+    void showLetters(const QString &connection, const QString &queue, const QString &group);
+
+Q_SIGNALS:
+    //! Of alerts that have neither recovered nor been acknowledged. Also sent soon after construction, unless it is 0.
+    void firingCountChanged(int count);
+    void connectRequested(const QString &connection);
+    void chartRequested(); //!< of what is selected now
+
+private:
+    struct Place
+    {
+        QString connection = {};
+        QString queue = {};
+        QString group = {};
+    };
+    AlertRulesDialog *dialog();
+    void reflect();
+    void reflectFiring();
+    void follow(Session *session);
+    void selectPending();
+
+    AlertWatch &m_watch;
+    WindowActions &m_actions;
+    ConnectionTreePane &m_tree;
+    QMainWindow *m_window;
+    QPointer<AlertRulesDialog> m_dialog;
+    int m_firing = 0;
+    Place m_pending; //!< to be shown when its connection has listed its queues
+};
+
+} // namespace dlo

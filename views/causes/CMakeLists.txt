@@ -1,0 +1,25 @@
+dlo_add_library(NAME views_causes ROOT ${PROJECT_SOURCE_DIR}
+    SOURCES
+        barlayout.cpp
+        barlayout.h
+        causespane.cpp
+        causespane.h
+        commondialog.cpp
+        commondialog.h
+        commonrows.cpp
+        commonrows.h
+        failurebars.cpp
+        failurebars.h
+        failurestrip.cpp
+        failurestrip.h
+        groupbychoice.cpp
+        groupbychoice.h
+        groupdelegate.cpp
+        groupdelegate.h
+        grouprows.cpp
+        grouprows.h
+        groupstable.cpp
+        groupstable.h
+        grouptexts.cpp
+        grouptexts.h
+    LINK dlo_views_common Qt6::Concurrent)

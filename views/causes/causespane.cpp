@@ -1,0 +1,406 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/causes/causespane.h"
+
+#include "letters/groups/searchline.h"
+#include "masking/displaymask.h"
+#include "views/common/banner.h"
+#include "views/common/plainlabel.h"
+#include "views/text/visibletext.h"
+#include "views/causes/commondialog.h"
+#include "views/causes/groupbychoice.h"
+#include "views/causes/grouprows.h"
+#include "views/causes/groupstable.h"
+#include "views/causes/grouptexts.h"
+#include "session/session.h"
+
+#include <QAction>
+#include <QHBoxLayout>
+#include <QMenu>
+#include <QSettings>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include <chrono>
+#include <utility>
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace dlo {
+
+namespace {
+
+constexpr auto byKey = "groups/by"_L1;
+constexpr auto ofKey = "groups/onlyShown"_L1;
+
+} // namespace
+
+CausesPane::CausesPane(QSettings &settings, QWidget *parent)
+    : QWidget(parent)
+    , m_settings(settings)
+    , m_rows(new GroupRows(nullptr, this))
+    , m_choice(new GroupByChoice(this))
+    , m_banner(new Banner(this))
+    , m_table(new GroupsTable(*m_rows, settings, this))
+    , m_empty(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_amount(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_menu(new QMenu(this))
+    , m_filter(add("groupsFilter", tr("&Filter to these messages"), tr("Show only these messages in the list (Enter)")))
+    , m_select(add("groupsSelect", tr("&Select these messages"), tr("Show only these messages and select them all")))
+    , m_common(add("groupsCommon", tr("Find &common fields…"),
+                   tr("Find the fields that set these messages apart from the rest")))
+    , m_commonOfSelected(add("groupsCommonSelected", tr("Find common fields in se&lection…"),
+                             tr("Find the fields that set the messages selected in the list apart from the rest")))
+    , m_note(add("groupsNote", tr("Edit &note"), tr("Add or edit the note for this row (F2)")))
+    , m_onlyFiltered(add("groupsOf", tr("&Group only filtered messages"),
+                         tr("Group all loaded messages, or only those that match the filter and time range")))
+{
+    setObjectName(u"groupsPane"_s);
+    setFocusProxy(m_table);
+    buildMenu();
+    build();
+    m_clock.setInterval(30s);
+    connect(&m_clock, &QTimer::timeout, m_table->viewport(), qOverload<>(&QWidget::update));
+    connect(m_choice, &GroupByChoice::changed, this, &CausesPane::applyChoice);
+    connect(m_rows, &LetterGroupsModel::computed, this, &CausesPane::reflect);
+    connect(m_rows, &LetterGroupsModel::computed, this, &CausesPane::reflectFilter);
+    connect(m_rows, &LetterGroupsModel::computed, this, &CausesPane::narrowCauseClause);
+    connect(m_rows, &LetterGroupsModel::busyChanged, this, &CausesPane::reflect);
+    connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &CausesPane::reflectActions);
+    connect(m_table, &GroupsTable::rowRequested, this, [this](int row) { choose(row, Then::SelectFirst); });
+    connect(m_table, &GroupsTable::rowEntered, this, [this](int row) { choose(row, Then::FocusList); });
+    connect(m_table, &GroupsTable::clearRequested, this, &CausesPane::clearCause);
+    connect(&DisplayMask::instance(), &DisplayMask::changed, this, [this] { delete m_dialog; });
+    m_onlyFiltered->setChecked(m_settings.value(ofKey, false).toBool());
+    m_choice->restore(m_settings.value(byKey).toString());
+    reflect();
+}
+
+CausesPane::~CausesPane() = default;
+
+QAction *CausesPane::add(const char *name, const QString &text, const QString &tip)
+{
+    auto *action = new QAction(text, this);
+    action->setObjectName(QString::fromLatin1(name));
+    action->setToolTip(tip);
+    return action;
+}
+
+void CausesPane::addRedrive(RedriveAction kind, const char *name, const QString &text, const QString &tip)
+{
+    QAction *action = add(name, text, tip);
+    m_menu->addAction(action);
+    m_redrives.push_back({.kind = kind, .action = action, .tip = tip});
+    connect(action, &QAction::triggered, this,
+            [this, at = m_redrives.size() - 1] { Q_EMIT redriveRequested(m_redrives[at].kind, m_cause.key); });
+}
+
+void CausesPane::setBroker(const Session &session)
+{
+    m_choice->offerFor(session.info().capabilities);
+    m_redrives.front().kind = session.policy().preferredRedrive();
+    const bool marks = session.policy().marksHandled();
+    Redrive &remove = *std::ranges::find(m_redrives, RedriveAction::Remove, &Redrive::kind);
+    remove.action->setText(marks ? tr("&Discard…") : tr("&Delete…"));
+    remove.tip = marks ? tr("Mark all messages of this cause as discarded") : tr("Delete all messages of this cause");
+}
+
+void CausesPane::buildMenu()
+{
+    m_menu->setObjectName(u"groupsMenu"_s);
+    m_menu->setToolTipsVisible(true);
+    addRedrive(RedriveAction::Republish, "groupsRedrive", tr("&Redrive…"), tr("Redrive all messages of this cause"));
+    addRedrive(RedriveAction::Remove, "groupsDelete", tr("&Delete…"), tr("Delete all messages of this cause"));
+    m_menu->addSeparator();
+    m_menu->addActions({m_filter, m_select, m_note});
+    m_menu->addSeparator();
+    m_menu->addActions({m_common, m_commonOfSelected});
+    m_menu->addSeparator();
+    m_menu->addAction(m_onlyFiltered);
+    m_menu->addMenu(m_table->columnMenu());
+    m_rows->setOf(LetterSnapshot::Of::InRange);
+    m_onlyFiltered->setCheckable(true);
+    connect(m_onlyFiltered, &QAction::toggled, this, [this](bool only) {
+        m_rows->setOf(only ? LetterSnapshot::Of::Shown : LetterSnapshot::Of::InRange);
+        m_settings.setValue(ofKey, only);
+    });
+    connect(m_filter, &QAction::triggered, this, [this] { choose(m_table->currentIndex().row(), Then::FocusList); });
+    connect(m_select, &QAction::triggered, this, [this] { choose(m_table->currentIndex().row(), Then::SelectAll); });
+    connect(m_common, &QAction::triggered, this, &CausesPane::askAboutGroup);
+    connect(m_commonOfSelected, &QAction::triggered, this, &CausesPane::selectionAsked);
+    connect(m_note, &QAction::triggered, m_table, &GroupsTable::editNote);
+    m_table->setContextMenuPolicy(Qt::CustomContextMenu);
+    connect(m_table, &QWidget::customContextMenuRequested, this,
+            [this](const QPoint &at) { m_menu->popup(m_table->viewport()->mapToGlobal(at)); });
+}
+
+void CausesPane::build()
+{
+    m_banner->setObjectName(u"groupsBanner"_s);
+    m_banner->hide();
+    m_empty->setObjectName(u"groupsEmpty"_s);
+    m_empty->setAlignment(Qt::AlignCenter);
+    m_empty->setAttribute(Qt::WA_TransparentForMouseEvents);
+    (new QVBoxLayout(m_table->viewport()))->addWidget(m_empty);
+    m_amount->setObjectName(u"groupsAmount"_s);
+    m_amount->setAccessibleDescription(tr("Summary of failure causes"));
+    m_amount->setContentsMargins(8, 2, 8, 2);
+    auto *actions = new QToolButton(this);
+    actions->setObjectName(u"groupsActions"_s);
+    actions->setText(tr("Actions"));
+    actions->setAccessibleName(tr("Failure cause actions"));
+    actions->setMenu(m_menu);
+    actions->setPopupMode(QToolButton::InstantPopup);
+    actions->setToolButtonStyle(Qt::ToolButtonTextOnly);
+    actions->setFocusPolicy(Qt::StrongFocus);
+    setTabOrder(actions, m_table);
+    auto *above = new QHBoxLayout;
+    above->setContentsMargins(4, 2, 4, 4);
+    above->setSpacing(4);
+    above->addWidget(m_choice, 1);
+    above->addWidget(actions, 0, Qt::AlignTop);
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addLayout(above);
+    column->addWidget(m_banner);
+    column->addWidget(m_table, 1);
+    column->addWidget(m_amount);
+}
+
+void CausesPane::setLetters(LetterTableModel *letters)
+{
+    if (m_letters)
+        m_letters->disconnect(this);
+    m_letters = letters;
+    m_cause = {};
+    m_rows->setLetters(letters);
+    if (letters) { // a filter takes effect at once, or starts a job
+        connect(letters, &LetterTableModel::orderChanged, this, &CausesPane::reflectFilter);
+        connect(letters, &LetterTableModel::busyChanged, this, &CausesPane::reflectFilter);
+        connect(letters, &LetterTableModel::totalChanged, this, [this] { m_empty->setText(emptyText()); });
+    }
+    reflect();
+    reflectFilter();
+}
+
+void CausesPane::setRestrictions(const std::function<QString(RedriveAction)> &whyNot)
+{
+    for (Redrive &redrive : m_redrives)
+        redrive.whyNot = whyNot(redrive.kind);
+    reflectActions();
+}
+
+void CausesPane::addCauseAction(QAction *action)
+{
+    m_menu->insertAction(m_filter, action);
+}
+
+void CausesPane::applyChoice()
+{
+    m_settings.setValue(byKey, m_choice->state());
+    if (const auto &by = m_choice->groupBy()) {
+        if (by->id() != m_rows->groupBy().id())
+            m_cause = {}; // its clause stays in the filter like any other term
+        m_rows->setGroupBy(*by);
+        Q_EMIT groupByChanged();
+    }
+    m_rows->setActive(isVisible() && m_choice->groupBy());
+    reflect();
+}
+
+void CausesPane::reflect()
+{
+    const bool readable = m_choice->groupBy().has_value();
+    const bool empty = !readable || m_rows->rowCount() == 0;
+    if (empty)
+        m_empty->setText(emptyText());
+    m_empty->setVisible(empty);
+    m_table->setAccessibleDescription(empty ? m_empty->fullText() : QString());
+    m_table->setEnabled(readable);
+    const QString amount = empty ? QString() : grouptexts::amount(m_rows->groups());
+    m_amount->setText((m_onlyFiltered->isChecked() || (m_letters && m_letters->failedBetween())) && !empty
+                          ? tr("%1 (filtered)").arg(amount)
+                          : amount);
+    if (!m_table->currentIndex().isValid())
+        m_table->showLargest();
+    reflectActions();
+}
+
+void CausesPane::reflectFilter()
+{
+    // A filter that cannot be read leaves the list unchanged, and so the highlight.
+    if (m_letters && !m_letters->filterError()) {
+        const QString line = m_letters->filter();
+        if (searchline::without(line, m_requested.clause)) {
+            m_cause = m_requested;
+        } else if (!searchline::without(line, m_cause.clause)) {
+            const LetterGroup *typed = searchline::groupIn(line, m_rows->groups());
+            const auto clause = typed ? searchline::ofGroup(m_rows->groups(), typed->value) : std::nullopt;
+            m_cause = clause ? Cause{.key = typed->value.key, .clause = clause->line} : Cause();
+        }
+    }
+    m_table->setHighlighted(m_cause.clause.isEmpty() ? -1 : m_rows->rowOf(m_cause.key));
+    reflectActions();
+}
+
+//! A substring stops being enough when a cause arrives that contains it too.
+void CausesPane::narrowCauseClause()
+{
+    const LetterGroup *group = m_rows->group(m_table->highlighted());
+    if (group && !group->maskedText.isEmpty())
+        return clearCause(); // the filter spells out what has just been masked
+    const auto clause = group ? searchline::ofGroup(m_rows->groups(), group->value) : std::nullopt;
+    if (clause && clause->line.size() > m_cause.clause.size() && !m_letters->filterError())
+        requestFilter({.key = m_cause.key, .clause = clause->line}, Then::Nothing);
+}
+
+void CausesPane::dropEmptiedCause()
+{
+    if (m_cause.clause.isEmpty() || m_rows->isBusy() || m_rows->rowOf(m_cause.key) >= 0 || m_letters->filterError())
+        return;
+    const bool mayBeFilteredOut = m_letters->failedBetween()
+        || (m_onlyFiltered->isChecked() && m_letters->filter().trimmed() != m_cause.clause);
+    if (mayBeFilteredOut)
+        return;
+    clearCause();
+    m_table->showLargest();
+}
+
+void CausesPane::reflectActions()
+{
+    const bool has = m_choice->groupBy() && m_rows->group(m_table->currentIndex().row());
+    for (QAction *action : {m_filter, m_select, m_common, m_note})
+        action->setEnabled(has);
+    m_commonOfSelected->setEnabled(m_letters != nullptr);
+    const QString noCause = has && m_table->highlighted() >= 0 ? QString() : tr("Select a failure cause first.");
+    for (const Redrive &redrive : m_redrives) {
+        const QString reason = redrive.whyNot.isEmpty() ? noCause : redrive.whyNot;
+        redrive.action->setEnabled(reason.isEmpty());
+        redrive.action->setToolTip(reason.isEmpty() ? redrive.tip : tr("%1\nUnavailable: %2").arg(redrive.tip, reason));
+        redrive.action->setStatusTip(reason.isEmpty() ? redrive.tip : reason);
+    }
+}
+
+QString CausesPane::emptyText() const
+{
+    if (!m_letters)
+        return tr("Connect to a broker to see why messages failed.");
+    if (m_choice->isWrong())
+        return tr("Invalid path. Enter a JSON Pointer (/customer/country) or a JSONPath ($.items[0].sku).");
+    if (!m_choice->groupBy())
+        return tr("Enter a payload field to group by, such as /customer/country.");
+    if (m_letters->total() == 0)
+        return tr("Failure causes of the listed messages appear here, most frequent first.");
+    return m_rows->isBusy() ? tr("Grouping…") : tr("No messages match the filter.");
+}
+
+void CausesPane::choose(int row, Then then)
+{
+    const LetterGroup *group = m_rows->group(row);
+    if (!group || !m_choice->groupBy())
+        return;
+    if (!group->maskedText.isEmpty()) {
+        clearCause();
+        m_banner->show(Banner::Kind::Info,
+                       {tr("The filter for this row would show masked data."),
+                        tr("Reveal the data first, or select messages in the list.")});
+        return;
+    }
+    const auto clause = searchline::ofGroup(m_rows->groups(), group->value);
+    if (!clause) {
+        clearCause(); // the actions must not apply to the row that was chosen before
+        m_banner->show(Banner::Kind::Info,
+                       {tr("This row cannot be expressed as a filter."),
+                        tr("Group by another field, or use “Find common fields”.")});
+        return;
+    }
+    if (!clause->isExact && then == Then::SelectAll) {
+        m_banner->show(Banner::Kind::Info,
+                       {tr("Nothing was selected: some messages have multiple values in this field, and the filter "
+                           "cannot exclude them."),
+                        tr("Use “Filter to these messages”, then select messages in the list.")});
+        return;
+    }
+    if (clause->isExact && m_banner->kind() == Banner::Kind::Info)
+        m_banner->dismiss();
+    else if (!clause->isExact)
+        m_banner->show(Banner::Kind::Info,
+                       {tr("The list also includes messages in which this is one of multiple values."), {}});
+    requestFilter({.key = group->value.key, .clause = clause->line}, then);
+}
+
+void CausesPane::requestFilter(Cause cause, Then then)
+{
+    const QString clause = cause.clause;
+    m_requested = std::move(cause);
+    Q_EMIT filterRequested(clause, then);
+    reflectFilter();
+    m_requested = {};
+}
+
+void CausesPane::clearCause()
+{
+    if (m_banner->kind() == Banner::Kind::Info)
+        m_banner->dismiss();
+    if (m_cause.clause.isEmpty())
+        reflectFilter();
+    else
+        requestFilter({}, Then::Nothing);
+}
+
+void CausesPane::askAboutGroup()
+{
+    const LetterGroup *group = m_rows->group(m_table->currentIndex().row());
+    if (!group)
+        return;
+    const GroupBy &by = m_rows->groups().by;
+    openCommon({.letters = m_rows->snapshot(), .group = LettersOfGroup{.by = by, .key = group->value.key}},
+               m_table->currentIndex().siblingAtColumn(GroupRows::Value).data().toString());
+}
+
+void CausesPane::askAboutSelected(LetterList letters)
+{
+    if (letters.empty()) {
+        m_banner->show(Banner::Kind::Info, {tr("No messages selected."), tr("Select messages in the list first.")});
+        return;
+    }
+    openCommon({.letters = m_rows->snapshot(), .group = std::move(letters)}, tr("Selected messages"));
+}
+
+void CausesPane::openCommon(CommonQuestion question, const QString &title)
+{
+    delete m_dialog;
+    m_dialog = new CommonDialog(title, this);
+    connect(m_dialog, &CommonDialog::filterRequested, this, &CausesPane::commonFilterRequested);
+    question.masks = DisplayMask::active();
+    m_dialog->ask(std::move(question));
+    m_dialog->show();
+}
+
+void CausesPane::showNotesError(const Error &error)
+{
+    const QString what
+        = error.code == u"notes-unreadable"_s ? tr("Could not load the notes.") : tr("Could not save the note.");
+    m_banner->show(Banner::Kind::Error,
+                   {error.serverText.isEmpty() ? what : what + u' ' + visible(error.serverText),
+                    tr("Your text is kept until you quit. Saving is retried with the next note.")});
+}
+
+void CausesPane::showEvent(QShowEvent *event)
+{
+    QWidget::showEvent(event);
+    m_rows->setActive(m_choice->groupBy().has_value());
+    m_clock.start();
+}
+
+void CausesPane::hideEvent(QHideEvent *event)
+{
+    QWidget::hideEvent(event);
+    m_rows->setActive(false);
+    m_clock.stop();
+}
+
+} // namespace dlo

@@ -1,0 +1,136 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "core/error.h"
+#include "letters/groups/commonfields.h"
+#include "letters/letterlist.h"
+#include "letters/lettertablemodel.h"
+#include "journal/verdict.h"
+
+#include <QPointer>
+#include <QTimer>
+#include <QWidget>
+
+#include <cstdint>
+#include <functional>
+#include <vector>
+
+class QAction;
+class QMenu;
+class QSettings;
+
+namespace dlo {
+
+class Session;
+
+class Banner;
+class CommonDialog;
+class GroupByChoice;
+class GroupRows;
+class GroupsTable;
+class PlainLabel;
+
+/*! The "Failure causes" pane: the messages of a list in groups, each with a count and a note. A row is highlighted
+   exactly while its clause is a term of the list's filter. The pane only asks for filters and actions; CausesController
+   carries them out. objectName "groupsPane". */
+class CausesPane final : public QWidget
+{
+    Q_OBJECT
+public:
+    //! What the list does once it is filtered.
+    enum class Then : std::uint8_t
+    {
+        Nothing,
+        SelectFirst,
+        FocusList, //!< and select the first message
+        SelectAll
+    };
+    Q_ENUM(Then)
+
+    CausesPane(QSettings &settings, QWidget *parent = nullptr);
+    ~CausesPane() override;
+
+    void setLetters(LetterTableModel *letters); //!< null: none
+    [[nodiscard]] GroupRows *rows() { return m_rows; }
+    //! The term of the list's filter that stands for the chosen cause; empty: none.
+    [[nodiscard]] QString causeClause() const { return m_cause.clause; }
+    //! If the chosen cause has no messages left, asks to clear its filter and shows the largest one. Not while the list
+    //! is loading, when the cause may still appear.
+    void dropEmptiedCause();
+    //! \a whyNot gives the reason why the connection does not allow an action, or nothing.
+    void setRestrictions(const std::function<QString(RedriveAction)> &whyNot);
+    void setBroker(const Session &session); //!< call it before setRestrictions()
+    void addCauseAction(QAction *action); //!< to the menu, after the redrive actions
+    //! What \a letters, which were selected in the list, have in common.
+    void askAboutSelected(LetterList letters);
+    void showNotesError(const Error &error);
+
+Q_SIGNALS:
+    //! \a clause is to replace causeClause() in the list's filter; empty: to remove it.
+    void filterRequested(const QString &clause, dlo::CausesPane::Then then);
+    //! The same for a field that the messages have in common; it also replaces the previous such \a clause.
+    void commonFilterRequested(const QString &clause);
+    //! For all messages of the row with this GroupValue::key.
+    void redriveRequested(dlo::RedriveAction action, const QByteArray &key);
+    void selectionAsked(); //!< askAboutSelected() is to be called
+    void groupByChanged(); //!< notes are wanted
+
+protected:
+    void showEvent(QShowEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
+
+private:
+    struct Cause
+    {
+        QByteArray key = {};
+        QString clause = {};
+    };
+    struct Redrive
+    {
+        RedriveAction kind;
+        QAction *action;
+        QString tip;
+        QString whyNot = {};
+    };
+
+    QAction *add(const char *name, const QString &text, const QString &tip);
+    void addRedrive(RedriveAction kind, const char *name, const QString &text, const QString &tip);
+    void buildMenu();
+    void build();
+    void applyChoice();
+    void reflect();
+    void reflectFilter();
+    void reflectActions();
+    void narrowCauseClause();
+    [[nodiscard]] QString emptyText() const;
+    void choose(int row, Then then);
+    void requestFilter(Cause cause, Then then);
+    void clearCause();
+    void askAboutGroup();
+    void openCommon(CommonQuestion question, const QString &title);
+
+    QSettings &m_settings;
+    QPointer<LetterTableModel> m_letters;
+    GroupRows *m_rows;
+    GroupByChoice *m_choice;
+    Banner *m_banner;
+    GroupsTable *m_table;
+    PlainLabel *m_empty;
+    PlainLabel *m_amount;
+    QMenu *m_menu;
+    QAction *m_filter;
+    QAction *m_select;
+    QAction *m_common;
+    QAction *m_commonOfSelected;
+    QAction *m_note;
+    QAction *m_onlyFiltered;
+    std::vector<Redrive> m_redrives;
+    Cause m_cause; //!< in the list's filter; its row may be gone
+    Cause m_requested; //!< while filterRequested() is being emitted
+    QTimer m_clock; //!< "3 min ago" grows older
+    QPointer<CommonDialog> m_dialog;
+};
+
+} // namespace dlo

@@ -1,0 +1,299 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/causes/groupstable.h"
+
+#include "views/causes/groupdelegate.h"
+#include "views/causes/grouprows.h"
+
+#include <QHeaderView>
+#include <QKeyEvent>
+#include <QMenu>
+#include <QScopedValueRollback>
+#include <QSettings>
+
+#include <algorithm>
+#include <array>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+namespace {
+
+constexpr auto requestedColumnsKey = "groups/columns"_L1;
+constexpr int causeCharacters = 48; // other columns get only what is left beyond this
+constexpr int fewestCauseCharacters = 14;
+constexpr int mostCauseLines = 3;
+constexpr int measuredRows = 100; // later rows keep to one line: there may be ten thousand
+
+struct SecondaryColumn
+{
+    GroupRows::Column column;
+    QLatin1StringView name; //!< in the settings
+};
+
+//! In the order in which they get room.
+constexpr std::array secondaryColumns{
+    SecondaryColumn{GroupRows::Note, "note"_L1},
+    SecondaryColumn{GroupRows::Share, "share"_L1},
+    SecondaryColumn{GroupRows::LastSeen, "last-seen"_L1},
+    SecondaryColumn{GroupRows::OverTime, "trend"_L1},
+    SecondaryColumn{GroupRows::FirstSeen, "first-seen"_L1},
+};
+
+} // namespace
+
+GroupsTable::GroupsTable(GroupRows &rows, QSettings &settings, QWidget *parent)
+    : QTableView(parent)
+    , m_rows(rows)
+    , m_settings(settings)
+    , m_columnMenu(new QMenu(tr("Always s&how column"), this))
+{
+    setObjectName(u"groupsTable"_s);
+    setAccessibleName(tr("Failure causes"));
+    setModel(&rows);
+    setItemDelegate(new GroupDelegate(this));
+    setSelectionBehavior(SelectRows);
+    setSelectionMode(SingleSelection);
+    setEditTriggers(NoEditTriggers);
+    setAlternatingRowColors(true);
+    setShowGrid(false);
+    setTabKeyNavigation(false);
+    setFrameShape(QFrame::NoFrame);
+    setHorizontalScrollMode(ScrollPerPixel);
+    verticalHeader()->hide();
+    verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
+    verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 8);
+    horizontalHeader()->setSectionResizeMode(QHeaderView::Fixed);
+    horizontalHeader()->setHighlightSections(false);
+    horizontalHeader()->setSortIndicator(GroupRows::Count, Qt::DescendingOrder);
+    setSortingEnabled(true);
+    buildColumnMenu();
+    connect(&rows, &LetterGroupsModel::computed, this, &GroupsTable::fit);
+    connect(horizontalHeader(), &QHeaderView::sortIndicatorChanged, this, &GroupsTable::fitRows);
+    connect(&rows, &QAbstractItemModel::dataChanged, this, [this](const QModelIndex &first) {
+        if (first.column() == GroupRows::Note)
+            fit();
+    });
+    fit();
+}
+
+void GroupsTable::buildColumnMenu()
+{
+    m_columnMenu->setObjectName(u"groupsColumns"_s);
+    const QStringList saved = m_settings.value(requestedColumnsKey).toStringList();
+    for (const SecondaryColumn &each : secondaryColumns) {
+        QAction *action
+            = m_columnMenu->addAction(m_rows.headerData(each.column, Qt::Horizontal, Qt::DisplayRole).toString());
+        action->setCheckable(true);
+        action->setChecked(saved.contains(each.name));
+        if (action->isChecked())
+            m_requested.append(each.column);
+        connect(action, &QAction::toggled, this, [this, each](bool shown) {
+            QStringList names = m_settings.value(requestedColumnsKey).toStringList();
+            names.removeAll(each.name);
+            m_requested.removeAll(each.column);
+            if (shown) {
+                names.append(each.name);
+                m_requested.append(each.column);
+            }
+            m_settings.setValue(requestedColumnsKey, names);
+            fit();
+        });
+    }
+    horizontalHeader()->setContextMenuPolicy(Qt::ActionsContextMenu);
+    horizontalHeader()->addActions(m_columnMenu->actions());
+}
+
+int GroupsTable::highlighted() const
+{
+    const QItemSelection selection = selectionModel()->selection();
+    return selection.isEmpty() ? -1 : selection.first().top();
+}
+
+void GroupsTable::setHighlighted(int row)
+{
+    if (row == highlighted())
+        return;
+    const QScopedValueRollback highlighting(m_highlighting, true);
+    if (row < 0)
+        return clearSelection();
+    selectionModel()->setCurrentIndex(m_rows.index(row, 0),
+                                      QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+}
+
+void GroupsTable::showLargest()
+{
+    const auto &groups = m_rows.groups().groups;
+    const auto largest = std::ranges::max_element(groups, {}, &LetterGroup::count);
+    if (largest == groups.end())
+        return;
+    const QModelIndex index = m_rows.index(int(largest - groups.begin()), 0);
+    selectionModel()->setCurrentIndex(index, QItemSelectionModel::NoUpdate);
+    scrollTo(index);
+}
+
+void GroupsTable::editNote()
+{
+    if (!currentIndex().isValid() || state() == EditingState)
+        return;
+    m_editingNote = true;
+    fit();
+    setFocus(Qt::OtherFocusReason);
+    const QModelIndex note = currentIndex().siblingAtColumn(GroupRows::Note);
+    scrollTo(note);
+    edit(note);
+}
+
+void GroupsTable::closeEditor(QWidget *editor, QAbstractItemDelegate::EndEditHint /*hint*/)
+{
+    QTableView::closeEditor(editor, QAbstractItemDelegate::NoHint); // Tab must not move on to another cause
+    m_editingNote = false;
+    fit();
+}
+
+bool GroupsTable::hasNotes() const
+{
+    return std::ranges::any_of(m_rows.groups().groups,
+                               [this](const LetterGroup &group) { return !m_rows.note(group.value.key).isEmpty(); });
+}
+
+int GroupsTable::widthFor(int column) const
+{
+    const QFontMetrics metrics = fontMetrics();
+    int content = metrics.averageCharWidth()
+        * (column == GroupRows::Note           ? 20
+               : column == GroupRows::OverTime ? 14
+                                               : 0);
+    if (content == 0) {
+        for (int row = 0; row < std::min(m_rows.rowCount(), measuredRows); ++row)
+            content = std::max(content, metrics.horizontalAdvance(m_rows.index(row, column).data().toString()));
+    }
+    const QString title = m_rows.headerData(column, Qt::Horizontal, Qt::DisplayRole).toString();
+    return std::max(content + 14, horizontalHeader()->fontMetrics().horizontalAdvance(title) + metrics.height() + 12);
+}
+
+void GroupsTable::fit()
+{
+    m_editingNote = m_editingNote && m_rows.rowCount() > 0;
+    const int character = fontMetrics().averageCharWidth();
+    setColumnWidth(GroupRows::Count, widthFor(GroupRows::Count));
+    int room = viewport()->width() - columnWidth(GroupRows::Count);
+    const auto isRequired
+        = [this](int column) { return m_requested.contains(column) || (column == GroupRows::Note && m_editingNote); };
+    for (const SecondaryColumn &each : secondaryColumns)
+        room -= isRequired(each.column) ? widthFor(each.column) : 0;
+    for (const SecondaryColumn &each : secondaryColumns) {
+        const int width = widthFor(each.column);
+        const bool fits = !isRequired(each.column) && room - width >= causeCharacters * character
+            && (each.column != GroupRows::Note || hasNotes());
+        room -= fits ? width : 0;
+        setColumnHidden(each.column, !fits && !isRequired(each.column));
+        setColumnWidth(each.column, width);
+    }
+    setColumnWidth(GroupRows::Value, std::max(room, fewestCauseCharacters * character));
+    fitRows();
+}
+
+void GroupsTable::fitRows()
+{
+    const QFontMetrics metrics = fontMetrics();
+    const int margins = 2 * (style()->pixelMetric(QStyle::PM_FocusFrameHMargin, nullptr, this) + 1);
+    for (int row = 0; row < std::min(m_rows.rowCount(), measuredRows); ++row) {
+        const QModelIndex cause = m_rows.index(row, GroupRows::Value);
+        const bool isMarked = GroupDelegate::marksNote(*this, cause);
+        const int width = columnWidth(GroupRows::Value) - margins - (isMarked ? metrics.height() + margins : 0);
+        const int needed = metrics.boundingRect(0, 0, width, 0, Qt::TextWordWrap, cause.data().toString()).height();
+        setRowHeight(row, std::clamp(needed, metrics.height(), mostCauseLines * metrics.height()) + 8);
+    }
+}
+
+QItemSelectionModel::SelectionFlags GroupsTable::selectionCommand(const QModelIndex & /*index*/,
+                                                                  const QEvent * /*event*/) const
+{
+    return QItemSelectionModel::NoUpdate;
+}
+
+//! Screen readers select through the selection model.
+void GroupsTable::selectionChanged(const QItemSelection &selected, const QItemSelection &deselected)
+{
+    QTableView::selectionChanged(selected, deselected);
+    if (!m_highlighting && !selected.isEmpty())
+        Q_EMIT rowRequested(selected.first().top());
+}
+
+void GroupsTable::mousePressEvent(QMouseEvent *event)
+{
+    const int row = rowAt(event->position().toPoint().y());
+    if (row < 0)
+        return;
+    selectionModel()->setCurrentIndex(m_rows.index(row, 0), QItemSelectionModel::NoUpdate);
+    if (row != highlighted())
+        Q_EMIT rowRequested(row);
+    else if (event->button() == Qt::LeftButton)
+        Q_EMIT clearRequested();
+}
+
+void GroupsTable::mouseMoveEvent(QMouseEvent *event)
+{
+    if (event->buttons() == Qt::NoButton) // dragging would move the current row away from the highlight
+        QTableView::mouseMoveEvent(event);
+}
+
+//! Not a second click: the row stays chosen.
+void GroupsTable::mouseDoubleClickEvent(QMouseEvent *event)
+{
+    const QModelIndex index = indexAt(event->position().toPoint());
+    if (!index.isValid())
+        return;
+    if (index.row() != highlighted())
+        Q_EMIT rowRequested(index.row());
+    if (index.column() == GroupRows::Note)
+        editNote();
+}
+
+void GroupsTable::keyPressEvent(QKeyEvent *event)
+{
+    const int before = currentIndex().row();
+    if (before < 0 || state() == EditingState)
+        return QTableView::keyPressEvent(event);
+    switch (event->key()) {
+    case Qt::Key_Return:
+    case Qt::Key_Enter:
+        return Q_EMIT rowEntered(before);
+    case Qt::Key_F2:
+        return editNote();
+    case Qt::Key_Escape:
+        return Q_EMIT clearRequested();
+    case Qt::Key_Space:
+        return before == highlighted() ? Q_EMIT clearRequested() : Q_EMIT rowRequested(before);
+    case Qt::Key_Up:
+    case Qt::Key_Down:
+        if (highlighted() < 0 && m_rows.isFilterable(before)) // the focus made it current; the first key chooses it
+            return Q_EMIT rowRequested(before);
+        break;
+    default:
+        break;
+    }
+    QTableView::keyPressEvent(event);
+    if (currentIndex().isValid() && currentIndex().row() != before)
+        Q_EMIT rowRequested(currentIndex().row());
+}
+
+void GroupsTable::resizeEvent(QResizeEvent *event)
+{
+    QTableView::resizeEvent(event);
+    fit();
+}
+
+void GroupsTable::changeEvent(QEvent *event)
+{
+    QTableView::changeEvent(event);
+    if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange) {
+        verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 8);
+        fit();
+    }
+}
+
+} // namespace dlo

@@ -1,0 +1,62 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "views/consumers/deadletteractions.h"
+#include "views/common/sessioncontroller.h"
+
+#include <optional>
+
+namespace dlo {
+
+class ConnectionTreePane;
+class ConsumerGroupsPane;
+class ExportController;
+class BulkRedriveController;
+class PurgeController;
+class Workspace;
+
+/*! Connects the "Consumer groups" pane and the tree's context menu to the actions on all dead letters of a queue or
+   consumer group. An action selects its target in the tree, waits until the list is freshly and completely loaded, and
+   then takes every message, whatever the filter shows. If the list cannot be completed, it refuses. */
+class ConsumerGroupsController final : public SessionController
+{
+    Q_OBJECT
+public:
+    ConsumerGroupsController(Workspace &workspace, ConnectionTreePane &tree, BulkRedriveController &many,
+                             ExportController &exports, PurgeController &purge, QWidget *window);
+
+    [[nodiscard]] QWidget *pane() const; //!< a child of the window, for the caller to place
+
+Q_SIGNALS:
+    void messagesRequested(); //!< show the message list, without a filter
+
+private:
+    void sessionChanged() override;
+    using Kind = DeadLetterActions::Kind;
+    struct Request
+    {
+        Kind kind = Kind::ShowMessages;
+        LetterQuery query = {};
+    };
+
+    void followTree();
+    void updateUi() override;
+    [[nodiscard]] QString whyNot(Kind kind, const QString &queue, const QString &group) const;
+    void request(Kind kind, const QString &queue, const QString &group);
+    void continueRequest();
+    void carryOut(const Request &request);
+    void dropRequest();
+    void refuse(const QString &reason);
+
+    ConnectionTreePane &m_tree;
+    BulkRedriveController &m_many;
+    ExportController &m_exports;
+    PurgeController &m_purge;
+    ConsumerGroupsPane *m_pane;
+    DeadLetterActions *m_treeActions;
+    std::optional<Request> m_waiting; //!< for its list
+};
+
+} // namespace dlo

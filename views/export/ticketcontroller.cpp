@@ -1,0 +1,131 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/export/ticketcontroller.h"
+
+#include "letters/errorsignature.h"
+#include "masking/displaymask.h"
+#include "session/workspace.h"
+#include "views/common/icons.h"
+#include "views/letter/letterpane.h"
+#include "views/list/letterspane.h"
+#include "views/list/lettertableview.h"
+#include "views/common/windowactions.h"
+
+#include <QAction>
+#include <QClipboard>
+#include <QCoroFuture>
+#include <QDateTime>
+#include <QGuiApplication>
+#include <QMessageBox>
+#include <QPushButton>
+#include <QtConcurrentRun>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+TicketController::TicketController(Workspace &workspace, LettersPane &letters, const LetterPane &letter,
+                                   QWidget *window)
+    : QObject(window)
+    , m_workspace(workspace)
+    , m_letters(letters)
+    , m_letter(letter)
+    , m_window(window)
+    , m_action(new QAction(lineIcon(u"copy"_s), tr("Copy for t&icket"), this))
+{
+    m_action->setObjectName("actionCopyForTicket"_L1);
+    m_action->setShortcut(QKeySequence(u"Ctrl+Alt+K"_s));
+    WindowActions::describe(m_action,
+                            tr("Copy the failure cause, counts, a masked sample and the actions taken as Markdown"));
+    connect(m_action, &QAction::triggered, this, &TicketController::start);
+    connect(&letters, &LettersPane::letterChosen, this, &TicketController::rememberSample);
+    connect(&letters, &LettersPane::severalChosen, this, &TicketController::rememberSample);
+    connect(&workspace, &Workspace::currentChanged, this, [this] {
+        ++m_generation;
+        m_sample.reset(); // the panes may still show the previous connection
+        updateAction();
+    });
+    updateAction();
+}
+
+void TicketController::updateAction()
+{
+    WindowActions::permit(m_action, m_sample ? QString() : tr("Select a failure cause or a message first."));
+}
+
+void TicketController::rememberSample()
+{
+    if (Session *session = m_workspace.current()) {
+        const LetterTableView *table = m_letters.table();
+        const QItemSelection selection
+            = table->selectionModel() ? table->selectionModel()->selection() : QItemSelection();
+        if (auto shown = m_letter.letter())
+            m_sample = std::move(shown);
+        else if (!selection.isEmpty() && table->model() == &session->letters())
+            m_sample = session->letters().letter(selection.first().top());
+    }
+    updateAction();
+}
+
+void TicketController::start()
+{
+    rememberSample(); // its details may have arrived since it was selected
+    Session *session = m_workspace.current();
+    if (!session || !m_sample)
+        return;
+    const Ticket ticket{.connection = session->profile().name,
+                        .at = QDateTime::currentMSecsSinceEpoch(),
+                        .sample = *m_sample,
+                        .rules = DisplayMask::instance().rules(session->profile().id), // also while revealed
+                        .loaded = session->letters().store().snapshot(),
+                        .isListComplete = session->loader().state() == LetterLoader::State::Complete
+                            && session->loader().query().range.isDefault()};
+    if (ticket.hasDecryptedSample())
+        askAboutDecrypted(ticket);
+    else
+        copy(ticket);
+}
+
+void TicketController::askAboutDecrypted(const Ticket &ticket)
+{
+    auto *box = new QMessageBox(QMessageBox::Question, tr("Copy for ticket"),
+                                tr("The sample message was decrypted. Include its payload and headers in the ticket?"),
+                                QMessageBox::Cancel, m_window);
+    box->setObjectName("ticketDecrypted"_L1);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->setInformativeText(ticket.rules.isEmpty() ? tr("This connection has no masking rules.")
+                                                   : tr("The masking rules apply either way."));
+    QPushButton *omit = box->addButton(tr("&Omit"), QMessageBox::AcceptRole);
+    omit->setObjectName("ticketOmit"_L1);
+    QPushButton *include = box->addButton(tr("&Include"), QMessageBox::AcceptRole);
+    include->setObjectName("ticketInclude"_L1);
+    box->setDefaultButton(omit);
+    connect(box, &QMessageBox::buttonClicked, this,
+            [this, chosen = ticket, omit, include, generation = m_generation](const QAbstractButton *button) mutable {
+                chosen.includesDecrypted = button == include;
+                if (generation == m_generation && (button == omit || button == include))
+                    copy(chosen);
+            });
+    box->open();
+}
+
+QCoro::Task<void> TicketController::copy(Ticket ticket)
+{
+    const QPointer self(this);
+    const auto generation = ++m_generation;
+    const auto actions = co_await readCauseActions(&m_workspace.journal(), m_workspace.current()->broker(),
+                                                   ticket.sample.address.queue, errorSignature(ticket.sample.error));
+    if (actions)
+        ticket.actions = *actions;
+    auto writing = QtConcurrent::run(ticketText, ticket);
+    const QString text = co_await writing;
+    if (!self || generation != m_generation)
+        co_return;
+    QGuiApplication::clipboard()->setText(text);
+    Q_EMIT told(ticket.rules.isEmpty()
+                    ? tr("Ticket text copied. Nothing is masked: this connection has no masking rules.")
+                    : tr("Ticket text copied with the masking rules applied."));
+}
+
+} // namespace dlo

@@ -1,0 +1,154 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/export/tickettext.h"
+
+#include "letters/errorsignature.h"
+#include "letters/groups/groupreader.h"
+#include "letters/groups/maskedgroups.h"
+#include "masking/markdown.h"
+#include "views/text/masktexts.h"
+#include "views/text/sentences.h"
+#include "views/common/visiblelines.h"
+
+#include <QCoreApplication>
+#include <QDateTime>
+#include <QTimeZone>
+
+#include <map>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+namespace {
+
+struct TicketTr
+{
+    Q_DECLARE_TR_FUNCTIONS(dlo::TicketTr)
+};
+
+constexpr qsizetype longestTicketBlock = 4000; // characters
+
+QString ticketTime(std::optional<EpochMs> time)
+{
+    return time ? QDateTime::fromMSecsSinceEpoch(*time, QTimeZone::UTC).toString(u"yyyy-MM-dd HH:mm:ss 'UTC'") : u"–"_s;
+}
+
+QString ticketBlock(const QString &text)
+{
+    const QString cut = text.size() > longestTicketBlock ? text.left(longestTicketBlock) + u'…' : text;
+    return markdown::fenced(visibleLines(cut), "text"_L1);
+}
+
+QStringList ticketCounts(const Ticket &ticket)
+{
+    struct Count
+    {
+        qint64 all = 0;
+        qint64 ofCause = 0;
+        std::optional<EpochMs> first;
+        std::optional<EpochMs> last;
+    };
+    std::map<QString, Count> groups;
+    groups.try_emplace(ticket.sample.address.group);
+    GroupReader causes({});
+    const quint32 cause = causes.numberOf(LetterEntry::of({.error = ticket.sample.error}));
+    for (const LetterEntry &letter : *ticket.loaded) {
+        if (letter.queue() != ticket.sample.address.queue)
+            continue;
+        Count &count = groups[letter.group()];
+        ++count.all;
+        if (causes.numberOf(letter) != cause)
+            continue;
+        ++count.ofCause;
+        if (const auto at = letter.failureTime()) {
+            count.first = std::min(count.first.value_or(*at), *at);
+            count.last = std::max(count.last.value_or(*at), *at);
+        }
+    }
+    QList<QStringList> rows{{TicketTr::tr("Consumer group"), TicketTr::tr("With this cause"),
+                             TicketTr::tr("Loaded dead letters"), TicketTr::tr("First failure"),
+                             TicketTr::tr("Last failure")}};
+    for (const auto &[group, count] : groups) {
+        if (count.ofCause > 0 || group == ticket.sample.address.group)
+            rows.append({group.isEmpty() ? u"–"_s : sentences::groupName(group), QString::number(count.ofCause),
+                         QString::number(count.all), ticketTime(count.first), ticketTime(count.last)});
+    }
+    QStringList blocks{"### "_L1 + TicketTr::tr("Counts"), markdown::table(rows)};
+    if (!ticket.isListComplete)
+        blocks.append(TicketTr::tr("The list was not fully loaded, so there may be more."));
+    return blocks;
+}
+
+QStringList ticketSample(const Ticket &ticket, const MaskedMessage &masked)
+{
+    const DeadLetter &letter = ticket.sample;
+    QStringList blocks{"### "_L1 + TicketTr::tr("Sample message"),
+                       markdown::table({{TicketTr::tr("ID"), TicketTr::tr("Failed"), TicketTr::tr("Retries")},
+                                        {visible(letter.name()), ticketTime(letter.failureTime()),
+                                         letter.retries ? QString::number(*letter.retries) : u"–"_s}})};
+    if (!masked.error.isEmpty())
+        blocks << TicketTr::tr("Error:") << ticketBlock(masked.error);
+    if (ticket.hasDecryptedSample() && !ticket.includesDecrypted)
+        return blocks << TicketTr::tr("The payload and headers are omitted because the message was decrypted.");
+    if (!masked.headers.empty())
+        blocks << TicketTr::tr("Headers:") << ticketBlock(masktexts::headers(masked.headers));
+    if (masked.payload.isHidden())
+        return blocks << masktexts::whyHidden(masked.payload);
+    if (!letter.payload.isPresent())
+        return blocks << masktexts::whyHidden({.state = MaskedPayload::State::Missing});
+    if (!masked.payload.bytes.isValidUtf8())
+        return blocks << TicketTr::tr("The payload is binary (%1).").arg(sentences::size(letter.payload.size()));
+    return blocks << TicketTr::tr("Payload:") << ticketBlock(masked.payload.text(longestTicketBlock));
+}
+
+QString ticketActionName(const CauseAction &row)
+{
+    const QString name = row.isSideEffect     ? TicketTr::tr("Deleted as a side effect")
+        : row.action == RedriveAction::Replay ? TicketTr::tr("Replay")
+        : row.action == RedriveAction::Remove ? TicketTr::tr("Delete")
+                                              : TicketTr::tr("Republish");
+    return row.run == 0 ? name : TicketTr::tr("%1 (run %2)").arg(name, QString::number(row.run));
+}
+
+QStringList ticketActions(const std::optional<CauseActions> &found)
+{
+    QStringList blocks{"### "_L1 + TicketTr::tr("Actions taken")};
+    if (!found)
+        return blocks << TicketTr::tr("The journal could not be read.");
+    QList<QStringList> rows{{TicketTr::tr("Started"), TicketTr::tr("Action"), TicketTr::tr("User"),
+                             TicketTr::tr("Done"), TicketTr::tr("Not done"), TicketTr::tr("Unfinished"),
+                             TicketTr::tr("Failed again so far")}};
+    for (const CauseAction &row : found->actions)
+        rows.append(
+            {ticketTime(row.at), ticketActionName(row), visible(row.who), QString::number(row.done),
+             QString::number(row.notDone), QString::number(row.open),
+             row.action == RedriveAction::Remove || row.isSideEffect ? u"–"_s : QString::number(row.failedAgain)});
+    blocks.append(found->actions.empty() ? TicketTr::tr("None in this computer's journal.") : markdown::table(rows));
+    if (!found->isComplete)
+        blocks.append(TicketTr::tr("Older journal entries were not searched."));
+    return blocks;
+}
+
+} // namespace
+
+bool Ticket::hasDecryptedSample() const
+{
+    return sample.protection == Protection::DecryptedByBroker || sample.protection == Protection::DecryptedHere;
+}
+
+QString ticketText(const Ticket &ticket)
+{
+    const MaskedMessage masked = maskMessage(ticket.rules, ticket.sample);
+    const QString queue = markdown::escaped(visible(ticket.sample.address.queue));
+    const QStringList blocks{
+        "## "_L1 + TicketTr::tr("Dead letters in %1 (%2)").arg(queue, markdown::escaped(visible(ticket.connection))),
+        TicketTr::tr("As of %1.").arg(ticketTime(ticket.at)), "### "_L1 + TicketTr::tr("Failure cause"),
+        ticketBlock(maskedCause(ticket.sample.error, masked.error))};
+    return (blocks + ticketCounts(ticket) + ticketSample(ticket, masked) + ticketActions(ticket.actions))
+               .join("\n\n"_L1)
+        + u'\n';
+}
+
+} // namespace dlo

@@ -1,0 +1,79 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "core/latestjob.h"
+#include "session/savedfixes.h"
+#include "views/fixes/fixoffer.h"
+#include "views/common/sessioncontroller.h"
+
+#include <QDeadlineTimer>
+#include <QSet>
+#include <QTimer>
+
+class QAction;
+class QWidget;
+
+namespace dlo {
+
+class FixOfferBar;
+class LetterPane;
+class BulkRedriveController;
+class Workspace;
+struct Verdict;
+
+/*! From the edit of one message to a run over similar ones. Offers the fix in the message pane before and after the
+   edit is sent, suggests saved fixes, and opens the review sheet. GUI thread; the search runs on a worker. */
+class FixController : public SessionController
+{
+    Q_OBJECT
+public:
+    FixController(Workspace &workspace, LetterPane &pane, BulkRedriveController &many, const QString &fixesFile,
+                  QWidget *window);
+
+    [[nodiscard]] QAction *applyAction() const { return m_apply; }
+    [[nodiscard]] QAction *savedFixesAction() const { return m_manage; }
+
+private:
+    void sessionChanged() override;
+    void buildActions();
+    void forgetOffers();
+    void onListChanged();
+    void onEditChanged();
+    void onEditSent(const MessageEdit &edit);
+    void onActed(const Verdict &verdict);
+
+    [[nodiscard]] FixSources sources() const;
+    [[nodiscard]] MessageEdit marked(MessageEdit edit) const;
+    void search();
+    void showOffer();
+    [[nodiscard]] QString whyNot() const;
+    void apply();
+    void review();
+    [[nodiscard]] QString notice(const FixOffer &offer) const;
+    void dismiss(const FixOffer &offer, const FixSources &from);
+
+    QPointer<LetterPane> m_pane;
+    BulkRedriveController &m_many;
+    QWidget *m_window;
+    QPointer<FixOfferBar> m_bar;
+    QAction *m_apply;
+    QAction *m_manage;
+    SavedFixes m_saved;
+    std::optional<QString> m_queue; //!< of the list
+
+    std::optional<MessageEdit> m_sent;
+    std::optional<MessageEdit> m_dismissedEdit;
+    std::optional<MessageEdit> m_editInRun; //!< its draft is done with once the run has sent the message
+    QSet<QString> m_dismissedNames; //!< of saved fixes
+
+    QTimer m_searchSoon;
+    LatestJob<std::optional<FixOffer>> m_search;
+    std::optional<FixOffer> m_offer;
+    FixSources m_offerSources; //!< that m_offer was found for
+    std::optional<FixOffer::Source> m_reviewWanted; //!< the user accepted an offer that was out of date
+    QDeadlineTimer m_reviewDeadline; //!< a search that starts later opens no sheet
+};
+
+} // namespace dlo

@@ -1,0 +1,93 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/fixes/fixoffer.h"
+
+#include "letters/errorsignature.h"
+#include "letters/groups/similarletters.h"
+#include "plan/changescope.h"
+
+#include <algorithm>
+
+namespace dlo {
+
+namespace {
+
+qsizetype countFixMatches(const Change &fix, const LetterList &letters, const RepublishRules &rules,
+                          const std::atomic_bool &cancelled)
+{
+    qsizetype count = 0;
+    for (size_t at = 0; at < letters.size() && !cancelled; ++at)
+        count += fixMayMatch(fix, letters[at].letter(), rules) ? 1 : 0;
+    return count;
+}
+
+LetterList withShownFirst(const LetterEntry &shown, const LetterList &similar)
+{
+    std::vector<LetterEntry> entries{shown};
+    entries.insert(entries.end(), similar.begin(), similar.end());
+    return entries;
+}
+
+std::optional<FixOffer> offerOfEdit(FixOffer::Source source, const MessageEdit &edit, const EntryList &all,
+                                    const RepublishRules &rules, const std::atomic_bool &cancelled)
+{
+    FixOffer offer{.source = source,
+                   .fix = {.queue = edit.letter.address.queue, .cause = errorSignature(edit.letter.error)},
+                   .headersEdited = edit.headersEdited,
+                   .candidates = similarLetters(all, edit.letter)};
+    if (offer.candidates.empty() || cancelled)
+        return std::nullopt;
+    if (const auto fix = deriveFix(edit.payload)) {
+        offer.fix.change = *fix;
+        offer.matching = countFixMatches(*fix, offer.candidates, rules, cancelled);
+    } else {
+        offer.noFix = fix.error();
+    }
+    return offer;
+}
+
+//! The newest saved fix for the failure cause of \a shown that matches any of its messages.
+std::optional<FixOffer> offerOfSaved(const std::vector<SavedFix> &saved, const LetterEntry &shown, const EntryList &all,
+                                     const RepublishRules &rules, const std::atomic_bool &cancelled)
+{
+    const QString cause = errorSignature(shown.error());
+    LetterList candidates;
+    for (auto fix = saved.crbegin(); fix != saved.crend(); ++fix) {
+        if (fix->queue != shown.queue() || fix->cause != cause)
+            continue;
+        if (candidates.empty())
+            candidates = withShownFirst(shown, similarLetters(all, shown.letter()));
+        if (const auto matching = countFixMatches(fix->change, candidates, rules, cancelled); matching > 0)
+            return FixOffer{.source = FixOffer::Source::Saved,
+                            .fix = *fix,
+                            .candidates = candidates,
+                            .includesShown = true,
+                            .matching = matching};
+    }
+    return std::nullopt;
+}
+
+} // namespace
+
+std::optional<FixOffer> findFixOffer(const FixSources &sources, const EntryList &all, const std::atomic_bool &cancelled)
+{
+    if (sources.edit) {
+        if (auto offer = offerOfEdit(FixOffer::Source::Edit, *sources.edit, all, sources.rules, cancelled)) {
+            offer->includesShown = sources.shown && offer->matching > 0;
+            if (offer->includesShown)
+                offer->candidates = withShownFirst(sources.shown, offer->candidates);
+            return offer;
+        }
+    }
+    if (sources.sent) {
+        auto offer = offerOfEdit(FixOffer::Source::SentEdit, *sources.sent, all, sources.rules, cancelled);
+        if (offer && offer->matching > 0)
+            return offer;
+    }
+    if (sources.edit || !sources.shown)
+        return std::nullopt;
+    return offerOfSaved(sources.saved, sources.shown, all, sources.rules, cancelled);
+}
+
+} // namespace dlo

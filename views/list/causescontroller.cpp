@@ -1,0 +1,197 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/list/causescontroller.h"
+
+#include "letters/groups/searchline.h"
+#include "session/groupnotes.h"
+#include "session/workspace.h"
+#include "views/text/sentences.h"
+#include "views/causes/grouprows.h"
+#include "views/list/letterspane.h"
+#include "views/list/lettertableview.h"
+
+#include <utility>
+
+namespace dlo {
+
+CausesController::CausesController(Workspace &workspace, CausesPane &pane, LettersPane &letters,
+                                   const QString &notesFile, QObject *parent)
+    : SessionController(parent)
+    , m_pane(pane)
+    , m_letters(letters)
+    , m_notes(new GroupNotes(notesFile, this))
+{
+    connect(m_notes, &GroupNotes::changed, this, &CausesController::reflectNotes);
+    connect(m_notes, &GroupNotes::changed, this, &CausesController::findLegacyNotes);
+    connect(m_notes, &GroupNotes::failed, &pane, &CausesPane::showNotesError);
+    connect(&pane, &CausesPane::groupByChanged, this, &CausesController::reflectNotes);
+    connect(&pane, &CausesPane::filterRequested, this, &CausesController::filter);
+    connect(&pane, &CausesPane::commonFilterRequested, this, [this](const QString &clause) {
+        filter(clause, CausesPane::Then::FocusList);
+        m_commonClause = clause;
+    });
+    connect(&pane, &CausesPane::redriveRequested, this, &CausesController::collect);
+    connect(&pane, &CausesPane::selectionAsked, this,
+            [this] { m_pane.askAboutSelected(m_letters.table()->selectedLetters()); });
+    connect(pane.rows(), &LetterGroupsModel::noteChanged, this, &CausesController::keepNote);
+    connect(pane.rows(), &LetterGroupsModel::computed, this, &CausesController::findLegacyNotes);
+    connect(pane.rows(), &LetterGroupsModel::computed, this, &CausesController::dropEmptiedCause);
+    follow(workspace);
+}
+
+CausesController::~CausesController() = default;
+
+void CausesController::sessionChanged()
+{
+    m_commonClause.clear();
+    m_then = CausesPane::Then::Nothing;
+    m_collecting.cancel();
+    m_legacy.clear();
+    m_pane.setLetters(m_session ? &m_session->letters() : nullptr);
+    if (m_session) {
+        connect(&m_session->letters(), &LetterTableModel::orderChanged, this, &CausesController::finishFilter);
+        connect(&m_session->letters(), &QAbstractItemModel::modelReset, this, [this] { m_collecting.cancel(); });
+        connect(&m_session->loader(), &LetterLoader::changed, this, &CausesController::dropEmptiedCause);
+        m_notes->load(); // others may have written meanwhile
+    }
+    reflectNotes();
+}
+
+void CausesController::filter(const QString &clause, CausesPane::Then then)
+{
+    if (!m_session)
+        return;
+    const LetterTableModel &letters = m_session->letters();
+    QString line = m_letters.filterText();
+    line = searchline::without(line, m_pane.causeClause()).value_or(line);
+    if (!clause.isEmpty() && then != CausesPane::Then::Nothing)
+        line = searchline::without(line, std::exchange(m_commonClause, {})).value_or(line);
+    if (!clause.isEmpty() && !searchline::without(line, clause))
+        line = searchline::narrowed(line, {}, clause);
+    m_then = CausesPane::Then::Nothing;
+    m_letters.setFilterText(line);
+    m_awaitedFilter = line;
+    m_then = then;
+    if (!letters.isBusy())
+        finishFilter();
+}
+
+//! The rows of a long list come later, unless another filter was typed meanwhile.
+void CausesController::finishFilter()
+{
+    using enum CausesPane::Then;
+    const auto then = std::exchange(m_then, Nothing);
+    if (then == Nothing || m_awaitedFilter != m_session->letters().filter())
+        return;
+    if (then == SelectAll)
+        m_letters.table()->selectAll();
+    else
+        m_letters.selectFirst();
+    if (then != SelectFirst)
+        m_letters.focusList();
+}
+
+void CausesController::dropEmptiedCause()
+{
+    if (m_session && m_session->loader().state() != LetterLoader::State::Loading)
+        m_pane.dropEmptiedCause();
+}
+
+void CausesController::updateUi()
+{
+    if (m_session && m_session->isReady())
+        m_pane.setBroker(*m_session);
+    m_pane.setRestrictions([this](RedriveAction action) {
+        // What cannot be done to single messages, the review says.
+        const Reason reason = m_session ? m_session->policy().may(action, nullptr).reason : Reason::NotProbed;
+        return reason == Reason::NothingSelected ? QString() : sentences::whyNot(reason);
+    });
+}
+
+//! By grouping, not by the filter: exactly the messages that the row counts.
+void CausesController::collect(RedriveAction action, const QByteArray &key)
+{
+    QThreadPool &pool = *QThreadPool::globalInstance();
+    m_collecting.start(
+        pool, this,
+        [snapshot = m_pane.rows()->snapshot(), by = m_pane.rows()->groupBy(), key,
+         &pool](const std::atomic_bool &cancelled) -> std::optional<LetterList> {
+            const auto members = lettersOfGroup(snapshot, by, key, pool, cancelled);
+            if (!members)
+                return std::nullopt;
+            std::vector<quint32> rows;
+            for (size_t row = 0; row < members->size(); ++row) {
+                if ((*members)[row] == 1)
+                    rows.push_back(quint32(row));
+            }
+            return LetterList(*snapshot.letters, std::move(rows));
+        },
+        [this, action](const LetterList &letters) { Q_EMIT redriveRequested(action, letters); });
+}
+
+QHash<QByteArray, QString> CausesController::storedNotes() const
+{
+    return m_session ? m_notes->notes(m_session->profile().id, m_pane.rows()->groupBy().id())
+                     : QHash<QByteArray, QString>();
+}
+
+//! A note that belongs to no row may have been written by release 0.1.0 for messages that are in the list.
+void CausesController::findLegacyNotes()
+{
+    const LetterGroups &groups = m_pane.rows()->groups();
+    const auto notes = storedNotes();
+    QSet<QByteArray> keys(notes.keyBegin(), notes.keyEnd());
+    for (const LetterGroup &group : groups.groups)
+        keys.remove(group.value.key);
+    const auto take = [this](LegacyCauses found) {
+        m_legacy = std::move(found);
+        reflectNotes();
+    };
+    m_findingLegacy.cancel();
+    if (keys.isEmpty() || groups.groups.empty() || groups.by.kind != GroupBy::Kind::Signature)
+        return take({});
+    m_findingLegacy.start(
+        *QThreadPool::globalInstance(), this,
+        [letters = m_session->letters().store().snapshot(), keys](const std::atomic_bool &cancelled) {
+            return findLegacyCauses(*letters, keys, cancelled);
+        },
+        take);
+}
+
+void CausesController::reflectNotes()
+{
+    const auto stored = storedNotes();
+    auto shown = stored;
+    for (const auto &[key, legacyKeys] : std::as_const(m_legacy).asKeyValueRange()) {
+        QStringList parts{stored.value(key)};
+        for (const QByteArray &legacyKey : legacyKeys)
+            parts.append(stored.value(legacyKey));
+        parts.removeAll(QString());
+        parts.removeDuplicates();
+        shown.insert(key, parts.join(u" · "));
+    }
+    m_pane.rows()->setNotes(shown);
+}
+
+//! An edit replaces the legacy notes that the row showed. Other rows that showed them keep their text.
+void CausesController::keepNote(const QByteArray &key, const QString &note)
+{
+    if (!m_session)
+        return;
+    QList<std::pair<QByteArray, QString>> changes{{key, note}};
+    const std::set<QByteArray> replaced = m_legacy.value(key);
+    for (const auto &[other, legacyKeys] : std::as_const(m_legacy).asKeyValueRange()) {
+        if (other != key
+            && std::ranges::any_of(legacyKeys, [&](const QByteArray &each) { return replaced.contains(each); }))
+            changes.append({other, m_pane.rows()->note(other)});
+    }
+    for (const QByteArray &legacyKey : replaced)
+        changes.append({legacyKey, {}});
+    const ConnectionProfile &profile = m_session->profile();
+    for (const auto &[changed, text] : std::as_const(changes))
+        m_notes->set({.connection = profile.id, .by = m_pane.rows()->groupBy().id(), .key = changed}, text,
+                     !profile.temporary);
+}
+
+} // namespace dlo

@@ -1,0 +1,58 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "core/latestjob.h"
+#include "letters/groups/legacycauses.h"
+#include "letters/letterlist.h"
+#include "views/causes/causespane.h"
+#include "views/common/sessioncontroller.h"
+
+#include <QString>
+
+namespace dlo {
+
+class GroupNotes;
+class LettersPane;
+class Workspace;
+
+/*! Connects the failure causes to the rest of the window: which messages are grouped, the filter term that shows a
+   cause in the list, the actions on its messages, and the notes, which are kept in \c notesFile. GUI thread. */
+class CausesController final : public SessionController
+{
+    Q_OBJECT
+public:
+    //! All outlive this.
+    CausesController(Workspace &workspace, CausesPane &pane, LettersPane &letters, const QString &notesFile,
+                     QObject *parent);
+    ~CausesController() override;
+
+Q_SIGNALS:
+    //! The user chose \a action for \a letters, the messages of one failure cause. For BulkRedriveController::ask().
+    void redriveRequested(dlo::RedriveAction action, const dlo::LetterList &letters);
+
+private:
+    void sessionChanged() override;
+    void filter(const QString &clause, CausesPane::Then then);
+    void finishFilter();
+    void dropEmptiedCause();
+    void updateUi() override;
+    void collect(RedriveAction action, const QByteArray &key);
+    [[nodiscard]] QHash<QByteArray, QString> storedNotes() const;
+    void findLegacyNotes();
+    void reflectNotes();
+    void keepNote(const QByteArray &key, const QString &note);
+
+    CausesPane &m_pane;
+    LettersPane &m_letters;
+    GroupNotes *m_notes;
+    QString m_commonClause; //!< that "Find common fields" added to the filter last
+    QString m_awaitedFilter; //!< m_then follows once it is in force
+    CausesPane::Then m_then = CausesPane::Then::Nothing;
+    LatestJob<LetterList> m_collecting;
+    LatestJob<LegacyCauses> m_findingLegacy;
+    LegacyCauses m_legacy; //!< causes that show notes which release 0.1.0 stored under another signature
+};
+
+} // namespace dlo

@@ -1,0 +1,267 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/redrive/bulkredrivecontroller.h"
+
+#include "plan/savedplan.h"
+#include "session/session.h"
+#include "views/text/sentences.h"
+#include "views/send/questiondialog.h"
+#include "views/redrive/plandialog.h"
+#include "views/redrive/runpane.h"
+#include "views/redrive/runtexts.h"
+#include "views/redrive/progressdialog.h"
+#include "views/redrive/movepane.h"
+#include "repeats/redrivesummary.h"
+
+#include <QWidget>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+BulkRedriveController::BulkRedriveController(Journal &journal, QWidget *window)
+    : QObject(window)
+    , m_journal(journal)
+    , m_window(window)
+{ }
+
+void BulkRedriveController::setSession(Session *session)
+{
+    if (m_session == session)
+        return;
+    if (m_question)
+        m_question->reject();
+    m_session = session;
+    if (session)
+        connect(&session->moves(), &MoveWatch::changed, this, &BulkRedriveController::followMoves,
+                Qt::UniqueConnection);
+    followMoves();
+    Q_EMIT lineChanged();
+}
+
+Session *BulkRedriveController::session() const
+{
+    return m_session;
+}
+
+void BulkRedriveController::ask(RedriveAction action, const LetterList &letters)
+{
+    if (letters.empty() || !isFree())
+        return;
+    auto *dialog = new PlanDialog(action, PlannedLetters::of(letters), m_session, m_window);
+    QStringList notices;
+    if (action != RedriveAction::Push && m_session->loader().canHaveMore())
+        notices.append(tr("The list is not fully loaded. The broker may have more dead letters."));
+    const auto &listed = m_session->letters();
+    if (action != RedriveAction::Remove
+        && std::ranges::any_of(listed.drafts(), [&](const LetterKey &key) { return listed.store().find(key) >= 0; }))
+        notices.append(
+            tr("Some messages in the list have drafts, which a run ignores. Send those messages individually."));
+    if (!notices.isEmpty())
+        dialog->setNotice(notices.join(u' '));
+    openQuestion(dialog, letters);
+}
+
+void BulkRedriveController::askPlan(const SavedPlan &plan, const QString &notice)
+{
+    if (plan.letters.empty() || !isFree())
+        return;
+    auto *dialog = new PlanDialog(plan, m_session, m_window);
+    dialog->setNotice(notice);
+    openQuestion(dialog, {});
+}
+
+void BulkRedriveController::review(PlanDialog *dialog, const LetterList &listed)
+{
+    if (isFree())
+        openQuestion(dialog, listed);
+    else
+        dialog->deleteLater();
+}
+
+void BulkRedriveController::confirm(ConfirmationDialog *dialog, std::function<SavedPlan()> plan)
+{
+    if (!isFree())
+        return dialog->deleteLater();
+    m_question = dialog;
+    connect(dialog, &ConfirmationDialog::confirmed, this, [this, plan = std::move(plan)] { begin(plan()); });
+    connect(dialog, &QDialog::finished, this, [this, dialog] {
+        if (m_question == dialog) // it is deleted later, and may hand over to another question first
+            m_question = nullptr;
+    });
+    dialog->open();
+}
+
+bool BulkRedriveController::isFree()
+{
+    if (!m_session || m_question)
+        return false;
+    const auto *running = current();
+    if (!running || !running->isOpen())
+        return true;
+    showRun(); // that one first
+    return false;
+}
+
+//! It deletes itself when it is closed.
+void BulkRedriveController::openQuestion(PlanDialog *dialog, const LetterList &listed)
+{
+    m_question = dialog;
+    connect(dialog, &PlanDialog::moveRequested, this, &BulkRedriveController::moveRequested);
+    connect(dialog, &PlanDialog::replacementRequested, this, [this](const SavedPlan &plan) {
+        m_question = nullptr;
+        askPlan(plan, {});
+    });
+    connect(dialog, &ConfirmationDialog::switchRequested, this, [this, listed](RedriveAction other) {
+        m_question = nullptr;
+        ask(other, listed);
+    });
+    connect(dialog, &PlanDialog::exportRequested, this, [this, listed] { Q_EMIT exportRequested(listed); });
+    connect(dialog, &PlanDialog::saveRequested, this, [this, dialog] { Q_EMIT saveRequested(dialog); });
+    connect(dialog, &ConfirmationDialog::confirmed, this,
+            [this, dialog] { begin(dialog->confirmedPlan(), dialog->startsAt()); });
+    dialog->open();
+}
+
+void BulkRedriveController::begin(const SavedPlan &plan, std::optional<EpochMs> at)
+{
+    if (!m_session)
+        return;
+    auto *launcher = RunLauncher::create(plan, runnerMaker(), m_journal, RunKeeper::Attended::Yes);
+    launch(openRun(&launcher->runner(), plan), launcher, at, plan);
+}
+
+RunLauncher::MakeRunner BulkRedriveController::runnerMaker() const
+{
+    return std::bind_front(&RunRegistry::make, &m_session->runs());
+}
+
+void BulkRedriveController::resume(const RunKeeper::Rest &rest)
+{
+    const bool busy = current() && current()->isOpen();
+    if (!m_session || m_session->broker() != rest.run.broker || busy) {
+        m_journal.leaveRun(rest.run.id);
+        return showRun(); // that one first
+    }
+    auto *launcher = RunLauncher::create(rest, runnerMaker(), m_journal, RunKeeper::Attended::Yes);
+    auto *pane = openRun(&launcher->runner(), rest.plan);
+    pane->setEarlier(rest.before);
+    launch(pane, launcher, std::nullopt, std::nullopt);
+}
+
+RunPane *BulkRedriveController::openRun(RedriveRunner *run, const SavedPlan &plan)
+{
+    auto *pane = new RunPane(run, &ensureProgress());
+    pane->setJournal(m_journal);
+    connect(pane, &QObject::destroyed, run, &QObject::deleteLater);
+    connect(pane, &RunPane::againRequested, this, [this, pane, plan] {
+        if (!m_session || m_question || current() != pane || !pane->run())
+            return;
+        SavedPlan failed = plan;
+        failed.letters = pane->run()->planFor({RowState::Failed}).letters;
+        askAgain(failed);
+    });
+    connect(pane, &RunPane::trashRequested, this, &BulkRedriveController::trashRequested);
+    progress()->setRun(pane);
+    Q_EMIT runStarted(run);
+    return pane;
+}
+
+QCoro::Task<void> BulkRedriveController::launch(QPointer<RunPane> pane, RunLauncher *launcher,
+                                                std::optional<EpochMs> at, std::optional<SavedPlan> plan)
+{
+    const QPointer journal(&m_journal);
+    const auto launched = co_await launcher->launch(at);
+    if (launched && plan && pane && pane->run())
+        redrivesummary::storeNote(journal, pane->run()->run(), *std::move(plan));
+    if (launched || !pane || !pane->run() || pane->run()->state() != RedriveRunner::State::Ready)
+        co_return;
+    pane->run()->cancel();
+    pane->say(runtexts::notBegun(launched.error()));
+}
+
+//! With the change, the place and the pace of before.
+void BulkRedriveController::askAgain(const SavedPlan &plan)
+{
+    const auto count = qsizetype(plan.letters.size());
+    if (count == 0)
+        return;
+    const Settlement settlement = m_session->info().capabilities.settlementOf(plan.letters.anyKey());
+    auto *dialog = new QuestionDialog(
+        {.name = u"again"_s,
+         .title = runtexts::title(plan.head.action, count, settlement),
+         .subject = sentences::connection(m_session->profile()),
+         .lines
+         = {tr("The failed attempts changed nothing. The retry uses the same changes, destination and options.")},
+         .confirm = runtexts::confirm(plan.head.action, count, settlement),
+         .whyNot = [session = m_session, action = plan.head.action] { return runtexts::whyNotRun(session, action); }},
+        m_session, m_window); // deletes itself when closed
+    m_question = dialog;
+    connect(dialog, &ConfirmationDialog::confirmed, this, [this, plan] { begin(plan); });
+    dialog->open();
+}
+
+ProgressDialog *BulkRedriveController::progress() const
+{
+    for (const auto &dialog : m_progress) {
+        if (dialog && m_session && dialog->session() == m_session)
+            return dialog;
+    }
+    return nullptr;
+}
+
+ProgressDialog &BulkRedriveController::ensureProgress()
+{
+    if (auto *dialog = progress())
+        return *dialog;
+    auto *dialog = new ProgressDialog(m_session, m_window);
+    connect(dialog, &ProgressDialog::lineChanged, this, &BulkRedriveController::lineChanged);
+    connect(dialog, &QObject::destroyed, this, &BulkRedriveController::lineChanged, Qt::QueuedConnection);
+    std::erase(m_progress, nullptr);
+    m_progress.emplace_back(dialog);
+    return *dialog;
+}
+
+RunPane *BulkRedriveController::current() const
+{
+    return progress() ? progress()->run() : nullptr;
+}
+
+void BulkRedriveController::followMoves()
+{
+    if (m_session && !m_session->moves().tasks().empty())
+        ensureProgress().addMoves();
+}
+
+void BulkRedriveController::showProgress()
+{
+    if (auto *dialog = progress())
+        dialog->present();
+}
+
+void BulkRedriveController::showRun()
+{
+    if (auto *pane = current())
+        progress()->present(pane);
+}
+
+void BulkRedriveController::showMove(const QString &queue)
+{
+    if (auto *dialog = progress())
+        dialog->present(dialog->moveOf(queue));
+}
+
+ProgressPane *BulkRedriveController::foremost() const
+{
+    return progress() ? progress()->foremost() : nullptr;
+}
+
+QString BulkRedriveController::line() const
+{
+    return progress() ? progress()->line() : QString();
+}
+
+} // namespace dlo

@@ -1,0 +1,97 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "letters/letterlist.h"
+#include "letters/letterstore.h"
+#include "plan/runlauncher.h"
+
+#include <QObject>
+#include <QPointer>
+
+#include <functional>
+#include <optional>
+#include <vector>
+
+class QWidget;
+
+namespace dlo {
+
+class ConfirmationDialog;
+class Journal;
+class PlanDialog;
+class ProgressDialog;
+class ProgressPane;
+class RunPane;
+class Session;
+struct SavedPlan;
+
+/*! From "do this to all of them" to the run: asks in a PlanDialog, lets the session carry the plan out, and keeps the
+   progress dialog, which opens only on request. One run for each connection at a time. GUI thread. */
+class BulkRedriveController : public QObject
+{
+    Q_OBJECT
+public:
+    //! Dialogs belong to \a window.
+    BulkRedriveController(Journal &journal, QWidget *window);
+
+    //! That the next one is asked for; runs of others go on. Closes an open question.
+    void setSession(Session *session);
+    [[nodiscard]] Session *session() const;
+    //! \a letters as they are listed.
+    void ask(RedriveAction action, const LetterList &letters);
+    //! A plan from a file, for the session that is set; \a notice: what is to be known of where it comes from.
+    void askPlan(const SavedPlan &plan, const QString &notice);
+    //! Opens a dialog that the caller has prepared, and runs its plan like ask(). Takes ownership; deletes it unseen
+    //! while a run or another question is open. \a listed: its messages, for exportRequested().
+    void review(PlanDialog *dialog, const LetterList &listed = {});
+    //! The same for any other confirmation. \a plan is called when it is confirmed.
+    void confirm(ConfirmationDialog *dialog, std::function<SavedPlan()> plan);
+    //! The run and the moves of the connection that is shown.
+    void showProgress();
+    void showRun();
+    void showMove(const QString &queue); //!< the same, with the move out of \a queue in front
+    //! Resumes an interrupted run of the connection that is shown.
+    void resume(const RunKeeper::Rest &rest);
+    //! "Replaying… 340 of 12,000", of the connection that is shown; empty: there is no run and no move.
+    [[nodiscard]] QString line() const;
+    [[nodiscard]] ProgressPane *foremost() const; //!< that line() is about; may be null
+    [[nodiscard]] RunPane *current() const; //!< the latest run since the connection was opened; may be null
+
+Q_SIGNALS:
+    void lineChanged();
+    void runStarted(dlo::RedriveRunner *run);
+    void runsRequested();
+    void trashRequested();
+    void moveRequested(); //!< PlanDialog::moveRequested()
+    //! PlanDialog::exportRequested(), with the messages under review. Empty for a plan from a file.
+    void exportRequested(const dlo::LetterList &letters);
+    //! By the open question, which lives on.
+    void saveRequested(dlo::PlanDialog *question);
+
+private:
+    //! True when a question can be opened now; otherwise what is in the way is shown.
+    bool isFree();
+    void openQuestion(PlanDialog *dialog, const LetterList &listed);
+    void askAgain(const SavedPlan &plan);
+    //! Writes down what is to be done, then lets it start.
+    void begin(const SavedPlan &plan, std::optional<EpochMs> at = std::nullopt);
+    [[nodiscard]] RunLauncher::MakeRunner runnerMaker() const;
+    RunPane *openRun(RedriveRunner *run, const SavedPlan &plan);
+    //! \a plan: to note in the journal; nothing for a resumed run.
+    QCoro::Task<void> launch(QPointer<RunPane> pane, RunLauncher *launcher, std::optional<EpochMs> at,
+                             std::optional<SavedPlan> plan);
+    void followMoves();
+    // Of the session that is set.
+    [[nodiscard]] ProgressDialog *progress() const; //!< null: nothing was begun yet
+    ProgressDialog &ensureProgress();
+
+    Journal &m_journal;
+    QWidget *m_window;
+    QPointer<Session> m_session;
+    QPointer<ConfirmationDialog> m_question;
+    std::vector<QPointer<ProgressDialog>> m_progress; //!< one a session
+};
+
+} // namespace dlo

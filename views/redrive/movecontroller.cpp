@@ -1,0 +1,94 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/redrive/movecontroller.h"
+
+#include "views/redrive/movedialog.h"
+#include "views/redrive/policydialog.h"
+#include "views/common/windowactions.h"
+
+#include <QAction>
+
+namespace dlo {
+
+MoveController::MoveController(const WindowActions &actions, QWidget *window)
+    : SessionController(window)
+    , m_move(actions.moveAll)
+    , m_policy(actions.redrivePolicy)
+    , m_window(window)
+{
+    connect(m_move, &QAction::triggered, this, &MoveController::open);
+    connect(m_policy, &QAction::triggered, this, &MoveController::openPolicy);
+    updateUi();
+}
+
+void MoveController::sessionChanged()
+{
+    if (m_dialog)
+        m_dialog->reject();
+    if (m_policyDialog)
+        m_policyDialog->reject();
+}
+
+void MoveController::updateUi()
+{
+    if (!m_session) {
+        WindowActions::permit(m_move, tr("No connection is open."));
+        WindowActions::permit(m_policy, tr("No connection is open."));
+        return;
+    }
+    // One that is under way can be looked at, whatever may be begun.
+    WindowActions::permit(m_move,
+                          m_session->moves().isRunning(queue()) ? QString() : MoveDialog::whyNot(*m_session, queue()));
+    const auto able = m_session->info().capabilities.can(Ability::SetPolicy);
+    WindowActions::permit(m_policy, sentences::whyNot(able.reason));
+}
+
+void MoveController::open()
+{
+    if (!m_session || m_dialog || queue().isEmpty())
+        return;
+    if (m_session->moves().isRunning(queue())) {
+        Q_EMIT progressRequested(queue());
+        return;
+    }
+    m_session->moves().look(queue());
+    m_dialog = new MoveDialog(queue(), m_session, m_window); // deletes itself when closed
+    connect(m_dialog, &MoveDialog::exportRequested, this, &MoveController::exportRequested);
+    connect(m_dialog, &ConfirmationDialog::confirmed, this,
+            [this, dialog = m_dialog.get()] { move(dialog->request()); });
+    m_dialog->open();
+}
+
+void MoveController::openPolicy()
+{
+    if (!m_session || m_policyDialog)
+        return;
+    m_policyDialog = new PolicyDialog(queue(), m_session, m_window);
+    m_policyDialog->open();
+}
+
+QCoro::Task<void> MoveController::move(MoveRequest request)
+{
+    const QPointer<MoveController> self(this);
+    const QPointer<Session> session(m_session);
+    if (!session)
+        co_return;
+    const QString from = request.queue;
+    const auto verdict = co_await session->redriver().moveAll(std::move(request));
+    if (!self)
+        co_return;
+    const bool done = verdict.outcome == Outcome::Done;
+    if (done && session == m_session) {
+        Q_EMIT started();
+        if (verdict.move && verdict.move->joined) // not the redrive that was asked for, which the dialog explains
+            Q_EMIT progressRequested(from);
+        co_return;
+    }
+    Q_EMIT notified(done                                     ? Banner::Kind::Success
+                        : verdict.outcome == Outcome::Failed ? Banner::Kind::Error
+                                                             : Banner::Kind::Warning,
+                    sentences::ofVerdict(verdict));
+}
+
+} // namespace dlo

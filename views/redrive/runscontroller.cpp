@@ -1,0 +1,176 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/redrive/runscontroller.h"
+
+#include "core/displaytime.h"
+#include "journal/journal.h"
+#include "session/brokerkey.h"
+#include "session/session.h"
+#include "views/text/sentences.h"
+#include "views/send/questiondialog.h"
+#include "views/redrive/runsdialog.h"
+#include "views/redrive/runtexts.h"
+#include "views/send/historywindow.h"
+
+#include <QLocale>
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+RunsController::RunsController(Journal &journal, QWidget *window)
+    : QObject(window)
+    , m_journal(journal)
+    , m_window(window)
+{ }
+
+void RunsController::setSession(Session *session)
+{
+    if (session == m_session)
+        return;
+    if (m_question)
+        m_question->reject();
+    m_session = session;
+    if (m_dialog)
+        m_dialog->setSession(session);
+    setInterrupted(0);
+    if (session)
+        look(session);
+}
+
+QCoro::Task<void> RunsController::look(QPointer<Session> session)
+{
+    const QPointer<RunsController> self(this);
+    const auto runs = co_await m_journal.interruptedRuns();
+    if (!self || !session || session != m_session || !runs)
+        co_return;
+    const auto ours
+        = std::ranges::count_if(*runs, [&](const RunRecord &run) { return run.broker == session->broker(); });
+    setInterrupted(int(ours));
+    RunKeeper::sweep(&m_journal);
+}
+
+void RunsController::setInterrupted(int runs)
+{
+    if (std::exchange(m_interrupted, runs) != runs)
+        Q_EMIT interruptedChanged();
+}
+
+void RunsController::open()
+{
+    if (!m_dialog) {
+        m_dialog = new RunsDialog(m_journal, m_session, m_window); // deletes itself when closed
+        connect(m_dialog, &RunsDialog::resumeRequested, this, &RunsController::take);
+        connect(m_dialog, &RunsDialog::giveUpRequested, this, &RunsController::askToGiveUp);
+    }
+    HistoryWindow::present(HistoryWindow::Tab::Runs, m_dialog);
+}
+
+//! Taken over before it is asked, so that what the question says still holds when it is answered.
+QCoro::Task<void> RunsController::take(RunRecord run)
+{
+    if (m_taking || m_question)
+        co_return;
+    m_taking = true;
+    const QPointer<RunsController> self(this);
+    const QPointer<Journal> journal(&m_journal);
+    const auto rest = co_await RunKeeper::take(journal, run.id);
+    if (!self) {
+        if (rest && journal)
+            co_await journal->leaveRun(run.id);
+        co_return;
+    }
+    m_taking = false;
+    if (!rest)
+        say(rest.error());
+    else if (rest->plan.letters.empty()) // it died between its last letter and its own line
+        say({.kind = ErrorKind::Conflict, .code = u"settled"_s, .component = Component::Journal});
+    else if (!m_session || m_session->broker() != run.broker)
+        co_await m_journal.leaveRun(run.id);
+    else
+        askToResume(*rest);
+}
+
+void RunsController::askToResume(const RunKeeper::Rest &rest)
+{
+    const auto left = qsizetype(rest.plan.letters.size());
+    const QLocale locale;
+    QStringList lines{tr("Started: %1").arg(DisplayTime::dateTime(rest.run.at) + u' ' + DisplayTime::zoneName())};
+    if (rest.before.matched() > 0)
+        lines.append(
+            tr("Before the interruption: %1. These are not processed again.")
+                .arg(runtexts::counts(rest.before, settlementOf(rest.run.broker, rest.plan.letters.anyKey()))));
+    if (rest.before.of(RowState::Unknown) + rest.before.of(RowState::SentNotRemoved) > 0)
+        lines.append(
+            tr("Messages whose outcome is unknown or whose redrive is incomplete are in “Unfinished actions”."));
+    lines.append(tr("Remaining: %1. The run resumes with the same changes, destination and options.")
+                     .arg(locale.toString(left)));
+    if (rest.plan.leftOut > 0)
+        lines.append(tr("The stored plan omits %Ln decrypted payload(s). Messages are skipped if their payload is "
+                        "needed for sending.",
+                        nullptr, int(rest.plan.leftOut)));
+    auto *dialog = new QuestionDialog(
+        {.name = u"goOn"_s,
+         .title = tr("Resume interrupted run"),
+         .subject = sentences::connection(m_session->profile()),
+         .lines = lines,
+         .confirm = runtexts::confirm(rest.run.action, left, settlementOf(rest.run.broker, rest.plan.letters.anyKey())),
+         .whyNot = [session = m_session, action = rest.run.action] { return runtexts::whyNotRun(session, action); }},
+        m_session, m_dialog ? static_cast<QWidget *>(m_dialog) : m_window);
+    m_question = dialog;
+    const auto answered = std::make_shared<bool>(false);
+    connect(dialog, &ConfirmationDialog::confirmed, this, [this, rest, answered] {
+        *answered = true;
+        setInterrupted(std::max(0, m_interrupted - 1));
+        Q_EMIT resumeRequested(rest);
+        if (m_dialog)
+            m_dialog->reject();
+    });
+    connect(dialog, &QObject::destroyed, &m_journal, [journal = &m_journal, id = rest.run.id, answered] {
+        if (!*answered)
+            journal->leaveRun(id);
+    });
+    dialog->open();
+}
+
+void RunsController::askToGiveUp(const RunRecord &run)
+{
+    if (m_question)
+        return;
+    auto *dialog = new QuestionDialog(
+        {.name = u"giveUp"_s,
+         .title = tr("Abandon interrupted run"),
+         .subject = runtexts::title(run.action, run.counts.matched(), settlementOf(run.broker, run.firstLetter)),
+         .lines
+         = {tr("The remaining messages are not processed and stay where they are."),
+            tr("Completed actions are not undone. Actions with an unknown outcome stay in “Unfinished actions”."),
+            tr("Only the journal is updated. No request is sent to the broker.")},
+         .confirm = tr("&Abandon run")},
+        m_session, m_dialog ? static_cast<QWidget *>(m_dialog) : m_window);
+    m_question = dialog;
+    connect(dialog, &ConfirmationDialog::confirmed, this, [this, run] { giveUp(run); });
+    dialog->open();
+}
+
+QCoro::Task<void> RunsController::giveUp(RunRecord run)
+{
+    const QPointer<RunsController> self(this);
+    const auto given = co_await RunKeeper::giveUp(&m_journal, run.id);
+    if (self && !given)
+        say(given.error());
+    else if (self && m_session && m_session->broker() == run.broker)
+        setInterrupted(std::max(0, m_interrupted - 1));
+}
+
+void RunsController::say(const Error &error)
+{
+    if (m_dialog)
+        m_dialog->say(runtexts::runError(error));
+}
+
+} // namespace dlo

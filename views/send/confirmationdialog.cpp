@@ -1,0 +1,125 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/send/confirmationdialog.h"
+
+#include "views/send/readingtime.h"
+#include "views/send/dialogparts.h"
+#include "session/session.h"
+
+#include <QAbstractSpinBox>
+#include <QApplication>
+#include <QComboBox>
+#include <QKeyEvent>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QShortcut>
+#include <QHBoxLayout>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+ConfirmationDialog::ConfirmationDialog(QWidget *parent)
+    : QDialog(parent)
+{
+    setAttribute(Qt::WA_DeleteOnClose);
+}
+
+void ConfirmationDialog::setButtons(QPushButton *confirm, QPushButton *cancel)
+{
+    m_confirm = confirm;
+    m_readingTime = new ReadingTime(this, confirm);
+    confirm->setAutoDefault(false);
+    cancel->setDefault(true);
+    // Enter presses the focused button, so Cancel must not look like the default while another one has the focus.
+    setAttribute(Qt::WA_KeyboardFocusChange);
+    connect(qApp, &QApplication::focusChanged, cancel, [cancel](QWidget *, QWidget *now) {
+        if (now && now->window() == cancel->window())
+            cancel->setDefault(now == cancel || !qobject_cast<QPushButton *>(now));
+    });
+    connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
+    connect(confirm, &QPushButton::clicked, this, &ConfirmationDialog::confirmOnce);
+    for (const auto key : {Qt::Key_Return, Qt::Key_Enter}) {
+        auto *shortcut = new QShortcut(QKeySequence(Qt::ControlModifier | key), this);
+        shortcut->setAutoRepeat(false);
+        connect(shortcut, &QShortcut::activated, this, &ConfirmationDialog::confirmByKey);
+    }
+}
+
+QDialogButtonBox *ConfirmationDialog::buttonRow(const QString &name, QPushButton *confirm, bool focusesCancel)
+{
+    auto *buttons = new QDialogButtonBox(this);
+    auto *cancel = buttons->addButton(QDialogButtonBox::Cancel);
+    cancel->setObjectName(name + u"Cancel"_s);
+    confirm->setObjectName(name + u"Confirm"_s);
+    buttons->addButton(confirm, QDialogButtonBox::ActionRole);
+    setButtons(confirm, cancel);
+    if (focusesCancel)
+        cancel->setFocus();
+    return buttons;
+}
+
+void ConfirmationDialog::leaveForExport()
+{
+    reject();
+    Q_EMIT exportRequested();
+}
+
+void ConfirmationDialog::keyPressEvent(QKeyEvent *event)
+{
+    const bool enter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
+    if (!enter) {
+        QDialog::keyPressEvent(event);
+        return;
+    }
+    event->accept();
+    if (event->isAutoRepeat())
+        return;
+    if (auto *button = qobject_cast<QPushButton *>(focusWidget()))
+        button->click(); // of the confirming one only what ReadingTime has let through comes here
+    else if (qobject_cast<QLineEdit *>(focusWidget()) || qobject_cast<QComboBox *>(focusWidget())
+             || qobject_cast<QAbstractSpinBox *>(focusWidget()))
+        focusNextChild();
+    else
+        reject();
+}
+
+void ConfirmationDialog::confirmByKey()
+{
+    if (m_readingTime->letsThrough())
+        m_confirm->click(); // does nothing while disabled
+}
+
+void ConfirmationDialog::confirmOnce()
+{
+    if (std::exchange(m_done, true))
+        return;
+    m_confirm->setEnabled(false);
+    Q_EMIT confirmed();
+    accept();
+}
+
+QWidget *ConfirmationDialog::methodRow(const Session &session, RedriveAction action, bool isEdited)
+{
+    const bool canReplay = session.policy().preferredRedrive() == RedriveAction::Replay;
+    const bool replays = action == RedriveAction::Replay;
+    const QString why = replays ? tr("Replay: the broker moves the original.")
+        : !canReplay            ? tr("Republish: replay is unavailable here.")
+        : isEdited              ? tr("Republish: a replay cannot carry edits.")
+                                : tr("Republish: sends a new copy.");
+    auto *row = new QWidget(this);
+    auto *other = plainButton("switchMethod"_L1, replays ? tr("Republish instead") : tr("Replay instead"), row);
+    other->setVisible(canReplay && session.info().capabilities.can(Ability::Push));
+    connect(other, &QPushButton::clicked, this, [this, replays] {
+        reject();
+        Q_EMIT switchRequested(replays ? RedriveAction::Republish : RedriveAction::Replay);
+    });
+    auto *line = new QHBoxLayout(row);
+    line->setContentsMargins(0, 0, 0, 0);
+    line->addWidget(wrappedLabel("redriveMethod"_L1, row, why), 1);
+    line->addWidget(other);
+    return row;
+}
+
+} // namespace dlo

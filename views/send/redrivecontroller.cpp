@@ -1,0 +1,179 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/send/redrivecontroller.h"
+
+#include "session/session.h"
+#include "views/text/sentences.h"
+#include "views/send/deletedialog.h"
+#include "views/send/entrytexts.h"
+#include "views/send/questiondialog.h"
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+RedriveController::RedriveController(QWidget *window)
+    : QObject(window)
+    , m_window(window)
+{ }
+
+void RedriveController::setSession(Session *session)
+{
+    if (m_session == session)
+        return;
+    if (m_dialog)
+        m_dialog->reject();
+    m_again.clear();
+    m_underWay.clear();
+    m_session = session;
+}
+
+bool RedriveController::isAsking() const
+{
+    return m_dialog && m_dialog->isVisible(); // a closed one lives until the event loop turns
+}
+
+void RedriveController::open(QDialog *dialog)
+{
+    m_dialog = dialog;
+    dialog->open();
+}
+
+void RedriveController::askToSend(SendPlan plan, const DeadLetter &row)
+{
+    if (!m_session || isAsking())
+        return;
+    plan.row = row;
+    auto *dialog = new SendDialog(plan, m_session, m_settings, m_window); // deletes itself when closed
+    connect(dialog, &ConfirmationDialog::confirmed, this, [this, dialog] { send(dialog->request()); });
+    connect(dialog, &ConfirmationDialog::switchRequested, this, &RedriveController::switchRequested);
+    connect(dialog, &SendDialog::exportRequested, this, &RedriveController::exportRequested);
+    open(dialog);
+}
+
+void RedriveController::askToDelete(const DeadLetter &shown, const DeadLetter &row)
+{
+    if (!m_session || isAsking())
+        return;
+    auto *dialog = new DeleteDialog(shown, row, m_session, m_window); // deletes itself when closed
+    connect(dialog, &ConfirmationDialog::confirmed, this, [this, dialog] { send(dialog->request()); });
+    connect(dialog, &DeleteDialog::exportRequested, this, &RedriveController::exportRequested);
+    open(dialog);
+}
+
+ConfirmationDialog *RedriveController::ask(const CarefulQuestion &question, QWidget *over)
+{
+    auto *dialog = new QuestionDialog(question, m_session, over ? over : m_window); // deletes itself when closed
+    open(dialog);
+    return dialog;
+}
+
+void RedriveController::askToResolve(const JournalEntry &entry, QWidget *over)
+{
+    if (!m_session || isAsking())
+        return;
+    const bool mayResend = m_session->info().capabilities.deduplication != Deduplication::None;
+    const auto *dialog
+        = ask({.name = u"resolve"_s,
+               .title = tr("Resolve unknown outcome"),
+               .subject = tr("%1: %2").arg(entrytexts::action(entry), entrytexts::letterName(entry.letter)),
+               .lines = entrytexts::findingOut(entry, mayResend),
+               .confirm = tr("&Resolve"),
+               .whyNot = [this, key = entry.letter] { return entrytexts::whyNotFindOut(m_session, key); }},
+              over);
+    connect(dialog, &ConfirmationDialog::confirmed, this, [this, entry] {
+        if (m_session)
+            follow(m_session->redriver().resolve(entry), entry.letter);
+    });
+}
+
+void RedriveController::askToSettle(const JournalEntry &entry, bool happened, QWidget *over)
+{
+    if (!m_session || isAsking())
+        return;
+    const bool removal = entry.action == RedriveAction::Remove;
+    auto confirm = happened ? tr("Mark as &sent") : tr("Mark as &not sent");
+    if (entry.action == RedriveAction::Purge)
+        confirm = happened ? tr("Mark as &purged") : tr("Mark as &not purged");
+    else if (entry.action == RedriveAction::MoveAll)
+        confirm = happened ? tr("Mark as &started") : tr("Mark as &not started");
+    else if (removal)
+        confirm = happened ? tr("Mark as &deleted") : tr("Mark as &not deleted");
+    else if (entrytexts::isSent(entry))
+        confirm = tr("Mark as &handled");
+    const auto busy = [this, key = entry.letter] {
+        return m_session && m_session->redriver().isBusy(key) ? sentences::whyNot(Reason::Busy) : QString();
+    };
+    const auto *dialog
+        = ask({.name = u"settle"_s,
+               .title = tr("Set outcome manually"),
+               .subject = tr("%1: %2").arg(entrytexts::action(entry), entrytexts::letterName(entry.letter)),
+               .lines = entrytexts::settling(entry, happened),
+               .confirm = confirm,
+               .whyNot = busy},
+              over);
+    connect(dialog, &ConfirmationDialog::confirmed, this, [this, entry, happened] {
+        if (m_session)
+            follow(m_session->redriver().settle(entry, happened), entry.letter);
+    });
+}
+
+void RedriveController::askToSendAgain(const LetterKey &letter)
+{
+    const auto found = m_again.constFind(letter);
+    if (!m_session || isAsking() || found == m_again.cend())
+        return;
+    auto request = *found;
+    request.knowsSentBefore = true;
+    const auto whyNot = [this, action = request.action, row = request.letter] {
+        return m_session ? sentences::whyNot(m_session->policy().may(action, &row).reason) : QString();
+    };
+    const auto *dialog = ask({.name = u"sendAgain"_s,
+                              .title = tr("Send again?"),
+                              .subject = entrytexts::letterName(letter),
+                              .lines = {tr("The journal shows that this message was already sent."),
+                                        tr("Sending it again delivers a duplicate to all consumer groups of the "
+                                           "destination, unless the broker still recognises the transaction ID.")},
+                              .confirm = tr("&Send again"),
+                              .whyNot = whyNot},
+                             nullptr);
+    connect(dialog, &ConfirmationDialog::confirmed, this, [this, request] { send(request); });
+}
+
+void RedriveController::send(const RedriveRequest &request)
+{
+    if (!m_session)
+        return;
+    const auto key = request.letter.key();
+    auto &redriver = m_session->redriver();
+    if (!redriver.isBusy(key))
+        m_underWay.insert(key, request);
+    m_again.remove(key);
+    follow(redriver.execute(request), key, request.payload, request.headers);
+}
+
+void RedriveController::follow(QCoro::Task<Verdict> task, const LetterKey &letter, const QByteArray &payload,
+                               const std::optional<std::vector<Header>> &headers)
+{
+    const auto connection = m_session->profile().id;
+    Q_EMIT begun(letter, payload, headers);
+    awaitVerdict(std::move(task), connection);
+}
+
+QCoro::Task<void> RedriveController::awaitVerdict(QCoro::Task<Verdict> task, QString connection)
+{
+    const QPointer self(this);
+    const auto verdict = co_await std::move(task);
+    if (!self)
+        co_return;
+    const bool here = m_session && m_session->profile().id == connection;
+    if (here && m_underWay.contains(verdict.letter)) {
+        const auto sending = m_underWay.take(verdict.letter);
+        if (verdict.outcome == Outcome::Refused && verdict.code == VerdictCode::SentBefore)
+            m_again.insert(verdict.letter, sending);
+    }
+    Q_EMIT ended(verdict, connection);
+}
+
+} // namespace dlo

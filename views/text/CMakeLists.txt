@@ -1,0 +1,44 @@
+# What the window and the commands say. No widgets.
+dlo_add_library(NAME views_text ROOT ${PROJECT_SOURCE_DIR}
+    SOURCES
+        alertsentences.cpp
+        alertsentences.h
+        brokersentences.cpp
+        changesentences.cpp
+        changesentences.h
+        componentsentences.cpp
+        componentsentences.h
+        decodersentences.cpp
+        decodersentences.h
+        fidelitysentences.cpp
+        fidelitysentences.h
+        fixtexts.cpp
+        fixtexts.h
+        formats.cpp
+        headersentences.cpp
+        headersentences.h
+        journalsentences.cpp
+        jsonerrors.cpp
+        masktexts.cpp
+        masktexts.h
+        planfiletexts.cpp
+        planfiletexts.h
+        preflightsentences.cpp
+        preflightsentences.h
+        queueverdicts.cpp
+        schemafilesentences.cpp
+        schemafilesentences.h
+        schemasentences.cpp
+        searchsentences.cpp
+        searchsentences.h
+        sentences.cpp
+        sentences.h
+        sentencescontext.h
+        timerange.cpp
+        timerange.h
+        verdictparts.h
+        verdicts.cpp
+        verdictsdone.cpp
+        visibletext.cpp
+        visibletext.h
+    LINK dlo_plan dlo_session)

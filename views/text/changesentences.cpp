@@ -1,0 +1,338 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/text/changesentences.h"
+
+#include "brokers/schemaregistry.h"
+#include "change/change.h"
+#include "change/jsonpatch.h"
+#include "change/jsonpath/parser.h"
+#include "core/userfile.h"
+#include "payload/decode/avroschemafault.h"
+#include "payload/decode/protobufschema.h"
+#include "payload/schema/jsonschemacheck.h"
+#include "payload/schema/schemaguard.h"
+#include "session/savedfixesfile.h"
+#include "views/text/sentences.h"
+#include "views/text/visibletext.h"
+
+#include <QCoreApplication>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo::changesentences {
+
+namespace {
+
+struct Tr
+{
+    Q_DECLARE_TR_FUNCTIONS(Tr)
+};
+
+QString what(const ChangeError &error)
+{
+    using Code = ChangeError::Code;
+    const auto detail = visible(error.detail);
+    switch (error.code) {
+    case Code::NotJson:
+        return error.json ? sentences::jsonError(*error.json) : Tr::tr("Invalid JSON.");
+    case Code::TooLarge: // the offset is the limit
+        return error.offset % 1024 == 0
+            ? FileFault{.cause = FileFault::Cause::TooLarge, .limit = error.offset}.reason()
+            : Tr::tr("The input is longer than the limit of %L1 characters.").arg(error.offset);
+    case Code::TooDeep:
+        return Tr::tr("The input is nested deeper than the limit of %L1 levels.")
+            .arg(error.part == ChangeError::Part::Place ? jsonpath::maxNesting : Change::maxSpecificationDepth);
+    case Code::BadText:
+        return Tr::tr("The text contains an unpaired surrogate, which cannot be encoded as UTF-8.");
+    case Code::NotAnArray:
+        return Tr::tr("A JSON Patch must be an array of operations.");
+    case Code::OperationNotObject:
+        return Tr::tr("An operation must be an object.");
+    case Code::UnknownOperation:
+        return Tr::tr("“op” must be add, remove, replace, move, copy or test.");
+    case Code::MissingMember:
+        return Tr::tr("Field “%1” is missing.").arg(detail);
+    case Code::DuplicateMember:
+        return Tr::tr("Duplicate field “%1”.").arg(detail);
+    case Code::WrongType:
+        return Tr::tr("Field “%1” has the wrong type.").arg(detail);
+    case Code::TooManyOperations:
+        return Tr::tr("The patch has more than the limit of %L1 operations.").arg(JsonPatch::maxOperations);
+    case Code::MovesIntoItself:
+        return Tr::tr("A value cannot be moved into itself.");
+    case Code::RemovesWholePayload:
+        return Tr::tr("The whole payload cannot be removed.");
+    case Code::MergePatchAsJsonPatch:
+        return Tr::tr("This looks like a JSON Merge Patch. A JSON Patch is an array of operations.");
+    case Code::MergePatchNotObject:
+        return Tr::tr("A JSON Merge Patch must be an object. Anything else would replace the whole payload.");
+    case Code::JsonPatchAsMergePatch:
+        return Tr::tr("This looks like a JSON Patch. As a JSON Merge Patch it would replace the whole payload.");
+    case Code::PatchReplacesPayload:
+        return Tr::tr("An empty path would replace the whole payload. Specify a field, or add a “test” of the whole "
+                      "payload before it.");
+    case Code::ValueReplacesPayload:
+        return Tr::tr("Specify the field to set. Otherwise the value would replace the whole payload.");
+    case Code::BadPointer:
+        return Tr::tr("Invalid JSON Pointer. Example: /order/lines/3");
+    case Code::BadPath:
+        return Tr::tr("Invalid JSONPath at character %1. Example: $.order.lines[*].price").arg(error.offset + 1);
+    case Code::UnknownFunction:
+        return Tr::tr("Unknown JSONPath function “%1”.").arg(detail);
+    case Code::WrongArgument:
+        return Tr::tr("A JSONPath function has an invalid argument.");
+    case Code::NotSingular:
+        return Tr::tr("A JSONPath comparison uses a query that can return several values.");
+    case Code::NumberOutOfRange:
+        return Tr::tr("A JSONPath index is too large.");
+    case Code::NothingToFind:
+        return Tr::tr("Enter the text to find.");
+    case Code::BadExpression:
+        return Tr::tr("Invalid regular expression: %1.").arg(detail);
+    case Code::BadReplacement:
+        return Tr::tr("In the replacement, a backslash must be followed by a digit or another backslash.");
+    case Code::NoSuchGroup:
+        return Tr::tr("The replacement refers to a capture group that does not exist.");
+    case Code::RenamesAcrossObjects:
+        return Tr::tr("“rename” needs two fields of the same object. Use “move” instead.");
+    case Code::BadDecoders:
+        return Tr::tr("The change cannot be applied through these decoders.");
+    case Code::UnknownVersion:
+    case Code::UnknownKind:
+    case Code::UnknownMember:
+        break;
+    }
+    return Tr::tr("This change was created by another version of Dead Letter Office.");
+}
+
+QString schemaSentence(const Refusal &refusal)
+{
+    using Code = Refusal::Code;
+    const QString detail = visible(refusal.detail);
+    const QString path = visible(refusal.pointer);
+    switch (refusal.code) {
+    case Code::SchemaNotFound:
+        return Tr::tr("Schema %1 is not in the Schema Registry.").arg(detail);
+    case Code::SchemaDenied:
+        return Tr::tr("The Schema Registry denied access to schema %1. Check the registry credentials.").arg(detail);
+    case Code::RegistryUnavailable:
+        return Tr::tr("Could not fetch schema %1. Check the Schema Registry and its URL.").arg(detail);
+    case Code::UnusableSchema:
+        return Tr::tr("Schema %1 is invalid or not supported.").arg(detail);
+    case Code::NoRegistry:
+        return Tr::tr("The payload is not JSON. It names schema %1 of a Schema Registry, but the connection has no "
+                      "registry. Where the broker supports one, set its URL in the connection (option registryUrl).")
+            .arg(detail);
+    case Code::InvalidField:
+        return path.isEmpty() ? Tr::tr("The payload does not fit the schema. Expected: %1").arg(detail)
+                              : Tr::tr("%1 does not fit the schema. Expected: %2", "a JSON Pointer").arg(path, detail);
+    case Code::MissingField:
+        return Tr::tr("The schema requires %1.", "a JSON Pointer").arg(path);
+    case Code::UnknownField:
+        return Tr::tr("The schema has no field %1.", "a JSON Pointer").arg(path);
+    case Code::ConflictingField:
+        return Tr::tr("%1 is set twice, or together with another field of its oneof.", "a JSON Pointer").arg(path);
+    default:
+        return Tr::tr("The payload cannot be decoded with schema %1.").arg(detail);
+    }
+}
+
+} // namespace
+
+QString ofError(const ChangeError &error)
+{
+    return error.operation < 0
+        ? what(error)
+        : Tr::tr("Operation %1: %2", "of a JSON Patch, counted from 1").arg(error.operation + 1).arg(what(error));
+}
+
+QString ofRefusal(Refusal::Code code)
+{
+    using Code = Refusal::Code;
+    switch (code) {
+    case Code::NotJson:
+        return Tr::tr("The payload is not JSON.");
+    case Code::PayloadTooLarge:
+        return Tr::tr("The payload is too large for this change (limit: %1).").arg(sentences::size(Change::maxPayload));
+    case Code::PathNotFound:
+        return Tr::tr("The path was not found.");
+    case Code::NothingSelected:
+        return Tr::tr("The JSONPath matches nothing.");
+    case Code::NothingFound:
+        return Tr::tr("The text to replace was not found.");
+    case Code::TestFailed:
+        return Tr::tr("A JSON Patch “test” operation failed.");
+    case Code::Ambiguous:
+        return Tr::tr("A duplicate key makes the path ambiguous.");
+    case Code::TooDeep:
+        return Tr::tr("The payload is nested too deeply (limit: %L1 levels).").arg(jsontext::maxDepth);
+    case Code::ResultTooLarge:
+        return Tr::tr("The result is too large (limit: %1).").arg(sentences::size(Change::maxPayload));
+    case Code::NotAnObject:
+        return Tr::tr("The merge patch expects an object where the payload has an array or a single value, which "
+                      "would be lost.");
+    case Code::DiscardsPayload:
+        return Tr::tr("The change would discard the whole payload.");
+    case Code::AlreadyExists:
+        return Tr::tr("The field already exists.");
+    case Code::NotDecodable:
+        return Tr::tr("The payload is not in the encoding that the change expects.");
+    case Code::NotEncodable:
+        return Tr::tr("The changed payload cannot be encoded again without altering it.");
+    case Code::SchemaNotFound:
+    case Code::SchemaDenied:
+    case Code::RegistryUnavailable:
+    case Code::UnusableSchema:
+    case Code::SchemaMismatch:
+    case Code::InvalidField:
+    case Code::MissingField:
+    case Code::UnknownField:
+    case Code::ConflictingField:
+    case Code::NoRegistry:
+        return schemaSentence({.code = code});
+    case Code::TooExpensive:
+        break;
+    }
+    return Tr::tr("The change takes too long for this payload.");
+}
+
+QString ofSchemaRefusal(const Refusal &refusal)
+{
+    if (!refusal.error || refusal.limit != DecodeLimit::None)
+        return ofRefusal(refusal);
+    const Error &error = *refusal.error;
+    QStringList causes{error.httpStatus > 0 ? u"HTTP %1"_s.arg(error.httpStatus) : error.code,
+                       visible(error.serverText.left(300))};
+    causes.removeAll(QString());
+    return u"%1 (%2)"_s.arg(ofRefusal(refusal), causes.join(u": "_s));
+}
+
+QString ofRefusal(const Refusal &refusal)
+{
+    if (const QString limit = ofLimit(refusal.limit); !limit.isEmpty())
+        return refusal.detail.isEmpty() ? limit : Tr::tr("Schema %1: %2").arg(visible(refusal.detail), limit);
+    if (refusal.concernsSchema())
+        return schemaSentence(refusal);
+    if (refusal.pointer.isEmpty())
+        return ofRefusal(refusal.code);
+    const QString path = visible(refusal.pointer);
+    switch (refusal.code) {
+    case Refusal::Code::TestFailed:
+        return Tr::tr("%1 has a different value.", "a JSON Pointer").arg(path);
+    case Refusal::Code::AlreadyExists:
+        return Tr::tr("%1 already exists.", "a JSON Pointer").arg(path);
+    case Refusal::Code::PathNotFound:
+        return Tr::tr("%1 was not found.", "a JSON Pointer").arg(path);
+    default:
+        return ofRefusal(refusal.code);
+    }
+}
+
+QString ofLimit(DecodeLimit limit)
+{
+    using codec::ProtobufSchema;
+    const auto schemaSize = [](qsizetype most) {
+        return Tr::tr("The schema is larger than the limit of %1.").arg(sentences::size(most));
+    };
+    const auto payloadSize = [](qsizetype most) {
+        return Tr::tr("The payload is larger than the limit of %1.").arg(sentences::size(most));
+    };
+    const auto schemaDepth
+        = [](int most) { return Tr::tr("The schema is nested more than %1 levels deep.").arg(most); };
+    const auto payloadDepth
+        = [](int most) { return Tr::tr("The payload is nested too deeply (limit: %L1 levels).").arg(most); };
+    switch (limit) {
+    case DecodeLimit::None:
+        break;
+    case DecodeLimit::RegistrySize:
+        return schemaSize(SchemaRegistry::maxSchemaBytes);
+    case DecodeLimit::RegistryReferences:
+        return Tr::tr("The schema has more than the limit of %L1 references.").arg(SchemaRegistry::maxReferences);
+    case DecodeLimit::AvroSchemaSize:
+        return schemaSize(AvroSchemaFault::maxSize);
+    case DecodeLimit::AvroSchemaDepth:
+        return schemaDepth(AvroSchemaFault::maxDepth);
+    case DecodeLimit::AvroName:
+        return Tr::tr("A type name with its namespace is longer than the limit of %L1 bytes.")
+            .arg(AvroSchemaFault::maxName);
+    case DecodeLimit::ProtobufDeclarations:
+        return schemaDepth(ProtobufSchema::maxDeclarationDepth);
+    case DecodeLimit::ProtobufTypes:
+        return Tr::tr("The schema has more than the limit of %L1 message types.").arg(ProtobufSchema::maxMessageTypes);
+    case DecodeLimit::ProtobufMessageSize:
+        return payloadSize(DecodeOptions::defaultLimit);
+    case DecodeLimit::ProtobufMessageDepth:
+        return payloadDepth(ProtobufSchema::maxMessageDepth);
+    case DecodeLimit::JsonSchemaSize:
+        return Tr::tr("The schema exceeds the size limit (%1 or %2 tokens).")
+            .arg(sentences::size(JsonSchemaCheck::maxSchema))
+            .arg(JsonSchemaCheck::maxSchemaTokens);
+    case DecodeLimit::JsonSchemaDepth:
+        return schemaDepth(JsonSchemaCheck::maxSchemaDepth);
+    case DecodeLimit::JsonSchemaPattern:
+        return Tr::tr("A schema pattern is longer than %1 characters.").arg(SchemaGuard::maxPattern);
+    case DecodeLimit::ValidationSize:
+        return payloadSize(JsonSchemaCheck::maxPayload);
+    case DecodeLimit::ValidationDepth:
+        return payloadDepth(JsonSchemaCheck::maxPayloadDepth);
+    case DecodeLimit::Nesting:
+        return payloadDepth(decoder::maxNesting);
+    }
+    return {};
+}
+
+QString ofNoFix(NoFix reason)
+{
+    switch (reason) {
+    case NoFix::Unchanged:
+        return Tr::tr("The payload has not been edited.");
+    case NoFix::FormattingOnly:
+        return Tr::tr("The edit changes only the formatting or the order of fields.");
+    case NoFix::OriginalNotJson:
+        return Tr::tr("A fix needs a JSON payload. If this one is encoded, add a decoder.");
+    case NoFix::EditedNotJson:
+        return Tr::tr("The edited payload is not valid JSON.");
+    case NoFix::WholeValue:
+        return Tr::tr("The edit replaces the whole payload. A fix can only change its fields.");
+    case NoFix::DuplicateName:
+        return Tr::tr("A duplicate key makes the edit ambiguous.");
+    case NoFix::NotDecodable:
+        return Tr::tr("The decoders cannot read both the original and the edited payload.");
+    case NoFix::NotReversible:
+        return ofRefusal(Refusal::Code::NotEncodable);
+    case NoFix::TooLarge:
+        return Tr::tr("The edit is too large for a fix.");
+    case NoFix::NotReproducible:
+        break;
+    }
+    return Tr::tr("The edit cannot be expressed as a patch.");
+}
+
+QString ofSavedFixesError(const Error &error)
+{
+    const QString text = visible(error.serverText);
+    if (error.code == "fixes-damaged"_L1)
+        return Tr::tr("The saved fixes are damaged. %1 Repair or remove the file; it has not been changed.").arg(text);
+    if (error.code == "fixes-newer"_L1)
+        return Tr::tr("The saved fixes in %1 need a newer version of Dead Letter Office.").arg(text);
+    if (error.code == "fixes-unreadable"_L1)
+        return Tr::tr("The saved fixes could not be read: %1").arg(text);
+    if (error.code == "fixes-locked"_L1)
+        return Tr::tr("Another process is writing the saved fixes. Try again.");
+    if (error.code == "fixes-too-large"_L1)
+        return text.isEmpty()
+            ? Tr::tr("The saved fixes would exceed the limit of %1.").arg(sentences::size(SavedFixesFile::largest))
+            : text;
+    if (error.code == "fix-name-invalid"_L1)
+        return Tr::tr("Enter a name of at most %1 characters.").arg(SavedFix::longestName);
+    if (error.code == "fix-name-taken"_L1)
+        return Tr::tr("A fix with this name already exists.");
+    if (error.code == "fix-not-found"_L1)
+        return Tr::tr("The fix no longer exists.");
+    if (error.code == "fix-decrypted"_L1)
+        return Tr::tr("The fix contains decrypted values, which would be saved unencrypted.");
+    return Tr::tr("The saved fixes could not be written: %1").arg(text);
+}
+
+} // namespace dlo::changesentences

@@ -1,0 +1,54 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/text/sentences.h"
+
+#include "views/text/sentencescontext.h"
+
+#include <QDir>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo::sentences {
+
+namespace {
+
+QString withReason(const QString &what, const QString &reason)
+{
+    // One arg() for all: the reason may hold "%1" itself.
+    return reason.isEmpty() ? what : Tr::tr("%1 Reason: “%2”").arg(what, reason.simplified().left(300));
+}
+} // namespace
+
+bool canBeKeptAside(const Error &error)
+{
+    return error.code == "journal-corrupt"_L1 || error.code == "journal-foreign"_L1 || error.code == "journal-newer"_L1
+        || error.code == "journal-older"_L1 || error.code == "journal-gone"_L1;
+}
+
+Message ofJournal(const Error &error, const QString &file)
+{
+    const auto path = QDir::toNativeSeparators(file);
+    const auto readOnly = Tr::tr("Messages can be read, but not sent or deleted.");
+    if (error.code == "journal-corrupt"_L1)
+        return {withReason(Tr::tr("The journal %1 is corrupt. %2").arg(path, readOnly), error.serverText),
+                Tr::tr("Restore an intact copy and refresh, or set the file aside and start a new journal.")};
+    if (error.code == "journal-gone"_L1)
+        return {Tr::tr("The journal %1 was deleted or replaced while in use. %2").arg(path, readOnly),
+                Tr::tr("Restore the journal and refresh, or set aside any file in its place and start a new journal.")};
+    if (error.code == "journal-foreign"_L1)
+        return {Tr::tr("The journal file %1 is another program's database. %2").arg(path, readOnly),
+                Tr::tr("Restore the journal and refresh, or set the file aside and start a new journal.")};
+    if (error.code == "journal-newer"_L1)
+        return {Tr::tr("The journal %1 was written by a newer version of Dead Letter Office. %2").arg(path, readOnly),
+                Tr::tr("Use the newer version, or set the file aside and start a new journal.")};
+    if (error.code == "journal-older"_L1)
+        return {Tr::tr("The journal %1 was written by an early development version that did not record the broker of "
+                       "each action. %2")
+                    .arg(path, readOnly),
+                Tr::tr("Set the file aside and start a new journal.")};
+    return {withReason(Tr::tr("The journal %1 cannot be opened or written. %2").arg(path, readOnly), error.serverText),
+            Tr::tr("Check the folder's free space and permissions, then try again.")};
+}
+
+} // namespace dlo::sentences

@@ -1,0 +1,66 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/trash/trashcontroller.h"
+
+#include "journal/trash/journalarchive.h"
+#include "journal/trash/trashkeeper.h"
+#include "session/workspace.h"
+#include "views/letter/letterpane.h"
+#include "views/redrive/bulkredrivecontroller.h"
+#include "views/trash/trashrepublishdialog.h"
+#include "views/trash/trashwindow.h"
+#include "views/send/historywindow.h"
+
+#include <QWidget>
+
+namespace dlo {
+
+TrashController::TrashController(Workspace &workspace, QSettings &settings, LetterPane &letter,
+                                 BulkRedriveController &many, QWidget *window)
+    : QObject(window)
+    , m_workspace(workspace)
+    , m_many(many)
+    , m_window(window)
+    , m_archive(new JournalArchive(workspace.journal(), this))
+    , m_keeper(new TrashKeeper(*m_archive, settings, this))
+{
+    letter.setArchive(m_archive);
+    connect(&letter, &LetterPane::keptRequested, this, &TrashController::openAt);
+    connect(&many, &BulkRedriveController::trashRequested, this, [this] { openAt(0); });
+    connect(&many, &BulkRedriveController::runStarted, this, [this](RedriveRunner *run) {
+        if (m_dialog && run->plan().action == RedriveAction::Push)
+            m_dialog->followRun(run);
+    });
+    m_keeper->start();
+}
+
+TrashController::~TrashController() = default;
+
+void TrashController::open()
+{
+    if (!m_dialog) {
+        m_dialog = new TrashWindow(m_workspace, *m_archive, *m_keeper, m_window); // deletes itself when closed
+        connect(m_dialog, &TrashWindow::putBackRequested, this, &TrashController::republish);
+    }
+    HistoryWindow::present(HistoryWindow::Tab::Trash, m_dialog);
+}
+
+void TrashController::openAt(qint64 entry)
+{
+    open();
+    m_dialog->showEntry(entry);
+}
+
+void TrashController::republish(const std::vector<LetterStore::Entry> &letters)
+{
+    Session *session = m_many.session();
+    if (!session || letters.size() != 1 || TrashRepublishDialog::queueOf(letters.front().letter(), *session).isEmpty())
+        return m_many.ask(RedriveAction::Push, letters);
+    auto *dialog = new TrashRepublishDialog(letters.front().letter(), session, m_dialog); // deletes itself when closed
+    connect(dialog, &TrashRepublishDialog::optionsRequested, this,
+            [this, letters] { m_many.ask(RedriveAction::Push, letters); });
+    m_many.confirm(dialog, [dialog] { return dialog->confirmedPlan(); });
+}
+
+} // namespace dlo

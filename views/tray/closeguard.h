@@ -1,0 +1,43 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include <QObject>
+#include <QPointer>
+
+class QMainWindow;
+
+namespace dlo {
+
+class BusyQuestion;
+class ClosingController;
+class LetterPane;
+class Workspace;
+
+//! Asks before the window closes on a run, an action in flight or an edit that cannot be kept as a draft.
+class CloseGuard final : public QObject
+{
+    Q_OBJECT
+public:
+    CloseGuard(Workspace &workspace, LetterPane &letter, ClosingController &runs, QMainWindow *window);
+
+    //! False: the user is being asked, and the answer may close the window again.
+    [[nodiscard]] bool allowsClosing();
+
+private:
+    void askAboutEdits();
+    void askWhileBusy();
+    [[nodiscard]] static QString unsentEdits();
+
+    Workspace &m_workspace;
+    LetterPane &m_letter;
+    ClosingController &m_runs;
+    QMainWindow *m_window;
+    QPointer<QWidget> m_question;
+    QPointer<BusyQuestion> m_busyQuestion;
+    bool m_mayClose = false;
+    bool m_mayCutShort = false; //!< the next attempt may interrupt an action
+};
+
+} // namespace dlo
