@@ -1389,8 +1389,8 @@
         <translation>Retry-Stufe von %1: Dessen Consumer versuchen diese Nachrichten erneut</translation>
     </message>
     <message>
-        <source>Waiting: %1</source>
-        <translation>Wartend: %1</translation>
+        <source>Waiting at the last refresh: %1</source>
+        <translation>Wartend bei der letzten Aktualisierung: %1</translation>
     </message>
 </context>
 <context>
@@ -7912,10 +7912,6 @@
         <source>The redriven messages may be waiting in the retry queue “%1”.</source>
         <translation>Die erneut gesendeten Nachrichten warten möglicherweise in der Retry-Queue „%1“.</translation>
     </message>
-    <message>
-        <source>No DLQ of “%1” is known.</source>
-        <translation>Für „%1“ ist keine DLQ bekannt.</translation>
-    </message>
     <message numerus="yes">
         <source>The queue&apos;s JSON Schema rejects %Ln payload(s).</source>
         <translation>
@@ -8037,6 +8033,10 @@
     <message>
         <source>Paused: at least one canary message failed again.</source>
         <translation>Pausiert: Mindestens eine Canary-Nachricht ist erneut fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>No DLQ of “%1” is known to keep a message that fails.</source>
+        <translation>Für „%1“ ist keine DLQ bekannt, die eine fehlgeschlagene Nachricht behält.</translation>
     </message>
 </context>
 <context>
@@ -9463,6 +9463,10 @@ Nicht verfügbar: %2</translation>
         <source>Replay instead</source>
         <translation>Stattdessen Replay</translation>
     </message>
+    <message>
+        <source>Switching would drop your settings. Undo them first.</source>
+        <translation>Ein Wechsel würde Ihre Einstellungen verwerfen. Setzen Sie sie zuerst zurück.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::ConnectionBand</name>
@@ -9940,10 +9944,6 @@ Nicht verfügbar: %2</translation>
         <translation>Verbindungen, Queues und Consumer-Gruppen</translation>
     </message>
     <message>
-        <source>Find queue or consumer group…</source>
-        <translation>Queue oder Consumer-Gruppe…</translation>
-    </message>
-    <message>
         <source>No connections yet. Add a broker or try practice mode.</source>
         <translation>Noch keine Verbindungen. Fügen Sie einen Broker hinzu oder starten Sie den Übungsmodus.</translation>
     </message>
@@ -9954,6 +9954,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Add queue…</source>
         <translation>Queue hinzufügen…</translation>
+    </message>
+    <message>
+        <source>Find by name…</source>
+        <translation>Nach Namen suchen…</translation>
     </message>
 </context>
 <context>
@@ -15974,10 +15978,6 @@ Nicht verfügbar: %2</translation>
         <translation>Älteste gelistete</translation>
     </message>
     <message>
-        <source>Next expiry</source>
-        <translation>Nächster Ablauf</translation>
-    </message>
-    <message>
         <source>Top causes</source>
         <translation>Häufigste Ursachen</translation>
     </message>
@@ -16009,6 +16009,14 @@ Nicht verfügbar: %2</translation>
             <numerusform>%Ln Consumer</numerusform>
             <numerusform>%Ln Consumer</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Next listed expiry</source>
+        <translation>Nächster gelisteter Ablauf</translation>
+    </message>
+    <message>
+        <source>As of %1. F5 updates this.</source>
+        <translation>Stand: %1. F5 aktualisiert.</translation>
     </message>
 </context>
 <context>
@@ -17305,6 +17313,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The payload is not edited, but the broker has reformatted it.</source>
         <translation>Die Payload ist nicht bearbeitet, aber der Broker hat sie neu formatiert.</translation>
+    </message>
+    <message>
+        <source>Message:</source>
+        <translation>Nachricht:</translation>
     </message>
 </context>
 <context>

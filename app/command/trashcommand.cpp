@@ -135,8 +135,10 @@ QCoro::Task<ExitCode> planRestore(CommandContext *context)
     if (std::ranges::any_of(letters, needsMapping))
         co_return context->out().fail(
             ExitCode::Refused,
-            u"These messages were read with a failure mapping. Use that mapping, or set keepFailureData=yes to send them as they are."_s,
+            u"The failure mapping has changed since these messages were removed. Use the earlier one, or restore them to their DLQ with --to-queue and redrive them from there."_s,
             {.code = codeName(VerdictCode::NoOriginal)});
+    if ((*opened)->broker->info().capabilities.hasExchanges && letters.size() > 1)
+        context->out().note(u"The messages are sent in the order in which they were removed."_s);
     auto writing
         = writePushPlan(context, *opened, {.letters = std::move(letters)}, context->arguments().value(u"plan"_s));
     co_return co_await writing;

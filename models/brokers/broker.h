@@ -100,7 +100,7 @@ public:
     //! With Deduplication::Window: for how long \a queue now remembers transaction ids; 0 for not at all. Empty: not
     //! known, which recovery treats as 0.
     virtual QCoro::Task<std::optional<std::chrono::seconds>> dedupWindow(QString queue);
-    //! Without DLQs of their own: whether \a queue may be set to drop the messages that fail.
+    //! Whether a setting may keep a message that fails in \a queue from reaching its DLQ, or from staying there.
     virtual QCoro::Task<Result<bool>> mayDropFailures(QString queue);
     //! With ReplayKind::AtomicMove: the transaction id that the broker's own replay gives the copy of \a letter,
     //! by which recovery can look for it. Empty: it cannot be predicted.

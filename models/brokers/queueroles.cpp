@@ -62,9 +62,7 @@ QStringList repeatFailureQueuesOf(const Capabilities &can, const std::vector<Que
     }
     // Consumers fill a DLQ without sources themselves, so the broker cannot name a better one.
     const auto from = std::ranges::find(queues, origin, &Queue::name);
-    const auto to = std::ranges::find(queues, destination, &Queue::name);
-    const bool losesFailures = to != queues.end() && to->deadLetterFault != DeadLetterFault::None;
-    if (!origin.isEmpty() && !losesFailures && path.indexOf(origin, 1) < 0
+    if (!origin.isEmpty() && path.indexOf(origin, 1) < 0
         && (from == queues.end() ? path.size() == 1 : from->sources.isEmpty()))
         path.append(origin);
     return path.mid(1);

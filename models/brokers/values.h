@@ -201,14 +201,6 @@ struct RouteChoice
     bool operator==(const RouteChoice &) const = default;
 };
 
-//! What a connection's failure mapping does to a redrive. Stored in the journal.
-enum class MappingUse : std::uint8_t
-{
-    None,
-    Describes, //!< it names failure headers or the origin
-    Unwraps,
-};
-
 //! One dead letter: what brokers mix up is kept apart here.
 struct DeadLetter
 {
@@ -257,7 +249,7 @@ struct DeadLetter
     Handling handling = {}; //!< as of the read; not part of key(), and kept in no plan
     //! The consumer group that the message itself names. Unlike Address::group, it is not part of key().
     QString statedGroup = {};
-    MappingUse mapping = MappingUse::None; //!< when it went to the trash. A restore needs as much.
+    QString mapping = {}; //!< of one from the trash: its RepublishRules::trashMapping()
 
     [[nodiscard]] LetterKey key() const;
     [[nodiscard]] QString name() const; //!< the ID that identifies it to the user

@@ -22,7 +22,7 @@ std::optional<QByteArray> headerValue(const std::vector<Header> &headers, const 
         last != headers.rend())
         return last->value.value_or(QByteArray());
     const auto delivered = name == routingKeyField ? headerValue(headers, u"routing_key"_s) : std::nullopt;
-    const auto route = delivered ? FailureRules().read(headers, {}).route : std::nullopt;
+    const auto route = delivered ? FailureRules().originOf({.headers = headers}).route : std::nullopt;
     return route ? route->routingKey.toUtf8() : delivered;
 }
 

@@ -283,10 +283,7 @@ QCoro::Task<Result<int>> CanaryWatch::countFailedAgain(QPointer<Broker> broker, 
         co_return failed;
 
     for (const auto &[verdict, original, at] : sent) {
-        // It has failed into that DLQ before, but a route of the broker's may have been removed since.
-        const auto source = std::ranges::find(watched->all, original.sourceQueue, &Queue::name);
-        if (watched->toRead.contains(original.address.queue)
-            && (source == watched->all.end() || source->deadLetterFault == DeadLetterFault::None))
+        if (watched->toRead.contains(original.address.queue)) // it has failed into that DLQ before
             watched->withoutDlq.remove(original.sourceQueue);
     }
     for (const auto &[origin, destination] : std::as_const(routes)) {

@@ -213,7 +213,8 @@ QCoro::Task<> Redriver::prepare(Batch batch, SendOptions options)
         constexpr qsizetype perMessage = largestOnThisThread / 16;
         RedriveRequest &request = action->request;
         republish.address(request);
-        request.letter.mapping = std::max(request.letter.mapping, republish.mappingUse());
+        if (request.removes())
+            request.letter.mapping = republish.trashMapping();
         action->verdict = withSettlement(request.verdict());
         if (const auto code = refusal(request); code != VerdictCode::None) {
             action->conclude(Outcome::Refused, code);

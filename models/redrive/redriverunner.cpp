@@ -199,7 +199,8 @@ QCoro::Task<> RedriveRunner::checkBeforeSending()
     const QPointer<RedriveRunner> self(this);
     const auto trial = m_canary;
     const QPointer<Broker> broker = m_redriver.broker();
-    if (m_state != State::Running || !broker || !broker->info().capabilities.deadLetterQueues
+    if (m_state != State::Running || !broker
+        || (!broker->info().capabilities.deadLetterQueues && (!m_plan->pace.canary || m_plan->pace.canary->look))
         || std::exchange(m_isChecking, true))
         co_return pump();
     pump();

@@ -154,17 +154,34 @@ void RepublishRules::address(RedriveRequest &request) const
             queue, m_numbersPartitions && !request.letter.isLogRecord() ? QString() : request.letter.home().partition};
 }
 
+QString RepublishRules::trashMapping() const
+{
+    return m_failures && mappingDigest().isEmpty() ? QStringLiteral("-") : mappingDigest();
+}
+
+bool RepublishRules::lacksMappingOf(const DeadLetter &trashed) const
+{
+    if (!m_failures || trashed.mapping.isEmpty() || trashed.mapping == trashMapping())
+        return false;
+    const QByteArrayView payload = trashed.payload.view(); // a new mapping matters only if it finds something
+    return trashed.mapping != u'-'
+        || m_reading.read(trashed.headers, payload) != FailureRules().read(trashed.headers, payload);
+}
+
 //! The plan, trash or file has the letter as another failure mapping described it, so its origin is in doubt.
 bool RepublishRules::wasReadWithOtherMapping(const RedriveRequest &request, const Failure &wrapper) const
 {
     const DeadLetter &letter = request.letter;
     if (lacksMappingOf(letter) || (!request.copy.mapping.isEmpty() && request.copy.mapping != mappingDigest()))
         return true;
-    if (wrapper.wrapped) {
-        const auto &position = wrapper.position;
-        return wrapper.wrapped->isMapped && letter.isLogRecord() && position && position->partition
-            && position->topic != letter.address.queue && letter.origin().partition.isEmpty();
+    if (!mappingDigest().isEmpty() && letter.isLogRecord() && letter.sequence.isEmpty()) {
+        const auto position = m_reading.read(letter.headers, letter.payload.view()).position;
+        if (position && position->partition && position->topic == request.destination().queue
+            && (position->offset || letter.origin().partition.isEmpty()))
+            return true;
     }
+    if (wrapper.wrapped)
+        return false;
     // Only a mapping can have taken the error from a body that these rules do not understand.
     if (request.action != RedriveAction::Push || letter.error.isEmpty() || !letter.address.group.isEmpty()
         || !m_reading.read(letter.headers, letter.payload.view()).format.isEmpty())

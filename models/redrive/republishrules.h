@@ -66,11 +66,9 @@ public:
     //! So that filters see what changes apply to.
     [[nodiscard]] SearchDecoding searchDecoding() const;
 
-    [[nodiscard]] MappingUse mappingUse() const { return m_reading.mappingUse(); }
-    [[nodiscard]] bool lacksMappingOf(const DeadLetter &trashed) const
-    {
-        return m_failures && mappingUse() < trashed.mapping;
-    }
+    //! The digest of the failure mapping, or "-" for none. Empty where no mapping applies.
+    [[nodiscard]] QString trashMapping() const;
+    [[nodiscard]] bool lacksMappingOf(const DeadLetter &trashed) const;
 
 private:
     [[nodiscard]] bool wasReadWithOtherMapping(const RedriveRequest &request, const Failure &wrapper) const;

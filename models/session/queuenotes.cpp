@@ -79,7 +79,7 @@ QString QueueNotes::text() const
     if (!m_type.isEmpty())
         lines += NotesTr::tr("Queue type: %1").arg(m_type);
     if (m_backlog)
-        lines += NotesTr::tr("Waiting: %1").arg(QLocale().toString(*m_backlog));
+        lines += NotesTr::tr("Waiting at the last refresh: %1").arg(QLocale().toString(*m_backlog));
     if (m_consumers)
         lines += NotesTr::tr("Consumers: %1").arg(QLocale().toString(*m_consumers));
     return lines.join(u'\n');

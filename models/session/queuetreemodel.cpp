@@ -364,7 +364,7 @@ QVariant QueueTreeModel::data(const QModelIndex &index, int role) const
     case OfflineRole:
         return node.at(1).shown.offline;
     case StaleRole:
-        return node.shown.stale || node.at(1).shown.offline;
+        return node.shown.stale || (!node.shown.depth && node.shown.notes.backlog()) || node.at(1).shown.offline;
     case MarkRole:
         if (const auto &mark = node.shown.mark)
             return mark->isEmpty() ? tr("Marked as DLQ") : tr("Marked as DLQ, default destination: %1").arg(*mark);

@@ -11,8 +11,8 @@
 #include "session/secretstore.h"
 #include "support/await.h"
 #include "views/letter/historytexts.h"
-#include "views/send/entrytexts.h"
-#include "views/trash/trashtexts.h"
+#include "views/text/entrytexts.h"
+#include "views/text/trashtexts.h"
 #include "views/window/mainwindow.h"
 
 #include <QDirIterator>

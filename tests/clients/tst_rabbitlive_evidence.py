@@ -29,6 +29,15 @@ class Rabbit(EvidenceChecks, RabbitCase):
     def fail_again(self):
         self.rabbit.reject_all("orders", self.dlq)
 
+    def test_filter_sees_the_original_routing_key(self):
+        self.rabbit.channel.queue_bind("orders", "amq.topic", "order.*")
+        self.rabbit.channel.basic_publish("amq.topic", "order.paid", b"{}")
+        self.rabbit.dead_letter("orders", self.dlq, [message("other")])
+        found = self.dlo(
+            "list", self.dlq, "--json", "--filter", "header:routing-key=order.paid"
+        )
+        self.assertEqual(len(found.stdout.splitlines()), 1)
+
     def test_held_messages_count(self):
         for _ in range(3):
             self.rabbit.channel.basic_get(self.dlq)
@@ -84,6 +93,12 @@ class Rabbit(EvidenceChecks, RabbitCase):
             lambda _: self.rabbit.dead_letter("orders", self.dlq, [message("other")]),
             '"done":3',
         )
+
+    def test_canary_whose_failure_would_be_lost(self):
+        self.rabbit.channel.exchange_delete("orders.dlx")
+        self.canary(lambda _: None, "no-dead-letter-queue")
+        self.dlo("list", self.dlq)
+        self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
 
     def test_canary_needs_a_consumer(self):
         self.canary(None, "not-consumed")

@@ -73,7 +73,7 @@ ConnectionTreePane::ConnectionTreePane(Workspace &workspace, QWidget *parent)
     , m_unlisted(new QWidget(this))
 {
     m_find->setObjectName(u"findConnection"_s);
-    m_find->setPlaceholderText(tr("Find queue or consumer group…"));
+    m_find->setPlaceholderText(tr("Find by name…"));
     m_find->setAccessibleName(tr("Find a connection, queue or consumer group"));
     m_find->setClearButtonEnabled(true);
     fieldlimit::guard(m_find);

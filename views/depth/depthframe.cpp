@@ -98,8 +98,11 @@ int DepthFrame::mostDepths(const QSizeF &size) const
 
 void DepthFrame::show(const DepthPlot &plot)
 {
-    if (m_chart->plotArea() != plot.area)
+    if (m_chart->plotArea() != plot.area) {
         m_chart->setPlotArea(plot.area);
+        m_shownBars = -1; // Qt Charts moves the axes only when their labels change
+        m_ticks.clear();
+    }
     showDepths(plot);
     showTimes(plot);
 }

@@ -197,7 +197,7 @@ void DepthLayer::paintMarks(QPainter *painter) const
         const QString text
             = metrics.elidedText(visible(mark.text), Qt::ElideRight, x - std::exchange(free, x) - 2 * labelPadding);
         const double width = metrics.horizontalAdvance(text);
-        const QRectF label(x - labelPadding - width, y - metrics.height() / 2, width, metrics.height());
+        const QRectF label(x - labelPadding - width, y + 1, width, metrics.height());
         if (width > 3 * metrics.height()) {
             painter->fillRect(label, m_palette.base());
             painter->drawText(label, Qt::TextDontClip, text);

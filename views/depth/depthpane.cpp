@@ -110,12 +110,12 @@ void DepthPane::build()
     auto *top = new QHBoxLayout;
     top->addWidget(m_tools);
     top->addWidget(m_readout, 1);
+    top->addWidget(m_brush, 1);
     m_readout->setAlignment(Qt::AlignTrailing | Qt::AlignVCenter);
     column->addLayout(top);
     column->addWidget(m_banner);
     column->addWidget(m_notice);
     column->addLayout(row, 1);
-    column->addWidget(m_brush);
     column->addWidget(m_polling);
 }
 
@@ -517,6 +517,7 @@ void DepthPane::reflectValues()
 void DepthPane::reflectBrush()
 {
     const auto brush = m_view->brush();
+    m_readout->setVisible(!brush);
     m_brush->setVisible(brush.has_value());
     if (brush)
         m_brush->setRange(tr("Selected: %1").arg(sentences::timeRange(brush->from, brush->to, m_clock())));

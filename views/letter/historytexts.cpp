@@ -6,7 +6,7 @@
 #include "session/brokerkey.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
-#include "views/send/entrytexts.h"
+#include "views/text/entrytexts.h"
 
 #include <QCoreApplication>
 

@@ -9,7 +9,7 @@
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
 #include "views/text/sentences.h"
-#include "views/send/entrytexts.h"
+#include "views/text/entrytexts.h"
 #include "views/letter/historytexts.h"
 #include "masking/displaymask.h"
 #include "masking/maskmarker.h"

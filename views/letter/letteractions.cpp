@@ -7,7 +7,7 @@
 #include "session/session.h"
 #include "views/text/masktexts.h"
 #include "views/text/sentences.h"
-#include "views/send/entrytexts.h"
+#include "views/text/entrytexts.h"
 #include "views/common/icons.h"
 
 #include <QAction>
@@ -204,7 +204,9 @@ void LetterActions::update()
 
 QAction *LetterActions::chosenRedrive() const
 {
-    return m_replay->isEnabled() && !m_state.edited && !m_state.hasEditedHeaders ? m_replay : m_republish;
+    // A replay would move the envelope that the broker could not open.
+    const bool needsKey = m_state.letter && m_state.letter->protection == Protection::DecryptedHere;
+    return m_replay->isEnabled() && !needsKey && !m_state.edited && !m_state.hasEditedHeaders ? m_replay : m_republish;
 }
 
 void LetterActions::updateWording()

@@ -315,6 +315,7 @@ void LetterPane::showSeveral(qsizetype count)
 {
     showLetter(std::nullopt);
     m_empty->setText(tr("%Ln message(s) selected", nullptr, int(count)));
+    m_pages->setCurrentWidget(m_empty);
     m_actions->setSeveral(true);
     m_actionBar->show();
 }

@@ -8,7 +8,7 @@
 #include "views/letter/currentletter.h"
 #include "views/letter/letteractions.h"
 #include "views/letter/verdictbanner.h"
-#include "views/send/entrytexts.h"
+#include "views/text/entrytexts.h"
 #include "views/send/redrivecontroller.h"
 #include "views/send/unfinisheddialog.h"
 #include "views/send/historywindow.h"

@@ -35,8 +35,6 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         plandialog.h
         planscope.cpp
         planscope.h
-        plantexts.cpp
-        plantexts.h
         policydialog.cpp
         policydialog.h
         progressdialog.cpp
@@ -51,12 +49,10 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         runactions.h
         runcard.cpp
         runcard.h
-        runcontext.h
         runlistmodel.cpp
         runlistmodel.h
         runpane.cpp
         runpane.h
-        runrecordtexts.cpp
         runscontroller.cpp
         runscontroller.h
         runsdialog.cpp
@@ -65,8 +61,6 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         runstatus.h
         runtablemodel.cpp
         runtablemodel.h
-        runtexts.cpp
-        runtexts.h
         samplepreview.cpp
         samplepreview.h
         samplesview.cpp

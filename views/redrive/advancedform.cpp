@@ -7,7 +7,7 @@
 #include "views/common/fieldlimit.h"
 #include "views/text/sentences.h"
 #include "views/redrive/paceform.h"
-#include "views/redrive/plantexts.h"
+#include "views/text/plantexts.h"
 #include "views/redrive/startform.h"
 #include "views/send/dialogparts.h"
 #include "views/send/fidelityview.h"
@@ -203,6 +203,11 @@ QString AdvancedForm::problem() const
 void AdvancedForm::setDetails(const QString &text)
 {
     m_details->setText(text);
+}
+
+bool AdvancedForm::hasChanges() const
+{
+    return destination() || startsAt() || !plantexts::differences(pace(), m_defaults).isEmpty();
 }
 
 } // namespace dlo

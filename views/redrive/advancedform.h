@@ -46,6 +46,8 @@ public:
     void expand();
     [[nodiscard]] bool isExpanded() const { return !m_fields->isHidden(); }
 
+    [[nodiscard]] bool hasChanges() const; //!< from the defaults
+
 Q_SIGNALS:
     void effectsChanged(); //!< destination or order: the dry run is out of date
     void changed(); //!< problem() may have changed

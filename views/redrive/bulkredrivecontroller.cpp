@@ -9,7 +9,7 @@
 #include "views/send/questiondialog.h"
 #include "views/redrive/plandialog.h"
 #include "views/redrive/runpane.h"
-#include "views/redrive/runtexts.h"
+#include "views/text/runtexts.h"
 #include "views/redrive/progressdialog.h"
 #include "views/redrive/movepane.h"
 #include "repeats/redrivesummary.h"

@@ -7,8 +7,8 @@
 #include "views/text/preflightsentences.h"
 #include "views/common/visibledelegate.h"
 #include "views/redrive/leftoutmodel.h"
-#include "views/redrive/plantexts.h"
-#include "views/redrive/runtexts.h"
+#include "views/text/plantexts.h"
+#include "views/text/runtexts.h"
 #include "views/send/dialogparts.h"
 
 #include <QEvent>

@@ -5,7 +5,7 @@
 
 #include "views/common/plainlabel.h"
 #include "views/text/preflightsentences.h"
-#include "views/redrive/runtexts.h"
+#include "views/text/runtexts.h"
 #include "views/redrive/samplesview.h"
 
 #include <algorithm>

@@ -20,8 +20,8 @@
 #include "views/redrive/dryrunview.h"
 #include "views/redrive/fixform.h"
 #include "views/redrive/movedialog.h"
-#include "views/redrive/plantexts.h"
-#include "views/redrive/runtexts.h"
+#include "views/text/plantexts.h"
+#include "views/text/runtexts.h"
 #include "views/redrive/samplesview.h"
 #include "views/redrive/sentbeforeform.h"
 #include "views/send/dialogparts.h"
@@ -589,6 +589,7 @@ void PlanDialog::updateButtons()
     const QString why = whyNot(processed);
     showLine(m_why, why);
     m_confirm->setEnabled(why.isEmpty());
+    setCanSwitch(!m_advanced->hasChanges() && m_form->isNone() && !m_keep->isChecked());
     m_save->setEnabled(isComplete()); // also while nothing may be sent
     if (!m_advanced->problem().isEmpty())
         m_advanced->expand();

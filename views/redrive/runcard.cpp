@@ -7,7 +7,7 @@
 #include "session/workspace.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/runpane.h"
-#include "views/redrive/runtexts.h"
+#include "views/text/runtexts.h"
 #include "views/send/dialogparts.h"
 #include "repeats/repeatfailuretracker.h"
 #include "repeats/repeatfailuremonitor.h"

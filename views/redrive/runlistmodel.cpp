@@ -7,7 +7,7 @@
 #include "session/brokerkey.h"
 #include "views/text/visibletext.h"
 #include "views/redrive/runstatus.h"
-#include "views/redrive/runtexts.h"
+#include "views/text/runtexts.h"
 
 #include <QApplication>
 #include <QIcon>

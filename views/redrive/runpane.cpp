@@ -8,7 +8,7 @@
 #include "views/common/visibledelegate.h"
 #include "views/redrive/columnfitter.h"
 #include "views/redrive/runtablemodel.h"
-#include "views/redrive/runtexts.h"
+#include "views/text/runtexts.h"
 #include "views/send/dialogparts.h"
 #include "repeats/redrivesummary.h"
 #include "views/common/rowtable.h"

@@ -10,7 +10,7 @@
 #include "views/text/sentences.h"
 #include "views/send/questiondialog.h"
 #include "views/redrive/runsdialog.h"
-#include "views/redrive/runtexts.h"
+#include "views/text/runtexts.h"
 #include "views/send/historywindow.h"
 
 #include <QLocale>

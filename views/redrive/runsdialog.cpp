@@ -9,7 +9,7 @@
 #include "views/redrive/columnfitter.h"
 #include "views/redrive/runlistmodel.h"
 #include "views/redrive/runstatus.h"
-#include "views/redrive/runtexts.h"
+#include "views/text/runtexts.h"
 #include "views/send/dialogparts.h"
 #include "views/common/rowtable.h"
 

@@ -5,7 +5,7 @@
 
 #include "views/common/icons.h"
 #include "session/brokerkey.h"
-#include "views/redrive/runtexts.h"
+#include "views/text/runtexts.h"
 #include "repeats/scanintervals.h"
 #include "repeats/redrivesummary.h"
 

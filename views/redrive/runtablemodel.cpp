@@ -5,7 +5,7 @@
 
 #include "views/common/plainlabel.h"
 #include "views/text/sentences.h"
-#include "views/redrive/runtexts.h"
+#include "views/text/runtexts.h"
 
 #include <QLocale>
 

@@ -5,7 +5,7 @@
 
 #include "core/displaytime.h"
 #include "views/common/timefield.h"
-#include "views/redrive/runtexts.h"
+#include "views/text/runtexts.h"
 #include "views/send/dialogparts.h"
 
 #include <QCheckBox>

@@ -10,8 +10,6 @@ dlo_add_library(NAME views_send ROOT ${PROJECT_SOURCE_DIR}
         dialogparts.h
         effectsview.cpp
         effectsview.h
-        entrytexts.cpp
-        entrytexts.h
         fidelityview.cpp
         fidelityview.h
         headerchangesview.cpp

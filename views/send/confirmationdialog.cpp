@@ -104,22 +104,31 @@ QWidget *ConfirmationDialog::methodRow(const Session &session, RedriveAction act
 {
     const bool canReplay = session.policy().preferredRedrive() == RedriveAction::Replay;
     const bool replays = action == RedriveAction::Replay;
-    const QString why = replays ? tr("Replay: the broker moves the original.")
-        : !canReplay            ? tr("Republish: replay is unavailable here.")
-        : isEdited              ? tr("Republish: a replay cannot carry edits.")
-                                : tr("Republish: sends a new copy.");
+    const QString why = replays                     ? tr("Replay: the broker moves the original.")
+        : !session.policy().exists(Ability::Replay) ? tr("Republish: sends a new copy.")
+        : !canReplay                                ? tr("Republish: replay is unavailable here.")
+        : isEdited                                  ? tr("Republish: a replay cannot carry edits.")
+                                                    : tr("Republish: sends a new copy.");
     auto *row = new QWidget(this);
-    auto *other = plainButton("switchMethod"_L1, replays ? tr("Republish instead") : tr("Replay instead"), row);
-    other->setVisible(canReplay && session.info().capabilities.can(Ability::Push));
-    connect(other, &QPushButton::clicked, this, [this, replays] {
+    m_switch = plainButton("switchMethod"_L1, replays ? tr("Republish instead") : tr("Replay instead"), row);
+    m_switch->setVisible(canReplay && session.info().capabilities.can(Ability::Push));
+    connect(m_switch, &QPushButton::clicked, this, [this, replays] {
         reject();
         Q_EMIT switchRequested(replays ? RedriveAction::Republish : RedriveAction::Replay);
     });
     auto *line = new QHBoxLayout(row);
     line->setContentsMargins(0, 0, 0, 0);
     line->addWidget(wrappedLabel("redriveMethod"_L1, row, why), 1);
-    line->addWidget(other);
+    line->addWidget(m_switch);
     return row;
+}
+
+void ConfirmationDialog::setCanSwitch(bool can)
+{
+    if (!m_switch)
+        return;
+    m_switch->setEnabled(can);
+    m_switch->setToolTip(can ? QString() : tr("Switching would drop your settings. Undo them first."));
 }
 
 } // namespace dlo

@@ -35,6 +35,7 @@ Q_SIGNALS:
 protected:
     //! Says why it is a replay or a republish, and offers the other if the broker has it.
     QWidget *methodRow(const Session &session, RedriveAction action, bool isEdited);
+    void setCanSwitch(bool can); //!< not while that would drop the user's settings
     //! To be called once by the constructor of each subclass.
     void setButtons(QPushButton *confirm, QPushButton *cancel);
     //! Instead of setButtons(): a row of \a confirm and Cancel, named \a name + "Confirm" and "Cancel".
@@ -44,6 +45,7 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
+    QPushButton *m_switch = nullptr;
     void confirmOnce();
     void confirmByKey();
 

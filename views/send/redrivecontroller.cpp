@@ -6,7 +6,7 @@
 #include "session/session.h"
 #include "views/text/sentences.h"
 #include "views/send/deletedialog.h"
-#include "views/send/entrytexts.h"
+#include "views/text/entrytexts.h"
 #include "views/send/questiondialog.h"
 
 using namespace Qt::StringLiterals;

@@ -112,6 +112,7 @@ SendDialog::SendDialog(const SendPlan &plan, Session *session, QSettings *settin
     form->setVerticalSpacing(8);
     form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
     form->addRow(tr("Connection:"), connectionLabel("sendConnection"_L1, session->profile(), this));
+    form->addRow(tr("Message:"), wrappedLabel("sendName"_L1, this, visible(plan.letter.name().left(100))));
     addDestination(form);
     if (session->info().capabilities.hasExchanges)
         m_route->addTo(*form);

@@ -5,7 +5,7 @@
 
 #include "session/session.h"
 #include "views/send/dialogparts.h"
-#include "views/send/entrytexts.h"
+#include "views/text/entrytexts.h"
 #include "views/send/questiondialog.h"
 
 #include <QHBoxLayout>

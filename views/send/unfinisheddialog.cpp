@@ -9,7 +9,7 @@
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
 #include "views/send/dialogparts.h"
-#include "views/send/entrytexts.h"
+#include "views/text/entrytexts.h"
 #include "views/send/unfinishedbatchpane.h"
 
 #include <QLabel>

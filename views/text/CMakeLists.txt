@@ -41,4 +41,14 @@ dlo_add_library(NAME views_text ROOT ${PROJECT_SOURCE_DIR}
         verdictsdone.cpp
         visibletext.cpp
         visibletext.h
-    LINK dlo_plan dlo_session)
+        runtexts.cpp
+        runtexts.h
+        runrecordtexts.cpp
+        runcontext.h
+        plantexts.cpp
+        plantexts.h
+        entrytexts.cpp
+        entrytexts.h
+        trashtexts.cpp
+        trashtexts.h
+    LINK dlo_plan dlo_session dlo_watch)

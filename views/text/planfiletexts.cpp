@@ -5,6 +5,7 @@
 
 #include "views/text/visibletext.h"
 #include "views/text/changesentences.h"
+#include "views/text/plantexts.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -22,10 +23,7 @@ struct Tr
     Q_DECLARE_TR_FUNCTIONS(Tr)
 };
 
-QString number(qint64 value)
-{
-    return QLocale().toString(value);
-}
+using plantexts::number;
 
 QString whereIn(const PlanFault &fault)
 {

@@ -12,8 +12,6 @@ dlo_add_library(NAME views_trash ROOT ${PROJECT_SOURCE_DIR}
         trashrepublishdialog.h
         trashruledialog.cpp
         trashruledialog.h
-        trashtexts.cpp
-        trashtexts.h
         trashwindow.cpp
         trashwindow.h
     LINK dlo_views_letter dlo_views_redrive dlo_journal)

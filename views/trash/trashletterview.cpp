@@ -11,13 +11,13 @@
 #include "views/editor/editorpane.h"
 #include "views/letter/detailsview.h"
 #include "views/letter/maskedtabs.h"
-#include "views/send/entrytexts.h"
+#include "views/text/entrytexts.h"
 #include "views/payload/headersview.h"
 #include "views/letter/historytexts.h"
 #include "views/letter/historyview.h"
 #include "views/payload/payloadeditor.h"
 #include "views/payload/payloadviews.h"
-#include "views/trash/trashtexts.h"
+#include "views/text/trashtexts.h"
 
 #include <QTabWidget>
 #include <QVBoxLayout>

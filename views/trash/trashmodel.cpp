@@ -10,7 +10,7 @@
 #include "masking/maskedmessage.h"
 #include "views/common/plainlabel.h"
 #include "views/text/sentences.h"
-#include "views/trash/trashtexts.h"
+#include "views/text/trashtexts.h"
 
 #include <algorithm>
 
@@ -164,7 +164,7 @@ QString TrashModel::text(const TrashedLetter &letter, int column) const
     case Queue:
         return dead.address.queue;
     case Group:
-        return sentences::groupName(dead.address.group);
+        return dead.address.group.isEmpty() ? QString() : sentences::groupName(dead.address.group);
     case Letter:
         return dead.name();
     case WhatError:

@@ -50,7 +50,7 @@ TrashRepublishDialog::TrashRepublishDialog(const DeadLetter &letter, Session *se
         QString text = question.unwraps || question.stripsHeaders || question.observed.contains(Trait::Payload)
             ? tr("Publishes %1 to %2 without its failure data. It does not return to the DLQ.")
             : tr("Publishes %1 unchanged to %2. It does not return to the DLQ.");
-        if (can.settlement == Settlement::MarkHandled)
+        if (m_session && m_session->policy().marksHandled())
             text += u' ' + tr("The original stays handled. To undo that, reopen it in the list of handled messages.");
         what->setText(text.arg(visible(letter.name()), sentences::destination(to)));
         fidelity->showFidelity(fidelityOf(letter, question, can));

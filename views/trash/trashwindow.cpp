@@ -14,12 +14,12 @@
 #include "views/common/visibledelegate.h"
 #include "views/text/visibletext.h"
 #include "views/redrive/columnfitter.h"
-#include "views/redrive/runtexts.h"
+#include "views/text/runtexts.h"
 #include "views/trash/trashletterview.h"
 #include "views/trash/trashmodel.h"
 #include "views/trash/trashrepublishdialog.h"
 #include "views/trash/trashruledialog.h"
-#include "views/trash/trashtexts.h"
+#include "views/text/trashtexts.h"
 #include "views/common/rowtable.h"
 
 #include <QComboBox>

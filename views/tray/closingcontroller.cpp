@@ -5,7 +5,7 @@
 
 #include "session/workspace.h"
 #include "views/text/visibletext.h"
-#include "views/redrive/runtexts.h"
+#include "views/text/runtexts.h"
 #include "views/tray/closingquestion.h"
 #include "views/export/exportcontroller.h"
 #include "views/tray/trayicon.h"

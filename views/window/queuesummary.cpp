@@ -13,7 +13,6 @@
 #include "views/causes/grouptexts.h"
 #include "views/redrive/runcard.h"
 #include "views/send/dialogparts.h"
-#include "views/depth/seriesstyle.h"
 
 #include <QThreadPool>
 #include <QPainter>
@@ -45,7 +44,7 @@ private:
         QPainter painter(this);
         painter.fillRect(rect(), palette().base());
         painter.setRenderHint(QPainter::Antialiasing);
-        painter.setPen(seriesPen(0, palette()));
+        painter.setPen(QPen(palette().placeholderText(), 2));
         for (const QPolygonF &line : chart.lines)
             painter.drawPolyline(line);
     }
@@ -144,7 +143,7 @@ void QueueSummary::refresh()
         return isRead && at ? DisplayTime::dateTime(*at) + u' ' + DisplayTime::zoneName() : QString();
     };
     setRow("summaryOldest"_L1, tr("Oldest listed"), moment(m_times.oldest));
-    setRow("summaryExpiry"_L1, tr("Next expiry"), moment(m_times.nextExpiry));
+    setRow("summaryExpiry"_L1, tr("Next listed expiry"), moment(m_times.nextExpiry));
     QStringList causes;
     for (const LetterGroup &cause : m_causes.groups().groups | std::views::take(5)) {
         const QString text
@@ -183,7 +182,11 @@ QString QueueSummary::consumers() const
             add(visible(queue.name), queue.pending, queue.consumers);
     }
     constexpr qsizetype most = 8;
-    return lines.mid(0, most).join(u'\n') + (lines.size() > most ? u"\n…"_s : QString());
+    if (lines.size() > most)
+        lines = lines.mid(0, most) << u"…"_s;
+    if (!lines.isEmpty())
+        lines.append(tr("As of %1. F5 updates this.").arg(DisplayTime::time(m_session->catalogue().readAt())));
+    return lines.join(u'\n');
 }
 
 void QueueSummary::setRow(QLatin1StringView name, const QString &title, const QString &text)

@@ -49,7 +49,7 @@ bool fitsScheme(const DeadLetter &letter)
         && letter.enqueuedAt != noTime && letter.expiresAt != noTime && letter.retries != noRetries
         && LetterBlock::contentSize(letter) <= LetterBlock::largestPayload
         && std::ranges::all_of(ids, [&](const auto id) { return packedtext::fits(letter.*id); })
-        && packedtext::fits(letter.error) && letter.mapping == MappingUse::None;
+        && packedtext::fits(letter.error) && letter.mapping.isEmpty();
 }
 
 //! Seven bits a byte, lowest first.

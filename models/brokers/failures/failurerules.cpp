@@ -235,13 +235,6 @@ QString FailureRules::mappingDigest() const
     return m_mapping ? m_mapping->digest : QString();
 }
 
-MappingUse FailureRules::mappingUse() const
-{
-    if (!m_mapping || !m_mapping->custom)
-        return MappingUse::None;
-    return m_mapping->custom->wrapping ? MappingUse::Unwraps : MappingUse::Describes;
-}
-
 QString FailureRules::mappingProblem(const QString &mapping)
 {
     return failures::parseMapping(mapping).problem;

@@ -32,7 +32,6 @@ public:
     [[nodiscard]] Failure read(const std::vector<Header> &headers, QByteArrayView payload,
                                const QString &dlq = {}) const;
     [[nodiscard]] QString mappingDigest() const; //!< empty without a custom mapping
-    [[nodiscard]] MappingUse mappingUse() const;
     //! DeadLetter::origin() with its route. On a worker, like read().
     [[nodiscard]] MessageOrigin originOf(const DeadLetter &letter) const;
     //! False if read() certainly finds no wrapper. Does not parse the payload.

@@ -131,7 +131,7 @@ public:
     std::vector<ListColumn> listColumns() const override
     {
         return {{ListColumn::FailedAt},  {ListColumn::MessageId},   {ListColumn::Error},
-                {ListColumn::Queue, 20}, {ListColumn::Retries, 80}, {ListColumn::Size, 80}};
+                {ListColumn::Queue, 50}, {ListColumn::Retries, 80}, {ListColumn::Size, 80}};
     }
 
     Vocabulary vocabulary() const override

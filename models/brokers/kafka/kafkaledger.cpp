@@ -90,7 +90,7 @@ private:
     [[nodiscard]] bool isHandled(const RecordRef &record) const;
 
     QCoro::Task<Result<bool>> exists(RecordRef record);
-    QCoro::Task<Result<void>> refreshLog(QString topic);
+    QCoro::Task<Result<void>> refreshLog(const QString &topic);
     QCoro::Task<Result<void>> readLog(QString topic);
     QCoro::Task<> pruneLocal(TopicRef topic);
     [[nodiscard]] std::vector<LogMark> takeExpiredShared(const TopicRef &topic);
@@ -211,7 +211,7 @@ QCoro::Task<Result<bool>> ClusterLedger::exists(RecordRef record)
     co_return refreshed.transform([&] { return log.has(record); });
 }
 
-QCoro::Task<Result<void>> ClusterLedger::refreshLog(QString topic)
+QCoro::Task<Result<void>> ClusterLedger::refreshLog(const QString &topic)
 {
     return m_logs[topic].refresh.run([this, topic] { return readLog(topic); });
 }
@@ -448,7 +448,7 @@ QCoro::Task<Result<bool>> ClusterLedger::reopen(RecordRef record, LetterKey key)
 } // namespace
 
 std::shared_ptr<Ledger> makeLedger(std::shared_ptr<Transport> transport, std::shared_ptr<HandledMarks> local,
-                                   QString sharedTopic, std::chrono::milliseconds maxAge)
+                                   const QString &sharedTopic, std::chrono::milliseconds maxAge)
 {
     return std::make_shared<ClusterLedger>(std::move(transport), std::move(local), sharedTopic.trimmed(), maxAge);
 }

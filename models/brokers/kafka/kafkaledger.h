@@ -45,7 +45,7 @@ public:
 //! Makes no request. \a local is BrokerEndpoint::marks, \a sharedTopic the value of ledgerTopicOption. Topic IDs,
 //! first offsets and the shared topic's settings are cached for \a maxAge.
 [[nodiscard]] std::shared_ptr<Ledger> makeLedger(std::shared_ptr<Transport> transport,
-                                                 std::shared_ptr<HandledMarks> local, QString sharedTopic,
+                                                 std::shared_ptr<HandledMarks> local, const QString &sharedTopic,
                                                  std::chrono::milliseconds maxAge = std::chrono::seconds(2));
 
 } // namespace dlo::kafka

@@ -171,7 +171,7 @@ QCoro::Task<Result<void>> LedgerTopic::produce(std::vector<Record> records)
     co_return result;
 }
 
-QCoro::Task<Result<void>> LedgerTopic::write(std::vector<LogMark> marks)
+QCoro::Task<Result<void>> LedgerTopic::write(const std::vector<LogMark> &marks)
 {
     std::vector<Record> records;
     records.reserve(marks.size());

@@ -31,7 +31,7 @@ public:
     //! Reads what was written since the last call. One call at a time.
     QCoro::Task<Result<void>> read(Sink *sink);
     //! Returns once the broker has all of them. Only after a successful read().
-    QCoro::Task<Result<void>> write(std::vector<LogMark> marks);
+    QCoro::Task<Result<void>> write(const std::vector<LogMark> &marks);
     //! Writes a tombstone that changes nothing.
     QCoro::Task<Result<void>> checkWritable();
     //! The last write succeeded.

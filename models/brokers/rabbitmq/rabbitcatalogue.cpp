@@ -107,6 +107,19 @@ QCoro::Task<Result<QueueRole>> RabbitCatalogue::role(QString queue)
     co_return found->isDeadLetterQueue() ? QueueRole::DeadLetter : QueueRole::Live;
 }
 
+QCoro::Task<Result<bool>> RabbitCatalogue::mayDropFailures(QString name)
+{
+    const auto self = shared_from_this();
+    co_return (co_await read(Refresh::Roles)).transform([&](const std::vector<Queue> &all) {
+        return std::ranges::any_of(all, [&](const Queue &queue) {
+            const auto limit = m_losesAt.value(queue.name);
+            return queue.name == name
+                ? queue.deadLetterFault != DeadLetterFault::None
+                : limit && queue.sources.contains(name) && queue.deadLetters.value_or(*limit) >= *limit;
+        });
+    });
+}
+
 QCoro::Task<std::optional<Queue>> RabbitCatalogue::cachedQueue(QString name)
 {
     const auto self = shared_from_this();
@@ -203,6 +216,13 @@ QCoro::Task<Result<std::vector<Queue>>> RabbitCatalogue::read(Refresh refresh)
 
 QCoro::Task<std::vector<Queue>> RabbitCatalogue::classify(std::vector<QueueFacts> facts)
 {
+    m_losesAt.clear();
+    for (const QueueFacts &each : facts) {
+        if (each.messageTtl && each.messageTtl < std::chrono::minutes(1) && !each.deadLetterExchange)
+            m_losesAt.insert(each.name, 0);
+        else if (each.overflow == Overflow::RejectPublish)
+            m_losesAt.insert(each.name, each.maxLength);
+    }
     const bool isSmall = facts.size() <= fewQueues;
     auto work = [all = std::move(facts), topology = m_topology, marks = m_marks] {
         auto described = discoverQueues(all, topology);

@@ -38,6 +38,7 @@ public:
 
     QCoro::Task<Result<std::vector<Queue>>> queues();
     QCoro::Task<Result<QueueRole>> role(QString queue);
+    QCoro::Task<Result<bool>> mayDropFailures(QString name); //!< see Broker
     //! For its role, which may be some seconds old. Nothing if it cannot be read.
     QCoro::Task<std::optional<Queue>> cachedQueue(QString name);
     //! Of the DLQs. Bindings are read again only when the queues' settings change, or after five minutes.
@@ -76,6 +77,7 @@ private:
     QHash<QString, Activity> m_activity;
     QHash<QString, qint64> m_consumers; //!< the latest counts that none of our passes disturbed
     QSet<QString> m_streams;
+    QHash<QString, std::optional<qint64>> m_losesAt; //!< the depth from which a queue does not keep new messages
     Topology m_topology;
     size_t m_settingsHash = 0; //!< of the queues when m_topology was read
     QDeadlineTimer m_topologyExpiry;

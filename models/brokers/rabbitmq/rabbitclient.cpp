@@ -121,6 +121,11 @@ QCoro::Task<Result<QueueRole>> RabbitClient::role(QString queue)
     return m_rabbit->catalogue()->role(std::move(queue));
 }
 
+QCoro::Task<Result<bool>> RabbitClient::mayDropFailures(QString queue)
+{
+    return m_rabbit->catalogue()->mayDropFailures(std::move(queue));
+}
+
 //! In AMQP an empty name means the channel's last queue.
 Result<QString> RabbitClient::canonicalName(const QString &queue) const
 {

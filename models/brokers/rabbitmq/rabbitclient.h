@@ -28,6 +28,7 @@ public:
     QCoro::Task<Result<std::vector<Queue>>> queues() override;
     QCoro::Task<Result<std::vector<ConsumerGroup>>> groups() override;
     QCoro::Task<Result<QueueRole>> role(QString queue) override;
+    QCoro::Task<Result<bool>> mayDropFailures(QString queue) override;
     [[nodiscard]] Result<QString> canonicalName(const QString &queue) const override;
     [[nodiscard]] std::shared_ptr<LetterReader> read(LetterQuery query, ReadAhead ahead) override;
     QCoro::Task<Result<DeadLetter>> details(DeadLetter letter) override;

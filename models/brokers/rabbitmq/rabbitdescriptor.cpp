@@ -81,7 +81,7 @@ public:
     std::vector<ListColumn> listColumns() const override
     {
         return {{ListColumn::FailedAt},  {ListColumn::Error},       {ListColumn::MessageId, 20},
-                {ListColumn::Queue, 20}, {ListColumn::Retries, 80}, {ListColumn::Size, 80}};
+                {ListColumn::Queue, 50}, {ListColumn::Retries, 80}, {ListColumn::Size, 80}};
     }
 
     std::optional<Explanation> explain(const Error &error, Escape escape) const override

@@ -41,7 +41,7 @@ QCoro::Task<Unreleased> RabbitPasses::giveBack()
     co_return Unreleased(); // a broker that loses the connection takes everything back
 }
 
-QCoro::Task<> RabbitPasses::giveBack(QString queue)
+QCoro::Task<> RabbitPasses::giveBack(const QString &queue)
 {
     return m_queues->of(queue)->giveBack();
 }

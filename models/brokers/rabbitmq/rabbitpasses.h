@@ -29,7 +29,7 @@ public:
     //! Ends every pass, after renewing the messages that would not survive it.
     QCoro::Task<Unreleased> giveBack();
     //! Ends the pass over \a queue. A purge needs this first, because it skips held messages.
-    QCoro::Task<> giveBack(QString queue);
+    QCoro::Task<> giveBack(const QString &queue);
     //! Pending and later calls are Cancelled at once.
     void close();
 

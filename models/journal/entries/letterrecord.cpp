@@ -86,9 +86,9 @@ QByteArray writeLetterRecord(const DeadLetter &letter)
     // Earlier versions of the program do not look behind the protection.
     stream << letter.sourceQueue;
     writeOptional(stream, letter.expiresAt);
-    if (!letter.sequence.isEmpty() || letter.mapping != MappingUse::None)
+    if (!letter.sequence.isEmpty() || !letter.mapping.isEmpty())
         stream << letter.sequence;
-    if (letter.mapping != MappingUse::None)
+    if (!letter.mapping.isEmpty())
         stream << letter.mapping;
     return bytes;
 }

@@ -51,8 +51,17 @@ quint32 GroupReader::numberOf(const LetterEntry &letter)
 GroupValue GroupReader::valueOf(const GroupBy &by, const LetterEntry &letter)
 {
     if (!by.header.isEmpty()) {
-        const auto value = headerValue(letter.headers(), by.header);
-        return value ? GroupValue::ofBytes(*value) : GroupValue::ofKind(GroupValue::Kind::Missing);
+        const auto headers = letter.headers();
+        const auto bytes = headerValue(headers, by.header);
+        if (!bytes)
+            return GroupValue::ofKind(GroupValue::Kind::Missing);
+        if (std::ranges::any_of(headers, [&](const Header &each) {
+                return each.name == by.header && each.value.value_or("") != bytes;
+            }))
+            return GroupValue::ofKind(GroupValue::Kind::Several);
+        GroupValue value = GroupValue::ofBytes(*bytes);
+        value.isWhole = value.isWhole && bytes->isValidUtf8();
+        return value;
     }
     const GroupReader reader(by);
     return by.kind == GroupBy::Kind::Field ? payloadValue(letter.payload(), by.place)

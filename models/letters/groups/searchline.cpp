@@ -253,7 +253,9 @@ std::optional<Clause> ofGroup(const LetterGroups &groups, const GroupValue &valu
     if (const QString &name = groups.by.header; !name.isEmpty() && value.kind == GroupValue::Kind::Missing)
         return Clause{u"not header:~"_s + quoted(u"(?-i)\\A"_s + literally(name) + u'=')};
     if (const QString &name = groups.by.header; !name.isEmpty())
-        return value.isWhole ? std::optional(Clause{u"header:~"_s + exactly(name + u'=' + value.text)}) : std::nullopt;
+        return value.isWhole && value.kind == GroupValue::Kind::Text
+            ? std::optional(Clause{u"header:~"_s + exactly(name + u'=' + value.text), !groups.hasSeveral()})
+            : std::nullopt;
     if (groups.by.kind == GroupBy::Kind::Field)
         return ofField(groups, value);
     if (!value.isWhole)

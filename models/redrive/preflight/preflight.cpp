@@ -673,6 +673,8 @@ QCoro::Task<bool> Preflight::askDestination(Case *letter)
         co_return true;
     }
     m_accepted.insert({to.queue, to.partition}, letter->message.bytes);
+    if (m_can.deadLetterQueues && !m_plan->to && to.queue == letter->request.letter.address.queue)
+        m_report.effects.insert(Effect::DestinationIsDlq); // a restore that knows no source
     if (!m_can.deadLetterQueues || m_plan->action != RedriveAction::Republish)
         co_return true;
     if (!co_await askRole(to.queue))

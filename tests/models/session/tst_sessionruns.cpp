@@ -135,6 +135,24 @@ private Q_SLOTS:
             QVERIFY(entry.step == Step::Unknown || entry.step == Step::Removing);
     }
 
+    void everyFailedGroupMustConsumeTheCanary()
+    {
+        auto *broker = open();
+        ready();
+        const std::vector letters{sampleLetter(1), sampleLetter(2), sampleLetter(3, u"orders"_s, u"audit"_s)};
+        broker->setLetters(letters);
+        broker->setGroups({{.name = u"billing"_s, .queue = u"orders"_s, .lag = 0},
+                           {.name = u"audit"_s, .queue = u"orders"_s, .members = 0, .lag = 1}});
+        auto wanted = plan(RedriveAction::Republish);
+        wanted.letters = letters;
+        wanted.pace.canary = Canary{.letters = 1, .wait = 20ms};
+        auto *run = m_session->runs().make(wanted);
+        run->start();
+        QTRY_VERIFY(run->state() == State::Paused || run->state() == State::Finished);
+        QCOMPARE(run->haltError().value_or(Error()).code, u"not-consumed"_s);
+        QCOMPARE(broker->stored().size(), size_t(1));
+    }
+
     void whatIsSentFirstDiesAgain_data()
     {
         QTest::addColumn<bool>("dies");

@@ -5,7 +5,7 @@
 
 #include "views/send/effectsview.h"
 #include "views/redrive/manyfixture.h"
-#include "views/redrive/runtexts.h"
+#include "views/text/runtexts.h"
 
 #include <QCheckBox>
 #include <QLineEdit>

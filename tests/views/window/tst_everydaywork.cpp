@@ -125,6 +125,12 @@ private Q_SLOTS:
         QTRY_VERIFY(m_fixture->find<QAction>("actionRepublish")->isEnabled());
         trigger("actionRedrive");
         QVERIFY(label("redriveMethod").startsWith(u"Replay"));
+        if (several) {
+            auto *order = m_fixture->find<QAbstractButton>("paceStopPartition");
+            order->toggle();
+            QVERIFY(!m_fixture->find<QAbstractButton>("switchMethod")->isEnabled());
+            order->toggle();
+        }
         m_fixture->find<QAbstractButton>("switchMethod")->click();
         QTRY_VERIFY(label("redriveMethod").startsWith(u"Republish"));
     }

@@ -9,7 +9,7 @@
 #include "views/letter/detailsview.h"
 #include "views/letter/letteractions.h"
 #include "views/list/expirynotice.h"
-#include "views/redrive/runtexts.h"
+#include "views/text/runtexts.h"
 
 #include <QAbstractButton>
 #include <QComboBox>

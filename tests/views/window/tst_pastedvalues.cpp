@@ -9,7 +9,7 @@
 #include "views/text/sentences.h"
 #include "views/common/timefield.h"
 #include "views/depth/depthtexts.h"
-#include "views/redrive/runtexts.h"
+#include "views/text/runtexts.h"
 
 #include <QClipboard>
 #include <QGuiApplication>

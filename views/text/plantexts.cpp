@@ -1,12 +1,12 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/redrive/plantexts.h"
+#include "views/text/plantexts.h"
 
 #include "core/displaytime.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
-#include "views/redrive/runtexts.h"
+#include "views/text/runtexts.h"
 
 #include <QCoreApplication>
 #include <QLocale>

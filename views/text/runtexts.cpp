@@ -1,12 +1,12 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/redrive/runtexts.h"
+#include "views/text/runtexts.h"
 
 #include "views/text/componentsentences.h"
-#include "views/redrive/plantexts.h"
+#include "views/text/plantexts.h"
 #include "core/displaytime.h"
-#include "views/redrive/runcontext.h"
+#include "views/text/runcontext.h"
 #include "session/brokerkey.h"
 #include "views/text/preflightsentences.h"
 

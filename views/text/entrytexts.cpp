@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/send/entrytexts.h"
+#include "views/text/entrytexts.h"
 
 #include "core/displaytime.h"
 #include "journal/entries/journalrescues.h"

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/trash/trashtexts.h"
+#include "views/text/trashtexts.h"
 
 #include "session/brokerkey.h"
 #include "views/text/visibletext.h"

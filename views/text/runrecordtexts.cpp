@@ -3,11 +3,11 @@
 
 // Runs as the journal keeps them.
 
-#include "views/redrive/runtexts.h"
+#include "views/text/runtexts.h"
 
 #include "session/session.h"
 #include "views/text/visibletext.h"
-#include "views/redrive/runcontext.h"
+#include "views/text/runcontext.h"
 #include "repeats/runnote.h"
 
 using namespace Qt::StringLiterals;
